@@ -27,7 +27,7 @@ export class OutboxRelay {
   private waiting: OutboxRow[] = [];
   /** How many of them, in front, go ahead of the others. */
   private ahead = 0;
-  /** Confirmed, but the deletion failed: not to be sent again by us. */
+  /** Confirmed and not yet deleted: not to be sent again by us. */
   private sent: string[] = [];
   private running = 0;
   /** A suspect is out, and nothing beside it. */
@@ -83,7 +83,7 @@ export class OutboxRelay {
     while ((this.running > 0 || this.waiting.length > 0) && this.publisher.ready && performance.now() < end) await pause(FLUSH_STEP_MS);
     this.stopped = true;
     this.waiting = [];
-    await this.deleteConfirmed([]).catch(() => undefined);
+    await this.deleteConfirmed().catch(() => undefined);
   }
 
   private pump(): void {
@@ -134,7 +134,9 @@ export class OutboxRelay {
         'messages stay in the outbox',
       );
     }
-    await this.deleteConfirmed(having('confirmed'));
+    this.sent.push(...having('confirmed'));
+    // A few wait for the sweep, which comes before their lease ends: one statement for all of them instead of one for each act.
+    if (this.sent.length >= this.tuning.batchSize) await this.deleteConfirmed();
     // Returned or refused is a verdict on the message; lost in company may be the fault of another.
     const judged = having('returned', 'nacked', ...(batch.length === 1 ? (['lost'] as const) : []));
     if (failed.length > 0) await postpone(this.dataSource, failed, judged);
@@ -147,29 +149,26 @@ export class OutboxRelay {
     this.waiting = [];
   }
 
-  private async deleteConfirmed(ids: readonly string[]): Promise<void> {
-    const due = [...this.sent, ...ids];
+  private async deleteConfirmed(): Promise<void> {
+    const due = this.sent;
     if (due.length === 0) return;
     this.sent = [];
     try {
       await deleteSent(this.dataSource, due);
     } catch (error) {
-      this.sent = due.slice(-MOST_IN_MEMORY);
+      this.sent = [...due, ...this.sent].slice(-MOST_IN_MEMORY);
       throw error;
     }
   }
 
   /** Extends what is still in hand, removes what is sent, takes what others left behind. */
   private async sweep(): Promise<void> {
-    if (!this.publisher.ready) {
-      this.letGo();
-      return;
-    }
-    await this.deleteConfirmed([]);
+    if (!this.publisher.ready) this.letGo();
     const { leaseMs, sweepEveryMs } = this.tuning;
     const due = performance.now() - Math.max(0, leaseMs - 1.5 * sweepEveryMs); // what would run out before the next sweep is through
     const stillHeld = [...this.held].filter(([, since]) => since < due).map(([id]) => id);
-    if (stillHeld.length > 0) await extendLeases(this.dataSource, stillHeld, leaseMs);
+    await this.deleteConfirmed();
+    if (stillHeld.length > 0 && this.publisher.ready) await extendLeases(this.dataSource, stillHeld, leaseMs);
     while (this.hasRoom()) {
       const rows = await takeExpired(this.dataSource, this.tuning.batchSize, leaseMs);
       this.offer(rows);

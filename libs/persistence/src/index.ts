@@ -1,6 +1,7 @@
 export * from './access-context.js';
 export * from './audit-entry.js';
 export * from './audit-lists.js';
+export * from './batches.js';
 export * from './changes.js';
 export { answerKey, rememberAnswers } from './batched-answers.js';
 export type { AnswerKey } from './batched-answers.js';

@@ -23,6 +23,9 @@ export function transactionsToken(name?: string): string | typeof Transactions {
 export const InjectTransactions = (name?: string): ParameterDecorator => Inject(transactionsToken(name));
 
 const MAX_STATEMENT_MS = 60_000;
+/** Connections that outlast a quiet spell: a new one has to read and plan every statement and trigger anew, which doubles what an act takes. */
+const KEPT_WARM = 2;
+
 /** TypeORM on one database role: no synchronisation, no subscribers, statements bounded in time. */
 @Global()
 @Module({})
@@ -50,6 +53,7 @@ export class PersistenceModule {
             statement_timeout: MAX_STATEMENT_MS,
             idle_in_transaction_session_timeout: MAX_STATEMENT_MS,
             connectionTimeoutMillis: 10_000,
+            min: KEPT_WARM,
           },
         }),
       ],

@@ -112,6 +112,7 @@ import { WhoOrdered1769500000100 } from './1769500000100-who-ordered.js';
 import { ErasedAgain1769500000200 } from './1769500000200-erased-again.js';
 import { IndexFromIdentities1769500000300 } from './1769500000300-index-from-identities.js';
 import { OwnTurnFirst1769500000400 } from './1769500000400-own-turn-first.js';
+import { InvitedPlannedOnce1769600000100 } from './1769600000100-invited-planned-once.js';
 
 /** Intake's schema, oldest first. */
 
@@ -227,6 +228,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   ErasedAgain1769500000200,
   IndexFromIdentities1769500000300,
   OwnTurnFirst1769500000400,
+  InvitedPlannedOnce1769600000100,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

@@ -3,8 +3,8 @@ import type { ReturnState } from '@safeguard/contracts';
 import { rolesFor } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Outbox } from '@safeguard/messaging';
-import { answerKey, recordAudit, rememberAnswers, Transactions } from '@safeguard/persistence';
-import type { AnswerKey, AuditEntry, Tx } from '@safeguard/persistence';
+import { answerKey, Batches, recordAudit, rememberAnswers, Transactions } from '@safeguard/persistence';
+import type { AnswerKey, AuditEntry, Outcome, Tx } from '@safeguard/persistence';
 import { Clock, dayOf, FieldProblems, newId, NotYours, Problem } from '@safeguard/platform';
 import { actingRole } from '../act/acting-role.js';
 import type { EvidenceInput } from '../evidence/read-evidence.js';
@@ -20,7 +20,6 @@ import { prepareRevision } from './prepare-revision.js';
 import type { PreparedRevision } from './prepare-revision.js';
 import type { ReturnInput } from './read-return.js';
 import { loggedRecord } from './recorded-digest.js';
-import { RegistrationBatches } from './registration-batches.js';
 import { mergedRows, needsKey, registrationRows } from './registration-rows.js';
 import type { RegistrationRows } from './registration-rows.js';
 import { heldReturns, insertRegistrations, ownParties, submitDraftRows } from './registration.queries.js';
@@ -60,20 +59,15 @@ export interface Draft {
 }
 
 interface Entry {
+  readonly caller: Caller;
   readonly registration: Registration;
   readonly key: AnswerKey | undefined;
 }
 
-const LIMITS = { largest: 64, atOnce: 2 };
-
 /** Registers planned returns: the one way in, for requests, drafts and rows of files. */
 @Injectable()
 export class RegistrationService {
-  private readonly batches = new RegistrationBatches<Entry, RegistrationAnswer>(
-    LIMITS,
-    ({ registration: { caller } }) => `${caller.organisation}\n${caller.userId}\n${caller.roles.join()}`,
-    (entries) => this.commit(entries),
-  );
+  private readonly batches = new Batches<Entry, RegistrationAnswer>((entries) => this.commit(entries));
 
   constructor(
     private readonly transactions: Transactions,
@@ -84,7 +78,7 @@ export class RegistrationService {
 
   /** Registers one return. `invalid-fields` 422 names every contradiction; `reference-taken` 409; `not-found` 404 for a party. */
   register(caller: Caller, input: ReturnInput): Promise<RegistrationAnswer> {
-    return this.batches.add({ registration: this.prepare(caller, input), key: answerKey() });
+    return this.batches.add({ caller, registration: this.prepare(caller, input), key: answerKey() });
   }
 
   /** Everything about a registration that needs no database. */
@@ -192,10 +186,10 @@ export class RegistrationService {
     if (joins.some((partyId) => !own.has(partyId))) throw new NotYours('There is no such party, or it is not one of yours.');
   }
 
-  private commit(entries: readonly Entry[]): Promise<readonly RegistrationAnswer[]> {
+  private commit(entries: readonly Entry[]): Promise<readonly Outcome<RegistrationAnswer>[]> {
     const [first] = entries;
     if (first === undefined) return Promise.resolve([]);
-    return this.transactions.run(first.registration.caller, async (tx) => {
+    return this.transactions.run(first.caller, async (tx) => {
       await this.write(
         tx,
         entries.map(({ registration }) => registration),
@@ -206,7 +200,7 @@ export class RegistrationService {
       );
       const answers = entries.flatMap(({ key }, index) => (key === undefined ? [] : [{ key, answer: all[index] }]));
       await rememberAnswers(tx, answers);
-      return all;
+      return all.map((value) => ({ value }));
     });
   }
 }

@@ -1,8 +1,8 @@
 import { Injectable } from '@nestjs/common';
 import type { ServiceCode } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
-import { afterCommit, answerKey, asSystem, recordAudit, rememberAnswers, Transactions } from '@safeguard/persistence';
-import type { AnswerKey, Tx } from '@safeguard/persistence';
+import { afterCommit, answerKey, asSystem, Batches, recordAudit, rememberAnswers, Transactions } from '@safeguard/persistence';
+import type { AnswerKey, Outcome, Tx } from '@safeguard/persistence';
 import { Clock, dayOf, newId, NotYours, Problem } from '@safeguard/platform';
 import { addDays } from '../calendar/days.js';
 import { CatalogueService } from '../catalogue/catalogue.service.js';
@@ -21,17 +21,12 @@ import { validityOf } from '../support-request/validity.js';
 import { confirmationOf, liveOf } from './accepted-answer.js';
 import type { ConfirmationWrite, ReservationWrite } from './accepted-answer.js';
 import { answerableOffer } from './answer-access.js';
-import { Batches } from './batch.js';
-import type { Outcome } from './batch.js';
 import type { ConfirmationDto, ConfirmationView } from './confirmation.dto.js';
 import { caseOfRequests, insertConfirmations, lockCapacities, reserveFor } from './confirmation.queries.js';
 import { answering, answerOf, checkDays } from './on-behalf.service.js';
 import type { CapacityOnRecord } from './reserve.js';
 import { takeAnswer } from './take-answer.js';
 import type { AnswerTerms, Desk } from './take-answer.js';
-
-/** Answers handled in one transaction at most. */
-const BATCH = 128;
 
 interface Entry {
   readonly caller: Caller;
@@ -58,11 +53,7 @@ interface Accepted {
  */
 @Injectable()
 export class ConfirmationService {
-  private readonly batches = new Batches<Entry, ConfirmationView>(
-    BATCH,
-    ({ caller }) => JSON.stringify([caller.userId, caller.organisation, caller.roles]),
-    (entries) => this.handle(entries),
-  );
+  private readonly batches = new Batches<Entry, ConfirmationView>((entries) => this.handle(entries));
 
   constructor(
     private readonly transactions: Transactions,

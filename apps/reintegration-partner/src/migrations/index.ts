@@ -38,6 +38,7 @@ import { KeptByWorkers1769100000101 } from './1769100000101-kept-by-workers.js';
 import { MovedDatesWait1769200000200 } from './1769200000200-moved-dates-wait.js';
 import { VettedByTwo1769300007000 } from './1769300007000-vetted-by-two.js';
 import { ChangedByTwo1769400007000 } from './1769400007000-changed-by-two.js';
+import { MonthsPlannedOnce1769600000100 } from './1769600000100-months-planned-once.js';
 
 export const MIGRATIONS: MigrationClass[] = [
   PartnerDirectory1764000000001,
@@ -82,4 +83,5 @@ export const MIGRATIONS: MigrationClass[] = [
   MovedDatesWait1769200000200,
   VettedByTwo1769300007000,
   ChangedByTwo1769400007000,
+  MonthsPlannedOnce1769600000100,
 ];

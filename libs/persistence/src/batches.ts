@@ -1,3 +1,5 @@
+import type { AccessContext } from './access-context.js';
+
 /** What became of one entry of a batch. */
 export type Outcome<R> = { readonly value: R } | { readonly error: unknown };
 
@@ -7,7 +9,9 @@ interface Waiting<T, R> {
   readonly reject: (error: unknown) => void;
 }
 
-/** Batches of different owners at once: none waits for another's, and the pool keeps connections for everybody else. */
+/** Entries of one transaction at most. */
+const LARGEST = 128;
+/** Batches of different callers at once: none waits for another's, and the pool keeps connections for everybody else. */
 const SIDE_BY_SIDE = 4;
 
 /**
@@ -15,23 +19,19 @@ const SIDE_BY_SIDE = 4;
  * heavy load hot rows are locked once a batch instead of once an entry. When a batch fails as a whole its entries are tried one
  * by one, so that one of them cannot fail the others.
  */
-export class Batches<T, R> {
+export class Batches<T extends { readonly caller: AccessContext }, R> {
   /** What waits, of every owner that waits or is being handled. */
   private readonly waiting = new Map<string, Waiting<T, R>[]>();
   /** Owners whose turn comes, longest waiting first. */
   private readonly turns: string[] = [];
   private running = 0;
 
-  constructor(
-    private readonly largest: number,
-    /** Entries share a batch with those of the same owner only: a transaction has one caller. */
-    private readonly ownerOf: (entry: T) => string,
-    private readonly handle: (entries: readonly T[]) => Promise<readonly Outcome<R>[]>,
-  ) {}
+  /** `handle` gets entries of one caller, since a transaction has one context, and answers in their order. */
+  constructor(private readonly handle: (entries: readonly T[]) => Promise<readonly Outcome<R>[]>) {}
 
   add(entry: T): Promise<R> {
     return new Promise((resolve, reject) => {
-      const owner = this.ownerOf(entry);
+      const owner = JSON.stringify([entry.caller.userId, entry.caller.organisation, entry.caller.roles]);
       const before = this.waiting.get(owner);
       if (before === undefined) {
         this.waiting.set(owner, [{ entry, resolve, reject }]);
@@ -45,7 +45,7 @@ export class Batches<T, R> {
     this.running += 1;
     for (let owner = this.turns.shift(); owner !== undefined; owner = this.turns.shift()) {
       const theirs = this.waiting.get(owner) ?? [];
-      await this.settle(theirs.splice(0, this.largest));
+      await this.settle(theirs.splice(0, LARGEST));
       if (theirs.length > 0) this.turns.push(owner);
       else this.waiting.delete(owner);
     }

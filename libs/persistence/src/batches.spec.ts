@@ -1,0 +1,58 @@
+import type { AccessContext } from './access-context.js';
+import { Batches } from './batches.js';
+
+interface Entry {
+  readonly caller: AccessContext;
+  readonly text: string;
+}
+
+const from = (userId: string, text: string, roles = ['officer']): Entry => ({ caller: { organisation: 'north', userId, roles }, text });
+const nextTurn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
+
+/** Batches whose handler waits until it is let go, and what it was given. */
+function held(): { queue: Batches<Entry, string>; given: string[][]; letAllGo: () => Promise<void> } {
+  const given: string[][] = [];
+  const waiting: (() => void)[] = [];
+  const queue = new Batches<Entry, string>(async (entries) => {
+    const texts = entries.map(({ text }) => text);
+    given.push(texts);
+    await new Promise<void>((resolve) => waiting.push(resolve));
+    if (texts.includes('breaks')) throw new Error('rolled back');
+    return texts.map((text) => (text === 'refused' ? { error: new Error(text) } : { value: text.toUpperCase() }));
+  });
+  const letAllGo = async (): Promise<void> => {
+    for (; waiting.length > 0; await nextTurn()) waiting.shift()?.();
+  };
+  return { queue, given, letAllGo };
+}
+
+test('whatever arrived while the last batch ran is one batch of at most 128, and light load waits for nobody', async () => {
+  const { queue, given, letAllGo } = held();
+  const texts = Array.from({ length: 131 }, (_, index) => `entry ${String(index)}`);
+  const answers = Promise.all(texts.map((text) => queue.add(from('olga', text))));
+  expect(given).toEqual([['entry 0']]);
+  await letAllGo();
+  expect(given.map(({ length }) => length)).toEqual([1, 128, 2]);
+  expect(await answers).toEqual(texts.map((text) => text.toUpperCase()));
+});
+
+test.each([
+  ['is refused', 'refused', []],
+  ['rolls its batch back', 'breaks', [['good'], ['breaks'], ['better']]],
+])('one that %s fails alone; the others of its batch are handled', async (_, bad, oneByOne) => {
+  const { queue, given, letAllGo } = held();
+  const results = Promise.allSettled(['first', 'good', bad, 'better'].map((text) => queue.add(from('olga', text))));
+  await letAllGo();
+  expect((await results).map(({ status }) => status)).toEqual(['fulfilled', 'fulfilled', 'rejected', 'fulfilled']);
+  expect(given.slice(2)).toEqual(oneByOne);
+});
+
+test('two callers never share a batch, nor one in two roles, and neither waits for the other', async () => {
+  const { queue, given, letAllGo } = held();
+  const entries = [from('olga', 'a0'), from('olga', 'a1'), from('otto', 'b0'), from('olga', 'c0', ['dpo']), from('olga', 'a2')];
+  const answers = Promise.all(entries.map((entry) => queue.add(entry)));
+  expect(given).toEqual([['a0'], ['b0'], ['c0']]);
+  await letAllGo();
+  await answers;
+  expect(given.slice(3)).toEqual([['a1', 'a2']]);
+});
