@@ -24,6 +24,7 @@ export const CONSTRAINT_PROBLEMS: Readonly<Record<string, ConstraintProblem>> = 
     status: 409,
     detail: 'The data of this person are erased: nothing more is written about them.',
   },
+  erasure_of_closed: { slug: 'not-closed', status: 409, detail: 'A person is erased when the case is closed.' },
   emergency_access_few: {
     slug: 'too-many-emergencies',
     status: 409,

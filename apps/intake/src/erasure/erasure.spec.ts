@@ -1,6 +1,6 @@
 import { createDecipheriv } from 'node:crypto';
 import type { DemoUserName } from '@safeguard/identity';
-import { baselineEvidence, dumpOf } from '@safeguard/testing';
+import { baselineEvidence, dumpOf, until } from '@safeguard/testing';
 import pg from 'pg';
 import { ActingIntake } from '../../test/acting-intake.js';
 import { act, becomes, dayFromNow, OLGA, revise, SARA } from '../../test/case-file.js';
@@ -341,6 +341,35 @@ test('an open case is not erased, nor by anybody but the data protection officer
   expect((await ask('sara.senior')).status).toBe(403);
   const refused = await ask(DPO);
   expect([refused.status, refused.body.type]).toEqual([409, '/problems/not-closed']);
+});
+
+test.each([
+  [
+    'a request',
+    0,
+    async (file: CaseFile) => (await intake.post(DPO, `/api/returns/${file.caseRef}/erasure`, { reasons: REASONS })).body.type,
+    '/problems/not-closed',
+  ],
+  ['the end of its time', 367, () => erasures.planRetention(), 0],
+])('a case that is opened again while %s is about to erase it keeps its people', async (_, days, erase, answer) => {
+  const file = await registered();
+  const closing = { reason: 'duplicate', explanation: 'Thought to be registered twice by the other office.' };
+  const { actId } = (await intake.act('sara.senior', file, 'closing', closing)).body;
+  await eraseDue();
+  await intake.clock.advance({ days });
+  const WAITING = `SELECT FROM pg_stat_activity WHERE datname = current_database() AND wait_event_type = 'Lock'`;
+  const untilWaiting = (count: number) => until(async () => (await intake.outside.query(WAITING)).rowCount === count);
+  await intake.acts.query('BEGIN');
+  await intake.acts.query('SELECT FROM planned_return WHERE return_id = $1 FOR UPDATE', [file.returnId]);
+  const back = { actId, reason: 'wrong-case', explanation: 'It was the other case that should be closed.' };
+  const reopening = intake.act('sara.senior', file, 'retraction', back, {});
+  await untilWaiting(1);
+  const erasing = erase(file);
+  await untilWaiting(2);
+  await intake.acts.query('COMMIT');
+  expect([(await reopening).status, await erasing]).toEqual([200, answer]);
+  await eraseDue();
+  expect(await intake.count('person_identity', file)).toBe(1);
 });
 
 test('the rules run by themselves: disclosures go at closing, the file a year later, unless a claim runs', async () => {

@@ -113,6 +113,7 @@ import { ErasedAgain1769500000200 } from './1769500000200-erased-again.js';
 import { IndexFromIdentities1769500000300 } from './1769500000300-index-from-identities.js';
 import { OwnTurnFirst1769500000400 } from './1769500000400-own-turn-first.js';
 import { InvitedPlannedOnce1769600000100 } from './1769600000100-invited-planned-once.js';
+import { ErasedOnlyWhenClosed1769600000200 } from './1769600000200-erased-only-when-closed.js';
 
 /** Intake's schema, oldest first. */
 
@@ -229,6 +230,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   IndexFromIdentities1769500000300,
   OwnTurnFirst1769500000400,
   InvitedPlannedOnce1769600000100,
+  ErasedOnlyWhenClosed1769600000200,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),
