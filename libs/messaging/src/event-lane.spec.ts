@@ -59,13 +59,13 @@ test('a handler gets what arrived while it was busy, one type at a time, never m
     if (batches.length <= 2) await gate;
   };
   await probe.sendEvent(submitted());
-  await until(() => batches.length === 1);
-  const later = Array.from({ length: 301 }, () => submitted());
+  await probe.sendEvent(submitted());
+  await until(() => batches.length === 2); // two at a time
+  const later = Array.from({ length: 300 }, () => submitted());
   await Promise.all(later.map((message) => probe.sendEvent(message)));
   // Prefetch: two batches are in hand at most, and the rest stays with the broker, for whatever replica is free.
   await until(async () => (await probe.depth('country-risk.events')) === 302 - 2 * 128, 10_000, 'the rest to be left in the queue');
-  await until(() => batches.length === 2);
-  expect(batches.map(({ length }) => length)).toEqual([1, 128]); // only a full one beside the first, and no third while two run
+  expect(batches).toHaveLength(2); // bounded: no third while two run
   open();
   await until(() => batches.flat().length === 302);
   expect(Math.max(...batches.map((batch) => batch.length))).toBeLessThanOrEqual(128);

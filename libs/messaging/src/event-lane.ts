@@ -49,8 +49,7 @@ export class EventLane {
   private session: Session | undefined;
   private consumerTag: string | undefined;
   private arrivals = 0;
-  /** The group of each batch that runs. */
-  private readonly running: string[] = [];
+  private running = 0;
   private idle: (() => void) | undefined;
 
   constructor(
@@ -92,7 +91,7 @@ export class EventLane {
   async drain(channel: Channel | undefined, graceMs: number): Promise<boolean> {
     const cancelled = this.consumerTag === undefined ? undefined : channel?.cancel(this.consumerTag);
     await cancelled?.catch(() => undefined);
-    if (this.running.length > 0 || this.waiting.size > 0) {
+    if (this.running > 0 || this.waiting.size > 0) {
       const ended = new Promise<void>((resolve) => {
         this.idle = resolve;
       });
@@ -101,7 +100,7 @@ export class EventLane {
       enough.abort();
     }
     this.stop.abort();
-    return this.running.length === 0;
+    return this.running === 0;
   }
 
   private arrived(session: Session, message: ConsumeMessage): void {
@@ -116,42 +115,36 @@ export class EventLane {
   }
 
   private pump(): void {
-    while (this.running.length < this.messaging.tuning.parallelBatches) {
-      const next = this.nextBatch();
-      if (next === undefined) break;
-      const [group, batch] = next;
-      this.running.push(group);
+    while (this.running < this.messaging.tuning.parallelBatches) {
+      const batch = this.nextBatch();
+      if (batch === undefined) break;
+      this.running += 1;
       this.run(batch)
         .catch((error: unknown) => {
           // Nothing here may throw; if it does, a new channel gets every message again.
           this.logger.error({ queue: this.queue, err: error }, 'a batch was neither handled nor moved');
         })
         .finally(() => {
-          this.running.splice(this.running.indexOf(group), 1);
+          this.running -= 1;
           this.pump();
         });
     }
-    if (this.running.length === 0 && this.waiting.size === 0) this.idle?.();
+    if (this.running === 0 && this.waiting.size === 0) this.idle?.();
   }
 
-  /**
-   * Up to a batch of the type that has waited longest. Beside one of its own type only a full batch begins: two small ones cost
-   * twice what one does, and leave no place for news of another kind.
-   */
-  private nextBatch(): [group: string, batch: Delivery[]] | undefined {
-    const { batchSize } = this.messaging.tuning;
+  /** Up to a batch of the type that has waited longest. */
+  private nextBatch(): Delivery[] | undefined {
     if (this.stop.signal.aborted) return undefined;
     const arrivalOf = (entry: [string, Delivery[]]): number => entry[1][0]?.arrival ?? 0;
     let oldest: [string, Delivery[]] | undefined;
     for (const entry of this.waiting) {
-      if (this.running.includes(entry[0]) && entry[1].length < batchSize) continue;
       if (oldest === undefined || arrivalOf(entry) < arrivalOf(oldest)) oldest = entry;
     }
     if (oldest === undefined) return undefined;
     const [group, queue] = oldest;
-    const batch = queue.splice(0, batchSize);
+    const batch = queue.splice(0, this.messaging.tuning.batchSize);
     if (queue.length === 0) this.waiting.delete(group);
-    return [group, batch];
+    return batch;
   }
 
   private async run(batch: readonly Delivery[]): Promise<void> {
