@@ -1,3 +1,5 @@
+import { totalmem } from 'node:os';
+
 // One configuration for unit, integration, end-to-end and fault tests; `npm test` picks by path.
 export default {
   testEnvironment: '<rootDir>/deploy/local/jest-environment.mjs',
@@ -11,7 +13,7 @@ export default {
   globalTeardown: '<rootDir>/deploy/local/jest-global-teardown.mjs',
   maxWorkers: 3, // on two cores: they often wait for database and broker
   // What a file leaves in memory stays with the worker: it is renewed before three of them fill a small machine.
-  workerIdleMemoryLimit: '800MB',
+  workerIdleMemoryLimit: Math.round(Math.min(Math.max(800e6, totalmem() / 12), 2e9)),
   // Patience, not a demand on speed: a busy machine must not fail what is right.
   testTimeout: 180_000,
 };

@@ -28,6 +28,9 @@ const CHECKS = [
 const PUBLISHERS_FILES = join(REPOSITORY, '../shared/data');
 const NO_FILES = 'there are no files of publishers in ../shared/data: what reads them was tested on invented rows, or not at all';
 
+/** Most code of checks and tests runs too seldom to repay being optimised, and leaves much short-lived garbage. Workers inherit these. */
+const FOR_SHORT_RUNS = ['--interrupt-budget=1000000', '--max-semi-space-size=64'];
+
 const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'];
 let stopped = false;
 
@@ -36,7 +39,7 @@ const seconds = (since) => `${((Date.now() - since) / 1000).toFixed(1)} s`;
 async function check([title, program, args]) {
   const began = Date.now();
   try {
-    await runToEnd(process.execPath, [program, ...args], { cwd: REPOSITORY, env: { ...process.env, FORCE_COLOR: '0' } });
+    await runToEnd(process.execPath, [...FOR_SHORT_RUNS, program, ...args], { cwd: REPOSITORY, env: { ...process.env, FORCE_COLOR: '0' } });
     say(`${paint(32, '✓')} ${title} ${paint(2, seconds(began))}`);
     return true;
   } catch (error) {
@@ -76,16 +79,20 @@ async function jest(args) {
   const folder = mkdtempSync(join(tmpdir(), 'safeguard-report-'));
   const outputFile = join(folder, 'jest.json');
   try {
-    const child = spawn(process.execPath, [bin('jest/bin/jest.js'), '--ci', '--json', `--outputFile=${outputFile}`, ...args], {
-      cwd: REPOSITORY,
-      // Jest prints its report to stdout with --json although it is in the file: only its progress (stderr) is for people.
-      stdio: ['ignore', 'ignore', 'inherit'],
-      env: {
-        ...process.env,
-        NODE_ENV: 'test',
-        TZ: 'UTC',
+    const child = spawn(
+      process.execPath,
+      [...FOR_SHORT_RUNS, bin('jest/bin/jest.js'), '--ci', '--json', `--outputFile=${outputFile}`, ...args],
+      {
+        cwd: REPOSITORY,
+        // Jest prints its report to stdout with --json although it is in the file: only its progress (stderr) is for people.
+        stdio: ['ignore', 'ignore', 'inherit'],
+        env: {
+          ...process.env,
+          NODE_ENV: 'test',
+          TZ: 'UTC',
+        },
       },
-    });
+    );
     const passOn = (signal) => child.kill(signal); // it stops its servers
     for (const signal of SIGNALS) process.on(signal, passOn);
     await ended(child);

@@ -55,6 +55,7 @@ export class Mesh {
   private readonly apps = new Map<Service, NestFastifyApplication>();
   private readonly closers: (() => Promise<unknown>)[] = [];
   private readonly databases = new Map<DatabaseService, TestDatabase>();
+  private readonly outside = new Map<DatabaseService, pg.Pool>();
   private readonly tokens = new Map<string, { readonly token: string; readonly at: number }>();
   private environment: Record<string, string> = {};
   private issuer!: TestIssuer;
@@ -126,10 +127,9 @@ export class Mesh {
       GATEWAY_PUBLIC_URL: 'http://127.0.0.1:8080',
       GATEWAY_ORGANISATION_NAMES: JSON.stringify({ 'authority-north': 'Return Authority North' }),
       COUNTRY_RISK_DEMONSTRATION: 'true',
-      COUNTRY_RISK_SWEEP_MS: '100',
       REINTEGRATION_PARTNER_DEMONSTRATION: 'true',
       REINTEGRATION_PARTNER_DEMONSTRATION_PLACES: '5000',
-      REINTEGRATION_PARTNER_DUE_POLL_MS: '200',
+      REINTEGRATION_PARTNER_DUE_POLL_MS: '1000',
       NOTIFICATION_KEYS: randomBytes(32).toString('hex'),
       NOTIFICATION_SMTP_URL: this.mail.url,
       NOTIFICATION_MAIL_FROM: 'alerts@safeguard.invalid',
@@ -212,6 +212,7 @@ export class Mesh {
   async stop(): Promise<void> {
     for (const service of ['gateway', 'intake', 'country-risk', 'reintegration-partner', 'notification'] as const)
       await this.stopService(service);
+    for (const pool of this.outside.values()) await pool.end();
     for (const close of this.closers.reverse()) await close();
   }
 
@@ -223,13 +224,11 @@ export class Mesh {
 
   /** Rows as the superuser sees them: for what a test asserts, never for what it does. */
   async rows<T extends pg.QueryResultRow>(service: DatabaseService, sql: string, values: unknown[] = []): Promise<T[]> {
-    const client = new pg.Client({ connectionString: this.database(service).superUrl });
-    await client.connect();
-    try {
-      return (await client.query<T>(sql, values)).rows;
-    } finally {
-      await client.end();
-    }
+    // A connection that ends while nobody uses it is opened anew.
+    const pool =
+      this.outside.get(service) ?? new pg.Pool({ connectionString: this.database(service).superUrl }).on('error', () => undefined);
+    this.outside.set(service, pool);
+    return (await pool.query<T>(sql, values)).rows;
   }
 
   /** Moves the clock of every service and of the database's guard. */
