@@ -35,6 +35,7 @@ test('records of a register go in, are reviewed, asked for, and refused or appro
 
   // Each has one review and one request for support, and none can be approved: next to nothing is known of anybody.
   await until(async () => ((await count("planned_return WHERE state = 'under-review'")) === 0 ? 'all' : undefined), 120_000);
+  await until(async () => (await count('support_request')) >= ROWS); // a review blocks without waiting for it
   expect(await count('risk_review')).toBe(ROWS);
   expect(await count('support_request')).toBe(ROWS);
   expect(await count("planned_return WHERE state = 'blocked'")).toBe(ROWS);

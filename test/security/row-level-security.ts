@@ -149,7 +149,7 @@ function strangersTo(service: DatabaseService, role: string): readonly Stranger[
 }
 
 async function trespassesOf(service: DatabaseService, role: string, tables: readonly Table[]): Promise<string[]> {
-  const client = new pg.Client({ connectionString: mesh.database(service).url(role) });
+  const client = new pg.Client({ connectionString: mesh.database(service).url(role), options: '-c jit=off' });
   await client.connect();
   const found: string[] = [];
   try {

@@ -58,7 +58,8 @@ export class Connections {
     context: { organisation?: string; user?: string; roles?: string } = {},
   ): Promise<pg.Client> {
     const { superUrl, ownerUrl } = this.database;
-    const client = new pg.Client({ connectionString: role === 'super' ? superUrl : role === 'owner' ? ownerUrl : this.database.url(role) });
+    const connectionString = role === 'super' ? superUrl : role === 'owner' ? ownerUrl : this.database.url(role);
+    const client = new pg.Client({ connectionString, options: '-c jit=off' }); // as services do: the guard would be compiled for a second
     client.on('error', () => undefined);
     await client.connect();
     await client.query(

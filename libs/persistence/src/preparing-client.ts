@@ -1,30 +1,31 @@
 import { Client } from 'pg';
 import type { QueryConfig } from 'pg';
 
-/** Texts are constants of the code; should one ever be built per call, it must not fill the memory of every connection. */
+/** Texts are constants of the code; should one ever be built per call, it must not fill the memory of a connection. */
 const MOST_STATEMENTS = 500;
-const names = new Map<string, string>();
-
-function nameOf(text: string): string | undefined {
-  const known = names.get(text);
-  if (known !== undefined || names.size >= MOST_STATEMENTS) return known;
-  const name = `statement_${String(names.size + 1)}`;
-  names.set(text, name);
-  return name;
-}
 
 /**
  * A connection that prepares every statement with parameters once and then only executes it. Reading and planning a set-wise
  * statement of a dozen parts took the database longer than running it.
  */
 export class PreparingClient extends Client {
+  private readonly names = new Map<string, string>();
+
   override query(...args: unknown[]): never {
     const [text, values, ...rest] = args;
     if (typeof text === 'string' && Array.isArray(values) && values.length > 0) {
-      const name = nameOf(text);
+      const name = this.nameOf(text);
       if (name !== undefined) return this.passed({ name, text, values } satisfies QueryConfig, ...rest);
     }
     return this.passed(...args);
+  }
+
+  private nameOf(text: string): string | undefined {
+    const known = this.names.get(text);
+    if (known !== undefined || this.names.size >= MOST_STATEMENTS) return known;
+    const name = `statement_${String(this.names.size + 1)}`;
+    this.names.set(text, name);
+    return name;
   }
 
   /** The overloads of `query` differ only in what they take. */
