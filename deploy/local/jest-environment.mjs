@@ -1,3 +1,16 @@
+import { AsyncLocalStorage } from 'node:async_hooks';
+
+/**
+ * Node 20 hands every storage that was ever used on to every new promise, and the runner of each file brings one of its own: the
+ * later files of a worker took three times as long as alone. A storage that is disabled enables itself when it is used again.
+ */
+const storages = new Set();
+const { run } = AsyncLocalStorage.prototype;
+AsyncLocalStorage.prototype.run = function (...args) {
+  storages.add(this);
+  return run.apply(this, args);
+};
+
 /** The worker's own global scope, given back as it was. */
 export default class NativeEnvironment {
   global = globalThis;
@@ -7,6 +20,8 @@ export default class NativeEnvironment {
   async teardown() {
     globalThis.console = this.#console;
     process.exit = this.#exit;
+    for (const storage of storages) storage.disable();
+    storages.clear();
   }
   exportConditions() {
     return ['node', 'node-addons'];
