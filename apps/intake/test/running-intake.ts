@@ -91,9 +91,10 @@ export class RunningIntake {
   /** Keeps a copy of every outbox row, which is deleted as soon as the broker has it. */
   async listen(): Promise<void> {
     await this.outside.query(`
-      CREATE TABLE said (nr bigint GENERATED ALWAYS AS IDENTITY, type text, body jsonb);
+      CREATE TABLE said (nr bigint GENERATED ALWAYS AS IDENTITY, type text, body jsonb, traceparent text);
       CREATE FUNCTION keep_said() RETURNS trigger LANGUAGE plpgsql SECURITY DEFINER AS $$
-      BEGIN INSERT INTO public.said (type, body) VALUES (NEW.routing_key, convert_from(NEW.body, 'UTF8')::jsonb); RETURN NULL; END $$;
+      BEGIN INSERT INTO public.said (type, body, traceparent)
+        VALUES (NEW.routing_key, convert_from(NEW.body, 'UTF8')::jsonb, NEW.headers ->> 'traceparent'); RETURN NULL; END $$;
       CREATE TRIGGER keep_said AFTER INSERT ON outbox FOR EACH ROW EXECUTE FUNCTION keep_said();`);
   }
 

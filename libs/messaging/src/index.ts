@@ -1,3 +1,4 @@
+export { runWithCauses } from './cause.js';
 export { DeadLetterAlerts1768100000101 } from './dead-letter-alerts.migration.js';
 export { DeadLetterAlerts } from './dead-letter-alerts.service.js';
 export { declareTopology } from './declare-topology.js';

@@ -1,3 +1,4 @@
+import { currentTrace, runInTrace, traceFrom } from '@safeguard/platform';
 import type { AccessContext } from './access-context.js';
 import { Batches } from './batches.js';
 
@@ -55,4 +56,16 @@ test('two callers never share a batch, nor one in two roles, and neither waits f
   await letAllGo();
   await answers;
   expect(given.slice(3)).toEqual([['a1', 'a2']]);
+});
+
+test('a batch runs in the trace of its own requests, also where it had to wait for those of others', async () => {
+  const queue = new Batches<Entry, string | undefined>(async (entries) => {
+    await nextTurn();
+    return entries.map(() => ({ value: currentTrace()?.client }));
+  });
+  const clients = Array.from({ length: 20 }, (_, index) => `198.51.${String(index % 10)}.0/24`);
+  const seen = clients.map((client, index) =>
+    runInTrace({ ...traceFrom(undefined), client }, () => queue.add(from(`user ${String(index % 5)}`, 'text'))),
+  );
+  expect(await Promise.all(seen)).toEqual(clients);
 });

@@ -1,10 +1,15 @@
+import { currentTrace, runInTrace, traceFrom } from '@safeguard/platform';
+import type { Trace } from '@safeguard/platform';
 import type { AccessContext } from './access-context.js';
 
 /** What became of one entry of a batch. */
 export type Outcome<R> = { readonly value: R } | { readonly error: unknown };
 
+/** An entry with the trace of the request that brought it. */
+export type Traced<T> = T & { readonly trace: Trace };
+
 interface Waiting<T, R> {
-  readonly entry: T;
+  readonly entry: Traced<T>;
   readonly resolve: (value: R) => void;
   readonly reject: (error: unknown) => void;
 }
@@ -26,12 +31,16 @@ export class Batches<T extends { readonly caller: AccessContext }, R> {
   private readonly turns: string[] = [];
   private running = 0;
 
-  /** `handle` gets entries of one caller, since a transaction has one context, and answers in their order. */
-  constructor(private readonly handle: (entries: readonly T[]) => Promise<readonly Outcome<R>[]>) {}
+  /**
+   * `handle` answers in the order of its entries. They are of one caller, since a transaction has one context, and from one network,
+   * which the audit log takes from the trace it runs in: that of the first.
+   */
+  constructor(private readonly handle: (entries: readonly Traced<T>[]) => Promise<readonly Outcome<R>[]>) {}
 
-  add(entry: T): Promise<R> {
+  add(given: T): Promise<R> {
+    const entry = { ...given, trace: currentTrace() ?? traceFrom(undefined) };
+    const owner = JSON.stringify([entry.caller.userId, entry.caller.organisation, entry.caller.roles, entry.trace.client]);
     return new Promise((resolve, reject) => {
-      const owner = JSON.stringify([entry.caller.userId, entry.caller.organisation, entry.caller.roles]);
       const before = this.waiting.get(owner);
       if (before === undefined) {
         this.waiting.set(owner, [{ entry, resolve, reject }]);
@@ -53,15 +62,17 @@ export class Batches<T extends { readonly caller: AccessContext }, R> {
   }
 
   private async settle(batch: readonly Waiting<T, R>[]): Promise<void> {
+    const [first] = batch;
+    if (first === undefined) return;
     try {
-      const outcomes = await this.handle(batch.map(({ entry }) => entry));
+      const outcomes = await runInTrace(first.entry.trace, () => this.handle(batch.map(({ entry }) => entry)));
       for (const [index, each] of batch.entries()) {
         const outcome = outcomes[index] ?? { error: new Error('a batch forgot one of its entries') };
         if ('value' in outcome) each.resolve(outcome.value);
         else each.reject(outcome.error);
       }
     } catch (error) {
-      if (batch.length === 1) batch[0]?.reject(error);
+      if (batch.length === 1) first.reject(error);
       else for (const each of batch) await this.settle([each]);
     }
   }

@@ -3,6 +3,7 @@ import { FollowUpRecorded, messageOf } from '@safeguard/contracts';
 import { StalledLog } from '@safeguard/messaging';
 import type { DemoUserName } from '@safeguard/identity';
 import type { Tx } from '@safeguard/persistence';
+import { CLIENT_NETWORK_HEADER } from '@safeguard/platform';
 import { baselineEvidence, baselineFacts, baselineWindow, SIGNED } from '@safeguard/testing';
 import supertest from 'supertest';
 import { dayFromNow } from '../../test/case-file.js';
@@ -366,6 +367,30 @@ describe('registration', () => {
     expect(answers[7]!.body.type).toBe('/problems/reference-taken');
     const refs = (await intake.said('return.submitted')).map(({ body }) => body['caseRef']);
     expect(new Set(refs).size).toBe(39);
+  });
+
+  test('of many at once, each is on record with the network it came from, and its message goes on with its own trace', async () => {
+    const requests = Array.from({ length: 30 }, (_, index) => ({
+      client: `198.51.${String(index % 2)}.0/24`,
+      traceId: randomUUID().replaceAll('-', ''),
+    }));
+    const sent = await Promise.all(
+      requests.map(async ({ client, traceId }) => {
+        const from = { [CLIENT_NETWORK_HEADER]: client, traceparent: `00-${traceId}-b7ad6b7169203331-01` };
+        const { body } = await http
+          .post('/api/returns')
+          .set({ ...(await as('olga.officer')), ...from })
+          .send({});
+        return body.caseRef as string;
+      }),
+    );
+    const onRecord = await rows(
+      `SELECT a.detail ->> 'client' AS client, split_part(s.traceparent, '-', 2) AS "traceId"
+         FROM unnest($1::text[]) WITH ORDINALITY AS c (ref, place) JOIN audit_entry a ON a.subject = c.ref
+         JOIN said s ON s.type = 'return.submitted' AND s.body ->> 'caseRef' = c.ref ORDER BY c.place`,
+      [sent],
+    );
+    expect(onRecord).toEqual(requests);
   });
 
   test.each<[string, DemoUserName | undefined, number]>([

@@ -2,7 +2,7 @@ import { Injectable } from '@nestjs/common';
 import type { ReturnState } from '@safeguard/contracts';
 import { rolesFor } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
-import { Outbox } from '@safeguard/messaging';
+import { Outbox, runWithCauses } from '@safeguard/messaging';
 import { answerKey, Batches, recordAudit, rememberAnswers, Transactions } from '@safeguard/persistence';
 import type { AnswerKey, AuditEntry, Outcome, Tx } from '@safeguard/persistence';
 import { Clock, dayOf, FieldProblems, newId, NotYours, Problem } from '@safeguard/platform';
@@ -67,7 +67,12 @@ interface Entry {
 /** Registers planned returns: the one way in, for requests, drafts and rows of files. */
 @Injectable()
 export class RegistrationService {
-  private readonly batches = new Batches<Entry, RegistrationAnswer>((entries) => this.commit(entries));
+  private readonly batches = new Batches<Entry, RegistrationAnswer>((entries) =>
+    runWithCauses(
+      entries.map(({ registration, trace }) => ({ subject: registration.answer.caseRef, trace })),
+      () => this.commit(entries),
+    ),
+  );
 
   constructor(
     private readonly transactions: Transactions,

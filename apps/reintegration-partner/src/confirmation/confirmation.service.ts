@@ -1,8 +1,9 @@
 import { Injectable } from '@nestjs/common';
 import type { ServiceCode } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
+import { runWithCauses } from '@safeguard/messaging';
 import { afterCommit, answerKey, asSystem, Batches, recordAudit, rememberAnswers, Transactions } from '@safeguard/persistence';
-import type { AnswerKey, Outcome, Tx } from '@safeguard/persistence';
+import type { AnswerKey, Outcome, Traced, Tx } from '@safeguard/persistence';
 import { Clock, dayOf, newId, NotYours, Problem } from '@safeguard/platform';
 import { addDays } from '../calendar/days.js';
 import { CatalogueService } from '../catalogue/catalogue.service.js';
@@ -28,13 +29,15 @@ import type { CapacityOnRecord } from './reserve.js';
 import { takeAnswer } from './take-answer.js';
 import type { AnswerTerms, Desk } from './take-answer.js';
 
-interface Entry {
+interface Yes {
   readonly caller: Caller;
   readonly requestId: string;
   readonly dto: ConfirmationDto;
   readonly channel: string;
   readonly key: AnswerKey | undefined;
 }
+
+type Entry = Traced<Yes>;
 
 /** An answer that was taken, with what it writes. */
 interface Accepted {
@@ -53,7 +56,7 @@ interface Accepted {
  */
 @Injectable()
 export class ConfirmationService {
-  private readonly batches = new Batches<Entry, ConfirmationView>((entries) => this.handle(entries));
+  private readonly batches = new Batches<Yes, ConfirmationView>((entries) => this.handle(entries));
 
   constructor(
     private readonly transactions: Transactions,
@@ -84,7 +87,8 @@ export class ConfirmationService {
       const { cases, found, capacities } = await asSystem(tx, () => this.gather(tx, entries));
       const outcomes = found.map((each) => ('error' in each ? each : this.take(each, capacities, at)));
       const accepted = outcomes.filter((outcome): outcome is Accepted => 'write' in outcome);
-      if (accepted.length > 0) await this.write(tx, accepted, cases, at);
+      const causes = accepted.map(({ write, entry }) => ({ subject: write.caseRef, trace: entry.trace }));
+      if (accepted.length > 0) await runWithCauses(causes, () => this.write(tx, accepted, cases, at));
       return outcomes.map((outcome) => ('write' in outcome ? { value: outcome.view } : outcome));
     });
   }
