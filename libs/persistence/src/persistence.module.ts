@@ -54,6 +54,9 @@ export class PersistenceModule {
             idle_in_transaction_session_timeout: MAX_STATEMENT_MS,
             connectionTimeoutMillis: 10_000,
             min: KEPT_WARM,
+            // A firewall forgets what is silent for long, and tells neither side.
+            keepAlive: true,
+            keepAliveInitialDelayMillis: 60_000,
           },
         }),
       ],
