@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import { testDatabase } from '@safeguard/testing';
+import { testDatabase, until } from '@safeguard/testing';
 import type { TestDatabase } from '@safeguard/testing';
 import type pg from 'pg';
 import {
@@ -444,6 +444,7 @@ describe('G-14 a family', () => {
     await told(child);
     await boarding();
     await recheck(child);
+    await travels(mother.file);
     const other = await connections.open('intake_acts');
     await acts.query('BEGIN');
     await depart(mother.file, mother.approvalId);
@@ -460,6 +461,8 @@ describe('G-14 a family', () => {
         () => 'departed',
         (error: unknown) => String(error),
       );
+    const WAITING = `SELECT FROM pg_stat_activity WHERE datname = current_database() AND wait_event_type = 'Lock'`;
+    await until(async () => (await outside.query(WAITING)).rowCount === 1);
     await acts.query('COMMIT');
     await expect(second).resolves.toBe('departed');
     expect(await stateOf(mother.file)).toBe('departed');
