@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { SEPARATIONS } from '@safeguard/identity';
-import { testDatabase } from '@safeguard/testing';
+import { testDatabase, untilWaitingForLock } from '@safeguard/testing';
 import type { TestDatabase } from '@safeguard/testing';
 import type pg from 'pg';
 import {
@@ -1184,7 +1184,7 @@ describe('under concurrency', () => {
       () => 'approved',
       (error: unknown) => String(error),
     );
-    await waitsForLock();
+    await untilWaitingForLock(outside);
     await other.query('COMMIT');
     await expect(approval).resolves.toMatch(/not cleared|current revision/);
     expect(await seen(file)).toMatchObject(NOTHING);
@@ -1197,7 +1197,7 @@ describe('under concurrency', () => {
     await insertApproval(acts, file, await sign(acts, file, OLGA));
     await acts.query(`UPDATE planned_return SET state = 'approved' WHERE return_id = $1`, [file.returnId]);
     const opening = inTransaction(other, () => open(other, file));
-    await waitsForLock();
+    await untilWaitingForLock(outside);
     await acts.query('COMMIT');
     await opening;
     expect(await seen(file)).toMatchObject({ state: 'suspended', standing: 0 });
@@ -1213,16 +1213,6 @@ describe('under concurrency', () => {
       }
     },
   );
-
-  async function waitsForLock(): Promise<void> {
-    for (let round = 0; round < 500; round += 1) {
-      const { rows } = await outside.query<{ waiting: number }>(
-        `SELECT count(*)::int AS waiting FROM pg_stat_activity WHERE datname = current_database() AND wait_event_type = 'Lock'`,
-      );
-      if (rows[0]!.waiting > 0) return;
-    }
-    throw new Error('nobody waits for a lock');
-  }
 });
 
 /** Returns of the client's authority to a country are suspended by its own senior officer. */

@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import { testDatabase, until } from '@safeguard/testing';
+import { testDatabase, untilWaitingForLock } from '@safeguard/testing';
 import type { TestDatabase } from '@safeguard/testing';
 import type pg from 'pg';
 import {
@@ -461,8 +461,7 @@ describe('G-14 a family', () => {
         () => 'departed',
         (error: unknown) => String(error),
       );
-    const WAITING = `SELECT FROM pg_stat_activity WHERE datname = current_database() AND wait_event_type = 'Lock'`;
-    await until(async () => (await outside.query(WAITING)).rowCount === 1);
+    await untilWaitingForLock(outside);
     await acts.query('COMMIT');
     await expect(second).resolves.toBe('departed');
     expect(await stateOf(mother.file)).toBe('departed');

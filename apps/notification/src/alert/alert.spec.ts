@@ -1,7 +1,7 @@
 import { AlertAcknowledged, AlertEscalated, AlertRaised, messageOf, ReturnInvited } from '@safeguard/contracts';
 import { SYSTEM, Transactions } from '@safeguard/persistence';
 import { newId } from '@safeguard/platform';
-import { until } from '@safeguard/testing';
+import { untilWaitingForLock } from '@safeguard/testing';
 import { attention, cleared, NotificationHarness } from '../../test/harness.js';
 import { AlertService } from './alert.service.js';
 
@@ -281,8 +281,7 @@ test('for whoever comes alerts are locked in the order of their keys, as for eve
   await other.query(`BEGIN; SELECT FROM alert WHERE dedupe_key = 'AL-04:a' FOR UPDATE`);
   const invited = [{ role: 'guardian', account: service.markOf('greta') }];
   await service.probe.sendEvent(messageOf(ReturnInvited, { caseRef, invited, at: '2027-03-01T11:00:00.000Z' }));
-  const waits = `SELECT FROM pg_stat_activity WHERE datname = current_database() AND wait_event_type = 'Lock'`;
-  await until(async () => (await service.rows(waits)).length > 0, 10_000, 'the newcomer who waits');
+  await untilWaitingForLock(service.db);
   const isFree = await other.query(`SELECT FROM alert WHERE dedupe_key = 'AL-04:b' FOR UPDATE NOWAIT`).then(
     () => true,
     () => false,

@@ -1,5 +1,5 @@
 import { AlertAcknowledged, AlertRaised, messageOf, ReturnInvited } from '@safeguard/contracts';
-import { until } from '@safeguard/testing';
+import { until, untilWaitingForLock } from '@safeguard/testing';
 import { attention, cleared, NotificationHarness } from '../../test/harness.js';
 
 let service: NotificationHarness;
@@ -123,8 +123,7 @@ test('an alert that comes while the last of its storm is closed is not hidden wi
   const raising = await service.db.connect();
   await raising.query('BEGIN; SELECT FROM alert WHERE is_group FOR UPDATE');
   const closing = service.probe.sendEvent(cleared(last?.dedupeKey ?? ''));
-  const waits = `SELECT FROM pg_stat_activity WHERE datname = current_database() AND wait_event_type = 'Lock'`;
-  await until(async () => ((await service.rows(waits)).length > 0 ? true : undefined), 10_000, 'the closing that waits');
+  await untilWaitingForLock(service.db);
   await raising.query(`INSERT INTO alert (alert_id, dedupe_key, code, severity, reasons, audience, raised_at, storm_key, group_id)
     SELECT gen_random_uuid(), 'news', code, severity, '{}', audience, raised_at, storm_key, alert_id FROM alert WHERE is_group`);
   await raising.query('COMMIT');

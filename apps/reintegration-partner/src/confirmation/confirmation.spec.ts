@@ -18,7 +18,7 @@ import {
 } from '@safeguard/contracts';
 import { RabbitMqClient } from '@safeguard/messaging';
 import { newId } from '@safeguard/platform';
-import { until } from '@safeguard/testing';
+import { until, untilWaitingForLock } from '@safeguard/testing';
 import pg from 'pg';
 import type { QueryRunner } from 'typeorm';
 import { COORDINATOR, EIGHT, facts, OPERATOR, OTHER, PartnerHarness, person, TODAY } from '../../test/harness.js';
@@ -112,6 +112,24 @@ test('200 answers at once against 50 places: exactly 50 are taken, the others le
   await service.settled();
 });
 
+test('of many answers at once, each is passed on with the trace of its own request', async () => {
+  await service.partner('ngo-harbour');
+  const cases = Array.from({ length: 12 }, () => facts());
+  const requests = await Promise.all(cases.map(async (each) => ({ caseRef: each.caseRef, ...(await service.requested(each)) })));
+  const traceOf = (caseRef: string): string => caseRef.replaceAll('-', '');
+  const passedOn = await service.probe.tap('safeguard.events', SupportConfirmed.type);
+  await Promise.all(
+    requests.map(({ requestId, caseRef }) =>
+      service.confirm(COORDINATOR, requestId, {}, { traceparent: `00-${traceOf(caseRef)}-b7ad6b7169203331-01` }),
+    ),
+  );
+  await until(() => passedOn.length === requests.length);
+  for (const { content, properties } of passedOn) {
+    const { caseRef } = JSON.parse(content.toString()) as SupportConfirmed;
+    expect(properties.headers?.['traceparent']).toContain(traceOf(caseRef));
+  }
+});
+
 test('an answer waits for no answer of somebody else', async () => {
   await service.partner('ngo-harbour');
   await service.partner('ngo-lighthouse');
@@ -122,8 +140,7 @@ test('an answer waits for no answer of somebody else', async () => {
     await elsewhere.query('BEGIN');
     await elsewhere.query('SELECT FROM support_case WHERE support_request_id = $1 FOR UPDATE', [one.requestId]);
     answers.push(service.confirm(COORDINATOR, one.requestId));
-    const waiting = `SELECT FROM pg_stat_activity WHERE datname = current_database() AND wait_event_type = 'Lock'`;
-    await until(async () => (await service.rows(waiting)).length > 0, 10_000);
+    await untilWaitingForLock(service.db);
     answers.push(service.confirm(OTHER, two.requestId));
     await until(async () => (await service.rows('SELECT FROM confirmation')).length === 1, 10_000);
   } finally {
