@@ -1,6 +1,6 @@
 import { createDecipheriv } from 'node:crypto';
 import type { DemoUserName } from '@safeguard/identity';
-import { baselineEvidence, dumpOf, until } from '@safeguard/testing';
+import { baselineEvidence, dumpOf, untilWaitingForLock } from '@safeguard/testing';
 import pg from 'pg';
 import { ActingIntake } from '../../test/acting-intake.js';
 import { act, becomes, dayFromNow, OLGA, revise, SARA } from '../../test/case-file.js';
@@ -357,17 +357,41 @@ test.each([
   const { actId } = (await intake.act('sara.senior', file, 'closing', closing)).body;
   await eraseDue();
   await intake.clock.advance({ days });
-  const WAITING = `SELECT FROM pg_stat_activity WHERE datname = current_database() AND wait_event_type = 'Lock'`;
-  const untilWaiting = (count: number) => until(async () => (await intake.outside.query(WAITING)).rowCount === count);
   await intake.acts.query('BEGIN');
   await intake.acts.query('SELECT FROM planned_return WHERE return_id = $1 FOR UPDATE', [file.returnId]);
   const back = { actId, reason: 'wrong-case', explanation: 'It was the other case that should be closed.' };
   const reopening = intake.act('sara.senior', file, 'retraction', back, {});
-  await untilWaiting(1);
+  await untilWaitingForLock(intake.outside, 1);
   const erasing = erase(file);
-  await untilWaiting(2);
+  await untilWaitingForLock(intake.outside, 2);
   await intake.acts.query('COMMIT');
   expect([(await reopening).status, await erasing]).toEqual([200, answer]);
+  await eraseDue();
+  expect(await intake.count('person_identity', file)).toBe(1);
+});
+
+test('a case that is opened and closed anew while the end of its time is planned has another year', async () => {
+  const file = await registered();
+  const closing = { reason: 'duplicate', explanation: 'Thought to be registered twice by the other office.' };
+  const { actId } = (await intake.act('sara.senior', file, 'closing', closing)).body;
+  await eraseDue();
+  await intake.clock.advance({ days: 367 });
+  // Holds the planning when it has begun to read and has locked nothing yet.
+  await intake.outside.query(`
+    CREATE FUNCTION pause() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN PERFORM pg_advisory_xact_lock(1); RETURN NULL; END';
+    CREATE TRIGGER pause BEFORE INSERT ON erasure EXECUTE FUNCTION pause();
+    SELECT pg_advisory_lock(1)`);
+  const planning = erasures.planRetention();
+  try {
+    await untilWaitingForLock(intake.outside);
+    const back = { actId, reason: 'wrong-case', explanation: 'It was closed for another reason.' };
+    expect((await intake.act('sara.senior', file, 'retraction', back, {})).status).toBe(200);
+    await closed(file);
+  } finally {
+    await intake.outside.query('SELECT pg_advisory_unlock(1)');
+    await planning;
+    await intake.outside.query('DROP FUNCTION pause CASCADE');
+  }
   await eraseDue();
   expect(await intake.count('person_identity', file)).toBe(1);
 });
