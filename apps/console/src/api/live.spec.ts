@@ -1,16 +1,73 @@
-import { isAbout } from './live.js';
+import { QueryClient, QueryObserver } from '@tanstack/react-query';
+import { catchUp, hear } from './live.js';
 
 const CASE = '018f0000-0000-7000-8000-000000000001';
 const OTHER = '018f0000-0000-7000-8000-000000000002';
+
+/** A screen that shows one query, whose answers come when the test gives them. */
+function screenOf(queryKey: readonly unknown[]) {
+  const queries = new QueryClient({ defaultOptions: { queries: { gcTime: Infinity } } });
+  const asked: ((answer: unknown) => void)[] = [];
+  const observer = new QueryObserver(queries, { queryKey, queryFn: () => new Promise((resolve) => asked.push(resolve)) });
+  observer.subscribe(() => undefined);
+  const turn = () => new Promise((resolve) => setTimeout(resolve));
+  return {
+    asked,
+    shown: () => observer.getCurrentResult().data,
+    changes: async (caseRef = CASE) => {
+      void hear(queries, { caseRef });
+      await turn();
+    },
+    listens: () => catchUp(queries),
+    answer: async (index: number, answer: unknown) => {
+      while (asked.length <= index) await turn();
+      asked[index]?.(answer);
+      await turn();
+    },
+  };
+}
 
 test.each([
   ['/api/returns', { query: { state: ['blocked'] } }, true],
   ['/api/returns/{caseRef}', { path: { caseRef: CASE } }, true],
   ['/api/returns/{caseRef}', { path: { caseRef: OTHER } }, false],
+  ['/api/returns/assignees', {}, false],
   ['/api/risk-reviews', { query: { caseRef: CASE } }, true],
   ['/api/risk-reviews', { query: { caseRef: OTHER } }, false],
   ['/api/risk-reviews/{reviewId}', { path: { reviewId: OTHER } }, false],
   ['/api/alerts', {}, false],
-])('a change of a case has %s of %j fetched anew: %s', (path, params, isFetched) => {
-  expect(isAbout({ caseRef: CASE }, { queryKey: ['get', path, { params }] })).toBe(isFetched);
+])('a change of a case has %s of %j fetched anew: %s', async (path, params, isFetched) => {
+  const screen = screenOf(['get', path, { params }]);
+  await screen.answer(0, 'as it was');
+  await screen.changes();
+  expect(screen.asked).toHaveLength(isFetched ? 2 : 1);
+});
+
+test('many changes ask for a list once at a time, every answer is shown, and the last was asked for after the last change', async () => {
+  const screen = screenOf(['get', '/api/returns', {}]);
+  await screen.answer(0, 'as it was');
+  for (let count = 0; count < 100; count += 1) await screen.changes();
+  expect(screen.asked).toHaveLength(2);
+  await screen.answer(1, 'after the first');
+  expect(screen.shown()).toBe('after the first');
+  await screen.answer(2, 'after all');
+  expect([screen.shown(), screen.asked.length]).toEqual(['after all', 3]);
+});
+
+test.each(['changes', 'listens'] as const)('a case that is on its way for the first time is fetched again: %s', async (meanwhile) => {
+  const screen = screenOf(['get', '/api/returns/{caseRef}', { params: { path: { caseRef: CASE } } }]);
+  await screen[meanwhile]();
+  await screen.answer(0, 'approved');
+  expect(screen.asked).toHaveLength(2);
+  await screen.answer(1, 'suspended');
+  expect(screen.shown()).toBe('suspended');
+});
+
+test('a search, which is on record, is repeated only for a case that it shows', async () => {
+  const screen = screenOf(['post', '/api/returns/search', { body: { q: 'Invented' } }]);
+  await screen.answer(0, { items: [{ caseRef: CASE }] });
+  await screen.changes(OTHER);
+  expect(screen.asked).toHaveLength(1);
+  await screen.changes(CASE);
+  expect(screen.asked).toHaveLength(2);
 });

@@ -2,6 +2,7 @@ import { useQueryClient } from '@tanstack/react-query';
 import type { Query, QueryClient } from '@tanstack/react-query';
 import { useEffect } from 'react';
 import { forgetAsked } from './asked.js';
+import { fetchAnew } from './fetch-anew.js';
 
 const REOPEN_MS = 10_000;
 
@@ -13,38 +14,55 @@ interface LiveEvent {
 
 type Named = Readonly<Record<string, unknown>>;
 
+/** Lists that no change of a case changes. */
+const UNMOVED = /^\/api\/returns\/(assignees|saved-filters)/;
+
+/** Each search is on record as a look at whom it found: it is not repeated in somebody's name for a case that it does not show. */
+const hasFound = (found: unknown, caseRef: string): boolean =>
+  (found as { items: readonly Named[] } | undefined)?.items.some((item) => item['caseRef'] === caseRef) ?? false;
+
 /** Queries have the method, the path and its parameters as their key; one for which a case is named concerns that case only. */
-export function isAbout(event: LiveEvent, { queryKey }: Pick<Query, 'queryKey'>): boolean {
+function isAbout(event: LiveEvent, { queryKey, state }: Pick<Query, 'queryKey' | 'state'>): boolean {
   const [, path, init] = queryKey as [string, string?, { params?: { path?: Named; query?: Named } }?];
-  if (path === undefined) return false;
+  if (path === undefined || UNMOVED.test(path)) return false;
   const named = { ...init?.params?.query, ...init?.params?.path };
   if (event.alertId !== undefined && path.startsWith('/api/alerts')) return named['id'] === undefined || named['id'] === event.alertId;
   if (typeof event.caseRef !== 'string' || path.startsWith('/api/alerts')) return false;
+  if (path === '/api/returns/search') return hasFound(state.data, event.caseRef);
   return named['caseRef'] === undefined ? /^\/api\/(returns|support-requests|follow-ups)/.test(path) : named['caseRef'] === event.caseRef;
 }
 
 /** Whether the person may be returned, and what stands in the way: fetched before the rest of the page, which would make it wait. */
 const isCase = ({ queryKey }: Query): boolean => queryKey[1] === '/api/returns/{caseRef}';
 
+/** Fetches anew what an event is about. */
+export async function hear(queries: QueryClient, event: LiveEvent): Promise<void> {
+  forgetAsked();
+  const about = queries.getQueryCache().findAll({ predicate: (query) => isAbout(event, query) });
+  const cases = about.filter(isCase);
+  for (const query of cases) void fetchAnew(queries, query);
+  await Promise.allSettled(cases.map(({ promise }) => promise));
+  for (const query of about) if (!isCase(query)) void fetchAnew(queries, query);
+}
+
+/** Whatever was asked before may have changed while nobody listened: on the first time too, when it was asked for ahead. */
+export function catchUp(queries: QueryClient): void {
+  forgetAsked();
+  const unanswered = queries.getQueryCache().findAll({ fetchStatus: 'fetching', predicate: ({ state }) => state.dataUpdatedAt === 0 });
+  for (const query of unanswered) void fetchAnew(queries, query);
+  // Without waiting for what is on its way, which may be lost with the stream.
+  void queries.invalidateQueries({ predicate: ({ state }) => state.dataUpdatedAt > 0 });
+}
+
 function open(queries: QueryClient): () => void {
   let again: ReturnType<typeof setTimeout> | undefined;
   let stream: EventSource | undefined;
   const connect = (): void => {
     stream = new EventSource('/api/alerts/stream');
-    const refetch = async (message: MessageEvent<string>): Promise<void> => {
-      const event = JSON.parse(message.data) as LiveEvent;
-      forgetAsked();
-      await queries.invalidateQueries({ predicate: (query) => isAbout(event, query) && isCase(query) });
-      await queries.invalidateQueries({ predicate: (query) => isAbout(event, query) && !isCase(query) });
-    };
     for (const kind of ['alert.raised', 'alert.acknowledged', 'alert.escalated', 'return.status-changed', 'return.updated']) {
-      stream.addEventListener(kind, (message: MessageEvent<string>) => void refetch(message));
+      stream.addEventListener(kind, ({ data }: MessageEvent<string>) => void hear(queries, JSON.parse(data) as LiveEvent));
     }
-    // Whatever was fetched before may have changed while nobody listened: on the first time too, when it was asked for ahead.
-    stream.addEventListener('resync', () => {
-      forgetAsked();
-      void queries.invalidateQueries({ predicate: ({ state }) => state.dataUpdatedAt > 0 });
-    });
+    stream.addEventListener('resync', () => catchUp(queries));
     // A browser comes back by itself, but not after an answer that was no stream.
     stream.addEventListener('error', () => {
       if (stream?.readyState === EventSource.CLOSED) again = setTimeout(connect, REOPEN_MS);
