@@ -46,8 +46,9 @@ export async function raiseAlerts(tx: Tx, rows: readonly AlertWrite[], quietSinc
        RETURNING alert_id, group_id),
      told AS (
        -- Of what was known already, the id is another: nobody is told again.
-       INSERT INTO alert_audience (tag, raised_at, alert_id, severity)
-       SELECT DISTINCT t.tag, r."raisedAt", r."alertId", r.severity FROM r JOIN raised ON raised.alert_id = r."alertId", unnest(r.tags) AS t (tag))
+       INSERT INTO alert_audience (tag, raised_at, alert_id, severity, is_in_group)
+       SELECT DISTINCT t.tag, r."raisedAt", r."alertId", r.severity, raised.group_id IS NOT NULL
+       FROM r JOIN raised ON raised.alert_id = r."alertId", unnest(r.tags) AS t (tag))
      SELECT alert_id AS "alertId", group_id AS "groupId" FROM raised`,
     [JSON.stringify(rows), quietSince],
   );
@@ -145,7 +146,7 @@ export const COLUMNS = `a.alert_id AS "alertId", a.version, a.code, a.severity, 
   a.reasons, a.raised_at AS "raisedAt", a.acknowledge_by AS "acknowledgeBy", a.acknowledged_at AS "acknowledgedAt",
   a.acknowledged_organisation AS "acknowledgedOrganisation", a.closed_at AS "closedAt", a.escalated_to AS "escalatedTo", a.audience,
   a.is_group AS "isGroup", a.group_id AS "groupId",
-  CASE WHEN a.is_group THEN (SELECT count(*)::int FROM alert m WHERE m.group_id = a.alert_id AND m.state <> 'closed') ELSE 1 END AS count`;
+  CASE WHEN a.is_group THEN members_not_closed(a.alert_id) ELSE 1 END AS count`;
 
 export interface AlertFilter {
   readonly tags: readonly string[];
@@ -158,7 +159,7 @@ export interface AlertFilter {
   readonly byInvitation: boolean;
 }
 
-/** Alerts for any of the tags, newest first; each tag is read along its own index, so a page costs the same among thousands. */
+/** Alerts for any of the tags, newest first; each tag is read along its own index, which leaves out what groups stand for. */
 export function listAlerts(
   tx: Tx,
   filter: AlertFilter,
@@ -166,13 +167,16 @@ export function listAlerts(
   limit: number,
 ): Promise<AlertRow[]> {
   const urgent = filter.severities.includes('info') ? '' : `AND x.severity <> 'info'`;
+  // In the text and not among the values: each of these has an index of its own, and a plan is kept.
+  const listed = filter.byInvitation ? '' : 'AND NOT x.is_in_group';
+  const among = filter.caseRef === null ? listed : 'AND a.case_ref = $8';
   return tx.query<AlertRow[]>(
     `SELECT ${COLUMNS} FROM (
        SELECT DISTINCT page.alert_id FROM unnest($1::text[]) AS t (tag), LATERAL (
          SELECT x.alert_id FROM alert_audience x JOIN alert a USING (alert_id)
-         WHERE x.tag = t.tag ${urgent} AND (x.raised_at, x.alert_id) < ($2::timestamptz, $3::uuid)
+         WHERE x.tag = t.tag ${urgent} ${among} AND (x.raised_at, x.alert_id) < ($2::timestamptz, $3::uuid)
            AND a.state = ANY ($4) AND a.severity = ANY ($5) AND ($6::text[] IS NULL OR a.code = ANY ($6))
-           AND ($7::text IS NULL OR a.country = $7) AND ($8::uuid IS NULL OR a.case_ref = $8)
+           AND ($7::text IS NULL OR a.country = $7)
            AND (a.group_id IS NULL OR $8::uuid IS NOT NULL
              OR ($10 AND NOT EXISTS (SELECT FROM alert_audience g WHERE g.alert_id = a.group_id AND g.tag = ANY ($1))))
          ORDER BY x.raised_at DESC, x.alert_id DESC LIMIT $9) page) found

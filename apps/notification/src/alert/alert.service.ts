@@ -3,7 +3,7 @@ import { SEVERITIES, TOLD_BY_INVITATION } from '@safeguard/contracts';
 import type { AttentionCleared, AttentionRaised, OrganisationCalendar, Severity } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
 import { Outbox } from '@safeguard/messaging';
-import { decodeCursor, encodeCursor, recordAudit, SYSTEM, Transactions } from '@safeguard/persistence';
+import { asSystem, decodeCursor, encodeCursor, recordAudit, SYSTEM, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { Clock, newId, Problem } from '@safeguard/platform';
 import type { PageQuery } from '@safeguard/platform';
@@ -144,7 +144,7 @@ export class AlertService {
       // Whoever was to look after a person does not alone end the search for them.
       const staysOpen = isAboutPartners(alert.code) && caller.roles.every(isOfPartner);
       await acknowledge(tx, alert.alertId, { ...caller, staysOpen }, at);
-      if (alert.isGroup && !staysOpen) await acknowledgeMembers(tx, alert.alertId);
+      if (alert.isGroup && !staysOpen) await asSystem(tx, () => acknowledgeMembers(tx, alert.alertId));
       await this.outbox.add(tx, [alertSettled({ ...alert, version: alert.version + 1 }, at)]);
       const subject = alert.caseRef ?? alert.alertId;
       await recordAudit(tx, { action: 'alert.acknowledge', caller, subject, detail: { alertId: alert.alertId, code: alert.code } }, at);

@@ -1,6 +1,8 @@
-import { AlertAcknowledged, AlertRaised, messageOf, ReturnInvited } from '@safeguard/contracts';
+import { AlertAcknowledged, AlertRaised, messageOf, ReturnInvited, SEVERITIES } from '@safeguard/contracts';
+import { Transactions } from '@safeguard/persistence';
 import { until, untilWaitingForLock } from '@safeguard/testing';
 import { attention, cleared, NotificationHarness } from '../../test/harness.js';
+import { listAlerts } from './alert.queries.js';
 
 let service: NotificationHarness;
 
@@ -53,6 +55,41 @@ test('two hundred of one kind are one alert with the list behind it; others stay
   expect((await service.call('oskar.officer', 'get', `/api/alerts/${group?.alertId ?? ''}/members`)).status).toBe(404);
   const [one] = many;
   expect(await alerts('olga.officer', `?caseRef=${one?.caseRef ?? ''}`)).toMatchObject([{ groupId: group?.alertId, count: 1 }]);
+});
+
+test('a list does not read what its groups stand for', async () => {
+  await send(storm(30));
+  await send(storm(300));
+  const monitor = { userId: 'mona', organisation: 'rapporteur', roles: ['monitor'] };
+  const everything = { states: ['open'], severities: SEVERITIES, codes: null, country: null, caseRef: null, byInvitation: false };
+  const READ = `SELECT (seq_tup_read + idx_tup_fetch)::int AS rows FROM pg_stat_xact_user_tables WHERE relname = 'alert_audience'`;
+  await service.app.get(Transactions).run(monitor, async (tx) => {
+    const [before] = await tx.query(READ);
+    expect(await listAlerts(tx, { ...everything, tags: ['monitor'] }, null, 50)).toMatchObject([{ count: 330 }]);
+    const [after] = await tx.query(READ);
+    expect(after.rows - before.rows).toBeLessThan(150);
+  });
+});
+
+test('an alert whose group was taken on while it was raised is listed by itself', async () => {
+  await send(storm(30));
+  const taking = await service.db.connect();
+  await taking.query(`BEGIN; UPDATE alert SET state = 'acknowledged', acknowledged_by = 'mona'`);
+  const [news] = storm(1);
+  await service.probe.sendEvent(news!);
+  await untilWaitingForLock(service.db);
+  await taking.query('COMMIT');
+  taking.release();
+  await service.settled();
+  expect(await alerts('mona.monitor', '?state=open')).toMatchObject([{ caseRef: news!.caseRef, groupId: null }]);
+});
+
+test('nobody counts what a group stands for who may not see it', async () => {
+  await send(storm(30));
+  const [group] = await alerts('mona.monitor');
+  const stranger = { userId: 'carla', organisation: 'ngo-harbour', roles: ['partner-coordinator'] };
+  const counted = service.app.get(Transactions).run(stranger, (tx) => tx.query('SELECT members_not_closed($1) AS count', [group?.alertId]));
+  expect(await counted).toEqual([{ count: 0 }]);
 });
 
 test('whoever is let into one of the cases sees that one, and nothing of the others', async () => {

@@ -16,6 +16,7 @@ import { RaisedByTheService1769100000101 } from './1769100000101-raised-by-the-s
 import { SealedAnswers1769300000400 } from './1769300000400-sealed-answers.js';
 import { AuthorityOfAlerts1769300006000 } from './1769300006000-authority-of-alerts.js';
 import { GuestsCallNobody1769300007000 } from './1769300007000-guests-call-nobody.js';
+import { ListedWithoutMembers1769700000200 } from './1769700000200-listed-without-members.js';
 
 export const MIGRATIONS: MigrationClass[] = [
   Alerts1764000000001,
@@ -38,4 +39,5 @@ export const MIGRATIONS: MigrationClass[] = [
   SealedAnswers1769300000400,
   AuthorityOfAlerts1769300006000,
   GuestsCallNobody1769300007000,
+  ListedWithoutMembers1769700000200,
 ];
