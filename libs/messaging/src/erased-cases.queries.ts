@@ -49,8 +49,8 @@ export async function markReduced(tx: Tx, caseRefs: readonly string[], at: Date)
 
 export async function forgetCases(tx: Tx, before: Date, limit: number): Promise<void> {
   await tx.query(
-    `DELETE FROM erased_case WHERE case_ref IN (SELECT case_ref FROM erased_case
-      WHERE left_of_case = 'nothing' AND reduced_at < $1 LIMIT $2 FOR UPDATE SKIP LOCKED)`,
+    `DELETE FROM erased_case WHERE case_ref = ANY (ARRAY(SELECT case_ref FROM erased_case
+      WHERE left_of_case = 'nothing' AND reduced_at < $1 LIMIT $2 FOR UPDATE SKIP LOCKED))`,
     [before, limit],
   );
 }

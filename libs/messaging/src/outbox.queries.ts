@@ -66,10 +66,11 @@ export async function deleteSent(source: DataSource, ids: readonly string[]): Pr
   );
 }
 
+/** An array and not `IN`, here and below: planned for an empty table, a sub-select is run again for every row, with its limit (ADR 0016). */
 export async function extendLeases(source: DataSource, ids: readonly string[], leaseMs: number): Promise<void> {
   await source.query(
     `UPDATE outbox SET leased_until = clock_timestamp() + make_interval(secs => $2)
-     WHERE outbox_id IN (SELECT outbox_id FROM outbox WHERE outbox_id = ANY($1::uuid[]) ORDER BY outbox_id FOR UPDATE SKIP LOCKED)`,
+     WHERE outbox_id = ANY (ARRAY(SELECT outbox_id FROM outbox WHERE outbox_id = ANY($1::uuid[]) ORDER BY outbox_id FOR UPDATE SKIP LOCKED))`,
     [ids, leaseMs / 1000],
   );
 }
@@ -82,7 +83,7 @@ export async function postpone(source: DataSource, ids: readonly string[], judge
   await source.query(
     `UPDATE outbox SET attempts = least(attempts + 1, 1000), leased_until = clock_timestamp()
        + CASE WHEN outbox_id = ANY($2::uuid[]) THEN least(60, power(2, least(attempts, 10))) ELSE 1 END * interval '1 second'
-     WHERE outbox_id IN (SELECT outbox_id FROM outbox WHERE outbox_id = ANY($1::uuid[]) ORDER BY outbox_id FOR UPDATE)`,
+     WHERE outbox_id = ANY (ARRAY(SELECT outbox_id FROM outbox WHERE outbox_id = ANY($1::uuid[]) ORDER BY outbox_id FOR UPDATE))`,
     [ids, judged],
   );
 }
@@ -91,7 +92,8 @@ export async function postpone(source: DataSource, ids: readonly string[], judge
 export async function takeExpired(source: DataSource, limit: number, leaseMs: number): Promise<OutboxRow[]> {
   const result: unknown = await source.query(
     `UPDATE outbox SET leased_until = clock_timestamp() + make_interval(secs => $2)
-     WHERE outbox_id IN (SELECT outbox_id FROM outbox WHERE leased_until < clock_timestamp() ORDER BY leased_until LIMIT $1 FOR UPDATE SKIP LOCKED)
+     WHERE outbox_id = ANY (ARRAY(
+       SELECT outbox_id FROM outbox WHERE leased_until < statement_timestamp() ORDER BY leased_until LIMIT $1 FOR UPDATE SKIP LOCKED))
      RETURNING outbox_id AS "outboxId", exchange, routing_key AS "routingKey", headers, body, attempts`,
     [limit, leaseMs / 1000],
   );

@@ -118,9 +118,9 @@ export async function dropRows(tx: Tx, jobId: string): Promise<void> {
 /** Takes work that nobody holds a lease on, whoever began it: with the role of workers. */
 export async function takeJobs(tx: Tx, now: Date, leasedUntil: Date, limit: number): Promise<Pick<Job, 'jobId' | 'options'>[]> {
   const taken = await tx.query<[Pick<Job, 'jobId' | 'options'>[], number]>(
-    `UPDATE job SET leased_until = $2 WHERE job_id IN (
+    `UPDATE job SET leased_until = $2 WHERE job_id = ANY (ARRAY(
         SELECT j.job_id FROM job j WHERE j.status = 'applying' AND (j.leased_until IS NULL OR j.leased_until < $1)
-         ORDER BY j.job_id LIMIT $3 FOR UPDATE SKIP LOCKED)
+         ORDER BY j.job_id LIMIT $3 FOR UPDATE SKIP LOCKED))
       RETURNING job_id AS "jobId", options`,
     [now, leasedUntil, limit],
   );

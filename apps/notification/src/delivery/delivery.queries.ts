@@ -84,10 +84,10 @@ export interface TakenDelivery extends Outgoing {
 export async function takeDeliveries(tx: Tx, lane: string, at: Date, until: Date, limit: number): Promise<TakenDelivery[]> {
   const [rows] = await tx.query<[(Omit<TakenDelivery, 'reading'> & TakenDelivery['reading'])[], number]>(
     `UPDATE delivery SET attempt_at = $3, attempts = attempts + 1
-     WHERE delivery_id IN (SELECT delivery_id FROM delivery WHERE lane = $1 AND state = 'pending' AND attempt_at <= $2
+     WHERE delivery_id = ANY (ARRAY(SELECT delivery_id FROM delivery WHERE lane = $1 AND state = 'pending' AND attempt_at <= $2
        AND NOT EXISTS (SELECT FROM receiver r WHERE r.lane = $1 AND r.blocked_until > $2)
        ORDER BY attempt_at LIMIT CASE WHEN EXISTS (SELECT FROM receiver r WHERE r.lane = $1 AND r.failures > 0) THEN 1 ELSE $4 END
-       FOR UPDATE SKIP LOCKED)
+       FOR UPDATE SKIP LOCKED))
      RETURNING delivery_id AS "deliveryId", subscription_id AS "subscriptionId", webhook_id AS "webhookId", channel, lane, address,
        language, time_zone AS "timeZone", content, attempts, created_at AS "createdAt",
        EXISTS (SELECT FROM receiver r WHERE r.lane = $1 AND r.failures > 0) AS failing`,
@@ -163,8 +163,8 @@ export async function collectDigest(tx: Tx, subscriptionId: string, at: Date, mo
 /** Forgets some of what was settled before. */
 export async function forgetDeliveries(tx: Tx, before: Date, limit: number): Promise<number> {
   const [, count] = await tx.query<[unknown[], number]>(
-    `DELETE FROM delivery WHERE delivery_id IN (SELECT delivery_id FROM delivery
-       WHERE state NOT IN ('pending', 'collected') AND created_at < $1 ORDER BY created_at LIMIT $2 FOR UPDATE SKIP LOCKED)`,
+    `DELETE FROM delivery WHERE delivery_id = ANY (ARRAY(SELECT delivery_id FROM delivery
+       WHERE state NOT IN ('pending', 'collected') AND created_at < $1 ORDER BY created_at LIMIT $2 FOR UPDATE SKIP LOCKED))`,
     [before, limit],
   );
   return count;
