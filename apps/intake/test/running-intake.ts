@@ -36,7 +36,7 @@ export class RunningIntake {
     readonly issuer: TestIssuer,
     readonly connections: Connections,
     readonly outside: pg.Client,
-    private readonly vhost: TestVhost,
+    readonly vhost: TestVhost,
   ) {}
 
   static async start(): Promise<RunningIntake> {

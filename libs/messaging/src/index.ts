@@ -18,6 +18,7 @@ export { OtherEyes } from './other-eyes.js';
 export type { Signer } from './other-eyes.js';
 export { ownMessagesMigration } from './own-messages.migration.js';
 export { Outbox } from './outbox.js';
+export { QueueDepth } from './queue-depth.service.js';
 export { RabbitMqClient } from './rabbitmq.client.js';
 export { RabbitMqServer } from './rabbitmq.server.js';
 export { StalledLog } from './stalled-log.js';

@@ -149,7 +149,7 @@ export class MessagingModule {
       global: true,
       controllers: [deadLetterController(options.service), queuesController(options.service)],
       providers: providersOf(options),
-      exports: [Messaging, DeadLetterAlerts, OtherEyes, Outbox, Inbox, RabbitMqClient, RabbitMqServer],
+      exports: [Messaging, DeadLetterAlerts, OtherEyes, Outbox, Inbox, QueueDepth, RabbitMqClient, RabbitMqServer],
     };
   }
 }

@@ -7,7 +7,7 @@ import type { ConsumeMessage } from 'amqplib';
 import pg from 'pg';
 import { Probe, proxyTo, serviceUnderTest, submitted, TestTables1700000000000 } from '../test/harness.js';
 import type { Proxy, ServiceUnderTest } from '../test/harness.js';
-import { EVENTS_EXCHANGE, LIVE_EXCHANGE, Outbox } from './index.js';
+import { EVENTS_EXCHANGE, LIVE_EXCHANGE, Outbox, QueueDepth } from './index.js';
 import { DEFAULT_TUNING } from './messaging.options.js';
 import { Publisher } from './publisher.js';
 
@@ -199,6 +199,15 @@ test('a lease is extended while the broker has not confirmed: nobody else sends 
   await until(() => arrivals(message.caseRef) === 1);
   await empty();
   expect(arrivals(message.caseRef)).toBe(1);
+});
+
+test('a broker that says nothing is not taken for one that has room, nor waited for', async () => {
+  const queues = first.app.get(QueueDepth);
+  await until(() => queues.areAllBelow(1_000_000));
+  proxy.freeze();
+  const hasRoom = await queues.areAllBelow(1_000_000);
+  proxy.thaw();
+  expect(hasRoom).toBe(false);
 });
 
 test('while the broker blocks publishers, nothing is pushed at it and nothing is lost; it goes on when it may', async () => {

@@ -1,11 +1,16 @@
+import { SERVICES_OF_THE_MESH } from '@safeguard/contracts';
 import type { ServiceName } from '@safeguard/contracts';
 import type { DataSource } from 'typeorm';
 import type { BrokerConnection } from './connection.js';
 import { KeptChannel } from './kept-channel.js';
 import type { MessagingTuning } from './messaging.options.js';
 import { outboxDepth } from './outbox.queries.js';
+import { pause } from './pause.js';
 import type { QueuesView } from './queues.dto.js';
-import { topologyOf } from './topology.js';
+import { eventsQueue, topologyOf } from './topology.js';
+
+/** A broker that blocks publishers reads nothing of their connection, questions included. */
+const ANSWER_WITHIN_MS = 4_000;
 
 /** What waits on its way to a service, and out of it. */
 export class QueueDepth {
@@ -25,17 +30,29 @@ export class QueueDepth {
 
   async read(): Promise<QueuesView> {
     const { rows, ageSeconds, deadLetters } = await outboxDepth(this.tables);
-    return { queues: await this.queues(), unsent: rows, unsentForSeconds: Math.round(ageSeconds), deadLetters };
+    return { queues: await this.queues(this.names), unsent: rows, unsentForSeconds: Math.round(ageSeconds), deadLetters };
   }
 
-  private async queues(): Promise<QueuesView['queues']> {
+  /** For who has much to say and is in no hurry: whether fewer than `most` events wait for each service. False while the broker is away. */
+  async areAllBelow(most: number): Promise<boolean> {
+    const queues = await this.queues(SERVICES_OF_THE_MESH.map(eventsQueue));
+    return queues?.every(({ waiting }) => waiting < most) ?? false;
+  }
+
+  private async queues(names: readonly string[]): Promise<QueuesView['queues']> {
     const channel = this.channel.current;
     if (channel === undefined) return null;
+    const enough = new AbortController();
     try {
-      const found = await Promise.all(this.names.map((name) => channel.checkQueue(name)));
-      return found.map(({ queue, messageCount, consumerCount }) => ({ name: queue, waiting: messageCount, consumers: consumerCount }));
+      const asked = Promise.all(names.map((name) => channel.checkQueue(name)));
+      const found = await Promise.race([asked, pause(ANSWER_WITHIN_MS, enough.signal).then(() => null)]);
+      return (
+        found?.map(({ queue, messageCount, consumerCount }) => ({ name: queue, waiting: messageCount, consumers: consumerCount })) ?? null
+      );
     } catch {
       return null;
+    } finally {
+      enough.abort();
     }
   }
 }

@@ -1,5 +1,6 @@
 import { Injectable, Logger } from '@nestjs/common';
 import type { Caller } from '@safeguard/identity';
+import { QueueDepth } from '@safeguard/messaging';
 import { recordAudit, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { Clock, FieldProblems, isUnavailable, Problem } from '@safeguard/platform';
@@ -13,8 +14,8 @@ import type { WaitingRow } from './import.queries.js';
 import { WaitingRows } from './waiting-rows.service.js';
 
 const BATCH = 200;
-/** Messages that may wait for the broker before the file waits too. */
-const OUTBOX_LIMIT = 1_500;
+/** Messages that may wait for the broker, or for any service, before the file waits too: a withdrawal or an alert stands behind them. */
+const MOST_WAITING = 300;
 const WAIT_MS = 100;
 
 /** Nothing is wrong with the rows: the database, or what opens the keys of persons, is away. */
@@ -37,6 +38,7 @@ export class ImportApplicationService {
     private readonly registrations: RegistrationService,
     private readonly waiting: WaitingRows,
     private readonly vault: IdentityVault,
+    private readonly queues: QueueDepth,
     private readonly clock: Clock,
   ) {}
 
@@ -101,11 +103,12 @@ export class ImportApplicationService {
   }
 
   /** One transaction: what is registered, what is emptied, what is counted. */
-  private applyBatch(caller: Caller, jobId: string, size: number): Promise<Step> {
+  private async applyBatch(caller: Caller, jobId: string, size: number): Promise<Step> {
+    const othersKeepUp = await this.queues.areAllBelow(MOST_WAITING);
     return this.transactions.run(caller, async (tx) => {
       const job = await this.jobs.lockIn(tx, jobId);
       if (job?.status !== 'applying') return { more: false, wait: false };
-      if (await outboxIsFull(tx, OUTBOX_LIMIT)) {
+      if (!othersKeepUp || (await outboxIsFull(tx, MOST_WAITING))) {
         await this.jobs.changeIn(tx, jobId, { leasedUntil: this.jobs.leaseEnd() });
         return { more: true, wait: true };
       }

@@ -1,9 +1,11 @@
 import { randomUUID } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import type { DemoUserName } from '@safeguard/identity';
+import { declareTopology } from '@safeguard/messaging';
 import { ctdcRecords, publishersFile, until } from '@safeguard/testing';
 import supertest from 'supertest';
 import writeXlsx from 'write-excel-file/node';
+import { Probe } from '../../../../libs/messaging/test/harness.js';
 import { RunningIntake } from '../../test/running-intake.js';
 import { IdentityVault } from '../identity-vault/identity-vault.service.js';
 import { ImportApplicationService } from './import-application.service.js';
@@ -11,6 +13,7 @@ import { ImportWorker } from './import.worker.js';
 
 let intake: RunningIntake;
 let http: ReturnType<typeof supertest>;
+let probe: Probe;
 const tokens = new Map<string, string>();
 const TEMPLATE = publishersFile('htcds/HTCDS_Excel_Spreadsheet_v2.0.xlsx');
 const XLSX = 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet';
@@ -19,10 +22,20 @@ beforeAll(async () => {
   intake = await RunningIntake.start();
   http = supertest(intake.app.getHttpServer());
   await intake.listen();
+  await declareTopology(intake.vhost.url);
+  probe = await Probe.open(intake.vhost.url);
+  for (const service of ['country-risk', 'reintegration-partner', 'notification']) await takeEventsOf(service);
 });
-afterAll(() => intake.stop());
+afterAll(async () => {
+  await probe.close();
+  await intake.stop();
+});
 beforeEach(() => intake.forget());
 
+/** In the place of a service that keeps up. */
+async function takeEventsOf(service: string): Promise<void> {
+  await probe.channel.consume(`${service}.events`, () => undefined, { noAck: true, consumerTag: service });
+}
 async function as(user: DemoUserName = 'olga.officer'): Promise<Record<string, string>> {
   const token = tokens.get(user) ?? (await intake.issuer.token(user));
   tokens.set(user, token);
@@ -313,6 +326,28 @@ test('cancelled: what waits is emptied, and nothing is applied any more', async 
   await expect(intake.app.get(IdentityVault).jobKey(job.jobId)).rejects.toMatchObject({ slug: 'identity-unreadable' });
   expect((await apply(job.jobId)).status).toBe(409);
   expect((await http.post(`/api/jobs/intake/${job.jobId}/cancellation`).set(await as())).status).toBe(409);
+});
+
+test('a file waits for a service that does not keep up, so that no alert stands behind thousands of rows', async () => {
+  const file = `ageBroad,fileNumber\n${Array.from({ length: 1_000 }, (_, index) => `21--23,W-${String(index)}`).join('\n')}`;
+  const { body: job } = await upload(file, 'text/csv', { source: 'waiting' });
+  await probe.channel.cancel('notification');
+  try {
+    await apply(job.jobId);
+    await until(async () => (await probe.depth('notification.events')) >= 300 && (await count('outbox')) === 0);
+    // Each look at the queues renews the lease.
+    const looked = async () => (await intake.outside.query('SELECT xmin::text FROM job WHERE job_id = $1', [job.jobId])).rows[0].xmin;
+    for (let looks = 0; looks < 5; looks += 1) {
+      const before = await looked();
+      await until(async () => (await looked()) !== before, 10_000);
+    }
+    const { body } = await http.get(`/api/jobs/intake/${job.jobId}`).set(await as());
+    expect(body.status).toBe('applying');
+    expect(body.rows.applied).toBeLessThanOrEqual(600);
+  } finally {
+    await takeEventsOf('notification');
+  }
+  expect((await ended(job.jobId)).rows).toMatchObject({ applied: 1_000 });
 });
 
 test('a job that broke off in the middle is carried on by any replica, every row once', async () => {
