@@ -39,6 +39,7 @@ import { MovedDatesWait1769200000200 } from './1769200000200-moved-dates-wait.js
 import { VettedByTwo1769300007000 } from './1769300007000-vetted-by-two.js';
 import { ChangedByTwo1769400007000 } from './1769400007000-changed-by-two.js';
 import { MonthsPlannedOnce1769600000100 } from './1769600000100-months-planned-once.js';
+import { RequestsInOrder1769700000300 } from './1769700000300-requests-in-order.js';
 
 export const MIGRATIONS: MigrationClass[] = [
   PartnerDirectory1764000000001,
@@ -84,4 +85,5 @@ export const MIGRATIONS: MigrationClass[] = [
   VettedByTwo1769300007000,
   ChangedByTwo1769400007000,
   MonthsPlannedOnce1769600000100,
+  RequestsInOrder1769700000300,
 ];

@@ -100,8 +100,9 @@ export function requestsOfAuthority(
 ): Promise<AuthorityView[]> {
   return tx.query<AuthorityView[]>(
     `${OF_AUTHORITY} WHERE ($1::text IS NULL OR r.authority = $1) AND ($2::uuid IS NULL OR r.case_ref = $2)
-       AND (NOT $3 OR (r.nobody_for <> '{}' OR EXISTS (SELECT FROM offer o WHERE o.support_request_id = r.support_request_id
-         AND o.state IN ('open', 'silent'))))
+       -- Not EXISTS: beside an OR, all open offers would be read before the first request.
+       AND (NOT $3 OR r.nobody_for <> '{}'
+         OR (SELECT true FROM offer o WHERE o.support_request_id = r.support_request_id AND ${OPEN} LIMIT 1))
        AND (r.created_at, r.support_request_id) > ($4::timestamptz, $5::uuid)
      ORDER BY r.created_at, r.support_request_id LIMIT $6`,
     [
