@@ -1,7 +1,8 @@
 /**
  * `npm run bench:import`: the CTDC synthetic file (../shared/data/ctdc, 91,043 rows, no real persons) previewed, imported and all
  * of it reviewed, through the public door of the mesh as `npm start` runs it. The file carries no destination and no dates: for
- * this load run only, the generator below, labelled as such, gives them. Prints rates and the largest memory of every service.
+ * this load run only, the generator below, labelled as such, gives them. Prints rates, the largest memory of every service, and how long
+ * those wait who work beside it.
  *
  * IMPORT_ROWS (91043), IMPORT_LIMIT_MB (400).
  */
@@ -14,7 +15,10 @@ import { fileURLToPath } from 'node:url';
 import { gunzipSync } from 'node:zlib';
 import pg from 'pg';
 import { newPassword, startPostgres } from '../../deploy/local/postgres.mjs';
+import { databaseUrl } from '../../deploy/local/provision.mjs';
 import { createVhost, startBroker } from '../../deploy/local/rabbitmq.mjs';
+import { listAlerts, workBeside } from './beside-import.mjs';
+import { completeFile } from './complete-file.mjs';
 import { startMesh } from './mesh.mjs';
 
 const rows = Number(process.env.IMPORT_ROWS ?? 91_043);
@@ -75,7 +79,9 @@ const seconds = (since) => (performance.now() - since) / 1000;
 const rate = (count, since) => `${seconds(since).toFixed(1)} s, ${(count / seconds(since)).toFixed(0)} rows/s`;
 
 async function countReviewed(client) {
-  const { rows: found } = await client.query('SELECT count(DISTINCT (return_id, revision))::int AS reviewed FROM risk_review');
+  const { rows: found } = await client.query(
+    `SELECT count(DISTINCT return_id)::int AS reviewed FROM risk_review JOIN external_reference USING (return_id) WHERE system = 'import:ctdc'`,
+  );
   return found[0].reviewed;
 }
 
@@ -123,15 +129,15 @@ try {
     adminUrl: database.url,
     amqpUrl: `${broker.url}/safeguard`,
     folder: data,
-    payload: Buffer.from('{}'),
+    payload: Buffer.from(JSON.stringify(completeFile())),
   });
-  const intake = new URL(database.url);
-  intake.pathname = '/safeguard_intake';
-  const client = new pg.Client({ connectionString: intake.toString() });
-  await client.connect();
+  const poolOf = (service) => new pg.Pool({ connectionString: databaseUrl(database.url, `safeguard_${service}`) });
+  const pools = { intake: poolOf('intake'), notification: poolOf('notification') };
   const peaks = watchMemory(system.pids);
   try {
-    holds = await run(system, client);
+    const running = run(system, pools.intake);
+    [holds] = await Promise.all([running, workBeside(system, pools, running)]);
+    await listAlerts(system);
   } finally {
     const largest = peaks();
     console.log(
@@ -140,7 +146,7 @@ try {
         .join(', ')} (at most ${String(limitMb)} MB)`,
     );
     holds &&= Object.values(largest).every((mb) => mb <= limitMb);
-    await client.end();
+    await Promise.all([pools.intake.end(), pools.notification.end()]);
     await system.stop();
   }
 } finally {
