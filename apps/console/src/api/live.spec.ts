@@ -31,7 +31,7 @@ test.each([
   ['/api/returns', { query: { state: ['blocked'] } }, true],
   ['/api/returns/{caseRef}', { path: { caseRef: CASE } }, true],
   ['/api/returns/{caseRef}', { path: { caseRef: OTHER } }, false],
-  ['/api/returns/assignees', {}, false],
+  ['/api/returns/assignees', {}, true], // who acts for the first time has a name from then on
   ['/api/risk-reviews', { query: { caseRef: CASE } }, true],
   ['/api/risk-reviews', { query: { caseRef: OTHER } }, false],
   ['/api/risk-reviews/{reviewId}', { path: { reviewId: OTHER } }, false],

@@ -14,9 +14,6 @@ interface LiveEvent {
 
 type Named = Readonly<Record<string, unknown>>;
 
-/** Lists that no change of a case changes. */
-const UNMOVED = /^\/api\/returns\/(assignees|saved-filters)/;
-
 /** Each search is on record as a look at whom it found: it is not repeated in somebody's name for a case that it does not show. */
 const hasFound = (found: unknown, caseRef: string): boolean =>
   (found as { items: readonly Named[] } | undefined)?.items.some((item) => item['caseRef'] === caseRef) ?? false;
@@ -24,7 +21,7 @@ const hasFound = (found: unknown, caseRef: string): boolean =>
 /** Queries have the method, the path and its parameters as their key; one for which a case is named concerns that case only. */
 function isAbout(event: LiveEvent, { queryKey, state }: Pick<Query, 'queryKey' | 'state'>): boolean {
   const [, path, init] = queryKey as [string, string?, { params?: { path?: Named; query?: Named } }?];
-  if (path === undefined || UNMOVED.test(path)) return false;
+  if (path === undefined) return false;
   const named = { ...init?.params?.query, ...init?.params?.path };
   if (event.alertId !== undefined && path.startsWith('/api/alerts')) return named['id'] === undefined || named['id'] === event.alertId;
   if (typeof event.caseRef !== 'string' || path.startsWith('/api/alerts')) return false;
@@ -41,7 +38,7 @@ export async function hear(queries: QueryClient, event: LiveEvent): Promise<void
   const about = queries.getQueryCache().findAll({ predicate: (query) => isAbout(event, query) });
   const cases = about.filter(isCase);
   for (const query of cases) void fetchAnew(queries, query);
-  await Promise.allSettled(cases.map(({ promise }) => promise));
+  await Promise.allSettled(cases.flatMap(({ promise }) => promise ?? []));
   for (const query of about) if (!isCase(query)) void fetchAnew(queries, query);
 }
 
