@@ -1,7 +1,8 @@
 import type { Query, QueryClient } from '@tanstack/react-query';
 
 /** Between two fetches of the same; it doubles for as long as changes keep coming. */
-const [FIRST_REST_MS, LONGEST_REST_MS] = [50, 2_000];
+const FIRST_REST_MS = 50;
+const LONGEST_REST_MS = 2_000;
 
 /** Of each query that is being fetched anew: whether something has changed since its last fetch began. */
 const isOutdated = new WeakMap<Query, boolean>();

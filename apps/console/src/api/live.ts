@@ -45,8 +45,7 @@ export async function hear(queries: QueryClient, event: LiveEvent): Promise<void
 /** Whatever was asked before may have changed while nobody listened: on the first time too, when it was asked for ahead. */
 export function catchUp(queries: QueryClient): void {
   forgetAsked();
-  const unanswered = queries.getQueryCache().findAll({ fetchStatus: 'fetching', predicate: ({ state }) => state.dataUpdatedAt === 0 });
-  for (const query of unanswered) void fetchAnew(queries, query);
+  for (const query of queries.getQueryCache().findAll({ fetchStatus: 'fetching' })) void fetchAnew(queries, query);
   // Without waiting for what is on its way, which may be lost with the stream.
   void queries.invalidateQueries({ predicate: ({ state }) => state.dataUpdatedAt > 0 });
 }
