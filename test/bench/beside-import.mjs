@@ -1,4 +1,5 @@
 /** What an import costs those who work beside it: an officer whose list is open, a return that is registered meanwhile, a monitor afterwards. */
+import { setTimeout as pause } from 'node:timers/promises';
 import { chromium as browsers } from 'playwright-core';
 import { chromium } from '../../deploy/local/chromium.mjs';
 import { demoToken } from '../../deploy/local/running-mesh.mjs';
@@ -8,8 +9,6 @@ import { call } from './load.mjs';
 const REGISTER_EVERY_MS = 5_000;
 const REVIEWED = 'SELECT FROM risk_review JOIN planned_return USING (return_id) WHERE case_ref = $1';
 const ALERTED = 'SELECT FROM alert WHERE case_ref = $1';
-
-const pause = (ms) => new Promise((resolve) => setTimeout(resolve, ms));
 
 async function timed(work) {
   const began = performance.now();
