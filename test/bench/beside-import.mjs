@@ -1,4 +1,5 @@
 /** What an import costs those who work beside it: an officer whose list is open, a return that is registered meanwhile, a monitor afterwards. */
+import { randomUUID } from 'node:crypto';
 import { setTimeout as pause } from 'node:timers/promises';
 import { chromium as browsers } from 'playwright-core';
 import { chromium } from '../../deploy/local/chromium.mjs';
@@ -7,6 +8,8 @@ import { signedIn } from './console-timings.mjs';
 import { call } from './load.mjs';
 
 const REGISTER_EVERY_MS = 5_000;
+const QUIET_MS = 10_000;
+const RENEWED = 'SELECT count(*)::int, max(received_at) AS last FROM risk_review WHERE version > 1 AND received_at >= $1';
 const REVIEWED = 'SELECT FROM risk_review JOIN planned_return USING (return_id) WHERE case_ref = $1';
 const ALERTED = 'SELECT FROM alert WHERE case_ref = $1';
 
@@ -54,6 +57,27 @@ export async function workBeside(system, { intake, notification }, ended) {
     say('until that browser has the case', waits.click);
   } finally {
     await browser.close();
+  }
+}
+
+/** Enters a crisis for each of the destinations; resolves when intake has had no renewed review for a while. */
+export async function strikeDestinations({ address, issuer }, intake, destinations) {
+  const authorization = `Bearer ${await demoToken(issuer, 'ana.analyst')}`;
+  const began = new Date();
+  for (const country of destinations) {
+    const body = { country, flag: 'crisisEvent', value: 'yes', source: 'generated for a load run', from: began.toISOString().slice(0, 10) };
+    const { status, text } = await call('POST', `${address}/api/country-events`, {
+      headers: { authorization, 'idempotency-key': randomUUID() },
+      body,
+    });
+    if (status !== 201) throw new Error(`not entered: ${String(status)} ${text}`);
+  }
+  for (let before = -1; ;) {
+    await pause(QUIET_MS);
+    const { count, last } = (await intake.query(RENEWED, [began])).rows[0];
+    if (count === before)
+      return console.log(`  a crisis renewed ${String(count)} reviews, the last after ${((last - began) / 1000).toFixed(1)} s`);
+    before = count;
   }
 }
 

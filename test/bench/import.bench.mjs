@@ -2,7 +2,7 @@
  * `npm run bench:import`: the CTDC synthetic file (../shared/data/ctdc, 91,043 rows, no real persons) previewed, imported and all
  * of it reviewed, through the public door of the mesh as `npm start` runs it. The file carries no destination and no dates: for
  * this load run only, the generator below, labelled as such, gives them. Prints rates, the largest memory of every service, and how long
- * those wait who work beside it.
+ * those wait who work beside it; then the same while a crisis in every destination renews all the reviews.
  *
  * IMPORT_ROWS (91043), IMPORT_LIMIT_MB (400).
  */
@@ -17,7 +17,7 @@ import pg from 'pg';
 import { newPassword, startPostgres } from '../../deploy/local/postgres.mjs';
 import { databaseUrl } from '../../deploy/local/provision.mjs';
 import { createVhost, startBroker } from '../../deploy/local/rabbitmq.mjs';
-import { listAlerts, workBeside } from './beside-import.mjs';
+import { listAlerts, strikeDestinations, workBeside } from './beside-import.mjs';
 import { completeFile } from './complete-file.mjs';
 import { startMesh } from './mesh.mjs';
 
@@ -138,6 +138,7 @@ try {
     const running = run(system, pools.intake);
     [holds] = await Promise.all([running, workBeside(system, pools, running)]);
     await listAlerts(system);
+    await workBeside(system, pools, strikeDestinations(system, pools.intake, GENERATED_DESTINATIONS));
   } finally {
     const largest = peaks();
     console.log(

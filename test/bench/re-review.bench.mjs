@@ -86,7 +86,7 @@ async function listen(amqpUrl) {
   const channel = await connection.createChannel();
   await channel.prefetch(500);
   const seen = { count: 0, last: 0, waiting: new Map(), latencies: [] };
-  await channel.consume('intake.events', (message) => {
+  const take = (message) => {
     if (message.fields.routingKey === 'risk-review.renewed') {
       seen.count += JSON.parse(message.content.toString()).cases.length;
       seen.last = performance.now();
@@ -96,7 +96,8 @@ async function listen(amqpUrl) {
       seen.waiting.delete(caseRef);
     }
     channel.ack(message);
-  });
+  };
+  for (const queue of ['intake.events', 'intake.bulk']) await channel.consume(queue, take);
   // What others are told is not looked at: reading it would take the time of the service that is measured.
   const emptying = setInterval(() => {
     for (const queue of ['notification.events', 'reintegration-partner.events']) channel.purgeQueue(queue).catch(() => undefined);

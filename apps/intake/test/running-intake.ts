@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import type { NestFastifyApplication } from '@nestjs/platform-fastify';
 import {
   RiskReviewCompleted,
+  RiskReviewsRenewed,
   SAFEGUARDS,
   SupportConfirmed,
   SupportLapsed,
@@ -145,6 +146,15 @@ export function reviewMessage(
     safeguards: longForm(compact ?? safeguards()),
     ...rest,
   });
+}
+
+/** The world has changed, and a safeguard that blocks is open for all of these cases. */
+export function renewalMessage(files: readonly { readonly caseRef: string }[], at: Date, version: number): RiskReviewsRenewed {
+  const compact = safeguards({ open: [{ code: 'SG-11', effect: 'blocks' }] });
+  const { reviewId: _, caseRef: __, ...outcome } = reviewMessage(randomUUID(), at, { compact, outcomeDigest: 'e'.repeat(64) });
+  const { revision, validUntil, version: ___, ...shared } = outcome;
+  const cases = files.map(({ caseRef }) => ({ reviewId: randomUUID(), version, caseRef, revision, validUntil }));
+  return messageOf(RiskReviewsRenewed, { ...shared, cases });
 }
 
 export function requestMessage(caseRef: string, differences: Partial<SupportRequested> = {}): SupportRequested {

@@ -1,7 +1,7 @@
 import { schemaOf } from './asyncapi-schema.js';
 import type { Schema } from './asyncapi-schema.js';
 import type { MessageClass } from './message.js';
-import { CONSUMERS, EVENTS, LIVE_EVENTS, QUESTIONS } from './messages.js';
+import { CONSUMERS, EVENTS, laneOf, LIVE_EVENTS, QUESTIONS } from './messages.js';
 
 /** CloudEvents 1.0 binary mode and W3C trace context, as every message carries them. */
 function headersSchema({ type, version }: MessageClass): Schema {
@@ -70,7 +70,7 @@ function eventOperations(): [string, Schema][] {
   const received = Object.entries(CONSUMERS).flatMap(([service, events]) =>
     events.map((event): [string, Schema] => [
       `${service}.on${nameOf(event)}`,
-      { action: 'receive', summary: `${service} consumes it from its queue ${service}.events.`, ...refs(event, nameOf(event)) },
+      { action: 'receive', summary: `${service} consumes it from its queue ${service}.${laneOf(event)}.`, ...refs(event, nameOf(event)) },
     ]),
   );
   return [...sent, ...received];

@@ -154,5 +154,11 @@ export const CONSUMERS: Readonly<Record<ServiceName, readonly MessageClass[]>> =
   ],
 };
 
+/**
+ * The queue of its consumer in which an event waits. What one change of the world says of thousands of cases has one of its own, so that
+ * nothing that is said of a single case, least of all that its support fell away, stands behind it (ADR 0040).
+ */
+export const laneOf = (message: MessageClass): 'events' | 'bulk' => (message === RiskReviewsRenewed ? 'bulk' : 'events');
+
 /** Hints for open browsers: what they hint at is already stored by their publisher, so nobody need be listening. */
 export const LIVE_EVENTS: readonly MessageClass[] = [AlertRaised, AlertAcknowledged, AlertEscalated, ReturnUpdated];

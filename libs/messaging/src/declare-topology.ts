@@ -11,6 +11,8 @@ export async function declareOn(channel: Channel, topology: Topology): Promise<v
   await Promise.all(topology.exchanges.map((exchange) => channel.assertExchange(exchange, 'topic', { durable: true })));
   await Promise.all(topology.queues.map((queue) => channel.assertQueue(queue.name, { durable: true, arguments: queue.arguments })));
   await Promise.all(topology.bindings.map(({ queue, exchange, key }) => channel.bindQueue(queue, exchange, key)));
+  // Last: for a moment a message goes both ways, which an inbox bears, and never neither.
+  await Promise.all(topology.formerBindings.map(({ queue, exchange, key }) => channel.unbindQueue(queue, exchange, key)));
 }
 
 /** Exchanges, queues and bindings of all services, idempotent. Run before the first message, not with it (see docs of the broker). */

@@ -13,7 +13,7 @@ import type { MessagingMetrics } from './messaging.metrics.js';
 import { pause } from './pause.js';
 import { readMessage } from './read-message.js';
 import type { Settlement } from './settlement.js';
-import { deadQueue, eventClass, EVENTS_EXCHANGE, eventsQueue, retryQueue } from './topology.js';
+import { deadQueue, eventClass, EVENTS_EXCHANGE, retryQueue } from './topology.js';
 
 interface Delivery {
   readonly session: Session;
@@ -37,13 +37,12 @@ const FIRST_PAUSE_MS = 250;
 const LONGEST_PAUSE_MS = 5_000;
 
 /**
- * The events of one service: batches of one type, "whatever arrived while the last one ran", a few at a time, acknowledged
+ * The events of one queue: batches of one type, "whatever arrived while the last one ran", a few at a time, acknowledged
  * after their handler has committed. A batch that fails is done again message by message; a message that fails climbs the
  * retry ladder; a database that is away makes the lane wait and counts against nobody.
  */
 export class EventLane {
   private readonly logger = new Logger('EventLane');
-  private readonly queue: string;
   private readonly waiting = new Map<string, Delivery[]>();
   private readonly stop = new AbortController();
   private session: Session | undefined;
@@ -53,13 +52,12 @@ export class EventLane {
   private idle: (() => void) | undefined;
 
   constructor(
+    private readonly queue: string,
     private readonly messaging: Messaging,
     private readonly settlement: Settlement,
     private readonly metrics: MessagingMetrics,
     private readonly handle: Handle,
-  ) {
-    this.queue = eventsQueue(messaging.service);
-  }
+  ) {}
 
   /** Subscribes on a fresh channel; resolves with the broker's consume-ok. */
   async consume(channel: ConfirmChannel, kept: () => KeptChannel): Promise<void> {

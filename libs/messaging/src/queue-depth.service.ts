@@ -7,7 +7,7 @@ import type { MessagingTuning } from './messaging.options.js';
 import { outboxDepth } from './outbox.queries.js';
 import { pause } from './pause.js';
 import type { QueuesView } from './queues.dto.js';
-import { eventsQueue, topologyOf } from './topology.js';
+import { lanesOf, topologyOf } from './topology.js';
 
 /** A broker that blocks publishers reads nothing of their connection, questions included. */
 const ANSWER_WITHIN_MS = 4_000;
@@ -35,7 +35,7 @@ export class QueueDepth {
 
   /** For who has much to say and is in no hurry: whether fewer than `most` events wait for each service. False while the broker is away. */
   async areAllBelow(most: number): Promise<boolean> {
-    const queues = await this.queues(SERVICES_OF_THE_MESH.map(eventsQueue));
+    const queues = await this.queues(SERVICES_OF_THE_MESH.flatMap(lanesOf));
     return queues?.every(({ waiting }) => waiting < most) ?? false;
   }
 

@@ -4,6 +4,7 @@ import { Server } from '@nestjs/microservices';
 import type { CustomTransportStrategy, MessageHandler } from '@nestjs/microservices';
 import { CONSUMERS, QUESTIONS } from '@safeguard/contracts';
 import { Clock, ReadinessChecks, runInTrace, traceFrom } from '@safeguard/platform';
+import type { Channel, ConfirmChannel } from 'amqplib';
 import { isObservable, lastValueFrom } from 'rxjs';
 import { BrokerConnection } from './connection.js';
 import { DeadLetterAlerts } from './dead-letter-alerts.service.js';
@@ -21,8 +22,20 @@ import { OutboxRelay } from './outbox.relay.js';
 import { Publisher } from './publisher.js';
 import { RequestLane } from './request-lane.js';
 import { Settlement } from './settlement.js';
-import { deadQueue, eventsQueue, requestsQueue, topologyOf } from './topology.js';
+import { deadQueue, lanesOf, requestsQueue, topologyOf } from './topology.js';
 import { runWithCauses } from './cause.js';
+
+/** Takes from one queue, on whatever channel is open for it. */
+interface Consumer {
+  consume(channel: ConfirmChannel, kept: () => KeptChannel): Promise<void>;
+  lost?(channel: Channel): void;
+  drain(channel: Channel | undefined, graceMs: number): Promise<unknown>;
+}
+
+interface Subscription {
+  readonly consumer: Consumer;
+  readonly channel: KeptChannel;
+}
 
 /**
  * The transport of a service: `@EventPattern` handlers get batches of their type, `@MessagePattern` handlers one question.
@@ -33,15 +46,13 @@ export class RabbitMqServer extends Server implements CustomTransportStrategy {
   override readonly propagatesEventHandlerErrors: boolean = true;
   override readonly transportId = Symbol('safeguard-rabbitmq');
   private readonly connection: BrokerConnection;
-  private readonly events: EventLane;
-  private readonly requests: RequestLane;
-  private readonly channels: { readonly events: KeptChannel; readonly requests: KeptChannel; readonly dead: KeptChannel };
+  private readonly subscriptions: readonly Subscription[];
 
   constructor(
     private readonly messaging: Messaging,
     publisher: Publisher,
     private readonly relay: OutboxRelay,
-    private readonly collector: DeadLetterCollector,
+    collector: DeadLetterCollector,
     private readonly deadLetters: DeadLetterAlerts,
     metrics: MessagingMetrics,
     clock: Clock,
@@ -52,48 +63,34 @@ export class RabbitMqServer extends Server implements CustomTransportStrategy {
     this.setOnProcessingEndHook(() => undefined); // the base class leaves it undefined
     keepCauses(modules);
     this.connection = new BrokerConnection(messaging.url, `${messaging.service} consumes`);
-    this.events = new EventLane(messaging, new Settlement(publisher, clock), metrics, (type, batch) => this.handleBatch(type, batch));
-    this.requests = new RequestLane(messaging.service, (envelope, question) => this.answer(envelope, question));
-    this.channels = this.keepChannels();
+    const { service } = messaging;
+    const settlement = new Settlement(publisher, clock);
+    const events = (queue: string): EventLane =>
+      new EventLane(queue, messaging, settlement, metrics, (type, batch) => this.handleBatch(queue, type, batch));
+    const requests = new RequestLane(service, (envelope, question) => this.answer(envelope, question));
+    this.subscriptions = [
+      ...lanesOf(service).map((queue) => this.keep(queue, events(queue))),
+      this.keep(requestsQueue(service), requests),
+      this.keep(deadQueue(service), collector),
+    ];
     readiness.register('messaging', () => (this.consuming ? Promise.resolve() : Promise.reject(new Error('not consuming'))));
   }
 
-  private keepChannels(): RabbitMqServer['channels'] {
-    const topology = topologyOf(this.messaging.tuning, [this.messaging.service]);
-    const events = new KeptChannel(this.connection, {
-      name: eventsQueue(this.messaging.service),
-      prepare: async (channel) => {
-        await declareOn(channel, topology);
-        await this.events.consume(channel, () => events);
+  private keep(queue: string, consumer: Consumer): Subscription {
+    const channel: KeptChannel = new KeptChannel(this.connection, {
+      name: queue,
+      prepare: async (opened) => {
+        await declareOn(opened, topologyOf(this.messaging.tuning, [this.messaging.service]));
+        await consumer.consume(opened, () => channel);
       },
-      lost: (channel) => {
-        this.events.lost(channel);
-      },
+      lost: (gone) => consumer.lost?.(gone),
     });
-    const requests = new KeptChannel(this.connection, {
-      name: requestsQueue(this.messaging.service),
-      prepare: async (channel) => {
-        await declareOn(channel, topology);
-        await this.requests.consume(channel, () => requests);
-      },
-      lost: () => undefined,
-    });
-    const dead = new KeptChannel(this.connection, {
-      name: deadQueue(this.messaging.service),
-      prepare: async (channel) => {
-        await declareOn(channel, topology);
-        await this.collector.consume(channel, () => dead);
-      },
-      lost: (channel) => {
-        this.collector.lost(channel);
-      },
-    });
-    return { events, requests, dead };
+    return { consumer, channel };
   }
 
   /** Every queue has answered consume-ok. */
   get consuming(): boolean {
-    return Object.values(this.channels).every((channel) => channel.current !== undefined);
+    return this.subscriptions.every(({ channel }) => channel.current !== undefined);
   }
 
   /** Calls back when every consumer is subscribed. A service whose handlers are not what the contracts say does not start. */
@@ -112,12 +109,7 @@ export class RabbitMqServer extends Server implements CustomTransportStrategy {
   /** Stop consuming, finish what is in hand within the grace, flush the outbox, close. */
   async close(): Promise<void> {
     const { graceMs } = this.messaging.tuning;
-    const { events, requests, dead } = this.channels;
-    await Promise.all([
-      this.events.drain(events.current, graceMs),
-      this.requests.drain(requests.current, graceMs),
-      this.collector.drain(dead.current, graceMs),
-    ]);
+    await Promise.all(this.subscriptions.map(({ consumer, channel }) => consumer.drain(channel.current, graceMs)));
     await this.relay.stop();
     await this.connection.close();
   }
@@ -150,10 +142,11 @@ export class RabbitMqServer extends Server implements CustomTransportStrategy {
   }
 
   private async handleBatch(
+    queue: string,
     type: string,
     batch: readonly { readonly envelope: Envelope; readonly received: Received<object> }[],
   ): Promise<void> {
-    const context = new DeliveryContext([eventsQueue(this.messaging.service), type, batch.map(({ envelope }) => envelope.id)]);
+    const context = new DeliveryContext([queue, type, batch.map(({ envelope }) => envelope.id)]);
     const received = batch.map((delivery) => delivery.received);
     const causes = batch.map(({ envelope }) => ({ subject: envelope.subject, trace: traceFrom(envelope.traceparent) }));
     await runWithCauses(causes, () => this.invoke(type, received, context));

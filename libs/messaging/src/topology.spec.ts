@@ -1,4 +1,4 @@
-import { CONSUMERS, EVENTS, LIVE_EVENTS, SERVICES_OF_THE_MESH } from '@safeguard/contracts';
+import { CONSUMERS, EVENTS, LIVE_EVENTS, RiskReviewsRenewed, SERVICES_OF_THE_MESH } from '@safeguard/contracts';
 import { testVhost, until } from '@safeguard/testing';
 import type { TestVhost } from '@safeguard/testing';
 import { Probe } from '../test/harness.js';
@@ -44,7 +44,7 @@ test('the waits grow: 1 s, 10 s, 1 min, 10 min', () => {
 });
 
 test('whatever may be dead-lettered by the broker is dead-lettered at least once', () => {
-  for (const queue of topologyOf(DEFAULT_TUNING).queues.filter(({ name }) => /\.(events|retry\.\w+)$/.test(name))) {
+  for (const queue of topologyOf(DEFAULT_TUNING).queues.filter(({ name }) => /\.(events|bulk|retry\.\w+)$/.test(name))) {
     expect(queue.arguments).toMatchObject({ 'x-dead-letter-strategy': 'at-least-once', 'x-overflow': 'reject-publish' });
   }
 });
@@ -52,7 +52,7 @@ test('whatever may be dead-lettered by the broker is dead-lettered at least once
 test('bindings are exactly what the contracts say, and routing key = type', () => {
   const { bindings } = topologyOf(DEFAULT_TUNING);
   for (const service of SERVICES_OF_THE_MESH) {
-    const keys = bindings.filter(({ queue }) => queue === `${service}.events`).map(({ key }) => key);
+    const keys = bindings.filter(({ queue }) => queue.startsWith(`${service}.`)).map(({ key }) => key);
     expect(keys.sort()).toEqual(CONSUMERS[service].map(({ type }) => type).sort());
   }
   expect(bindings.every(({ exchange }) => exchange === EVENTS_EXCHANGE)).toBe(true);
@@ -61,6 +61,14 @@ test('bindings are exactly what the contracts say, and routing key = type', () =
 
 test('declaring again, also by many at once, changes nothing', async () => {
   await Promise.all(Array.from({ length: 4 }, () => declareTopology(vhost.url, TUNING)));
+});
+
+test('renewed reviews wait in a queue of their own, also on a broker that knows only one for intake', async () => {
+  await probe.channel.bindQueue('intake.events', EVENTS_EXCHANGE, RiskReviewsRenewed.type);
+  await declareTopology(vhost.url, TUNING);
+  await probe.send(EVENTS_EXCHANGE, RiskReviewsRenewed.type, Buffer.from('many'), {});
+  await until(async () => (await probe.depth('intake.bulk')) === 1);
+  expect(await probe.depth('intake.events')).toBe(0);
 });
 
 test('a queue that exists with other arguments is a refusal, not a silent difference', async () => {

@@ -1,4 +1,4 @@
-import { CONSUMERS, EVENTS, LIVE_EVENTS, QUESTIONS, SERVICES_OF_THE_MESH } from '@safeguard/contracts';
+import { CONSUMERS, EVENTS, laneOf, LIVE_EVENTS, QUESTIONS, SERVICES_OF_THE_MESH } from '@safeguard/contracts';
 import type { MessageClass, ServiceName } from '@safeguard/contracts';
 import type { MessagingTuning } from './messaging.options.js';
 
@@ -17,6 +17,11 @@ const NEVER = 1_000_000;
 export const eventsQueue = (service: string): string => `${service}.events`;
 export const deadQueue = (service: string): string => `${service}.dead`;
 export const requestsQueue = (service: string): string => `${service}.requests`;
+
+const queueOf = (service: ServiceName, message: MessageClass): string => `${service}.${laneOf(message)}`;
+
+/** The queues from which a service takes events, each at its own pace. */
+export const lanesOf = (service: ServiceName): string[] => [...new Set(CONSUMERS[service].map((message) => queueOf(service, message)))];
 
 /** `intake.retry.10s`: one queue for each wait, because a broker looks at expiry only at the head of a queue. */
 export function retryQueue(service: string, delayMs: number): string {
@@ -40,6 +45,8 @@ export interface Topology {
   readonly exchanges: readonly string[];
   readonly queues: readonly QueueDeclaration[];
   readonly bindings: readonly Binding[];
+  /** A broker keeps a binding for ever: those of a time when a service had one queue for everything. */
+  readonly formerBindings: readonly Binding[];
 }
 
 /** Dead-lettered at least once: the broker lets go of a message only when the target queue has confirmed it. */
@@ -56,10 +63,10 @@ function queuesOf(service: ServiceName, tuning: Pick<MessagingTuning, 'ladderMs'
   const quorum = { 'x-queue-type': 'quorum' };
   return [
     { name: deadQueue(service), arguments: { ...quorum, 'x-delivery-limit': NEVER } },
-    {
-      name: eventsQueue(service),
+    ...lanesOf(service).map((name) => ({
+      name,
       arguments: { ...quorum, 'x-delivery-limit': tuning.deliveryLimit, ...deadLetteredTo(deadQueue(service)) },
-    },
+    })),
     ...tuning.ladderMs.map((delayMs) => ({
       name: retryQueue(service, delayMs),
       arguments: { ...quorum, 'x-message-ttl': delayMs, ...deadLetteredTo(eventsQueue(service)) },
@@ -76,12 +83,15 @@ export function topologyOf(
   tuning: Pick<MessagingTuning, 'ladderMs' | 'deliveryLimit'>,
   services: readonly ServiceName[] = SERVICES_OF_THE_MESH,
 ): Topology {
+  const consumed = services.flatMap((service) => CONSUMERS[service].map((message) => ({ service, message })));
+  const binding = (queue: string, { type }: MessageClass): Binding => ({ queue, exchange: EVENTS_EXCHANGE, key: type });
   return {
     exchanges: [EVENTS_EXCHANGE, LIVE_EXCHANGE],
     queues: services.flatMap((service) => queuesOf(service, tuning)),
-    bindings: services.flatMap((service) =>
-      CONSUMERS[service].map((message) => ({ queue: eventsQueue(service), exchange: EVENTS_EXCHANGE, key: message.type })),
-    ),
+    bindings: consumed.map(({ service, message }) => binding(queueOf(service, message), message)),
+    formerBindings: consumed
+      .filter(({ message }) => laneOf(message) !== 'events')
+      .map(({ service, message }) => binding(eventsQueue(service), message)),
   };
 }
 

@@ -1,5 +1,5 @@
 import type { NestFastifyApplication } from '@nestjs/platform-fastify';
-import type { MessageClass } from '@safeguard/contracts';
+import type { MessageClass, ServiceName } from '@safeguard/contracts';
 import { accountMark } from '@safeguard/contracts';
 import { Clock, createService, newId } from '@safeguard/platform';
 import type { ServiceOptions } from '@safeguard/platform';
@@ -9,6 +9,7 @@ import type { ConsumeMessage } from 'amqplib';
 import pg from 'pg';
 import request from 'supertest';
 import { RabbitMqServer } from '../src/index.js';
+import { lanesOf } from '../src/topology.js';
 import { Probe } from './harness.js';
 
 export type User = Parameters<TestIssuer['token']>[0];
@@ -32,7 +33,7 @@ export abstract class ServiceHarness {
   private readonly seen = new Map<string, ConsumeMessage[]>();
 
   protected constructor(
-    private readonly service: DatabaseService,
+    private readonly service: ServiceName,
     private readonly ground: Ground,
   ) {}
 
@@ -94,7 +95,7 @@ export abstract class ServiceHarness {
 
   /** Nothing waits in the queue, nothing is in hand, everything has left. */
   async settled(): Promise<void> {
-    await until(async () => (await this.probe.depth(`${this.service}.events`)) === 0, 10_000, 'an empty queue');
+    for (const queue of lanesOf(this.service)) await until(async () => (await this.probe.depth(queue)) === 0, 10_000, 'an empty queue');
     const busy = `SELECT FROM pg_stat_activity WHERE datname = current_database() AND state <> 'idle' AND pid <> pg_backend_pid()
       AND backend_type = 'client backend'`;
     for (let quiet = 0; quiet < 4; quiet = (await this.rows(busy)).length > 0 ? 0 : quiet + 1) {

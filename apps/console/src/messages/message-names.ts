@@ -1,7 +1,7 @@
 import { useTranslation } from 'react-i18next';
 
 /** `intake.retry.10s`: the part after the service says what waits there. */
-const KIND_OF_QUEUE = /\.(events|requests|retry|dead)\b/;
+const KIND_OF_QUEUE = /\.(events|bulk|requests|retry|dead)\b/;
 
 /** What a message between the services says, and what a queue holds; of a kind that nobody described, as the broker calls it. */
 export function useMessageNames() {

@@ -9,6 +9,7 @@ import {
   confirmationMessage,
   lapseMessage,
   received,
+  renewalMessage,
   requestMessage,
   reviewMessage,
   RunningIntake,
@@ -224,13 +225,8 @@ test('a newer review with the same outcome carries an approval on without a word
 
 describe('a change of the world that several returns come out otherwise by', () => {
   const renewed = (files: readonly CaseFile[], version: number): Received<RiskReviewsRenewed> => {
-    const outcomeDigest = 'e'.repeat(64);
-    const compact = safeguards({ open: [{ code: 'SG-11', effect: 'blocks' }] });
-    const { reviewId: _, caseRef: __, ...outcome } = reviewMessage(randomUUID(), intake.clock.now(), { compact, outcomeDigest });
-    const { revision, validUntil, version: ___, ...shared } = outcome;
-    const cases = files.map(({ caseRef }) => ({ reviewId: randomUUID(), version, caseRef, revision, validUntil }));
-    const data = messageOf(RiskReviewsRenewed, { ...shared, cases });
-    return { id: randomUUID(), type: RiskReviewsRenewed.type, subject: outcomeDigest, time: '2026-01-01T00:00:00Z', attempt: 1, data };
+    const data = renewalMessage(files, intake.clock.now(), version);
+    return { id: randomUUID(), type: RiskReviewsRenewed.type, subject: data.outcomeDigest, time: '2026-01-01T00:00:00Z', attempt: 1, data };
   };
   const approved = async (): Promise<CaseFile> => {
     const file = await registered();
