@@ -12,6 +12,7 @@ import { mkdtempSync, openSync, readFileSync, rmSync, writeFileSync } from 'node
 import { createServer, get } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { setTimeout as pause } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { connect } from 'amqplib';
 import { auditKeyFile, makeAuditKeys } from '../../deploy/local/audit-keys.mjs';
@@ -38,7 +39,6 @@ const COUNTRIES = ['MD', 'AL', 'RO', 'UA', 'BG', 'NG', 'VN', 'PH', 'ET', 'ER'];
 const PORTS = { gateway: 18_080, notification: 18_084 };
 const WITHOUT_LIMITS = { GATEWAY_STREAMS: '20000', GATEWAY_STREAMS_PER_CALLER: '20000', GATEWAY_OPEN_RATE_PER_MINUTE: '1000000' };
 
-const pause = (ms) => new Promise((resolve) => setTimeout(resolve, ms));
 const quantile = (values, q) => [...values].sort((a, b) => a - b)[Math.min(values.length - 1, Math.floor(q * values.length))] ?? NaN;
 const organisationOf = (index) => `authority-${String(index)}`;
 

@@ -1,8 +1,8 @@
 /** How long somebody who has a case open waits for what others do to it: from the answer to the other's call until the page shows it. */
 import { randomUUID } from 'node:crypto';
+import { setTimeout as pause } from 'node:timers/promises';
 
 const PATIENCE_MS = 60_000;
-const pause = (ms) => new Promise((resolve) => setTimeout(resolve, ms));
 
 /** Calls of somebody who is signed in, as their own browser makes them. */
 async function callsOf(browser, storageState, address) {

@@ -1,4 +1,5 @@
 /** What a person at a screen would time with a stopwatch, timed inside the page. */
+import { setTimeout as pause } from 'node:timers/promises';
 
 /** Lighthouse's "slow 4G" as a browser can play it; both figures are bytes a second. */
 const SLOW_4G = { offline: false, latency: 562.5, downloadThroughput: (1_474.56 * 1024) / 8, uploadThroughput: (675 * 1024) / 8 };
@@ -8,8 +9,6 @@ const SLOWER = { rate: 4 };
 const PHONE = { width: 412, height: 823 };
 const DESK = { width: 1_280, height: 900 };
 const PATIENCE_MS = 120_000;
-
-const pause = (ms) => new Promise((resolve) => setTimeout(resolve, ms));
 
 async function opened(browser, storageState, { network, viewport }) {
   const context = await browser.newContext({ storageState, viewport, locale: 'en' });

@@ -11,6 +11,7 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:f
 import { request } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { setTimeout as pause } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { gunzipSync } from 'node:zlib';
 import pg from 'pg';
@@ -74,7 +75,6 @@ function send(method, url, { headers, body }) {
   });
 }
 
-const pause = (ms) => new Promise((resolve) => setTimeout(resolve, ms));
 const seconds = (since) => (performance.now() - since) / 1000;
 const rate = (count, since) => `${seconds(since).toFixed(1)} s, ${(count / seconds(since)).toFixed(0)} rows/s`;
 

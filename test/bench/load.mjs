@@ -5,6 +5,7 @@
  * no list is polled, and neither side does anything for the measuring.
  */
 import { Agent, request } from 'node:http';
+import { setTimeout as pause } from 'node:timers/promises';
 import { connect } from 'amqplib';
 
 const agent = new Agent({ keepAlive: true, maxSockets: 512, noDelay: true });
@@ -47,8 +48,6 @@ async function watch({ amqpUrl, exchange, keys, read }, seen) {
   );
   return () => connection.close();
 }
-
-const pause = (ms) => new Promise((resolve) => setTimeout(resolve, ms));
 
 /** Cases of one run: when each was sent, reviewed, ready. */
 class Run {

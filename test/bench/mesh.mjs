@@ -3,14 +3,13 @@ import { spawn } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import { openSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { setTimeout as pause } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { call } from './load.mjs';
 
 const REPOSITORY = fileURLToPath(new URL('../../', import.meta.url));
 const SERVICES = ['gateway', 'intake', 'country-risk', 'reintegration-partner', 'notification'];
 const EVENTS = { 'support.requested': 'requested', 'risk-review.completed': 'reviewed', 'return.status-changed': 'status' };
-
-const pause = (ms) => new Promise((resolve) => setTimeout(resolve, ms));
 
 async function untilAnnounced(folder, supervisor, terminal) {
   for (;;) {

@@ -8,6 +8,7 @@ import { randomUUID } from 'node:crypto';
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { setTimeout as pause } from 'node:timers/promises';
 import { connect } from 'amqplib';
 import { newPassword, startPostgres } from '../../deploy/local/postgres.mjs';
 import { createVhost, startBroker } from '../../deploy/local/rabbitmq.mjs';
@@ -18,7 +19,6 @@ import { call, drive } from './load.mjs';
 import { startMesh } from './mesh.mjs';
 
 const count = Number(process.env.SUSPENSIONS_CASES ?? 1_000);
-const pause = (ms) => new Promise((resolve) => setTimeout(resolve, ms));
 
 /** Suspensions as they are announced, by the time of the first and the last. */
 async function watchSuspensions(amqpUrl) {

@@ -15,6 +15,7 @@ import { generateKeyPairSync, randomBytes, randomUUID } from 'node:crypto';
 import { existsSync, mkdirSync, mkdtempSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { setTimeout as pause } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { connect } from 'amqplib';
 import pg from 'pg';
@@ -56,7 +57,6 @@ const ROOM = ['--max-old-space-size=1024', '--max-semi-space-size=64'];
 const profileFolder = process.env.REREVIEW_PROFILES;
 const PROFILE = profileFolder === undefined ? [] : ['--cpu-prof', `--cpu-prof-dir=${profileFolder}`];
 
-const pause = (ms) => new Promise((resolve) => setTimeout(resolve, ms));
 const seconds = (since) => (performance.now() - since) / 1000;
 const quantile = (values, q) => [...values].sort((a, b) => a - b)[Math.min(values.length - 1, Math.floor(q * values.length))] ?? NaN;
 
