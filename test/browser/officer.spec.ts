@@ -408,13 +408,15 @@ describe('an officer in the console', () => {
       // Two rows are done before anybody can look: the first is seen being done.
       await page.route('**/api/jobs/intake/*', async (route) => {
         const response = await route.fetch();
-        const job = (await response.json()) as { rows: object };
-        await route.fulfill({ response, json: { ...job, status: 'applying', rows: { ...job.rows, applied: 1 } } });
+        const job = (await response.json()) as { rows: object; changedAt: string };
+        const waiting = { for: 'notification', since: new Date(Date.parse(job.changedAt) - 60_000).toISOString() };
+        await route.fulfill({ response, json: { ...job, status: 'applying', waiting, rows: { ...job.rows, applied: 1 } } });
       });
       await page.getByRole('button', { name: 'Register 2' }).click();
       const progress = page.getByRole('progressbar', { name: 'The returns are being registered' });
       await progress.waitFor();
       expect(await progress.getAttribute('aria-valuenow')).toBe('50');
+      await page.getByText(/^Waiting since .+ for another part of the system \(.?notification.?\)/).waitFor();
       await page.unrouteAll({ behavior: 'ignoreErrors' });
       await page.getByText('Finished').waitFor();
       await page.getByRole('link', { name: 'To the returns' }).click();

@@ -203,11 +203,11 @@ test('a lease is extended while the broker has not confirmed: nobody else sends 
 
 test('a broker that says nothing is not taken for one that has room, nor waited for', async () => {
   const queues = first.app.get(QueueDepth);
-  await until(() => queues.areAllBelow(1_000_000));
+  await until(async () => (await queues.whoIsBehind(1_000_000)) === undefined);
   proxy.freeze();
-  const hasRoom = await queues.areAllBelow(1_000_000);
+  const behind = await queues.whoIsBehind(1_000_000);
   proxy.thaw();
-  expect(hasRoom).toBe(false);
+  expect(behind).toBe('broker');
 });
 
 test('while the broker blocks publishers, nothing is pushed at it and nothing is lost; it goes on when it may', async () => {
@@ -221,6 +221,7 @@ test('while the broker blocks publishers, nothing is pushed at it and nothing is
   await until(() => performance.now() - began > 700); // more than one sweep
   expect(await rows()).toBe(50);
   expect(tapped).toHaveLength(0);
+  expect(await first.app.get(QueueDepth).whoIsBehind(1_000_000)).toBe('broker');
   proxy.inject(CONNECTION_UNBLOCKED);
   await empty();
   expect(tapped).toHaveLength(50);

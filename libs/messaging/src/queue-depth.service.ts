@@ -18,7 +18,7 @@ export class QueueDepth {
   private readonly names: readonly string[];
 
   constructor(
-    connection: BrokerConnection,
+    private readonly connection: BrokerConnection,
     private readonly tables: DataSource,
     service: ServiceName,
     tuning: Pick<MessagingTuning, 'ladderMs' | 'deliveryLimit'>,
@@ -33,15 +33,18 @@ export class QueueDepth {
     return { queues: await this.queues(this.names), unsent: rows, unsentForSeconds: Math.round(ageSeconds), deadLetters };
   }
 
-  /** For who has much to say and is in no hurry: whether fewer than `most` events wait for each service. False while the broker is away. */
-  async areAllBelow(most: number): Promise<boolean> {
+  /** For who has much to say and is in no hurry: a service for which `most` events or more wait, or the broker while it takes none. */
+  async whoIsBehind(most: number): Promise<ServiceName | 'broker' | undefined> {
     const queues = await this.queues(SERVICES_OF_THE_MESH.flatMap(lanesOf));
-    return queues?.every(({ waiting }) => waiting < most) ?? false;
+    if (queues === null) return 'broker';
+    const full = queues.filter(({ waiting }) => waiting >= most).map(({ name }) => name);
+    return SERVICES_OF_THE_MESH.find((service) => lanesOf(service).some((lane) => full.includes(lane)));
   }
 
   private async queues(names: readonly string[]): Promise<QueuesView['queues']> {
     const channel = this.channel.current;
-    if (channel === undefined) return null;
+    // Asked all the same, a broker that blocks would leave the questions to pile up here.
+    if (channel === undefined || this.connection.blocked) return null;
     const enough = new AbortController();
     try {
       const asked = Promise.all(names.map((name) => channel.checkQueue(name)));

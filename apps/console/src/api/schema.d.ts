@@ -14685,6 +14685,8 @@ export interface components {
             source: string;
             warnings: string[];
             failure: string | null;
+            /** @description While no row is applied; it goes on by itself */
+            waiting: components["schemas"]["JobWaitingDto"] | null;
             /** Format: date-time */
             createdAt: string;
             /** Format: date-time */
@@ -14700,6 +14702,15 @@ export interface components {
             refused: number;
             known: number;
             applied: number;
+        };
+        JobWaitingDto: {
+            /**
+             * @description The part of the system that does not keep up, or is down
+             * @enum {string}
+             */
+            for: "intake" | "country-risk" | "reintegration-partner" | "notification" | "broker";
+            /** Format: date-time */
+            since: string;
         };
         JobsOfStatus: {
             /** @example return-import */

@@ -16,6 +16,8 @@ import { useWarning } from './warning.js';
 type Job = components['schemas']['JobDto'];
 const RUNNING: readonly Job['status'][] = ['queued', 'reading', 'applying'];
 const SEEN_EVERY_MS = 1_000;
+/** Every large file waits for a moment between its batches: that is nothing to tell. */
+const STANDS_STILL_MS = 15_000;
 
 function Counts({ rows }: Pick<Job, 'rows'>) {
   const { t } = useTranslation('imports');
@@ -71,7 +73,16 @@ function Refusals({ jobId }: { readonly jobId: string }) {
   );
 }
 
-function Preview({ job: { jobId, status, rows, warnings } }: { readonly job: Job }) {
+/** Both times are the server's: the clock of this device may be wrong. */
+function Standstill({ job: { waiting, changedAt } }: { readonly job: Job }) {
+  const { t } = useTranslation('imports');
+  const format = useFormat();
+  if (waiting === null || Date.parse(changedAt) - Date.parse(waiting.since) < STANDS_STILL_MS) return null;
+  return <Text role="status">{t('waiting', { since: format.time(waiting.since), part: waiting.for })}</Text>;
+}
+
+function Preview({ job }: { readonly job: Job }) {
+  const { jobId, status, rows, warnings } = job;
   const { t } = useTranslation('imports');
   const warningOf = useWarning();
   const params = { path: { jobId } };
@@ -85,6 +96,7 @@ function Preview({ job: { jobId, status, rows, warnings } }: { readonly job: Job
         {t(`status.${status as 'done'}`)}
       </Text>
       {status === 'applying' && <Progress value={done} aria-label={t('status.applying')} animated />}
+      <Standstill job={job} />
       <Counts rows={rows} />
       {warnings.length > 0 && (
         <List size="sm">

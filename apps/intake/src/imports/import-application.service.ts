@@ -104,12 +104,13 @@ export class ImportApplicationService {
 
   /** One transaction: what is registered, what is emptied, what is counted. */
   private async applyBatch(caller: Caller, jobId: string, size: number): Promise<Step> {
-    const othersKeepUp = await this.queues.areAllBelow(MOST_WAITING);
+    const behind = await this.queues.whoIsBehind(MOST_WAITING);
     return this.transactions.run(caller, async (tx) => {
       const job = await this.jobs.lockIn(tx, jobId);
       if (job?.status !== 'applying') return { more: false, wait: false };
-      if (!othersKeepUp || (await outboxIsFull(tx, MOST_WAITING))) {
-        await this.jobs.changeIn(tx, jobId, { leasedUntil: this.jobs.leaseEnd() });
+      const waitsFor = behind ?? ((await outboxIsFull(tx, MOST_WAITING)) ? 'broker' : undefined);
+      if (waitsFor !== undefined) {
+        await this.jobs.changeIn(tx, jobId, { waitsFor, leasedUntil: this.jobs.leaseEnd() });
         return { more: true, wait: true };
       }
       const rows = await waitingRows(tx, jobId, size);

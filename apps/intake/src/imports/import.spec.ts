@@ -338,16 +338,19 @@ test('a file waits for a service that does not keep up, so that no alert stands 
     // Each look at the queues renews the lease.
     const looked = async () => (await intake.outside.query('SELECT xmin::text FROM job WHERE job_id = $1', [job.jobId])).rows[0].xmin;
     for (let looks = 0; looks < 5; looks += 1) {
+      intake.clock.advance({ minutes: 1 });
       const before = await looked();
       await until(async () => (await looked()) !== before, 10_000);
     }
     const { body } = await http.get(`/api/jobs/intake/${job.jobId}`).set(await as());
     expect(body.status).toBe('applying');
     expect(body.rows.applied).toBeLessThanOrEqual(600);
+    expect(body.waiting.for).toBe('notification');
+    expect(Date.parse(body.waiting.since)).toBeLessThan(Date.parse(body.changedAt));
   } finally {
     await takeEventsOf('notification');
   }
-  expect((await ended(job.jobId)).rows).toMatchObject({ applied: 1_000 });
+  expect(await ended(job.jobId)).toMatchObject({ rows: { applied: 1_000 }, waiting: null });
 });
 
 test('a job that broke off in the middle is carried on by any replica, every row once', async () => {

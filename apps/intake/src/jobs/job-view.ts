@@ -1,4 +1,4 @@
-import type { Job } from './job.js';
+import type { Job, WaitedFor } from './job.js';
 
 export interface JobView {
   readonly jobId: string;
@@ -15,13 +15,14 @@ export interface JobView {
   readonly source: string;
   readonly warnings: readonly string[];
   readonly failure: string | null;
+  readonly waiting: { readonly for: WaitedFor; readonly since: string } | null;
   readonly createdAt: string;
   readonly changedAt: string;
 }
 
 /** A job as its organisation sees it. */
 export function jobView(job: Job): JobView {
-  const { read, accepted, refused, known, applied } = job;
+  const { read, accepted, refused, known, applied, waitsFor, waitsSince } = job;
   return {
     jobId: job.jobId,
     kind: job.kind,
@@ -30,6 +31,7 @@ export function jobView(job: Job): JobView {
     source: job.options.source,
     warnings: job.options.warnings ?? [],
     failure: job.failure,
+    waiting: waitsFor === null || waitsSince === null ? null : { for: waitsFor, since: new Date(waitsSince).toISOString() },
     createdAt: new Date(job.createdAt).toISOString(),
     changedAt: new Date(job.changedAt).toISOString(),
   };

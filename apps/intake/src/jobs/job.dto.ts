@@ -1,5 +1,6 @@
 import { ApiProperty } from '@nestjs/swagger';
-import { JOB_STATUSES } from './job.js';
+import { JOB_STATUSES, WAITED_FOR } from './job.js';
+import type { WaitedFor } from './job.js';
 import type { JobView } from './job-view.js';
 
 const TIME = { type: String, format: 'date-time' } as const;
@@ -13,6 +14,11 @@ export class JobRowsDto {
   @ApiProperty() applied!: number;
 }
 
+export class JobWaitingDto {
+  @ApiProperty({ enum: WAITED_FOR, description: 'The part of the system that does not keep up, or is down' }) for!: WaitedFor;
+  @ApiProperty(TIME) since!: string;
+}
+
 export class JobDto implements JobView {
   @ApiProperty({ format: 'uuid' }) jobId!: string;
   @ApiProperty() kind!: string;
@@ -21,6 +27,8 @@ export class JobDto implements JobView {
   @ApiProperty() source!: string;
   @ApiProperty({ type: [String] }) warnings!: readonly string[];
   @ApiProperty({ type: String, nullable: true }) failure!: string | null;
+  @ApiProperty({ type: JobWaitingDto, nullable: true, description: 'While no row is applied; it goes on by itself' })
+  waiting!: JobWaitingDto | null;
   @ApiProperty(TIME) createdAt!: string;
   @ApiProperty(TIME) changedAt!: string;
 }

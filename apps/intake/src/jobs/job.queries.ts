@@ -1,10 +1,10 @@
 import type { Tx } from '@safeguard/persistence';
 import type { JobsOfStatus } from '@safeguard/platform';
-import type { Job, JobOptions, JobStatus } from './job.js';
+import type { Job, JobOptions, JobStatus, WaitedFor } from './job.js';
 
 const COLUMNS = `job_id AS "jobId", organisation, kind, status, file_digest AS "fileDigest", options, read_count AS read,
   accepted_count AS accepted, refused_count AS refused, known_count AS known, applied_count AS applied, failure,
-  created_at AS "createdAt", changed_at AS "changedAt"`;
+  waits_for AS "waitsFor", waits_since AS "waitsSince", created_at AS "createdAt", changed_at AS "changedAt"`;
 
 export async function findJob(tx: Tx, jobId: string): Promise<Job | undefined> {
   const rows = await tx.query<Job[]>(`SELECT ${COLUMNS} FROM job WHERE job_id = $1`, [jobId]);
@@ -71,6 +71,8 @@ export interface JobChange {
   readonly fileDigest?: string;
   readonly options?: JobOptions;
   readonly failure?: string;
+  /** Until the next change that does not say so. */
+  readonly waitsFor?: WaitedFor;
   readonly leasedUntil?: Date | null;
   readonly read?: number;
   readonly accepted?: number;
@@ -86,7 +88,8 @@ export async function changeJob(tx: Tx, jobId: string, change: JobChange, at: Da
     `UPDATE job SET changed_at = $2, status = coalesce($3, status), file_digest = coalesce($4, file_digest), options = coalesce($5::jsonb, options),
         failure = coalesce($6, failure), leased_until = CASE WHEN $7 THEN $8::timestamptz ELSE leased_until END,
         read_count = read_count + $9, accepted_count = accepted_count + $10, refused_count = refused_count + $11,
-        known_count = known_count + $12, applied_count = applied_count + $13
+        known_count = known_count + $12, applied_count = applied_count + $13,
+        waits_for = $14::text, waits_since = CASE WHEN $14 IS NOT NULL THEN coalesce(waits_since, $2) END
       WHERE job_id = $1`,
     [
       jobId,
@@ -102,6 +105,7 @@ export async function changeJob(tx: Tx, jobId: string, change: JobChange, at: Da
       change.refused ?? 0,
       change.known ?? 0,
       change.applied ?? 0,
+      change.waitsFor ?? null,
     ],
   );
 }

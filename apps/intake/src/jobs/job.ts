@@ -1,7 +1,11 @@
+import { SERVICES_OF_THE_MESH } from '@safeguard/contracts';
 import type { Role } from '@safeguard/contracts';
 
 export const JOB_STATUSES = ['queued', 'reading', 'previewed', 'applying', 'done', 'failed', 'cancelled'] as const;
 export type JobStatus = (typeof JOB_STATUSES)[number];
+
+export const WAITED_FOR = [...SERVICES_OF_THE_MESH, 'broker'] as const;
+export type WaitedFor = (typeof WAITED_FOR)[number];
 
 /** Who asked for the work: it is done as this account, also after a restart. */
 export interface JobCaller {
@@ -34,6 +38,8 @@ export interface Job {
   readonly known: number;
   readonly applied: number;
   readonly failure: string | null;
+  readonly waitsFor: WaitedFor | null;
+  readonly waitsSince: Date | null;
   readonly createdAt: Date;
   readonly changedAt: Date;
 }

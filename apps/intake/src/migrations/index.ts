@@ -115,6 +115,7 @@ import { OwnTurnFirst1769500000400 } from './1769500000400-own-turn-first.js';
 import { InvitedPlannedOnce1769600000100 } from './1769600000100-invited-planned-once.js';
 import { ErasedOnlyWhenClosed1769600000200 } from './1769600000200-erased-only-when-closed.js';
 import { ClosedAnew1769700000100 } from './1769700000100-closed-anew.js';
+import { JobWaits1769800000100 } from './1769800000100-job-waits.js';
 
 /** Intake's schema, oldest first. */
 
@@ -233,6 +234,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   InvitedPlannedOnce1769600000100,
   ErasedOnlyWhenClosed1769600000200,
   ClosedAnew1769700000100,
+  JobWaits1769800000100,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),
