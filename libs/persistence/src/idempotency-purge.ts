@@ -7,21 +7,16 @@ import { Transactions } from './transactions.js';
 const STEP = 5_000;
 const EVERY_MS = 3_600_000;
 
-/** Deletes keys older than `hours` in small steps, so that the table stays bounded; returns how many. */
+/** Deletes a portion of the keys older than `hours`, so that the table stays bounded; returns how many. */
 export async function purgeIdempotencyKeys(dataSource: DataSource, hours = 72): Promise<number> {
-  const transactions = new Transactions(dataSource);
-  let total = 0;
-  for (;;) {
-    const [, deleted] = await transactions.run(SYSTEM, (tx) =>
-      tx.query<[unknown, number]>(
-        `DELETE FROM idempotency_key WHERE ctid = ANY (ARRAY(
+  const [, deleted] = await new Transactions(dataSource).run(SYSTEM, (tx) =>
+    tx.query<[unknown, number]>(
+      `DELETE FROM idempotency_key WHERE ctid = ANY (ARRAY(
            SELECT ctid FROM idempotency_key WHERE created_at < now() - make_interval(hours => $1) LIMIT $2))`,
-        [hours, STEP],
-      ),
-    );
-    total += deleted;
-    if (deleted < STEP) return total;
-  }
+      [hours, STEP],
+    ),
+  );
+  return deleted;
 }
 
 /** Once an hour: answers remembered for repeated requests go when nobody repeats them any more. */

@@ -47,8 +47,33 @@ test('rounds follow each other until the stop, which waits for the one under way
   expect({ underWay, rounds }).toEqual({ underWay: false, rounds: 2 });
 });
 
-test('what is due once in a while is due at the start', async () => {
-  let runs = 0;
-  const once = atMostEvery(3_600_000, () => Promise.resolve(++runs));
-  expect([await once(), await once(), runs]).toEqual([1, 0, 1]);
+describe('what is due once in a while', () => {
+  const HOUR_MS = 3_600_000;
+  let now = 0;
+  const elapsed = (): number => now;
+
+  test('is done to its end at the start, however many turns that takes, and then rests', async () => {
+    let left = 70;
+    const portion = () => Promise.resolve(left === 0 ? 0 : left--);
+    const tasks = new Tasks(0, [{ name: 'hourly', run: atMostEvery(HOUR_MS, portion, elapsed) }]);
+    await tasks.runDue();
+    await tasks.runDue();
+    expect(left).toBe(0);
+    left = 1;
+    now += HOUR_MS - 1;
+    await tasks.runDue();
+    expect(left).toBe(1);
+    now += 1;
+    await tasks.runDue();
+    expect(left).toBe(0);
+  });
+
+  test('is tried again a minute after it failed, not at once and not the next day', async () => {
+    const failing = () => Promise.reject(new Error('away'));
+    const daily = atMostEvery(24 * HOUR_MS, failing, elapsed);
+    await expect(daily()).rejects.toThrow('away');
+    expect(await daily()).toBe(0);
+    now += 60_000;
+    await expect(daily()).rejects.toThrow('away');
+  });
 });

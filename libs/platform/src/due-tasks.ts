@@ -60,12 +60,17 @@ export abstract class DueTasks implements OnApplicationBootstrap, OnModuleDestro
   }
 }
 
-/** A task that is due once in `everyMs`, and at the start. */
-export function atMostEvery(everyMs: number, run: () => Promise<number>): () => Promise<number> {
-  let lastAt = -Infinity;
+const AFTER_FAILURE_MS = 60_000;
+
+/** A task that is due at the start, and rests for `everyMs` once nothing is left of it; after a failure for a minute at most. */
+export function atMostEvery(everyMs: number, run: () => Promise<number>, elapsedMs = () => performance.now()): () => Promise<number> {
+  let restsUntil = -Infinity;
   return async () => {
-    if (performance.now() - lastAt < everyMs) return 0;
-    lastAt = performance.now();
-    return run();
+    const now = elapsedMs();
+    if (now < restsUntil) return 0;
+    restsUntil = now + Math.min(everyMs, AFTER_FAILURE_MS);
+    const done = await run();
+    restsUntil = done === 0 ? now + everyMs : now;
+    return done;
   };
 }

@@ -57,11 +57,8 @@ export class DueService {
   }
 
   async eraseDrafts(): Promise<number> {
-    for (let total = 0; ;) {
-      const erased = await this.transactions.run(SYSTEM, (tx) => eraseIdleDrafts(tx, addDaysTo(this.clock.now(), -DRAFT_IDLE_DAYS), BATCH));
-      await this.vault.forget(erased.flatMap(({ returnId, keyId }) => [returnId, keyId]));
-      total += erased.length;
-      if (erased.length < BATCH) return total;
-    }
+    const erased = await this.transactions.run(SYSTEM, (tx) => eraseIdleDrafts(tx, addDaysTo(this.clock.now(), -DRAFT_IDLE_DAYS), BATCH));
+    await this.vault.forget(erased.flatMap(({ returnId, keyId }) => [returnId, keyId]));
+    return erased.length;
   }
 }

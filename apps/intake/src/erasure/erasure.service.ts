@@ -44,12 +44,11 @@ export class ErasureService {
     private readonly clock: Clock,
   ) {}
 
-  /** Plans what the retention rules ask for; `eraseDue` does it. Nothing of it falls due by the minute. */
-  async planRetention(): Promise<number> {
+  /** Plans a portion of what the retention rules ask for; `eraseDue` does it. Nothing of it falls due by the minute. */
+  planRetention(): Promise<number> {
     const now = this.clock.now();
     const due = { closedBefore: closedBefore(now), arrivedBefore: arrivedBefore(now) };
-    while ((await this.transactions.run(SYSTEM, (tx) => planRetention(tx, now, due, PLANNED_AT_ONCE))) > 0);
-    return 0;
+    return this.transactions.run(SYSTEM, (tx) => planRetention(tx, now, due, PLANNED_AT_ONCE));
   }
 
   /** Erases a portion of what was planned or asked for, and what was disclosed in cases that closed. Returns how many were erased. */

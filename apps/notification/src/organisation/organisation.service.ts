@@ -80,7 +80,7 @@ export class OrganisationService {
     });
   }
 
-  /** Says all calendars again, for services that were not there when they were arranged. */
+  /** Says all calendars again, for services that were not there when they were arranged. Returns 0: one round says all. */
   async sayCalendars(): Promise<number> {
     return this.transactions.run(SYSTEM, async (tx) => {
       const calendars = await calendarsOf(tx, null);
@@ -88,7 +88,7 @@ export class OrganisationService {
         tx,
         calendars.map((calendar) => messageOf(OrganisationCalendarArranged, calendar)),
       );
-      return calendars.length;
+      return 0;
     });
   }
 }

@@ -70,7 +70,7 @@ test('other services are told when an organisation works, at once and again for 
   const latest = { ...calendar, organisation: 'ngo-harbour', calendarVersion: 2 };
   await until(() => said()[1], 10_000, 'both calendars');
   expect(said()).toContainEqual(latest);
-  expect(await service.app.get(OrganisationService).sayCalendars()).toBe(1);
+  expect(await service.app.get(OrganisationService).sayCalendars()).toBe(0);
   await until(() => said()[2], 10_000, 'the calendar once more');
   expect(said()[2]).toEqual(latest);
 });

@@ -33,13 +33,11 @@ export class AbsenceService {
     private readonly clock: Clock,
   ) {}
 
-  /** Says everything that is to be said now. Returns 0: one look does it all. */
-  async look(): Promise<number> {
-    for (let said = AT_A_TIME; said === AT_A_TIME;) said = await this.transactions.run(SYSTEM, (tx) => this.sayNext(tx));
-    return 0;
+  /** Says a portion of what is to be said now. Returns of how many accounts. */
+  look(): Promise<number> {
+    return this.transactions.run(SYSTEM, (tx) => this.sayNext(tx));
   }
 
-  /** Returns of how many accounts something was said. */
   private async sayNext(tx: Tx): Promise<number> {
     const at = this.clock.now();
     const changed = (await changedAbsences(tx, { soon: soonAwayOn(at), away: stillHereOn(at) }, AT_A_TIME)).map((each) => ({

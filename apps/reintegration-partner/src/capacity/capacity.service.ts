@@ -78,13 +78,8 @@ export class CapacityService {
     });
   }
 
-  /** Asks partners again whose places nobody has touched for 14 days, in the application and by letter. Returns 0: one round asks all. */
-  async askAgain(): Promise<number> {
-    while ((await this.askSome()) > 0);
-    return 0;
-  }
-
-  private askSome(): Promise<number> {
+  /** Asks partners again whose places nobody has touched for 14 days, in the application and by letter. Returns how many of them. */
+  askAgain(): Promise<number> {
     return this.transactions.run(SYSTEM, async (tx) => {
       const at = this.clock.now();
       const before = new Date(at.getTime() - COUNTED_DAYS * 86_400_000);
