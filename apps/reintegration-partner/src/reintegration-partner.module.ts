@@ -50,6 +50,7 @@ import { ReturnEventService } from './return-event/return-event.service.js';
 import { QualityService } from './statistics/quality.service.js';
 import { StatisticsController } from './statistics/statistics.controller.js';
 import { StatisticsService } from './statistics/statistics.service.js';
+import { DirectoryChangeService } from './support-request/directory-change.service.js';
 import { DueSupportService } from './support-request/due-support.service.js';
 import { IntakeFactsService } from './support-request/intake-facts.service.js';
 import { MovedDatesService } from './support-request/moved-dates.service.js';
@@ -115,6 +116,7 @@ export class ReintegrationPartnerModule {
         MovedDatesService,
         SupportRequestService,
         DueSupportService,
+        DirectoryChangeService,
         ConfirmationService,
         AnswerService,
         StandingService,

@@ -2,30 +2,22 @@ import { Injectable } from '@nestjs/common';
 import { Outbox } from '@safeguard/messaging';
 import { SYSTEM, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
-import { Clock, dayOf } from '@safeguard/platform';
-import { partnerObstacles } from '../matching/partner-obstacles.js';
-import { PartnerDirectory } from '../partner/partner-directory.service.js';
+import { Clock } from '@safeguard/platform';
 import { awaitReaffirmation, dueConfirmationCases, dueConfirmations, endDue } from './confirmation-ending.queries.js';
 import type { DueConfirmation } from './confirmation-ending.queries.js';
-import { clearDestinations, unservedCases } from './destination.queries.js';
-import { casesWithoutGround, dueOfferCases, takeDueOffers } from './offer.queries.js';
-import { isAnswerable } from './plan-request.js';
+import { dueOfferCases, takeDueOffers } from './offer.queries.js';
 import { SupportCaseService } from './support-case.service.js';
 import type { SupportCase } from './support-case.js';
-import { answersIn, attentionCleared, attentionRaised, nobodyKey, reaffirmKey, silenceKeys } from './support-messages.js';
+import { answersIn, attentionCleared, attentionRaised, reaffirmKey, silenceKeys } from './support-messages.js';
 
 const DUE_BATCH = 100;
-const FIRST = '00000000-0000-0000-0000-000000000000';
 
-/** What time does to support: silence is passed on (T-04), confirmations lapse, new partners are found. */
+/** What time does to support: silence is passed on (T-04), and confirmations lapse. */
 @Injectable()
 export class DueSupportService {
-  private followed = '';
-
   constructor(
     private readonly transactions: Transactions,
     private readonly cases: SupportCaseService,
-    private readonly directory: PartnerDirectory,
     private readonly outbox: Outbox,
     private readonly clock: Clock,
   ) {}
@@ -101,69 +93,6 @@ export class DueSupportService {
         ),
       ),
     );
-  }
-
-  /**
-   * Follows changes of the directory and of the day: partners that may not work any more, or moved near a place of risk, lose what
-   * they hold and what they are asked, and destinations without a partner are looked at again. Returns 0: one round does it all.
-   */
-  async followDirectory(): Promise<number> {
-    const today = dayOf(this.clock.now());
-    const version = await this.transactions.run(SYSTEM, async (tx) => {
-      await this.directory.refresh(tx, []);
-      return this.directory.currentVersion;
-    });
-    if (this.followed !== `${version} ${today}`) await this.endIneligible(today);
-    this.followed = `${version} ${today}`;
-    const changed = this.directory.takeChanged();
-    if (changed.length > 0) await this.askNewPartners(changed);
-    return 0;
-  }
-
-  private async endIneligible(today: string): Promise<void> {
-    const partners = this.directory.all().filter((partner) => partnerObstacles(partner, today).length > 0);
-    const ids = [...new Set(partners.map((partner) => partner.partnerId))];
-    for (let more = true; more;) {
-      more = await this.transactions.run(SYSTEM, async (tx) => {
-        const at = this.clock.now();
-        const refs = (await casesWithoutGround(tx, ids, DUE_BATCH)).map((row) => row.caseRef);
-        const cases = await this.cases.lock(tx, refs);
-        const theirs = [...cases.values()].flatMap((each) => each.offers.filter((offer) => ids.includes(offer.partnerId)));
-        await this.cases.settle(
-          tx,
-          theirs.filter((offer) => isAnswerable(offer)).map(({ offerId }) => ({ offerId, state: 'released' })),
-          at,
-        );
-        await this.outbox.add(tx, this.cases.cleared(theirs, at));
-        const live = [...cases.values()].flatMap((each) =>
-          each.confirmations.filter((confirmation) => ids.includes(confirmation.partnerId)),
-        );
-        const ended = new Set(live.map((confirmation) => confirmation.confirmationId));
-        await this.cases.replan(tx, [...(await this.cases.read(tx, refs)).values()], at, { ended });
-        return refs.length === DUE_BATCH;
-      });
-    }
-  }
-
-  /** Somebody new may serve a destination where nobody could: its open requests are looked at again. */
-  private async askNewPartners(countries: readonly string[]): Promise<void> {
-    for (let after = FIRST; after !== '';) {
-      after = await this.transactions.run(SYSTEM, async (tx) => {
-        const at = this.clock.now();
-        await this.directory.refresh(tx, []);
-        const refs = (await unservedCases(tx, countries, dayOf(at), after, DUE_BATCH)).map((row) => row.caseRef);
-        await this.cases.replan(tx, [...(await this.cases.lock(tx, refs)).values()], at);
-        return refs.length < DUE_BATCH ? '' : (refs.at(-1) ?? '');
-      });
-    }
-    await this.transactions.run(SYSTEM, async (tx) => {
-      const at = this.clock.now();
-      const cleared = await clearDestinations(tx, dayOf(at));
-      await this.outbox.add(
-        tx,
-        cleared.map(({ authority, country }) => attentionCleared(nobodyKey(authority, country), at)),
-      );
-    });
   }
 }
 

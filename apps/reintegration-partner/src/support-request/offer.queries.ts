@@ -109,25 +109,24 @@ export async function takeDueOffers(
 }
 
 /**
- * Cases in which these partners are asked or hold something; those where somebody would be received near a place of risk, since a
- * partner may have moved there, or said no longer where it is; those where one is asked that serves the region no more; and those where one
- * that must not any more still looks after somebody.
+ * The gravest first: cases where one of these partners still looks after somebody and must not; where one holds something; where somebody
+ * would be received near a place of risk, since a partner may have moved there, or said no longer where it is; then those in which the same
+ * is true of who is only asked, or who is asked serves the region no more. A case may come twice: so reading ends when there are enough.
  */
 export function casesWithoutGround(tx: Tx, partnerIds: readonly string[], limit: number): Promise<{ caseRef: string }[]> {
   return tx.query<{ caseRef: string }[]>(
-    `SELECT DISTINCT c AS "caseRef" FROM (
-       SELECT case_ref AS c FROM confirmation WHERE partner_id = ANY ($1) AND ${IS_LIVE}
-       UNION SELECT o.case_ref FROM offer o JOIN partner p USING (organisation) WHERE p.partner_id = ANY ($1) AND o.state IN ('open', 'silent')
-       UNION SELECT k.case_ref FROM support_request r JOIN support_case s ON s.support_request_id = r.support_request_id
-         JOIN confirmation k ON k.case_ref = s.case_ref JOIN partner_place pl USING (partner_place_id)
-       WHERE ${NEAR_RISK} AND k.${IS_LIVE}
-       UNION SELECT o.case_ref FROM support_request r JOIN offer o USING (support_request_id) JOIN partner_place pl USING (partner_place_id)
-       WHERE ${NEAR_RISK} AND o.state IN ('open', 'silent')
-       UNION SELECT o.case_ref FROM partner_place pl JOIN offer o USING (partner_place_id) JOIN support_request r USING (support_request_id)
-       WHERE ${SERVES_ELSEWHERE} AND o.state IN ('open', 'silent')
-       UNION SELECT a.case_ref FROM arrival a JOIN support_case s USING (case_ref)
-       WHERE a.partner_id = ANY ($1) AND a.state <> 'called-off' AND s.phase = 'departed' AND ${MUST_LET_GO}
-     ) involved LIMIT $2`,
+    `SELECT a.case_ref AS "caseRef" FROM arrival a JOIN support_case s USING (case_ref)
+     WHERE a.partner_id = ANY ($1) AND a.state <> 'called-off' AND s.phase = 'departed' AND ${MUST_LET_GO}
+     UNION ALL SELECT case_ref FROM confirmation WHERE partner_id = ANY ($1) AND ${IS_LIVE}
+     UNION ALL SELECT k.case_ref FROM support_request r JOIN support_case s ON s.support_request_id = r.support_request_id
+       JOIN confirmation k ON k.case_ref = s.case_ref JOIN partner_place pl USING (partner_place_id)
+     WHERE ${NEAR_RISK} AND k.${IS_LIVE}
+     UNION ALL SELECT o.case_ref FROM offer o JOIN partner p USING (organisation) WHERE p.partner_id = ANY ($1) AND o.state IN ('open', 'silent')
+     UNION ALL SELECT o.case_ref FROM support_request r JOIN offer o USING (support_request_id) JOIN partner_place pl USING (partner_place_id)
+     WHERE ${NEAR_RISK} AND o.state IN ('open', 'silent')
+     UNION ALL SELECT o.case_ref FROM partner_place pl JOIN offer o USING (partner_place_id) JOIN support_request r USING (support_request_id)
+     WHERE ${SERVES_ELSEWHERE} AND o.state IN ('open', 'silent')
+     LIMIT $2`,
     [partnerIds, limit],
   );
 }

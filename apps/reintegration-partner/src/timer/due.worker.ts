@@ -10,6 +10,7 @@ import { FollowUpService } from '../follow-up/follow-up.service.js';
 import { ReintegrationPartnerConfig } from '../reintegration-partner.config.js';
 import { NoteService } from '../thread/note.service.js';
 import { QualityService } from '../statistics/quality.service.js';
+import { DirectoryChangeService } from '../support-request/directory-change.service.js';
 import { DueSupportService } from '../support-request/due-support.service.js';
 
 const HOUR_MS = 3_600_000;
@@ -19,6 +20,7 @@ const HOUR_MS = 3_600_000;
 export class DueWorker extends DueTasks {
   constructor(
     support: DueSupportService,
+    changes: DirectoryChangeService,
     arrivals: ArrivalService,
     followUps: FollowUpService,
     capacity: CapacityService,
@@ -37,7 +39,8 @@ export class DueWorker extends DueTasks {
       { name: 'capacity', run: atMostEvery(REINTEGRATION_PARTNER_DUE_POLL_MS === 0 ? 0 : HOUR_MS, () => capacity.askAgain()) },
       { name: 'quality', run: atMostEvery(24 * HOUR_MS, () => quality.follow()) },
       { name: 'erased persons', run: () => erasures.reduceDue() },
-      { name: 'partner', run: () => support.followDirectory() },
+      { name: 'partners without ground', run: () => changes.endIneligible() },
+      { name: 'new partners', run: () => changes.askNewPartners() },
       forgetAnswers(dataSource),
     ]);
   }

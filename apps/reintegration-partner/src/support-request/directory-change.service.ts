@@ -1,0 +1,91 @@
+import { Injectable } from '@nestjs/common';
+import { Outbox } from '@safeguard/messaging';
+import { SYSTEM, Transactions } from '@safeguard/persistence';
+import type { Tx } from '@safeguard/persistence';
+import { Clock, dayOf } from '@safeguard/platform';
+import { partnerObstacles } from '../matching/partner-obstacles.js';
+import { PartnerDirectory } from '../partner/partner-directory.service.js';
+import { clearDestinations, unservedCases } from './destination.queries.js';
+import { casesWithoutGround } from './offer.queries.js';
+import { isAnswerable } from './plan-request.js';
+import { SupportCaseService } from './support-case.service.js';
+import { attentionCleared, nobodyKey } from './support-messages.js';
+
+const PORTION = 100;
+const FIRST = '00000000-0000-0000-0000-000000000000';
+
+/**
+ * What changes of the directory, and of the day, do to cases. A portion at a time, since one partner may hold thousands of them and
+ * somebody who was not met is told of in between. A process that starts takes everything for changed.
+ */
+@Injectable()
+export class DirectoryChangeService {
+  /** The version and the day for which nobody holds anything without ground. */
+  private followed = '';
+  /** Kept until it is through: the directory says only once what has changed. */
+  private asking: { readonly countries: readonly string[]; readonly after: string } | undefined;
+
+  constructor(
+    private readonly transactions: Transactions,
+    private readonly cases: SupportCaseService,
+    private readonly directory: PartnerDirectory,
+    private readonly outbox: Outbox,
+    private readonly clock: Clock,
+  ) {}
+
+  /** Partners that may not work any more, or moved near a place of risk, lose what they hold and what they are asked. Returns in how many cases. */
+  async endIneligible(): Promise<number> {
+    const { now, found } = await this.transactions.run(SYSTEM, async (tx) => {
+      const at = this.clock.now();
+      await this.directory.refresh(tx, []);
+      const current = `${this.directory.currentVersion} ${dayOf(at)}`;
+      return { now: current, found: current === this.followed ? 0 : await this.endSome(tx, at) };
+    });
+    if (found < PORTION) this.followed = now;
+    return found;
+  }
+
+  private async endSome(tx: Tx, at: Date): Promise<number> {
+    const partners = this.directory.all().filter((partner) => partnerObstacles(partner, dayOf(at)).length > 0);
+    const ids = [...new Set(partners.map((partner) => partner.partnerId))];
+    const found = await casesWithoutGround(tx, ids, PORTION);
+    const refs = [...new Set(found.map((row) => row.caseRef))];
+    const cases = [...(await this.cases.lock(tx, refs)).values()];
+    const theirs = cases.flatMap((each) => each.offers.filter((offer) => ids.includes(offer.partnerId)));
+    await this.cases.settle(
+      tx,
+      theirs.filter((offer) => isAnswerable(offer)).map(({ offerId }) => ({ offerId, state: 'released' })),
+      at,
+    );
+    await this.outbox.add(tx, this.cases.cleared(theirs, at));
+    const live = cases.flatMap((each) => each.confirmations.filter((confirmation) => ids.includes(confirmation.partnerId)));
+    const ended = new Set(live.map((confirmation) => confirmation.confirmationId));
+    await this.cases.replan(tx, [...(await this.cases.read(tx, refs)).values()], at, { ended });
+    return found.length;
+  }
+
+  /** Somebody new may serve a destination where nobody could: its open requests are looked at again. Returns 1 for a portion, 0 for none. */
+  async askNewPartners(): Promise<number> {
+    const { countries, after } = this.asking ?? { countries: this.directory.takeChanged(), after: FIRST };
+    if (countries.length === 0) return 0;
+    this.asking = { countries, after };
+    const last = await this.transactions.run(SYSTEM, (tx) => this.askSome(tx, countries, after));
+    this.asking = last === undefined ? undefined : { countries, after: last };
+    return 1;
+  }
+
+  /** Returns after which case there may be more. */
+  private async askSome(tx: Tx, countries: readonly string[], after: string): Promise<string | undefined> {
+    const at = this.clock.now();
+    await this.directory.refresh(tx, []);
+    const refs = (await unservedCases(tx, countries, dayOf(at), after, PORTION)).map((row) => row.caseRef);
+    await this.cases.replan(tx, [...(await this.cases.lock(tx, refs)).values()], at);
+    if (refs.length === PORTION) return refs.at(-1);
+    const cleared = await clearDestinations(tx, dayOf(at));
+    await this.outbox.add(
+      tx,
+      cleared.map(({ authority, country }) => attentionCleared(nobodyKey(authority, country), at)),
+    );
+    return undefined;
+  }
+}

@@ -1,0 +1,49 @@
+import { until } from '@safeguard/testing';
+import { COORDINATOR, facts, PartnerHarness } from '../../test/harness.js';
+import { DirectoryChangeService } from './directory-change.service.js';
+
+/** More than one portion. */
+const MANY = 130;
+
+let service: PartnerHarness;
+beforeAll(async () => {
+  service = await PartnerHarness.start();
+});
+afterAll(() => service.stop());
+beforeEach(() => service.emptyDirectory());
+
+const offersThatAre = async (state: string): Promise<number> => (await service.rows('SELECT FROM offer WHERE state = $1', [state])).length;
+
+async function requestMany(): Promise<void> {
+  await Promise.all(Array.from({ length: MANY }, () => service.send(facts())));
+  await until(async () => (await service.rows('SELECT FROM support_request')).length === MANY, 60_000);
+}
+
+test('a suspended partner loses its cases a portion at a time, first those in which somebody relies on its word', async () => {
+  const { partnerId } = await service.partner('ngo-harbour');
+  await requestMany();
+  const { requestId } = await service.requested(facts());
+  expect((await service.confirm(COORDINATOR, requestId)).status).toBe(201);
+  await service.db.query(`UPDATE partner SET status = 'suspended' WHERE partner_id = $1`, [partnerId]);
+
+  await service.app.get(DirectoryChangeService).endIneligible();
+  expect(await service.rows('SELECT state FROM confirmation')).toEqual([{ state: 'lapsed' }]);
+  expect(await offersThatAre('open')).toBeGreaterThan(0);
+  await service.due();
+  expect(await offersThatAre('open')).toBe(0);
+});
+
+test('a new partner is asked for everybody who waits for one, also when the first attempt fails', async () => {
+  await requestMany();
+  await service.due();
+  await service.partner('ngo-harbour');
+  await service.db.query(`
+    CREATE FUNCTION go_away() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN RAISE EXCEPTION 'away' USING ERRCODE = '57P03'; END $$;
+    CREATE TRIGGER go_away BEFORE INSERT ON offer EXECUTE FUNCTION go_away()`);
+  await service.due();
+  await service.db.query('DROP FUNCTION go_away CASCADE');
+  expect(await offersThatAre('open')).toBe(0);
+  await service.due();
+  expect(await offersThatAre('open')).toBe(MANY);
+  expect(await service.rows('SELECT FROM destination_without_partner')).toEqual([]);
+});
