@@ -16,6 +16,8 @@ const SUSPECT_AFTER = 2;
 const FLUSH_STEP_MS = 20;
 /** Rows of one transaction that go ahead of those of larger ones: who acts on a case does not wait for what a thousand cases have to say. */
 const FEW = 16;
+/** Memory that larger ones leave to those few: in the table they would stand behind everything again. */
+const KEPT_FOR_FEW = 512;
 
 /**
  * Publishes outbox rows and deletes them after the broker's confirm. Rows just committed come straight from memory; the table
@@ -58,11 +60,12 @@ export class OutboxRelay {
   /** Rows of a transaction that has just committed. With the broker away they simply stay in their table. */
   offer(rows: readonly OutboxRow[]): void {
     if (this.stopped || !this.publisher.ready) return;
-    const room = MOST_IN_MEMORY - this.held.size;
+    const areFew = rows.length <= FEW;
+    const room = MOST_IN_MEMORY - (areFew ? 0 : KEPT_FOR_FEW) - this.held.size;
     const since = performance.now();
     const taken = rows.slice(0, Math.max(0, room)).filter((row) => !this.held.has(row.outboxId));
     for (const row of taken) this.held.set(row.outboxId, since);
-    if (rows.length <= FEW) {
+    if (areFew) {
       this.waiting.splice(this.ahead, 0, ...taken);
       this.ahead += taken.length;
     } else this.waiting.push(...taken);
@@ -147,6 +150,7 @@ export class OutboxRelay {
   private letGo(): void {
     for (const row of this.waiting) this.held.delete(row.outboxId);
     this.waiting = [];
+    this.ahead = 0;
   }
 
   private async deleteConfirmed(): Promise<void> {

@@ -265,6 +265,20 @@ test('five thousand messages in one transaction leave, although memory holds two
   expect(new Set(tapped.map((message) => message.properties.messageId as string)).size).toBe(5_000);
 });
 
+test('what is said of one case goes ahead of more messages than memory holds', async () => {
+  await second.app.close();
+  const [many, urgent] = [Array.from({ length: 2_100 }, () => submitted()), submitted()];
+  proxy.freeze();
+  await add(first, many);
+  await add(first, [urgent]);
+  proxy.thaw();
+  await empty(30_000);
+  await until(() => arrivals(urgent.caseRef) > 0 && tapped.length > many.length);
+  const place = tapped.findIndex(({ properties }) => properties.headers?.['cloudEvents:subject'] === urgent.caseRef);
+  second = await serviceUnderTest({ service: 'intake', amqpUrl: vhost.url, databaseUrl: database.ownerUrl });
+  expect(place).toBe(2 * DEFAULT_TUNING.batchSize); // those were on their way already
+});
+
 test('a stop flushes what is in hand', async () => {
   const third = await serviceUnderTest({
     service: 'intake',
