@@ -16,6 +16,7 @@ export { MessagingModule } from './messaging.module.js';
 export type { MessagingModuleOptions, MessagingTuning } from './messaging.options.js';
 export { OtherEyes } from './other-eyes.js';
 export type { Signer } from './other-eyes.js';
+export { EndedCases1769800000300 } from './ended-cases.migration.js';
 export { ownMessagesMigration } from './own-messages.migration.js';
 export { Outbox } from './outbox.js';
 export { QueueDepth } from './queue-depth.service.js';

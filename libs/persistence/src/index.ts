@@ -14,4 +14,4 @@ export * from './migrations.js';
 export * from './persistence.module.js';
 export * from './row-level-security.js';
 export * from './transactions.js';
-export { AS_SERVICES_CONNECT } from './preparing-client.js';
+export { AS_SERVICES_CONNECT, queryWholeTables } from './preparing-client.js';

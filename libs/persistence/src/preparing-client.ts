@@ -1,5 +1,6 @@
 import { Client } from 'pg';
 import type { QueryConfig } from 'pg';
+import type { Tx } from './transactions.js';
 
 /** Texts are constants of the code; should one ever be built per call, it must not fill the memory of a connection. */
 const MOST_STATEMENTS = 500;
@@ -40,3 +41,14 @@ export class PreparingClient extends Client {
  * compiles for half a minute what runs in milliseconds.
  */
 export const AS_SERVICES_CONNECT = { Client: PreparingClient, options: '-c enable_seqscan=off -c jit=off' } as const;
+
+/**
+ * For a statement that counts over whole tables. Up to version 17 PostgreSQL adds so much to a scan that it was told to avoid that all
+ * plans with one look equally dear to it, also one that reads a table once for every row of another.
+ */
+export async function queryWholeTables<T>(tx: Tx, statement: string, values: readonly unknown[]): Promise<T> {
+  await tx.query('SET LOCAL enable_seqscan = on');
+  const result = await tx.query<T>(statement, [...values]);
+  await tx.query('SET LOCAL enable_seqscan TO DEFAULT');
+  return result;
+}

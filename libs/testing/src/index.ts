@@ -7,6 +7,7 @@ export * from './dump.js';
 export * from './issuer.js';
 export * from './local-issuer.js';
 export * from './locks.js';
+export * from './pages-read.js';
 export * from './mail-host.js';
 export * from './publishers-files.js';
 export * from './software-authenticator.js';

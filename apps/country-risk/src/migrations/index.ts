@@ -1,5 +1,5 @@
 import { auditLogMigration, auditReadersMigration, auditRetentionMigration } from '@safeguard/audit';
-import { DeadLetterAlerts1768100000101, ownMessagesMigration } from '@safeguard/messaging';
+import { DeadLetterAlerts1768100000101, EndedCases1769800000300, ownMessagesMigration } from '@safeguard/messaging';
 import { rememberedAnswersMigration } from '@safeguard/persistence';
 import type { MigrationClass } from '@safeguard/persistence';
 import { CountryRisk1764000000001 } from './1764000000001-country-risk.js';
@@ -38,4 +38,5 @@ export const MIGRATIONS: MigrationClass[] = [
   ownMessagesMigration({ withOutbox: true }),
   RaisedUntilTwoAgree1769300000900,
   NewestEvent1769300002000,
+  EndedCases1769800000300,
 ];

@@ -48,11 +48,15 @@ export async function recordsOnFile(tx: Tx, returnIds: readonly string[], eviden
 const HEALTH_REPORTS = EVIDENCE_KIND_CODES.filter((kind) => EVIDENCE_ISSUERS[kind].includes('physician'));
 
 /** Of these records, those that are health reports. */
-export async function healthReports(tx: Tx, evidenceIds: readonly string[]): Promise<Set<string>> {
+export async function healthReports(
+  tx: Tx,
+  of: readonly { readonly returnId: string; readonly evidenceIds: readonly string[] }[],
+): Promise<Set<string>> {
+  const evidenceIds = of.flatMap((each) => each.evidenceIds);
   if (evidenceIds.length === 0) return new Set();
   const rows = await tx.query<{ evidence_id: string }[]>(
-    'SELECT evidence_id FROM evidence WHERE evidence_id = ANY ($1) AND kind = ANY ($2)',
-    [evidenceIds, HEALTH_REPORTS],
+    'SELECT evidence_id FROM evidence WHERE return_id = ANY ($1) AND evidence_id = ANY ($2) AND kind = ANY ($3)',
+    [of.map(({ returnId }) => returnId), evidenceIds, HEALTH_REPORTS],
   );
   return new Set(rows.map((row) => row.evidence_id));
 }

@@ -253,10 +253,7 @@ export class EvidenceFileService {
       to.map(({ returnId }) => returnId),
     );
     const at = this.clock.now();
-    const reports = await healthReports(
-      tx,
-      to.flatMap(({ evidenceIds }) => evidenceIds),
-    );
+    const reports = await healthReports(tx, to);
     const filings = to.map(({ returnId, evidenceIds }) => {
       const vault = vaults.get(returnId);
       if (vault === undefined) throw new Error('a case without a vault');

@@ -116,6 +116,7 @@ import { InvitedPlannedOnce1769600000100 } from './1769600000100-invited-planned
 import { ErasedOnlyWhenClosed1769600000200 } from './1769600000200-erased-only-when-closed.js';
 import { ClosedAnew1769700000100 } from './1769700000100-closed-anew.js';
 import { JobWaits1769800000100 } from './1769800000100-job-waits.js';
+import { FoundByIndex1769800000200 } from './1769800000200-found-by-index.js';
 
 /** Intake's schema, oldest first. */
 
@@ -235,6 +236,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   ErasedOnlyWhenClosed1769600000200,
   ClosedAnew1769700000100,
   JobWaits1769800000100,
+  FoundByIndex1769800000200,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

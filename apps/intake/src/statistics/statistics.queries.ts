@@ -1,3 +1,4 @@
+import { queryWholeTables } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import type { Figures } from './figures.js';
 import type { Quarter } from './quarter.js';
@@ -24,7 +25,8 @@ const byCode = (rows: string): string => `(SELECT coalesce(json_object_agg(code,
 
 /** M-01 to M-04 and M-14 (domain reference 11). What was retracted before the quarter is closed does not count. */
 export async function countQuarter(tx: Tx, { from, before }: Quarter): Promise<QuarterCounts> {
-  const [counts] = await tx.query<QuarterCounts[]>(
+  const [counts] = await queryWholeTables<QuarterCounts[]>(
+    tx,
     `WITH reached AS (
        SELECT return_id, act_id, 'approved' AS code, granted_at AS at FROM approval WHERE kind = 'decided' AND ${inQuarter('granted_at')}
        UNION ALL SELECT return_id, act_id, 'refused', decided_at FROM decision WHERE outcome = 'refuse' AND ${inQuarter('decided_at')}

@@ -1,5 +1,5 @@
 import { auditLogMigration, auditReadersMigration, auditRetentionMigration } from '@safeguard/audit';
-import { DeadLetterAlerts1768100000101, ownMessagesMigration } from '@safeguard/messaging';
+import { DeadLetterAlerts1768100000101, EndedCases1769800000300, ownMessagesMigration } from '@safeguard/messaging';
 import { rememberedAnswersMigration } from '@safeguard/persistence';
 import type { MigrationClass } from '@safeguard/persistence';
 import { Alerts1764000000001 } from './1764000000001-alerts.js';
@@ -40,4 +40,5 @@ export const MIGRATIONS: MigrationClass[] = [
   AuthorityOfAlerts1769300006000,
   GuestsCallNobody1769300007000,
   ListedWithoutMembers1769700000200,
+  EndedCases1769800000300,
 ];

@@ -1,5 +1,5 @@
 import { auditLogMigration, auditReadersMigration, auditRetentionMigration } from '@safeguard/audit';
-import { DeadLetterAlerts1768100000101, ownMessagesMigration } from '@safeguard/messaging';
+import { DeadLetterAlerts1768100000101, EndedCases1769800000300, ownMessagesMigration } from '@safeguard/messaging';
 import { rememberedAnswersMigration } from '@safeguard/persistence';
 import type { MigrationClass } from '@safeguard/persistence';
 import { PartnerDirectory1764000000001 } from './1764000000001-partner-directory.js';
@@ -86,4 +86,5 @@ export const MIGRATIONS: MigrationClass[] = [
   ChangedByTwo1769400007000,
   MonthsPlannedOnce1769600000100,
   RequestsInOrder1769700000300,
+  EndedCases1769800000300,
 ];

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { SYSTEM, Transactions } from '@safeguard/persistence';
+import { queryWholeTables, SYSTEM, Transactions } from '@safeguard/persistence';
 import { Clock } from '@safeguard/platform';
 
 /** Promises a partner must have had the time to keep before they say something about it. */
@@ -21,7 +21,7 @@ export class QualityService {
   /** Sets the figures that have changed; others, and what an operator entered for new partners, stay. Returns 0: one round does it all. */
   async follow(): Promise<number> {
     const since = new Date(this.clock.now().getTime() - DAYS * 86_400_000);
-    await this.transactions.run(SYSTEM, (tx) => tx.query(FIGURES, [since, LEAST_PROMISES]));
+    await this.transactions.run(SYSTEM, (tx) => queryWholeTables(tx, FIGURES, [since, LEAST_PROMISES]));
     return 0;
   }
 }

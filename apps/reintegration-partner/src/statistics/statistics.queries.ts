@@ -1,3 +1,4 @@
+import { queryWholeTables } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 
 export interface DestinationCounts {
@@ -13,7 +14,8 @@ export interface DestinationCounts {
 
 /** What became of support, arrivals and follow-ups of a period, by destination (M-10 to M-13). */
 export function destinationCounts(tx: Tx, from: string, before: string): Promise<DestinationCounts[]> {
-  return tx.query<DestinationCounts[]>(
+  return queryWholeTables<DestinationCounts[]>(
+    tx,
     `WITH requests AS (
        SELECT r.country, count(*) AS total, count(*) FILTER (WHERE EXISTS (SELECT FROM confirmation k WHERE k.case_ref = r.case_ref)) AS served
        FROM support_request r WHERE r.revision = 1 AND r.created_at >= $1 AND r.created_at < $2 AND r.country IS NOT NULL GROUP BY 1),

@@ -32,7 +32,7 @@ const IS_LEFT_ALONE = `(c.phase = 'departed' AND c.support_lost)`;
 export async function clearDestinations(tx: Tx, today: string): Promise<{ authority: string; country: string }[]> {
   const [rows] = await tx.query<[{ authority: string; country: string }[], number]>(
     `DELETE FROM destination_without_partner d WHERE NOT EXISTS (
-       SELECT FROM support_request r JOIN support_case c ON c.support_request_id = r.support_request_id
+       SELECT FROM support_request r JOIN support_case c USING (case_ref, support_request_id)
        WHERE r.authority = d.authority AND r.country = d.country AND r.nobody_for <> '{}' AND (r.latest >= $1 OR ${IS_LEFT_ALONE})
          AND c.phase NOT IN ('refused', 'withdrawn'))
      RETURNING d.authority, d.country`,
@@ -50,7 +50,7 @@ export function unservedCases(
   limit: number,
 ): Promise<{ caseRef: string }[]> {
   return tx.query<{ caseRef: string }[]>(
-    `SELECT c.case_ref AS "caseRef" FROM support_request r JOIN support_case c ON c.support_request_id = r.support_request_id
+    `SELECT c.case_ref AS "caseRef" FROM support_request r JOIN support_case c USING (case_ref, support_request_id)
      WHERE r.country = ANY ($1) AND r.nobody_for <> '{}' AND (r.latest >= $2 OR ${IS_LEFT_ALONE}) AND c.phase NOT IN ('refused', 'withdrawn')
        AND c.case_ref > $3 ORDER BY c.case_ref LIMIT $4`,
     [countries, today, after, limit],

@@ -1,5 +1,7 @@
-import { until } from '@safeguard/testing';
-import { COORDINATOR, facts, PartnerHarness } from '../../test/harness.js';
+import type { Tx } from '@safeguard/persistence';
+import { pagesReadBy, until } from '@safeguard/testing';
+import { COORDINATOR, facts, PartnerHarness, TODAY } from '../../test/harness.js';
+import { clearDestinations } from './destination.queries.js';
 import { DirectoryChangeService } from './directory-change.service.js';
 
 /** More than one portion. */
@@ -46,4 +48,17 @@ test('a new partner is asked for everybody who waits for one, also when the firs
   await service.due();
   expect(await offersThatAre('open')).toBe(MANY);
   expect(await service.rows('SELECT FROM destination_without_partner')).toEqual([]);
+});
+
+test('whether a destination still lacks a partner is known without reading the cases that do not', async () => {
+  await service.db.query(
+    `INSERT INTO support_case (case_ref, authority) SELECT gen_random_uuid(), 'authority-north' FROM generate_series(1, 20000)`,
+  );
+  await service.requested(facts());
+  const client = await service.db.connect();
+  await client.query('ANALYZE support_case, support_request, destination_without_partner');
+  const tx = { query: async (sql: string, values: unknown[]) => [(await client.query(sql, values)).rows] } as unknown as Tx;
+  const pages = await pagesReadBy(client, () => clearDestinations(tx, TODAY));
+  client.release();
+  expect(pages).toBeLessThan(40);
 });

@@ -118,7 +118,7 @@ export function casesWithoutGround(tx: Tx, partnerIds: readonly string[], limit:
     `SELECT a.case_ref AS "caseRef" FROM arrival a JOIN support_case s USING (case_ref)
      WHERE a.partner_id = ANY ($1) AND a.state <> 'called-off' AND s.phase = 'departed' AND ${MUST_LET_GO}
      UNION ALL SELECT case_ref FROM confirmation WHERE partner_id = ANY ($1) AND ${IS_LIVE}
-     UNION ALL SELECT k.case_ref FROM support_request r JOIN support_case s ON s.support_request_id = r.support_request_id
+     UNION ALL SELECT k.case_ref FROM support_request r JOIN support_case s USING (case_ref, support_request_id)
        JOIN confirmation k ON k.case_ref = s.case_ref JOIN partner_place pl USING (partner_place_id)
      WHERE ${NEAR_RISK} AND k.${IS_LIVE}
      UNION ALL SELECT o.case_ref FROM offer o JOIN partner p USING (organisation) WHERE p.partner_id = ANY ($1) AND o.state IN ('open', 'silent')

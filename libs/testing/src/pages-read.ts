@@ -1,0 +1,16 @@
+import type pg from 'pg';
+
+const PAGES = `SELECT sum(pg_stat_get_xact_blocks_fetched(oid))::int AS pages FROM pg_class WHERE relnamespace = 'public'::regnamespace`;
+
+/** Pages of tables and indexes that `work` reads by `client`, which plans as services do; functions included. What it writes is undone. */
+export async function pagesReadBy(client: pg.ClientBase, work: () => Promise<unknown>): Promise<number> {
+  const soFar = async (): Promise<number> => (await client.query<{ pages: number }>(PAGES)).rows[0]?.pages ?? NaN;
+  await client.query('BEGIN; SET LOCAL enable_seqscan = off; SET LOCAL jit = off');
+  try {
+    const before = await soFar();
+    await work();
+    return (await soFar()) - before;
+  } finally {
+    await client.query('ROLLBACK');
+  }
+}
