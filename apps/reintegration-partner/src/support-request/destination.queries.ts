@@ -41,7 +41,7 @@ export async function clearDestinations(tx: Tx, today: string): Promise<{ author
   return rows;
 }
 
-/** Current requests at these destinations that lack a partner for something, after a position; some at a time. */
+/** Current requests at these destinations that lack a partner for something, after a position; some at a time. The position is said of both tables, or one is read from its beginning for every page. */
 export function unservedCases(
   tx: Tx,
   countries: readonly string[],
@@ -52,7 +52,7 @@ export function unservedCases(
   return tx.query<{ caseRef: string }[]>(
     `SELECT c.case_ref AS "caseRef" FROM support_request r JOIN support_case c USING (case_ref, support_request_id)
      WHERE r.country = ANY ($1) AND r.nobody_for <> '{}' AND (r.latest >= $2 OR ${IS_LEFT_ALONE}) AND c.phase NOT IN ('refused', 'withdrawn')
-       AND c.case_ref > $3 ORDER BY c.case_ref LIMIT $4`,
+       AND r.case_ref > $3 AND c.case_ref > $3 ORDER BY c.case_ref LIMIT $4`,
     [countries, today, after, limit],
   );
 }
