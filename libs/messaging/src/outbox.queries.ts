@@ -108,3 +108,8 @@ export async function outboxDepth(source: DataSource): Promise<{ rows: number; a
   );
   return (result as [{ rows: number; ageSeconds: number; deadLetters: number }])[0];
 }
+
+/** Whether there are at least so many rows, without counting the others. */
+export async function outboxHolds(dataSource: DataSource, rows: number): Promise<boolean> {
+  return (await dataSource.query<unknown[]>('SELECT FROM outbox OFFSET $1 LIMIT 1', [rows - 1])).length > 0;
+}

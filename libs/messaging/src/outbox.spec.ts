@@ -1,4 +1,4 @@
-import { AlertRaised, messageOf, ReturnSubmitted, RiskReviewStandingQuestion } from '@safeguard/contracts';
+import { AlertRaised, messageOf, ReturnSubmitted, RiskReviewStandingQuestion, SERVICES_OF_THE_MESH } from '@safeguard/contracts';
 import { SYSTEM, Transactions } from '@safeguard/persistence';
 import { currentTrace, newId, runInTrace, traceFrom } from '@safeguard/platform';
 import { testDatabase, testVhost, until } from '@safeguard/testing';
@@ -10,6 +10,7 @@ import type { Proxy, ServiceUnderTest } from '../test/harness.js';
 import { EVENTS_EXCHANGE, LIVE_EXCHANGE, Outbox, QueueDepth } from './index.js';
 import { DEFAULT_TUNING } from './messaging.options.js';
 import { Publisher } from './publisher.js';
+import { eventsQueue } from './topology.js';
 
 let vhost: TestVhost;
 let database: TestDatabase;
@@ -203,11 +204,24 @@ test('a lease is extended while the broker has not confirmed: nobody else sends 
 
 test('a broker that says nothing is not taken for one that has room, nor waited for', async () => {
   const queues = first.app.get(QueueDepth);
-  await until(async () => (await queues.whoIsBehind(1_000_000)) === undefined);
+  for (const queue of SERVICES_OF_THE_MESH.map(eventsQueue)) await probe.channel.purgeQueue(queue);
+  await until(async () => (await queues.whoIsBehind()) === undefined);
   proxy.freeze();
-  const behind = await queues.whoIsBehind(1_000_000);
+  const behind = await queues.whoIsBehind();
   proxy.thaw();
   expect(behind).toBe('broker');
+});
+
+test('due work waits after a portion for a service that is behind, but not for ever', async () => {
+  const queues = first.app.get(QueueDepth);
+  const portion = queues.unhurried(() => Promise.resolve(100));
+  await Promise.all(Array.from({ length: 300 }, () => probe.send('', 'intake.bulk', Buffer.from('{}'), {})));
+  await until(async () => (await queues.whoIsBehind()) === 'intake');
+  const after = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms, 'still waiting'));
+  const waiting = portion();
+  expect(await Promise.race([waiting, after(200)])).toBe('still waiting');
+  expect(await waiting).toBe(100);
+  await probe.channel.purgeQueue('intake.bulk');
 });
 
 test('while the broker blocks publishers, nothing is pushed at it and nothing is lost; it goes on when it may', async () => {
@@ -221,7 +235,7 @@ test('while the broker blocks publishers, nothing is pushed at it and nothing is
   await until(() => performance.now() - began > 700); // more than one sweep
   expect(await rows()).toBe(50);
   expect(tapped).toHaveLength(0);
-  expect(await first.app.get(QueueDepth).whoIsBehind(1_000_000)).toBe('broker');
+  expect(await first.app.get(QueueDepth).whoIsBehind()).toBe('broker');
   proxy.inject(CONNECTION_UNBLOCKED);
   await empty();
   expect(tapped).toHaveLength(50);

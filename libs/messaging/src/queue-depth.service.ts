@@ -4,13 +4,18 @@ import type { DataSource } from 'typeorm';
 import type { BrokerConnection } from './connection.js';
 import { KeptChannel } from './kept-channel.js';
 import type { MessagingTuning } from './messaging.options.js';
-import { outboxDepth } from './outbox.queries.js';
+import { outboxDepth, outboxHolds } from './outbox.queries.js';
 import { pause } from './pause.js';
 import type { QueuesView } from './queues.dto.js';
 import { lanesOf, topologyOf } from './topology.js';
 
 /** A broker that blocks publishers reads nothing of their connection, questions included. */
 const ANSWER_WITHIN_MS = 4_000;
+
+/** Messages that may wait for the broker, or for any service, before whoever has many more waits too: a withdrawal or an alert stands behind them. */
+const MOST_WAITING = 300;
+const LONGEST_WAIT_MS = 2_000;
+const LOOK_EVERY_MS = 100;
 
 /** What waits on its way to a service, and out of it. */
 export class QueueDepth {
@@ -33,12 +38,26 @@ export class QueueDepth {
     return { queues: await this.queues(this.names), unsent: rows, unsentForSeconds: Math.round(ageSeconds), deadLetters };
   }
 
-  /** For who has much to say and is in no hurry: a service for which `most` events or more wait, or the broker while it takes none. */
-  async whoIsBehind(most: number): Promise<ServiceName | 'broker' | undefined> {
+  /** For who has much to say and is in no hurry: a service that does not keep up, or the broker. */
+  async whoIsBehind(): Promise<ServiceName | 'broker' | undefined> {
     const queues = await this.queues(SERVICES_OF_THE_MESH.flatMap(lanesOf));
     if (queues === null) return 'broker';
-    const full = queues.filter(({ waiting }) => waiting >= most).map(({ name }) => name);
-    return SERVICES_OF_THE_MESH.find((service) => lanesOf(service).some((lane) => full.includes(lane)));
+    const full = queues.filter(({ waiting }) => waiting >= MOST_WAITING).map(({ name }) => name);
+    const behind = SERVICES_OF_THE_MESH.find((service) => lanesOf(service).some((lane) => full.includes(lane)));
+    return behind ?? ((await outboxHolds(this.tables, MOST_WAITING)) ? 'broker' : undefined);
+  }
+
+  /**
+   * For due work of which there may be thousands of cases at once: after a portion it waits while somebody is behind, but for two
+   * seconds at most. Its backlog then stays in its table, where nothing stands behind it, and no service that is down stops it.
+   */
+  unhurried(portion: () => Promise<number>): () => Promise<number> {
+    return async () => {
+      const done = await portion();
+      const until = performance.now() + LONGEST_WAIT_MS;
+      while (done > 0 && performance.now() < until && (await this.whoIsBehind()) !== undefined) await pause(LOOK_EVERY_MS);
+      return done;
+    };
   }
 
   private async queues(names: readonly string[]): Promise<QueuesView['queues']> {

@@ -21,6 +21,14 @@ test('a task goes on until nothing is left or its turn is over, and one that fai
   expect({ left, failures, endless }).toEqual({ left: 0, failures: 1, endless: 50 });
 });
 
+test('what falls due while another task has much to do is done after one portion of that', async () => {
+  const did: string[] = [];
+  let left = 3;
+  const doing = (name: string, isDue: () => boolean) => ({ name, run: () => Promise.resolve(isDue() ? did.push(name) : 0) });
+  await new Tasks(0, [doing('one', () => did.length === 1), doing('many', () => left-- > 0)]).runDue();
+  expect(did).toEqual(['many', 'one', 'many', 'many']);
+});
+
 test('rounds follow each other until the stop, which waits for the one under way', async () => {
   let rounds = 0;
   let underWay = false;

@@ -8,8 +8,8 @@ export interface DueTask {
   readonly run: () => Promise<number>;
 }
 
-/** A task does at most this many portions before the others get their turn. */
-const PORTIONS = 50;
+/** Turns of one round at most: then there is a pause, even for a task that never ends. */
+const TURNS = 50;
 
 /**
  * Deadlines are rows with a due time (design 3, Time): whoever runs picks them up, a service that was stopped catches up when
@@ -37,17 +37,27 @@ export abstract class DueTasks implements OnApplicationBootstrap, OnModuleDestro
     await this.running;
   }
 
-  /** Does what is due now, all of it, task after task. */
+  /** Does what is due now, a portion of each task in turn: one deadline never waits for thousands of another kind. */
   async runDue(): Promise<void> {
-    for (const task of this.tasks) await this.attempt(task);
+    const working = new Set(this.tasks);
+    for (let turn = 0, done = 1; turn < TURNS && done > 0; turn += 1) {
+      done = 0;
+      for (const task of working) {
+        if (this.stopped) return;
+        const portion = await this.attempt(task);
+        if (portion === 'failed') working.delete(task);
+        else done += portion;
+      }
+    }
   }
 
-  private async attempt({ name, run }: DueTask): Promise<void> {
+  private async attempt({ name, run }: DueTask): Promise<number | 'failed'> {
     try {
-      for (let portion = 0; portion < PORTIONS && !this.stopped; portion += 1) if ((await run()) === 0) return;
+      return await run();
     } catch (error) {
       if (isUnavailable(error)) this.logger.warn({ task: name }, 'due work waits for the database');
       else this.logger.error({ task: name, err: error }, 'due work failed');
+      return 'failed';
     }
   }
 

@@ -22,13 +22,9 @@ export class DueService {
     private readonly clock: Clock,
   ) {}
 
-  /** Derives again every return whose time has come, batch by batch; after a stop this is how the service catches up. Returns how many. */
-  async deriveDue(): Promise<number> {
-    for (let total = 0; ;) {
-      const taken = await this.deriveBatch().catch((error: unknown) => this.deriveOneByOne(error));
-      total += taken;
-      if (taken < BATCH) return total;
-    }
+  /** Derives again a batch of the returns whose time has come; after a stop this is how the service catches up. Returns how many. */
+  deriveDue(): Promise<number> {
+    return this.deriveBatch().catch((error: unknown) => this.deriveOneByOne(error));
   }
 
   private deriveBatch(): Promise<number> {

@@ -6,6 +6,7 @@ import type { CaseFile } from '../../test/case-file.js';
 import { RunningIntake } from '../../test/running-intake.js';
 import { KeyStore } from '../key-store/key-store.service.js';
 import { DueService } from './due.service.js';
+import { DueWorker } from './due.worker.js';
 
 const DAY = 86_400_000;
 let intake: RunningIntake;
@@ -127,7 +128,8 @@ test('after a stop the worker catches up, in batches, and two of them never take
      SELECT gen_random_uuid(), gen_random_uuid(), 'authority-north', 1, 'under-review', 'under-review', now(), now(), now(), now(), now() - interval '1 day' FROM generate_series(1, 900)`,
   );
   await dueNow(files);
-  await Promise.all([due.deriveDue(), due.deriveDue(), due.deriveDue()]);
+  const worker = intake.app.get(DueWorker);
+  await Promise.all([worker.runDue(), worker.runDue(), worker.runDue()]);
   for (const file of files) expect((await rowOf(file)).state).toBe('ready-for-decision');
   const changes = (await intake.said('return.status-changed')).map(({ body }) => body['caseRef']);
   expect(new Set(changes).size).toBe(changes.length);

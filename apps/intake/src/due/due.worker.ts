@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { InjectDataSource } from '@nestjs/typeorm';
+import { QueueDepth } from '@safeguard/messaging';
 import { forgetAnswers } from '@safeguard/persistence';
 import { atMostEvery, DueTasks } from '@safeguard/platform';
 import { DataSource } from 'typeorm';
@@ -11,9 +12,9 @@ const HOUSEKEEPING_EVERY_MS = 3_600_000;
 /** Returns whose state time changes, and drafts that nobody goes on with. */
 @Injectable()
 export class DueWorker extends DueTasks {
-  constructor(due: DueService, @InjectDataSource('worker') dataSource: DataSource) {
+  constructor(due: DueService, queues: QueueDepth, @InjectDataSource('worker') dataSource: DataSource) {
     super(EVERY_MS, [
-      { name: 'state', run: () => due.deriveDue() },
+      { name: 'state', run: queues.unhurried(() => due.deriveDue()) },
       { name: 'idle drafts', run: atMostEvery(HOUSEKEEPING_EVERY_MS, () => due.eraseDrafts()) },
       forgetAnswers(dataSource),
     ]);

@@ -9,13 +9,11 @@ import type { Job } from '../jobs/job.js';
 import { jobNotFound, JobStore } from '../jobs/job-store.service.js';
 import { RegistrationService } from '../planned-return/registration.service.js';
 import type { Registration } from '../planned-return/registration.service.js';
-import { emptyRows, keyText, knownKeys, outboxIsFull, recordRefusals, waitingRows } from './import.queries.js';
+import { emptyRows, keyText, knownKeys, recordRefusals, waitingRows } from './import.queries.js';
 import type { WaitingRow } from './import.queries.js';
 import { WaitingRows } from './waiting-rows.service.js';
 
 const BATCH = 200;
-/** Messages that may wait for the broker, or for any service, before the file waits too: a withdrawal or an alert stands behind them. */
-const MOST_WAITING = 300;
 const WAIT_MS = 100;
 
 /** Nothing is wrong with the rows: the database, or what opens the keys of persons, is away. */
@@ -104,11 +102,10 @@ export class ImportApplicationService {
 
   /** One transaction: what is registered, what is emptied, what is counted. */
   private async applyBatch(caller: Caller, jobId: string, size: number): Promise<Step> {
-    const behind = await this.queues.whoIsBehind(MOST_WAITING);
+    const waitsFor = await this.queues.whoIsBehind();
     return this.transactions.run(caller, async (tx) => {
       const job = await this.jobs.lockIn(tx, jobId);
       if (job?.status !== 'applying') return { more: false, wait: false };
-      const waitsFor = behind ?? ((await outboxIsFull(tx, MOST_WAITING)) ? 'broker' : undefined);
       if (waitsFor !== undefined) {
         await this.jobs.changeIn(tx, jobId, { waitsFor, leasedUntil: this.jobs.leaseEnd() });
         return { more: true, wait: true };

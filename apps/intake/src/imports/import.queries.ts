@@ -90,9 +90,3 @@ export async function emptyRows(
     [jobId, rows.map(({ row }) => row), rows.map(({ returnId }) => returnId)],
   );
 }
-
-/** Whether more messages wait to leave than is good: the broker is slower than the file. */
-export async function outboxIsFull(tx: Tx, limit: number): Promise<boolean> {
-  const rows = await tx.query<{ waiting: number }[]>('SELECT count(*)::int AS waiting FROM (SELECT 1 FROM outbox LIMIT $1) o', [limit]);
-  return (rows[0]?.waiting ?? 0) >= limit;
-}

@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { InjectDataSource } from '@nestjs/typeorm';
+import { QueueDepth } from '@safeguard/messaging';
 import { forgetAnswers } from '@safeguard/persistence';
 import { atMostEvery, DueTasks } from '@safeguard/platform';
 import { DataSource } from 'typeorm';
@@ -27,20 +28,21 @@ export class DueWorker extends DueTasks {
     notes: NoteService,
     quality: QualityService,
     erasures: ErasureService,
+    queues: QueueDepth,
     { REINTEGRATION_PARTNER_DUE_POLL_MS }: ReintegrationPartnerConfig,
     @InjectDataSource() dataSource: DataSource,
   ) {
     super(REINTEGRATION_PARTNER_DUE_POLL_MS, [
-      { name: 'silence', run: () => support.passOnSilence() },
-      { name: 'lapse', run: () => support.lapse() },
+      { name: 'silence', run: queues.unhurried(() => support.passOnSilence()) },
+      { name: 'lapse', run: queues.unhurried(() => support.lapse()) },
       { name: 'counter-offers', run: () => notes.honour() },
       { name: 'arrival', run: () => arrivals.raiseDue() },
       { name: 'follow-up', run: () => followUps.raiseDue() },
       { name: 'capacity', run: atMostEvery(REINTEGRATION_PARTNER_DUE_POLL_MS === 0 ? 0 : HOUR_MS, () => capacity.askAgain()) },
       { name: 'quality', run: atMostEvery(24 * HOUR_MS, () => quality.follow()) },
       { name: 'erased persons', run: () => erasures.reduceDue() },
-      { name: 'partners without ground', run: () => changes.endIneligible() },
-      { name: 'new partners', run: () => changes.askNewPartners() },
+      { name: 'partners without ground', run: queues.unhurried(() => changes.endIneligible()) },
+      { name: 'new partners', run: queues.unhurried(() => changes.askNewPartners()) },
       forgetAnswers(dataSource),
     ]);
   }
