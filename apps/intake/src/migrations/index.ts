@@ -117,6 +117,7 @@ import { ErasedOnlyWhenClosed1769600000200 } from './1769600000200-erased-only-w
 import { ClosedAnew1769700000100 } from './1769700000100-closed-anew.js';
 import { JobWaits1769800000100 } from './1769800000100-job-waits.js';
 import { FoundByIndex1769800000200 } from './1769800000200-found-by-index.js';
+import { StatesAreMany1769800000500 } from './1769800000500-states-are-many.js';
 
 /** Intake's schema, oldest first. */
 
@@ -237,6 +238,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   ClosedAnew1769700000100,
   JobWaits1769800000100,
   FoundByIndex1769800000200,
+  StatesAreMany1769800000500,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),
