@@ -40,6 +40,7 @@ import { VettedByTwo1769300007000 } from './1769300007000-vetted-by-two.js';
 import { ChangedByTwo1769400007000 } from './1769400007000-changed-by-two.js';
 import { MonthsPlannedOnce1769600000100 } from './1769600000100-months-planned-once.js';
 import { RequestsInOrder1769700000300 } from './1769700000300-requests-in-order.js';
+import { WantedByIndex1769800000400 } from './1769800000400-wanted-by-index.js';
 
 export const MIGRATIONS: MigrationClass[] = [
   PartnerDirectory1764000000001,
@@ -87,4 +88,5 @@ export const MIGRATIONS: MigrationClass[] = [
   MonthsPlannedOnce1769600000100,
   RequestsInOrder1769700000300,
   EndedCases1769800000300,
+  WantedByIndex1769800000400,
 ];

@@ -1,6 +1,7 @@
 import type { Tx } from '@safeguard/persistence';
 import { pagesReadBy, until } from '@safeguard/testing';
 import { COORDINATOR, facts, PartnerHarness, TODAY } from '../../test/harness.js';
+import { wantedPartners } from '../partner/wanted-partner.queries.js';
 import { clearDestinations } from './destination.queries.js';
 import { DirectoryChangeService } from './directory-change.service.js';
 
@@ -50,7 +51,7 @@ test('a new partner is asked for everybody who waits for one, also when the firs
   expect(await service.rows('SELECT FROM destination_without_partner')).toEqual([]);
 });
 
-test('whether a destination still lacks a partner is known without reading the cases that do not', async () => {
+test('where partners are wanted is known without reading the cases that do not', async () => {
   await service.db.query(
     `INSERT INTO support_case (case_ref, authority) SELECT gen_random_uuid(), 'authority-north' FROM generate_series(1, 20000)`,
   );
@@ -58,7 +59,11 @@ test('whether a destination still lacks a partner is known without reading the c
   const client = await service.db.connect();
   await client.query('ANALYZE support_case, support_request, destination_without_partner');
   const tx = { query: async (sql: string, values: unknown[]) => [(await client.query(sql, values)).rows] } as unknown as Tx;
-  const pages = await pagesReadBy(client, () => clearDestinations(tx, TODAY));
+  const ofClearing = await pagesReadBy(client, () => clearDestinations(tx, TODAY));
+  const ofList = await pagesReadBy(client, async () => {
+    await client.query(`SET LOCAL app.roles = 'operator'`);
+    expect((await wantedPartners(tx, TODAY, 10)).flat()).toMatchObject([{ country: 'MD', waiting: 1 }]);
+  });
   client.release();
-  expect(pages).toBeLessThan(40);
+  expect(Math.max(ofClearing, ofList)).toBeLessThan(40);
 });
