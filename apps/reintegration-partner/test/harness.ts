@@ -148,8 +148,10 @@ export class PartnerHarness extends ServiceHarness {
   }
 
   /** Does what is due at the test's time. */
-  due(): Promise<void> {
-    return this.app.get(DueWorker).runDue();
+  async due(): Promise<void> {
+    // Due work waits for neighbours that are behind, and nobody takes their messages here.
+    for (const neighbour of ['intake', 'country-risk', 'notification']) await this.probe.channel.purgeQueue(`${neighbour}.events`);
+    await this.app.get(DueWorker).runDue();
   }
 
   emptyDirectory(): Promise<unknown> {

@@ -29,6 +29,17 @@ test('what falls due while another task has much to do is done after one portion
   expect(did).toEqual(['many', 'one', 'many', 'many']);
 });
 
+test('a task that failed is tried again while a long round lasts', async () => {
+  let attempts = 0;
+  const failingOnce = () => (++attempts === 1 ? Promise.reject(new Error('refused')) : Promise.resolve(0));
+  const slow = () => new Promise<number>((resolve) => setTimeout(resolve, 5, attempts === 1 ? 1 : 0));
+  await new Tasks(1, [
+    { name: 'once', run: failingOnce },
+    { name: 'slow', run: slow },
+  ]).runDue();
+  expect(attempts).toBe(2);
+});
+
 test('rounds follow each other until the stop, which waits for the one under way', async () => {
   let rounds = 0;
   let underWay = false;

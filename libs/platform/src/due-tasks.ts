@@ -39,13 +39,15 @@ export abstract class DueTasks implements OnApplicationBootstrap, OnModuleDestro
 
   /** Does what is due now, a portion of each task in turn: one deadline never waits for thousands of another kind. */
   async runDue(): Promise<void> {
-    const working = new Set(this.tasks);
+    // A round may take minutes: what failed is left out for as long as the pause between two.
+    const leftOutUntil = new Map<DueTask, number>();
     for (let turn = 0, done = 1; turn < TURNS && done > 0; turn += 1) {
       done = 0;
-      for (const task of working) {
+      for (const task of this.tasks) {
         if (this.stopped) return;
+        if (performance.now() < (leftOutUntil.get(task) ?? 0)) continue;
         const portion = await this.attempt(task);
-        if (portion === 'failed') working.delete(task);
+        if (portion === 'failed') leftOutUntil.set(task, this.everyMs === 0 ? Infinity : performance.now() + this.everyMs);
         else done += portion;
       }
     }
