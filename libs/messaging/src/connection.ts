@@ -38,6 +38,10 @@ export class BrokerConnection {
     return this.isBlocked;
   }
 
+  get isClosing(): boolean {
+    return this.closing;
+  }
+
   keep(channel: Kept): void {
     this.channels.push(channel);
   }

@@ -34,7 +34,6 @@ const TABLES = Symbol('messaging tables');
 @Injectable()
 class MessagingLifecycle implements OnApplicationBootstrap, OnApplicationShutdown {
   private readonly logger = new Logger('Messaging');
-  private isStopping = false;
 
   constructor(
     private readonly connection: BrokerConnection,
@@ -47,7 +46,7 @@ class MessagingLifecycle implements OnApplicationBootstrap, OnApplicationShutdow
   onApplicationBootstrap(): void {
     this.connection.start().catch((error: unknown) => {
       // A stop ends the waiting for a broker too: that is nothing to wake anybody for.
-      if (!this.isStopping) this.logger.error({ err: error }, 'the broker refuses what this service declares');
+      if (!this.connection.isClosing) this.logger.error({ err: error }, 'the broker refuses what this service declares');
     });
     this.relay.start();
     this.housekeeping.start();
@@ -56,7 +55,6 @@ class MessagingLifecycle implements OnApplicationBootstrap, OnApplicationShutdow
 
   /** After the consumers: what they wrote has left (their close flushes), or waits in the table. */
   async onApplicationShutdown(): Promise<void> {
-    this.isStopping = true;
     this.metrics.unwatch();
     await this.housekeeping.stop();
     await this.relay.stop();
