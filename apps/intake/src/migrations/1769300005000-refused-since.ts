@@ -1,5 +1,5 @@
+import { inFunction } from '@safeguard/persistence';
 import type { MigrationInterface, QueryRunner } from 'typeorm';
-import { inFunction } from './sql-text.js';
 
 const SERVICES = "IF before.required_services <> NEW.required_services THEN obstacles := obstacles || 'services-changed'::text; END IF;";
 const REFUSED = `${SERVICES}

@@ -1,5 +1,5 @@
+import { inFunction } from '@safeguard/persistence';
 import type { MigrationInterface, QueryRunner } from 'typeorm';
-import { inFunction } from './sql-text.js';
 
 const REFUSED = 'IF public.is_refused_since(NEW.return_id, before.decision_revision, before.attempt) THEN';
 const UNANSWERED = `IF EXISTS (

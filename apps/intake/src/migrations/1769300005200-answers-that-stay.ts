@@ -1,5 +1,5 @@
+import { inFunction } from '@safeguard/persistence';
 import type { MigrationInterface, QueryRunner } from 'typeorm';
-import { inFunction } from './sql-text.js';
 
 const CHANGED = `CASE n.name
     WHEN 'travelWindow' THEN (a.window_earliest, a.window_latest) IS DISTINCT FROM (b.window_earliest, b.window_latest)

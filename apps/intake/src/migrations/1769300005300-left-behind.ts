@@ -1,5 +1,5 @@
+import { inFunction } from '@safeguard/persistence';
 import type { MigrationInterface, QueryRunner } from 'typeorm';
-import { inFunction } from './sql-text.js';
 
 /** In both guards of G-14: of those who are cleared, and of those on the journey. */
 const GUARDS = ['party_obstacles', 'journey_obstacles'];

@@ -1,5 +1,5 @@
+import { inFunction } from '@safeguard/persistence';
 import type { MigrationInterface, QueryRunner } from 'typeorm';
-import { inFunction } from './sql-text.js';
 
 const [MOVED, ANEW] = ['team = NULL\n', "team = NULL, attention = '{}', next_change_at = public.guard_now()\n"] as const;
 

@@ -1,5 +1,5 @@
+import { inFunction } from '@safeguard/persistence';
 import type { MigrationInterface, QueryRunner } from 'typeorm';
-import { inFunction } from './sql-text.js';
 
 const CHANGES = [
   ['SELECT c.given, a.recorded_by INTO before', 'SELECT c.given, c.at, a.recorded_by INTO before'],

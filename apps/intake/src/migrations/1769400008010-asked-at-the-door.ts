@@ -1,5 +1,5 @@
+import { inFunction } from '@safeguard/persistence';
 import type { MigrationInterface, QueryRunner } from 'typeorm';
-import { inFunction } from './sql-text.js';
 
 const PARTY = 'obstacles := obstacles || public.party_obstacles(NEW.return_id, at);';
 const CONSENT = `${PARTY}

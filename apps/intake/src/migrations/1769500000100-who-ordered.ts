@@ -1,5 +1,5 @@
+import { inFunction } from '@safeguard/persistence';
 import type { MigrationInterface, QueryRunner } from 'typeorm';
-import { inFunction } from './sql-text.js';
 
 const STANDINGS = ['case_standing', 'supported_standing'];
 const [SCOPE, SCOPE_AND_ROLE] = ["string_agg(DISTINCT o.scope, ',')", "string_agg(DISTINCT o.scope || ' ' || o.ordered_role, ',')"];

@@ -1,5 +1,5 @@
+import { inFunction } from '@safeguard/persistence';
 import type { MigrationInterface, QueryRunner } from 'typeorm';
-import { inFunction } from './sql-text.js';
 
 const HINTS = 'DELETE FROM public.fact_hint x WHERE x.return_id = e.return_id;';
 

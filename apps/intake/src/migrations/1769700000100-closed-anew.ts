@@ -1,5 +1,5 @@
+import { inFunction } from '@safeguard/persistence';
 import type { MigrationInterface, QueryRunner } from 'typeorm';
-import { inFunction } from './sql-text.js';
 
 const AS_FIRST_READ = `AND public.retention_hold(p.return_id) IS NULL`;
 const UNDER_THE_LOCK = `${AS_FIRST_READ} AND public.is_still_closed_before(p.return_id, closed_before)`;

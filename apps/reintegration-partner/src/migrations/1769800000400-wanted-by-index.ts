@@ -1,25 +1,18 @@
+import { inFunction } from '@safeguard/persistence';
 import type { MigrationInterface, QueryRunner } from 'typeorm';
 
-const wantedPartners = (join: string): string => `
-CREATE OR REPLACE FUNCTION wanted_partners(today date, most integer)
-RETURNS TABLE (country text, region text, services text[], waiting integer, earliest date) LANGUAGE sql STABLE SECURITY DEFINER
-SET search_path = pg_catalog, public AS $$
-  SELECT r.country, r.region, array_agg(DISTINCT s.code ORDER BY s.code), count(DISTINCT r.case_ref)::integer, min(r.earliest)
-    FROM public.support_request r JOIN public.support_case c ${join}, unnest(r.nobody_for) AS s (code)
-   WHERE r.nobody_for <> '{}' AND (r.latest >= today OR (c.phase = 'departed' AND c.support_lost)) AND c.phase NOT IN ('refused', 'withdrawn')
-     AND (public.has_role('monitor', 'operator', 'partner-liaison')
-       OR (public.has_role('officer', 'senior-officer') AND r.authority = public.own_organisation()))
-   GROUP BY r.country, r.region ORDER BY min(r.earliest), r.country, r.region LIMIT most $$;`;
+const BY_REQUEST = 'ON c.support_request_id = r.support_request_id';
+const BY_CASE = 'USING (case_ref, support_request_id)';
 
 /** No index finds a case by its request: all cases were read for each request that lacks a partner. */
 export class WantedByIndex1769800000400 implements MigrationInterface {
   readonly name = 'WantedByIndex1769800000400';
 
   async up(db: QueryRunner): Promise<void> {
-    await db.query(wantedPartners('USING (case_ref, support_request_id)'));
+    await db.query(inFunction('wanted_partners', BY_REQUEST, BY_CASE));
   }
 
   async down(db: QueryRunner): Promise<void> {
-    await db.query(wantedPartners('ON c.support_request_id = r.support_request_id'));
+    await db.query(inFunction('wanted_partners', BY_CASE, BY_REQUEST));
   }
 }
