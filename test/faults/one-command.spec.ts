@@ -7,6 +7,7 @@ import { until } from '@safeguard/testing';
 import { dataFolder, newPassword, startPostgres } from '../../deploy/local/postgres.mjs';
 import { ended, isAlive } from '../../deploy/local/processes.mjs';
 import { createVhost, startBroker } from '../../deploy/local/rabbitmq.mjs';
+import { describeDeaths } from './dies-in-the-middle.js';
 import { listenersOf } from './listeners.js';
 import { RunningSystem } from './running-system.js';
 import type { Part } from './running-system.js';
@@ -172,7 +173,7 @@ describe('npm start', () => {
   });
 
   (IS_FULL ? test : leftOut)('a crash of all services at once is survived', async () => {
-    // One by one, and of broker and database, under load: dies-in-the-middle.spec.ts.
+    // One by one, and of broker and database, under load: dies-in-the-middle.ts.
     await Promise.all(SERVICES.map((part) => system.crash(part)));
     await system.ready();
   });
@@ -209,4 +210,7 @@ describe('npm start', () => {
     await system.ready();
     expect(await registered()).toBe(0);
   });
+
+  // Last, as they leave their cases behind. Alone: npm test -- test/faults -t 'kill -9'
+  describeDeaths(() => system);
 });
