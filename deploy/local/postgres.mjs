@@ -24,8 +24,16 @@ import { ended, endProcess, isOurs, pause, runToEnd, stopChild, withOurLife } fr
 
 /** People's data: every commit is on disk before it is answered. */
 const DURABLE = { fsync: 'on', synchronous_commit: 'on', full_page_writes: 'on', shared_buffers: '64MB', max_connections: '200' };
-/** Test data: gone with the run, so nothing waits for the disk. */
-const THROW_AWAY = { fsync: 'off', synchronous_commit: 'off', full_page_writes: 'off', shared_buffers: '128MB', max_connections: '300' };
+/** Test data: gone with the run, so nothing waits for the disk, and the copy of a template is not logged. */
+const THROW_AWAY = {
+  fsync: 'off',
+  synchronous_commit: 'off',
+  full_page_writes: 'off',
+  wal_level: 'minimal',
+  max_wal_senders: '0',
+  shared_buffers: '128MB',
+  max_connections: '300',
+};
 
 const isRoot = () => process.getuid?.() === 0;
 

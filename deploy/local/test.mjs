@@ -13,12 +13,12 @@ import { paint, say, step } from './progress.mjs';
 
 const bin = (path) => join(REPOSITORY, 'node_modules', path);
 
-/** Everything that needs no running system, longest first. They fill the moments in which the tests wait for database and broker. */
+/** Everything that needs no running system, longest first. One checker each: several work out the same types again. */
 const CHECKS = [
   ['Lint', bin('eslint/bin/eslint.js'), ['.', '--max-warnings', '1000', '--quiet']],
   ['Lint with types', bin('oxlint/bin/oxlint'), ['--quiet']],
-  ['Types', bin('typescript7/bin/tsc'), ['--noEmit', '-p', '.']],
-  ['Types of the console', bin('typescript7/bin/tsc'), ['-p', 'apps/console']],
+  ['Types', bin('typescript7/bin/tsc'), ['--noEmit', '-p', '.', '--checkers', '1']],
+  ['Types of the console', bin('typescript7/bin/tsc'), ['-p', 'apps/console', '--checkers', '1']],
   ['Directions of dependencies', bin('dependency-cruiser/bin/dependency-cruise.mjs'), ['apps', 'libs', 'test']],
   ['Dead code', bin('knip/bin/knip.js'), []],
   ['Format', bin('oxfmt/bin/oxfmt'), ['--check']],
@@ -48,9 +48,14 @@ async function check([title, program, args]) {
   }
 }
 
+/** Before the tests and not beside them: a system under test uses processor time also while it waits for its turn. */
 async function runChecks() {
+  const waiting = [...CHECKS];
   let failed = 0;
-  for (const each of CHECKS) if (!stopped && !(await check(each))) failed += 1;
+  const oneAfterAnother = async () => {
+    while (waiting.length > 0 && !stopped) if (!(await check(waiting.shift()))) failed += 1;
+  };
+  await Promise.all([oneAfterAnother(), oneAfterAnother()]);
   return failed;
 }
 
@@ -136,7 +141,9 @@ async function main(args) {
   const began = Date.now();
   if (!installIsCurrent()) await step('Installing dependencies', () => install());
   if (!buildIsCurrent()) await step('Building', () => build()); // fault tests kill real processes
-  const [failedChecks, { passed, failed, unsteady }] = await Promise.all([args.length === 0 ? runChecks() : 0, runTests(args)]);
+  const failedChecks = args.length === 0 ? await runChecks() : 0;
+  if (stopped) return 130;
+  const { passed, failed, unsteady } = await runTests(args);
   if (stopped) return 130;
   for (const test of unsteady) say(`${paint(33, '!')} failed beside the others, passed alone: ${test}`);
   if (!existsSync(PUBLISHERS_FILES)) say(`${paint(33, '!')} ${NO_FILES}`);
