@@ -3,10 +3,11 @@ import type { Caller } from '@safeguard/identity';
 import { QueueDepth } from '@safeguard/messaging';
 import { recordAudit, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
-import { Clock, FieldProblems, isUnavailable, Problem } from '@safeguard/platform';
+import { Clock, FieldProblems, Problem } from '@safeguard/platform';
 import { IdentityVault } from '../identity-vault/identity-vault.service.js';
 import type { Job } from '../jobs/job.js';
 import { jobNotFound, JobStore } from '../jobs/job-store.service.js';
+import { isPassing } from '../key-store/passing-failure.js';
 import { RegistrationService } from '../planned-return/registration.service.js';
 import type { Registration } from '../planned-return/registration.service.js';
 import { emptyRows, keyText, knownKeys, recordRefusals, waitingRows } from './import.queries.js';
@@ -15,9 +16,6 @@ import { WaitingRows } from './waiting-rows.service.js';
 
 const BATCH = 200;
 const WAIT_MS = 100;
-
-/** Nothing is wrong with the rows: the database, or what opens the keys of persons, is away. */
-const isPassing = (error: unknown): boolean => isUnavailable(error) || (error instanceof Problem && error.slug === 'service-unavailable');
 
 interface Step {
   readonly more: boolean;

@@ -4,6 +4,7 @@ import { InjectTransactions, SYSTEM, Transactions } from '@safeguard/persistence
 import type { Tx } from '@safeguard/persistence';
 import { Clock, dayOf, newId, Problem } from '@safeguard/platform';
 import { CaseActService } from '../act/case-act.service.js';
+import { isPassing } from '../key-store/passing-failure.js';
 import { ageingCases } from './ageing.queries.js';
 import type { AgeingCase } from './ageing.queries.js';
 import { CaseFileService } from './case-file.service.js';
@@ -28,6 +29,8 @@ export const forOrganisation = (organisation: string, task: 'ageing' | 'visits')
 @Injectable()
 export class AgeingService {
   private readonly logger = new Logger('Ageing');
+  /** How far today's look has come; a start begins it anew. */
+  private round: { readonly day: string; after?: string; isOver: boolean } | undefined;
 
   constructor(
     private readonly transactions: Transactions,
@@ -38,33 +41,40 @@ export class AgeingService {
     private readonly clock: Clock,
   ) {}
 
-  /** Looks at every open case once; returns how many were revised. */
-  async age(): Promise<number> {
-    let revised = 0;
-    for (let after: string | undefined; ;) {
-      const page = await this.worker.run(SYSTEM, (tx) => ageingCases(tx, after, PAGE));
-      for (const each of page) if (await this.ageOne(each)) revised += 1;
-      after = page.at(-1)?.returnId;
-      if (page.length < PAGE) return revised;
+  /**
+   * Looks at the next open cases that were not looked at today; returns how many. Every case has to be opened for it: to keep the day on
+   * which it changes would be to keep a birthday in the clear. While keys or database are away it throws, and goes on later where it was.
+   */
+  async ageNext(): Promise<number> {
+    const today = dayOf(this.clock.now());
+    if (this.round?.day !== today) this.round = { day: today, isOver: false };
+    const { round } = this;
+    if (round.isOver) return 0;
+    const page = await this.worker.run(SYSTEM, (tx) => ageingCases(tx, round.after, PAGE));
+    for (const each of page) {
+      await this.ageOne(each);
+      round.after = each.returnId;
     }
+    round.isOver = page.length < PAGE;
+    return page.length;
   }
 
-  private async ageOne({ returnId, caseRef, organisation }: AgeingCase): Promise<boolean> {
+  private async ageOne({ returnId, caseRef, organisation }: AgeingCase): Promise<void> {
     const caller = forOrganisation(organisation, 'ageing');
     try {
-      if (!(await this.differs(caller, returnId))) return false;
+      if (!(await this.differs(caller, returnId))) return;
       const of = { caseRef, right: 'return.revise' } as const;
       const revise = (tx: Tx) =>
         this.cases.performWithin(tx, caller, of, (within, standing, now) =>
           this.revisions.change(within, caller, standing, { right: 'return.revise', kind: 'revise' }, BY_TIME, now),
         );
       await this.cases.withKeys(caller, of, () => this.transactions.run(caller, revise));
-      return true;
     } catch (error) {
-      if (!(error instanceof Problem)) throw error;
+      if (isPassing(error)) throw error;
+      const said = 'derived facts of a case could not be brought up to date';
       // The more cautious value stays until somebody answers the contradiction (a situation of a child that is none any more).
-      this.logger.warn({ caseRef, problem: error.slug }, 'derived facts of a case could not be brought up to date');
-      return false;
+      if (error instanceof Problem) this.logger.warn({ caseRef, problem: error.slug }, said);
+      else this.logger.error({ caseRef, err: error }, said);
     }
   }
 

@@ -1,50 +1,75 @@
 import { randomUUID } from 'node:crypto';
 import supertest from 'supertest';
 import { RunningIntake } from '../../test/running-intake.js';
-import { AgeingService } from './ageing.service.js';
+import { KEY_WRAPPER } from '../key-store/key-store.service.js';
+import type { KeyWrapper } from '../key-store/key-wrapper.js';
+import { AgeingWorker } from './ageing.worker.js';
 
 let intake: RunningIntake;
-let http: ReturnType<typeof supertest>;
 beforeAll(async () => {
   intake = await RunningIntake.start();
-  http = supertest(intake.app.getHttpServer());
   await intake.listen();
   await intake.moveTo(new Date('2026-03-01T10:00:00Z'));
 });
 afterAll(() => intake.stop());
 
-test('who turns 18 in the process is revised on the birthday and half a year later, and at no other time', async () => {
-  const headers = async (): Promise<Record<string, string>> => ({
-    authorization: `Bearer ${await intake.issuer.token('olga.officer')}`,
-    'idempotency-key': randomUUID(),
-  });
-  const body = {
-    facts: { ageInDoubt: 'no', destinationCountry: 'AL' },
-    persons: [{ identity: { birthDate: '2008-04-10' } }],
-    evidence: [
-      { kind: 'EV-28', outcome: 'favourable', basis: 'shown', issuerRole: 'officer', validFrom: '2026-02-01', validUntil: '2030-01-01' },
-    ],
-  };
-  const { body: registered } = await http
+async function registered(birthDate: string): Promise<string> {
+  const { status, body } = await supertest(intake.app.getHttpServer())
     .post('/api/returns')
-    .set(await headers())
-    .send(body);
-  const ageing = intake.app.get(AgeingService);
-  const on = async (day: string): Promise<unknown[]> => {
-    await intake.moveTo(new Date(`${day}T06:00:00Z`));
-    const revised = await ageing.age();
-    const { rows } = await intake.outside.query(
-      `SELECT revision, facts ->> 'ageBand' AS band, facts ->> 'isChild' AS child FROM return_revision JOIN planned_return USING (return_id, revision) WHERE case_ref = $1`,
-      [registered.caseRef],
-    );
-    return [revised, rows[0].revision, rows[0].band, rows[0].child];
-  };
-  expect(await on('2026-04-09')).toEqual([0, 1, '16-17', 'yes']);
-  expect(await on('2026-04-10')).toEqual([1, 2, '18-20', 'yes']);
-  expect(await on('2026-04-11')).toEqual([0, 2, '18-20', 'yes']);
-  expect(await on('2026-10-09')).toEqual([0, 2, '18-20', 'yes']);
-  expect(await on('2026-10-10')).toEqual([1, 3, '18-20', 'no']);
+    .set({ authorization: `Bearer ${await intake.issuer.token('olga.officer')}`, 'idempotency-key': randomUUID() })
+    .send({
+      facts: { ageInDoubt: 'no', destinationCountry: 'AL' },
+      persons: [{ identity: { birthDate } }],
+      evidence: [
+        { kind: 'EV-28', outcome: 'favourable', basis: 'shown', issuerRole: 'officer', validFrom: '2026-02-01', validUntil: '2030-01-01' },
+      ],
+    });
+  expect(status).toBe(201);
+  return body.caseRef as string;
+}
+
+/** Revision, age band and whether she counts as a child, after what is due on that day was done. */
+async function on(day: string, caseRef: string): Promise<unknown[]> {
+  await intake.moveTo(new Date(`${day}T06:00:00Z`));
+  await intake.app.get(AgeingWorker).runDue();
+  const { rows } = await intake.outside.query(
+    `SELECT revision, facts ->> 'ageBand' AS band, facts ->> 'isChild' AS child FROM return_revision JOIN planned_return USING (return_id, revision) WHERE case_ref = $1`,
+    [caseRef],
+  );
+  return [rows[0].revision, rows[0].band, rows[0].child];
+}
+
+test('who turns 18 in the process is revised on the birthday and half a year later, and at no other time', async () => {
+  const caseRef = await registered('2008-04-10');
+  expect(await on('2026-04-09', caseRef)).toEqual([1, '16-17', 'yes']);
+  expect(await on('2026-04-10', caseRef)).toEqual([2, '18-20', 'yes']);
+  expect(await on('2026-04-11', caseRef)).toEqual([2, '18-20', 'yes']);
+  expect(await on('2026-10-09', caseRef)).toEqual([2, '18-20', 'yes']);
+  expect(await on('2026-10-10', caseRef)).toEqual([3, '18-20', 'no']);
   expect(await intake.said('return.revised')).toHaveLength(2);
   const { rows: acts } = await intake.outside.query("SELECT whose, recorded_by FROM act WHERE kind = 'revise'");
   expect(acts).toEqual(Array(2).fill({ whose: 'system', recorded_by: 'system|ageing' }));
+});
+
+test('a birthday on which the key service is away for a while is made up for on the same day', async () => {
+  const caseRef = await registered('2010-11-01');
+  const wrapper = intake.app.get<KeyWrapper>(KEY_WRAPPER, { strict: false });
+  const unwrap = wrapper.unwrap.bind(wrapper);
+  wrapper.unwrap = () => Promise.reject(new Error('the key service does not answer'));
+  const meanwhile = await on('2026-11-01', caseRef).finally(() => (wrapper.unwrap = unwrap));
+  expect(meanwhile).toEqual([1, '12-15', 'yes']);
+  expect(await on('2026-11-01', caseRef)).toEqual([2, '16-17', 'yes']);
+});
+
+test('a case that cannot be revised holds up none of the hundred after it, and is tried again the next day', async () => {
+  const broken = await registered('2010-12-01');
+  await Promise.all(Array.from({ length: 100 }, () => registered('1990-06-01')));
+  const last = await registered('2010-12-01');
+  await intake.outside.query(`
+    CREATE FUNCTION broken() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN RAISE 'broken'; END $$;
+    CREATE TRIGGER broken BEFORE UPDATE OF revision ON planned_return FOR EACH ROW WHEN (OLD.case_ref = '${broken}') EXECUTE FUNCTION broken()`);
+  expect(await on('2026-12-01', last)).toEqual([2, '16-17', 'yes']);
+  expect(await on('2026-12-01', broken)).toEqual([1, '12-15', 'yes']);
+  await intake.outside.query('DROP FUNCTION broken CASCADE');
+  expect(await on('2026-12-02', broken)).toEqual([2, '16-17', 'yes']);
 });
