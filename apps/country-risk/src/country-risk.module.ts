@@ -10,7 +10,6 @@ import { CountryRiskConfig } from './country-risk.config.js';
 import { ErasureModule } from './erasure/erasure.module.js';
 import { ImpactModule } from './impact/impact.module.js';
 import { IndicatorModule } from './indicator/indicator.module.js';
-import { OperationsModule } from './operations/operations.module.js';
 import { ReReviewModule } from './re-review/re-review.module.js';
 import { ReviewModule } from './review/review.module.js';
 import { RulebookModule } from './rulebook/rulebook.module.js';
@@ -46,7 +45,6 @@ export class CountryRiskModule {
         ImpactModule,
         ReReviewModule,
         ErasureModule,
-        OperationsModule,
       ],
     };
   }

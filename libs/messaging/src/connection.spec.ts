@@ -86,6 +86,19 @@ test('not ready while it does not consume, ready again when every queue has answ
   await until(async () => (await readiness.run()).checks['messaging'] === 'up');
 });
 
+test('not ready while its database is away, and it says which of the two it lacks', async () => {
+  const readiness = risk.app.get(ReadinessChecks);
+  const name = new URL(database.superUrl).pathname.slice(1);
+  await db.query(`ALTER DATABASE ${name} CONNECTION LIMIT 0`); // for all but the superuser
+  try {
+    await db.query('SELECT pg_terminate_backend(pid, 5000) FROM pg_stat_activity WHERE datname = $1 AND usename <> current_user', [name]);
+    expect(await readiness.run()).toEqual({ ready: false, checks: { database: 'down', messaging: 'up' } });
+  } finally {
+    await db.query(`ALTER DATABASE ${name} CONNECTION LIMIT -1`);
+  }
+  await until(async () => (await readiness.run()).ready);
+});
+
 test('the broker cancels the consumer (its queue was deleted): declared, bound and consumed again', async () => {
   await probe.channel.deleteQueue('country-risk.events');
   await until(async () => {

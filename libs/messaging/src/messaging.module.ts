@@ -3,7 +3,7 @@ import type { DynamicModule, OnApplicationBootstrap, OnApplicationShutdown, Prov
 import { getDataSourceToken } from '@nestjs/typeorm';
 import { transactionsToken } from '@safeguard/persistence';
 import type { Transactions } from '@safeguard/persistence';
-import { Clock } from '@safeguard/platform';
+import { Clock, ReadinessChecks } from '@safeguard/platform';
 import { DataSource } from 'typeorm';
 import { BrokerConnection } from './connection.js';
 import { DeadLetterAlerts } from './dead-letter-alerts.service.js';
@@ -41,7 +41,11 @@ class MessagingLifecycle implements OnApplicationBootstrap, OnApplicationShutdow
     private readonly metrics: MessagingMetrics,
     private readonly housekeeping: Housekeeping,
     @Inject(TABLES) private readonly dataSource: DataSource,
-  ) {}
+    readiness: ReadinessChecks,
+  ) {
+    // Connected to the broker, it would still handle nothing.
+    readiness.register('database', () => dataSource.query('SELECT 1').then(() => undefined));
+  }
 
   onApplicationBootstrap(): void {
     this.connection.start().catch((error: unknown) => {
