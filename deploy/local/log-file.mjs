@@ -30,7 +30,11 @@ export class LogFile {
       for (const line of lines) if (line !== '') this.onLine(line);
     }
     if (this.#offset > LARGEST_LOG) {
-      copyFileSync(this.path, `${this.path}.1`);
+      try {
+        copyFileSync(this.path, `${this.path}.1`);
+      } catch (error) {
+        this.onLine(`The log is begun anew without a copy of the old one: ${error.code}`); // on a full disk it must go all the more
+      }
       truncateSync(this.path);
       this.#offset = 0;
     }

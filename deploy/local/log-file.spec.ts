@@ -1,5 +1,5 @@
 import { spawn } from 'node:child_process';
-import { appendFileSync, mkdtempSync, rmSync, statSync } from 'node:fs';
+import { appendFileSync, mkdirSync, mkdtempSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { until } from '@safeguard/testing';
@@ -46,6 +46,14 @@ describe('the log of a service', () => {
     log.drain();
     expect(lines).toHaveLength(21 * 1_024 + 1);
     expect(lines.at(-1)).toBe('after');
+  });
+
+  test('is begun anew also where no copy of it can be kept', () => {
+    mkdirSync(`${path}.1`);
+    appendFileSync(path, `${'x'.repeat(1_023)}\n`.repeat(21 * 1_024));
+    log.drain();
+    expect(statSync(path).size).toBe(0);
+    expect(lines.at(-1)).toContain('without a copy');
   });
 });
 

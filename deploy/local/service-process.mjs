@@ -1,6 +1,7 @@
 /** One Node program as a child: its log kept in a file and shown prefixed in our terminal, its health asked for. */
 import { spawn } from 'node:child_process';
-import { rmSync, writeFileSync } from 'node:fs';
+import { rmSync } from 'node:fs';
+import { writeFile } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
 import { LogFile } from './log-file.mjs';
 import { ended, pause, stopChild } from './processes.mjs';
@@ -67,7 +68,7 @@ export function serviceProcess({ name, file, env, logs, cwd }) {
       child.once('error', reject);
     });
     const pidFile = `${logs}/${name}.pid`;
-    writeFileSync(pidFile, `${child.pid}\n`);
+    await writeFile(pidFile, `${child.pid}\n`).catch(() => undefined); // on a full disk it runs all the same, and has to be watched
     const gone = ended(child).then(() => {
       rmSync(pidFile, { force: true });
       log.drain(); // its last words

@@ -1,5 +1,6 @@
 import { LoggerModule } from 'nestjs-pino';
 import type { DynamicModule } from '@nestjs/common';
+import { logDestination } from './log-destination.js';
 import { currentTrace } from './trace.js';
 
 const MAX_TEXT = 300;
@@ -43,9 +44,11 @@ export function loggedError(error: unknown, depth = 0): unknown {
 
 /** JSON lines on stdout: a fixed sentence and fields. Requests are counted in the metrics; no header, address or body is logged. */
 export function loggingModule(level: string, service: string): DynamicModule {
+  const stream = logDestination();
   return LoggerModule.forRoot({
     forRoutes: [],
     pinoHttp: {
+      ...(stream === undefined ? {} : { stream }),
       level,
       base: { service },
       messageKey: 'message',
