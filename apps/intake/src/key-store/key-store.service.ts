@@ -54,6 +54,11 @@ export class KeyStore {
     return new Map(found.map(({ id }, index) => [id, opened[index] as Buffer]));
   }
 
+  /** Rejects while their database, or the service that opens them, does not answer. */
+  async reach(): Promise<void> {
+    await Promise.all([this.store.query('SELECT 1'), this.wrapper.current()]);
+  }
+
   /** Whether keys are opened by a service elsewhere, for which nobody should wait under a lock. */
   get isRemote(): boolean {
     return this.wrapper.isRemote === true;

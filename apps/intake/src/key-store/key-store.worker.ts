@@ -1,16 +1,19 @@
 import { Injectable } from '@nestjs/common';
-import { atMostEvery, DueTasks } from '@safeguard/platform';
+import { atMostEvery, DueTasks, ReadinessChecks } from '@safeguard/platform';
 import { KeyHousekeepingService } from './key-housekeeping.service.js';
+import { KeyStore } from './key-store.service.js';
 
 const EVERY_MS = 60_000;
 const HOUR_MS = 3_600_000;
 
 @Injectable()
 export class KeyStoreWorker extends DueTasks {
-  constructor(housekeeping: KeyHousekeepingService) {
+  constructor(housekeeping: KeyHousekeepingService, keys: KeyStore, readiness: ReadinessChecks) {
     super(EVERY_MS, [
       { name: 'keys to wrap anew', run: atMostEvery(HOUR_MS, () => housekeeping.rewrap()) },
       { name: 'keys without a case', run: atMostEvery(HOUR_MS, () => housekeeping.purgeUnclaimed()) },
     ]);
+    // A return can be stopped without them: no balancer may take intake away for their sake.
+    readiness.register('keys', () => keys.reach(), { isNeeded: false });
   }
 }

@@ -5,12 +5,12 @@ const CHECK_TIMEOUT_MS = 2_000;
 /** What must answer before a process takes work. */
 @Injectable()
 export class ReadinessChecks {
-  private readonly checks = new Map<string, () => Promise<void>>();
+  private readonly checks = new Map<string, { readonly check: () => Promise<void>; readonly isNeeded: boolean }>();
   private isStopping = false;
 
-  /** `check` rejects while its part is away. Registering a name again replaces it. */
-  register(name: string, check: () => Promise<void>): void {
-    this.checks.set(name, check);
+  /** `check` rejects while its part is away; one that is not needed is named then, and the process stays ready. A name is replaced. */
+  register(name: string, check: () => Promise<void>, { isNeeded = true } = {}): void {
+    this.checks.set(name, { check, isNeeded });
   }
 
   /** From now on not ready: balancers send no new work while what is in hand is finished. */
@@ -19,10 +19,12 @@ export class ReadinessChecks {
   }
 
   async run(): Promise<{ ready: boolean; checks: Record<string, 'up' | 'down'> }> {
-    const results = await Promise.all([...this.checks].map(async ([name, check]) => [name, await isUp(check)] as const));
+    const results = await Promise.all(
+      [...this.checks].map(async ([name, { check, isNeeded }]) => ({ name, isNeeded, up: await isUp(check) })),
+    );
     return {
-      ready: !this.isStopping && results.every(([, up]) => up),
-      checks: Object.fromEntries(results.map(([name, up]) => [name, up ? 'up' : 'down'])),
+      ready: !this.isStopping && results.every(({ up, isNeeded }) => up || !isNeeded),
+      checks: Object.fromEntries(results.map(({ name, up }) => [name, up ? 'up' : 'down'])),
     };
   }
 }
