@@ -1,5 +1,5 @@
 import { until } from '@safeguard/testing';
-import { register, tally } from './load.js';
+import { enterCrisis, register, renewals, tally } from './load.js';
 import type { Part, RunningSystem } from './running-system.js';
 
 /** 2,000 registrations as stated, and the death of every part, with TEST_FULL=1; fewer, and those that all others need, otherwise. */
@@ -51,5 +51,23 @@ export function describeDeaths(running: () => RunningSystem): void {
       },
       300_000,
     );
+
+    // Fewer cases are renewed in one or two transactions, which have no middle.
+    if (IS_FULL)
+      test('kill -9 of country-risk, intake and the broker while a crisis renews all their reviews', async () => {
+        await register(system, 'crisis', COUNT, () => undefined);
+        await until(async () => (await tally(system, 'crisis')).awaitingSupport === COUNT, SETTLE_MS);
+        await enterCrisis(system);
+        const { cases, made } = await until(() => renewals(system).then((now) => now.made > 0 && now));
+        await system.crash('country-risk');
+        expect(made).toBeLessThan(cases);
+        await until(async () => (await renewals(system)).arrived > made, SETTLE_MS);
+        await Promise.all([system.crash('intake'), system.crash('rabbitmq')]);
+        await system.ready();
+        await until(async () => (await renewals(system)).blocked === cases, SETTLE_MS).catch(() => undefined);
+        await until(async () => (await tally(system, 'crisis')).onTheWay === 0, SETTLE_MS);
+        expect(await renewals(system)).toEqual({ cases, made: cases, arrived: cases, doubled: 0, blocked: cases });
+        expect((await tally(system, 'crisis')).deadLetters).toBe(0);
+      }, 600_000);
   });
 }

@@ -62,6 +62,21 @@ export async function register(system: RunningSystem, name: string, count: numbe
   await Promise.all(Array.from({ length: AT_ONCE }, worker));
 }
 
+/** An analyst enters a crisis in the region to which all of them go. */
+export async function enterCrisis(system: RunningSystem): Promise<void> {
+  const crisis = { country: 'AL', region: 'AL-11', flag: 'crisisEvent', value: 'yes', source: 'invented for this test' };
+  const response = await fetch(`${system.address}/api/country-events`, {
+    method: 'POST',
+    headers: {
+      authorization: `Bearer ${await system.token('ana.analyst')}`,
+      'content-type': 'application/json',
+      'idempotency-key': randomUUID(),
+    },
+    body: JSON.stringify({ ...crisis, from: new Date().toISOString().slice(0, 10) }),
+  });
+  if (response.status !== 201) throw new Error(`refused: ${String(response.status)}`);
+}
+
 async function query<T extends pg.QueryResultRow>(system: RunningSystem, database: string, sql: string, values: unknown[]): Promise<T[]> {
   const client = new pg.Client({ connectionString: system.databaseUrl(database) });
   await client.connect();
@@ -84,6 +99,30 @@ export interface Tally {
   readonly onTheWay: number;
   readonly deadLetters: number;
   readonly unsent: number;
+}
+
+/** Of all cases that were registered here: how many have a second review in country-risk, in intake, a third anywhere, and are blocked. */
+export async function renewals(system: RunningSystem): Promise<Record<'cases' | 'made' | 'arrived' | 'doubled' | 'blocked', number>> {
+  const cases = await query<{ case_ref: string; reviews: number; state: string }>(
+    system,
+    'safeguard_intake',
+    `SELECT p.case_ref, p.state, (SELECT count(*)::int FROM risk_review r WHERE r.return_id = p.return_id) AS reviews
+       FROM external_reference e JOIN planned_return p USING (return_id) WHERE e.system = $1`,
+    [SYSTEM_NAME],
+  );
+  const made = await query<{ reviews: number }>(
+    system,
+    'safeguard_country_risk',
+    'SELECT count(*)::int AS reviews FROM risk_review WHERE case_ref = ANY ($1) GROUP BY case_ref',
+    [cases.map((each) => each.case_ref)],
+  );
+  return {
+    cases: cases.length,
+    made: made.filter(({ reviews }) => reviews === 2).length,
+    arrived: cases.filter(({ reviews }) => reviews === 2).length,
+    doubled: [...cases, ...made].filter(({ reviews }) => reviews > 2).length,
+    blocked: cases.filter(({ state }) => state === 'blocked').length,
+  };
 }
 
 export async function tally(system: RunningSystem, name: string): Promise<Tally> {
