@@ -57,9 +57,14 @@ export const SERVICES = ['issuer', 'country-risk', 'reintegration-partner', 'not
 /**
  * How every process of the mesh is run. A service idles at 165 MB with Node's defaults and at 120 to 128 MB with these:
  * a young generation of 8 MB a space instead of 16, and no source maps kept in memory (swc's output reads well enough).
- * Without the second, glibc keeps an arena of memory for each thread. Whoever has more work than memory sets NODE_OPTIONS.
+ * Without the second, glibc keeps an arena of memory for each thread; without the third, what V8's compiler needed for a moment (27 MB
+ * at the gateway's first request). Whoever has more work than memory sets NODE_OPTIONS.
  */
-export const NODE_MEMORY_ENV = { NODE_OPTIONS: '--max-old-space-size=256 --max-semi-space-size=8', MALLOC_ARENA_MAX: '2' };
+export const NODE_MEMORY_ENV = {
+  NODE_OPTIONS: '--max-old-space-size=256 --max-semi-space-size=8',
+  MALLOC_ARENA_MAX: '2',
+  MALLOC_TRIM_THRESHOLD_: '131072',
+};
 
 export const AUDIENCE = 'safeguard';
 
