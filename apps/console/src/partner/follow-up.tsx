@@ -150,7 +150,7 @@ export function Screen() {
   const due = api.useInfiniteQuery('get', '/api/follow-ups', {}, BY_CURSOR);
   const followUp = due.data?.pages.flatMap(({ items }) => items).find(({ followUpId }) => followUpId === id);
   // Whoever comes from elsewhere must be told too whom the questions are about.
-  useAllPages({ ...due, hasNextPage: due.hasNextPage && followUp === undefined });
+  useAllPages(due, followUp === undefined);
   const draft = useQuery({
     queryKey: ['draft', id],
     queryFn: async () => (await keeping.all<Answers>(draftOf(id))).get(draftOf(id)) ?? {},

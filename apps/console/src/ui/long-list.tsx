@@ -3,6 +3,7 @@ import { useWindowVirtualizer } from '@tanstack/react-virtual';
 import { memo, startTransition, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
+import { useAllPages } from './all-pages.js';
 import type { Paged } from './all-pages.js';
 import { usePrinting } from './printing.js';
 
@@ -51,12 +52,8 @@ export function LongList<T>({ label, items, keyOf, children, rowHeight, more, em
   const near = rows.getVirtualItems();
   const shown = isPrinting ? items.map((item, index) => ({ index, key: keyOf(item), start: 0 })) : near;
   const isNearEnd = (near.at(-1)?.index ?? 0) >= items.length - 10;
-  const { hasNextPage, isFetchingNextPage, isFetchNextPageError, fetchNextPage } = more;
-  // One that is refused is not asked for again by itself: that would keep a limit alive.
-  const goesOn = isNearEnd && hasNextPage && !isFetchingNextPage && !isFetchNextPageError;
-  useEffect(() => {
-    if (goesOn) void fetchNextPage();
-  }, [goesOn, fetchNextPage]);
+  const { hasNextPage, isFetchingNextPage } = more;
+  useAllPages(more, isNearEnd);
   if (items.length === 0) return typeof empty === 'string' ? <Text c="dimmed">{empty}</Text> : empty;
   return (
     <>
