@@ -7,7 +7,7 @@ import { Clock, FieldProblems, Problem } from '@safeguard/platform';
 import { IdentityVault } from '../identity-vault/identity-vault.service.js';
 import type { Job } from '../jobs/job.js';
 import { jobNotFound, JobStore } from '../jobs/job-store.service.js';
-import { isPassing } from '../key-store/passing-failure.js';
+import { isPassing } from '../key-store/key-store.service.js';
 import { RegistrationService } from '../planned-return/registration.service.js';
 import type { Registration } from '../planned-return/registration.service.js';
 import { emptyRows, keyText, knownKeys, recordRefusals, waitingRows } from './import.queries.js';

@@ -2,7 +2,7 @@ import { AsyncLocalStorage } from 'node:async_hooks';
 import { randomBytes } from 'node:crypto';
 import { Inject, Injectable, Logger } from '@nestjs/common';
 import { InjectDataSource } from '@nestjs/typeorm';
-import { Clock, Problem } from '@safeguard/platform';
+import { Clock, isUnavailable, Problem } from '@safeguard/platform';
 import { DataSource } from 'typeorm';
 import { CannotOpen } from '../identity-vault/case-cipher.js';
 import {
@@ -25,6 +25,10 @@ interface Ahead {
   readonly keys: ReadonlyMap<string, Buffer>;
   readonly failure?: Error;
 }
+
+/** Nothing is wrong with a case: the database, or what opens the keys of persons, is away. The same work may succeed later. */
+export const isPassing = (error: unknown): boolean =>
+  isUnavailable(error) || (error instanceof Problem && error.slug === 'service-unavailable');
 
 const wrappingOf = ({ id, kek, wrapped }: WrappedKey): string => `${id} ${kek} ${wrapped.toString('base64')}`;
 

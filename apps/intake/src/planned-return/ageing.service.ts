@@ -4,7 +4,7 @@ import { InjectTransactions, SYSTEM, Transactions } from '@safeguard/persistence
 import type { Tx } from '@safeguard/persistence';
 import { Clock, dayOf, newId, Problem } from '@safeguard/platform';
 import { CaseActService } from '../act/case-act.service.js';
-import { isPassing } from '../key-store/passing-failure.js';
+import { isPassing } from '../key-store/key-store.service.js';
 import { ageingCases } from './ageing.queries.js';
 import type { AgeingCase } from './ageing.queries.js';
 import { CaseFileService } from './case-file.service.js';
