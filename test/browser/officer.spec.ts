@@ -539,16 +539,14 @@ describe('an officer in the console', () => {
         }),
       );
       await first!.getByRole('button', { name: 'Propose to lift it' }).click();
-      for (const record of await first!
-        .getByRole('group', { name: /^The two counselling records/ })
-        .getByRole('checkbox')
-        .all())
-        await record.check();
+      const records = first!.getByRole('group', { name: /^The two counselling records/ }).getByRole('checkbox');
+      for (const index of [0, 1]) await records.nth(index).check();
       await first!.getByLabel('Where is the person’s written request filed?').fill(`letter 12 ${HOSTILE}`);
       await first!.getByLabel('How was the representative heard?').fill(`By phone on Monday. ${HOSTILE}`);
       await first!.getByLabel('Why may it be lifted?').fill(`The debt was paid off by a fund. ${HOSTILE}`);
       expect(await barriers(first!)).toEqual([]);
       await first!.getByRole('button', { name: 'Give the first signature' }).click();
+      await first!.getByText(saying('officer:lift.waits')).waitFor();
       // The other one has the case open, and sees it there.
       await second!
         .getByText(/The debt was paid off by a fund/)

@@ -9,6 +9,7 @@ import type { ConsumeMessage } from 'amqplib';
 import pg from 'pg';
 import request from 'supertest';
 import { RabbitMqServer } from '../src/index.js';
+import { Publisher } from '../src/publisher.js';
 import { lanesOf } from '../src/topology.js';
 import { Probe } from './harness.js';
 
@@ -47,7 +48,8 @@ export abstract class ServiceHarness {
     const clock = new AdjustableClock(now);
     const app = await createService(optionsOf({ database, vhost, issuer }), [[Clock, clock]]);
     await app.startAllMicroservices();
-    await until(() => app.get(RabbitMqServer).consuming);
+    // The queues of its neighbours are declared by its publisher, in the background.
+    await until(() => app.get(RabbitMqServer).consuming && app.get(Publisher).ready);
     const db = new pg.Pool({ connectionString: database.superUrl, max: 2 });
     db.on('error', () => undefined);
     return { app, clock, database, vhost, issuer, db, probe: await Probe.open(vhost.url) };
