@@ -13,7 +13,6 @@ import type { Server } from 'node:http';
 import { connect } from 'node:net';
 import type { AddressInfo, Socket } from 'node:net';
 import { Readable } from 'node:stream';
-import pg from 'pg';
 import request from 'supertest';
 import { GatewayConfig } from './gateway.config.js';
 import { GatewayModule } from './gateway.module.js';
@@ -405,20 +404,12 @@ describe('the gateway', () => {
   });
 
   test('a bearer request asks no database: it is answered while the gateway’s is away', async () => {
-    const name = new URL(sessions.database.superUrl).pathname.slice(1);
-    const admin = new pg.Client({ connectionString: sessions.database.superUrl.replace(`/${name}`, '/postgres') });
-    await admin.connect();
-    try {
-      await admin.query(`ALTER DATABASE ${name} ALLOW_CONNECTIONS false`);
-      await admin.query('SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE datname = $1', [name]);
+    await sessions.database.whileAway(async () => {
       expect((await http().get('/api/returns').set(bearer(officer))).status).toBe(200);
       const cookie = `safeguard-session=${'a'.repeat(43)}`;
       const session = await http().get('/api/returns').set('cookie', cookie);
       expect(session.status).toBeGreaterThanOrEqual(500);
-    } finally {
-      await admin.query(`ALTER DATABASE ${name} ALLOW_CONNECTIONS true`);
-      await admin.end();
-    }
+    });
   });
 
   test('who asks too often waits, and nobody else does', async () => {

@@ -88,14 +88,9 @@ test('not ready while it does not consume, ready again when every queue has answ
 
 test('not ready while its database is away, and it says which of the two it lacks', async () => {
   const readiness = risk.app.get(ReadinessChecks);
-  const name = new URL(database.superUrl).pathname.slice(1);
-  await db.query(`ALTER DATABASE ${name} CONNECTION LIMIT 0`); // for all but the superuser
-  try {
-    await db.query('SELECT pg_terminate_backend(pid, 5000) FROM pg_stat_activity WHERE datname = $1 AND usename <> current_user', [name]);
+  await database.whileAway(async () => {
     expect(await readiness.run()).toEqual({ ready: false, checks: { database: 'down', messaging: 'up' } });
-  } finally {
-    await db.query(`ALTER DATABASE ${name} CONNECTION LIMIT -1`);
-  }
+  });
   await until(async () => (await readiness.run()).ready);
 });
 

@@ -25,6 +25,8 @@ export interface TestDatabase {
   readonly ownerUrl: string;
   /** As the superuser: to look from outside, or to play a database administrator. */
   readonly superUrl: string;
+  /** Ends the connections of the service's roles and takes none while `work` runs; the superuser's stay. */
+  whileAway(work: () => Promise<void>): Promise<void>;
   drop(): Promise<void>;
 }
 
@@ -106,6 +108,17 @@ export async function testDatabase(service: DatabaseService, migrations: readonl
     url: (role) => at(database, role),
     ownerUrl: at(database, owner),
     superUrl: at(database),
+    whileAway: (work) =>
+      asSuperuser(async (client) => {
+        await client.query(`ALTER DATABASE ${database} CONNECTION LIMIT 0`);
+        try {
+          const ending = 'SELECT pg_terminate_backend(pid, 5000) FROM pg_stat_activity WHERE datname = $1 AND usename <> current_user';
+          await client.query(ending, [database]);
+          await work();
+        } finally {
+          await client.query(`ALTER DATABASE ${database} CONNECTION LIMIT -1`);
+        }
+      }),
     drop: () =>
       asSuperuser(async (client) => {
         await client.query(`DROP DATABASE IF EXISTS ${database} WITH (FORCE)`);

@@ -486,21 +486,26 @@ test('a service that died half way goes on where it stopped, and says what it de
 
 test('while the key store is away nothing sealed is read or written, and the rest goes on', async () => {
   const file = await registered();
-  const name = new URL(intake.keys.superUrl).pathname.slice(1);
-  const connections = (most: number) => intake.outside.query(`ALTER DATABASE ${name} CONNECTION LIMIT ${String(most)}`);
-  await connections(0);
-  await intake.outside.query('SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE datname = $1', [name]);
-  const identity = () => intake.get('olga.officer', `/api/returns/${file.caseRef}/identity?purpose=support`);
-  expect((await identity()).status).toBe(503);
   const sealed = { persons: [{ identity: { names: [{ full: 'Canary Voltolini' }] } }] };
-  expect((await intake.post('olga.officer', '/api/returns', sealed)).status).toBe(503);
-  expect((await intake.post('olga.officer', '/api/returns', { persons: [{ ageBand: '21-29' }] })).status).toBe(201);
-  expect((await intake.get('olga.officer', `/api/returns/${file.caseRef}`)).status).toBe(200);
-  // Who stops a boarding has seconds: the halt counts more than its words. An objection is its grounds.
-  const reasons = 'Her uncle waits for her at the airport.';
-  expect((await intake.act('mona.monitor', file, 'objections', { grounds: reasons })).status).toBe(503);
-  expect((await intake.act('mona.monitor', file, 'stop', { reasons })).body.actId).toBeDefined();
-  await connections(-1);
+  const health = async (): Promise<unknown[]> => {
+    const { status, body } = await intake.get('otto.operator', '/health/ready');
+    return [status, body.checks];
+  };
+  const identity = () => intake.get('olga.officer', `/api/returns/${file.caseRef}/identity?purpose=support`);
+  expect(await health()).toEqual([200, { database: 'up', keys: 'up', messaging: 'up' }]);
+  await intake.keys.whileAway(async () => {
+    expect(await health()).toEqual([200, { database: 'up', keys: 'down', messaging: 'up' }]);
+    expect((await identity()).status).toBe(503);
+    expect((await intake.post('olga.officer', '/api/returns', sealed)).status).toBe(503);
+    expect((await intake.post('olga.officer', '/api/returns', { persons: [{ ageBand: '21-29' }] })).status).toBe(201);
+    expect((await intake.get('olga.officer', `/api/returns/${file.caseRef}`)).status).toBe(200);
+    // Who stops a boarding has seconds: the halt counts more than its words. An objection is its grounds.
+    const reasons = 'Her uncle waits for her at the airport.';
+    expect((await intake.act('mona.monitor', file, 'objections', { grounds: reasons })).status).toBe(503);
+    expect((await intake.act('mona.monitor', file, 'stop', { reasons })).body.actId).toBeDefined();
+  });
+  expect(await health()).toEqual([200, { database: 'up', keys: 'up', messaging: 'up' }]);
+  expect((await intake.post('olga.officer', '/api/returns', sealed)).status).toBe(201);
   expect((await identity()).status).toBe(200);
   const { body } = await intake.get('mona.monitor', `/api/returns/${file.caseRef}/timeline`);
   expect(body.entries.find(({ kind }: { kind: string }) => kind === 'stop')).toMatchObject({ reasons: null });
