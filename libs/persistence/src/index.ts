@@ -8,7 +8,7 @@ export type { AnswerKey } from './batched-answers.js';
 export * from './cursor.js';
 export { ANSWER_SEAL, IDEMPOTENCY_TABLE_SQL } from './idempotency-context.js';
 export * from './idempotency.interceptor.js';
-export * from './idempotency-purge.js';
+export { forgetAnswers } from './idempotency-purge.js';
 export * from './idempotency-rows.js';
 export * from './migrations.js';
 export * from './persistence.module.js';
