@@ -38,7 +38,14 @@ export interface Expected {
   readonly dueAt: Date;
 }
 
-/** Somebody is on the way. A departure after one that was called off starts anew; a confirmed arrival stays. */
+/** What was on record before these departures; locked in one order. */
+export function arrivalsBefore(tx: Tx, caseRefs: readonly string[]): Promise<(ArrivalRow & { readonly arrivedAt: Date | null })[]> {
+  return tx.query(`SELECT ${COLUMNS}, arrived_at AS "arrivedAt" FROM arrival WHERE case_ref = ANY ($1) ORDER BY case_ref FOR UPDATE`, [
+    caseRefs,
+  ]);
+}
+
+/** Somebody is on the way, and awaited anew. */
 export async function expectArrivals(tx: Tx, rows: readonly Expected[]): Promise<void> {
   if (rows.length === 0) return;
   await tx.query(
@@ -52,8 +59,8 @@ export async function expectArrivals(tx: Tx, rows: readonly Expected[]): Promise
      ON CONFLICT (case_ref) DO UPDATE SET authority = excluded.authority, country = excluded.country, partner_id = excluded.partner_id,
        organisation = excluded.organisation, by_liaison = excluded.by_liaison, departed_at = excluded.departed_at,
        scheduled_arrival_at = excluded.scheduled_arrival_at, outside = excluded.outside, more_follow_ups = excluded.more_follow_ups,
-       monitoring_declined = excluded.monitoring_declined, state = 'expected', due_at = excluded.due_at, warned = 0
-     WHERE a.state <> 'confirmed'`,
+       monitoring_declined = excluded.monitoring_declined, state = 'expected', due_at = excluded.due_at, warned = 0,
+       condition = NULL, arrived_at = NULL, recorded_by = NULL, recorded_for = NULL`,
     [JSON.stringify(rows)],
   );
 }

@@ -9,11 +9,13 @@ import { Clock, FieldProblems, NotYours, Problem } from '@safeguard/platform';
 import { CatalogueService } from '../catalogue/catalogue.service.js';
 import { FollowUpService } from '../follow-up/follow-up.service.js';
 import type { HandedOver, Led } from '../support-request/case-effects.js';
+import { isLeading } from '../support-request/support-case.js';
 import type { SupportCase } from '../support-request/support-case.js';
 import { aloneKey, answersFor, attentionCleared, attentionRaised } from '../support-request/support-messages.js';
 import { arrivalDue, arrivalKeys } from './arrival-due.js';
 import type { ArrivalDto, ArrivalView } from './arrival.dto.js';
 import {
+  arrivalsBefore,
   callOffArrivals,
   expectArrivals,
   handOver,
@@ -41,12 +43,12 @@ export class ArrivalService {
     private readonly clock: Clock,
   ) {}
 
-  /** Starts T-10 for each departure; the leading partner is who holds SV-23, if anybody does. */
+  /** Starts T-10 for each departure; the leading partner is who holds SV-23, if anybody does. A confirmed arrival stays, unless the person left after it. */
   async expect(tx: Tx, departures: readonly ReturnDeparted[], cases: ReadonlyMap<string, SupportCase>): Promise<void> {
     const rows = departures.map((departure) => {
       const caseRef = departure.caseRef.toLowerCase();
       const each = cases.get(caseRef);
-      const lead = each?.confirmations.find((confirmation) => confirmation.lead && confirmation.state === 'standing');
+      const lead = each?.confirmations.find(isLeading);
       const offer = each?.offers.find((asked) => asked.partnerId === lead?.partnerId);
       const departedAt = new Date(departure.departedAt);
       const scheduled = departure.scheduledArrivalAt;
@@ -70,7 +72,28 @@ export class ArrivalService {
         ),
       };
     });
-    await expectArrivals(tx, rows);
+    const caseRefs = rows.map(({ caseRef }) => caseRef);
+    const left = new Map(rows.map(({ caseRef, departedAt }) => [caseRef, new Date(departedAt)]));
+    const before = await arrivalsBefore(tx, caseRefs);
+    const arrived = before.filter(({ state }) => state === 'confirmed');
+    const there = arrived.flatMap(({ caseRef, arrivedAt }) =>
+      arrivedAt !== null && arrivedAt >= (left.get(caseRef) ?? arrivedAt) ? [caseRef] : [],
+    );
+    await this.followUps.goOn(tx, there);
+    await this.followUps.setAside(
+      tx,
+      arrived.map(({ caseRef }) => caseRef).filter((caseRef) => !there.includes(caseRef)),
+    );
+    await expectArrivals(
+      tx,
+      rows.filter(({ caseRef }) => !there.includes(caseRef)),
+    );
+    // After a diversion T-10 begins anew: an alarm that somebody took on would swallow the next one, and nothing else would close it.
+    const warned = before.filter(({ state }) => state === 'missed' || state === 'not-met');
+    await this.outbox.add(
+      tx,
+      warned.flatMap(({ caseRef }) => this.cleared(caseRef, this.clock.now())),
+    );
   }
 
   /** Whoever leads the cases now meets and visits their people; nobody else sees anything of them any longer. */
@@ -81,6 +104,7 @@ export class ArrivalService {
   async callOff(tx: Tx, caseRefs: readonly string[]): Promise<void> {
     const at = this.clock.now();
     const warned = await callOffArrivals(tx, caseRefs);
+    await this.followUps.stop(tx, caseRefs);
     await this.outbox.add(tx, [
       ...warned.flatMap(({ caseRef }) => this.cleared(caseRef, at)),
       ...caseRefs.map((caseRef) => attentionCleared(aloneKey(caseRef), at)),

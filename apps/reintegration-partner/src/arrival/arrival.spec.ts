@@ -6,8 +6,10 @@ import {
   FollowUpOverdue,
   FollowUpRecorded,
   messageOf,
+  ReturnClosed,
   ReturnDeparted,
   ReturnRefused,
+  ReturnReopened,
   ReturnRevised,
   ReturnSuspended,
   SupportConfirmed,
@@ -64,6 +66,11 @@ const departed = (caseRef: string, overrides: Partial<ReturnDeparted> = {}) =>
     level: 'standard',
     ...overrides,
   });
+
+const said = (caseRef: string, version: number) => ({
+  ...{ caseRef, version, revision: 1, authority: 'authority-north', destinationCountry: 'MD' },
+  at: service.clock.now().toISOString(),
+});
 
 /** A case confirmed by ngo-harbour whose person is on the way. */
 async function onTheWay(overrides: Partial<ReturnDeparted> = {}, change: Parameters<typeof facts>[0] = {}): Promise<string> {
@@ -301,6 +308,83 @@ test('removed although the return was refused: somebody is asked to meet the per
   await until(async () => ((await offers()).some(({ state }) => state === 'open') ? true : undefined));
 });
 
+describe('removed outside clearance', () => {
+  const REMOVED = '2027-06-10T08:00:00.000Z';
+  const removal = (caseRef: string) => departed(caseRef, { outside: true, departedAt: REMOVED, at: REMOVED, scheduledArrivalAt: null });
+  const openFor = async (user: typeof OTHER | typeof COORDINATOR) =>
+    ((await service.call(user, 'get', '/api/support-requests?open=true')).body.items as PartnerView[])[0];
+
+  /** Says yes to what it is shown, meets the person, and has visits to make. */
+  async function takesOver(user: typeof OTHER | typeof COORDINATOR, caseRef: string, week: string): Promise<void> {
+    const asked = await until(() => openFor(user));
+    const services = asked.services.map(({ code }) => code);
+    expect([services.length, asked.plannedWeeks?.from]).toEqual([8, week]);
+    const days = { coversFrom: asked.plannedWeeks?.from, coversTo: asked.plannedWeeks?.to };
+    expect((await service.confirm(user, asked.supportRequestId, { services, ...days })).status).toBe(201);
+    const met = await arrive(caseRef, { condition: 'safe', at: service.clock.now().toISOString() }, user);
+    expect([met.status, met.body.followUps?.length]).toEqual([201, 4]);
+  }
+
+  test.each([
+    ['months after the planned days', {}],
+    ['months before them', { travelWindow: { earliest: '2027-09-20', latest: '2027-09-22' } }],
+    ['without any', { travelWindow: null }],
+  ])('%s: partners are asked for everything, for the day on which it happened', async (_, change) => {
+    await service.partner('ngo-harbour');
+    const message = facts(change);
+    const { caseRef } = message;
+    await service.requested(message);
+    await service.send(messageOf(ReturnRefused, said(caseRef, 5)));
+    await service.settled();
+    service.clock.set(REMOVED);
+    await service.send(removal(caseRef));
+    await takesOver(COORDINATOR, caseRef, '2027-06-07');
+  });
+
+  test('where nobody is suitable the authority is told, and whoever comes later is asked; in whatever order facts and removal come', async () => {
+    service.clock.set(REMOVED);
+    const message = facts({ travelWindow: null });
+    await service.send(removal(message.caseRef));
+    await service.settled();
+    await service.requested(message);
+    expect(await service.rows('SELECT authority, country FROM destination_without_partner')).toEqual([
+      { authority: 'authority-north', country: 'MD' },
+    ]);
+    await service.partner('ngo-harbour');
+    await service.due();
+    await takesOver(COORDINATOR, message.caseRef, '2027-06-07');
+  });
+
+  test('a promise that was moved and that nobody speaks for lapses all the same, and others are asked', async () => {
+    await service.partner('ngo-harbour');
+    const message = facts();
+    const { caseRef } = message;
+    expect((await service.confirm(COORDINATOR, (await service.requested(message)).requestId)).status).toBe(201);
+    const travelWindow = { earliest: '2027-04-12', latest: '2027-04-14' };
+    await service.requested(messageOf(ReturnRevised, { ...message, revision: 2, travelWindow }));
+    await service.partner('ngo-lighthouse');
+    service.clock.set('2027-03-02T09:00:00.000Z');
+    await service.send(departed(caseRef, { outside: true, departedAt: '2027-03-02T08:00:00.000Z', scheduledArrivalAt: null }));
+    await service.settled();
+    service.clock.set('2027-03-10T09:00:00.000Z');
+    await service.due();
+    expect(await service.rows('SELECT state FROM confirmation WHERE case_ref = $1', [caseRef])).toEqual([{ state: 'lapsed' }]);
+    expect(await openFor(OTHER)).toMatchObject({ plannedWeeks: { from: '2027-03-08' } });
+  });
+});
+
+test('a diversion closes the alarms of the earlier hour, so that the next silence is news', async () => {
+  const caseRef = await onTheWay();
+  service.clock.set('2027-03-24T15:00:00.000Z');
+  await service.due();
+  const { dedupeKey } = await alarm(caseRef, 'AL-17', 'critical');
+  await service.send(departed(caseRef, { version: 8, scheduledArrivalAt: '2027-03-24T20:00:00.000Z' }));
+  await service.expectLeft(AttentionCleared, (each) => each.dedupeKey === dedupeKey);
+  service.clock.set('2027-03-25T21:00:00.000Z');
+  await service.due();
+  await service.expectLeft(AttentionRaised, (each) => each.dedupeKey === dedupeKey && each.at === '2027-03-25T21:00:00.000Z');
+});
+
 test.each([
   ['in the future', { at: '2027-03-24T09:00:00Z' }, 422],
   ['before the departure', { at: '2027-03-23T07:00:00Z' }, 422],
@@ -487,6 +571,47 @@ describe('follow-ups', () => {
     // Of messages that come together the newest is read: nobody hears that the person had declined.
     await service.send(messageOf(ReturnRevised, { ...more, caseRef, revision: 3, facts: { ...known, monitoringChoice: 'accepted' } }));
     await until(async () => (await followUps(caseRef)).at(-1)?.state === 'planned');
+  });
+
+  const states = async (caseRef: string) => {
+    await service.settled();
+    return (await followUps(caseRef)).map(({ state }) => state).join();
+  };
+
+  test('nobody is sent to somebody who has died; if that was a mistake, the visits go on', async () => {
+    const caseRef = await arrived();
+    service.clock.set('2027-05-04T09:00:00.000Z');
+    await service.due();
+    const { dedupeKey } = await alarm(caseRef, 'AL-18');
+    await service.send(messageOf(ReturnClosed, said(caseRef, 8)));
+    expect(await states(caseRef)).toBe('stopped,stopped,stopped,stopped');
+    await service.expectLeft(AttentionCleared, (each) => each.dedupeKey === dedupeKey);
+    expect(await service.rows('SELECT FROM reservation WHERE case_ref = $1 AND NOT released', [caseRef])).toEqual([]);
+    await service.send(departed(caseRef, { version: 9 }));
+    expect(await states(caseRef)).toBe('stopped,planned,planned,planned');
+    expect((await service.call(CASEWORKER, 'get', '/api/follow-ups')).body.items).toHaveLength(3);
+    const [asked] = (await service.call(COORDINATOR, 'get', '/api/support-requests?open=true')).body.items as PartnerView[];
+    expect(asked?.plannedWeeks?.from).toBe('2027-05-03');
+  });
+
+  test.each([
+    ['in order', true],
+    ['with the retraction still on its way', false],
+  ])('who leaves again after an arrival that was confirmed is awaited and visited anew: %s', async (_, isInOrder) => {
+    const caseRef = await arrived();
+    await report((await followUps(caseRef))[0]?.id ?? '');
+    if (isInOrder) {
+      await service.send(messageOf(ReturnReopened, said(caseRef, 8)));
+      expect(await states(caseRef)).toBe('recorded,stopped,stopped,stopped');
+    }
+    const again = { version: 9, departedAt: '2027-04-24T08:00:00.000Z', scheduledArrivalAt: null, outside: true };
+    await service.send(departed(caseRef, again));
+    await service.settled();
+    service.clock.set('2027-04-24T21:00:00.000Z');
+    await service.due();
+    await alarm(caseRef, 'AL-17', 'high');
+    expect((await arrive(caseRef, { condition: 'safe', at: '2027-04-24T20:00:00.000Z' })).status).toBe(201);
+    expect(await states(caseRef)).toBe('recorded,stopped,stopped,stopped,planned,planned,planned,planned');
   });
 
   test('whoever is suspended loses whom it looks after: nobody does until another has said yes, and that is an alarm', async () => {

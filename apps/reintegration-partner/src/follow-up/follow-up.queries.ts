@@ -107,25 +107,30 @@ export async function moveToAuthority(tx: Tx, cases: readonly { readonly caseRef
     );
 }
 
-/** The persons told their authority that they want no more visits; answers the reports that somebody still waited for. */
-export async function declineMonitoring(tx: Tx, caseRefs: readonly string[]): Promise<string[]> {
+/** The persons said that they want no more visits. */
+export async function declineMonitoring(tx: Tx, caseRefs: readonly string[]): Promise<void> {
   await tx.query('UPDATE arrival SET monitoring_declined = true WHERE case_ref = ANY ($1::uuid[])', [caseRefs]);
+}
+
+/** No more visits; answers the reports that somebody still waited for. */
+export async function stopPlans(tx: Tx, caseRefs: readonly string[]): Promise<string[]> {
   const overdue = await tx.query<{ id: string }[]>(
     `SELECT follow_up_id AS id FROM follow_up WHERE case_ref = ANY ($1::uuid[]) AND state = 'overdue' FOR UPDATE`,
     [caseRefs],
   );
-  for (const caseRef of caseRefs) await stopPlan(tx, caseRef);
+  await tx.query(
+    `UPDATE follow_up SET state = 'stopped', wake_at = NULL WHERE case_ref = ANY ($1::uuid[]) AND state IN ('planned', 'overdue')`,
+    [caseRefs],
+  );
   return overdue.map(({ id }) => id);
 }
 
 /**
- * The persons want to be visited again after they had declined it: plans anew what was stopped and is still ahead. Answers those who have
- * arrived, for whom there may never have been a plan.
+ * The persons want to be visited again after they had declined it. Answers those who have arrived, for whom there may never have been a plan.
  */
 export async function acceptMonitoring(
   tx: Tx,
   caseRefs: readonly string[],
-  at: Date,
 ): Promise<(PlanOwner & { readonly arrivedAt: Date; readonly moreFollowUps: boolean })[]> {
   const [accepted] = await tx.query<[(PlanOwner & { arrivedAt: Date; moreFollowUps: boolean; state: string })[], number]>(
     `UPDATE arrival SET monitoring_declined = false WHERE case_ref = ANY ($1::uuid[]) AND monitoring_declined
@@ -133,19 +138,27 @@ export async function acceptMonitoring(
        arrived_at AS "arrivedAt", more_follow_ups AS "moreFollowUps", state`,
     [caseRefs],
   );
-  const arrived = accepted.filter(({ state }) => state === 'confirmed');
-  await tx.query(
-    `UPDATE follow_up SET state = 'planned', wake_at = overdue_at WHERE case_ref = ANY ($1::uuid[]) AND state = 'stopped' AND due_at > $2`,
-    [arrived.map(({ caseRef }) => caseRef), at],
-  );
-  return arrived;
+  return accepted.filter(({ state }) => state === 'confirmed');
 }
 
-/** The person ended monitoring (CN-05). */
-async function stopPlan(tx: Tx, caseRef: string): Promise<void> {
-  await tx.query(`UPDATE follow_up SET state = 'stopped', wake_at = NULL WHERE case_ref = $1 AND state IN ('planned', 'overdue')`, [
-    caseRef,
-  ]);
+/** Plans anew what was stopped and is still ahead, for whoever has not declined it. */
+export async function resumePlans(tx: Tx, caseRefs: readonly string[], at: Date): Promise<void> {
+  await tx.query(
+    `UPDATE follow_up f SET state = 'planned', wake_at = overdue_at FROM arrival a
+     WHERE a.case_ref = ANY ($1::uuid[]) AND NOT a.monitoring_declined
+       AND f.case_ref = a.case_ref AND f.state = 'stopped' AND f.position > 0 AND f.due_at > $2`,
+    [caseRefs, at],
+  );
+}
+
+/** Visits after an earlier journey stay on record, in their order, before the first position of a plan. */
+export async function setPlansAside(tx: Tx, caseRefs: readonly string[]): Promise<void> {
+  await tx.query(
+    `UPDATE follow_up f SET position = f.position - p.span
+     FROM (SELECT case_ref, max(position) - min(position) + 1 AS span FROM follow_up WHERE case_ref = ANY ($1::uuid[]) GROUP BY 1) p
+     WHERE f.case_ref = p.case_ref`,
+    [caseRefs],
+  );
 }
 
 export async function remaining(tx: Tx, caseRef: string): Promise<number> {

@@ -30,6 +30,9 @@ import {
   readFollowUp,
   recordReport,
   remaining,
+  resumePlans,
+  setPlansAside,
+  stopPlans,
 } from './follow-up.queries.js';
 import type { FollowUpRow, PlanOwner } from './follow-up.queries.js';
 
@@ -73,12 +76,31 @@ export class FollowUpService {
   /** CN-05 taken back after the departure, here or at the authority: visits stop, and nobody is reminded of one. What was alarming before stays so. */
   async decline(tx: Tx, caseRefs: readonly string[]): Promise<void> {
     if (caseRefs.length === 0) return;
+    await declineMonitoring(tx, caseRefs);
+    await this.stop(tx, caseRefs);
+  }
+
+  /** Nobody is there to be visited: the departure was taken back, or the person has died. */
+  async stop(tx: Tx, caseRefs: readonly string[]): Promise<void> {
+    if (caseRefs.length === 0) return;
     const at = this.clock.now();
-    const waitedFor = await declineMonitoring(tx, caseRefs);
+    const waitedFor = await stopPlans(tx, caseRefs);
     await this.outbox.add(
       tx,
       waitedFor.map((followUpId) => attentionCleared(overdueKey(followUpId), at)),
     );
+  }
+
+  /** They are there after all: the visits that would still be ahead are. */
+  async goOn(tx: Tx, caseRefs: readonly string[]): Promise<void> {
+    if (caseRefs.length > 0) await resumePlans(tx, caseRefs, this.clock.now());
+  }
+
+  /** They travel anew: the next arrival has a plan of its own. */
+  async setAside(tx: Tx, caseRefs: readonly string[]): Promise<void> {
+    if (caseRefs.length === 0) return;
+    await this.stop(tx, caseRefs);
+    await setPlansAside(tx, caseRefs);
   }
 
   /** Whoever has left is awaited and visited on behalf of the authority that has the case now. */
@@ -90,7 +112,12 @@ export class FollowUpService {
   async resume(tx: Tx, caseRefs: readonly string[]): Promise<void> {
     if (caseRefs.length === 0) return;
     const at = this.clock.now();
-    for (const arrival of await acceptMonitoring(tx, caseRefs, at)) {
+    const arrived = await acceptMonitoring(tx, caseRefs);
+    await this.goOn(
+      tx,
+      arrived.map(({ caseRef }) => caseRef),
+    );
+    for (const arrival of arrived) {
       const { arrivedAt, moreFollowUps } = arrival;
       const plan = followUpPlan(arrivedAt, moreFollowUps, this.catalogues.catalogue.timers).filter(({ dueAt }) => dueAt > at);
       await insertPlan(
@@ -179,7 +206,7 @@ export class FollowUpService {
 
   private check(followUp: FollowUpRow, caller: Caller, dto: FollowUpReportDto): void {
     if (followUp.state === 'recorded') throw new Problem('already-reported', 409, 'This follow-up is on record already.');
-    if (followUp.state === 'stopped') throw new Problem('monitoring-stopped', 409, 'The person ended monitoring.');
+    if (followUp.state === 'stopped') throw new Problem('monitoring-stopped', 409, 'No more visits are made to this person.');
     if (!isOfPartner(caller, followUp) && dto.told === undefined) {
       throw new FieldProblems([{ pointer: '#/told', rule: 'on-behalf', detail: 'says who of the partner told it, and how' }]);
     }

@@ -41,6 +41,7 @@ import { ChangedByTwo1769400007000 } from './1769400007000-changed-by-two.js';
 import { MonthsPlannedOnce1769600000100 } from './1769600000100-months-planned-once.js';
 import { RequestsInOrder1769700000300 } from './1769700000300-requests-in-order.js';
 import { WantedByIndex1769800000400 } from './1769800000400-wanted-by-index.js';
+import { LeftOutside1769900000100 } from './1769900000100-left-outside.js';
 
 export const MIGRATIONS: MigrationClass[] = [
   PartnerDirectory1764000000001,
@@ -89,4 +90,5 @@ export const MIGRATIONS: MigrationClass[] = [
   RequestsInOrder1769700000300,
   EndedCases1769800000300,
   WantedByIndex1769800000400,
+  LeftOutside1769900000100,
 ];

@@ -38,7 +38,11 @@ export interface SupportNeed {
   readonly excludedPlaces: readonly string[];
   /** The person chose no monitoring (CN-05): no follow-ups are planned. */
   readonly monitoringDeclined: boolean;
+  /** The day on which the person left or was removed outside clearance; no fact of the revision. */
+  readonly leftOn?: string | null;
 }
+
+export const hasLeftOutside = ({ leftOn = null }: SupportNeed): boolean => leftOn !== null;
 
 const UNDER_18 = ['0-11', '12-15', '16-17', 'under-18'];
 
@@ -82,7 +86,7 @@ export function isSameNeed(a: SupportNeed, b: SupportNeed): boolean {
 }
 
 function needKey(need: SupportNeed): string {
-  const { services, ...rest } = need;
+  const { services, leftOn: _noFact, ...rest } = need;
   const sorted = {
     ...rest,
     languages: [...need.languages].sort(),

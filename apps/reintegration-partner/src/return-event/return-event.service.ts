@@ -3,8 +3,9 @@ import type { ReturnDeparted } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
 import { Clock } from '@safeguard/platform';
 import { ArrivalService } from '../arrival/arrival.service.js';
+import { hasLeftOutside } from '../need/support-need.js';
 import { SupportCaseService } from '../support-request/support-case.service.js';
-import { isClosed } from '../support-request/support-case.js';
+import { isClosed, isLeading } from '../support-request/support-case.js';
 import type { CasePhase } from '../support-request/support-case.js';
 
 /** What every event about a return says of it. */
@@ -34,13 +35,14 @@ export class ReturnEventService {
       [...changed].filter(([, { phase: now, before }]) => holds(now, before)).map(([caseRef]) => caseRef);
     // Who is let go, who was and is needed after all, and who has promised what held only for somebody on the way.
     const turned = of((now, before) => isClosed(now) || isClosed(before) || before === 'departed');
+    // Aborted, turned back, refused entry, or ended altogether: nobody is on the way any more, or there to be visited.
+    const back = of((now, before) => before === 'departed' && now !== 'departed');
+    await this.cases.noteLeaving(tx, back);
     const revisions = new Map(newest.map(({ caseRef, revision }) => [caseRef.toLowerCase(), revision]));
     const onRecord = [...(await this.cases.lock(tx, turned)).values()];
     // Facts that are still to come are planned for when they are here.
     const current = onRecord.filter(({ caseRef, phase: now, revision }) => isClosed(now) || revision >= (revisions.get(caseRef) ?? 0));
     if (current.length > 0) await this.cases.replan(tx, current, this.clock.now());
-    // Aborted, turned back, refused entry, or ended altogether: nobody is on the way any more.
-    const back = of((now, before) => before === 'departed' && now !== 'departed');
     await this.arrivals.callOff(tx, back);
     await this.cases.comeBack(tx, back, this.clock.now());
   }
@@ -58,14 +60,16 @@ export class ReturnEventService {
       })),
     );
     const current = newest.filter((departure) => changed.has(departure.caseRef.toLowerCase()));
-    const cases = await this.cases.lock(tx, [...changed.keys()]);
-    await this.arrivals.expect(tx, current, cases);
-    // Whoever is removed although the return was refused has nobody: somebody is asked to meet them after all.
-    const alone = [...cases.values()].filter(({ confirmations }) => !confirmations.some(({ lead, state }) => lead && state === 'standing'));
+    const caseRefs = [...changed.keys()];
+    await this.arrivals.expect(tx, current, await this.cases.lock(tx, caseRefs));
+    await this.cases.noteLeaving(tx, caseRefs);
+    const cases = await this.cases.read(tx, caseRefs);
+    // Whoever is removed outside clearance may have nobody, or not all they need: somebody is asked after all, for the day they left.
+    const alone = [...cases.values()].filter(({ need, confirmations }) => hasLeftOutside(need) || !confirmations.some(isLeading));
     if (alone.length > 0) await this.cases.replan(tx, alone, this.clock.now());
     // Whoever is to meet them reads of it in time, and can answer from the letter.
     const leading = [...cases.values()].flatMap(({ confirmations, offers }) => {
-      const lead = confirmations.find((confirmation) => confirmation.lead && confirmation.state === 'standing');
+      const lead = confirmations.find(isLeading);
       return offers.filter((offer) => offer.partnerId === lead?.partnerId).map((offer) => offer.offerId);
     });
     await this.cases.write(tx, leading, 'kept', this.clock.now());

@@ -1,9 +1,10 @@
 import type { DeclineReason, ServiceCode } from '@safeguard/contracts';
 import { daysBetween } from '../calendar/days.js';
 import type { ServiceCatalogue } from '../catalogue/service-catalogue.js';
+import { hasLeftOutside } from '../need/support-need.js';
 import type { AnswerTimes } from './answer-times.js';
 import type { RequestPlan } from './plan-request.js';
-import { isClosed } from './support-case.js';
+import { isClosed, isLeading } from './support-case.js';
 import type { ConfirmationRow, OfferRow, SupportCase } from './support-case.js';
 import {
   answersIn,
@@ -98,6 +99,8 @@ export interface Effects {
   /** Cases that lost support now, and those that have it all again. */
   readonly lost: string[];
   readonly found: string[];
+  /** Abroad without it, as after a removal outside clearance: wanted like what was lost, but no loss to tell of. */
+  readonly neverHad: string[];
   readonly led: Led[];
   /** Where nobody suitable was found. */
   readonly nobody: { readonly authority: string; readonly country: string; readonly services: readonly ServiceCode[] }[];
@@ -123,6 +126,7 @@ export function effectsOf(steps: readonly Step[], at: Date, around: Surroundings
     settled: [],
     lost: [],
     found: [],
+    neverHad: [],
     led: [],
     nobody: [],
     messages: [],
@@ -224,6 +228,8 @@ function losses({ of, plan, lossIsNews }: Step, at: Date, effects: Effects): voi
     effects.found.push(of.caseRef);
     effects.messages.push(attentionCleared(lossKey(of.caseRef), at));
   }
+  const isUnprepared = of.phase === 'departed' && (hasLeftOutside(of.need) || !plan.kept.some(isLeading));
+  if (isUnprepared && !isOver && !of.supportLost) effects.neverHad.push(of.caseRef);
   const gone = plan.ended.filter((confirmation) => confirmation.state === 'standing');
   if (lossIsNews !== true || isOver || gone.length === 0) return;
   effects.lost.push(of.caseRef);
@@ -250,10 +256,10 @@ function losses({ of, plan, lossIsNews }: Step, at: Date, effects: Effects): voi
   );
 }
 
-/** Who travels or has arrived is met and visited by whoever leads now: a promise that does not count yet is none. */
+/** Who travels or has arrived is met and visited by whoever leads now. */
 function leads({ of, plan }: Step, effects: Effects): void {
   if (of.phase !== 'departed') return;
-  const lead = plan.kept.find((confirmation) => confirmation.lead && confirmation.state === 'standing');
+  const lead = plan.kept.find(isLeading);
   const byLiaison = of.offers.some((offer) => offer.partnerId === lead?.partnerId && offer.byLiaison);
   effects.led.push({ caseRef: of.caseRef, partnerId: lead?.partnerId ?? null, organisation: lead?.organisation ?? null, byLiaison });
 }

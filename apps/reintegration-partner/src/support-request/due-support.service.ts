@@ -50,7 +50,11 @@ export class DueSupportService {
       if (refs.length === 0) return 0;
       const cases = await this.cases.lock(tx, refs);
       const due = await dueConfirmations(tx, refs, at);
-      const inUse = due.filter((each) => cases.get(each.caseRef)?.phase === 'departed').map((each) => each.confirmationId);
+      // A promise that does not count yet is used by nobody, and would keep every other partner from being asked.
+      const used = [...cases.values()].flatMap(({ phase, confirmations }) =>
+        phase === 'departed' ? confirmations.filter(({ state }) => state === 'standing').map((each) => each.confirmationId) : [],
+      );
+      const inUse = due.map((each) => each.confirmationId).filter((id) => used.includes(id));
       await endDue(tx, inUse);
       const early = due.filter((each) => !inUse.includes(each.confirmationId) && each.reaffirmBy !== null && each.reaffirmBy > at);
       await this.remind(tx, early, cases, at);

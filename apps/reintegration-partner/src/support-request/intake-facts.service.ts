@@ -57,7 +57,9 @@ export class IntakeFactsService {
       current.map(({ record }) => ({ country: record.destinationCountry ?? null, region: record.destinationRegion ?? null })),
       current[0]?.directoryVersion,
     );
-    const needs = new Map(current.map(({ record, caseRef }) => [caseRef, needOf(record, this.catalogues.required(record))]));
+    const needs = new Map(
+      current.map(({ record, caseRef, leftOn }) => [caseRef, { ...needOf(record, this.catalogues.required(record)), leftOn }]),
+    );
     const left = revised.filter(({ phase }) => phase === 'departed');
     if (left.length > 0)
       await this.followUps.moveToAuthority(

@@ -1,15 +1,21 @@
 import type { ServiceCode } from '@safeguard/contracts';
 import { addDays } from '../calendar/days.js';
 import { LEAD_SERVICE } from '../matching/match-partners.js';
-import type { SupportNeed } from '../need/support-need.js';
+import type { SupportNeed, Window } from '../need/support-need.js';
+
+/** The days of the journey: as they were planned, unless the person left on another one (domain reference 3.1, row 5a). */
+export function daysOfJourney({ window, leftOn = null }: SupportNeed): Window | null {
+  if (leftOn === null || (window !== null && window.earliest <= leftOn && leftOn <= window.latest)) return window;
+  return { earliest: leftOn, latest: leftOn };
+}
 
 /**
  * What somebody who is there already needs of others, once the days of the journey are past: from today on, the services that are still to
  * be kept. Whoever follows a person leads, also when the time of case management itself is over.
  */
 export function needFromNow(need: SupportNeed, today: string, keptDaysOf: (code: ServiceCode) => number): SupportNeed {
-  const { window, services } = need;
-  if (window === null || window.latest >= today) return need;
+  const [window, { services }] = [daysOfJourney(need), need];
+  if (window === null || window.latest >= today) return { ...need, window };
   const isKept = (code: ServiceCode): boolean => addDays(window.latest, keptDaysOf(code) - 1) >= today;
   const isFollowed = services.some(({ code }) => isKept(code));
   return {

@@ -1,7 +1,9 @@
 import type { ServiceCode } from '@safeguard/contracts';
 import { weeksAround } from '../calendar/days.js';
 import type { ArrivalHour } from '../hour/arrival-hour.js';
+import { hasLeftOutside } from '../need/support-need.js';
 import type { NeededService, SupportNeed, Window } from '../need/support-need.js';
+import { daysOfJourney } from './need-from-now.js';
 
 /** What of the catalogue a view says about a service. */
 export interface ServiceLabel {
@@ -104,9 +106,11 @@ export const meets = ({ confirmation, scheduledArrivalAt }: PartnerView): boolea
   confirmation?.lead === true && (scheduledArrivalAt ?? null) !== null;
 
 /** Who is asked after the days of the journey takes over somebody who is there already: from the day on which it says yes. */
-function daysWanted({ need: { window }, offeredAt, state }: OfferedRequest, today: string): Window | null {
-  const askedOn = new Date(offeredAt).toISOString().slice(0, 10);
-  if (window === null || window.latest >= askedOn) return window;
+function daysWanted({ need, offeredAt, state }: OfferedRequest, today: string): Window | null {
+  const [window, askedOn] = [daysOfJourney(need), new Date(offeredAt).toISOString().slice(0, 10)];
+  // Who was removed is there already, whenever the partner was asked.
+  const since = hasLeftOutside(need) && state !== 'confirmed' ? today : askedOn;
+  if (window === null || window.latest >= since) return window;
   const day = state === 'confirmed' ? askedOn : today;
   return { earliest: day, latest: day };
 }

@@ -17,7 +17,12 @@ export interface CaseUpserted {
   readonly requestVersion: number;
   readonly phase: CasePhase;
   readonly supportLost: boolean;
+  readonly leftOn: string | null;
 }
+
+/** Of `support_case c`. */
+const LEFT_ON = `CASE WHEN c.phase = 'departed'
+  THEN (SELECT (a.departed_at AT TIME ZONE 'UTC')::date FROM arrival a WHERE a.case_ref = c.case_ref AND a.outside) END`;
 
 /**
  * Locks or makes the cases whose revision is the newest seen, in one order for all; those that are missing in the answer are
@@ -36,7 +41,7 @@ export async function upsertCases(tx: Tx, rows: readonly CaseUpsert[]): Promise<
        support_request_id = excluded.support_request_id,
        phase = CASE WHEN c.phase = 'refused' AND excluded.revision > c.event_revision THEN 'open' ELSE c.phase END
      WHERE excluded.revision > c.revision
-     RETURNING case_ref AS "caseRef", request_version AS "requestVersion", phase, support_lost AS "supportLost",
+     RETURNING case_ref AS "caseRef", request_version AS "requestVersion", phase, support_lost AS "supportLost", ${LEFT_ON}::text AS "leftOn",
        (SELECT d.version::text FROM directory_version d) AS "directoryVersion"`,
     [JSON.stringify(rows)],
   );
@@ -82,7 +87,7 @@ export const NEED = `jsonb_build_object('country', r.country, 'region', r.region
   'window', CASE WHEN r.earliest IS NULL THEN NULL ELSE jsonb_build_object('earliest', r.earliest, 'latest', r.latest) END,
   'services', r.services, 'heads', jsonb_build_object('persons', r.persons, 'children', r.children, 'adults', r.adults),
   'ageBand', r.age_band, 'gender', r.gender, 'languages', r.languages, 'childCapable', r.child_capable,
-  'accessibility', r.accessibility, 'excludedPlaces', r.excluded_places, 'monitoringDeclined', r.monitoring_declined)`;
+  'accessibility', r.accessibility, 'excludedPlaces', r.excluded_places, 'monitoringDeclined', r.monitoring_declined, 'leftOn', r.left_on)`;
 
 /** Locks cases in one order for all. Those without a request yet are not answered. */
 export async function lockCases(tx: Tx, caseRefs: readonly string[]): Promise<Map<string, SupportCase>> {
@@ -162,14 +167,14 @@ export async function insertRequests(tx: Tx, rows: readonly RequestRow[], at: Da
   await tx.query(
     `INSERT INTO support_request (support_request_id, case_ref, revision, version, authority, country, region, earliest, latest,
        services, nobody_for, partners_asked, persons, children, adults, age_band, gender, languages, child_capable, accessibility,
-       excluded_places, monitoring_declined, created_at)
+       excluded_places, monitoring_declined, left_on, created_at)
      SELECT "requestId", "caseRef", revision, version, authority, country, region, earliest, latest, services, "nobodyFor",
        "partnersAsked", persons, children, adults, "ageBand", gender, languages, "childCapable", accessibility, "excludedPlaces",
-       "monitoringDeclined", $2
+       "monitoringDeclined", "leftOn", $2
      FROM jsonb_to_recordset($1::jsonb) AS r ("requestId" uuid, "caseRef" uuid, revision integer, version integer, authority text,
        country text, region text, earliest date, latest date, services jsonb, "nobodyFor" text[], "partnersAsked" integer,
        persons integer, children integer, adults integer, "ageBand" text, gender text, languages text[], "childCapable" boolean,
-       accessibility text[], "excludedPlaces" text[], "monitoringDeclined" boolean)`,
+       accessibility text[], "excludedPlaces" text[], "monitoringDeclined" boolean, "leftOn" date)`,
     [JSON.stringify(records), at],
   );
 }
@@ -195,6 +200,16 @@ export async function updateRequests(
     [JSON.stringify(rows)],
   );
   return new Map(updated.map((row) => [row.caseRef, row.version]));
+}
+
+/** After a departure, or its end: the request says it, since a partner that is asked sees nothing else of the case. */
+export async function noteLeaving(tx: Tx, caseRefs: readonly string[]): Promise<void> {
+  if (caseRefs.length === 0) return;
+  await tx.query(
+    `UPDATE support_request r SET left_on = ${LEFT_ON} FROM support_case c
+     WHERE c.case_ref = ANY ($1) AND r.support_request_id = c.support_request_id AND r.left_on IS DISTINCT FROM ${LEFT_ON}`,
+    [caseRefs],
+  );
 }
 
 export async function markSupportLost(tx: Tx, caseRefs: readonly string[], lost: boolean): Promise<void> {

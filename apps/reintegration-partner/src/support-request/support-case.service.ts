@@ -9,6 +9,7 @@ import { CatalogueService } from '../catalogue/catalogue.service.js';
 import { lastingObstacles } from '../matching/lasting-obstacles.js';
 import { matchPartners } from '../matching/match-partners.js';
 import { mayReceive } from '../matching/suitability.js';
+import { hasLeftOutside } from '../need/support-need.js';
 import type { SupportNeed } from '../need/support-need.js';
 import { PartnerDirectory } from '../partner/partner-directory.service.js';
 import { answerTimes } from './answer-times.js';
@@ -26,9 +27,18 @@ import { partnersAsked, planClosed, planRequest } from './plan-request.js';
 import type { CaseOnRecord, FindPartners } from './plan-request.js';
 import { goOnWithout, letGo, showToWhoStays } from './partner-that-stays.queries.js';
 import type { LetGo } from './partner-that-stays.queries.js';
-import { isClosed } from './support-case.js';
+import { isClosed, isLeading } from './support-case.js';
 import type { CasePhase, ConfirmationRow, LetterKind, OfferRow, SupportCase } from './support-case.js';
-import { lockCases, lockCasesOf, markSupportLost, readCases, readNeed, recordPhases, updateRequests } from './support-case.queries.js';
+import {
+  lockCases,
+  lockCasesOf,
+  markSupportLost,
+  noteLeaving,
+  readCases,
+  readNeed,
+  recordPhases,
+  updateRequests,
+} from './support-case.queries.js';
 import type { PhaseEvent } from './support-case.queries.js';
 import {
   attentionCleared,
@@ -88,8 +98,9 @@ export class SupportCaseService {
     const { phase, supportLost } = now;
     if (isClosed(phase)) return { ...planClosed(onRecord), covered: false };
     const today = dayOf(at);
-    // Of somebody who is there nothing is asked again, unless it was lost.
-    const needed = (need: SupportNeed): SupportNeed => (supportLost ? this.neededNow({ need, phase }, at) : need);
+    // Of somebody who is there nothing is asked again, unless it was lost, or nobody waited for it to be promised.
+    const isWanting = supportLost || hasLeftOutside(now.need);
+    const needed = (need: SupportNeed): SupportNeed => (isWanting ? this.neededNow({ need, phase }, at) : need);
     const need = needed(now.need);
     const before = { ...onRecord, need: onRecord.need === null ? null : needed(onRecord.need) };
     const { offersAtOnce: atOnce } = this.catalogues.catalogue.confirmation;
@@ -117,8 +128,9 @@ export class SupportCaseService {
     const covered = uncoveredServices(need, counting).length === 0;
     // Without a place and a date to come nobody can be asked: that is the authority's turn, not a want of partners.
     const isAskable = need.country !== null && need.window !== null && need.window.latest >= today;
-    // Whoever is there and loses a promise needs others from today on, also when the days of the journey are past.
-    const isLeft = phase === 'departed' && !supportLost && plan.ended.some(({ state }) => state === 'standing');
+    // Whoever is there and loses a promise, or has nobody who leads, needs others from today on, also when the days of the journey are past.
+    const isLeft =
+      phase === 'departed' && !isWanting && (!plan.kept.some(isLeading) || plan.ended.some(({ state }) => state === 'standing'));
     if (isLeft) return this.plan(onRecord, { ...now, supportLost: true }, at);
     return { ...plan, covered, ...(isAskable ? {} : { nobodyFor: [] }) };
   }
@@ -209,6 +221,10 @@ export class SupportCaseService {
     return recordPhases(tx, events);
   }
 
+  noteLeaving(tx: Tx, caseRefs: readonly string[]): Promise<void> {
+    return noteLeaving(tx, caseRefs);
+  }
+
   /** Writes the plans and what follows from them, set-wise, with the messages that say so. */
   async carryOut(
     tx: Tx,
@@ -226,7 +242,7 @@ export class SupportCaseService {
     const staying = await this.keepWhoStays(tx, effects, handed, at);
     const offers = effects.offers.map((offer) => ({ ...offer, offerId: newId() }));
     const letters = await insertLetters(tx, await writeOffers(tx, offers, at), 'offer', at);
-    await markSupportLost(tx, effects.lost, true);
+    await markSupportLost(tx, [...effects.lost, ...effects.neverHad], true);
     await markSupportLost(tx, effects.found, false);
     const news = await noteDestinations(tx, effects.nobody, at);
     const nobody = news.map(({ authority, country, services }) => nobodySuitable(authority, country, services, at));

@@ -52,6 +52,9 @@ export interface ConfirmationRow extends LiveConfirmation {
   readonly acceptedArrivalAt: string | null;
 }
 
+/** Whoever meets and visits the person: a promise that does not count yet is none. */
+export const isLeading = ({ lead, state }: Pick<ConfirmationRow, 'lead' | 'state'>): boolean => lead && state === 'standing';
+
 /** A case under its row lock, with its current request, live confirmations and every offer ever made in it. */
 export interface SupportCase {
   readonly caseRef: string;
