@@ -72,7 +72,6 @@ export class AgeingService {
     } catch (error) {
       if (isPassing(error)) throw error;
       const said = 'derived facts of a case could not be brought up to date';
-      // The more cautious value stays until somebody answers the contradiction (a situation of a child that is none any more).
       if (error instanceof Problem) this.logger.warn({ caseRef, problem: error.slug }, said);
       else this.logger.error({ caseRef, err: error }, said);
     }

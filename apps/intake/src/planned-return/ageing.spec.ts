@@ -13,12 +13,12 @@ beforeAll(async () => {
 });
 afterAll(() => intake.stop());
 
-async function registered(birthDate: string): Promise<string> {
+async function registered(birthDate: string, facts: object = {}): Promise<string> {
   const { status, body } = await supertest(intake.app.getHttpServer())
     .post('/api/returns')
     .set({ authorization: `Bearer ${await intake.issuer.token('olga.officer')}`, 'idempotency-key': randomUUID() })
     .send({
-      facts: { ageInDoubt: 'no', destinationCountry: 'AL' },
+      facts: { ageInDoubt: 'no', destinationCountry: 'AL', ...facts },
       persons: [{ identity: { birthDate } }],
       evidence: [
         { kind: 'EV-28', outcome: 'favourable', basis: 'shown', issuerRole: 'officer', validFrom: '2026-02-01', validUntil: '2030-01-01' },
@@ -40,7 +40,7 @@ async function on(day: string, caseRef: string): Promise<unknown[]> {
 }
 
 test('who turns 18 in the process is revised on the birthday and half a year later, and at no other time', async () => {
-  const caseRef = await registered('2008-04-10');
+  const caseRef = await registered('2008-04-10', { childSituation: 'unaccompanied' });
   expect(await on('2026-04-09', caseRef)).toEqual([1, '16-17', 'yes']);
   expect(await on('2026-04-10', caseRef)).toEqual([2, '18-20', 'yes']);
   expect(await on('2026-04-11', caseRef)).toEqual([2, '18-20', 'yes']);

@@ -51,6 +51,25 @@ describe('what is on file', () => {
     return revised.next;
   };
 
+  test('half a year after his eighteenth birthday the situation of a child is asked anew, and keeps no bad news out', () => {
+    const grown = { identities: new Map([['boy', { ...identity, birthDate: '2007-08-01' }]]), submittedOn: '2025-07-01' };
+    expect(next({}, grown).after.facts).toMatchObject({ isChild: 'no' });
+    const { facts } = next({ facts: { interimMeasure: 'yes' } }, grown).after;
+    expect([facts.interimMeasure, facts.childSituation]).toEqual(['yes', undefined]);
+    const saidAgain = nextRevision({ ...onFile, ...grown }, { ...NO_PATCH, facts: { childSituation: 'separated' } }, [], TODAY, String);
+    expect(saidAgain.problems.map(({ rule }) => rule)).toEqual(['contradiction', 'contradiction']);
+  });
+
+  test('a prosecutor who needs the person is heard, although the file says that there are no proceedings', () => {
+    const before = { facts: { ...onFile.facts, proceedings: 'none', presenceNeeded: 'no' } };
+    const finding = { ...papers[0]!, kind: 'EV-25', outcome: 'adverse' } as const;
+    const { facts } = next({ evidence: [finding] }, before).after;
+    expect([facts.presenceNeeded, facts.proceedings]).toEqual(['yes', undefined]);
+    // Two words of people that contradict each other are still refused.
+    const stated = nextRevision({ ...onFile, ...before }, { ...NO_PATCH, facts: { presenceNeeded: 'yes' } }, [], TODAY, String);
+    expect(stated.problems.map(({ rule }) => rule)).toEqual(['contradiction', 'contradiction']);
+  });
+
   test('the papers of a boy who was alone say nothing about a sister who joins him', () => {
     const sister = { travelFitness: 'fit', destinationAdmission: 'national', bestInterestsOutcome: 'for-return', childHeard: 'yes' };
     const persons = [{ role: 'principal' }, { role: 'accompanying', relation: 'sibling', ageBand: '0-11', ...sister }] as const;

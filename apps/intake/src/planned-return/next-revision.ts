@@ -8,7 +8,7 @@ import type { Identity } from '../person/identity.js';
 import type { PersonInput } from '../person/read-persons.js';
 import { codedRecord, referredEvidence, statedPerson } from './new-registration.js';
 import type { ReferredPerson } from './new-registration.js';
-import { prepareRevision } from './prepare-revision.js';
+import { overtakenFacts, prepareRevision } from './prepare-revision.js';
 import type { PreparedRevision } from './prepare-revision.js';
 import type { ReturnPatch } from './read-patch.js';
 
@@ -116,11 +116,9 @@ function nextPersons(
 /** Whoever is taken off a return may stay behind: that nobody does was said while they travelled along, and is asked again (SG-27). */
 const SAID_OF_ALL = 'familyInHostCountry';
 
-function nextFacts(file: CaseFile, patch: ReturnPatch, isAnother: boolean, isLeftOut: boolean): Facts {
-  const stated = statedFacts({ ...file.facts, ...file.disclosures }, file.persons);
-  const unknown: readonly string[] = [...patch.unknown, ...(isAnother ? FACTS_PER_PERSON : []), ...(isLeftOut ? [SAID_OF_ALL] : [])];
-  const left = Object.entries(stated).filter(([name]) => !unknown.includes(name));
-  return { ...Object.fromEntries(left), ...patch.facts };
+function nextFacts(before: Facts, stated: Facts, unknown: readonly string[]): Facts {
+  const left = Object.entries(before).filter(([name]) => !unknown.includes(name));
+  return { ...Object.fromEntries(left), ...stated };
 }
 
 /**
@@ -172,18 +170,31 @@ export function nextRevision(
   const travelWindow = patch.travelWindow === undefined ? file.travelWindow : patch.travelWindow;
   const evidence = [...records(kept, travelWindow, persons.map(statedPerson)), ...referred.evidence.map(codedRecord)];
   const companionsKnown = patch.companionsKnown ?? (file.persons.length > 1 || file.facts.dependentChildren === 'no');
+  const stated = {
+    disclosedBefore: file.disclosedBefore,
+    persons: persons.map(statedPerson),
+    companionsKnown,
+    evidence,
+    travelWindow,
+    today,
+    processStartedOn: file.submittedOn,
+  };
+  // What this very request says is refused where it contradicts, not overtaken.
+  const asBefore = {
+    facts: statedFacts({ ...file.facts, ...file.disclosures }, file.persons),
+    persons: nextPersons(file, undefined, refAt, []).map(statedPerson),
+  };
+  const unknown = [...patch.unknown, ...overtakenFacts({ ...stated, ...asBefore })];
   const { problems: contradictions, revision: prepared } = prepareRevision(
     {
-      facts: nextFacts(file, patch, isAnother, isLeftOut),
-      disclosedBefore: file.disclosedBefore,
-      persons: persons.map(statedPerson),
-      companionsKnown,
-      evidence,
-      travelWindow,
-      today,
-      processStartedOn: file.submittedOn,
+      ...stated,
+      facts: nextFacts(asBefore.facts, patch.facts, [
+        ...unknown,
+        ...(isAnother ? FACTS_PER_PERSON : []),
+        ...(isLeftOut ? [SAID_OF_ALL] : []),
+      ]),
     },
-    { facts: patch.facts, persons: patch.persons === undefined ? [] : persons.map(statedPerson) },
+    { facts: patch.facts, persons: patch.persons === undefined ? [] : stated.persons },
   );
   const addedServices = patch.addedServices ?? file.addedServices;
   // What the person does not want is recorded as their choice (8.2), not taken off the list by the authority.

@@ -44,6 +44,16 @@ function split(facts: Facts): { travelling: Facts; kept: Facts } {
 }
 
 /**
+ * Stated facts that time or an adverse finding has overtaken: the situation of a child that is none any more, "no proceedings" when the
+ * prosecutor needs the person. They are asked anew; kept, they would have every later word refused, also a court's.
+ */
+export function overtakenFacts(stated: RevisionStated): string[] {
+  const { problems } = prepareRevision(stated, { facts: {}, persons: [] });
+  const found = withFindings({ ...stated, facts: {} }, stated.evidence, stated.today).facts;
+  return problems.map(({ pointer }) => pointer.replace('/facts/', '')).filter((name) => name in stated.facts && !(name in found));
+}
+
+/**
  * Makes a revision of what is stated, or says everything that contradicts. `statedNow`: what this very request says; where it denies
  * an adverse finding that still stands, it is refused. What the findings say is set either way.
  */
