@@ -465,6 +465,30 @@ describe('country-risk', () => {
     clock.set(`${TODAY}T09:00:00Z`);
   });
 
+  test('a removal that is heard of after the crisis that met it is the same alert; revised abroad, its case stays ended', async () => {
+    const [removed, afterwards] = [randomUUID(), randomUUID()];
+    const to = { destinationCountry: 'ME', destinationRegion: null, travelWindow: null };
+    await send([submitted(facts(removed, 1, to))]);
+    await reviewOf(removed);
+    const { body } = await http()
+      .post('/api/country-events')
+      .set(await as('ana.analyst'))
+      .send({ country: 'ME', flag: 'crisisEvent', value: 'yes', source: 'war, demonstration', from: TODAY })
+      .expect(201);
+    const departed = (caseRef: string, hour: string) =>
+      messageOf(ReturnDeparted, {
+        ...{ caseRef, revision: 1, version: 2, authority: 'authority-north', destinationCountry: 'ME', at: clock.now().toISOString() },
+        ...{ departedAt: `${TODAY}T${hour}:00.000Z`, scheduledArrivalAt: null, outside: true, child: false, level: null },
+      });
+    await send([departed(afterwards, '09:01'), departed(removed, '08:00')]);
+    const raised = (caseRef: string) => published.find(({ body: of }) => of['dedupeKey'] === `AL-08:${body.eventId}:${caseRef}`);
+    expect((await until(() => raised(removed))).body).toMatchObject({ severity: 'critical', caseRef: removed });
+    expect(raised(afterwards)).toBeUndefined();
+    await send([messageOf(ReturnRevised, facts(removed, 2, to))]);
+    const revised = 'SELECT is_open FROM reviewed_return WHERE case_ref = $1 AND revision = 2';
+    expect(await until(async () => (await db.query(revised, [removed])).rows[0])).toEqual({ is_open: false });
+  });
+
   test('a review past its end is made again as of then, and evidence that ended opens its safeguard', async () => {
     const caseRef = randomUUID();
     await send([submitted(facts(caseRef, 1, { destinationCountry: 'AL', destinationRegion: 'AL-11' }))]);

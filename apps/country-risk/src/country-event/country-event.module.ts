@@ -3,13 +3,14 @@ import { CountryModule } from '../country/country.module.js';
 import { ReviewModule } from '../review/review.module.js';
 import { CountryEventController } from './country-event.controller.js';
 import { CountryEventService } from './country-event.service.js';
+import { DepartureConsumer } from './departure.consumer.js';
 import { EndedEventsWorker } from './ended-events.worker.js';
 import { EventAlerts } from './event-alerts.service.js';
 import { ReportedEventService } from './reported-event.service.js';
 
 @Module({
   imports: [CountryModule, ReviewModule],
-  controllers: [CountryEventController],
+  controllers: [CountryEventController, DepartureConsumer],
   providers: [CountryEventService, EndedEventsWorker, EventAlerts, ReportedEventService],
   exports: [EventAlerts, ReportedEventService],
 })

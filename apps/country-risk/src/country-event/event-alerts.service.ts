@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { AttentionCleared, messageOf } from '@safeguard/contracts';
+import type { AttentionRaised } from '@safeguard/contracts';
 import { Outbox } from '@safeguard/messaging';
 import { asSystem, SYSTEM, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
@@ -7,7 +8,7 @@ import { Clock, dayOf } from '@safeguard/platform';
 import { keepEventAlerts, takeEnded, takeOfCases } from './event-alert.queries.js';
 import { eventAttentions } from './event-attention.js';
 import type { EnteredEvent } from './event-attention.js';
-import { returnsMetIn } from './met-returns.queries.js';
+import { enteredSinceLeaving, returnsMetIn } from './met-returns.queries.js';
 
 /** Alerts of events (AL-08), from their beginning to their end. Whoever enters an event learns of no case: the rows are the service's own. */
 @Injectable()
@@ -26,7 +27,23 @@ export class EventAlerts {
       events.map(({ country }) => country),
       at,
     );
-    const raised = events.flatMap((event) => eventAttentions(event, found, at).map((alert) => ({ alert, eventId: event.eventId })));
+    await this.tell(
+      tx,
+      events.flatMap((event) => eventAttentions(event, found, at).map((alert) => ({ alert, eventId: event.eventId }))),
+    );
+  }
+
+  /** A departure may be heard of after the event that met it on the way. */
+  async catchUp(tx: Tx, caseRefs: readonly string[]): Promise<void> {
+    const at = this.clock.now();
+    const met = await enteredSinceLeaving(tx, caseRefs, at);
+    await this.tell(
+      tx,
+      met.flatMap((each) => eventAttentions(each, [each], at).map((alert) => ({ alert, eventId: each.eventId }))),
+    );
+  }
+
+  private async tell(tx: Tx, raised: readonly { readonly alert: AttentionRaised; readonly eventId: string }[]): Promise<void> {
     if (raised.length === 0) return;
     await asSystem(tx, () =>
       keepEventAlerts(

@@ -1,8 +1,19 @@
 import type { Tx } from '@safeguard/persistence';
-import type { MetReturn } from './event-attention.js';
+import type { EnteredEvent, MetReturn } from './event-attention.js';
 
 /** Whom an event in any of these countries meets at an instant. */
 export async function returnsMetIn(tx: Tx, countries: readonly string[], at: Date): Promise<MetReturn[]> {
   if (countries.length === 0) return [];
   return tx.query('SELECT country, passes, case_ref AS "caseRef", authority FROM returns_met_in($1, $2)', [[...new Set(countries)], at]);
+}
+
+/** Events in force that were entered after these people had left, while they are still on the way. */
+export function enteredSinceLeaving(tx: Tx, caseRefs: readonly string[], at: Date): Promise<(EnteredEvent & MetReturn)[]> {
+  return tx.query(
+    `SELECT f.flag_entry_id AS "eventId", f.country, f.flag, r.country IS DISTINCT FROM f.country AS passes, r.case_ref AS "caseRef", r.authority
+     FROM reviewed_return r JOIN flag_entry f ON f.country = ANY (r.transit || r.country)
+     WHERE r.case_ref = ANY ($1) AND r.journey_ends_at > $2 AND f.recorded_at >= r.departed_at
+       AND f.value <> 'no' AND f.ended_at IS NULL AND (f.until_day IS NULL OR f.until_day >= ($2 AT TIME ZONE 'UTC')::date)`,
+    [caseRefs, at],
+  );
 }

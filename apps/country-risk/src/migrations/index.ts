@@ -16,6 +16,7 @@ import { AlertsOfEvents1768100000103 } from './1768100000103-alerts-of-events.js
 import { WhoWritesAboutCountries1769100000101 } from './1769100000101-who-writes-about-countries.js';
 import { RaisedUntilTwoAgree1769300000900 } from './1769300000900-raised-until-two-agree.js';
 import { NewestEvent1769300002000 } from './1769300002000-newest-event.js';
+import { HandedOver1769900000100 } from './1769900000100-handed-over.js';
 
 export const MIGRATIONS: MigrationClass[] = [
   CountryRisk1764000000001,
@@ -39,4 +40,5 @@ export const MIGRATIONS: MigrationClass[] = [
   RaisedUntilTwoAgree1769300000900,
   NewestEvent1769300002000,
   EndedCases1769800000300,
+  HandedOver1769900000100,
 ];

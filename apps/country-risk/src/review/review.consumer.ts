@@ -1,6 +1,6 @@
 import { Controller } from '@nestjs/common';
 import { EventPattern, Payload } from '@nestjs/microservices';
-import { ReturnClosed, ReturnDeparted, ReturnReopened, ReturnRevised, ReturnSubmitted, ReturnWithdrawn } from '@safeguard/contracts';
+import { ReturnClosed, ReturnReopened, ReturnRevised, ReturnSubmitted, ReturnWithdrawn } from '@safeguard/contracts';
 import { Inbox } from '@safeguard/messaging';
 import type { Received } from '@safeguard/messaging';
 import { ReviewService } from './review.service.js';
@@ -36,10 +36,5 @@ export class ReviewConsumer {
   @EventPattern<string>(ReturnReopened.type)
   async onReopened(@Payload() batch: Received<ReturnReopened>[]): Promise<void> {
     await this.inbox.batch(batch, (tx, fresh) => this.reviews.follow(tx, fresh, { isOpen: true }));
-  }
-
-  @EventPattern<string>(ReturnDeparted.type)
-  async onDeparted(@Payload() batch: Received<ReturnDeparted>[]): Promise<void> {
-    await this.inbox.batch(batch, (tx, fresh) => this.reviews.follow(tx, fresh));
   }
 }

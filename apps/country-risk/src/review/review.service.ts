@@ -22,6 +22,9 @@ function journeyOf({ destinationCountry, departedAt, scheduledArrivalAt }: Retur
   return { country: destinationCountry ?? null, departedAt, endsAt };
 }
 
+/** A revision made abroad, as when visits are declined, is reviewed once and opens nothing: no message would end it again. */
+const EVERY_REVISION = 2 ** 31 - 1;
+
 /** Reviews returns as they are registered, revised and ended, set-wise: a batch reads profiles once, writes once and sends once. */
 @Injectable()
 export class ReviewService {
@@ -82,7 +85,8 @@ export class ReviewService {
       const { caseRef, revision, version, authority } = event;
       if ((newest.get(caseRef)?.version ?? 0) > version) continue;
       const journey = 'departedAt' in event ? journeyOf(event) : null;
-      newest.set(caseRef, { caseRef, authority, version, closedAtRevision: isOpen ? null : revision, journey });
+      const ended = journey === null ? revision : EVERY_REVISION;
+      newest.set(caseRef, { caseRef, authority, version, closedAtRevision: isOpen ? null : ended, journey });
     }
     await followCases(tx, [...newest.values()], dayOf(this.clock.now()));
   }

@@ -42,6 +42,7 @@ import { MonthsPlannedOnce1769600000100 } from './1769600000100-months-planned-o
 import { RequestsInOrder1769700000300 } from './1769700000300-requests-in-order.js';
 import { WantedByIndex1769800000400 } from './1769800000400-wanted-by-index.js';
 import { LeftOutside1769900000100 } from './1769900000100-left-outside.js';
+import { HandedOver1769900000200 } from './1769900000200-handed-over.js';
 
 export const MIGRATIONS: MigrationClass[] = [
   PartnerDirectory1764000000001,
@@ -91,4 +92,5 @@ export const MIGRATIONS: MigrationClass[] = [
   EndedCases1769800000300,
   WantedByIndex1769800000400,
   LeftOutside1769900000100,
+  HandedOver1769900000200,
 ];
