@@ -233,10 +233,13 @@ export class ArrivalService {
   }
 
   private alarm(arrival: ArrivalRow, which: keyof ReturnType<typeof arrivalKeys>, reasons: readonly string[], at: Date): object {
-    const { caseRef, country } = arrival;
+    const { caseRef, authority, country } = arrival;
     const dedupeKey = arrivalKeys(caseRef)[which];
     const severity = which === 'high' ? 'high' : 'critical';
-    return attentionRaised({ code: 'AL-17', severity, dedupeKey, caseRef, country, audience: audienceOf(arrival, 'officer'), reasons }, at);
+    return attentionRaised(
+      { code: 'AL-17', severity, dedupeKey, caseRef, authority, country, audience: audienceOf(arrival, 'officer'), reasons },
+      at,
+    );
   }
 
   private concern(arrival: ArrivalRow, at: Date): object {
@@ -248,6 +251,7 @@ export class ArrivalService {
         severity: 'critical',
         dedupeKey: `AL-19:${caseRef}:arrival`,
         caseRef,
+        authority: arrival.authority,
         country,
         audience,
         reasons: ['arrival-concern'],

@@ -17,7 +17,7 @@ import {
 } from '@safeguard/contracts';
 import { newId } from '@safeguard/platform';
 import { until } from '@safeguard/testing';
-import { COORDINATOR, facts, OPERATOR, OTHER, PartnerHarness } from '../../test/harness.js';
+import { COORDINATOR, EIGHT, facts, OPERATOR, OTHER, PartnerHarness } from '../../test/harness.js';
 import type { PartnerView } from '../support-request/offer-view.js';
 
 let service: PartnerHarness;
@@ -370,6 +370,8 @@ describe('removed outside clearance', () => {
     await service.due();
     expect(await service.rows('SELECT state FROM confirmation WHERE case_ref = $1', [caseRef])).toEqual([{ state: 'lapsed' }]);
     expect(await openFor(OTHER)).toMatchObject({ plannedWeeks: { from: '2027-03-08' } });
+    // The partner alone was asked for its word: its silence goes up in this authority, and in no other.
+    expect(await alarm(caseRef, 'AL-09')).toMatchObject({ reasons: ['moved'], authority: 'authority-north' });
   });
 });
 
@@ -791,6 +793,26 @@ test('a partner whose registration ends while somebody is in the air meets them;
   const services = asked?.services.map(({ code }) => code);
   expect((await service.confirm(OTHER, asked?.supportRequestId ?? '', { services })).status).toBe(201);
   await service.expectLeft(AttentionCleared, ({ dedupeKey }) => dedupeKey === alone.dedupeKey);
+});
+
+test('a further loss of support abroad is an alarm of its own, while the first is not made good', async () => {
+  await service.partner('ngo-harbour');
+  await service.partner('ngo-lighthouse');
+  const message = facts();
+  const { requestId } = await service.requested(message);
+  for (const [user, services] of [
+    [OTHER, ['SV-16']],
+    [COORDINATOR, EIGHT.filter((code) => code !== 'SV-16')],
+  ] as const)
+    expect((await service.confirm(user, requestId, { services })).status).toBe(201);
+  await service.send(departed(message.caseRef));
+  await service.settled();
+  service.clock.set(DEPARTED);
+  for (const user of [OTHER, COORDINATOR] as const)
+    await service.call(user, 'post', `/api/support-requests/${requestId}/withdrawal`, { reason: 'capacity' });
+  await service.settled();
+  const losses = service.left(AttentionRaised, ({ caseRef, code }) => caseRef === message.caseRef && code === 'AL-10');
+  expect(new Set(losses.map(({ dedupeKey }) => dedupeKey)).size).toBe(2);
 });
 
 test('a confirmation that is being used does not lapse while the person travels', async () => {

@@ -43,6 +43,7 @@ export class ConcernService {
             severity: 'critical',
             dedupeKey: `AL-19:concern:${concernId}`,
             caseRef: followed.caseRef,
+            authority: followed.authority,
             country: followed.country,
             audience: [...partner, { role: 'monitor' }, { role: 'identifier' }, { role: 'officer', organisation: followed.authority }],
             reasons: ['not-safe'],

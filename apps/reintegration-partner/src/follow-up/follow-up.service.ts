@@ -213,12 +213,12 @@ export class FollowUpService {
   }
 
   private async saidBy(tx: Tx, followUp: FollowUpRow, found: { adverse: boolean; notReached: boolean }, at: Date): Promise<object[]> {
-    const { caseRef, followUpId, country } = followUp;
+    const { caseRef, followUpId, authority, country } = followUp;
     const messages: object[] = [];
     if (followUp.state === 'overdue') messages.push(attentionCleared(overdueKey(followUpId), at));
     const alarm = (dedupeKey: string, reasons: readonly string[]) =>
       attentionRaised(
-        { code: 'AL-19', severity: 'critical', dedupeKey, caseRef, country, audience: adverseAudience(followUp), reasons },
+        { code: 'AL-19', severity: 'critical', dedupeKey, caseRef, authority, country, audience: adverseAudience(followUp), reasons },
         at,
       );
     if (found.adverse) messages.push(alarm(`AL-19:${followUpId}`, ['adverse-follow-up']));
@@ -257,6 +257,7 @@ function overdueMessages(overdue: FollowUpRow & { readonly missedBefore: boolean
         severity: 'warning',
         dedupeKey: overdueKey(followUpId),
         caseRef,
+        authority,
         country,
         dueAt,
         audience: partnerId === null ? [{ role: 'officer', organisation: authority }, { role: 'monitor' }] : answersIfAny(overdue),
@@ -269,7 +270,10 @@ function overdueMessages(overdue: FollowUpRow & { readonly missedBefore: boolean
     const audience = adverseAudience(overdue);
     const reasons = ['two-missed', 'T-12'];
     messages.push(
-      attentionRaised({ code: 'AL-19', severity: 'critical', dedupeKey: missedKey(followUpId), caseRef, country, audience, reasons }, at),
+      attentionRaised(
+        { code: 'AL-19', severity: 'critical', dedupeKey: missedKey(followUpId), caseRef, authority, country, audience, reasons },
+        at,
+      ),
     );
   }
   return messages;

@@ -8,6 +8,7 @@ import { Clock, FieldProblems, Problem } from '@safeguard/platform';
 import { askedCase, caseOfRequest, neverAsked } from '../confirmation/asked-case.service.js';
 import { answering } from '../confirmation/on-behalf.service.js';
 import { SupportCaseService } from '../support-request/support-case.service.js';
+import { isLeading } from '../support-request/support-case.js';
 import type { ConfirmationRow, SupportCase } from '../support-request/support-case.js';
 import {
   answersIn,
@@ -185,6 +186,7 @@ export class ArrivalHourService {
           severity: 'high',
           dedupeKey: hourRefusedKey(each.caseRef),
           caseRef: each.caseRef,
+          authority: each.authority,
           country: each.need.country,
           audience: [{ role: 'officer', organisation: each.authority }],
           reasons: ['hour-refused'],
@@ -209,8 +211,7 @@ export class ArrivalHourService {
   }
 }
 
-const leadOf = ({ confirmations }: SupportCase): ConfirmationRow | undefined =>
-  confirmations.find(({ lead, state }) => lead && state === 'standing');
+const leadOf = ({ confirmations }: SupportCase): ConfirmationRow | undefined => confirmations.find(isLeading);
 
 function hourAsked({ each, lead, arrivesAt }: About, at: Date): object {
   return attentionRaised(
@@ -219,6 +220,7 @@ function hourAsked({ each, lead, arrivesAt }: About, at: Date): object {
       severity: 'warning',
       dedupeKey: hourAskedKey(lead.confirmationId, arrivesAt),
       caseRef: each.caseRef,
+      authority: each.authority,
       country: each.need.country,
       // The authority too: without an answer nobody leaves, and whoever is above its officers is told when nobody speaks.
       audience: [...answersIn(each, lead.organisation), { role: 'officer', organisation: each.authority }],

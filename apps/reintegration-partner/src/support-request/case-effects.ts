@@ -233,6 +233,8 @@ function losses({ of, plan, lossIsNews }: Step, at: Date, effects: Effects): voi
   const gone = plan.ended.filter((confirmation) => confirmation.state === 'standing');
   if (lossIsNews !== true || isOver || gone.length === 0) return;
   effects.lost.push(of.caseRef);
+  // Abroad nothing else tells of it, and whoever took on the first loss would not hear of this one. It ends when somebody takes it on.
+  const isFurther = of.phase === 'departed' && of.supportLost;
   const earliest = of.need.window?.earliest;
   const isNear = earliest !== undefined && daysBetween(at.toISOString().slice(0, 10), earliest) <= CRITICAL_DAYS;
   effects.messages.push(
@@ -240,8 +242,9 @@ function losses({ of, plan, lossIsNews }: Step, at: Date, effects: Effects): voi
       {
         code: 'AL-10',
         severity: isNear || of.phase === 'departed' ? 'critical' : 'high',
-        dedupeKey: lossKey(of.caseRef),
+        dedupeKey: lossKey(isFurther ? `${of.caseRef}:${gone[0]?.confirmationId ?? ''}` : of.caseRef),
         caseRef: of.caseRef,
+        authority: of.authority,
         country: of.need.country,
         audience: [
           { role: 'officer', organisation: of.authority },

@@ -88,6 +88,7 @@ export class DueSupportService {
             severity: 'info',
             dedupeKey: reaffirmKey(confirmationId),
             caseRef,
+            authority: cases.get(caseRef)?.authority,
             country: cases.get(caseRef)?.need.country ?? null,
             ...(reaffirmBy === null ? {} : { dueAt: reaffirmBy }),
             audience: answersIn(cases.get(caseRef) ?? { offers: [] }, organisation),
@@ -104,7 +105,7 @@ export class DueSupportService {
 function silence(offer: { offerId: string; organisation: string; silent: boolean }, of: SupportCase | undefined, at: Date): object[] {
   if (of === undefined) return [];
   const keys = silenceKeys(offer.offerId);
-  const toPartner = { code: 'AL-09' as const, caseRef: null, country: of.need.country };
+  const toPartner = { code: 'AL-09' as const, caseRef: null, authority: of.authority, country: of.need.country };
   const partner = answersIn(of, offer.organisation);
   if (!offer.silent) {
     const reasons = ['T-04', 'reminder'];

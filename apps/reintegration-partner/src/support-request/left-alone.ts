@@ -12,7 +12,7 @@ export function leftAlone(steps: readonly Step[], lost: readonly string[], hande
     if (of === undefined || (lost.includes(caseRef) && !of.supportLost)) return [];
     const { authority, need } = of;
     const audience = [{ role: 'officer', organisation: authority }, { role: 'monitor' }];
-    const about = { caseRef, country: need.country, audience, reasons: ['no-lead-partner'] };
+    const about = { caseRef, authority, country: need.country, audience, reasons: ['no-lead-partner'] };
     return [attentionRaised({ code: 'AL-10', severity: 'critical', dedupeKey: aloneKey(caseRef), ...about }, at)];
   });
 }

@@ -96,9 +96,17 @@ export class MovedDatesService {
 
   /** Intake learns that it counts no more for now; the partner is asked for its word. */
   private async say(tx: Tx, of: SupportCase, before: ConfirmationRow, moved: ConfirmationRow, at: Date): Promise<void> {
-    const { caseRef, need } = of;
+    const { caseRef, authority, need } = of;
     const audience = answersIn(of, moved.organisation);
-    const attention = { code: 'AL-09', severity: 'warning', caseRef, country: need.country, audience, reasons: ['moved'] } as const;
+    const attention = {
+      code: 'AL-09',
+      severity: 'warning',
+      caseRef,
+      authority,
+      country: need.country,
+      audience,
+      reasons: ['moved'],
+    } as const;
     const dueAt = moved.reaffirmBy === null ? {} : { dueAt: new Date(moved.reaffirmBy) };
     await this.outbox.add(tx, [
       ...(before.state === 'standing' ? [supportEnded({ confirmation: before, caseRef, withdrawn: null }, at)] : []),

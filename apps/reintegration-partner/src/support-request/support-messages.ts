@@ -112,6 +112,8 @@ export interface Attention {
   readonly severity: Severity;
   readonly dedupeKey: string;
   readonly caseRef: string | null;
+  /** Of the case: what nobody takes on goes up there, not in every authority. */
+  readonly authority?: string | undefined;
   readonly country: string | null;
   readonly dueAt?: Date;
   readonly audience: readonly Audience[];
@@ -127,6 +129,7 @@ export function attentionRaised(attention: Attention, at: Date): AttentionRaised
     country: attention.country,
     dueAt: attention.dueAt?.toISOString() ?? null,
     audience: [...attention.audience],
+    ...(attention.authority === undefined ? {} : { authority: attention.authority }),
     reasons: [...attention.reasons],
     at: at.toISOString(),
   });

@@ -72,7 +72,15 @@ export class NoteService {
       await insertNote(tx, { ...said, ...asked, noteId }, at);
       await by?.with?.(tx);
       const audience = [{ role: 'officer', organisation: authority }];
-      const attention = { code: 'AL-09', severity: 'warning', caseRef, country: need.country, audience, reasons: [said.kind] } as const;
+      const attention = {
+        code: 'AL-09',
+        severity: 'warning',
+        caseRef,
+        authority,
+        country: need.country,
+        audience,
+        reasons: [said.kind],
+      } as const;
       await this.outbox.add(tx, [attentionRaised({ ...attention, dedupeKey: noteKey(noteId) }, at)]);
       await this.audit(tx, caller, each, { noteId, ...said }, at);
       return { noteId };
