@@ -292,18 +292,21 @@ test('for whoever comes alerts are locked in the order of their keys, as for eve
   expect(isFree).toBe(true);
 });
 
-test('whoever was to meet a person does not end the search for them by taking the alert on', async () => {
-  const audience = [{ role: 'partner-coordinator', organisation: 'ngo-harbour' }, { role: 'officer', organisation: 'authority-north' }, { role: 'monitor' }]; // prettier-ignore
-  await service.send(attention({ code: 'AL-17', audience }));
-  const [alert] = await alerts('carla.coordinator');
-  const take = (user: 'carla.coordinator' | 'olga.officer') =>
-    service.call(user, 'post', `/api/alerts/${alert?.alertId ?? ''}/acknowledgement`);
-  expect((await take('carla.coordinator')).body).toMatchObject({ state: 'open', acknowledgedOrganisation: 'ngo-harbour' });
-  service.clock.advance({ hours: 30 });
-  await service.due();
-  expect(await service.rows(`SELECT escalations FROM alert WHERE code <> 'AL-28'`)).toEqual([{ escalations: 1 }]);
-  expect((await take('olga.officer')).body).toMatchObject({ state: 'acknowledged', acknowledgedOrganisation: 'authority-north' });
-});
+test.each(['AL-17', 'AL-08'] as const)(
+  '%s: a partner does not end the search for a person, or the alarm about a country, by taking it on',
+  async (code) => {
+    const audience = [{ role: 'partner-coordinator', organisation: 'ngo-harbour' }, { role: 'officer', organisation: 'authority-north' }, { role: 'monitor' }]; // prettier-ignore
+    await service.send(attention({ code, audience }));
+    const [alert] = await alerts('carla.coordinator');
+    const take = (user: 'carla.coordinator' | 'olga.officer') =>
+      service.call(user, 'post', `/api/alerts/${alert?.alertId ?? ''}/acknowledgement`);
+    expect((await take('carla.coordinator')).body).toMatchObject({ state: 'open', acknowledgedOrganisation: 'ngo-harbour' });
+    service.clock.advance({ hours: 30 });
+    await service.due();
+    expect(await service.rows(`SELECT escalations FROM alert WHERE code <> 'AL-28'`)).toEqual([{ escalations: 1 }]);
+    expect((await take('olga.officer')).body).toMatchObject({ state: 'acknowledged', acknowledgedOrganisation: 'authority-north' });
+  },
+);
 
 test.each([
   ['?cursor=x', 400],

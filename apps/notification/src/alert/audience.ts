@@ -34,8 +34,8 @@ export function isAddressed(audience: readonly AudienceEntry[], who: Addressee):
   return audience.some((entry) => tags.has(tagOf(entry)));
 }
 
-/** Support that fell away, somebody who did not arrive, danger or silence afterwards. */
-const ABOUT_PARTNERS: readonly AlertCode[] = ['AL-10', 'AL-17', 'AL-19'];
+/** An event in a country, of which all partners hear and for which none can hold anybody back; support that fell away, somebody who did not arrive, danger or silence afterwards. */
+const ABOUT_PARTNERS: readonly AlertCode[] = ['AL-08', 'AL-10', 'AL-17', 'AL-19'];
 
 export const isAboutPartners = (code: AlertCode): boolean => ABOUT_PARTNERS.includes(code);
 
