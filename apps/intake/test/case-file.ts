@@ -106,23 +106,28 @@ export async function revise(
     window?: readonly [string, string] | null;
     answers?: readonly string[];
     evidenceEnds?: object;
+    persons?: readonly object[];
+    country?: string;
   } = {},
 ): Promise<void> {
+  const { country = 'NG' } = given;
   const actId = await act(acts, returnId, revision === 1 ? 'submit' : 'revise');
   const window = given.window === undefined ? [day(21), day(23)] : given.window;
   await acts.query(
     `INSERT INTO return_revision (return_id, revision, facts, persons, destination_country, window_earliest, window_latest, additive, answers, evidence_ends, recorded_at, act_id)
-     VALUES ($1, $2, $3, '[]', 'NG', $4, $5, $6, $7, $8, now(), $9)`,
+     VALUES ($1, $2, $3, $10, $11, $4, $5, $6, $7, $8, now(), $9)`,
     [
       returnId,
       revision,
-      { returnBasis: given.ownWish === false ? 'forced' : 'assisted-voluntary', destinationCountry: 'NG', transitCountries: ['TR'] },
+      { returnBasis: given.ownWish === false ? 'forced' : 'assisted-voluntary', destinationCountry: country, transitCountries: ['TR'] },
       window?.[0] ?? null,
       window?.[1] ?? null,
       given.additive ?? false,
       given.answers ?? [],
       given.evidenceEnds ?? {},
       actId,
+      JSON.stringify(given.persons ?? []),
+      country,
     ],
   );
 }

@@ -154,6 +154,7 @@ export const readyCase = (differences: Partial<CaseStanding> = {}): CaseStanding
   supportRequest: { supportRequestId: '00000000-0000-4000-8000-00000000abcd', services: EIGHT, partnersAsked: 1 },
   confirmations: [CONFIRMATION],
   partnerOrganisations: ['ngo-harbour'],
+  formerPartners: [],
   ...differences,
 });
 

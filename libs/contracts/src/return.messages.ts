@@ -162,7 +162,7 @@ export class ReturnWithdrawn extends AboutReturn {
   @IsIn(['authority', 'person']) by!: 'authority' | 'person';
 }
 
-/** Ended for good before anybody left, or after whoever left turned out not to have: nothing is prepared any more. */
+/** Ended for good before anybody left, or after whoever left turned out not to have, or has died: nothing is prepared or kept up any more. */
 export class ReturnClosed extends AboutReturn {
   static readonly type: string = 'return.closed';
   static readonly version: number = 1;

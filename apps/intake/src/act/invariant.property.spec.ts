@@ -153,9 +153,13 @@ class Life {
       case 'stop':
         if ((await this.act('mona.monitor', 'stop', { reasons: 'Wait.' })).status === 201) w.stops += 1;
         return;
-      case 'endStop':
-        if ((await this.act(step.who, 'stop/end', REASONS)).status === 200) w.stops = 0;
+      case 'endStop': {
+        const first = await this.act(step.who, 'stop/end', REASONS);
+        const { stopIds } = first.body as { stopIds?: string[] };
+        const last = stopIds === undefined ? first : await this.act(step.who, 'stop/end', { ...REASONS, stopIds });
+        if (last.status === 200) w.stops = 0;
         return;
+      }
       case 'withdraw':
         if ((await this.act('olga.officer', 'withdrawal', { by: 'authority', reasons: 'The plan has ended for now.' })).status === 200)
           w.withdrawn = true;

@@ -1,5 +1,6 @@
 import { ALERTS, AttentionCleared, AttentionRaised, messageOf } from '@safeguard/contracts';
 import type { AlertCode, Severity } from '@safeguard/contracts';
+import { newId } from '@safeguard/platform';
 import type { CaseStanding } from '../planned-return/case-standing.js';
 import { audienceOf } from '../planned-return/state-change.js';
 
@@ -13,6 +14,9 @@ export interface Raise {
   /** Whom it is for, where that is not what the alert says of itself. */
   readonly audience?: AttentionRaised['audience'];
 }
+
+/** The subject of what may happen again: under one key, whoever took on the first time would never hear of the second. */
+export const anotherTime = (): string => newId().slice(-12);
 
 const keyOf = (code: AlertCode, caseRef: string, subject?: string): string =>
   subject === undefined ? `${code}:${caseRef}` : `${code}:${subject}:${caseRef}`;

@@ -195,3 +195,28 @@ test('what was refused is not handed over: nobody else would have decided it', a
   const handed = await intake.act('sara.senior', file, 'hand-over', { to: 'authority-south', reasons: REASONS });
   expect([handed.status, handed.body.type]).toEqual([409, '/problems/not-handed-over']);
 });
+
+test('the new authority is told of what awaits an answer, and takes back what the old one recorded in error', async () => {
+  const file = await intake.given();
+  await intake.get('oskar.officer', '/api/returns');
+  const objection = await intake.act('mona.monitor', file, 'objections', { grounds: 'Hold this until we have spoken.' }, {});
+  await intake.act('mona.monitor', file, 'stop', { reasons: 'Not at the shelter.', cause: 'person-missing' }, {});
+  const wrong = await intake.act(
+    'olga.officer',
+    file,
+    'departure-outside',
+    { by: 'person', knownThrough: 'person', account: 'Left alone.' },
+    {},
+  );
+  expect((await intake.act('sara.senior', file, 'hand-over', { to: 'authority-south', reasons: REASONS })).status).toBe(200);
+  const keysOf = (code: string, authority: string) =>
+    intake.notification.neighbour
+      .of(AttentionRaised, file.caseRef)
+      .flatMap((each) => (each['code'] === code && each['authority'] === authority ? [each['dedupeKey']] : []));
+  await until(() => keysOf('AL-20', 'authority-south').length > 0);
+  for (const code of ['AL-11', 'AL-20']) expect(keysOf(code, 'authority-south').sort()).toEqual(keysOf(code, 'authority-north').sort());
+  const retract = (actId: string) =>
+    intake.act('salma.senior', file, 'retraction', { actId, reason: 'wrong-case', explanation: REASONS }, {});
+  expect((await retract(wrong.body.actId)).status).toBe(200);
+  expect((await retract(objection.body.actId)).body).toMatchObject({ type: '/problems/not-own-side' });
+});

@@ -7,13 +7,16 @@ import { ActService } from '../act/act.service.js';
 import type { RecordedAct } from '../act/act.service.js';
 import { CaseActService } from '../act/case-act.service.js';
 import type { CaseAnswer } from '../act/case-act.service.js';
+import { journeysOf } from '../journey/journey.queries.js';
 import type { CaseStanding } from '../planned-return/case-standing.js';
 import { CaseStateService } from '../planned-return/case-state.service.js';
 import { loggedRecord } from '../planned-return/recorded-digest.js';
 import { putOnRecord, repeatedRevision } from '../planned-return/repeated-revision.service.js';
 import { attentionOver } from '../planned-return/state-change.js';
+import { standingStops } from '../stop/stop.queries.js';
 import type { AssignmentDto, CaseHandOverDto, DeputyDto } from './assignment.dto.js';
 import { attentionOf, knownAuthorities, moveToAuthority, setDeputy, setResponsible, suspendForHandOver } from './assignment.queries.js';
+import { stillOpen } from './still-open.js';
 
 export interface Assigned {
   readonly actId: string;
@@ -82,6 +85,9 @@ export class AssignmentService {
         if (!(await knownAuthorities(tx)).includes(to)) {
           throw new Problem('not-handed-over', 409, 'Nobody of this authority has signed in here: the case would be lost to everybody.');
         }
+        if (standing.departure === null && (await journeysOf(tx, standing.returnId)).length > 0) {
+          throw new Problem('not-handed-over', 409, 'Take the case off its journey first: the other authority could not change it.');
+        }
         const actId = newId();
         const repeated = await repeatedRevision(tx, standing, { authority: to, actId, at: now });
         const recorded = await this.acts.record(
@@ -97,7 +103,8 @@ export class AssignmentService {
         if (standing.approval !== null && standing.departure === null) {
           await suspendForHandOver(tx, standing.returnId, standing.approval.approvalId, now);
         }
-        return { result: { actId, returnId: standing.returnId }, alerts: [repeated.message] };
+        const toldAnew = stillOpen(standing, await standingStops(tx, standing.returnId), to, now);
+        return { result: { actId, returnId: standing.returnId }, alerts: [repeated.message, ...toldAnew] };
       });
       const { returnId, ...rest } = answer;
       // Whatever the old authority was told of is over for it; what still is so the new one is told anew.

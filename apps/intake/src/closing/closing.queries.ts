@@ -24,3 +24,11 @@ export async function heardOf(tx: Tx, returnId: string, departedAt: Date | null)
   );
   return row ?? { followUpComplete: false, monitoringDeclined: false, arrivalSafe: null, lastHeardAt: departedAt };
 }
+
+/** Nobody else is on the return. */
+export async function travelsAlone(tx: Tx, returnId: string): Promise<boolean> {
+  const others = await tx.query<object[]>(`SELECT FROM person WHERE return_id = $1 AND role <> 'principal' AND left_at IS NULL LIMIT 1`, [
+    returnId,
+  ]);
+  return others.length === 0;
+}

@@ -1,8 +1,8 @@
 import { randomUUID } from 'node:crypto';
-import { ArrivalConfirmed, FollowUpRecorded, messageOf } from '@safeguard/contracts';
+import { ArrivalConfirmed, FollowUpRecorded, messageOf, ReturnClosed, ReturnDeparted } from '@safeguard/contracts';
 import { until } from '@safeguard/testing';
 import { ActingIntake, REFUSE } from '../../test/acting-intake.js';
-import { becomes, OLGA } from '../../test/case-file.js';
+import { addPerson, becomes, OLGA } from '../../test/case-file.js';
 import type { CaseFile } from '../../test/case-file.js';
 
 let intake: ActingIntake;
@@ -52,6 +52,25 @@ test('AL-21: a death is told to the monitor at once', async () => {
   const file = await intake.given();
   expect((await close(file, 'death')).body).toMatchObject({ state: 'closed' });
   expect(await intake.alert('AL-21', file)).toMatchObject({ severity: 'critical' });
+});
+
+test('a death abroad ends help and visits, unless others were on the return; taken back, they go on', async () => {
+  const [alone, withChild] = [await arrived(), await arrived()];
+  for (const file of [alone, withChild, withChild]) await addPerson(intake.acts, file);
+  await close(withChild, 'death');
+  const { body } = await close(alone, 'death');
+  const closed = await intake.heard(intake.partner, ReturnClosed, alone);
+  expect(intake.partner.neighbour.of(ReturnClosed, withChild.caseRef)).toEqual([]);
+  await intake.act(
+    'sara.senior',
+    alone,
+    'retraction',
+    { actId: body.actId, reason: 'wrong-case', explanation: 'It was somebody else who died.' },
+    {},
+  );
+  await until(() =>
+    intake.partner.neighbour.of(ReturnDeparted, alone.caseRef).find(({ version }) => Number(version) > Number(closed['version'])),
+  );
 });
 
 test('declined monitoring closes after a safe arrival only, once the person said so', async () => {

@@ -1,4 +1,5 @@
 import { Injectable } from '@nestjs/common';
+import { messageOf, ReturnClosed } from '@safeguard/contracts';
 import { mayDoPart } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { newId, Problem } from '@safeguard/platform';
@@ -7,9 +8,10 @@ import { CaseActService } from '../act/case-act.service.js';
 import type { CaseAnswer } from '../act/case-act.service.js';
 import { raised } from '../act/raised.js';
 import { deriveState } from '../planned-return/return-state.js';
+import type { Announcement } from '../planned-return/state-change.js';
 import type { ClosingDto } from './closing.dto.js';
 import { closingRefusals, SENIOR_REASONS } from './closing-reason.js';
-import { heardOf } from './closing.queries.js';
+import { heardOf, travelsAlone } from './closing.queries.js';
 
 /** A case is closed for a reason of the list, never by time and never by silence (domain reference 3.1 row 1, T-14). */
 @Injectable()
@@ -46,7 +48,12 @@ export class ClosingService {
         closed_at: recorded.happenedAt,
         recorded_at: recorded.recordedAt,
       });
-      return { result: { actId: recorded.actId }, alerts: dto.reason === 'death' ? [raised('AL-21', standing, { at: now })] : [] };
+      const result = { actId: recorded.actId };
+      if (dto.reason !== 'death') return { result };
+      // Abroad, help and visits outlast the file, unless nobody is left to have them.
+      const isNobodyLeft = standing.departure !== null && (await travelsAlone(tx, standing.returnId));
+      const ended: Announcement = { returnId: standing.returnId, build: (about) => messageOf(ReturnClosed, about) };
+      return { result, announcements: isNobodyLeft ? [ended] : [], alerts: [raised('AL-21', standing, { at: now })] };
     });
   }
 }

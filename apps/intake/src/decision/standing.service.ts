@@ -4,7 +4,7 @@ import type { Caller } from '@safeguard/identity';
 import { Outbox, RabbitMqClient } from '@safeguard/messaging';
 import { Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
-import { Problem } from '@safeguard/platform';
+import { dayOf, Problem } from '@safeguard/platform';
 import { CaseActService } from '../act/case-act.service.js';
 import type { OfCase } from '../act/case-act.service.js';
 import { raised } from '../act/raised.js';
@@ -40,7 +40,8 @@ export class StandingService {
     const silent = silentServices(answers);
     const obstacles = standingObstacles(answers);
     if (silent.length + obstacles.length === 0) return { about, ...answers };
-    await this.tell(caller, standing, now, [...silent, ...obstacles.map(({ service }) => service)]);
+    const said = obstacles.length > 0 ? 'no' : 'silent';
+    await this.tell(caller, standing, now, said, [...silent, ...obstacles.map(({ service }) => service)]);
     if (obstacles.length > 0) throw notCleared(obstacles);
     throw new Problem('standing-unknown', 503, 'Nobody could say now whether review and support still stand. Try again later.', {
       services: silent,
@@ -73,10 +74,10 @@ export class StandingService {
     }
   }
 
-  /** AL-06: a refusal that no officer can mend is told to those who can. */
-  private async tell(caller: Caller, standing: CaseStanding, at: Date, services: readonly string[]): Promise<void> {
+  /** AL-06: a refusal that no officer can mend is told to those who can: once a day for the same answers, however often it is tried. */
+  private async tell(caller: Caller, standing: CaseStanding, at: Date, said: 'no' | 'silent', services: readonly string[]): Promise<void> {
     await this.transactions.run(caller, (tx) =>
-      this.outbox.add(tx, [raised('AL-06', standing, { at, reasons: ['G-10', ...new Set(services)] })]),
+      this.outbox.add(tx, [raised('AL-06', standing, { at, subject: `${dayOf(at)}.${said}`, reasons: ['G-10', ...new Set(services)] })]),
     );
   }
 }

@@ -35,7 +35,7 @@ export interface FamilyMember {
   /** A decision to separate them is on record, made since this one belongs to the family. */
   readonly separated: boolean;
   readonly departed: boolean;
-  /** Approved, and G-02 to G-09 hold now. */
+  /** Nothing of their own stands in the way at that hour. */
   readonly cleared: boolean;
   /** On the same journey. */
   readonly travelsAlong: boolean;

@@ -291,6 +291,17 @@ describe('a family', () => {
     expect((await depart(child)).status).toBe(409);
   });
 
+  test('G-14: nobody leaves while another member, although approved, could not board', async () => {
+    const [mother, child] = (await givenTravellers(2, { partyId: await family() }, { rechecks: [] })) as [CaseFile, CaseFile];
+    const lookAt = async (file: CaseFile) => {
+      for (const kind of KINDS) await intake.act('olga.officer', file, 'rechecks', { kind, outcome: 'holds' });
+    };
+    await lookAt(mother);
+    expect(codes((await depart(mother)).body)).toEqual([child.caseRef]);
+    await lookAt(child);
+    expect((await depart(mother)).body).toMatchObject({ state: 'departed' });
+  });
+
   test('G-14: nobody leaves on a journey on which another member is not', async () => {
     const [mother, child] = (await givenTravellers(2, { partyId: await family() }, { aboard: 1 })) as [CaseFile, CaseFile];
     expect(codes((await depart(mother)).body)).toEqual([child.caseRef]);

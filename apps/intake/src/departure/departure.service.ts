@@ -148,7 +148,7 @@ export class DepartureService {
     const journeys = await this.journeys.takenBy(tx, standing.returnId);
     const journey = journeys.find(({ journeyId }) => dto.journeyId === undefined || journeyId === dto.journeyId);
     const obstacles = [
-      ...departureObstacles(standing, derived, await this.recordOf(tx, standing, journey, now), departedAt, now),
+      ...departureObstacles(standing, derived, await this.recordOf(tx, standing, journey, now, departedAt), departedAt, now),
       ...journeyObstacles(
         dto.journeyId === undefined ? journeys : journeys.filter((each) => each === journey),
         await this.journeys.reviewedPlan(tx, standing),
@@ -162,15 +162,33 @@ export class DepartureService {
   }
 
   /** What departure on this journey asks besides the standing of the case. */
-  async recordOf(tx: Tx, standing: CaseStanding, journey: TakenJourney | undefined, now: Date): Promise<DepartureRecord> {
+  async recordOf(tx: Tx, standing: CaseStanding, journey: TakenJourney | undefined, now: Date, departedAt = now): Promise<DepartureRecord> {
+    const own = await this.recordAlone(tx, standing, journey);
     const { partyId } = standing;
-    const isFamily = partyId !== null && (await partyKind(tx, partyId)) === 'family';
-    const family = isFamily
-      ? familyOf(standing, await this.cases.party(tx, standing), journey?.returns, await letGo(tx, standing.returnId), now)
-      : [];
-    const stored = await this.ownRecordOf(tx, standing);
+    if (partyId === null || (await partyKind(tx, partyId)) !== 'family') return own;
+    const party = await this.cases.party(tx, standing);
+    const cleared: string[] = [];
+    for (const other of party) {
+      if (other.returnId !== standing.returnId && (await this.mayBoard(tx, other, journey, departedAt, now))) cleared.push(other.caseRef);
+    }
+    return { ...own, family: familyOf(standing, party, journey?.returns, await letGo(tx, standing.returnId), cleared) };
+  }
+
+  private async recordAlone(tx: Tx, standing: CaseStanding, journey: TakenJourney | undefined): Promise<DepartureRecord> {
     const arrivesAt = journey === undefined ? null : new Date(journey.arrivesAt);
-    return { ...stored, journeyChangedAt: journey?.recordedAt ?? null, arrivesAt, family };
+    return { ...(await this.ownRecordOf(tx, standing)), journeyChangedAt: journey?.recordedAt ?? null, arrivesAt, family: [] };
+  }
+
+  /** G-14: an approval is not enough. A child's time to object is twice its mother's, and it would be left at the gate. */
+  private async mayBoard(tx: Tx, other: CaseStanding, journey: TakenJourney | undefined, departedAt: Date, now: Date): Promise<boolean> {
+    const derived = deriveState(other, now);
+    if (derived.state !== 'approved') return false;
+    const obstacles = [
+      ...departureObstacles(other, derived, await this.recordAlone(tx, other, journey), departedAt, now),
+      ...(journey === undefined ? [] : journeyObstacles([journey], await this.journeys.reviewedPlan(tx, other), departedAt)),
+      ...(await consentObstacles(tx, other, now)),
+    ];
+    return obstacles.length === 0;
   }
 
   /** The part of it that is on record in the case itself: for this nobody else of the family is locked. */

@@ -1,6 +1,4 @@
-import { clearance } from '../clearance/clearance.js';
 import type { CaseStanding } from '../planned-return/case-standing.js';
-import { deriveState } from '../planned-return/return-state.js';
 import type { FamilyMember } from './departure-obstacles.js';
 
 /** For which others of its family a return need not wait, by case reference. */
@@ -11,13 +9,13 @@ export interface LetGo {
   readonly separated: readonly string[];
 }
 
-/** The others of a family as G-14 sees them; `aboard`: whom the journey serves, by case reference, if there is one. A draft counts: somebody was about to travel along. */
+/** The others of a family as G-14 sees them; `aboard`: whom the journey serves, by case reference, if there is one; `cleared`: who could board it. A draft counts: somebody was about to travel along. */
 export function familyOf(
   standing: CaseStanding,
   party: readonly CaseStanding[],
   aboard: readonly string[] | undefined,
   { gone, separated }: LetGo,
-  now: Date,
+  cleared: readonly string[],
 ): FamilyMember[] {
   return party
     .filter(({ returnId }) => returnId !== standing.returnId)
@@ -26,7 +24,7 @@ export function familyOf(
       ended: gone.includes(other.caseRef),
       separated: separated.includes(other.caseRef),
       departed: other.departure !== null,
-      cleared: deriveState(other, now).state === 'approved' && clearance(other, now).obstacles.length === 0,
+      cleared: cleared.includes(other.caseRef),
       travelsAlong: aboard?.includes(other.caseRef) ?? true, // without a journey nobody leaves at all
     }));
 }

@@ -339,7 +339,13 @@ test('a health report goes half a year after arrival, beyond any backup; the res
       [file.returnId, randomUUID(), ago],
     );
   const erasures = intake.app.get(ErasureService);
+  // An arrival whose departure was taken back is none.
+  await arrived('7 months');
+  await erasures.planRetention();
+  const happenedAt = new Date(intake.clock.now().getTime() - 250 * 86_400_000).toISOString();
   await arrived('5 months');
+  const outside = { by: 'person', knownThrough: 'person', account: 'Left alone.', happenedAt };
+  expect((await intake.act('olga.officer', file, 'departure-outside', outside, {})).status).toBe(200);
   await erasures.planRetention();
   await erasures.eraseDue();
   expect((await read('olga.officer', file, report)).status).toBe(200);

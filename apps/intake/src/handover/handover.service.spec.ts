@@ -108,6 +108,35 @@ test('another partner does not find the case, one that does not lead is refused,
     expect((await read(user, file)).status).toBe(403);
 });
 
+test('CN-02 is taken back also by somebody who was removed after the plan had been ended', async () => {
+  const file = await registered();
+  await intake.act('olga.officer', file, 'withdrawal', { by: 'authority', reasons: 'No longer planned by anybody.' });
+  const outside = { by: 'person', knownThrough: 'person', account: 'Left alone.' };
+  expect((await intake.act('olga.officer', file, 'departure-outside', outside, {})).body).toMatchObject({ state: 'departed-outside' });
+  expect((await read('carla.coordinator', file)).status).toBe(200);
+  expect((await say(file, 'CN-02', false)).status).toBe(201);
+  expect((await read('carla.coordinator', file)).status).not.toBe(200);
+});
+
+test('a flight that the person was taken off is not told to the partner, who sees nothing of the version without her', async () => {
+  const [file, other] = [await registered({ transitCountries: [] }), await intake.given({ confirmed: [] })];
+  const day = dayFromNow(21);
+  const leg = {
+    ...{ from: 'VIE', fromCountry: 'AT', to: 'LOS', toCountry: 'NG', carrier: 'XX 1' },
+    ...{ departsLocal: `${day}T10:00`, departsZone: 'UTC', arrivesLocal: `${day}T17:00`, arrivesZone: 'UTC' },
+    contact: { name: 'Duty desk', organisation: 'ngo-harbour', phone: '+1 555 0100' },
+  };
+  const planned = await intake.post('olga.officer', '/api/journeys', { legs: [leg], returns: [file.caseRef, other.caseRef] });
+  await intake.act('omar.officer', file, 'decision', APPROVE);
+  expect((await read('carla.coordinator', file)).body.journeys).toHaveLength(1);
+  // Nobody else could change it.
+  await intake.get('oskar.officer', '/api/returns');
+  const handed = await intake.act('sara.senior', file, 'hand-over', { to: 'authority-south', reasons: 'She lives in the south by now.' });
+  expect(handed.body).toMatchObject({ type: '/problems/not-handed-over', detail: expect.stringContaining('journey') });
+  await intake.send('patch', 'olga.officer', `/api/journeys/${planned.body.journeyId}`, { returns: [other.caseRef] }, { revision: 1 });
+  expect((await read('carla.coordinator', file)).body.journeys).toEqual([]);
+});
+
 test('CN-02: without agreement, or with one that was taken back, name and contact stay closed', async () => {
   // What an officer typed is not the person's word.
   for (const shareWithPartner of ['no', 'yes']) {

@@ -29,7 +29,8 @@ const journey = (served = ''): string => `
          ARRAY(SELECT p.case_ref FROM journey_return r JOIN planned_return p ON p.return_id = r.return_id
                 WHERE r.journey_id = j.journey_id AND r.version = j.version ORDER BY p.case_ref) AS returns
     FROM journey j`;
-const NEWEST = 'j.version = (SELECT max(n.version) FROM journey n WHERE n.journey_id = j.journey_id)';
+/** Also of the versions that the caller does not see, as they serve none of its cases. */
+const NEWEST = 'j.version = newest_version(j.journey_id)';
 
 export async function findJourney(tx: Tx, journeyId: string): Promise<StoredJourney | undefined> {
   const rows = await tx.query<StoredJourney[]>(`${journey()} WHERE j.journey_id = $1 AND ${NEWEST}`, [journeyId]);

@@ -420,7 +420,14 @@ describe('G-14 a family', () => {
   test('nobody departs while another of the family is not cleared', async () => {
     const { mother, child } = await family();
     await refused(depart(mother.file, mother.approvalId), mother.file, /G-14/);
+    await clockAt('0');
     await approve(acts, child);
+    await boarding();
+    await travels(mother.file);
+    await recheck(child);
+    // Approved and looked at, and never told: it would be left at the gate.
+    await refused(depart(mother.file, mother.approvalId), mother.file, /: G-14$/);
+    await told(child, ['person'], { at: hours(-24 * 12) });
     await travels(mother.file, {}, true);
     await refused(depart(mother.file, mother.approvalId), mother.file, /: G-14$/);
     await travels(mother.file);

@@ -118,6 +118,10 @@ import { ClosedAnew1769700000100 } from './1769700000100-closed-anew.js';
 import { JobWaits1769800000100 } from './1769800000100-job-waits.js';
 import { FoundByIndex1769800000200 } from './1769800000200-found-by-index.js';
 import { StatesAreMany1769800000500 } from './1769800000500-states-are-many.js';
+import { NobodyLeftAtTheGate1769900000100 } from './1769900000100-nobody-left-at-the-gate.js';
+import { ChosenForWhom1769900000200 } from './1769900000200-chosen-for-whom.js';
+import { SupportThatFell1769900000300 } from './1769900000300-support-that-fell.js';
+import { JourneysThatCount1769900000400 } from './1769900000400-journeys-that-count.js';
 
 /** Intake's schema, oldest first. */
 
@@ -239,6 +243,10 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   JobWaits1769800000100,
   FoundByIndex1769800000200,
   StatesAreMany1769800000500,
+  NobodyLeftAtTheGate1769900000100,
+  ChosenForWhom1769900000200,
+  SupportThatFell1769900000300,
+  JourneysThatCount1769900000400,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

@@ -298,6 +298,25 @@ describe('a stop', () => {
     expect(await intake.act('selim.senior', open, 'decision', APPROVE)).toMatchObject(refusedFor('freer-decides'));
   });
 
+  test('that came while a senior officer wrote the reasons is not ended unread', async () => {
+    const file = await intake.given();
+    const stop = async (reasons: string): Promise<string> =>
+      (await intake.act('mona.monitor', file, 'stop', { reasons, cause: 'person-missing' }, {})).body.stopId;
+    const end = (more: object) => intake.act('sara.senior', file, 'stop/end', { ...REASONS, ...more });
+    const stopIds = [await stop('Not at the shelter.'), await stop('Gone again.')];
+    expect((await end({})).body).toMatchObject({ type: '/problems/several-stops', stopIds });
+    const third = await stop('A court has ordered it.');
+    expect((await end({ stopIds })).body).toMatchObject({ type: '/problems/several-stops', stopIds: [...stopIds, third] });
+    expect((await end({ stopIds: [...stopIds, third] })).body).toMatchObject({ state: 'ready-for-decision' });
+    // Each was an alert of its own, and each is over.
+    const heard = intake.notification.neighbour;
+    const keys = [...stopIds, third].map((stopId) => `AL-20:${stopId}:${file.caseRef}`);
+    await until(() =>
+      keys.every((key) => heard.events.some(({ type, data }) => type === AttentionCleared.type && data['dedupeKey'] === key)),
+    );
+    expect(heard.of(AttentionRaised, file.caseRef).map(({ dedupeKey }) => dedupeKey)).toEqual(expect.arrayContaining(keys));
+  });
+
   test('of the leading partner is recorded; a partner without a confirmation does not find the case', async () => {
     const file = await intake.given();
     expect((await intake.act('carla.coordinator', file, 'stop', { reasons: 'Nobody can meet them.' }, {})).body).toMatchObject({

@@ -4,12 +4,13 @@ import type { Caller } from '@safeguard/identity';
 import { Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { dayOf, FieldProblems, newId, Problem } from '@safeguard/platform';
-import { raised } from '../act/raised.js';
+import { anotherTime, raised } from '../act/raised.js';
 import { ActService } from '../act/act.service.js';
 import type { RecordedAct } from '../act/act.service.js';
 import { CaseActService } from '../act/case-act.service.js';
 import type { CaseAnswer } from '../act/case-act.service.js';
 import type { CaseStanding } from '../planned-return/case-standing.js';
+import { audienceOf, withFormerPartners } from '../planned-return/state-change.js';
 import { withWithdrawal } from '../planned-return/case-alerts.js';
 import { NO_PATCH } from '../planned-return/read-patch.js';
 import type { ReturnPatch } from '../planned-return/read-patch.js';
@@ -36,7 +37,8 @@ const HISTORY_DELETED_WITHIN = 10;
 /** Whoever holds what the consent opened is told that it is over (AL-15). */
 function withdrawalAlert(standing: CaseStanding, code: ConsentCode, at: Date): object {
   const dueAt = code === 'CN-04' ? { dueAt: addWorkingDays(at, HISTORY_DELETED_WITHIN) } : {};
-  return raised('AL-15', standing, { at, subject: code, reasons: [code], ...dueAt });
+  const audience = audienceOf('AL-15', withFormerPartners(standing));
+  return raised('AL-15', standing, { at, subject: `${code}.${anotherTime()}`, reasons: [code], audience, ...dueAt });
 }
 
 /** Who agrees, or speaks for whoever does. */

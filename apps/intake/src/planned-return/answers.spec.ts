@@ -210,6 +210,21 @@ test.each([
   },
 );
 
+test('a partner that has taken another’s place is decided on by people, in whatever order it is heard of; the first hears no more', async () => {
+  const file = await registered();
+  await reviews.record([received(reviewMessage(file.caseRef, intake.clock.now(), { reviewId: file.reviewId }))]);
+  await support.requested([received(requestMessage(file.caseRef))]);
+  const first = confirmationMessage(file.caseRef, window);
+  await support.confirmed([received(first)]);
+  await approve(acts, file);
+  await support.confirmed([received(Object.assign(confirmationMessage(file.caseRef, window), { organisation: 'ngo-lighthouse' }))]);
+  await intake.forget();
+  await support.ended([received(withdrawalMessage(first))]);
+  expect(await rowOf(file)).toMatchObject({ state: 'suspended', attention: ['AL-07'] });
+  const told = JSON.stringify((await intake.said('attention.raised')).map(({ body }) => body['audience']));
+  expect([told.includes('ngo-lighthouse'), told.includes('ngo-harbour')]).toEqual([true, false]);
+});
+
 test('a newer review with the same outcome carries an approval on without a word to anybody', async () => {
   const file = await registered();
   await reviews.record([received(reviewMessage(file.caseRef, intake.clock.now(), { reviewId: file.reviewId }))]);

@@ -157,9 +157,17 @@ function confirmationOf(stored: Stored<Confirmation>): Confirmation {
   return { confirmationId, organisation, partnerId, services, coversFrom, coversTo, country, region, validUntil, lead };
 }
 
+/** A tombstone does not say whose it was. */
+const organisationsOf = (confirmations: readonly { readonly organisation: string | null }[]): string[] => [
+  ...new Set(confirmations.flatMap(({ organisation }) => organisation ?? [])),
+];
+
 function supportOf(
   row: Row,
-): Pick<CaseStanding, 'supportRequest' | 'confirmations' | 'lostServices' | 'partnerOrganisations' | 'declinedByPartners'> {
+): Pick<
+  CaseStanding,
+  'supportRequest' | 'confirmations' | 'lostServices' | 'partnerOrganisations' | 'formerPartners' | 'declinedByPartners'
+> {
   const confirmations = row.confirmations ?? [];
   return {
     supportRequest:
@@ -168,10 +176,8 @@ function supportOf(
         : { supportRequestId: row.support_request_id, services: listOf(row.required_services), partnersAsked: row.partners_asked },
     confirmations: confirmations.filter(({ status }) => status === 'standing').map((stored) => confirmationOf(stored)),
     lostServices: [...new Set(confirmations.filter(({ status }) => status !== 'standing').flatMap(({ services }) => services))],
-    // A tombstone does not say whose it was.
-    partnerOrganisations: [
-      ...new Set(confirmations.map(({ organisation }) => organisation as string | null).filter((name) => name !== null)),
-    ],
+    partnerOrganisations: organisationsOf(confirmations.filter(({ status }) => status === 'standing')),
+    formerPartners: organisationsOf(confirmations.filter(({ status }) => status !== 'standing')),
     declinedByPartners: listOf(row.declined_by_partners),
   };
 }

@@ -153,8 +153,10 @@ export interface CaseStanding {
   readonly confirmations: readonly Confirmation[];
   /** Services of confirmations that lapsed or were withdrawn. */
   readonly lostServices: readonly ServiceCode[];
-  /** Organisations of the partners that confirmed, also those whose confirmation ended: whom to tell. */
+  /** Organisations of the partners whose confirmation stands: whom to tell. */
   readonly partnerOrganisations: readonly string[];
+  /** Whose promise is over. They hear no more of when the person travels: one may have left for a conflict of interest. */
+  readonly formerPartners: readonly string[];
   /** Services a partner declined for this revision's request. */
   readonly declinedByPartners: readonly ServiceCode[];
   /** Services the person declined after counselling. */
@@ -208,6 +210,7 @@ export function newCaseStanding(registered: RegisteredReturn): CaseStanding {
     confirmations: [],
     lostServices: [],
     partnerOrganisations: [],
+    formerPartners: [],
     declinedByPartners: [],
     declinedByPerson: [],
     decisions: [],

@@ -619,6 +619,16 @@ describe('revision', () => {
     expect((await patch(caseRef, 1, alone)).body).toMatchObject({ status: 403, type: '/problems/senior-required' });
   });
 
+  test('each withdrawal and each disclosure is an alert of its own: the first may have been taken on', async () => {
+    const { caseRef } = await registered();
+    await intake.forget();
+    const facts = { consentStatus: 'withdrawn', disclosureToOrigin: 'without-consent' };
+    const meanwhile = { consentStatus: 'unknown', disclosureToOrigin: 'unknown' };
+    for (const [index, each] of [facts, meanwhile, facts].entries())
+      expect((await patch(caseRef, index + 1, { facts: each })).status).toBe(200);
+    expect(new Set((await intake.said('attention.raised')).map(({ body }) => body['dedupeKey'])).size).toBe(4);
+  });
+
   test('AL-15 when consent is taken back, AL-14 when something was disclosed without it', async () => {
     const { caseRef } = await registered();
     await intake.forget();

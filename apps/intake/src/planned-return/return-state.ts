@@ -64,14 +64,18 @@ export function openState(standing: CaseStanding, judged: Clearance, at: Date): 
   return { state: 'ready-for-decision', reasons: awaitedSignature(standing, at) };
 }
 
+/** Rows 1 and 2. A departure that becomes known after the file was ended re-opens it: 5a is always recordable and never silent. */
+export function endOf({ closedAt, withdrawnAt, departure }: CaseStanding): 'closed' | 'withdrawn' | null {
+  if (closedAt !== null && (departure === null || departure.recordedAt <= closedAt)) return 'closed';
+  return withdrawnAt !== null && departure === null ? 'withdrawn' : null;
+}
+
 /** Domain reference 3.1, first match wins. */
 function match(standing: CaseStanding, judged: Clearance, approval: ApprovalStanding, at: Date): Matched {
-  const { submittedAt, closedAt, withdrawnAt, departure, revision } = standing;
-  // A departure that becomes known after the file was ended re-opens it: 5a is always recordable and never silent.
-  const endedAfterAll = (endedAt: Date | null): boolean => endedAt !== null && (departure === null || departure.recordedAt <= endedAt);
+  const { submittedAt, revision } = standing;
   if (submittedAt === null) return { state: 'draft', reasons: [] };
-  if (endedAfterAll(closedAt)) return { state: 'closed', reasons: [] };
-  if (withdrawnAt !== null && departure === null) return { state: 'withdrawn', reasons: [] };
+  const end = endOf(standing);
+  if (end !== null) return { state: end, reasons: [] };
   const travelling = travelState(standing, at);
   if (travelling !== null) return travelling;
   if (standing.decisions.some((decision) => decision.outcome === 'refuse' && decision.revision === revision))

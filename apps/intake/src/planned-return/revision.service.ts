@@ -18,6 +18,7 @@ import { personAnswers } from './new-registration.js';
 import { isSameRecord, nextRevision, personOnFile } from './next-revision.js';
 import { readPatch } from './read-patch.js';
 import type { ReturnPatch } from './read-patch.js';
+import { endOf } from './return-state.js';
 import { RevisionRecordService } from './revision-record.service.js';
 import type { Revised, Revising } from './revision-record.service.js';
 import { AUTHORITY, refuseLeavingSomebodyOut, refuseTakingBack } from './taking-back.service.js';
@@ -69,7 +70,7 @@ export class RevisionService {
     now: Date,
     refAt: (index: number) => string = newId,
   ): Promise<Performed<Revised>> {
-    if (standing.closedAt !== null || standing.withdrawnAt !== null) {
+    if (endOf(standing) !== null) {
       throw new Problem('case-ended', 409, 'The case has ended; what is on record stays.');
     }
     const opened = await this.files.open(tx, standing.returnId);

@@ -6,6 +6,8 @@ export interface RetractableAct {
   readonly recordedBy: string;
   readonly organisation: string;
   readonly retracted: boolean;
+  /** Of an authority that had the case before: whoever has it now answers for it. */
+  readonly isInherited?: boolean;
 }
 
 export interface Retractor {
@@ -32,7 +34,8 @@ export function retractionRefusal(act: RetractableAct, by: Retractor): Retractio
   if (retractable === 'never') return 'not-retractable';
   if (act.retracted) return 'already-retracted';
   const isInvited = by.organisation !== by.authority && !by.isMonitor;
-  if (isInvited ? act.recordedBy !== by.userId : act.organisation !== by.organisation) return 'not-own-side';
+  const side = act.isInherited === true ? by.authority : act.organisation;
+  if (isInvited ? act.recordedBy !== by.userId : side !== by.organisation) return 'not-own-side';
   if (retractable === 'senior' && !(by.isSenior && by.organisation === by.authority)) return 'senior-required';
   return null;
 }

@@ -6,6 +6,9 @@ export interface StoredAct {
   readonly recordedBy: string;
   readonly organisation: string;
   readonly retracted: boolean;
+  /** Of an authority that has handed the case over since; an objection stays its own. */
+  readonly isInherited: boolean;
+  readonly isDeath: boolean;
   /** A closing after which the person was erased: nobody could go on with what is left. */
   readonly final: boolean;
 }
@@ -14,6 +17,9 @@ export async function findAct(tx: Tx, returnId: string, actId: string): Promise<
   const rows = await tx.query<StoredAct[]>(
     `SELECT x.act_id AS "actId", x.kind, x.recorded_by AS "recordedBy", x.organisation,
             EXISTS (SELECT FROM act a WHERE a.return_id = x.return_id AND a.retracts = x.act_id) AS retracted,
+            x.kind <> 'object' AND EXISTS (SELECT FROM act b
+              WHERE b.return_id = x.return_id AND b.kind = 'hand-over-case' AND b.organisation = x.organisation) AS "isInherited",
+            x.kind = 'close' AND x.payload @> '{"reason": "death"}' AS "isDeath",
             x.kind = 'close' AND EXISTS (SELECT FROM erasure e LEFT JOIN person n USING (person_ref)
               WHERE e.return_id = x.return_id AND (e.part = 'file' OR e.part = 'person' AND n.left_at IS NULL)) AS final
        FROM act x WHERE x.return_id = $1 AND x.act_id = $2`,

@@ -6,6 +6,7 @@ import { ActService } from '../act/act.service.js';
 import { CaseActService } from '../act/case-act.service.js';
 import type { CaseAnswer } from '../act/case-act.service.js';
 import { notFound } from '../act/roles-on-case.service.js';
+import { departedAnnouncement } from '../departure/departure.service.js';
 import type { RetractionDto } from './retraction.dto.js';
 import { retractionRefusal } from './retraction-refusal.js';
 import type { RetractionRefusal } from './retraction-refusal.js';
@@ -55,7 +56,10 @@ export class RetractionService {
         retracts: act.actId,
       });
       if (SUSPENDING.includes(act.kind)) await suspendNewestApproval(tx, standing.returnId, 'retracted', now);
-      return { result: { actId: recorded.actId } };
+      // Whoever had let go of somebody abroad awaits or visits them again.
+      const { departure } = standing;
+      const announcements = act.isDeath && departure !== null ? [departedAnnouncement(standing, departure)] : [];
+      return { result: { actId: recorded.actId }, announcements };
     });
   }
 }

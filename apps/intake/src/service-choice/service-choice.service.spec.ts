@@ -1,5 +1,6 @@
+import { randomUUID } from 'node:crypto';
 import { ActingIntake, APPROVE } from '../../test/acting-intake.js';
-import { becomes, OLGA } from '../../test/case-file.js';
+import { addRequest, addReview, becomes, OLGA, revise } from '../../test/case-file.js';
 import { EIGHT, safeguards } from '../../test/standing.js';
 
 let intake: ActingIntake;
@@ -25,6 +26,27 @@ test('an adult with whom children travel chooses for herself, and two people sig
   const file = await intake.given({ confirmed: WITHOUT_LAWYER, child: true, safeguards: safeguards() });
   expect((await intake.act('olga.officer', file, 'service-choices', DECLINED)).body).toMatchObject({ state: 'ready-for-decision' });
   expect((await intake.act('olga.officer', file, 'decision', APPROVE)).body).toMatchObject({ approved: false });
+});
+
+test.each([
+  ['the same people go to the same place', true, [], 'NG'],
+  ['somebody has joined her, or taken her place', false, [{ personRef: randomUUID() }], 'NG'],
+  ['she goes elsewhere', false, [], 'GH'],
+])('after a revision in which %s, what she declined counts: %s', async (_, counts, persons, country) => {
+  const file = await intake.given({ confirmed: WITHOUT_LAWYER });
+  await intake.act('olga.officer', file, 'service-choices', DECLINED);
+  await revise(intake.acts, file.returnId, 2, { persons, country });
+  await intake.outside.query('UPDATE planned_return SET revision = 2 WHERE return_id = $1', [file.returnId]);
+  await addReview(intake.projections, file, { version: 2, revision: 2 });
+  await addRequest(intake.projections, file.returnId, 2, EIGHT);
+  const { rows } = await intake.outside.query(
+    `SELECT 'SV-16' = ANY (c.uncovered) AS wanted, s.acts -> 'declinedByPerson' AS declined FROM support_cover($1, guard_now()) c, case_standing(ARRAY[$1]::uuid[]) s`,
+    [file.returnId],
+  );
+  expect(rows).toEqual([counts ? { wanted: false, declined: ['SV-16'] } : { wanted: true, declined: null }]);
+  if (counts || country !== 'NG') return;
+  const again = await intake.act('olga.officer', file, 'service-choices', DECLINED, { revision: 2 });
+  expect(again.body).toMatchObject({ state: 'ready-for-decision' });
 });
 
 test('taking the record back brings the need back', async () => {

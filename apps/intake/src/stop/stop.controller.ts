@@ -33,7 +33,7 @@ export class StopController {
   @Allows('return.stop-end')
   @Idempotent()
   @ApiOkResponse({ type: ActAnswerDto })
-  @ApiProblems('not-found', 'nothing-stopped', 'separation-of-duties', 'revision-changed', 'invalid-fields')
+  @ApiProblems('not-found', 'nothing-stopped', 'several-stops', 'separation-of-duties', 'revision-changed', 'invalid-fields')
   end(
     @CurrentCaller() caller: Caller,
     @Param('caseRef', ParseUUIDPipe) caseRef: string,

@@ -1,6 +1,6 @@
 import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
 import { IsReasons } from '@safeguard/platform';
-import { IsIn, IsOptional, IsString, Length } from 'class-validator';
+import { ArrayMaxSize, IsArray, IsIn, IsOptional, IsString, IsUUID, Length } from 'class-validator';
 import { ActDto } from '../act/act.dto.js';
 
 export const STOP_CAUSES = ['stop', 'person-missing'] as const;
@@ -24,4 +24,12 @@ export class StopEndDto {
   @IsString()
   @IsReasons(20, 4000)
   reasons!: string;
+
+  /** The stops that these reasons answer; needed where more than one stands. */
+  @ApiPropertyOptional({ type: String, format: 'uuid', isArray: true, maxItems: 1000 })
+  @IsOptional()
+  @IsArray()
+  @ArrayMaxSize(1000)
+  @IsUUID('all', { each: true })
+  stopIds?: string[];
 }

@@ -40,24 +40,28 @@ export class StopService {
       });
       return {
         result: { stopId, actId: recorded.actId },
-        alerts: cause === 'person-missing' ? [raised('AL-20', standing, { at: now, reasons: ['G-08'] })] : [],
+        alerts: cause === 'person-missing' ? [raised('AL-20', standing, { at: now, subject: stopId, reasons: ['G-08'] })] : [],
       };
     });
   }
 
-  /** Ends every stop that stands. `nothing-stopped` 409, `separation-of-duties` 403. The approval stays suspended until somebody re-confirms it. */
+  /** Ends every stop that stands. `nothing-stopped`, `several-stops` 409, `separation-of-duties` 403. The approval stays suspended until somebody re-confirms it. */
   end(caller: Caller, caseRef: string, revision: number, dto: StopEndDto): Promise<{ readonly actId: string } & CaseAnswer> {
     return this.cases.perform(caller, { caseRef, revision, right: 'return.stop-end' }, async (tx, standing, now) => {
       const stops = await standingStops(tx, standing.returnId);
       if (stops.length === 0) throw new Problem('nothing-stopped', 409, 'No stop stands.');
       const stoppedBy = stops.map((stop) => stop.stoppedBy);
       await refuseOwnHalt(tx, caller, standing.returnId, stoppedBy);
+      const stopIds = stops.map(({ stopId }) => stopId);
+      // A stop raises no revision: one that came while the reasons were written would end unread.
+      if ((stops.length > 1 || dto.stopIds !== undefined) && !stopIds.every((stopId) => dto.stopIds?.includes(stopId) === true))
+        throw new Problem('several-stops', 409, 'Read every stop that stands, and name them all in stopIds.', { stopIds });
       const recorded = await this.acts.record(tx, standing, {
         kind: 'end-stop',
         caller,
         right: 'return.stop-end',
         reasons: dto.reasons,
-        payload: { stops: stops.map(({ stopId }) => stopId) },
+        payload: { stops: stopIds },
       });
       for (const { stopId } of stops) {
         await this.acts.effect(tx, standing, recorded, 'stop_end', {
@@ -68,7 +72,9 @@ export class StopService {
           ended_at: recorded.recordedAt,
         });
       }
-      return { result: { actId: recorded.actId }, alerts: [cleared('AL-20', standing, now)] };
+      const found = stops.filter(({ cause }) => cause === 'person-missing').map(({ stopId }) => stopId);
+      // Without a subject: as it was raised before each stop had an alert of its own.
+      return { result: { actId: recorded.actId }, alerts: [undefined, ...found].map((stopId) => cleared('AL-20', standing, now, stopId)) };
     });
   }
 }

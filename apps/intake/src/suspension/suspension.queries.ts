@@ -71,6 +71,22 @@ export async function returnsUnder(tx: Tx, { organisation, country }: Pick<Suspe
   return rows[0]?.count ?? 0;
 }
 
+/** Whether of those returns somebody is on the way, or was approved for a day within the next three. */
+export async function isAnybodyLeaving(
+  tx: Tx,
+  { organisation, country }: Pick<SuspensionRow, 'organisation' | 'country'>,
+  at: Date,
+): Promise<boolean> {
+  const rows = await tx.query<object[]>(
+    `SELECT FROM planned_return p JOIN return_revision v USING (return_id, revision)
+      WHERE ($1::text IS NULL OR p.organisation = $1) AND ($2::text IS NULL OR v.destination_country = $2)
+        AND (p.state IN ('departed', 'departed-outside')
+             OR p.state IN ('approved', 'suspended') AND v.window_earliest <= $3::date + 3 AND v.window_latest >= $3::date) LIMIT 1`,
+    [organisation, country, at.toISOString().slice(0, 10)],
+  );
+  return rows.length > 0;
+}
+
 /** Newest first. `authority`: only what binds that authority; null: all. */
 export function listSuspensions(
   tx: Tx,

@@ -80,3 +80,16 @@ test('an authority reads what binds it, page by page; others’ orders are none 
   expect((await intake.get('mona.monitor', '/api/suspensions?cursor=e30')).body.type).toBe('/problems/bad-cursor');
   await Promise.all([end('salma.senior', south.body.suspensionId), end('sara.senior', north.body.suspensionId)]);
 });
+
+test('AL-08 is critical where somebody is on the way', async () => {
+  const severityOf = async (): Promise<unknown> => {
+    const { suspensionId } = (await order('sara.senior', {})).body;
+    await end('sara.senior', suspensionId);
+    const raised = () => intake.notification.neighbour.of(AttentionRaised, null);
+    return (await until(() => raised().find(({ dedupeKey }) => dedupeKey === `AL-08:${suspensionId}`)))['severity'];
+  };
+  const file = await intake.given();
+  expect(await severityOf()).toBe('high');
+  await intake.act('olga.officer', file, 'departure-outside', { by: 'person', knownThrough: 'person', account: 'Left alone.' }, {});
+  expect(await severityOf()).toBe('critical');
+});

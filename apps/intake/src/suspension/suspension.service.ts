@@ -10,7 +10,14 @@ import { actingRole } from '../act/acting-role.js';
 import { IdentityVault } from '../identity-vault/identity-vault.service.js';
 import { DOCUMENT_REQUIRED, suspensionRefusals } from './suspension-refusal.js';
 import type { SuspensionAnswer, SuspensionEndDto, SuspensionOrderDto, SuspensionPage, SuspensionQuery } from './suspension.dto.js';
-import { findSuspension, insertSuspension, insertSuspensionEnd, listSuspensions, returnsUnder } from './suspension.queries.js';
+import {
+  findSuspension,
+  insertSuspension,
+  insertSuspensionEnd,
+  isAnybodyLeaving,
+  listSuspensions,
+  returnsUnder,
+} from './suspension.queries.js';
 
 const PAGE = 50;
 const HOUR_MS = 3_600_000;
@@ -42,7 +49,7 @@ export class SuspensionService {
       const detail = { ...target, source, role, ...digestsOf(sealed) };
       await recordAudit(tx, { action: 'suspension.order', caller, subject: suspensionId, detail }, at);
       const returns = await returnsUnder(tx, target);
-      if (returns > 0) await this.outbox.add(tx, [suspensionAttention(suspensionId, target, at)]);
+      if (returns > 0) await this.outbox.add(tx, [suspensionAttention(suspensionId, target, await isAnybodyLeaving(tx, target, at), at)]);
       return { suspensionId, returns };
     });
   }
@@ -117,13 +124,15 @@ function positionOf(at: string, id: string): { at: string; id: string } {
 
 const keyOf = (suspensionId: string): string => `AL-08:${suspensionId}`;
 
-/** AL-08: a suspension with open returns. */
+/** AL-08: a suspension with open returns; critical where somebody is on the way or about to be (domain reference 9). */
 function suspensionAttention(
   suspensionId: string,
   { organisation, country }: { readonly organisation: string | null; readonly country: string | null },
+  isUrgent: boolean,
   at: Date,
 ): AttentionRaised {
-  const { severity, audience, acknowledgeWithin } = ALERTS['AL-08'];
+  const { audience, critical, ...usual } = ALERTS['AL-08'];
+  const { severity, acknowledgeWithin } = isUrgent ? { ...critical, severity: 'critical' as const } : usual;
   return messageOf(AttentionRaised, {
     code: 'AL-08',
     severity,

@@ -2,7 +2,9 @@ import { Anchor, Button, Text, Title } from '@mantine/core';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { api } from '../../api/client.js';
+import { problemOf } from '../../api/problem.js';
 import { useMe } from '../../app/person.js';
+import { Latest } from '../../history/latest.js';
 import { TextForm } from '../../ui/text-form.js';
 import { Halt } from './halt.js';
 import { isStopped, OVER } from './planned-return.js';
@@ -28,6 +30,13 @@ function Release({ planned }: { readonly planned: PlannedReturn }) {
   const { t } = useTranslation('officer');
   const [isOpen, setOpen] = useState(false);
   const end = api.useMutation('post', '/api/returns/{caseRef}/stop/end');
+  // Where several stand, the refusal names them: they are shown, and the next press answers those and no later one.
+  const { stopIds } = (problemOf(end.error) ?? {}) as { stopIds?: string[] };
+  const send = (reasons: string) =>
+    end.mutateAsync({
+      params: { path: { caseRef }, header: { 'If-Match': `"${revision}"` } },
+      body: { reasons, ...(stopIds === undefined ? {} : { stopIds }) },
+    });
   return (
     <section aria-labelledby="stop">
       <Title order={2} id="stop" mb="xs">
@@ -35,12 +44,10 @@ function Release({ planned }: { readonly planned: PlannedReturn }) {
       </Title>
       <OtherHalts planned={planned} />
       {isOpen ? (
-        <TextForm
-          name={`stop-end ${caseRef}`}
-          label={t('stop.end-why')}
-          action={t('stop.end')}
-          send={(reasons) => end.mutateAsync({ params: { path: { caseRef }, header: { 'If-Match': `"${revision}"` } }, body: { reasons } })}
-        />
+        <>
+          {stopIds !== undefined && <Latest caseRef={caseRef} isMeant={({ kind }) => kind === 'stop'} />}
+          <TextForm name={`stop-end ${caseRef}`} label={t('stop.end-why')} action={t('stop.end')} send={send} />
+        </>
       ) : (
         <Button variant="outline" color="red" onClick={() => setOpen(true)}>
           {t('stop.end')}
