@@ -68,6 +68,9 @@ export class AnswerLinkService {
     const answer = readAnswer(form);
     const isOfPromise = answer !== null && ['reaffirm', 'withdraw', 'arrived'].includes(answer.act);
     if (answer === null || isOfPromise !== opened.isPromise) return { status: 422, html: saidPage(language, said.unclear) };
+    // The days may have moved since the page was shown: nobody stands by days that they have not seen.
+    if (answer.act === 'reaffirm' && form.get('seen') !== String(opened.view.version))
+      return { status: 409, html: promisePage(opened.view, language) };
     try {
       await this.carryOut(opened, answer);
       return { status: 200, html: saidPage(language, said.done[answer.act]) };

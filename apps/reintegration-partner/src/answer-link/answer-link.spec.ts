@@ -47,6 +47,9 @@ const look = (link: string) => request(service.app.getHttpServer()).get(link);
 const answer = (link: string, form: Record<string, string | string[]>) =>
   request(service.app.getHttpServer()).post(link).type('form').send(form);
 
+/** What the button "it still stands" sends from the page as it is now. */
+const stands = async (link: string) => ({ act: 'reaffirm', seen: /name="seen" value="(\d+)"/.exec((await look(link)).text)?.[1] ?? '' });
+
 test('an offer is written to the partner, in its language and without anything of the person but the country', async () => {
   await service.partner('ngo-harbour', written());
   const message = facts();
@@ -256,6 +259,70 @@ test('other dates: accepted by the authority, they are confirmed as soon as the 
   expect(await service.rows('SELECT state FROM offer_note')).toEqual([{ state: 'honoured' }]);
 });
 
+test('other dates that were accepted promise no service that the partner was asked for only afterwards', async () => {
+  await service.partner('ngo-harbour', { ...written('en'), services: [...EIGHT, 'SV-09'] });
+  const message = facts();
+  const notes = `/api/support-requests/${(await service.requested(message)).requestId}/notes`;
+  await answer(await linkOf(message.caseRef), { act: 'counter-offer', from: '2027-04-05', to: '2027-04-11', persons: '1' });
+  const [{ noteId }] = (await service.call('olga.officer', 'get', notes)).body.items;
+  await service.call('olga.officer', 'post', `${notes}/${noteId as string}/answer`, { answer: 'accepted' });
+  const travelWindow = { earliest: '2027-04-06', latest: '2027-04-08' };
+  await service.requested(messageOf(ReturnRevised, { ...message, revision: 2, travelWindow, addedServices: ['SV-09'] }));
+  await service.due();
+  expect(await service.rows('SELECT n.state, (SELECT count(*)::int FROM confirmation) AS promises FROM offer_note n')).toEqual([
+    { state: 'lapsed', promises: 0 },
+  ]);
+});
+
+test('nobody stands by days that they have not seen, on an old page or by an old request', async () => {
+  await service.partner('ngo-harbour', written('en'));
+  const message = facts();
+  await service.confirm(COORDINATOR, (await service.requested(message)).requestId);
+  const moved = (revision: number, day: string) =>
+    service.requested(messageOf(ReturnRevised, { ...message, revision, travelWindow: { earliest: day, latest: day } }));
+  const { requestId } = await moved(2, '2027-04-06');
+  const link = await linkOf(message.caseRef);
+  const seen = await stands(link);
+  await moved(3, '2027-04-20');
+  expect((await answer(link, seen)).status).toBe(409);
+  expect((await service.call(COORDINATOR, 'post', `/api/support-requests/${requestId}/reaffirmation`)).status).toBe(412);
+  expect(await service.rows('SELECT state FROM confirmation')).toEqual([{ state: 'moved' }]);
+  expect((await answer(link, await stands(link))).status).toBe(200);
+});
+
+test.each(['decline', 'withdrawal'])(
+  'a conflict of interest, said in a %s, ends all that the partner holds and is asked in the case',
+  async (act) => {
+    await service.partner('ngo-harbour', { services: [...EIGHT, 'SV-09'] });
+    const message = facts();
+    await service.confirm(COORDINATOR, (await service.requested(message)).requestId);
+    const revised = { ...message, revision: 2, addedServices: ['SV-09' as const] };
+    const { requestId } = await service.requested(messageOf(ReturnRevised, revised));
+    const said = await service.call(COORDINATOR, 'post', `/api/support-requests/${requestId}/${act}`, { reason: 'conflict-of-interest' });
+    expect(said.status).toBe(200);
+    await service.expectLeft(SupportWithdrawn, ({ caseRef }) => caseRef === message.caseRef);
+    await service.requested(
+      messageOf(ReturnRevised, { ...revised, revision: 3, travelWindow: { earliest: '2027-04-06', latest: '2027-04-08' } }),
+    );
+    expect((await service.call(COORDINATOR, 'get', '/api/support-requests')).body.items).toEqual([]);
+  },
+);
+
+test('links end with the address they were sent to, and the new one is written to; a partner without accounts gets its liaison', async () => {
+  const { partnerId } = await service.partner('ngo-harbour', written('en'));
+  const message = facts();
+  await service.requested(message);
+  const old = await linkOf(message.caseRef);
+  await service.probe.answerFor('intake', { same: false });
+  const second = { sub: 'odile.operator', organisation: 'operations', roles: ['operator'] } as const;
+  const path = `/api/partners/${partnerId}`;
+  await service.call(OPERATOR, 'patch', path, { contactEmail: 'new@harbour.example', hasAccount: false }, { 'if-match': '1' });
+  expect((await service.call(second, 'patch', path, { status: 'vetted' }, { 'if-match': '2' })).body).toMatchObject({ hasAccount: false });
+  expect((await answer(old, { act: 'confirm' })).status).toBe(410);
+  expect((await letters(message.caseRef)).filter(({ wanted }) => wanted)).toMatchObject([{ address: 'new@harbour.example' }]);
+  expect((await service.call('leo.liaison', 'get', '/api/support-requests')).body.items).toHaveLength(1);
+});
+
 test('the offer says who pays, up to what and when, as it was when it was made', async () => {
   const terms = { payer: 'Fund North', currency: 'EUR', most: 4000, months: 6, paidWithinDays: 30 };
   expect((await service.call('olga.officer', 'post', '/api/funding-terms', terms)).status).toBe(403);
@@ -281,7 +348,7 @@ test('who said yes by letter gets one to keep: it still stands, or it does not, 
   const link = await linkOf(message.caseRef);
   expect((await look(link)).text).toContain('Does it still stand?');
   expect((await answer(link, { act: 'confirm' })).status).toBe(422);
-  expect((await answer(link, { act: 'reaffirm' })).status).toBe(200);
+  expect((await answer(link, await stands(link))).status).toBe(200);
   expect((await answer(link, { act: 'reaffirm' })).status).toBe(410);
   service.clock.advance({ days: 10 });
   await service.due();

@@ -79,7 +79,7 @@ export function promisePage(view: PartnerView, language: Language): string {
             <p>${said.safe}</p>`
         : undefined
     }
-    ${meets(view) || isOver ? undefined : form('reaffirm', said.still)}
+    ${meets(view) || isOver ? undefined : form('reaffirm', said.still, html`<input type="hidden" name="seen" value="${String(view.version)}" />`)}
     ${isOver ? undefined : folded(said.gone, form('withdraw', said.send, choices('reason', 'radio', said.reasons)))}`,
   );
 }

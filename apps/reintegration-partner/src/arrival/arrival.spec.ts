@@ -355,6 +355,16 @@ describe('removed outside clearance', () => {
     await takesOver(COORDINATOR, message.caseRef, '2027-06-07');
   });
 
+  test('who had no room on the planned days is asked for the real one', async () => {
+    await service.partner('ngo-harbour');
+    const message = facts({ travelWindow: { earliest: '2027-09-20', latest: '2027-09-22' } });
+    const { requestId } = await service.requested(message);
+    await service.call(COORDINATOR, 'post', `/api/support-requests/${requestId}/decline`, { reason: 'capacity' });
+    service.clock.set(REMOVED);
+    await service.send(removal(message.caseRef));
+    await takesOver(COORDINATOR, message.caseRef, '2027-06-07');
+  });
+
   test('a promise that was moved and that nobody speaks for lapses all the same, and others are asked', async () => {
     await service.partner('ngo-harbour');
     const message = facts();
@@ -590,8 +600,8 @@ describe('follow-ups', () => {
     await service.expectLeft(AttentionCleared, (each) => each.dedupeKey === dedupeKey);
     expect(await service.rows('SELECT FROM reservation WHERE case_ref = $1 AND NOT released', [caseRef])).toEqual([]);
     await service.send(departed(caseRef, { version: 9 }));
-    expect(await states(caseRef)).toBe('stopped,planned,planned,planned');
-    expect((await service.call(CASEWORKER, 'get', '/api/follow-ups')).body.items).toHaveLength(3);
+    expect(await states(caseRef)).toBe('planned,planned,planned,planned');
+    expect((await service.call(CASEWORKER, 'get', '/api/follow-ups')).body.items).toHaveLength(4);
     const [asked] = (await service.call(COORDINATOR, 'get', '/api/support-requests?open=true')).body.items as PartnerView[];
     expect(asked?.plannedWeeks?.from).toBe('2027-05-03');
   });
@@ -813,6 +823,8 @@ test('a further loss of support abroad is an alarm of its own, while the first i
   await service.settled();
   const losses = service.left(AttentionRaised, ({ caseRef, code }) => caseRef === message.caseRef && code === 'AL-10');
   expect(new Set(losses.map(({ dedupeKey }) => dedupeKey)).size).toBe(2);
+  await service.send(messageOf(ReturnClosed, said(message.caseRef, 8)));
+  for (const loss of losses) await service.expectLeft(AttentionCleared, ({ dedupeKey }) => dedupeKey === loss.dedupeKey);
 });
 
 test('a confirmation that is being used does not lapse while the person travels', async () => {

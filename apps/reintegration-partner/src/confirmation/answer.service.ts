@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { messageOf, SupportDeclined } from '@safeguard/contracts';
+import type { DeclineReason } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
 import { OtherEyes, Outbox } from '@safeguard/messaging';
 import { asSystem, recordAudit, Transactions } from '@safeguard/persistence';
@@ -10,6 +11,7 @@ import { CatalogueService } from '../catalogue/catalogue.service.js';
 import { ArrivalHourService } from '../hour/arrival-hour.service.js';
 import { isSameNeed } from '../need/support-need.js';
 import { SupportCaseService } from '../support-request/support-case.service.js';
+import type { Ending } from '../support-request/support-case.service.js';
 import type { ConfirmationRow, OfferRow, SupportCase } from '../support-request/support-case.js';
 import { attentionCleared, callBackAwaited, callBackKey, reaffirmKey, supportConfirmed } from '../support-request/support-messages.js';
 import { validityOf } from '../support-request/validity.js';
@@ -24,6 +26,14 @@ interface Reaffirmed {
   readonly supportRequestId: string;
   readonly state: 'standing' | 'awaiting-call-back';
   readonly validUntil: string;
+}
+
+/** Whoever gives this reason is out of the whole case, with all it has promised and all it is asked (domain reference 8.3, 8.4). */
+const EXCLUDING = 'conflict-of-interest';
+
+function takenBack(own: readonly ConfirmationRow[], reason: DeclineReason): Ending {
+  const withdrawn = new Map(own.map(({ confirmationId }) => [confirmationId, reason]));
+  return { ended: new Set(withdrawn.keys()), withdrawn };
 }
 
 /** A no, a change of mind, a "still there": everything a partner answers besides a yes. */
@@ -54,9 +64,10 @@ export class AnswerService {
       const promised = declined.filter((code) => own.some((confirmation) => confirmation.services.includes(code)));
       if (promised.length > 0)
         throw new Problem('already-covered', 409, 'What was confirmed is withdrawn, not declined.', { services: promised });
-      const left = offer.services.filter((code) => !declined.includes(code));
-      const state = left.length > 0 ? (offer.state as 'open' | 'silent' | 'confirmed') : own.length > 0 ? 'confirmed' : 'declined';
-      const held = own.flatMap((confirmation) => confirmation.services);
+      const isExcluded = dto.reason === EXCLUDING;
+      const left = isExcluded ? [] : offer.services.filter((code) => !declined.includes(code));
+      const held = isExcluded ? [] : own.flatMap((confirmation) => confirmation.services);
+      const state = left.length > 0 ? (offer.state as 'open' | 'silent' | 'confirmed') : held.length > 0 ? 'confirmed' : 'declined';
       const services = left.length > 0 ? left : held.length > 0 ? held : offer.services;
       await this.cases.settle(tx, [{ offerId: offer.offerId, state, services, declineReason: dto.reason }], at);
       const message = messageOf(SupportDeclined, {
@@ -69,7 +80,7 @@ export class AnswerService {
         reason: dto.reason,
       });
       await this.outbox.add(tx, [message, ...this.cases.cleared([offer], at)]);
-      await this.replan(tx, each.caseRef, at);
+      await this.replan(tx, each.caseRef, at, isExcluded ? takenBack(own, dto.reason) : {});
       await this.audit(tx, caller, 'support-request.decline', each, { reason: dto.reason, services: declined }, at);
       return { supportRequestId: each.requestId, declined };
     });
@@ -81,9 +92,13 @@ export class AnswerService {
       const at = this.clock.now();
       const { each, offer } = await askedCase(tx, this.cases, requestId, answering(caller, dto.onBehalf));
       const own = ownConfirmations(each, offer);
-      const withdrawn = new Map(own.map((confirmation) => [confirmation.confirmationId, dto.reason]));
-      await this.cases.replan(tx, [each], at, { ended: new Set(withdrawn.keys()), withdrawn });
-      await this.audit(tx, caller, 'support-request.withdraw', each, { reason: dto.reason, confirmations: [...withdrawn.keys()] }, at);
+      if (dto.reason === EXCLUDING && offer.state !== 'confirmed') {
+        await this.cases.settle(tx, [{ offerId: offer.offerId, state: 'withdrawn', declineReason: dto.reason }], at);
+        await this.outbox.add(tx, this.cases.cleared([offer], at));
+      }
+      await this.replan(tx, each.caseRef, at, takenBack(own, dto.reason));
+      const confirmations = own.map(({ confirmationId }) => confirmationId);
+      await this.audit(tx, caller, 'support-request.withdraw', each, { reason: dto.reason, confirmations }, at);
       return { supportRequestId: each.requestId, withdrawn: own.flatMap((confirmation) => confirmation.services) };
     });
   }
@@ -93,6 +108,7 @@ export class AnswerService {
     if (!caller.roles.includes('partner-coordinator')) throw neverAsked();
     return this.transactions.answer(caller, async (tx) => {
       const { each, offer } = await askedCase(tx, this.cases, requestId, { organisation: caller.organisation, onBehalfOf: null });
+      await this.refuseSuperseded(tx, each, requestId);
       return this.affirm(tx, caller, { each, offer }, ownConfirmations(each, offer), {});
     });
   }
@@ -107,6 +123,7 @@ export class AnswerService {
       const confirmation = each?.confirmations.find((live) => live.confirmationId === confirmationId.toLowerCase());
       const offer = each?.offers.find((asked) => asked.partnerId === confirmation?.partnerId);
       if (each === undefined || confirmation === undefined || offer?.byLiaison !== true) throw neverAsked();
+      await this.refuseSuperseded(tx, each, requestId);
       return confirmation.state === 'standing'
         ? this.affirm(tx, caller, { each, offer }, [confirmation], { told })
         : this.awaitCallBack(tx, caller, each, confirmation, told);
@@ -197,9 +214,9 @@ export class AnswerService {
     await this.hours.askLeads(tx, [caseRef], at);
   }
 
-  private async replan(tx: Tx, caseRef: string, at: Date): Promise<void> {
+  private async replan(tx: Tx, caseRef: string, at: Date, ending: Ending = {}): Promise<void> {
     const fresh = (await this.cases.lock(tx, [caseRef])).get(caseRef);
-    if (fresh !== undefined) await this.cases.replan(tx, [fresh], at);
+    if (fresh !== undefined) await this.cases.replan(tx, [fresh], at, ending);
   }
 
   private audit(tx: Tx, caller: Caller, action: string, each: SupportCase, detail: Record<string, unknown>, at: Date): Promise<void> {

@@ -70,7 +70,7 @@ export class ConfirmationController {
   @Allows('support-request.answer')
   @Idempotent()
   @ApiOkResponse()
-  @ApiProblems('not-found', 'nothing-confirmed')
+  @ApiProblems('not-found', 'request-superseded', 'nothing-confirmed')
   reaffirm(@CurrentCaller() caller: Caller, @Param('id', ParseUUIDPipe) id: string): Promise<object> {
     return this.answers.reaffirm(caller, id);
   }
@@ -81,7 +81,7 @@ export class ConfirmationController {
   @Allows('support-request.call-back')
   @Idempotent()
   @ApiOkResponse()
-  @ApiProblems('not-found')
+  @ApiProblems('not-found', 'request-superseded')
   reaffirmFor(
     @CurrentCaller() caller: Caller,
     @Param('id', ParseUUIDPipe) id: string,

@@ -769,10 +769,10 @@ describe('on behalf of a partner without an account (8.2)', () => {
   test('told by telephone, a promise that was moved to other days awaits the call-back of a second person again', async () => {
     const { message, requestId, onBehalf } = await asked();
     const { confirmationId } = (await service.confirm(LIAISON, requestId, { onBehalf })).body as { confirmationId: string };
-    const path = `/api/support-requests/${requestId}/confirmations/${confirmationId}`;
-    await service.call(SECOND, 'post', `${path}/call-back`, {});
+    await service.call(SECOND, 'post', `/api/support-requests/${requestId}/confirmations/${confirmationId}/call-back`, {});
     const travelWindow = { earliest: '2027-04-26', latest: '2027-04-28' };
-    await service.requested(messageOf(ReturnRevised, { ...message, revision: 2, travelWindow }));
+    const moved = await service.requested(messageOf(ReturnRevised, { ...message, revision: 2, travelWindow }));
+    const path = `/api/support-requests/${moved.requestId}/confirmations/${confirmationId}`;
     await service.expectLeft(SupportLapsed, about(message.caseRef));
     const told = { saidBy: 'Head of house', channel: 'phone' };
     expect((await service.call(SECOND, 'post', `${path}/reaffirmation`, told)).body.state).toBe('awaiting-call-back');

@@ -141,13 +141,14 @@ export async function acceptMonitoring(
   return accepted.filter(({ state }) => state === 'confirmed');
 }
 
-/** Plans anew what was stopped and is still ahead, for whoever has not declined it. */
-export async function resumePlans(tx: Tx, caseRefs: readonly string[], at: Date): Promise<void> {
+/** Plans anew what was stopped and is still ahead, for whoever has not declined it; `withDue`: also the last one that has fallen due. */
+export async function resumePlans(tx: Tx, caseRefs: readonly string[], at: Date, withDue: boolean): Promise<void> {
   await tx.query(
     `UPDATE follow_up f SET state = 'planned', wake_at = overdue_at FROM arrival a
      WHERE a.case_ref = ANY ($1::uuid[]) AND NOT a.monitoring_declined
-       AND f.case_ref = a.case_ref AND f.state = 'stopped' AND f.position > 0 AND f.due_at > $2`,
-    [caseRefs, at],
+       AND f.case_ref = a.case_ref AND f.state = 'stopped' AND f.position > 0 AND (f.due_at > $2 OR $3 AND NOT EXISTS (
+         SELECT FROM follow_up l WHERE l.case_ref = f.case_ref AND l.position > f.position AND (l.due_at <= $2 OR l.state = 'recorded')))`,
+    [caseRefs, at, withDue],
   );
 }
 
@@ -155,7 +156,7 @@ export async function resumePlans(tx: Tx, caseRefs: readonly string[], at: Date)
 export async function setPlansAside(tx: Tx, caseRefs: readonly string[]): Promise<void> {
   await tx.query(
     `UPDATE follow_up f SET position = f.position - p.span
-     FROM (SELECT case_ref, max(position) - min(position) + 1 AS span FROM follow_up WHERE case_ref = ANY ($1::uuid[]) GROUP BY 1) p
+     FROM (SELECT case_ref, max(position) - least(min(position), 1) + 1 AS span FROM follow_up WHERE case_ref = ANY ($1::uuid[]) GROUP BY 1) p
      WHERE f.case_ref = p.case_ref`,
     [caseRefs],
   );

@@ -91,9 +91,9 @@ export class FollowUpService {
     );
   }
 
-  /** They are there after all: the visits that would still be ahead are. */
+  /** They are there after all: the visit that is due is made, and those that are ahead. */
   async goOn(tx: Tx, caseRefs: readonly string[]): Promise<void> {
-    if (caseRefs.length > 0) await resumePlans(tx, caseRefs, this.clock.now());
+    if (caseRefs.length > 0) await resumePlans(tx, caseRefs, this.clock.now(), true);
   }
 
   /** They travel anew: the next arrival has a plan of its own. */
@@ -113,9 +113,11 @@ export class FollowUpService {
     if (caseRefs.length === 0) return;
     const at = this.clock.now();
     const arrived = await acceptMonitoring(tx, caseRefs);
-    await this.goOn(
+    await resumePlans(
       tx,
       arrived.map(({ caseRef }) => caseRef),
+      at,
+      false,
     );
     for (const arrival of arrived) {
       const { arrivedAt, moreFollowUps } = arrival;

@@ -43,6 +43,7 @@ import { RequestsInOrder1769700000300 } from './1769700000300-requests-in-order.
 import { WantedByIndex1769800000400 } from './1769800000400-wanted-by-index.js';
 import { LeftOutside1769900000100 } from './1769900000100-left-outside.js';
 import { HandedOver1769900000200 } from './1769900000200-handed-over.js';
+import { PartnerChanges1769900000300 } from './1769900000300-partner-changes.js';
 
 export const MIGRATIONS: MigrationClass[] = [
   PartnerDirectory1764000000001,
@@ -93,4 +94,5 @@ export const MIGRATIONS: MigrationClass[] = [
   WantedByIndex1769800000400,
   LeftOutside1769900000100,
   HandedOver1769900000200,
+  PartnerChanges1769900000300,
 ];

@@ -3,6 +3,7 @@ import { newId } from '@safeguard/platform';
 import { until } from '@safeguard/testing';
 import pg from 'pg';
 import { COORDINATOR, EIGHT, facts, OPERATOR, OTHER, PartnerHarness, WINDOW } from '../../test/harness.js';
+import { PARTNER_CONFLICTS } from '../matching/partner-obstacles.js';
 
 let service: PartnerHarness;
 
@@ -184,6 +185,18 @@ test('trust in a vetted partner is widened by two operators; what narrows it cou
   expect((await say(SECOND, 7, { childLicensed: true })).body).toMatchObject({ proposed: { childLicensed: true }, childLicensed: false });
   expect((await say(OPERATOR, 8, { proposed: null })).body).toMatchObject({ proposed: null, childLicensed: false });
   expect((await say(OPERATOR, 9, { proposed: { childLicensed: true } })).status).toBe(422);
+});
+
+test('a wish that waits does not wipe out a conflict that was declared after it', async () => {
+  const { partnerId } = await service.partner('ngo-harbour');
+  const path = `/api/partners/${partnerId}`;
+  const [first, later] = PARTNER_CONFLICTS;
+  await service.call(OPERATOR, 'patch', path, { conflicts: [first] }, { 'if-match': '1' });
+  await service.call(OPERATOR, 'patch', path, { conflicts: [], childLicensed: false, contactPhone: '+373 22 000000' }, { 'if-match': '2' });
+  const declared = await service.call(COORDINATOR, 'post', `${path}/conflict-declaration`, { conflicts: [later] });
+  expect(declared.body.proposed).toEqual({ contactPhone: '+373 22 000000' });
+  const agreed = await service.call(SECOND, 'patch', path, { status: 'vetted' }, { 'if-match': '4' });
+  expect(agreed.body).toMatchObject({ conflicts: [first, later].sort(), contactPhone: '+373 22 000000' });
 });
 
 test('the database itself lets no operator alone send letters elsewhere, or say that a shelter has left a district', async () => {

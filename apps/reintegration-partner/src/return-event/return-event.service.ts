@@ -61,12 +61,13 @@ export class ReturnEventService {
     );
     const current = newest.filter((departure) => changed.has(departure.caseRef.toLowerCase()));
     const caseRefs = [...changed.keys()];
-    await this.arrivals.expect(tx, current, await this.cases.lock(tx, caseRefs));
+    const asked = await this.cases.lock(tx, caseRefs);
+    await this.arrivals.expect(tx, current, asked);
     await this.cases.noteLeaving(tx, caseRefs);
     const cases = await this.cases.read(tx, caseRefs);
     // Whoever is removed outside clearance may have nobody, or not all they need: somebody is asked after all, for the day they left.
     const alone = [...cases.values()].filter(({ need, confirmations }) => hasLeftOutside(need) || !confirmations.some(isLeading));
-    if (alone.length > 0) await this.cases.replan(tx, alone, this.clock.now());
+    if (alone.length > 0) await this.cases.replan(tx, alone, this.clock.now(), { asked });
     // Whoever is to meet them reads of it in time, and can answer from the letter.
     const leading = [...cases.values()].flatMap(({ confirmations, offers }) => {
       const lead = confirmations.find(isLeading);

@@ -11,6 +11,7 @@ import {
   attentionCleared,
   attentionRaised,
   callBackKey,
+  furtherLossKey,
   hourRefusedKey,
   hourToldOf,
   lossKey,
@@ -233,7 +234,7 @@ function losses({ of, plan, lossIsNews }: Step, at: Date, effects: Effects): voi
   const gone = plan.ended.filter((confirmation) => confirmation.state === 'standing');
   if (lossIsNews !== true || isOver || gone.length === 0) return;
   effects.lost.push(of.caseRef);
-  // Abroad nothing else tells of it, and whoever took on the first loss would not hear of this one. It ends when somebody takes it on.
+  // Abroad nothing else tells of it, and whoever took on the first loss would not hear of this one.
   const isFurther = of.phase === 'departed' && of.supportLost;
   const earliest = of.need.window?.earliest;
   const isNear = earliest !== undefined && daysBetween(at.toISOString().slice(0, 10), earliest) <= CRITICAL_DAYS;
@@ -242,7 +243,7 @@ function losses({ of, plan, lossIsNews }: Step, at: Date, effects: Effects): voi
       {
         code: 'AL-10',
         severity: isNear || of.phase === 'departed' ? 'critical' : 'high',
-        dedupeKey: lossKey(isFurther ? `${of.caseRef}:${gone[0]?.confirmationId ?? ''}` : of.caseRef),
+        dedupeKey: isFurther ? furtherLossKey(gone[0]?.confirmationId ?? of.caseRef) : lossKey(of.caseRef),
         caseRef: of.caseRef,
         authority: of.authority,
         country: of.need.country,

@@ -81,3 +81,13 @@ export async function awaitReaffirmation(tx: Tx, confirmationIds: readonly strin
 export async function endDue(tx: Tx, confirmationIds: readonly string[]): Promise<void> {
   await tx.query('UPDATE confirmation SET due_at = NULL WHERE confirmation_id = ANY ($1)', [confirmationIds]);
 }
+
+/** Promises that were lost to people who have left. */
+export function lostAbroad(tx: Tx, caseRefs: readonly string[]): Promise<{ confirmationId: string }[]> {
+  if (caseRefs.length === 0) return Promise.resolve([]);
+  return tx.query(
+    `SELECT k.confirmation_id AS "confirmationId" FROM confirmation k JOIN arrival USING (case_ref)
+     WHERE k.case_ref = ANY ($1) AND k.state IN ('withdrawn', 'lapsed')`,
+    [caseRefs],
+  );
+}

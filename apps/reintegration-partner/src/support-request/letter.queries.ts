@@ -23,3 +23,14 @@ export async function insertLetters(tx: Tx, offerIds: readonly string[], kind: L
   );
   return letters.map(({ letterId }) => letterId);
 }
+
+/** For a partner with a new address: a letter for everything it is asked, and for what it has promised to somebody who has not arrived yet. */
+export async function writeAnew(tx: Tx, partnerId: string, at: Date): Promise<string[]> {
+  const offers = await tx.query<{ offerId: string }[]>(
+    `SELECT o.offer_id AS "offerId" FROM offer o WHERE o.partner_id = $1 AND o.state IN ('open', 'silent', 'confirmed')
+       AND NOT EXISTS (SELECT FROM arrival a WHERE a.case_ref = o.case_ref AND a.state = 'confirmed' AND o.state = 'confirmed')`,
+    [partnerId],
+  );
+  const ids = offers.map(({ offerId }) => offerId);
+  return [...(await insertLetters(tx, ids, 'offer', at)), ...(await insertLetters(tx, ids, 'kept', at))];
+}

@@ -16,7 +16,7 @@ import { answerTimes } from './answer-times.js';
 import type { AnswerTimes } from './answer-times.js';
 import { effectsOf } from './case-effects.js';
 import type { Effects, HandedOver, OfferSettled, Plan, Step } from './case-effects.js';
-import { endConfirmations, hoursAskedOf, moveValidity } from './confirmation-ending.queries.js';
+import { endConfirmations, hoursAskedOf, lostAbroad, moveValidity } from './confirmation-ending.queries.js';
 import { uncoveredServices } from './coverage.js';
 import { noteDestinations } from './destination.queries.js';
 import { leftAlone } from './left-alone.js';
@@ -42,6 +42,7 @@ import {
 import type { PhaseEvent } from './support-case.queries.js';
 import {
   attentionCleared,
+  furtherLossKey,
   hourAskedKey,
   nobodySuitable,
   noteKey,
@@ -62,6 +63,8 @@ export interface Ending {
   /** Confirmations that end besides those the need has outgrown. */
   readonly ended?: ReadonlySet<string>;
   readonly withdrawn?: ReadonlyMap<string, DeclineReason>;
+  /** The cases as partners were asked, where the days have changed since. */
+  readonly asked?: ReadonlyMap<string, SupportCase>;
 }
 
 /**
@@ -141,12 +144,13 @@ export class SupportCaseService {
       tx,
       cases.map((each) => each.need),
     );
-    const { ended, ...how } = ending;
+    const { ended, asked, ...how } = ending;
     const steps = cases.map((each): Step => {
       const gone = each.confirmations.filter((confirmation) => ended?.has(confirmation.confirmationId));
       const confirmations = each.confirmations.filter((confirmation) => !gone.includes(confirmation));
       const supportLost = each.supportLost || gone.some(({ state }) => state === 'standing');
-      const plan = this.plan({ need: each.need, confirmations, offers: each.offers }, { ...each, supportLost }, at);
+      const { need } = asked?.get(each.caseRef) ?? each;
+      const plan = this.plan({ need, confirmations, offers: each.offers }, { ...each, supportLost }, at);
       return { of: each, plan: { ...plan, ended: [...plan.ended, ...gone] }, lossIsNews: !isClosed(each.phase), endedBy: 'time', ...how };
     });
     await asSystem(tx, async () => {
@@ -244,6 +248,7 @@ export class SupportCaseService {
     const letters = await insertLetters(tx, await writeOffers(tx, offers, at), 'offer', at);
     await markSupportLost(tx, [...effects.lost, ...effects.neverHad], true);
     await markSupportLost(tx, effects.found, false);
+    const madeGood = await lostAbroad(tx, effects.found);
     const news = await noteDestinations(tx, effects.nobody, at);
     const nobody = news.map(({ authority, country, services }) => nobodySuitable(authority, country, services, at));
     await this.outbox.add(tx, [
@@ -252,6 +257,7 @@ export class SupportCaseService {
       ...staying,
       ...over.map(({ noteId }) => attentionCleared(noteKey(noteId), at)),
       ...unanswered.map(({ confirmationId, arrivesAt }) => attentionCleared(hourAskedKey(confirmationId, arrivesAt), at)),
+      ...madeGood.map(({ confirmationId }) => attentionCleared(furtherLossKey(confirmationId), at)),
       ...leftAlone(steps, effects.lost, handed, at),
       ...nobody,
       ...letters.map(letterDue),

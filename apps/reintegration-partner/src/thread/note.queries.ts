@@ -21,7 +21,8 @@ export interface NoteWrite {
 export async function insertNote(tx: Tx, note: NoteWrite, at: Date): Promise<void> {
   await tx.query(
     `INSERT INTO offer_note (offer_note_id, offer_id, case_ref, support_request_id, kind, question, covers_from, covers_to, persons,
-       asked_by, channel, on_behalf, asked_at) VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13)`,
+       asked_by, channel, on_behalf, asked_at, services)
+     VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, (SELECT o.services FROM offer o WHERE o.offer_id = $2))`,
     [
       note.noteId,
       note.offerId,
@@ -102,7 +103,7 @@ export interface Honourable {
   readonly services: readonly ServiceCode[];
   readonly coversFrom: string;
   readonly coversTo: string;
-  /** The offer is open, the case asks for no more than was proposed, and what a liaison heard says who said it. */
+  /** The offer is open, the case asks for no more than was proposed, at the same place, and what a liaison heard says who said it. */
   readonly fits: boolean;
 }
 
@@ -111,9 +112,11 @@ export function honourable(tx: Tx, today: string, limit: number): Promise<Honour
   return tx.query<Honourable[]>(
     `SELECT n.offer_note_id AS "noteId", r.support_request_id AS "requestId", o.organisation, n.asked_by AS "askedBy", n.channel,
        n.on_behalf AS "onBehalf", o.services, n.covers_from::text AS "coversFrom", n.covers_to::text AS "coversTo",
-       now.fits AND NOT now.past AND (n.on_behalf IS NOT NULL OR n.channel IN ('account', 'link')) AS fits
+       now.fits AND NOT now.past AND (n.on_behalf IS NOT NULL OR n.channel IN ('account', 'link'))
+         AND coalesce(o.services <@ n.services, false) AND (r.country, r.region) IS NOT DISTINCT FROM (seen.country, seen.region) AS fits
      FROM offer_note n JOIN offer o USING (offer_id) JOIN support_case c ON c.case_ref = n.case_ref
-       JOIN support_request r ON r.support_request_id = c.support_request_id,
+       JOIN support_request r ON r.support_request_id = c.support_request_id
+       JOIN support_request seen ON seen.support_request_id = n.support_request_id,
        LATERAL (SELECT r.earliest >= n.covers_from AND r.latest <= n.covers_to AND r.persons <= n.persons AS fits,
          o.state NOT IN ('open', 'silent') OR n.covers_to < $1 AS past) now
      WHERE n.state = 'accepted' AND (now.fits OR now.past)
