@@ -11869,7 +11869,7 @@ export interface paths {
                     };
                     content?: never;
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/request-superseded` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -12197,7 +12197,7 @@ export interface paths {
                     };
                     content?: never;
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/nothing-confirmed` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/request-superseded`, `/problems/nothing-confirmed` */
                 default: {
                     headers: {
                         [name: string]: unknown;

@@ -22,7 +22,7 @@ function journeyOf({ destinationCountry, departedAt, scheduledArrivalAt }: Retur
   return { country: destinationCountry ?? null, departedAt, endsAt };
 }
 
-/** A revision made abroad, as when visits are declined, is reviewed once and opens nothing: no message would end it again. */
+/** A revision after the end, as when a consent is taken back, is reviewed once and opens nothing: no message would end it again. */
 const EVERY_REVISION = 2 ** 31 - 1;
 
 /** Reviews returns as they are registered, revised and ended, set-wise: a batch reads profiles once, writes once and sends once. */
@@ -72,7 +72,7 @@ export class ReviewService {
   }
 
   /**
-   * Ended or departed: no longer reviewed again by itself, until a later revision or until it goes on after all (`isOpen`); then it is at once,
+   * Ended or departed: no longer reviewed again by itself, until it goes on after all (`isOpen`); then it is at once,
    * for what has changed meanwhile. Who has departed is on the way for a while. The highest version decides.
    */
   async follow(
@@ -82,11 +82,10 @@ export class ReviewService {
   ): Promise<void> {
     const newest = new Map<string, FollowedCase>();
     for (const event of events) {
-      const { caseRef, revision, version, authority } = event;
+      const { caseRef, version, authority } = event;
       if ((newest.get(caseRef)?.version ?? 0) > version) continue;
       const journey = 'departedAt' in event ? journeyOf(event) : null;
-      const ended = journey === null ? revision : EVERY_REVISION;
-      newest.set(caseRef, { caseRef, authority, version, closedAtRevision: isOpen ? null : ended, journey });
+      newest.set(caseRef, { caseRef, authority, version, closedAtRevision: isOpen ? null : EVERY_REVISION, journey });
     }
     await followCases(tx, [...newest.values()], dayOf(this.clock.now()));
   }

@@ -85,7 +85,8 @@ export class AssignmentService {
         if (!(await knownAuthorities(tx)).includes(to)) {
           throw new Problem('not-handed-over', 409, 'Nobody of this authority has signed in here: the case would be lost to everybody.');
         }
-        if (standing.departure === null && (await journeysOf(tx, standing.returnId)).length > 0) {
+        const journeys = standing.departure === null ? await journeysOf(tx, standing.returnId) : [];
+        if (journeys.some(({ organisation }) => organisation === standing.organisation)) {
           throw new Problem('not-handed-over', 409, 'Take the case off its journey first: the other authority could not change it.');
         }
         const actId = newId();

@@ -83,6 +83,22 @@ test('nobody need be named: left out, or null as a form sends it', async () => {
   for (const persons of [undefined, null]) await ask(of, { persons });
 });
 
+test('an answer is about who was on the return when it was asked: not about a child who joined, nor about somebody in her place', async () => {
+  const of = await registered();
+  const [first, second] = [await ask(of, { persons: undefined }), await ask(of, { persons: undefined })];
+  const revise = async (revision: number, persons: object[]) =>
+    expect(
+      (await intake.send('patch', 'sara.senior', `/api/returns/${of.caseRef}`, { persons }, { revision })).body.errors,
+    ).toBeUndefined();
+  const { person: _nobody, ...unnamed } = signed(of);
+  await revise(1, [{ role: 'principal' }, { role: 'accompanying', relation: 'child', ageBand: '0-11' }]);
+  expect((await fill(first.link, unnamed)).status).toBe(200);
+  expect(await evidenceOf(of)).toMatchObject([{ persons: [of.personRef] }]);
+  await revise(3, [{ role: 'principal', identity: { names: [{ given: 'Another', family: 'Woman' }], birthDate: '1991-07-08' } }]);
+  expect((await fill(second.link, unnamed)).status).toBe(410);
+  expect(await evidenceOf(of)).toHaveLength(1);
+});
+
 test('a physician fills in and signs exactly the record that was asked for, with a file; the link works once', async () => {
   const of = await registered();
   const { link, requestId } = await ask(of);

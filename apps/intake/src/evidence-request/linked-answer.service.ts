@@ -13,6 +13,7 @@ import type { ReceivedFile } from '../evidence-file/received-files.service.js';
 import { readEvidence } from '../evidence/read-evidence.js';
 import type { EvidenceInput } from '../evidence/read-evidence.js';
 import { FieldReading } from '../planned-return/field-reading.js';
+import { travellers } from '../person/person.queries.js';
 import { NO_PATCH } from '../planned-return/read-patch.js';
 import { RevisionService } from '../planned-return/revision.service.js';
 import { missingFields, mistakesOf, recordOf } from './answered-form.js';
@@ -32,6 +33,7 @@ export interface Page {
 
 /** A link that works: who follows it, and what they were asked. */
 interface OpenLink {
+  readonly onFile: readonly string[];
   readonly link: LinkedRequest;
   readonly caller: Caller;
   readonly language: Language;
@@ -126,10 +128,11 @@ export class LinkedAnswerService {
         now,
       );
       const { kinds, issuerRole, linkExpiresAt: expiresAt, caseRef } = request;
-      const persons = await this.namesOf(vault.open(`request:${link.requestId}`, request.sealed));
+      const sealed = vault.open(`request:${link.requestId}`, request.sealed) as SealedRequest;
+      const persons = await this.namesOf(sealed);
       const asked = { authority, reference: caseRef.slice(0, 8), kinds, issuerRole, persons, expiresAt, today: dayOf(now) };
       const language = languageOfKnown(reader, [request.language]);
-      return { link, caller, language, asked, caseRef };
+      return { link, caller, language, asked, caseRef, onFile: sealed.onFile ?? [] };
     });
   }
 
@@ -163,7 +166,11 @@ export class LinkedAnswerService {
   }
 
   /** One transaction under the lock of the case: of two answers at once the second finds the link used. Says whether the file is kept. */
-  private async record({ link, caller, caseRef }: OpenLink, evidence: readonly EvidenceInput[], file: Taken | undefined): Promise<boolean> {
+  private async record(
+    { link, caller, caseRef, onFile }: OpenLink,
+    answered: readonly EvidenceInput[],
+    file: Taken | undefined,
+  ): Promise<boolean> {
     const { fileId } = await this.cases.perform<{ readonly fileId: string | null }>(
       caller,
       { caseRef, right: 'return.evidence' },
@@ -171,6 +178,8 @@ export class LinkedAnswerService {
         const request = await findRequest(tx, link.requestId);
         const refusal = request === undefined ? 'revoked' : linkRefusal(request, link.linkNumber, now);
         if (refusal !== null) throw new LinkOver(refusal);
+        const travelling = await travellers(tx, standing.returnId);
+        const evidence = answered.map((each) => aboutWhoWasAsked(each, onFile, travelling));
         const patch = { ...NO_PATCH, evidence, act: { channel: 'link' } } as const;
         const revised = await this.revisions.change(tx, caller, standing, { right: 'return.evidence', kind: 'add-evidence' }, patch, now);
         const { evidenceIds } = revised.result;
@@ -182,6 +191,16 @@ export class LinkedAnswerService {
     );
     return file !== undefined && fileId === file.fileId;
   }
+}
+
+/** The issuer speaks of those who were on the return when it was asked, not of who came since. A danger counts for whoever travels. */
+function aboutWhoWasAsked(record: EvidenceInput, onFile: readonly string[], travelling: readonly string[]): EvidenceInput {
+  const { persons = [], ...ofEverybody } = record;
+  if (persons.length === 0 && (onFile.length === 0 || travelling.every((personRef) => onFile.includes(personRef)))) return record;
+  const still = (persons.length === 0 ? onFile : persons).filter((personRef) => travelling.includes(personRef));
+  if (still.length > 0) return { ...record, persons: still };
+  if (record.outcome === 'adverse') return ofEverybody;
+  throw new LinkOver('revoked');
 }
 
 const said = (language: Language, message: PageMessage): Page => ({ status: STATUS[message], html: messagePage(language, message) });

@@ -13,6 +13,8 @@ export interface LinkedRequest {
 export interface SealedRequest {
   readonly email: string;
   readonly persons: readonly { readonly personRef: string; readonly label: string }[];
+  /** Who was on the return when it was asked; older requests do not say. */
+  readonly onFile?: readonly string[];
 }
 
 /** A request as it is stored. */

@@ -80,6 +80,11 @@ const known = (facts: Facts, name: FactName): FactValue | undefined => {
   return value === 'unknown' ? undefined : value;
 };
 
+function contradicts(facts: Facts, { between, holds }: Contradiction): boolean {
+  const [first, second] = [known(facts, between[0]), known(facts, between[1])];
+  return first !== undefined && second !== undefined && holds(first, second);
+}
+
 const shortly = (value: FactValue): string => (typeof value === 'object' ? `a list of ${String(value.length)}` : String(value));
 
 function contradictory([first, second]: Names, rule: string, detail: string): FieldProblem[] {
@@ -109,11 +114,15 @@ function regionWithoutCountry(facts: Facts): FieldProblem[] {
 
 /** Two problems for every contradiction, one at each of the facts, each naming both. */
 export function contradictionsIn(facts: Facts): FieldProblem[] {
-  const found = CONTRADICTIONS.flatMap(({ between, holds, because }) => {
-    const [first, second] = [known(facts, between[0]), known(facts, between[1])];
-    if (first === undefined || second === undefined || !holds(first, second)) return [];
-    const detail = `${between[0]} ${shortly(first)} and ${between[1]} ${shortly(second)} contradict each other: ${because}`;
+  const found = CONTRADICTIONS.filter((each) => contradicts(facts, each)).flatMap(({ between, because }) => {
+    const [first, second] = between.map((name) => `${name} ${shortly(facts[name] ?? 'unknown')}`) as [string, string];
+    const detail = `${first} and ${second} contradict each other: ${because}`;
     return contradictory(between, 'contradiction', detail);
   });
   return [...found, ...nationalElsewhere(facts), ...regionWithoutCountry(facts)];
+}
+
+/** The pairs of known facts that cannot both be true. */
+export function contradictingPairs(facts: Facts): Names[] {
+  return CONTRADICTIONS.filter((each) => contradicts(facts, each)).map(({ between }) => between);
 }

@@ -108,14 +108,29 @@ test('another partner does not find the case, one that does not lead is refused,
     expect((await read(user, file)).status).toBe(403);
 });
 
-test('CN-02 is taken back also by somebody who was removed after the plan had been ended', async () => {
+test.each(['before', 'after'])(
+  'CN-02 is taken back also when the plan has been ended, %s the person is removed all the same',
+  async (when) => {
+    const file = await registered();
+    await intake.act('olga.officer', file, 'withdrawal', { by: 'authority', reasons: 'No longer planned by anybody.' });
+    const outside = { by: 'person', knownThrough: 'person', account: 'Left alone.' };
+    if (when === 'before') expect((await say(file, 'CN-02', false)).body).toMatchObject({ state: 'withdrawn' });
+    expect((await intake.act('olga.officer', file, 'departure-outside', outside, {})).body).toMatchObject({ state: 'departed-outside' });
+    if (when === 'after') {
+      expect((await read('carla.coordinator', file)).status).toBe(200);
+      expect((await say(file, 'CN-02', false)).status).toBe(201);
+    }
+    expect((await read('carla.coordinator', file)).status).not.toBe(200);
+  },
+);
+
+test('a no on a closed case is heard and changes its facts, also for the day on which it goes on after all; a yes is not', async () => {
   const file = await registered();
-  await intake.act('olga.officer', file, 'withdrawal', { by: 'authority', reasons: 'No longer planned by anybody.' });
-  const outside = { by: 'person', knownThrough: 'person', account: 'Left alone.' };
-  expect((await intake.act('olga.officer', file, 'departure-outside', outside, {})).body).toMatchObject({ state: 'departed-outside' });
-  expect((await read('carla.coordinator', file)).status).toBe(200);
-  expect((await say(file, 'CN-02', false)).status).toBe(201);
-  expect((await read('carla.coordinator', file)).status).not.toBe(200);
+  const { rows } = await intake.outside.query('SELECT revision FROM planned_return WHERE return_id = $1', [file.returnId]);
+  const closing = { reason: 'transferred', explanation: 'Another State has taken the case over.' };
+  expect((await intake.act('sara.senior', file, 'closing', closing, rows[0])).body).toMatchObject({ state: 'closed' });
+  expect((await say(file, 'CN-05', false)).body).toMatchObject({ state: 'closed', revision: rows[0].revision + 1 });
+  expect((await say(file, 'CN-03', true)).body).toMatchObject({ type: '/problems/case-ended' });
 });
 
 test('a flight that the person was taken off is not told to the partner, who sees nothing of the version without her', async () => {

@@ -1,7 +1,7 @@
 import { accountMark } from '@safeguard/contracts';
 import { randomUUID } from 'node:crypto';
 import { ActingIntake, APPROVE } from '../../test/acting-intake.js';
-import { act, becomes, dayFromNow, OLGA, revise } from '../../test/case-file.js';
+import { act, addPerson, becomes, dayFromNow, OLGA, revise } from '../../test/case-file.js';
 import type { CaseFile, Given } from '../../test/case-file.js';
 import { safeguards } from '../../test/standing.js';
 
@@ -14,13 +14,13 @@ beforeEach(() => becomes(intake.acts, OLGA));
 
 const SECOND = { reasons: 'I read the request and the file for myself and agree.' };
 
-async function counselled(file: CaseFile, days: readonly number[] = [10, 3], basis = 'issued'): Promise<string[]> {
+async function counselled(file: CaseFile, days: readonly number[] = [10, 3], basis = 'issued', persons?: string[]): Promise<string[]> {
   const actId = await act(intake.acts, file.returnId, 'add-evidence');
   const ids = days.map(() => randomUUID());
   await intake.acts.query(
-    `INSERT INTO evidence (return_id, evidence_id, revision, kind, outcome, basis, issuer_role, valid_from, valid_until, act_id)
-     SELECT $1, e.id, 1, 'EV-13', 'favourable', $4, 'counsellor', e.valid_from, current_date + 50, $2 FROM unnest($3::uuid[], $5::date[]) e (id, valid_from)`,
-    [file.returnId, actId, ids, basis, days.map((day) => dayFromNow(-day))],
+    `INSERT INTO evidence (return_id, evidence_id, revision, kind, outcome, basis, issuer_role, valid_from, valid_until, act_id, persons)
+     SELECT $1, e.id, 1, 'EV-13', 'favourable', $4, 'counsellor', e.valid_from, current_date + 50, $2, $6::uuid[] FROM unnest($3::uuid[], $5::date[]) e (id, valid_from)`,
+    [file.returnId, actId, ids, basis, days.map((day) => dayFromNow(-day)), persons ?? null],
   );
   return ids;
 }
@@ -99,6 +99,14 @@ test('5.2: the counselling is on file, twice, on different days, not merely stat
   expect(await refusals(await counselled(other))).toEqual(['counselling-not-on-file', 'counselling-not-second']);
   expect(await refusals(await counselled(file, [4, 4]))).toEqual(['counselling-not-second']);
   expect(await refusals(await counselled(file, [9, 2], 'stated'))).toEqual(['counselling-not-on-file', 'counselling-not-second']);
+});
+
+test('5.2: it is the person who was counselled twice, not somebody who travels along', async () => {
+  const file = await intake.given(withDebt);
+  const [she, he] = [await addPerson(intake.acts, file), await addPerson(intake.acts, file)];
+  const counselling = [...(await counselled(file, [10], 'issued', [she])), ...(await counselled(file, [3], 'issued', [he]))];
+  const { body } = await intake.act('sara.senior', file, 'lift', await request(file, { counselling }));
+  expect(body.refusals).toContain('counselling-not-second');
 });
 
 test('a bar, a senior review and a safeguard without L1 are no values of the request', async () => {

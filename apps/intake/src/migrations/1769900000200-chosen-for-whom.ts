@@ -11,8 +11,12 @@ export class ChosenForWhom1769900000200 implements MigrationInterface {
 
   async up(db: QueryRunner): Promise<void> {
     await db.query(`
--- Of earlier choices it is not known: they count as made on the first one.
 ALTER TABLE service_choice ADD revision int NOT NULL DEFAULT 1;
+ALTER TABLE service_choice DISABLE TRIGGER USER;
+UPDATE service_choice x SET revision = coalesce((SELECT max(v.revision) FROM return_revision v
+    WHERE v.return_id = x.return_id AND v.recorded_at < a.recorded_at), 1)
+  FROM act a WHERE a.act_id = x.act_id;
+ALTER TABLE service_choice ENABLE TRIGGER USER;
 
 CREATE FUNCTION stamp_choice() RETURNS trigger LANGUAGE plpgsql SECURITY DEFINER
   SET search_path = public, pg_temp SET plan_cache_mode = force_generic_plan AS $$

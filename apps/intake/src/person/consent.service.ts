@@ -118,7 +118,7 @@ export class ConsentService {
       const counts = isFollowed || (await isNewestWord(tx, row));
       const patch = { ...NO_PATCH, ...(await this.said(tx, row, role, standing, counts)), act: details };
       const isSilent = Object.keys(patch.facts).length === 0 && patch.consentTakenBack === undefined;
-      const change = [tx, caller, standing, { right, kind: 'revise' }, patch, now] as const;
+      const change = [tx, caller, standing, { right, kind: 'revise', saysNo: !given }, patch, now] as const;
       if (code === 'CN-01' && !given) {
         const alerts = isSilent ? [] : await this.revisions.changeByRefusal(...change);
         if (alerts === null) await this.halt(tx, standing, now);

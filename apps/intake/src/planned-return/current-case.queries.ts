@@ -28,7 +28,7 @@ interface Row {
   added_services: ServiceCode[];
   excluded_places: string[];
   submitted_on: string;
-  evidence: (EvidenceRow & Pick<KeptEvidence, 'evidenceId' | 'plannedFor' | 'about'>)[] | null;
+  evidence: (EvidenceRow & Pick<KeptEvidence, 'evidenceId' | 'plannedFor' | 'madeFor' | 'about'>)[] | null;
   disclosed_before: boolean;
   is_sealed: boolean;
   identities: { personRef: string; sealed: string }[] | null;
@@ -47,6 +47,10 @@ interface EvidenceRow {
   persons: string[] | null;
 }
 
+/** Of `evidence e`: what the return said when the record came onto it, or first said afterwards. */
+const firstKnown = (column: string): string =>
+  `(SELECT w.${column} FROM return_revision w WHERE w.return_id = e.return_id AND w.revision >= e.revision AND w.${column} IS NOT NULL ORDER BY w.revision LIMIT 1)`;
+
 /** One round trip for everything a revision starts from. Evidence that was taken back is not there. */
 const CURRENT = `
   SELECT v.facts, v.persons, v.window_earliest::text, v.window_latest::text, v.added_services, v.excluded_places,
@@ -55,7 +59,10 @@ const CURRENT = `
                    'issuerRole', e.issuer_role, 'validFrom', e.valid_from, 'validUntil', e.valid_until,
                    'safeguards', e.safeguards, 'persons', e.persons, 'about', persons_concerned(e),
                    'plannedFor', (SELECT json_build_object('earliest', w.window_earliest, 'latest', w.window_latest) FROM return_revision w
-                     WHERE e.kind = 'EV-22' AND w.return_id = e.return_id AND w.revision = e.revision AND w.window_latest IS NOT NULL))
+                     WHERE e.kind = 'EV-22' AND w.return_id = e.return_id AND w.revision = e.revision AND w.window_latest IS NOT NULL),
+                   'madeFor', json_build_object('country', ${firstKnown('destination_country')}, 'region', ${firstKnown('destination_region')},
+                     'transit', (SELECT w.facts -> 'transitCountries' FROM return_revision w
+                       WHERE e.kind = 'EV-22' AND w.return_id = e.return_id AND w.revision = e.revision)))
                  ORDER BY e.revision, e.evidence_id)
             FROM evidence e WHERE e.return_id = p.return_id
              AND NOT EXISTS (SELECT FROM evidence_retraction x WHERE x.return_id = e.return_id AND x.evidence_id = e.evidence_id)) AS evidence,

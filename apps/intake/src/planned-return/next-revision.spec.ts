@@ -70,6 +70,13 @@ describe('what is on file', () => {
     expect(stated.problems.map(({ rule }) => rule)).toEqual(['contradiction', 'contradiction']);
   });
 
+  test('what he agreed to, nobody in his place has; a danger on file stays', () => {
+    const before = { facts: { ...onFile.facts, shareWithOriginAuthorities: 'yes', threatsReceived: 'yes' } };
+    const other = { role: 'principal', identity: { names: [{ given: 'Other', family: 'Boy' }], birthDate: '2013-05-05' } } as const;
+    const { facts } = next({ persons: [other] }, before).after;
+    expect([facts.consentStatus, facts.shareWithOriginAuthorities, facts.threatsReceived]).toEqual([undefined, undefined, 'yes']);
+  });
+
   test('the papers of a boy who was alone say nothing about a sister who joins him', () => {
     const sister = { travelFitness: 'fit', destinationAdmission: 'national', bestInterestsOutcome: 'for-return', childHeard: 'yes' };
     const persons = [{ role: 'principal' }, { role: 'accompanying', relation: 'sibling', ageBand: '0-11', ...sister }] as const;

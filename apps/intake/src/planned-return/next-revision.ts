@@ -6,6 +6,8 @@ import { FACTS_PER_PERSON, statedFacts } from '../facts/derived-facts.js';
 import { isPersonOnFile, isSamePerson } from '../facts/same-person.js';
 import type { Identity } from '../person/identity.js';
 import type { PersonInput } from '../person/read-persons.js';
+import { isForPlace } from './made-for-place.js';
+import type { MadeFor } from './made-for-place.js';
 import { codedRecord, referredEvidence, statedPerson } from './new-registration.js';
 import type { ReferredPerson } from './new-registration.js';
 import { overtakenFacts, prepareRevision } from './prepare-revision.js';
@@ -16,6 +18,7 @@ export interface KeptEvidence extends EvidenceRecord {
   readonly evidenceId: string;
   /** EV-22: the travel window that the plan was made for; null where there was none. */
   readonly plannedFor: TravelWindow | null;
+  readonly madeFor?: MadeFor;
   /** Whom it is about: who is named in it, or who was on the return when it was recorded. null: nobody was. */
   readonly about: readonly string[] | null;
 }
@@ -116,6 +119,12 @@ function nextPersons(
 /** Whoever is taken off a return may stay behind: that nobody does was said while they travelled along, and is asked again (SG-27). */
 const SAID_OF_ALL = 'familyInHostCountry';
 
+/** What the person on file agreed to, nobody in her place has. Dangers stay: it may be the same woman, under her real name at last. */
+function agreedIn(facts: Facts): string[] {
+  const yes = (['consentUnderstood', 'shareWithPartner', 'shareWithOriginAuthorities'] as const).filter((name) => facts[name] === 'yes');
+  return [...yes, 'monitoringChoice', ...(facts.consentStatus === 'given' ? ['consentStatus'] : [])];
+}
+
 function nextFacts(before: Facts, stated: Facts, unknown: readonly string[]): Facts {
   const left = Object.entries(before).filter(([name]) => !unknown.includes(name));
   return { ...Object.fromEntries(left), ...stated };
@@ -137,15 +146,13 @@ function ofItsPersons(record: KeptEvidence, persons: readonly PersonOfReturn[]):
   return about === null || persons.every(({ personRef }) => about.includes(personRef)) ? record : { ...record, persons: about };
 }
 
-const records = (evidence: readonly KeptEvidence[], window: TravelWindow | null, persons: readonly PersonOfReturn[]): EvidenceRecord[] =>
-  evidence.filter((record) => isForWindow(record, window)).map((record) => codedRecord(ofItsPersons(record, persons)));
+type Plan = Pick<CaseFile, 'evidence' | 'travelWindow' | 'facts'> & { readonly persons: readonly PersonOfReturn[] };
 
-/** The evidence of a file as it counts for its people and its window. */
-export const evidenceOnFile = ({
-  evidence,
-  travelWindow,
-  persons,
-}: Pick<CaseFile, 'evidence' | 'travelWindow' | 'persons'>): EvidenceRecord[] => records(evidence, travelWindow, persons);
+/** The evidence of a file as it counts for its people, its window and its place. */
+export const evidenceOnFile = ({ evidence, travelWindow, facts, persons }: Plan): EvidenceRecord[] =>
+  evidence
+    .filter((record) => isForWindow(record, travelWindow) && isForPlace(record, record.madeFor, facts))
+    .map((record) => codedRecord(ofItsPersons(record, persons)));
 
 const principalOf = (persons: readonly PersonOfReturn[]): string | undefined => persons.find(({ role }) => role === 'principal')?.personRef;
 
@@ -168,7 +175,13 @@ export function nextRevision(
     : [];
   const kept = file.evidence.filter((record) => !retracted.includes(record.evidenceId) && !setAside.includes(record));
   const travelWindow = patch.travelWindow === undefined ? file.travelWindow : patch.travelWindow;
-  const evidence = [...records(kept, travelWindow, persons.map(statedPerson)), ...referred.evidence.map(codedRecord)];
+  const counting = {
+    evidence: kept,
+    travelWindow,
+    facts: nextFacts(file.facts, patch.facts, patch.unknown),
+    persons: persons.map(statedPerson),
+  };
+  const evidence = [...evidenceOnFile(counting), ...referred.evidence.map(codedRecord)];
   const companionsKnown = patch.companionsKnown ?? (file.persons.length > 1 || file.facts.dependentChildren === 'no');
   const stated = {
     disclosedBefore: file.disclosedBefore,
@@ -190,7 +203,7 @@ export function nextRevision(
       ...stated,
       facts: nextFacts(asBefore.facts, patch.facts, [
         ...unknown,
-        ...(isAnother ? FACTS_PER_PERSON : []),
+        ...(isAnother ? [...FACTS_PER_PERSON, ...agreedIn(file.facts)] : []),
         ...(isLeftOut ? [SAID_OF_ALL] : []),
       ]),
     },

@@ -549,6 +549,32 @@ describe('revision', () => {
     });
   });
 
+  test('what was assessed and agreed for one place clears no return to another; back there it counts again', async () => {
+    const body = baseline();
+    const { caseRef } = await registered(body);
+    const all = (body['evidence'] as { kind: string }[]).map(({ kind }) => kind);
+    const {
+      destinationCountry,
+      destinationRegion,
+      nationalities = ['AL'],
+      transitCountries = [],
+    } = body['facts'] as Record<string, unknown>;
+    const home = { destinationCountry, destinationRegion, nationalities, transitCountries };
+    const missingAfter = async (revision: number, facts: object): Promise<string[]> => {
+      await intake.forget();
+      const response = await patch(caseRef, revision, { facts: { ...home, ...facts } });
+      expect([response.status, response.body.errors]).toEqual([200, undefined]);
+      const evidence = (await intake.said('return.revised'))[0]!.body['evidence'] as { kind: string }[];
+      return all.filter((kind) => !evidence.some((record) => record.kind === kind)).sort();
+    };
+    expect(await missingAfter(1, { transitCountries: ['LY'] })).toEqual(['EV-22']);
+    expect(await missingAfter(2, { destinationRegion: 'AL-02' })).toEqual(['EV-01', 'EV-06', 'EV-22']);
+    const elsewhere = await missingAfter(3, { destinationCountry: 'GH', destinationRegion: 'GH-AA', nationalities: ['GH'] });
+    expect(elsewhere).toEqual(expect.arrayContaining(['EV-01', 'EV-12', 'EV-22', 'EV-28']));
+    expect(elsewhere).not.toContain('EV-07');
+    expect(await missingAfter(4, {})).toEqual([]);
+  });
+
   test('services are added and never taken off the list', async () => {
     const { caseRef } = await registered(baseline({ addedServices: ['SV-18'] }));
     expect((await patch(caseRef, 1, { addedServices: ['SV-18', 'SV-22'] })).status).toBe(200);

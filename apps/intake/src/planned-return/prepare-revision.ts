@@ -1,6 +1,6 @@
 import { deniedByFindings, FACTS_KEPT_IN_INTAKE, travellingFacts, withFindings } from '@safeguard/contracts';
 import type { CodedPerson, EvidenceRecord, Facts, FieldProblem, TravelWindow } from '@safeguard/contracts';
-import { contradictionsIn } from '../facts/contradictions.js';
+import { contradictingPairs, contradictionsIn } from '../facts/contradictions.js';
 import { deriveFacts } from '../facts/derived-facts.js';
 import type { PersonStated } from '../facts/derived-facts.js';
 
@@ -48,9 +48,11 @@ function split(facts: Facts): { travelling: Facts; kept: Facts } {
  * prosecutor needs the person. They are asked anew; kept, they would have every later word refused, also a court's.
  */
 export function overtakenFacts(stated: RevisionStated): string[] {
-  const { problems } = prepareRevision(stated, { facts: {}, persons: [] });
+  const { facts } = deriveFacts({ ...stated, ...withFindings(stated, stated.evidence, stated.today), asOf: stated.today });
   const found = withFindings({ ...stated, facts: {} }, stated.evidence, stated.today).facts;
-  return problems.map(({ pointer }) => pointer.replace('/facts/', '')).filter((name) => name in stated.facts && !(name in found));
+  const isOnlySaid = (name: string): boolean => name in stated.facts && !(name in found);
+  // Between two words of people nothing here decides.
+  return contradictingPairs(facts).flatMap((names) => (names.every(isOnlySaid) ? [] : names.filter(isOnlySaid)));
 }
 
 /**

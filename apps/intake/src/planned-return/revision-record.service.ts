@@ -29,6 +29,8 @@ import type { OfRevision } from './revision-rows.js';
 
 /** Which act changes the record, and what of it takes something back. */
 export interface Revising {
+  /** A consent is taken back. */
+  readonly saysNo?: boolean;
   readonly right: Act;
   readonly kind: Extract<ActKind, 'revise' | 'add-evidence' | 'retract-evidence'>;
   readonly retracts?: readonly string[];

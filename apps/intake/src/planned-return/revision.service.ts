@@ -70,7 +70,8 @@ export class RevisionService {
     now: Date,
     refAt: (index: number) => string = newId,
   ): Promise<Performed<Revised>> {
-    if (endOf(standing) !== null) {
+    // An ended case may go on after all, and visits abroad outlast it.
+    if (endOf(standing) !== null && revising.saysNo !== true) {
       throw new Problem('case-ended', 409, 'The case has ended; what is on record stays.');
     }
     const opened = await this.files.open(tx, standing.returnId);

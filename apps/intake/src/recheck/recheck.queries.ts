@@ -1,14 +1,5 @@
 import type { Tx } from '@safeguard/persistence';
 
-/** undefined: nobody of this return. */
-export async function roleOnReturn(tx: Tx, returnId: string, personRef: string): Promise<'principal' | 'accompanying' | undefined> {
-  const rows = await tx.query<{ role: 'principal' | 'accompanying' }[]>(
-    'SELECT role FROM person WHERE return_id = $1 AND person_ref = $2',
-    [...[returnId, personRef]],
-  );
-  return rows[0]?.role;
-}
-
 /** A check that fails takes the approval back at once; the revision that states why follows (domain reference 3.4, consent withdrawn). */
 export async function suspendApproval(
   tx: Tx,

@@ -1,0 +1,35 @@
+import { regionContains } from '@safeguard/contracts';
+import type { EvidenceKind, EvidenceRecord, Facts } from '@safeguard/contracts';
+
+/** Where a return led when a record came onto its file, or first led afterwards; null: nobody has said. */
+export interface MadeFor {
+  readonly country: string | null;
+  readonly region: string | null;
+  /** As it was then: a travel plan is for the countries on the way that were known. */
+  readonly transit: readonly string[] | null;
+}
+
+/** What was assessed, agreed or consented to for one country says nothing about another (domain reference 4.2; SG-02, "for this place"). */
+const OF_A_COUNTRY: readonly EvidenceKind[] = [
+  ...(['EV-01', 'EV-02', 'EV-03', 'EV-04', 'EV-05', 'EV-06', 'EV-12', 'EV-18'] as const),
+  ...(['EV-20', 'EV-22', 'EV-23', 'EV-24', 'EV-26', 'EV-28', 'EV-31', 'EV-34'] as const),
+];
+/** Risk assessment, safety plan, region note and travel plan. */
+const OF_A_REGION: readonly EvidenceKind[] = ['EV-01', 'EV-02', 'EV-06', 'EV-22'];
+
+const stated = (value: unknown): string | null => (typeof value === 'string' && value !== 'unknown' ? value : null);
+
+/** Whether a record counts where the return leads now. A danger that was found counts everywhere. */
+export function isForPlace(
+  { kind, outcome }: Pick<EvidenceRecord, 'kind' | 'outcome'>,
+  madeFor: MadeFor | undefined,
+  facts: Facts,
+): boolean {
+  if (outcome === 'adverse' || madeFor === undefined || !OF_A_COUNTRY.includes(kind)) return true;
+  const [country, region] = [stated(facts.destinationCountry), stated(facts.destinationRegion)];
+  if (country !== null && madeFor.country !== null && country !== madeFor.country) return false;
+  const isElsewhere = region !== null && madeFor.region !== null && regionContains(madeFor.region, region) !== 'yes';
+  if (isElsewhere && OF_A_REGION.includes(kind)) return false;
+  const transit = Array.isArray(facts.transitCountries) ? (facts.transitCountries as readonly string[]) : [];
+  return kind !== 'EV-22' || transit.every((through) => madeFor.transit?.includes(through) ?? false);
+}
