@@ -83,3 +83,7 @@ test('nothing written before a name pushes it out of the index: long names, othe
   expect(padded).toEqual(expect.arrayContaining(known));
   expect(searchCompounds({ names: [{ given: 'Maria', family: 'Ferreira2' }], birthDate: '1990' })).toEqual(expect.arrayContaining(known));
 });
+
+test.each(['unknown', 'not known', '000000'])('%j in the place of a number makes nobody the same person', (number) => {
+  expect(searchCompounds({ numbers: [{ kind: 'national', number }] }).filter(({ identifying }) => identifying)).toEqual([]);
+});

@@ -26,6 +26,9 @@ const keysOf = (sounds: readonly string[]): readonly string[] => (sounds.length 
 
 const numberText = (number: string): string => `number:${inLatin(number).replaceAll(' ', '')}`;
 
+/** "unknown" and "00000" in the place of a number would make one person of everybody who has them. */
+const isIdentifying = (text: string): boolean => text.length >= 'number:'.length + 5 && /[1-9]/.test(text);
+
 /** Never one word of several: the most frequent names would show through the index. And never a part of them: what is left out finds nobody. */
 export function searchCompounds(identity: Identity): Compound[] {
   const keys = [...new Set((identity.names ?? []).flatMap((name) => keysOf(soundsOf(name))))];
@@ -34,7 +37,7 @@ export function searchCompounds(identity: Identity): Compound[] {
   const day = identity.birthDate?.length === 10 ? identity.birthDate : undefined;
   const numbers = [...(identity.numbers ?? []), ...(identity.documents ?? [])].map(({ number }) => numberText(number));
   return [
-    ...[...new Set(numbers)].map((text) => ({ text, identifying: text.length >= 'number:'.length + 5, undated: false })),
+    ...[...new Set(numbers)].map((text) => ({ text, identifying: isIdentifying(text), undated: false })),
     ...(year === undefined
       ? []
       : keys.map((key) => {

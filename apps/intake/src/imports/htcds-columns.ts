@@ -87,11 +87,14 @@ const language: ReadCell = (row, cell, column) => {
   } else row.refuse(column, 'unknown-value', 'must be an ISO 639 code');
 };
 
+/** Where people write freely these are not Namibia and Norway: recruited there, nobody would be recruited where they are sent back to. */
+const NOT_AVAILABLE = /^(na|no)$/i;
+
 /** A place named in words: kept where it is a country, else left to somebody who can ask. */
 const location =
   (stage: 'recruitment' | 'exploitation'): ReadCell =>
   (row, cell, column) => {
-    const country = countryOf(cell);
+    const country = NOT_AVAILABLE.test(cell) ? undefined : countryOf(cell);
     if (country === undefined) row.hint('traffickingPlaces', stage, column);
     else row.addPlace({ country, stage }, column);
   };

@@ -333,3 +333,9 @@ test.each([
 ] as const)('%s: people choose from the codes that files bring', (fact, tables) => {
   expect(new Set(tables.flatMap((table) => [...table.values()]))).toEqual(new Set(FACTS[fact].values));
 });
+
+test('"NA" and "No" say that nothing is known: nobody was recruited in Namibia or Norway by them', () => {
+  const read = (place: string) => accepted(row({ vic_LocationOfRecruitment: place }));
+  for (const place of ['NA', 'No']) expect(read(place)).not.toHaveProperty('input.facts.traffickingPlaces');
+  expect(read('Namibia')).toHaveProperty('input.facts.traffickingPlaces', [{ country: 'NA', stage: 'recruitment' }]);
+});

@@ -24,6 +24,11 @@ const BATCH = 250;
 export const MAX_ROWS = 250_000;
 const MAX_WARNINGS = 20;
 const MAX_CELLS_A_ROW = 40;
+const CHANGED = {
+  column: 'fileNumber',
+  rule: 'changed-since-import',
+  detail: 'was imported with other contents: make the change in that case',
+};
 
 /** Rows read and not written yet, with the numbers already given in this file. */
 interface Reading {
@@ -95,7 +100,7 @@ export class ImportPreviewService {
     return async () => {
       const rows = reading.batch.splice(0);
       if (rows.length === 0) return;
-      const staged: StagedRow[] = [];
+      const read: (StagedRow & { readonly rowDigest: string })[] = [];
       const refused: RefusedCell[] = [];
       const refusedRows = new Set<number>();
       const refuse = (row: number, cells: readonly Omit<RefusedCell, 'row' | 'ordinal'>[]): void => {
@@ -110,17 +115,22 @@ export class ImportPreviewService {
           continue;
         }
         const { input, hints } = result.accepted;
-        const key = keyOf(input.externalReferences, source, () => digestOf(canonical), reading.seen);
+        const rowDigest = digestOf(canonical).slice(0, 40);
+        const key = keyOf(input.externalReferences, source, rowDigest, reading.seen);
         if (key === undefined) {
           refuse(row, [{ column: 'fileNumber', rule: 'duplicate-number', detail: 'another row of this file has the same number' }]);
           continue;
         }
-        const externalReferences = [key, ...input.externalReferences.slice(1)];
+        const externalReferences = [{ ...key, rowDigest }, ...input.externalReferences.slice(1)];
         const sealed = this.vault.sealRow(jobKey, `job-row:${jobId}:${String(row)}`, { input: { ...input, externalReferences }, hints });
-        staged.push({ row, ...key, sealed });
+        read.push({ row, ...key, sealed, rowDigest });
       }
       await this.transactions.run(caller, async (tx) => {
-        const known = await knownKeys(tx, caller.organisation, staged);
+        const known = await knownKeys(tx, caller.organisation, read);
+        // An import changes no case: passed as "on file already", an asylum claim made since, or another person, would be lost unseen.
+        const changed = read.filter((row) => (known.get(keyText(row)) ?? row.rowDigest) !== row.rowDigest);
+        for (const { row } of changed) refuse(row, [CHANGED]);
+        const staged = read.filter((row) => !changed.includes(row));
         await stageRows(tx, jobId, staged);
         await recordRefusals(tx, jobId, refused);
         await this.jobs.changeIn(tx, jobId, {
@@ -139,7 +149,7 @@ export class ImportPreviewService {
  * The number under which a row is known again. Equal rows without a number are different people: the first, the second, the third
  * of their kind. undefined: the file gives the same number twice.
  */
-function keyOf(references: readonly RowKey[], source: string, digest: () => string, seen: Map<string, number>): RowKey | undefined {
+function keyOf(references: readonly RowKey[], source: string, digest: string, seen: Map<string, number>): RowKey | undefined {
   const [first] = references;
   if (first !== undefined) {
     const key = { system: first.system === 'file' ? source : first.system, number: first.number };
@@ -147,10 +157,9 @@ function keyOf(references: readonly RowKey[], source: string, digest: () => stri
     seen.set(keyText(key), 1);
     return key;
   }
-  const value = digest().slice(0, 40);
-  const nth = (seen.get(value) ?? 0) + 1;
-  seen.set(value, nth);
-  return { system: `import:${source}`, number: `${value}#${String(nth)}` };
+  const nth = (seen.get(digest) ?? 0) + 1;
+  seen.set(digest, nth);
+  return { system: `import:${source}`, number: `${digest}#${String(nth)}` };
 }
 
 async function* hashed(file: AsyncIterable<Uint8Array>, digest: ReturnType<typeof createHash>): AsyncGenerator<Uint8Array> {

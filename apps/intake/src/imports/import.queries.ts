@@ -51,15 +51,15 @@ export async function recordRefusals(tx: Tx, jobId: string, cells: readonly Refu
   );
 }
 
-/** Which of these numbers the organisation has on file already. */
-export async function knownKeys(tx: Tx, organisation: string, keys: readonly RowKey[]): Promise<ReadonlySet<string>> {
-  if (keys.length === 0) return new Set();
-  const rows = await tx.query<RowKey[]>(
-    `SELECT e.system, e.number FROM external_reference e JOIN unnest($2::text[], $3::text[]) AS k (system, number)
+/** Which of these numbers the organisation has on file already, each with the digest of its row if it came by import. */
+export async function knownKeys(tx: Tx, organisation: string, keys: readonly RowKey[]): Promise<ReadonlyMap<string, string | null>> {
+  if (keys.length === 0) return new Map();
+  const rows = await tx.query<(RowKey & { rowDigest: string | null })[]>(
+    `SELECT e.system, e.number, e.row_digest AS "rowDigest" FROM external_reference e JOIN unnest($2::text[], $3::text[]) AS k (system, number)
          ON e.system = k.system AND e.number = k.number WHERE e.organisation = $1`,
     [organisation, keys.map(({ system }) => system), keys.map(({ number }) => number)],
   );
-  return new Set(rows.map(keyText));
+  return new Map(rows.map((row) => [keyText(row), row.rowDigest]));
 }
 
 export const keyText = ({ system, number }: RowKey): string => `${system}\n${number}`;

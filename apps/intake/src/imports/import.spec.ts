@@ -178,6 +178,17 @@ test('re-sending the same file creates nothing twice, with and without file numb
   expect((await ended(job.jobId)).rows).toMatchObject({ known: 5, applied: 1 });
 });
 
+test('a known number that says something else now is refused by its row, not passed as on file', async () => {
+  const register = (status: string) => `fileNumber,asylumStatus\n17,${status}\n18,none\n`;
+  const { body: first } = await upload(register('none'), 'text/csv', { source: 'weekly' });
+  await apply(first.jobId);
+  await ended(first.jobId);
+  const { body: next } = await upload(register('pending'), 'text/csv', { source: 'weekly' });
+  expect(next.rows).toMatchObject({ accepted: 1, known: 1, refused: 1 });
+  const { rows } = await intake.outside.query('SELECT row_number AS row, rule FROM job_refusal WHERE job_id = $1', [next.jobId]);
+  expect(rows).toEqual([{ row: 2, rule: 'changed-since-import' }]);
+});
+
 test('all or nothing: one refused row refuses the file', async () => {
   const { body: job } = await upload(HTCDS, 'text/csv', { source: 'whole' });
   const response = await apply(job.jobId, { allOrNothing: 'true' });

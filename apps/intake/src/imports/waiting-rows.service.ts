@@ -52,5 +52,7 @@ export class WaitingRows {
 const viewOf = ({ row, input: { facts, persons, travelWindow, externalReferences } }: OpenedRow): ReadRowView => ({
   ...{ row, facts, persons, travelWindow },
   // A row without a number of its own is known by what it says.
-  externalReferences: externalReferences.filter(({ system }) => !system.startsWith('import:')),
+  externalReferences: externalReferences
+    .filter(({ system }) => !system.startsWith('import:'))
+    .map(({ system, number }) => ({ system, number })),
 });

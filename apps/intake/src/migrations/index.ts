@@ -122,6 +122,7 @@ import { NobodyLeftAtTheGate1769900000100 } from './1769900000100-nobody-left-at
 import { ChosenForWhom1769900000200 } from './1769900000200-chosen-for-whom.js';
 import { SupportThatFell1769900000300 } from './1769900000300-support-that-fell.js';
 import { JourneysThatCount1769900000400 } from './1769900000400-journeys-that-count.js';
+import { HeldAndHeard1769900000500 } from './1769900000500-held-and-heard.js';
 
 /** Intake's schema, oldest first. */
 
@@ -247,6 +248,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   ChosenForWhom1769900000200,
   SupportThatFell1769900000300,
   JourneysThatCount1769900000400,
+  HeldAndHeard1769900000500,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

@@ -12,6 +12,8 @@ import { FieldReading } from './field-reading.js';
 export interface ExternalReference {
   readonly system: string;
   readonly number: string;
+  /** Set by an import: what its row said, to notice when it says something else. */
+  readonly rowDigest?: string;
 }
 
 /** A place the person must not be sent to, by its code; why stays sealed (design 10, ruling 5). */

@@ -82,7 +82,7 @@ const INSERTS = {
   },
   references: {
     table: 'external_reference',
-    columns: { organisation: 'text', system: 'text', number: 'text', return_id: 'uuid', person_ref: 'uuid' },
+    columns: { organisation: 'text', system: 'text', number: 'text', return_id: 'uuid', person_ref: 'uuid', row_digest: 'text' },
   },
   places: {
     table: 'place_of_risk',
