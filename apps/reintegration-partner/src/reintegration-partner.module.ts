@@ -53,6 +53,7 @@ import { StatisticsService } from './statistics/statistics.service.js';
 import { DirectoryChangeService } from './support-request/directory-change.service.js';
 import { DueSupportService } from './support-request/due-support.service.js';
 import { IntakeFactsService } from './support-request/intake-facts.service.js';
+import { NewAddressService } from './support-request/new-address.service.js';
 import { MovedDatesService } from './support-request/moved-dates.service.js';
 import { SupportCaseService } from './support-request/support-case.service.js';
 import { SupportRequestConsumer } from './support-request/support-request.consumer.js';
@@ -107,6 +108,7 @@ export class ReintegrationPartnerModule {
         CalendarService,
         PartnerDirectory,
         PartnerService,
+        NewAddressService,
         PartnerImportService,
         DemonstrationService,
         CapacityService,

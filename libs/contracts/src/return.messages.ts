@@ -48,6 +48,8 @@ export class CodedPerson {
   @IsIn([...FACTS.travelFitness.values, 'unknown']) travelFitness!: string;
   @IsIn([...FACTS.bestInterestsOutcome.values, 'unknown']) bestInterestsOutcome!: string;
   @IsIn(['yes', 'no', 'unknown']) childHeard!: string;
+  /** Of somebody who travels along and turned 18 in the process less than six months ago (domain reference 3.4). */
+  @IsOptional() @IsIn(['yes']) countsAsChild?: 'yes';
 }
 
 /** Facts of `revision` are on record (design 10, ruling 6). Pseudonymous: names nobody outside intake. */

@@ -127,7 +127,9 @@ export function Letter({ words, content }: { readonly words: Words; readonly con
   const { planned, letter, journeys, name, about, authority, translated } = content;
   const { outcome } = letter;
   const place = planned.facts['destinationCountry'];
-  const to = typeof place === 'string' && place !== 'unknown' ? country(place) : t('destination');
+  // What was approved before a revision may have been another country.
+  const isAsDecided = about === 'journey' || !letter.suspendedBecause.includes('revised');
+  const to = isAsDecided && typeof place === 'string' && place !== 'unknown' ? country(place) : t('destination');
   const isOwnWish = planned.facts['returnBasis'] !== 'forced';
   return (
     <article lang={language} dir={direction} className="paper">

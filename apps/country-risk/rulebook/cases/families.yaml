@@ -223,6 +223,26 @@
       }
   with: [{ kind: EV-18, persons: [son], validFrom: 2026-03-01 }]
   expect: { individual: low, overall: standard, factors: [RF-20], also: [SG-30], services: [SV-14] }
+- id: family-daughter-just-grown-up-beside-her-brother
+  title: The daughter turned 18 last month, and only her small brother has a determination
+  why: She keeps the safeguards of a child for six months, whoever else travels along.
+  facts: { dependentChildren: yes }
+  asOf: 2026-03-10
+  window: { earliest: 2026-03-20, latest: 2026-03-22 }
+  persons:
+    - { personRef: mother, role: principal, ageBand: 30-59 }
+    - { personRef: daughter, role: accompanying, ageBand: 18-20, countsAsChild: yes, destinationAdmission: national, travelFitness: fit }
+    - {
+        personRef: son,
+        role: accompanying,
+        ageBand: 0-11,
+        destinationAdmission: national,
+        travelFitness: fit,
+        bestInterestsOutcome: for-return,
+        childHeard: yes,
+      }
+  with: [{ kind: EV-18, persons: [son], validFrom: 2026-03-01 }]
+  expect: { individual: low, overall: standard, factors: [RF-20], open: { SG-30: unanswered }, services: [SV-14] }
 - id: family-danger-for-daughter
   title: The assessor finds a real risk for the daughter, and none for her mother
   why: What was found against anybody who travels is found against the return.

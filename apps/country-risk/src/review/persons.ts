@@ -11,7 +11,8 @@ const DETERMINED: readonly string[] = ['for-return', 'unknown', 'pending', 'none
 const HEARD: readonly string[] = ['yes', 'unknown', 'no'];
 const DEPENDANTS: readonly string[] = ['no', 'unknown', 'yes'];
 
-const childByBand = ({ ageBand }: CodedPerson): Tri => (CHILD_BANDS.includes(ageBand) ? 'yes' : ageBand === 'unknown' ? 'unknown' : 'no');
+const childByBand = ({ ageBand, countsAsChild }: CodedPerson): Tri =>
+  countsAsChild ?? (CHILD_BANDS.includes(ageBand) ? 'yes' : ageBand === 'unknown' ? 'unknown' : 'no');
 /** Whether somebody is a child, or nobody knows that she is none. */
 export const mayBeChild = (person: CodedPerson, facts: Facts): boolean =>
   (person.role === 'principal' ? facts.isChild : childByBand(person)) !== 'no';

@@ -55,7 +55,7 @@ export function canonicalCase({ facts, evidence, travelWindow, persons, state }:
     })),
     travelWindow: travelWindow === null ? null : { earliest: travelWindow.earliest, latest: travelWindow.latest },
     persons: persons.map(
-      ({ personRef, role, relation, ageBand, gender, destinationAdmission, travelFitness, bestInterestsOutcome, childHeard }) => ({
+      ({
         personRef,
         role,
         relation,
@@ -65,6 +65,18 @@ export function canonicalCase({ facts, evidence, travelWindow, persons, state }:
         travelFitness,
         bestInterestsOutcome,
         childHeard,
+        countsAsChild,
+      }) => ({
+        personRef,
+        role,
+        relation,
+        ageBand,
+        gender,
+        destinationAdmission,
+        travelFitness,
+        bestInterestsOutcome,
+        childHeard,
+        countsAsChild,
       }),
     ),
     state,

@@ -184,9 +184,10 @@ function readPersons(given: unknown, refuse: Refuse): NonNullable<ExampleInput['
   for (const [index, person] of persons.entries()) {
     const where = `persons[${String(index)}]`;
     const fields = isFields(person) ? person : {};
-    refuseStrangers(fields, ['personRef', 'role', 'relation', ...perPerson], `${where}.`, refuse);
+    refuseStrangers(fields, ['personRef', 'role', 'relation', 'countsAsChild', ...perPerson], `${where}.`, refuse);
     if (typeof fields['personRef'] !== 'string') refuse(`${where}.personRef`, 'is missing');
     oneOf(fields['role'], ['principal', 'accompanying'], `${where}.role`, refuse);
+    if (fields['countsAsChild'] !== undefined) oneOf(fields['countsAsChild'], ['yes'], `${where}.countsAsChild`, refuse);
     for (const name of perPerson) {
       const declared = FACTS[name];
       const values = [...(declared.kind === 'enum' ? declared.values : ['yes', 'no']), 'unknown'];

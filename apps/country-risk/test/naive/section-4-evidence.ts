@@ -43,8 +43,8 @@ const isGoodForBar = (record: EvidenceRecord, of: NaiveCase): boolean =>
   record.basis !== 'stated' && record.validFrom <= of.today && lastDay(record) >= through(of);
 
 /** F-ID-06 for the principal, the band for who travels along. */
-const mayBeChild = ({ role, ageBand }: CodedPerson, of: NaiveCase): boolean =>
-  role === 'principal' ? of.facts['isChild'] !== 'no' : CHILDREN.includes(ageBand);
+const mayBeChild = ({ role, ageBand, countsAsChild }: CodedPerson, of: NaiveCase): boolean =>
+  role === 'principal' ? of.facts['isChild'] !== 'no' : CHILDREN.includes(ageBand) || countsAsChild === 'yes';
 const A_CHILD_NOBODY_LISTED = 'a child nobody listed';
 
 /** EV-18 is about children. What names grown-ups only speaks for none, and against every one, until it is overruled for one it names. */

@@ -132,7 +132,9 @@ function ofAll({ facts, persons }: NaiveCase): Record<string, string | number | 
   if (others.length === 0) return { ...facts };
   const least = (name: keyof typeof LEAST_FIRST, values: unknown[]): string =>
     LEAST_FIRST[name].find((candidate) => values.some((value) => (value ?? 'unknown') === candidate)) ?? 'unknown';
-  const children = others.filter(({ ageBand }) => CHILD.includes(ageBand) || ageBand === 'unknown');
+  const children = others.filter(
+    ({ ageBand, countsAsChild }) => countsAsChild === 'yes' || CHILD.includes(ageBand) || ageBand === 'unknown',
+  );
   const own = (name: string): unknown[] => (facts['isChild'] === 'no' ? [] : [facts[name]]);
   const all = (name: 'travelFitness' | 'destinationAdmission', of: CodedPerson[]): unknown[] => of.map((person) => person[name]);
   const result: Record<string, string | number | undefined> = {
@@ -141,7 +143,9 @@ function ofAll({ facts, persons }: NaiveCase): Record<string, string | number | 
     destinationAdmission: least('destinationAdmission', [facts['destinationAdmission'], ...all('destinationAdmission', others)]),
     dependentChildren: least('dependentChildren', [
       facts['dependentChildren'],
-      ...others.map(({ ageBand }) => (CHILD.includes(ageBand) ? 'yes' : ageBand === 'unknown' ? 'unknown' : 'no')),
+      ...others.map(({ ageBand, countsAsChild }) =>
+        countsAsChild === 'yes' || CHILD.includes(ageBand) ? 'yes' : ageBand === 'unknown' ? 'unknown' : 'no',
+      ),
     ]),
   };
   if (children.length > 0) {

@@ -12,7 +12,7 @@ import type { DerivedCase } from '../planned-return/case-state.service.js';
 import type { CaseStanding } from '../planned-return/case-standing.js';
 import type { Announcement } from '../planned-return/state-change.js';
 import { deriveState } from '../planned-return/return-state.js';
-import { findCase, partyOf, sealedOf } from './case.queries.js';
+import { findCase, partyOf, personRole, sealedOf, travellers } from './case.queries.js';
 import { notFound, requireRolesOnCase } from './roles-on-case.service.js';
 
 /** Which case, and what the caller read of it. */
@@ -143,6 +143,14 @@ export class CaseActService {
     const refusal = refusedDuring(of.right, state);
     if (refusal !== undefined) throw new Problem(refusal, 409, `This is not done while a return is ${state}.`, { state });
     return standing;
+  }
+
+  roleOf(tx: Tx, { returnId }: CaseStanding, personRef: string): ReturnType<typeof personRole> {
+    return personRole(tx, returnId, personRef);
+  }
+
+  travellers(tx: Tx, { returnId }: CaseStanding): Promise<string[]> {
+    return travellers(tx, returnId);
   }
 
   /** Everybody of the party, the case itself included, locked in one order. */

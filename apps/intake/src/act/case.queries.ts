@@ -53,3 +53,22 @@ export async function isSupporting(tx: Tx, returnId: string, organisation: strin
   );
   return rows.length > 0;
 }
+
+/** undefined: nobody of this return. Whoever has left it is still heard, and speaks no more for the return itself. */
+export async function personRole(tx: Tx, returnId: string, personRef: string): Promise<'principal' | 'accompanying' | undefined> {
+  const rows = await tx.query<{ role: 'principal' | 'accompanying' }[]>(
+    `SELECT CASE WHEN left_at IS NULL THEN role ELSE 'accompanying' END AS role FROM person WHERE return_id = $1 AND person_ref = $2`,
+    [returnId, personRef],
+  );
+  return rows[0]?.role;
+}
+
+/** Who is on the return now. */
+export async function travellers(tx: Tx, returnId: string): Promise<string[]> {
+  const rows = await tx.query<{ personRef: string }[]>(
+    `SELECT p ->> 'personRef' AS "personRef" FROM planned_return JOIN return_revision v USING (return_id, revision), jsonb_array_elements(v.persons) p
+      WHERE v.return_id = $1`,
+    [returnId],
+  );
+  return rows.map(({ personRef }) => personRef);
+}

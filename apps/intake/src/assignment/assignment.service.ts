@@ -7,16 +7,16 @@ import { ActService } from '../act/act.service.js';
 import type { RecordedAct } from '../act/act.service.js';
 import { CaseActService } from '../act/case-act.service.js';
 import type { CaseAnswer } from '../act/case-act.service.js';
-import { journeysOf } from '../journey/journey.queries.js';
+import { JourneyService } from '../journey/journey.service.js';
+import { awaitingAnswer } from '../objection/objection.service.js';
 import type { CaseStanding } from '../planned-return/case-standing.js';
 import { CaseStateService } from '../planned-return/case-state.service.js';
 import { loggedRecord } from '../planned-return/recorded-digest.js';
 import { putOnRecord, repeatedRevision } from '../planned-return/repeated-revision.service.js';
 import { attentionOver } from '../planned-return/state-change.js';
-import { standingStops } from '../stop/stop.queries.js';
+import { StopService } from '../stop/stop.service.js';
 import type { AssignmentDto, CaseHandOverDto, DeputyDto } from './assignment.dto.js';
 import { attentionOf, knownAuthorities, moveToAuthority, setDeputy, setResponsible, suspendForHandOver } from './assignment.queries.js';
-import { stillOpen } from './still-open.js';
 
 export interface Assigned {
   readonly actId: string;
@@ -36,6 +36,8 @@ export class AssignmentService {
     private readonly cases: CaseActService,
     private readonly acts: ActService,
     private readonly states: CaseStateService,
+    private readonly journeys: JourneyService,
+    private readonly stops: StopService,
     private readonly transactions: Transactions,
     private readonly clock: Clock,
   ) {}
@@ -85,8 +87,7 @@ export class AssignmentService {
         if (!(await knownAuthorities(tx)).includes(to)) {
           throw new Problem('not-handed-over', 409, 'Nobody of this authority has signed in here: the case would be lost to everybody.');
         }
-        const journeys = standing.departure === null ? await journeysOf(tx, standing.returnId) : [];
-        if (journeys.some(({ organisation }) => organisation === standing.organisation)) {
+        if (standing.departure === null && (await this.journeys.isOnOwnJourney(tx, standing))) {
           throw new Problem('not-handed-over', 409, 'Take the case off its journey first: the other authority could not change it.');
         }
         const actId = newId();
@@ -104,7 +105,9 @@ export class AssignmentService {
         if (standing.approval !== null && standing.departure === null) {
           await suspendForHandOver(tx, standing.returnId, standing.approval.approvalId, now);
         }
-        const toldAnew = stillOpen(standing, await standingStops(tx, standing.returnId), to, now);
+        // Under the keys they had, by which the former authority's are closed.
+        const there = { ...standing, organisation: to };
+        const toldAnew = [...awaitingAnswer(there, now), ...(await this.stops.stillMissing(tx, there, now))];
         return { result: { actId, returnId: standing.returnId }, alerts: [repeated.message, ...toldAnew] };
       });
       const { returnId, ...rest } = answer;

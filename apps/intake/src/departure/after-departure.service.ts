@@ -108,6 +108,7 @@ export class AfterDepartureService {
         family_separation_id: newId(),
         party_id: partyId,
         decided_by: caller.userId,
+        guardian_heard: dto.guardianHeard !== undefined,
         decided_at: recorded.recordedAt,
       });
       return { result: { actId: recorded.actId } };

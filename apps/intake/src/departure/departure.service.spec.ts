@@ -361,6 +361,16 @@ describe('a family', () => {
     expect((await depart(mother)).body).toMatchObject({ state: 'departed' });
   });
 
+  test('G-14: a separation between adults holds no more when one turns out to be a child', async () => {
+    const [one, other] = (await givenTravellers(2, { partyId: await family() })) as [CaseFile, CaseFile];
+    await intake.act('mona.monitor', other, 'stop', { reasons: 'She looks much younger.' }, {});
+    expect((await intake.act('sara.senior', one, 'separation', REASONS)).status).toBe(200);
+    await addReview(intake.projections, other, { version: 2, child: true });
+    expect(codes((await depart(one)).body)).toEqual([other.caseRef]);
+    await intake.act('sara.senior', one, 'separation', { ...REASONS, guardianHeard: 'In person, minutes on file.' });
+    expect((await depart(one)).body).toMatchObject({ state: 'departed' });
+  });
+
   test('G-14: a separation that concerns a child says how the guardian was heard', async () => {
     const [one] = (await givenTravellers(1, { partyId: await family(), child: true }, { second: true })) as [CaseFile];
     const silent = await intake.act('sara.senior', one, 'separation', REASONS);
@@ -521,6 +531,22 @@ describe('outside clearance', () => {
     expect((await intake.act('olga.officer', file, 'departure-outside', { ...OUTSIDE, happenedAt: ahead }, {})).status).toBe(422);
     expect((await intake.act('olga.officer', file, 'departure-outside', { ...OUTSIDE, happenedAt: ago }, {})).status).toBe(200);
   });
+});
+
+test('no letter says that a return was approved when its approval fell, and it was closed or the person removed', async () => {
+  await intake.clock.moveTo(new Date());
+  const ends = [
+    ['closing', { reason: 'transferred', explanation: REASONS.reasons }, { revision: 1 }],
+    ['departure-outside', { by: 'person', knownThrough: 'person', account: 'Left alone.' }, {}],
+  ] as const;
+  for (const [act, body, how] of ends) {
+    const file = await intake.given();
+    await intake.act('olga.officer', file, 'decision', APPROVE);
+    await intake.act('mona.monitor', file, 'stop', { reasons: 'A court has ordered it.' }, {});
+    expect((await intake.act('sara.senior', file, act, body, how)).status).toBe(200);
+    const letter = await intake.get('olga.officer', `/api/returns/${file.caseRef}/letter?purpose=safeguard-review`);
+    expect(letter.body).toMatchObject({ type: '/problems/nothing-to-tell' });
+  }
 });
 
 test('says beforehand when somebody could leave and what is still to be done, and what the letter to the person holds', async () => {

@@ -412,6 +412,14 @@ test('the rules run by themselves: disclosures go at closing, the file a year la
   expect((await intake.get(DPO, '/api/erasures')).body.held).toContainEqual({ caseRef: claimed.caseRef, hold: 'claim' });
 });
 
+test.each([{ interimMeasure: 'yes' }, { asylumStatus: 'appeal-pending' }, { identificationChallenge: 'court-pending' }])(
+  '%j is a proceeding that keeps a closed file',
+  async (facts) => {
+    const { returnId } = await closed(await registered(facts));
+    expect((await intake.outside.query('SELECT retention_hold($1) AS hold', [returnId])).rows).toEqual([{ hold: 'proceeding' }]);
+  },
+);
+
 test('a closing that is taken back does not take back what the person disclosed, though nobody can read it any more', async () => {
   const file = await registered();
   const closing = { reason: 'duplicate', explanation: 'Thought to be registered twice by the other office.' };

@@ -5,7 +5,6 @@ import type { Caller } from '@safeguard/identity';
 import { Outbox } from '@safeguard/messaging';
 import type { Tx } from '@safeguard/persistence';
 import { dayOf, FieldProblems, newId, Problem } from '@safeguard/platform';
-import { travellers } from '../person/person.queries.js';
 import { ActService } from '../act/act.service.js';
 import { CaseActService } from '../act/case-act.service.js';
 import type { Performed } from '../act/case-act.service.js';
@@ -53,7 +52,7 @@ export class EvidenceRequestService {
       const { actId } = await this.acts.record(tx, standing, { kind: 'ask-evidence', caller, right: RIGHT, payload });
       const vault = await this.vaults.withPersons(tx, returnId, refs);
       const labelled = persons.map(({ personRef, label }) => ({ personRef, label: base64(vault.seal(`label:${personRef}`, label)) }));
-      const onFile = await travellers(tx, returnId);
+      const onFile = await this.cases.travellers(tx, standing);
       const sealed = vault.seal(`request:${requestId}`, { persons: labelled, onFile, email });
       const linkExpiresAt = linkEnd(dueOn, now);
       const asking = { requestId, returnId, kinds, issuerRole, language, dueOn, linkExpiresAt, actId, sealed, letterId };

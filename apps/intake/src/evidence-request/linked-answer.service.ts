@@ -13,7 +13,6 @@ import type { ReceivedFile } from '../evidence-file/received-files.service.js';
 import { readEvidence } from '../evidence/read-evidence.js';
 import type { EvidenceInput } from '../evidence/read-evidence.js';
 import { FieldReading } from '../planned-return/field-reading.js';
-import { travellers } from '../person/person.queries.js';
 import { NO_PATCH } from '../planned-return/read-patch.js';
 import { RevisionService } from '../planned-return/revision.service.js';
 import { missingFields, mistakesOf, recordOf } from './answered-form.js';
@@ -128,7 +127,7 @@ export class LinkedAnswerService {
         now,
       );
       const { kinds, issuerRole, linkExpiresAt: expiresAt, caseRef } = request;
-      const sealed = vault.open(`request:${link.requestId}`, request.sealed) as SealedRequest;
+      const sealed = vault.open(`request:${link.requestId}`, request.sealed);
       const persons = await this.namesOf(sealed);
       const asked = { authority, reference: caseRef.slice(0, 8), kinds, issuerRole, persons, expiresAt, today: dayOf(now) };
       const language = languageOfKnown(reader, [request.language]);
@@ -178,7 +177,7 @@ export class LinkedAnswerService {
         const request = await findRequest(tx, link.requestId);
         const refusal = request === undefined ? 'revoked' : linkRefusal(request, link.linkNumber, now);
         if (refusal !== null) throw new LinkOver(refusal);
-        const travelling = await travellers(tx, standing.returnId);
+        const travelling = await this.cases.travellers(tx, standing);
         const evidence = answered.map((each) => aboutWhoWasAsked(each, onFile, travelling));
         const patch = { ...NO_PATCH, evidence, act: { channel: 'link' } } as const;
         const revised = await this.revisions.change(tx, caller, standing, { right: 'return.evidence', kind: 'add-evidence' }, patch, now);

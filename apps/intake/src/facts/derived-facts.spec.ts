@@ -101,6 +101,25 @@ describe('F-CO-05 timeToDecide', () => {
     expect(derive({ evidence: [record('EV-11'), record('EV-12')] }).timeToDecide).toBeUndefined();
   });
 
+  test('a consent signed before coercion was found is not made good by counselling alone', () => {
+    const before = [record('EV-11'), record('EV-13'), record('EV-12', { validFrom: '2026-06-09' })];
+    const found = record('EV-13', { outcome: 'adverse', validFrom: '2026-06-10' });
+    expect(derive({ evidence: before }).timeToDecide).toBe('yes');
+    expect(derive({ evidence: [...before, found, record('EV-13', { validFrom: '2026-06-11' })] }).timeToDecide).toBe('no');
+  });
+
+  test('what a guardian signed is no consent of somebody who is no child any more', () => {
+    const evidence = [
+      record('EV-11'),
+      record('EV-13'),
+      record('EV-28'),
+      record('EV-12', { validFrom: '2026-06-09', issuerRole: 'guardian' }),
+    ];
+    const persons = [principal({ ageBand: '21-29' })];
+    expect(derive({ evidence, persons, facts: { ageInDoubt: 'yes' } }).timeToDecide).toBe('yes');
+    expect(derive({ evidence, persons, facts: { ageInDoubt: 'no' } }).timeToDecide).toBeUndefined();
+  });
+
   test('a renewed counselling does not take back the time that was given', () => {
     const evidence = [
       record('EV-11', { validFrom: '2026-05-01' }),

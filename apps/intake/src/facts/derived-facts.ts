@@ -124,13 +124,25 @@ function coded(person: PersonStated, stated: Stated): CodedPerson {
     travelFitness: own('travelFitness'),
     bestInterestsOutcome: own('bestInterestsOutcome'),
     childHeard: own('childHeard'),
+    ...(!principal && turnedEighteenHere(person, stated) ? { countsAsChild: 'yes' } : {}),
   };
 }
 
-/** F-CO-05: some valid consent of the principal is dated at least T-13 after the later of the advice (EV-11) and the counselling (EV-13). */
-function timeToDecide(stated: Stated): Tri {
+/** Not outweighed by a later adverse record of its kind: after coercion was found, the person is counselled and asked anew. */
+function isUndisputed({ kind, validFrom }: EvidenceRecord, { evidence, persons, asOf }: Stated): boolean {
+  const principal = persons.find(({ role }) => role === 'principal')?.personRef;
+  const against = evidence.filter((record) => record.kind === kind && record.outcome === 'adverse' && record.validFrom <= asOf);
+  return !against.some((record) => record.validFrom >= validFrom && (principal === undefined || concerns(record, principal)));
+}
+
+/**
+ * F-CO-05: some valid consent of the principal is dated at least T-13 after the later of the advice (EV-11) and the counselling (EV-13).
+ * Who is no child any more has not consented by what a guardian signed (domain reference 4.2 EV-12).
+ */
+function timeToDecide(stated: Stated, child: Tri): Tri {
   const [consents, advices, counsellings] = (['EV-12', 'EV-11', 'EV-13'] as const).map((kind) =>
     ofPrincipal(stated, kind)
+      .filter((record) => (kind === 'EV-12' ? child !== 'no' || record.issuerRole !== 'guardian' : isUndisputed(record, stated)))
       .map((record) => record.validFrom)
       .sort(),
   );
@@ -206,7 +218,7 @@ export function deriveFacts(stated: Stated): Derived {
       childHeard:
         principal === undefined || principal.child === 'no' ? text(stated.facts, 'childHeard') : over('childHeard', maybeChildren),
       recruitedInReturnRegion: recruitedInReturnRegion(stated),
-      timeToDecide: timeToDecide(stated),
+      timeToDecide: timeToDecide(stated, principal?.child ?? 'unknown'),
       exposedGroup: disclosed ? 'yes' : 'not-disclosed',
     }),
   };

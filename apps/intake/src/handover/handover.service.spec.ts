@@ -129,7 +129,7 @@ test('a no on a closed case is heard and changes its facts, also for the day on 
   const { rows } = await intake.outside.query('SELECT revision FROM planned_return WHERE return_id = $1', [file.returnId]);
   const closing = { reason: 'transferred', explanation: 'Another State has taken the case over.' };
   expect((await intake.act('sara.senior', file, 'closing', closing, rows[0])).body).toMatchObject({ state: 'closed' });
-  expect((await say(file, 'CN-05', false)).body).toMatchObject({ state: 'closed', revision: rows[0].revision + 1 });
+  expect((await say(file, 'CN-05', false)).body).toMatchObject({ state: 'closed', revision: Number(rows[0].revision) + 1 });
   expect((await say(file, 'CN-03', true)).body).toMatchObject({ type: '/problems/case-ended' });
 });
 

@@ -104,6 +104,11 @@ export class JourneyService {
     }));
   }
 
+  /** Whether a journey serves the return that its own authority has planned, and no other could change. */
+  async isOnOwnJourney(tx: Tx, { returnId, organisation }: CaseStanding): Promise<boolean> {
+    return (await journeysOf(tx, returnId)).some((journey) => journey.organisation === organisation);
+  }
+
   /** What was reviewed of the way and the days, as the plan stands now. */
   async reviewedPlan(tx: Tx, standing: CaseStanding): Promise<ReviewedPlan> {
     return planOf(standing, await travelFactsOf(tx, standing.returnId));

@@ -54,7 +54,9 @@ export class LetterService {
       await recordAudit(tx, { action: 'return.read-file', caller, subject: caseRef, detail: { purpose, what: 'letter' } }, now);
       const told = decisionToTell(standing);
       const { state, reasons, clearance, openSafeguards } = deriveState(standing, now);
-      if (told === null || state === 'withdrawn')
+      // An approval that nobody travelled on, and nobody will, is nothing to rely on: least of all after a removal outside clearance.
+      const isVoid = told?.outcome === 'approve' && (standing.departure?.outside ?? state === 'closed');
+      if (told === null || state === 'withdrawn' || isVoid)
         throw new Problem('nothing-to-tell', 409, 'There is no complete decision that somebody could be told of.');
       const isSuspended = told.outcome === 'approve' && !HOLDS.includes(state);
       const outcome = told.outcome === 'refuse' ? 'refused' : isSuspended ? 'suspended' : 'approved';

@@ -9,7 +9,7 @@ import { CaseActService } from '../act/case-act.service.js';
 import type { CaseAnswer } from '../act/case-act.service.js';
 import { cleared, raised } from '../act/raised.js';
 import { notFound } from '../act/roles-on-case.service.js';
-import type { CaseStanding } from '../planned-return/case-standing.js';
+import type { CaseStanding, Objection } from '../planned-return/case-standing.js';
 import { dueAt } from '../time/timers.js';
 import type { ObjectionDto, ResolutionDto } from './objection.dto.js';
 import { findObjection } from './objection.queries.js';
@@ -52,9 +52,7 @@ export class ObjectionService {
       return {
         result: { objectionId, actId: recorded.actId },
         announcements: [{ returnId: standing.returnId, build: (about) => messageOf(ReturnObjectionLodged, { ...about, ...fields }) }],
-        alerts: [
-          raised('AL-11', standing, { at: now, subject: objectionId, reasons: ['G-07'], dueAt: dueAt('T-07', recorded.recordedAt) }),
-        ],
+        alerts: [lodged(standing, { objectionId, lodgedAt: recorded.recordedAt }, now)],
       };
     });
   }
@@ -104,6 +102,14 @@ export class ObjectionService {
     });
   }
 }
+
+function lodged(standing: CaseStanding, { objectionId, lodgedAt }: Pick<Objection, 'objectionId' | 'lodgedAt'>, at: Date): AttentionRaised {
+  return raised('AL-11', standing, { at, subject: objectionId, reasons: ['G-07'], dueAt: dueAt('T-07', lodgedAt) });
+}
+
+/** AL-11 once more, for every objection that nobody has answered or taken back. */
+export const awaitingAnswer = (standing: CaseStanding, at: Date): AttentionRaised[] =>
+  standing.objections.filter(({ takenBack, resolution }) => !takenBack && resolution === null).map((each) => lodged(standing, each, at));
 
 const UPHELD: readonly (string | null)[] = ['upheld', 'partly-upheld'];
 

@@ -20,15 +20,7 @@ import { addWorkingDays } from '../time/working-days.js';
 import { consentFacts } from './consent-facts.js';
 import type { ConsentCode } from './consent-facts.js';
 import type { ConsentDto } from './consent.dto.js';
-import {
-  insertConsent,
-  isAfterNo,
-  isConsentMissing,
-  isNewestWord,
-  personRole,
-  suspendWithoutConsent,
-  wasConsentTakenBack,
-} from './person.queries.js';
+import { insertConsent, isAfterNo, isConsentMissing, isNewestWord, suspendWithoutConsent, wasConsentTakenBack } from './person.queries.js';
 import type { ConsentRow } from './person.queries.js';
 
 /** The partner deletes the history it was told within ten working days (domain reference 10). */
@@ -88,7 +80,7 @@ export class ConsentService {
   ): Promise<CaseAnswer & { readonly consentId: string }> {
     return this.cases.performWithin(tx, caller, { caseRef, right: 'return.consent' }, async (_, standing, now) => {
       const { personRef, code, given, textVersion, language, interpreter, ...details } = dto;
-      const role = await personRole(tx, standing.returnId, personRef);
+      const role = await this.cases.roleOf(tx, standing, personRef);
       if (role === undefined) throw new Problem('not-found', 404, 'There is no such person on this case.');
       const right = 'return.consent';
       const recorded = await this.acts.record(tx, standing, {

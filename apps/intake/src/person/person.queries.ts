@@ -2,15 +2,6 @@ import type { Tx } from '@safeguard/persistence';
 import type { Access } from './access.js';
 import type { ConsentCode } from './consent-facts.js';
 
-/** undefined: nobody of this return. Whoever has left it is still heard, and speaks no more for the return itself. */
-export async function personRole(tx: Tx, returnId: string, personRef: string): Promise<'principal' | 'accompanying' | undefined> {
-  const rows = await tx.query<{ role: 'principal' | 'accompanying' }[]>(
-    `SELECT CASE WHEN left_at IS NULL THEN role ELSE 'accompanying' END AS role FROM person WHERE return_id = $1 AND person_ref = $2`,
-    [returnId, personRef],
-  );
-  return rows[0]?.role;
-}
-
 export interface ConsentRow {
   readonly consentId: string;
   readonly returnId: string;
@@ -123,14 +114,4 @@ export async function listAccess(tx: Tx, returnId: string): Promise<Access[]> {
 export async function isLetInElsewhere(tx: Tx, returnId: string, userId: string): Promise<boolean> {
   const rows = await tx.query<{ elsewhere: boolean }[]>('SELECT is_let_in_elsewhere($2, $1) AS elsewhere', [returnId, userId]);
   return rows[0]?.elsewhere ?? true;
-}
-
-/** Who is on the return now. */
-export async function travellers(tx: Tx, returnId: string): Promise<string[]> {
-  const rows = await tx.query<{ personRef: string }[]>(
-    `SELECT p ->> 'personRef' AS "personRef" FROM planned_return JOIN return_revision v USING (return_id, revision), jsonb_array_elements(v.persons) p
-      WHERE v.return_id = $1`,
-    [returnId],
-  );
-  return rows.map(({ personRef }) => personRef);
 }

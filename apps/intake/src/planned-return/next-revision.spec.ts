@@ -70,6 +70,21 @@ describe('what is on file', () => {
     expect(stated.problems.map(({ rule }) => rule)).toEqual(['contradiction', 'contradiction']);
   });
 
+  test('a sister who turns 18 on the way is said to count as a child, for six months', () => {
+    const sister = { ...onFile.persons[0]!, personRef: 'sister', role: 'accompanying' } as const;
+    const born = (birthDate: string) =>
+      next(
+        {},
+        {
+          persons: [...onFile.persons, sister],
+          identities: new Map([...onFile.identities, ['sister', { ...identity, birthDate }]]),
+          submittedOn: '2025-07-01',
+        },
+      ).after.persons[1];
+    expect(born('2008-02-01')).toMatchObject({ ageBand: '18-20', countsAsChild: 'yes' });
+    expect(born('2007-08-01')).not.toHaveProperty('countsAsChild');
+  });
+
   test('what he agreed to, nobody in his place has; a danger on file stays', () => {
     const before = { facts: { ...onFile.facts, shareWithOriginAuthorities: 'yes', threatsReceived: 'yes' } };
     const other = { role: 'principal', identity: { names: [{ given: 'Other', family: 'Boy' }], birthDate: '2013-05-05' } } as const;

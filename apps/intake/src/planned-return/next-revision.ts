@@ -62,7 +62,7 @@ const known = (value: string): string | undefined => (value === 'unknown' ? unde
 
 /** A person as she is on file, in the form of a request. */
 function onFile(person: CodedPerson, identity: Identity | undefined): PersonInput {
-  const { personRef, role, relation, ageBand, ...coded } = person;
+  const { personRef, role, relation, ageBand, countsAsChild: _derived, ...coded } = person;
   const stated = role === 'principal' ? {} : Object.fromEntries(Object.entries(coded).filter(([, value]) => value !== 'unknown'));
   const band = identity?.birthDate === undefined ? known(ageBand) : undefined;
   return {

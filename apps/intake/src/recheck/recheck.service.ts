@@ -12,7 +12,6 @@ import type { ReturnPatch } from '../planned-return/read-patch.js';
 import { RevisionService } from '../planned-return/revision.service.js';
 import type { RecheckDto } from './recheck.dto.js';
 import { RECHECKS } from './recheck-kind.js';
-import { personRole } from '../person/person.queries.js';
 import { suspendApproval } from './recheck.queries.js';
 
 /** G-11: the last look before departure, check by check and person by person. */
@@ -28,7 +27,7 @@ export class RecheckService {
   recheck(caller: Caller, caseRef: string, revision: number, dto: RecheckDto): Promise<{ readonly actId: string } & CaseAnswer> {
     return this.cases.perform(caller, { caseRef, revision, right: 'return.recheck' }, async (tx, standing, now) => {
       const { kind, outcome, personRef } = dto;
-      if (personRef !== undefined && (await personRole(tx, standing.returnId, personRef)) === undefined) {
+      if (personRef !== undefined && (await this.cases.roleOf(tx, standing, personRef)) === undefined) {
         throw new FieldProblems([{ pointer: '#/personRef', rule: 'person-of-return', detail: 'must be a person of this return' }]);
       }
       const recorded = await this.acts.record(tx, standing, {
@@ -67,7 +66,7 @@ export class RecheckService {
     saidAt: Date,
     now: Date,
   ): Promise<readonly object[]> {
-    const isOfPrincipal = personRef === undefined || (await personRole(tx, standing.returnId, personRef)) === 'principal';
+    const isOfPrincipal = personRef === undefined || (await this.cases.roleOf(tx, standing, personRef)) === 'principal';
     const isRelevant = standing.current?.ownWish === true;
     if (!isOfPrincipal && !isRelevant) return [];
     const patch: ReturnPatch = {

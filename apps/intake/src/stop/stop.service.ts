@@ -1,13 +1,18 @@
 import { Injectable } from '@nestjs/common';
 import type { Caller } from '@safeguard/identity';
+import type { Tx } from '@safeguard/persistence';
 import { newId, Problem } from '@safeguard/platform';
 import { ActService } from '../act/act.service.js';
 import { CaseActService } from '../act/case-act.service.js';
 import type { CaseAnswer } from '../act/case-act.service.js';
 import { cleared, raised } from '../act/raised.js';
 import { refuseOwnHalt } from '../decision/own-decision.service.js';
+import type { CaseStanding } from '../planned-return/case-standing.js';
 import type { StopDto, StopEndDto } from './stop.dto.js';
 import { standingStops } from './stop.queries.js';
+
+const missing = (standing: CaseStanding, stopId: string, at: Date): object =>
+  raised('AL-20', standing, { at, subject: stopId, reasons: ['G-08'] });
 
 /** A stop halts a return at once, whoever of those entitled asks for it; only a senior officer's reasons end it (G-08). */
 @Injectable()
@@ -40,9 +45,15 @@ export class StopService {
       });
       return {
         result: { stopId, actId: recorded.actId },
-        alerts: cause === 'person-missing' ? [raised('AL-20', standing, { at: now, subject: stopId, reasons: ['G-08'] })] : [],
+        alerts: cause === 'person-missing' ? [missing(standing, stopId, now)] : [],
       };
     });
+  }
+
+  /** AL-20 once more, for every time the person was reported missing and not found. */
+  async stillMissing(tx: Tx, standing: CaseStanding, at: Date): Promise<object[]> {
+    const stops = await standingStops(tx, standing.returnId);
+    return stops.filter(({ cause }) => cause === 'person-missing').map(({ stopId }) => missing(standing, stopId, at));
   }
 
   /** Ends every stop that stands. `nothing-stopped`, `several-stops` 409, `separation-of-duties` 403. The approval stays suspended until somebody re-confirms it. */

@@ -311,11 +311,11 @@ test('removed although the return was refused: somebody is asked to meet the per
 describe('removed outside clearance', () => {
   const REMOVED = '2027-06-10T08:00:00.000Z';
   const removal = (caseRef: string) => departed(caseRef, { outside: true, departedAt: REMOVED, at: REMOVED, scheduledArrivalAt: null });
-  const openFor = async (user: typeof OTHER | typeof COORDINATOR) =>
+  const openFor = async (user: typeof COORDINATOR) =>
     ((await service.call(user, 'get', '/api/support-requests?open=true')).body.items as PartnerView[])[0];
 
   /** Says yes to what it is shown, meets the person, and has visits to make. */
-  async function takesOver(user: typeof OTHER | typeof COORDINATOR, caseRef: string, week: string): Promise<void> {
+  async function takesOver(user: typeof COORDINATOR, caseRef: string, week: string): Promise<void> {
     const asked = await until(() => openFor(user));
     const services = asked.services.map(({ code }) => code);
     expect([services.length, asked.plannedWeeks?.from]).toEqual([8, week]);

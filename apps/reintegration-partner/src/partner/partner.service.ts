@@ -3,8 +3,7 @@ import { isAllowedIn } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Commitments } from '@safeguard/audit';
 import { OtherEyes } from '@safeguard/messaging';
-import { Outbox } from '@safeguard/messaging';
-import { asSystem, changesBetween, decodeCursor, encodeCursor, recordAudit, SYSTEM, Transactions } from '@safeguard/persistence';
+import { changesBetween, decodeCursor, encodeCursor, recordAudit, SYSTEM, Transactions } from '@safeguard/persistence';
 import type { Changes, Tx } from '@safeguard/persistence';
 import { Clock, dayOf, FieldProblems, newId, Problem } from '@safeguard/platform';
 import { addDays } from '../calendar/days.js';
@@ -27,7 +26,7 @@ import {
   updateService,
 } from './partner.queries.js';
 import type { PartnerFields, PartnerRow, ServiceRow } from './partner.queries.js';
-import { letterDue, writeAnew } from '../support-request/letter.queries.js';
+import { NewAddressService } from '../support-request/new-address.service.js';
 import { agreedChange, inTwoParts, joined } from './two-operators.js';
 import type { PartnerChange, StatedPlace } from './two-operators.js';
 import { wantedPartners } from './wanted-partner.queries.js';
@@ -60,7 +59,7 @@ export class PartnerService {
     private readonly clock: Clock,
     private readonly commitments: Commitments,
     private readonly eyes: OtherEyes,
-    private readonly outbox: Outbox,
+    private readonly newAddress: NewAddressService,
   ) {}
 
   async list(caller: Caller, page: PartnerPageDto): Promise<{ items: readonly PartnerShown[]; nextCursor?: string }> {
@@ -130,9 +129,7 @@ export class PartnerService {
       await this.settle(tx, partnerId, places);
       if ((await updatePartner(tx, partnerId, version, fields, at)) === null) throw changed(before.version);
       const after = await own(tx, partnerId);
-      // The database has ended the links that went to the old address.
-      if (after.contactEmail !== before.contactEmail)
-        await this.outbox.add(tx, (await asSystem(tx, () => writeAnew(tx, partnerId, at))).map(letterDue));
+      if (after.contactEmail !== before.contactEmail) await this.newAddress.write(tx, partnerId, at);
       await recordAudit(tx, { action: 'partner.change', caller, subject: partnerId, detail: { changes: this.changes(before, after) } }, at);
       return this.shown(caller, after);
     });
