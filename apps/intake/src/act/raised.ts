@@ -1,6 +1,5 @@
 import { ALERTS, AttentionCleared, AttentionRaised, messageOf } from '@safeguard/contracts';
 import type { AlertCode, Severity } from '@safeguard/contracts';
-import { newId } from '@safeguard/platform';
 import type { CaseStanding } from '../planned-return/case-standing.js';
 import { audienceOf } from '../planned-return/state-change.js';
 
@@ -16,7 +15,7 @@ export interface Raise {
 }
 
 /** The subject of what may happen again: under one key, whoever took on the first time would never hear of the second. */
-export const anotherTime = (): string => newId().slice(-12);
+export const thisTime = (at: Date): string => at.getTime().toString(36);
 
 const keyOf = (code: AlertCode, caseRef: string, subject?: string): string =>
   subject === undefined ? `${code}:${caseRef}` : `${code}:${subject}:${caseRef}`;

@@ -42,5 +42,5 @@ test.each([
     bestInterestsOutcome: 'pending',
     childHeard: 'no',
   };
-  expect(personOfTheirs({ ...known, ...found }, [role])).toEqual({ ...known, ...theirs });
+  expect(personOfTheirs({ ...known, ...found, countsAsChild: 'yes' }, [role])).toEqual({ ...known, ...theirs });
 });

@@ -15,7 +15,10 @@ export function factsOfTheirs(facts: Readonly<Record<string, unknown>>, roles: r
 }
 
 /** Somebody who travels: what tells them apart from the others, and as much as `factsOfTheirs` of the rest. */
-export const personOfTheirs = ({ personRef, role, relation, ageBand, ...facts }: CodedPerson, roles: readonly string[]): PersonShown => ({
+export const personOfTheirs = (
+  { personRef, role, relation, ageBand, countsAsChild: _noFact, ...facts }: CodedPerson,
+  roles: readonly string[],
+): PersonShown => ({
   ...{ personRef, role, ageBand },
   ...(relation === undefined ? {} : { relation }),
   ...factsOfTheirs(facts, roles),

@@ -4,6 +4,9 @@ import type { MigrationInterface, QueryRunner } from 'typeorm';
 const APPEAL = "facts ->> 'appealStatus' = 'pending'";
 const BEFORE_A_COURT = `${APPEAL} OR facts ->> 'interimMeasure' = 'yes' OR facts ->> 'asylumStatus' IN ('pending', 'appeal-pending')
      OR facts ->> 'identificationChallenge' IN ('review-pending', 'court-pending')`;
+/** What is left of an erased case says nobody's age. */
+const UNRELATED = "p - 'relation'";
+const AGELESS = `${UNRELATED} - 'countsAsChild'`;
 const DECIDED = 'WHERE s.return_id = of_return AND';
 const WITH_GUARDIAN = `${DECIDED} (s.guardian_heard OR ((public.current_review(of_return)).child OR (public.current_review(other)).child) IS FALSE) AND`;
 
@@ -22,6 +25,7 @@ ${inFunction('retention_hold', APPEAL, BEFORE_A_COURT)}
 ALTER TABLE family_separation ADD guardian_heard boolean NOT NULL DEFAULT true;
 ALTER TABLE family_separation ALTER guardian_heard SET DEFAULT false;
 ${inFunction('is_separated_from', DECIDED, WITH_GUARDIAN)}
+${inFunction('unlink_case', UNRELATED, AGELESS)}
 ALTER TABLE external_reference ADD row_digest text;
 COMMENT ON COLUMN external_reference.row_digest IS 'Keyed digest of the row that was imported under this number';`);
   }
@@ -29,6 +33,7 @@ COMMENT ON COLUMN external_reference.row_digest IS 'Keyed digest of the row that
   async down(db: QueryRunner): Promise<void> {
     await db.query(`
 ALTER TABLE external_reference DROP row_digest;
+${inFunction('unlink_case', AGELESS, UNRELATED)}
 ${inFunction('is_separated_from', WITH_GUARDIAN, DECIDED)}
 ALTER TABLE family_separation DROP guardian_heard;
 ${inFunction('retention_hold', BEFORE_A_COURT, APPEAL)}`);

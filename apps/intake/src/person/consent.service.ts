@@ -4,7 +4,7 @@ import type { Caller } from '@safeguard/identity';
 import { Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { dayOf, FieldProblems, newId, Problem } from '@safeguard/platform';
-import { anotherTime, raised } from '../act/raised.js';
+import { thisTime, raised } from '../act/raised.js';
 import { ActService } from '../act/act.service.js';
 import type { RecordedAct } from '../act/act.service.js';
 import { CaseActService } from '../act/case-act.service.js';
@@ -30,7 +30,7 @@ const HISTORY_DELETED_WITHIN = 10;
 function withdrawalAlert(standing: CaseStanding, code: ConsentCode, at: Date): object {
   const dueAt = code === 'CN-04' ? { dueAt: addWorkingDays(at, HISTORY_DELETED_WITHIN) } : {};
   const audience = audienceOf('AL-15', withFormerPartners(standing));
-  return raised('AL-15', standing, { at, subject: `${code}.${anotherTime()}`, reasons: [code], audience, ...dueAt });
+  return raised('AL-15', standing, { at, subject: `${code}.${thisTime(at)}`, reasons: [code], audience, ...dueAt });
 }
 
 /** Who agrees, or speaks for whoever does. */

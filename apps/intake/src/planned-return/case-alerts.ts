@@ -1,5 +1,5 @@
 import type { Facts } from '@safeguard/contracts';
-import { anotherTime, raised } from '../act/raised.js';
+import { thisTime, raised } from '../act/raised.js';
 import type { CaseStanding } from './case-standing.js';
 import type { PreparedRevision } from './prepare-revision.js';
 
@@ -7,9 +7,9 @@ import type { PreparedRevision } from './prepare-revision.js';
 export function factAlerts(standing: CaseStanding, before: Facts, after: Facts, at: Date): object[] {
   const became = (name: 'consentStatus' | 'disclosureToOrigin', value: string): boolean => after[name] === value && before[name] !== value;
   return [
-    ...(became('consentStatus', 'withdrawn') ? [raised('AL-15', standing, { at, subject: anotherTime(), reasons: ['SG-23'] })] : []),
+    ...(became('consentStatus', 'withdrawn') ? [raised('AL-15', standing, { at, subject: thisTime(at), reasons: ['SG-23'] })] : []),
     ...(became('disclosureToOrigin', 'without-consent')
-      ? [raised('AL-14', standing, { at, subject: anotherTime(), reasons: ['SG-42'] })]
+      ? [raised('AL-14', standing, { at, subject: thisTime(at), reasons: ['SG-42'] })]
       : []),
   ];
 }
@@ -17,7 +17,7 @@ export function factAlerts(standing: CaseStanding, before: Facts, after: Facts, 
 /** AL-15 of somebody who no longer agrees, once: what it changed on record may have raised it. */
 export function withWithdrawal(alerts: readonly object[], standing: CaseStanding, at: Date): readonly object[] {
   const isRaised = alerts.some((alert) => 'code' in alert && alert.code === 'AL-15');
-  return isRaised ? alerts : [...alerts, raised('AL-15', standing, { at, subject: anotherTime(), reasons: ['SG-23'] })];
+  return isRaised ? alerts : [...alerts, raised('AL-15', standing, { at, subject: thisTime(at), reasons: ['SG-23'] })];
 }
 
 /** AL-01 for every return; AL-04 at once for a child, under the key that the derivation raises it with after the review. */

@@ -650,8 +650,10 @@ describe('revision', () => {
     await intake.forget();
     const facts = { consentStatus: 'withdrawn', disclosureToOrigin: 'without-consent' };
     const meanwhile = { consentStatus: 'unknown', disclosureToOrigin: 'unknown' };
-    for (const [index, each] of [facts, meanwhile, facts].entries())
+    for (const [index, each] of [facts, meanwhile, facts].entries()) {
       expect((await patch(caseRef, index + 1, { facts: each })).status).toBe(200);
+      await intake.moveTo(new Date(intake.clock.now().getTime() + 1_000));
+    }
     expect(new Set((await intake.said('attention.raised')).map(({ body }) => body['dedupeKey'])).size).toBe(4);
   });
 
