@@ -561,6 +561,31 @@ describe('an officer in the console', () => {
     PATIENCE_MS,
   );
 
+  test(
+    'ties two returns as a family, and ends several stops only after having been shown them all',
+    async () => {
+      const { mesh } = consoles;
+      const [mother, child] = [await registered(mesh, baselineCase(mesh)), await registered(mesh, baselineCase(mesh))];
+      for (const reasons of ['The child is ill.', 'A court has ordered it.'])
+        await mesh.send('mona.monitor', 'post', `/api/returns/${child}/stop`, { reasons });
+      const page = await consoles.at('sara.senior', `/returns/${mother}`);
+      await page.getByLabel('What happened?').selectOption('family');
+      await page.getByLabel('Reference or file number of that return').fill(child.slice(-8));
+      await page.getByLabel('Say what happened, and why').fill('Mother and daughter, as their papers show.');
+      await page.getByRole('button', { name: 'Record it' }).click();
+      await page.getByRole('link', { name: child.slice(-8) }).click();
+      const stopped = page.getByRole('region', { name: 'This return is stopped' });
+      await stopped.getByRole('button', { name: 'Let it go on' }).click();
+      await stopped.getByLabel('Why may it go on?').fill('The child is well again, and the order was lifted.');
+      await stopped.getByRole('button', { name: 'Let it go on' }).click();
+      await stopped.getByText('A court has ordered it.').waitFor();
+      await stopped.getByText(saying('refusals:several-stops')).waitFor();
+      await stopped.getByRole('button', { name: 'Let it go on' }).click();
+      await inState(mesh, child, 'awaiting-support');
+    },
+    PATIENCE_MS,
+  );
+
   /** With the keyboard alone, from an empty form to a file in which only support is missing. */
   async function wholeFile(page: Page, say: (key: string) => RegExp): Promise<string> {
     const hands = keyboardOf(page);

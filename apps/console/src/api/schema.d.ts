@@ -9118,6 +9118,55 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/returns/{caseRef}/family": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path: {
+                    caseRef: string;
+                };
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": components["schemas"]["FamilyDto"];
+                };
+            };
+            responses: {
+                200: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["ActAnswerDto"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/not-submitted`, `/problems/not-before-departure`, `/problems/invalid-fields` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/returns/{caseRef}/files": {
         parameters: {
             query?: never;
@@ -14279,6 +14328,11 @@ export interface components {
             lastFailure: string | null;
             /** @enum {string|null} */
             lastFailureReason: "not-public" | "unknown-host" | "no-connection" | "too-slow" | "certificate" | "redirects" | "refuses" | "fails" | "no-provider" | "no-text" | "not-sent" | null;
+        };
+        FamilyDto: {
+            /** Format: uuid */
+            with: string;
+            reasons: string;
         };
         FileListDto: {
             items: components["schemas"]["FileViewDto"][];

@@ -44,6 +44,7 @@ export const ACT_KINDS = {
   'plan-journey': { retractable: 'never' },
   'change-journey': { retractable: 'never' },
   'cancel-journey': { retractable: 'never' },
+  'tie-family': { retractable: 'never' },
   'separate-family': { retractable: 'senior' },
   depart: { retractable: 'senior' },
   'depart-outside': { retractable: 'senior' },

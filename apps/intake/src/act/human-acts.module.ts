@@ -18,6 +18,7 @@ import { AfterDepartureService } from '../departure/after-departure.service.js';
 import { DepartureController } from '../departure/departure.controller.js';
 import { DepartureProspectService } from '../departure/departure-prospect.service.js';
 import { DepartureService } from '../departure/departure.service.js';
+import { FamilyService } from '../departure/family.service.js';
 import { JourneyController } from '../journey/journey.controller.js';
 import { JourneyService } from '../journey/journey.service.js';
 import { LiftController } from '../lift/lift.controller.js';
@@ -92,6 +93,7 @@ import { CaseActModule } from './case-act.module.js';
     DepartureService,
     DepartureProspectService,
     AfterDepartureService,
+    FamilyService,
     ClosingService,
     RetractionService,
     AssignmentService,

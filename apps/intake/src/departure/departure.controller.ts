@@ -6,10 +6,11 @@ import { Idempotent } from '@safeguard/persistence';
 import { ApiProblems, IfMatch } from '@safeguard/platform';
 import { ActAnswerDto } from '../act/case-answer.dto.js';
 import { AfterDepartureService } from './after-departure.service.js';
-import { AfterDepartureDto, DepartureDto, DepartureOutsideDto, DiversionDto, SeparationDto } from './departure.dto.js';
+import { AfterDepartureDto, DepartureDto, DepartureOutsideDto, DiversionDto, FamilyDto, SeparationDto } from './departure.dto.js';
 import { DepartureProspectView } from './departure-prospect.dto.js';
 import { DepartureProspectService } from './departure-prospect.service.js';
 import { DepartureService } from './departure.service.js';
+import { FamilyService } from './family.service.js';
 
 export class DepartureAnswerDto extends ActAnswerDto {
   @ApiProperty({ format: 'uuid' }) departureId!: string;
@@ -20,6 +21,7 @@ export class DepartureAnswerDto extends ActAnswerDto {
 export class DepartureController {
   constructor(
     private readonly departures: DepartureService,
+    private readonly families: FamilyService,
     private readonly afterwards: AfterDepartureService,
     private readonly prospects: DepartureProspectService,
   ) {}
@@ -119,6 +121,17 @@ export class DepartureController {
     @Body() dto: DiversionDto,
   ): Promise<ActAnswerDto> {
     return this.afterwards.divert(caller, caseRef, dto);
+  }
+
+  /** Ties another return to this one: from now on nobody of them departs without the others (G-14). */
+  @Post('family')
+  @HttpCode(200)
+  @Allows('return.tie-family')
+  @Idempotent()
+  @ApiOkResponse({ type: ActAnswerDto })
+  @ApiProblems('not-found', 'not-submitted', 'not-before-departure', 'invalid-fields')
+  tie(@CurrentCaller() caller: Caller, @Param('caseRef', ParseUUIDPipe) caseRef: string, @Body() dto: FamilyDto): Promise<ActAnswerDto> {
+    return this.families.tie(caller, caseRef, dto);
   }
 
   /** A family travels apart by a reasoned decision (G-14). */

@@ -68,3 +68,17 @@ export class SeparationDto extends ActDto {
   @Length(3, 400)
   guardianHeard?: string;
 }
+
+/** Two returns belong to one family. */
+export class FamilyDto {
+  /** The reference of the other return. */
+  @ApiProperty({ format: 'uuid' })
+  @IsUUID()
+  with!: string;
+
+  /** How they are related, and how that is known. */
+  @ApiProperty({ minLength: 20, maxLength: 4000 })
+  @IsString()
+  @IsReasons(20, 4000)
+  reasons!: string;
+}

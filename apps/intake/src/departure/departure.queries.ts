@@ -67,3 +67,13 @@ export async function partyKind(tx: Tx, partyId: string): Promise<string | undef
   const rows = await tx.query<{ kind: string }[]>('SELECT kind FROM party WHERE party_id = $1', [partyId]);
   return rows[0]?.kind;
 }
+
+/** Makes the family where it is new. */
+export async function joinFamily(tx: Tx, partyId: string, organisation: string, returnIds: readonly string[]): Promise<void> {
+  await tx.query(
+    `INSERT INTO party (party_id, organisation, kind, created_at)
+     SELECT $1, $2, 'family', guard_now() WHERE NOT EXISTS (SELECT FROM party WHERE party_id = $1)`,
+    [partyId, organisation],
+  );
+  await tx.query('UPDATE planned_return SET party_id = $1 WHERE return_id = ANY ($2)', [partyId, returnIds]);
+}

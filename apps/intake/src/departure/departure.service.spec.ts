@@ -361,6 +361,24 @@ describe('a family', () => {
     expect((await depart(mother)).body).toMatchObject({ state: 'departed' });
   });
 
+  test('G-14: returns that are found to belong together are tied, and a separation decided before covers nobody who joins', async () => {
+    const [mother, daughter, son] = (await givenTravellers(3)) as [CaseFile, CaseFile, CaseFile];
+    const tie = (one: CaseFile, other: Pick<CaseFile, 'caseRef'>, by: DemoUserName = 'olga.officer') =>
+      intake.act(by, one, 'family', { with: other.caseRef, ...REASONS }, {});
+    for (const child of [daughter, son]) await intake.act('mona.monitor', child, 'stop', { reasons: 'The child is ill.' }, {});
+    expect((await tie(mother, daughter, 'oskar.officer')).status).toBe(404);
+    expect((await tie(mother, { caseRef: randomUUID() })).status).toBe(404);
+    expect((await tie(mother, mother)).body.errors).toMatchObject([{ pointer: '#/with', rule: 'party' }]);
+    expect((await tie(mother, daughter)).body).toMatchObject({ caseRef: mother.caseRef, state: 'approved' });
+    expect((await tie(daughter, mother)).status).toBe(422);
+    expect(await intake.count('act', daughter, `kind = 'tie-family'`)).toBe(1);
+    expect(codes((await depart(mother)).body)).toEqual([daughter.caseRef]);
+    await intake.act('sara.senior', mother, 'separation', REASONS);
+    await intake.clock.advance({ minutes: 1 });
+    expect((await tie(son, mother)).status).toBe(200);
+    expect(codes((await depart(mother)).body)).toEqual([son.caseRef]);
+  });
+
   test('G-14: a separation between adults holds no more when one turns out to be a child', async () => {
     const [one, other] = (await givenTravellers(2, { partyId: await family() })) as [CaseFile, CaseFile];
     await intake.act('mona.monitor', other, 'stop', { reasons: 'She looks much younger.' }, {});

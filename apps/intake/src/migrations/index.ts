@@ -123,6 +123,7 @@ import { ChosenForWhom1769900000200 } from './1769900000200-chosen-for-whom.js';
 import { SupportThatFell1769900000300 } from './1769900000300-support-that-fell.js';
 import { JourneysThatCount1769900000400 } from './1769900000400-journeys-that-count.js';
 import { HeldAndHeard1769900000500 } from './1769900000500-held-and-heard.js';
+import { FamilyTiedLater1769900000600 } from './1769900000600-family-tied-later.js';
 
 /** Intake's schema, oldest first. */
 
@@ -249,6 +250,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   SupportThatFell1769900000300,
   JourneysThatCount1769900000400,
   HeldAndHeard1769900000500,
+  FamilyTiedLater1769900000600,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

@@ -10,6 +10,7 @@ import { useFormat } from '../../ui/format.js';
 import { useKept } from '../../ui/kept.js';
 import { TextForm } from '../../ui/text-form.js';
 import { zoneOf, zonesWith } from '../../ui/time-zones.js';
+import { Family } from './family.js';
 import type { PlannedReturn } from './planned-return.js';
 import { NO_DETAILS, possibleActs, useRareActs } from './rare-acts.js';
 import type { Act, Details } from './rare-acts.js';
@@ -85,6 +86,8 @@ function More({ act, caseRef, details, tell }: MoreProps) {
           <NativeSelect {...field('arrivesZone')} label={t('journey:arrivesZone')} required data={[...zonesWith(details.arrivesZone)]} />
         </Group>
       );
+    case 'family':
+      return <TextInput {...field('relative')} label={t('other.relative')} required maxLength={120} maw={560} />;
     case 'separation':
       return <TextInput {...field('guardianHeard')} label={t('other.guardian')} maxLength={400} maw={560} />;
     case 'mistake':
@@ -119,6 +122,7 @@ export function OtherActs({ planned }: { readonly planned: PlannedReturn }) {
         {t('other.title')}
       </Title>
       <Stack>
+        <Family planned={planned} />
         <NativeSelect
           label={t('other.what')}
           maw={560}

@@ -15,8 +15,9 @@ const ACTS = {
   'withdraw-person': [...BEFORE, 'refused'],
   'withdraw-authority': [...BEFORE, 'refused'],
   missing: BEFORE,
+  family: BEFORE,
   separation: BEFORE,
-  outside: [...BEFORE, ...ENDED],
+  outside: [...BEFORE, ...ENDED, 'closed'],
   diverted: ON_THE_WAY,
   aborted: ON_THE_WAY,
   'turned-back': ON_THE_WAY,
@@ -53,6 +54,7 @@ export const NO_DETAILS = {
   arrivesLocal: '',
   arrivesZone: '',
   guardianHeard: '',
+  relative: '',
   actId: '',
   wrong: 'wrong-details',
 };
@@ -75,11 +77,19 @@ export function useRareActs({ caseRef, revision }: PlannedReturn) {
   const refuseEntry = api.useMutation('post', '/api/returns/{caseRef}/entry-refused');
   const divert = api.useMutation('post', '/api/returns/{caseRef}/diverted');
   const stop = api.useMutation('post', '/api/returns/{caseRef}/stop');
+  const find = api.useMutation('get', '/api/returns');
+  const tie = api.useMutation('post', '/api/returns/{caseRef}/family');
   const separate = api.useMutation('post', '/api/returns/{caseRef}/separation');
   const retract = api.useMutation('post', '/api/returns/{caseRef}/retraction');
   const close = api.useMutation('post', '/api/returns/{caseRef}/closing');
   const params = { path: { caseRef } };
   const asRead = { ...params, header: { 'If-Match': `"${revision}"` } };
+  /** By what people have before them. Where that is not one return, the server says that it is no reference. */
+  const tieTo = async (typed: string, reasons: string): Promise<unknown> => {
+    const { items } = await find.mutateAsync({ params: { query: { q: typed, limit: 2 } } });
+    const [found, ...more] = items;
+    return tie.mutateAsync({ params, body: { with: found === undefined || more.length > 0 ? typed : found.caseRef, reasons } });
+  };
   return (act: Act, reasons: string, details: Details): Promise<unknown> => {
     const { by, knownThrough, place, arrivesLocal, arrivesZone, guardianHeard, actId, wrong } = details;
     switch (act) {
@@ -89,6 +99,8 @@ export function useRareActs({ caseRef, revision }: PlannedReturn) {
         return withdraw.mutateAsync({ params: asRead, body: { by: 'authority', reasons } });
       case 'missing':
         return stop.mutateAsync({ params, body: { reasons, cause: 'person-missing' } });
+      case 'family':
+        return tieTo(details.relative.trim(), reasons);
       case 'separation':
         return separate.mutateAsync({ params: asRead, body: { reasons, ...(guardianHeard === '' ? {} : { guardianHeard }) } });
       case 'outside':
