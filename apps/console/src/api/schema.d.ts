@@ -14247,6 +14247,7 @@ export interface components {
             /** Format: date-time */
             recordedAt: string;
             document: string | null;
+            counts: boolean;
         };
         EvidenceRequestView: {
             /** Format: uuid */

@@ -77,10 +77,11 @@ function Documents({ planned }: { readonly planned: PlannedReturn }) {
   if (evidence.length === 0) return <Text>{t('none')}</Text>;
   return (
     <List size="sm">
-      {evidence.map(({ evidenceId, kind, outcome, issuerRole, validFrom, validUntil, document, persons }) => (
+      {evidence.map(({ evidenceId, kind, outcome, issuerRole, validFrom, validUntil, document, persons, counts }) => (
         <List.Item key={evidenceId}>
           {[nameOf(kind), whomOf({ persons })].filter((part) => part !== undefined).join(' · ')} ({answerOf(outcome)}, {whoOf(issuerRole)})
           · {[validFrom, validUntil].map((day) => (day === null ? '…' : format.day(day))).join(' – ')}
+          {!counts && ` · ${t('other-plan')}`}
           {document !== null && ` · ${document}`}
         </List.Item>
       ))}

@@ -133,6 +133,24 @@ test('a no on a closed case is heard and changes its facts, also for the day on 
   expect((await say(file, 'CN-03', true)).body).toMatchObject({ type: '/problems/case-ended' });
 });
 
+test('a no after a refusal that is final leaves its letter as it was, and is still heard when the file is erased', async () => {
+  const file = await registered();
+  const current = async () =>
+    (await intake.outside.query('SELECT revision FROM planned_return WHERE return_id = $1', [file.returnId])).rows[0];
+  const explanation = 'Return is not safe for this person at this time.';
+  await intake.act('olga.officer', file, 'decision', { outcome: 'refuse', reasons: explanation }, await current());
+  await intake.act('olga.officer', file, 'closing', { reason: 'refusal-final', explanation }, await current());
+  expect((await say(file, 'CN-05', false)).body).toMatchObject({ state: 'closed', revision: 2 });
+  expect((await intake.get('olga.officer', `/api/returns/${file.caseRef}/letter?purpose=safeguard-review`)).body).toMatchObject({
+    outcome: 'refused',
+  });
+  await intake.outside.query(
+    `INSERT INTO erasure (erasure_id, return_id, part, cause, asked_by, asked_at) VALUES (gen_random_uuid(), $1, 'file', 'request', 'dpo', now())`,
+    [file.returnId],
+  );
+  expect((await say(file, 'CN-01', false)).body).toMatchObject({ state: 'closed', revision: 2 });
+});
+
 test('a flight that the person was taken off is not told to the partner, who sees nothing of the version without her', async () => {
   const [file, other] = [await registered({ transitCountries: [] }), await intake.given({ confirmed: [] })];
   const day = dayFromNow(21);

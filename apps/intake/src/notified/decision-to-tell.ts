@@ -8,9 +8,11 @@ export interface Told {
 }
 
 /** The decision there is something to tell about: the one the newest approval goes back to, or the refusal of this revision. */
-export function decisionToTell({ approval, decisions, revision }: CaseStanding): Told | null {
-  const refusal = decisions.find((decision) => decision.outcome === 'refuse' && decision.revision === revision);
-  if (refusal !== undefined) return { revision, attempt: refusal.attempt, outcome: 'refuse', signedAt: refusal.decidedAt };
+export function decisionToTell({ approval, decisions, revision, closedAt }: CaseStanding): Told | null {
+  // A consent that is taken back revises a closed case too; its last decision stays what it was.
+  const last = closedAt === null ? revision : Math.max(...decisions.map((decision) => decision.revision));
+  const refusal = decisions.find((decision) => decision.outcome === 'refuse' && decision.revision === last);
+  if (refusal !== undefined) return { revision: last, attempt: refusal.attempt, outcome: 'refuse', signedAt: refusal.decidedAt };
   if (approval === null) return null;
   const { decisionRevision, attempt } = approval;
   const signatures = decisions.filter(

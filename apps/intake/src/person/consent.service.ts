@@ -20,7 +20,15 @@ import { addWorkingDays } from '../time/working-days.js';
 import { consentFacts } from './consent-facts.js';
 import type { ConsentCode } from './consent-facts.js';
 import type { ConsentDto } from './consent.dto.js';
-import { insertConsent, isAfterNo, isConsentMissing, isNewestWord, suspendWithoutConsent, wasConsentTakenBack } from './person.queries.js';
+import {
+  insertConsent,
+  isAfterNo,
+  isConsentMissing,
+  isErased,
+  isNewestWord,
+  suspendWithoutConsent,
+  wasConsentTakenBack,
+} from './person.queries.js';
 import type { ConsentRow } from './person.queries.js';
 
 /** The partner deletes the history it was told within ten working days (domain reference 10). */
@@ -109,7 +117,9 @@ export class ConsentService {
       if (code === 'CN-01' && !given) await this.takeBack(tx, standing, recorded, row, role);
       const counts = isFollowed || (await isNewestWord(tx, row));
       const patch = { ...NO_PATCH, ...(await this.said(tx, row, role, standing, counts)), act: details };
-      const isSilent = Object.keys(patch.facts).length === 0 && patch.consentTakenBack === undefined;
+      const saysNothing = Object.keys(patch.facts).length === 0 && patch.consentTakenBack === undefined;
+      // Of an erased case no facts are kept up, and no key is made for them.
+      const isSilent = saysNothing || (!given && (await isErased(tx, standing.returnId)));
       const change = [tx, caller, standing, { right, kind: 'revise', saysNo: !given }, patch, now] as const;
       if (code === 'CN-01' && !given) {
         const alerts = isSilent ? [] : await this.revisions.changeByRefusal(...change);

@@ -55,3 +55,12 @@ test('CN-05 given anew before the end of the visits is on record here is told al
   const { body } = await intake.get('olga.officer', `/api/returns/${file.caseRef}`);
   expect([body.facts.monitoringChoice, body.consents]).toEqual(['accepted', [expect.objectContaining({ code: 'CN-05', given: true })]]);
 });
+
+test('visits outlast a closing, and so does their end: no later revision tells the partner that they are wanted', async () => {
+  const { file, told } = await stopped();
+  const closing = { reason: 'transferred', explanation: 'Another State has taken the case over.' };
+  expect((await intake.act('sara.senior', file, 'closing', closing)).body).toMatchObject({ state: 'closed' });
+  const visits = intake.app.get(EndedVisitsService);
+  expect([await visits.record(), await visits.record()]).toEqual([1, 0]);
+  await until(() => told().includes('declined'));
+});

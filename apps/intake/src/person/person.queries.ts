@@ -2,6 +2,13 @@ import type { Tx } from '@safeguard/persistence';
 import type { Access } from './access.js';
 import type { ConsentCode } from './consent-facts.js';
 
+/** Of `planned_return p`. */
+const IS_KEPT = `NOT EXISTS (SELECT FROM erasure x WHERE x.return_id = p.return_id AND x.part = 'file')`;
+
+export async function isErased(tx: Tx, returnId: string): Promise<boolean> {
+  return (await tx.query<object[]>(`SELECT FROM planned_return p WHERE p.return_id = $1 AND ${IS_KEPT}`, [returnId])).length === 0;
+}
+
 export interface ConsentRow {
   readonly consentId: string;
   readonly returnId: string;
@@ -78,7 +85,10 @@ export function endedVisits(tx: Tx, limit: number): Promise<EndedVisits[]> {
             (SELECT jsonb_strip_nulls(jsonb_build_object('happenedAt', c.at, 'textVersion', c.text_version, 'language', c.language)) FROM consent c
               WHERE c.return_id = e.return_id AND c.person_ref = n.person_ref AND c.code = 'CN-05' AND c.at >= e.at ORDER BY c.at DESC LIMIT 1) AS "givenAgain"
        FROM arrival_event e JOIN planned_return p USING (return_id) JOIN person n ON n.return_id = e.return_id AND n.role = 'principal' AND n.left_at IS NULL
-      WHERE e.kind = 'follow-up' AND e.detail @> '{"stopped": true}' AND p.state IN ('arrived', 'in-follow-up')
+      WHERE e.kind = 'follow-up' AND e.detail @> '{"stopped": true}' AND p.state IN ('arrived', 'in-follow-up', 'closed')
+        -- Visits outlast the closing; a yes is not said again on a closed case, and an erased one has no facts.
+        AND (p.state <> 'closed' OR ${IS_KEPT} AND NOT EXISTS (
+              SELECT FROM consent c WHERE c.return_id = e.return_id AND c.person_ref = n.person_ref AND c.code = 'CN-05' AND c.at >= e.at))
         AND NOT EXISTS (SELECT FROM consent c WHERE c.return_id = e.return_id AND c.person_ref = n.person_ref AND c.code = 'CN-05' AND c.at >= e.at AND NOT c.given)
       ORDER BY e.at LIMIT $1`,
     [limit],

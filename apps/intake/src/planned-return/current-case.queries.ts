@@ -47,9 +47,16 @@ interface EvidenceRow {
   persons: string[] | null;
 }
 
-/** Of `evidence e`: what the return said when the record came onto it, or first said afterwards. */
-const firstKnown = (column: string): string =>
-  `(SELECT w.${column} FROM return_revision w WHERE w.return_id = e.return_id AND w.revision >= e.revision AND w.${column} IS NOT NULL ORDER BY w.revision LIMIT 1)`;
+/** Of `evidence e`: the revision at which it came onto the return, or the first after it that says where the return leads. */
+const FIRST_PLACE = `FROM return_revision w WHERE w.return_id = e.return_id AND w.revision >= e.revision AND w.destination_country IS NOT NULL`;
+
+/** Members of a JSON object: for which days and which place `evidence e` was made. */
+export const MADE_FOR = `'plannedFor', (SELECT json_build_object('earliest', w.window_earliest, 'latest', w.window_latest) FROM return_revision w
+    WHERE e.kind = 'EV-22' AND w.return_id = e.return_id AND w.revision = e.revision AND w.window_latest IS NOT NULL),
+  'madeFor', (SELECT json_build_object('country', f.country,
+      'region', (SELECT w.destination_region ${FIRST_PLACE} AND w.destination_country = f.country AND w.destination_region IS NOT NULL ORDER BY w.revision LIMIT 1),
+      'transit', (SELECT w.facts -> 'transitCountries' FROM return_revision w WHERE e.kind = 'EV-22' AND w.return_id = e.return_id AND w.revision = e.revision))
+    FROM (SELECT (SELECT w.destination_country ${FIRST_PLACE} ORDER BY w.revision LIMIT 1) AS country) f)`;
 
 /** One round trip for everything a revision starts from. Evidence that was taken back is not there. */
 const CURRENT = `
@@ -57,12 +64,7 @@ const CURRENT = `
          to_char(p.submitted_at AT TIME ZONE 'UTC', 'YYYY-MM-DD') AS submitted_on,
          (SELECT json_agg(json_build_object('evidenceId', e.evidence_id, 'kind', e.kind, 'outcome', e.outcome, 'basis', e.basis,
                    'issuerRole', e.issuer_role, 'validFrom', e.valid_from, 'validUntil', e.valid_until,
-                   'safeguards', e.safeguards, 'persons', e.persons, 'about', persons_concerned(e),
-                   'plannedFor', (SELECT json_build_object('earliest', w.window_earliest, 'latest', w.window_latest) FROM return_revision w
-                     WHERE e.kind = 'EV-22' AND w.return_id = e.return_id AND w.revision = e.revision AND w.window_latest IS NOT NULL),
-                   'madeFor', json_build_object('country', ${firstKnown('destination_country')}, 'region', ${firstKnown('destination_region')},
-                     'transit', (SELECT w.facts -> 'transitCountries' FROM return_revision w
-                       WHERE e.kind = 'EV-22' AND w.return_id = e.return_id AND w.revision = e.revision)))
+                   'safeguards', e.safeguards, 'persons', e.persons, 'about', persons_concerned(e), ${MADE_FOR})
                  ORDER BY e.revision, e.evidence_id)
             FROM evidence e WHERE e.return_id = p.return_id
              AND NOT EXISTS (SELECT FROM evidence_retraction x WHERE x.return_id = e.return_id AND x.evidence_id = e.evidence_id)) AS evidence,

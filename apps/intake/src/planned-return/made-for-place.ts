@@ -1,30 +1,33 @@
 import { regionContains } from '@safeguard/contracts';
-import type { EvidenceKind, EvidenceRecord, Facts } from '@safeguard/contracts';
+import type { Facts, TravelWindow } from '@safeguard/contracts';
 
 /** Where a return led when a record came onto its file, or first led afterwards; null: nobody has said. */
-export interface MadeFor {
+interface MadeFor {
   readonly country: string | null;
   readonly region: string | null;
   /** As it was then: a travel plan is for the countries on the way that were known. */
   readonly transit: readonly string[] | null;
 }
 
+export interface MadeForPlan {
+  /** EV-22: the travel window that the plan was made for; null where there was none. */
+  readonly plannedFor: TravelWindow | null;
+  readonly madeFor?: MadeFor;
+}
+type Made = MadeForPlan & { readonly kind: string; readonly outcome: string };
+
 /** What was assessed, agreed or consented to for one country says nothing about another (domain reference 4.2; SG-02, "for this place"). */
-const OF_A_COUNTRY: readonly EvidenceKind[] = [
-  ...(['EV-01', 'EV-02', 'EV-03', 'EV-04', 'EV-05', 'EV-06', 'EV-12', 'EV-18'] as const),
-  ...(['EV-20', 'EV-22', 'EV-23', 'EV-24', 'EV-26', 'EV-28', 'EV-31', 'EV-34'] as const),
+const OF_A_COUNTRY: readonly string[] = [
+  ...['EV-01', 'EV-02', 'EV-03', 'EV-04', 'EV-05', 'EV-06', 'EV-12', 'EV-18'],
+  ...['EV-20', 'EV-22', 'EV-23', 'EV-24', 'EV-26', 'EV-28', 'EV-31', 'EV-34'],
 ];
 /** Risk assessment, safety plan, region note and travel plan. */
-const OF_A_REGION: readonly EvidenceKind[] = ['EV-01', 'EV-02', 'EV-06', 'EV-22'];
+const OF_A_REGION: readonly string[] = ['EV-01', 'EV-02', 'EV-06', 'EV-22'];
 
 const stated = (value: unknown): string | null => (typeof value === 'string' && value !== 'unknown' ? value : null);
 
 /** Whether a record counts where the return leads now. A danger that was found counts everywhere. */
-export function isForPlace(
-  { kind, outcome }: Pick<EvidenceRecord, 'kind' | 'outcome'>,
-  madeFor: MadeFor | undefined,
-  facts: Facts,
-): boolean {
+function isForPlace({ kind, outcome, madeFor }: Made, facts: Facts): boolean {
   if (outcome === 'adverse' || madeFor === undefined || !OF_A_COUNTRY.includes(kind)) return true;
   const [country, region] = [stated(facts.destinationCountry), stated(facts.destinationRegion)];
   if (country !== null && madeFor.country !== null && country !== madeFor.country) return false;
@@ -33,3 +36,17 @@ export function isForPlace(
   const transit = Array.isArray(facts.transitCountries) ? (facts.transitCountries as readonly string[]) : [];
   return kind !== 'EV-22' || transit.every((through) => madeFor.transit?.includes(through) ?? false);
 }
+
+/**
+ * A travel plan is good for its date only (domain reference 4.2 EV-22): for a window that lies within the one it was made for. One made
+ * while nobody knew the day is made anew.
+ */
+const isForWindow = ({ kind, outcome, plannedFor }: Made, window: TravelWindow | null): boolean =>
+  kind !== 'EV-22' ||
+  outcome === 'adverse' ||
+  window === null ||
+  (plannedFor !== null && plannedFor.earliest <= window.earliest && window.latest <= plannedFor.latest);
+
+/** Whether a record on file counts for the days and the place of the return as it is planned now. */
+export const isForPlan = (record: Made, window: TravelWindow | null, facts: Facts): boolean =>
+  isForWindow(record, window) && isForPlace(record, facts);

@@ -6,19 +6,16 @@ import { FACTS_PER_PERSON, statedFacts } from '../facts/derived-facts.js';
 import { isPersonOnFile, isSamePerson } from '../facts/same-person.js';
 import type { Identity } from '../person/identity.js';
 import type { PersonInput } from '../person/read-persons.js';
-import { isForPlace } from './made-for-place.js';
-import type { MadeFor } from './made-for-place.js';
+import { isForPlan } from './made-for-place.js';
+import type { MadeForPlan } from './made-for-place.js';
 import { codedRecord, referredEvidence, statedPerson } from './new-registration.js';
 import type { ReferredPerson } from './new-registration.js';
 import { overtakenFacts, prepareRevision } from './prepare-revision.js';
 import type { PreparedRevision } from './prepare-revision.js';
 import type { ReturnPatch } from './read-patch.js';
 
-export interface KeptEvidence extends EvidenceRecord {
+export interface KeptEvidence extends EvidenceRecord, MadeForPlan {
   readonly evidenceId: string;
-  /** EV-22: the travel window that the plan was made for; null where there was none. */
-  readonly plannedFor: TravelWindow | null;
-  readonly madeFor?: MadeFor;
   /** Whom it is about: who is named in it, or who was on the return when it was recorded. null: nobody was. */
   readonly about: readonly string[] | null;
 }
@@ -130,16 +127,6 @@ function nextFacts(before: Facts, stated: Facts, unknown: readonly string[]): Fa
   return { ...Object.fromEntries(left), ...stated };
 }
 
-/**
- * A travel plan is good for its date only (domain reference 4.2 EV-22): for a window that lies within the one it was made for. One made
- * while nobody knew the day is made anew.
- */
-const isForWindow = ({ kind, outcome, plannedFor }: KeptEvidence, window: TravelWindow | null): boolean =>
-  kind !== 'EV-22' ||
-  outcome === 'adverse' ||
-  window === null ||
-  (plannedFor !== null && plannedFor.earliest <= window.earliest && window.latest <= plannedFor.latest);
-
 /** A record that names nobody is about everybody who was there: not about who joins them later (domain reference 4.0, Persons). */
 function ofItsPersons(record: KeptEvidence, persons: readonly PersonOfReturn[]): KeptEvidence {
   const { about } = record;
@@ -150,9 +137,7 @@ type Plan = Pick<CaseFile, 'evidence' | 'travelWindow' | 'facts'> & { readonly p
 
 /** The evidence of a file as it counts for its people, its window and its place. */
 export const evidenceOnFile = ({ evidence, travelWindow, facts, persons }: Plan): EvidenceRecord[] =>
-  evidence
-    .filter((record) => isForWindow(record, travelWindow) && isForPlace(record, record.madeFor, facts))
-    .map((record) => codedRecord(ofItsPersons(record, persons)));
+  evidence.filter((record) => isForPlan(record, travelWindow, facts)).map((record) => codedRecord(ofItsPersons(record, persons)));
 
 const principalOf = (persons: readonly PersonOfReturn[]): string | undefined => persons.find(({ role }) => role === 'principal')?.personRef;
 

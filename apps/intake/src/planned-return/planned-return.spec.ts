@@ -572,6 +572,11 @@ describe('revision', () => {
     const elsewhere = await missingAfter(3, { destinationCountry: 'GH', destinationRegion: 'GH-AA', nationalities: ['GH'] });
     expect(elsewhere).toEqual(expect.arrayContaining(['EV-01', 'EV-12', 'EV-22', 'EV-28']));
     expect(elsewhere).not.toContain('EV-07');
+    const shown = (await http.get(`/api/returns/${caseRef}`).set(await as('olga.officer'))).body.evidence as {
+      kind: string;
+      counts: boolean;
+    }[];
+    expect(shown.filter(({ counts }) => !counts).map(({ kind }) => kind)).toEqual(elsewhere);
     expect(await missingAfter(4, {})).toEqual([]);
   });
 

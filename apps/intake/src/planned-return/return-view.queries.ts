@@ -6,6 +6,8 @@ import { ACTS_TODAY } from './narrowing.js';
 import { presentSince, revisedAt } from './present-since.js';
 import type { TurnAbout } from './whose-turn.js';
 import type { NextStep } from './your-turn.js';
+import { MADE_FOR } from './current-case.queries.js';
+import type { MadeForPlan } from './made-for-place.js';
 
 /** From now on only what happens later is new to this account. */
 export async function keepLook(tx: Tx, returnId: string, userId: string, at: Date): Promise<void> {
@@ -110,7 +112,7 @@ export interface DetailRow {
   readonly deputyFrom: string | null;
   readonly deputyUntil: string | null;
   readonly team: string | null;
-  readonly evidence: readonly EvidenceView[] | null;
+  readonly evidence: readonly (EvidenceView & MadeForPlan)[] | null;
   readonly references: readonly { readonly system: string; readonly number: string }[] | null;
   readonly hints: readonly { readonly fact: string; readonly says: string; readonly column: string }[] | null;
   readonly party: {
@@ -134,7 +136,7 @@ export async function loadDetail(tx: Tx, returnId: string): Promise<DetailRow | 
             (SELECT json_agg(json_build_object('evidenceId', e.evidence_id, 'revision', e.revision, 'kind', e.kind, 'outcome', e.outcome,
                       'basis', e.basis, 'issuerRole', e.issuer_role, 'validFrom', e.valid_from, 'validUntil', e.valid_until,
                       'safeguards', e.safeguards, 'persons', e.persons, 'document', e.document, 'issuer', e.issuer,
-                      'recordedAt', a.recorded_at) ORDER BY e.kind, e.valid_from, e.evidence_id)
+                      'recordedAt', a.recorded_at, ${MADE_FOR}) ORDER BY e.kind, e.valid_from, e.evidence_id)
                FROM evidence e JOIN act a ON a.act_id = e.act_id WHERE e.return_id = p.return_id
                 AND NOT EXISTS (SELECT FROM evidence_retraction x WHERE x.return_id = e.return_id AND x.evidence_id = e.evidence_id)) AS evidence,
             (SELECT json_agg(json_build_object('system', x.system, 'number', x.number) ORDER BY x.system, x.number)

@@ -17,6 +17,7 @@ import { openView } from './open-safeguards-view.js';
 import { reviewView, supportView } from './other-services-view.js';
 import { deriveState } from './return-state.js';
 import type { DerivedState } from './return-state.js';
+import { isForPlan } from './made-for-place.js';
 import type { EvidenceRecordView, IdentityView, ReturnView } from './return-view.dto.js';
 import { keepLook, loadDetail, loadSealed, whoMay } from './return-view.queries.js';
 import type { DetailRow, EvidenceView } from './return-view.queries.js';
@@ -121,6 +122,7 @@ function view(
   const facts = detail?.facts ?? {};
   const seesAll = isShown('return.all-facts', roles);
   const { review, supportRequest } = standing;
+  const travelWindow = detail === undefined ? null : windowOf(detail.windowEarliest, detail.windowLatest);
   return {
     caseRef: standing.caseRef,
     authority: standing.organisation,
@@ -133,11 +135,13 @@ function view(
     submittedAt: standing.submittedAt === null ? null : iso(standing.submittedAt),
     halts: [...new Set(standing.halts)],
     openSafeguards: openView(standing, derived),
-    travelWindow: detail === undefined ? null : windowOf(detail.windowEarliest, detail.windowLatest),
+    travelWindow,
     facts: seesAll ? facts : factsOfTheirs(facts, roles),
     asked: (detail?.asked ?? []).filter(({ fact }) => seesAll || fact in factsOfTheirs({ [fact]: null }, roles)),
     persons: (detail?.persons ?? []).map((person) => (seesAll ? person : personOfTheirs(person, roles))),
-    evidence: (detail?.evidence ?? []).map((record) => evidenceView(record, texts.get(record.evidenceId)?.document ?? null)),
+    evidence: (detail?.evidence ?? []).map((record) =>
+      evidenceView(record, texts.get(record.evidenceId)?.document ?? null, isForPlan(record, travelWindow, facts)),
+    ),
     hints: own ? (detail?.hints ?? []) : [],
     addedServices: detail?.addedServices ?? [],
     excludedPlaces: isShown('return.excluded-places', roles) ? (detail?.excludedPlaces ?? []) : [],
@@ -171,7 +175,21 @@ function responsibleOf(detail: DetailRow): ReturnView['responsible'] {
 }
 
 /** Who issued it by name is sealed and read apart. */
-function evidenceView(record: EvidenceView, document: string | null): EvidenceRecordView {
+function evidenceView(record: EvidenceView, document: string | null, counts: boolean): EvidenceRecordView {
   const { evidenceId, revision, kind, outcome, basis, issuerRole, validFrom, validUntil, safeguards, persons, recordedAt } = record;
-  return { evidenceId, revision, kind, outcome, basis, issuerRole, validFrom, validUntil, safeguards, persons, recordedAt, document };
+  return {
+    evidenceId,
+    revision,
+    kind,
+    outcome,
+    basis,
+    issuerRole,
+    validFrom,
+    validUntil,
+    safeguards,
+    persons,
+    recordedAt,
+    document,
+    counts,
+  };
 }

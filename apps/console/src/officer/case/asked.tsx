@@ -34,7 +34,9 @@ export const judgedAs = (fact: string): string => Object.keys(DERIVED).find((der
 /** Those that are not on file. Who had too little time to decide consents once more. */
 export function papersBehind(fact: string, { evidence }: PlannedReturn): readonly string[] {
   const papers = DERIVED[fact]?.papers ?? [];
-  const missing = papers.filter((paper) => !evidence.some(({ kind, outcome }) => kind === paper && outcome === 'favourable'));
+  const missing = papers.filter(
+    (paper) => !evidence.some(({ kind, outcome, counts }) => counts && kind === paper && outcome === 'favourable'),
+  );
   return missing.length === 0 && fact === 'timeToDecide' ? ['EV-12'] : missing;
 }
 

@@ -64,7 +64,7 @@ export function Documents({ planned }: { readonly planned: PlannedReturn }) {
       </Title>
       {evidence.length === 0 && <Text>{t('documents.none')}</Text>}
       <Box component="ul" className="entries" fz="sm" mb="sm">
-        {evidence.map(({ evidenceId, kind, outcome, validFrom, validUntil, document, persons }) => {
+        {evidence.map(({ evidenceId, kind, outcome, validFrom, validUntil, document, persons, counts }) => {
           const name = [nameOf(kind), whomOf({ persons })].filter((part) => part !== undefined).join(' · ');
           const [from, until] = [format.day(validFrom), validUntil === null ? t('documents.until-changed') : format.day(validUntil)];
           return (
@@ -72,6 +72,7 @@ export function Documents({ planned }: { readonly planned: PlannedReturn }) {
               <span>
                 {name} · {t('documents.valid', { from, until })}
                 {outcome === 'adverse' && ` · ${t('documents.against')}`}
+                {!counts && ` · ${t('documents.other-plan')}`}
                 {document !== null && ` · ${document}`}
               </span>
               <TakeBack planned={planned} evidenceId={evidenceId} name={name} />

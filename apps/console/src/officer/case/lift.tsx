@@ -24,12 +24,16 @@ const NOTHING = { reasons: '', requestDocument: '', representativeHeard: '', cou
 /** The person was counselled twice, by somebody independent, before they asked for it (domain reference 5.2). */
 const COUNSELLED = 2;
 
-function Proposal({ planned: { caseRef, revision, evidence }, open: { code } }: Props) {
+function Proposal({ planned: { caseRef, revision, evidence, persons: everybody }, open: { code } }: Props) {
   const { t } = useTranslation('officer');
   const format = useFormat();
   const [typed, keep, forget] = useKept(`lift ${caseRef} ${code}`, NOTHING);
   const propose = api.useMutation('post', '/api/returns/{caseRef}/lift');
-  const records = evidence.filter(({ kind, outcome, basis }) => kind === 'EV-13' && outcome === 'favourable' && basis !== 'stated');
+  const principal = everybody.find((person) => person['role'] === 'principal')?.['personRef'];
+  const ofPrincipal = evidence.filter(
+    ({ persons }) => persons === null || persons.length === 0 || persons.some((each) => each === principal),
+  );
+  const records = ofPrincipal.filter(({ kind, outcome, basis }) => kind === 'EV-13' && outcome === 'favourable' && basis !== 'stated');
   if (records.length < COUNSELLED) return <Text size="sm">{t('lift.counsel-first')}</Text>;
   const field = (name: 'reasons' | 'requestDocument' | 'representativeHeard') => ({
     label: t(`lift.${name}`),

@@ -26,7 +26,8 @@ export function useWays({ review }: PlannedReturn) {
 export function useAlsoFrom(planned: PlannedReturn, kind: string): (issuer: string) => readonly string[] {
   const { easiest } = useWays(planned);
   const needed = new Set([...easiest.values()].flatMap(([way = []]) => papersOf(way)));
-  const isOnFile = (paper: string): boolean => planned.evidence.some((each) => each.kind === paper && each.outcome === 'favourable');
+  const isOnFile = (paper: string): boolean =>
+    planned.evidence.some((each) => each.counts && each.kind === paper && each.outcome === 'favourable');
   const isIssuedBy = (paper: string, issuer: string): boolean =>
     (EVIDENCE_ISSUERS[paper as keyof typeof EVIDENCE_ISSUERS] as readonly string[]).includes(issuer);
   return (issuer) =>

@@ -36,7 +36,7 @@ function Paper({ planned, kind, safeguard, notBefore }: PaperProps) {
   const dated = notBefore === undefined ? '' : t('step.not-before', { day: format.day(notBefore) });
   const { state, evidence, facts } = planned;
   const answersThis = ({ safeguards }: (typeof evidence)[number]): boolean => safeguards === null || safeguards.includes(safeguard);
-  const onFile = evidence.findLast((each) => each.kind === kind && each.outcome === 'favourable' && answersThis(each));
+  const onFile = evidence.findLast((each) => each.counts && each.kind === kind && each.outcome === 'favourable' && answersThis(each));
   const needsGuardian = kind === CONSENT && facts['isChild'] !== 'no';
   if (!mayRecord)
     return (
