@@ -210,6 +210,16 @@ test('the alarm is for the authority that the case was handed to on the way', as
   expect((await alarm(caseRef, 'AL-17')).audience).toContainEqual({ role: 'officer', organisation: 'authority-south' });
 });
 
+test('an authority that takes a case over while the person is missed is told so too', async () => {
+  const caseRef = await onTheWay();
+  service.clock.set('2027-03-25T03:00:00.000Z');
+  await service.due();
+  const { dedupeKey } = await alarm(caseRef, 'AL-17', 'critical');
+  await service.requested(messageOf(ReturnRevised, { ...facts(), caseRef, revision: 2, authority: 'authority-south' }));
+  await service.due();
+  await service.expectLeft(AttentionRaised, (each) => each.dedupeKey === dedupeKey && each.authority === 'authority-south');
+});
+
 test('a service that was stopped meanwhile raises the critical one at once', async () => {
   const caseRef = await onTheWay();
   service.clock.set('2027-03-26T09:00:00.000Z');
