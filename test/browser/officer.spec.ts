@@ -582,6 +582,9 @@ describe('an officer in the console', () => {
       await stopped.getByText(saying('refusals:several-stops')).waitFor();
       await stopped.getByRole('button', { name: 'Let it go on' }).click();
       await inState(mesh, child, 'awaiting-support');
+      // Their requests would push the next journey's off the first screen of the partner's phone.
+      const ended = { by: 'authority', reasons: 'No longer planned by anybody.' };
+      for (const caseRef of [mother, child]) await mesh.send('olga.officer', 'post', `/api/returns/${caseRef}/withdrawal`, ended, 1);
     },
     PATIENCE_MS,
   );
