@@ -6,11 +6,11 @@ import { useMe } from '../../app/person.js';
 import { useFacts } from '../../facts/facts.js';
 import { kindOf } from '../../history/entry.js';
 import { useKinds } from '../../history/kinds.js';
+import { Family } from '../../travellers/family.js';
 import { useFormat } from '../../ui/format.js';
 import { useKept } from '../../ui/kept.js';
 import { TextForm } from '../../ui/text-form.js';
 import { zoneOf, zonesWith } from '../../ui/time-zones.js';
-import { Family } from './family.js';
 import type { PlannedReturn } from './planned-return.js';
 import { NO_DETAILS, possibleActs, useRareActs } from './rare-acts.js';
 import type { Act, Details } from './rare-acts.js';
@@ -62,7 +62,7 @@ function Mistake({ caseRef, details, tell }: Omit<MoreProps, 'act'>) {
 }
 
 function More({ act, caseRef, details, tell }: MoreProps) {
-  const { t } = useTranslation(['officer', 'journey']);
+  const { t } = useTranslation(['officer', 'journey', 'travellers']);
   const { whoOf } = useFacts();
   const named = (values: readonly string[]) => values.map((value) => ({ value, label: whoOf(value) }));
   const field = (name: keyof Details) => ({
@@ -87,7 +87,7 @@ function More({ act, caseRef, details, tell }: MoreProps) {
         </Group>
       );
     case 'family':
-      return <TextInput {...field('relative')} label={t('other.relative')} required maxLength={120} maw={560} />;
+      return <TextInput {...field('relative')} label={t('travellers:family.relative')} required maxLength={120} maw={560} />;
     case 'separation':
       return <TextInput {...field('guardianHeard')} label={t('other.guardian')} maxLength={400} maw={560} />;
     case 'mistake':
