@@ -88,9 +88,8 @@ async function witness(): Promise<number> {
     throw new Error('name --folder, --key, --name and --witness-key');
   const privateKey = createPrivateKey(readFileSync(file));
   const key = verifierKey(name, COSIGNATURE_V1, createPublicKey(privateKey));
-  const server = witnessServer(new Witness(folder, logs, key, privateKey), new SystemClock(), (error) =>
-    process.stderr.write(`${String(error)}\n`),
-  );
+  const witness = new Witness(folder, logs, key, privateKey, (kept) => process.stderr.write(`a checkpoint does not fit: ${kept}\n`));
+  const server = witnessServer(witness, new SystemClock(), (error) => process.stderr.write(`${String(error)}\n`));
   server.listen(Number(port), '127.0.0.1', () => {
     process.stdout.write(`${encodeVerifierKey(key)}\nlistens on 127.0.0.1:${port}; the log is told AUDIT_WITNESSES and AUDIT_SEND_TO\n`);
   });

@@ -21,8 +21,9 @@ export interface CheckedCheckpoint {
 export function readSigned(note: string, keys: readonly VerifierKey[]): Checkpoint | undefined {
   const parsed = parseNote(note);
   const checkpoint = parsed && parseCheckpoint(parsed.text);
-  const isOurs = parsed !== undefined && isSigned(parsed, keys) && keys.some(({ name }) => name === checkpoint?.origin);
-  return isOurs ? checkpoint : undefined;
+  // Of several logs that are watched together none signs for another.
+  const itsKeys = keys.filter(({ name }) => name === checkpoint?.origin);
+  return parsed !== undefined && isSigned(parsed, itsKeys) ? checkpoint : undefined;
 }
 
 /** A checkpoint with what is kept beside its note. */

@@ -10,6 +10,8 @@ import type { VerifierKey } from '../note/verifier-key.js';
 import { writeSubmission } from './submission.js';
 
 const TIMEOUT_MS = 10_000;
+/** Answers of a witness that knows another past (C2SP tlog-witness). */
+const CONTRADICTS = [409, 422];
 
 /** Sends the newest checkpoint to whoever keeps it elsewhere (C2SP tlog-witness), and keeps what they sign under it. */
 export class CheckpointSender {
@@ -39,11 +41,14 @@ export class CheckpointSender {
   }
 
   private async offer(address: string, head: CheckpointRow): Promise<void> {
-    let answer = await this.post(address, this.sizes.get(address) ?? 0, head);
+    // From a log that was cut back there is no proof: the witness says where it stands.
+    const sent = this.sizes.get(address) ?? 0;
+    let answer = await this.post(address, sent > head.size ? 0 : sent, head);
     const known = answer.headers.get('content-type') === 'text/x.tlog.size' ? Number(await answer.text()) : undefined;
     if (known !== undefined && known <= head.size) answer = await this.post(address, known, head);
     if (!answer.ok) {
       const { status } = answer;
+      if (!CONTRADICTS.includes(status)) throw new Error(`answered ${String(status)}`);
       this.logger.error({ witness: new URL(address).host, status, known }, 'a witness does not take the audit log for what it was');
       return;
     }

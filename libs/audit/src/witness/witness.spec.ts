@@ -5,8 +5,10 @@ import type { Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { SYSTEM } from '@safeguard/persistence';
 import { SystemClock } from '@safeguard/platform';
 import { LogGround } from '../../test/log-ground.js';
+import { latestCheckpoint } from '../log/audit-log.queries.js';
 import { checkpointText } from '../note/checkpoint.js';
 import { signText, writeNote } from '../note/note.js';
 import { COSIGNATURE_V1, verifierKey } from '../note/verifier-key.js';
@@ -22,11 +24,12 @@ let witness: Witness;
 const { privateKey, publicKey } = generateKeyPairSync('ed25519');
 const key = verifierKey('monitor.example/w1', COSIGNATURE_V1, publicKey);
 const unexpected: unknown[] = [];
+const told: string[] = [];
 
 beforeAll(async () => {
   log = await LogGround.start();
   folder = await mkdtemp(join(tmpdir(), 'witness-'));
-  witness = new Witness(folder, log.keys.verifiers, key, privateKey);
+  witness = new Witness(folder, log.keys.verifiers, key, privateKey, (name) => told.push(name));
   server = witnessServer(witness, new SystemClock(), (error) => unexpected.push(error));
   server.listen(0, '127.0.0.1');
   await once(server, 'listening');
@@ -76,7 +79,34 @@ test('a past that was rewritten with the log’s own key is not signed, and its 
     type: 'text/x.tlog.size',
   });
   expect(await keptNote()).toBe(before);
-  expect((await readdir(folder)).filter((name) => name.includes('rewritten'))).toHaveLength(2);
+  expect(told.map((name) => name.split('.').at(-1))).toEqual(['unproven-800-0707070707070707', 'rewritten-708-0707070707070707']);
+
+  // The true checkpoint with a false proof, which anybody can send, neither accuses the log nor takes the place of the proof.
+  expect((await witness.add(writeSubmission({ old: 708, path: [Buffer.alloc(32)], note: before }), new Date())).status).toBe(422);
+  expect(await readdir(folder)).toHaveLength(3);
+  expect(await readFile(join(folder, told[1] ?? ''), 'utf8')).toBe(rewritten(708));
+});
+
+test('of two logs that one witness watches, neither signs for the other', async () => {
+  const other = generateKeyPairSync('ed25519');
+  const ofOther = verifierKey('other.example/log', 1, other.publicKey);
+  const ofBoth = new Witness(folder, [...log.keys.verifiers, ofOther], key, privateKey, () => undefined);
+  const text = checkpointText({ origin: log.keys.origin, size: 708, root: Buffer.alloc(32) });
+  const note = writeNote(text, [signText(text, ofOther, other.privateKey)]);
+  expect((await ofBoth.add(writeSubmission({ old: 708, path: [], note }), new Date())).status).toBe(403);
+});
+
+test('a log that was cut back while its service ran is an error in the log, not a fault of the network', async () => {
+  const sender = senderOf();
+  await sender.send();
+  const errors: unknown[] = [];
+  const cutBack = {
+    run: (_: unknown, read: unknown) => (read === latestCheckpoint ? shorter : log.transactions.run(SYSTEM, read as never)),
+  };
+  const [shorter] = await log.rows('SELECT size::int AS size, note FROM audit_checkpoint WHERE size = 703');
+  Object.assign(sender, { transactions: cutBack, logger: { error: (said: unknown) => errors.push(said), warn: () => undefined } });
+  await sender.send();
+  expect(errors).toMatchObject([{ status: 409, known: 708 }]);
 });
 
 test('what another log signed, or nobody, is refused', async () => {

@@ -23,7 +23,7 @@ const sizeOf = ({ size }: Checkpoint): WitnessAnswer => ({ status: 409, text: `$
 
 /**
  * Whoever oversees keeps the newest checkpoint of each log in a folder of theirs, and cosigns it when the log only grew since the one
- * before (C2SP tlog-witness). What does not go together with it is kept too: it proves that the past was rewritten.
+ * before (C2SP tlog-witness). What does not go together with it is kept too.
  */
 export class Witness {
   private last: Promise<unknown> = Promise.resolve();
@@ -33,6 +33,8 @@ export class Witness {
     private readonly logs: readonly VerifierKey[],
     private readonly key: VerifierKey,
     private readonly privateKey: KeyObject,
+    /** Told the name of each file that somebody should look at. */
+    private readonly onKept: (name: string) => void,
   ) {}
 
   /** One after the other: between the comparison and the keeping nothing else is kept. */
@@ -55,12 +57,22 @@ export class Witness {
     if (old > offered.size) return refusal(400, 'The old size is larger than the new one.');
     const kept = (await this.kept(origin)) ?? { origin, size: 0, root: EMPTY_ROOT };
     if (old !== kept.size) return sizeOf(kept);
-    if (!isConsistent(kept, offered, path)) {
-      await this.keep(`${fileOf(origin)}.rewritten-${String(offered.size)}`, note);
-      return old === offered.size ? refusal(409, 'The log had another root at this size.') : refusal(422, 'The log did not only grow.');
-    }
+    if (!isConsistent(kept, offered, path)) return this.refuse(kept, offered, note);
     await this.keep(fileOf(origin), note);
     return { status: 200, text: `${cosign(text, this.key, this.privateKey, at)}\n` };
+  }
+
+  /** Anybody can send a true checkpoint with a false proof: only two roots of one size prove by themselves, and nothing replaces them. */
+  private async refuse(kept: Checkpoint, { origin, size, root }: Checkpoint, note: string): Promise<WitnessAnswer> {
+    const isFork = size === kept.size && !root.equals(kept.root);
+    if (isFork || size > kept.size) {
+      const name = `${fileOf(origin)}.${isFork ? 'rewritten' : 'unproven'}-${String(size)}-${root.toString('hex', 0, 8)}`;
+      await this.keep(name, note);
+      this.onKept(name);
+    }
+    return isFork
+      ? refusal(409, 'The log had another root at this size.')
+      : refusal(422, 'The proof does not show that the log only grew.');
   }
 
   private async kept(origin: string): Promise<Checkpoint | undefined> {
