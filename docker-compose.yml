@@ -22,7 +22,16 @@ x-prepared: &prepared
   postgres: { condition: service_healthy }
   rabbitmq: { condition: service_healthy }
 
+# Whatever an operator sets in .env reaches its service; empty counts as not set.
+x-settings: &settings
+  LOG_LEVEL: ${LOG_LEVEL:-}
+  AUDIT_ORIGIN: ${AUDIT_ORIGIN:-}
+  AUDIT_WITNESSES: ${AUDIT_WITNESSES:-}
+  AUDIT_SEND_TO: ${AUDIT_SEND_TO:-}
+  AUDIT_EVERY_MS: ${AUDIT_EVERY_MS:-}
+
 x-common: &common
+  <<: *settings
   PORT: '8080'
   AMQP_URL: amqp://safeguard:${BROKER_PASSWORD:?run deploy/docker/make-env.sh}@rabbitmq:5672/safeguard
   OIDC_ISSUERS: ${OIDC_ISSUERS:?run deploy/docker/make-env.sh}
@@ -101,7 +110,17 @@ services:
       GATEWAY_SESSION_KEY_FILE: /session-keys/gateway-session.key
       ISSUER_KEY_FILE: /issuer/issuer.key
       AUDIT_KEYS: /audit-keys
-    volumes: ['keys:/keys', 'session-keys:/session-keys', 'audit-keys:/audit-keys', 'issuer:/issuer']
+      AUDIT_KEY_COPIES: /audit-key # each service sees its own alone
+    volumes:
+      - keys:/keys
+      - session-keys:/session-keys
+      - audit-keys:/audit-keys
+      - issuer:/issuer
+      - audit-key-country-risk:/audit-key/country-risk
+      - audit-key-reintegration-partner:/audit-key/reintegration-partner
+      - audit-key-notification:/audit-key/notification
+      - audit-key-intake:/audit-key/intake
+      - audit-key-issuer:/audit-key/issuer
     networks: [mesh]
 
   country-risk:
@@ -111,10 +130,12 @@ services:
     environment:
       <<: *common
       DATABASE_URL: postgres://country_risk_app:${COUNTRY_RISK_APP_PASSWORD:?run deploy/docker/make-env.sh}@postgres:5432/safeguard_country_risk
-      AUDIT_KEY_FILE: /audit-keys/audit-country-risk.key
+      AUDIT_KEY_FILE: /audit-key/country-risk/audit-country-risk.key
       COUNTRY_RISK_DEMONSTRATION: ${DEMONSTRATION:-false}
       COUNTRY_RISK_RULEBOOK_ROLLBACK: ${RULEBOOK_ROLLBACK:-false}
-    volumes: ['audit-keys:/audit-keys:ro']
+      COUNTRY_RISK_AUTHORITY_STATES: ${COUNTRY_RISK_AUTHORITY_STATES:-}
+      COUNTRY_RISK_SWEEP_MS: ${COUNTRY_RISK_SWEEP_MS:-}
+    volumes: ['audit-key-country-risk:/audit-key/country-risk:ro']
 
   reintegration-partner:
     <<: *process
@@ -123,9 +144,11 @@ services:
     environment:
       <<: *common
       DATABASE_URL: postgres://reintegration_partner_app:${REINTEGRATION_PARTNER_APP_PASSWORD:?run deploy/docker/make-env.sh}@postgres:5432/safeguard_reintegration_partner
-      AUDIT_KEY_FILE: /audit-keys/audit-reintegration-partner.key
+      AUDIT_KEY_FILE: /audit-key/reintegration-partner/audit-reintegration-partner.key
       REINTEGRATION_PARTNER_DEMONSTRATION: ${DEMONSTRATION:-false}
-    volumes: ['audit-keys:/audit-keys:ro']
+      REINTEGRATION_PARTNER_DEMONSTRATION_PLACES: ${REINTEGRATION_PARTNER_DEMONSTRATION_PLACES:-}
+      REINTEGRATION_PARTNER_DUE_POLL_MS: ${REINTEGRATION_PARTNER_DUE_POLL_MS:-}
+    volumes: ['audit-key-reintegration-partner:/audit-key/reintegration-partner:ro']
 
   notification:
     <<: *process
@@ -134,12 +157,18 @@ services:
     environment:
       <<: *common
       DATABASE_URL: postgres://notification_app:${NOTIFICATION_APP_PASSWORD:?run deploy/docker/make-env.sh}@postgres:5432/safeguard_notification
-      AUDIT_KEY_FILE: /audit-keys/audit-notification.key
+      AUDIT_KEY_FILE: /audit-key/notification/audit-notification.key
       NOTIFICATION_KEYS: ${NOTIFICATION_KEYS:?run deploy/docker/make-env.sh}
       NOTIFICATION_SMTP_URL: ${NOTIFICATION_SMTP_URL:?run deploy/docker/make-env.sh}
       NOTIFICATION_MAIL_FROM: ${NOTIFICATION_MAIL_FROM:?run deploy/docker/make-env.sh}
       NOTIFICATION_PUBLIC_URL: ${GATEWAY_PUBLIC_URL:?run deploy/docker/make-env.sh}
-    volumes: ['audit-keys:/audit-keys:ro']
+      NOTIFICATION_SMS_URL: ${NOTIFICATION_SMS_URL:-}
+      NOTIFICATION_SMS_BODY: ${NOTIFICATION_SMS_BODY:-}
+      NOTIFICATION_SMS_HEADERS: ${NOTIFICATION_SMS_HEADERS:-}
+      NOTIFICATION_WEBHOOK_PRIVATE_HOSTS: ${NOTIFICATION_WEBHOOK_PRIVATE_HOSTS:-}
+      NOTIFICATION_STORM_SIZE: ${NOTIFICATION_STORM_SIZE:-}
+      NOTIFICATION_DUE_POLL_MS: ${NOTIFICATION_DUE_POLL_MS:-}
+    volumes: ['audit-key-notification:/audit-key/notification:ro']
 
   intake:
     <<: *process
@@ -152,9 +181,17 @@ services:
       INTAKE_WORKER_DATABASE_URL: postgres://intake_worker:${INTAKE_WORKER_PASSWORD:?run deploy/docker/make-env.sh}@postgres:5432/safeguard_intake
       INTAKE_KEYS_DATABASE_URL: postgres://intake_keys_app:${INTAKE_KEYS_APP_PASSWORD:?run deploy/docker/make-env.sh}@postgres:5432/safeguard_intake_keys
       INTAKE_PERSON_KEY_FILE: /keys/intake-person.key
-      AUDIT_KEY_FILE: /audit-keys/audit-intake.key
+      AUDIT_KEY_FILE: /audit-key/intake/audit-intake.key
       INTAKE_FILES_FOLDER: /files
-    volumes: ['keys:/keys:ro', 'audit-keys:/audit-keys:ro', 'files:/files'] # nobody else has the key of persons
+      INTAKE_PERSON_KEYS: ${INTAKE_PERSON_KEYS:-}
+      INTAKE_TRANSIT_URL: ${INTAKE_TRANSIT_URL:-}
+      INTAKE_TRANSIT_KEY: ${INTAKE_TRANSIT_KEY:-}
+      INTAKE_TRANSIT_TOKEN_FILE: ${INTAKE_TRANSIT_TOKEN_FILE:-}
+      INTAKE_FILES_S3_URL: ${INTAKE_FILES_S3_URL:-}
+      INTAKE_FILES_S3_REGION: ${INTAKE_FILES_S3_REGION:-}
+      INTAKE_FILES_S3_KEY_FILE: ${INTAKE_FILES_S3_KEY_FILE:-}
+      INTAKE_CLAMD: ${INTAKE_CLAMD:-}
+    volumes: ['keys:/keys:ro', 'audit-key-intake:/audit-key/intake:ro', 'files:/files'] # nobody else has the key of persons
 
   gateway:
     <<: *process
@@ -171,12 +208,24 @@ services:
       AUDIT_KEY_FILE: /session-keys/audit-gateway.key # not beside the others: this is the public door
       GATEWAY_SESSION_KEY_FILE: /session-keys/gateway-session.key
       GATEWAY_PUBLIC_URL: ${GATEWAY_PUBLIC_URL:?run deploy/docker/make-env.sh}
-      GATEWAY_ORGANISATION_NAMES: ${GATEWAY_ORGANISATION_NAMES:-}
       ISSUER_API_URL: http://issuer:8085
       INTAKE_URL: http://intake:8080
       COUNTRY_RISK_URL: http://country-risk:8080
       REINTEGRATION_PARTNER_URL: http://reintegration-partner:8080
       NOTIFICATION_URL: http://notification:8080
+      GATEWAY_TRUSTED_PROXIES: ${GATEWAY_TRUSTED_PROXIES:-}
+      GATEWAY_ORGANISATION_NAMES: ${GATEWAY_ORGANISATION_NAMES:-}
+      GATEWAY_SESSION_IDLE_SECONDS: ${GATEWAY_SESSION_IDLE_SECONDS:-}
+      GATEWAY_SESSION_ABSOLUTE_SECONDS: ${GATEWAY_SESSION_ABSOLUTE_SECONDS:-}
+      GATEWAY_RATE_PER_MINUTE: ${GATEWAY_RATE_PER_MINUTE:-}
+      GATEWAY_MACHINE_RATE_PER_MINUTE: ${GATEWAY_MACHINE_RATE_PER_MINUTE:-}
+      GATEWAY_OPEN_RATE_PER_MINUTE: ${GATEWAY_OPEN_RATE_PER_MINUTE:-}
+      GATEWAY_REFUSALS_PER_MINUTE: ${GATEWAY_REFUSALS_PER_MINUTE:-}
+      GATEWAY_UPSTREAM_TIMEOUT_SECONDS: ${GATEWAY_UPSTREAM_TIMEOUT_SECONDS:-}
+      GATEWAY_UPSTREAM_CONNECTIONS: ${GATEWAY_UPSTREAM_CONNECTIONS:-}
+      GATEWAY_STREAMS: ${GATEWAY_STREAMS:-}
+      GATEWAY_STREAMS_PER_CALLER: ${GATEWAY_STREAMS_PER_CALLER:-}
+      GATEWAY_HEARTBEAT_SECONDS: ${GATEWAY_HEARTBEAT_SECONDS:-}
     volumes: ['session-keys:/session-keys:ro']
     ports: ['127.0.0.1:8080:8080']
 
@@ -185,10 +234,11 @@ services:
     command: [dist/apps/issuer/src/main.js]
     depends_on: *prepared
     environment:
+      <<: *settings
       PORT: '8085'
       OIDC_ISSUERS: ${OIDC_ISSUERS:?run deploy/docker/make-env.sh}
       DATABASE_URL: postgres://issuer_app:${ISSUER_APP_PASSWORD:?run deploy/docker/make-env.sh}@postgres:5432/safeguard_issuer
-      AUDIT_KEY_FILE: /audit-keys/audit-issuer.key
+      AUDIT_KEY_FILE: /audit-key/issuer/audit-issuer.key
       ISSUER_URL: ${ISSUER_URL:?run deploy/docker/make-env.sh}
       ISSUER_KEY_FILE: /issuer/issuer.key
       ISSUER_REDIRECT_URIS: ${GATEWAY_PUBLIC_URL:?run deploy/docker/make-env.sh}/auth/callback/${ISSUER_SIGN_IN_ID:?run deploy/docker/make-env.sh}
@@ -199,8 +249,16 @@ services:
       ISSUER_TOKEN_SECONDS: '600'
       ISSUER_DEMONSTRATION: ${DEMONSTRATION:-false}
       ISSUER_DEMONSTRATION_KEY_FILE: /issuer/demo-machine-key.json
+      ISSUER_TRUSTED_PROXIES: ${ISSUER_TRUSTED_PROXIES:-}
+      ISSUER_CLOSED_ORGANISATIONS: ${ISSUER_CLOSED_ORGANISATIONS:-}
       ISSUER_SYSTEMS: ${ISSUER_SYSTEMS:-}
-    volumes: ['issuer:/issuer', 'audit-keys:/audit-keys:ro']
+      ISSUER_AUDIENCE: ${ISSUER_AUDIENCE:-}
+      ISSUER_CLIENT_SECRET_FILE: ${ISSUER_CLIENT_SECRET_FILE:-}
+      ISSUER_KEY_DAYS: ${ISSUER_KEY_DAYS:-}
+      ISSUER_INVITATION_HOURS: ${ISSUER_INVITATION_HOURS:-}
+      ISSUER_ATTEMPTS_PER_MINUTE: ${ISSUER_ATTEMPTS_PER_MINUTE:-}
+      ISSUER_RATE_PER_MINUTE: ${ISSUER_RATE_PER_MINUTE:-}
+    volumes: ['issuer:/issuer', 'audit-key-issuer:/audit-key/issuer:ro']
     # One address of the issuer for browsers (where *.localhost is this machine) and for the gateway.
     networks: { mesh: { aliases: [issuer.localhost] }, outside: {} }
     ports: ['127.0.0.1:8085:8085']
@@ -231,5 +289,10 @@ volumes:
   files: {}
   session-keys: {}
   audit-keys: {}
+  audit-key-country-risk: {}
+  audit-key-reintegration-partner: {}
+  audit-key-notification: {}
+  audit-key-intake: {}
+  audit-key-issuer: {}
   issuer: {}
   mail: {}

@@ -19,12 +19,12 @@ FROM node:20.20.2-bookworm-slim
 ENV NODE_ENV=production TZ=UTC HOST=0.0.0.0 MALLOC_ARENA_MAX=2 MALLOC_TRIM_THRESHOLD_=131072 NODE_OPTIONS="--max-old-space-size=256 --max-semi-space-size=8"
 WORKDIR /app
 # Volumes mounted here take over this owner: the root file system itself is read-only.
-RUN mkdir -p /keys /session-keys /audit-keys /mail /issuer /files && chown 1000:1000 /keys /session-keys /audit-keys /mail /issuer /files && chmod 700 /keys /session-keys /audit-keys /mail /issuer /files
+RUN mkdir /audit-key && install -d -o 1000 -g 1000 -m 700 /keys /session-keys /audit-keys /mail /issuer /files /audit-key/country-risk /audit-key/reintegration-partner /audit-key/notification /audit-key/intake /audit-key/issuer
 COPY --from=dependencies /app/node_modules node_modules
 COPY --from=build /app/dist dist
 COPY package.json ./
 COPY deploy/local deploy/local
-COPY deploy/docker/healthcheck.mjs deploy/docker/provision.mjs deploy/docker/
+COPY deploy/docker/healthcheck.mjs deploy/docker/keys.mjs deploy/docker/provision.mjs deploy/docker/
 USER 1000:1000
 HEALTHCHECK --interval=10s --timeout=10s --start-period=180s --retries=3 CMD ["node", "deploy/docker/healthcheck.mjs"]
 ENTRYPOINT ["node"]

@@ -1,10 +1,12 @@
 import { execFileSync } from 'node:child_process';
-import { existsSync, mkdtempSync, readFileSync, rmSync, statSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { getMetadataStorage } from 'class-validator';
 import { validate } from 'dockerfile-utils';
 import { parse } from 'yaml';
-import { DATABASES, environmentOf, NODE_MEMORY_ENV, SERVICES } from '../local/mesh.mjs';
+import { DATABASES, environmentOf, NODE_MEMORY_ENV, operatorsSettings, SERVICES } from '../local/mesh.mjs';
+import { prepareKeys } from './keys.mjs';
 
 // No container engine runs where these tests run: they read the files, they do not build or start anything.
 
@@ -133,7 +135,7 @@ describe('docker-compose.yml', () => {
     expect(compose.networks['mesh']?.internal).toBe(true);
   });
 
-  test.each(SERVICES)('%s gets the same settings as under npm start, and starts after the init job', (name) => {
+  test.each(SERVICES)('%s gets every setting it knows, as under npm start, and starts after the init job', async (name) => {
     const service = serviceNamed(name);
     const local = environmentOf(name, {
       ports: {},
@@ -152,12 +154,15 @@ describe('docker-compose.yml', () => {
       smtpUrl: '',
       demonstration: true,
     });
-    const fromImage = ['HOST'];
-    expect(Object.keys(service.environment ?? {}).toSorted()).toEqual(
-      Object.keys(local)
-        .filter((key) => !fromImage.includes(key))
-        .toSorted(),
-    );
+    const classes = Object.values((await import(`../../apps/${name}/src/${name}.config.js`)) as Record<string, () => void>);
+    const rules = classes.flatMap((each) => getMetadataStorage().getTargetValidationMetadatas(each, '', true, false));
+    const known = [...new Set(['PORT', 'LOG_LEVEL', ...rules.map(({ propertyName }) => propertyName)])].toSorted();
+    const passedOn = Object.keys(operatorsSettings(name, Object.fromEntries(known.map((key) => [key, 'set']))));
+    const { HOST: _fromImage, ...own } = local;
+    // One that is dropped on the way is dropped in silence: the law of a State, the proxy in front, a witness.
+    expect([...new Set([...Object.keys(own), ...passedOn])].toSorted()).toEqual(known);
+    expect(Object.keys(service.environment ?? {}).toSorted()).toEqual(known);
+    for (const key of passedOn) expect(service.environment?.[key]).toBe(`\${${key}:-}`);
     expect(service.depends_on?.['provision']).toEqual({ condition: 'service_completed_successfully' });
     expect(service.command).toEqual([`dist/apps/${name}/src/main.js`]);
   });
@@ -176,8 +181,31 @@ describe('docker-compose.yml', () => {
       volumes.some((volume) => volume.startsWith('keys:')),
     );
     expect(withKeys.map(([name]) => name).toSorted()).toEqual(['intake', 'provision']);
-    expect(serviceNamed('intake').volumes).toEqual(['keys:/keys:ro', 'audit-keys:/audit-keys:ro', 'files:/files']);
+    expect(serviceNamed('intake').volumes).toEqual(['keys:/keys:ro', 'audit-key-intake:/audit-key/intake:ro', 'files:/files']);
     expect(serviceNamed('gateway').volumes).toEqual(['session-keys:/session-keys:ro']);
+  });
+
+  test('no two services share a volume, and each is mounted where the image gives it to the user', () => {
+    const mounts = SERVICES.flatMap((name) => serviceNamed(name).volumes ?? []).map((volume) => volume.split(':'));
+    expect(new Set(mounts.map(([volume]) => volume)).size).toBe(mounts.length);
+    const owned = /install -d -o 1000 -g 1000 -m 700 (.*)/.exec(dockerfile)?.[1]?.split(' ');
+    expect(owned).toEqual(expect.arrayContaining(mounts.map(([, path]) => path)));
+  });
+
+  test('the init job gives each service its audit key alone, the same each time, and makes none in the place of a lost one', () => {
+    const root = mkdtempSync(join(tmpdir(), 'volumes-'));
+    const { volumes = [], environment = {} } = serviceNamed('provision');
+    for (const volume of volumes) mkdirSync(join(root, volume.split(':')[1] ?? ''), { recursive: true });
+    const env = Object.fromEntries(Object.entries(environment).map(([key, path]) => [key, join(root, path)]));
+    const keys = () => SERVICES.map((name) => read(join(root, serviceNamed(name).environment?.['AUDIT_KEY_FILE'] ?? '')));
+    prepareKeys(env);
+    const first = keys();
+    prepareKeys(env);
+    expect([keys(), new Set(first).size]).toEqual([first, SERVICES.length]);
+    expect(readdirSync(join(root, 'audit-key/issuer'))).toEqual(['audit-issuer.key']);
+    rmSync(join(root, 'audit-keys/audit-intake.key'));
+    expect(() => prepareKeys(env)).toThrow('audit-intake.key is gone');
+    rmSync(root, { recursive: true });
   });
 
   test('every volume that is mounted is declared', () => {

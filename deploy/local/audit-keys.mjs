@@ -4,7 +4,7 @@ import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 /** Services that keep an audit log. The gateway's key is made apart from theirs: who breaks in at the public door finds no other. */
-const LOGS = ['intake', 'country-risk', 'reintegration-partner', 'notification', 'issuer'];
+export const LOGS = ['intake', 'country-risk', 'reintegration-partner', 'notification', 'issuer'];
 
 export const auditKeyFile = (folder, service) => join(folder, `audit-${service}.key`);
 

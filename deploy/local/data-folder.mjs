@@ -50,7 +50,8 @@ function replaceFile(file, text) {
  * audit log without a signer, without anybody noticing.
  */
 export function secretsOf(layout) {
-  const hasData = existsSync(join(dataFolder(layout.postgres), 'PG_VERSION'));
+  // The passwords are written last: whoever has them had data, here or on a server of their own.
+  const hasData = existsSync(join(dataFolder(layout.postgres), 'PG_VERSION')) || existsSync(layout.passwordsFile);
   const known = existsSync(layout.passwordsFile) ? JSON.parse(readFileSync(layout.passwordsFile, 'utf8')) : {};
   const ofIssuer = [layout.issuerKeyFile, auditKeyFile(layout.secrets, 'issuer')];
   for (const file of [layout.passwordsFile, layout.personKeyFile, ...auditKeyFiles(layout.secrets), layout.issuerKeyFile]) {

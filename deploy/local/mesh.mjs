@@ -71,6 +71,33 @@ export const AUDIENCE = 'safeguard';
 /** How browsers sign in at our own issuer while it shows the demonstration. */
 export const DEMO_SIGN_IN = { id: 'demonstration', label: 'Demonstration', clientId: 'safeguard-gateway' };
 
+const prefixed = (prefix, names) => names.split(' ').map((name) => `${prefix}_${name}`);
+const OF_EVERY_SERVICE = ['LOG_LEVEL', ...prefixed('AUDIT', 'ORIGIN WITNESSES SEND_TO EVERY_MS')];
+
+/** What an operator decides and nothing here does: it reaches the service from the shell, or from `.env` under Compose. */
+const OPERATORS_SETTINGS = {
+  intake: prefixed('INTAKE', 'PERSON_KEYS TRANSIT_URL TRANSIT_KEY TRANSIT_TOKEN_FILE FILES_S3_URL FILES_S3_REGION FILES_S3_KEY_FILE CLAMD'),
+  'country-risk': prefixed('COUNTRY_RISK', 'AUTHORITY_STATES SWEEP_MS'),
+  'reintegration-partner': prefixed('REINTEGRATION_PARTNER', 'DEMONSTRATION_PLACES DUE_POLL_MS'),
+  notification: prefixed('NOTIFICATION', 'SMS_URL SMS_BODY SMS_HEADERS WEBHOOK_PRIVATE_HOSTS STORM_SIZE DUE_POLL_MS'),
+  gateway: [
+    ...prefixed('GATEWAY', 'TRUSTED_PROXIES ORGANISATION_NAMES SESSION_IDLE_SECONDS SESSION_ABSOLUTE_SECONDS'),
+    ...prefixed('GATEWAY', 'RATE_PER_MINUTE MACHINE_RATE_PER_MINUTE OPEN_RATE_PER_MINUTE REFUSALS_PER_MINUTE'),
+    ...prefixed('GATEWAY', 'UPSTREAM_TIMEOUT_SECONDS UPSTREAM_CONNECTIONS STREAMS STREAMS_PER_CALLER HEARTBEAT_SECONDS'),
+  ],
+  issuer: [
+    ...prefixed('ISSUER', 'TRUSTED_PROXIES CLOSED_ORGANISATIONS SYSTEMS AUDIENCE CLIENT_SECRET_FILE'),
+    ...prefixed('ISSUER', 'KEY_DAYS INVITATION_HOURS ATTEMPTS_PER_MINUTE RATE_PER_MINUTE'),
+  ],
+};
+
+/** Of `env`, what is meant for that service and is set. */
+export function operatorsSettings(service, env) {
+  return Object.fromEntries(
+    [...OF_EVERY_SERVICE, ...OPERATORS_SETTINGS[service]].flatMap((name) => (env[name] ? [[name, env[name]]] : [])),
+  );
+}
+
 /**
  * A service's environment. `database(role)` gives the URL of a role, `at(service)` a service's address, `auditKeyFile(service)`
  * where its signing key lies; `demonstration`
@@ -94,12 +121,11 @@ export function environmentOf(
     demoMachineKeyFile,
     auditKeyFile,
     smtpUrl,
+    mailFrom = 'return-safeguard@localhost.localdomain',
     demonstration,
   },
 ) {
   const common = { PORT: String(ports[service]), HOST: '127.0.0.1', AMQP_URL: amqpUrl, OIDC_ISSUERS: JSON.stringify(issuers) };
-  const places = process.env.REINTEGRATION_PARTNER_DEMONSTRATION_PLACES;
-  const forLoadRuns = places === undefined ? {} : { REINTEGRATION_PARTNER_DEMONSTRATION_PLACES: places };
   switch (service) {
     case 'intake':
       return {
@@ -127,7 +153,6 @@ export function environmentOf(
         DATABASE_URL: database('reintegration_partner_app'),
         AUDIT_KEY_FILE: auditKeyFile(service),
         REINTEGRATION_PARTNER_DEMONSTRATION: String(demonstration),
-        ...forLoadRuns,
       };
     case 'notification':
       return {
@@ -136,7 +161,7 @@ export function environmentOf(
         AUDIT_KEY_FILE: auditKeyFile(service),
         NOTIFICATION_KEYS: notificationKeys,
         NOTIFICATION_SMTP_URL: smtpUrl,
-        NOTIFICATION_MAIL_FROM: 'return-safeguard@localhost.localdomain',
+        NOTIFICATION_MAIL_FROM: mailFrom,
         NOTIFICATION_PUBLIC_URL: publicUrl,
       };
     case 'gateway':
@@ -166,11 +191,10 @@ export function environmentOf(
         ISSUER_BACK_CHANNEL_LOGOUT_URI: `${at('gateway')}/auth/back-channel-logout/${id}`,
         ISSUER_INTAKE_URL: at('intake'),
         ISSUER_SMTP_URL: smtpUrl,
-        ISSUER_MAIL_FROM: 'return-safeguard@localhost.localdomain',
+        ISSUER_MAIL_FROM: mailFrom,
         ISSUER_TOKEN_SECONDS: demonstration ? '3600' : '600',
         ISSUER_DEMONSTRATION: String(demonstration),
         ISSUER_DEMONSTRATION_KEY_FILE: demoMachineKeyFile,
-        ISSUER_SYSTEMS: process.env.ISSUER_SYSTEMS ?? '',
       };
     }
     default:

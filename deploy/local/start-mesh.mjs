@@ -4,7 +4,7 @@ import { auditKeyFile } from './audit-keys.mjs';
 import { REPOSITORY } from './install.mjs';
 import { Keeper } from './keeper.mjs';
 import { startMailSink } from './mail-sink.mjs';
-import { AUDIENCE, DATABASES, DEMO_SIGN_IN, environmentOf, SERVICES } from './mesh.mjs';
+import { AUDIENCE, DATABASES, DEMO_SIGN_IN, environmentOf, operatorsSettings, SERVICES } from './mesh.mjs';
 import { say, step } from './progress.mjs';
 import { databaseUrl } from './provision.mjs';
 import { serviceProcess, untilHealthy } from './service-process.mjs';
@@ -41,6 +41,9 @@ export async function startMesh({ layout, secrets, ports, undo, goOn, databaseUr
   });
   undo.add('The mail host', () => mail.stop());
 
+  if (!demonstration && !process.env.NOTIFICATION_SMTP_URL)
+    say(`NOTIFICATION_SMTP_URL is not set: no alert or invitation reaches anybody by mail. They are kept in ${layout.mail}.`);
+
   const world = {
     ports,
     at,
@@ -56,7 +59,8 @@ export async function startMesh({ layout, secrets, ports, undo, goOn, databaseUr
     publicUrl: process.env.GATEWAY_PUBLIC_URL || at('gateway'),
     auditKeyFile: (service) => auditKeyFile(layout.secrets, service),
     notificationKeys: secrets['notification-keys'],
-    smtpUrl: `smtp://127.0.0.1:${ports.mail}`,
+    smtpUrl: process.env.NOTIFICATION_SMTP_URL || `smtp://127.0.0.1:${ports.mail}`,
+    mailFrom: process.env.NOTIFICATION_MAIL_FROM || undefined,
     database: (role) => databaseUrl(adminUrl, databaseOf(role), role, secrets[role]),
   };
   await step('Starting the services', async () => {
@@ -71,7 +75,7 @@ export async function startMesh({ layout, secrets, ports, undo, goOn, databaseUr
 
 async function startService(service, { layout, world, undo, at, goOn }) {
   const file = join(DIST, `apps/${service}/src/main.js`);
-  const env = { STOP_GRACE_SECONDS: '10', ...environmentOf(service, world) };
+  const env = { STOP_GRACE_SECONDS: '10', ...environmentOf(service, world), ...operatorsSettings(service, process.env) };
   const { keeper, crashes } = keep(service, { file, env, logs: layout.logs }, undo);
   await keeper.up();
   await untilHealthy(service, `${at(service)}/health/ready`, { gaveUp: () => hopeless(crashes, goOn, layout, service) });

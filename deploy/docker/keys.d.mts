@@ -1,0 +1,1 @@
+export function prepareKeys(env: Readonly<Record<string, string>>): void;
