@@ -5457,7 +5457,7 @@ export interface paths {
                         "application/json": components["schemas"]["JobDto"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/not-previewed`, `/problems/rows-refused` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/sent-by-another`, `/problems/not-previewed`, `/problems/rows-refused` */
                 default: {
                     headers: {
                         [name: string]: unknown;

@@ -62,7 +62,7 @@ const recruiter =
   (row, cell, column) => {
     if (row.flag(cell, column) !== true) return;
     const so = row.facts['traffickerRelation'] as string | undefined;
-    if (so === undefined || RELATIONS.indexOf(relation) > RELATIONS.indexOf(so)) row.fact('traffickerRelation', relation, column);
+    if (so === undefined || RELATIONS.indexOf(relation) > RELATIONS.indexOf(so)) row.set('traffickerRelation', relation, column);
     if (relation === 'family') row.hint('familyInvolved', column, column);
   };
 

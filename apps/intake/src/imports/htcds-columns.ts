@@ -116,7 +116,10 @@ const eventPart =
 
 const birthDate: ReadCell = (row, cell, column) => {
   const day = /^\d{4}(-\d{2})?$/.test(cell) ? cell : row.day(cell, column);
-  if (day !== undefined) row.identity['birthDate'] = day;
+  // The year of a child's birth, typed into a cell for dates, is that many days after 1900.
+  if (day !== undefined && day < '1910')
+    row.refuse(column, 'date', 'must be a day as YYYY-MM-DD: a year in a cell for dates reads as a day of 1905');
+  else if (day !== undefined) row.identity['birthDate'] = day;
   row.from('/persons/0/identity/birthDate', column);
 };
 

@@ -10,7 +10,7 @@ import { jobNotFound, JobStore } from '../jobs/job-store.service.js';
 import { isPassing } from '../key-store/key-store.service.js';
 import { RegistrationService } from '../planned-return/registration.service.js';
 import type { Registration } from '../planned-return/registration.service.js';
-import { CHANGED } from './import-preview.service.js';
+import { differingFrom } from './import-preview.service.js';
 import { emptyRows, keyText, knownKeys, recordRefusals, waitingRows } from './import.queries.js';
 import type { WaitingRow } from './import.queries.js';
 import { WaitingRows } from './waiting-rows.service.js';
@@ -39,11 +39,13 @@ export class ImportApplicationService {
     private readonly clock: Clock,
   ) {}
 
-  /** Lets a previewed job be applied. `rows-refused` 409 where the whole file was asked for; `not-previewed` 409. */
+  /** Lets a previewed job be applied. `rows-refused` 409 where the whole file was asked for; `not-previewed` 409; `sent-by-another` 403. */
   begin(caller: Caller, jobId: string, allOrNothing: boolean): Promise<Job> {
     return this.transactions.answer(caller, async (tx) => {
       const job = await this.jobs.lockIn(tx, jobId);
       if (job === undefined) throw jobNotFound();
+      // What the file says is recorded as the word of whoever applies it: under another name its author could decide on her own senior note.
+      if (job.createdBy !== caller.userId) throw new Problem('sent-by-another', 403, 'A file is applied by whoever sent it.');
       if (job.status !== 'previewed') throw new Problem('not-previewed', 409, 'Only a previewed file is applied.', { status: job.status });
       if (allOrNothing && job.refused > 0) {
         throw new Problem('rows-refused', 409, 'Rows of the file are refused, and the whole file was asked for.', { refused: job.refused });
@@ -136,14 +138,14 @@ export class ImportApplicationService {
     });
   }
 
-  /** Of rows whose number came onto the file since the preview, by another import: what says something else is not passed over in silence. */
+  /** Of rows whose number came onto the file since the preview: what says something else is not passed over in silence. */
   private async refuseChanged(
     tx: Tx,
     jobId: string,
     rows: readonly WaitingRow[],
     known: Awaited<ReturnType<typeof knownKeys>>,
   ): Promise<void> {
-    const onFile = rows.filter((row) => (known.get(keyText(row)) ?? null) !== null);
+    const onFile = rows.filter((row) => known.has(keyText(row)));
     const digests = new Map(onFile.map((row) => [row.row, known.get(keyText(row))]));
     const changed = (await this.waiting.open(jobId, onFile)).filter(
       ({ row, input }) => input.externalReferences[0]?.rowDigest !== digests.get(row),
@@ -152,7 +154,7 @@ export class ImportApplicationService {
     await recordRefusals(
       tx,
       jobId,
-      changed.map(({ row }) => ({ ...CHANGED, row, ordinal: 0 })),
+      changed.map(({ row }) => ({ ...differingFrom(digests.get(row)), row, ordinal: 0 })),
     );
     await this.jobs.changeIn(tx, jobId, { refused: changed.length, accepted: -changed.length });
   }

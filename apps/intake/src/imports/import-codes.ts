@@ -53,6 +53,9 @@ export function codeTable(labels: Readonly<Record<string, string>>): CodeTable {
   );
 }
 
+/** More than any label has. Without a bound one cell of semicolons keeps the whole service busy for seconds. */
+const PARTS_OF_A_LABEL = 3;
+
 const found = (table: CodeTable, parts: readonly string[]): string[] | undefined => {
   const codes = parts.filter((part) => part.trim() !== '').map((part) => table.get(cellKey(part)));
   return codes.every((code) => code !== undefined) ? codes : undefined;
@@ -63,10 +66,10 @@ const found = (table: CodeTable, parts: readonly string[]): string[] | undefined
  * label wins), by spaces (XLSForm), or by commas where no label has one. Undefined when a part is no code of the table.
  */
 export function codesIn(cell: string, table: CodeTable): string[] | undefined {
-  const parts = cell.split(/[;|]/);
+  const parts = cell.split(/[;|]/).filter((part) => part.trim() !== '');
   const codes = new Set<string>();
   for (let from = 0; from < parts.length;) {
-    let to = parts.length;
+    let to = Math.min(parts.length, from + PARTS_OF_A_LABEL);
     while (to > from && !table.has(cellKey(parts.slice(from, to).join(' ')))) to -= 1;
     const one = to > from ? table.get(cellKey(parts.slice(from, to).join(' '))) : undefined;
     const part = parts[from] ?? '';

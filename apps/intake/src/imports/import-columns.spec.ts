@@ -274,11 +274,32 @@ describe('headers', () => {
   });
 
   test('a column nobody understands is named, not silently dropped', () => {
-    expect(header(['prs_FirstName', 'Notes']).warnings).toEqual([expect.stringContaining('Notes')]);
+    expect(header(['prs_FirstName', 'prs_Gender', 'Notes']).warnings).toEqual([expect.stringContaining('Notes')]);
   });
 });
 
 describe('values', () => {
+  test('of two columns on one fact the right one does not win: lists are joined, answers must agree', () => {
+    const status = { vic_TraffickingStatus: 'Possible victim of trafficking' };
+    expect(refused(row({ ...status, identificationStatus: 'refused' }))).toEqual([['identificationStatus', 'contradiction']]);
+    expect(accepted(row({ ...status, identificationStatus: 'unknown' }))).toEqual(accepted(row(status)));
+    expect(accepted(row({ vic_MethodsOfControl: 'DebtBondage', controlMethods: 'Other' }))).toMatchObject({
+      input: { facts: { controlMethods: ['DebtBondage', 'Other'] } },
+    });
+  });
+
+  test('a child whose year of birth was typed into a cell for dates is not 121 years old', () => {
+    expect(refused(row({ prs_Birthdate: '1905-07-02' }))).toEqual([['prs_Birthdate', 'date']]);
+  });
+
+  test('a cell of many parts is looked up a few times a part', () => {
+    const table = new Map(CONTROL_METHODS);
+    let asked = 0;
+    table.has = (key) => ((asked += 1), CONTROL_METHODS.has(key));
+    expect(codesIn('Other;;'.repeat(280), table)).toEqual(['Other']);
+    expect(asked).toBeLessThan(1_000);
+  });
+
   test('a label with a semicolon is one value', () => {
     expect(codesIn('Wholesale and retail trade; repair of motor vehicles and motorcycles; Construction', LABOUR_INDUSTRIES)).toEqual([
       'G_WholesaleAndRetailTradeRepairOfMotorVehicles',

@@ -37,11 +37,12 @@ export function readHeader(row: readonly string[]): Header | HeaderProblem {
   });
   const twice = columns.filter(({ column }, at) => columns.findIndex((other) => other.column === column) !== at).map(({ title }) => title);
   if (twice.length > 0) return { rule: 'duplicate-column', detail: `column ${twice.join(', ')} is there twice` };
-  const unknown = row.filter((title) => title !== '' && columnNamed(title) === undefined);
-  return {
-    columns,
-    warnings: unknown.length === 0 ? [] : [`not understood and not read: ${unknown.map((title) => title.slice(0, 60)).join(', ')}`],
-  };
+  // Warnings are kept unsealed, and "Stateless" or "Detained" makes a header of a person's row: what may be one is not quoted.
+  const isQuoted = columns.length > 1 && !row.some((title) => /\d{4}|@/.test(title));
+  const unknown = row.flatMap((title, index) =>
+    title === '' || columnNamed(title) !== undefined ? [] : [isQuoted ? title.slice(0, 60) : `#${String(index + 1)}`],
+  );
+  return { columns, warnings: unknown.length === 0 ? [] : [`not understood and not read: ${unknown.join(', ')}`] };
 }
 
 /** Whether a row under the header repeats it in words, as the publisher's templates do: most of its cells are the labels. */

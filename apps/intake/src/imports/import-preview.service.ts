@@ -24,11 +24,20 @@ const BATCH = 250;
 export const MAX_ROWS = 250_000;
 const MAX_WARNINGS = 20;
 const MAX_CELLS_A_ROW = 40;
-export const CHANGED = {
+const CHANGED = {
   column: 'fileNumber',
   rule: 'changed-since-import',
   detail: 'was imported with other contents: make the change in that case',
 };
+
+const NOT_IMPORTED = {
+  column: 'fileNumber',
+  rule: 'registered-by-hand',
+  detail: 'is the number of a case that no import made: compare the row with that case',
+};
+
+/** Why a row with a known number is refused; `rowDigest` null: there is no row to compare it with. */
+export const differingFrom = (rowDigest: string | null | undefined): typeof CHANGED => (rowDigest === null ? NOT_IMPORTED : CHANGED);
 
 /** Rows read and not written yet, with the numbers already given in this file. */
 interface Reading {
@@ -128,8 +137,8 @@ export class ImportPreviewService {
       await this.transactions.run(caller, async (tx) => {
         const known = await knownKeys(tx, caller.organisation, read);
         // An import changes no case: passed as "on file already", an asylum claim made since, or another person, would be lost unseen.
-        const changed = read.filter((row) => (known.get(keyText(row)) ?? row.rowDigest) !== row.rowDigest);
-        for (const { row } of changed) refuse(row, [CHANGED]);
+        const changed = read.filter((row) => known.has(keyText(row)) && known.get(keyText(row)) !== row.rowDigest);
+        for (const row of changed) refuse(row.row, [differingFrom(known.get(keyText(row)))]);
         const accepted = read.filter((row) => !changed.includes(row));
         // Whoever is on file is not kept a second time: erased meanwhile, she would be shown here, and registered again.
         const staged = accepted.filter((row) => !known.has(keyText(row)));

@@ -201,6 +201,32 @@ test('so it is where both files were previewed before either was applied; and wh
   expect((await intake.outside.query('SELECT FROM job_row WHERE job_id = $1', [again.jobId])).rowCount).toBe(0);
 });
 
+test('nor is a row passed as on file whose number somebody registered by hand, before the preview or after it', async () => {
+  const byHand = async (number: string) =>
+    http
+      .post('/api/returns')
+      .set(await as())
+      .send({ facts: { asylumStatus: 'none' }, externalReferences: [{ system: 'monthly', number }] })
+      .expect(201);
+  await byHand('37');
+  const { body: job } = await upload('fileNumber,asylumStatus\n37,pending\n38,pending\n', 'text/csv', { source: 'monthly' });
+  expect(job.rows).toMatchObject({ accepted: 1, known: 0, refused: 1 });
+  await byHand('38');
+  await apply(job.jobId);
+  await ended(job.jobId);
+  expect(await refusals(job.jobId)).toEqual([2, 3].map((row) => [row, 'fileNumber', 'registered-by-hand']));
+});
+
+test('a file is applied by whoever sent it: what it says is recorded as their word', async () => {
+  const { body: job } = await upload('fileNumber\n47\n', 'text/csv', { source: 'hers' }, await as('sara.senior'));
+  expect((await apply(job.jobId)).body).toMatchObject({ status: 403, type: '/problems/sent-by-another' });
+});
+
+test('a person’s row that is taken for the header leaves no name in the open', async () => {
+  const { body: job } = await upload('Name,Born,Nationality\nAda Example,1999-04-05,Stateless\nBo Example,2001-01-01,Albania\n');
+  expect(job.warnings).toEqual(['not understood and not read: #1, #2']);
+});
+
 test('all or nothing: one refused row refuses the file', async () => {
   const { body: job } = await upload(HTCDS, 'text/csv', { source: 'whole' });
   const response = await apply(job.jobId, { allOrNothing: 'true' });

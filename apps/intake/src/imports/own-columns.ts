@@ -33,7 +33,7 @@ const fact =
   (name: FactName): ReadCell =>
   (row, cell, column) => {
     if (cell === 'no') row.hint(name, 'no', column);
-    else row.fact(name, valueOf(FACTS[name], cell), column);
+    else if (cell !== 'unknown') row.fact(name, valueOf(FACTS[name], cell), column);
   };
 
 const isTabular = (name: FactName): boolean => FACTS[name].kind !== 'places';

@@ -45,16 +45,23 @@ export class RowDraft {
     this.problems.push({ column, rule, detail });
   }
 
+  /** Several columns may speak of one fact: lists are joined, not knowing yields, and between two answers nothing here decides. */
   fact(name: FactName, value: unknown, column: string): void {
+    const so = this.facts[name] ?? 'unknown';
+    if (Array.isArray(value)) this.addTo(name, value as FactValue[], column);
+    else if (so === 'unknown') this.set(name, value, column);
+    else if (value !== so && value !== 'unknown') this.refuse(column, 'contradiction', `contradicts what another column says of ${name}`);
+  }
+
+  set(name: FactName, value: unknown, column: string): void {
     this.facts[name] = value;
     this.from(`/facts/${name}`, column);
   }
 
   /** Adds to a set that several columns fill. */
   addTo(name: FactName, values: readonly FactValue[], column: string): void {
-    const so = (this.facts[name] ?? []) as FactValue[];
-    this.facts[name] = [...new Set([...so, ...values])];
-    this.from(`/facts/${name}`, column);
+    const so = this.facts[name];
+    this.set(name, [...new Set([...(Array.isArray(so) ? (so as FactValue[]) : []), ...values])], column);
   }
 
   addPlace(place: Place, column: string): void {
