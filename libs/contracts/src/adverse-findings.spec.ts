@@ -84,8 +84,8 @@ test('but that she cannot decide stands, also run out, against a counselling fro
   expect([decides('2026-06-01'), decides('2026-06-12')]).toEqual(['no', 'yes']);
 });
 
-test('a finding dated tomorrow says nothing yet', () => {
-  expect(withFindings({ facts: {}, persons }, [adverse('EV-17', { validFrom: '2026-06-16' })], TODAY).facts.travelFitness).toBeUndefined();
+test('a finding dated tomorrow, as one of tonight is in Tbilisi, says so at once', () => {
+  expect(withFindings({ facts: {}, persons }, [adverse('EV-17', { validFrom: '2026-06-16' })], TODAY).facts.travelFitness).toBe('unfit');
 });
 
 test('a later finding about everybody answers an earlier one about a companion', () => {

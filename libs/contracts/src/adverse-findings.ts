@@ -46,7 +46,7 @@ interface Finding {
   readonly setsFact: boolean;
 }
 
-/** What adverse records say of the facts: from their day on, until they are answered. */
+/** What adverse records say of the facts until they are answered. At once: east of Greenwich a paper of tonight bears tomorrow's date. */
 function findings(evidence: readonly EvidenceRecord[], asOf: string, travelling: readonly PersonFound[]): Finding[] {
   const principal = travelling.find(({ role }) => role === 'principal')?.personRef;
   const everybody = travelling.length === 0 ? [undefined] : travelling.map(({ personRef }) => personRef);
@@ -54,7 +54,7 @@ function findings(evidence: readonly EvidenceRecord[], asOf: string, travelling:
     personRef === undefined || concerns(record, personRef);
   return evidence.flatMap((record) => {
     const [name, value] = ADVERSE_SETS[record.kind] ?? [];
-    if (record.outcome !== 'adverse' || record.validFrom > asOf || name === undefined || value === undefined) return [];
+    if (record.outcome !== 'adverse' || name === undefined || value === undefined) return [];
     // Run out, it still outweighs what is older. Where another kind shows the fact, no reading of that kind would know of it.
     const { evidence: shownBy }: FactDeclaration = FACTS[name];
     const hasRunOut = record.validUntil !== null && record.validUntil < asOf;

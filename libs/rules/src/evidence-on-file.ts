@@ -8,6 +8,8 @@ export interface EvidenceRules {
   readonly boundToWindow: ReadonlySet<string>;
   /** Notes that answer only the safeguards they name. */
   readonly namesSafeguards: ReadonlySet<string>;
+  /** An adverse finding does not wait for the day on it: east of Greenwich a paper of tonight bears tomorrow's date. */
+  readonly againstAtOnce: boolean;
 }
 
 export interface EvidenceQuestion {
@@ -77,7 +79,7 @@ export class DatedEvidence implements EvidenceOnFile {
     const { records, today, lastDay } = question;
     this.through = lastDay !== null && lastDay > today ? lastDay : today;
     for (const record of records) {
-      if (record.validFrom > today) continue;
+      if (record.validFrom > today && !(rules.againstAtOnce && record.outcome === 'adverse')) continue;
       const others = this.byKind.get(record.kind);
       if (others === undefined) this.byKind.set(record.kind, [record]);
       else others.push(record);

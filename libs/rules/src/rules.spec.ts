@@ -308,6 +308,7 @@ describe('evidence on file (domain reference 4.2)', () => {
     validDays: Object.fromEntries(Object.entries(EVIDENCE_KINDS).map(([kind, { validDays }]) => [kind, validDays])),
     boundToWindow: new Set(['EV-22']),
     namesSafeguards: new Set(['EV-34']),
+    againstAtOnce: true,
   };
   const record = (parts: Partial<EvidenceRecord>): EvidenceRecord => ({
     kind: 'EV-01',
@@ -333,6 +334,11 @@ describe('evidence on file (domain reference 4.2)', () => {
   test('dated today counts, dated tomorrow does not', () => {
     expect(state([record({ validFrom: '2026-03-10' })])).toBe('holds');
     expect(state([record({ validFrom: '2026-03-11' })])).toBe('missing');
+  });
+  test('a finding against does not wait for its day, and no paper of that day answers it', () => {
+    const tonight = { validFrom: '2026-03-11' };
+    expect(state([record({}), record({ ...tonight, outcome: 'adverse' })])).toBe('adverse');
+    expect(state([record(tonight), record({ ...tonight, outcome: 'adverse' })], { today: '2026-03-11' })).toBe('adverse');
   });
   test('valid through the last day of the window counts, one day less does not', () => {
     expect(state([record({ validUntil: '2026-03-20' })])).toBe('holds');

@@ -18,6 +18,12 @@
   window: { earliest: 2026-03-20, latest: 2026-03-22 }
   with: [{ kind: EV-29, validFrom: 2026-03-11, validUntil: 2026-04-01 }]
   expect: { individual: low, overall: standard, open: { SG-42: unanswered } }
+- id: dated-tomorrow-against
+  title: The physician's no of tonight bears tomorrow's date
+  asOf: 2026-03-10
+  window: { earliest: 2026-03-20, latest: 2026-03-22 }
+  with: [{ kind: EV-17, validFrom: 2026-03-01 }, { kind: EV-17, outcome: adverse, validFrom: 2026-03-11 }]
+  expect: { individual: low, overall: standard, open: { SG-29: pending } }
 - id: dated-stated
   title: Somebody says that the physician found her fit
   asOf: 2026-03-10

@@ -54,6 +54,8 @@ evidence:
   givenByGuardian: [EV-12, EV-30]
   # A finding against anybody who travels is one against the return, until a later one of its kind speaks for that person.
   againstAnybody: true
+  # Days are those of UTC, and east of Greenwich a paper of tonight bears tomorrow's date: a finding against does not wait for it.
+  againstAtOnce: true
   # Falls with a later crisis event once the region is affected, or with one in a transit country.
   fallsWithCrisis: [EV-01]
   # Dated before a crisis in force at the place, it does not count while that crisis lasts.

@@ -45,6 +45,8 @@ export interface ReadingRules {
     readonly givenByGuardian?: readonly string[];
     /** Absent in rulebooks that read what was found against a companion for herself alone. */
     readonly againstAnybody?: boolean;
+    /** Absent in rulebooks that let an adverse finding wait for the day on it. */
+    readonly againstAtOnce?: boolean;
     readonly fallsWithCrisis: readonly string[];
     /** Absent in rulebooks that let a note from before a crisis speak of it. */
     readonly saysNothingOfLaterCrisis?: readonly string[];

@@ -27,7 +27,7 @@ export function stands(against: EvidenceRecord, person: string | null, of: Naive
   if (against.outcome !== 'adverse' || !isAbout(against)) return false;
   const isOver = lastDay(against) < dayNumber(of.today);
   const answeredToo = isOver ? SHOWN_BY_ANOTHER[against.kind] : undefined;
-  if (against.validFrom > of.today || (isOver && answeredToo === undefined)) return false;
+  if (isOver && answeredToo === undefined) return false;
   if (answeredToo !== undefined && [answeredToo, against.kind].some((kind) => of.listed.includes(kind))) return false;
   const papers = of.evidence.filter(({ basis, validFrom }) => basis !== 'stated' && validFrom <= of.today);
   return papers.every(
@@ -80,7 +80,7 @@ function foundFor(person: string | null, of: NaiveCase, kind: string, safeguard:
   const records = of.evidence.filter(
     (record) =>
       record.kind === kind &&
-      record.validFrom <= of.today &&
+      (record.outcome === 'adverse' || record.validFrom <= of.today) &&
       ((kind !== 'EV-12' && kind !== 'EV-30') ||
         record.outcome === 'adverse' ||
         record.issuerRole === 'guardian' ||
@@ -110,11 +110,7 @@ export const matters = (kind: string, person: string | null, { persons }: NaiveC
 /** Whom a paper of that kind was ever against, whether she still travels or not; by the safeguard that a note answers. */
 function oncePutInDoubt(kind: string, of: NaiveCase, safeguard: string): string[] {
   const against = of.evidence.filter(
-    (record) =>
-      record.kind === kind &&
-      record.outcome === 'adverse' &&
-      record.validFrom <= of.today &&
-      (kind !== 'EV-34' || (record.safeguards ?? []).includes(safeguard)),
+    (record) => record.kind === kind && record.outcome === 'adverse' && (kind !== 'EV-34' || (record.safeguards ?? []).includes(safeguard)),
   );
   const named = against.flatMap(({ persons = [] }) => (persons.length > 0 ? persons : of.persons.map(({ personRef }) => personRef)));
   return named.filter((person) => matters(kind, person, of));

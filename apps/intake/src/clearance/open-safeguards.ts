@@ -16,13 +16,15 @@ export interface OpenSafeguard {
 }
 
 /**
- * L1 (domain reference 5.2): own wish, SG-23 satisfied, two different senior officers, for this revision. Who may be asked:
- * `lift`; twin: `is_validly_lifted`.
+ * L1 (domain reference 5.2): own wish, SG-23 satisfied, two different senior officers, for this revision and what was known when
+ * they signed. Who may be asked: `lift`; twin: `is_validly_lifted`.
  */
 export function isLifted(standing: CaseStanding, code: string): boolean {
   const { review, current, revision } = standing;
   if (!isLiftable(code) || current?.ownWish !== true || review?.safeguards.met.includes('SG-23') !== true) return false;
-  const signers = standing.lifts.filter((lift) => lift.safeguard === code && lift.revision === revision).map(({ signedBy }) => signedBy);
+  const signers = standing.lifts
+    .filter((lift) => lift.safeguard === code && lift.revision === revision && !lift.overtaken)
+    .map(({ signedBy }) => signedBy);
   return new Set(signers).size >= 2;
 }
 

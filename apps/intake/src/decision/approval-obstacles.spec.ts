@@ -88,8 +88,10 @@ describe('G-01', () => {
 
   test('a child and a lift need four eyes at every level', () => {
     expect(needsSecondSignature(readyCase({ review: reviewed({ child: true }) }))).toBe(true);
-    expect(needsSecondSignature(readyCase({ lifts: [{ safeguard: 'SG-04', revision: 1, signedBy: 's' }] }))).toBe(true);
-    expect(needsSecondSignature(readyCase({ revision: 2, lifts: [{ safeguard: 'SG-04', revision: 1, signedBy: 's' }] }))).toBe(false);
+    expect(needsSecondSignature(readyCase({ lifts: [{ safeguard: 'SG-04', revision: 1, signedBy: 's', overtaken: false }] }))).toBe(true);
+    expect(
+      needsSecondSignature(readyCase({ revision: 2, lifts: [{ safeguard: 'SG-04', revision: 1, signedBy: 's', overtaken: false }] })),
+    ).toBe(false);
   });
 
   test('who assessed the danger does not decide; who wrote the senior note does not propose', () => {

@@ -129,9 +129,9 @@ function coded(person: PersonStated, stated: Stated): CodedPerson {
 }
 
 /** Not outweighed by a later adverse record of its kind: after coercion was found, the person is counselled and asked anew. */
-function isUndisputed({ kind, validFrom }: EvidenceRecord, { evidence, persons, asOf }: Stated): boolean {
+function isUndisputed({ kind, validFrom }: EvidenceRecord, { evidence, persons }: Stated): boolean {
   const principal = persons.find(({ role }) => role === 'principal')?.personRef;
-  const against = evidence.filter((record) => record.kind === kind && record.outcome === 'adverse' && record.validFrom <= asOf);
+  const against = evidence.filter((record) => record.kind === kind && record.outcome === 'adverse');
   return !against.some((record) => record.validFrom >= validFrom && (principal === undefined || concerns(record, principal)));
 }
 

@@ -1,38 +1,51 @@
-import { FACTS } from '@safeguard/contracts';
-import type { EvidenceRecord, FactDeclaration, FactName, Facts, FieldProblem } from '@safeguard/contracts';
+import { FACTS, PENDING_VALUES } from '@safeguard/contracts';
+import type { CodedPerson, EvidenceRecord, FactDeclaration, FactName, Facts, FieldProblem } from '@safeguard/contracts';
+import { FACTS_PER_PERSON, statedFacts } from './derived-facts.js';
 
 const saying = (value: string, names: readonly FactName[]) => Object.fromEntries(names.map((name) => [name, [value]]));
 
 /** Values that speak against a return, of facts whose reassuring value rests on a paper (domain reference 4.1, column Ev.; the choice is ours). */
-const WARNINGS: Readonly<Partial<Record<string, readonly string[]>>> = {
+const AGAINST: Readonly<Partial<Record<string, readonly string[]>>> = {
   ...saying('yes', [
     ...(['ageInDoubt', 'stateless', 'organisedNetwork', 'traffickersAtDestination', 'traffickersCanLocate', 'debtOutstanding'] as const),
     ...(['threatsReceived', 'gaveInformation', 'retrafficked', 'boundByOath', 'familyInvolved', 'honourViolenceRisk'] as const),
     ...(['partnerViolenceRisk', 'ostracismRisk', 'familyInHostCountry', 'soleCarerInHost', 'seriousIllness', 'treatmentOngoing'] as const),
-    ...(['mentalHealthCondition', 'selfHarmRisk', 'substanceDependence', 'disability', 'interimMeasure', 'presenceNeeded'] as const),
+    ...(['mentalHealthCondition', 'selfHarmRisk', 'substanceDependence', 'disability', 'presenceNeeded'] as const),
     ...(['criminalisationRisk', 'compelledOffences', 'coercionSigns', 'documentMarking', 'transitConcern', 'realRiskOfHarm'] as const),
   ]),
-  ...saying('no', ['treatmentAccessible', 'canDecide', 'consentUnderstood', 'stateProtection', 'relocationViable', 'safeHousing']),
-  ...saying('no', ['shareWithPartner', 'shareWithOriginAuthorities']),
+  ...saying('no', ['treatmentAccessible', 'canDecide', 'stateProtection', 'relocationViable', 'safeHousing', 'networkAtDestination']),
+  ...saying('no', ['shareWithPartner', 'shareWithOriginAuthorities', 'responsibleStateTransfer']),
   monitoringChoice: ['declined'],
-  reflectionStatus: ['not-offered', 'running'],
-  identificationChallenge: ['review-pending', 'court-pending'],
-  asylumStatus: ['wishes-to-claim', 'pending', 'appeal-pending', 'protected'],
-  appealStatus: ['time-limit-running', 'pending'],
-  returnDecision: ['suspended', 'annulled'],
-  residenceOption: ['pending', 'available'],
-  witnessProtection: ['needed'],
-  travelFitness: ['unfit'],
+  asylumStatus: ['protected'],
+  returnDecision: ['annulled'],
+  residenceOption: ['available'],
   pregnancy: ['late', 'recent-birth'],
   familySupport: ['hostile'],
   familyAssessment: ['negative'],
+  childSituation: ['separated', 'unaccompanied'],
   bestInterestsOutcome: ['against-return'],
 };
 
-/** A value that somebody outside the authority gave a fact. */
-export interface SaidByOthers {
+/** That the person was not asked yet warns of nothing: her answer is recorded whenever it comes. */
+const { consentStatus: _hers, monitoringChoice: _hersToo, ...AWAITED } = PENDING_VALUES;
+
+/** What speaks against a return, and what it still has to wait for. */
+const WARNINGS = new Map<string, readonly string[]>(
+  Object.keys({ ...AGAINST, ...AWAITED }).map((name) => [
+    name,
+    [...(AGAINST[name] ?? []), ...(AWAITED[name as keyof typeof AWAITED] ?? [])],
+  ]),
+);
+
+/** A fact of the return or of whoever returns; with `companion`, of somebody who travels along. */
+export interface Statement {
   readonly name: string;
+  readonly companion: string | null;
   readonly value: string;
+}
+
+/** A value that somebody outside the authority gave a fact. */
+export interface SaidByOthers extends Statement {
   readonly saidOn: string;
   /** Account that recorded it. */
   readonly by: string;
@@ -40,47 +53,64 @@ export interface SaidByOthers {
   readonly filedSince: readonly string[];
 }
 
-/** Facts to which a change gives a known value that is no warning. */
-export function reassuredIn(before: Facts, stated: Facts): string[] {
-  return Object.entries(stated).flatMap(([name, value]) => {
-    const isReassuring = value !== 'unknown' && WARNINGS[name]?.includes(value as string) === false;
-    return isReassuring && value !== before[name as FactName] ? [name] : [];
-  });
+/** The kind of paper on which the reassuring value of a fact rests. */
+export const paperFor = (name: string): string => (FACTS[name as FactName] as FactDeclaration).evidence ?? '';
+export const isWarning = ({ name, value }: Statement): boolean => WARNINGS.get(name)?.includes(value) === true;
+export const isAboutSame = (one: Statement, other: Statement): boolean => one.name === other.name && one.companion === other.companion;
+
+/** Everything on a file that could be warned of, each person's own value and not the least favourable of all. */
+export function statementsIn({ facts, persons }: { readonly facts: Facts; readonly persons: readonly CodedPerson[] }): Statement[] {
+  const own = statedFacts(facts, persons);
+  const ofReturn = [...WARNINGS.keys()].map((name) => ({ name, companion: null, value: (own[name as FactName] ?? 'unknown') as string }));
+  const ofCompanions = persons
+    .filter(({ role }) => role === 'accompanying')
+    .flatMap((person) => FACTS_PER_PERSON.map((name) => ({ name, companion: person.personRef, value: person[name] })));
+  return [...ofReturn, ...ofCompanions.filter(({ name }) => WARNINGS.has(name))];
 }
 
-/** Reassuring facts that rest on a paper of one of these kinds. */
-export const restingOn = (facts: Facts, kinds: readonly string[]): string[] =>
-  reassuredIn({}, facts).filter((name) => kinds.includes(paperFor(name)));
-
-const paperFor = (name: string): string => (FACTS[name as FactName] as FactDeclaration).evidence ?? '';
-const isWarning = ({ name, value }: SaidByOthers): boolean => WARNINGS[name]?.includes(value) === true;
+/**
+ * What a change unsays: facts that get a known value that is no warning, and warnings that become unknown, which weighs less than a yes.
+ * That somebody has grown up is shown by her age; a transfer to another State ends the wait for an asylum claim (SG-20).
+ */
+export function unsaidBy(before: readonly Statement[], stated: readonly Statement[]): Statement[] {
+  return stated.flatMap((statement) => {
+    const { name, value } = statement;
+    const was = before.find((one) => isAboutSame(one, statement));
+    if (was === undefined || was.value === value || value === 'not-a-child' || isWarning(statement)) return [];
+    if (value === 'unknown') return isWarning(was) ? [statement] : [];
+    return name === 'responsibleStateTransfer' ? [statement, { ...statement, name: 'asylumStatus' }] : [statement];
+  });
+}
 
 /**
  * What a lawyer, counsellor or guardian has warned of, and not corrected, the authority does not unsay on the strength of a paper that knew
  * nothing of it. Answers the newest such warning of each fact.
  * @param said newest first
- * @param papers favourable records that count for the person after the change; those that it brings have no id yet
+ * @param papersOf favourable records that count for a person; those that a change brings have no id yet
  */
 export function unansweredWarnings(
   said: readonly SaidByOthers[],
-  papers: readonly (EvidenceRecord & { readonly evidenceId?: string })[],
+  papersOf: (companion: string | null) => readonly (EvidenceRecord & { readonly evidenceId?: string })[],
 ): SaidByOthers[] {
-  const lastWords = said.filter((one) => said.find(({ name, by }) => name === one.name && by === one.by) === one);
+  const lastWords = said.filter((one) => said.find((other) => isAboutSame(other, one) && other.by === one.by) === one);
   const warnings = lastWords.filter(isWarning);
-  const isAnswered = ({ name, saidOn, filedSince }: SaidByOthers): boolean =>
-    papers.some(
+  const isAnswered = ({ name, companion, saidOn, filedSince }: SaidByOthers): boolean =>
+    papersOf(companion).some(
       ({ kind, basis, validFrom, evidenceId }) =>
         kind === paperFor(name) &&
         basis !== 'stated' &&
         validFrom >= saidOn &&
         (evidenceId === undefined || filedSince.includes(evidenceId)),
     );
-  return warnings.filter((one) => warnings.find(({ name }) => name === one.name) === one && !isAnswered(one));
+  return warnings.filter((one) => warnings.find((other) => isAboutSame(other, one)) === one && !isAnswered(one));
 }
 
 /** A warning as the refusal of the fact that would unsay it. */
-export const warnedOf = ({ name, saidOn }: SaidByOthers): FieldProblem => ({
-  pointer: `/facts/${name}`,
-  rule: 'warned-of',
-  detail: `somebody outside the authority said otherwise on ${saidOn}: they change it, or an ${paperFor(name)} of that day or later does`,
-});
+export function warnedOf({ name, companion, saidOn }: SaidByOthers, persons: readonly CodedPerson[]): FieldProblem {
+  const at = companion === null ? '/facts' : `/persons/${String(persons.findIndex(({ personRef }) => personRef === companion))}`;
+  return {
+    pointer: `${at}/${name}`,
+    rule: 'warned-of',
+    detail: `somebody outside the authority said otherwise on ${saidOn}: they change it, or an ${paperFor(name)} of that day or later does`,
+  };
+}

@@ -15,8 +15,13 @@ export type LiftRefusal =
   | 'SG-23'
   | 'not-open'
   | 'effect-strengthened'
+  | 'finding-since'
   | 'counselling-not-on-file'
   | 'counselling-not-second';
+
+/** The safeguard was found against after a signature. The person is counselled on that first, which makes a revision that can be lifted anew. */
+export const isOvertaken = ({ lifts, revision }: CaseStanding, safeguard: string): boolean =>
+  lifts.some((lift) => lift.safeguard === safeguard && lift.revision === revision && lift.overtaken);
 
 /** Which signature of an exceptional lift comes next; null where this safeguard cannot be lifted, whatever is on file. */
 export function nextLiftSignature(standing: CaseStanding, safeguard: string, open: readonly OpenSafeguard[]): 'first' | 'second' | null {
@@ -45,6 +50,7 @@ export function liftRefusals(
     ...(review?.safeguards.met.includes('SG-23') === true ? [] : (['SG-23'] as const)),
     ...(found === undefined ? (['not-open'] as const) : []),
     ...(found !== undefined && found.effect !== 'blocks' ? (['effect-strengthened'] as const) : []),
+    ...(isOvertaken(standing, safeguard) ? (['finding-since'] as const) : []),
     ...(valid.length >= 2 ? [] : (['counselling-not-on-file'] as const)),
     ...(new Set(valid.map(({ validFrom }) => validFrom)).size >= 2 ? [] : (['counselling-not-second'] as const)),
   ];

@@ -1,7 +1,7 @@
 import { accountMark } from '@safeguard/contracts';
 import { randomUUID } from 'node:crypto';
 import { ActingIntake, APPROVE } from '../../test/acting-intake.js';
-import { act, addPerson, becomes, dayFromNow, OLGA, revise } from '../../test/case-file.js';
+import { act, addPerson, addReview, becomes, dayFromNow, OLGA, revise } from '../../test/case-file.js';
 import type { CaseFile, Given } from '../../test/case-file.js';
 import { safeguards } from '../../test/standing.js';
 
@@ -58,6 +58,25 @@ test('5.2: two different senior officers lift an L1 safeguard; the monitor is to
   });
   expect((await intake.act('olga.officer', file, 'decision', APPROVE)).body).toMatchObject({ approved: false });
   expect((await intake.act('sonja.senior', file, 'second-approval', SECOND)).body).toMatchObject({ state: 'approved' });
+});
+
+test('who lifted a question about the region has not lifted what an analyst finds against it afterwards', async () => {
+  const region = (standing: 'unanswered' | 'adverse'): Given => ({ safeguards: safeguards({ open: [{ code: 'SG-09', standing }] }) });
+  const file = await intake.given(region('unanswered'));
+  const body = await request(file, { safeguard: 'SG-09' });
+  await intake.act('sara.senior', file, 'lift', body);
+  const second = { safeguard: 'SG-09', ...SECOND };
+  expect((await intake.act('selim.senior', file, 'lift/second', second)).body).toMatchObject({ state: 'ready-for-decision' });
+  const inTheWay = async () => (await intake.outside.query('SELECT clearance($1, now()) AS codes', [file.returnId])).rows[0].codes;
+  await addReview(intake.projections, file, { ...region('unanswered'), version: 2 });
+  expect(await inTheWay()).toEqual([]);
+
+  await addReview(intake.projections, file, { ...region('adverse'), version: 3 });
+  expect(await inTheWay()).toContain('G-04');
+  expect((await intake.get('olga.officer', `/api/returns/${file.caseRef}`)).body.state).toBe('blocked');
+  expect((await intake.act('olga.officer', file, 'decision', APPROVE)).status).toBe(409);
+  expect((await intake.act('sonja.senior', file, 'lift', body)).body.refusals).toEqual(['finding-since']);
+  expect((await intake.act('sonja.senior', file, 'lift/second', second)).body.refusals).toEqual(['finding-since']);
 });
 
 test('a lift falls with any revision, and with a signature that is taken back', async () => {

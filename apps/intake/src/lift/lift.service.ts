@@ -12,7 +12,7 @@ import { IdentityVault } from '../identity-vault/identity-vault.service.js';
 import type { CaseStanding } from '../planned-return/case-standing.js';
 import { dayOf } from '../time/working-days.js';
 import type { LiftDto, LiftSignatureDto } from './lift.dto.js';
-import { liftRefusals } from './lift-refusals.js';
+import { isOvertaken, liftRefusals } from './lift-refusals.js';
 import { counsellingOf, liftsOf } from './lift.queries.js';
 
 export interface Lifted {
@@ -42,7 +42,8 @@ export class LiftService {
   propose(caller: Caller, caseRef: string, revision: number, dto: LiftDto): Promise<Lifted & CaseAnswer> {
     return this.cases.perform(caller, { caseRef, revision, right: 'return.lift' }, async (tx, standing, now) => {
       const earlier = await liftsOf(tx, standing.returnId, revision, dto.safeguard);
-      if (earlier.length > 0) throw new Problem('lift-pending', 409, 'This lift has been proposed; a different senior officer signs next.');
+      if (earlier.length > 0 && !isOvertaken(standing, dto.safeguard))
+        throw new Problem('lift-pending', 409, 'This lift has been proposed; a different senior officer signs next.');
       const actId = await this.sign(tx, caller, standing, dto, now);
       return {
         result: { actId, lifted: false },
@@ -56,7 +57,8 @@ export class LiftService {
     return this.cases.perform(caller, { caseRef, revision, right: 'return.lift' }, async (tx, standing, now) => {
       const [first, second] = await liftsOf(tx, standing.returnId, revision, dto.safeguard);
       if (first === undefined) throw new Problem('no-lift-proposed', 409, 'Nobody has proposed to lift this safeguard for this revision.');
-      if (second !== undefined) throw new Problem('already-lifted', 409, 'This safeguard is lifted for this revision.');
+      if (second !== undefined && !isOvertaken(standing, dto.safeguard))
+        throw new Problem('already-lifted', 409, 'This safeguard is lifted for this revision.');
       if (first.signedBy === caller.userId) {
         throw new Problem('separation-of-duties', 403, 'A different senior officer signs the second time.', { refusals: ['same-person'] });
       }

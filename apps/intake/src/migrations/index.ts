@@ -126,6 +126,7 @@ import { HeldAndHeard1769900000500 } from './1769900000500-held-and-heard.js';
 import { FamilyTiedLater1769900000600 } from './1769900000600-family-tied-later.js';
 import { NothingWalkedAround1770000000100 } from './1770000000100-nothing-walked-around.js';
 import { ReportsFiledLate1770000000200 } from './1770000000200-reports-filed-late.js';
+import { LiftOvertaken1770100000100 } from './1770100000100-lift-overtaken.js';
 
 /** Intake's schema, oldest first. */
 
@@ -255,6 +256,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   FamilyTiedLater1769900000600,
   NothingWalkedAround1770000000100,
   ReportsFiledLate1770000000200,
+  LiftOvertaken1770100000100,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

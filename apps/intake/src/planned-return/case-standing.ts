@@ -95,6 +95,8 @@ export interface Lift {
   readonly safeguard: string;
   readonly revision: number;
   readonly signedBy: string;
+  /** The review finds against the safeguard, and did not when this was signed. */
+  readonly overtaken: boolean;
 }
 
 export interface Objection {

@@ -2,6 +2,7 @@ import type { CodedPerson, EvidenceRecord, Facts, ServiceCode, TravelWindow } fr
 import type { Tx } from '@safeguard/persistence';
 import type { SearchToken } from '../identity-vault/search-words.js';
 import type { RecordOrigin } from '../evidence/evidence-retraction.js';
+import { FACTS_PER_PERSON } from '../facts/derived-facts.js';
 import type { SaidByOthers } from '../facts/warnings.js';
 import type { ConsentCode } from '../person/consent-facts.js';
 import type { KeptEvidence } from './next-revision.js';
@@ -160,14 +161,20 @@ const BY_AUTHORITY = `(a.organisation = p.organisation OR EXISTS (
 /** Values that people who are not of the case's authority gave these facts, newest first. What a finding set goes by the rules for findings. */
 export function saidByOthers(tx: Tx, returnId: string, names: readonly string[]): Promise<SaidByOthers[]> {
   return tx.query<SaidByOthers[]>(
-    `SELECT f.name, v.facts ->> f.name AS value, to_char(v.recorded_at AT TIME ZONE 'UTC', 'YYYY-MM-DD') AS "saidOn", a.recorded_by AS by,
+    `SELECT f.name, w.companion, w.value, to_char(v.recorded_at AT TIME ZONE 'UTC', 'YYYY-MM-DD') AS "saidOn", a.recorded_by AS by,
             ARRAY(SELECT e.evidence_id FROM evidence e WHERE e.return_id = $1 AND e.revision > v.revision) AS "filedSince"
        FROM return_revision v JOIN act a USING (act_id) JOIN planned_return p ON p.return_id = v.return_id
        JOIN return_revision b ON b.return_id = v.return_id AND b.revision = v.revision - 1 CROSS JOIN unnest($2::text[]) f (name)
+      CROSS JOIN LATERAL (
+            SELECT NULL, v.facts ->> f.name, b.facts ->> f.name WHERE f.name <> ALL ($3)
+            UNION ALL SELECT CASE WHEN n ->> 'role' <> 'principal' THEN n ->> 'personRef' END, n ->> f.name,
+                   (SELECT o ->> f.name FROM jsonb_array_elements(b.persons) o WHERE o -> 'personRef' = n -> 'personRef')
+              FROM jsonb_array_elements(v.persons) n WHERE f.name = ANY ($3)) w (companion, value, was)
       WHERE v.return_id = $1 AND (NOT ${BY_AUTHORITY} OR a.whose NOT IN ('officer', 'senior-officer', 'system'))
         AND (a.kind = 'revise' OR NOT EXISTS (SELECT FROM evidence e WHERE e.return_id = $1 AND e.revision = v.revision AND e.outcome = 'adverse'))
-        AND v.facts ->> f.name <> coalesce(b.facts ->> f.name, '') ORDER BY v.revision DESC`,
-    [returnId, names],
+        AND w.value <> 'unknown' AND (w.value IS DISTINCT FROM w.was OR w.companion IS NULL AND a.payload -> 'repeated' ? f.name)
+      ORDER BY v.revision DESC`,
+    [returnId, names, FACTS_PER_PERSON],
   );
 }
 

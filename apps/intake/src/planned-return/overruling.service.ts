@@ -1,55 +1,14 @@
-import { concerns } from '@safeguard/contracts';
-import type { EvidenceRecord, FactName, Facts, FieldProblem } from '@safeguard/contracts';
+import type { FactName, Facts } from '@safeguard/contracts';
 import { mayDoPart } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import type { Tx } from '@safeguard/persistence';
 import { newId, Problem } from '@safeguard/platform';
 import { UNDER_18 } from '../facts/age.js';
-import { isInForce } from '../facts/evidence-in-force.js';
-import { reassuredIn, restingOn, unansweredWarnings, warnedOf } from '../facts/warnings.js';
 import { CONSENT_CODES, consentFacts } from '../person/consent-facts.js';
-import { consentsRefused, saidByOthers } from './current-case.queries.js';
-import { isForPlan } from './made-for-place.js';
+import { consentsRefused } from './current-case.queries.js';
 import { nextRevision } from './next-revision.js';
 import type { CaseFile, NextRevision } from './next-revision.js';
 import { NO_PATCH } from './read-patch.js';
-
-/** Favourable records that hold today for whoever returns, and for the place and the days. */
-function papersOf({ evidence, persons, travelWindow, facts }: CaseFile, added: readonly EvidenceRecord[], today: string): EvidenceRecord[] {
-  const principal = persons.find(({ role }) => role === 'principal')?.personRef ?? '';
-  const kept = evidence.filter((record) => isForPlan(record, travelWindow, facts) && (record.about?.includes(principal) ?? true));
-  return [...kept, ...added.filter((record) => concerns(record, principal))].filter((record) => isInForce(record, today, null));
-}
-
-/** Facts that the authority states against what others have warned of, without a newer paper. */
-export async function overruledWarnings(
-  tx: Tx,
-  returnId: string,
-  file: CaseFile,
-  { stated, added, today }: { readonly stated: Facts; readonly added: readonly EvidenceRecord[]; readonly today: string },
-): Promise<FieldProblem[]> {
-  const names = reassuredIn(file.facts, stated);
-  if (names.length === 0) return [];
-  return unansweredWarnings(await saidByOthers(tx, returnId, names), papersOf(file, added, today)).map(warnedOf);
-}
-
-/** Facts whose warning only a paper had answered that is taken back now: they are unknown again. */
-export async function warnedOfAgain(
-  tx: Tx,
-  returnId: string,
-  file: CaseFile,
-  retracts: readonly string[],
-  today: string,
-): Promise<FactName[]> {
-  const gone = file.evidence.filter(({ evidenceId, outcome }) => outcome === 'favourable' && retracts.includes(evidenceId));
-  const names = restingOn(
-    file.facts,
-    gone.map(({ kind }) => kind),
-  );
-  if (names.length === 0) return [];
-  const left = { ...file, evidence: file.evidence.filter((record) => !gone.includes(record)) };
-  return unansweredWarnings(await saidByOthers(tx, returnId, names), papersOf(left, [], today)).map(({ name }) => name as FactName);
-}
 
 /** `word-of-the-person` 409: a no becomes a yes where consents are recorded, by those who may, and not by a change of the facts. */
 export async function refuseYesAfterNo(tx: Tx, returnId: string, file: CaseFile, stated: Facts): Promise<void> {

@@ -890,38 +890,103 @@ describe('evidence', () => {
         .send(body);
       expect(response.status).toBe(422);
     }
+  });
 
-    // What she warned of no officer unsays by a paper from before, nor by way of not knowing; a new one does it.
-    const says = async (revision: number, body: object) =>
-      (
-        await http
-          .patch(`/api/returns/${caseRef}`)
-          .set({ ...(await as('olga.officer')), 'if-match': String(revision) })
-          .send(body)
-      ).body;
+  describe('what others have warned of', () => {
+    const lawyers = (kind: string, more: object = {}) => record({ kind, issuerRole: 'lawyer', ...more });
+    const viewOf = async (caseRef: string) => (await http.get(`/api/returns/${caseRef}`).set(await as('olga.officer'))).body;
+    const says = async (caseRef: string, body: Record<string, unknown>, user?: DemoUserName) =>
+      (await patch(caseRef, (await viewOf(caseRef)).revision as number, body, user)).body;
+    const warnedOf = (pointer: string) => ({ errors: [{ pointer, rule: 'warned-of' }] });
+    const withdraws = async (caseRef: string, evidenceId: string) =>
+      http
+        .post(`/api/returns/${caseRef}/evidence/${evidenceId}/retraction`)
+        .set({ ...(await as('olga.officer')), 'if-match': String((await viewOf(caseRef)).revision) })
+        .send({ reasons: 'It was filed on the wrong case.' })
+        .expect(201);
+    /** A return of which somebody who was let in has said this. */
+    async function toldBy(user: DemoUserName, facts: object, body?: Record<string, unknown>) {
+      const file = await registered(body);
+      await invite(file.caseRef, user, user.split('.')[1] ?? '');
+      expect(await says(file.caseRef, { facts }, user)).toMatchObject({ changed: true });
+      return file;
+    }
     const lifted = { facts: { interimMeasure: 'no' } };
-    const refused = [{ pointer: '#/facts/interimMeasure', rule: 'warned-of' }];
-    expect((await says(3, lifted)).errors).toMatchObject(refused);
-    expect((await says(3, { facts: { interimMeasure: 'unknown' } })).revision).toBe(4);
-    expect((await says(4, lifted)).errors).toMatchObject(refused);
-    expect((await says(4, { ...lifted, evidence: [{ ...lawyer, basis: 'stated' }] })).errors).toMatchObject(refused);
-    const { revision, evidenceIds } = await says(4, { ...lifted, evidence: [{ ...lawyer, basis: 'shown' }] });
-    expect(revision).toBe(5);
-    // With that paper goes what it had answered.
-    await http
-      .post(`/api/returns/${caseRef}/evidence/${String(evidenceIds[0])}/retraction`)
-      .set({ ...(await as('olga.officer')), 'if-match': '5' })
-      .send({ reasons: 'It was filed on the wrong case.' })
-      .expect(201);
-    expect((await says(6, lifted)).errors).toMatchObject(refused);
-    // Her own correction holds, and binds the officer no more.
-    await http
-      .patch(`/api/returns/${caseRef}`)
-      .set({ ...(await as('rita.representative')), 'if-match': '6' })
-      .send(lifted)
-      .expect(200);
-    await says(7, { facts: { interimMeasure: 'unknown' } });
-    expect((await says(8, lifted)).revision).toBe(9);
+    const measure = warnedOf('#/facts/interimMeasure');
+
+    test('no officer unsays by a paper from before, nor by not knowing; a new paper does, while it is on file', async () => {
+      const { caseRef } = await toldBy('rita.representative', { interimMeasure: 'yes' });
+      expect(await says(caseRef, lifted)).toMatchObject(measure);
+      expect(await says(caseRef, { facts: { interimMeasure: 'unknown' } })).toMatchObject(measure);
+      expect(await says(caseRef, { ...lifted, evidence: [lawyers('EV-10', { basis: 'stated' })] })).toMatchObject(measure);
+      const { evidenceIds } = await says(caseRef, { ...lifted, evidence: [lawyers('EV-10')] });
+      await withdraws(caseRef, evidenceIds[0] as string);
+      expect((await viewOf(caseRef)).facts.interimMeasure).toBe('yes');
+      expect(await says(caseRef, lifted)).toMatchObject(measure);
+      // Her own correction holds, and binds the officer no more.
+      await says(caseRef, lifted, 'rita.representative');
+      await says(caseRef, { facts: { interimMeasure: 'unknown' } });
+      expect(await says(caseRef, lifted)).toMatchObject({ changed: true });
+    });
+
+    test('is hers also where the officer had written it down first', async () => {
+      const said = { interimMeasure: 'yes' };
+      const { caseRef } = await toldBy('rita.representative', said, baseline({ facts: baselineFacts(said) }));
+      expect(await says(caseRef, { facts: said }, 'rita.representative')).toMatchObject({ changed: false });
+      expect(await says(caseRef, lifted)).toMatchObject(measure);
+    });
+
+    test.each([
+      ['a claim for compensation', { remedyStatus: 'claim-pending' }, { remedyStatus: 'concluded' }, 'remedyStatus'],
+      ['an asylum claim, by a transfer', { asylumStatus: 'pending' }, { responsibleStateTransfer: 'yes' }, 'asylumStatus'],
+    ])('nor what the return has to wait for: %s', async (_, said, facts, name) => {
+      const { caseRef } = await toldBy('rita.representative', said);
+      expect(await says(caseRef, { facts })).toMatchObject(warnedOf(`#/facts/${name}`));
+    });
+
+    test('is not answered by a paper about another country', async () => {
+      const { caseRef } = await toldBy('konrad.counsellor', { threatsReceived: 'yes' });
+      const facts = { destinationCountry: 'GE', destinationRegion: null, threatsReceived: 'no' };
+      expect(await says(caseRef, { facts, evidence: [record({ kind: 'EV-01', issuerRole: 'assessor' })] })).toMatchObject({
+        changed: true,
+      });
+      await says(caseRef, { facts: { destinationCountry: 'AL', destinationRegion: 'AL-11', threatsReceived: 'no' } });
+      expect((await viewOf(caseRef)).facts.threatsReceived).toBe('yes');
+    });
+
+    test('her no, told to her counsellor, is not turned by an officer who records a consent on the old paper', async () => {
+      const { caseRef, persons } = await toldBy('konrad.counsellor', { shareWithPartner: 'no' });
+      const yes = { ...SIGNED, personRef: persons[0]?.personRef, code: 'CN-02', given: true };
+      const { body } = await http
+        .post(`/api/returns/${caseRef}/consents`)
+        .set(await as('olga.officer'))
+        .send(yes);
+      expect(body).toMatchObject(warnedOf('#/facts/shareWithPartner'));
+    });
+
+    const principal = { role: 'principal', ageBand: '21-29' };
+    const withChild = () => baseline({ persons: [principal, { role: 'accompanying', ageBand: '0-11', travelFitness: 'fit' }] });
+
+    test('holds for a companion too, and is answered only by a paper about her', async () => {
+      const { caseRef, persons } = await registered(withChild());
+      const [mother, child] = persons.map(({ personRef }) => personRef);
+      const is = (travelFitness: string) => ({ persons: [principal, { role: 'accompanying', personRef: child, travelFitness }] });
+      expect(await says(caseRef, { ...is('unfit'), act: { whose: 'guardian' } })).toMatchObject({ changed: true });
+      const unfit = warnedOf('#/persons/1/travelFitness');
+      expect(await says(caseRef, is('fit'))).toMatchObject(unfit);
+      expect(await says(caseRef, { ...is('fit'), evidence: [record({ persons: [mother] })] })).toMatchObject(unfit);
+      const { evidenceIds } = await says(caseRef, { ...is('fit'), evidence: [record({ persons: [child] })] });
+      expect((await viewOf(caseRef)).facts.travelFitness).toBe('fit');
+      await withdraws(caseRef, evidenceIds[0] as string);
+      expect((await viewOf(caseRef)).facts.travelFitness).toBe('unfit');
+    });
+
+    test('a word against the return of her child is not taken as one about the mother, and lost', async () => {
+      const { caseRef } = await registered(withChild());
+      await invite(caseRef, 'gabor.guardian', 'guardian');
+      const { errors } = await says(caseRef, { facts: { bestInterestsOutcome: 'against-return' } }, 'gabor.guardian');
+      expect(errors).toMatchObject([{ pointer: '#/facts/bestInterestsOutcome', detail: expect.stringContaining('EV-18') }]);
+    });
   });
 });
 
@@ -1125,6 +1190,15 @@ describe('drafts', () => {
     expect(await rows('SELECT 1 FROM draft JOIN planned_return USING (return_id) WHERE case_ref = $1', [caseRef])).toEqual([]);
     expect((await http.post(`/api/returns/${caseRef}/submission`).set(await as('olga.officer'))).status).toBe(409);
     expect((await http.delete(`/api/returns/${caseRef}`).set(await as('olga.officer'))).status).toBe(409);
+  });
+
+  test('a senior note in a draft does not become that of a colleague who submits it', async () => {
+    const note = { kind: 'EV-34', outcome: 'favourable', basis: 'issued', issuerRole: 'senior-officer', validFrom: today() };
+    const { caseRef } = (await register({ draft: true, ...baseline({ evidence: [{ ...note, safeguards: ['SG-10'] }] }) }, 'sara.senior'))
+      .body;
+    const submits = async (user: DemoUserName) => http.post(`/api/returns/${caseRef}/submission`).set(await as(user));
+    expect((await submits('selim.senior')).body.errors).toMatchObject([{ pointer: '#/evidence', rule: 'evidence-basis' }]);
+    expect((await submits('sara.senior')).status).toBe(201);
   });
 
   test('a discarded draft leaves nothing, and what is malformed is no draft', async () => {

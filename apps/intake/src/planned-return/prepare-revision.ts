@@ -55,6 +55,12 @@ export function overtakenFacts(stated: RevisionStated): string[] {
   return contradictingPairs(facts).flatMap((names) => (names.every(isOnlySaid) ? [] : names.filter(isOnlySaid)));
 }
 
+const OF_A_CHILD: FieldProblem = {
+  pointer: '/facts/bestInterestsOutcome',
+  rule: 'contradiction',
+  detail: 'is about whoever returns, who is no child: record an adverse EV-18 that names the child',
+};
+
 /**
  * Makes a revision of what is stated, or says everything that contradicts. `statedNow`: what this very request says; where it denies
  * an adverse finding that still stands, it is refused. What the findings say is set either way.
@@ -68,8 +74,10 @@ export function prepareRevision(
   const { facts, persons } = deriveFacts({ ...stated, ...told, asOf: stated.today });
   const contradictions = contradictionsIn(facts).map((problem) => ({ ...problem, pointer: `/facts${problem.pointer}` }));
   const { travelling, kept } = split(facts);
+  // Said of a mother it is said of no child of hers: taken, it would count for nothing, and nobody would know.
+  const isUnheard = statedNow.facts.bestInterestsOutcome === 'against-return' && facts.bestInterestsOutcome !== 'against-return';
   return {
-    problems: [...denied, ...contradictions],
+    problems: [...denied, ...contradictions, ...(isUnheard ? [OF_A_CHILD] : [])],
     revision: { facts: travelling, disclosures: kept, persons, evidenceEnds: evidenceEnds(stated.evidence, stated.today) },
   };
 }

@@ -31,6 +31,8 @@ import type { OfRevision } from './revision-rows.js';
 export interface Revising {
   /** A consent is taken back. */
   readonly saysNo?: boolean;
+  /** A consent is given after a recorded no: who may do that has rules of its own. */
+  readonly isAfterNo?: boolean;
   readonly right: Act;
   readonly kind: Extract<ActKind, 'revise' | 'add-evidence' | 'retract-evidence'>;
   readonly retracts?: readonly string[];
@@ -51,6 +53,8 @@ export interface AllowedRevision {
   readonly patch: ReturnPatch;
   readonly opened: OpenedCase;
   readonly next: NextRevision;
+  /** Facts that somebody outside the authority warns of as they stand already. */
+  readonly repeated: readonly string[];
 }
 
 type SealedCase = OpenedCase & { readonly vault: CaseVault };
@@ -65,7 +69,7 @@ export class RevisionRecordService {
   ) {}
 
   async record(tx: Tx, allowed: AllowedRevision, now: Date): Promise<Performed<Revised>> {
-    const { caller, standing, revising, patch, next } = allowed;
+    const { caller, standing, revising, patch, next, repeated } = allowed;
     const { before, after, prepared } = next;
     const { returnId, caseRef } = standing;
     const revision = standing.revision + 1;
@@ -86,7 +90,7 @@ export class RevisionRecordService {
         right: revising.right,
         details,
         vault,
-        payload: { revision, changed: changedNames(before, after) },
+        payload: { revision, changed: changedNames(before, after), ...(repeated.length === 0 ? {} : { repeated }) },
         logged: {
           changes: changedValues(opened.file, next, (name, value) => vault.commitment(name, value)),
           ...loggedRecord(rows.revisions[0] ?? {}, rows.evidence),

@@ -8,6 +8,7 @@ import { QueryFailedError } from 'typeorm';
 import { CaseActService } from '../act/case-act.service.js';
 import type { CaseAnswer, OfCase, Performed } from '../act/case-act.service.js';
 import { notFound } from '../act/roles-on-case.service.js';
+import type { Statement } from '../facts/warnings.js';
 import { withConsentTakenBack } from '../person/consent-taken-back.js';
 import type { PersonInput } from '../person/read-persons.js';
 import { CaseFileService } from './case-file.service.js';
@@ -16,13 +17,15 @@ import { loadCurrentCase, originsOf } from './current-case.queries.js';
 import { FieldReading } from './field-reading.js';
 import { personAnswers } from './new-registration.js';
 import { isSameRecord, nextRevision, personOnFile } from './next-revision.js';
-import { overruledWarnings, refuseMakingAdult, refuseYesAfterNo, warnedOfAgain } from './overruling.service.js';
+import { refuseMakingAdult, refuseYesAfterNo } from './overruling.service.js';
 import { readPatch } from './read-patch.js';
 import type { ReturnPatch } from './read-patch.js';
 import { endOf } from './return-state.js';
 import { RevisionRecordService } from './revision-record.service.js';
 import type { Revised, Revising } from './revision-record.service.js';
 import { AUTHORITY, refuseLeavingSomebodyOut, refuseTakingBack } from './taking-back.service.js';
+import { overruledWarnings, repeatedWarnings, warnedOfAgain, withStatements } from './warning.service.js';
+import type { Change } from './warning.service.js';
 
 const MAX_RECORDS = 400;
 
@@ -82,30 +85,27 @@ export class RevisionService {
       throw new Problem('not-found', 404, 'There is no such evidence on this case, or it was taken back already.');
     }
     if (retracts.length > 0) refuseTakingBack(caller, standing, await originsOf(tx, standing.returnId, retracts));
-    const unsaid = await warnedOfAgain(tx, standing.returnId, opened.file, retracts, dayOf(now));
-    const patch = withConsentTakenBack({ ...stated, unknown: [...stated.unknown, ...unsaid] }, opened.file, dayOf(now));
-    const { problems, next } = nextRevision(opened.file, patch, retracts, dayOf(now), refAt);
+    const today = dayOf(now);
+    const asked = { returnId: standing.returnId, file: opened.file, patch: stated, retracts, today };
+    const { patch, problems, next } = revised(asked, await warnedOfAgain(tx, asked), refAt);
     if (problems.length > 0) throw fieldProblems(problems);
     // Whoever says no is always heard.
     if (next.after.evidence.length > MAX_RECORDS && next.added.some(({ outcome }) => outcome === 'favourable'))
       throw new Problem('too-much-evidence', 409, 'Take back what no longer counts first.');
     const { before, after } = next;
     refuseLeavingSomebodyOut(caller, opened, next);
-    // A consent has rules of its own for who may say yes.
-    if (caller.roles.some((role) => AUTHORITY.includes(role)) && revising.right !== 'return.consent') {
-      refuseMakingAdult(caller, opened.file, next, dayOf(now));
-      await refuseYesAfterNo(tx, standing.returnId, opened.file, patch.facts);
-      const overruled = await overruledWarnings(tx, standing.returnId, opened.file, {
-        stated: patch.facts,
-        added: next.added,
-        today: dayOf(now),
-      });
+    const isOfAuthority = caller.roles.some((role) => AUTHORITY.includes(role));
+    if (isOfAuthority && revising.isAfterNo !== true) {
+      refuseMakingAdult(caller, opened.file, next, today);
+      await refuseYesAfterNo(tx, standing.returnId, opened.file, stated.facts);
+      const overruled = await overruledWarnings(tx, asked, next);
       if (overruled.length > 0) throw fieldProblems(overruled);
     }
-    const isSame = next.identified.length === 0 && !next.overcounted && isSameRecord(before, after);
+    const repeated = isOfAuthority || revising.right === 'return.consent' ? [] : await repeatedWarnings(tx, asked, caller.userId);
+    const isSame = next.identified.length === 0 && repeated.length === 0 && !next.overcounted && isSameRecord(before, after);
     const recorded = isSame
       ? { result: { persons: personAnswers(next.persons), evidenceIds: [], changed: false } }
-      : await this.records.record(tx, { caller, standing, revising, patch, opened, next }, now);
+      : await this.records.record(tx, { caller, standing, revising, patch, opened, next, repeated }, now);
     if (patch.asked.length > 0) await this.records.recordUnknown(tx, { caller, standing, revising, patch }, isSame);
     return recorded;
   }
@@ -123,6 +123,17 @@ export class RevisionService {
       return null;
     }
   }
+}
+
+/** The change with the warnings that stand again. Where the file has moved on and contradicts them they are unknown: no paper stays for that. */
+function revised(change: Change, warnings: readonly Statement[], refAt: (index: number) => string) {
+  const { file, retracts, today } = change;
+  const saying = (statements: readonly Statement[]) => {
+    const patch = withConsentTakenBack(statements.length === 0 ? change.patch : withStatements(change, statements), file, today);
+    return { patch, ...nextRevision(file, patch, retracts, today, refAt) };
+  };
+  const warned = saying(warnings);
+  return warned.problems.length === 0 || warnings.length === 0 ? warned : saying(warnings.map((one) => ({ ...one, value: 'unknown' })));
 }
 
 /** Persons who may get their key by a change: those whom it says the name of. */

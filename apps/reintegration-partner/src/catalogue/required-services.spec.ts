@@ -94,6 +94,21 @@ test('4.0: safe housing without valid evidence does not spare the shelter', () =
   expect(codes(facts, stale)).toEqual(expect.arrayContaining(['SV-03', 'SV-04']));
 });
 
+test('a region note on the file spares nobody the shelter who fears her family: an analyst may have said otherwise since', () => {
+  const note: EvidenceRecord = {
+    kind: 'EV-06',
+    outcome: 'favourable',
+    basis: 'shown',
+    issuerRole: 'analyst',
+    validFrom: '2027-02-09',
+    validUntil: null,
+  };
+  const file = evidenceOf({ evidence: [...baselineEvidence('2027-02-10'), note], persons: [], travelWindow: null }, '2027-02-10');
+  const facts = baselineFacts({ isChild: 'no', dependentChildren: 'no', relocationViable: 'yes' });
+  expect(codes(facts, file)).not.toContain('SV-03');
+  expect(codes({ ...facts, honourViolenceRisk: 'yes' }, file)).toContain('SV-03');
+});
+
 test('a home is safe for mother and child only by a paper about the mother, and none against the child', () => {
   const persons = [
     { personRef: 'mother', role: 'principal' },

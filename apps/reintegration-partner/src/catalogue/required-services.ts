@@ -17,7 +17,8 @@ export function evidenceOf(record: Pick<FactsOnRecord, 'evidence' | 'persons' | 
   const persons = record.persons.map((person) => person.personRef);
   const principal = record.persons.flatMap(({ role, personRef }) => (role === 'principal' ? [personRef] : []));
   const question = {
-    records: record.evidence,
+    // An analyst may have spoken against the region since, which only country-risk knows (design 10, ruling 2): no note spares a shelter.
+    records: record.evidence.filter(({ kind }) => kind !== 'EV-06'),
     today,
     lastDay: record.travelWindow?.latest ?? null,
     // A companion's paper spares the principal no service, and a finding against anybody stands until one speaks for that person (ADR 0011).

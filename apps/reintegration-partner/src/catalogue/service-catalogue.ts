@@ -73,6 +73,7 @@ export const EVIDENCE_RULES: EvidenceRules = {
   validDays: Object.fromEntries(Object.entries(EVIDENCE_KINDS).map(([kind, { validDays }]) => [kind, validDays])),
   boundToWindow: new Set<EvidenceKind>(['EV-22']),
   namesSafeguards: new Set<EvidenceKind>(['EV-34']),
+  againstAtOnce: true,
 };
 
 /** Evidence that must exist for each person of the return (domain reference 4.0, Persons). */

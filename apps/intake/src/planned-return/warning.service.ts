@@ -1,0 +1,94 @@
+import { concerns } from '@safeguard/contracts';
+import type { EvidenceRecord, FactName, Facts, FieldProblem } from '@safeguard/contracts';
+import type { Tx } from '@safeguard/persistence';
+import { isInForce } from '../facts/evidence-in-force.js';
+import { isAboutSame, isWarning, paperFor, statementsIn, unansweredWarnings, unsaidBy, warnedOf } from '../facts/warnings.js';
+import type { SaidByOthers, Statement } from '../facts/warnings.js';
+import type { PersonInput } from '../person/read-persons.js';
+import { saidByOthers } from './current-case.queries.js';
+import { isForPlan } from './made-for-place.js';
+import type { CaseFile, KeptEvidence, NextRevision } from './next-revision.js';
+import type { ReturnPatch } from './read-patch.js';
+
+/** A change as it is asked for. */
+export interface Change {
+  readonly returnId: string;
+  readonly file: CaseFile;
+  readonly patch: ReturnPatch;
+  readonly retracts: readonly string[];
+  readonly today: string;
+}
+
+/** Records on file that are good for the place and the days. */
+const countingNow = ({ evidence, travelWindow, facts }: CaseFile): KeptEvidence[] =>
+  evidence.filter((record) => isForPlan(record, travelWindow, facts));
+
+function countingAfter({ file, patch, retracts }: Change): KeptEvidence[] {
+  const evidence = file.evidence.filter(({ evidenceId }) => !retracts.includes(evidenceId));
+  const travelWindow = patch.travelWindow === undefined ? file.travelWindow : patch.travelWindow;
+  return countingNow({ ...file, evidence, travelWindow, facts: { ...file.facts, ...patch.facts } });
+}
+
+/** For each person the favourable records that hold today. */
+const papersAmong =
+  ({ file, today }: Change, kept: readonly KeptEvidence[], added: readonly EvidenceRecord[]) =>
+  (companion: string | null): EvidenceRecord[] => {
+    const person = companion ?? file.persons.find(({ role }) => role === 'principal')?.personRef ?? '';
+    const hers = [...kept.filter(({ about }) => about?.includes(person) ?? true), ...added.filter((record) => concerns(record, person))];
+    return hers.filter((record) => isInForce(record, today, null));
+  };
+
+async function saidOf(tx: Tx, { returnId }: Change, statements: readonly Statement[]): Promise<SaidByOthers[]> {
+  if (statements.length === 0) return [];
+  const said = await saidByOthers(tx, returnId, [...new Set(statements.map(({ name }) => name))]);
+  return said.filter((one) => statements.some((statement) => isAboutSame(statement, one)));
+}
+
+/** What the request itself says: what time or a finding changes has rules of its own. */
+function statedIn({ facts, unknown, persons }: ReturnPatch, { after }: NextRevision): Statement[] {
+  return statementsIn(after).filter(({ name, companion }) =>
+    companion === null ? name in facts || unknown.includes(name as FactName) : persons !== undefined,
+  );
+}
+
+/** What the authority states against what others have warned of, without a newer paper. */
+export async function overruledWarnings(tx: Tx, change: Change, next: NextRevision): Promise<FieldProblem[]> {
+  const said = await saidOf(tx, change, unsaidBy(statementsIn(change.file), statedIn(change.patch, next)));
+  return unansweredWarnings(said, papersAmong(change, countingAfter(change), next.added)).map((one) => warnedOf(one, next.after.persons));
+}
+
+/** Warnings that somebody outside gives although the file says so already: from now on they are that person's, not the officer's to undo. */
+export async function repeatedWarnings(tx: Tx, change: Change, by: string): Promise<string[]> {
+  const repeated = statementsIn(change.file).filter(
+    (one) => one.companion === null && isWarning(one) && change.patch.facts[one.name as FactName] === one.value,
+  );
+  const hers = (await saidOf(tx, change, repeated)).filter((one) => one.by === by);
+  return repeated.filter((one) => hers.find((word) => isAboutSame(word, one))?.value !== one.value).map(({ name }) => name);
+}
+
+/** Warnings that only a paper had answered which counts no more: it is taken back, or was made for another place. */
+export async function warnedOfAgain(tx: Tx, change: Change): Promise<Statement[]> {
+  const [before, after] = [countingNow(change.file), countingAfter(change)];
+  const fallen = before.filter((record) => record.outcome === 'favourable' && !after.includes(record)).map(({ kind }): string => kind);
+  if (fallen.length === 0) return [];
+  const said = await saidOf(
+    tx,
+    change,
+    statementsIn(change.file).filter((one) => !isWarning(one) && fallen.includes(paperFor(one.name))),
+  );
+  const stood = unansweredWarnings(said, papersAmong(change, before, []));
+  return unansweredWarnings(said, papersAmong(change, after, change.patch.evidence)).filter((one) => !stood.includes(one));
+}
+
+/** The change with these values set, whatever it says of them itself. */
+export function withStatements({ file, patch }: Change, statements: readonly Statement[]): ReturnPatch {
+  const of = (person: string | null): Statement[] => statements.filter(({ companion }) => companion === person);
+  const valuesOf = (those: readonly Statement[]): object => Object.fromEntries(those.map(({ name, value }) => [name, value]));
+  const names = of(null).map(({ name }) => name as FactName);
+  const others = Object.entries(patch.facts).filter(([name]) => !names.includes(name as FactName));
+  const facts: Facts = { ...Object.fromEntries(others), ...valuesOf(of(null).filter(({ value }) => value !== 'unknown')) };
+  const own = { ...patch, facts, unknown: [...patch.unknown, ...names] };
+  if (names.length === statements.length) return own;
+  const persons: readonly PersonInput[] = patch.persons ?? file.persons.map(({ personRef, role }) => ({ personRef, role }));
+  return { ...own, persons: persons.map((person) => ({ ...person, ...valuesOf(of(person.personRef ?? '')) })) };
+}
