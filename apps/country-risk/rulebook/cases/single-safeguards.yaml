@@ -86,12 +86,12 @@
   without: [EV-06]
   expect: { individual: low, overall: standard, open: { SG-09: unanswered } }
 - id: SG-09-against
-  title: The same, and an analyst has found against the place; a lift signed before falls with that
-  facts: { destinationRegion: unknown }
+  title: An analyst has found against the region of recruitment; a lift signed before falls with that
+  facts: { recruitedInReturnRegion: yes }
   asOf: 2026-03-10
   window: { earliest: 2026-03-20, latest: 2026-03-22 }
   with: [{ kind: EV-06, outcome: adverse, validFrom: 2026-03-01 }]
-  expect: { individual: low, overall: standard, open: { SG-09: adverse } }
+  expect: { individual: moderate, overall: elevated, factors: [RF-12], open: { SG-09: adverse } }
 - id: SG-10-weak
   title: Rule of law weak, and no senior note
   destination: { level: moderate, D2: high }
