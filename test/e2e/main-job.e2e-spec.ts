@@ -41,6 +41,17 @@ test('registered, reviewed, supported and only then approved', async () => {
   expect(await until(async () => ((await alertsOf('mona.monitor', caseRef)).includes('AL-01') ? 'told' : undefined))).toBe('told');
 });
 
+test('what an adult does not want, nobody has to promise: also the partners’ own answer at the decision knows of it', async () => {
+  const caseRef = await registered(mesh, baselineCase(mesh));
+  const { id, body } = await requestFor(mesh, caseRef);
+  const services = body.services.map(({ code }: { code: string }) => code).filter((code: string) => code !== 'SV-16');
+  const promise = { services, coversFrom: dayFrom(mesh, 21), coversTo: dayFrom(mesh, 23), caseworker: 'On duty', alternate: 'Alternate' };
+  expect((await mesh.send('carla.coordinator', 'post', `/api/support-requests/${id}/confirmation`, promise)).status).toBe(201);
+  await act('olga.officer', caseRef, 'service-choices', { service: 'SV-16', choice: 'declined-after-counselling', document: 'Form 7' });
+  await inState(mesh, caseRef, 'ready-for-decision');
+  expect((await decide(caseRef)).body).toMatchObject({ state: 'approved' });
+});
+
 test('the certificate that is missing is asked of a physician by link, and closes what it was missing for', async () => {
   const caseRef = await registered(mesh, baselineCase(mesh, { without: ['EV-17'] }));
   const blocked = await inState(mesh, caseRef, 'blocked');

@@ -127,6 +127,8 @@ export class SupportStandingQuestion {
   @IsUUID() caseRef!: string;
   @IsInt() @Min(1) revision!: number;
   @IsArray() @ArrayMaxSize(40) @IsUUID(undefined, { each: true }) confirmationIds!: string[];
+  /** Services that count as covered because the person declined them (domain reference 8.2). */
+  @IsOptional() @IsArray() @ArrayMaxSize(40) @IsIn(SERVICE_CODES, { each: true }) declined?: ServiceCode[];
 }
 
 /** How a partner is called: people who are told of a decision read who receives them. */

@@ -1,4 +1,6 @@
+import type { ServiceCode } from '@safeguard/contracts';
 import type { CaseStanding } from '../planned-return/case-standing.js';
+import { declinedAfterCounselling } from '../support/support-cover.js';
 
 export interface StandingQuestion {
   readonly caseRef: string;
@@ -6,18 +8,21 @@ export interface StandingQuestion {
   readonly reviewId: string;
   /** Sorted. */
   readonly confirmationIds: readonly string[];
+  /** Services that need no confirmation; sorted. */
+  readonly declined: readonly ServiceCode[];
 }
 
 /**
  * What the freshness handshake asks about: the review in hand, and every confirmation that stands for something this revision
  * requires. null: there is no review to ask about.
  */
-export function standingQuestion({ caseRef, revision, review, supportRequest, confirmations }: CaseStanding): StandingQuestion | null {
+export function standingQuestion(standing: CaseStanding): StandingQuestion | null {
+  const { caseRef, revision, review, supportRequest, confirmations } = standing;
   if (review === null) return null;
   const required = supportRequest?.services ?? [];
   const confirmationIds = confirmations
     .filter(({ services }) => services.some((service) => required.includes(service)))
     .map(({ confirmationId }) => confirmationId)
     .sort();
-  return { caseRef, revision, reviewId: review.reviewId, confirmationIds };
+  return { caseRef, revision, reviewId: review.reviewId, confirmationIds, declined: [...declinedAfterCounselling(standing)].sort() };
 }

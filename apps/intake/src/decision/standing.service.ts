@@ -58,10 +58,13 @@ export class StandingService {
     revision,
     reviewId,
     confirmationIds,
+    declined,
   }: StandingQuestion): Promise<Pick<Standing, 'riskReview' | 'support'>> {
     const [riskReview, support] = await Promise.all([
       this.answer(messageOf(RiskReviewStandingQuestion, { caseRef, revision, reviewId })),
-      this.answer(messageOf(SupportStandingQuestion, { caseRef, revision, confirmationIds: [...confirmationIds] })),
+      this.answer(
+        messageOf(SupportStandingQuestion, { caseRef, revision, confirmationIds: [...confirmationIds], declined: [...declined] }),
+      ),
     ]);
     return { riskReview, support };
   }

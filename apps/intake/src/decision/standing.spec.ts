@@ -2,7 +2,7 @@ import { isAbout, silentServices, standingObstacles } from './standing.js';
 import type { Standing } from './standing.js';
 
 const yes = { stands: true, reasons: [] };
-const about = { caseRef: 'c', revision: 1, reviewId: 'r', confirmationIds: ['a', 'b'] };
+const about = { caseRef: 'c', revision: 1, reviewId: 'r', confirmationIds: ['a', 'b'], declined: [] };
 const standing: Standing = { about, riskReview: yes, support: yes };
 
 test('G-10: silence is named by service and is no "no"', () => {
@@ -20,7 +20,13 @@ test('G-10: a "no" carries its reasons', () => {
 test('G-10: answers about another revision, review or other confirmations than those on record count for nothing', () => {
   expect(isAbout(standing, about)).toBe(true);
   expect(isAbout(standing, null)).toBe(false);
-  for (const other of [{ revision: 2 }, { reviewId: 's' }, { confirmationIds: ['a'] }, { caseRef: 'd' }]) {
+  for (const other of [
+    { revision: 2 },
+    { reviewId: 's' },
+    { confirmationIds: ['a'] },
+    { caseRef: 'd' },
+    { declined: ['SV-16' as const] },
+  ]) {
     expect(isAbout(standing, { ...about, ...other })).toBe(false);
   }
 });

@@ -36,6 +36,7 @@ export function isAbout({ about }: Pick<Standing, 'about'>, now: StandingQuestio
     about.caseRef === now.caseRef &&
     about.revision === now.revision &&
     about.reviewId === now.reviewId &&
-    about.confirmationIds.join() === now.confirmationIds.join()
+    about.confirmationIds.join() === now.confirmationIds.join() &&
+    about.declined.join() === now.declined.join()
   );
 }

@@ -127,6 +127,7 @@ import { FamilyTiedLater1769900000600 } from './1769900000600-family-tied-later.
 import { NothingWalkedAround1770000000100 } from './1770000000100-nothing-walked-around.js';
 import { ReportsFiledLate1770000000200 } from './1770000000200-reports-filed-late.js';
 import { LiftOvertaken1770100000100 } from './1770100000100-lift-overtaken.js';
+import { DeclinedForHerself1770100000200 } from './1770100000200-declined-for-herself.js';
 
 /** Intake's schema, oldest first. */
 
@@ -257,6 +258,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   NothingWalkedAround1770000000100,
   ReportsFiledLate1770000000200,
   LiftOvertaken1770100000100,
+  DeclinedForHerself1770100000200,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

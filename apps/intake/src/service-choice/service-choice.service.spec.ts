@@ -10,7 +10,8 @@ beforeAll(async () => {
 afterAll(() => intake.stop());
 beforeEach(() => becomes(intake.acts, OLGA));
 
-const WITHOUT_LAWYER = EIGHT.filter((service) => service !== 'SV-16');
+const without = (code: string) => EIGHT.filter((service) => service !== code);
+const WITHOUT_LAWYER = without('SV-16');
 const DECLINED = { service: 'SV-16', choice: 'declined-after-counselling', document: 'Form 7 of the file' };
 
 test('a service declined after counselling counts as covered for an adult who goes of the own wish, until the choice changes', async () => {
@@ -59,6 +60,8 @@ test('taking the record back brings the need back', async () => {
 test.each([
   ['an enforced return', { ownWish: false }, DECLINED],
   ['a child', { child: true }, DECLINED],
+  ['the doctor, of a mother', { child: true, safeguards: safeguards(), confirmed: without('SV-05') }, { ...DECLINED, service: 'SV-05' }],
+  ['the emergency line', { confirmed: without('SV-24') }, { ...DECLINED, service: 'SV-24' }],
   ['a child’s service', { required: [...EIGHT, 'SV-12'], confirmed: EIGHT }, { ...DECLINED, service: 'SV-12' }],
   [
     'a service that a safeguard names',
@@ -76,6 +79,9 @@ test.each([
   const { status, body } = await intake.act('olga.officer', file, 'service-choices', choice);
   expect([status, body.state]).not.toEqual([200, 'ready-for-decision']);
   expect((await intake.act('sara.senior', file, 'decision', APPROVE)).status).toBe(409);
+  expect((await intake.outside.query('SELECT complete FROM support_cover($1, guard_now())', [file.returnId])).rows).toEqual([
+    { complete: false },
+  ]);
 });
 
 test('who may record it, and how', async () => {

@@ -10,7 +10,8 @@ import type { ServiceChoiceDto } from './service-choice.dto.js';
 
 /**
  * Which of the services kept open the person takes (domain reference 8.2, Meaning). What is declined after counselling counts as
- * covered where an adult goes of the own wish, informed; never for a child's services, never for one that a safeguard names.
+ * covered where an adult goes of the own wish, informed; never for one that a safeguard names, that is kept open for everybody, or
+ * that also serves those who travel with her.
  */
 @Injectable()
 export class ServiceChoiceService {

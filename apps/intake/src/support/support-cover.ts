@@ -14,8 +14,11 @@ export interface SupportCover {
   readonly confirmable: boolean;
 }
 
-/** Never declined away, not even after counselling (domain reference 8.2). */
-const CHILD_SERVICES: readonly ServiceCode[] = ['SV-12', 'SV-13', 'SV-14'];
+/**
+ * Never declined away: a child's services (domain reference 8.2); and, by our own rule, reception, a caseworker and the emergency line. They
+ * are kept open whether she takes them or not, so that nobody leaves without a partner who has said yes.
+ */
+const KEPT_OPEN: readonly ServiceCode[] = ['SV-01', 'SV-12', 'SV-13', 'SV-14', 'SV-23', 'SV-24'];
 
 /** Services that a safeguard waits for. */
 export function servicesNamed(residual: Residual): ServiceCode[] {
@@ -23,13 +26,13 @@ export function servicesNamed(residual: Residual): ServiceCode[] {
 }
 
 /** An adult who goes of the own wish, informed (SG-23), may decline a service after counselling, but none that a safeguard names. */
-function declinedAfterCounselling(standing: CaseStanding): readonly ServiceCode[] {
+export function declinedAfterCounselling(standing: CaseStanding): readonly ServiceCode[] {
   const { review, current } = standing;
   // With a child along, an adult still chooses for herself: SG-31 asks for a guardian only where the one who returns may be a child.
   const isAdult = review !== null && (!review.child || review.safeguards.na.includes('SG-31'));
   if (!isAdult || current?.ownWish !== true || !review.safeguards.met.includes('SG-23')) return [];
   const named = review.safeguards.residual.flatMap(({ residual }) => servicesNamed(residual));
-  return standing.declinedByPerson.filter((service) => !CHILD_SERVICES.includes(service) && !named.includes(service));
+  return standing.declinedByPerson.filter((service) => !KEPT_OPEN.includes(service) && !named.includes(service));
 }
 
 /**

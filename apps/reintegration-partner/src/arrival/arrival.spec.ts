@@ -857,6 +857,19 @@ test('a partner whose registration ends while somebody is in the air meets them;
   await service.expectLeft(AttentionCleared, ({ dedupeKey }) => dedupeKey === alone.dedupeKey);
 });
 
+test('a child abroad is not left in silence with a partner that may receive none any more', async () => {
+  const { partnerId } = await service.partner('ngo-harbour', {
+    partner: { childLicensed: true, childPolicy: true, childStaffVetted: true },
+  });
+  const caseRef = await onTheWay({}, { facts: { ...facts().facts, dependentChildren: 'yes' } });
+  await service.due();
+  expect((await service.call(OPERATOR, 'patch', `/api/partners/${partnerId}`, { childLicensed: false }, { 'if-match': '1' })).status).toBe(
+    200,
+  );
+  await service.due();
+  await alarm(caseRef, 'AL-10', 'critical');
+});
+
 test('a further loss of support abroad is an alarm of its own, while the first is not made good', async () => {
   await service.partner('ngo-harbour');
   await service.partner('ngo-lighthouse');

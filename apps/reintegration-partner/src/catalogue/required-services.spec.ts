@@ -92,6 +92,8 @@ test('4.0: safe housing without valid evidence does not spare the shelter', () =
   const stale = evidenceOf(record(baselineEvidence('2026-12-15')), '2027-02-10');
   expect(codes(facts, fresh)).not.toContain('SV-03');
   expect(codes(facts, stale)).toEqual(expect.arrayContaining(['SV-03', 'SV-04']));
+  const hearsay = baselineEvidence('2027-02-10').map((each) => ({ ...each, basis: 'stated' as const }));
+  expect(codes(facts, evidenceOf(record(hearsay), '2027-02-10'))).toEqual(expect.arrayContaining(['SV-03', 'SV-04']));
 });
 
 test('a region note on the file spares nobody the shelter who fears her family: an analyst may have said otherwise since', () => {

@@ -12,13 +12,18 @@ const ALWAYS = 'always';
 /** Reason of a service that the officer added to those of the rules (domain reference 8: may add, never remove). */
 const ADDED = 'added';
 
+/**
+ * Whether a favourable record can spare a service. Hearsay cannot: what is required is behind an absolute bar (SG-34, ADR 0011). Nor can a
+ * region note: an analyst may have spoken against the region since, which only country-risk knows (design 10, ruling 2).
+ */
+const maySpare = ({ kind, basis }: EvidenceRecord): boolean => basis !== 'stated' && kind !== 'EV-06';
+
 /** The file as it stands on the day it was recorded (domain reference 4.2: valid through the later of that day and the window). */
 export function evidenceOf(record: Pick<FactsOnRecord, 'evidence' | 'persons' | 'travelWindow'>, today: string): EvidenceOnFile {
   const persons = record.persons.map((person) => person.personRef);
   const principal = record.persons.flatMap(({ role, personRef }) => (role === 'principal' ? [personRef] : []));
   const question = {
-    // An analyst may have spoken against the region since, which only country-risk knows (design 10, ruling 2): no note spares a shelter.
-    records: record.evidence.filter(({ kind }) => kind !== 'EV-06'),
+    records: record.evidence.filter((each) => each.outcome === 'adverse' || maySpare(each)),
     today,
     lastDay: record.travelWindow?.latest ?? null,
     // A companion's paper spares the principal no service, and a finding against anybody stands until one speaks for that person (ADR 0011).

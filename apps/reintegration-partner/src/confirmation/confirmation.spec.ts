@@ -643,6 +643,20 @@ describe('a promise that rests on nothing any more', () => {
     expect(await stands(caseRef, 1, id)).toMatchObject({ stands: true });
   });
 
+  const closedToHer = { active: false, genders: ['masculine'] };
+  test.each([
+    ['speaks her language no more', () => '', { languages: ['ja'], interpreterPaid: false }],
+    ['is registered only until before the journey', () => '', { registrationExpiresOn: '2027-03-10' }],
+    ['closes a service and keeps it for men', (ids: Record<string, string>) => `/services/${ids['SV-23'] ?? ''}`, closedToHer],
+  ])('of a partner that %s: it ends by itself, before anybody asks', async (_, within, change) => {
+    const { caseRef, partnerId, serviceIds } = await promised();
+    await service.due();
+    const [who, path] = [change === closedToHer ? COORDINATOR : OPERATOR, `/api/partners/${partnerId}${within(serviceIds)}`] as const;
+    expect((await service.call(who, 'patch', path, change, { 'if-match': '1' })).status).toBe(200);
+    await service.due();
+    await service.expectLeft(SupportLapsed, about(caseRef));
+  });
+
   test('of a house for women, for somebody who turns out to be no woman: it ends with the revision', async () => {
     const { message, id } = await promised();
     await service.db.query(`UPDATE partner_service SET genders = '{feminine}'`);

@@ -4,7 +4,7 @@ import type { SupportStandingQuestion } from '@safeguard/contracts';
 import { SYSTEM, Transactions } from '@safeguard/persistence';
 import { Clock, dayOf } from '@safeguard/platform';
 import { ArrivalHourService } from '../hour/arrival-hour.service.js';
-import { lastingObstacles } from '../matching/lasting-obstacles.js';
+import { promiseObstacles } from '../matching/lasting-obstacles.js';
 import { partnerObstacles } from '../matching/partner-obstacles.js';
 import { PartnerDirectory } from '../partner/partner-directory.service.js';
 import { SupportCaseService } from '../support-request/support-case.service.js';
@@ -45,8 +45,8 @@ export class StandingService {
       const reasons = standingReasons(question, each, at, ({ placeId, services }) => {
         const place = this.directory.place(placeId);
         if (place === undefined || each === undefined) return ['not-vetted'];
-        const lasting = each.phase === 'departed' ? [] : lastingObstacles(place, each.need, services);
-        return [...partnerObstacles(place, dayOf(at)), ...lasting];
+        const promisedTo = { need: each.need, hasLeft: each.phase === 'departed' };
+        return [...partnerObstacles(place, dayOf(at)), ...promiseObstacles(place, promisedTo, services, dayOf(at))];
       });
       // Of what is approved it is asked when somebody is about to leave.
       if (each?.phase === 'approved' && (await this.hours.isOpen(tx, each))) reasons.push('arrival-hour');

@@ -6,10 +6,10 @@ import type { ConfirmationRow } from '../support-request/support-case.js';
 /**
  * "Do these confirmations still stand?" (domain reference G-10; design 10, ruling 16): why not, in codes; empty = yes. No is the
  * answer to anything that is not known to be so: another revision, a confirmation that ended or lapsed, a day or place it does not
- * cover, a required service nobody holds, a partner that may not work any more.
+ * cover, a required service nobody holds and the person has not declined, a partner that may not work any more.
  */
 export function standingReasons(
-  question: { readonly revision: number; readonly confirmationIds: readonly string[] },
+  question: { readonly revision: number; readonly confirmationIds: readonly string[]; readonly declined?: readonly string[] },
   each: SupportCase | undefined,
   at: Date,
   obstaclesOf: (confirmation: ConfirmationRow) => readonly string[],
@@ -29,6 +29,6 @@ export function standingReasons(
       if (against.length === 0) standing.push(confirmation);
     }
   }
-  for (const code of uncoveredServices(each.need, standing)) reasons.add(code);
+  for (const code of uncoveredServices(each.need, standing)) if (question.declined?.includes(code) !== true) reasons.add(code);
   return [...reasons].slice(0, 50);
 }

@@ -4,15 +4,19 @@ import type { FreeDays } from '../capacity/free-days.js';
 /** Groups a service may say it cannot take. */
 export const EXCLUDABLE_GROUPS = ['families', 'disability'] as const;
 
-/** One service a partner offers at one of its places. */
-export interface OfferedService {
-  readonly serviceId: string;
+/** Whom a service takes. */
+export interface Admission {
   /** Genders it is open to; empty = all. */
   readonly genders: readonly string[];
   /** Shelter shared by women and men: only with agreement, which nobody has given yet at matching. */
   readonly mixed: boolean;
   /** Groups it cannot take; empty = it takes them. */
   readonly excludes: readonly string[];
+}
+
+/** One service a partner offers at one of its places. */
+export interface OfferedService extends Admission {
+  readonly serviceId: string;
   /** Usual number of a day. */
   readonly places: number;
   readonly free: FreeDays;
@@ -56,4 +60,6 @@ export interface Candidate extends PartnerStanding {
   /** When it last took a case; '' = never, the longest idle of all. */
   readonly lastTakenAt: string;
   readonly services: ReadonlyMap<ServiceCode, OfferedService>;
+  /** Services that take nobody new, and keep what they promised. */
+  readonly closed: readonly (Admission & { readonly code: ServiceCode })[];
 }

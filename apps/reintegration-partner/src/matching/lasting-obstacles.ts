@@ -1,7 +1,8 @@
 import type { ServiceCode } from '@safeguard/contracts';
 import type { SupportNeed } from '../need/support-need.js';
 import type { Candidate } from './candidate.js';
-import { isCompetent, isNearExcludedPlace, serviceObstacle, servesPlace, speaks } from './suitability.js';
+import { partnerObstacles } from './partner-obstacles.js';
+import { admissionObstacle, isCompetent, isNearExcludedPlace, servesPlace, speaks } from './suitability.js';
 
 /**
  * Why a partner cannot keep what it promised for these people at this place; empty = it can. The hard criteria of domain reference 8.3
@@ -15,10 +16,25 @@ export function lastingObstacles(place: Candidate, need: SupportNeed, services: 
   if (!speaks(place, need)) obstacles.add('language');
   if (!isCompetent(place, need)) obstacles.add('competence');
   for (const code of services) {
-    // A service that is closed takes nobody new and keeps what it promised; one that is not needed any more matters to nobody.
-    if (!place.services.has(code) || !need.services.some((service) => service.code === code)) continue;
-    const obstacle = serviceObstacle(place, need, { code, units: 0, days: [] });
+    const service = place.services.get(code) ?? place.closed.find((each) => each.code === code);
+    // One that is not needed any more matters to nobody.
+    if (service === undefined || !need.services.some((needed) => needed.code === code)) continue;
+    const obstacle = admissionObstacle(service, need);
     if (obstacle !== null) obstacles.add(obstacle);
   }
   return [...obstacles];
+}
+
+/**
+ * Why a promise does not count any more. Before the journey the partner's papers must reach its last day. Whoever is on the way is met by
+ * those who promised it, whatever has changed, for nobody else is there in time; but no child is left with who may receive none.
+ */
+export function promiseObstacles(
+  place: Candidate,
+  { need, hasLeft }: { readonly need: SupportNeed; readonly hasLeft: boolean },
+  services: readonly ServiceCode[],
+  today: string,
+): string[] {
+  if (hasLeft) return need.childCapable && !place.childCapable ? ['child-capable'] : [];
+  return [...partnerObstacles(place, today, need.window?.latest), ...lastingObstacles(place, need, services)];
 }

@@ -46,6 +46,7 @@ function candidate(partnerId: string, overrides: Partial<Candidate> = {}): Candi
     answerHours: null,
     lastTakenAt: '',
     services: giving('SV-01', 'SV-23'),
+    closed: [],
     ...overrides,
   };
 }

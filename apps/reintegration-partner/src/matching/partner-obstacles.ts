@@ -33,6 +33,6 @@ export function partnerObstacles(partner: PartnerStanding, today: string, until:
   refuse(covers(partner.dataProtectionUntil), 'no-data-protection-agreement');
   refuse(partner.conflicts.length === 0, 'conflict-of-interest');
   const declared = partner.conflictDeclaredOn;
-  refuse(declared !== null && declared <= today && daysBetween(declared, today) <= DECLARATION_DAYS, 'conflict-not-declared');
+  refuse(declared !== null && declared <= today && daysBetween(declared, last) <= DECLARATION_DAYS, 'conflict-not-declared');
   return obstacles;
 }

@@ -4,7 +4,7 @@ import { addDays } from '../calendar/days.js';
 import { leastFree, monthsOf } from '../capacity/free-days.js';
 import type { MonthPart } from '../capacity/free-days.js';
 import type { SupportNeed, Window } from '../need/support-need.js';
-import type { Candidate } from './candidate.js';
+import type { Admission, Candidate } from './candidate.js';
 import { partnerObstacles } from './partner-obstacles.js';
 
 /** What matching must know of a service of the catalogue. */
@@ -60,10 +60,6 @@ export function isNearExcludedPlace(candidate: Pick<Candidate, 'premises'>, need
   return candidate.premises.length === 0 || candidate.premises.some(isNear);
 }
 
-/** Whether these people may be received there at all: what a partner that moves may lose. */
-export const mayReceive = (candidate: Candidate, need: SupportNeed): boolean =>
-  servesPlace(candidate, need) && !isNearExcludedPlace(candidate, need);
-
 /** For protection of an exposed group it takes both: which of them the person is of, no partner is told. */
 export const isCompetent = (candidate: Candidate, need: SupportNeed): boolean =>
   !asksFor(need, 'SV-25') || ['lgbti', 'minority'].every((name) => candidate.competences.includes(name));
@@ -75,16 +71,17 @@ export function speaks(candidate: Candidate, need: SupportNeed): boolean {
   return need.languages.some((language) => candidate.languages.some((spoken) => primary(spoken) === primary(language)));
 }
 
-/**
- * Why this candidate cannot give a service to these people on these days; null = it can. A disability that is not ruled out
- * (SV-11 is required) counts as one.
- */
+/** Why a service does not take these people; null = it does. A disability that is not ruled out (SV-11 is required) counts as one. */
+export function admissionObstacle({ mixed, genders, excludes }: Admission, need: SupportNeed): string | null {
+  if (mixed) return 'mixed-shelter';
+  if (genders.length > 0 && !genders.includes(need.gender)) return 'gender';
+  if (excludes.includes('families') && need.heads.persons > 1) return 'families';
+  return excludes.includes('disability') && asksFor(need, 'SV-11') ? 'disability' : null;
+}
+
+/** Why this candidate cannot give a service to these people on these days; null = it can. */
 export function serviceObstacle(candidate: Candidate, need: SupportNeed, { code, units, days }: WantedService): string | null {
   const service = candidate.services.get(code);
   if (service === undefined) return 'service';
-  if (service.mixed) return 'mixed-shelter';
-  if (service.genders.length > 0 && !service.genders.includes(need.gender)) return 'gender';
-  if (service.excludes.includes('families') && need.heads.persons > 1) return 'families';
-  if (service.excludes.includes('disability') && asksFor(need, 'SV-11')) return 'disability';
-  return leastFree(service.free, service.places, days) >= units ? null : 'capacity';
+  return admissionObstacle(service, need) ?? (leastFree(service.free, service.places, days) >= units ? null : 'capacity');
 }

@@ -28,7 +28,7 @@ export async function changedSince(tx: Tx, version: string): Promise<{ readonly 
   return row ?? { whole: true, partnerIds: [] };
 }
 
-type PlaceRow = Omit<CandidateRow, 'services' | 'lastTakenAt'>;
+type PlaceRow = Omit<CandidateRow, 'services' | 'closed' | 'lastTakenAt'>;
 type ServiceOfPlace = ServiceRow & {
   readonly placeId: string;
   readonly partnerId: string;
@@ -60,15 +60,21 @@ export async function readDirectory(tx: Tx, partnerIds: readonly string[] | null
     [partnerIds],
   );
   const ofPlace = new Map<string, ServiceRow[]>();
+  const closedAt = new Map<string, ServiceRow[]>();
   const takenAt = new Map<string, string>();
   for (const { placeId, partnerId, active, lastTakenAt, ...service } of services) {
     if ((lastTakenAt ?? '') > (takenAt.get(partnerId) ?? '')) takenAt.set(partnerId, lastTakenAt ?? '');
-    if (!active) continue;
-    const there = ofPlace.get(placeId);
-    if (there === undefined) ofPlace.set(placeId, [service]);
+    const ofItsKind = active ? ofPlace : closedAt;
+    const there = ofItsKind.get(placeId);
+    if (there === undefined) ofItsKind.set(placeId, [service]);
     else there.push(service);
   }
-  return places.map((place) => ({ ...place, lastTakenAt: takenAt.get(place.partnerId) ?? '', services: ofPlace.get(place.placeId) ?? [] }));
+  return places.map((place) => ({
+    ...place,
+    lastTakenAt: takenAt.get(place.partnerId) ?? '',
+    services: ofPlace.get(place.placeId) ?? [],
+    closed: closedAt.get(place.placeId) ?? [],
+  }));
 }
 
 /** A month in which something of a service is held or was counted. */

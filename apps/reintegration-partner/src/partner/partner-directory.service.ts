@@ -52,6 +52,7 @@ export class PartnerDirectory {
   private readonly byPlace = new Map<string, Kept>();
   private readonly byService = new Map<string, KeptService>();
   private readonly changedAt = new Set<string>();
+  private readonly changedPartners = new Set<string>();
   private readonly freedAt = new Set<string>();
   private freedSaidAt = -Infinity;
   /** Destinations and partners of which it is known what is free. */
@@ -108,6 +109,13 @@ export class PartnerDirectory {
     return [...countries];
   }
 
+  /** Partners whose terms changed since the last call: they may not be able to keep what they promised. */
+  takeChangedPartners(): string[] {
+    const partnerIds = [...this.changedPartners];
+    this.changedPartners.clear();
+    return partnerIds;
+  }
+
   place(placeId: string): Candidate | undefined {
     return this.byPlace.get(placeId);
   }
@@ -155,7 +163,10 @@ export class PartnerDirectory {
     }
     for (const partnerId of new Set([...partnerIds, ...fresh.keys()])) {
       const [before, after] = [this.byPartner.get(partnerId) ?? [], fresh.get(partnerId) ?? []];
-      if (termsOf(before) !== termsOf(after)) for (const { country } of [...before, ...after]) this.changedAt.add(country);
+      if (termsOf(before) !== termsOf(after)) {
+        this.changedPartners.add(partnerId);
+        for (const { country } of [...before, ...after]) this.changedAt.add(country);
+      }
       for (const each of before) this.forget(each);
       for (const each of after) this.add(each);
       if (after.length === 0) this.byPartner.delete(partnerId);

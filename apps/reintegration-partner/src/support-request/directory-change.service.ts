@@ -6,7 +6,7 @@ import { Clock, dayOf } from '@safeguard/platform';
 import { partnerObstacles } from '../matching/partner-obstacles.js';
 import { PartnerDirectory } from '../partner/partner-directory.service.js';
 import { clearDestinations, unservedCases } from './destination.queries.js';
-import { casesWithoutGround } from './offer.queries.js';
+import { casesHeldBy, casesWithoutGround } from './offer.queries.js';
 import { isAnswerable } from './plan-request.js';
 import { SupportCaseService } from './support-case.service.js';
 import { attentionCleared, nobodyKey } from './support-messages.js';
@@ -24,6 +24,7 @@ export class DirectoryChangeService {
   private followed = '';
   /** Kept until it is through: the directory says only once what has changed. */
   private asking: { readonly countries: readonly string[]; readonly after: string } | undefined;
+  private checking: { readonly partnerIds: readonly string[]; readonly after: string } | undefined;
 
   constructor(
     private readonly transactions: Transactions,
@@ -62,6 +63,28 @@ export class DirectoryChangeService {
     const ended = new Set(live.map((confirmation) => confirmation.confirmationId));
     await this.cases.replan(tx, [...(await this.cases.read(tx, refs)).values()], at, { ended });
     return found.length;
+  }
+
+  /** A partner that takes fewer people than it did loses those it cannot take, now and not at the gate. Returns 1 for a portion, 0 for none. */
+  async endOutgrown(): Promise<number> {
+    const { partnerIds, after } = this.checking ?? { partnerIds: this.directory.takeChangedPartners(), after: FIRST };
+    if (partnerIds.length === 0) return 0;
+    this.checking = { partnerIds, after };
+    const last = await this.transactions.run(SYSTEM, (tx) => this.checkSome(tx, partnerIds, after));
+    this.checking = last === undefined ? undefined : { partnerIds, after: last };
+    return 1;
+  }
+
+  /** Returns after which case there may be more. */
+  private async checkSome(tx: Tx, partnerIds: readonly string[], after: string): Promise<string | undefined> {
+    const at = this.clock.now();
+    await this.directory.refresh(tx, []);
+    const refs = (await casesHeldBy(tx, partnerIds, after, PORTION)).map((row) => row.caseRef);
+    const outgrown = [...(await this.cases.read(tx, refs)).values()]
+      .filter((each) => each.confirmations.some((promise) => !this.cases.canKeep(promise, each, dayOf(at))))
+      .map(({ caseRef }) => caseRef);
+    if (outgrown.length > 0) await this.cases.replan(tx, [...(await this.cases.lock(tx, outgrown)).values()], at);
+    return refs.length === PORTION ? refs.at(-1) : undefined;
   }
 
   /** Somebody new may serve a destination where nobody could: its open requests are looked at again. Returns 1 for a portion, 0 for none. */

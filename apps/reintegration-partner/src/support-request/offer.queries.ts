@@ -108,6 +108,14 @@ export async function takeDueOffers(
   return rows;
 }
 
+/** Cases in which one of these partners holds something, after a position; some at a time. */
+export function casesHeldBy(tx: Tx, partnerIds: readonly string[], after: string, limit: number): Promise<{ caseRef: string }[]> {
+  return tx.query<{ caseRef: string }[]>(
+    `SELECT DISTINCT case_ref AS "caseRef" FROM confirmation WHERE partner_id = ANY ($1) AND ${IS_LIVE} AND case_ref > $2 ORDER BY 1 LIMIT $3`,
+    [partnerIds, after, limit],
+  );
+}
+
 /**
  * The gravest first: cases where one of these partners still looks after somebody and must not; where one holds something; where somebody
  * would be received near a place of risk, since a partner may have moved there, or said no longer where it is; then those in which the same

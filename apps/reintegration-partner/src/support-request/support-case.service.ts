@@ -6,9 +6,8 @@ import type { Tx } from '@safeguard/persistence';
 import { dayOf, newId } from '@safeguard/platform';
 import { ArrivalService } from '../arrival/arrival.service.js';
 import { CatalogueService } from '../catalogue/catalogue.service.js';
-import { lastingObstacles } from '../matching/lasting-obstacles.js';
+import { lastingObstacles, promiseObstacles } from '../matching/lasting-obstacles.js';
 import { matchPartners } from '../matching/match-partners.js';
-import { mayReceive } from '../matching/suitability.js';
 import { hasLeftOutside } from '../need/support-need.js';
 import type { SupportNeed } from '../need/support-need.js';
 import { PartnerDirectory } from '../partner/partner-directory.service.js';
@@ -116,15 +115,10 @@ export class SupportCaseService {
       find,
       ({ placeId }) => {
         const place = this.directory.place(placeId);
-        return place !== undefined && mayReceive(place, need);
+        return place !== undefined && lastingObstacles(place, need, []).length === 0;
       },
-      ({ placeId, services }, gaps) => {
-        const place = this.directory.place(placeId);
-        // Whoever is on the way is met by those who promised it, whatever has changed: nobody else is there in time. Nor does help end
-        // with the days of arrival that it was promised for.
-        if (phase === 'departed') return gaps.every((gap) => gap === 'date');
-        return gaps.length === 0 && place !== undefined && lastingObstacles(place, need, services).length === 0;
-      },
+      // Help does not end with the days of arrival that it was promised for.
+      (promise, gaps) => gaps.every((gap) => phase === 'departed' && gap === 'date') && this.canKeep(promise, { need, phase }, today),
     );
     // What awaits somebody's word is asked of nobody else, and counts for nothing yet.
     const counting = plan.kept.filter(({ state }) => state === 'standing');
@@ -136,6 +130,12 @@ export class SupportCaseService {
       phase === 'departed' && !isWanting && (!plan.kept.some(isLeading) || plan.ended.some(({ state }) => state === 'standing'));
     if (isLeft) return this.plan(onRecord, { ...now, supportLost: true }, at);
     return { ...plan, covered, ...(isAskable ? {} : { nobodyFor: [] }) };
+  }
+
+  /** Whether the partner, as the directory has it now, can still do what it promised. */
+  canKeep({ placeId, services }: ConfirmationRow, { need, phase }: Pick<SupportCase, 'need' | 'phase'>, today: string): boolean {
+    const [place, hasLeft] = [this.directory.place(placeId), phase === 'departed'];
+    return place === undefined ? hasLeft : promiseObstacles(place, { need, hasLeft }, services, today).length === 0;
   }
 
   /** Plans anew after an answer, a loss, a silence or a change of the directory, and says so where who is asked has changed. */

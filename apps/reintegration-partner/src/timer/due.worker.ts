@@ -42,6 +42,7 @@ export class DueWorker extends DueTasks {
       { name: 'quality', run: atMostEvery(24 * HOUR_MS, () => quality.follow()) },
       { name: 'erased persons', run: () => erasures.reduceDue() },
       { name: 'partners without ground', run: queues.unhurried(() => changes.endIneligible()) },
+      { name: 'outgrown promises', run: queues.unhurried(() => changes.endOutgrown()) },
       { name: 'new partners', run: queues.unhurried(() => changes.askNewPartners()) },
       forgetAnswers(dataSource),
     ]);
