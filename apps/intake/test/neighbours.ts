@@ -17,6 +17,7 @@ import {
   ReturnDeparted,
   ReturnErased,
   ReturnHourChanged,
+  ReturnHandedOver,
   ReturnInvited,
   ReturnObjectionLodged,
   ReturnObjectionResolved,
@@ -185,6 +186,9 @@ class NotificationConsumer {
     this.neighbour.heard(batch);
   }
   @EventPattern<string>(ReturnInvited.type) invited(@Payload() batch: Received<ReturnInvited>[]): void {
+    this.neighbour.heard(batch);
+  }
+  @EventPattern<string>(ReturnHandedOver.type) handedOver(@Payload() batch: Received<ReturnHandedOver>[]): void {
     this.neighbour.heard(batch);
   }
   @EventPattern<string>(LetterDue.type) letterDue(@Payload() batch: Received<LetterDue>[]): void {

@@ -219,6 +219,19 @@ export class ReturnInvited {
   @IsISO8601() at!: string;
 }
 
+/** Another authority has the case from now on: what is still to be seen to is theirs. */
+export class ReturnHandedOver {
+  static readonly type: string = 'return.handed-over';
+  static readonly version: number = 1;
+  static subjectOf(message: ReturnHandedOver): string {
+    return message.caseRef;
+  }
+  @IsUUID() caseRef!: string;
+  @IsString() @Length(1, 64) authority!: string;
+  /** What is raised later says itself whom it is for. */
+  @IsISO8601() at!: string;
+}
+
 export class ReturnObjectionLodged extends AboutReturn {
   static readonly type: string = 'return.objection-lodged';
   static readonly version: number = 1;

@@ -104,7 +104,11 @@ export const POLICY = {
   'return.withdraw': { who: { ...AUTHORITY, ...SIDE }, during: beforeDepartureOrRefused('not-withdrawable'), human: true },
   'return.notify': { who: { ...AUTHORITY, representative: 'invited', counsellor: 'invited' }, human: true },
   'return.recheck': { who: { ...AUTHORITY, counsellor: 'invited' }, during: beforeDeparture('not-before-departure'), human: true },
-  'return.tie-family': { who: AUTHORITY, during: beforeDeparture('not-before-departure') },
+  // Also who stays: it is she who would be left behind.
+  'return.tie-family': {
+    who: AUTHORITY,
+    during: { states: [...BEFORE_DEPARTURE, 'refused', 'withdrawn'], refusal: 'not-before-departure' },
+  },
   'return.separate': { who: SENIOR, human: true },
   'return.depart': { who: AUTHORITY, human: true },
   'return.stop': { who: { ...AUTHORITY, ...MONITOR, ...SIDE, ...SUPPORTING }, during: allBut('nothing-to-stop', 'closed', 'withdrawn') },

@@ -23,13 +23,13 @@ export async function knownAuthorities(tx: Tx): Promise<string[]> {
   return rows.map(({ organisation }) => organisation);
 }
 
-/** Last statement of its transaction: afterwards the case is out of the caller's sight. The act on record says to whom. */
 /** Alerts that were raised of this case and are not over. */
 export async function attentionOf(tx: Tx, returnId: string): Promise<readonly string[]> {
   const [row] = await tx.query<{ attention: string[] }[]>('SELECT attention FROM planned_return WHERE return_id = $1', [returnId]);
   return row?.attention ?? [];
 }
 
+/** Last statement of its transaction: afterwards the case is out of the caller's sight. The act on record says to whom. */
 export async function moveToAuthority(tx: Tx, returnId: string, actId: string): Promise<void> {
   await tx.query('SELECT hand_over_case($1, $2)', [returnId, actId]);
 }

@@ -1,5 +1,5 @@
 import { ActingIntake, APPROVE } from '../../test/acting-intake.js';
-import { AttentionRaised, messageOf, ReturnRevised, SamePersonAnswer, SamePersonQuestion } from '@safeguard/contracts';
+import { AttentionRaised, messageOf, ReturnHandedOver, ReturnRevised, SamePersonAnswer, SamePersonQuestion } from '@safeguard/contracts';
 import type { DemoUserName } from '@safeguard/identity';
 import { until } from '@safeguard/testing';
 import { addRequest, addReview, becomes, dayFromNow, OLGA } from '../../test/case-file.js';
@@ -169,6 +169,7 @@ test('a case handed over is gone for the old authority; its approval is re-confi
   expect(handed.body).toMatchObject({ state: 'suspended', revision: 2, reasons: expect.arrayContaining(['G-02', 'handed-over']) });
   for (const neighbour of [intake.countryRisk, intake.partner])
     expect(await intake.heard(neighbour, ReturnRevised, file)).toMatchObject({ revision: 2, authority: 'authority-south' });
+  expect(await intake.heard(intake.notification, ReturnHandedOver, file)).toMatchObject({ authority: 'authority-south' });
   expect(handed.body).not.toHaveProperty('returnId');
   expect((await intake.get('olga.officer', `/api/returns/${file.caseRef}/timeline`)).status).toBe(404);
   await until(() =>

@@ -1,4 +1,5 @@
 import { Injectable } from '@nestjs/common';
+import { messageOf, ReturnHandedOver } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
 import { Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
@@ -108,7 +109,8 @@ export class AssignmentService {
         // Under the keys they had, by which the former authority's are closed.
         const there = { ...standing, organisation: to };
         const toldAnew = [...awaitingAnswer(there, now), ...(await this.stops.stillMissing(tx, there, now))];
-        return { result: { actId, returnId: standing.returnId }, alerts: [repeated.message, ...toldAnew] };
+        const handedOver = messageOf(ReturnHandedOver, { caseRef: standing.caseRef, authority: to, at: now.toISOString() });
+        return { result: { actId, returnId: standing.returnId }, alerts: [repeated.message, handedOver, ...toldAnew] };
       });
       const { returnId, ...rest } = answer;
       // Whatever the old authority was told of is over for it; what still is so the new one is told anew.

@@ -391,6 +391,13 @@ describe('a family', () => {
     expect(codes((await depart(mother)).body)).toEqual([son.caseRef]);
   });
 
+  test('G-14: a child whose return was given up before anybody knew of her mother is tied to her all the same', async () => {
+    const [mother, child] = (await givenTravellers(2)) as [CaseFile, CaseFile];
+    await intake.act('olga.officer', child, 'withdrawal', { by: 'authority', ...REASONS });
+    expect((await intake.act('olga.officer', mother, 'family', { with: child.caseRef, ...REASONS }, {})).status).toBe(200);
+    expect(codes((await depart(mother)).body)).toEqual([child.caseRef]);
+  });
+
   test('G-14: a separation between adults holds no more when one turns out to be a child', async () => {
     const [one, other] = (await givenTravellers(2, { partyId: await family() })) as [CaseFile, CaseFile];
     await intake.act('mona.monitor', other, 'stop', { reasons: 'She looks much younger.' }, {});

@@ -110,6 +110,14 @@ test('after a change of destination a link brings no paper for the place, but a 
   expect(await evidenceOf(of, 'EV-23')).toMatchObject([{ outcome: 'adverse' }]);
 });
 
+test('nor while the return leads nowhere: the paper would count for whatever place it gets next', async () => {
+  const of = await registered();
+  const { link } = await ask(of, { kinds: ['EV-23'] });
+  const facts = { destinationCountry: null, destinationRegion: null };
+  expect((await intake.send('patch', 'olga.officer', `/api/returns/${of.caseRef}`, { facts }, { revision: 1 })).status).toBe(200);
+  expect((await fill(link, signed(of))).status).toBe(410);
+});
+
 test('a physician’s no is not got rid of by another birth date', async () => {
   const of = await registered();
   expect((await fill((await ask(of)).link, { ...signed(of), outcome: 'adverse' })).status).toBe(200);

@@ -205,12 +205,16 @@ function aboutWhoWasAsked(record: EvidenceInput, onFile: readonly string[], trav
   throw new LinkOver('revoked');
 }
 
+/** Left to users by ISO 3166: no country has it. */
+const NOWHERE = 'ZZ';
+
 /** Nothing tells the issuer that the return leads elsewhere by now: what speaks for it is asked anew. A danger is heard. */
 function refuseForAnotherPlace(answered: readonly EvidenceInput[], { madeFor }: SealedRequest, { current }: CaseStanding): void {
   if (madeFor === undefined) return;
+  // While the return leads nowhere, a paper would count for whatever place it gets next.
   const leadsTo = {
-    destinationCountry: current?.destinationCountry ?? 'unknown',
-    destinationRegion: current?.destinationRegion ?? 'unknown',
+    destinationCountry: current?.destinationCountry ?? NOWHERE,
+    destinationRegion: current?.destinationRegion ?? `${NOWHERE}-0`,
   };
   if (!answered.every((record) => isForPlace({ ...record, madeFor }, leadsTo))) throw new LinkOver('revoked');
 }

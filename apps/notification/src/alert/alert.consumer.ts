@@ -1,6 +1,6 @@
 import { Controller } from '@nestjs/common';
 import { EventPattern, Payload } from '@nestjs/microservices';
-import { AttentionCleared, AttentionRaised, ReturnInvited } from '@safeguard/contracts';
+import { AttentionCleared, AttentionRaised, ReturnHandedOver, ReturnInvited } from '@safeguard/contracts';
 import { Inbox } from '@safeguard/messaging';
 import type { Received } from '@safeguard/messaging';
 import { AlertService } from './alert.service.js';
@@ -22,6 +22,11 @@ export class AlertConsumer {
   @EventPattern<string>(AttentionCleared.type)
   async onCleared(@Payload() batch: Received<AttentionCleared>[]): Promise<void> {
     await this.inbox.batch(batch, (tx, fresh) => this.alerts.clear(tx, fresh));
+  }
+
+  @EventPattern<string>(ReturnHandedOver.type)
+  async onHandedOver(@Payload() batch: Received<ReturnHandedOver>[]): Promise<void> {
+    await this.inbox.batch(batch, (tx, fresh) => this.alerts.handOver(tx, fresh));
   }
 
   @EventPattern<string>(ReturnInvited.type)

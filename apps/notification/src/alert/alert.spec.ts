@@ -1,4 +1,12 @@
-import { AlertAcknowledged, AlertEscalated, AlertRaised, messageOf, ReturnInvited } from '@safeguard/contracts';
+import {
+  AlertAcknowledged,
+  AlertEscalated,
+  AlertRaised,
+  AttentionCleared,
+  messageOf,
+  ReturnHandedOver,
+  ReturnInvited,
+} from '@safeguard/contracts';
 import { SYSTEM, Transactions } from '@safeguard/persistence';
 import { newId } from '@safeguard/platform';
 import { untilWaitingForLock } from '@safeguard/testing';
@@ -277,6 +285,22 @@ test('whoever is shown out of a case has none of its alerts left, in whatever or
   expect(await service.rows(`SELECT DISTINCT audience FROM alert WHERE code = 'AL-04'`)).toEqual([{ audience: [{ role: 'monitor' }] }]);
   await service.send(said(3, [guardian]));
   expect(await alerts(greta)).toHaveLength(3);
+});
+
+test('an alarm follows its case to another authority, taken on or not, and is cleared there; an earlier hand-over that comes late moves nothing', async () => {
+  const caseRef = newId();
+  const audience = [{ role: 'officer', organisation: 'authority-north' }, { role: 'monitor' }];
+  const danger = attention({ caseRef, code: 'AL-19', severity: 'critical', audience, at: '2027-03-01T08:00:00.000Z' });
+  const handed = (authority: string, at: string) => messageOf(ReturnHandedOver, { caseRef, authority, at: `2027-03-01T${at}:00.000Z` });
+  await service.send(danger);
+  const [told] = await alerts('olga.officer');
+  expect((await service.call('olga.officer', 'post', `/api/alerts/${told?.alertId ?? ''}/acknowledgement`, {})).status).toBeLessThan(300);
+  await service.sendInOrder(handed('authority-south', '08:30'), handed('authority-east', '08:20'));
+  expect(await alerts('olga.officer')).toEqual([]);
+  for (const who of ['oskar.officer', 'mona.monitor'] as const)
+    expect(await alerts(who)).toMatchObject([{ code: 'AL-19', severity: 'critical', state: 'open', caseRef }]);
+  await service.send(messageOf(AttentionCleared, { dedupeKey: danger.dedupeKey, at: '2027-03-01T08:40:00.000Z' }));
+  expect(await alerts('oskar.officer')).toEqual([]);
 });
 
 test('what waits to be sent to somebody who is shown out of a case is sent no more; to the others it is', async () => {
