@@ -9,6 +9,8 @@ import { ofThisRun } from '../security/part.js';
 
 /** Nothing of the browser's own goes to a network. */
 const QUIET = ['--disable-gpu', '--disable-quic', '--no-first-run', '--disable-background-networking', '--disable-component-update'];
+/** Pages of a test live too briefly to repay the best compiler, and leave much short-lived garbage. */
+const FOR_SHORT_LIVES = '--js-flags=--no-turbofan --min-semi-space-size=32';
 const PATIENCE_MS = 60_000;
 const DESK = { width: 1_200, height: 800 };
 
@@ -39,7 +41,7 @@ export class ConsoleInBrowser {
     const { executablePath, env } = await found();
     const [mesh, browser] = await Promise.all([
       Mesh.start({ signIn: true }),
-      chromium.launch({ executablePath, args: QUIET, env: { ...process.env, ...env } }),
+      chromium.launch({ executablePath, args: [...QUIET, FOR_SHORT_LIVES], env: { ...process.env, ...env } }),
     ]);
     return new ConsoleInBrowser(mesh, browser);
   }
