@@ -65,7 +65,11 @@ export class AuditLogModule {
         {
           provide: Sequencer,
           inject: [transactionsToken(sequencer), KEYS],
-          useFactory: (transactions: Transactions, keys: LogKeys) => new Sequencer(transactions, keys),
+          useFactory: async (transactions: Transactions, keys: LogKeys) => {
+            const numbering = new Sequencer(transactions, keys);
+            await numbering.requireSameName();
+            return numbering;
+          },
         },
         {
           provide: AuditLogService,

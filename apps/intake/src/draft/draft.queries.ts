@@ -6,8 +6,6 @@ export interface DraftRow {
   readonly keyId: string;
   readonly caseRef: string;
   readonly sealed: Buffer;
-  /** Account that saved it last. */
-  readonly touchedBy: string;
 }
 
 export interface NewDraft {
@@ -39,7 +37,7 @@ export async function insertDraft(tx: Tx, draft: NewDraft): Promise<void> {
 /** A draft of the caller's organisation, locked: submitted, replaced or discarded by one at a time. */
 export async function lockDraft(tx: Tx, caseRef: string): Promise<DraftRow | undefined> {
   const rows = await tx.query<DraftRow[]>(
-    `SELECT p.return_id AS "returnId", d.key_id AS "keyId", p.case_ref AS "caseRef", d.sealed, d.touched_by AS "touchedBy"
+    `SELECT p.return_id AS "returnId", d.key_id AS "keyId", p.case_ref AS "caseRef", d.sealed
        FROM planned_return p JOIN draft d USING (return_id)
       WHERE p.case_ref = $1 AND p.submitted_at IS NULL FOR UPDATE OF p`,
     [caseRef],

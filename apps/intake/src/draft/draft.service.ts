@@ -92,7 +92,6 @@ export class DraftService {
   async submit(caller: Caller, caseRef: string): Promise<RegistrationAnswer> {
     const { draft, vault } = await this.open(caller, caseRef);
     const input = this.read(caller, vault.open(`draft:${draft.keyId}`, draft.sealed));
-    if (draft.touchedBy !== caller.userId) refuseNotesOfOthers(input);
     const { keys, ...registration } = this.registrations.prepare(caller, input, [], { returnId: draft.returnId, caseRef, vault });
     await this.vault.keep(keys);
     const submitted = await this.transactions.answer(caller, async (tx) => {
@@ -133,13 +132,6 @@ export class DraftService {
   private async audit(tx: Tx, caller: Caller, caseRef: string, act: string): Promise<void> {
     await recordAudit(tx, { action: 'return.register', caller, subject: caseRef, detail: { act } }, this.clock.now());
   }
-}
-
-/** A senior note is recorded as that of whoever submits: under a colleague's name its author could decide on it herself. */
-function refuseNotesOfOthers({ evidence }: ReturnInput): void {
-  if (!evidence.some(({ kind }) => kind === 'EV-34')) return;
-  const detail = 'holds a senior note (EV-34) that somebody else saved: they submit the draft';
-  throw fieldProblems([{ pointer: '/evidence', rule: 'evidence-basis', detail }]);
 }
 
 const answerOf = (caseRef: string): DraftAnswer => ({ caseRef, revision: 0, state: 'draft' });

@@ -59,7 +59,7 @@ export class ImportController {
   @Allows('return.import')
   @Idempotent()
   @ApiAcceptedResponse({ type: JobDto, description: 'The job, being applied' })
-  @ApiProblems('not-found', 'sent-by-another', 'not-previewed', 'rows-refused')
+  @ApiProblems('not-found', 'not-previewed', 'rows-refused')
   async apply(
     @CurrentCaller() caller: Caller,
     @Param('jobId', ParseUUIDPipe) jobId: string,

@@ -2,7 +2,7 @@ import type { Tx } from '@safeguard/persistence';
 import type { JobsOfStatus } from '@safeguard/platform';
 import type { Job, JobOptions, JobStatus, WaitedFor } from './job.js';
 
-const COLUMNS = `job_id AS "jobId", organisation, created_by AS "createdBy", kind, status, file_digest AS "fileDigest", options, read_count AS read,
+const COLUMNS = `job_id AS "jobId", organisation, kind, status, file_digest AS "fileDigest", options, read_count AS read,
   accepted_count AS accepted, refused_count AS refused, known_count AS known, applied_count AS applied, failure,
   waits_for AS "waitsFor", waits_since AS "waitsSince", created_at AS "createdAt", changed_at AS "changedAt"`;
 

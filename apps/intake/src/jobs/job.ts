@@ -28,8 +28,6 @@ export interface JobOptions {
 export interface Job {
   readonly jobId: string;
   readonly organisation: string;
-  /** Account that asked for it. */
-  readonly createdBy: string;
   readonly kind: string;
   readonly status: JobStatus;
   readonly fileDigest: string | null;

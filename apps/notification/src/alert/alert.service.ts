@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { SEVERITIES, TOLD_BY_INVITATION } from '@safeguard/contracts';
-import type { AttentionCleared, AttentionRaised, ReturnHandedOver, OrganisationCalendar, Severity } from '@safeguard/contracts';
+import type { AttentionCleared, AttentionRaised, OrganisationCalendar, Severity } from '@safeguard/contracts';
 import { SIDES } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { erasedAmong, Outbox } from '@safeguard/messaging';
@@ -31,8 +31,6 @@ import type { Addressee } from './audience.js';
 import { acknowledgeBy } from './escalation.js';
 import { acknowledgeMembers } from './storm.queries.js';
 import { quietSince, StormService } from './storm.service.js';
-import { closeLeftBehind, OF_THE_CASE } from './hand-over.queries.js';
-import type { LeftAlert } from './hand-over.queries.js';
 
 const PAGE = 50;
 /** Calendar programs fetch everything every time. */
@@ -88,17 +86,6 @@ export class AlertService {
       tx,
       [...single, ...formed, ...grown].map((alert) => alertRaised(alert, at)),
     );
-  }
-
-  /** That somebody is in danger abroad is for whoever has her case now: the former authority could end the alarm and do nothing else. */
-  async handOver(tx: Tx, handedOver: readonly ReturnHandedOver[]): Promise<void> {
-    const at = this.clock.now();
-    const left = await closeLeftBehind(tx, handedOver, at);
-    await this.outbox.add(
-      tx,
-      left.map((alert) => alertSettled(alert, at)),
-    );
-    await this.raise(tx, left.map(raisedAnew));
   }
 
   async clear(tx: Tx, cleared: readonly AttentionCleared[]): Promise<void> {
@@ -211,24 +198,6 @@ function writeOf(attention: AttentionRaised, at: Date, calendars: readonly Organ
     acknowledgeBy: acknowledgeBy(code, severity, at, calendars),
     stormKey: [code, severity, country ?? '', authority ?? '', ...tags.toSorted()].join('|'),
   };
-}
-
-function raisedAnew({
-  code,
-  severity,
-  dedupeKey,
-  caseRef,
-  country,
-  dueAt,
-  reasons,
-  audience,
-  authority,
-  since,
-}: LeftAlert): AttentionRaised {
-  return {
-    ...{ code, severity, dedupeKey, caseRef, country, authority, at: since, dueAt: dueAt?.toISOString() ?? null, reasons: [...reasons] },
-    audience: audience.map((entry) => (OF_THE_CASE.includes(entry.role) ? { role: entry.role, organisation: authority } : entry)),
-  } as AttentionRaised;
 }
 
 function severitiesFrom(least: Severity | undefined): readonly Severity[] {

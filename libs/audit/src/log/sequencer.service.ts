@@ -51,6 +51,15 @@ export class Sequencer {
     });
   }
 
+  /** Throws where the log goes by another name than is configured: acts would be taken, and none of them numbered or signed. */
+  async requireSameName(): Promise<void> {
+    // A database that is away is waited for by whoever needs it.
+    const head = await this.transactions.run(SYSTEM, latestCheckpoint).catch(() => undefined);
+    const origin = head?.note.split('\n', 1)[0] ?? this.keys.origin;
+    if (origin !== this.keys.origin)
+      throw new Error(`AUDIT_ORIGIN would rename the audit log ${origin}: set it back to what that begins with`);
+  }
+
   private async frontierAt(tx: Tx, { size, root }: TreeHead): Promise<Frontier> {
     if ((await countLeaves(tx)) !== size) throw new Error('the audit log does not end where its last checkpoint does');
     const edges = [];
