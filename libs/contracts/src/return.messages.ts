@@ -228,7 +228,8 @@ export class ReturnHandedOver {
   }
   @IsUUID() caseRef!: string;
   @IsString() @Length(1, 64) authority!: string;
-  /** What is raised later says itself whom it is for. */
+  @IsString() @Length(1, 64) former!: string;
+  /** The latest says who has it. */
   @IsISO8601() at!: string;
 }
 

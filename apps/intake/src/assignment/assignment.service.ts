@@ -109,7 +109,12 @@ export class AssignmentService {
         // Under the keys they had, by which the former authority's are closed.
         const there = { ...standing, organisation: to };
         const toldAnew = [...awaitingAnswer(there, now), ...(await this.stops.stillMissing(tx, there, now))];
-        const handedOver = messageOf(ReturnHandedOver, { caseRef: standing.caseRef, authority: to, at: now.toISOString() });
+        const handedOver = messageOf(ReturnHandedOver, {
+          caseRef: standing.caseRef,
+          authority: to,
+          former: standing.organisation,
+          at: now.toISOString(),
+        });
         return { result: { actId, returnId: standing.returnId }, alerts: [repeated.message, handedOver, ...toldAnew] };
       });
       const { returnId, ...rest } = answer;

@@ -4,6 +4,7 @@ import { AttentionCleared, AttentionRaised, ReturnHandedOver, ReturnInvited } fr
 import { Inbox } from '@safeguard/messaging';
 import type { Received } from '@safeguard/messaging';
 import { AlertService } from './alert.service.js';
+import { HandOverService } from './hand-over.service.js';
 import { NewcomerService } from './newcomer.service.js';
 
 @Controller()
@@ -11,6 +12,7 @@ export class AlertConsumer {
   constructor(
     private readonly inbox: Inbox,
     private readonly alerts: AlertService,
+    private readonly handOvers: HandOverService,
     private readonly newcomers: NewcomerService,
   ) {}
 
@@ -26,7 +28,7 @@ export class AlertConsumer {
 
   @EventPattern<string>(ReturnHandedOver.type)
   async onHandedOver(@Payload() batch: Received<ReturnHandedOver>[]): Promise<void> {
-    await this.inbox.batch(batch, (tx, fresh) => this.alerts.handOver(tx, fresh));
+    await this.inbox.batch(batch, (tx, fresh) => this.handOvers.hear(tx, fresh));
   }
 
   @EventPattern<string>(ReturnInvited.type)

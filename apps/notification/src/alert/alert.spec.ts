@@ -287,20 +287,34 @@ test('whoever is shown out of a case has none of its alerts left, in whatever or
   expect(await alerts(greta)).toHaveLength(3);
 });
 
-test('an alarm follows its case to another authority, taken on or not, and is cleared there; an earlier hand-over that comes late moves nothing', async () => {
-  const caseRef = newId();
+describe('a case that is handed over', () => {
   const audience = [{ role: 'officer', organisation: 'authority-north' }, { role: 'monitor' }];
-  const danger = attention({ caseRef, code: 'AL-19', severity: 'critical', audience, at: '2027-03-01T08:00:00.000Z' });
-  const handed = (authority: string, at: string) => messageOf(ReturnHandedOver, { caseRef, authority, at: `2027-03-01T${at}:00.000Z` });
-  await service.send(danger);
-  const [told] = await alerts('olga.officer');
-  expect((await service.call('olga.officer', 'post', `/api/alerts/${told?.alertId ?? ''}/acknowledgement`, {})).status).toBeLessThan(300);
-  await service.sendInOrder(handed('authority-south', '08:30'), handed('authority-east', '08:20'));
-  expect(await alerts('olga.officer')).toEqual([]);
-  for (const who of ['oskar.officer', 'mona.monitor'] as const)
-    expect(await alerts(who)).toMatchObject([{ code: 'AL-19', severity: 'critical', state: 'open', caseRef }]);
-  await service.send(messageOf(AttentionCleared, { dedupeKey: danger.dedupeKey, at: '2027-03-01T08:40:00.000Z' }));
-  expect(await alerts('oskar.officer')).toEqual([]);
+  const alarm = (caseRef: string, code: 'AL-15' | 'AL-19') =>
+    attention({ caseRef, code, dedupeKey: `${code}:${caseRef}`, severity: 'critical', audience, at: '2027-03-01T08:00:00.000Z' });
+  const handed = (caseRef: string, former: string, authority: string, at: string) =>
+    messageOf(ReturnHandedOver, { caseRef, former, authority, at: `2027-03-01T${at}:00.000Z` });
+
+  test('takes along a danger that was taken on, not what is seen to, in whatever order hand-overs and its end are heard', async () => {
+    const caseRef = newId();
+    await service.send(alarm(caseRef, 'AL-19'), alarm(caseRef, 'AL-15'));
+    for (const { alertId } of await alerts('olga.officer'))
+      expect((await service.call('olga.officer', 'post', `/api/alerts/${alertId}/acknowledgement`, {})).status).toBeLessThan(300);
+    await service.sendInOrder(
+      handed(caseRef, 'authority-east', 'authority-south', '08:30'),
+      handed(caseRef, 'authority-north', 'authority-east', '08:20'),
+    );
+    expect(await alerts('olga.officer')).toMatchObject([{ code: 'AL-15' }]);
+    expect(await alerts('oskar.officer')).toMatchObject([{ code: 'AL-19', severity: 'critical', state: 'open', caseRef }]);
+    await service.send(messageOf(AttentionCleared, { dedupeKey: `AL-19:${caseRef}`, at: '2027-03-01T08:10:00.000Z' }));
+    expect(await alerts('oskar.officer')).toEqual([]);
+  });
+
+  test('and an alarm that comes afterwards from a service that had not heard of it', async () => {
+    const caseRef = newId();
+    await service.sendInOrder(handed(caseRef, 'authority-north', 'authority-south', '07:59'), alarm(caseRef, 'AL-19'));
+    await service.due();
+    expect([await alerts('olga.officer'), await alerts('oskar.officer')]).toMatchObject([[], [{ code: 'AL-19' }]]);
+  });
 });
 
 test('what waits to be sent to somebody who is shown out of a case is sent no more; to the others it is', async () => {

@@ -1,4 +1,4 @@
-import type { ReturnHandedOver } from '@safeguard/contracts';
+import type { AlertCode, ReturnHandedOver } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
 import { COLUMNS } from './alert.queries.js';
 import type { AlertRow } from './alert.queries.js';
@@ -6,23 +6,37 @@ import type { AlertRow } from './alert.queries.js';
 /** Roles that see to a case for as long as their authority has it. */
 export const OF_THE_CASE: readonly string[] = ['officer', 'senior-officer'];
 
-/** An alert that was closed, with who has its case since when. */
-export type LeftAlert = AlertRow & { readonly dedupeKey: string; readonly authority: string; readonly since: string };
+/** Support that is lost, somebody who did not arrive or is in danger, a message that lies unread: not over by being taken on. */
+const LASTING: readonly AlertCode[] = ['AL-10', 'AL-17', 'AL-19', 'AL-33'];
 
-/** Closes what a former authority was told of these cases and has not taken on, and what is urgent even if it has. */
-export async function closeLeftBehind(tx: Tx, handedOver: readonly ReturnHandedOver[], now: Date): Promise<LeftAlert[]> {
+export async function noteHandOvers(tx: Tx, messages: readonly ReturnHandedOver[], now: Date): Promise<void> {
+  await tx.query(
+    `INSERT INTO hand_over (case_ref, former, authority, said_at, recorded_at)
+     SELECT "caseRef", former, authority, at, $2 FROM jsonb_to_recordset($1::jsonb) AS r ("caseRef" uuid, former text, authority text, at timestamptz)
+     ON CONFLICT DO NOTHING`,
+    [JSON.stringify(messages), now],
+  );
+}
+
+export async function forgetHandOvers(tx: Tx, before: Date): Promise<void> {
+  await tx.query('DELETE FROM hand_over WHERE recorded_at < $1', [before]);
+}
+
+/** An alert that was closed, with who has its case now, and when it was last said to be so. */
+export type LeftAlert = AlertRow & { readonly dedupeKey: string; readonly authority: string; readonly stillAt: Date };
+
+/** Closes what is addressed to a former authority of its case and is not seen to. */
+export async function closeLeftBehind(tx: Tx, now: Date): Promise<LeftAlert[]> {
   const [closed] = await tx.query<[LeftAlert[], number]>(
-    `WITH h AS (SELECT DISTINCT ON ("caseRef") * FROM jsonb_to_recordset($1::jsonb) AS r ("caseRef" uuid, authority text, at text)
-                 ORDER BY "caseRef", at::timestamptz DESC),
-       locked AS (SELECT a.alert_id, h.authority, h.at FROM h JOIN alert a ON a.case_ref = h."caseRef"
-         WHERE (a.state = 'open' OR a.state = 'acknowledged' AND a.severity IN ('high', 'critical'))
-           AND coalesce(a.still_at, a.raised_at) <= h.at::timestamptz
+    `WITH h AS (SELECT case_ref, (array_agg(authority ORDER BY said_at DESC))[1] AS authority, array_agg(former) AS formers FROM hand_over GROUP BY 1),
+       locked AS (SELECT a.alert_id, h.authority FROM h JOIN alert a USING (case_ref)
+         WHERE (a.state = 'open' OR a.state = 'acknowledged' AND a.code = ANY ($1))
            AND EXISTS (SELECT FROM jsonb_to_recordset(a.audience) AS e (role text, organisation text)
-                        WHERE e.role = ANY ($2) AND e.organisation <> h.authority)
+                        WHERE e.role = ANY ($2) AND e.organisation = ANY (h.formers) AND e.organisation <> h.authority)
          ORDER BY a.dedupe_key FOR UPDATE OF a)
      UPDATE alert a SET state = 'closed', closed_at = $3, version = a.version + 1 FROM locked l WHERE a.alert_id = l.alert_id
-     RETURNING ${COLUMNS}, a.dedupe_key AS "dedupeKey", l.authority, l.at AS since`,
-    [JSON.stringify(handedOver), OF_THE_CASE, now],
+     RETURNING ${COLUMNS}, a.dedupe_key AS "dedupeKey", l.authority, coalesce(a.still_at, a.raised_at) AS "stillAt"`,
+    [LASTING, OF_THE_CASE, now],
   );
   return closed;
 }

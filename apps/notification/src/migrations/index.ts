@@ -18,6 +18,7 @@ import { AuthorityOfAlerts1769300006000 } from './1769300006000-authority-of-ale
 import { GuestsCallNobody1769300007000 } from './1769300007000-guests-call-nobody.js';
 import { ListedWithoutMembers1769700000200 } from './1769700000200-listed-without-members.js';
 import { SwitchedOff1770000000100 } from './1770000000100-switched-off.js';
+import { HandedOver1770100000100 } from './1770100000100-handed-over.js';
 
 export const MIGRATIONS: MigrationClass[] = [
   Alerts1764000000001,
@@ -43,4 +44,5 @@ export const MIGRATIONS: MigrationClass[] = [
   ListedWithoutMembers1769700000200,
   EndedCases1769800000300,
   SwitchedOff1770000000100,
+  HandedOver1770100000100,
 ];

@@ -4,6 +4,7 @@ import { forgetAnswers } from '@safeguard/persistence';
 import { atMostEvery, DueTasks } from '@safeguard/platform';
 import { DataSource } from 'typeorm';
 import { EscalationService } from '../alert/escalation.service.js';
+import { HandOverService } from '../alert/hand-over.service.js';
 import { NewcomerService } from '../alert/newcomer.service.js';
 import { DigestService } from '../delivery/digest.service.js';
 import { Sender } from '../delivery/sender.service.js';
@@ -22,6 +23,7 @@ export class DueWorker extends DueTasks {
   constructor(
     escalations: EscalationService,
     newcomers: NewcomerService,
+    handOvers: HandOverService,
     digests: DigestService,
     sender: Sender,
     organisations: OrganisationService,
@@ -33,6 +35,7 @@ export class DueWorker extends DueTasks {
     super(NOTIFICATION_DUE_POLL_MS, [
       { name: 'reconcile', run: atMostEvery(NOTIFICATION_DUE_POLL_MS === 0 ? 0 : RECONCILE_MS, () => escalations.reconcile()) },
       { name: 'newcomers', run: atMostEvery(NOTIFICATION_DUE_POLL_MS === 0 ? 0 : RECONCILE_MS, () => newcomers.reconcile()) },
+      { name: 'hand-overs', run: atMostEvery(NOTIFICATION_DUE_POLL_MS === 0 ? 0 : RECONCILE_MS, () => handOvers.reconcile()) },
       { name: 'escalation', run: () => escalations.escalateDue() },
       { name: 'digest', run: () => digests.collectDue() },
       { name: 'delivery', run: () => sender.begin() },

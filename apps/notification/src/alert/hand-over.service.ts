@@ -1,0 +1,71 @@
+import { Injectable } from '@nestjs/common';
+import type { AttentionRaised, ReturnHandedOver } from '@safeguard/contracts';
+import { Outbox } from '@safeguard/messaging';
+import { SYSTEM, Transactions } from '@safeguard/persistence';
+import type { Tx } from '@safeguard/persistence';
+import { Clock } from '@safeguard/platform';
+import { alertSettled } from './alert-messages.js';
+import { AlertService } from './alert.service.js';
+import { closeLeftBehind, forgetHandOvers, noteHandOvers, OF_THE_CASE } from './hand-over.queries.js';
+import type { LeftAlert } from './hand-over.queries.js';
+
+/** So late an alarm for the former authority may still come. */
+const KNOWN_MS = 30 * 24 * 60 * 60_000;
+
+/** That somebody is in danger abroad is for whoever has her case now: the former authority could end the alarm and do nothing else. */
+@Injectable()
+export class HandOverService {
+  constructor(
+    private readonly transactions: Transactions,
+    private readonly alerts: AlertService,
+    private readonly outbox: Outbox,
+    private readonly clock: Clock,
+  ) {}
+
+  async hear(tx: Tx, messages: readonly ReturnHandedOver[]): Promise<void> {
+    await noteHandOvers(tx, messages, this.clock.now());
+    await this.move(tx);
+  }
+
+  /** Alarms that arrived after the hand-over, from a service that had not heard of it. Returns 0: one round does it all. */
+  reconcile(): Promise<number> {
+    return this.transactions.run(SYSTEM, async (tx) => {
+      await this.move(tx);
+      await forgetHandOvers(tx, new Date(this.clock.now().getTime() - KNOWN_MS));
+      return 0;
+    });
+  }
+
+  private async move(tx: Tx): Promise<void> {
+    const at = this.clock.now();
+    const left = await closeLeftBehind(tx, at);
+    if (left.length === 0) return;
+    await this.outbox.add(
+      tx,
+      left.map((alert) => alertSettled(alert, at)),
+    );
+    await this.alerts.raise(tx, left.map(raisedAnew));
+  }
+}
+
+/** Under its own time, so that a clearing which is still on its way ends it. */
+function raisedAnew({
+  code,
+  severity,
+  dedupeKey,
+  caseRef,
+  country,
+  dueAt,
+  reasons,
+  audience,
+  authority,
+  stillAt,
+}: LeftAlert): AttentionRaised {
+  return {
+    ...{ code, severity, dedupeKey, caseRef, country, authority },
+    at: stillAt.toISOString(),
+    dueAt: dueAt?.toISOString() ?? null,
+    reasons: [...reasons],
+    audience: audience.map((entry) => (OF_THE_CASE.includes(entry.role) ? { role: entry.role, organisation: authority } : entry)),
+  } as AttentionRaised;
+}
