@@ -34,6 +34,8 @@ export class FollowUpRecorded extends AboutArrival {
   /** Months after arrival, 0 for the extra ones of T-11. */
   @IsInt() @Min(0) month!: number;
   @IsBoolean() adverse!: boolean;
+  /** Nobody saw or heard the person: it is no sign of her. */
+  @IsOptional() @IsBoolean() notReached?: boolean;
   /** The plan has no further follow-up. */
   @IsBoolean() last!: boolean;
   /** The person ended monitoring (CN-05). */

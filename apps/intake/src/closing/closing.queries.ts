@@ -7,18 +7,24 @@ export interface HeardOf {
   readonly lastHeardAt: Date | null;
 }
 
+/** Whoever ends the visits has had her last one too, but the year of follow-up is not complete for that (T-11). */
+const RAN_ITS_COURSE = `(NOT (e.detail ->> 'stopped')::boolean OR (e.detail ->> 'month')::numeric >= 12)`;
+
+/** Silence is never recorded as "well" (domain reference 3.4). */
+const WAS_HEARD = `NOT e.detail @> '{"notReached": true}'`;
+
 /**
  * What arrival and follow-ups say since the live departure; what was said of an earlier journey is not about this one. Fields of
- * `detail` are those of the messages: condition, last, stopped, adverse.
+ * `detail` are those of the messages: condition, month, last, stopped, adverse.
  */
 export async function heardOf(tx: Tx, returnId: string, departedAt: Date | null): Promise<HeardOf> {
   const [row] = await tx.query<HeardOf[]>(
-    `SELECT coalesce(bool_or(e.kind = 'follow-up' AND (e.detail ->> 'last')::boolean), false) AS "followUpComplete",
+    `SELECT coalesce(bool_or(e.kind = 'follow-up' AND (e.detail ->> 'last')::boolean AND ${RAN_ITS_COURSE} AND ${WAS_HEARD}), false) AS "followUpComplete",
             coalesce(bool_or(e.kind = 'follow-up' AND (e.detail ->> 'stopped')::boolean), false)
               OR EXISTS (SELECT FROM planned_return p JOIN return_revision v ON v.return_id = p.return_id AND v.revision = p.revision
                           WHERE p.return_id = $1 AND v.facts ->> 'monitoringChoice' = 'declined') AS "monitoringDeclined",
             bool_and(e.detail ->> 'condition' = 'safe') FILTER (WHERE e.kind = 'confirmed') AS "arrivalSafe",
-            greatest($2::timestamptz, max(e.at) FILTER (WHERE e.kind IN ('confirmed', 'follow-up'))) AS "lastHeardAt"
+            greatest($2::timestamptz, max(e.at) FILTER (WHERE e.kind IN ('confirmed', 'follow-up') AND ${WAS_HEARD})) AS "lastHeardAt"
        FROM arrival_event e WHERE e.return_id = $1 AND ($2::timestamptz IS NULL OR e.at >= $2)`,
     [returnId, departedAt],
   );

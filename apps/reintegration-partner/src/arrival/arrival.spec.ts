@@ -528,6 +528,9 @@ describe('follow-ups', () => {
     expect((await report(plan[0]?.id ?? '', {}, OTHER)).status).toBe(404);
     const full = { housing: 'stable', services: [{ service: 'SV-05', delivered: 'yes' }], rating: 4, wish: 'go-on', action: 'none' };
     expect((await report(plan[3]?.id ?? '', full)).body.type).toBe('/problems/not-yet-due');
+    expect((await report(plan[3]?.id ?? '', { contact: 'not-reached', safety: 'unknown', retrafficking: 'unknown' })).body.type).toBe(
+      '/problems/not-yet-due',
+    );
     for (const [index, each] of plan.entries()) {
       service.clock.advance({ days: [0, 70, 90, 180][index] ?? 0 });
       expect((await report(each.id, full)).body).toMatchObject({ adverse: false, last: index === 3, stopped: false });

@@ -194,6 +194,7 @@ export class FollowUpService {
           followUpId: followUp.followUpId,
           month,
           adverse,
+          notReached,
           last,
           stopped,
         }),
@@ -211,8 +212,8 @@ export class FollowUpService {
   private check(followUp: FollowUpRow, caller: Caller, dto: FollowUpReportDto, at: Date): void {
     if (followUp.state === 'recorded') throw new Problem('already-reported', 409, 'This follow-up is on record already.');
     if (followUp.state === 'stopped') throw new Problem('monitoring-stopped', 409, 'No more visits are made to this person.');
-    // "All is well" on the day of arrival says nothing of a year later, and nobody would be missed then. Danger and a no are always heard.
-    if (followUp.dueAt.getTime() - at.getTime() > EARLIEST_MS && !isAdverse(dto) && dto.wish !== 'stop') {
+    // "All is well" or "nobody answered" on the day of arrival says nothing of a year later, and nobody would be missed then. Danger and a no are always heard.
+    if (followUp.dueAt.getTime() - at.getTime() > EARLIEST_MS && (wasNotReached(dto) || !isAdverse(dto)) && dto.wish !== 'stop') {
       throw new Problem('not-yet-due', 409, 'This follow-up is more than a month away.');
     }
     if (!isOfPartner(caller, followUp) && dto.told === undefined) {
