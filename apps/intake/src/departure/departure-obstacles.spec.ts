@@ -29,6 +29,7 @@ const RECORD: DepartureRecord = {
   rechecks: RECHECK_KINDS.map((kind) => ({ kind, outcome: 'holds', personRef: null, checkedAt: after(-DAY) })),
   cameBackAt: null,
   journeyChangedAt: after(-2 * DAY),
+  departsAt: NOW,
   arrivesAt: after(8 * HOUR),
   plannedArrivals: [after(8 * HOUR)],
   acceptedArrivalAt: null,
@@ -149,6 +150,7 @@ test.each<[string, string, Partial<CaseStanding>, Partial<DepartureRecord>, Date
   ['G-12', 'it was not understood', {}, { notifications: [{ ...telling(['person'], after(-15 * DAY)), understood: false }] }, NOW],
   ['G-12', 'it was said before the decision', {}, { notifications: [telling(['person'], after(-21 * DAY))] }, NOW],
   ['G-12', 'the representative was not told', {}, { represented: true, notifications: [telling(['person'], after(-15 * DAY))] }, NOW],
+  ['G-12', 'the flight was to leave before they were over', {}, { departsAt: after(-14 * DAY) }, NOW],
   ['G-12', 'five working days are not over', {}, { notifications: [telling(['person'], after(-6 * DAY))] }, NOW],
   [
     'G-13',

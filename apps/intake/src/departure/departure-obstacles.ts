@@ -53,6 +53,8 @@ export interface DepartureRecord {
   readonly cameBackAt: Date | null;
   /** When the journey was last planned or changed; null without one. */
   readonly journeyChangedAt: Date | null;
+  /** When it is to leave. */
+  readonly departsAt: Date | null;
   /** When it arrives, and every hour of arrival that was ever planned for this return. */
   readonly arrivesAt: Date | null;
   readonly plannedArrivals: readonly Date[];
@@ -165,6 +167,8 @@ export function departureObstacles(
   const unanswered = lastLooks(standing.current?.ownWish ?? false, record, departedAt).filter(({ answer }) => answer?.outcome !== 'holds');
   const failing = [...new Set(unanswered.map(({ kind }) => kind)), ...(isHourOpen(record) ? ['arrival-hour'] : [])];
   const window = timeToObject(standing, record);
+  // A flight that was to leave inside the time to object is not cleared by being recorded after it; a late one is changed first.
+  const soonest = record.departsAt !== null && record.departsAt < departedAt ? record.departsAt : departedAt;
   const alone = record.family
     .filter((other) => !other.ended && !other.separated && !other.departed && !(other.cleared && other.travelsAlong))
     .map(({ returnId }) => returnId);
@@ -175,7 +179,7 @@ export function departureObstacles(
     ...judged.clearance.obstacles,
     ...(failing.length === 0 ? [] : [{ guard: 'G-11', about: failing } as const]),
     ...(window === null ? [{ guard: 'G-12', about: ['not-told'] } as const] : []),
-    ...(window !== null && window.end > departedAt ? [{ guard: 'G-12', about: ['T-08'] } as const] : []),
+    ...(window !== null && window.end > soonest ? [{ guard: 'G-12', about: ['T-08'] } as const] : []),
     ...(expired ? [{ guard: 'G-13', about: ['T-16'] } as const] : []),
     ...(alone.length > 0 ? [{ guard: 'G-14', about: alone } as const] : []),
     ...(record.identified ? [] : [{ guard: 'case', about: ['not-identified'] } as const]),

@@ -175,8 +175,9 @@ export class DepartureService {
   }
 
   private async recordAlone(tx: Tx, standing: CaseStanding, journey: TakenJourney | undefined): Promise<DepartureRecord> {
+    const departsAt = journey === undefined ? null : new Date(journey.departsAt);
     const arrivesAt = journey === undefined ? null : new Date(journey.arrivesAt);
-    return { ...(await this.ownRecordOf(tx, standing)), journeyChangedAt: journey?.recordedAt ?? null, arrivesAt, family: [] };
+    return { ...(await this.ownRecordOf(tx, standing)), journeyChangedAt: journey?.recordedAt ?? null, departsAt, arrivesAt, family: [] };
   }
 
   /** G-14: an approval is not enough. A child's time to object is twice its mother's, and it would be left at the gate. */

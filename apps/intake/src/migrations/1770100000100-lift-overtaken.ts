@@ -3,9 +3,10 @@ import type { MigrationInterface, QueryRunner } from 'typeorm';
 import { LOOK_AGAIN } from './1768000001000-consent-taken-back.js';
 import { SUSPEND_WHAT_FELL } from './1768000004000-other-sides.js';
 
-/** The newest review finds against the safeguard, and none did when the lift was signed. */
+/** The newest review finds against the safeguard, and the one that the lift was signed on did not. */
 const isOvertaken = (lift: string): string => `coalesce((
-  SELECT (array_agg(f.against ORDER BY f.version DESC))[1] AND NOT bool_or(f.against AND f.received_at <= ${lift}.signed_at)
+  SELECT (array_agg(f.against ORDER BY f.version DESC))[1]
+     AND (array_agg(f.against ORDER BY f.version DESC) FILTER (WHERE f.received_at <= ${lift}.signed_at))[1] IS NOT TRUE
     FROM (SELECT k.version, k.received_at,
                  k.safeguards -> 'open' @> jsonb_build_array(jsonb_build_object('code', ${lift}.safeguard, 'standing', 'adverse')) AS against
             FROM public.risk_review k WHERE k.return_id = ${lift}.return_id AND k.revision = ${lift}.revision) f), false)`;

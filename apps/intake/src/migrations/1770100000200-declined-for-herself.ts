@@ -8,7 +8,7 @@ const CHANGES: readonly (readonly [string, string, string])[] = [
   ...['case_standing', 'supported_standing', 'support_cover'].map(
     (name) => [name, HOLDS, `${HOLDS} AND public.is_hers_to_decline(x.return_id, x.service)`] as const,
   ),
-  ['support_cover', "'{SV-12,SV-13,SV-14}'", "'{SV-01,SV-12,SV-13,SV-14,SV-23,SV-24}'"],
+  ['support_cover', "'{SV-12,SV-13,SV-14}'", "'{SV-01,SV-12,SV-13,SV-14,SV-18,SV-23,SV-24}'"],
 ];
 
 /** A mother who wanted no bed or doctor had declined them for her children too, and who declined everything left with no partner at all. */

@@ -327,6 +327,15 @@ describe('G-12 the objection window (T-08)', () => {
     await depart(file, approvalId);
   });
 
+  test('nor for a flight that was to leave before they were over, however late it is recorded', async () => {
+    const { file, approvalId } = await ready();
+    await travels(file);
+    await outside.query(`BEGIN; SET LOCAL session_replication_role = replica;
+      UPDATE journey SET departs_at = objection_window_end('${file.returnId}') - interval '90 minutes'
+       WHERE journey_id IN (SELECT journey_id FROM journey_return WHERE return_id = '${file.returnId}'); COMMIT`);
+    await refused(depart(file, approvalId), file, /G-12/);
+  });
+
   test('working days of the authority, each to its end, as the letter to the person counts them', async () => {
     const file = await givenPerson();
     const holidays = [1, 2, 3, 4, 5, 6, 7].map((day) => hours(-24 * day).slice(0, 10));

@@ -128,6 +128,7 @@ import { NothingWalkedAround1770000000100 } from './1770000000100-nothing-walked
 import { ReportsFiledLate1770000000200 } from './1770000000200-reports-filed-late.js';
 import { LiftOvertaken1770100000100 } from './1770100000100-lift-overtaken.js';
 import { DeclinedForHerself1770100000200 } from './1770100000200-declined-for-herself.js';
+import { TimeNotShed1770100000300 } from './1770100000300-time-not-shed.js';
 
 /** Intake's schema, oldest first. */
 
@@ -259,6 +260,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   ReportsFiledLate1770000000200,
   LiftOvertaken1770100000100,
   DeclinedForHerself1770100000200,
+  TimeNotShed1770100000300,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

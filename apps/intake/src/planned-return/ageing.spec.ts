@@ -14,13 +14,13 @@ beforeAll(async () => {
 });
 afterAll(() => intake.stop());
 
-async function registered(birthDate: string, facts: object = {}): Promise<string> {
+async function registered(birthDate: string, facts: object = {}, identity: object = {}): Promise<string> {
   const { status, body } = await supertest(intake.app.getHttpServer())
     .post('/api/returns')
     .set({ authorization: `Bearer ${await intake.issuer.token('olga.officer')}`, 'idempotency-key': randomUUID() })
     .send({
       facts: { ageInDoubt: 'no', destinationCountry: 'AL', ...facts },
-      persons: [{ identity: { birthDate } }],
+      persons: [{ identity: { birthDate, ...identity } }],
       evidence: [
         { kind: 'EV-28', outcome: 'favourable', basis: 'shown', issuerRole: 'officer', validFrom: '2026-02-01', validUntil: '2030-01-01' },
       ],
@@ -50,6 +50,14 @@ test('who turns 18 in the process is revised on the birthday and half a year lat
   expect(await intake.said('return.revised')).toHaveLength(2);
   const { rows: acts } = await intake.outside.query("SELECT whose, recorded_by FROM act WHERE kind = 'revise'");
   expect(acts).toEqual(Array(2).fill({ whose: 'system', recorded_by: 'system|ageing' }));
+});
+
+test('nor is she an adult on a new file within that half year', async () => {
+  const named = { names: [{ given: 'Twice', family: 'Registered' }] };
+  const first = await registered('2008-10-20', {}, named);
+  expect(await on('2026-10-21', first)).toEqual([2, '18-20', 'yes']);
+  const second = await registered('2008-10-20', {}, named);
+  expect(await on('2026-10-22', second)).toEqual([2, '18-20', 'yes']);
 });
 
 test('a birthday on which the key service is away for a while is made up for on the same day', async () => {

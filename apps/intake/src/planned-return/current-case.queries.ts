@@ -14,6 +14,7 @@ export interface StoredCase {
   readonly travelWindow: TravelWindow | null;
   readonly addedServices: readonly ServiceCode[];
   readonly excludedPlaces: readonly string[];
+  /** Of the first file of the person. */
   readonly submittedOn: string;
   readonly evidence: readonly KeptEvidence[];
   readonly evidenceEnds: Readonly<Record<string, string | null>>;
@@ -66,7 +67,7 @@ export const MADE_FOR = `'plannedFor', (SELECT json_build_object('earliest', w.w
 /** One round trip for everything a revision starts from. Evidence that was taken back is not there. */
 const CURRENT = `
   SELECT v.facts, v.persons, v.window_earliest::text, v.window_latest::text, v.added_services, v.excluded_places, v.evidence_ends,
-         to_char(p.submitted_at AT TIME ZONE 'UTC', 'YYYY-MM-DD') AS submitted_on,
+         to_char(process_started_at(p.return_id) AT TIME ZONE 'UTC', 'YYYY-MM-DD') AS submitted_on,
          (SELECT json_agg(json_build_object('evidenceId', e.evidence_id, 'kind', e.kind, 'outcome', e.outcome, 'basis', e.basis,
                    'issuerRole', e.issuer_role, 'validFrom', e.valid_from, 'validUntil', e.valid_until,
                    'safeguards', e.safeguards, 'persons', e.persons, 'about', persons_concerned(e), ${MADE_FOR},

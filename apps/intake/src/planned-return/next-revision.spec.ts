@@ -61,6 +61,14 @@ describe('what is on file', () => {
     expect(saidAgain.problems.map(({ rule }) => rule)).toEqual(['contradiction', 'contradiction']);
   });
 
+  test('an early pregnancy is asked again when the journey moves to later days', () => {
+    const until = (latest: string) => ({ travelWindow: { earliest: '2026-03-20', latest } });
+    const pregnant = { ...until('2026-03-25'), facts: { ...onFile.facts, pregnancy: 'early' } } as const;
+    expect(next(until('2026-03-22'), pregnant).after.facts.pregnancy).toBe('early');
+    expect(next(until('2026-04-20'), pregnant).after.facts.pregnancy).toBeUndefined();
+    expect(next({ ...until('2026-04-20'), facts: { pregnancy: 'early' } }, pregnant).after.facts.pregnancy).toBe('early');
+  });
+
   test('a prosecutor who needs the person is heard, although the file says that there are no proceedings', () => {
     const before = { facts: { ...onFile.facts, proceedings: 'none', presenceNeeded: 'no' } };
     const finding = { ...papers[0]!, kind: 'EV-25', outcome: 'adverse' } as const;

@@ -122,6 +122,11 @@ function nextPersons(
 /** Whoever is taken off a return may stay behind: that nobody does was said while they travelled along, and is asked again (SG-27). */
 const SAID_OF_ALL = 'familyInHostCountry';
 
+/** A pregnancy that is early for the days planned may not be for later ones: it is asked again (SG-29). */
+function outgrown({ facts, travelWindow: before }: CaseFile, window: TravelWindow | null): string[] {
+  return facts.pregnancy === 'early' && (window?.latest ?? '') > (before?.latest ?? '') ? ['pregnancy'] : [];
+}
+
 /** What the person on file agreed to, nobody in her place has. Dangers stay: it may be the same woman, under her real name at last. */
 function agreedIn(facts: Facts): string[] {
   const yes = (['consentUnderstood', 'shareWithPartner', 'shareWithOriginAuthorities'] as const).filter((name) => facts[name] === 'yes');
@@ -215,6 +220,7 @@ export function nextRevision(
         ...unknown,
         ...(isAnother ? [...FACTS_PER_PERSON, ...agreedIn(file.facts)] : []),
         ...(isLeftOut ? [SAID_OF_ALL] : []),
+        ...outgrown(file, travelWindow),
       ]),
     },
     { facts: patch.facts, persons: patch.persons === undefined ? [] : stated.persons },

@@ -225,6 +225,7 @@ test('3.3 notified: being told of the decision changes no state, and T-08 runs f
       rechecks: [],
       cameBackAt: null,
       journeyChangedAt: null,
+      departsAt: null,
       notifications: [],
       represented: true,
     },

@@ -185,7 +185,7 @@ export const FACTS = {
   mentalHealthCondition: { code: 'F-HE-05', kind: 'tri', by: ['physician'], evidence: 'EV-16', dataClass: 'B' },
   selfHarmRisk: { code: 'F-HE-06', kind: 'tri', by: ['physician'], evidence: 'EV-16', dataClass: 'B' },
   substanceDependence: { code: 'F-HE-07', kind: 'tri', by: ['physician'], evidence: 'EV-16', dataClass: 'B' },
-  /** `late` from week 28; `recent-birth` for 8 weeks */
+  /** `late` from week 28, counted on the last day of travel; `recent-birth` for 8 weeks */
   pregnancy: {
     code: 'F-HE-08',
     kind: 'enum',
