@@ -819,12 +819,16 @@ describe('everybody around an officer, in the console', () => {
 
   test('a counsellor records the counselling and signs of pressure, and a guardian objects, on a phone in Arabic too', async () => {
     const { mesh } = consoles;
-    const client = await registered(mesh, baselineCase(mesh, { facts: { boundByOath: 'unknown' }, without: ['EV-13'] }));
+    const client = await registered(
+      mesh,
+      baselineCase(mesh, { facts: { boundByOath: 'unknown', threatsReceived: 'yes' }, without: ['EV-13'] }),
+    );
     await letIn(client, ['konrad.counsellor', 'counsellor'], ['gabor.guardian', 'guardian']);
     const page = await consoles.at('konrad.counsellor', `/returns/${client}`);
     const found = page.getByRole('region', { name: 'What you found' });
     await writesDocument(found, 'Independent counselling', dayFrom(mesh, 0));
     await found.getByLabel('Signs of pressure').selectOption('yes');
+    await found.getByRole('checkbox', { name: 'I say so too' }).check();
     // That nobody knows is theirs to say too.
     const oath = 'Bound by an oath or ritual';
     await found.getByLabel('Something else that you know').selectOption({ label: oath });
@@ -842,6 +846,14 @@ describe('everybody around an officer, in the console', () => {
     await found.getByRole('button', { name: 'Answer what is yours to say' }).waitFor();
     const { body } = await caseOf(mesh, client);
     expect(body.facts.coercionSigns).toBe('yes');
+    const unsaid = await mesh.send(
+      'omar.officer',
+      'patch',
+      `/api/returns/${client}`,
+      { facts: { threatsReceived: 'no' } },
+      body.revision as number,
+    );
+    expect(unsaid.body.errors).toMatchObject([{ rule: 'warned-of' }]);
     expect(body.asked).toMatchObject([{ fact: 'boundByOath', whose: 'counsellor' }]);
     await found.getByRole('button', { name: 'Answer what is yours to say' }).click();
     await found.getByText(/^Asked on .*: nobody knows\.$/).waitFor();

@@ -5457,7 +5457,7 @@ export interface paths {
                         "application/json": components["schemas"]["JobDto"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/sent-by-another`, `/problems/not-previewed`, `/problems/rows-refused` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/not-previewed`, `/problems/rows-refused` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -8969,7 +8969,7 @@ export interface paths {
                         "application/json": components["schemas"]["AskedEvidenceDto"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/request-over` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/request-over`, `/problems/request-outdated` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -15152,7 +15152,7 @@ export interface components {
             whose: string;
             nextStep: string;
             /** @enum {string|null} */
-            lift: "first" | "second" | null;
+            lift: "first" | "second" | "overtaken" | null;
         };
         OpenedPersonView: {
             /** Format: uuid */

@@ -89,7 +89,7 @@ function Preview({ job }: { readonly job: Job }) {
   const apply = api.useMutation('post', '/api/jobs/intake/{jobId}/application');
   const cancel = api.useMutation('post', '/api/jobs/intake/{jobId}/cancellation');
   const error = apply.error ?? cancel.error;
-  const done = rows.accepted === 0 ? 100 : Math.round((100 * rows.applied) / rows.accepted);
+  const done = rows.accepted === 0 ? 100 : Math.round((100 * (rows.applied + rows.known)) / rows.accepted);
   return (
     <Stack>
       <Text role="status" fw={600}>

@@ -1,6 +1,7 @@
-import { Button, List, SimpleGrid, Stack, Text, Title } from '@mantine/core';
+import { Button, Checkbox, List, SimpleGrid, Stack, Text, Title } from '@mantine/core';
 import { EVIDENCE_ISSUERS, OWN_ACCOUNT } from '@safeguard/vocabulary/evidence';
 import { ENTERS_FINDINGS_OF, FACTS } from '@safeguard/vocabulary/facts';
+import { WARNINGS } from '@safeguard/vocabulary/warnings';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { api } from '../api/client.js';
@@ -86,6 +87,16 @@ function FactsOfTheirs({
   const inVain = [...found.asked, ...planned.asked.map(({ fact }) => fact)];
   const nobodyKnows = (fact: FactName) =>
     isOpen(fact, planned) && <NobodyKnows planned={planned} fact={fact} isUnknown={isUnknown} sayUnknown={sayUnknown} />;
+  // What an officer wrote down, an officer may take back: said by somebody outside, it stands until a newer document.
+  const saysSoToo = (fact: FactName) =>
+    WARNINGS.get(fact)?.includes(facts[fact] as string) === true && (
+      <Checkbox
+        size="sm"
+        label={t('findings.so-too')}
+        checked={found.facts[fact] === facts[fact]}
+        onChange={({ currentTarget }) => said.say({ [fact]: currentTarget.checked ? (facts[fact] as string) : undefined })}
+      />
+    );
   const save = async (): Promise<void> => {
     await revise.mutateAsync({ params: { path: { caseRef }, header: { 'If-Match': `"${revision}"` } }, body: found });
     forget();
@@ -105,7 +116,7 @@ function FactsOfTheirs({
             // What was asked in vain stays in sight: somebody may find it out.
             known={{ ...Object.fromEntries(inVain.map((fact) => [fact, 'unknown'])), ...facts }}
             theirs={theirs}
-            besides={nobodyKnows}
+            besides={(fact) => nobodyKnows(fact) || saysSoToo(fact)}
             error={revise.error}
             {...said}
           />

@@ -28,6 +28,8 @@ export default function ServiceChoice({ planned: { caseRef, revision, support } 
   const record = api.useMutation('post', '/api/returns/{caseRef}/service-choices');
   /** An authority does not vouch by itself for what spares it a confirmation. */
   const needsDocument = isAuthority(useMe().roles) && choice === 'declined-after-counselling';
+  const said = record.variables?.body;
+  const isKeptOpen = said?.choice === 'declined-after-counselling' && support?.uncovered.includes(said.service) === true;
   if (service === undefined) return null;
   return (
     <form
@@ -72,7 +74,7 @@ export default function ServiceChoice({ planned: { caseRef, revision, support } 
       </Group>
       {record.isSuccess && (
         <Alert color="green" role="status" mt="xs">
-          {t('choice.done')}
+          {t('choice.done')} {isKeptOpen && t('choice.kept-open')}
         </Alert>
       )}
       {record.error !== null && <ProblemNotice error={record.error} isWrite />}

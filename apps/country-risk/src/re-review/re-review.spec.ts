@@ -83,14 +83,17 @@ test('T-02: a review is made again two days before it ends, so that an approval 
 const isOpen = ({ safeguards }: { safeguards: readonly { code: string; status: string }[] }, wanted: string): boolean =>
   safeguards.some(({ code, status }) => code === wanted && status === 'open');
 
-test('a finding that is dated tomorrow counts when tomorrow has come', async () => {
+test('of papers that are dated tomorrow a finding against counts at once, a favourable one when tomorrow has come', async () => {
   const evidence = baselineEvidence(TODAY);
-  const found = { ...evidence.find(({ kind }) => kind === 'EV-09')!, outcome: 'adverse', validFrom: '2026-11-21' } as const;
-  const one = onRecord({ evidence: [...evidence, found] });
+  const tomorrows = { ...evidence.find(({ kind }) => kind === 'EV-09')!, validFrom: '2026-11-21' };
+  const [against] = await service.submit([onRecord({ evidence: [...evidence, { ...tomorrows, outcome: 'adverse' }] })]);
+  expect(isOpen(against!, 'SG-20')).toBe(true);
+  // Like no other case: the clock goes back after this test, and nobody may share a verdict with a file as it reads tomorrow.
+  const one = onRecord({ evidence: [...evidence.filter(({ kind }) => kind !== 'EV-09'), tomorrows] }, { boundByOath: 'unknown' });
   const [first] = await service.submit([one]);
-  expect([isOpen(first!, 'SG-20'), first!.validUntil.slice(0, 10)]).toEqual([false, '2026-11-21']);
+  expect([isOpen(first!, 'SG-20'), first!.validUntil.slice(0, 10)]).toEqual([true, '2026-11-21']);
   service.clock.advance({ days: 1 });
-  expect(isOpen(await service.reviewOf(one.caseRef, ({ version }) => version === 2), 'SG-20')).toBe(true);
+  expect(isOpen(await service.reviewOf(one.caseRef, ({ version }) => version === 2), 'SG-20')).toBe(false);
   service.clock.set(`${TODAY}T09:00:00Z`);
 });
 

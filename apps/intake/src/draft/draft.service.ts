@@ -5,6 +5,7 @@ import { recordAudit, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { Clock, dayOf, newId, Problem } from '@safeguard/platform';
 import { seenCase } from '../act/roles-on-case.service.js';
+import { refuseSeniorNotes } from '../evidence/read-evidence.js';
 import { IdentityVault } from '../identity-vault/identity-vault.service.js';
 import type { CaseVault } from '../identity-vault/identity-vault.service.js';
 import { FieldReading } from '../planned-return/field-reading.js';
@@ -112,6 +113,7 @@ export class DraftService {
   private read(caller: Caller, contents: object): ReturnInput {
     const reading = new FieldReading();
     const input = readReturn(reading, contents, { today: dayOf(this.clock.now()), roles: caller.roles });
+    refuseSeniorNotes(reading, input.evidence);
     if (reading.problems.length > 0) throw fieldProblems(reading.problems);
     return input;
   }

@@ -46,7 +46,7 @@ export class EvidenceRequestController {
   @Allows('return.ask-evidence')
   @Idempotent()
   @ApiOkResponse({ type: AskedEvidenceDto })
-  @ApiProblems('not-found', 'request-over')
+  @ApiProblems('not-found', 'request-over', 'request-outdated')
   remind(
     @CurrentCaller() caller: Caller,
     @Param('caseRef', ParseUUIDPipe) caseRef: string,

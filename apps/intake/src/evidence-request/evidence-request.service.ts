@@ -17,6 +17,7 @@ import { countPersons, endRequest, findRequest, insertRequest, renewLink } from 
 import { notIssuedBy } from './linked-kind.js';
 import { linkEnd, statusOf } from './request-status.js';
 import type { EvidenceRequest } from './request-status.js';
+import { isForAnotherPlace } from './another-place.js';
 
 const MAX_DAYS_AHEAD = 90;
 const RIGHT = 'return.ask-evidence';
@@ -64,9 +65,13 @@ export class EvidenceRequestService {
     return this.cases.perform(caller, { caseRef, right: RIGHT }, ask, refuse);
   }
 
-  /** Sends the issuer a new link; the one before does nothing any more. */
+  /** Sends the issuer a new link; the one before does nothing any more. `request-outdated` 409. */
   remind(caller: Caller, caseRef: string, requestId: string): Promise<AskedEvidenceDto> {
-    return this.onOpen<AskedEvidenceDto>(caller, caseRef, requestId, async (tx, request, now) => {
+    return this.onOpen<AskedEvidenceDto>(caller, caseRef, requestId, async (tx, request, now, standing) => {
+      const vault = (await this.vaults.open(tx, [request.returnId])).get(request.returnId);
+      const hoped = request.kinds.map((kind) => ({ kind, outcome: 'favourable' }));
+      if (vault !== undefined && isForAnotherPlace(hoped, vault.open(`request:${requestId}`, request.sealed), standing))
+        throw new Problem('request-outdated', 409, 'This was asked for another place than the return leads to now.');
       const expiresAt = linkEnd(request.dueOn, now);
       const letterId = newId();
       await renewLink(tx, requestId, letterId, expiresAt);
@@ -104,6 +109,7 @@ export class EvidenceRequestService {
       tx: Tx,
       request: EvidenceRequest,
       now: Date,
+      standing: CaseStanding,
     ) => Promise<{ readonly kind: 'remind-evidence' | 'end-evidence-request'; readonly result: T }>,
   ): Promise<T> {
     return this.cases.perform(caller, { caseRef, right: RIGHT }, async (tx, standing, now) => {
@@ -112,7 +118,7 @@ export class EvidenceRequestService {
       if (request.answeredAt !== null || request.endedAt !== null) {
         throw new Problem('request-over', 409, 'This request was answered or ended.', { status: statusOf(request, now) });
       }
-      const { kind, result } = await work(tx, request, now);
+      const { kind, result } = await work(tx, request, now, standing);
       await this.acts.record(tx, standing, { kind, caller, right: RIGHT, payload: { requestId, kinds: request.kinds } });
       return { result };
     });

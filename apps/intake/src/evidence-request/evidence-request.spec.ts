@@ -105,6 +105,8 @@ test('after a change of destination a link brings no paper for the place, but a 
   const facts = { destinationCountry: 'NG', destinationRegion: 'NG-LA' };
   expect((await intake.send('patch', 'olga.officer', `/api/returns/${of.caseRef}`, { facts }, { revision: 1 })).status).toBe(200);
   expect((await fill(treatment.link, signed(of))).status).toBe(410);
+  const again = await intake.post('olga.officer', `/api/returns/${of.caseRef}/evidence-requests/${treatment.requestId}/reminder`, {});
+  expect(again.body.type).toBe('/problems/request-outdated');
   expect((await fill(treatment.link, { ...signed(of), outcome: 'adverse' })).status).toBe(200);
   expect((await fill(fitness.link, signed(of))).status).toBe(200);
   expect(await evidenceOf(of, 'EV-23')).toMatchObject([{ outcome: 'adverse' }]);

@@ -12,11 +12,10 @@ import { ReceivedFiles } from '../evidence-file/received-files.service.js';
 import type { ReceivedFile } from '../evidence-file/received-files.service.js';
 import { readEvidence } from '../evidence/read-evidence.js';
 import type { EvidenceInput } from '../evidence/read-evidence.js';
-import type { CaseStanding } from '../planned-return/case-standing.js';
 import { FieldReading } from '../planned-return/field-reading.js';
-import { isForPlace } from '../planned-return/made-for-place.js';
 import { NO_PATCH } from '../planned-return/read-patch.js';
 import { RevisionService } from '../planned-return/revision.service.js';
+import { isForAnotherPlace } from './another-place.js';
 import { missingFields, mistakesOf, recordOf } from './answered-form.js';
 import { findRequest, noteAnswer, requestBehind } from './evidence-request.queries.js';
 import { readForm } from './posted-form.loader.js';
@@ -180,7 +179,7 @@ export class LinkedAnswerService {
         const refusal = request === undefined ? 'revoked' : linkRefusal(request, link.linkNumber, now);
         if (refusal !== null) throw new LinkOver(refusal);
         const travelling = await this.cases.travellers(tx, standing);
-        refuseForAnotherPlace(answered, sealed, standing);
+        if (isForAnotherPlace(answered, sealed, standing)) throw new LinkOver('revoked');
         const evidence = answered.map((each) => aboutWhoWasAsked(each, sealed.onFile ?? [], travelling));
         const patch = { ...NO_PATCH, evidence, act: { channel: 'link' } } as const;
         const revised = await this.revisions.change(tx, caller, standing, { right: 'return.evidence', kind: 'add-evidence' }, patch, now);
@@ -203,20 +202,6 @@ function aboutWhoWasAsked(record: EvidenceInput, onFile: readonly string[], trav
   if (still.length > 0) return { ...record, persons: still };
   if (record.outcome === 'adverse') return ofEverybody;
   throw new LinkOver('revoked');
-}
-
-/** Left to users by ISO 3166: no country has it. */
-const NOWHERE = 'ZZ';
-
-/** Nothing tells the issuer that the return leads elsewhere by now: what speaks for it is asked anew. A danger is heard. */
-function refuseForAnotherPlace(answered: readonly EvidenceInput[], { madeFor }: SealedRequest, { current }: CaseStanding): void {
-  if (madeFor === undefined) return;
-  // While the return leads nowhere, a paper would count for whatever place it gets next.
-  const leadsTo = {
-    destinationCountry: current?.destinationCountry ?? NOWHERE,
-    destinationRegion: current?.destinationRegion ?? `${NOWHERE}-0`,
-  };
-  if (!answered.every((record) => isForPlace({ ...record, madeFor }, leadsTo))) throw new LinkOver('revoked');
 }
 
 const said = (language: Language, message: PageMessage): Page => ({ status: STATUS[message], html: messagePage(language, message) });

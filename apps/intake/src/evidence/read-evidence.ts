@@ -194,6 +194,12 @@ function readRecord(reading: FieldReading, value: unknown, at: string, context: 
   });
 }
 
+/** What one prepares and another submits is recorded as the word of the second: under that name its author could decide on her own note. */
+export function refuseSeniorNotes(reading: FieldReading, evidence: readonly EvidenceInput[]): void {
+  if (evidence.some(({ kind }) => kind === 'EV-34'))
+    reading.refuse('/evidence', 'evidence-kind', 'must hold no senior note (EV-34): that is written once the return is registered');
+}
+
 /** Evidence records of a request, each kind of a document a record of its own. */
 export function readEvidence(reading: FieldReading, value: unknown, at: string, context: EvidenceContext): EvidenceInput[] {
   return (reading.list(value, at, MAX_EVIDENCE, (record, where) => readRecord(reading, record, where, context)) ?? []).flat();

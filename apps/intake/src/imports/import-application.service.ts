@@ -39,13 +39,11 @@ export class ImportApplicationService {
     private readonly clock: Clock,
   ) {}
 
-  /** Lets a previewed job be applied. `rows-refused` 409 where the whole file was asked for; `not-previewed` 409; `sent-by-another` 403. */
+  /** Lets a previewed job be applied. `rows-refused` 409 where the whole file was asked for; `not-previewed` 409. */
   begin(caller: Caller, jobId: string, allOrNothing: boolean): Promise<Job> {
     return this.transactions.answer(caller, async (tx) => {
       const job = await this.jobs.lockIn(tx, jobId);
       if (job === undefined) throw jobNotFound();
-      // What the file says is recorded as the word of whoever applies it: under another name its author could decide on her own senior note.
-      if (job.createdBy !== caller.userId) throw new Problem('sent-by-another', 403, 'A file is applied by whoever sent it.');
       if (job.status !== 'previewed') throw new Problem('not-previewed', 409, 'Only a previewed file is applied.', { status: job.status });
       if (allOrNothing && job.refused > 0) {
         throw new Problem('rows-refused', 409, 'Rows of the file are refused, and the whole file was asked for.', { refused: job.refused });

@@ -217,9 +217,11 @@ test('nor is a row passed as on file whose number somebody registered by hand, b
   expect(await refusals(job.jobId)).toEqual([2, 3].map((row) => [row, 'fileNumber', 'registered-by-hand']));
 });
 
-test('a file is applied by whoever sent it: what it says is recorded as their word', async () => {
-  const { body: job } = await upload('fileNumber\n47\n', 'text/csv', { source: 'hers' }, await as('sara.senior'));
-  expect((await apply(job.jobId)).body).toMatchObject({ status: 403, type: '/problems/sent-by-another' });
+test('a file holds no senior note: it would become that of a colleague who applies it', async () => {
+  const note = { kind: 'EV-34', outcome: 'favourable', basis: 'issued', issuerRole: 'senior-officer', validFrom: '2026-01-01' };
+  const line = JSON.stringify({ evidence: [{ ...note, safeguards: ['SG-10'] }] });
+  const { body: job } = await upload(line, 'application/x-ndjson', { source: 'hers' }, await as('sara.senior'));
+  expect(await refusals(job.jobId)).toEqual([[1, 'evidence', 'evidence-kind']]);
 });
 
 test('a person’s row that is taken for the header leaves no name in the open', async () => {

@@ -1,3 +1,4 @@
+import { refuseSeniorNotes } from '../evidence/read-evidence.js';
 import { FieldReading } from '../planned-return/field-reading.js';
 import { codedRecord, referredEvidence, statedPerson } from '../planned-return/new-registration.js';
 import type { ReferredPerson } from '../planned-return/new-registration.js';
@@ -100,6 +101,7 @@ export function readJsonRow(value: unknown, context: ReadingContext): RowResult 
 function readBody(value: object, context: ReadingContext): RowResult {
   const reading = new FieldReading();
   const input = readReturn(reading, value, context);
+  refuseSeniorNotes(reading, input.evidence);
   const refused = reading.problems.map(({ pointer, rule, detail }) => ({ column: pointer.slice(1), rule, detail }));
   if (refused.length > 0) return { refused };
   const contradicting = contradictions(input, context);

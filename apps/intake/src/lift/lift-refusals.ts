@@ -24,7 +24,12 @@ export const isOvertaken = ({ lifts, revision }: CaseStanding, safeguard: string
   lifts.some((lift) => lift.safeguard === safeguard && lift.revision === revision && lift.overtaken);
 
 /** Which signature of an exceptional lift comes next; null where this safeguard cannot be lifted, whatever is on file. */
-export function nextLiftSignature(standing: CaseStanding, safeguard: string, open: readonly OpenSafeguard[]): 'first' | 'second' | null {
+export function nextLiftSignature(
+  standing: CaseStanding,
+  safeguard: string,
+  open: readonly OpenSafeguard[],
+): 'first' | 'second' | 'overtaken' | null {
+  if (isOvertaken(standing, safeguard)) return 'overtaken';
   const refusals = liftRefusals(standing, safeguard, open, [], '');
   if (refusals.some((refusal) => !refusal.startsWith('counselling-'))) return null;
   return standing.lifts.some((lift) => lift.safeguard === safeguard && lift.revision === standing.revision) ? 'second' : 'first';

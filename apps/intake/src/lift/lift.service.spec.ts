@@ -62,18 +62,23 @@ test('5.2: two different senior officers lift an L1 safeguard; the monitor is to
 
 test('who lifted a question about the region has not lifted what an analyst finds against it afterwards', async () => {
   const region = (standing: 'unanswered' | 'adverse'): Given => ({ safeguards: safeguards({ open: [{ code: 'SG-09', standing }] }) });
-  const file = await intake.given(region('unanswered'));
+  // An earlier finding was answered before they signed: it is not the one that comes.
+  const file = await intake.given(region('adverse'));
+  await addReview(intake.projections, file, { ...region('unanswered'), version: 2 });
   const body = await request(file, { safeguard: 'SG-09' });
   await intake.act('sara.senior', file, 'lift', body);
   const second = { safeguard: 'SG-09', ...SECOND };
   expect((await intake.act('selim.senior', file, 'lift/second', second)).body).toMatchObject({ state: 'ready-for-decision' });
   const inTheWay = async () => (await intake.outside.query('SELECT clearance($1, now()) AS codes', [file.returnId])).rows[0].codes;
-  await addReview(intake.projections, file, { ...region('unanswered'), version: 2 });
+  await addReview(intake.projections, file, { ...region('unanswered'), version: 3 });
   expect(await inTheWay()).toEqual([]);
 
-  await addReview(intake.projections, file, { ...region('adverse'), version: 3 });
+  await addReview(intake.projections, file, { ...region('adverse'), version: 4 });
   expect(await inTheWay()).toContain('G-04');
-  expect((await intake.get('olga.officer', `/api/returns/${file.caseRef}`)).body.state).toBe('blocked');
+  expect((await intake.get('olga.officer', `/api/returns/${file.caseRef}`)).body).toMatchObject({
+    state: 'blocked',
+    openSafeguards: [{ code: 'SG-09', lift: 'overtaken' }],
+  });
   expect((await intake.act('olga.officer', file, 'decision', APPROVE)).status).toBe(409);
   expect((await intake.act('sonja.senior', file, 'lift', body)).body.refusals).toEqual(['finding-since']);
   expect((await intake.act('sonja.senior', file, 'lift/second', second)).body.refusals).toEqual(['finding-since']);

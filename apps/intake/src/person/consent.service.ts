@@ -126,7 +126,14 @@ export class ConsentService {
       const saysNothing = Object.keys(patch.facts).length === 0 && patch.consentTakenBack === undefined;
       // Of an erased case no facts are kept up, and no key is made for them.
       const isSilent = saysNothing || (!given && standing.closedAt !== null && (await isErased(tx, standing.returnId)));
-      const change = [tx, caller, standing, { right, kind: 'revise', saysNo: !given, isAfterNo: turned.length > 0 }, patch, now] as const;
+      const change = [
+        tx,
+        caller,
+        standing,
+        { right, kind: 'revise', saysNo: !given, isAfterNo: isFollowed || turned.length > 0 },
+        patch,
+        now,
+      ] as const;
       if (code === 'CN-01' && !given) {
         const alerts = isSilent ? [] : await this.revisions.changeByRefusal(...change);
         if (alerts === null) await this.halt(tx, standing, now);

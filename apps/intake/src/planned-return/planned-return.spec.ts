@@ -981,11 +981,35 @@ describe('evidence', () => {
       expect((await viewOf(caseRef)).facts.travelFitness).toBe('unfit');
     });
 
-    test('a word against the return of her child is not taken as one about the mother, and lost', async () => {
-      const { caseRef } = await registered(withChild());
-      await invite(caseRef, 'gabor.guardian', 'guardian');
-      const { errors } = await says(caseRef, { facts: { bestInterestsOutcome: 'against-return' } }, 'gabor.guardian');
-      expect(errors).toMatchObject([{ pointer: '#/facts/bestInterestsOutcome', detail: expect.stringContaining('EV-18') }]);
+    test.each(['against-return', 'pending'])('a guardian’s “%s” on a mother’s return is about the child', async (bestInterestsOutcome) => {
+      const { caseRef } = await toldBy('gabor.guardian', { bestInterestsOutcome }, withChild());
+      expect((await viewOf(caseRef)).facts).toMatchObject({ bestInterestsOutcome });
+      await says(caseRef, { facts: { bestInterestsOutcome: 'for-return' } }, 'gabor.guardian');
+      expect((await viewOf(caseRef)).persons).toContainEqual(
+        expect.objectContaining({ role: 'accompanying', bestInterestsOutcome: 'for-return' }),
+      );
+    });
+
+    test('nor is a word against a child’s return registered as one about the mother, and lost', async () => {
+      const { body } = await register({ ...withChild(), facts: baselineFacts({ bestInterestsOutcome: 'against-return' }) });
+      expect(body.errors).toMatchObject([{ pointer: '#/facts/bestInterestsOutcome', rule: 'contradiction' }]);
+    });
+
+    test('said again after the paper that answered it, it needs another', async () => {
+      const threats = { threatsReceived: 'yes' };
+      const { caseRef } = await toldBy('konrad.counsellor', threats);
+      await add(caseRef, record({ kind: 'EV-01', issuerRole: 'assessor' }));
+      expect(await says(caseRef, { facts: threats }, 'konrad.counsellor')).toMatchObject({ changed: true });
+      expect(await says(caseRef, { facts: { threatsReceived: 'no' } })).toMatchObject(warnedOf('#/facts/threatsReceived'));
+    });
+
+    test('what stands again does not take the place of something graver that the same request says', async () => {
+      const child = baseline({ facts: { destinationCountry: 'AL' }, persons: [{ role: 'principal', ageBand: '12-15' }], evidence: [] });
+      const { caseRef } = await toldBy('gabor.guardian', { bestInterestsOutcome: 'pending' }, child);
+      await says(caseRef, { facts: { bestInterestsOutcome: 'for-return' }, evidence: [record({ kind: 'EV-18', issuerRole: 'panel' })] });
+      expect((await viewOf(caseRef)).facts.bestInterestsOutcome).toBe('for-return');
+      await says(caseRef, { facts: { destinationCountry: 'GE', bestInterestsOutcome: 'against-return' } });
+      expect((await viewOf(caseRef)).facts.bestInterestsOutcome).toBe('against-return');
     });
   });
 });
@@ -1192,13 +1216,10 @@ describe('drafts', () => {
     expect((await http.delete(`/api/returns/${caseRef}`).set(await as('olga.officer'))).status).toBe(409);
   });
 
-  test('a senior note in a draft does not become that of a colleague who submits it', async () => {
+  test('a draft holds no senior note: it would become that of a colleague who submits it', async () => {
     const note = { kind: 'EV-34', outcome: 'favourable', basis: 'issued', issuerRole: 'senior-officer', validFrom: today() };
-    const { caseRef } = (await register({ draft: true, ...baseline({ evidence: [{ ...note, safeguards: ['SG-10'] }] }) }, 'sara.senior'))
-      .body;
-    const submits = async (user: DemoUserName) => http.post(`/api/returns/${caseRef}/submission`).set(await as(user));
-    expect((await submits('selim.senior')).body.errors).toMatchObject([{ pointer: '#/evidence', rule: 'evidence-basis' }]);
-    expect((await submits('sara.senior')).status).toBe(201);
+    const { body } = await register({ draft: true, ...baseline({ evidence: [{ ...note, safeguards: ['SG-10'] }] }) }, 'sara.senior');
+    expect(body.errors).toMatchObject([{ pointer: '#/evidence', rule: 'evidence-kind' }]);
   });
 
   test('a discarded draft leaves nothing, and what is malformed is no draft', async () => {

@@ -58,7 +58,7 @@ export function overtakenFacts(stated: RevisionStated): string[] {
 const OF_A_CHILD: FieldProblem = {
   pointer: '/facts/bestInterestsOutcome',
   rule: 'contradiction',
-  detail: 'is about whoever returns, who is no child: record an adverse EV-18 that names the child',
+  detail: 'is about whoever returns, who is no child: say it of the child, under persons',
 };
 
 /**

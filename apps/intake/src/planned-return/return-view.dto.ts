@@ -45,8 +45,8 @@ export class OpenSafeguardView {
   @ApiProperty({ type: String, nullable: true }) source!: string | null;
   @ApiProperty() whose!: string;
   @ApiProperty() nextStep!: string;
-  /** Which signature of an exceptional lift (L1) comes next; null where there is no lift in this case. */
-  @ApiProperty({ enum: ['first', 'second'], type: String, nullable: true }) lift!: 'first' | 'second' | null;
+  /** Which signature of an exceptional lift (L1) comes next; `overtaken`: a finding came after one; null where there is no lift in this case. */
+  @ApiProperty({ enum: ['first', 'second', 'overtaken'], type: String, nullable: true }) lift!: 'first' | 'second' | 'overtaken' | null;
 }
 
 export class ReturnSummary {

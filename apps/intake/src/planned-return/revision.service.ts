@@ -24,7 +24,7 @@ import { endOf } from './return-state.js';
 import { RevisionRecordService } from './revision-record.service.js';
 import type { Revised, Revising } from './revision-record.service.js';
 import { AUTHORITY, refuseLeavingSomebodyOut, refuseTakingBack } from './taking-back.service.js';
-import { overruledWarnings, repeatedWarnings, warnedOfAgain, withStatements } from './warning.service.js';
+import { meantForChildren, overruledWarnings, repeatedWarnings, warnedOfAgain, withStatements } from './warning.service.js';
 import type { Change } from './warning.service.js';
 
 const MAX_RECORDS = 400;
@@ -87,14 +87,15 @@ export class RevisionService {
     if (retracts.length > 0) refuseTakingBack(caller, standing, await originsOf(tx, standing.returnId, retracts));
     const today = dayOf(now);
     const asked = { returnId: standing.returnId, file: opened.file, patch: stated, retracts, today };
-    const { patch, problems, next } = revised(asked, await warnedOfAgain(tx, asked), refAt);
+    const isOfAuthority = caller.roles.some((role) => AUTHORITY.includes(role));
+    const warnings = [...(await warnedOfAgain(tx, asked)), ...(await meantForChildren(tx, asked, isOfAuthority ? null : caller.userId))];
+    const { patch, problems, next } = revised(asked, warnings, refAt);
     if (problems.length > 0) throw fieldProblems(problems);
     // Whoever says no is always heard.
     if (next.after.evidence.length > MAX_RECORDS && next.added.some(({ outcome }) => outcome === 'favourable'))
       throw new Problem('too-much-evidence', 409, 'Take back what no longer counts first.');
     const { before, after } = next;
     refuseLeavingSomebodyOut(caller, opened, next);
-    const isOfAuthority = caller.roles.some((role) => AUTHORITY.includes(role));
     if (isOfAuthority && revising.isAfterNo !== true) {
       refuseMakingAdult(caller, opened.file, next, today);
       await refuseYesAfterNo(tx, standing.returnId, opened.file, stated.facts);
@@ -125,7 +126,7 @@ export class RevisionService {
   }
 }
 
-/** The change with the warnings that stand again. Where the file has moved on and contradicts them they are unknown: no paper stays for that. */
+/** The change with the warnings that it brings along. Where the file has moved on and contradicts them they are unknown: no paper stays for that. */
 function revised(change: Change, warnings: readonly Statement[], refAt: (index: number) => string) {
   const { file, retracts, today } = change;
   const saying = (statements: readonly Statement[]) => {

@@ -1,6 +1,7 @@
 import { concerns } from '@safeguard/contracts';
 import type { EvidenceRecord, FactName, Facts, FieldProblem } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
+import { UNDER_18 } from '../facts/age.js';
 import { isInForce } from '../facts/evidence-in-force.js';
 import { isAboutSame, isWarning, paperFor, statementsIn, unansweredWarnings, unsaidBy, warnedOf } from '../facts/warnings.js';
 import type { SaidByOthers, Statement } from '../facts/warnings.js';
@@ -9,6 +10,8 @@ import { saidByOthers } from './current-case.queries.js';
 import { isForPlan } from './made-for-place.js';
 import type { CaseFile, KeptEvidence, NextRevision } from './next-revision.js';
 import type { ReturnPatch } from './read-patch.js';
+
+const MAY_BE_CHILD: readonly string[] = [...UNDER_18, 'unknown'];
 
 /** A change as it is asked for. */
 export interface Change {
@@ -62,8 +65,37 @@ export async function repeatedWarnings(tx: Tx, change: Change, by: string): Prom
   const repeated = statementsIn(change.file).filter(
     (one) => one.companion === null && isWarning(one) && change.patch.facts[one.name as FactName] === one.value,
   );
-  const hers = (await saidOf(tx, change, repeated)).filter((one) => one.by === by);
+  const said = (await saidOf(tx, change, repeated)).filter((one) => one.by === by);
+  const hers = unansweredWarnings(said, papersAmong(change, countingNow(change.file), []));
   return repeated.filter((one) => hers.find((word) => isAboutSame(word, one))?.value !== one.value).map(({ name }) => name);
+}
+
+/** With the value that the request gives it; unknown where it gives none. */
+function asAsked(statement: Statement, { facts, persons }: ReturnPatch): Statement {
+  const of: object | undefined = statement.companion === null ? facts : persons?.find(({ personRef }) => personRef === statement.companion);
+  return { ...statement, value: (of as Record<string, string> | undefined)?.[statement.name] ?? 'unknown' };
+}
+
+/**
+ * A guardian cannot name persons, and what she says of a child's best interests on a mother's return is about no mother. A warning is heard
+ * for every child who travels along; anything milder takes back her own word and nobody else's. Of the authority only a word against counts.
+ * @param outsider her account; null for the authority
+ */
+export async function meantForChildren(tx: Tx, change: Change, outsider: string | null): Promise<Statement[]> {
+  const { file, patch } = change;
+  const value = patch.facts.bestInterestsOutcome as string | undefined;
+  if (value === undefined || file.facts.isChild !== 'no' || (outsider === null && value !== 'against-return')) return [];
+  const now = file.persons
+    .filter(({ role, ageBand, countsAsChild }) => role === 'accompanying' && (countsAsChild === 'yes' || MAY_BE_CHILD.includes(ageBand)))
+    .map(({ personRef, bestInterestsOutcome }) => ({ name: 'bestInterestsOutcome', companion: personRef, value: bestInterestsOutcome }));
+  const said = await saidOf(tx, change, now);
+  const isHers = (child: Statement): boolean => {
+    const last = said.find((word) => isAboutSame(word, child));
+    return last?.by === outsider && last.value === child.value;
+  };
+  return now
+    .filter((child) => isHers(child) || (isWarning({ ...child, value }) && child.value !== 'against-return'))
+    .map((child) => ({ ...child, value }));
 }
 
 /** Warnings that only a paper had answered which counts no more: it is taken back, or was made for another place. */
@@ -71,10 +103,11 @@ export async function warnedOfAgain(tx: Tx, change: Change): Promise<Statement[]
   const [before, after] = [countingNow(change.file), countingAfter(change)];
   const fallen = before.filter((record) => record.outcome === 'favourable' && !after.includes(record)).map(({ kind }): string => kind);
   if (fallen.length === 0) return [];
+  const reassuring = statementsIn(change.file).filter((one) => !isWarning(one) && !isWarning(asAsked(one, change.patch)));
   const said = await saidOf(
     tx,
     change,
-    statementsIn(change.file).filter((one) => !isWarning(one) && fallen.includes(paperFor(one.name))),
+    reassuring.filter(({ name }) => fallen.includes(paperFor(name))),
   );
   const stood = unansweredWarnings(said, papersAmong(change, before, []));
   return unansweredWarnings(said, papersAmong(change, after, change.patch.evidence)).filter((one) => !stood.includes(one));

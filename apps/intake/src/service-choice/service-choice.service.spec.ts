@@ -61,18 +61,19 @@ test.each([
   ['an enforced return', { ownWish: false }, DECLINED],
   ['a child', { child: true }, DECLINED],
   ['the doctor, of a mother', { child: true, safeguards: safeguards(), confirmed: without('SV-05') }, { ...DECLINED, service: 'SV-05' }],
+  ['protection, whose safeguard may be lifted', { required: [...EIGHT, 'SV-18'], confirmed: EIGHT }, { ...DECLINED, service: 'SV-18' }],
   ['the emergency line', { confirmed: without('SV-24') }, { ...DECLINED, service: 'SV-24' }],
   ['a child’s service', { required: [...EIGHT, 'SV-12'], confirmed: EIGHT }, { ...DECLINED, service: 'SV-12' }],
   [
     'a service that a safeguard names',
     {
-      required: [...EIGHT, 'SV-18'],
+      required: [...EIGHT, 'SV-03'],
       confirmed: EIGHT,
       safeguards: safeguards({
-        residual: { 'SG-03': { alternatives: [[['SV-18']]], standingUnasked: 'unanswered', standingDeclined: 'adverse' } },
+        residual: { 'SG-07': { alternatives: [[['SV-03']]], standingUnasked: 'unanswered', standingDeclined: 'adverse' } },
       }),
     },
-    { ...DECLINED, service: 'SV-18' },
+    { ...DECLINED, service: 'SV-03' },
   ],
 ] as const)('%s: the wish is recorded and covers nothing', async (_, given, choice) => {
   const file = await intake.given({ confirmed: WITHOUT_LAWYER, ...given });

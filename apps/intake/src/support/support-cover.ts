@@ -15,10 +15,11 @@ export interface SupportCover {
 }
 
 /**
- * Never declined away: a child's services (domain reference 8.2); and, by our own rule, reception, a caseworker and the emergency line. They
+ * Never declined away: a child's services, and protection, which the safeguards that ask for it name also while they are open or lifted
+ * (domain reference 8.2); and, by our own rule, reception, a caseworker and the emergency line. They
  * are kept open whether she takes them or not, so that nobody leaves without a partner who has said yes.
  */
-const KEPT_OPEN: readonly ServiceCode[] = ['SV-01', 'SV-12', 'SV-13', 'SV-14', 'SV-23', 'SV-24'];
+const KEPT_OPEN: readonly ServiceCode[] = ['SV-01', 'SV-12', 'SV-13', 'SV-14', 'SV-18', 'SV-23', 'SV-24'];
 
 /** Services that a safeguard waits for. */
 export function servicesNamed(residual: Residual): ServiceCode[] {

@@ -118,6 +118,7 @@ export function Lift({ planned, open }: Props) {
       </Title>
       <Text size="sm">{t('lift.explained')}</Text>
       {isSenior && <ProveIdentity />}
+      {open.lift === 'overtaken' && <Text size="sm">{t('lift.overtaken')}</Text>}
       {open.lift === 'second' && <CoSignature planned={planned} open={open} />}
       {open.lift === 'first' && isSenior && !isOpen && (
         <Button variant="default" w="fit-content" onClick={() => setOpen(true)}>

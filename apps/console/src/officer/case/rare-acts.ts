@@ -15,7 +15,7 @@ const ACTS = {
   'withdraw-person': [...BEFORE, 'refused'],
   'withdraw-authority': [...BEFORE, 'refused'],
   missing: BEFORE,
-  family: BEFORE,
+  family: [...BEFORE, ...ENDED],
   separation: BEFORE,
   outside: [...BEFORE, ...ENDED, 'closed'],
   diverted: ON_THE_WAY,
