@@ -25,6 +25,8 @@ export const InjectTransactions = (name?: string): ParameterDecorator => Inject(
 const MAX_STATEMENT_MS = 60_000;
 /** Connections that outlast a quiet spell: a new one has to read and plan every statement and trigger anew, which doubles what an act takes. */
 const KEPT_WARM = 2;
+/** The others outlast the pause between two screens of one person, which the ten seconds of `pg` do not. */
+const OTHERS_KEPT_MS = 300_000;
 
 /** TypeORM on one database role: no synchronisation, no subscribers, statements bounded in time. */
 @Global()
@@ -54,6 +56,7 @@ export class PersistenceModule {
             idle_in_transaction_session_timeout: MAX_STATEMENT_MS,
             connectionTimeoutMillis: 10_000,
             min: KEPT_WARM,
+            idleTimeoutMillis: OTHERS_KEPT_MS,
             // A firewall forgets what is silent for long, and tells neither side.
             keepAlive: true,
             keepAliveInitialDelayMillis: 60_000,
