@@ -79,6 +79,7 @@ function FactsOfTheirs({
   readonly onDone: () => void;
 }) {
   const { t } = useTranslation('oversight');
+  const { nameOf } = useFacts();
   const { caseRef, revision } = planned;
   const facts = factsOfPrincipal(planned);
   const { found, forget, isUnknown, sayUnknown, ...said } = useFindings(planned);
@@ -93,6 +94,7 @@ function FactsOfTheirs({
       <Checkbox
         size="sm"
         label={t('findings.so-too')}
+        aria-label={`${t('findings.so-too')}: ${nameOf(fact)}`}
         checked={found.facts[fact] === facts[fact]}
         onChange={({ currentTarget }) => said.say({ [fact]: currentTarget.checked ? (facts[fact] as string) : undefined })}
       />
