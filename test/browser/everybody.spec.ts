@@ -301,7 +301,7 @@ describe('everybody around an officer, in the console', () => {
     await page.getByText('Name: Invented').waitFor({ state: 'detached' });
   });
 
-  test('a liaison answers for a partner that has no account, and says who of them said it', async () => {
+  inFullRun('a liaison answers for a partner that has no account, and says who of them said it', async () => {
     const toVillage = { facts: { destinationCountry: 'GE', destinationRegion: 'GE-TB', languages: ['ka', 'en'] } } as const;
     const other = await registered(consoles.mesh, baselineCase(consoles.mesh, toVillage));
     await inState(consoles.mesh, other, 'awaiting-support');
@@ -369,7 +369,7 @@ describe('everybody around an officer, in the console', () => {
     await reports(first);
   });
 
-  test('an analyst finds a country with the keyboard, enters an event that touches returns, and ends it', async () => {
+  inFullRun('an analyst finds a country with the keyboard, enters an event that touches returns, and ends it', async () => {
     const page = await consoles.at('ana.analyst');
     await page.getByRole('heading', { name: 'Countries', level: 1 }).waitFor();
     // What the map says in colours, the table beside it says in words.
@@ -477,7 +477,7 @@ describe('everybody around an officer, in the console', () => {
     expect(await barriers(page)).toEqual([]);
   });
 
-  test('an operator looks at what could not be delivered and sends it again, and vets a partner', async () => {
+  inFullRun('an operator looks at what could not be delivered and sends it again, and vets a partner', async () => {
     await consoles.mesh.rows(
       'intake',
       `INSERT INTO dead_letter (dead_letter_id, death_key, queue, type, reason, error, attempts, headers, body, died_at, collected_at)
@@ -734,7 +734,7 @@ describe('everybody around an officer, in the console', () => {
     expect(await consoles.mesh.mail.textTo('gina@guardians.example')).toContain('/invitation/');
   });
 
-  test('a lawyer let into the case records a consent and takes it back, and opens the file of the client', async () => {
+  inFullRun('a lawyer let into the case records a consent and takes it back, and opens the file of the client', async () => {
     const invited = { userId: `${consoles.mesh.signInIssuer}|rita.representative`, role: 'representative' };
     expect((await consoles.mesh.send('olga.officer', 'post', `/api/returns/${caseRef}/access`, invited)).status).toBe(201);
     const page = await consoles.at('rita.representative', `/returns/${caseRef}`);
@@ -828,7 +828,7 @@ describe('everybody around an officer, in the console', () => {
     const found = page.getByRole('region', { name: 'What you found' });
     await writesDocument(found, 'Independent counselling', dayFrom(mesh, 0));
     await found.getByLabel('Signs of pressure').selectOption('yes');
-    await found.getByRole('checkbox', { name: 'I say so too' }).check();
+    await found.getByRole('checkbox', { name: /^I say so too: .*[Tt]hreat/ }).check();
     // That nobody knows is theirs to say too.
     const oath = 'Bound by an oath or ritual';
     await found.getByLabel('Something else that you know').selectOption({ label: oath });
@@ -945,7 +945,7 @@ describe('everybody around an officer, in the console', () => {
     await inState(mesh, leaving, 'withdrawn');
   });
 
-  test('an officer proves who she is beside the page and moves a journey, and the partner sees whom it meets', async () => {
+  inFullRun('an officer proves who she is beside the page and moves a journey, and the partner sees whom it meets', async () => {
     const { mesh } = consoles;
     const approved = await ready(mesh);
     const page = await consoles.at('olga.officer', `/returns/${approved}`);

@@ -314,7 +314,7 @@ describe('an officer in the console', () => {
     expect(await threats.inputValue()).toBe('no');
   }
 
-  test(
+  inFullRun(
     'keeps what was typed: when a colleague changes the case, without a network, and when the session ends',
     async () => {
       const child = { ageInDoubt: 'yes', childSituation: 'unaccompanied' };
@@ -523,7 +523,7 @@ describe('an officer in the console', () => {
     PATIENCE_MS,
   );
 
-  test(
+  inFullRun(
     'lifts a safeguard that can be lifted only with a different officer, both of them senior',
     async () => {
       const { mesh } = consoles;
@@ -561,7 +561,7 @@ describe('an officer in the console', () => {
     PATIENCE_MS,
   );
 
-  test(
+  inFullRun(
     'ties two returns as a family, and ends several stops only after having been shown them all',
     async () => {
       const { mesh } = consoles;
