@@ -109,21 +109,14 @@ export class AssignmentService {
         // Under the keys they had, by which the former authority's are closed.
         const there = { ...standing, organisation: to };
         const toldAnew = [...awaitingAnswer(there, now), ...(await this.stops.stillMissing(tx, there, now))];
-        const handedOver = messageOf(ReturnHandedOver, {
-          caseRef: standing.caseRef,
-          authority: to,
-          former: standing.organisation,
-          at: now.toISOString(),
-        });
-        return { result: { actId, returnId: standing.returnId }, alerts: [repeated.message, handedOver, ...toldAnew] };
+        return { result: { actId, returnId: standing.returnId }, alerts: [repeated.message, ...toldAnew] };
       });
       const { returnId, ...rest } = answer;
       // Whatever the old authority was told of is over for it; what still is so the new one is told anew.
       const [over, now] = [await attentionOf(tx, returnId), this.clock.now()];
-      await this.states.announce(
-        tx,
-        over.map((key) => attentionOver(key, caseRef, now)),
-      );
+      // Last, so that what is over is not moved first and told twice.
+      const handedOver = messageOf(ReturnHandedOver, { caseRef, authority: dto.to, former: caller.organisation, at: now.toISOString() });
+      await this.states.announce(tx, [...over.map((key) => attentionOver(key, caseRef, now)), handedOver]);
       await moveToAuthority(tx, returnId, rest.actId);
       return rest;
     };

@@ -7,11 +7,10 @@ export interface HeardOf {
   readonly lastHeardAt: Date | null;
 }
 
-/** Whoever ends the visits has had her last one too, but the year of follow-up is not complete for that (T-11). */
-const RAN_ITS_COURSE = `(NOT (e.detail ->> 'stopped')::boolean OR (e.detail ->> 'month')::numeric >= 12)`;
-
 /** Silence is never recorded as "well" (domain reference 3.4). */
 const WAS_HEARD = `NOT e.detail @> '{"notReached": true}'`;
+/** T-11. Whoever ends the visits in the first week has had her last one too; that of the twelfth month may be made a month early. */
+const AFTER_A_YEAR = `(e.detail ->> 'month')::int >= 12 AND e.at >= coalesce($2::timestamptz, '-infinity') + interval '330 days'`;
 
 /**
  * What arrival and follow-ups say since the live departure; what was said of an earlier journey is not about this one. Fields of
@@ -19,7 +18,8 @@ const WAS_HEARD = `NOT e.detail @> '{"notReached": true}'`;
  */
 export async function heardOf(tx: Tx, returnId: string, departedAt: Date | null): Promise<HeardOf> {
   const [row] = await tx.query<HeardOf[]>(
-    `SELECT coalesce(bool_or(e.kind = 'follow-up' AND (e.detail ->> 'last')::boolean AND ${RAN_ITS_COURSE} AND ${WAS_HEARD}), false) AS "followUpComplete",
+    `SELECT coalesce(bool_or(e.kind = 'follow-up' AND (e.detail ->> 'last')::boolean)
+                AND bool_or(e.kind = 'follow-up' AND ${AFTER_A_YEAR} AND ${WAS_HEARD}), false) AS "followUpComplete",
             coalesce(bool_or(e.kind = 'follow-up' AND (e.detail ->> 'stopped')::boolean), false)
               OR EXISTS (SELECT FROM planned_return p JOIN return_revision v ON v.return_id = p.return_id AND v.revision = p.revision
                           WHERE p.return_id = $1 AND v.facts ->> 'monitoringChoice' = 'declined') AS "monitoringDeclined",

@@ -77,7 +77,7 @@ test('declined monitoring closes after a safe arrival only, once the person said
   const safe = await arrived();
   expect((await close(safe, 'monitoring-declined')).body.refusals).toEqual(['monitoring-not-declined']);
   await intake.clock.advance({ minutes: 1 });
-  const fields = { followUpId: randomUUID(), month: 0, adverse: false, last: true, stopped: true, at: intake.clock.now().toISOString() };
+  const fields = { followUpId: randomUUID(), month: 12, adverse: false, last: true, stopped: true, at: intake.clock.now().toISOString() };
   await intake.partner.say(messageOf(FollowUpRecorded, { caseRef: safe.caseRef, version: 2, partnerId, ...fields }));
   await until(async () => (await intake.stateOf(safe)) === 'in-follow-up');
   expect((await close(safe, 'monitoring-declined')).body).toMatchObject({ state: 'closed' });
@@ -93,7 +93,7 @@ test('declined monitoring closes after a safe arrival only, once the person said
 
 test('a last visit at which nobody was reached completes nothing, and is no sign of the person', async () => {
   const file = await arrived();
-  await intake.clock.advance({ days: 100 });
+  await intake.clock.advance({ days: 365 });
   const silent = { followUpId: randomUUID(), month: 12, adverse: true, notReached: true, last: true, stopped: false };
   await intake.partner.say(
     messageOf(FollowUpRecorded, { caseRef: file.caseRef, version: 2, partnerId, ...silent, at: intake.clock.now().toISOString() }),

@@ -166,9 +166,6 @@ export function departureObstacles(
 ): DepartureObstacle[] {
   const unanswered = lastLooks(standing.current?.ownWish ?? false, record, departedAt).filter(({ answer }) => answer?.outcome !== 'holds');
   const failing = [...new Set(unanswered.map(({ kind }) => kind)), ...(isHourOpen(record) ? ['arrival-hour'] : [])];
-  const window = timeToObject(standing, record);
-  // A flight that was to leave inside the time to object is not cleared by being recorded after it; a late one is changed first.
-  const soonest = record.departsAt !== null && record.departsAt < departedAt ? record.departsAt : departedAt;
   const alone = record.family
     .filter((other) => !other.ended && !other.separated && !other.departed && !(other.cleared && other.travelsAlong))
     .map(({ returnId }) => returnId);
@@ -178,8 +175,7 @@ export function departureObstacles(
     ...(judged.approval.is === 'stands' && standing.departure === null ? [] : [{ guard: 'case', about: ['not-approved'] } as const]),
     ...judged.clearance.obstacles,
     ...(failing.length === 0 ? [] : [{ guard: 'G-11', about: failing } as const]),
-    ...(window === null ? [{ guard: 'G-12', about: ['not-told'] } as const] : []),
-    ...(window !== null && window.end > soonest ? [{ guard: 'G-12', about: ['T-08'] } as const] : []),
+    ...objectionObstacles(timeToObject(standing, record), record, departedAt),
     ...(expired ? [{ guard: 'G-13', about: ['T-16'] } as const] : []),
     ...(alone.length > 0 ? [{ guard: 'G-14', about: alone } as const] : []),
     ...(record.identified ? [] : [{ guard: 'case', about: ['not-identified'] } as const]),
@@ -187,4 +183,11 @@ export function departureObstacles(
     ...(record.unnamedToPartner ? [{ guard: 'case', about: ['not-named-to-partner'] } as const] : []),
     ...(time.length === 0 ? [] : [{ guard: 'case', about: time } as const]),
   ];
+}
+
+/** G-12. A flight that was to leave inside the time to object is not cleared by being recorded after it: a late one is changed first. */
+function objectionObstacles(window: DaysToObject | null, { departsAt }: DepartureRecord, departedAt: Date): DepartureObstacle[] {
+  if (window === null) return [{ guard: 'G-12', about: ['not-told'] }];
+  if (window.end > departedAt) return [{ guard: 'G-12', about: ['T-08'] }];
+  return departsAt !== null && window.end > departsAt ? [{ guard: 'G-12', about: ['not-the-journey-planned'] }] : [];
 }

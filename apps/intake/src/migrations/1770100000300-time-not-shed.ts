@@ -13,12 +13,16 @@ export class TimeNotShed1770100000300 implements MigrationInterface {
 
   async up(db: QueryRunner): Promise<void> {
     await db.query(`
--- When a return of this person was first registered, on whichever file.
+-- When a return of one of these persons was first registered, on whichever file, also one on which they travelled along.
 CREATE FUNCTION process_started_at(of_return uuid) RETURNS timestamptz LANGUAGE plpgsql VOLATILE SECURITY DEFINER
   SET search_path = public, pg_temp SET plan_cache_mode = force_generic_plan AS $$
 BEGIN
-  RETURN (SELECT min(p.submitted_at) FROM public.planned_return p
-           WHERE p.return_id = ANY (ARRAY(SELECT f.file_id FROM public.own_files(of_return) f) || of_return));
+  RETURN (SELECT min(p.submitted_at) FROM public.planned_return p WHERE p.return_id = ANY (of_return || ARRAY(
+    SELECT f.file_id
+      FROM (SELECT e.earlier_id FROM public.earlier_file e WHERE e.return_id = of_return
+            UNION SELECT e.return_id FROM public.earlier_file e WHERE e.earlier_id = of_return) f (file_id)
+      JOIN public.person_token y ON y.return_id = f.file_id AND y.identifying
+      JOIN public.person_token x ON x.return_id = of_return AND x.token = y.token AND x.identifying)));
 END $$;
 REVOKE ALL ON FUNCTION process_started_at FROM PUBLIC;
 GRANT EXECUTE ON FUNCTION process_started_at TO intake_acts;

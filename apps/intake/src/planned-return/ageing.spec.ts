@@ -14,13 +14,13 @@ beforeAll(async () => {
 });
 afterAll(() => intake.stop());
 
-async function registered(birthDate: string, facts: object = {}, identity: object = {}): Promise<string> {
+async function registered(birthDate: string, facts: object = {}, identity: object = {}, mother: readonly object[] = []): Promise<string> {
   const { status, body } = await supertest(intake.app.getHttpServer())
     .post('/api/returns')
     .set({ authorization: `Bearer ${await intake.issuer.token('olga.officer')}`, 'idempotency-key': randomUUID() })
     .send({
       facts: { ageInDoubt: 'no', destinationCountry: 'AL', ...facts },
-      persons: [{ identity: { birthDate, ...identity } }],
+      persons: [...mother, { role: mother.length > 0 ? 'accompanying' : 'principal', identity: { birthDate, ...identity } }],
       evidence: [
         { kind: 'EV-28', outcome: 'favourable', basis: 'shown', issuerRole: 'officer', validFrom: '2026-02-01', validUntil: '2030-01-01' },
       ],
@@ -58,6 +58,13 @@ test('nor is she an adult on a new file within that half year', async () => {
   expect(await on('2026-10-21', first)).toEqual([2, '18-20', 'yes']);
   const second = await registered('2008-10-20', {}, named);
   expect(await on('2026-10-22', second)).toEqual([2, '18-20', 'yes']);
+});
+
+test('nor on a file of her own, when she turned 18 on her mother’s', async () => {
+  const named = { names: [{ given: 'Daughter', family: 'Registered' }] };
+  await registered('2008-10-23', {}, named, [{ role: 'principal', ageBand: '30-59' }]);
+  await intake.moveTo(new Date('2026-10-24T06:00:00Z'));
+  expect(await on('2026-10-25', await registered('2008-10-23', {}, named))).toEqual([2, '18-20', 'yes']);
 });
 
 test('a birthday on which the key service is away for a while is made up for on the same day', async () => {

@@ -173,7 +173,7 @@ export function saidByOthers(tx: Tx, returnId: string, names: readonly string[])
               FROM jsonb_array_elements(v.persons) n WHERE f.name = ANY ($3)) w (companion, value, was)
       WHERE v.return_id = $1 AND (NOT ${BY_AUTHORITY} OR a.whose NOT IN ('officer', 'senior-officer', 'system'))
         AND (a.kind = 'revise' OR NOT EXISTS (SELECT FROM evidence e WHERE e.return_id = $1 AND e.revision = v.revision AND e.outcome = 'adverse'))
-        AND w.value <> 'unknown' AND (w.value IS DISTINCT FROM w.was OR w.companion IS NULL AND a.payload -> 'repeated' ? f.name)
+        AND w.value <> 'unknown' AND (w.value IS DISTINCT FROM w.was OR a.payload -> 'repeated' ? concat_ws(':', f.name, w.companion))
       ORDER BY v.revision DESC`,
     [returnId, names, FACTS_PER_PERSON],
   );

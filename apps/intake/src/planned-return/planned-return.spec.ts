@@ -990,6 +990,14 @@ describe('evidence', () => {
       );
     });
 
+    test('also while nobody has shown the mother’s age, and where the officer had said the same of the child', async () => {
+      const child = { role: 'accompanying', ageBand: '0-11', bestInterestsOutcome: 'pending' };
+      const early = baseline({ persons: [principal, child], evidence: [record({ kind: 'EV-18', issuerRole: 'panel' })] });
+      const { caseRef, persons } = await toldBy('gabor.guardian', { bestInterestsOutcome: 'pending' }, early);
+      const cleared = { persons: [principal, { ...child, personRef: persons[1]?.personRef, bestInterestsOutcome: 'for-return' }] };
+      expect(await says(caseRef, cleared)).toMatchObject(warnedOf('#/persons/1/bestInterestsOutcome'));
+    });
+
     test('nor is a word against a child’s return registered as one about the mother, and lost', async () => {
       const { body } = await register({ ...withChild(), facts: baselineFacts({ bestInterestsOutcome: 'against-return' }) });
       expect(body.errors).toMatchObject([{ pointer: '#/facts/bestInterestsOutcome', rule: 'contradiction' }]);

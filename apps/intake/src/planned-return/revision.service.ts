@@ -88,8 +88,8 @@ export class RevisionService {
     const today = dayOf(now);
     const asked = { returnId: standing.returnId, file: opened.file, patch: stated, retracts, today };
     const isOfAuthority = caller.roles.some((role) => AUTHORITY.includes(role));
-    const warnings = [...(await warnedOfAgain(tx, asked)), ...(await meantForChildren(tx, asked, isOfAuthority ? null : caller.userId))];
-    const { patch, problems, next } = revised(asked, warnings, refAt);
+    const ofChildren = await meantForChildren(tx, asked, isOfAuthority ? null : caller.userId);
+    const { patch, problems, next } = revised(asked, [...(await warnedOfAgain(tx, asked)), ...ofChildren], refAt);
     if (problems.length > 0) throw fieldProblems(problems);
     // Whoever says no is always heard.
     if (next.after.evidence.length > MAX_RECORDS && next.added.some(({ outcome }) => outcome === 'favourable'))
@@ -102,7 +102,8 @@ export class RevisionService {
       const overruled = await overruledWarnings(tx, asked, next);
       if (overruled.length > 0) throw fieldProblems(overruled);
     }
-    const repeated = isOfAuthority || revising.right === 'return.consent' ? [] : await repeatedWarnings(tx, asked, caller.userId);
+    const repeated =
+      isOfAuthority || revising.right === 'return.consent' ? [] : await repeatedWarnings(tx, asked, caller.userId, ofChildren);
     const isSame = next.identified.length === 0 && repeated.length === 0 && !next.overcounted && isSameRecord(before, after);
     const recorded = isSame
       ? { result: { persons: personAnswers(next.persons), evidenceIds: [], changed: false } }

@@ -60,14 +60,19 @@ export async function overruledWarnings(tx: Tx, change: Change, next: NextRevisi
   return unansweredWarnings(said, papersAmong(change, countingAfter(change), next.added)).map((one) => warnedOf(one, next.after.persons));
 }
 
-/** Warnings that somebody outside gives although the file says so already: from now on they are that person's, not the officer's to undo. */
-export async function repeatedWarnings(tx: Tx, change: Change, by: string): Promise<string[]> {
-  const repeated = statementsIn(change.file).filter(
-    (one) => one.companion === null && isWarning(one) && change.patch.facts[one.name as FactName] === one.value,
-  );
+/**
+ * Warnings that somebody outside gives although the file says so already: from now on they are that person's, not the officer's to undo.
+ * Each as `fact`, or `fact:companion`.
+ */
+export async function repeatedWarnings(tx: Tx, change: Change, by: string, ofChildren: readonly Statement[]): Promise<string[]> {
+  const valueFor = (one: Statement): string | undefined =>
+    (one.companion === null ? asAsked(one, change.patch) : ofChildren.find((child) => isAboutSame(child, one)))?.value;
+  const repeated = statementsIn(change.file).filter((one) => isWarning(one) && valueFor(one) === one.value);
   const said = (await saidOf(tx, change, repeated)).filter((one) => one.by === by);
   const hers = unansweredWarnings(said, papersAmong(change, countingNow(change.file), []));
-  return repeated.filter((one) => hers.find((word) => isAboutSame(word, one))?.value !== one.value).map(({ name }) => name);
+  return repeated
+    .filter((one) => hers.find((word) => isAboutSame(word, one))?.value !== one.value)
+    .map(({ name, companion }) => (companion === null ? name : `${name}:${companion}`));
 }
 
 /** With the value that the request gives it; unknown where it gives none. */
@@ -84,7 +89,7 @@ function asAsked(statement: Statement, { facts, persons }: ReturnPatch): Stateme
 export async function meantForChildren(tx: Tx, change: Change, outsider: string | null): Promise<Statement[]> {
   const { file, patch } = change;
   const value = patch.facts.bestInterestsOutcome as string | undefined;
-  if (value === undefined || file.facts.isChild !== 'no' || (outsider === null && value !== 'against-return')) return [];
+  if (value === undefined || file.facts.isChild === 'yes' || (outsider === null && value !== 'against-return')) return [];
   const now = file.persons
     .filter(({ role, ageBand, countsAsChild }) => role === 'accompanying' && (countsAsChild === 'yes' || MAY_BE_CHILD.includes(ageBand)))
     .map(({ personRef, bestInterestsOutcome }) => ({ name: 'bestInterestsOutcome', companion: personRef, value: bestInterestsOutcome }));
@@ -94,7 +99,7 @@ export async function meantForChildren(tx: Tx, change: Change, outsider: string 
     return last?.by === outsider && last.value === child.value;
   };
   return now
-    .filter((child) => isHers(child) || (isWarning({ ...child, value }) && child.value !== 'against-return'))
+    .filter((child) => isHers(child) || (isWarning({ ...child, value }) && (child.value !== 'against-return' || value === child.value)))
     .map((child) => ({ ...child, value }));
 }
 

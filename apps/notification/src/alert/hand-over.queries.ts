@@ -6,8 +6,8 @@ import type { AlertRow } from './alert.queries.js';
 /** Roles that see to a case for as long as their authority has it. */
 export const OF_THE_CASE: readonly string[] = ['officer', 'senior-officer'];
 
-/** Support that is lost, somebody who did not arrive or is in danger, a message that lies unread: not over by being taken on. */
-const LASTING: readonly AlertCode[] = ['AL-10', 'AL-17', 'AL-19', 'AL-33'];
+/** A crisis on the way, support that is lost, somebody who did not arrive or is in danger, a message that lies unread: not over by being taken on. */
+const LASTING: readonly AlertCode[] = ['AL-08', 'AL-10', 'AL-17', 'AL-19', 'AL-33'];
 
 export async function noteHandOvers(tx: Tx, messages: readonly ReturnHandedOver[], now: Date): Promise<void> {
   await tx.query(

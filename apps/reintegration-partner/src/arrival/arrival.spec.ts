@@ -566,6 +566,13 @@ describe('follow-ups', () => {
     expect(await service.expectLeft(FollowUpRecorded, about(caseRef))).toMatchObject({ adverse: true });
   });
 
+  test('that she was taken is heard on any visit, also from others than herself', async () => {
+    const caseRef = await arrived();
+    const taken = { contact: 'not-reached', safety: 'unknown', retrafficking: 'suspected' };
+    expect((await report((await followUps(caseRef))[3]?.id ?? '', taken)).body.adverse).toBe(true);
+    await alarm(caseRef, 'AL-19');
+  });
+
   test('the person who wants no more visits gets none (CN-05)', async () => {
     const caseRef = await arrived();
     const plan = await followUps(caseRef);

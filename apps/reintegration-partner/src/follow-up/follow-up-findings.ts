@@ -30,3 +30,10 @@ export function contradiction(findings: Findings): string | null {
   if (findings.contact === 'not-reached' && findings.wish !== undefined) return 'contact not-reached does not go with a wish of the person';
   return null;
 }
+
+/** More than that nobody answered: others may say what became of somebody who cannot be reached. */
+export function tellsOfDanger(findings: Findings): boolean {
+  const { safety, retrafficking } = findings;
+  const isSilence = wasNotReached(findings) && safety === 'unknown' && (retrafficking === 'none' || retrafficking === 'unknown');
+  return isAdverse(findings) && !isSilence;
+}

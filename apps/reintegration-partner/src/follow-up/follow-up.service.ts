@@ -12,7 +12,7 @@ import { CatalogueService } from '../catalogue/catalogue.service.js';
 import { numberOf } from '../support-request/offer-view.js';
 import { answersFor, attentionCleared, attentionRaised } from '../support-request/support-messages.js';
 import { followUpPlan } from './due-dates.js';
-import { contradiction, isAdverse, wasNotReached } from './follow-up-findings.js';
+import { contradiction, isAdverse, tellsOfDanger, wasNotReached } from './follow-up-findings.js';
 import type { FollowUpPage, FollowUpReportDto, FollowUpReportView } from './follow-up.dto.js';
 import {
   acceptMonitoring,
@@ -213,7 +213,7 @@ export class FollowUpService {
     if (followUp.state === 'recorded') throw new Problem('already-reported', 409, 'This follow-up is on record already.');
     if (followUp.state === 'stopped') throw new Problem('monitoring-stopped', 409, 'No more visits are made to this person.');
     // "All is well" or "nobody answered" on the day of arrival says nothing of a year later, and nobody would be missed then. Danger and a no are always heard.
-    if (followUp.dueAt.getTime() - at.getTime() > EARLIEST_MS && (wasNotReached(dto) || !isAdverse(dto)) && dto.wish !== 'stop') {
+    if (followUp.dueAt.getTime() - at.getTime() > EARLIEST_MS && !tellsOfDanger(dto) && dto.wish !== 'stop') {
       throw new Problem('not-yet-due', 409, 'This follow-up is more than a month away.');
     }
     if (!isOfPartner(caller, followUp) && dto.told === undefined) {
