@@ -809,8 +809,8 @@ describe('everybody around an officer, in the console', () => {
     await link.click();
     const found = page.getByRole('region', { name: 'What you found' });
     await writesDocument(found, 'Identification decision', dayFrom(mesh, 0));
-    await found.getByLabel('Identification as a victim of trafficking').selectOption('Confirmed');
-    await found.getByLabel('Recovery and reflection period').selectOption('Over');
+    await found.getByRole('combobox', { name: 'Identification as a victim of trafficking' }).selectOption('Confirmed');
+    await found.getByRole('combobox', { name: 'Recovery and reflection period' }).selectOption('Over');
     expect(await barriers(page)).toEqual([]);
     await found.getByRole('button', { name: 'Save the answers' }).click();
     await inState(mesh, client, 'awaiting-support');
