@@ -10,9 +10,9 @@ import { casesHeldBy, casesWithoutGround } from './offer.queries.js';
 import { isAnswerable } from './plan-request.js';
 import { SupportCaseService } from './support-case.service.js';
 import { attentionCleared, nobodyKey } from './support-messages.js';
+import { Sweep } from './sweep.js';
 
 const PORTION = 100;
-const FIRST = '00000000-0000-0000-0000-000000000000';
 
 /**
  * What changes of the directory, and of the day, do to cases. A portion at a time, since one partner may hold thousands of them and
@@ -22,9 +22,8 @@ const FIRST = '00000000-0000-0000-0000-000000000000';
 export class DirectoryChangeService {
   /** The version and the day for which nobody holds anything without ground. */
   private followed = '';
-  /** Kept until it is through: the directory says only once what has changed. */
-  private asking: { readonly countries: readonly string[]; readonly after: string } | undefined;
-  private checking: { readonly partnerIds: readonly string[]; readonly after: string } | undefined;
+  private readonly asking = new Sweep(() => this.directory.takeChanged());
+  private readonly checking = new Sweep(() => this.directory.takeChangedPartners());
 
   constructor(
     private readonly transactions: Transactions,
@@ -66,13 +65,8 @@ export class DirectoryChangeService {
   }
 
   /** A partner that takes fewer people than it did loses those it cannot take, now and not at the gate. Returns 1 for a portion, 0 for none. */
-  async endOutgrown(): Promise<number> {
-    const { partnerIds, after } = this.checking ?? { partnerIds: this.directory.takeChangedPartners(), after: FIRST };
-    if (partnerIds.length === 0) return 0;
-    this.checking = { partnerIds, after };
-    const last = await this.transactions.run(SYSTEM, (tx) => this.checkSome(tx, partnerIds, after));
-    this.checking = last === undefined ? undefined : { partnerIds, after: last };
-    return 1;
+  endOutgrown(): Promise<number> {
+    return this.checking.next((partnerIds, after) => this.transactions.run(SYSTEM, (tx) => this.checkSome(tx, partnerIds, after)));
   }
 
   /** Returns after which case there may be more. */
@@ -88,13 +82,8 @@ export class DirectoryChangeService {
   }
 
   /** Somebody new may serve a destination where nobody could: its open requests are looked at again. Returns 1 for a portion, 0 for none. */
-  async askNewPartners(): Promise<number> {
-    const { countries, after } = this.asking ?? { countries: this.directory.takeChanged(), after: FIRST };
-    if (countries.length === 0) return 0;
-    this.asking = { countries, after };
-    const last = await this.transactions.run(SYSTEM, (tx) => this.askSome(tx, countries, after));
-    this.asking = last === undefined ? undefined : { countries, after: last };
-    return 1;
+  askNewPartners(): Promise<number> {
+    return this.asking.next((countries, after) => this.transactions.run(SYSTEM, (tx) => this.askSome(tx, countries, after)));
   }
 
   /** Returns after which case there may be more. */
