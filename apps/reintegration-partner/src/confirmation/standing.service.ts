@@ -45,8 +45,10 @@ export class StandingService {
       const reasons = standingReasons(question, each, at, ({ placeId, services }) => {
         const place = this.directory.place(placeId);
         if (place === undefined || each === undefined) return ['not-vetted'];
-        const promisedTo = { need: each.need, hasLeft: each.phase === 'departed' };
-        return [...partnerObstacles(place, dayOf(at)), ...promiseObstacles(place, promisedTo, services, dayOf(at))];
+        const hasLeft = each.phase === 'departed';
+        const against = promiseObstacles(place, { need: each.need, hasLeft }, services, dayOf(at));
+        // Before the journey the partner's papers are among these.
+        return hasLeft ? [...partnerObstacles(place, dayOf(at)), ...against] : against;
       });
       // Of what is approved it is asked when somebody is about to leave.
       if (each?.phase === 'approved' && (await this.hours.isOpen(tx, each))) reasons.push('arrival-hour');
