@@ -41,6 +41,27 @@ test('registered, reviewed, supported and only then approved', async () => {
   expect(await until(async () => ((await alertsOf('mona.monitor', caseRef)).includes('AL-01') ? 'told' : undefined))).toBe('told');
 });
 
+test('who turned 18 on an earlier file is not approved as an adult on a new one, however quick the officer is', async () => {
+  const yesterday = dayFrom(mesh, -1).replace('-02-29', '-02-28');
+  const identity = {
+    names: [{ given: 'Just', family: 'Eighteen' }],
+    birthDate: `${Number(yesterday.slice(0, 4)) - 18}${yesterday.slice(4)}`,
+  };
+  const file = { ...baselineCase(mesh), persons: [{ role: 'principal', identity }] };
+  const first = await registered(mesh, file);
+  await act('olga.officer', first, 'withdrawal', { by: 'authority', reasons: 'No longer planned by anybody.' });
+  await mesh.rows(
+    'intake',
+    `BEGIN; SET LOCAL session_replication_role = replica;
+     UPDATE planned_return SET submitted_at = submitted_at - interval '1 week' WHERE case_ref = '${first}'; COMMIT`,
+  );
+  const second = await registered(mesh, file);
+  await confirmed(mesh, second);
+  await inState(mesh, second, 'ready-for-decision');
+  expect((await decide(second)).body).toMatchObject({ type: '/problems/not-cleared', obstacles: [{ code: 'G-02' }] });
+  expect(await inState(mesh, second, 'blocked')).toMatchObject({ revision: 2, facts: { isChild: 'yes' } });
+});
+
 test('what an adult does not want, nobody has to promise: also the partners’ own answer at the decision knows of it', async () => {
   const caseRef = await registered(mesh, baselineCase(mesh));
   const { id, body } = await requestFor(mesh, caseRef);

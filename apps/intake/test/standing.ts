@@ -30,6 +30,7 @@ export interface OpenGiven {
   readonly code: string;
   readonly effect?: SafeguardEffect;
   readonly standing?: Standing;
+  readonly notedAgainst?: true;
 }
 
 /** The safeguards of V-0: twelve apply and are met, SG-34 once its services are confirmed; of a child SG-31 as well. */
@@ -42,8 +43,8 @@ export function safeguards(
   } = {},
 ): ReviewedSafeguards {
   const open = (given.open ?? []).map((entry) => {
-    const { code, effect = given.effect ?? 'blocks', standing = 'adverse' } = typeof entry === 'string' ? { code: entry } : entry;
-    return { code, effect, standing };
+    const { code, effect = given.effect ?? 'blocks', standing = 'adverse', ...noted } = typeof entry === 'string' ? { code: entry } : entry;
+    return { code, effect, standing, ...noted };
   });
   const residual = Object.entries({ 'SG-34': REQUIRED_SERVICES, ...given.residual })
     .filter(([code]) => !open.some((entry) => entry.code === code))

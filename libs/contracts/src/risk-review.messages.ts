@@ -44,6 +44,8 @@ export class ReviewedSafeguard {
   @IsIn(SAFEGUARD_EFFECTS) effect!: SafeguardEffect;
   /** Only for `open`. */
   @IsOptional() @IsIn(STANDINGS) standing?: Standing;
+  /** Only for `open` ones that can be lifted: a region note (EV-06) in force speaks against it, also while it is not sure to apply. */
+  @IsOptional() @IsBoolean() notedAgainst?: boolean;
   /** Only for `residual`. */
   @IsOptional() @IsObject() @IsResidual() residual?: Residual;
 }

@@ -33,6 +33,21 @@
         childHeard: yes,
       }
   expect: { individual: low, overall: standard, factors: [RF-20], also: [SG-30], services: [SV-14] }
+- id: family-determination-reopened
+  title: The panel looks again at the return of the child; its earlier determination is still on file
+  facts: { dependentChildren: yes }
+  persons:
+    - { personRef: mother, role: principal, ageBand: 30-59 }
+    - {
+        personRef: child,
+        role: accompanying,
+        ageBand: 0-11,
+        destinationAdmission: national,
+        travelFitness: fit,
+        bestInterestsOutcome: pending,
+        childHeard: yes,
+      }
+  expect: { individual: low, overall: standard, factors: [RF-20], open: { SG-30: pending }, services: [SV-14] }
 - id: family-not-admitted
   title: The mother is a national; her child may not enter
   facts: { dependentChildren: yes }
@@ -141,7 +156,7 @@
 - id: family-determination-of-mother
   title: A child travels along that is not on the list, and the determination names the mother only
   why: A determination is about a child. One that names grown-ups only speaks for none.
-  facts: { dependentChildren: yes }
+  facts: { dependentChildren: yes, bestInterestsOutcome: for-return }
   asOf: 2026-03-10
   window: { earliest: 2026-03-20, latest: 2026-03-22 }
   persons: [{ personRef: mother, role: principal, ageBand: 30-59 }]
@@ -150,7 +165,7 @@
 - id: family-determination-against-grandmother
   title: The panel decides against return, and the paper names the grandmother
   why: It is about some child all the same. What speaks for the mother later does not answer it.
-  facts: { dependentChildren: yes }
+  facts: { dependentChildren: yes, bestInterestsOutcome: for-return }
   asOf: 2026-03-10
   window: { earliest: 2026-03-20, latest: 2026-03-22 }
   persons:
@@ -207,7 +222,7 @@
 - id: family-son-just-grown-up
   title: The son who travels along turned 18 last month
   why: He keeps the safeguards of a child for six months, and the determination is his.
-  facts: { dependentChildren: yes }
+  facts: { dependentChildren: yes, bestInterestsOutcome: for-return }
   asOf: 2026-03-10
   window: { earliest: 2026-03-20, latest: 2026-03-22 }
   persons:
@@ -231,7 +246,15 @@
   window: { earliest: 2026-03-20, latest: 2026-03-22 }
   persons:
     - { personRef: mother, role: principal, ageBand: 30-59 }
-    - { personRef: daughter, role: accompanying, ageBand: 18-20, countsAsChild: yes, destinationAdmission: national, travelFitness: fit }
+    - {
+        personRef: daughter,
+        role: accompanying,
+        ageBand: 18-20,
+        countsAsChild: yes,
+        destinationAdmission: national,
+        travelFitness: fit,
+        bestInterestsOutcome: for-return,
+      }
     - {
         personRef: son,
         role: accompanying,

@@ -153,7 +153,7 @@
   expect: { individual: moderate, overall: elevated, factors: [RF-01?], also: [SG-03], services: [SV-18] }
 - id: silence-dependants
   title: Whether children travel along nobody said, and no determination is on file
-  facts: { dependentChildren: unknown }
+  facts: { dependentChildren: unknown, bestInterestsOutcome: for-return }
   without: [EV-18]
   expect: { individual: low, overall: standard, open: { SG-30: unanswered }, services: [SV-14] }
 - id: paper-screening

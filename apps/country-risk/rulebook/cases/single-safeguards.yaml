@@ -180,7 +180,7 @@
   expect: { individual: low, overall: standard, factors: [RF-25], also: [SG-37], open: { SG-29: unanswered }, services: [SV-09] }
 - id: SG-30-against
   title: A mother travels with a child whose determination is not on file
-  facts: { dependentChildren: yes }
+  facts: { dependentChildren: yes, bestInterestsOutcome: for-return }
   without: [EV-18]
   expect: { individual: low, overall: standard, factors: [RF-20], open: { SG-30: unanswered }, services: [SV-14] }
 - id: SG-31-parent

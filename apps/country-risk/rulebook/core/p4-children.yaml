@@ -13,8 +13,9 @@ safeguards:
     effect: absolute-bar
     lift: none
     applies: maybe(f.isChild) || maybe(f.dependentChildren)
+    # The domain reference asks for the outcome only of a child that returns itself: an old paper then outweighed a reopened determination.
     met: >-
-      (is(f.isChild, ['no']) || is(f.bestInterestsOutcome, ['for-return'])) && ev('EV-18')
+      is(f.bestInterestsOutcome, ['for-return']) && ev('EV-18')
     sources:
       - { instrument: CRC, article: '3' }
       - { instrument: GC, article: '6, 14, 22, 23' }

@@ -65,3 +65,5 @@ review:
   validDays: 30
   # A child that travels along, or may, makes the return one of a child: four eyes, the long objection window, the closer follow-up.
   childrenAlong: true
+  # A region note makes no revision, with which a lift would fall: the review says that there is one, and the lift falls by that.
+  notesAgainstLifts: true

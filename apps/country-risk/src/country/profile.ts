@@ -66,6 +66,9 @@ export interface DestinationReading {
   readonly crisisNow: string | null;
 }
 
+/** Kind of the region notes that a destination adds to the file (design 10, ruling 2). */
+export const NOTED_KIND = 'EV-06';
+
 const CAUTION: readonly Tri[] = ['no', 'unknown', 'yes'];
 const isInForce = (entry: FlagEntry, today: string): boolean => entry.from <= today && (entry.until === null || today <= entry.until);
 const latest = (days: readonly (string | null)[]): string | null =>

@@ -1,14 +1,13 @@
 import type { SafeguardEffect } from '@safeguard/contracts';
 import { RuleError } from '@safeguard/rules';
 import type { RulePlace } from '@safeguard/rules';
+import { NOTED_KIND } from '../country/profile.js';
 import type { OverlayRules, RulebookContent, SafeguardRule, StrengthenedRule } from '../rulebook/rulebook-content.js';
 
 /** Mildest first (domain reference 5.1). */
 const EFFECTS: readonly SafeguardEffect[] = ['advisory', 'senior-review', 'blocks', 'absolute-bar'];
 /** Narrowest first: nobody, a senior officer's note, a lift L1. */
 const LIFTS: readonly SafeguardRule['lift'][] = ['none', 'senior-note', 'L1'];
-/** Region notes belong to the destination and hold equally long for every State. */
-const OF_THE_DESTINATION = 'EV-06';
 
 type Places = (rule: string) => RulePlace;
 
@@ -79,8 +78,7 @@ function shorter(
   place: () => RulePlace,
 ): Readonly<Record<string, number>> {
   for (const [kind, days] of Object.entries(own)) {
-    if (kind === OF_THE_DESTINATION)
-      throw new RuleError(`${kind} is held by the destination and lasts equally long for every State`, place());
+    if (kind === NOTED_KIND) throw new RuleError(`${kind} is held by the destination and lasts equally long for every State`, place());
     const most = core[kind];
     if (most !== undefined && days > most)
       throw new RuleError(`${kind} would hold ${String(days)} days, longer than the ${String(most)} of the core`, place());

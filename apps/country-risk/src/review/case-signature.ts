@@ -2,6 +2,7 @@ import { daysAfter, DatedEvidence } from '@safeguard/rules';
 import type { Atom } from '@safeguard/rules';
 import { ADVERSE_SETS, FACTS } from '@safeguard/contracts';
 import type { EvidenceRecord, FactDeclaration } from '@safeguard/contracts';
+import { NOTED_KIND } from '../country/profile.js';
 import type { DestinationReading } from '../country/profile.js';
 import { canonicalJson, digestOf } from '../rulebook/canonical.js';
 import { rulebookFor } from '../rulebook/compile-rulebook.js';
@@ -30,8 +31,6 @@ export interface CaseSignature {
   readonly ownNotes: boolean;
 }
 
-/** Kind of the region notes that a destination adds to the file (design 10, ruling 2). */
-const NOTED_KIND = 'EV-06';
 /** A destination that adds nothing to a file and overtakes nothing in it. */
 const NOWHERE: DestinationReading = {
   level: 'unknown',

@@ -2,10 +2,12 @@ import { ReviewedSafeguard } from '@safeguard/contracts';
 import type { DestinationLevel, IndividualLevel, OverallLevel, Residual, SafeguardStatus, ServiceCode } from '@safeguard/contracts';
 import { decide, resolve, UNKNOWN, YES } from '@safeguard/rules';
 import type { Alternatives, Decision, EvidenceState } from '@safeguard/rules';
+import { NOTED_KIND } from '../country/profile.js';
 import type { DestinationReading } from '../country/profile.js';
 import { rulebookFor } from '../rulebook/compile-rulebook.js';
 import type { CompiledSafeguard, Rulebook } from '../rulebook/compile-rulebook.js';
 import type { Counts } from '../rulebook/rulebook-content.js';
+import type { CaseReading } from './case-reading.js';
 import { evidenceOf, readingsOf } from './case-readings.js';
 import { tally } from './individual-level.js';
 import type { CountedFactor } from './individual-level.js';
@@ -87,6 +89,11 @@ function reviewSafeguard(rule: CompiledSafeguard, readings: Readings, windowKnow
   return [safeguard, { code: rule.code, applies, met: { holds: isMet, because: met.because } }];
 }
 
+/** Its standing does not tell: a safeguard that only may apply stays `unanswered`, whatever is found against it. */
+function isNotedAgainst({ code, lift, met }: CompiledSafeguard, { evidence }: CaseReading): boolean {
+  return lift === 'L1' && met.atoms.some(({ subject }) => subject === NOTED_KIND) && evidence.state(NOTED_KIND, code) === 'adverse';
+}
+
 /** Whether the return is of a child, or of somebody with whom a child travels, or may: it asks for the care that a child's does (7.4). */
 function isCaseOfChild({ facts, persons }: ReviewCase, { content }: Rulebook): boolean {
   if (facts.isChild !== 'no') return true;
@@ -112,6 +119,12 @@ export function evaluateReview(review: ReviewCase, destination: DestinationReadi
     return truth === UNKNOWN && weight !== undefined && unknownCountsAs[weight] !== 'none' ? [`${code}?`] : [];
   });
   const both = rulebook.safeguards.map((safeguard) => reviewSafeguard(safeguard, readings, review.travelWindow !== null));
+  if (rulebook.content.reading.review.notesAgainstLifts === true) {
+    for (const [index, rule] of rulebook.safeguards.entries()) {
+      const [safeguard] = both[index] ?? [];
+      if (safeguard?.status === 'open' && isNotedAgainst(rule, record)) safeguard.notedAgainst = true;
+    }
+  }
   const relied = evidence.consulted();
   return {
     levels: {

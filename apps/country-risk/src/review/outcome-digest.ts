@@ -1,4 +1,5 @@
 import type { Decision } from '@safeguard/rules';
+import { NOTED_KIND } from '../country/profile.js';
 import { digestOf } from '../rulebook/canonical.js';
 import type { Review } from './evaluate-review.js';
 
@@ -10,9 +11,9 @@ export function outcomeDigest({ levels, safeguards }: Pick<Review, 'levels' | 's
   return digestOf(
     JSON.stringify([
       [levels.individual, levels.destination, levels.overall],
-      safeguards.map(({ code, status, effect, standing, residual }) =>
+      safeguards.map(({ code, status, effect, standing, residual, notedAgainst }) =>
         residual === undefined
-          ? [code, status, effect, standing ?? null]
+          ? [code, status, effect, standing ?? null, ...(notedAgainst === true ? [NOTED_KIND] : [])]
           : [code, status, effect, residual.alternatives ?? residual.requiredServices, residual.standingUnasked, residual.standingDeclined],
       ),
     ]),

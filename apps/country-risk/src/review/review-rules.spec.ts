@@ -108,6 +108,19 @@ describe('canonical form and digests', () => {
     expect(new Set([base, adverse, missing].map(outcomeDigest)).size).toBe(3);
   });
 
+  test('a note against some region changes the outcome of a return to no known one, whose SG-09 stays a question', () => {
+    const noted = (outcome: EvidenceRecord['outcome']) => {
+      const notes = [{ region: 'GE-TB', record: { ...record('EV-06', '2026-05-01'), outcome } }];
+      const anywhere = readProfile({ ...profile, notes }, rulebook.content.destination, '2026-03-10', null);
+      return evaluateReview(of({}, []), anywhere, rulebook, '2026-03-10');
+    };
+    const [quiet, against] = [noted('favourable'), noted('adverse')];
+    expect(quiet.safeguards.filter(({ notedAgainst }) => notedAgainst)).toEqual([]);
+    expect(against.safeguards.filter(({ notedAgainst }) => notedAgainst)).toMatchObject([{ code: 'SG-09', standing: 'unanswered' }]);
+    const onlyOf = (one: typeof quiet) => outcomeDigest({ ...one, safeguards: one.safeguards.filter(({ code }) => code === 'SG-09') });
+    expect(onlyOf(against)).not.toBe(onlyOf(quiet));
+  });
+
   test('the same input gives the same bytes, however often it is asked', () => {
     const traces = Array.from({ length: 50 }, () => compactTrace(review({ realRiskOfHarm: 'no' }, [record('EV-01', '2026-05-01')])));
     expect(new Set(traces).size).toBe(1);

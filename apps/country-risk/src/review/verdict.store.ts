@@ -41,8 +41,7 @@ export class VerdictStore {
   }
 
   private saidOnce(safeguard: ReviewedSafeguard): ReviewedSafeguard {
-    const { code, status, effect, standing, residual } = safeguard;
-    const saying = `${code} ${status} ${effect} ${standing ?? ''} ${residual === undefined ? '' : JSON.stringify(residual)}`;
+    const saying = JSON.stringify(safeguard);
     const known = this.said.get(saying);
     if (known === undefined) this.said.set(saying, safeguard);
     return known ?? safeguard;

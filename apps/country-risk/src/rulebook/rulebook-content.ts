@@ -55,6 +55,8 @@ export interface ReadingRules {
     readonly validDays: number;
     /** Absent in rulebooks by which only a child that returns itself made a return one of a child. */
     readonly childrenAlong?: boolean;
+    /** Absent in rulebooks whose reviews did not say of a safeguard that a region note speaks against it. */
+    readonly notesAgainstLifts?: boolean;
   };
 }
 

@@ -221,7 +221,8 @@ export const SAFEGUARDS: Readonly<Record<string, NaiveSafeguard>> = {
   'SG-30': {
     bar: true,
     applies: (h) => h.maybe('isChild') || h.maybe('dependentChildren'),
-    met: (h) => (h.is('isChild', 'no') || h.is('bestInterestsOutcome', 'for-return')) && h.ev('EV-18'),
+    // Also for a child who travels along (ADR 0011).
+    met: (h) => h.is('bestInterestsOutcome', 'for-return') && h.ev('EV-18'),
   },
   // Guardian and voice
   'SG-31': {

@@ -8,6 +8,7 @@ import { dayOf, Problem } from '@safeguard/platform';
 import { CaseActService } from '../act/case-act.service.js';
 import type { OfCase } from '../act/case-act.service.js';
 import { raised } from '../act/raised.js';
+import { AgeingService } from '../planned-return/ageing.service.js';
 import type { CaseStanding } from '../planned-return/case-standing.js';
 import { notCleared } from './not-cleared.service.js';
 import { isAbout, silentServices, standingObstacles } from './standing.js';
@@ -26,6 +27,7 @@ export class StandingService {
     private readonly transactions: Transactions,
     private readonly client: RabbitMqClient,
     private readonly outbox: Outbox,
+    private readonly ageing: AgeingService,
   ) {}
 
   /**
@@ -35,7 +37,7 @@ export class StandingService {
   async ask(caller: Caller, of: OfCase, refuse: (tx: Tx, standing: CaseStanding, now: Date) => Promise<unknown>): Promise<Standing> {
     const { standing, now } = await this.cases.look(caller, of, refuse);
     const about = standingQuestion(standing);
-    if (about === null) throw notCleared([{ code: 'G-02', guard: 'G-02' }]);
+    if (about === null || !(await this.ageing.isUpToDate(standing))) throw notCleared([{ code: 'G-02', guard: 'G-02' }]);
     const answers = await this.answers(about);
     const silent = silentServices(answers);
     const obstacles = standingObstacles(answers);

@@ -12,6 +12,8 @@ export interface Statement {
 /** A value that somebody outside the authority gave a fact. */
 export interface SaidByOthers extends Statement {
   readonly saidOn: string;
+  /** What the file said before; the same where she only said it again. */
+  readonly was: string | null;
   /** Account that recorded it. */
   readonly by: string;
   /** Records that came onto the file after it. */

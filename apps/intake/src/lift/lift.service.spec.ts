@@ -60,8 +60,13 @@ test('5.2: two different senior officers lift an L1 safeguard; the monitor is to
   expect((await intake.act('sonja.senior', file, 'second-approval', SECOND)).body).toMatchObject({ state: 'approved' });
 });
 
-test('who lifted a question about the region has not lifted what an analyst finds against it afterwards', async () => {
-  const region = (standing: 'unanswered' | 'adverse'): Given => ({ safeguards: safeguards({ open: [{ code: 'SG-09', standing }] }) });
+test.each([
+  ['recruited there', { standing: 'adverse' }],
+  ['nobody knows the region', { standing: 'unanswered', notedAgainst: true }],
+] as const)('who lifted a question about the region has not lifted what an analyst finds against it afterwards: %s', async (_, against) => {
+  const region = (found: 'unanswered' | 'adverse'): Given => ({
+    safeguards: safeguards({ open: [{ code: 'SG-09', ...(found === 'adverse' ? against : { standing: found }) }] }),
+  });
   // An earlier finding was answered before they signed: it is not the one that comes.
   const file = await intake.given(region('adverse'));
   await addReview(intake.projections, file, { ...region('unanswered'), version: 2 });

@@ -129,6 +129,7 @@ import { ReportsFiledLate1770000000200 } from './1770000000200-reports-filed-lat
 import { LiftOvertaken1770100000100 } from './1770100000100-lift-overtaken.js';
 import { DeclinedForHerself1770100000200 } from './1770100000200-declined-for-herself.js';
 import { TimeNotShed1770100000300 } from './1770100000300-time-not-shed.js';
+import { NotedAgainst1770200000100 } from './1770200000100-noted-against.js';
 
 /** Intake's schema, oldest first. */
 
@@ -261,6 +262,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   LiftOvertaken1770100000100,
   DeclinedForHerself1770100000200,
   TimeNotShed1770100000300,
+  NotedAgainst1770200000100,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

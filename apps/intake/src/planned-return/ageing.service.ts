@@ -10,6 +10,7 @@ import type { AgeingCase } from './ageing.queries.js';
 import { isBeforeDeparture } from './attention.js';
 import { CaseFileService } from './case-file.service.js';
 import { nextRevision } from './next-revision.js';
+import type { CaseFile } from './next-revision.js';
 import { NO_PATCH } from './read-patch.js';
 import { RevisionService } from './revision.service.js';
 
@@ -60,34 +61,49 @@ export class AgeingService {
     return page.length;
   }
 
-  private async ageOne({ returnId, caseRef, organisation }: AgeingCase): Promise<void> {
-    const caller = forOrganisation(organisation, 'ageing');
+  /**
+   * Whether the revision on file says what is derived today; where it does not, the next one is made. Asked before anybody signs or
+   * leaves: today's look may not have come this far, and at registration nobody knew that an earlier file keeps her a child.
+   */
+  async isUpToDate(aged: AgeingCase): Promise<boolean> {
+    const file = await this.fileOf(aged);
+    if (file === undefined || file.identities.size === 0 || !this.differs(file)) return true;
+    await this.revise(aged);
+    return false;
+  }
+
+  private async ageOne(aged: AgeingCase): Promise<void> {
     try {
-      if (!(await this.differs(caller, returnId))) return;
-      const of = { caseRef, right: 'return.revise' } as const;
-      const revise = (tx: Tx) =>
-        this.cases.performWithin<object>(tx, caller, of, async (within, standing, now) =>
-          // She may have left since the list was made: the record then stays what she was cleared on.
-          isBeforeDeparture(standing.stored.state)
-            ? this.revisions.change(within, caller, standing, { right: 'return.revise', kind: 'revise' }, BY_TIME, now)
-            : { result: {} },
-        );
-      await this.cases.withKeys(caller, of, () => this.transactions.run(caller, revise));
+      const file = await this.fileOf(aged);
+      if (file !== undefined && this.differs(file)) await this.revise(aged);
     } catch (error) {
       if (isPassing(error)) throw error;
       const said = 'derived facts of a case could not be brought up to date';
-      if (error instanceof Problem) this.logger.warn({ caseRef, problem: error.slug }, said);
-      else this.logger.error({ caseRef, err: error }, said);
+      if (error instanceof Problem) this.logger.warn({ caseRef: aged.caseRef, problem: error.slug }, said);
+      else this.logger.error({ caseRef: aged.caseRef, err: error }, said);
     }
   }
 
   /** A look without a lock: nearly every case is as it was yesterday. */
-  private differs(caller: Caller, returnId: string): Promise<boolean> {
-    return this.transactions.run(caller, async (tx) => {
-      const opened = await this.files.open(tx, returnId);
-      if (opened === undefined) return false;
-      const { next } = nextRevision(opened.file, NO_PATCH, [], dayOf(this.clock.now()), newId);
-      return next.derivedDiffer || next.overcounted;
-    });
+  private async fileOf({ returnId, organisation }: AgeingCase): Promise<CaseFile | undefined> {
+    return (await this.transactions.run(forOrganisation(organisation, 'ageing'), (tx) => this.files.open(tx, returnId)))?.file;
+  }
+
+  private differs(file: CaseFile): boolean {
+    const { next } = nextRevision(file, NO_PATCH, [], dayOf(this.clock.now()), newId);
+    return next.derivedDiffer || next.overcounted;
+  }
+
+  private async revise({ caseRef, organisation }: AgeingCase): Promise<void> {
+    const caller = forOrganisation(organisation, 'ageing');
+    const of = { caseRef, right: 'return.revise' } as const;
+    const revise = (tx: Tx) =>
+      this.cases.performWithin<object>(tx, caller, of, async (within, standing, now) =>
+        // She may have left since the list was made: the record then stays what she was cleared on.
+        isBeforeDeparture(standing.stored.state)
+          ? this.revisions.change(within, caller, standing, { right: 'return.revise', kind: 'revise' }, BY_TIME, now)
+          : { result: {} },
+      );
+    await this.cases.withKeys(caller, of, () => this.transactions.run(caller, revise));
   }
 }

@@ -162,7 +162,7 @@ const BY_AUTHORITY = `(a.organisation = p.organisation OR EXISTS (
 /** Values that people who are not of the case's authority gave these facts, newest first. What a finding set goes by the rules for findings. */
 export function saidByOthers(tx: Tx, returnId: string, names: readonly string[]): Promise<SaidByOthers[]> {
   return tx.query<SaidByOthers[]>(
-    `SELECT f.name, w.companion, w.value, to_char(v.recorded_at AT TIME ZONE 'UTC', 'YYYY-MM-DD') AS "saidOn", a.recorded_by AS by,
+    `SELECT f.name, w.companion, w.value, w.was, to_char(v.recorded_at AT TIME ZONE 'UTC', 'YYYY-MM-DD') AS "saidOn", a.recorded_by AS by,
             ARRAY(SELECT e.evidence_id FROM evidence e WHERE e.return_id = $1 AND e.revision > v.revision) AS "filedSince"
        FROM return_revision v JOIN act a USING (act_id) JOIN planned_return p ON p.return_id = v.return_id
        JOIN return_revision b ON b.return_id = v.return_id AND b.revision = v.revision - 1 CROSS JOIN unnest($2::text[]) f (name)

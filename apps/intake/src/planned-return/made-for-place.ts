@@ -21,8 +21,8 @@ const OF_A_COUNTRY: readonly string[] = [
   ...['EV-01', 'EV-02', 'EV-03', 'EV-04', 'EV-05', 'EV-06', 'EV-12', 'EV-18'],
   ...['EV-20', 'EV-22', 'EV-23', 'EV-24', 'EV-26', 'EV-28', 'EV-31', 'EV-34'],
 ];
-/** Risk assessment, safety plan, region note and travel plan. */
-const OF_A_REGION: readonly string[] = ['EV-01', 'EV-02', 'EV-06', 'EV-22'];
+/** Risk assessment, safety plan, assessment of the home, region note, a child's care arrangement and travel plan. */
+const OF_A_REGION: readonly string[] = ['EV-01', 'EV-02', 'EV-04', 'EV-06', 'EV-20', 'EV-22'];
 
 const stated = (value: unknown): string | null => (typeof value === 'string' && value !== 'unknown' ? value : null);
 

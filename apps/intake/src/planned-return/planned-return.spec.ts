@@ -550,7 +550,8 @@ describe('revision', () => {
   });
 
   test('what was assessed and agreed for one place clears no return to another; back there it counts again', async () => {
-    const body = baseline();
+    const ofHome = (['EV-04', 'EV-20'] as const).map((kind) => ({ ...baselineEvidence(today())[0], kind, issuerRole: 'partner' }));
+    const body = baseline({ evidence: [...baselineEvidence(today(), ['EV-04', 'EV-20']), ...ofHome] });
     const { caseRef } = await registered(body);
     const all = (body['evidence'] as { kind: string }[]).map(({ kind }) => kind);
     const {
@@ -568,7 +569,7 @@ describe('revision', () => {
       return all.filter((kind) => !evidence.some((record) => record.kind === kind)).sort();
     };
     expect(await missingAfter(1, { transitCountries: ['LY'] })).toEqual(['EV-22']);
-    expect(await missingAfter(2, { destinationRegion: 'AL-02' })).toEqual(['EV-01', 'EV-06', 'EV-22']);
+    expect(await missingAfter(2, { destinationRegion: 'AL-02' })).toEqual(['EV-01', 'EV-04', 'EV-06', 'EV-20', 'EV-22']);
     const elsewhere = await missingAfter(3, { destinationCountry: 'GH', destinationRegion: 'GH-AA', nationalities: ['GH'] });
     expect(elsewhere).toEqual(expect.arrayContaining(['EV-01', 'EV-12', 'EV-22', 'EV-28']));
     expect(elsewhere).not.toContain('EV-07');
@@ -996,6 +997,35 @@ describe('evidence', () => {
       const { caseRef, persons } = await toldBy('gabor.guardian', { bestInterestsOutcome: 'pending' }, early);
       const cleared = { persons: [principal, { ...child, personRef: persons[1]?.personRef, bestInterestsOutcome: 'for-return' }] };
       expect(await says(caseRef, cleared)).toMatchObject(warnedOf('#/persons/1/bestInterestsOutcome'));
+    });
+
+    const ofChild = async (caseRef: string): Promise<unknown> =>
+      (await viewOf(caseRef)).persons.find(({ role }: { role: string }) => role === 'accompanying').bestInterestsOutcome;
+
+    test.each([
+      ['against-return', 'against-return', 'for-return'],
+      ['against-return', 'against-return', 'pending'],
+      ['pending', 'against-return', 'for-return'],
+    ])('what stood before a guardian spoke is not hers to take back: %s, then her %s and her %s', async (stood, first, second) => {
+      const along = baseline({ persons: [principal, { role: 'accompanying', ageBand: '0-11', bestInterestsOutcome: stood }] });
+      const { caseRef } = await toldBy('gabor.guardian', { bestInterestsOutcome: first }, along);
+      await says(caseRef, { facts: { bestInterestsOutcome: second } }, 'gabor.guardian');
+      expect(await ofChild(caseRef)).toBe('against-return');
+    });
+
+    test('a guardian says what was determined for a child of whom nobody has said anything', async () => {
+      const { caseRef } = await toldBy('gabor.guardian', { bestInterestsOutcome: 'for-return' }, withChild());
+      expect(await ofChild(caseRef)).toBe('for-return');
+    });
+
+    test('a word against reaches the baby of a mother who counts as a child herself, and will not for long', async () => {
+      const persons = [
+        { role: 'principal', ageBand: '16-17' },
+        { role: 'accompanying', ageBand: '0-11', bestInterestsOutcome: 'for-return' },
+      ];
+      const young = baseline({ facts: { destinationCountry: 'AL' }, persons, evidence: [] });
+      const { caseRef } = await toldBy('gabor.guardian', { bestInterestsOutcome: 'against-return' }, young);
+      expect(await ofChild(caseRef)).toBe('against-return');
     });
 
     test('nor is a word against a child’s return registered as one about the mother, and lost', async () => {

@@ -195,7 +195,7 @@ export const SAFEGUARD_GUIDANCE: Readonly<Record<SafeguardCode, SafeguardGuidanc
     'Best interests. Formal determination for the child, and for every child travelling along?',
     'CRC 3; GC 6, 14, 22, 23; CETS 10(3), 16(7); EU 13, 16; ODIHR P4',
     'guardian',
-    'Have the best interests determined by a panel, for every child who travels (EV-18).',
+    'Have the best interests determined by a panel (EV-18) and record the outcome, for every child who travels.',
   ),
   'SG-31': guidance(
     'Guardian and voice. Independent guardian (or a parent shown not to be involved, without conflict of interest), child heard?',

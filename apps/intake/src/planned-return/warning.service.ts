@@ -83,24 +83,32 @@ function asAsked(statement: Statement, { facts, persons }: ReturnPatch): Stateme
 
 /**
  * A guardian cannot name persons, and what she says of a child's best interests on a mother's return is about no mother. A warning is heard
- * for every child who travels along; anything milder takes back her own word and nobody else's. Of the authority only a word against counts.
+ * for every child who travels along; anything milder, where nobody else has warned. Of the authority only a word against counts.
  * @param outsider her account; null for the authority
  */
 export async function meantForChildren(tx: Tx, change: Change, outsider: string | null): Promise<Statement[]> {
   const { file, patch } = change;
   const value = patch.facts.bestInterestsOutcome as string | undefined;
-  if (value === undefined || file.facts.isChild === 'yes' || (outsider === null && value !== 'against-return')) return [];
+  if (value === undefined || (outsider === null && value !== 'against-return')) return [];
   const now = file.persons
     .filter(({ role, ageBand, countsAsChild }) => role === 'accompanying' && (countsAsChild === 'yes' || MAY_BE_CHILD.includes(ageBand)))
     .map(({ personRef, bestInterestsOutcome }) => ({ name: 'bestInterestsOutcome', companion: personRef, value: bestInterestsOutcome }));
   const said = await saidOf(tx, change, now);
-  const isHers = (child: Statement): boolean => {
-    const last = said.find((word) => isAboutSame(word, child));
-    return last?.by === outsider && last.value === child.value;
+  const isHeard = (child: Statement): boolean => {
+    const before = beforeHer(child, said, outsider);
+    return isWarning({ ...child, value }) ? before !== 'against-return' || value === before : !isWarning({ ...child, value: before });
   };
-  return now
-    .filter((child) => isHers(child) || (isWarning({ ...child, value }) && (child.value !== 'against-return' || value === child.value)))
-    .map((child) => ({ ...child, value }));
+  return now.filter(isHeard).map((child) => ({ ...child, value }));
+}
+
+/** What a fact was before the words by which somebody brought it to its value; that value where the last word is another's. */
+function beforeHer(now: Statement, said: readonly SaidByOthers[], her: string | null): string {
+  let { value } = now;
+  for (const word of said.filter((one) => isAboutSame(one, now))) {
+    if (word.by !== her || word.value !== value) break;
+    value = word.was ?? 'unknown';
+  }
+  return value;
 }
 
 /** Warnings that only a paper had answered which counts no more: it is taken back, or was made for another place. */

@@ -5,6 +5,8 @@ export interface OpenEntry {
   readonly code: string;
   readonly effect: SafeguardEffect;
   readonly standing: Standing;
+  /** A region note speaks against it: a lift that was signed before does not count. */
+  readonly notedAgainst?: true;
 }
 
 export interface ResidualEntry {
@@ -37,7 +39,7 @@ export function compactSafeguards(reviewed: readonly ReviewedSafeguard[]): Revie
         met.push(code);
         break;
       case 'open':
-        open.push({ code, effect, standing: standing ?? 'adverse' });
+        open.push({ code, effect, standing: standing ?? 'adverse', ...(safeguard.notedAgainst === true ? { notedAgainst: true } : {}) });
         break;
       case 'residual':
         if (safeguard.residual === undefined) open.push({ code, effect, standing: 'adverse' });

@@ -26,7 +26,7 @@ import {
   readAlert,
 } from './alert.queries.js';
 import type { AlertRow, AlertWrite } from './alert.queries.js';
-import { isAboutPartners, isOfPartner, tagOf, tagsOf } from './audience.js';
+import { isBeyondPartners, isOfPartner, tagOf, tagsOf } from './audience.js';
 import type { Addressee } from './audience.js';
 import { acknowledgeBy } from './escalation.js';
 import { acknowledgeMembers } from './storm.queries.js';
@@ -150,7 +150,7 @@ export class AlertService {
       if (alert.state === 'closed') throw new Problem('alert-closed', 409, 'Its cause is gone already.');
       if (alert.state === 'acknowledged') return viewOf(caller, alert);
       // Whoever was to look after a person does not alone end the search for them.
-      const staysOpen = isAboutPartners(alert.code) && caller.roles.every(isOfPartner);
+      const staysOpen = isBeyondPartners(alert.code) && caller.roles.every(isOfPartner);
       await acknowledge(tx, alert.alertId, { ...caller, staysOpen }, at);
       if (alert.isGroup && !staysOpen) await asSystem(tx, () => acknowledgeMembers(tx, alert.alertId));
       await this.outbox.add(tx, [alertSettled({ ...alert, version: alert.version + 1 }, at)]);

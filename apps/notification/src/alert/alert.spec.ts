@@ -355,8 +355,8 @@ test('for whoever comes alerts are locked in the order of their keys, as for eve
   expect(isFree).toBe(true);
 });
 
-test.each(['AL-17', 'AL-08'] as const)(
-  '%s: a partner does not end the search for a person, or the alarm about a country, by taking it on',
+test.each(['AL-17', 'AL-08', 'AL-07', 'AL-15'] as const)(
+  '%s: a partner does not end the search for a person, or an alarm that should keep her here, by taking it on',
   async (code) => {
     const audience = [{ role: 'partner-coordinator', organisation: 'ngo-harbour' }, { role: 'officer', organisation: 'authority-north' }, { role: 'monitor' }]; // prettier-ignore
     await service.send(attention({ code, audience }));

@@ -34,10 +34,13 @@ export function isAddressed(audience: readonly AudienceEntry[], who: Addressee):
   return audience.some((entry) => tags.has(tagOf(entry)));
 }
 
-/** An event in a country, of which all partners hear and for which none can hold anybody back; support that fell away, somebody who did not arrive, danger or silence afterwards. */
-const ABOUT_PARTNERS: readonly AlertCode[] = ['AL-08', 'AL-10', 'AL-17', 'AL-19'];
+/**
+ * A suspended approval, an event in a country, a consent taken back: no partner can hold anybody back. Support that fell away, somebody who
+ * did not arrive, danger or silence afterwards: these are about the partner.
+ */
+const BEYOND_PARTNERS: readonly AlertCode[] = ['AL-07', 'AL-08', 'AL-10', 'AL-15', 'AL-17', 'AL-19'];
 
-export const isAboutPartners = (code: AlertCode): boolean => ABOUT_PARTNERS.includes(code);
+export const isBeyondPartners = (code: AlertCode): boolean => BEYOND_PARTNERS.includes(code);
 
 export const isOfPartner = (role: string): boolean => role === 'partner-coordinator' || role === 'partner-caseworker';
 
@@ -53,5 +56,5 @@ export function withoutThoseItIsAbout(alert: {
   readonly audience: readonly AudienceEntry[];
 }): readonly AudienceEntry[] {
   const { code, audience } = alert;
-  return isAboutPartners(code) ? audience.filter(({ role }) => !isOfPartner(role)) : audience;
+  return isBeyondPartners(code) ? audience.filter(({ role }) => !isOfPartner(role)) : audience;
 }

@@ -4,6 +4,7 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useMe } from '../../app/person.js';
 import { useFacts } from '../../facts/facts.js';
+import { useConcerned } from '../../travellers/who-travels.js';
 import { comma, useFormat } from '../../ui/format.js';
 import { ProblemNotice } from '../../ui/problem-notice.js';
 import { isAuthority } from '../worklist-filter.js';
@@ -37,6 +38,7 @@ function Paper({ planned, kind, safeguard, notBefore }: PaperProps) {
   const { state, evidence, facts } = planned;
   const answersThis = ({ safeguards }: (typeof evidence)[number]): boolean => safeguards === null || safeguards.includes(safeguard);
   const onFile = evidence.findLast((each) => each.counts && each.kind === kind && each.outcome === 'favourable' && answersThis(each));
+  const whose = useConcerned(planned)(onFile ?? { persons: null });
   const needsGuardian = kind === CONSENT && facts['isChild'] !== 'no';
   if (!mayRecord)
     return (
@@ -61,7 +63,11 @@ function Paper({ planned, kind, safeguard, notBefore }: PaperProps) {
       ) : (
         // One that was saved a moment ago may be all that was missing.
         onFile !== undefined &&
-        state !== 'under-review' && <Text size="sm">{t('step.on-file', { day: format.day(onFile.validFrom) })}</Text>
+        state !== 'under-review' && (
+          <Text size="sm">
+            {t('step.on-file', { day: format.day(onFile.validFrom) })} {whose !== undefined && `(${whose})`}
+          </Text>
+        )
       )}
       {isOpen && isAuthority(roles) && <AskByLink planned={planned} kind={kind} />}
     </>
