@@ -3,13 +3,16 @@
  * TEST_DATABASE_URL (a superuser) and TEST_AMQP_URL set, those are used and left alone.
  */
 import { randomInt } from 'node:crypto';
-import { chmodSync, mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { chmodSync, mkdtempSync, rmSync, statfsSync } from 'node:fs';
+import { tmpdir, totalmem } from 'node:os';
 import { join } from 'node:path';
 import { newPassword, startPostgres } from './postgres.mjs';
 import { startBroker } from './rabbitmq.mjs';
 
 const USUAL_SEED = 11;
+const IN_MEMORY = '/dev/shm';
+/** In bytes; the write-ahead log alone may take a gigabyte. */
+const ROOM_NEEDED = 4e9;
 
 /** Of random cases: the same few in everybody's run, others in each full one, which can be repeated. */
 function chooseSeed() {
@@ -20,10 +23,20 @@ function chooseSeed() {
   if (isFull) process.stderr.write(`Random cases are drawn by seed ${seed}: TEST_SEED=${seed} draws them again.\n`);
 }
 
+/** Hundreds of databases and thousands of queues come and go in a run: in memory where there is plenty of it. */
+function throwAwayPlace() {
+  try {
+    const { bavail, bsize } = statfsSync(IN_MEMORY);
+    return Math.min(bavail * bsize, totalmem() / 3) >= ROOM_NEEDED ? IN_MEMORY : tmpdir();
+  } catch {
+    return tmpdir();
+  }
+}
+
 export default async function setUp() {
   chooseSeed();
   if (process.env.TEST_DATABASE_URL && process.env.TEST_AMQP_URL) return;
-  const folder = mkdtempSync(join(tmpdir(), 'safeguard-test-'));
+  const folder = mkdtempSync(join(throwAwayPlace(), 'safeguard-test-'));
   chmodSync(folder, 0o711); // as root, user `postgres` has to pass through
   const started = { folder };
   globalThis.__safeguardTestServers = started;

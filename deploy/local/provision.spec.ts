@@ -113,10 +113,11 @@ describe('provisioning a database server', () => {
 
   test('a wrong server, password or list of passwords is named, without its secrets', async () => {
     const wrong = url('postgres', 'deployer', 'not-it');
-    await expect(provision({ DATABASE_URL: wrong })).rejects.toThrow(
+    const refused = provision({ DATABASE_URL: wrong });
+    await expect(refused).rejects.toThrow(
       /no connection to the database at 127\.0\.0\.1:\d+ \(DATABASE_URL\): password authentication failed/,
     );
-    await expect(provision({ DATABASE_URL: wrong })).rejects.not.toThrow('not-it');
+    await expect(refused).rejects.not.toThrow('not-it');
     await expect(provision({ DATABASE_PASSWORDS: '{}' })).rejects.toThrow('No password for database role intake_owner');
   });
 });

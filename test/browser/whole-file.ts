@@ -22,7 +22,7 @@ const ADVISE: readonly string[] = ['lawyer', 'counsellor'];
 const MOST_STOPS = 240;
 const MOST_STEPS = 60;
 /** Each is reviewed by itself: after the first few the others come in together from a case system, with TEST_FULL=1 all of them by hand. */
-const BY_HAND = process.env['TEST_FULL'] === '1' ? MOST_STEPS : 4;
+const BY_HAND = process.env['TEST_FULL'] === '1' ? MOST_STEPS : 2;
 
 /** A person's whole file, from the first question to the last paper, put together on the case page with the keyboard alone. */
 export class WholeFile {

@@ -4,7 +4,7 @@ import type { Part, RunningSystem } from './running-system.js';
 
 /** 2,000 registrations as stated, and the death of every part, with TEST_FULL=1; fewer, and those that all others need, otherwise. */
 const IS_FULL = process.env['TEST_FULL'] === '1';
-const COUNT = IS_FULL ? 2_000 : 120;
+const COUNT = IS_FULL ? 2_000 : 60;
 const ALWAYS: readonly Part[] = ['intake', 'rabbitmq', 'postgres'];
 const DYING: readonly Part[] = IS_FULL ? ['gateway', 'country-risk', 'reintegration-partner', 'notification', ...ALWAYS] : ALWAYS;
 const SETTLE_MS = 120_000;

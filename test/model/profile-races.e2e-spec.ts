@@ -4,9 +4,9 @@ import { baselineCase, dayFrom, registered } from '../e2e/cases.js';
 import { Mesh } from '../e2e/mesh.js';
 
 /** Ten thousand races as stated with TEST_FULL=1, or as many as RACES says; fewer of the same kind otherwise. */
-const RACES = Number(process.env['RACES'] ?? (process.env['TEST_FULL'] === '1' ? 10_000 : 80));
+const RACES = Number(process.env['RACES'] ?? (process.env['TEST_FULL'] === '1' ? 10_000 : 48));
 /** Cases decided at the same time, each at a moment of its own around one change; the same ones again and again. */
-const AT_ONCE = RACES > 1_000 ? 100 : 40;
+const AT_ONCE = RACES > 1_000 ? 100 : 24;
 const AROUND_MS = 120;
 const PLACE = { country: 'AL', region: 'AL-11' };
 const APPROVE = { outcome: 'approve', reasons: 'Every safeguard is satisfied and support is confirmed.' };

@@ -5,9 +5,12 @@ import pg from 'pg';
 /** Runs like the real clock, some time ahead of it; the guard's clock in the database goes along. */
 export class MovingClock extends Clock {
   private aheadMs = 0;
+  private readonly outside: pg.Pool;
 
-  constructor(private readonly database: TestDatabase) {
+  constructor(database: TestDatabase) {
     super();
+    // Its connection ends with the database.
+    this.outside = new pg.Pool({ connectionString: database.superUrl, max: 1, allowExitOnIdle: true }).on('error', () => undefined);
   }
 
   override now(): Date {
@@ -16,10 +19,7 @@ export class MovingClock extends Clock {
 
   async moveTo(instant: Date): Promise<void> {
     this.aheadMs = instant.getTime() - Date.now();
-    const client = new pg.Client({ connectionString: this.database.superUrl });
-    await client.connect();
-    await client.query(`UPDATE guard_clock SET "offset" = $1 * interval '1 millisecond'`, [this.aheadMs]);
-    await client.end();
+    await this.outside.query(`UPDATE guard_clock SET "offset" = $1 * interval '1 millisecond'`, [this.aheadMs]);
   }
 
   advance(by: { readonly days?: number; readonly hours?: number; readonly minutes?: number }): Promise<void> {

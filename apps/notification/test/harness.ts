@@ -2,7 +2,7 @@ import { AttentionCleared, AttentionRaised, messageOf } from '@safeguard/contrac
 import type { MessageClass } from '@safeguard/contracts';
 import { sqlStateOf } from '@safeguard/persistence';
 import { newId } from '@safeguard/platform';
-import { MailHost, testAuditKeyFile } from '@safeguard/testing';
+import { emptyTables, MailHost, testAuditKeyFile } from '@safeguard/testing';
 import { ServiceHarness } from '../../../libs/messaging/test/service-harness.js';
 import type { Ground } from '../../../libs/messaging/test/service-harness.js';
 import { MIGRATIONS } from '../src/migrations/index.js';
@@ -10,6 +10,11 @@ import { NotificationConfig } from '../src/notification.config.js';
 import { notificationOptions } from '../src/notification.service-options.js';
 import { Sender } from '../src/delivery/sender.service.js';
 import { DueWorker } from '../src/timer/due.worker.js';
+
+const OF_ONE_TEST = [
+  ...['alert', 'invited_now', 'storm', 'attention_cleared', 'subscription', 'recipient', 'delivery'],
+  ...['receiver', 'webhook', 'duty_contact', 'organisation_calendar', 'calendar_feed'],
+];
 
 export const NOW = '2027-03-01T09:00:00.000Z'; // a Monday
 
@@ -98,9 +103,7 @@ export class NotificationHarness extends ServiceHarness {
 
   /** A sender that is still at work may hold what this locks in another order: the database then picks one of the two. */
   private async empty(attempts = 5): Promise<void> {
-    const emptied = this.db.query(
-      'TRUNCATE alert, invited_now, storm, attention_cleared, subscription, recipient, delivery, receiver, webhook, duty_contact, organisation_calendar, calendar_feed CASCADE; UPDATE subscription_version SET version = version + 1',
-    );
+    const emptied = emptyTables(this.db, OF_ONE_TEST).then(() => this.db.query('UPDATE subscription_version SET version = version + 1'));
     await emptied.catch(async (error: unknown) => {
       if (attempts === 0 || sqlStateOf(error) !== '40P01') throw error;
       await this.empty(attempts - 1);

@@ -1,7 +1,7 @@
 import { messageOf, ReturnSubmitted } from '@safeguard/contracts';
 import type { MessageClass } from '@safeguard/contracts';
 import { newId } from '@safeguard/platform';
-import { baselineEvidence, baselineFacts, testAuditKeyFile, until } from '@safeguard/testing';
+import { baselineEvidence, baselineFacts, emptyTables, testAuditKeyFile, until } from '@safeguard/testing';
 import type request from 'supertest';
 import { ServiceHarness } from '../../../libs/messaging/test/service-harness.js';
 import type { Ground, User } from '../../../libs/messaging/test/service-harness.js';
@@ -130,16 +130,23 @@ export class PartnerHarness extends ServiceHarness {
     if (created.status !== 201) throw new Error(`partner: ${JSON.stringify(created.body)}`);
     // The second operator's word, which `partner.spec` has said by one.
     await this.db.query(`UPDATE partner SET status = 'vetted' WHERE partner_id = $1 AND checked_by IS NOT NULL`, [created.body.partnerId]);
-    const serviceIds: Record<string, string> = {};
-    for (const code of overrides.services ?? EIGHT) {
-      const made = await this.call(OPERATOR, 'post', `/api/partners/${created.body.partnerId}/services`, {
-        code,
-        places: overrides.places ?? 20,
-      });
-      if (made.status !== 201) throw new Error(`service: ${JSON.stringify(made.body)}`);
-      serviceIds[code] = made.body.serviceId;
-    }
-    return { partnerId: created.body.partnerId, serviceIds };
+    const { partnerId } = created.body;
+    return { partnerId, serviceIds: await this.offer(partnerId, overrides.services ?? EIGHT, overrides.places ?? 20) };
+  }
+
+  /** The last one by the API, which does whatever follows from a changed directory; a call for each would take most of a test's time. */
+  private async offer(partnerId: string, codes: readonly string[], places: number): Promise<Record<string, string>> {
+    const code = codes.at(-1);
+    if (code === undefined) return {};
+    const others = Object.fromEntries(codes.slice(0, -1).map((each) => [each, newId()]));
+    await this.db.query(
+      `INSERT INTO partner_service (partner_service_id, partner_id, partner_place_id, code, places, capacity_confirmed_at)
+       SELECT s.value::uuid, partner_id, partner_place_id, s.key, $3, $4 FROM partner_place, jsonb_each_text($2) AS s WHERE partner_id = $1`,
+      [partnerId, others, places, this.clock.now()],
+    );
+    const made = await this.call(OPERATOR, 'post', `/api/partners/${partnerId}/services`, { code, places });
+    if (made.status !== 201) throw new Error(`service: ${JSON.stringify(made.body)}`);
+    return { ...others, [code]: made.body.serviceId };
   }
 
   confirm(user: User, requestId: string, body: object = {}, headers: Record<string, string> = {}): Promise<request.Response> {
@@ -154,9 +161,8 @@ export class PartnerHarness extends ServiceHarness {
     await this.app.get(DueWorker).runDue();
   }
 
-  emptyDirectory(): Promise<unknown> {
-    return this.db.query(
-      'TRUNCATE partner, support_case, funding_terms, partner_import CASCADE; UPDATE directory_version SET version = version + 1',
-    );
+  async emptyDirectory(): Promise<void> {
+    await emptyTables(this.db, ['partner', 'support_case', 'funding_terms', 'partner_import']);
+    await this.db.query('UPDATE directory_version SET version = version + 1, whole_since = version + 1');
   }
 }

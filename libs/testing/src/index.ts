@@ -4,6 +4,7 @@ export * from './baseline.js';
 export * from './browser.js';
 export * from './database.js';
 export * from './dump.js';
+export * from './empty-tables.js';
 export * from './issuer.js';
 export * from './local-issuer.js';
 export * from './locks.js';

@@ -57,7 +57,7 @@ const stricterLegalAid = (): string => changed(P2, [/(code: SG-22[\s\S]*?)ev\('E
 
 describe('diff', () => {
   test('nothing is said of the same rulebook', () => {
-    expect(diffRulebooks(shipped, loadRulebook())).toMatchObject({ rules: [], tables: [] });
+    expect(diffRulebooks(shipped, loadRulebook(shippedRulebook()))).toMatchObject({ rules: [], tables: [] });
   });
 
   test('a changed condition, its evidence, an effect and a table entry are named, with what was and what is', () => {

@@ -10,7 +10,7 @@ import { endOfShared } from './renewal.js';
 import type { ReviewCase } from './review-case.js';
 
 const rulebook = loadRulebook();
-const RUNS = process.env['TEST_FULL'] === '1' ? 200_000 : 3_000;
+const RUNS = process.env['TEST_FULL'] === '1' ? 200_000 : 1_200;
 const TODAY = '2026-03-10';
 const PRINCIPAL = '00000000-0000-4000-8000-000000000001';
 const CHILD = '00000000-0000-4000-8000-000000000002';

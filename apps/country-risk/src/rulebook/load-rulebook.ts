@@ -155,8 +155,11 @@ function readOverlays(folder: string, validate: ValidateFunction, places: Map<st
   );
 }
 
+let shipped: Rulebook | undefined;
+
 /** Reads, checks and compiles `<folder>/core/*.yaml` with its overlays; the first thing wrong is thrown as a RuleError and nothing is loaded. */
-export function loadRulebook(folder: string = shippedRulebook()): Rulebook {
+export function loadRulebook(folder?: string): Rulebook {
+  if (folder === undefined) return (shipped ??= loadRulebook(shippedRulebook()));
   const schema = JSON.parse(readFileSync(join(folder, 'rulebook.schema.json'), 'utf8')) as object;
   const validate = new Ajv({ allErrors: true, discriminator: true, strictTuples: false, allowUnionTypes: true }).compile(schema);
   const files = readdirSync(join(folder, 'core'))

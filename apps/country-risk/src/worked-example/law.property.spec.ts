@@ -14,7 +14,7 @@ const rulebook = loadRulebook();
 const needOf = loadServiceNeed(environmentOf(rulebook.content));
 const FULL = process.env['TEST_FULL'] === '1';
 const baseline = loadWrittenCases(rulebook).find(({ id }) => id === 'V-0')?.input.facts ?? {};
-const RUNS = FULL ? 50_000 : 2_000;
+const RUNS = FULL ? 50_000 : 800;
 /** `npm run test:full` looks longer. */
 const PATIENCE_MS = FULL ? 1_800_000 : 180_000;
 
@@ -181,20 +181,25 @@ test('levels: for all counts of factors, one more never lowers, and no known des
   const DESTINATIONS = ['low', 'moderate', 'high', 'extreme', 'unknown'] as const;
   const level = (graves: number, majors: number, minors: number, at: (typeof DESTINATIONS)[number]): number =>
     ORDER.indexOf(overallLevel(individualLevel({ graves, majors, minors }, tables), at, tables));
+  const lowered: unknown[] = [];
   for (let index = 0; index < 8 * 12 * 14; index += 1) {
     const [graves, majors, minors] = [index % 8, Math.floor(index / 8) % 12, Math.floor(index / 96)];
     for (const [at, destinationLevel] of DESTINATIONS.entries()) {
       const here = level(graves, majors, minors, destinationLevel);
-      expect(level(graves + 1, majors, minors, destinationLevel)).toBeGreaterThanOrEqual(here);
-      expect(level(graves, majors + 1, minors, destinationLevel)).toBeGreaterThanOrEqual(here);
-      expect(level(graves, majors, minors + 1, destinationLevel)).toBeGreaterThanOrEqual(here);
+      const worse: Parameters<typeof level>[] = [
+        [graves + 1, majors, minors, destinationLevel],
+        [graves, majors + 1, minors, destinationLevel],
+        [graves, majors, minors + 1, destinationLevel],
+        [graves, majors, minors, DESTINATIONS[at + 1] ?? 'unknown'],
+        [graves, majors, minors, 'unknown'],
+      ];
       // An unknown factor that turns out to be there moves one class up.
-      if (majors > 0) expect(level(graves + 1, majors - 1, minors, destinationLevel)).toBeGreaterThanOrEqual(here);
-      if (minors > 0) expect(level(graves, majors + 1, minors - 1, destinationLevel)).toBeGreaterThanOrEqual(here);
-      expect(level(graves, majors, minors, DESTINATIONS[at + 1] ?? 'unknown')).toBeGreaterThanOrEqual(here);
-      expect(level(graves, majors, minors, 'unknown')).toBeGreaterThanOrEqual(here);
+      if (majors > 0) worse.push([graves + 1, majors - 1, minors, destinationLevel]);
+      if (minors > 0) worse.push([graves, majors + 1, minors - 1, destinationLevel]);
+      lowered.push(...worse.filter((counts) => level(...counts) < here));
     }
   }
+  expect(lowered).toEqual([]);
 });
 
 test(

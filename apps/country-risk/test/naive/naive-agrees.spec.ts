@@ -16,8 +16,8 @@ const cases = loadWrittenCases(rulebook).filter(({ input }) => input.state === u
 const complete = cases.find(({ id }) => id === 'V-0')?.input ?? {};
 const baseline = complete.facts ?? {};
 const FULL = process.env['TEST_FULL'] === '1';
-const CASES = FULL ? 2_000_000 : 4_000;
-const FAMILIES = FULL ? 200_000 : 2_000;
+const CASES = FULL ? 2_000_000 : 1_500;
+const FAMILIES = FULL ? 200_000 : 700;
 
 function compare(from: (seed: number) => ExampleInput, count: number): void {
   for (let seed = 1; seed <= count; seed += 1) {

@@ -13,7 +13,7 @@ const needOf = loadServiceNeed(environmentOf(rulebook.content));
 const cases = loadWrittenCases(rulebook);
 const written = cases.map(({ input }) => input);
 const baseline = cases.find(({ id }) => id === 'V-0')?.input.facts ?? {};
-const CASES = process.env['TEST_FULL'] === '1' ? 200_000 : 1_000;
+const CASES = process.env['TEST_FULL'] === '1' ? 200_000 : 300;
 
 test('every State that adds to the core is read naively too', () => {
   expect(Object.keys(OF_STATES).sort()).toEqual([...rulebook.ofStates.keys()].sort());

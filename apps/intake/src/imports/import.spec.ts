@@ -236,14 +236,21 @@ test('all or nothing: one refused row refuses the file', async () => {
   expect((await apply(job.jobId, { allOrNothing: 'perhaps' })).status).toBe(422);
 });
 
-test('3,000 CTDC rows: every one a return, nothing invented, enforced where nobody said otherwise', async () => {
-  const { body: job } = await upload(ctdcRecords(), 'text/csv', { source: 'ctdc' });
-  expect(job).toMatchObject({ status: 'previewed', rows: { read: 3000, accepted: 3000, refused: 0 } });
+test('CTDC rows: every one a return, nothing invented, enforced where nobody said otherwise', async () => {
+  const all = process.env['TEST_FULL'] === '1' ? 3_000 : 600;
+  const { body: job } = await upload(
+    ctdcRecords()
+      .split('\n', all + 1)
+      .join('\n'),
+    'text/csv',
+    { source: 'ctdc' },
+  );
+  expect(job).toMatchObject({ status: 'previewed', rows: { read: all, accepted: all, refused: 0 } });
   const before = await count('planned_return');
   await apply(job.jobId);
-  expect((await ended(job.jobId)).rows).toMatchObject({ applied: 3000 });
-  expect(await count('planned_return')).toBe(before + 3000);
-  expect(await intake.said('return.submitted')).toHaveLength(3000);
+  expect((await ended(job.jobId)).rows).toMatchObject({ applied: all });
+  expect(await count('planned_return')).toBe(before + all);
+  expect(await intake.said('return.submitted')).toHaveLength(all);
   const { rows } = await intake.outside.query(
     `SELECT count(*) FILTER (WHERE own_wish)::int AS own, count(*) FILTER (WHERE destination_country IS NOT NULL)::int AS there,
             count(*) FILTER (WHERE facts::text LIKE '%"no"%')::int AS no

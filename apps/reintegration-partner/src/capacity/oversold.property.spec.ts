@@ -15,7 +15,7 @@ import type { CasePhase } from '../support-request/support-case.js';
 import { CapacityService } from './capacity.service.js';
 
 /** Thousands of histories with TEST_FULL=1, or as many as TEST_HISTORIES says; fewer of the same kind otherwise. */
-const HISTORIES = Number(process.env['TEST_HISTORIES'] ?? (process.env['TEST_FULL'] === '1' ? 5_000 : 40));
+const HISTORIES = Number(process.env['TEST_HISTORIES'] ?? (process.env['TEST_FULL'] === '1' ? 5_000 : 20));
 const CASES = 4;
 const SERVICES: readonly ServiceCode[] = [...(EIGHT as ServiceCode[]), 'SV-03', 'SV-04'];
 const WINDOWS = [

@@ -57,7 +57,7 @@ test('where partners are wanted is known without reading the cases that do not',
   );
   await service.requested(facts());
   const client = await service.db.connect();
-  await client.query('ANALYZE support_case, support_request, destination_without_partner');
+  await client.query('VACUUM ANALYZE');
   const tx = { query: async (sql: string, values: unknown[]) => [(await client.query(sql, values)).rows] } as unknown as Tx;
   const ofClearing = await pagesReadBy(client, () => clearDestinations(tx, TODAY));
   const ofList = await pagesReadBy(client, async () => {

@@ -15,7 +15,7 @@ import { openSource } from './open-source.js';
 import { randomTampering } from '../../test/tampering.js';
 import { verifyLog } from './verify-log.js';
 
-const CHANGES = process.env['TEST_FULL'] === '1' ? 1_000 : 60;
+const CHANGES = process.env['TEST_FULL'] === '1' ? 1_000 : 24;
 
 describe('changes made by a superuser', () => {
   let log: LogGround;

@@ -85,7 +85,8 @@ describe(`hostile files of ${String(MEGABYTES)} MB are refused, name their row, 
     ['lines in one quoted cell', MEGABYTES, 'row 2', 'csv'],
     ['blank lines', MEGABYTES, 'row 1', 'header'],
     ['a gzip of blanks', MEGABYTES, 'row 1', 'csv'],
-    ['a gzip of lines of commas', MEGABYTES, 'row 1000001', 'rows'],
+    // A million rows take their time however small the file is.
+    ...(isFull ? [['a gzip of lines of commas', MEGABYTES, 'row 1000001', 'rows'] as const] : []),
     ['a list of lists', MEGABYTES, 'file', 'size'],
     ['tags without text', MEGABYTES, 'file', 'size'],
     // Just small enough to be read whole.
