@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { SIGNED, until } from '@safeguard/testing';
 import type { Locator, Page } from 'playwright-core';
 import pg from 'pg';
-import { baselineCase, caseOf, dayFrom, inState, ready, registered, requestFor, takenAway } from '../e2e/cases.js';
+import { baselineCase, caseOf, dayFrom, firstVisitDue, inState, ready, registered, requestFor, takenAway } from '../e2e/cases.js';
 import { answerWith, cameAlive, neverSpoilt } from './answers.js';
 import { barriers, ConsoleInBrowser, cutShort, inFullRun, keptBy, show, sticksOut, tracesOf } from './browser.js';
 import { examples, failingWebhook, rarities } from './examples.js';
@@ -218,6 +218,7 @@ describe('everybody around an officer, in the console', () => {
     await page.reload();
     await page.getByText('Is the person in danger?').first().waitFor();
     expect(await page.getByRole('heading', { name: /Stop the return/ }).count()).toBe(0);
+    await firstVisitDue(mesh, client);
     await show(page, '/follow-ups');
     await page
       .getByRole('link', { name: new RegExp(client.slice(-8)) })
@@ -359,6 +360,7 @@ describe('everybody around an officer, in the console', () => {
     await telephoned(first);
     await first.getByRole('button', { name: 'Arrived and safe' }).click();
     await first.getByText('Thank you. It has been recorded.').waitFor();
+    await firstVisitDue(mesh, client);
     await show(first, '/follow-ups');
     await first
       .getByRole('link', { name: new RegExp(client.slice(-8)) })

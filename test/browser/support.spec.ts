@@ -1,5 +1,5 @@
 import { until } from '@safeguard/testing';
-import { baselineCase, dayFrom, inState, ready, registered, requestFor, takenAway } from '../e2e/cases.js';
+import { baselineCase, dayFrom, firstVisitDue, inState, ready, registered, requestFor, takenAway } from '../e2e/cases.js';
 import type { Mesh } from '../e2e/mesh.js';
 import { barriers, ConsoleInBrowser, oneIn, show } from './browser.js';
 import { choose } from './hands.js';
@@ -360,6 +360,7 @@ describe('what decides who helps at the destination, in the console', () => {
     const caseRef = await left(mesh);
     const arrival = { condition: 'safe', at: mesh.clock.now().toISOString() };
     expect((await mesh.send('carla.coordinator', 'post', `/api/returns/${caseRef}/arrival`, arrival)).status).toBe(201);
+    await firstVisitDue(mesh, caseRef);
     const page = await consoles.at('carla.coordinator', '/follow-ups');
     const opened: string[] = [];
     // The list may still hold the one that was reported a moment ago.
@@ -383,6 +384,7 @@ describe('what decides who helps at the destination, in the console', () => {
 
     await show(page, '/follow-ups');
     await open();
+    await page.getByText(/^This visit can be reported from/).waitFor();
     await page.getByLabel('By telephone').check();
     await page.getByLabel('Safe', { exact: true }).check();
     await page

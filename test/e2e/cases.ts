@@ -162,3 +162,9 @@ export async function readyHigh(mesh: Mesh): Promise<{ caseRef: string; factors:
   );
   return { caseRef, factors: review!.factors };
 }
+
+/** The first visit to somebody who has just arrived is due, while everybody stays signed in. */
+export async function firstVisitDue(mesh: Mesh, caseRef: string): Promise<void> {
+  const due = 'UPDATE follow_up SET due_at = $2 WHERE case_ref = $1 AND position = 1 RETURNING due_at';
+  await until(async () => (await mesh.rows('reintegration-partner', due, [caseRef, mesh.clock.now()])).length > 0);
+}

@@ -2,7 +2,7 @@ import type { Role } from '@safeguard/contracts';
 import { sidesOf } from '@safeguard/identity';
 import type { DemoUserName, Relation, Side } from '@safeguard/identity';
 import { Browser, SoftwareAuthenticator, until } from '@safeguard/testing';
-import { baselineCase, dayFrom, inState, ready, registered, requestFor } from '../e2e/cases.js';
+import { baselineCase, dayFrom, firstVisitDue, inState, ready, registered, requestFor } from '../e2e/cases.js';
 import { join } from '../e2e/invited.js';
 import type { Mesh } from '../e2e/mesh.js';
 import { onceIn } from './once-in.js';
@@ -92,6 +92,7 @@ async function make(mesh: Mesh): Promise<Things> {
   }
   const arrival = { condition: 'safe', at: mesh.clock.now().toISOString() };
   await post('carla.coordinator', `/api/returns/${come}/arrival`, arrival);
+  await firstVisitDue(mesh, come);
   const partnerId = (open.body as { partnerId: string }).partnerId;
   const ofPartner = 'SELECT partner_service_id AS id FROM partner_service WHERE partner_id = $1 LIMIT 1';
   const placeId = await id('reintegration-partner', 'SELECT partner_place_id AS id FROM partner_place WHERE partner_id = $1', [partnerId]);
@@ -177,7 +178,9 @@ async function make(mesh: Mesh): Promise<Things> {
       {
         of: harbour,
         spoken,
-        at: { id: await id('reintegration-partner', 'SELECT follow_up_id AS id FROM follow_up WHERE case_ref = $1', [come]) },
+        at: {
+          id: await id('reintegration-partner', 'SELECT follow_up_id AS id FROM follow_up WHERE case_ref = $1 AND position = 1', [come]),
+        },
       },
     ],
     [/^POST \/api\/journeys$/, { of: NORTH, at: { caseRef: promised }, body: { legs: [leg], returns: [promised] } }],

@@ -30,7 +30,7 @@ export interface OpenGiven {
   readonly code: string;
   readonly effect?: SafeguardEffect;
   readonly standing?: Standing;
-  readonly notedAgainst?: true;
+  readonly notedAgainst?: string;
 }
 
 /** The safeguards of V-0: twelve apply and are met, SG-34 once its services are confirmed; of a child SG-31 as well. */

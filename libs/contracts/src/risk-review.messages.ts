@@ -44,8 +44,8 @@ export class ReviewedSafeguard {
   @IsIn(SAFEGUARD_EFFECTS) effect!: SafeguardEffect;
   /** Only for `open`. */
   @IsOptional() @IsIn(STANDINGS) standing?: Standing;
-  /** Only for `open` ones that can be lifted: a region note (EV-06) in force speaks against it, also while it is not sure to apply. */
-  @IsOptional() @IsBoolean() notedAgainst?: boolean;
+  /** Only for `open` ones that can be lifted: stands for the region notes (EV-06) that speak against it, also while it is not sure to apply. */
+  @IsOptional() @Matches(/^[0-9a-f]{16}$/) notedAgainst?: string;
   /** Only for `residual`. */
   @IsOptional() @IsObject() @IsResidual() residual?: Residual;
 }

@@ -171,6 +171,9 @@ export function Screen() {
           {t('report.whom', { number: followUp.number })}
         </Anchor>
       )}
+      {followUp !== undefined && Date.parse(followUp.reportableFrom) > due.dataUpdatedAt && (
+        <Text>{t('report.early', { when: format.time(followUp.reportableFrom) })}</Text>
+      )}
       <OnBehalf {...(typeof followUp?.partnerId === 'string' ? { partnerId: followUp.partnerId } : {})}>
         <Loaded query={draft}>{(earlier) => <ReportForm key={id} id={id} earlier={earlier} followUp={followUp} />}</Loaded>
       </OnBehalf>

@@ -262,6 +262,8 @@ level:
   - level: moderate
     anyOf: [{ of: all, levels: [high, extreme], atLeast: 1 }, { of: all, levels: [moderate], atLeast: 3 }]
   - { level: low, otherwise: true }
+# A region note says nothing of a non-return advisory that was entered after it, nor of a smaller place that an analyst has warned of.
+notesSpeakNarrowly: true
 # Where nothing is said of a flag it is no while all of `watchedBy` are current, and unknown otherwise.
 flags:
   - code: crisisEvent

@@ -62,7 +62,7 @@ export interface DestinationReading {
   readonly changesOn: string | null;
   /** Day of the latest crisis that touches region or route: assessments dated before it fall (EV-01). */
   readonly crisisSince: string | null;
-  /** Day on which the latest crisis in force there, or maybe in force, began: what was noted before it says nothing of it (EV-06). */
+  /** Day on which the latest crisis or advisory in force there, or maybe in force, began: what was noted before it says nothing of it (EV-06). */
   readonly crisisNow: string | null;
 }
 
@@ -125,9 +125,25 @@ function speaksOf(spared: FlagEntry, crisis: FlagEntry): boolean {
   return crisis.from <= spared.from && (crisis.recordedAt ?? '') <= (spared.recordedAt ?? '');
 }
 
-/** Day on which the latest of the crises in force began, sure or not. */
-function crisisNow(inForce: readonly FlagEntry[]): string | null {
-  return latest(inForce.filter(({ flag, value }) => flag === 'crisisEvent' && value !== 'no').map(({ from }) => from));
+/** Day on which the latest of the crises in force began, sure or not; or on which an advisory became known, which may be years old by then. */
+function crisisNow(inForce: readonly FlagEntry[], { notesSpeakNarrowly }: DestinationRules): string | null {
+  const of = (code: string): FlagEntry[] => inForce.filter(({ flag, value }) => flag === code && value !== 'no');
+  const advisories = notesSpeakNarrowly === true ? of('nonReturnAdvisory') : [];
+  const entered = advisories.map(({ recordedAt }) => recordedAt?.slice(0, 10) ?? null);
+  return latest([...[...of('crisisEvent'), ...advisories].map(({ from }) => from), ...entered]);
+}
+
+/** The routine note on a country does not answer one against a region of it: only a later one on that region, or within it, does. */
+function notesFor(notes: readonly RegionNote[], region: string | null, { notesSpeakNarrowly }: DestinationRules): EvidenceRecord[] {
+  const isAgainst = ({ record }: RegionNote): boolean => record.outcome === 'adverse';
+  const hers = notes.filter((note) => concerns({ region: note.region, isWorrying: isAgainst(note) }, region));
+  if (notesSpeakNarrowly !== true) return hers.map(({ record }) => record);
+  const isWithin = (note: RegionNote, { region: warnedOf }: RegionNote): boolean =>
+    warnedOf === null || (note.region !== null && regionContains(warnedOf, note.region) === 'yes');
+  const isAnswered = (warning: RegionNote): boolean =>
+    notes.some((note) => !isAgainst(note) && note.region === warning.region && note.record.validFrom > warning.record.validFrom);
+  const standing = hers.filter((note) => isAgainst(note) && !isAnswered(note));
+  return hers.filter((note) => isAgainst(note) || standing.every((warning) => isWithin(note, warning))).map(({ record }) => record);
 }
 
 /**
@@ -170,12 +186,10 @@ export function readProfile(snapshot: ProfileSnapshot, rules: DestinationRules, 
     dimensions,
     read,
     flags,
-    notes: snapshot.notes
-      .filter((note) => concerns({ region: note.region, isWorrying: note.record.outcome === 'adverse' }, region))
-      .map(({ record }) => record),
+    notes: notesFor(snapshot.notes, region, rules),
     changesOn: turns.sort()[0] ?? null,
     crisisSince: crisisSince(said, today),
-    crisisNow: crisisNow(entries),
+    crisisNow: crisisNow(entries, rules),
   };
 }
 

@@ -4,6 +4,7 @@ import { decide, resolve, UNKNOWN, YES } from '@safeguard/rules';
 import type { Alternatives, Decision, EvidenceState } from '@safeguard/rules';
 import { NOTED_KIND } from '../country/profile.js';
 import type { DestinationReading } from '../country/profile.js';
+import { digestOf } from '../rulebook/canonical.js';
 import { rulebookFor } from '../rulebook/compile-rulebook.js';
 import type { CompiledSafeguard, Rulebook } from '../rulebook/compile-rulebook.js';
 import type { Counts } from '../rulebook/rulebook-content.js';
@@ -94,6 +95,15 @@ function isNotedAgainst({ code, lift, met }: CompiledSafeguard, { evidence }: Ca
   return lift === 'L1' && met.atoms.some(({ subject }) => subject === NOTED_KIND) && evidence.state(NOTED_KIND, code) === 'adverse';
 }
 
+/** Another one with every further note against the place. */
+const markOfWarnings = ({ notes }: DestinationReading): string =>
+  digestOf(
+    notes
+      .flatMap(({ outcome, validFrom }) => (outcome === 'adverse' ? [validFrom] : []))
+      .sort()
+      .join(),
+  ).slice(0, 16);
+
 /** Whether the return is of a child, or of somebody with whom a child travels, or may: it asks for the care that a child's does (7.4). */
 function isCaseOfChild({ facts, persons }: ReviewCase, { content }: Rulebook): boolean {
   if (facts.isChild !== 'no') return true;
@@ -122,7 +132,7 @@ export function evaluateReview(review: ReviewCase, destination: DestinationReadi
   if (rulebook.content.reading.review.notesAgainstLifts === true) {
     for (const [index, rule] of rulebook.safeguards.entries()) {
       const [safeguard] = both[index] ?? [];
-      if (safeguard?.status === 'open' && isNotedAgainst(rule, record)) safeguard.notedAgainst = true;
+      if (safeguard?.status === 'open' && isNotedAgainst(rule, record)) safeguard.notedAgainst = markOfWarnings(destination);
     }
   }
   const relied = evidence.consulted();

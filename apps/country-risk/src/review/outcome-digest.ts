@@ -1,5 +1,4 @@
 import type { Decision } from '@safeguard/rules';
-import { NOTED_KIND } from '../country/profile.js';
 import { digestOf } from '../rulebook/canonical.js';
 import type { Review } from './evaluate-review.js';
 
@@ -13,7 +12,7 @@ export function outcomeDigest({ levels, safeguards }: Pick<Review, 'levels' | 's
       [levels.individual, levels.destination, levels.overall],
       safeguards.map(({ code, status, effect, standing, residual, notedAgainst }) =>
         residual === undefined
-          ? [code, status, effect, standing ?? null, ...(notedAgainst === true ? [NOTED_KIND] : [])]
+          ? [code, status, effect, standing ?? null, ...(notedAgainst === undefined ? [] : [notedAgainst])]
           : [code, status, effect, residual.alternatives ?? residual.requiredServices, residual.standingUnasked, residual.standingDeclined],
       ),
     ]),

@@ -3,6 +3,7 @@ import { daysAfter } from '@safeguard/rules';
 import { readProfile } from '../country/profile.js';
 import type { ProfileSnapshot } from '../country/profile.js';
 import { loadRulebook } from '../rulebook/load-rulebook.js';
+import { evidenceOf } from './case-readings.js';
 import { evaluateReview } from './evaluate-review.js';
 import { compactTrace, outcomeDigest } from './outcome-digest.js';
 import { canonicalCase } from './review-case.js';
@@ -109,8 +110,8 @@ describe('canonical form and digests', () => {
   });
 
   test('a note against some region changes the outcome of a return to no known one, whose SG-09 stays a question', () => {
-    const noted = (outcome: EvidenceRecord['outcome']) => {
-      const notes = [{ region: 'GE-TB', record: { ...record('EV-06', '2026-05-01'), outcome } }];
+    const noted = (...outcomes: EvidenceRecord['outcome'][]) => {
+      const notes = outcomes.map((outcome) => ({ region: 'GE-TB', record: { ...record('EV-06', '2026-05-01'), outcome } }));
       const anywhere = readProfile({ ...profile, notes }, rulebook.content.destination, '2026-03-10', null);
       return evaluateReview(of({}, []), anywhere, rulebook, '2026-03-10');
     };
@@ -118,7 +119,38 @@ describe('canonical form and digests', () => {
     expect(quiet.safeguards.filter(({ notedAgainst }) => notedAgainst)).toEqual([]);
     expect(against.safeguards.filter(({ notedAgainst }) => notedAgainst)).toMatchObject([{ code: 'SG-09', standing: 'unanswered' }]);
     const onlyOf = (one: typeof quiet) => outcomeDigest({ ...one, safeguards: one.safeguards.filter(({ code }) => code === 'SG-09') });
-    expect(onlyOf(against)).not.toBe(onlyOf(quiet));
+    expect(new Set([quiet, against, noted('adverse', 'adverse')].map(onlyOf)).size).toBe(3);
+  });
+
+  const note = (region: string | null, outcome: EvidenceRecord['outcome'], validFrom: string) => ({
+    region,
+    record: { ...record('EV-06', '2026-05-01'), outcome, validFrom },
+  });
+  const noteReads = (said: Partial<ProfileSnapshot>, region: string | null = 'GE-TB'): string => {
+    const there = readProfile({ ...profile, ...said }, rulebook.content.destination, '2026-03-10', region);
+    return evidenceOf(of({}, []), there, rulebook, '2026-03-10').state('EV-06', null);
+  };
+
+  test('the routine note on a country does not answer one against a region; a later one on that region does', () => {
+    const notes = [note('GE-TB', 'adverse', '2026-03-01'), note(null, 'favourable', '2026-03-05')];
+    expect([noteReads({ notes }), noteReads({ notes }, null), noteReads({ notes }, 'GE-IM')]).toEqual(['adverse', 'adverse', 'holds']);
+    const answered = { notes: [...notes, note('GE-TB', 'favourable', '2026-03-07')] };
+    expect([noteReads(answered), noteReads(answered, null)]).toEqual(['holds', 'holds']);
+    expect(noteReads({ notes: [note(null, 'adverse', '2026-03-01'), note('GE-TB', 'favourable', '2026-03-05')] })).toBe('holds');
+  });
+
+  test('a note says nothing of an advisory against return that was entered after it, however old the advisory is', () => {
+    const advisory = {
+      flag: 'nonReturnAdvisory',
+      region: null,
+      value: 'yes',
+      source: 'invented',
+      from: '2025-06-01',
+      until: null,
+    } as const;
+    const flags = [{ ...advisory, recordedAt: '2026-03-06T09:00:00.000Z' }];
+    const reads = (dated: string): string => noteReads({ flags, notes: [note(null, 'favourable', dated)] });
+    expect([reads('2026-03-05'), reads('2026-03-06')]).toEqual(['missing', 'holds']);
   });
 
   test('the same input gives the same bytes, however often it is asked', () => {

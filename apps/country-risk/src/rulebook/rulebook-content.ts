@@ -147,4 +147,6 @@ export interface DestinationRules {
   readonly unknownDimensionCountsAs: KnownLevel;
   readonly level: FirstMatch<DestinationLevel, DimensionCount>;
   readonly flags: readonly FlagRule[];
+  /** Absent in rulebooks that let a region note speak of a later advisory, and one on the country answer one against a region. */
+  readonly notesSpeakNarrowly?: boolean;
 }

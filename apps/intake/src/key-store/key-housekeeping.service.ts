@@ -53,13 +53,10 @@ export class KeyHousekeepingService {
   /** After a rotation: wraps everything with the new key, while the old one still opens what is left. Returns how many. */
   async rewrap(): Promise<number> {
     await this.keys.rewrapSecret('root');
-    let total = 0;
-    for (;;) {
-      const done = await this.keys.rewrap(200);
-      total += done;
-      if (done === 0) break;
-    }
-    if (total > 0) this.logger.log({ keys: total }, 'every key is wrapped by the current key-encryption key; earlier ones may be removed');
-    return total;
+    const { done, unreadable } = await this.keys.rewrap();
+    if (unreadable > 0) this.logger.error({ keys: done, unreadable }, 'some keys cannot be opened, and stay as they are wrapped');
+    else if (done > 0)
+      this.logger.log({ keys: done }, 'every key is wrapped by the current key-encryption key; earlier ones may be removed');
+    return done;
   }
 }

@@ -35,8 +35,11 @@ export async function deleteKeys(store: DataSource, returnIds: readonly string[]
 }
 
 /** Keys wrapped by another key-encryption key than the current one, by id. */
-export function keysToRewrap(store: DataSource, kek: string, limit: number): Promise<StoredKey[]> {
-  return store.query(`SELECT ${COLUMNS} FROM case_key WHERE kek <> $1 ORDER BY return_id LIMIT $2`, [kek, limit]);
+export function keysToRewrap(store: DataSource, kek: string, after: string | undefined, limit: number): Promise<StoredKey[]> {
+  return store.query(
+    `SELECT ${COLUMNS} FROM case_key WHERE kek <> $1 AND ($2::uuid IS NULL OR return_id > $2::uuid) ORDER BY return_id LIMIT $3`,
+    [kek, after ?? null, limit],
+  );
 }
 
 /** A page of keys made before `before`, by id. */

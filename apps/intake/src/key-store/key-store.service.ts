@@ -15,10 +15,12 @@ import {
   selectKeys,
   selectSecret,
 } from './key-store.queries.js';
+import type { StoredKey } from './key-store.queries.js';
 import { KeyLost } from './key-wrapper.js';
 import type { KeyWrapper, PlainKey, WrappedKey } from './key-wrapper.js';
 
 export const KEY_WRAPPER = Symbol('KeyWrapper');
+const REWRAPPED_AT_ONCE = 200;
 
 /** What the wrapper has opened already, by how it is wrapped, or why it could not. */
 interface Ahead {
@@ -114,14 +116,31 @@ export class KeyStore {
     return bytes as Buffer;
   }
 
-  /** Wraps up to `limit` keys of an earlier key-encryption key with the current one; 0 when none is left and the old one may go. */
-  async rewrap(limit: number): Promise<number> {
+  /** Wraps the keys of earlier key-encryption keys with the current one; says how many, and how many nothing opens. */
+  async rewrap(): Promise<{ readonly done: number; readonly unreadable: number }> {
     const kek = await this.asked(() => this.wrapper.current());
-    const old = await keysToRewrap(this.store, kek, limit);
-    if (old.length === 0) return 0;
-    const fresh = await this.again(old);
-    for (const [index, before] of old.entries()) await replaceKey(this.store, before, fresh[index] as WrappedKey);
-    return old.length;
+    let [found, done] = [0, 0];
+    for (let after: string | undefined; ;) {
+      const page = await keysToRewrap(this.store, kek, after, REWRAPPED_AT_ONCE);
+      if (page.length === 0) return { done, unreadable: found - done };
+      found += page.length;
+      done += await this.rewrapReadable(page);
+      after = page.at(-1)?.id;
+    }
+  }
+
+  /** One damaged key must not leave all others under a key-encryption key that may have been stolen. */
+  private async rewrapReadable(keys: readonly StoredKey[]): Promise<number> {
+    try {
+      const fresh = await this.again(keys);
+      for (const [index, before] of keys.entries()) await replaceKey(this.store, before, fresh[index] as WrappedKey);
+      return keys.length;
+    } catch (error) {
+      if (!(error instanceof Problem && error.slug === 'identity-unreadable')) throw error;
+      if (keys.length === 1) return 0;
+      const half = Math.floor(keys.length / 2);
+      return (await this.rewrapReadable(keys.slice(0, half))) + (await this.rewrapReadable(keys.slice(half)));
+    }
   }
 
   async rewrapSecret(name: string): Promise<void> {

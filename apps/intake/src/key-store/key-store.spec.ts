@@ -111,13 +111,23 @@ test('rotation without a stop: old and new open side by side, and afterwards the
   });
 });
 
+test('a damaged key, and one whose wrapping key is lost, keep no other from being wrapped anew', async () => {
+  const [old, fresh] = [line(), line()];
+  const made = Array.from({ length: 250 }, newKey).sort((one, other) => (one.id < other.id ? -1 : 1));
+  await storeWith(new LocalWrapper(old)).keep(made);
+  await storeWith(new LocalWrapper(line())).keep([newKey()]);
+  await owner.query('UPDATE case_key SET wrapped = $2 WHERE return_id = $1', [made[0]!.id, randomBytes(92)]);
+  expect(await storeWith(new LocalWrapper(`${fresh}\n${old}`)).rewrap()).toEqual({ done: 249, unreadable: 2 });
+  expect((await storeWith(new LocalWrapper(fresh)).open(made.slice(1).map(({ id }) => id))).size).toBe(249);
+});
+
 test('a rotated transit key: everything is wrapped anew, earlier versions may be disallowed', async () => {
   const made = Array.from({ length: 5 }, newKey);
   await storeWith(transitWrapper()).keep(made);
   transit.rotate();
   const keys = storeWith(transitWrapper());
-  expect(await keys.rewrap(100)).toBe(5);
-  expect(await keys.rewrap(100)).toBe(0);
+  expect(await keys.rewrap()).toEqual({ done: 5, unreadable: 0 });
+  expect(await keys.rewrap()).toEqual({ done: 0, unreadable: 0 });
   transit.forgetEarlier();
   expect((await keys.open(made.map(({ id }) => id))).size).toBe(5);
 });

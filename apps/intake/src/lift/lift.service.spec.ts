@@ -62,7 +62,7 @@ test('5.2: two different senior officers lift an L1 safeguard; the monitor is to
 
 test.each([
   ['recruited there', { standing: 'adverse' }],
-  ['nobody knows the region', { standing: 'unanswered', notedAgainst: true }],
+  ['nobody knows the region', { standing: 'unanswered', notedAgainst: '1'.repeat(16) }],
 ] as const)('who lifted a question about the region has not lifted what an analyst finds against it afterwards: %s', async (_, against) => {
   const region = (found: 'unanswered' | 'adverse'): Given => ({
     safeguards: safeguards({ open: [{ code: 'SG-09', ...(found === 'adverse' ? against : { standing: found }) }] }),
@@ -87,6 +87,18 @@ test.each([
   expect((await intake.act('olga.officer', file, 'decision', APPROVE)).status).toBe(409);
   expect((await intake.act('sonja.senior', file, 'lift', body)).body.refusals).toEqual(['finding-since']);
   expect((await intake.act('sonja.senior', file, 'lift/second', second)).body.refusals).toEqual(['finding-since']);
+});
+
+test('nor, where they knew of one note against it, the next', async () => {
+  const noted = (mark: string): Given => ({ safeguards: safeguards({ open: [{ code: 'SG-09', notedAgainst: mark.repeat(16) }] }) });
+  const file = await intake.given(noted('1'));
+  await intake.act('sara.senior', file, 'lift', await request(file, { safeguard: 'SG-09' }));
+  await intake.act('selim.senior', file, 'lift/second', { safeguard: 'SG-09', ...SECOND });
+  const inTheWay = async () => (await intake.outside.query('SELECT clearance($1, now()) AS codes', [file.returnId])).rows[0].codes;
+  await addReview(intake.projections, file, { ...noted('1'), version: 2 });
+  expect(await inTheWay()).toEqual([]);
+  await addReview(intake.projections, file, { ...noted('2'), version: 3 });
+  expect(await inTheWay()).toContain('G-04');
 });
 
 test('a lift falls with any revision, and with a signature that is taken back', async () => {

@@ -1,12 +1,12 @@
 import { inFunction } from '@safeguard/persistence';
 import type { MigrationInterface, QueryRunner } from 'typeorm';
 
-/** The newest review knows of a region note against the safeguard, and the one that the lift was signed on did not. */
+/** The newest review knows of region notes against the safeguard, and the one that the lift was signed on knew of others, or of none. */
 const isNotedSince = (lift: string): string => `coalesce((
   SELECT (array_agg(n.noted ORDER BY n.version DESC))[1]
-     AND (array_agg(n.noted ORDER BY n.version DESC) FILTER (WHERE n.received_at <= ${lift}.signed_at))[1] IS NOT TRUE
+      <> coalesce((array_agg(n.noted ORDER BY n.version DESC) FILTER (WHERE n.received_at <= ${lift}.signed_at))[1], '')
     FROM (SELECT k.version, k.received_at,
-                 k.safeguards -> 'open' @> jsonb_build_array(jsonb_build_object('code', ${lift}.safeguard, 'notedAgainst', true)) AS noted
+                 (SELECT o ->> 'notedAgainst' FROM jsonb_array_elements(k.safeguards -> 'open') o WHERE o ->> 'code' = ${lift}.safeguard LIMIT 1) AS noted
             FROM public.risk_review k WHERE k.return_id = ${lift}.return_id AND k.revision = ${lift}.revision) n), false)`;
 
 const SENIOR = "l.signed_role = 'senior-officer'";

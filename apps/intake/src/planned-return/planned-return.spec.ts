@@ -1018,6 +1018,16 @@ describe('evidence', () => {
       expect(await ofChild(caseRef)).toBe('for-return');
     });
 
+    test('but a word for the return of a girl is none for that of her baby', async () => {
+      const persons = [
+        { role: 'principal', ageBand: '16-17' },
+        { role: 'accompanying', ageBand: '0-11' },
+      ];
+      const young = baseline({ facts: { destinationCountry: 'AL' }, persons, evidence: [] });
+      const { caseRef } = await toldBy('gabor.guardian', { bestInterestsOutcome: 'for-return' }, young);
+      expect(await ofChild(caseRef)).toBe('unknown');
+    });
+
     test('a word against reaches the baby of a mother who counts as a child herself, and will not for long', async () => {
       const persons = [
         { role: 'principal', ageBand: '16-17' },

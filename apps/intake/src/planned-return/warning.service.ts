@@ -96,7 +96,9 @@ export async function meantForChildren(tx: Tx, change: Change, outsider: string 
   const said = await saidOf(tx, change, now);
   const isHeard = (child: Statement): boolean => {
     const before = beforeHer(child, said, outsider);
-    return isWarning({ ...child, value }) ? before !== 'against-return' || value === before : !isWarning({ ...child, value: before });
+    if (isWarning({ ...child, value })) return before !== 'against-return' || value === before;
+    // Of somebody who may be a child herself it may be said of her alone: it then takes back no more than a word of the same guardian.
+    return !isWarning({ ...child, value: before }) && (file.facts.isChild === 'no' || before === value);
   };
   return now.filter(isHeard).map((child) => ({ ...child, value }));
 }

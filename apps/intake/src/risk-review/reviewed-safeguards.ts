@@ -5,8 +5,8 @@ export interface OpenEntry {
   readonly code: string;
   readonly effect: SafeguardEffect;
   readonly standing: Standing;
-  /** A region note speaks against it: a lift that was signed before does not count. */
-  readonly notedAgainst?: true;
+  /** Stands for the region notes against it: a lift that was signed with others before it, or none, does not count. */
+  readonly notedAgainst?: string;
 }
 
 export interface ResidualEntry {
@@ -30,7 +30,7 @@ export function compactSafeguards(reviewed: readonly ReviewedSafeguard[]): Revie
   const open: OpenEntry[] = [];
   const residual: ResidualEntry[] = [];
   for (const safeguard of reviewed) {
-    const { code, effect, status, standing } = safeguard;
+    const { code, effect, status, standing, notedAgainst } = safeguard;
     switch (status) {
       case 'not-applicable':
         na.push(code);
@@ -39,7 +39,7 @@ export function compactSafeguards(reviewed: readonly ReviewedSafeguard[]): Revie
         met.push(code);
         break;
       case 'open':
-        open.push({ code, effect, standing: standing ?? 'adverse', ...(safeguard.notedAgainst === true ? { notedAgainst: true } : {}) });
+        open.push({ code, effect, standing: standing ?? 'adverse', ...(notedAgainst == null ? {} : { notedAgainst }) });
         break;
       case 'residual':
         if (safeguard.residual === undefined) open.push({ code, effect, standing: 'adverse' });

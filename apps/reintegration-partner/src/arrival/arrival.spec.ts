@@ -516,6 +516,16 @@ describe('follow-ups', () => {
     return caseRef;
   };
 
+  test('that all is well in the first week is not the visit of the first month', async () => {
+    const [first] = await followUps(await arrived());
+    const { reportableFrom } = (await service.call(CASEWORKER, 'get', '/api/follow-ups')).body.items[0];
+    expect(reportableFrom).toMatch(/^2027-04-13/);
+    service.clock.set('2027-03-28T09:00:00.000Z');
+    expect((await report(first?.id ?? '')).body).toMatchObject({ type: '/problems/not-yet-due', reportableFrom });
+    service.clock.set(reportableFrom);
+    expect((await report(first?.id ?? '')).status).toBe(201);
+  });
+
   test('are listed for their partner only, and reported one by one to the last', async () => {
     const caseRef = await arrived();
     expect((await service.call(CASEWORKER, 'get', '/api/follow-ups?limit=3')).body.items).toMatchObject([

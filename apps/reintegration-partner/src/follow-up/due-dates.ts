@@ -32,3 +32,12 @@ export function followUpPlan(arrivedAt: Date, more: boolean, timers: Pick<Timers
       overdueAt: new Date(dueAt.getTime() + timers.overdue.graceDays * DAY_MS),
     }));
 }
+
+/**
+ * From when a visit may be reported: ten days early for each month after arrival, a month at most, and the extra ones three days (ours).
+ * "All is well" on the day of arrival says nothing of the first month, the most dangerous one, and nobody would be missed in it.
+ */
+export function reportableFrom({ month, dueAt }: Pick<PlannedFollowUp, 'month' | 'dueAt'>): Date {
+  const daysEarly = month === 0 ? 3 : Math.min(10 * month, 32);
+  return new Date(dueAt.getTime() - daysEarly * DAY_MS);
+}

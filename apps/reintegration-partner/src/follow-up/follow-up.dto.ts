@@ -54,6 +54,8 @@ export class FollowUpView {
   /** Months after arrival, 0 for the extra ones. */
   @ApiProperty() month!: number;
   @ApiProperty({ format: 'date-time' }) dueAt!: Date;
+  /** Before it only danger and the wish for no more visits are taken. */
+  @ApiProperty({ format: 'date-time' }) reportableFrom!: Date;
   @ApiProperty({ enum: ['planned', 'overdue'] }) state!: string;
   /** What the partner has promised: whether it was given is asked too. */
   @ApiProperty({ enum: SERVICE_CODES, isArray: true }) services!: readonly ServiceCode[];

@@ -11,7 +11,7 @@ import { isOfPartner, looksAfter } from '../arrival/looks-after.js';
 import { CatalogueService } from '../catalogue/catalogue.service.js';
 import { numberOf } from '../support-request/offer-view.js';
 import { answersFor, attentionCleared, attentionRaised } from '../support-request/support-messages.js';
-import { followUpPlan } from './due-dates.js';
+import { followUpPlan, reportableFrom } from './due-dates.js';
 import { contradiction, isAdverse, tellsOfDanger, wasNotReached } from './follow-up-findings.js';
 import type { FollowUpPage, FollowUpReportDto, FollowUpReportView } from './follow-up.dto.js';
 import {
@@ -36,8 +36,6 @@ import {
 } from './follow-up.queries.js';
 import type { FollowUpRow, PlanOwner } from './follow-up.queries.js';
 
-/** How long before its day a follow-up may be reported. */
-const EARLIEST_MS = 32 * 86_400_000;
 const DUE_BATCH = 100;
 const PAGE = 50;
 
@@ -154,6 +152,7 @@ export class FollowUpService {
       partnerId,
       month,
       dueAt,
+      reportableFrom: reportableFrom({ month, dueAt }),
       state,
       services,
     }));
@@ -212,9 +211,10 @@ export class FollowUpService {
   private check(followUp: FollowUpRow, caller: Caller, dto: FollowUpReportDto, at: Date): void {
     if (followUp.state === 'recorded') throw new Problem('already-reported', 409, 'This follow-up is on record already.');
     if (followUp.state === 'stopped') throw new Problem('monitoring-stopped', 409, 'No more visits are made to this person.');
-    // "All is well" or "nobody answered" on the day of arrival says nothing of a year later, and nobody would be missed then. Danger and a no are always heard.
-    if (followUp.dueAt.getTime() - at.getTime() > EARLIEST_MS && !tellsOfDanger(dto) && dto.wish !== 'stop') {
-      throw new Problem('not-yet-due', 409, 'This follow-up is more than a month away.');
+    // Danger and a no are always heard.
+    const from = reportableFrom(followUp);
+    if (at < from && !tellsOfDanger(dto) && dto.wish !== 'stop') {
+      throw new Problem('not-yet-due', 409, 'It is too early for this follow-up.', { reportableFrom: from.toISOString() });
     }
     if (!isOfPartner(caller, followUp) && dto.told === undefined) {
       throw new FieldProblems([{ pointer: '#/told', rule: 'on-behalf', detail: 'says who of the partner told it, and how' }]);

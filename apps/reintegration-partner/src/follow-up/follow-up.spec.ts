@@ -1,5 +1,5 @@
 import { loadCatalogue } from '../catalogue/catalogue.loader.js';
-import { followUpPlan } from './due-dates.js';
+import { followUpPlan, reportableFrom } from './due-dates.js';
 import { contradiction, isAdverse } from './follow-up-findings.js';
 
 const { timers } = loadCatalogue();
@@ -23,6 +23,12 @@ test('T-11: seven days and two months besides for high, critical and children, i
     [3, '2027-04-10'],
   ]);
   expect(plan.map((each) => each.position)).toEqual([1, 2, 3, 4, 5, 6]);
+});
+
+test('no visit is reported before the one before it was due', () => {
+  const plan = followUpPlan(new Date('2027-01-10T10:00:00Z'), true, timers);
+  const from = plan.map((each) => reportableFrom(each).toISOString().slice(0, 10));
+  expect(from).toEqual(['2027-01-14', '2027-01-31', '2027-03-07', '2027-03-11', '2027-06-08', '2027-12-09']);
 });
 
 test('T-12: overdue ten days after it was due', () => {
