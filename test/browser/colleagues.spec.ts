@@ -335,7 +335,7 @@ describe('who gets in, who no longer does, and who is called, in the console', (
     expect(asked).toBe(before);
     await again.click();
     await until(() => Promise.resolve(asked > before || undefined));
-    await page.unrouteAll();
+    await page.unrouteAll({ behavior: 'wait' });
   });
 
   each('a senior officer writes a note in her own account, and says until when papers are valid', async () => {

@@ -9,7 +9,7 @@ import { barriers, ConsoleInBrowser, cutShort, inFullRun, keptBy, show, sticksOu
 import { examples, failingWebhook, rarities } from './examples.js';
 import { firstLoadOf, loadedBeside } from './first-load.js';
 import type { Examples } from './examples.js';
-import { clicksOn, saying } from './hands.js';
+import { clicksOn, inLongList, saying } from './hands.js';
 import { dialogs, findsNothing, fitsOnPhone, focusIsSeen, LOOKS, magnify, screensIn, STATES } from './looking.js';
 import { letTimePass } from './past.js';
 import { addressOf, ALIKE, SCREENS } from './screens.js';
@@ -1129,7 +1129,7 @@ describe('everybody around an officer, in the console', () => {
   inFullRun('what happened to many returns at once is one alert, and opens to all of them', async () => {
     const { alert } = await (shown ??= makeExamples());
     const page = await consoles.at('mona.monitor', '/alerts');
-    await page.locator(`a[href="/alerts/${String(alert)}"]`).click();
+    await (await inLongList(page.locator(`a[href="/alerts/${String(alert)}"]`))).click();
     await page.getByRole('main').getByRole('listitem').nth(1).waitFor();
   });
 

@@ -27,6 +27,13 @@ export async function choose(field: Locator, name: string, typed = name): Promis
   await option.click();
 }
 
+/** Only rows near the window are in the page: one further down is scrolled to. */
+export async function inLongList(row: Locator): Promise<Locator> {
+  const onward = 'scrollTo(0, innerHeight + scrollY < document.documentElement.scrollHeight - 1 ? scrollY + 200 : 0)';
+  await until(async () => (await row.count()) > 0 || (await row.page().evaluate<undefined>(onward)));
+  return row;
+}
+
 /** Counts how often a page is clicked or tapped from now on, as its browser hears it. */
 export async function clicksOn(page: Page): Promise<() => Promise<number>> {
   await page.evaluate(`'clicks' in globalThis || addEventListener('pointerdown', () => { globalThis.clicks += 1; }, true);

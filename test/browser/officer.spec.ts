@@ -6,7 +6,7 @@ import { baselineCase, caseOf, dayFrom, inState, ready, readyHigh, registered, r
 import { barriers, ConsoleInBrowser, inFullRun, keptBy, show, tracesOf } from './browser.js';
 import { firstLoadOf, loadedBeside } from './first-load.js';
 import { catalogueOf } from './catalogue-files.js';
-import { choose, clicksOn, dateTyped, fingerOn, keyboardOf, saying } from './hands.js';
+import { choose, clicksOn, dateTyped, fingerOn, inLongList, keyboardOf, saying } from './hands.js';
 import { WholeFile } from './whole-file.js';
 
 const PATIENCE_MS = 300_000;
@@ -760,11 +760,8 @@ describe('an officer in the console', () => {
     4 * PATIENCE_MS,
   );
 
-  /** Only rows near the window are in the page: one further down is scrolled to. */
   async function tick(page: Page, caseRef: string): Promise<void> {
-    const box = page.getByLabel(`Choose case ${caseRef.slice(-8)}`);
-    const onward = 'scrollTo(0, innerHeight + scrollY < document.documentElement.scrollHeight - 1 ? scrollY + 200 : 0)';
-    await until(async () => (await box.count()) > 0 || (await page.evaluate<undefined>(onward)));
+    const box = await inLongList(page.getByLabel(`Choose case ${caseRef.slice(-8)}`));
     await box.check();
   }
 
