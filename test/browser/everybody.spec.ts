@@ -405,6 +405,17 @@ describe('everybody around an officer, in the console', () => {
     await page.getByLabel('Who says so?').fill('Invented for this test');
     await page.getByRole('button', { name: 'Record a note' }).click();
     await page.getByText(/^On record. The returns that lead there/).waitFor();
+    await page.getByLabel('As it stood on').fill('');
+    const warning = {
+      region: 'AL-02',
+      outcome: 'adverse',
+      dated: dayFrom(consoles.mesh, 0),
+      summary: 'Invented for this test.',
+      source: 'Invented',
+    };
+    expect((await consoles.mesh.send('ana.analyst', 'post', '/api/countries/AL/region-notes', warning)).status).toBe(201);
+    await page.reload();
+    await page.getByText(/^Durrës was warned of on/).waitFor();
     await page.getByRole('button', { name: 'Judge a region' }).click();
     const judgement = page.getByRole('form', { name: 'Your judgement on a region' });
     await judgement.getByLabel('Region').selectOption('AL-11');

@@ -4,17 +4,22 @@ import { useTranslation } from 'react-i18next';
 import { api } from '../api/client.js';
 import type { components } from '../api/schema.js';
 import { fieldError } from '../refusals/refusal.js';
+import { useFormat } from '../ui/format.js';
 import { useKept } from '../ui/kept.js';
 import { ProblemNotice } from '../ui/problem-notice.js';
+import { useRegionName } from '../ui/region-names.js';
 import { RegionSelect } from '../ui/region-select.js';
 
 type Note = components['schemas']['RegionNoteDto'];
+type Warnings = readonly components['schemas']['RegionWarningView'][];
 
 const EMPTY = { region: '', outcome: 'favourable', dated: '', summary: '', source: '' };
 
 /** An analyst's word on a place and the way there (EV-06): it joins the documents of every return that leads there. */
-export function RegionNote({ code }: { readonly code: string }) {
+export function RegionNote({ code, warnings }: { readonly code: string; readonly warnings: Warnings }) {
   const { t } = useTranslation('analyst');
+  const format = useFormat();
+  const regionName = useRegionName();
   const [isOpen, setOpen] = useState(false);
   const [typed, keep, forget] = useKept(`note ${code}`, EMPTY);
   const record = api.useMutation('post', '/api/countries/{code}/region-notes');
@@ -37,6 +42,11 @@ export function RegionNote({ code }: { readonly code: string }) {
         {t('note')}
       </Title>
       <Text mb="xs">{t('note.explained')}</Text>
+      {warnings.map(({ region, dated }, index) => (
+        <Text key={index} mb="xs" fw={600}>
+          {t('note.warned', { region: regionName(region), day: format.day(dated) })}
+        </Text>
+      ))}
       {record.isSuccess && (
         <Alert color="green" role="status" mb="xs">
           {t('note.done')} {t('note.number', { number: record.data.noteId })}

@@ -13763,6 +13763,8 @@ export interface components {
             flagEntries: components["schemas"]["FlagEntryView"][];
             /** @description Judgements of analysts on regions that count */
             regionOverrides: components["schemas"]["RegionJudgementView"][];
+            /** @description Notes against a region, until a later one on that region answers them */
+            regionWarnings: components["schemas"]["RegionWarningView"][];
         };
         CountsView: {
             states: components["schemas"]["StateCountView"][];
@@ -15746,6 +15748,11 @@ export interface components {
             /** @description Whether it counts: less danger than before takes two analysts, by lowering or by ending what raised */
             stands: boolean;
             until: string | null;
+        };
+        RegionWarningView: {
+            region: string;
+            /** Format: date */
+            dated: string;
         };
         RegisterBody: {
             /**

@@ -78,6 +78,10 @@ class RegionJudgementView implements RegionOverride {
   @ApiProperty({ format: 'date' }) from!: string;
   @ApiProperty({ type: String, format: 'date', nullable: true }) until!: string | null;
 }
+class RegionWarningView {
+  @ApiProperty() region!: string;
+  @ApiProperty({ format: 'date' }) dated!: string;
+}
 class LevelChangeView implements LevelChange {
   @ApiProperty({ format: 'date' }) day!: string;
   @ApiProperty({ enum: DESTINATION_LEVELS }) level!: DestinationLevel;
@@ -97,6 +101,8 @@ export class CountryView extends CountryListItem {
   @ApiProperty({ type: [FlagEntryView] }) flagEntries!: FlagEntryView[];
   @ApiProperty({ type: [RegionJudgementView], description: 'Judgements of analysts on regions that count' })
   regionOverrides!: RegionJudgementView[];
+  @ApiProperty({ type: [RegionWarningView], description: 'Notes against a region, until a later one on that region answers them' })
+  regionWarnings!: RegionWarningView[];
 }
 
 export function countryListItem(country: string, snapshot: ProfileSnapshot, reading: DestinationReading): CountryListItem {
@@ -148,5 +154,6 @@ export function countryView(
     flagValues: reading.flags,
     flagEntries: snapshot.flags.map(({ recordedAt: _recordedAt, ...entry }) => entry),
     regionOverrides: (snapshot.overrides ?? []).map((override) => ({ ...override })),
+    regionWarnings: [...(reading.warnings ?? [])],
   };
 }

@@ -58,6 +58,8 @@ export interface DestinationReading {
   readonly read: readonly ReadDimension[];
   readonly flags: Readonly<Record<string, Tri>>;
   readonly notes: readonly EvidenceRecord[];
+  /** Notes against a region that the place is in, or may be, which no later one on that region has answered; absent where there is none. */
+  readonly warnings?: readonly { readonly region: string; readonly dated: string }[];
   /** First day on which this reading would differ by the passing of time alone; null = none known. */
   readonly changesOn: string | null;
   /** Day of the latest crisis that touches region or route: assessments dated before it fall (EV-01). */
@@ -133,17 +135,24 @@ function crisisNow(inForce: readonly FlagEntry[], { notesSpeakNarrowly }: Destin
   return latest([...[...of('crisisEvent'), ...advisories].map(({ from }) => from), ...entered]);
 }
 
+const isAgainst = ({ record }: RegionNote): boolean => record.outcome === 'adverse';
+
 /** The routine note on a country does not answer one against a region of it: only a later one on that region, or within it, does. */
-function notesFor(notes: readonly RegionNote[], region: string | null, { notesSpeakNarrowly }: DestinationRules): EvidenceRecord[] {
-  const isAgainst = ({ record }: RegionNote): boolean => record.outcome === 'adverse';
-  const hers = notes.filter((note) => concerns({ region: note.region, isWorrying: isAgainst(note) }, region));
-  if (notesSpeakNarrowly !== true) return hers.map(({ record }) => record);
-  const isWithin = (note: RegionNote, { region: warnedOf }: RegionNote): boolean =>
-    warnedOf === null || (note.region !== null && regionContains(warnedOf, note.region) === 'yes');
+function notesFor(
+  all: readonly RegionNote[],
+  region: string | null,
+  rules: DestinationRules,
+): Pick<DestinationReading, 'notes' | 'warnings'> {
+  const hers = all.filter((note) => concerns({ region: note.region, isWorrying: isAgainst(note) }, region));
   const isAnswered = (warning: RegionNote): boolean =>
-    notes.some((note) => !isAgainst(note) && note.region === warning.region && note.record.validFrom > warning.record.validFrom);
-  const standing = hers.filter((note) => isAgainst(note) && !isAnswered(note));
-  return hers.filter((note) => isAgainst(note) || standing.every((warning) => isWithin(note, warning))).map(({ record }) => record);
+    all.some((note) => !isAgainst(note) && note.region === warning.region && note.record.validFrom > warning.record.validFrom);
+  const warnings = (rules.notesSpeakNarrowly === true ? hers : []).flatMap((note) =>
+    note.region !== null && isAgainst(note) && !isAnswered(note) ? [{ region: note.region, dated: note.record.validFrom }] : [],
+  );
+  const isWithinAll = ({ region: of }: RegionNote): boolean =>
+    warnings.every((warning) => of !== null && regionContains(warning.region, of) === 'yes');
+  const notes = hers.filter((note) => isAgainst(note) || isWithinAll(note)).map(({ record }) => record);
+  return warnings.length === 0 ? { notes } : { notes, warnings };
 }
 
 /**
@@ -186,7 +195,7 @@ export function readProfile(snapshot: ProfileSnapshot, rules: DestinationRules, 
     dimensions,
     read,
     flags,
-    notes: notesFor(snapshot.notes, region, rules),
+    ...notesFor(snapshot.notes, region, rules),
     changesOn: turns.sort()[0] ?? null,
     crisisSince: crisisSince(said, today),
     crisisNow: crisisNow(entries, rules),

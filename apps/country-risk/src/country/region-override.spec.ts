@@ -254,4 +254,18 @@ describe('over HTTP', () => {
     expect((await post(confirmation.replace('confirmation', 'end'), { reason })).body).toMatchObject({ stands: false });
     expect(await levelOf('?region=MX-YUC')).toBe('extreme');
   });
+
+  test('a warning of a region is shown until a later note on that region answers it, however old it is', async () => {
+    const noted = async (note: object): Promise<unknown> => {
+      expect((await post('region-notes', { summary: 'Invented for this test.', source: 'invented', ...note })).status).toBe(201);
+      const { body } = await request(app.getHttpServer())
+        .get('/api/countries/MX')
+        .set(await as('ana.analyst'));
+      return body.regionWarnings;
+    };
+    const warning = { region: 'MX-GUA', dated: '2025-01-10' };
+    expect(await noted({ ...warning, outcome: 'adverse' })).toEqual([warning]);
+    expect(await noted({ outcome: 'favourable', dated: '2026-01-30' })).toEqual([warning]);
+    expect(await noted({ region: 'MX-GUA', outcome: 'favourable', dated: '2025-02-01' })).toEqual([]);
+  });
 });

@@ -1,5 +1,6 @@
 import { DatedEvidence, daysAfter } from '@safeguard/rules';
 import type { EvidenceOnFile, Mode } from '@safeguard/rules';
+import { NOTED_KIND } from '../country/profile.js';
 import type { DestinationReading } from '../country/profile.js';
 import { rulebookFor } from '../rulebook/compile-rulebook.js';
 import type { Rulebook } from '../rulebook/compile-rulebook.js';
@@ -15,7 +16,10 @@ export function evidenceOf(review: ReviewCase, destination: DestinationReading, 
   const { content, evidence } = rulebookFor(rulebook, review.state);
   const rules = content.reading.evidence;
   const overtakenBy = overtaking(destination, rules);
-  const records = withDeterminations(recordsGiven(review, rules), review, today);
+  const onFile = withDeterminations(recordsGiven(review, rules), review, today);
+  // A note on the file does not say of which place it speaks: it may be the routine one on the country.
+  const records =
+    destination.warnings === undefined ? onFile : onFile.filter(({ kind, outcome }) => kind !== NOTED_KIND || outcome === 'adverse');
   return new DatedEvidence(
     {
       records: destination.notes.length === 0 ? records : [...records, ...destination.notes],

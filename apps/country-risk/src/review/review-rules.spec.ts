@@ -126,14 +126,15 @@ describe('canonical form and digests', () => {
     region,
     record: { ...record('EV-06', '2026-05-01'), outcome, validFrom },
   });
-  const noteReads = (said: Partial<ProfileSnapshot>, region: string | null = 'GE-TB'): string => {
+  const noteReads = (said: Partial<ProfileSnapshot>, region: string | null = 'GE-TB', onFile: EvidenceRecord[] = []): string => {
     const there = readProfile({ ...profile, ...said }, rulebook.content.destination, '2026-03-10', region);
-    return evidenceOf(of({}, []), there, rulebook, '2026-03-10').state('EV-06', null);
+    return evidenceOf(of({}, onFile), there, rulebook, '2026-03-10').state('EV-06', null);
   };
 
   test('the routine note on a country does not answer one against a region; a later one on that region does', () => {
     const notes = [note('GE-TB', 'adverse', '2026-03-01'), note(null, 'favourable', '2026-03-05')];
     expect([noteReads({ notes }), noteReads({ notes }, null), noteReads({ notes }, 'GE-IM')]).toEqual(['adverse', 'adverse', 'holds']);
+    expect(noteReads({ notes }, null, [note(null, 'favourable', '2026-03-05').record])).toBe('adverse');
     const answered = { notes: [...notes, note('GE-TB', 'favourable', '2026-03-07')] };
     expect([noteReads(answered), noteReads(answered, null)]).toEqual(['holds', 'holds']);
     expect(noteReads({ notes: [note(null, 'adverse', '2026-03-01'), note('GE-TB', 'favourable', '2026-03-05')] })).toBe('holds');

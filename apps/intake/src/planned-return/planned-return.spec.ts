@@ -1026,6 +1026,11 @@ describe('evidence', () => {
       const young = baseline({ facts: { destinationCountry: 'AL' }, persons, evidence: [] });
       const { caseRef } = await toldBy('gabor.guardian', { bestInterestsOutcome: 'for-return' }, young);
       expect(await ofChild(caseRef)).toBe('unknown');
+      // What she said of both, she takes back for both.
+      for (const bestInterestsOutcome of ['pending', 'for-return']) {
+        await says(caseRef, { facts: { bestInterestsOutcome } }, 'gabor.guardian');
+        expect(await ofChild(caseRef)).toBe(bestInterestsOutcome);
+      }
     });
 
     test('a word against reaches the baby of a mother who counts as a child herself, and will not for long', async () => {

@@ -98,7 +98,7 @@ export async function meantForChildren(tx: Tx, change: Change, outsider: string 
     const before = beforeHer(child, said, outsider);
     if (isWarning({ ...child, value })) return before !== 'against-return' || value === before;
     // Of somebody who may be a child herself it may be said of her alone: it then takes back no more than a word of the same guardian.
-    return !isWarning({ ...child, value: before }) && (file.facts.isChild === 'no' || before === value);
+    return !isWarning({ ...child, value: before }) && (file.facts.isChild === 'no' || before !== child.value);
   };
   return now.filter(isHeard).map((child) => ({ ...child, value }));
 }

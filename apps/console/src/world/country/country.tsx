@@ -111,7 +111,7 @@ export function Screen() {
   return (
     <Page title={found.data === undefined ? code : format.country(found.data.country)}>
       <Loaded query={found}>
-        {({ country, level, asOf: readOn, changesOn, dimensions, flagEntries, regionOverrides }) => (
+        {({ country, level, asOf: readOn, changesOn, dimensions, flagEntries, regionOverrides, regionWarnings }) => (
           <Stack gap="lg">
             <Group>
               <LevelBadge level={level} />
@@ -132,7 +132,7 @@ export function Screen() {
             <Levels code={country} show={setAsOf} />
             {roles.includes('analyst') && (
               <Suspense>
-                <RegionNote code={country} />
+                <RegionNote code={country} warnings={regionWarnings} />
                 <RegionOverrides code={country} />
               </Suspense>
             )}
