@@ -400,6 +400,9 @@ describe('everybody around an officer, in the console', () => {
     await page.getByLabel('As it stood on').fill('2020-01-01');
     await page.getByText('As of Jan 1, 2020').waitFor();
     await page.getByRole('button', { name: 'Record a note' }).click();
+    await page.getByLabel('What does it say?').selectOption('adverse');
+    await page.getByText(/^A note holds back only returns that have to show one/).waitFor();
+    await page.getByLabel('What does it say?').selectOption('favourable');
     await page.getByLabel('Date of the note').fill(new Date().toISOString().slice(0, 10));
     await page.getByLabel('What is known').fill('Roads are open, and the shelter in Tirana takes people in.');
     await page.getByLabel('Who says so?').fill('Invented for this test');

@@ -75,6 +75,7 @@ export function RegionNote({ code, warnings }: { readonly code: string; readonly
                 { value: 'adverse', label: t('note.adverse') },
               ]}
             />
+            {typed.outcome === 'adverse' && <Text role="status">{t('note.holds-few')}</Text>}
             <TextInput {...field('dated')} type="date" required />
             <Textarea {...field('summary')} autosize minRows={3} required minLength={20} maxLength={4_000} />
             <TextInput {...field('source')} required minLength={3} maxLength={300} />
