@@ -401,7 +401,7 @@ describe('everybody around an officer, in the console', () => {
     await page.getByText('As of Jan 1, 2020').waitFor();
     await page.getByRole('button', { name: 'Record a note' }).click();
     await page.getByLabel('What does it say?').selectOption('adverse');
-    await page.getByText(/^A note holds back only returns that have to show one/).waitFor();
+    await page.getByText(/^This holds back every return to the place/).waitFor();
     await page.getByLabel('What does it say?').selectOption('favourable');
     await page.getByLabel('Date of the note').fill(new Date().toISOString().slice(0, 10));
     await page.getByLabel('What is known').fill('Roads are open, and the shelter in Tirana takes people in.');
@@ -418,7 +418,11 @@ describe('everybody around an officer, in the console', () => {
     };
     expect((await consoles.mesh.send('ana.analyst', 'post', '/api/countries/AL/region-notes', warning)).status).toBe(201);
     await page.reload();
-    await page.getByText(/^Durrës was warned of on/).waitFor();
+    await page.getByText(/^Durrës: warned of on/).waitFor();
+    await page.getByRole('button', { name: /^Take it back: Durrës/ }).click();
+    await page.getByLabel('Why was it a mistake?').fill('It was meant for another region.');
+    await page.getByRole('button', { name: 'Take it back', exact: true }).click();
+    await page.getByText(/^Durrës: warned of on/).waitFor({ state: 'detached' });
     await page.getByRole('button', { name: 'Judge a region' }).click();
     const judgement = page.getByRole('form', { name: 'Your judgement on a region' });
     await judgement.getByLabel('Region').selectOption('AL-11');

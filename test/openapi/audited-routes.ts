@@ -98,6 +98,7 @@ export const AUDITED: Readonly<Record<string, readonly string[]>> = {
   'POST /api/risk-reviews/what-if': ['risk-review.what-if'],
   'POST /api/countries/{code}/indicators': ['indicator.enter'],
   'POST /api/countries/{code}/region-notes': ['region-note.record'],
+  'POST /api/countries/{code}/region-notes/{noteId}/retraction': ['region-note.retract'],
   'POST /api/countries/{code}/region-overrides': ['region-override.enter'],
   'POST /api/countries/{code}/region-overrides/{overrideId}/confirmation': ['region-override.confirm'],
   'POST /api/countries/{code}/region-overrides/{overrideId}/end': ['region-override.ask-end', 'region-override.end'],

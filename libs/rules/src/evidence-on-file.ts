@@ -20,7 +20,7 @@ export interface EvidenceQuestion {
   readonly lastDay: string | null;
   /** Whom a record of that kind must concern, given what is on file of it; `[]` = nobody in particular. */
   personsFor(kind: string, records: readonly EvidenceRecord[]): readonly string[];
-  /** Documents of a kind dated on or before that day no longer count (a later crisis, domain reference 4.2 EV-01). */
+  /** Documents of a kind dated on or before that day no longer count (a later crisis, domain reference 4.2 EV-01); by `EV-13 SG-13` within that safeguard only. */
   readonly overtakenBy?: Readonly<Record<string, string | undefined>>;
 }
 
@@ -42,7 +42,7 @@ export function daysAfter(day: string, days: number): string {
 }
 const earlier = (a: string | null, b: string | null): string | null => (a === null ? b : b === null || a < b ? a : b);
 
-/** What was found of a kind, where one was asked for by a safeguard that notes must name. */
+/** What was found of a kind, with the safeguard that asked where that makes a difference. */
 export interface ConsultedEvidence {
   readonly kind: string;
   readonly safeguard: string | null;
@@ -103,31 +103,34 @@ export class DatedEvidence implements EvidenceOnFile {
 
   private find(kind: string, safeguard: string | null): ConsultedEvidence {
     const named = safeguard !== null && this.rules.namesSafeguards.has(kind);
-    const key = named ? `${kind} ${safeguard}` : kind;
+    const { overtakenBy } = this.question;
+    const isOwn = named || (safeguard !== null && overtakenBy?.[`${kind} ${safeguard}`] !== undefined);
+    const key = isOwn ? `${kind} ${safeguard}` : kind;
     const known = this.found.get(key);
     if (known !== undefined) return known;
     const all = this.byKind.get(kind) ?? NONE;
     const records = named ? all.filter((record) => record.safeguards?.includes(safeguard) === true) : all;
-    const { state, until } = this.forPersons(kind, records);
-    const found = { kind, safeguard: named ? safeguard : null, state, until };
+    const [here = '', everywhere = ''] = [overtakenBy?.[key], overtakenBy?.[kind]];
+    const { state, until } = this.forPersons(kind, records, here > everywhere ? here : everywhere);
+    const found = { kind, safeguard: isOwn ? safeguard : null, state, until };
     this.found.set(key, found);
     return found;
   }
 
-  private forPersons(kind: string, records: readonly EvidenceRecord[]): Found {
+  private forPersons(kind: string, records: readonly EvidenceRecord[], overtaken: string): Found {
     if (records.length === 0) return MISSING;
     const persons = this.question.personsFor(kind, records);
-    if (persons.length === 0) return this.forPerson(kind, records, null);
+    if (persons.length === 0) return this.forPerson(kind, records, null, overtaken);
     let worst: Found | undefined;
     for (const person of persons) {
-      const found = this.forPerson(kind, records, person);
+      const found = this.forPerson(kind, records, person, overtaken);
       if (worst === undefined) worst = found;
       else worst = { state: RANK[found.state] > RANK[worst.state] ? found.state : worst.state, until: earlier(worst.until, found.until) };
     }
     return worst ?? MISSING;
   }
 
-  private forPerson(kind: string, records: readonly EvidenceRecord[], person: string | null): Found {
+  private forPerson(kind: string, records: readonly EvidenceRecord[], person: string | null, overtaken: string): Found {
     let lastAdverse = '';
     let lastFavourable = '';
     for (const { outcome, persons, validFrom } of records) {
@@ -135,7 +138,6 @@ export class DatedEvidence implements EvidenceOnFile {
       if (outcome === 'favourable') lastFavourable = validFrom > lastFavourable ? validFrom : lastFavourable;
       else lastAdverse = validFrom > lastAdverse ? validFrom : lastAdverse;
     }
-    const overtaken = this.question.overtakenBy?.[kind] ?? '';
     const notBefore = overtaken > lastAdverse ? overtaken : lastAdverse;
     let best: Found | undefined;
     if (this.question.lastDay !== null || !this.rules.boundToWindow.has(kind)) {

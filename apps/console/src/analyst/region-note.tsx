@@ -9,6 +9,7 @@ import { useKept } from '../ui/kept.js';
 import { ProblemNotice } from '../ui/problem-notice.js';
 import { useRegionName } from '../ui/region-names.js';
 import { RegionSelect } from '../ui/region-select.js';
+import { RecordedNotes } from './recorded-notes.js';
 
 type Note = components['schemas']['RegionNoteDto'];
 type Warnings = readonly components['schemas']['RegionWarningView'][];
@@ -44,7 +45,7 @@ export function RegionNote({ code, warnings }: { readonly code: string; readonly
       <Text mb="xs">{t('note.explained')}</Text>
       {warnings.map(({ region, dated }, index) => (
         <Text key={index} mb="xs" fw={600}>
-          {t('note.warned', { region: regionName(region), day: format.day(dated) })}
+          {t('note.warned', { region: region === null ? t('event.whole-country') : regionName(region), day: format.day(dated) })}
         </Text>
       ))}
       {record.isSuccess && (
@@ -75,7 +76,7 @@ export function RegionNote({ code, warnings }: { readonly code: string; readonly
                 { value: 'adverse', label: t('note.adverse') },
               ]}
             />
-            {typed.outcome === 'adverse' && <Text role="status">{t('note.holds-few')}</Text>}
+            {typed.outcome === 'adverse' && <Text role="status">{t('note.holds-all')}</Text>}
             <TextInput {...field('dated')} type="date" required />
             <Textarea {...field('summary')} autosize minRows={3} required minLength={20} maxLength={4_000} />
             <TextInput {...field('source')} required minLength={3} maxLength={300} />
@@ -95,6 +96,7 @@ export function RegionNote({ code, warnings }: { readonly code: string; readonly
           {t('note.record')}
         </Button>
       )}
+      <RecordedNotes code={code} />
     </section>
   );
 }

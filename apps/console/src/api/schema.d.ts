@@ -2724,7 +2724,36 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        get?: never;
+        get: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path: {
+                    code: string;
+                };
+                cookie?: never;
+            };
+            requestBody?: never;
+            responses: {
+                200: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["RegionNoteListView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
         put?: never;
         post: {
             parameters: {
@@ -2742,6 +2771,56 @@ export interface paths {
             };
             responses: {
                 201: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["RegionNoteView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/invalid-fields` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/countries/{code}/region-notes/{noteId}/retraction": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path: {
+                    code: string;
+                    noteId: string;
+                };
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": components["schemas"]["RegionNoteRetractionDto"];
+                };
+            };
+            responses: {
+                200: {
                     headers: {
                         [name: string]: unknown;
                     };
@@ -13763,7 +13842,7 @@ export interface components {
             flagEntries: components["schemas"]["FlagEntryView"][];
             /** @description Judgements of analysts on regions that count */
             regionOverrides: components["schemas"]["RegionJudgementView"][];
-            /** @description Notes against a region, until a later one on that region answers them */
+            /** @description Notes against the country or a region, until a later one on just that answers them */
             regionWarnings: components["schemas"]["RegionWarningView"][];
         };
         CountsView: {
@@ -15719,6 +15798,26 @@ export interface components {
             summary: string;
             source: string;
         };
+        RegionNoteEntryView: {
+            noteId: string;
+            country: string;
+            region: string | null;
+            /** @enum {string} */
+            outcome: "favourable" | "adverse";
+            /** Format: date */
+            dated: string;
+            summary: string;
+            source: string;
+            /** Format: date-time */
+            recordedAt: string;
+        };
+        RegionNoteListView: {
+            /** @description Those against first, then the newest; at most 200 */
+            items: components["schemas"]["RegionNoteEntryView"][];
+        };
+        RegionNoteRetractionDto: {
+            reason: string;
+        };
         RegionNoteView: {
             noteId: string;
         };
@@ -15750,7 +15849,8 @@ export interface components {
             until: string | null;
         };
         RegionWarningView: {
-            region: string;
+            /** @description null: the whole country */
+            region: string | null;
             /** Format: date */
             dated: string;
         };
@@ -16598,7 +16698,7 @@ export interface components {
         };
         TurnView: {
             /** @enum {string} */
-            about: "draft" | "review" | "suspended-by-order" | "earlier-file" | "halted" | "objection" | "safeguard" | "other" | "support-planned" | "no-partner" | "support" | "decision" | "second-signature" | "decision-again" | "reconfirmation" | "approved" | "refused" | "on-the-way" | "follow-up" | "withdrawn" | "closed";
+            about: "draft" | "review" | "suspended-by-order" | "earlier-file" | "halted" | "objection" | "another-partner" | "safeguard" | "other" | "support-planned" | "no-partner" | "support" | "decision" | "second-signature" | "decision-again" | "reconfirmation" | "approved" | "refused" | "on-the-way" | "follow-up" | "withdrawn" | "closed";
             /**
              * @description A role, an issuer of evidence who was asked or let into the case, `system` or `nobody`
              * @example officer

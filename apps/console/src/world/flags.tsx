@@ -1,9 +1,9 @@
 import { useTranslation } from 'react-i18next';
 
-const FLAGS = ['crisisEvent', 'regionAffected', 'nonReturnAdvisory', 'returnsSuspended', 'profileIncomplete'] as const;
+const FLAGS = ['crisisEvent', 'regionAffected', 'nonReturnAdvisory', 'returnsSuspended', 'profileIncomplete', 'placeWarned'] as const;
 type Flag = (typeof FLAGS)[number];
-/** All but the last, which follows from the figures. */
-const ENTERED = FLAGS.length - 1;
+/** All but the last two, which follow from figures and notes. */
+const ENTERED = FLAGS.length - 2;
 
 export const isFlag = (name: string | undefined): name is Flag => FLAGS.some((known) => known === name);
 

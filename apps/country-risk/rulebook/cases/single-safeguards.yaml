@@ -92,6 +92,18 @@
   window: { earliest: 2026-03-20, latest: 2026-03-22 }
   with: [{ kind: EV-06, outcome: adverse, validFrom: 2026-03-01 }]
   expect: { individual: moderate, overall: elevated, factors: [RF-12], open: { SG-09: adverse } }
+- id: SG-09-warned
+  title: An analyst warns of a region in which nobody recruited her
+  destination: { flags: { placeWarned: yes } }
+  asOf: 2026-03-10
+  window: { earliest: 2026-03-20, latest: 2026-03-22 }
+  with: [{ kind: EV-06, outcome: adverse, validFrom: 2026-03-01 }]
+  expect: { individual: low, overall: standard, open: { SG-09: adverse } }
+- id: SG-09-perhaps-warned
+  title: Nobody knows whether an analyst warns of the region
+  destination: { flags: { placeWarned: unknown } }
+  without: [EV-06]
+  expect: { individual: low, overall: standard, open: { SG-09: unanswered } }
 - id: SG-10-weak
   title: Rule of law weak, and no senior note
   destination: { level: moderate, D2: high }

@@ -285,3 +285,6 @@ flags:
   - code: profileIncomplete
     title: Profile incomplete
     source: Derived; yes if any dimension is unknown
+  - code: placeWarned
+    title: An analyst warns of returns to the place
+    source: Derived; yes while a region note (EV-06) against the country or the region has no later one on just that to answer it

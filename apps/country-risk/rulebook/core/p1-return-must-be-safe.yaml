@@ -146,14 +146,14 @@ safeguards:
       - { instrument: ODIHR, article: 'P1' }
   - code: SG-09
     title: 'Region'
-    question: 'Is this a return to where recruitment took place, or is the place unknown?'
+    question: 'Is this a return to where recruitment took place or to a place that an analyst warns of, or is the place unknown?'
     explanation: >-
-      Returning to the place of recruitment returns a person to the recruiter; an unknown place cannot be assessed at all.
+      Returning to the place of recruitment returns a person to the recruiter; an unknown place cannot be assessed at all. A warning holds until an analyst answers it with a later note.
     remedy: >-
       A region note (EV-06), and either another viable region or traffickers shown to be absent and unable to locate the person.
     effect: blocks
     lift: L1
-    applies: maybe(f.recruitedInReturnRegion) || may(f.destinationRegion)
+    applies: maybe(f.recruitedInReturnRegion) || may(f.destinationRegion) || maybe(c.placeWarned)
     met: >-
       ev('EV-06') && (is(f.relocationViable, ['yes']) || (is(f.traffickersAtDestination, ['no']) && is(f.traffickersCanLocate, ['no'])))
     sources:

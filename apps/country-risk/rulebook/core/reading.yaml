@@ -60,6 +60,10 @@ evidence:
   fallsWithCrisis: [EV-01]
   # Dated before a crisis in force at the place, it does not count while that crisis lasts.
   saysNothingOfLaterCrisis: [EV-06]
+  # Dated before a non-return advisory in force was known, these do not count within those safeguards: nobody can have spoken of it.
+  saysNothingOfLaterAdvisory:
+    EV-13: [SG-13]
+    EV-34: [SG-13]
 review:
   # T-02, days of validity of a completed review.
   validDays: 30

@@ -4,15 +4,7 @@ import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
 import { ApiProblems } from '@safeguard/platform';
-import {
-  CountryEventDto,
-  CountryEventEndDto,
-  CountryEventListView,
-  CountryEventQuery,
-  CountryEventView,
-  RegionNoteDto,
-  RegionNoteView,
-} from './country-event.dto.js';
+import { CountryEventDto, CountryEventEndDto, CountryEventListView, CountryEventQuery, CountryEventView } from './country-event.dto.js';
 import { CountryEventService } from './country-event.service.js';
 
 @ApiTags('country events')
@@ -51,15 +43,5 @@ export class CountryEventController {
     @Body() { reason }: CountryEventEndDto,
   ): Promise<CountryEventView> {
     return this.events.end(caller, eventId, reason);
-  }
-
-  /** Records an analyst's region note (EV-06): it joins the evidence of every review for that place. */
-  @Post('countries/:code/region-notes')
-  @Allows('country-event.record')
-  @Idempotent()
-  @ApiCreatedResponse({ type: RegionNoteView })
-  @ApiProblems('not-found', 'invalid-fields')
-  note(@CurrentCaller() caller: Caller, @Param('code') code: string, @Body() note: RegionNoteDto): Promise<RegionNoteView> {
-    return this.events.note(caller, code, note);
   }
 }

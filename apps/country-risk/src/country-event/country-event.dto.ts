@@ -1,10 +1,9 @@
 import { ApiProperty } from '@nestjs/swagger';
-import { IsReasons } from '@safeguard/platform';
 import { IsCountryCode, IsDay, IsRegionCode } from '@safeguard/contracts';
 import type { Tri } from '@safeguard/contracts';
 import { IsIn, IsOptional, IsString, Length } from 'class-validator';
 
-/** Flags an analyst enters; `profileIncomplete` follows from the indicators. */
+/** Flags an analyst enters; `profileIncomplete` follows from the indicators, `placeWarned` from the notes. */
 export const ENTERED_FLAGS = ['crisisEvent', 'regionAffected', 'nonReturnAdvisory', 'returnsSuspended'] as const;
 
 export class CountryEventDto {
@@ -45,16 +44,4 @@ class CountryEventEntryView {
 }
 export class CountryEventListView {
   @ApiProperty({ type: [CountryEventEntryView], description: 'Newest first, at most 500' }) items!: CountryEventEntryView[];
-}
-/** EV-06: an analyst's note on events, route and relocation, good for every return to that place. */
-export class RegionNoteDto {
-  @ApiProperty({ required: false }) @IsOptional() @IsRegionCode() region?: string;
-  @ApiProperty({ enum: ['favourable', 'adverse'] }) @IsIn(['favourable', 'adverse']) outcome!: 'favourable' | 'adverse';
-  /** Date on the note: its 60 days run from here. */
-  @ApiProperty() @IsDay() dated!: string;
-  @ApiProperty({ minLength: 20, maxLength: 4000 }) @IsString() @IsReasons(20, 4000) summary!: string;
-  @ApiProperty() @IsString() @Length(3, 300) source!: string;
-}
-export class RegionNoteView {
-  @ApiProperty() noteId!: string;
 }

@@ -6,12 +6,14 @@ import { CountryEventService } from './country-event.service.js';
 import { DepartureConsumer } from './departure.consumer.js';
 import { EndedEventsWorker } from './ended-events.worker.js';
 import { EventAlerts } from './event-alerts.service.js';
+import { RegionNoteController } from './region-note.controller.js';
+import { RegionNoteService } from './region-note.service.js';
 import { ReportedEventService } from './reported-event.service.js';
 
 @Module({
   imports: [CountryModule, ReviewModule],
-  controllers: [CountryEventController, DepartureConsumer],
-  providers: [CountryEventService, EndedEventsWorker, EventAlerts, ReportedEventService],
+  controllers: [CountryEventController, RegionNoteController, DepartureConsumer],
+  providers: [CountryEventService, EndedEventsWorker, EventAlerts, RegionNoteService, ReportedEventService],
   exports: [EventAlerts, ReportedEventService],
 })
 export class CountryEventModule {}

@@ -51,21 +51,3 @@ export async function flagsOf(tx: Tx, country: string | null, openOnly: boolean)
     [country, openOnly],
   );
 }
-
-export interface NewNote {
-  readonly noteId: string;
-  readonly country: string;
-  readonly region: string | null;
-  readonly outcome: string;
-  readonly dated: string;
-  readonly summary: string;
-  readonly source: string;
-}
-export async function insertNote(tx: Tx, note: NewNote, by: string, at: Date): Promise<void> {
-  const { noteId, country, region, outcome, dated, summary, source } = note;
-  await tx.query(
-    `INSERT INTO region_note (region_note_id, country, region, outcome, dated, summary, source, recorded_at, recorded_by)
-     VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9)`,
-    [noteId, country, region, outcome, dated, summary, source, at, by],
-  );
-}

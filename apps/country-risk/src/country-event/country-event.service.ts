@@ -1,16 +1,15 @@
 import { Injectable } from '@nestjs/common';
-import { isCountryCode } from '@safeguard/contracts';
 import { recordAudit, SYSTEM, Transactions } from '@safeguard/persistence';
 import type { AccessContext } from '@safeguard/persistence';
-import { Clock, dayOf, FieldProblems, newId, Problem } from '@safeguard/platform';
+import { Clock, FieldProblems, newId, Problem } from '@safeguard/platform';
 import { ProfileChangeService } from '../country/profile-change.service.js';
 import { ReviewService } from '../review/review.service.js';
-import type { CountryEventDto, CountryEventView, RegionNoteDto, RegionNoteView } from './country-event.dto.js';
-import { endFlag, flagById, flagsOf, insertFlag, insertNote } from './country-event.queries.js';
+import type { CountryEventDto, CountryEventView } from './country-event.dto.js';
+import { endFlag, flagById, flagsOf, insertFlag } from './country-event.queries.js';
 import type { StoredFlag } from './country-event.queries.js';
 import { EventAlerts } from './event-alerts.service.js';
 
-/** What happens between editions: conflict, disaster, advisories, suspensions, and notes of analysts on a region. */
+/** What happens between editions: conflict, disaster, advisories, suspensions. */
 @Injectable()
 export class CountryEventService {
   constructor(
@@ -64,26 +63,9 @@ export class CountryEventService {
       return { eventId, affectedReturns: await this.reviews.countOpen(tx, [event.country]) };
     });
   }
-
-  async note(caller: AccessContext, country: string, note: RegionNoteDto): Promise<RegionNoteView> {
-    if (!isCountryCode(country)) throw new Problem('not-found', 404, 'There is no country with this ISO 3166-1 alpha-2 code.');
-    const region = note.region ?? null;
-    checkRegion(country, region);
-    return this.transactions.answer(caller, async (tx) => {
-      const at = this.clock.now();
-      if (note.dated > dayOf(at)) throw new FieldProblems([{ pointer: '#/dated', rule: 'day', detail: 'must not be in the future' }]);
-      const noteId = newId();
-      const { outcome, dated, summary, source } = note;
-      await this.profiles.change(tx, [country], { cause: 'note', by: caller }, () =>
-        insertNote(tx, { noteId, country, region, outcome, dated, summary, source }, caller.userId, at),
-      );
-      await recordAudit(tx, { action: 'region-note.record', caller, subject: country, detail: { noteId, region, outcome, dated } }, at);
-      return { noteId };
-    });
-  }
 }
 
-function checkRegion(country: string, region: string | null): void {
+export function checkRegion(country: string, region: string | null): void {
   if (region !== null && !region.startsWith(`${country}-`)) {
     throw new FieldProblems([{ pointer: '#/region', rule: 'region', detail: 'is no region of that country' }]);
   }

@@ -79,7 +79,7 @@ class RegionJudgementView implements RegionOverride {
   @ApiProperty({ type: String, format: 'date', nullable: true }) until!: string | null;
 }
 class RegionWarningView {
-  @ApiProperty() region!: string;
+  @ApiProperty({ type: String, nullable: true, description: 'null: the whole country' }) region!: string | null;
   @ApiProperty({ format: 'date' }) dated!: string;
 }
 class LevelChangeView implements LevelChange {
@@ -101,7 +101,10 @@ export class CountryView extends CountryListItem {
   @ApiProperty({ type: [FlagEntryView] }) flagEntries!: FlagEntryView[];
   @ApiProperty({ type: [RegionJudgementView], description: 'Judgements of analysts on regions that count' })
   regionOverrides!: RegionJudgementView[];
-  @ApiProperty({ type: [RegionWarningView], description: 'Notes against a region, until a later one on that region answers them' })
+  @ApiProperty({
+    type: [RegionWarningView],
+    description: 'Notes against the country or a region, until a later one on just that answers them',
+  })
   regionWarnings!: RegionWarningView[];
 }
 

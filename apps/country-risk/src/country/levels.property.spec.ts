@@ -202,6 +202,7 @@ describe('flags of a profile', () => {
       nonReturnAdvisory: 'no',
       returnsSuspended: 'no',
       profileIncomplete: 'yes',
+      placeWarned: 'no',
     });
     expect(flags([], '2026-03-01', 'GE-TB', []).flags).toMatchObject({
       crisisEvent: 'unknown',

@@ -94,12 +94,12 @@ export async function flagEntries(
   );
 }
 
-/** Notes not older than the longest they could be valid, and those against a region until a later one on it answers them. */
+/** Notes not older than the longest they could be valid, and those against a place until a later one on it answers them. */
 export async function regionNotes(tx: Tx, countries: readonly string[], since: string): Promise<(RegionNote & { country: string })[]> {
   const rows = await tx.query<{ country: string; region: string | null; outcome: EvidenceRecord['outcome']; dated: string }[]>(
-    `SELECT country, region, outcome, dated::text AS dated FROM region_note n
-     WHERE country = ANY($1) AND (dated >= $2 OR outcome = 'adverse' AND region IS NOT NULL AND NOT EXISTS (
-       SELECT FROM region_note a WHERE a.country = n.country AND a.dated > n.dated AND a.region = n.region AND a.outcome = 'favourable'))
+    `SELECT country, region, outcome, dated::text AS dated FROM standing_region_note n
+     WHERE country = ANY($1) AND (dated >= $2 OR outcome = 'adverse' AND NOT EXISTS (
+       SELECT FROM standing_region_note a WHERE a.country = n.country AND a.dated > n.dated AND a.region IS NOT DISTINCT FROM n.region AND a.outcome = 'favourable'))
      ORDER BY country, dated, recorded_at`,
     [countries, since],
   );

@@ -58,8 +58,10 @@ export interface DestinationReading {
   readonly read: readonly ReadDimension[];
   readonly flags: Readonly<Record<string, Tri>>;
   readonly notes: readonly EvidenceRecord[];
-  /** Notes against a region that the place is in, or may be, which no later one on that region has answered; absent where there is none. */
-  readonly warnings?: readonly { readonly region: string; readonly dated: string }[];
+  /** Notes against the country (null) or a region that the place is in, or may be, which no later one on just that has answered; absent where there is none. */
+  readonly warnings?: readonly { readonly region: string | null; readonly dated: string }[];
+  /** Day on which the latest non-return advisory in force there, or maybe in force, began or became known; absent where there is none. */
+  readonly advisorySince?: string;
   /** First day on which this reading would differ by the passing of time alone; null = none known. */
   readonly changesOn: string | null;
   /** Day of the latest crisis that touches region or route: assessments dated before it fall (EV-01). */
@@ -70,6 +72,10 @@ export interface DestinationReading {
 
 /** Kind of the region notes that a destination adds to the file (design 10, ruling 2). */
 export const NOTED_KIND = 'EV-06';
+
+/** Flag that follows from the notes. */
+const WARNED = 'placeWarned';
+const readsWarnings = ({ flags }: DestinationRules): boolean => flags.some(({ code }) => code === WARNED);
 
 const CAUTION: readonly Tri[] = ['no', 'unknown', 'yes'];
 const isInForce = (entry: FlagEntry, today: string): boolean => entry.from <= today && (entry.until === null || today <= entry.until);
@@ -127,12 +133,13 @@ function speaksOf(spared: FlagEntry, crisis: FlagEntry): boolean {
   return crisis.from <= spared.from && (crisis.recordedAt ?? '') <= (spared.recordedAt ?? '');
 }
 
-/** Day on which the latest of the crises in force began, sure or not; or on which an advisory became known, which may be years old by then. */
-function crisisNow(inForce: readonly FlagEntry[], { notesSpeakNarrowly }: DestinationRules): string | null {
+/** Since when the latest crisis and the latest advisory are in force, sure or not. An advisory may be years old when it becomes known. */
+function inForceSince(inForce: readonly FlagEntry[], rules: DestinationRules): Pick<DestinationReading, 'crisisNow' | 'advisorySince'> {
   const of = (code: string): FlagEntry[] => inForce.filter(({ flag, value }) => flag === code && value !== 'no');
-  const advisories = notesSpeakNarrowly === true ? of('nonReturnAdvisory') : [];
-  const entered = advisories.map(({ recordedAt }) => recordedAt?.slice(0, 10) ?? null);
-  return latest([...[...of('crisisEvent'), ...advisories].map(({ from }) => from), ...entered]);
+  const advisories = rules.notesSpeakNarrowly === true ? of('nonReturnAdvisory') : [];
+  const advisorySince = latest(advisories.flatMap(({ from, recordedAt }) => [from, recordedAt?.slice(0, 10) ?? null]));
+  const crisisNow = latest([...of('crisisEvent').map(({ from }) => from), advisorySince]);
+  return advisorySince === null ? { crisisNow } : { crisisNow, advisorySince };
 }
 
 const isAgainst = ({ record }: RegionNote): boolean => record.outcome === 'adverse';
@@ -147,12 +154,19 @@ function notesFor(
   const isAnswered = (warning: RegionNote): boolean =>
     all.some((note) => !isAgainst(note) && note.region === warning.region && note.record.validFrom > warning.record.validFrom);
   const warnings = (rules.notesSpeakNarrowly === true ? hers : []).flatMap((note) =>
-    note.region !== null && isAgainst(note) && !isAnswered(note) ? [{ region: note.region, dated: note.record.validFrom }] : [],
+    (note.region !== null || readsWarnings(rules)) && isAgainst(note) && !isAnswered(note)
+      ? [{ region: note.region, dated: note.record.validFrom }]
+      : [],
   );
   const isWithinAll = ({ region: of }: RegionNote): boolean =>
-    warnings.every((warning) => of !== null && regionContains(warning.region, of) === 'yes');
+    warnings.every((warning) => warning.region === null || (of !== null && regionContains(warning.region, of) === 'yes'));
   const notes = hers.filter((note) => isAgainst(note) || isWithinAll(note)).map(({ record }) => record);
   return warnings.length === 0 ? { notes } : { notes, warnings };
+}
+
+/** What lowers a region rests on a favourable note, and a later warning outweighs that. */
+function isLastWordAgainst({ notes, warnings = [] }: Pick<DestinationReading, 'notes' | 'warnings'>): boolean {
+  return warnings.some(({ dated }) => !notes.some(({ outcome, validFrom }) => outcome === 'favourable' && validFrom > dated));
 }
 
 /**
@@ -178,7 +192,9 @@ function crisisSince(said: readonly FlagEntry[], today: string): string | null {
  * regions). Pure, so that an old review can be read again.
  */
 export function readProfile(snapshot: ProfileSnapshot, rules: DestinationRules, today: string, region: string | null): DestinationReading {
-  const overrides = snapshot.overrides ?? [];
+  const noted = notesFor(snapshot.notes, region, rules);
+  const lowers = !readsWarnings(rules) || !isLastWordAgainst(noted);
+  const overrides = (snapshot.overrides ?? []).filter(({ effect }) => effect === 'raise' || lowers);
   const read = readRegion(snapshot.indicators, overrides, rules, today, region);
   const dimensions = Object.fromEntries(read.map(({ code, level }) => [code, level]));
   const said = snapshot.flags.filter((entry) => concerns({ region: entry.region, isWorrying: entry.value !== 'no' }, region));
@@ -186,6 +202,9 @@ export function readProfile(snapshot: ProfileSnapshot, rules: DestinationRules, 
   const indicators = read.flatMap((dimension) => dimension.indicators);
   const flags = readFlags(entries, rules, indicators);
   flags['profileIncomplete'] = read.some(({ level }) => level === 'unknown') ? 'yes' : 'no';
+  // While the region is unknown, a warning of one is a question and no finding: SG-09 asks for the region.
+  const isWarned = noted.warnings?.some((warning) => warning.region === null || region !== null) === true;
+  if (readsWarnings(rules)) flags[WARNED] = isWarned ? 'yes' : 'no';
   const turns = [
     ...indicators.filter(({ fresh }) => fresh).map((one) => one.staleOn),
     ...[...said, ...overrides].flatMap(({ from, until }) => [from, ...(until === null ? [] : [dayAfter(until)])]),
@@ -195,10 +214,10 @@ export function readProfile(snapshot: ProfileSnapshot, rules: DestinationRules, 
     dimensions,
     read,
     flags,
-    ...notesFor(snapshot.notes, region, rules),
+    ...noted,
     changesOn: turns.sort()[0] ?? null,
     crisisSince: crisisSince(said, today),
-    crisisNow: crisisNow(entries, rules),
+    ...inForceSince(entries, rules),
   };
 }
 

@@ -23,8 +23,8 @@ const COLUMNS = `region_override_id AS "overrideId", country, ${CONTENT}, region
   entered_person AS "enteredPerson",
   confirmed_at AS "confirmedAt", confirmed_by AS "confirmedBy",
   end_asked_by AS "endAskedBy", end_asked_person AS "endAskedPerson", end_asked_reason AS "endAskedReason", ended_at AS "endedAt", end_reason AS "endReason"`;
-/** One that lowers counts once a second analyst has confirmed it. */
-const STANDS = `ended_at IS NULL AND (effect = 'raise' OR confirmed_at IS NOT NULL)`;
+/** One that lowers counts once a second analyst has confirmed it, and falls with the note that it rests on. */
+const STANDS = `ended_at IS NULL AND (effect = 'raise' OR confirmed_at IS NOT NULL AND region_note_id IN (SELECT n.region_note_id FROM standing_region_note n))`;
 
 /** Those that count, in force now, later, or before. */
 export async function standingOverrides(tx: Tx, countries: readonly string[]): Promise<(RegionOverride & { country: string })[]> {
@@ -90,10 +90,12 @@ export async function endOverride(tx: Tx, overrideId: string, reason: string, by
   ]);
 }
 
-/** Whether a favourable note (EV-06) on that region, dated on or after a day, is on record. */
+/** Whether a favourable note (EV-06) on that region, dated on or after a day, is on record, and none against it or the country since. */
 export async function hasFavourableNote(tx: Tx, noteId: string, country: string, region: string, since: string): Promise<boolean> {
   const rows = await tx.query<unknown[]>(
-    `SELECT FROM region_note WHERE region_note_id = $1 AND country = $2 AND region = $3 AND outcome = 'favourable' AND dated >= $4`,
+    `SELECT FROM standing_region_note n WHERE region_note_id = $1 AND country = $2 AND region = $3 AND outcome = 'favourable' AND dated >= $4
+       AND NOT EXISTS (SELECT FROM standing_region_note a
+                        WHERE a.country = $2 AND a.dated >= n.dated AND a.outcome = 'adverse' AND coalesce(a.region = $3, true))`,
     [noteId, country, region, since],
   );
   return rows.length > 0;

@@ -145,7 +145,7 @@ export class RegionOverrideService {
       'noteId',
       'evidence',
       hasNote,
-      `must name a favourable region note (EV-06) on that region of the last ${String(LOWERED.noteDays)} days`,
+      `must name a favourable region note (EV-06) on that region of the last ${String(LOWERED.noteDays)} days, with none against it since`,
     );
     return problems;
   }

@@ -268,4 +268,57 @@ describe('over HTTP', () => {
     expect(await noted({ outcome: 'favourable', dated: '2026-01-30' })).toEqual([warning]);
     expect(await noted({ region: 'MX-GUA', outcome: 'favourable', dated: '2025-02-01' })).toEqual([]);
   });
+
+  test('a warning of a whole country stands likewise', async () => {
+    const noted = async (outcome: string, dated: string): Promise<unknown> => {
+      const analyst = await as('ana.analyst');
+      const note = { outcome, dated, summary: 'Invented for this test.', source: 'invented' };
+      await request(app.getHttpServer()).post('/api/countries/PE/region-notes').set(analyst).send(note).expect(201);
+      const { body } = await request(app.getHttpServer()).get('/api/countries/PE').set(analyst);
+      return [body.regionWarnings, body.flagValues.placeWarned];
+    };
+    expect(await noted('adverse', '2025-01-10')).toEqual([[{ region: null, dated: '2025-01-10' }], 'yes']);
+    expect(await noted('favourable', '2025-01-11')).toEqual([[], 'no']);
+  });
+
+  const noteOn = (region: string, outcome: string, dated: string) =>
+    post('region-notes', { region, outcome, dated, summary: 'Invented for this test.', source: 'invented' });
+  const retract = (noteId: string, user?: 'olga.officer') =>
+    post(`region-notes/${noteId}/retraction`, { reason: 'It was meant for another region.' }, user);
+
+  test('a warning is not taken with a date at which it counts as answered; a note that was a mistake is read and taken back', async () => {
+    const get = async (path: string, user: 'ana.analyst' | 'olga.officer' = 'ana.analyst') =>
+      request(app.getHttpServer())
+        .get(`/api/countries/MX${path}`)
+        .set(await as(user));
+    const isWarned = async (): Promise<unknown> => (await get('?region=MX-SON')).body.flagValues.placeWarned;
+    const { body: warning } = await noteOn('MX-SON', 'adverse', '2025-01-10');
+    const { body: answer } = await noteOn('MX-SON', 'favourable', '2026-01-20');
+    expect((await noteOn('MX-SON', 'adverse', '2026-01-19')).body.errors).toMatchObject([{ pointer: '#/dated', rule: 'warning-answered' }]);
+    expect((await get('/region-notes')).body.items).toContainEqual(
+      expect.objectContaining({ ...warning, summary: 'Invented for this test.' }),
+    );
+    expect([(await get('/region-notes', 'olga.officer')).status, (await retract(answer.noteId, 'olga.officer')).status]).toEqual([
+      403, 403,
+    ]);
+    expect(await isWarned()).toBe('no');
+    expect([(await retract(answer.noteId)).status, await isWarned()]).toEqual([200, 'yes']);
+    expect([(await retract(warning.noteId)).status, await isWarned()]).toEqual([200, 'no']);
+    expect([(await retract(warning.noteId)).status, (await retract(randomUUID())).status]).toEqual([404, 404]);
+    expect((await get('/region-notes')).body.items).not.toContainEqual(expect.objectContaining(warning));
+  });
+
+  test('what lowers a region falls with a later warning of it, and with the note that it rests on', async () => {
+    const { noteId } = (await noteOn('MX-CAM', 'favourable', '2026-01-20')).body;
+    const lower = { region: 'MX-CAM', dimension: 'D1', effect: 'lower', level: 'high', source: 'field visit', from: '2026-02-01', noteId };
+    const { overrideId } = (await post('region-overrides', lower)).body;
+    expect((await post(`region-overrides/${String(overrideId)}/confirmation`, {}, second)).status).toBe(200);
+    expect(await levelOf('?region=MX-CAM')).toBe('high');
+    const { body: warning } = await noteOn('MX-CAM', 'adverse', '2026-01-30');
+    expect([await levelOf('?region=MX-CAM'), (await post('region-overrides', lower)).status]).toEqual(['extreme', 422]);
+    await retract(warning.noteId);
+    expect(await levelOf('?region=MX-CAM')).toBe('high');
+    await retract(noteId);
+    expect(await levelOf('?region=MX-CAM')).toBe('extreme');
+  });
 });

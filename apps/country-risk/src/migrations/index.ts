@@ -18,6 +18,7 @@ import { RaisedUntilTwoAgree1769300000900 } from './1769300000900-raised-until-t
 import { NewestEvent1769300002000 } from './1769300002000-newest-event.js';
 import { HandedOver1769900000100 } from './1769900000100-handed-over.js';
 import { NewestFeed1770000000100 } from './1770000000100-newest-feed.js';
+import { NotesTakenBack1770300000100 } from './1770300000100-notes-taken-back.js';
 
 export const MIGRATIONS: MigrationClass[] = [
   CountryRisk1764000000001,
@@ -43,4 +44,5 @@ export const MIGRATIONS: MigrationClass[] = [
   EndedCases1769800000300,
   HandedOver1769900000100,
   NewestFeed1770000000100,
+  NotesTakenBack1770300000100,
 ];

@@ -112,7 +112,14 @@ const level = fc.constantFrom('low' as const, 'moderate' as const, 'high' as con
 const destination = fc
   .record({
     ...{ level, D2: level, D3: level },
-    flags: fc.record({ crisisEvent: flag, regionAffected: flag, nonReturnAdvisory: flag, returnsSuspended: flag, profileIncomplete: flag }),
+    flags: fc.record({
+      crisisEvent: flag,
+      regionAffected: flag,
+      nonReturnAdvisory: flag,
+      returnsSuspended: flag,
+      profileIncomplete: flag,
+      placeWarned: flag,
+    }),
   })
   .map(({ level: overall, D2, D3, flags }): DestinationReading => ({
     ...{ level: overall, dimensions: { D2, D3 }, read: [], flags, notes: [], changesOn: null, crisisSince: null, crisisNow: null },

@@ -12,7 +12,14 @@ import type { DestinationReading } from '../country/profile.js';
 const TODAY = '2026-11-20';
 const GE: DestinationReading = {
   ...{ level: 'low', dimensions: {}, read: [], notes: [], changesOn: null, crisisSince: null, crisisNow: null },
-  flags: { crisisEvent: 'no', regionAffected: 'no', nonReturnAdvisory: 'no', returnsSuspended: 'no', profileIncomplete: 'no' },
+  flags: {
+    crisisEvent: 'no',
+    regionAffected: 'no',
+    nonReturnAdvisory: 'no',
+    returnsSuspended: 'no',
+    profileIncomplete: 'no',
+    placeWarned: 'no',
+  },
 };
 const rulebook = loadRulebook();
 function statusOf(code: string, state: string, facts: Facts): string | undefined {

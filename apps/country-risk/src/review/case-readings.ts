@@ -32,12 +32,21 @@ export function evidenceOf(review: ReviewCase, destination: DestinationReading, 
   );
 }
 
-/** By kind the last day whose papers a crisis has overtaken: assessments of its own day too, of notes those before it. */
-function overtaking({ crisisSince, crisisNow }: DestinationReading, rules: ReadingRules['evidence']): Record<string, string> | null {
+/** By kind the last day whose papers a crisis or an advisory has overtaken: assessments of its own day too, of others those before it. */
+function overtaking(
+  { crisisSince, crisisNow, advisorySince }: DestinationReading,
+  rules: ReadingRules['evidence'],
+): Record<string, string> | null {
   if (crisisSince === null && crisisNow === null) return null;
   const assessments = crisisSince === null ? [] : rules.fallsWithCrisis.map((kind) => [kind, crisisSince] as const);
   const notes = crisisNow === null ? [] : (rules.saysNothingOfLaterCrisis ?? []).map((kind) => [kind, daysAfter(crisisNow, -1)] as const);
-  return Object.fromEntries([...assessments, ...notes]);
+  const answers =
+    advisorySince === undefined
+      ? []
+      : Object.entries(rules.saysNothingOfLaterAdvisory ?? {}).flatMap(([kind, safeguards]) =>
+          safeguards.map((safeguard) => [`${kind} ${safeguard}`, daysAfter(advisorySince, -1)] as const),
+        );
+  return Object.fromEntries([...assessments, ...notes, ...answers]);
 }
 
 /** Readings of a case, each made once. */

@@ -86,13 +86,21 @@ const destination: fc.Arbitrary<DestinationReading> = fc
   .record({
     level,
     dimensions: fc.record(Object.fromEntries(rulebook.content.destination.dimensions.map(({ code }) => [code, level]))),
-    flags: fc.record({ crisisEvent: tri, regionAffected: tri, nonReturnAdvisory: tri, returnsSuspended: tri, profileIncomplete: tri }),
+    flags: fc.record({
+      crisisEvent: tri,
+      regionAffected: tri,
+      nonReturnAdvisory: tri,
+      returnsSuspended: tri,
+      profileIncomplete: tri,
+      placeWarned: tri,
+    }),
     noted: fc.array(fc.record({ outcome: fc.constantFrom('favourable' as const, 'adverse' as const), from: offset }), { maxLength: 2 }),
     crisis: fc.option(fc.integer({ min: -60, max: 0 })),
     lasting: fc.option(fc.integer({ min: -60, max: 0 })),
+    advised: fc.boolean(),
     changes: fc.option(fc.integer({ min: 1, max: 40 })),
   })
-  .map(({ noted, crisis, lasting, changes, ...of }) => ({
+  .map(({ noted, crisis, lasting, advised, changes, ...of }) => ({
     ...of,
     read: [],
     notes: noted.map(({ outcome, from }) => ({
@@ -102,6 +110,7 @@ const destination: fc.Arbitrary<DestinationReading> = fc
     changesOn: changes === null ? null : day(changes),
     crisisSince: crisis === null ? null : day(crisis),
     crisisNow: lasting === null ? null : day(lasting),
+    ...(lasting !== null && advised ? { advisorySince: day(lasting) } : {}),
   }));
 /** The same place after a change: mostly of what rules do not look at. */
 const afterChange = (at: DestinationReading): fc.Arbitrary<DestinationReading> =>

@@ -108,11 +108,17 @@ function statesOf(evidence: DatedEvidence, records: readonly EvidenceRecord[], r
   });
 }
 
-/** What of a file tells by how late a crisis its notes are overtaken: the date of the only one, of several all that decides between them. */
-function datesOfNotes({ evidence, travelWindow }: ReviewCase, { content }: Rulebook): unknown {
-  const kinds = content.reading.evidence.saysNothingOfLaterCrisis ?? [];
-  const notes = evidence.filter(({ kind }) => kinds.includes(kind));
-  return notes.length > 1 ? [notes, travelWindow?.latest ?? null] : notes.map(({ validFrom }) => validFrom);
+/** What of a file tells by how late a crisis or an advisory its papers are overtaken: the date of the only one, of several all that decides between them. */
+function datesThatCount({ evidence, travelWindow }: ReviewCase, { content }: Rulebook): unknown {
+  const { saysNothingOfLaterCrisis = [], saysNothingOfLaterAdvisory = {}, namesSafeguards } = content.reading.evidence;
+  const within = (safeguard: string, kind: string): EvidenceRecord[] =>
+    evidence.filter(
+      (record) => record.kind === kind && (!namesSafeguards.includes(kind) || record.safeguards?.includes(safeguard) === true),
+    );
+  return [
+    evidence.filter(({ kind }) => saysNothingOfLaterCrisis.includes(kind)),
+    ...Object.entries(saysNothingOfLaterAdvisory).flatMap(([kind, safeguards]) => safeguards.map((safeguard) => within(safeguard, kind))),
+  ].map((papers) => (papers.length > 1 ? [papers, travelWindow?.latest ?? null] : papers.map(({ validFrom }) => validFrom)));
 }
 
 /** The day on which a record begins to count, or on which one that counts has run out. */
@@ -145,7 +151,7 @@ export function signatureOf(review: ReviewCase, rulebook: Rulebook, today: strin
     review.travelWindow === null,
     rulebookFor(rulebook, review.state) === rulebook ? null : review.state,
     statesOf(evidence, review.evidence, rulebook),
-    datesOfNotes(review, rulebook),
+    datesThatCount(review, rulebook),
   ]);
   return {
     scheme: digest,
@@ -171,7 +177,9 @@ export function seenOf(destination: DestinationReading, rulebook: Rulebook): str
     dimensions,
     flags.map((name) => destination.flags[name] ?? null),
     destination.notes,
+    destination.warnings !== undefined,
     destination.crisisNow,
+    destination.advisorySince ?? null,
   ]);
   destinations.set(destination, { rulebook, seen });
   return seen;

@@ -4,6 +4,7 @@ import { readProfile } from '../country/profile.js';
 import type { ProfileSnapshot } from '../country/profile.js';
 import { loadRulebook } from '../rulebook/load-rulebook.js';
 import { evidenceOf } from './case-readings.js';
+import { signatureOf } from './case-signature.js';
 import { evaluateReview } from './evaluate-review.js';
 import { compactTrace, outcomeDigest } from './outcome-digest.js';
 import { canonicalCase } from './review-case.js';
@@ -152,6 +153,46 @@ describe('canonical form and digests', () => {
     const flags = [{ ...advisory, recordedAt: '2026-03-06T09:00:00.000Z' }];
     const reads = (dated: string): string => noteReads({ flags, notes: [note(null, 'favourable', dated)] });
     expect([reads('2026-03-05'), reads('2026-03-06')]).toEqual(['missing', 'holds']);
+  });
+
+  const safeguardOf = (code: string, said: Partial<ProfileSnapshot>, stated: ReviewCase, region = 'GE-TB') =>
+    evaluateReview(
+      stated,
+      readProfile({ ...profile, ...said }, rulebook.content.destination, '2026-03-10', region),
+      rulebook,
+      '2026-03-10',
+    ).safeguards.find((one) => one.code === code);
+
+  test('a note against a place holds back every return to it, also one that had to show no note, until a later one answers it', () => {
+    const elsewhere = of({ destinationRegion: 'GE-TB', recruitedInReturnRegion: 'no' }, [record('EV-07', '2026-05-01')]);
+    const after = (notes: ProfileSnapshot['notes'], region?: string) => safeguardOf('SG-09', { notes }, elsewhere, region);
+    for (const place of ['GE-TB', null]) {
+      const warning = note(place, 'adverse', '2025-03-01');
+      expect(after([warning])).toMatchObject({ status: 'open', standing: 'adverse' });
+      expect(after([warning, note(place, 'favourable', '2025-03-02')])).toMatchObject({ status: 'not-applicable' });
+    }
+    expect(after([note('GE-TB', 'adverse', '2026-03-01')], 'GE-IM')).toMatchObject({ status: 'not-applicable' });
+  });
+
+  test('counselling and a senior note from before an advisory do not answer it, and count as before for everything else', () => {
+    const advisory = {
+      flag: 'nonReturnAdvisory',
+      region: null,
+      value: 'yes',
+      source: 'invented',
+      from: '2025-06-01',
+      until: null,
+    } as const;
+    const said = { flags: [{ ...advisory, recordedAt: '2026-03-06T09:00:00.000Z' }], notes: [note(null, 'favourable', '2026-03-07')] };
+    const file = (counselled: string, noted: string) =>
+      of({ coercionSigns: 'no', detained: 'yes' }, [
+        { ...record('EV-13', '2026-05-01'), validFrom: counselled },
+        { ...record('EV-34', '2026-05-01'), validFrom: noted, safeguards: ['SG-13'] },
+      ]);
+    const files = [file('2026-03-05', '2026-03-06'), file('2026-03-06', '2026-03-05'), file('2026-03-06', '2026-03-06')];
+    expect(files.map((one) => safeguardOf('SG-13', said, one)?.status)).toEqual(['open', 'open', 'satisfied']);
+    expect(safeguardOf('SG-24', said, files[0]!)?.status).toBe('satisfied');
+    expect(new Set(files.map((one) => signatureOf(one, rulebook, '2026-03-10').signature)).size).toBe(3);
   });
 
   test('the same input gives the same bytes, however often it is asked', () => {

@@ -50,6 +50,8 @@ export interface ReadingRules {
     readonly fallsWithCrisis: readonly string[];
     /** Absent in rulebooks that let a note from before a crisis speak of it. */
     readonly saysNothingOfLaterCrisis?: readonly string[];
+    /** Safeguards by kind. Absent in rulebooks that let counselling from before an advisory cover it. */
+    readonly saysNothingOfLaterAdvisory?: Readonly<Record<string, readonly string[]>>;
   };
   readonly review: {
     readonly validDays: number;

@@ -58,7 +58,14 @@ const destination = fc
     level,
     D2: level,
     D3: level,
-    flags: fc.record({ crisisEvent: flag, regionAffected: flag, nonReturnAdvisory: flag, returnsSuspended: flag, profileIncomplete: flag }),
+    flags: fc.record({
+      crisisEvent: flag,
+      regionAffected: flag,
+      nonReturnAdvisory: flag,
+      returnsSuspended: flag,
+      profileIncomplete: flag,
+      placeWarned: flag,
+    }),
   })
   .map(({ level: overall, D2, D3, flags }): DestinationReading => ({
     ...{ level: overall, dimensions: { D2, D3 }, read: [], flags, notes: [], changesOn: null, crisisSince: null, crisisNow: null },
@@ -243,7 +250,14 @@ test('asked first is what a bar hangs on, then what blocks; a question that chan
         crisisSince: null,
         crisisNow: null,
       },
-      flags: { crisisEvent: 'no', regionAffected: 'no', nonReturnAdvisory: 'no', returnsSuspended: 'no', profileIncomplete: 'no' },
+      flags: {
+        crisisEvent: 'no',
+        regionAffected: 'no',
+        nonReturnAdvisory: 'no',
+        returnsSuspended: 'no',
+        profileIncomplete: 'no',
+        placeWarned: 'no',
+      },
     },
   });
   expect(atOnce(decisiveAnswers(of)).map(({ fact, couldClose, couldMakeAdverse }) => [fact, couldClose, couldMakeAdverse])).toEqual([

@@ -30,9 +30,9 @@ export class WhatIfController {
     const known = region === null || facts.destinationRegion !== undefined ? facts : { ...facts, destinationRegion: region };
     const state = dto.state ?? this.suppositions.stateOf(caller);
     const ofState = state === undefined ? {} : { state };
-    const reviewCase = { facts: known, evidence, persons, travelWindow: dto.travelWindow ?? null, ...ofState };
+    const stated = { facts: known, evidence, persons, travelWindow: dto.travelWindow ?? null, ...ofState };
     const country = dto.destinationCountry ?? null;
-    const { judgement, verdict } = await this.suppositions.review(caller, { reviewCase, country, region });
+    const { reviewCase, judgement, verdict } = await this.suppositions.review(caller, { reviewCase: stated, country, region });
     const { destination, rulebook, today, profileVersion } = judgement;
     const { review, outcomeDigest } = verdict;
     const of = { review: reviewCase, destination, rulebook: rulebookFor(rulebook, reviewCase.state), today };

@@ -100,6 +100,11 @@ describe('asking the rulebook', () => {
       ]);
     });
 
+    test('ways are those of the case as it was judged: of a child, whatever else is said', async () => {
+      const { body } = await ask(supposed({ facts: baselineFacts({ ...DERIVED, ageBand: '12-15' }) }));
+      expect(body.ways.safeguards.map(({ code }: { code: string }) => code)).toContain('SG-30');
+    });
+
     test('the difference of one fact is what differs: threats open SG-05, and its way names plan, protection and liaison', async () => {
       const { body } = await ask(supposed({ facts: baselineFacts({ ...DERIVED, threatsReceived: 'yes' }) }));
       const ways = body.ways.safeguards.find((one: { code: string }) => one.code === 'SG-05');

@@ -58,7 +58,14 @@ const destination = fc.record({
   level: fc.constantFrom('low' as const, 'moderate' as const, 'high' as const, 'extreme' as const, 'unknown' as const),
   D2: fc.constantFrom('low', 'moderate', 'high', 'extreme', 'unknown'),
   D3: fc.constantFrom('low', 'moderate', 'high', 'extreme', 'unknown'),
-  flags: fc.record({ crisisEvent: tri, regionAffected: tri, nonReturnAdvisory: tri, returnsSuspended: tri, profileIncomplete: tri }),
+  flags: fc.record({
+    crisisEvent: tri,
+    regionAffected: tri,
+    nonReturnAdvisory: tri,
+    returnsSuspended: tri,
+    profileIncomplete: tri,
+    placeWarned: tri,
+  }),
 });
 const without = (facts: Facts, names: readonly string[]): Facts =>
   Object.fromEntries(Object.entries(facts).filter(([name]) => !names.includes(name)));

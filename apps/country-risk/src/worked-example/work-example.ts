@@ -97,7 +97,7 @@ function destinationOf(input: ExampleInput, rulebook: Rulebook, today: string): 
     level,
     dimensions,
     read,
-    flags: { profileIncomplete, ...flags },
+    flags: { profileIncomplete, placeWarned: 'no', ...flags },
     notes: [],
     changesOn: null,
     crisisSince: flags['regionAffected'] === 'yes' ? (crisisSince ?? null) : null,

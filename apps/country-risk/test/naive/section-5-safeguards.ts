@@ -70,7 +70,7 @@ export const SAFEGUARDS: Readonly<Record<string, NaiveSafeguard>> = {
   // Region
   'SG-09': {
     bar: false,
-    applies: (h) => h.maybe('recruitedInReturnRegion') || h.may('destinationRegion'),
+    applies: (h) => h.maybe('recruitedInReturnRegion') || h.may('destinationRegion') || h.flag('placeWarned'),
     met: (h) =>
       h.ev('EV-06') && (h.is('relocationViable', 'yes') || (h.is('traffickersAtDestination', 'no') && h.is('traffickersCanLocate', 'no'))),
   },

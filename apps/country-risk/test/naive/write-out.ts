@@ -55,7 +55,7 @@ export function writeOut(input: ExampleInput): NaiveCase {
     window,
     destinationLevel: level ?? 'unknown',
     dimensions: dimensions as NaiveCase['dimensions'],
-    flags: { profileIncomplete: incomplete, ...flags },
+    flags: { profileIncomplete: incomplete, placeWarned: 'no', ...flags },
     // EV-01 falls with a later crisis event once regionAffected is yes, or with one in a transit country.
     crises: [flags?.['regionAffected'] === 'yes' ? crisisSince : undefined, crisisOnTheWaySince].filter((day) => day !== undefined),
     // 5.3, SG-11: a note from before the crisis that lasts does not speak of it.

@@ -66,7 +66,7 @@ export const SAFEGUARD_GUIDANCE: Readonly<Record<SafeguardCode, SafeguardGuidanc
     'Obtain the opinion on prosecution risk (EV-05).',
   ),
   'SG-09': guidance(
-    'Region. Return to where recruitment took place, or place unknown?',
+    'Region. Return to where recruitment took place or to a place that an analyst warns of, or place unknown?',
     'UNHCR IFA; TD&AD; HD',
     'analyst',
     'Obtain the region note (EV-06); establish the region of return and whether another is safe and reasonable.',

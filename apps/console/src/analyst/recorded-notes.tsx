@@ -1,0 +1,61 @@
+import { Button, Paper, Stack, Text } from '@mantine/core';
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { api } from '../api/client.js';
+import type { components } from '../api/schema.js';
+import { useFormat } from '../ui/format.js';
+import { Loaded } from '../ui/loading.js';
+import { useRegionName } from '../ui/region-names.js';
+import { TextForm } from '../ui/text-form.js';
+
+function RecordedNote({ note }: { readonly note: components['schemas']['RegionNoteEntryView'] }) {
+  const { t } = useTranslation('analyst');
+  const format = useFormat();
+  const regionName = useRegionName();
+  const [isRetracting, setRetracting] = useState(false);
+  const retract = api.useMutation('post', '/api/countries/{code}/region-notes/{noteId}/retraction');
+  const { noteId, country, region, outcome, dated, summary, source } = note;
+  const name = `${region === null ? t('event.whole-country') : regionName(region)}, ${format.day(dated)}: ${t(`note.${outcome}`)}`;
+  return (
+    <Paper withBorder p="sm" component="li">
+      <Text fw={600}>{name}</Text>
+      <Text dir="auto">{summary}</Text>
+      <Text size="sm">
+        {source} · {t('note.number', { number: noteId })}
+      </Text>
+      {isRetracting ? (
+        <TextForm
+          name={`retract note ${noteId}`}
+          label={t('note.retract-why')}
+          action={t('note.retract')}
+          pointer="#/reason"
+          minLength={10}
+          send={(reason) => retract.mutateAsync({ params: { path: { code: country, noteId } }, body: { reason } })}
+        />
+      ) : (
+        <Button mt="xs" size="xs" variant="default" aria-label={`${t('note.retract')}: ${name}`} onClick={() => setRetracting(true)}>
+          {t('note.retract')}
+        </Button>
+      )}
+    </Paper>
+  );
+}
+
+/** What analysts have written on a country: whoever answers a warning reads it first, and a mistake is taken back. */
+export function RecordedNotes({ code }: { readonly code: string }) {
+  const { t } = useTranslation('analyst');
+  const notes = api.useQuery('get', '/api/countries/{code}/region-notes', { params: { path: { code } } });
+  return (
+    <Loaded query={notes}>
+      {({ items }) =>
+        items.length > 0 && (
+          <Stack component="ul" aria-label={t('note.earlier')} p={0} gap="xs" style={{ listStyle: 'none' }}>
+            {items.map((note) => (
+              <RecordedNote key={note.noteId} note={note} />
+            ))}
+          </Stack>
+        )
+      }
+    </Loaded>
+  );
+}

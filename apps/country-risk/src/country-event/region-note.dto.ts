@@ -1,0 +1,33 @@
+import { ApiProperty } from '@nestjs/swagger';
+import { IsDay, IsRegionCode } from '@safeguard/contracts';
+import { IsReasons } from '@safeguard/platform';
+import { IsIn, IsOptional, IsString, Length } from 'class-validator';
+
+/** EV-06: an analyst's note on events, route and relocation, good for every return to that place. */
+export class RegionNoteDto {
+  @ApiProperty({ required: false }) @IsOptional() @IsRegionCode() region?: string;
+  @ApiProperty({ enum: ['favourable', 'adverse'] }) @IsIn(['favourable', 'adverse']) outcome!: 'favourable' | 'adverse';
+  /** Date on the note: its 60 days run from here. */
+  @ApiProperty() @IsDay() dated!: string;
+  @ApiProperty({ minLength: 20, maxLength: 4000 }) @IsString() @IsReasons(20, 4000) summary!: string;
+  @ApiProperty() @IsString() @Length(3, 300) source!: string;
+}
+export class RegionNoteView {
+  @ApiProperty() noteId!: string;
+}
+export class RegionNoteRetractionDto {
+  @ApiProperty({ minLength: 10, maxLength: 500 }) @IsString() @Length(10, 500) reason!: string;
+}
+class RegionNoteEntryView extends RegionNoteView {
+  @ApiProperty() country!: string;
+  @ApiProperty({ type: String, nullable: true }) region!: string | null;
+  @ApiProperty({ enum: ['favourable', 'adverse'] }) outcome!: string;
+  @ApiProperty({ format: 'date' }) dated!: string;
+  @ApiProperty() summary!: string;
+  @ApiProperty() source!: string;
+  @ApiProperty({ type: Date }) recordedAt!: Date;
+}
+export class RegionNoteListView {
+  @ApiProperty({ type: [RegionNoteEntryView], description: 'Those against first, then the newest; at most 200' })
+  items!: RegionNoteEntryView[];
+}
