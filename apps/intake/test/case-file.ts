@@ -48,6 +48,12 @@ export interface Given {
   readonly evidenceEnds?: Readonly<Record<string, string | null>>;
 }
 
+interface Clients {
+  readonly acts: pg.Client;
+  readonly projections: pg.Client;
+  readonly outside: pg.Client;
+}
+
 export class Connections {
   private readonly clients: pg.Client[] = [];
   constructor(readonly database: TestDatabase) {}
@@ -211,6 +217,33 @@ export async function givenCase(acts: pg.Client, projections: pg.Client, given: 
   return { returnId, caseRef, reviewId, confirmationId, organisation };
 }
 
+/** A favourable paper that comes onto the file now, by the guard's clock, in an additive revision that is reviewed and supported as before. */
+export async function addPaper(
+  { acts, projections, outside }: Clients,
+  file: CaseFile,
+  kind: string,
+  { basis = 'issued', required = EIGHT }: { readonly basis?: string; readonly required?: readonly string[] } = {},
+): Promise<number> {
+  const { returnId } = file;
+  const { rows } = await outside.query<{ revision: number; evidenceEnds: object; earliest: string; latest: string }>(
+    `SELECT revision + 1 AS revision, evidence_ends AS "evidenceEnds", window_earliest::text AS earliest, window_latest::text AS latest
+       FROM return_revision WHERE return_id = $1 ORDER BY 1 DESC LIMIT 1`,
+    [returnId],
+  );
+  const { revision, evidenceEnds, earliest, latest } = rows[0]!;
+  await revise(acts, returnId, revision, { additive: true, evidenceEnds, window: [earliest, latest] });
+  await outside.query('UPDATE return_revision SET recorded_at = guard_now() WHERE return_id = $1 AND revision = $2', [returnId, revision]);
+  await acts.query(
+    `INSERT INTO evidence (return_id, evidence_id, revision, kind, outcome, basis, issuer_role, valid_from, act_id)
+     VALUES ($1, gen_random_uuid(), $2, $3, 'favourable', $4, 'assessor', current_date, $5)`,
+    [returnId, revision, kind, basis, await act(acts, returnId, 'add-evidence')],
+  );
+  await acts.query('UPDATE planned_return SET revision = $2 WHERE return_id = $1', [returnId, revision]);
+  await addReview(projections, file, { version: revision, revision });
+  await addRequest(projections, returnId, revision, required);
+  return revision;
+}
+
 /** Somebody of the case, known: by a token of our own in place of one of a name. Returns the person's reference. */
 export async function addPerson(acts: pg.Client, { returnId }: Pick<CaseFile, 'returnId'>, token = randomInt(2 ** 47)): Promise<string> {
   const personRef = randomUUID();
@@ -229,7 +262,7 @@ export async function addPerson(acts: pg.Client, { returnId }: Pick<CaseFile, 'r
 
 /** A later file of the same person, on which she agrees to the return; `clients` as an intake under test has them. */
 export async function agreedElsewhere(
-  { acts, projections, outside }: { readonly acts: pg.Client; readonly projections: pg.Client; readonly outside: pg.Client },
+  { acts, projections, outside }: Clients,
   { returnId }: Pick<CaseFile, 'returnId'>,
 ): Promise<CaseFile> {
   const { rows } = await outside.query<{ token: string }>('SELECT token FROM person_token WHERE return_id = $1 AND identifying', [

@@ -100,7 +100,10 @@ const world = fc.record({
     freq: 8,
   }),
   evidence: fc.array(
-    fc.record({ kind: fc.constantFrom('EV-01', 'EV-17'), until: fc.option(fc.constantFrom(-1, 0, 22, 23, 60), { nil: null }) }),
+    fc.record({
+      kind: fc.constantFrom('EV-01', 'EV-02', 'EV-17', 'EV-20', 'EV-22'),
+      until: fc.option(fc.constantFrom(-1, 0, 22, 23, 60), { nil: null }),
+    }),
     {
       maxLength: 3,
     },

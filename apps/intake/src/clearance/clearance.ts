@@ -1,5 +1,6 @@
 import type { CaseStanding } from '../planned-return/case-standing.js';
 import { isComplete } from '../risk-review/reviewed-safeguards.js';
+import { agreedWithAnother } from '../support/another-partner.js';
 import { supportCover } from '../support/support-cover.js';
 import type { SupportCover } from '../support/support-cover.js';
 import { dayOf } from '../time/working-days.js';
@@ -79,7 +80,8 @@ export function clearance(standing: CaseStanding, at: Date): Clearance {
   const open = openSafeguards(standing, cover);
   const supportOpen = open.some(({ code }) => code === 'SG-34');
   const objections = standingObjections(standing);
-  const fallen = evidenceFallen(standing, at);
+  const ofAnother = agreedWithAnother(standing);
+  const fallen = [...new Set([...evidenceFallen(standing, at), ...(ofAnother.length === 0 ? [] : ['another-partner', ...ofAnother])])];
   const obstacles: Obstacle[] = [
     ...reviewObstacles(standing, at),
     ...safeguardObstacles(open),

@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { ReturnApproved, ReturnSuspended } from '@safeguard/contracts';
 import { ActingIntake, APPROVE } from '../../test/acting-intake.js';
-import { addConfirmation, addRequest, addReview, becomes, OLGA, revise } from '../../test/case-file.js';
+import { addConfirmation, addPaper, addRequest, addReview, becomes, OLGA, revise } from '../../test/case-file.js';
 import type { CaseFile } from '../../test/case-file.js';
 import { EIGHT } from '../../test/standing.js';
 
@@ -18,7 +18,10 @@ beforeEach(async () => {
 const REASONS = { reasons: 'We looked at the whole file again and it holds.' };
 const codes = (body: { obstacles?: { code: string }[] }): string[] => (body.obstacles ?? []).map(({ code }) => code);
 const loseSupport = (file: CaseFile) =>
-  intake.projections.query(`UPDATE support_confirmation SET status = 'withdrawn', version = 2 WHERE return_id = $1`, [file.returnId]);
+  intake.projections.query(
+    `UPDATE support_confirmation SET status = 'withdrawn', version = 2, received_at = guard_now() WHERE return_id = $1`,
+    [file.returnId],
+  );
 
 async function suspendedCase(given: Parameters<ActingIntake['given']>[0] = {}, second = false): Promise<CaseFile> {
   const file = await intake.given(given);
@@ -44,6 +47,35 @@ test('a suspension never ends by itself: support that comes back leaves it to so
   expect((await intake.act('olga.officer', file, 'reconfirmation', REASONS)).body).toMatchObject({ state: 'approved' });
   expect(await intake.heard(intake.partner, ReturnApproved, file)).toBeDefined();
   expect((await intake.act('olga.officer', file, 'reconfirmation', REASONS)).body).toMatchObject({ type: '/problems/not-suspended' });
+});
+
+test('what was agreed with a partner who withdrew is agreed anew with the next; for a child’s care hearsay does not do', async () => {
+  const required = [...EIGHT, 'SV-13'];
+  const file = await suspendedCase({ required, confirmed: required, evidenceEnds: { 'EV-20': null, 'EV-22': null, 'EV-23': null } });
+  await addConfirmation(intake.projections, file.returnId, required);
+  const reconfirm = async (revision: number) => (await intake.act('olga.officer', file, 'reconfirmation', REASONS, { revision })).body;
+  const guarded = async (): Promise<unknown> =>
+    (await intake.outside.query('SELECT clearance($1, guard_now())', [file.returnId])).rows[0].clearance;
+  expect([codes(await reconfirm(1)), await guarded()]).toEqual([['another-partner', 'EV-20', 'EV-22'], ['G-09']]);
+  const { turn } = (await intake.get('olga.officer', `/api/returns/${file.caseRef}`)).body;
+  expect(turn).toMatchObject({ about: 'another-partner', whose: 'officer', codes: ['EV-20', 'EV-22'] });
+  await addPaper(intake, file, 'EV-22', { required });
+  const hearsay = await addPaper(intake, file, 'EV-20', { required, basis: 'stated' });
+  expect([codes(await reconfirm(hearsay)), await guarded()]).toEqual([['another-partner', 'EV-20'], ['G-09']]);
+  expect(await reconfirm(await addPaper(intake, file, 'EV-20', { required }))).toMatchObject({ state: 'approved' });
+});
+
+test('another partner’s shelter is another place and needs a new decision; the same partner’s, promised anew, does not', async () => {
+  const required = [...EIGHT, 'SV-03'];
+  const [moved, same] = [
+    await suspendedCase({ required, confirmed: required }),
+    await suspendedCase({ required, confirmed: required, evidenceEnds: { 'EV-22': null } }),
+  ];
+  for (const { returnId } of [moved, same]) await addConfirmation(intake.projections, returnId, required);
+  await intake.outside.query('UPDATE support_confirmation SET partner_id = $2 WHERE return_id = $1', [same.returnId, randomUUID()]);
+  expect((await intake.act('olga.officer', same, 'reconfirmation', REASONS)).body).toMatchObject({ state: 'approved' });
+  expect(codes((await intake.act('olga.officer', moved, 'reconfirmation', REASONS)).body)).toEqual(['housed-elsewhere']);
+  expect((await intake.act('olga.officer', moved, 'decision', APPROVE)).body).toMatchObject({ state: 'approved' });
 });
 
 test('what needed four eyes is re-confirmed by a senior officer', async () => {

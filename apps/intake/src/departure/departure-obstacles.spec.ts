@@ -26,7 +26,7 @@ const RECORD: DepartureRecord = {
   persons: ['p-1'],
   identified: true,
   unnamedToPartner: false,
-  rechecks: RECHECK_KINDS.map((kind) => ({ kind, outcome: 'holds', personRef: null, checkedAt: after(-DAY) })),
+  rechecks: RECHECK_KINDS.map((kind) => ({ kind, outcome: 'holds', personRef: null, checkedAt: after(-DAY), papersSince: [] })),
   cameBackAt: null,
   journeyChangedAt: after(-2 * DAY),
   departsAt: NOW,
@@ -60,6 +60,21 @@ function obstacles(differences: Partial<CaseStanding> = {}, record: Partial<Depa
 
 test('an approved return departs when nothing stands in the way', () => {
   expect(obstacles()).toEqual([]);
+});
+
+test('G-11: a look at papers and plan says nothing of those filed after it, and 72 hours are counted until the journey leaves', () => {
+  const looks = (differences: object) => ({ rechecks: RECORD.rechecks.map((look) => ({ ...look, ...differences })) });
+  for (const kind of ['EV-22', 'EV-28']) expect(obstacles({}, looks({ papersSince: [kind] }))).toEqual(['G-11', 'papers-and-plan']);
+  expect(obstacles({}, looks({ papersSince: ['EV-17'] }))).toEqual([]);
+  const early = { ...looks({ checkedAt: after(-80 * HOUR) }), journeyChangedAt: after(-5 * DAY) };
+  expect(obstacles({}, early, after(-11 * HOUR))).toEqual(['G-11', ...RECHECK_KINDS]);
+});
+
+test('G-12: who turns out not to have understood is told anew, and the time runs from then', () => {
+  const denied = [...RECORD.notifications, { ...telling(['person'], after(-12 * DAY)), understood: false }];
+  expect(obstacles({}, { notifications: denied })).toEqual(['G-12', 'not-told']);
+  expect(obstacles({}, { notifications: [...denied, telling(['person'], after(-DAY))] })).toEqual(['G-12', 'T-08']);
+  expect(obstacles({}, { notifications: [...denied, telling(['person'], after(-11 * DAY))] })).toEqual([]);
 });
 
 test('G-11: for a changed hour of arrival nobody leaves before whoever leads there has accepted that very hour', () => {
@@ -114,14 +129,14 @@ test.each<[string, string, Partial<CaseStanding>, Partial<DepartureRecord>, Date
     'G-11',
     'the latest answer is a no',
     {},
-    { rechecks: [...RECORD.rechecks, { kind: 'consent', outcome: 'fails', personRef: null, checkedAt: after(-HOUR) }] },
+    { rechecks: [...RECORD.rechecks, { kind: 'consent', outcome: 'fails', personRef: null, papersSince: [], checkedAt: after(-HOUR) }] },
     NOW,
   ],
   [
     'G-11',
     'of two answers at one instant one is a no',
     {},
-    { rechecks: [...RECORD.rechecks, { kind: 'consent', outcome: 'fails', personRef: null, checkedAt: after(-DAY) }] },
+    { rechecks: [...RECORD.rechecks, { kind: 'consent', outcome: 'fails', personRef: null, papersSince: [], checkedAt: after(-DAY) }] },
     NOW,
   ],
   [
@@ -142,7 +157,7 @@ test.each<[string, string, Partial<CaseStanding>, Partial<DepartureRecord>, Date
     {},
     {
       persons: ['p-1', 'p-2'],
-      rechecks: [...RECORD.rechecks, { kind: 'fitness', outcome: 'fails', personRef: 'p-2', checkedAt: after(-4 * DAY) }],
+      rechecks: [...RECORD.rechecks, { kind: 'fitness', outcome: 'fails', personRef: 'p-2', papersSince: [], checkedAt: after(-4 * DAY) }],
     },
     NOW,
   ],
@@ -185,7 +200,7 @@ test('consent is checked again only for an own wish', () => {
 });
 
 test('what was found at one is answered at that person', () => {
-  const found = { kind: 'fitness', personRef: 'p-1', checkedAt: after(-2 * HOUR) } as const;
+  const found = { kind: 'fitness', personRef: 'p-1', papersSince: [], checkedAt: after(-2 * HOUR) } as const;
   const rechecks = [...RECORD.rechecks, { ...found, outcome: 'fails' }, { ...found, outcome: 'holds', checkedAt: after(-HOUR) }] as const;
   expect(obstacles({}, { rechecks })).toEqual([]);
 });

@@ -16,6 +16,8 @@ export interface Recheck {
   /** null: everybody of the return. */
   readonly personRef: string | null;
   readonly checkedAt: Date;
+  /** Kinds of which a favourable paper came onto the file after it. */
+  readonly papersSince: readonly string[];
 }
 
 export type ToldParty = 'person' | 'representative' | 'guardian';
@@ -32,7 +34,7 @@ export interface FamilyMember {
   readonly returnId: string;
   /** Closed, and not because the person stays behind. */
   readonly ended: boolean;
-  /** A decision to separate them is on record, made since this one belongs to the family. */
+  /** A decision to separate them is on record, made since this one belongs to the family, and not before this one's return was refused or given up. */
   readonly separated: boolean;
   readonly departed: boolean;
   /** Nothing of their own stands in the way at that hour. */
@@ -79,6 +81,7 @@ export interface DepartureObstacle {
 /** Days of the window are local ones, so an hour of travel may lie half a day beside them in UTC. */
 const TIME_ZONES_HOURS = 14;
 const CLOCK_SKEW_MS = 5 * 60_000;
+const PAPERS_AND_PLAN: readonly string[] = ['EV-22', 'EV-28'];
 
 /** Who must have been told before T-08 runs: the person; the representative, where there is one; a child's guardian. */
 export function partiesToTell(child: boolean, represented: boolean): ToldParty[] {
@@ -95,7 +98,10 @@ export function timeToObject(standing: CaseStanding, record: ToldRecord): DaysTo
   const weight = decisionWeight(standing, approval.decisionRevision);
   const parties = partiesToTell(weight.child, record.represented);
   const counting = record.notifications.filter(({ toldAt, understood }) => understood && toldAt >= signedAt);
-  const first = parties.flatMap((party) => counting.find(({ told }) => told.includes(party)) ?? []);
+  // Who turns out not to have understood was not told, whatever was believed before.
+  const isDenied = (party: ToldParty, since: Date): boolean =>
+    record.notifications.some(({ told, toldAt, understood }) => !understood && told.includes(party) && toldAt >= since);
+  const first = parties.flatMap((party) => counting.find(({ told, toldAt }) => told.includes(party) && !isDenied(party, toldAt)) ?? []);
   if (first.length < parties.length) return null;
   const since = Math.max(...first.map(({ toldAt }) => toldAt.getTime()));
   return first.reduce(laterOf, daysToObject(new Date(since), objectionWindowWorkingDays(weight), record.calendar));
@@ -105,7 +111,7 @@ export function timeToObject(standing: CaseStanding, record: ToldRecord): DaysTo
 export interface LastLook {
   readonly kind: RecheckKind;
   readonly personRef: string | null;
-  /** null: not answered within the 72 hours before the departure, nor since somebody came back or the journey changed. */
+  /** null: not answered within the 72 hours before the departure, nor since somebody came back, or the journey or its papers changed. */
   readonly answer: Recheck | null;
 }
 
@@ -117,11 +123,15 @@ const byTime = (a: Recheck, b: Recheck): number => b.checkedAt.getTime() - a.che
  * about somebody by name is answered by another look at that person only, never by a word about everybody.
  */
 export function lastLooks(ownWish: boolean, record: DepartureRecord, departedAt: Date): LastLook[] {
-  const earliest = departedAt.getTime() - RECHECK_WINDOW_HOURS * HOUR_MS;
-  const isFresh = ({ kind, checkedAt }: Recheck): boolean =>
-    checkedAt.getTime() >= earliest &&
-    (record.cameBackAt === null || checkedAt > record.cameBackAt) &&
-    (kind !== 'papers-and-plan' || record.journeyChangedAt === null || checkedAt > record.journeyChangedAt);
+  // A departure is recorded up to half a day before the journey leaves, which lengthens no 72 hours.
+  const earliest = Math.max(departedAt.getTime(), record.departsAt?.getTime() ?? 0) - RECHECK_WINDOW_HOURS * HOUR_MS;
+  const isOfThisPlan = ({ checkedAt, papersSince }: Recheck): boolean =>
+    (record.journeyChangedAt === null || checkedAt > record.journeyChangedAt) &&
+    !papersSince.some((kind) => PAPERS_AND_PLAN.includes(kind));
+  const isFresh = (look: Recheck): boolean =>
+    look.checkedAt.getTime() >= earliest &&
+    (record.cameBackAt === null || look.checkedAt > record.cameBackAt) &&
+    (look.kind !== 'papers-and-plan' || isOfThisPlan(look));
   const persons: readonly (string | null)[] = record.persons.length === 0 ? [null] : record.persons;
   const looks = record.rechecks.filter(({ checkedAt }) => checkedAt <= departedAt).sort(byTime);
   return requiredRechecks(ownWish).flatMap((kind) =>

@@ -27,7 +27,8 @@ export async function departureRecord(
 ): Promise<StoredDepartureRecord> {
   const of = [returnId, decision?.revision ?? 0, decision?.attempt ?? 0];
   const rechecks = await tx.query<Recheck[]>(
-    `SELECT x.kind, x.outcome, x.person_ref AS "personRef", x.checked_at AS "checkedAt" FROM recheck x WHERE x.return_id = $1 AND ${KEPT}`,
+    `SELECT x.kind, x.outcome, x.person_ref AS "personRef", x.checked_at AS "checkedAt", papers_since($1, x.checked_at) AS "papersSince"
+       FROM recheck x WHERE x.return_id = $1 AND ${KEPT}`,
     [returnId],
   );
   const notifications = await tx.query<Notification[]>(

@@ -12,7 +12,7 @@ import {
 import type { DemoUserName } from '@safeguard/identity';
 import { until } from '@safeguard/testing';
 import { ActingIntake, APPROVE, REFUSE } from '../../test/acting-intake.js';
-import { addPerson, addRequest, addReview, agreedElsewhere, becomes, OLGA, revise } from '../../test/case-file.js';
+import { addPaper, addPerson, addRequest, addReview, agreedElsewhere, becomes, OLGA, revise } from '../../test/case-file.js';
 import type { CaseFile, Given } from '../../test/case-file.js';
 import { EIGHT } from '../../test/standing.js';
 import { daysToObject } from '../notified/objection-window.js';
@@ -210,14 +210,39 @@ describe('a departure is refused, and says why', () => {
       'SELECT person_ref AS "personRef" FROM person WHERE return_id = $1',
       [file.returnId],
     );
-    const fitness = (outcome: string, of: object = rows[0]!) =>
-      intake.act('olga.officer', file, 'rechecks', { kind: 'fitness', outcome, ...of });
-    await fitness('fails');
+    const papers = (outcome: string, of: object = rows[0]!) =>
+      intake.act('olga.officer', file, 'rechecks', { kind: 'papers-and-plan', outcome, ...of });
+    await papers('fails');
     expect((await intake.act('omar.officer', file, 'reconfirmation', REASONS)).body).toMatchObject({ state: 'approved' });
-    await fitness('holds', {});
-    expect(codes((await depart(file)).body)).toEqual(['fitness']);
-    await fitness('holds');
+    await papers('holds', {});
+    expect(codes((await depart(file)).body)).toEqual(['papers-and-plan']);
+    await papers('holds');
     expect((await depart(file)).body).toMatchObject({ state: 'departed' });
+  });
+
+  test('G-11: a counsellor says yes to the consent only, and no to anything', async () => {
+    const file = await givenTraveller();
+    const counsellor = { userId: `${intake.issuer.issuers[0]?.issuer ?? ''}|konrad.counsellor`, role: 'counsellor' };
+    await intake.act('olga.officer', file, 'access', counsellor, {});
+    const look = (kind: string, outcome: string) => intake.act('konrad.counsellor', file, 'rechecks', { kind, outcome });
+    expect((await look('litigation', 'holds')).body.errors).toMatchObject([{ pointer: '#/kind', rule: 'consent-only' }]);
+    expect([(await look('consent', 'holds')).body.state, (await look('fitness', 'fails')).body.state]).toEqual(['approved', 'suspended']);
+  });
+
+  test('G-11: found unfit, or held by a court, she is cleared by a new paper and not by a second look', async () => {
+    const file = await givenTraveller();
+    let revision = 1;
+    for (const [kind, paper] of [
+      ['fitness', 'EV-17'],
+      ['litigation', 'EV-10'],
+    ] as const) {
+      const look = (outcome: string) => intake.act('olga.officer', file, 'rechecks', { kind, outcome }, { revision });
+      await look('fails');
+      expect((await look('holds')).body.errors).toMatchObject([{ pointer: '#/outcome', rule: 'paper-first' }]);
+      await intake.clock.advance({ minutes: 1 });
+      revision = await addPaper(intake, file, paper);
+      expect((await look('holds')).status).toBe(200);
+    }
   });
 
   test('the journey goes elsewhere than was reviewed since it was planned', async () => {
@@ -342,6 +367,21 @@ describe('a family', () => {
       ]);
       expect(rows).toEqual([{ cleared: ['G-14'], gone: false }]);
       expect((await intake.act('sara.senior', mother, 'separation', REASONS)).status).toBe(200);
+      expect((await depart(mother)).body).toMatchObject({ state: 'departed' });
+    }
+  });
+
+  test('G-14: a separation for a while covers no refusal or withdrawal of the other return that came after it', async () => {
+    for (const [ending, body] of [
+      ['decision', REFUSE],
+      ['withdrawal', { by: 'authority', ...REASONS }],
+    ] as const) {
+      const [mother, child] = (await givenTravellers(2, { partyId: await family() })) as [CaseFile, CaseFile];
+      await intake.act('mona.monitor', child, 'stop', { reasons: 'The child is ill.' }, {});
+      await intake.act('sara.senior', mother, 'separation', REASONS);
+      expect((await intake.act('sara.senior', child, ending, body)).status).toBe(200);
+      expect(codes((await depart(mother)).body)).toEqual([child.caseRef]);
+      await intake.act('sara.senior', mother, 'separation', REASONS);
       expect((await depart(mother)).body).toMatchObject({ state: 'departed' });
     }
   });

@@ -1052,6 +1052,21 @@ describe('carrying an approval on (ruling 15)', () => {
     expect(await seen(file)).toMatchObject({ state: 'approved', standing: 1 });
   });
 
+  test('another partner’s shelter is decided anew', async () => {
+    const required = [...EIGHT, 'SV-03'];
+    const file = await given({ required, confirmed: required });
+    const continues = await approve(acts, file);
+    await projections.query(`UPDATE support_confirmation SET status = 'withdrawn', version = 2, received_at = now() WHERE return_id = $1`, [
+      file.returnId,
+    ]);
+    await addConfirmation(projections, file.returnId, required);
+    await becomes(acts, OMAR);
+    const actId = await act(acts, file.returnId, 'reconfirm');
+    await expect(insertApproval(acts, file, actId, { kind: 'reconfirmed', continues, confirmedBy: OMAR })).rejects.toThrow(
+      /not cleared: housed-elsewhere$/,
+    );
+  });
+
   test('at a high level a re-confirmation takes a senior officer', async () => {
     const file = await given({ level: 'high' });
     const approvalId = await approve(acts, file, [OLGA, SARA]);

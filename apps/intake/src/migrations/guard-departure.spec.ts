@@ -4,6 +4,7 @@ import type { TestDatabase } from '@safeguard/testing';
 import type pg from 'pg';
 import {
   act,
+  addPaper,
   addPerson,
   addReview,
   agreedElsewhere,
@@ -302,6 +303,22 @@ test('nobody leaves on a file that does not say who travels: an earlier refusal 
   await refused(depart(file, approvalId), file, /not-identified/);
 });
 
+test('G-11: the 72 hours are counted until the journey leaves, and a look says nothing of a plan that was filed after it', async () => {
+  const file = await givenPerson();
+  const approvalId = await approve(acts, file);
+  await told(file);
+  await boarding();
+  await recheck(file, undefined, { at: hours(-78) });
+  await refused(depart(file, approvalId, hours(-11)), file, /G-11/);
+  await recheck(file);
+  const looks = async (): Promise<unknown> =>
+    (await outside.query('SELECT recheck_obstacles($1, $2) AS open', [file.returnId, BOARDING])).rows[0].open;
+  await addPaper({ acts, projections, outside }, file, 'EV-17');
+  expect(await looks()).toEqual([]);
+  await addPaper({ acts, projections, outside }, file, 'EV-22');
+  expect(await looks()).toEqual(['G-11']);
+});
+
 describe('G-12 the objection window (T-08)', () => {
   test('nobody was told, or did not understand, or was told before the decision', async () => {
     const file = await givenPerson();
@@ -312,7 +329,10 @@ describe('G-12 the objection window (T-08)', () => {
     await refused(depart(file, approvalId), file, /G-12/);
     await told(file, ['person'], { at: hours(-24 * 15), understood: false });
     await refused(depart(file, approvalId), file, /G-12/);
-    await told(file, ['person'], { at: hours(-24 * 15) });
+    await told(file, ['person'], { at: hours(-24 * 14) });
+    await told(file, ['person'], { at: hours(-24 * 13), understood: false });
+    await refused(depart(file, approvalId), file, /G-12/);
+    await told(file, ['person'], { at: hours(-24 * 12) });
     await depart(file, approvalId);
   });
 

@@ -130,6 +130,8 @@ import { LiftOvertaken1770100000100 } from './1770100000100-lift-overtaken.js';
 import { DeclinedForHerself1770100000200 } from './1770100000200-declined-for-herself.js';
 import { TimeNotShed1770100000300 } from './1770100000300-time-not-shed.js';
 import { NotedAgainst1770200000100 } from './1770200000100-noted-against.js';
+import { AnotherPartner1770300000100 } from './1770300000100-another-partner.js';
+import { SaidSince1770300000200 } from './1770300000200-said-since.js';
 
 /** Intake's schema, oldest first. */
 
@@ -263,6 +265,8 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   DeclinedForHerself1770100000200,
   TimeNotShed1770100000300,
   NotedAgainst1770200000100,
+  AnotherPartner1770300000100,
+  SaidSince1770300000200,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

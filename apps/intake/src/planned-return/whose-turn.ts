@@ -6,6 +6,7 @@ import { nextSignature } from '../decision/next-signature.js';
 import { entitledTo } from '../decision/required-signatures.js';
 import { decisionWeight, pendingFirst } from '../decision/signature-obstacles.js';
 import { isCore } from '../risk-review/reviewed-safeguards.js';
+import { agreedWithAnother } from '../support/another-partner.js';
 import type { CaseStanding } from './case-standing.js';
 import { openState } from './return-state.js';
 import type { DerivedState } from './return-state.js';
@@ -18,6 +19,7 @@ export const TURNS = [
   'earlier-file',
   'halted',
   'objection',
+  'another-partner',
   'safeguard',
   'other',
   'support-planned',
@@ -127,6 +129,14 @@ function blockedTurn(standing: CaseStanding, derived: DerivedState, at: Date): T
     return turn('halted', 'senior-officer', 'The return is halted: a senior officer ends the stop, or it stays.', ['G-08']);
   if (standingObjections(standing).length > 0)
     return turn('objection', 'senior-officer', 'An objection stands: it waits for its resolution.', ['G-07']);
+  const papers = agreedWithAnother(standing);
+  if (papers.length > 0)
+    return turn(
+      'another-partner',
+      'officer',
+      `Another partner has taken over. Agree anew with it, and put on file: ${papers.join(', ')}.`,
+      papers,
+    );
   return openTurn(standing, derived.openSafeguards, at);
 }
 

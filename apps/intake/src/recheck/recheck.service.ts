@@ -10,9 +10,22 @@ import type { CaseStanding } from '../planned-return/case-standing.js';
 import { NO_PATCH } from '../planned-return/read-patch.js';
 import type { ReturnPatch } from '../planned-return/read-patch.js';
 import { RevisionService } from '../planned-return/revision.service.js';
+import { AUTHORITY } from '../planned-return/taking-back.service.js';
 import type { RecheckDto } from './recheck.dto.js';
-import { RECHECKS } from './recheck-kind.js';
-import { suspendApproval } from './recheck.queries.js';
+import { ANSWERED_BY, RECHECKS } from './recheck-kind.js';
+import { failsUnanswered, suspendApproval } from './recheck.queries.js';
+
+const refusal = (pointer: string, rule: string, detail: string): FieldProblems => new FieldProblems([{ pointer, rule, detail }]);
+
+/** Anybody's no is heard. A counsellor says yes to the consent only, and sees no more of the file (domain reference 2). */
+async function refuseUnfoundedYes(tx: Tx, caller: Caller, standing: CaseStanding, { kind, personRef }: RecheckDto): Promise<void> {
+  const isOfAuthority = standing.organisation === caller.organisation && caller.roles.some((role) => AUTHORITY.includes(role));
+  if (kind !== 'consent' && !isOfAuthority)
+    throw refusal('#/kind', 'consent-only', 'is for the authority to confirm; a counsellor confirms the consent');
+  const paper = ANSWERED_BY[kind];
+  if (paper !== undefined && (await failsUnanswered(tx, standing.returnId, { kind, personRef: personRef ?? null }, paper)))
+    throw refusal('#/outcome', 'paper-first', `failed before: put a new ${paper} on file first`);
+}
 
 /** G-11: the last look before departure, check by check and person by person. */
 @Injectable()
@@ -30,6 +43,7 @@ export class RecheckService {
       if (personRef !== undefined && (await this.cases.roleOf(tx, standing, personRef)) === undefined) {
         throw new FieldProblems([{ pointer: '#/personRef', rule: 'person-of-return', detail: 'must be a person of this return' }]);
       }
+      if (outcome === 'holds') await refuseUnfoundedYes(tx, caller, standing, dto);
       const recorded = await this.acts.record(tx, standing, {
         kind: 'recheck',
         caller,

@@ -1,5 +1,6 @@
 import { Alert, Stack, Text } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
+import { useFacts } from '../../facts/facts.js';
 import { useRules } from '../../rules/rules.js';
 import { comma, useFormat } from '../../ui/format.js';
 import { useTitles } from '../../ui/titles.js';
@@ -17,11 +18,12 @@ export function Answer({ planned }: { readonly planned: PlannedReturn }) {
   const { t } = useTranslation(['officer', 'terms']);
   const format = useFormat();
   const titleOf = useTitles();
+  const { nameOf } = useFacts();
   const { wordingOf } = useRules();
   const { state, turn, yourTurn, dueOn } = planned;
   const whose = turn.whose as 'officer';
   const [first = ''] = turn.codes;
-  const names = turn.codes.map((code) => titleOf(code)).join(comma());
+  const names = turn.codes.map((code) => nameOf(code)).join(comma());
   const isSafeguard = turn.about === 'safeguard';
   return (
     <Alert
