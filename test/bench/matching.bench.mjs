@@ -72,7 +72,7 @@ function need() {
   const wanted = SERVICE_CODES.filter((code) => code !== 'SV-22' && code !== 'SV-25' && random() < 0.5);
   return {
     ...DESTINATION, window: { earliest: day(30), latest: day(32) }, services: wanted.map((code) => ({ code, reasons: [] })), heads: { persons: 1, children: 0, adults: 1 },
-    ageBand: 'adult', gender: 'feminine', languages: ['ro'], childCapable: random() < 0.3, accessibility: [], excludedPlaces: [], monitoringDeclined: false,
+    ageBand: 'adult', gender: 'feminine', companionGenders: [], languages: ['ro'], childCapable: random() < 0.3, accessibility: [], excludedPlaces: [], monitoringDeclined: false,
   }; // prettier-ignore
 }
 

@@ -8,7 +8,6 @@ import type {
   Confirmation,
   CurrentRevision,
   Decision,
-  EndedPromise,
   LiveDeparture,
   Objection,
   Review,
@@ -94,14 +93,6 @@ export const CONFIRMATION: Confirmation = {
   region: null,
   validUntil: after(26 * DAY),
   lead: true,
-};
-
-/** The promise of another partner than that of `CONFIRMATION`. */
-export const WITHDRAWN: EndedPromise = {
-  partnerId: '00000000-0000-4000-8000-00000000dddf',
-  services: EIGHT,
-  endedAt: after(-HOUR),
-  papersSince: [],
 };
 
 export const FIRST: Decision = {

@@ -36,6 +36,7 @@ import { ArrivalHourController } from './hour/arrival-hour.controller.js';
 import { ArrivalHourService } from './hour/arrival-hour.service.js';
 import { CONSTRAINT_PROBLEMS } from './constraint-problems.js';
 import { DemonstrationService } from './partner/demonstration.service.js';
+import { BarredPartnerService } from './matching/barred-partner.service.js';
 import { MatchingController } from './matching/matching.controller.js';
 import { MatchingService } from './matching/matching.service.js';
 import { PartnerImportController } from './partner/hsds/partner-import.controller.js';
@@ -114,6 +115,7 @@ export class ReintegrationPartnerModule {
         CapacityService,
         SupportCaseService,
         MatchingService,
+        BarredPartnerService,
         IntakeFactsService,
         MovedDatesService,
         SupportRequestService,

@@ -141,6 +141,8 @@ export const POLICY = {
   'support-request.answer': { who: { 'partner-coordinator': 'own', 'partner-liaison': 'behalf' } },
   'support-request.call-back': { who: { 'partner-liaison': 'behalf' } },
   'support-request.settle': { who: AUTHORITY },
+  'support-request.bar': { who: AUTHORITY },
+  'support-request.admit': { who: SENIOR, human: true },
   'funding.write': { who: SENIOR },
   'arrival.record': { who: PARTNER },
   'follow-up.record': { who: PARTNER },

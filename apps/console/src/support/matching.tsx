@@ -5,6 +5,7 @@ import { api } from '../api/client.js';
 import type { components } from '../api/schema.js';
 import { comma, useFormat } from '../ui/format.js';
 import { Loaded } from '../ui/loading.js';
+import { BarredPartners } from './barred-partners.js';
 import { useRequestOf } from './request-of.js';
 
 type Matching = components['schemas']['MatchingView'];
@@ -60,6 +61,7 @@ function Explained({ matching }: { readonly matching: Matching }) {
           {t('matching.short-notice', { service: t(`terms:${code}`), when: format.day(readyFrom) })}
         </Text>
       ))}
+      <BarredPartners matching={matching} />
     </Stack>
   );
 }

@@ -1,4 +1,4 @@
-import { Button, Group, Paper, Stack, Text, Title } from '@mantine/core';
+import { Alert, Button, Group, List, Paper, Stack, Text, Title } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
 import { api } from '../api/client.js';
 import type { components } from '../api/schema.js';
@@ -82,7 +82,7 @@ function OneNote({ planned, requestId, note, onDone }: NoteProps) {
 
 /** What partners ask, or propose instead, before they promise anything: while it waits, so do they. */
 export default function PartnerNotes({ planned }: { readonly planned: PlannedReturn }) {
-  const { t } = useTranslation('support');
+  const { t } = useTranslation(['support', 'terms']);
   const { requestId, error } = useRequestOf(planned.caseRef);
   const notes = api.useQuery(
     'get',
@@ -93,17 +93,31 @@ export default function PartnerNotes({ planned }: { readonly planned: PlannedRet
   const open = (notes.data?.items ?? []).filter((note) => answersTo(note, planned).length > 0);
   // That nobody asks anything is said only by whoever knows it.
   if (error !== null || notes.error !== null) return <ProblemNotice error={error ?? notes.error} />;
-  if (requestId === undefined || open.length === 0) return null;
+  if (requestId === undefined || notes.data === undefined) return null;
+  const { conditions } = notes.data;
   return (
-    <section aria-labelledby="notes">
-      <Title order={3} id="notes" mb="xs">
-        {t('notes.title')}
-      </Title>
-      <Stack component="ul" gap="xs" p={0} m={0} style={{ listStyle: 'none' }}>
-        {open.map((note) => (
-          <OneNote key={note.noteId} planned={planned} requestId={requestId} note={note} onDone={() => void notes.refetch()} />
-        ))}
-      </Stack>
-    </section>
+    <>
+      {conditions.length > 0 && (
+        <Alert color="yellow" role="note" title={t('conditions')}>
+          <List>
+            {conditions.map((condition) => (
+              <List.Item key={condition}>{t(`terms:condition.${condition}`)}</List.Item>
+            ))}
+          </List>
+        </Alert>
+      )}
+      {open.length > 0 && (
+        <section aria-labelledby="notes">
+          <Title order={3} id="notes" mb="xs">
+            {t('notes.title')}
+          </Title>
+          <Stack component="ul" gap="xs" p={0} m={0} style={{ listStyle: 'none' }}>
+            {open.map((note) => (
+              <OneNote key={note.noteId} planned={planned} requestId={requestId} note={note} onDone={() => void notes.refetch()} />
+            ))}
+          </Stack>
+        </section>
+      )}
+    </>
   );
 }

@@ -1,7 +1,6 @@
 import type { Clearance } from '../clearance/clearance.js';
 import type { ApprovalStanding } from '../planned-return/approval-standing.js';
 import type { Approval, CaseStanding, Decision } from '../planned-return/case-standing.js';
-import { isHousedElsewhereSince } from '../support/another-partner.js';
 import { bare, codesToAnswer, openAdvisories } from './decision-answers.js';
 import type { SigningStep } from './required-signatures.js';
 import { awaitedFirst, decisionWeight, signatureObstacles, signaturesOf } from './signature-obstacles.js';
@@ -11,18 +10,13 @@ import type { SignatureObstacle } from './signature-obstacles.js';
 export interface Outdated {
   /** Signatures that the case lacks for what it weighs now. */
   readonly signatures: readonly SignatureObstacle[];
-  /** It spoke of other facts (additive revisions aside) or of other services or another place to live, somebody refused the return after it, or it does not answer all that is asked now. */
-  readonly changes: readonly (
-    | 'revised-since-decision'
-    | 'services-changed'
-    | 'housed-elsewhere'
-    | 'refused-since-decision'
-    | 'unanswered'
-  )[];
+  /** It spoke of other facts (additive revisions aside) or of other services, somebody refused the return after it, or it does not answer all that is asked now. */
+  readonly changes: readonly ('revised-since-decision' | 'services-changed' | 'refused-since-decision' | 'unanswered')[];
 }
 
 /** A later refusal that nobody took back: an addition opens the case again, and the old signatures speak for nobody any more. */
-function isRefusedSince({ decisions }: CaseStanding, signedAt: number): boolean {
+function isRefusedSince({ decisions }: CaseStanding, signatures: readonly Decision[]): boolean {
+  const signedAt = Math.max(0, ...signatures.map(({ decidedAt }) => decidedAt.getTime()));
   return decisions.some(({ outcome, decidedAt }) => outcome === 'refuse' && decidedAt.getTime() > signedAt);
 }
 
@@ -36,14 +30,12 @@ export function outdatedDecision(standing: CaseStanding, approval: Approval, cle
   const { supportRequest } = standing;
   const same = [...(supportRequest?.services ?? [])].sort().join() === [...approval.requiredServices].sort().join();
   const signatures = signaturesOf(standing, approval.decisionRevision, approval.attempt);
-  const signedAt = Math.max(0, ...signatures.map(({ decidedAt }) => decidedAt.getTime()));
   return {
     signatures: signatureObstacles(signatures, decisionWeight(standing)),
     changes: [
       ...(approval.decisionRevision < standing.additiveSince ? (['revised-since-decision'] as const) : []),
       ...(supportRequest !== null && !same ? (['services-changed'] as const) : []),
-      ...(isHousedElsewhereSince(standing, signedAt) ? (['housed-elsewhere'] as const) : []),
-      ...(isRefusedSince(standing, signedAt) ? (['refused-since-decision'] as const) : []),
+      ...(isRefusedSince(standing, signatures) ? (['refused-since-decision'] as const) : []),
       ...(isUnanswered(standing, signatures, cleared) ? (['unanswered'] as const) : []),
     ],
   };

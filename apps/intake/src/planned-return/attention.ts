@@ -63,7 +63,7 @@ function ofReview({ review }: CaseStanding, judged: Clearance): Attention[] {
 }
 
 function ofSupport(standing: CaseStanding, judged: Clearance, at: Date): Attention[] {
-  const lost = judged.cover.uncovered.filter((service) => standing.endedPromises.some(({ services }) => services.includes(service)));
+  const lost = judged.cover.uncovered.filter((service) => standing.lostServices.includes(service));
   if (lost.length === 0) return [];
   const earliest = standing.current?.window?.earliest;
   const near = earliest !== undefined && startOf(earliest).getTime() - at.getTime() <= CRITICAL_BEFORE_TRAVEL_HOURS * HOUR_MS;

@@ -85,9 +85,7 @@ interface Row {
   required_services: string;
   partners_asked: number;
   declined_by_partners: string | null;
-  confirmations:
-    | (Stored<Confirmation> & { status: 'standing' | 'lapsed' | 'withdrawn'; receivedAt: number; papersSince: string[] | null })[]
-    | null;
+  confirmations: (Stored<Confirmation> & { status: 'standing' | 'lapsed' | 'withdrawn' })[] | null;
   orders: string | null;
   acts: Acts | null;
 }
@@ -168,7 +166,7 @@ function supportOf(
   row: Row,
 ): Pick<
   CaseStanding,
-  'supportRequest' | 'confirmations' | 'endedPromises' | 'partnerOrganisations' | 'formerPartners' | 'declinedByPartners'
+  'supportRequest' | 'confirmations' | 'lostServices' | 'partnerOrganisations' | 'formerPartners' | 'declinedByPartners'
 > {
   const confirmations = row.confirmations ?? [];
   return {
@@ -177,9 +175,7 @@ function supportOf(
         ? null
         : { supportRequestId: row.support_request_id, services: listOf(row.required_services), partnersAsked: row.partners_asked },
     confirmations: confirmations.filter(({ status }) => status === 'standing').map((stored) => confirmationOf(stored)),
-    endedPromises: confirmations.flatMap(({ partnerId, services, receivedAt, papersSince }) =>
-      papersSince === null ? [] : [{ partnerId, services, endedAt: instant(receivedAt), papersSince }],
-    ),
+    lostServices: [...new Set(confirmations.filter(({ status }) => status !== 'standing').flatMap(({ services }) => services))],
     partnerOrganisations: organisationsOf(confirmations.filter(({ status }) => status === 'standing')),
     formerPartners: organisationsOf(confirmations.filter(({ status }) => status !== 'standing')),
     declinedByPartners: listOf(row.declined_by_partners),

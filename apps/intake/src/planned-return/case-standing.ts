@@ -61,14 +61,6 @@ export interface Confirmation {
   readonly lead: boolean;
 }
 
-/** A confirmation that lapsed or was withdrawn. */
-export interface EndedPromise extends Pick<Confirmation, 'partnerId' | 'services'> {
-  /** When that became known here. */
-  readonly endedAt: Date;
-  /** Kinds of which a favourable paper came onto the file since. */
-  readonly papersSince: readonly string[];
-}
-
 /** A signature or refusal that nobody retracted. */
 export interface Decision {
   readonly revision: number;
@@ -161,7 +153,8 @@ export interface CaseStanding {
   readonly review: Review | null;
   readonly supportRequest: SupportRequestStanding | null;
   readonly confirmations: readonly Confirmation[];
-  readonly endedPromises: readonly EndedPromise[];
+  /** Services of confirmations that lapsed or were withdrawn. */
+  readonly lostServices: readonly ServiceCode[];
   /** Organisations of the partners whose confirmation stands: whom to tell. */
   readonly partnerOrganisations: readonly string[];
   /** Whose promise is over. They hear no more of when the person travels: one may have left for a conflict of interest. */
@@ -217,7 +210,7 @@ export function newCaseStanding(registered: RegisteredReturn): CaseStanding {
     review: null,
     supportRequest: null,
     confirmations: [],
-    endedPromises: [],
+    lostServices: [],
     partnerOrganisations: [],
     formerPartners: [],
     declinedByPartners: [],

@@ -18,7 +18,6 @@ import {
   reviewed,
   safeguards,
   telling,
-  WITHDRAWN,
 } from '../../test/standing.js';
 import { timeToObject } from '../departure/departure-obstacles.js';
 import type { DepartureRecord } from '../departure/departure-obstacles.js';
@@ -63,26 +62,20 @@ const SITUATIONS: readonly (readonly [name: string, standing: CaseStanding, stat
   ],
   ['witness: SG-38, SG-39', readyCase({ review: reviewed({ safeguards: safeguards({ open: ['SG-38', 'SG-39'] }) }) }), 'blocked', []],
   ['medically unfit: bar SG-29', readyCase(bar('SG-29')), 'blocked', ['AL-02']],
-  ['partner withdraws after approval', approvedCase({ confirmations: [], endedPromises: [WITHDRAWN] }), 'suspended', ['AL-07', 'AL-10']],
+  ['partner withdraws after approval', approvedCase({ confirmations: [], lostServices: EIGHT }), 'suspended', ['AL-07', 'AL-10']],
   [
     'partner withdraws within 72 hours of travel',
     approvedCase({
       confirmations: [],
-      endedPromises: [WITHDRAWN],
+      lostServices: EIGHT,
       current: { ...CURRENT, window: { earliest: '2026-03-04', latest: '2026-03-05' } },
     }),
     'suspended',
     ['AL-05', 'AL-07', 'AL-10:critical'],
   ],
   [
-    'another partner confirms: the reception plan was agreed with the first',
-    readyCase({ endedPromises: [WITHDRAWN], current: { ...CURRENT, evidenceEnds: { 'EV-22': null } } }),
-    'blocked',
-    [],
-  ],
-  [
     'another partner confirms: only a word of somebody entitled ends the suspension',
-    approvedCase({ approval: { ...APPROVAL, suspension: { causes: ['G-06'], at: NOW } }, endedPromises: [WITHDRAWN] }),
+    approvedCase({ approval: { ...APPROVAL, suspension: { causes: ['G-06'], at: NOW } }, lostServices: EIGHT }),
     'suspended',
     ['AL-07'],
   ],

@@ -6,9 +6,6 @@ export const RECHECKS = {
   'papers-and-plan': { title: 'papers (EV-28) and travel plan (EV-22) in order', safeguard: 'SG-35' },
 } as const satisfies Record<string, { title: string; safeguard: string }>;
 
-/** What a physician or a court has found is not taken back by a second look: it takes a new paper of that kind. */
-export const ANSWERED_BY: Readonly<Partial<Record<RecheckKind, string>>> = { fitness: 'EV-17', litigation: 'EV-10' };
-
 export type RecheckKind = keyof typeof RECHECKS;
 export const RECHECK_KINDS = Object.keys(RECHECKS) as RecheckKind[];
 export const RECHECK_WINDOW_HOURS = 72;

@@ -832,6 +832,17 @@ test('a place of risk named on the way: others are asked and people told, and th
   expect((await service.call(OTHER, 'get', '/api/follow-ups')).body.items).not.toEqual([]);
 });
 
+test('a partner that she names on the way does not stay for her, although nobody else has said yes', async () => {
+  const { partnerId } = await service.partner('ngo-harbour');
+  const caseRef = await onTheWay();
+  const [request] = await service.rows<{ id: string }>('SELECT support_request_id AS id FROM support_case WHERE case_ref = $1', [caseRef]);
+  expect((await service.call('olga.officer', 'post', `/api/support-requests/${request!.id}/bar`, { partnerId })).status).toBe(200);
+  await service.expectLeft(SupportLapsed, about(caseRef));
+  expect((await alarm(caseRef, 'AL-10', 'critical')).audience).toContainEqual({ role: 'monitor' });
+  expect(await service.rows('SELECT partner_id FROM arrival WHERE case_ref = $1', [caseRef])).toEqual([{ partner_id: null }]);
+  expect((await service.call(COORDINATOR, 'get', '/api/support-requests')).body.items).toEqual([]);
+});
+
 test('who is on the way is listed by when they arrive, not by who was promised first, page after page', async () => {
   await service.partner('ngo-harbour', { places: 10 });
   const atNight = await onTheWay({ scheduledArrivalAt: '2027-03-23T22:00:00.000Z' });

@@ -19,7 +19,7 @@ export function lastingObstacles(place: Candidate, need: SupportNeed, services: 
     const service = place.services.get(code) ?? place.closed.find((each) => each.code === code);
     // One that is not needed any more matters to nobody.
     if (service === undefined || !need.services.some((needed) => needed.code === code)) continue;
-    const obstacle = admissionObstacle(service, need);
+    const obstacle = admissionObstacle(service, code, need);
     if (obstacle !== null) obstacles.add(obstacle);
   }
   return [...obstacles];

@@ -1,6 +1,8 @@
 import type { ServiceCode } from '@safeguard/contracts';
+import { facts, person } from '../../test/harness.js';
 import fc from 'fast-check';
 import { monthsOf, withHeld } from '../capacity/free-days.js';
+import { needOf } from '../need/support-need.js';
 import type { SupportNeed } from '../need/support-need.js';
 import { bestSet, compareSets } from './best-set.js';
 import type { Choice } from './best-set.js';
@@ -66,6 +68,7 @@ const need = (overrides: Partial<SupportNeed> = {}): SupportNeed => ({
   childCapable: false,
   accessibility: [],
   excludedPlaces: [],
+  companionGenders: [],
   monitoringDeclined: false,
   ...overrides,
 });
@@ -138,6 +141,17 @@ test('8.3: gender, mixed shelter and free units decide service by service', () =
   ]);
   const wanted = ['SV-01', 'SV-03', 'SV-23'].map((code) => ({ code: code as ServiceCode, reasons: [] }));
   expect(match([candidate('a', { services: closed })], { services: wanted }).nobodyFor).toEqual(['SV-01', 'SV-03', 'SV-23']);
+});
+
+test('a shelter for women is not asked for her husband, nor for a grown companion of whom nobody knows; counselling for women is', () => {
+  const codes = ['SV-03', 'SV-08'] as const;
+  const forWomen = candidate('a', { services: new Map(codes.map((code) => [code, service({ genders: ['feminine'] })])) });
+  const nobodyFor = (companion: Parameters<typeof person>[0]) => {
+    const { companionGenders } = needOf(facts({ persons: [person(), person({ role: 'accompanying', ...companion })] }), []);
+    return match([forWomen], { services: codes.map((code) => ({ code, reasons: [] })), companionGenders }).nobodyFor;
+  };
+  expect([nobodyFor({ gender: 'masculine' }), nobodyFor({ gender: 'unknown' })]).toEqual([['SV-03'], ['SV-03']]);
+  expect([nobodyFor({ gender: 'feminine' }), nobodyFor({ gender: 'masculine', ageBand: '0-11' })]).toEqual([[], []]);
 });
 
 test('a service that takes no families, or nobody with a disability, is asked for none, also where it is only not ruled out', () => {

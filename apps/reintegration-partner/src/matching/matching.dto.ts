@@ -1,6 +1,7 @@
 import { ApiProperty } from '@nestjs/swagger';
 import { SERVICE_CODES } from '@safeguard/contracts';
 import type { ServiceCode } from '@safeguard/contracts';
+import { IsUUID } from 'class-validator';
 import type { ExplainedPartner } from './explain-matching.js';
 import type { ExcludedPartner } from './match-partners.js';
 
@@ -39,6 +40,17 @@ class ShortNoticeDto {
   @ApiProperty({ format: 'date', description: 'The first day its usual notice allows' }) readyFrom!: string;
 }
 
+export class BarredPartnerDto {
+  @ApiProperty({ format: 'uuid' }) @IsUUID() partnerId!: string;
+}
+export class BarredView {
+  @ApiProperty({ type: [String], description: 'Partners that are kept from the case now' }) barred!: readonly string[];
+}
+class NamedPartnerDto {
+  @ApiProperty({ format: 'uuid' }) partnerId!: string;
+  @ApiProperty() name!: string;
+}
+
 /** Why these partners and not others, as of now. */
 export class MatchingView {
   @ApiProperty({ format: 'uuid' }) supportRequestId!: string;
@@ -49,6 +61,8 @@ export class MatchingView {
   @ApiProperty({ description: 'How many partners there are excluded' }) notSuitable!: number;
   @ApiProperty({ type: [ExcludedPartnerDto], description: 'With every reason; the first 100' })
   excluded!: readonly Named<ExcludedPartner>[];
+  @ApiProperty({ type: [NamedPartnerDto], description: 'Kept from this case by its authority; in none of the other lists' })
+  barred!: readonly NamedPartnerDto[];
   @ApiProperty({ description: 'Partners in the country that serve other regions' }) elsewhere!: number;
   @ApiProperty({ type: [ShortNoticeDto], description: 'Services that are usually asked for earlier than this window allows' })
   shortNotice!: readonly ShortNoticeDto[];

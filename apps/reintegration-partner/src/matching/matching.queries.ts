@@ -15,3 +15,8 @@ export async function namesOf(tx: Tx, partnerIds: readonly string[]): Promise<Re
   ]);
   return new Map(rows.map(({ id, name }) => [id, name]));
 }
+
+/** Under the lock of the case. */
+export async function setBarred(tx: Tx, caseRef: string, partnerIds: readonly string[]): Promise<void> {
+  await tx.query('UPDATE support_case SET barred_partners = $2 WHERE case_ref = $1', [caseRef, partnerIds]);
+}

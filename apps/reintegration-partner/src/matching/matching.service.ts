@@ -35,19 +35,21 @@ export class MatchingService {
       const at = this.clock.now();
       const today = dayOf(at);
       const need = await this.cases.needOf(tx, requestId);
-      const offers = (await this.cases.read(tx, [caseRef])).get(caseRef)?.offers ?? [];
+      const { offers = [], barred = [] } = (await this.cases.read(tx, [caseRef])).get(caseRef) ?? {};
       if (need === null) throw new NotYours('There is no such request that you may see.');
       await this.directory.refresh(tx, [need]);
       const wanted = need.services.map((service) => service.code);
       const termsOf = (code: ServiceCode) => this.catalogues.terms(code, need.heads);
-      const ranking = rankPartners(need, wanted, this.directory.at(need.country), { today, notAgain: new Set(), termsOf });
-      const explained = explainMatching(ranking, offers);
+      const isAdmitted = ({ partnerId }: { readonly partnerId: string }): boolean => !barred.includes(partnerId);
+      const ranking = rankPartners(need, wanted, [...this.directory.at(need.country)].filter(isAdmitted), {
+        today,
+        notAgain: new Set(),
+        termsOf,
+      });
+      const explained = explainMatching(ranking, offers.filter(isAdmitted));
       const partners = explained.partners.slice(0, MOST_SHOWN);
       const excluded = explained.excluded.slice(0, MOST_SHOWN);
-      const names = await namesOf(
-        tx,
-        [...partners, ...excluded].map(({ partnerId }) => partnerId),
-      );
+      const names = await namesOf(tx, [...[...partners, ...excluded].map(({ partnerId }) => partnerId), ...barred]);
       const named = <P extends { readonly partnerId: string; readonly organisation: string }>(partner: P) => ({
         ...partner,
         name: names.get(partner.partnerId) ?? partner.organisation,
@@ -61,6 +63,7 @@ export class MatchingService {
         partners: partners.map(named),
         notSuitable: explained.excluded.length,
         excluded: excluded.map((each) => named(told(each, caller))),
+        barred: barred.map((partnerId) => ({ partnerId, name: names.get(partnerId) ?? partnerId })),
         elsewhere: explained.elsewhere,
         shortNotice: shortNotice(need, today),
       };

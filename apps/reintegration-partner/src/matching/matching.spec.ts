@@ -1,5 +1,5 @@
-import { REGION_CONTAINERS, regionContains } from '@safeguard/contracts';
-import { facts, PartnerHarness, COORDINATOR, OPERATOR } from '../../test/harness.js';
+import { messageOf, REGION_CONTAINERS, regionContains, ReturnRevised } from '@safeguard/contracts';
+import { facts, PartnerHarness, COORDINATOR, OPERATOR, OTHER } from '../../test/harness.js';
 
 let service: PartnerHarness;
 
@@ -43,6 +43,37 @@ test('the authority reads why these partners were asked and the others not; near
   expect(JSON.stringify(monitor.body)).not.toContain('place-excluded');
   expect((await service.call('oskar.officer', 'get', path)).status).toBe(404);
   for (const user of [COORDINATOR, OPERATOR]) expect((await service.call(user, 'get', path)).status).toBe(403);
+});
+
+test('8.4: a partner that she has named is out of her case for every revision, and is not told why; a senior officer undoes a mistake', async () => {
+  const { partnerId } = await service.partner('ngo-harbour');
+  const message = facts();
+  const { requestId } = await service.requested(message);
+  expect((await service.confirm(COORDINATOR, requestId, { conditions: ['arrival-by-day'] })).status).toBe(201);
+  await service.partner('ngo-lighthouse');
+  const at = (what: string): string => `/api/support-requests/${requestId}/${what}`;
+  const statusOf = async (user: Parameters<typeof service.call>[0], what: string, body: object = { partnerId }) =>
+    (await service.call(user, 'post', at(what), body)).status;
+  const sees = async (user: typeof COORDINATOR): Promise<number> =>
+    (await service.call(user, 'get', '/api/support-requests')).body.items.length;
+  expect((await service.call('olga.officer', 'get', at('notes'))).body.conditions).toEqual(['arrival-by-day']);
+  expect([
+    await statusOf('oskar.officer', 'bar'),
+    await statusOf(OTHER, 'bar'),
+    await statusOf('olga.officer', 'bar', { partnerId: requestId }),
+  ]).toEqual([404, 403, 404]);
+  expect([await statusOf('olga.officer', 'bar', { partnerId: 'x' }), await statusOf('olga.officer', 'bar')]).toEqual([422, 200]);
+  expect([await sees(COORDINATOR), await sees(OTHER), (await service.confirm(COORDINATOR, requestId)).status]).toEqual([0, 1, 404]);
+  const told = `SELECT k.state, k.end_reason, o.decline_reason FROM confirmation k JOIN offer o USING (case_ref, partner_id) WHERE case_ref = $1`;
+  expect(await service.rows(told, [message.caseRef])).toEqual([{ state: 'lapsed', end_reason: 'time', decline_reason: null }]);
+  expect((await service.call('olga.officer', 'get', at('matching'))).body).toMatchObject({ suitable: 1, barred: [{ partnerId }] });
+  const moved = (revision: number, latest: string) =>
+    messageOf(ReturnRevised, { ...message, revision, travelWindow: { earliest: '2027-03-22', latest } });
+  await service.requested(moved(2, '2027-03-25'));
+  expect(await sees(COORDINATOR)).toBe(0);
+  expect([await statusOf('olga.officer', 'bar/end'), await statusOf('sara.senior', 'bar/end')]).toEqual([403, 200]);
+  await service.requested(moved(3, '2027-03-26'));
+  expect(await sees(COORDINATOR)).toBe(1);
 });
 
 test('a window nearer than the usual notice is said, service by service', async () => {

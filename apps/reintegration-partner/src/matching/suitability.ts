@@ -71,10 +71,13 @@ export function speaks(candidate: Candidate, need: SupportNeed): boolean {
   return need.languages.some((language) => candidate.languages.some((spoken) => primary(spoken) === primary(language)));
 }
 
+const HOUSES_ALL: readonly ServiceCode[] = ['SV-03', 'SV-04'];
+
 /** Why a service does not take these people; null = it does. A disability that is not ruled out (SV-11 is required) counts as one. */
-export function admissionObstacle({ mixed, genders, excludes }: Admission, need: SupportNeed): string | null {
+export function admissionObstacle({ mixed, genders, excludes }: Admission, code: ServiceCode, need: SupportNeed): string | null {
   if (mixed) return 'mixed-shelter';
-  if (genders.length > 0 && !genders.includes(need.gender)) return 'gender';
+  const isTaken = (gender: string): boolean => genders.length === 0 || genders.includes(gender);
+  if (!isTaken(need.gender) || (HOUSES_ALL.includes(code) && !need.companionGenders.every(isTaken))) return 'gender';
   if (excludes.includes('families') && need.heads.persons > 1) return 'families';
   return excludes.includes('disability') && asksFor(need, 'SV-11') ? 'disability' : null;
 }
@@ -83,5 +86,5 @@ export function admissionObstacle({ mixed, genders, excludes }: Admission, need:
 export function serviceObstacle(candidate: Candidate, need: SupportNeed, { code, units, days }: WantedService): string | null {
   const service = candidate.services.get(code);
   if (service === undefined) return 'service';
-  return admissionObstacle(service, need) ?? (leastFree(service.free, service.places, days) >= units ? null : 'capacity');
+  return admissionObstacle(service, code, need) ?? (leastFree(service.free, service.places, days) >= units ? null : 'capacity');
 }

@@ -45,6 +45,7 @@ import { LeftOutside1769900000100 } from './1769900000100-left-outside.js';
 import { HandedOver1769900000200 } from './1769900000200-handed-over.js';
 import { PartnerChanges1769900000300 } from './1769900000300-partner-changes.js';
 import { HasLeft1770000000100 } from './1770000000100-has-left.js';
+import { NotForHer1770300000100 } from './1770300000100-not-for-her.js';
 
 export const MIGRATIONS: MigrationClass[] = [
   PartnerDirectory1764000000001,
@@ -97,4 +98,5 @@ export const MIGRATIONS: MigrationClass[] = [
   HandedOver1769900000200,
   PartnerChanges1769900000300,
   HasLeft1770000000100,
+  NotForHer1770300000100,
 ];

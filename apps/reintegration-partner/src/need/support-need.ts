@@ -29,6 +29,8 @@ export interface SupportNeed {
   readonly heads: Heads;
   readonly ageBand: 'adult' | 'child' | 'unknown';
   readonly gender: string;
+  /** Of those who travel along and may be adults, each once: they sleep where she does. */
+  readonly companionGenders: readonly string[];
   /** Empty = unknown. */
   readonly languages: readonly string[];
   /** A child, or somebody who brings children, or not known (domain reference 8.3). */
@@ -62,6 +64,7 @@ export function needOf(record: FactsOnRecord, services: readonly NeededService[]
   const principal = persons.find((person) => person.role === 'principal');
   const child = facts.isChild ?? 'unknown';
   const gender = facts.gender ?? principal?.gender ?? 'unknown';
+  const grownUps = persons.filter((person) => isAccompanying(person) && !UNDER_18.includes(person.ageBand));
   return {
     country: record.destinationCountry ?? null,
     region: record.destinationRegion ?? null,
@@ -70,6 +73,7 @@ export function needOf(record: FactsOnRecord, services: readonly NeededService[]
     heads: headsOf(persons),
     ageBand: child === 'no' ? 'adult' : child === 'yes' ? 'child' : 'unknown',
     gender: typeof gender === 'string' ? gender : 'unknown',
+    companionGenders: [...new Set(grownUps.map((person) => person.gender))].sort(),
     languages: Array.isArray(facts.languages) ? (facts.languages as readonly string[]) : [],
     childCapable: child !== 'no' || (facts.dependentChildren ?? 'unknown') !== 'no' || headsOf(persons.filter(isAccompanying)).children > 0,
     accessibility: facts.disability === 'yes' ? ['disability'] : [],

@@ -3,4 +3,5 @@
  * partner that runs out of a paper is sent away from somebody who has nobody else.
  */
 export const MUST_LET_GO = `(EXISTS (SELECT FROM partner p WHERE p.partner_id = a.partner_id AND (p.status = 'suspended' OR p.conflicts <> '{}'))
+  OR EXISTS (SELECT FROM support_case barring WHERE barring.case_ref = a.case_ref AND a.partner_id = ANY (barring.barred_partners))
   OR EXISTS (SELECT FROM confirmation k WHERE k.case_ref = a.case_ref AND k.partner_id = a.partner_id AND k.end_reason = 'conflict-of-interest'))`;

@@ -17,6 +17,7 @@ const need = (overrides: Partial<SupportNeed> = {}): SupportNeed => ({
   childCapable: false,
   accessibility: [],
   excludedPlaces: [],
+  companionGenders: [],
   monitoringDeclined: false,
   ...overrides,
 });

@@ -17,6 +17,7 @@ export interface CaseUpserted {
   readonly requestVersion: number;
   readonly phase: CasePhase;
   readonly supportLost: boolean;
+  readonly barred: readonly string[];
   readonly leftOn: string | null;
 }
 
@@ -41,7 +42,7 @@ export async function upsertCases(tx: Tx, rows: readonly CaseUpsert[]): Promise<
        support_request_id = excluded.support_request_id,
        phase = CASE WHEN c.phase = 'refused' AND excluded.revision > c.event_revision THEN 'open' ELSE c.phase END
      WHERE excluded.revision > c.revision
-     RETURNING case_ref AS "caseRef", request_version AS "requestVersion", phase, support_lost AS "supportLost", ${LEFT_ON}::text AS "leftOn",
+     RETURNING case_ref AS "caseRef", request_version AS "requestVersion", phase, support_lost AS "supportLost", barred_partners::text[] AS barred, ${LEFT_ON}::text AS "leftOn",
        (SELECT d.version::text FROM directory_version d) AS "directoryVersion"`,
     [JSON.stringify(rows)],
   );
@@ -87,7 +88,7 @@ export async function recordPhases(tx: Tx, events: readonly PhaseEvent[]): Promi
 export const NEED = `jsonb_build_object('country', r.country, 'region', r.region,
   'window', CASE WHEN r.earliest IS NULL THEN NULL ELSE jsonb_build_object('earliest', r.earliest, 'latest', r.latest) END,
   'services', r.services, 'heads', jsonb_build_object('persons', r.persons, 'children', r.children, 'adults', r.adults),
-  'ageBand', r.age_band, 'gender', r.gender, 'languages', r.languages, 'childCapable', r.child_capable,
+  'ageBand', r.age_band, 'gender', r.gender, 'companionGenders', r.companion_genders, 'languages', r.languages, 'childCapable', r.child_capable,
   'accessibility', r.accessibility, 'excludedPlaces', r.excluded_places, 'monitoringDeclined', r.monitoring_declined, 'leftOn', r.left_on)`;
 
 /** Locks cases in one order for all. Those without a request yet are not answered. */
@@ -115,7 +116,7 @@ export async function lockCasesOf(
 export async function readCases(tx: Tx, caseRefs: readonly string[], beforeRevision = false): Promise<Map<string, SupportCase>> {
   const rows = await tx.query<SupportCase[]>(
     `SELECT c.case_ref AS "caseRef", c.authority, c.revision, c.phase, c.request_version AS "requestVersion",
-       c.support_lost AS "supportLost", r.support_request_id AS "requestId", r.nobody_for AS "nobodyFor",
+       c.support_lost AS "supportLost", c.barred_partners::text[] AS barred, r.support_request_id AS "requestId", r.nobody_for AS "nobodyFor",
        r.partners_asked AS "partnersAsked", ${NEED} AS need,
        (SELECT coalesce(jsonb_agg(jsonb_build_object('confirmationId', k.confirmation_id, 'partnerId', k.partner_id,
            'services', k.services, 'coversFrom', k.covers_from, 'coversTo', k.covers_to, 'country', k.country, 'region', k.region,
@@ -167,14 +168,14 @@ export async function insertRequests(tx: Tx, rows: readonly RequestRow[], at: Da
   const records = rows.map(({ need, ...row }) => ({ ...row, ...need, ...need.heads, ...need.window }));
   await tx.query(
     `INSERT INTO support_request (support_request_id, case_ref, revision, version, authority, country, region, earliest, latest,
-       services, nobody_for, partners_asked, persons, children, adults, age_band, gender, languages, child_capable, accessibility,
+       services, nobody_for, partners_asked, persons, children, adults, age_band, gender, companion_genders, languages, child_capable, accessibility,
        excluded_places, monitoring_declined, left_on, created_at)
      SELECT "requestId", "caseRef", revision, version, authority, country, region, earliest, latest, services, "nobodyFor",
-       "partnersAsked", persons, children, adults, "ageBand", gender, languages, "childCapable", accessibility, "excludedPlaces",
+       "partnersAsked", persons, children, adults, "ageBand", gender, "companionGenders", languages, "childCapable", accessibility, "excludedPlaces",
        "monitoringDeclined", "leftOn", $2
      FROM jsonb_to_recordset($1::jsonb) AS r ("requestId" uuid, "caseRef" uuid, revision integer, version integer, authority text,
        country text, region text, earliest date, latest date, services jsonb, "nobodyFor" text[], "partnersAsked" integer,
-       persons integer, children integer, adults integer, "ageBand" text, gender text, languages text[], "childCapable" boolean,
+       persons integer, children integer, adults integer, "ageBand" text, gender text, "companionGenders" text[], languages text[], "childCapable" boolean,
        accessibility text[], "excludedPlaces" text[], "monitoringDeclined" boolean, "leftOn" date)`,
     [JSON.stringify(records), at],
   );

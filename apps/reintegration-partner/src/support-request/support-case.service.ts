@@ -96,8 +96,12 @@ export class SupportCaseService {
   }
 
   /** Whom to ask, whom to release, what ends; the directory must be fresh for the need's destination. */
-  plan(onRecord: CaseOnRecord<ConfirmationRow, OfferRow>, now: Pick<SupportCase, 'need' | 'phase' | 'supportLost'>, at: Date): Plan {
-    const { phase, supportLost } = now;
+  plan(
+    onRecord: CaseOnRecord<ConfirmationRow, OfferRow>,
+    now: Pick<SupportCase, 'need' | 'phase' | 'supportLost' | 'barred'>,
+    at: Date,
+  ): Plan {
+    const { phase, supportLost, barred } = now;
     if (isClosed(phase)) return { ...planClosed(onRecord), covered: false };
     const today = dayOf(at);
     // Of somebody who is there nothing is asked again, unless it was lost, or nobody waited for it to be promised.
@@ -108,17 +112,18 @@ export class SupportCaseService {
     const { offersAtOnce: atOnce } = this.catalogues.catalogue.confirmation;
     const termsOf = (code: ServiceCode) => this.catalogues.terms(code, need.heads);
     const find: FindPartners = (_, wanted, notAgain) =>
-      matchPartners(need, wanted, this.directory.at(need.country), { today, atOnce, notAgain, termsOf });
+      matchPartners(need, wanted, this.directory.at(need.country), { today, atOnce, notAgain: new Set([...notAgain, ...barred]), termsOf });
     const plan = planRequest(
       before,
       need,
       find,
-      ({ placeId }) => {
+      ({ placeId, partnerId }) => {
         const place = this.directory.place(placeId);
-        return place !== undefined && lastingObstacles(place, need, []).length === 0;
+        return place !== undefined && !barred.includes(partnerId) && lastingObstacles(place, need, []).length === 0;
       },
       // Help does not end with the days of arrival that it was promised for.
-      (promise, gaps) => gaps.every((gap) => phase === 'departed' && gap === 'date') && this.canKeep(promise, { need, phase }, today),
+      (promise, gaps) =>
+        gaps.every((gap) => phase === 'departed' && gap === 'date') && this.canKeep(promise, { need, phase, barred }, today),
     );
     // What awaits somebody's word is asked of nobody else, and counts for nothing yet.
     const counting = plan.kept.filter(({ state }) => state === 'standing');
@@ -133,7 +138,12 @@ export class SupportCaseService {
   }
 
   /** Whether the partner, as the directory has it now, can still do what it promised. */
-  canKeep({ placeId, services }: ConfirmationRow, { need, phase }: Pick<SupportCase, 'need' | 'phase'>, today: string): boolean {
+  canKeep(
+    { placeId, partnerId, services }: ConfirmationRow,
+    { need, phase, barred }: Pick<SupportCase, 'need' | 'phase' | 'barred'>,
+    today: string,
+  ): boolean {
+    if (barred.includes(partnerId)) return false;
     const [place, hasLeft] = [this.directory.place(placeId), phase === 'departed'];
     return place === undefined ? hasLeft : promiseObstacles(place, { need, hasLeft }, services, today).length === 0;
   }

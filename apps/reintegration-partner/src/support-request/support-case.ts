@@ -64,6 +64,8 @@ export interface SupportCase {
   readonly requestId: string;
   readonly requestVersion: number;
   readonly supportLost: boolean;
+  /** Partners that the authority keeps from this case (domain reference 8.4). */
+  readonly barred: readonly string[];
   readonly need: SupportNeed;
   readonly nobodyFor: readonly ServiceCode[];
   readonly partnersAsked: number;

@@ -32,7 +32,7 @@ export class NoteController {
     return this.notes.propose(caller, id, dto);
   }
 
-  /** Questions and counter-offers of all partners asked, for the authority of the case. */
+  /** Questions and counter-offers of all partners asked, and the conditions of their promises, for the authority of the case. */
   @Get('notes')
   @Allows('support-request.settle')
   @ApiOkResponse({ type: NoteList })

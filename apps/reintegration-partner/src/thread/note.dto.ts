@@ -1,5 +1,6 @@
 import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
-import { IsDay } from '@safeguard/contracts';
+import { IsDay, SUPPORT_CONDITIONS } from '@safeguard/contracts';
+import type { SupportCondition } from '@safeguard/contracts';
 import { Type } from 'class-transformer';
 import { IsIn, IsInt, IsOptional, Max, Min, ValidateNested } from 'class-validator';
 import { OnBehalfDto } from '../confirmation/confirmation.dto.js';
@@ -35,6 +36,8 @@ export class AuthorityNoteDto extends NoteDto {
 
 export class NoteList {
   @ApiProperty({ isArray: true, type: AuthorityNoteDto }) items!: readonly AuthorityNoteDto[];
+  /** On which partners have said yes: the authority sees to them. */
+  @ApiProperty({ isArray: true, enum: SUPPORT_CONDITIONS }) conditions!: readonly SupportCondition[];
 }
 
 export class NoteView {

@@ -1,6 +1,7 @@
-import type { ServiceCode } from '@safeguard/contracts';
+import type { ServiceCode, SupportCondition } from '@safeguard/contracts';
 import { changeOne } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
+import { IS_LIVE } from '../support-request/support-case.js';
 import type { NoteAnswer, Question, Told } from './note.js';
 
 export interface NoteWrite {
@@ -127,4 +128,13 @@ export function honourable(tx: Tx, today: string, limit: number): Promise<Honour
 
 export async function endNote(tx: Tx, noteId: string, state: 'honoured' | 'lapsed'): Promise<void> {
   await tx.query(`UPDATE offer_note SET state = $2 WHERE offer_note_id = $1 AND state = 'accepted'`, [noteId, state]);
+}
+
+/** Of all promises that are not over, each once. */
+export async function conditionsOf(tx: Tx, caseRef: string): Promise<SupportCondition[]> {
+  const rows = await tx.query<{ condition: SupportCondition }[]>(
+    `SELECT DISTINCT unnest(conditions) AS condition FROM confirmation WHERE case_ref = $1 AND ${IS_LIVE} ORDER BY 1`,
+    [caseRef],
+  );
+  return rows.map(({ condition }) => condition);
 }

@@ -2,7 +2,7 @@ import { Injectable, Logger } from '@nestjs/common';
 import { purposeOf } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Outbox } from '@safeguard/messaging';
-import { recordAudit, SYSTEM, Transactions } from '@safeguard/persistence';
+import { asSystem, recordAudit, SYSTEM, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { Clock, dayOf, newId, NotYours, Problem } from '@safeguard/platform';
 import { answerableOffer } from '../confirmation/answer-access.js';
@@ -14,7 +14,7 @@ import type { OfferRow, SupportCase } from '../support-request/support-case.js';
 import { attentionCleared, attentionRaised, noteKey } from '../support-request/support-messages.js';
 import type { CounterOfferDto, NoteAnswerDto, NoteList, NoteView, QuestionDto } from './note.dto.js';
 import { isAnswerTo } from './note.js';
-import { answerNote, caseOfAuthority, endNote, honourable, insertNote, notesOfCase, openNotes } from './note.queries.js';
+import { answerNote, caseOfAuthority, conditionsOf, endNote, honourable, insertNote, notesOfCase, openNotes } from './note.queries.js';
 import type { Honourable, NoteWrite } from './note.queries.js';
 
 /** A partner that asks more than this at once waits for answers first. */
@@ -96,7 +96,7 @@ export class NoteService {
       const notes = await notesOfCase(tx, caseRef);
       const detail = { purpose: purposeOf(caller.roles), supportRequestId: requestId, part: 'notes' };
       await recordAudit(tx, { action: 'support-request.read', caller, subject: caseRef, detail }, this.clock.now());
-      return { items: notes.map(({ offerId: _, ...note }) => note) };
+      return { items: notes.map(({ offerId: _, ...note }) => note), conditions: await asSystem(tx, () => conditionsOf(tx, caseRef)) };
     });
   }
 

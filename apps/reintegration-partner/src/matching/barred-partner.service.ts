@@ -1,0 +1,44 @@
+import { Injectable } from '@nestjs/common';
+import type { Caller } from '@safeguard/identity';
+import { asSystem, recordAudit, Transactions } from '@safeguard/persistence';
+import { Clock, NotYours, Problem } from '@safeguard/platform';
+import { SupportCaseService } from '../support-request/support-case.service.js';
+import { caseOfRequest, namesOf, setBarred } from './matching.queries.js';
+
+/**
+ * A partner that the person names as linked to her traffickers, or as her creditor, employer or landlord, is out of her case (domain reference
+ * 8.4). To the partner it looks like any promise that lapses: to tell it why would tell it what she said.
+ */
+@Injectable()
+export class BarredPartnerService {
+  constructor(
+    private readonly transactions: Transactions,
+    private readonly cases: SupportCaseService,
+    private readonly clock: Clock,
+  ) {}
+
+  /** What it promised ends, it is asked no more, and others are asked at once; also abroad, where it must let go before another leads. */
+  bar(caller: Caller, requestId: string, partnerId: string): Promise<{ barred: readonly string[] }> {
+    return this.change(caller, 'support-request.bar', requestId, partnerId, (barred) => [...new Set([...barred, partnerId])]);
+  }
+
+  /** It may be asked again; nothing that it had promised comes back. */
+  admit(caller: Caller, requestId: string, partnerId: string): Promise<{ barred: readonly string[] }> {
+    return this.change(caller, 'support-request.admit', requestId, partnerId, (barred) => barred.filter((each) => each !== partnerId));
+  }
+
+  private change(caller: Caller, action: string, requestId: string, partnerId: string, next: (barred: readonly string[]) => string[]) {
+    return this.transactions.answer(caller, async (tx) => {
+      const at = this.clock.now();
+      const caseRef = await caseOfRequest(tx, requestId);
+      const each = caseRef === undefined ? undefined : (await this.cases.lock(tx, [caseRef])).get(caseRef);
+      if (each?.authority !== caller.organisation) throw new NotYours('There is no such request that you may see.');
+      if ((await namesOf(tx, [partnerId])).size === 0) throw new Problem('not-found', 404, 'There is no such partner.');
+      const barred = next(each.barred);
+      await asSystem(tx, () => setBarred(tx, each.caseRef, barred));
+      await this.cases.replan(tx, [{ ...each, barred }], at);
+      await recordAudit(tx, { action, caller, subject: each.caseRef, detail: { supportRequestId: each.requestId, partnerId } }, at);
+      return { barred };
+    });
+  }
+}
