@@ -184,8 +184,16 @@ test('a partner that withdraws after approval suspends it; nothing but a person 
   await confirmed(mesh, caseRef, 'celia.coordinator');
   await until(async () => ((await caseOf(mesh, caseRef)).body.openSafeguards.length === 0 ? 'covered' : undefined));
   expect((await caseOf(mesh, caseRef)).body.state).toBe('suspended');
-  const again = await act('olga.officer', caseRef, 'reconfirmation', { reasons: 'Another partner confirmed the same services and dates.' });
-  expect(again.body).toMatchObject({ state: 'approved' });
+  const reasons = 'Another partner confirmed the same services and dates.';
+  const reconfirm = async (revision: number) =>
+    (await mesh.send('olga.officer', 'post', `/api/returns/${caseRef}/reconfirmation`, { reasons }, revision)).body;
+  // The reception plan on file names people of the first.
+  expect(await reconfirm(1)).toMatchObject({ obstacles: [{ code: 'another-partner' }, { code: 'EV-22' }] });
+  const { evidence } = baselineCase(mesh) as { evidence: { kind: string }[] };
+  const plan = evidence.filter(({ kind }) => kind === 'EV-22').map((each) => ({ ...each, validFrom: dayFrom(mesh, 0) }));
+  expect((await act('olga.officer', caseRef, 'evidence', { evidence: plan })).status).toBe(201);
+  await until(async () => (await caseOf(mesh, caseRef)).body.turn.about === 'reconfirmation');
+  expect(await reconfirm(2)).toMatchObject({ state: 'approved' });
 });
 
 test('a non-return advisory reaches an approved return by itself', async () => {

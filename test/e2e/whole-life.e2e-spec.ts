@@ -139,6 +139,7 @@ test('alerts go from their cause to the list of somebody they are for', async ()
     knownThrough: 'representative',
     account: 'Put on a plane in the night.',
   });
+  await post('mona.monitor', at(outside, 'stop'), { reasons: 'A court has just ordered that she stays.' });
   await post('olga.officer', at(missing, 'stop'), { reasons: 'Not at the shelter since yesterday.', cause: 'person-missing' });
   await post('olga.officer', at(dead, 'closing'), { reason: 'death', explanation: 'The hospital has told the representative.' }, 1);
   await post('mona.monitor', at(objected, 'objections'), { grounds: 'The region is not safe for this person.' });
@@ -204,6 +205,7 @@ test('alerts go from their cause to the list of somebody they are for', async ()
     ['AL-30', 'dina.dpo', again],
     ['AL-31', 'mona.monitor', doubted],
     ['AL-35', 'mona.monitor', again],
+    ['AL-36', 'sara.senior', outside],
   ];
   for (const alert of acts) await told(alert[1], alert[0], alert[2]);
 

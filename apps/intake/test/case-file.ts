@@ -182,8 +182,8 @@ export async function addConfirmation(
   const id = randomUUID();
   await projections.query(
     `INSERT INTO support_confirmation (confirmation_id, return_id, version, status, support_request_id, revision, partner_id, organisation, services,
-       covers_from, covers_to, country, region, valid_until, lead, received_at)
-     VALUES ($1, $2, 1, 'standing', $3, 1, $3, 'ngo-harbour', $4, $5, $6, 'NG', NULL, guard_now() + interval '45 days', true, now())`,
+       covers_from, covers_to, country, region, valid_until, lead, received_at, stands_since)
+     VALUES ($1, $2, 1, 'standing', $3, 1, $3, 'ngo-harbour', $4, $5, $6, 'NG', NULL, guard_now() + interval '45 days', true, now(), guard_now())`,
     [id, returnId, randomUUID(), services, ...cover],
   );
   return id;
@@ -222,21 +222,32 @@ export async function addPaper(
   { acts, projections, outside }: Clients,
   file: CaseFile,
   kind: string,
-  { basis = 'issued', required = EIGHT }: { readonly basis?: string; readonly required?: readonly string[] } = {},
+  {
+    basis = 'issued',
+    required = EIGHT,
+    daysOld = 0,
+    persons = [],
+  }: {
+    readonly basis?: string;
+    readonly required?: readonly string[];
+    readonly daysOld?: number;
+    readonly persons?: readonly string[];
+  } = {},
 ): Promise<number> {
   const { returnId } = file;
-  const { rows } = await outside.query<{ revision: number; evidenceEnds: object; earliest: string; latest: string }>(
-    `SELECT revision + 1 AS revision, evidence_ends AS "evidenceEnds", window_earliest::text AS earliest, window_latest::text AS latest
+  const { rows } = await outside.query<{ revision: number; evidenceEnds: object; earliest: string; latest: string; today: string }>(
+    `SELECT revision + 1 AS revision, evidence_ends AS "evidenceEnds", window_earliest::text AS earliest, window_latest::text AS latest,
+            (guard_now() AT TIME ZONE 'UTC')::date::text AS today
        FROM return_revision WHERE return_id = $1 ORDER BY 1 DESC LIMIT 1`,
     [returnId],
   );
-  const { revision, evidenceEnds, earliest, latest } = rows[0]!;
+  const { revision, evidenceEnds, earliest, latest, today } = rows[0]!;
   await revise(acts, returnId, revision, { additive: true, evidenceEnds, window: [earliest, latest] });
   await outside.query('UPDATE return_revision SET recorded_at = guard_now() WHERE return_id = $1 AND revision = $2', [returnId, revision]);
   await acts.query(
-    `INSERT INTO evidence (return_id, evidence_id, revision, kind, outcome, basis, issuer_role, valid_from, act_id)
-     VALUES ($1, gen_random_uuid(), $2, $3, 'favourable', $4, 'assessor', current_date, $5)`,
-    [returnId, revision, kind, basis, await act(acts, returnId, 'add-evidence')],
+    `INSERT INTO evidence (return_id, evidence_id, revision, kind, outcome, basis, issuer_role, valid_from, act_id, persons)
+     VALUES ($1, gen_random_uuid(), $2, $3, 'favourable', $4, 'assessor', $6::date - $7::int, $5, $8)`,
+    [returnId, revision, kind, basis, await act(acts, returnId, 'add-evidence'), today, daysOld, persons],
   );
   await acts.query('UPDATE planned_return SET revision = $2 WHERE return_id = $1', [returnId, revision]);
   await addReview(projections, file, { version: revision, revision });

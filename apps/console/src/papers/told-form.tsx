@@ -1,4 +1,4 @@
-import { Alert, Button, Checkbox, Stack, TextInput, Title } from '@mantine/core';
+import { Alert, Button, Checkbox, Group, Radio, Stack, TextInput, Title } from '@mantine/core';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { api } from '../api/client.js';
@@ -27,10 +27,12 @@ export function ToldForm({
   const [told, setTold] = useState<readonly Party[]>(['person']);
   const [chosen, choose] = useState<string>();
   const language = chosen ?? (spoken.includes(written) ? written : onlyOne(spoken));
-  const [understood, setUnderstood] = useState(false);
+  // Neither is the usual answer: a no undoes every earlier telling.
+  const [said, say] = useState<string | null>(null);
+  const understood = said === 'yes';
   const [copyHandedOver, setHandedOver] = useState(false);
   const [interpreter, setInterpreter] = useState('');
-  if (notify.isSuccess) return <Alert color="green">{t('told.done')}</Alert>;
+  if (notify.isSuccess) return <Alert color={understood ? 'green' : 'yellow'}>{t(understood ? 'told.done' : 'told.anew')}</Alert>;
   return (
     <form
       className="not-on-paper"
@@ -55,11 +57,12 @@ export function ToldForm({
           </Stack>
         </Checkbox.Group>
         <ExplainedIn value={language} choose={choose} required />
-        <Checkbox
-          label={t('told.understood')}
-          checked={understood}
-          onChange={({ currentTarget }) => setUnderstood(currentTarget.checked)}
-        />
+        <Radio.Group aria-labelledby="told" value={said} onChange={say}>
+          <Group>
+            <Radio required value="yes" label={t('told.understood')} />
+            <Radio required value="no" label={t('told.not-understood')} />
+          </Group>
+        </Radio.Group>
         <Checkbox label={t('told.copy')} checked={copyHandedOver} onChange={({ currentTarget }) => setHandedOver(currentTarget.checked)} />
         <TextInput
           label={t('told.interpreter')}

@@ -1,6 +1,7 @@
 import { codesOf } from '../clearance/clearance.js';
 import type { Clearance, GuardCode, Obstacle } from '../clearance/clearance.js';
 import type { CaseStanding } from '../planned-return/case-standing.js';
+import { isHousedElsewhereSince } from '../support/another-partner.js';
 import { outdatedDecision } from './next-signature.js';
 import { entitledTo, requiredSignatures, signatureRefusals } from './required-signatures.js';
 import type { OtherSides, Signing } from './required-signatures.js';
@@ -50,6 +51,7 @@ function signingObstacles(standing: CaseStanding, signing: SigningNow, at: Date)
     else {
       if (hasLapsed(pending, at)) about.push('T-06');
       if (pending.first.outcomeDigest !== standing.review?.outcomeDigest) about.push('outcome-changed');
+      if (isHousedElsewhereSince(standing, pending.first)) about.push('housed-elsewhere');
     }
   }
   return about.length === 0 ? [] : [{ guard: 'G-01', about: [...new Set(about)] }];

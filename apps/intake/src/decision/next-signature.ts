@@ -1,6 +1,7 @@
 import type { Clearance } from '../clearance/clearance.js';
 import type { ApprovalStanding } from '../planned-return/approval-standing.js';
 import type { Approval, CaseStanding, Decision } from '../planned-return/case-standing.js';
+import { isHousedElsewhereSince } from '../support/another-partner.js';
 import { bare, codesToAnswer, openAdvisories } from './decision-answers.js';
 import type { SigningStep } from './required-signatures.js';
 import { awaitedFirst, decisionWeight, signatureObstacles, signaturesOf } from './signature-obstacles.js';
@@ -10,8 +11,14 @@ import type { SignatureObstacle } from './signature-obstacles.js';
 export interface Outdated {
   /** Signatures that the case lacks for what it weighs now. */
   readonly signatures: readonly SignatureObstacle[];
-  /** It spoke of other facts (additive revisions aside) or of other services, somebody refused the return after it, or it does not answer all that is asked now. */
-  readonly changes: readonly ('revised-since-decision' | 'services-changed' | 'refused-since-decision' | 'unanswered')[];
+  /** It spoke of other facts (additive revisions aside) or of other services or another place to live, somebody refused the return after it, or it does not answer all that is asked now. */
+  readonly changes: readonly (
+    | 'revised-since-decision'
+    | 'services-changed'
+    | 'housed-elsewhere'
+    | 'refused-since-decision'
+    | 'unanswered'
+  )[];
 }
 
 /** A later refusal that nobody took back: an addition opens the case again, and the old signatures speak for nobody any more. */
@@ -35,6 +42,7 @@ export function outdatedDecision(standing: CaseStanding, approval: Approval, cle
     changes: [
       ...(approval.decisionRevision < standing.additiveSince ? (['revised-since-decision'] as const) : []),
       ...(supportRequest !== null && !same ? (['services-changed'] as const) : []),
+      ...(signatures.some((signature) => isHousedElsewhereSince(standing, signature)) ? (['housed-elsewhere'] as const) : []),
       ...(isRefusedSince(standing, signatures) ? (['refused-since-decision'] as const) : []),
       ...(isUnanswered(standing, signatures, cleared) ? (['unanswered'] as const) : []),
     ],

@@ -49,17 +49,20 @@ test('a suspension never ends by itself: support that comes back leaves it to so
   expect((await intake.act('olga.officer', file, 'reconfirmation', REASONS)).body).toMatchObject({ type: '/problems/not-suspended' });
 });
 
-test('what was agreed with a partner who withdrew is agreed anew with the next; for a child’s care hearsay does not do', async () => {
+test('what was agreed with a partner who withdrew is agreed anew with the next; for a child’s care neither hearsay nor the old paper will do', async () => {
   const required = [...EIGHT, 'SV-13'];
   const file = await suspendedCase({ required, confirmed: required, evidenceEnds: { 'EV-20': null, 'EV-22': null, 'EV-23': null } });
+  // Filed while nobody had said yes, it was not agreed with the next.
+  const meanwhile = await addPaper(intake, file, 'EV-22', { required });
   await addConfirmation(intake.projections, file.returnId, required);
   const reconfirm = async (revision: number) => (await intake.act('olga.officer', file, 'reconfirmation', REASONS, { revision })).body;
   const guarded = async (): Promise<unknown> =>
     (await intake.outside.query('SELECT clearance($1, guard_now())', [file.returnId])).rows[0].clearance;
-  expect([codes(await reconfirm(1)), await guarded()]).toEqual([['another-partner', 'EV-20', 'EV-22'], ['G-09']]);
+  expect([codes(await reconfirm(meanwhile)), await guarded()]).toEqual([['another-partner', 'EV-20', 'EV-22'], ['G-09']]);
   const { turn } = (await intake.get('olga.officer', `/api/returns/${file.caseRef}`)).body;
   expect(turn).toMatchObject({ about: 'another-partner', whose: 'officer', codes: ['EV-20', 'EV-22'] });
   await addPaper(intake, file, 'EV-22', { required });
+  await addPaper(intake, file, 'EV-20', { required, daysOld: 7 });
   const hearsay = await addPaper(intake, file, 'EV-20', { required, basis: 'stated' });
   expect([codes(await reconfirm(hearsay)), await guarded()]).toEqual([['another-partner', 'EV-20'], ['G-09']]);
   expect(await reconfirm(await addPaper(intake, file, 'EV-20', { required }))).toMatchObject({ state: 'approved' });
@@ -76,6 +79,17 @@ test('another partner’s shelter is another place and needs a new decision; the
   expect((await intake.act('olga.officer', same, 'reconfirmation', REASONS)).body).toMatchObject({ state: 'approved' });
   expect(codes((await intake.act('olga.officer', moved, 'reconfirmation', REASONS)).body)).toEqual(['housed-elsewhere']);
   expect((await intake.act('olga.officer', moved, 'decision', APPROVE)).body).toMatchObject({ state: 'approved' });
+});
+
+test('a first signature for one shelter is not completed by a second for another', async () => {
+  const required = [...EIGHT, 'SV-03'];
+  const file = await intake.given({ level: 'high', required, confirmed: required });
+  await intake.act('sara.senior', file, 'decision', APPROVE);
+  await loseSupport(file);
+  await addConfirmation(intake.projections, file.returnId, required);
+  expect(codes((await intake.act('selim.senior', file, 'second-approval', REASONS)).body)).toEqual(['housed-elsewhere']);
+  await intake.act('sara.senior', file, 'decision', APPROVE);
+  expect((await intake.act('selim.senior', file, 'second-approval', REASONS)).body).toMatchObject({ state: 'approved' });
 });
 
 test('what needed four eyes is re-confirmed by a senior officer', async () => {

@@ -1,5 +1,6 @@
 import { isLiftable } from '../risk-review/reviewed-safeguards.js';
 import type { CaseStanding, Decision } from '../planned-return/case-standing.js';
+import { isHousedElsewhereSince } from '../support/another-partner.js';
 import { dueAt } from '../time/timers.js';
 import { requiredSignatures } from './required-signatures.js';
 import type { DecisionWeight } from './required-signatures.js';
@@ -57,8 +58,9 @@ export function pendingFirst(standing: CaseStanding): PendingFirst | null {
 /** T-06: it waited for the second too long, and counts no more. */
 export const hasLapsed = ({ lapsesAt }: PendingFirst, now: Date): boolean => lapsesAt <= now;
 
-/** The first signature that the second one can be added to now: not lapsed, and given to the outcome that stands. */
+/** The first signature that the second one can be added to now: not lapsed, and given to the outcome and the place to live that stand. */
 export function awaitedFirst(standing: CaseStanding, now: Date): PendingFirst | null {
   const pending = pendingFirst(standing);
-  return pending === null || hasLapsed(pending, now) || pending.first.outcomeDigest !== standing.review?.outcomeDigest ? null : pending;
+  if (pending === null || hasLapsed(pending, now) || isHousedElsewhereSince(standing, pending.first)) return null;
+  return pending.first.outcomeDigest === standing.review?.outcomeDigest ? pending : null;
 }

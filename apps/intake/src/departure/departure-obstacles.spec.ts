@@ -26,7 +26,15 @@ const RECORD: DepartureRecord = {
   persons: ['p-1'],
   identified: true,
   unnamedToPartner: false,
-  rechecks: RECHECK_KINDS.map((kind) => ({ kind, outcome: 'holds', personRef: null, checkedAt: after(-DAY), papersSince: [] })),
+  parentElsewhere: false,
+  rechecks: RECHECK_KINDS.map((kind) => ({
+    kind,
+    outcome: 'holds',
+    personRef: null,
+    checkedAt: after(-DAY),
+    plannedSince: false,
+    awaitsPaper: false,
+  })),
   cameBackAt: null,
   journeyChangedAt: after(-2 * DAY),
   departsAt: NOW,
@@ -64,10 +72,15 @@ test('an approved return departs when nothing stands in the way', () => {
 
 test('G-11: a look at papers and plan says nothing of those filed after it, and 72 hours are counted until the journey leaves', () => {
   const looks = (differences: object) => ({ rechecks: RECORD.rechecks.map((look) => ({ ...look, ...differences })) });
-  for (const kind of ['EV-22', 'EV-28']) expect(obstacles({}, looks({ papersSince: [kind] }))).toEqual(['G-11', 'papers-and-plan']);
-  expect(obstacles({}, looks({ papersSince: ['EV-17'] }))).toEqual([]);
+  expect(obstacles({}, looks({ plannedSince: true }))).toEqual(['G-11', 'papers-and-plan']);
   const early = { ...looks({ checkedAt: after(-80 * HOUR) }), journeyChangedAt: after(-5 * DAY) };
   expect(obstacles({}, early, after(-11 * HOUR))).toEqual(['G-11', ...RECHECK_KINDS]);
+});
+
+test('G-11: a look that failed and waits for its paper stands, also where it was entered after a later one that held', () => {
+  const failed = { kind: 'fitness', outcome: 'fails', personRef: null, checkedAt: after(-2 * DAY), plannedSince: false } as const;
+  expect(obstacles({}, { rechecks: [...RECORD.rechecks, { ...failed, awaitsPaper: true }] })).toEqual(['G-11', 'fitness']);
+  expect(obstacles({}, { rechecks: [...RECORD.rechecks, { ...failed, awaitsPaper: false }] })).toEqual([]);
 });
 
 test('G-12: who turns out not to have understood is told anew, and the time runs from then', () => {
@@ -129,14 +142,24 @@ test.each<[string, string, Partial<CaseStanding>, Partial<DepartureRecord>, Date
     'G-11',
     'the latest answer is a no',
     {},
-    { rechecks: [...RECORD.rechecks, { kind: 'consent', outcome: 'fails', personRef: null, papersSince: [], checkedAt: after(-HOUR) }] },
+    {
+      rechecks: [
+        ...RECORD.rechecks,
+        { kind: 'consent', outcome: 'fails', personRef: null, plannedSince: false, awaitsPaper: false, checkedAt: after(-HOUR) },
+      ],
+    },
     NOW,
   ],
   [
     'G-11',
     'of two answers at one instant one is a no',
     {},
-    { rechecks: [...RECORD.rechecks, { kind: 'consent', outcome: 'fails', personRef: null, papersSince: [], checkedAt: after(-DAY) }] },
+    {
+      rechecks: [
+        ...RECORD.rechecks,
+        { kind: 'consent', outcome: 'fails', personRef: null, plannedSince: false, awaitsPaper: false, checkedAt: after(-DAY) },
+      ],
+    },
     NOW,
   ],
   [
@@ -157,7 +180,10 @@ test.each<[string, string, Partial<CaseStanding>, Partial<DepartureRecord>, Date
     {},
     {
       persons: ['p-1', 'p-2'],
-      rechecks: [...RECORD.rechecks, { kind: 'fitness', outcome: 'fails', personRef: 'p-2', papersSince: [], checkedAt: after(-4 * DAY) }],
+      rechecks: [
+        ...RECORD.rechecks,
+        { kind: 'fitness', outcome: 'fails', personRef: 'p-2', plannedSince: false, awaitsPaper: false, checkedAt: after(-4 * DAY) },
+      ],
     },
     NOW,
   ],
@@ -178,14 +204,14 @@ test.each<[string, string, Partial<CaseStanding>, Partial<DepartureRecord>, Date
     'G-14',
     'another of the family is not cleared',
     {},
-    { family: [{ returnId: 'child', ended: false, separated: false, departed: false, cleared: false, travelsAlong: true }] },
+    { family: [{ returnId: 'child', ended: false, separated: false, departed: false, cleared: false, travelsAlong: true, adult: true }] },
     NOW,
   ],
   [
     'G-14',
     'another of the family is not on the same journey',
     {},
-    { family: [{ returnId: 'child', ended: false, separated: false, departed: false, cleared: true, travelsAlong: false }] },
+    { family: [{ returnId: 'child', ended: false, separated: false, departed: false, cleared: true, travelsAlong: false, adult: true }] },
     NOW,
   ],
   ['case', 'it would be outside the window', { current: { ...TODAY, window: { earliest: '2026-03-20', latest: '2026-03-22' } } }, {}, NOW],
@@ -200,21 +226,30 @@ test('consent is checked again only for an own wish', () => {
 });
 
 test('what was found at one is answered at that person', () => {
-  const found = { kind: 'fitness', personRef: 'p-1', papersSince: [], checkedAt: after(-2 * HOUR) } as const;
+  const found = { kind: 'fitness', personRef: 'p-1', plannedSince: false, awaitsPaper: false, checkedAt: after(-2 * HOUR) } as const;
   const rechecks = [...RECORD.rechecks, { ...found, outcome: 'fails' }, { ...found, outcome: 'holds', checkedAt: after(-HOUR) }] as const;
   expect(obstacles({}, { rechecks })).toEqual([]);
 });
 
 test.each([
-  ['everybody else has left', { returnId: 'c', ended: false, separated: false, departed: true, cleared: false, travelsAlong: true }],
-  ['everybody else is cleared', { returnId: 'c', ended: false, separated: false, departed: false, cleared: true, travelsAlong: true }],
-  ['the other case is closed', { returnId: 'c', ended: true, separated: false, departed: false, cleared: false, travelsAlong: true }],
+  [
+    'everybody else has left',
+    { returnId: 'c', ended: false, separated: false, departed: true, cleared: false, travelsAlong: true, adult: true },
+  ],
+  [
+    'everybody else is cleared',
+    { returnId: 'c', ended: false, separated: false, departed: false, cleared: true, travelsAlong: true, adult: true },
+  ],
+  [
+    'the other case is closed',
+    { returnId: 'c', ended: true, separated: false, departed: false, cleared: false, travelsAlong: true, adult: true },
+  ],
 ])('G-14 holds when %s', (_, member) => {
   expect(obstacles({}, { family: [member] })).toEqual([]);
 });
 
 test('G-14 a separation decision lets one go alone, but not without whoever came into the family later', () => {
-  const brother = { returnId: 'brother', ended: false, separated: true, departed: false, cleared: false, travelsAlong: true };
+  const brother = { returnId: 'brother', ended: false, separated: true, departed: false, cleared: false, travelsAlong: true, adult: true };
   expect(obstacles({}, { family: [brother] })).toEqual([]);
   expect(obstacles({}, { family: [brother, { ...brother, returnId: 'daughter', separated: false }] })).toEqual(['G-14', 'daughter']);
 });

@@ -16,8 +16,10 @@ export interface Recheck {
   /** null: everybody of the return. */
   readonly personRef: string | null;
   readonly checkedAt: Date;
-  /** Kinds of which a favourable paper came onto the file after it. */
-  readonly papersSince: readonly string[];
+  /** A travel plan or a check of documents came onto the file after it. */
+  readonly plannedSince: boolean;
+  /** It failed, and what a physician or a court has found is taken back by a new paper only, not by a second look. */
+  readonly awaitsPaper: boolean;
 }
 
 export type ToldParty = 'person' | 'representative' | 'guardian';
@@ -41,6 +43,7 @@ export interface FamilyMember {
   readonly cleared: boolean;
   /** On the same journey. */
   readonly travelsAlong: boolean;
+  readonly adult: boolean;
 }
 
 /** What departure asks besides the standing of the case. Retracted acts are left out. */
@@ -50,6 +53,8 @@ export interface DepartureRecord {
   readonly identified: boolean;
   /** The file says that the partner may know who comes (SG-43), and the person's own word for it (CN-02) is not on record. */
   readonly unnamedToPartner: boolean;
+  /** The return is of a child that is said to be with a parent, and none is on it: the parent has a return of her or his own. */
+  readonly parentElsewhere: boolean;
   readonly rechecks: readonly Recheck[];
   /** When somebody of the return last came back: would not board, was turned back, was refused entry. */
   readonly cameBackAt: Date | null;
@@ -81,7 +86,6 @@ export interface DepartureObstacle {
 /** Days of the window are local ones, so an hour of travel may lie half a day beside them in UTC. */
 const TIME_ZONES_HOURS = 14;
 const CLOCK_SKEW_MS = 5 * 60_000;
-const PAPERS_AND_PLAN: readonly string[] = ['EV-22', 'EV-28'];
 
 /** Who must have been told before T-08 runs: the person; the representative, where there is one; a child's guardian. */
 export function partiesToTell(child: boolean, represented: boolean): ToldParty[] {
@@ -125,9 +129,8 @@ const byTime = (a: Recheck, b: Recheck): number => b.checkedAt.getTime() - a.che
 export function lastLooks(ownWish: boolean, record: DepartureRecord, departedAt: Date): LastLook[] {
   // A departure is recorded up to half a day before the journey leaves, which lengthens no 72 hours.
   const earliest = Math.max(departedAt.getTime(), record.departsAt?.getTime() ?? 0) - RECHECK_WINDOW_HOURS * HOUR_MS;
-  const isOfThisPlan = ({ checkedAt, papersSince }: Recheck): boolean =>
-    (record.journeyChangedAt === null || checkedAt > record.journeyChangedAt) &&
-    !papersSince.some((kind) => PAPERS_AND_PLAN.includes(kind));
+  const isOfThisPlan = ({ checkedAt, plannedSince }: Recheck): boolean =>
+    (record.journeyChangedAt === null || checkedAt > record.journeyChangedAt) && !plannedSince;
   const isFresh = (look: Recheck): boolean =>
     look.checkedAt.getTime() >= earliest &&
     (record.cameBackAt === null || look.checkedAt > record.cameBackAt) &&
@@ -138,7 +141,7 @@ export function lastLooks(ownWish: boolean, record: DepartureRecord, departedAt:
     persons.map((personRef) => {
       const atThem = looks.filter((look) => look.kind === kind && (look.personRef === null || look.personRef === personRef));
       const byName = atThem.find((look) => look.personRef !== null);
-      const latest = byName?.outcome === 'fails' ? byName : atThem[0];
+      const latest = atThem.find(({ awaitsPaper }) => awaitsPaper) ?? (byName?.outcome === 'fails' ? byName : atThem[0]);
       return { kind, personRef, answer: latest !== undefined && (latest.outcome === 'fails' || isFresh(latest)) ? latest : null };
     }),
   );
@@ -149,6 +152,11 @@ export function isHourOpen({ arrivesAt, plannedArrivals, acceptedArrivalAt }: De
   const isOther = (hour: Date): boolean => hour.getTime() !== arrivesAt?.getTime();
   return arrivesAt !== null && plannedArrivals.some(isOther) && (acceptedArrivalAt === null || isOther(acceptedArrivalAt));
 }
+
+/** It was cleared without guardian, care arrangement and placement (SG-31, SG-32): no separation, and no closing of the parent's file, changes that. */
+const isWithoutParent = ({ parentElsewhere, family }: DepartureRecord): boolean =>
+  parentElsewhere &&
+  !family.some(({ adult, ended, departed, cleared, travelsAlong }) => adult && !ended && (departed || (cleared && travelsAlong)));
 
 function timeObstacles({ current, approval }: CaseStanding, departedAt: Date, now: Date): string[] {
   const window = current?.window ?? null;
@@ -188,6 +196,7 @@ export function departureObstacles(
     ...objectionObstacles(timeToObject(standing, record), record, departedAt),
     ...(expired ? [{ guard: 'G-13', about: ['T-16'] } as const] : []),
     ...(alone.length > 0 ? [{ guard: 'G-14', about: alone } as const] : []),
+    ...(alone.length === 0 && isWithoutParent(record) ? [{ guard: 'case', about: ['without-parent'] } as const] : []),
     ...(record.identified ? [] : [{ guard: 'case', about: ['not-identified'] } as const]),
     // The partner would wait for somebody and not be told for whom.
     ...(record.unnamedToPartner ? [{ guard: 'case', about: ['not-named-to-partner'] } as const] : []),

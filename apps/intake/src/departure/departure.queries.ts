@@ -9,6 +9,7 @@ export interface StoredDepartureRecord {
   readonly persons: readonly string[];
   readonly identified: boolean;
   readonly unnamedToPartner: boolean;
+  readonly parentElsewhere: boolean;
   readonly rechecks: readonly Recheck[];
   readonly cameBackAt: Date | null;
   readonly plannedArrivals: readonly Date[];
@@ -27,7 +28,8 @@ export async function departureRecord(
 ): Promise<StoredDepartureRecord> {
   const of = [returnId, decision?.revision ?? 0, decision?.attempt ?? 0];
   const rechecks = await tx.query<Recheck[]>(
-    `SELECT x.kind, x.outcome, x.person_ref AS "personRef", x.checked_at AS "checkedAt", papers_since($1, x.checked_at) AS "papersSince"
+    `SELECT x.kind, x.outcome, x.person_ref AS "personRef", x.checked_at AS "checkedAt", is_planned_since($1, x.checked_at) AS "plannedSince",
+            x.recheck_id = ANY (looks_awaiting_paper($1)) AS "awaitsPaper"
        FROM recheck x WHERE x.return_id = $1 AND ${KEPT}`,
     [returnId],
   );
@@ -42,6 +44,7 @@ export async function departureRecord(
   );
   const [rest] = await tx.query<Omit<StoredDepartureRecord, 'rechecks' | 'notifications'>[]>(
     `SELECT ARRAY(SELECT n.person_ref::text FROM person n WHERE n.return_id = $1 AND n.left_at IS NULL) AS persons, names_everybody($1) AS identified,
+            has_parent_elsewhere($1) AS "parentElsewhere",
             EXISTS (SELECT FROM planned_return p JOIN return_revision v USING (return_id, revision) JOIN person n USING (return_id)
                      WHERE p.return_id = $1 AND v.facts ->> 'shareWithPartner' = 'yes' AND n.role = 'principal' AND n.left_at IS NULL
                        AND NOT consent_stands($1, n.person_ref, 'CN-02')) AS "unnamedToPartner",

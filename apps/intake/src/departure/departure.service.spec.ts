@@ -231,15 +231,22 @@ describe('a departure is refused, and says why', () => {
 
   test('G-11: found unfit, or held by a court, she is cleared by a new paper and not by a second look', async () => {
     const file = await givenTraveller();
+    const { rows } = await intake.outside.query('SELECT person_ref AS "personRef" FROM person WHERE return_id = $1', [file.returnId]);
+    const guarded = async (): Promise<unknown> =>
+      (await intake.outside.query('SELECT recheck_obstacles($1, guard_now()) AS open', [file.returnId])).rows[0].open;
     let revision = 1;
     for (const [kind, paper] of [
       ['fitness', 'EV-17'],
       ['litigation', 'EV-10'],
     ] as const) {
-      const look = (outcome: string) => intake.act('olga.officer', file, 'rechecks', { kind, outcome }, { revision });
+      const look = (outcome: string) => intake.act('olga.officer', file, 'rechecks', { kind, outcome, ...rows[0] }, { revision });
       await look('fails');
       expect((await look('holds')).body.errors).toMatchObject([{ pointer: '#/outcome', rule: 'paper-first' }]);
       await intake.clock.advance({ minutes: 1 });
+      await addPaper(intake, file, paper, { daysOld: 7 });
+      await addPaper(intake, file, paper, { persons: [randomUUID()] });
+      revision = await addPaper(intake, file, paper, { basis: 'stated' });
+      expect([(await look('holds')).status, await guarded()]).toEqual([422, ['G-11']]);
       revision = await addPaper(intake, file, paper);
       expect((await look('holds')).status).toBe(200);
     }
@@ -386,6 +393,35 @@ describe('a family', () => {
     }
   });
 
+  test('a child that was cleared as being with a parent does not leave without one, whether she has died or a separation says so', async () => {
+    const withMother = async (): Promise<[CaseFile, CaseFile]> => {
+      const [mother, child] = (await givenTravellers(2, { partyId: await family() })) as [CaseFile, CaseFile];
+      await intake.outside.query(`UPDATE return_revision SET facts = facts || '{"childSituation": "with-parent"}' WHERE return_id = $1`, [
+        child.returnId,
+      ]);
+      return [mother, child];
+    };
+    const guarded = async ({ returnId }: CaseFile): Promise<unknown> =>
+      (
+        await intake.outside.query(
+          'SELECT journey_obstacles($1, journey_id, guard_now()) AS open FROM journey_return WHERE return_id = $1',
+          [returnId],
+        )
+      ).rows[0].open;
+    const [dead, orphan] = await withMother();
+    expect((await intake.act('olga.officer', dead, 'closing', { reason: 'death', explanation: REASONS.reasons })).status).toBe(200);
+    expect([codes((await depart(orphan)).body), await guarded(orphan)]).toEqual([['without-parent'], ['without-parent']]);
+    const father = [{ personRef: randomUUID(), role: 'accompanying', relation: 'parent', ageBand: '30-59' }];
+    await intake.outside.query('UPDATE return_revision SET persons = $2 WHERE return_id = $1', [orphan.returnId, JSON.stringify(father)]);
+    expect(await guarded(orphan)).toEqual([]);
+    const [stopped, alone] = await withMother();
+    await intake.act('mona.monitor', stopped, 'stop', { reasons: 'She is ill.' }, {});
+    await intake.act('sara.senior', alone, 'separation', REASONS);
+    expect([codes((await depart(alone)).body), await guarded(alone)]).toEqual([['without-parent'], ['without-parent']]);
+    for (const file of (await withMother()).reverse()) expect((await depart(file)).body).toMatchObject({ state: 'departed' });
+    for (const file of await withMother()) expect((await depart(file)).body).toMatchObject({ state: 'departed' });
+  });
+
   test('G-14: whoever has another file in the family is not left behind by the one that was closed', async () => {
     const [mother, child, before] = (await givenTravellers(3, { partyId: await family() })) as [CaseFile, CaseFile, CaseFile];
     await intake.outside.query(
@@ -483,6 +519,13 @@ describe('at the same moment', () => {
 });
 
 describe('what happens on the way', () => {
+  test('a stop comes too late for the guard, and calls people at once', async () => {
+    const file = await givenTraveller();
+    await depart(file);
+    await intake.act('mona.monitor', file, 'stop', { reasons: 'A court has just ordered that she stays.' }, {});
+    expect(await intake.alert('AL-36', file)).toMatchObject({ severity: 'critical', reasons: ['G-08'] });
+  });
+
   test.each(['departure-aborted', 'turned-back', 'entry-refused'] as const)(
     '%s: the case is suspended until somebody re-confirms',
     async (event) => {

@@ -185,7 +185,8 @@ export class DepartureService {
     const derived = deriveState(other, now);
     if (derived.state !== 'approved') return false;
     const obstacles = [
-      ...departureObstacles(other, derived, await this.recordAlone(tx, other, journey), departedAt, now),
+      // Whether a parent leaves with the other is asked at the other's own departure: it may be this very one.
+      ...departureObstacles(other, derived, { ...(await this.recordAlone(tx, other, journey)), parentElsewhere: false }, departedAt, now),
       ...(journey === undefined ? [] : journeyObstacles([journey], await this.journeys.reviewedPlan(tx, other), departedAt)),
       ...(await consentObstacles(tx, other, now)),
     ];

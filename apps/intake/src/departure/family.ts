@@ -26,5 +26,6 @@ export function familyOf(
       departed: other.departure !== null,
       cleared: cleared.includes(other.caseRef),
       travelsAlong: aboard?.includes(other.caseRef) ?? true, // without a journey nobody leaves at all
+      adult: other.review?.safeguards.na.includes('SG-31') === true,
     }));
 }

@@ -283,9 +283,9 @@ test('G-11 is asked for every person; consent only of an own wish', async () => 
 test('G-11 what was found at one person is not answered by a word about everybody', async () => {
   const { file, approvalId } = await ready();
   const child = await addPerson(acts, file);
-  await recheck(file, ['fitness'], { person: child, outcome: 'fails', at: hours(-100) });
+  await recheck(file, ['papers-and-plan'], { person: child, outcome: 'fails', at: hours(-100) });
   await refused(depart(file, approvalId), file, /: G-11$/);
-  await recheck(file, ['fitness'], { person: child, at: hours(-1) });
+  await recheck(file, ['papers-and-plan'], { person: child, at: hours(-1) });
   await depart(file, approvalId);
 });
 

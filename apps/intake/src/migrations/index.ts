@@ -132,6 +132,7 @@ import { TimeNotShed1770100000300 } from './1770100000300-time-not-shed.js';
 import { NotedAgainst1770200000100 } from './1770200000100-noted-against.js';
 import { AnotherPartner1770300000100 } from './1770300000100-another-partner.js';
 import { SaidSince1770300000200 } from './1770300000200-said-since.js';
+import { WithAParent1770300000300 } from './1770300000300-with-a-parent.js';
 
 /** Intake's schema, oldest first. */
 
@@ -267,6 +268,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   NotedAgainst1770200000100,
   AnotherPartner1770300000100,
   SaidSince1770300000200,
+  WithAParent1770300000300,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

@@ -3,10 +3,27 @@ import { thisTime, raised } from '../act/raised.js';
 import type { CaseStanding } from './case-standing.js';
 import type { PreparedRevision } from './prepare-revision.js';
 
+/** Values of facts that bar a return, with their safeguard. */
+const BARRING = [
+  ['realRiskOfHarm', ['yes'], 'SG-01'],
+  ['asylumStatus', ['wishes-to-claim', 'pending', 'appeal-pending'], 'SG-20'],
+  ['interimMeasure', ['yes'], 'SG-21'],
+  ['travelFitness', ['unfit'], 'SG-29'],
+  ['bestInterestsOutcome', ['against-return'], 'SG-30'],
+] as const;
+
+/** AL-36. After a departure no state changes by it, and the person may still be at the gate or in transit: only people can act. */
+export function haltedOnTheWay(standing: CaseStanding, reasons: readonly string[], at: Date): object[] {
+  const isOnTheWay = standing.stored.state === 'departed' || standing.stored.state === 'departed-outside';
+  return isOnTheWay && reasons.length > 0 ? [raised('AL-36', standing, { at, subject: thisTime(at), reasons })] : [];
+}
+
 /** Alerts that follow from what a fact became, not from a judgement: consent taken back (AL-15), disclosure without consent (AL-14). */
 export function factAlerts(standing: CaseStanding, before: Facts, after: Facts, at: Date): object[] {
-  const became = (name: 'consentStatus' | 'disclosureToOrigin', value: string): boolean => after[name] === value && before[name] !== value;
+  const became = (name: keyof Facts, value: string): boolean => after[name] === value && before[name] !== value;
+  const bars = BARRING.flatMap(([name, values, safeguard]) => (values.some((value) => became(name, value)) ? [safeguard] : []));
   return [
+    ...haltedOnTheWay(standing, bars, at),
     ...(became('consentStatus', 'withdrawn') ? [raised('AL-15', standing, { at, subject: thisTime(at), reasons: ['SG-23'] })] : []),
     ...(became('disclosureToOrigin', 'without-consent')
       ? [raised('AL-14', standing, { at, subject: thisTime(at), reasons: ['SG-42'] })]

@@ -13,6 +13,7 @@ import type {
   Lift,
   LiveDeparture,
   Objection,
+  TakenOver,
 } from './case-standing.js';
 
 /** Instants come as milliseconds. */
@@ -85,7 +86,7 @@ interface Row {
   required_services: string;
   partners_asked: number;
   declined_by_partners: string | null;
-  confirmations: (Stored<Confirmation> & { status: 'standing' | 'lapsed' | 'withdrawn' })[] | null;
+  confirmations: (Stored<Confirmation> & { status: 'standing' | 'lapsed' | 'withdrawn'; takenOver: Stored<TakenOver>[] | null })[] | null;
   orders: string | null;
   acts: Acts | null;
 }
@@ -166,7 +167,7 @@ function supportOf(
   row: Row,
 ): Pick<
   CaseStanding,
-  'supportRequest' | 'confirmations' | 'lostServices' | 'partnerOrganisations' | 'formerPartners' | 'declinedByPartners'
+  'supportRequest' | 'confirmations' | 'lostServices' | 'takenOver' | 'partnerOrganisations' | 'formerPartners' | 'declinedByPartners'
 > {
   const confirmations = row.confirmations ?? [];
   return {
@@ -176,6 +177,7 @@ function supportOf(
         : { supportRequestId: row.support_request_id, services: listOf(row.required_services), partnersAsked: row.partners_asked },
     confirmations: confirmations.filter(({ status }) => status === 'standing').map((stored) => confirmationOf(stored)),
     lostServices: [...new Set(confirmations.filter(({ status }) => status !== 'standing').flatMap(({ services }) => services))],
+    takenOver: confirmations.flatMap(({ takenOver }) => takenOver ?? []).map((each) => ({ ...each, since: instant(each.since) })),
     partnerOrganisations: organisationsOf(confirmations.filter(({ status }) => status === 'standing')),
     formerPartners: organisationsOf(confirmations.filter(({ status }) => status !== 'standing')),
     declinedByPartners: listOf(row.declined_by_partners),

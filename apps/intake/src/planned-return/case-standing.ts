@@ -61,6 +61,15 @@ export interface Confirmation {
   readonly lead: boolean;
 }
 
+/** A service that another partner keeps open in the place of one whose promise ended. */
+export interface TakenOver {
+  readonly service: ServiceCode;
+  /** Since when both the end and the new promise are known here. */
+  readonly since: Date;
+  /** Kinds of which a paper was filed, and dated, since. */
+  readonly papersSince: readonly string[];
+}
+
 /** A signature or refusal that nobody retracted. */
 export interface Decision {
   readonly revision: number;
@@ -155,6 +164,7 @@ export interface CaseStanding {
   readonly confirmations: readonly Confirmation[];
   /** Services of confirmations that lapsed or were withdrawn. */
   readonly lostServices: readonly ServiceCode[];
+  readonly takenOver: readonly TakenOver[];
   /** Organisations of the partners whose confirmation stands: whom to tell. */
   readonly partnerOrganisations: readonly string[];
   /** Whose promise is over. They hear no more of when the person travels: one may have left for a conflict of interest. */
@@ -211,6 +221,7 @@ export function newCaseStanding(registered: RegisteredReturn): CaseStanding {
     supportRequest: null,
     confirmations: [],
     lostServices: [],
+    takenOver: [],
     partnerOrganisations: [],
     formerPartners: [],
     declinedByPartners: [],

@@ -74,6 +74,12 @@ const SITUATIONS: readonly (readonly [name: string, standing: CaseStanding, stat
     ['AL-05', 'AL-07', 'AL-10:critical'],
   ],
   [
+    'another partner confirms: the reception plan was agreed with the first',
+    readyCase({ takenOver: [{ service: 'SV-01', since: NOW, papersSince: [] }], current: { ...CURRENT, evidenceEnds: { 'EV-22': null } } }),
+    'blocked',
+    [],
+  ],
+  [
     'another partner confirms: only a word of somebody entitled ends the suspension',
     approvedCase({ approval: { ...APPROVAL, suspension: { causes: ['G-06'], at: NOW } }, lostServices: EIGHT }),
     'suspended',
@@ -222,6 +228,7 @@ test('3.3 notified: being told of the decision changes no state, and T-08 runs f
       persons: [],
       identified: true,
       unnamedToPartner: false,
+      parentElsewhere: false,
       rechecks: [],
       cameBackAt: null,
       journeyChangedAt: null,

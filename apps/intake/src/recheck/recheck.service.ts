@@ -12,8 +12,8 @@ import type { ReturnPatch } from '../planned-return/read-patch.js';
 import { RevisionService } from '../planned-return/revision.service.js';
 import { AUTHORITY } from '../planned-return/taking-back.service.js';
 import type { RecheckDto } from './recheck.dto.js';
-import { ANSWERED_BY, RECHECKS } from './recheck-kind.js';
-import { failsUnanswered, suspendApproval } from './recheck.queries.js';
+import { RECHECKS } from './recheck-kind.js';
+import { awaitsPaper, suspendApproval } from './recheck.queries.js';
 
 const refusal = (pointer: string, rule: string, detail: string): FieldProblems => new FieldProblems([{ pointer, rule, detail }]);
 
@@ -22,9 +22,8 @@ async function refuseUnfoundedYes(tx: Tx, caller: Caller, standing: CaseStanding
   const isOfAuthority = standing.organisation === caller.organisation && caller.roles.some((role) => AUTHORITY.includes(role));
   if (kind !== 'consent' && !isOfAuthority)
     throw refusal('#/kind', 'consent-only', 'is for the authority to confirm; a counsellor confirms the consent');
-  const paper = ANSWERED_BY[kind];
-  if (paper !== undefined && (await failsUnanswered(tx, standing.returnId, { kind, personRef: personRef ?? null }, paper)))
-    throw refusal('#/outcome', 'paper-first', `failed before: put a new ${paper} on file first`);
+  if (await awaitsPaper(tx, standing.returnId, kind, personRef ?? null))
+    throw refusal('#/outcome', 'paper-first', 'failed before: put a new certificate (EV-17) or litigation record (EV-10) on file first');
 }
 
 /** G-11: the last look before departure, check by check and person by person. */

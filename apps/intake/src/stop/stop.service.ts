@@ -7,6 +7,7 @@ import { CaseActService } from '../act/case-act.service.js';
 import type { CaseAnswer } from '../act/case-act.service.js';
 import { cleared, raised } from '../act/raised.js';
 import { refuseOwnHalt } from '../decision/own-decision.service.js';
+import { haltedOnTheWay } from '../planned-return/case-alerts.js';
 import type { CaseStanding } from '../planned-return/case-standing.js';
 import type { StopDto, StopEndDto } from './stop.dto.js';
 import { standingStops } from './stop.queries.js';
@@ -45,7 +46,7 @@ export class StopService {
       });
       return {
         result: { stopId, actId: recorded.actId },
-        alerts: cause === 'person-missing' ? [missing(standing, stopId, now)] : [],
+        alerts: cause === 'person-missing' ? [missing(standing, stopId, now)] : haltedOnTheWay(standing, ['G-08'], now),
       };
     });
   }

@@ -49,6 +49,7 @@ const TABLE: readonly (readonly [code: AlertCode, severity: Severity, audience: 
   ['AL-33', 'critical', 'operator officer', '1', 'senior-officer'], // ours
   ['AL-34', 'warning', 'operator senior-officer partner-coordinator monitor', '1w', 'senior-officer'], // ours
   ['AL-35', 'high', 'monitor', '1w', 'oversight-body'], // ours
+  ['AL-36', 'critical', 'officer senior-officer monitor', '1', 'authority-head'], // ours
 ];
 
 test.each(TABLE)('%s (%s) is for %s, to be acknowledged within %s, and goes up to %s', (code, severity, audience, within, to) => {

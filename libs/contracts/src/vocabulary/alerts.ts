@@ -267,6 +267,13 @@ export const ALERTS = {
     acknowledgeWithin: { workingDays: 1 },
     escalatesTo: 'oversight-body',
   },
+  'AL-36': {
+    trigger: 'something that halts a return was recorded while the person is on the way',
+    severity: 'critical',
+    audience: ['officer', 'senior-officer', 'monitor'],
+    acknowledgeWithin: { hours: 1 },
+    escalatesTo: 'authority-head',
+  },
 } as const satisfies Record<`AL-${string}`, AlertDeclaration>;
 
 export type AlertCode = keyof typeof ALERTS;

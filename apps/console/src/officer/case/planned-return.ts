@@ -18,7 +18,7 @@ export function answersTo(fact: string): readonly string[] | undefined {
   return declared.kind === 'enum' || declared.kind === 'text' ? declared.values : undefined;
 }
 
-/** Nobody stops it here any more, nor lets it go on. */
+/** No halt holds it any more, and nobody lets it go on. */
 export const OVER: ReadonlySet<PlannedReturn['state']> = new Set([
   'refused',
   'withdrawn',
