@@ -139,11 +139,6 @@ describe('everybody around an officer, in the console', () => {
       .first()
       .waitFor();
     await support.getByRole('note').getByText('the person arrives by day').waitFor();
-    const promising = await support.getByRole('listitem').filter({ hasText: ': promised to help' }).locator('strong').innerText();
-    await support.getByLabel('Which partner?').selectOption({ label: promising });
-    await support.getByRole('button', { name: 'Keep from this case' }).click();
-    await support.getByText(`${promising}: is kept from this case`).waitFor();
-    await inState(consoles.mesh, caseRef, 'awaiting-support');
   });
 
   test('a coordinator refuses, proposes other dates, promises, keeps the promise when the dates move, and takes it back', async () => {

@@ -259,6 +259,12 @@ describe('what decides who helps at the destination, in the console', () => {
     expect(await barriers(page)).toEqual([]);
     const monitor = await consoles.at('mona.monitor', new URL(page.url()).pathname);
     await monitor.getByText(/^Anchor: Nobody has vetted it\./).waitFor();
+    await support.getByLabel('Which partner?').selectOption({ label: 'Anchor' });
+    await support.getByRole('button', { name: 'Keep from this case' }).click();
+    await support.getByText('Anchor: is kept from this case').waitFor();
+    const senior = await consoles.at('sara.senior', new URL(page.url()).pathname);
+    await senior.getByRole('button', { name: 'Admit again: Anchor' }).click();
+    await senior.getByText(/^Anchor: Nobody has vetted it\./).waitFor();
   });
 
   each('an officer moves a return to the days on which a partner can help, and the promise counts', async () => {

@@ -53,6 +53,8 @@ async function ofNobody(mesh: Mesh): Promise<Readonly<Record<string, readonly st
   const raised = { region: 'NG-LA', dimension: 'D1', effect: 'raise', level: 'extreme', source: 'invented for this test', from };
   const told = await mesh.send('ana.analyst', 'post', '/api/country-events', event);
   const entered = await mesh.send('ana.analyst', 'post', '/api/countries/NG/region-overrides', raised);
+  const note = { region: 'NG-KN', outcome: 'favourable', dated: from, summary: 'Invented for this test.', source: 'invented' };
+  const noted = await mesh.send('ana.analyst', 'post', '/api/countries/NG/region-notes', note);
   const columns = 'country,region,indicator,value,publisher,edition,reference_period,reference_end,licence,source';
   const row = `TL,,wgi-rule-of-law,41.2,World Bank WGI,2025 update,2024,2024-12-31,CC BY 4.0,https://www.govindicators.org`;
   await mesh.upload('ana.analyst', '/api/indicator-imports?source=analyst-table', 'text/csv', `${columns}\n${row}\n`);
@@ -68,6 +70,7 @@ async function ofNobody(mesh: Mesh): Promise<Readonly<Record<string, readonly st
     deadLetterId: [dead],
     eventId: [(told.body as { eventId: string }).eventId],
     overrideId: [(entered.body as { overrideId: string }).overrideId],
+    noteId: [(noted.body as { noteId: string }).noteId],
     importId: [
       ...(await ids('country-risk', 'SELECT import_id AS id FROM indicator_import ORDER BY applied_at IS NOT NULL LIMIT 3')),
       ...(await ids('reintegration-partner', 'SELECT partner_import_id AS id FROM partner_import')),

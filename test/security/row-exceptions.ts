@@ -28,6 +28,8 @@ const READ_BY_ALL: Readonly<Record<string, string>> = {
   'country-risk.reported_event': WORLD,
   'country-risk.region_override': WORLD,
   'country-risk.region_note': WORLD,
+  'country-risk.region_note_retraction': WORLD,
+  'country-risk.standing_region_note': WORLD,
   'reintegration-partner.region_within': 'which regions lie in which',
   'reintegration-partner.directory_version': 'a counter',
   'reintegration-partner.destination_without_partner': 'places for which an authority was told that nobody offers support; kept by workers',
@@ -63,7 +65,7 @@ const ADDRESSED: Readonly<Record<string, Addressed>> = {
     reads: [...ALERTS, 'reviewed_return'],
     writes: [
       ...['country_profile', 'profile_version', 'indicator_import', 'indicator_import_job', 'indicator_value', 'flag_entry'],
-      ...['reported_event', 'region_override', 'region_note'],
+      ...['reported_event', 'region_override', 'region_note', 'region_note_retraction'],
     ],
   },
   operator: {

@@ -8,7 +8,7 @@ import { EntryForm } from './entry-form.js';
 import { useTravellers } from './who-travels.js';
 
 const RELATIONS = ['child', 'spouse', 'parent', 'sibling', 'carer', 'other'] as const;
-const EMPTY = { relation: 'child', ageBand: 'unknown', given: '', family: '', birthDate: '' };
+const EMPTY = { relation: 'child', ageBand: 'unknown', gender: 'unknown', given: '', family: '', birthDate: '' };
 
 interface Props {
   readonly planned: PlannedReturn;
@@ -26,7 +26,7 @@ export function Joining({ planned, onDone }: Props) {
     onDone();
   };
   const send = async (): Promise<void> => {
-    const { relation, ageBand, given, family, birthDate } = typed;
+    const { relation, ageBand, gender, given, family, birthDate } = typed;
     const name = { ...(given === '' ? {} : { given }), ...(family === '' ? {} : { family }) };
     const identity = {
       ...(Object.keys(name).length === 0 ? {} : { names: [name] }),
@@ -35,6 +35,7 @@ export function Joining({ planned, onDone }: Props) {
     const person = {
       role: 'accompanying' as const,
       relation,
+      ...(gender === 'unknown' ? {} : { gender }),
       ...(birthDate === '' && ageBand !== 'unknown' ? { ageBand } : {}),
       ...(Object.keys(identity).length === 0 ? {} : { identity }),
     };
@@ -62,6 +63,11 @@ export function Joining({ planned, onDone }: Props) {
             data={['unknown', ...FACTS.ageBand.values].map((value) => ({ value, label: answerOf(value) }))}
           />
         )}
+        <NativeSelect
+          {...field('gender')}
+          label={nameOf('gender')}
+          data={['unknown', ...FACTS.gender.values].map((value) => ({ value, label: answerOf(value) }))}
+        />
         <TextInput {...field('given')} label={t('given')} />
         <TextInput {...field('family')} label={t('family')} />
       </SimpleGrid>

@@ -83,6 +83,22 @@ test('G-11: a look that failed and waits for its paper stands, also where it was
   expect(obstacles({}, { rechecks: [...RECORD.rechecks, { ...failed, awaitsPaper: false }] })).toEqual([]);
 });
 
+test('a child that is with a parent leaves beside an adult of its family, not after one who left on another journey', () => {
+  const left = {
+    returnId: 'mother',
+    ended: false,
+    separated: false,
+    departed: true,
+    cleared: false,
+    travelsAlong: true,
+    mayBeParent: true,
+  };
+  const beside = (differences: object) => obstacles({}, { parentElsewhere: true, family: [{ ...left, ...differences }] });
+  expect(beside({})).toEqual([]);
+  for (const differences of [{ travelsAlong: false }, { mayBeParent: false }])
+    expect(beside(differences)).toEqual(['case', 'without-parent']);
+});
+
 test('G-12: who turns out not to have understood is told anew, and the time runs from then', () => {
   const denied = [...RECORD.notifications, { ...telling(['person'], after(-12 * DAY)), understood: false }];
   expect(obstacles({}, { notifications: denied })).toEqual(['G-12', 'not-told']);
@@ -204,14 +220,22 @@ test.each<[string, string, Partial<CaseStanding>, Partial<DepartureRecord>, Date
     'G-14',
     'another of the family is not cleared',
     {},
-    { family: [{ returnId: 'child', ended: false, separated: false, departed: false, cleared: false, travelsAlong: true, adult: true }] },
+    {
+      family: [
+        { returnId: 'child', ended: false, separated: false, departed: false, cleared: false, travelsAlong: true, mayBeParent: true },
+      ],
+    },
     NOW,
   ],
   [
     'G-14',
     'another of the family is not on the same journey',
     {},
-    { family: [{ returnId: 'child', ended: false, separated: false, departed: false, cleared: true, travelsAlong: false, adult: true }] },
+    {
+      family: [
+        { returnId: 'child', ended: false, separated: false, departed: false, cleared: true, travelsAlong: false, mayBeParent: true },
+      ],
+    },
     NOW,
   ],
   ['case', 'it would be outside the window', { current: { ...TODAY, window: { earliest: '2026-03-20', latest: '2026-03-22' } } }, {}, NOW],
@@ -234,22 +258,30 @@ test('what was found at one is answered at that person', () => {
 test.each([
   [
     'everybody else has left',
-    { returnId: 'c', ended: false, separated: false, departed: true, cleared: false, travelsAlong: true, adult: true },
+    { returnId: 'c', ended: false, separated: false, departed: true, cleared: false, travelsAlong: true, mayBeParent: true },
   ],
   [
     'everybody else is cleared',
-    { returnId: 'c', ended: false, separated: false, departed: false, cleared: true, travelsAlong: true, adult: true },
+    { returnId: 'c', ended: false, separated: false, departed: false, cleared: true, travelsAlong: true, mayBeParent: true },
   ],
   [
     'the other case is closed',
-    { returnId: 'c', ended: true, separated: false, departed: false, cleared: false, travelsAlong: true, adult: true },
+    { returnId: 'c', ended: true, separated: false, departed: false, cleared: false, travelsAlong: true, mayBeParent: true },
   ],
 ])('G-14 holds when %s', (_, member) => {
   expect(obstacles({}, { family: [member] })).toEqual([]);
 });
 
 test('G-14 a separation decision lets one go alone, but not without whoever came into the family later', () => {
-  const brother = { returnId: 'brother', ended: false, separated: true, departed: false, cleared: false, travelsAlong: true, adult: true };
+  const brother = {
+    returnId: 'brother',
+    ended: false,
+    separated: true,
+    departed: false,
+    cleared: false,
+    travelsAlong: true,
+    mayBeParent: true,
+  };
   expect(obstacles({}, { family: [brother] })).toEqual([]);
   expect(obstacles({}, { family: [brother, { ...brother, returnId: 'daughter', separated: false }] })).toEqual(['G-14', 'daughter']);
 });

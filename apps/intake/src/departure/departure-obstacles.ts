@@ -34,7 +34,7 @@ export interface Notification extends DaysToObject {
 /** Somebody else of the same family. */
 export interface FamilyMember {
   readonly returnId: string;
-  /** Closed, and not because the person stays behind. */
+  /** Closed, and not because the person stays behind or has died. */
   readonly ended: boolean;
   /** A decision to separate them is on record, made since this one belongs to the family, and not before this one's return was refused or given up. */
   readonly separated: boolean;
@@ -43,7 +43,8 @@ export interface FamilyMember {
   readonly cleared: boolean;
   /** On the same journey. */
   readonly travelsAlong: boolean;
-  readonly adult: boolean;
+  /** An adult who has not left outside clearance: which return is the parent's is not on record. */
+  readonly mayBeParent: boolean;
 }
 
 /** What departure asks besides the standing of the case. Retracted acts are left out. */
@@ -156,7 +157,7 @@ export function isHourOpen({ arrivesAt, plannedArrivals, acceptedArrivalAt }: De
 /** It was cleared without guardian, care arrangement and placement (SG-31, SG-32): no separation, and no closing of the parent's file, changes that. */
 const isWithoutParent = ({ parentElsewhere, family }: DepartureRecord): boolean =>
   parentElsewhere &&
-  !family.some(({ adult, ended, departed, cleared, travelsAlong }) => adult && !ended && (departed || (cleared && travelsAlong)));
+  !family.some(({ mayBeParent, ended, departed, cleared, travelsAlong }) => mayBeParent && !ended && travelsAlong && (departed || cleared));
 
 function timeObstacles({ current, approval }: CaseStanding, departedAt: Date, now: Date): string[] {
   const window = current?.window ?? null;

@@ -243,7 +243,7 @@ describe('a departure is refused, and says why', () => {
       await look('fails');
       expect((await look('holds')).body.errors).toMatchObject([{ pointer: '#/outcome', rule: 'paper-first' }]);
       await intake.clock.advance({ minutes: 1 });
-      await addPaper(intake, file, paper, { daysOld: 7 });
+      await addPaper(intake, file, paper, { daysOld: 1 });
       await addPaper(intake, file, paper, { persons: [randomUUID()] });
       revision = await addPaper(intake, file, paper, { basis: 'stated' });
       expect([(await look('holds')).status, await guarded()]).toEqual([422, ['G-11']]);
@@ -410,6 +410,8 @@ describe('a family', () => {
       ).rows[0].open;
     const [dead, orphan] = await withMother();
     expect((await intake.act('olga.officer', dead, 'closing', { reason: 'death', explanation: REASONS.reasons })).status).toBe(200);
+    expect(codes((await depart(orphan)).body)).toEqual([dead.caseRef]);
+    await intake.act('sara.senior', orphan, 'separation', REASONS);
     expect([codes((await depart(orphan)).body), await guarded(orphan)]).toEqual([['without-parent'], ['without-parent']]);
     const father = [{ personRef: randomUUID(), role: 'accompanying', relation: 'parent', ageBand: '30-59' }];
     await intake.outside.query('UPDATE return_revision SET persons = $2 WHERE return_id = $1', [orphan.returnId, JSON.stringify(father)]);

@@ -3,7 +3,7 @@ import type { FamilyMember } from './departure-obstacles.js';
 
 /** For which others of its family a return need not wait, by case reference. */
 export interface LetGo {
-  /** Closed, and not because the person stays behind: that takes a separation. */
+  /** Closed, and not because the person stays behind or has died: that takes a separation. */
   readonly gone: readonly string[];
   /** A separation was decided since they belong to the family. */
   readonly separated: readonly string[];
@@ -26,6 +26,6 @@ export function familyOf(
       departed: other.departure !== null,
       cleared: cleared.includes(other.caseRef),
       travelsAlong: aboard?.includes(other.caseRef) ?? true, // without a journey nobody leaves at all
-      adult: other.review?.safeguards.na.includes('SG-31') === true,
+      mayBeParent: other.review?.safeguards.na.includes('SG-31') === true && other.departure?.outside !== true,
     }));
 }

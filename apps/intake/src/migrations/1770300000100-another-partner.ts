@@ -8,7 +8,7 @@ ALTER TABLE support_confirmation ADD stands_since timestamptz;
 GRANT UPDATE (stands_since) ON support_confirmation TO intake_projections;
 COMMENT ON COLUMN support_confirmation.stands_since IS 'When it was first heard here as a promise: received_at moves with every version';
 
--- Kinds of which a paper answers what happened at an instant: filed and dated since (west of Greenwich it is still the day before), good
+-- Kinds of which a paper answers what happened at an instant: filed since, not dated before that day (UTC), good
 -- for the planned days, about that person where one is named, and no hearsay where a bar hangs on it.
 CREATE FUNCTION answers_since(of_return uuid, since timestamptz, about uuid) RETURNS text[] ${OWN} AS $$
 BEGIN
@@ -18,7 +18,7 @@ BEGIN
       JOIN public.planned_return p ON p.return_id = e.return_id
       JOIN public.return_revision v ON v.return_id = p.return_id AND v.revision = p.revision
      WHERE e.return_id = of_return AND e.outcome = 'favourable' AND (e.basis <> 'stated' OR e.kind NOT IN ('EV-10', 'EV-17', 'EV-20'))
-       AND filed.recorded_at > since AND e.valid_from >= (since AT TIME ZONE 'UTC' - interval '12 hours')::date
+       AND filed.recorded_at > since AND e.valid_from >= (since AT TIME ZONE 'UTC')::date
        AND coalesce(e.valid_until >= v.window_latest, true) AND coalesce(about = ANY (public.persons_concerned(e)), true)
        AND NOT EXISTS (SELECT FROM public.evidence_retraction x WHERE x.return_id = of_return AND x.evidence_id = e.evidence_id));
 END $$;

@@ -7,7 +7,7 @@ const WITHOUT_PARENT = `  IF public.has_parent_elsewhere(of_return) AND NOT EXIS
       JOIN public.party f ON f.party_id = p.party_id AND f.kind = 'family'
       JOIN public.planned_return other ON other.party_id = p.party_id AND other.return_id <> p.return_id
      WHERE p.return_id = of_return AND (public.current_review(other.return_id)).safeguards -> 'na' ? 'SG-31' AND NOT public.has_left_family(other.return_id)
-       AND ((public.live_departure(other.return_id)).departure_id IS NOT NULL
+       AND ((public.live_departure(other.return_id)).journey_id = j.journey_id
          OR other.state = 'approved' AND public.may_board(other.return_id, departed_at)
             AND EXISTS (SELECT FROM public.journey_return r WHERE r.journey_id = j.journey_id AND r.version = j.version AND r.return_id = other.return_id))) THEN
     obstacles := obstacles || 'without-parent'::text;

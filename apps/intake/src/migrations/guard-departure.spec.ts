@@ -319,6 +319,19 @@ test('G-11: the 72 hours are counted until the journey leaves, and a look says n
   expect(await looks()).toEqual(['G-11']);
 });
 
+test('G-11: where nobody said who was unfit, each who travels needs a new certificate', async () => {
+  const file = await givenPerson();
+  const child = await addPerson(acts, file);
+  await boarding();
+  await recheck(file, ['fitness'], { outcome: 'fails', at: hours(-1) });
+  const awaiting = async (): Promise<unknown> =>
+    (await outside.query('SELECT cardinality(looks_awaiting_paper($1)) AS n', [file.returnId])).rows[0].n;
+  await addPaper({ acts, projections, outside }, file, 'EV-17', { persons: [child] });
+  expect(await awaiting()).toBe(1);
+  await addPaper({ acts, projections, outside }, file, 'EV-17');
+  expect(await awaiting()).toBe(0);
+});
+
 describe('G-12 the objection window (T-08)', () => {
   test('nobody was told, or did not understand, or was told before the decision', async () => {
     const file = await givenPerson();

@@ -10,7 +10,7 @@ import type { RecordedAct } from '../act/act.service.js';
 import { CaseActService } from '../act/case-act.service.js';
 import type { CaseAnswer } from '../act/case-act.service.js';
 import type { CaseStanding } from '../planned-return/case-standing.js';
-import { audienceOf, withFormerPartners } from '../planned-return/state-change.js';
+import { audienceOf } from '../planned-return/state-change.js';
 import { withWithdrawal } from '../planned-return/case-alerts.js';
 import { NO_PATCH } from '../planned-return/read-patch.js';
 import type { ReturnPatch } from '../planned-return/read-patch.js';
@@ -36,7 +36,8 @@ const HISTORY_DELETED_WITHIN = 10;
 
 /** Partners who hold something by that consent; one that withdrew may still have the name and the history. */
 function withHolders(standing: CaseStanding, code: ConsentCode): CaseStanding {
-  if (code === 'CN-02' || code === 'CN-04' || code === 'CN-05') return withFormerPartners(standing);
+  if (code === 'CN-02' || code === 'CN-04' || code === 'CN-05')
+    return { ...standing, partnerOrganisations: [...new Set([...standing.partnerOrganisations, ...standing.formerPartners])] };
   return code === 'CN-01' ? standing : { ...standing, partnerOrganisations: [] };
 }
 
@@ -44,7 +45,9 @@ function withHolders(standing: CaseStanding, code: ConsentCode): CaseStanding {
 function withdrawalAlert(standing: CaseStanding, code: ConsentCode, at: Date): object {
   const dueAt = code === 'CN-04' ? { dueAt: addWorkingDays(at, HISTORY_DELETED_WITHIN) } : {};
   const audience = [...audienceOf('AL-15', withHolders(standing, code)), ...(code === 'CN-06' ? [{ role: 'monitor' }] : [])];
-  return raised('AL-15', standing, { at, subject: `${code}.${thisTime(at)}`, reasons: [code], audience, ...dueAt });
+  // Where she goes now is no business of a former partner.
+  const told = standing.formerPartners.length === 0 ? standing : { ...standing, current: null };
+  return raised('AL-15', told, { at, subject: `${code}.${thisTime(at)}`, reasons: [code], audience, ...dueAt });
 }
 
 /** Who agrees, or speaks for whoever does. */

@@ -203,7 +203,8 @@ test.each([
       ['AL-07', `AL-07:${file.caseRef}`],
       ['AL-10', `AL-10:${file.caseRef}`],
     ]);
-    expect(raised[1]!.body['audience']).toContainEqual({ role: 'partner-coordinator', organisation: 'ngo-harbour' });
+    // Whose promise ended is told once, by reintegration-partner: this one comes again, also 72 hours before she travels.
+    expect(raised[1]!.body['audience']).toEqual([{ role: 'officer', organisation: 'authority-north' }]);
     await support.confirmed([received(confirmationMessage(file.caseRef, window))]);
     expect(await rowOf(file)).toMatchObject({ state: 'suspended', attention: ['AL-07'] });
     expect((await intake.said('attention.cleared')).map(({ body }) => body['dedupeKey'])).toEqual([`AL-10:${file.caseRef}`]);

@@ -10,6 +10,8 @@ test('what bars a return calls people at once while the person is on the way, an
     expect(factAlerts(inState(state), {}, ordered, NOW)).toMatchObject([
       { code: 'AL-36', severity: 'critical', reasons: ['SG-20', 'SG-21'] },
     ]);
+  const annulled = { returnDecision: 'annulled', appealStatus: 'pending' };
+  expect(factAlerts(inState('departed'), {}, annulled, NOW)).toMatchObject([{ code: 'AL-36', reasons: ['SG-21'] }]);
   expect(factAlerts(inState('departed'), ordered, ordered, NOW)).toEqual([]);
   for (const state of ['approved', 'arrived'] as const) expect(factAlerts(inState(state), {}, ordered, NOW)).toEqual([]);
 });

@@ -6,7 +6,10 @@ import type { PreparedRevision } from './prepare-revision.js';
 /** Values of facts that bar a return, with their safeguard. */
 const BARRING = [
   ['realRiskOfHarm', ['yes'], 'SG-01'],
-  ['asylumStatus', ['wishes-to-claim', 'pending', 'appeal-pending'], 'SG-20'],
+  ['identificationChallenge', ['review-pending', 'court-pending'], 'SG-16'],
+  ['asylumStatus', ['wishes-to-claim', 'pending', 'appeal-pending', 'protected'], 'SG-20'],
+  ['returnDecision', ['suspended', 'annulled'], 'SG-21'],
+  ['appealStatus', ['pending'], 'SG-21'],
   ['interimMeasure', ['yes'], 'SG-21'],
   ['travelFitness', ['unfit'], 'SG-29'],
   ['bestInterestsOutcome', ['against-return'], 'SG-30'],
@@ -23,7 +26,7 @@ export function factAlerts(standing: CaseStanding, before: Facts, after: Facts, 
   const became = (name: keyof Facts, value: string): boolean => after[name] === value && before[name] !== value;
   const bars = BARRING.flatMap(([name, values, safeguard]) => (values.some((value) => became(name, value)) ? [safeguard] : []));
   return [
-    ...haltedOnTheWay(standing, bars, at),
+    ...haltedOnTheWay(standing, [...new Set(bars)], at),
     ...(became('consentStatus', 'withdrawn') ? [raised('AL-15', standing, { at, subject: thisTime(at), reasons: ['SG-23'] })] : []),
     ...(became('disclosureToOrigin', 'without-consent')
       ? [raised('AL-14', standing, { at, subject: thisTime(at), reasons: ['SG-42'] })]

@@ -70,12 +70,6 @@ export function audienceOf(
   });
 }
 
-/** For what concerns them still: that their promise is over, or the consent by which they hold something. */
-export const withFormerPartners = (standing: CaseStanding): CaseStanding => ({
-  ...standing,
-  partnerOrganisations: [...new Set([...standing.partnerOrganisations, ...standing.formerPartners])],
-});
-
 const dedupeKey = (key: string, caseRef: string): string => `${key}:${caseRef}`;
 
 /** reintegration-partner raises the same alert under the same key: of whoever has left, it alone says when support is there again. */
@@ -98,7 +92,7 @@ function attentionMessages(standing: CaseStanding, wanted: readonly Attention[],
         caseRef,
         country: current?.destinationCountry ?? null,
         dueAt: dueAt?.toISOString() ?? null,
-        audience: audienceOf(code, code === 'AL-10' ? withFormerPartners(standing) : standing),
+        audience: audienceOf(code, standing),
         authority: standing.organisation,
         reasons: [...reasons],
         at: at.toISOString(),

@@ -841,6 +841,7 @@ test('a partner that she names on the way does not stay for her, although nobody
   expect((await alarm(caseRef, 'AL-10', 'critical')).audience).toContainEqual({ role: 'monitor' });
   expect(await service.rows('SELECT partner_id FROM arrival WHERE case_ref = $1', [caseRef])).toEqual([{ partner_id: null }]);
   expect((await service.call(COORDINATOR, 'get', '/api/support-requests')).body.items).toEqual([]);
+  expect((await service.call(COORDINATOR, 'post', `/api/returns/${caseRef}/concern`, { safety: 'threatened' })).status).toBe(404);
 });
 
 test('who is on the way is listed by when they arrive, not by who was promised first, page after page', async () => {

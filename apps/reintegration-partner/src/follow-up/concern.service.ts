@@ -62,6 +62,6 @@ export class ConcernService {
 
   private async helps(tx: Tx, { roles, organisation }: Caller, caseRef: string): Promise<boolean> {
     const isPartner = roles.includes('partner-coordinator') || roles.includes('partner-caseworker');
-    return isPartner && (await hasPromised(tx, caseRef, organisation));
+    return isPartner && (await asSystem(tx, () => hasPromised(tx, caseRef, organisation)));
   }
 }

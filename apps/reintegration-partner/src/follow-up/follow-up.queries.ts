@@ -262,12 +262,13 @@ export async function followedCase(tx: Tx, caseRef: string): Promise<FollowedCas
   return rows[0];
 }
 
-/** Whether the caller's organisation promised something for the case, whatever became of it: it may see what the leading partner does not. */
+/** Whether the caller's organisation promised something for the case, whatever became of it: it may see what the leading partner does not. Not one that is kept from the case: by trying it would learn when she has left. */
 export async function hasPromised(tx: Tx, caseRef: string, organisation: string): Promise<boolean> {
-  const rows = await tx.query<object[]>('SELECT FROM confirmation WHERE case_ref = $1 AND organisation = $2 LIMIT 1', [
-    caseRef,
-    organisation,
-  ]);
+  const rows = await tx.query<object[]>(
+    `SELECT FROM confirmation k JOIN support_case c USING (case_ref)
+      WHERE k.case_ref = $1 AND k.organisation = $2 AND k.partner_id <> ALL (c.barred_partners) LIMIT 1`,
+    [caseRef, organisation],
+  );
   return rows.length > 0;
 }
 

@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import type { Caller } from '@safeguard/identity';
 import { asSystem, recordAudit, Transactions } from '@safeguard/persistence';
-import { Clock, NotYours, Problem } from '@safeguard/platform';
+import { Clock, FieldProblems, NotYours } from '@safeguard/platform';
 import { SupportCaseService } from '../support-request/support-case.service.js';
 import { caseOfRequest, namesOf, setBarred } from './matching.queries.js';
 
@@ -33,7 +33,8 @@ export class BarredPartnerService {
       const caseRef = await caseOfRequest(tx, requestId);
       const each = caseRef === undefined ? undefined : (await this.cases.lock(tx, [caseRef])).get(caseRef);
       if (each?.authority !== caller.organisation) throw new NotYours('There is no such request that you may see.');
-      if ((await namesOf(tx, [partnerId])).size === 0) throw new Problem('not-found', 404, 'There is no such partner.');
+      if ((await namesOf(tx, [partnerId])).size === 0)
+        throw new FieldProblems([{ pointer: '#/partnerId', rule: 'partner', detail: 'must be a partner of the directory' }]);
       const barred = next(each.barred);
       await asSystem(tx, () => setBarred(tx, each.caseRef, barred));
       await this.cases.replan(tx, [{ ...each, barred }], at);

@@ -61,7 +61,7 @@ test('8.4: a partner that she has named is out of her case for every revision, a
     await statusOf('oskar.officer', 'bar'),
     await statusOf(OTHER, 'bar'),
     await statusOf('olga.officer', 'bar', { partnerId: requestId }),
-  ]).toEqual([404, 403, 404]);
+  ]).toEqual([404, 403, 422]);
   expect([await statusOf('olga.officer', 'bar', { partnerId: 'x' }), await statusOf('olga.officer', 'bar')]).toEqual([422, 200]);
   expect([await sees(COORDINATOR), await sees(OTHER), (await service.confirm(COORDINATOR, requestId)).status]).toEqual([0, 1, 404]);
   const told = `SELECT k.state, k.end_reason, o.decline_reason FROM confirmation k JOIN offer o USING (case_ref, partner_id) WHERE case_ref = $1`;

@@ -9,12 +9,14 @@ interface Props {
   readonly caseRef: string;
   /** Where the page knows: once a halt is over, the own word is no longer shown as one that holds. */
   readonly isHalted?: boolean;
+  /** Nothing halts by itself any more: people are called. */
+  readonly isOnTheWay?: boolean;
   readonly id?: string;
   readonly children?: ReactNode;
 }
 
 /** Whoever stands by the return or keeps support for it halts it at once (domain reference 3.3). */
-export function Halt({ caseRef, isHalted = false, id = 'stop', children }: Props) {
+export function Halt({ caseRef, isHalted = false, isOnTheWay = false, id = 'stop', children }: Props) {
   const { t } = useTranslation('officer');
   const [isOpen, setOpen] = useState(false);
   const stop = api.useMutation('post', '/api/returns/{caseRef}/stop');
@@ -29,11 +31,11 @@ export function Halt({ caseRef, isHalted = false, id = 'stop', children }: Props
       </Title>
       {children}
       {stop.isSuccess ? (
-        <Alert color="green" role="status">
-          {t('stop.done')}
+        <Alert color={isOnTheWay ? 'yellow' : 'green'} role="status">
+          {t(isOnTheWay ? 'stop.alerted' : 'stop.done')}
         </Alert>
       ) : (
-        <Text mb="xs">{t('stop.explained')}</Text>
+        <Text mb="xs">{t(isOnTheWay ? 'stop.on-the-way' : 'stop.explained')}</Text>
       )}
       {isOpen && (
         <TextForm

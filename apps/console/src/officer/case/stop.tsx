@@ -59,18 +59,11 @@ function Release({ planned }: { readonly planned: PlannedReturn }) {
 
 /** Anybody who may halts a return at once, also one that is halted for another reason, which may be over sooner; only a senior officer lets it go on. */
 export function Stop({ planned }: { readonly planned: PlannedReturn }) {
-  const { t } = useTranslation('officer');
   const isSenior = useMe().roles.includes('senior-officer');
   const isHalted = isStopped(planned);
   const mayRelease = isHalted && isSenior;
   if (planned.state === 'departed' || planned.state === 'departed-outside')
-    return (
-      <Halt caseRef={planned.caseRef} isHalted={isHalted}>
-        <Text mb="xs" fw={600}>
-          {t('stop.on-the-way')}
-        </Text>
-      </Halt>
-    );
+    return <Halt caseRef={planned.caseRef} isHalted={isHalted} isOnTheWay />;
   if (OVER.has(planned.state)) return null;
   return (
     <>
