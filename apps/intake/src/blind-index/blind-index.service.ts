@@ -2,10 +2,10 @@ import { Injectable, Logger } from '@nestjs/common';
 import type { OnModuleInit } from '@nestjs/common';
 import { InjectTransactions, SYSTEM, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
-import { Problem } from '@safeguard/platform';
 import { IdentityVault } from '../identity-vault/identity-vault.service.js';
 import type { CaseVault } from '../identity-vault/identity-vault.service.js';
 import type { SearchToken } from '../identity-vault/search-words.js';
+import { isUnreadable } from '../key-store/key-store.service.js';
 import { identitiesToIndex, restoreTokens } from './blind-index.queries.js';
 import type { SealedIdentity } from './blind-index.queries.js';
 
@@ -16,7 +16,7 @@ async function ifReadable<T>(open: () => T | Promise<T>): Promise<T | null> {
   try {
     return await open();
   } catch (error) {
-    if (error instanceof Problem && error.slug === 'identity-unreadable') return null;
+    if (isUnreadable(error)) return null;
     throw error;
   }
 }

@@ -91,12 +91,12 @@ test('a child that is with a parent leaves beside an adult of its family, not af
     departed: true,
     cleared: false,
     travelsAlong: true,
-    mayBeParent: true,
+    boarded: true,
+    adult: true,
   };
   const beside = (differences: object) => obstacles({}, { parentElsewhere: true, family: [{ ...left, ...differences }] });
   expect(beside({})).toEqual([]);
-  for (const differences of [{ travelsAlong: false }, { mayBeParent: false }])
-    expect(beside(differences)).toEqual(['case', 'without-parent']);
+  for (const differences of [{ boarded: false }, { adult: false }]) expect(beside(differences)).toEqual(['case', 'without-parent']);
 });
 
 test('G-12: who turns out not to have understood is told anew, and the time runs from then', () => {
@@ -222,7 +222,16 @@ test.each<[string, string, Partial<CaseStanding>, Partial<DepartureRecord>, Date
     {},
     {
       family: [
-        { returnId: 'child', ended: false, separated: false, departed: false, cleared: false, travelsAlong: true, mayBeParent: true },
+        {
+          returnId: 'child',
+          ended: false,
+          separated: false,
+          departed: false,
+          cleared: false,
+          travelsAlong: true,
+          boarded: false,
+          adult: true,
+        },
       ],
     },
     NOW,
@@ -233,7 +242,16 @@ test.each<[string, string, Partial<CaseStanding>, Partial<DepartureRecord>, Date
     {},
     {
       family: [
-        { returnId: 'child', ended: false, separated: false, departed: false, cleared: true, travelsAlong: false, mayBeParent: true },
+        {
+          returnId: 'child',
+          ended: false,
+          separated: false,
+          departed: false,
+          cleared: true,
+          travelsAlong: false,
+          boarded: false,
+          adult: true,
+        },
       ],
     },
     NOW,
@@ -258,15 +276,15 @@ test('what was found at one is answered at that person', () => {
 test.each([
   [
     'everybody else has left',
-    { returnId: 'c', ended: false, separated: false, departed: true, cleared: false, travelsAlong: true, mayBeParent: true },
+    { returnId: 'c', ended: false, separated: false, departed: true, cleared: false, travelsAlong: true, boarded: false, adult: true },
   ],
   [
     'everybody else is cleared',
-    { returnId: 'c', ended: false, separated: false, departed: false, cleared: true, travelsAlong: true, mayBeParent: true },
+    { returnId: 'c', ended: false, separated: false, departed: false, cleared: true, travelsAlong: true, boarded: false, adult: true },
   ],
   [
     'the other case is closed',
-    { returnId: 'c', ended: true, separated: false, departed: false, cleared: false, travelsAlong: true, mayBeParent: true },
+    { returnId: 'c', ended: true, separated: false, departed: false, cleared: false, travelsAlong: true, boarded: false, adult: true },
   ],
 ])('G-14 holds when %s', (_, member) => {
   expect(obstacles({}, { family: [member] })).toEqual([]);
@@ -280,7 +298,8 @@ test('G-14 a separation decision lets one go alone, but not without whoever came
     departed: false,
     cleared: false,
     travelsAlong: true,
-    mayBeParent: true,
+    boarded: false,
+    adult: true,
   };
   expect(obstacles({}, { family: [brother] })).toEqual([]);
   expect(obstacles({}, { family: [brother, { ...brother, returnId: 'daughter', separated: false }] })).toEqual(['G-14', 'daughter']);

@@ -43,8 +43,10 @@ export interface FamilyMember {
   readonly cleared: boolean;
   /** On the same journey. */
   readonly travelsAlong: boolean;
-  /** An adult who has not left outside clearance: which return is the parent's is not on record. */
-  readonly mayBeParent: boolean;
+  /** Departed on it, as it leaves now, and alive. */
+  readonly boarded: boolean;
+  /** Which adult is a child's parent is not on record. */
+  readonly adult: boolean;
 }
 
 /** What departure asks besides the standing of the case. Retracted acts are left out. */
@@ -156,8 +158,7 @@ export function isHourOpen({ arrivesAt, plannedArrivals, acceptedArrivalAt }: De
 
 /** It was cleared without guardian, care arrangement and placement (SG-31, SG-32): no separation, and no closing of the parent's file, changes that. */
 const isWithoutParent = ({ parentElsewhere, family }: DepartureRecord): boolean =>
-  parentElsewhere &&
-  !family.some(({ mayBeParent, ended, departed, cleared, travelsAlong }) => mayBeParent && !ended && travelsAlong && (departed || cleared));
+  parentElsewhere && !family.some(({ adult, boarded, cleared, travelsAlong }) => adult && (boarded || (cleared && travelsAlong)));
 
 function timeObstacles({ current, approval }: CaseStanding, departedAt: Date, now: Date): string[] {
   const window = current?.window ?? null;

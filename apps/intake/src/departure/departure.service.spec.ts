@@ -16,6 +16,7 @@ import { addPaper, addPerson, addRequest, addReview, agreedElsewhere, becomes, O
 import type { CaseFile, Given } from '../../test/case-file.js';
 import { EIGHT } from '../../test/standing.js';
 import { daysToObject } from '../notified/objection-window.js';
+import { AgeingWorker } from '../planned-return/ageing.worker.js';
 import { dayOf } from '../time/working-days.js';
 
 let intake: ActingIntake;
@@ -23,6 +24,8 @@ let intake: ActingIntake;
 let travelDay: string;
 beforeAll(async () => {
   intake = await ActingIntake.start();
+  // On a slow machine its first round falls into this file, and revises files that were written by hand.
+  await intake.app.get(AgeingWorker).onModuleDestroy();
 });
 afterAll(() => intake.stop());
 beforeEach(async () => {
@@ -416,6 +419,10 @@ describe('a family', () => {
     const father = [{ personRef: randomUUID(), role: 'accompanying', relation: 'parent', ageBand: '30-59' }];
     await intake.outside.query('UPDATE return_revision SET persons = $2 WHERE return_id = $1', [orphan.returnId, JSON.stringify(father)]);
     expect(await guarded(orphan)).toEqual([]);
+    const [boarded, bereaved] = await withMother();
+    await depart(boarded);
+    expect((await intake.act('olga.officer', boarded, 'closing', { reason: 'death', explanation: REASONS.reasons })).status).toBe(200);
+    expect([codes((await depart(bereaved)).body), await guarded(bereaved)]).toEqual([['without-parent'], ['without-parent']]);
     const [stopped, alone] = await withMother();
     await intake.act('mona.monitor', stopped, 'stop', { reasons: 'She is ill.' }, {});
     await intake.act('sara.senior', alone, 'separation', REASONS);

@@ -171,7 +171,10 @@ export class DepartureService {
     for (const other of party) {
       if (other.returnId !== standing.returnId && (await this.mayBoard(tx, other, journey, departedAt, now))) cleared.push(other.caseRef);
     }
-    return { ...own, family: familyOf(standing, party, journey?.returns, await letGo(tx, standing.returnId), cleared) };
+    return {
+      ...own,
+      family: familyOf(standing, party, journey?.returns, await letGo(tx, standing.returnId, journey?.journeyId ?? null), cleared),
+    };
   }
 
   private async recordAlone(tx: Tx, standing: CaseStanding, journey: TakenJourney | undefined): Promise<DepartureRecord> {

@@ -7,6 +7,8 @@ export interface LetGo {
   readonly gone: readonly string[];
   /** A separation was decided since they belong to the family. */
   readonly separated: readonly string[];
+  /** Their departure is recorded on this very journey. */
+  readonly boarded: readonly string[];
 }
 
 /** The others of a family as G-14 sees them; `aboard`: whom the journey serves, by case reference, if there is one; `cleared`: who could board it. A draft counts: somebody was about to travel along. */
@@ -14,7 +16,7 @@ export function familyOf(
   standing: CaseStanding,
   party: readonly CaseStanding[],
   aboard: readonly string[] | undefined,
-  { gone, separated }: LetGo,
+  { gone, separated, boarded }: LetGo,
   cleared: readonly string[],
 ): FamilyMember[] {
   return party
@@ -26,6 +28,7 @@ export function familyOf(
       departed: other.departure !== null,
       cleared: cleared.includes(other.caseRef),
       travelsAlong: aboard?.includes(other.caseRef) ?? true, // without a journey nobody leaves at all
-      mayBeParent: other.review?.safeguards.na.includes('SG-31') === true && other.departure?.outside !== true,
+      boarded: boarded.includes(other.caseRef),
+      adult: other.review?.safeguards.na.includes('SG-31') === true,
     }));
 }

@@ -3,9 +3,9 @@ import { messageOf, ReturnErased } from '@safeguard/contracts';
 import type { LeftOfCase } from '@safeguard/contracts';
 import { DeadLetterAlerts, Outbox } from '@safeguard/messaging';
 import { InjectTransactions, recordAudit, SYSTEM, Transactions } from '@safeguard/persistence';
-import { Clock, Problem } from '@safeguard/platform';
+import { Clock } from '@safeguard/platform';
 import { keyCommitment, readCaseKeys, renewed } from '../identity-vault/case-keys.js';
-import { isPassing, KeyStore } from '../key-store/key-store.service.js';
+import { isPassing, isUnreadable, KeyStore } from '../key-store/key-store.service.js';
 import {
   endRecords,
   eraseContents,
@@ -128,7 +128,7 @@ export class ErasureService {
       return key === null ? null : keyCommitment(returnId, key, ...own);
     } catch (error) {
       // Away for now is no reason: then the erasure waits.
-      if (!(error instanceof Problem) || error.slug !== 'identity-unreadable') throw error;
+      if (!isUnreadable(error)) throw error;
       this.logger.warn({ caseRef, problem: error.slug }, 'a key is destroyed that could not be opened');
       return null;
     }

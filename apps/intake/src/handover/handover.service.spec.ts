@@ -1,4 +1,4 @@
-import { ReturnApproved } from '@safeguard/contracts';
+import { AttentionRaised, ReturnApproved } from '@safeguard/contracts';
 import { baselineFacts, SIGNED, until } from '@safeguard/testing';
 import type pg from 'pg';
 import { ActingIntake, APPROVE } from '../../test/acting-intake.js';
@@ -252,6 +252,14 @@ test('CN-04: what happened to the person is told with her or his word alone, and
     audience: expect.arrayContaining([{ role: 'partner-coordinator', organisation: 'ngo-harbour' }]),
   });
   expect(told['dueAt']).not.toBeNull();
+  // A former partner may still hold the history: it is told too, and not where she goes now.
+  await intake.projections.query(`UPDATE support_confirmation SET status = 'withdrawn', version = 9 WHERE return_id = $1`, [file.returnId]);
+  await say(file, 'CN-04', false);
+  const raised = () => intake.notification.neighbour.of(AttentionRaised, file.caseRef).filter(({ code }) => code === 'AL-15');
+  expect(await until(() => raised().find(({ country }) => country === null))).toMatchObject({
+    audience: [{ role: 'partner-coordinator', organisation: 'ngo-harbour' }],
+  });
+  expect(raised().filter(({ country }) => country === null)).toHaveLength(1);
 });
 
 describe('whatever statement asks in the name of a partner that keeps support open', () => {

@@ -32,6 +32,9 @@ interface Ahead {
 export const isPassing = (error: unknown): boolean =>
   isUnavailable(error) || (error instanceof Problem && error.slug === 'service-unavailable');
 
+/** A key is damaged or lost: waiting does not help. */
+export const isUnreadable = (error: unknown): error is Problem => error instanceof Problem && error.slug === 'identity-unreadable';
+
 const wrappingOf = ({ id, kek, wrapped }: WrappedKey): string => `${id} ${kek} ${wrapped.toString('base64')}`;
 
 /** Where the keys of cases lie: a database of their own, each key wrapped by a key-encryption key that is in neither database. */
@@ -136,7 +139,7 @@ export class KeyStore {
       for (const [index, before] of keys.entries()) await replaceKey(this.store, before, fresh[index] as WrappedKey);
       return keys.length;
     } catch (error) {
-      if (!(error instanceof Problem && error.slug === 'identity-unreadable')) throw error;
+      if (!isUnreadable(error)) throw error;
       if (keys.length === 1) return 0;
       const half = Math.floor(keys.length / 2);
       return (await this.rewrapReadable(keys.slice(0, half))) + (await this.rewrapReadable(keys.slice(half)));

@@ -6,8 +6,8 @@ const WITHOUT_PARENT = `  IF public.has_parent_elsewhere(of_return) AND NOT EXIS
     SELECT FROM public.planned_return p
       JOIN public.party f ON f.party_id = p.party_id AND f.kind = 'family'
       JOIN public.planned_return other ON other.party_id = p.party_id AND other.return_id <> p.return_id
-     WHERE p.return_id = of_return AND (public.current_review(other.return_id)).safeguards -> 'na' ? 'SG-31' AND NOT public.has_left_family(other.return_id)
-       AND ((public.live_departure(other.return_id)).journey_id = j.journey_id
+     WHERE p.return_id = of_return AND (public.current_review(other.return_id)).safeguards -> 'na' ? 'SG-31'
+       AND (public.has_boarded(other.return_id, j.journey_id)
          OR other.state = 'approved' AND public.may_board(other.return_id, departed_at)
             AND EXISTS (SELECT FROM public.journey_return r WHERE r.journey_id = j.journey_id AND r.version = j.version AND r.return_id = other.return_id))) THEN
     obstacles := obstacles || 'without-parent'::text;
@@ -34,13 +34,24 @@ BEGIN
                         WHERE x.person ->> 'role' = 'accompanying' AND x.person ->> 'relation' IN ('parent', 'mother', 'father', 'carer')
                           AND x.person ->> 'ageBand' IN ('18-20', '21-29', '30-59', '60-plus')));
 END $$;
-REVOKE ALL ON FUNCTION has_parent_elsewhere FROM PUBLIC;
-GRANT EXECUTE ON FUNCTION has_parent_elsewhere TO intake_acts;
+
+-- Whether somebody's departure is recorded on this journey as it leaves now (half a day early at most), and the file still open.
+CREATE FUNCTION has_boarded(of_return uuid, of_journey uuid) RETURNS boolean LANGUAGE plpgsql SECURITY DEFINER
+  SET search_path = public, pg_temp SET plan_cache_mode = force_generic_plan AS $$
+DECLARE
+  d public.departure := public.live_departure(of_return);
+BEGIN
+  RETURN coalesce(d.journey_id = of_journey AND d.departed_at >= (SELECT j.departs_at - interval '12 hours' FROM public.journey j
+                                                                   WHERE j.journey_id = of_journey ORDER BY j.version DESC LIMIT 1), false)
+     AND NOT EXISTS (SELECT FROM public.closing c WHERE c.return_id = of_return AND NOT public.is_retracted(of_return, c.act_id));
+END $$;
+REVOKE ALL ON FUNCTION has_parent_elsewhere, has_boarded FROM PUBLIC;
+GRANT EXECUTE ON FUNCTION has_parent_elsewhere, has_boarded TO intake_acts;
 ${inFunction('journey_obstacles', ANSWER, WITHOUT_PARENT)}`);
   }
 
   async down(db: QueryRunner): Promise<void> {
     await db.query(`${inFunction('journey_obstacles', WITHOUT_PARENT, ANSWER)}
-DROP FUNCTION has_parent_elsewhere;`);
+DROP FUNCTION has_parent_elsewhere, has_boarded;`);
   }
 }

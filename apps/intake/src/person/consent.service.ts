@@ -34,20 +34,27 @@ import type { ConsentRow } from './person.queries.js';
 /** The partner deletes the history it was told within ten working days (domain reference 10). */
 const HISTORY_DELETED_WITHIN = 10;
 
-/** Partners who hold something by that consent; one that withdrew may still have the name and the history. */
-function withHolders(standing: CaseStanding, code: ConsentCode): CaseStanding {
-  if (code === 'CN-02' || code === 'CN-04' || code === 'CN-05')
-    return { ...standing, partnerOrganisations: [...new Set([...standing.partnerOrganisations, ...standing.formerPartners])] };
-  return code === 'CN-01' ? standing : { ...standing, partnerOrganisations: [] };
-}
+/** Consents by which a partner holds something; one that withdrew may still have the name and the history. */
+const HELD_BY_PARTNERS: readonly ConsentCode[] = ['CN-02', 'CN-04', 'CN-05'];
 
 /** Whoever holds what the consent opened is told that it is over (AL-15). */
-function withdrawalAlert(standing: CaseStanding, code: ConsentCode, at: Date): object {
-  const dueAt = code === 'CN-04' ? { dueAt: addWorkingDays(at, HISTORY_DELETED_WITHIN) } : {};
-  const audience = [...audienceOf('AL-15', withHolders(standing, code)), ...(code === 'CN-06' ? [{ role: 'monitor' }] : [])];
-  // Where she goes now is no business of a former partner.
-  const told = standing.formerPartners.length === 0 ? standing : { ...standing, current: null };
-  return raised('AL-15', told, { at, subject: `${code}.${thisTime(at)}`, reasons: [code], audience, ...dueAt });
+function withdrawalAlerts(standing: CaseStanding, code: ConsentCode, at: Date): object[] {
+  const isHeld = HELD_BY_PARTNERS.includes(code);
+  const about = { at, reasons: [code], ...(code === 'CN-04' ? { dueAt: addWorkingDays(at, HISTORY_DELETED_WITHIN) } : {}) };
+  const subject = `${code}.${thisTime(at)}`;
+  const holders = isHeld || code === 'CN-01' ? standing : { ...standing, partnerOrganisations: [] };
+  const audience = [...audienceOf('AL-15', holders), ...(code === 'CN-06' ? [{ role: 'monitor' }] : [])];
+  const former = standing.formerPartners.filter((organisation) => isHeld && !standing.partnerOrganisations.includes(organisation));
+  const toFormer = audienceOf('AL-15', { ...standing, partnerOrganisations: former }).filter(({ organisation = '' }) =>
+    former.includes(organisation),
+  );
+  return [
+    raised('AL-15', standing, { ...about, subject, audience }),
+    // Without the country: where she goes now is no business of theirs.
+    ...(former.length === 0
+      ? []
+      : [raised('AL-15', { ...standing, current: null }, { ...about, subject: `${subject}.former`, audience: toFormer })]),
+  ];
 }
 
 /** Who agrees, or speaks for whoever does. */
@@ -143,7 +150,7 @@ export class ConsentService {
         return { result: { consentId }, alerts: withWithdrawal(alerts ?? [], standing, now) };
       }
       const { alerts = [] } = isSilent ? {} : await this.revisions.change(...change);
-      return { result: { consentId }, alerts: given ? [...alerts, ...turned] : [...alerts, withdrawalAlert(standing, code, now)] };
+      return { result: { consentId }, alerts: given ? [...alerts, ...turned] : [...alerts, ...withdrawalAlerts(standing, code, now)] };
     });
   }
 
