@@ -4,7 +4,7 @@ import { catalogueOf } from './catalogue-files.js';
 
 const MOST_STOPS = 400;
 
-/** What the console says under a key (`officer:decision.send`), to the letter; whatever is put into it matches. */
+/** What the console says under a key (`case:decision.send`), to the letter; whatever is put into it matches. */
 export function saying(key: string, language = 'en'): RegExp {
   const [folder = '', ...name] = key.split(':');
   const text = catalogueOf(folder, language)[name.join(':')];

@@ -157,7 +157,7 @@ describe('an officer in the console', () => {
       await page.getByRole('link', { name: new RegExp(caseRef.slice(-8)) }).click();
       await page.getByRole('heading', { level: 1, name: new RegExp(caseRef.slice(-8)) }).waitFor();
       expect(await clicks()).toBe(2);
-      const steps = page.getByRole('navigation', { name: saying('officer:steps.title') });
+      const steps = page.getByRole('navigation', { name: saying('case:steps.title') });
       // The certificate, and support that nobody has promised yet.
       await steps.getByRole('link', { name: 'Safeguards 2', exact: true }).waitFor();
       await page.getByRole('button', { name: /^Fit to travel/ }).click();
@@ -241,11 +241,11 @@ describe('an officer in the console', () => {
       await senior.getByText('What happened since').waitFor();
       const decision = senior.getByRole('region', { name: 'Decision', exact: true });
       await decision.getByText('The monitor may know who the person is: Does not agree').waitFor();
-      await hands.press(saying('officer:decision.second'));
+      await hands.press(saying('case:decision.second'));
       await senior.keyboard.press('ArrowDown');
-      await hands.write(saying('officer:decision.your-question'), 'Who meets her when the flight is late?');
+      await hands.write(saying('case:decision.your-question'), 'Who meets her when the flight is late?');
       expect(await barriers(senior)).toEqual([]);
-      await hands.press(saying('officer:decision.send-question'));
+      await hands.press(saying('case:decision.send-question'));
       await senior.getByText('“Who meets her when the flight is late?”').first().waitFor();
 
       // Her list says what is new since she last looked.
@@ -257,9 +257,9 @@ describe('an officer in the console', () => {
       // The page of the senior officer stays as it is: what a colleague does shows in it.
       await propose(true);
       await senior.getByText('Answer to the question: The duty desk of the partner waits all night.').first().waitFor();
-      await hands.press(saying('officer:decision.second'));
-      await hands.write(saying('officer:decision.reasons'), 'I have read the file and the review myself.');
-      await hands.press(saying('officer:decision.send'));
+      await hands.press(saying('case:decision.second'));
+      await hands.write(saying('case:decision.reasons'), 'I have read the file and the review myself.');
+      await hands.press(saying('case:decision.send'));
       await senior.getByText('Yes: the return is approved.').waitFor();
     },
     PATIENCE_MS,
@@ -546,7 +546,7 @@ describe('an officer in the console', () => {
       await first!.getByLabel('Why may it be lifted?').fill(`The debt was paid off by a fund. ${HOSTILE}`);
       expect(await barriers(first!)).toEqual([]);
       await first!.getByRole('button', { name: 'Give the first signature' }).click();
-      await first!.getByText(saying('officer:lift.waits')).waitFor();
+      await first!.getByText(saying('case:lift.waits')).waitFor();
       // The other one has the case open, and sees it there.
       await second!
         .getByText(/The debt was paid off by a fund/)
@@ -568,10 +568,10 @@ describe('an officer in the console', () => {
       const [mother, child] = [await registered(mesh, baselineCase(mesh)), await registered(mesh, baselineCase(mesh))];
       await mesh.send('omar.officer', 'post', `/api/returns/${child}/stop`, { reasons: 'The child is ill.' });
       const monitor = await consoles.at('mona.monitor', `/returns/${child}`);
-      await monitor.getByRole('button', { name: saying('officer:stop.do') }).click();
-      await monitor.getByLabel(saying('officer:stop.why')).fill('A court has ordered it.');
-      await monitor.getByRole('button', { name: saying('officer:stop.do') }).click();
-      await monitor.getByText(saying('officer:stop.done')).waitFor();
+      await monitor.getByRole('button', { name: saying('case:stop.do') }).click();
+      await monitor.getByLabel(saying('case:stop.why')).fill('A court has ordered it.');
+      await monitor.getByRole('button', { name: saying('case:stop.do') }).click();
+      await monitor.getByText(saying('case:stop.done')).waitFor();
       const page = await consoles.at('sara.senior', `/returns/${mother}`);
       await page.getByLabel('What happened?').selectOption('family');
       await page.getByLabel('Reference or file number of that return').fill(child.slice(-8));
@@ -611,10 +611,10 @@ describe('an officer in the console', () => {
     await hands.write(say('officer:register.earliest'), earliest ?? '');
     await hands.write(say('officer:register.latest'), latest ?? '');
     await hands.press(say('officer:register.send'));
-    await page.getByText(say('officer:answer.blocked')).waitFor();
+    await page.getByText(say('case:answer.blocked')).waitFor();
     const caseRef = new URL(page.url()).pathname.split('/').pop() ?? '';
     const file = new WholeFile(consoles.mesh, page, caseRef);
-    await hands.press(say('officer:questions.all'));
+    await hands.press(say('case:questions.all'));
     await file.answerQuestions();
     await file.satisfyAll(['Confirmed support', 'Orientation']);
     return caseRef;
@@ -648,7 +648,7 @@ describe('an officer in the console', () => {
       if (isOnPhone) expect(await barriers(page)).toEqual([]);
     };
     const caseRef = await (isOnPhone ? fromDraft : wholeFile)(page, say);
-    await page.getByText(say('officer:answer.awaiting-support')).waitFor();
+    await page.getByText(say('case:answer.awaiting-support')).waitFor();
     if (isOnPhone) {
       // From 0 to 11, not from 11 to 0.
       await hands.press(say('travellers:add'));
@@ -658,14 +658,14 @@ describe('an officer in the console', () => {
     await findNoBarrier();
 
     await promised(caseRef);
-    await page.getByText(say('officer:answer.ready-for-decision')).waitFor();
-    await hands.press(say('officer:decision.approve'));
-    const answers = new RegExp(`^${catalogueOf('officer', language)['decision.answer'] ?? ''}`);
+    await page.getByText(say('case:answer.ready-for-decision')).waitFor();
+    await hands.press(say('case:decision.approve'));
+    const answers = new RegExp(`^${catalogueOf('case', language)['decision.answer'] ?? ''}`);
     for (let left = await page.getByLabel(answers).count(); left > 0; left -= 1)
       await hands.write(answers, 'The partner looks for a home and for work with her, and has begun.');
-    await hands.write(say('officer:decision.reasons'), `${APPROVE.reasons} ${HOSTILE}`);
-    await hands.press(say('officer:decision.send'));
-    await page.getByText(say('officer:answer.approved')).waitFor();
+    await hands.write(say('case:decision.reasons'), `${APPROVE.reasons} ${HOSTILE}`);
+    await hands.press(say('case:decision.send'));
+    await page.getByText(say('case:answer.approved')).waitFor();
     await findNoBarrier();
 
     await hands.press(say('journey:tell'));
@@ -752,7 +752,7 @@ describe('an officer in the console', () => {
         await page.getByText(saying('journey:nothing-left', language)).waitFor();
         if (isOnPhone) expect(await barriers(page)).toEqual([]);
         await hands.press(saying('journey:depart', language));
-        await page.getByText(saying('officer:answer.departed', language)).waitFor();
+        await page.getByText(saying('case:answer.departed', language)).waitFor();
       }
       if (isFull) await departTogether(several);
       await metAndAsked(typed);

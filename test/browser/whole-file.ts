@@ -74,19 +74,19 @@ export class WholeFile {
 
   /** What is asked first, of everything that nobody knows yet. */
   async answerQuestions(): Promise<void> {
-    const save = saying('officer:questions.save');
+    const save = saying('case:questions.save');
     await this.answerUntil(({ name }) => save.test(name));
     await this.reviewedAfter(() => this.keyboard.press('Space'));
   }
 
   /** One paper that was shown, and whatever else the same hand wrote in it. */
   private async record(): Promise<void> {
-    const say = (key: string): RegExp => saying(`officer:evidence.${key}`);
+    const say = (key: string): RegExp => saying(`case:evidence.${key}`);
     const next = stopsOf(this.page);
     const day = (days: number): string => dateTyped(dayFrom(this.mesh, days));
     let issuer = '';
     // The first field has the focus.
-    await this.keyboard.type(catalogueOf('officer')['evidence.favourable'] ?? '');
+    await this.keyboard.type(catalogueOf('case')['evidence.favourable'] ?? '');
     for (let stop = await next(); !say('save').test(stop.name); stop = await next()) {
       if (say('issuer').test(stop.name)) {
         if (stop.value === '') await this.keyboard.press('ArrowDown');
@@ -111,8 +111,8 @@ export class WholeFile {
   /** From the weightiest that stands to the last: opened, answered, and its papers recorded; but for those that wait for support. */
   async satisfyAll(waiting: readonly string[]): Promise<void> {
     const control = this.page.locator('section[aria-labelledby="safeguards"] button[aria-expanded]');
-    const [save, sources] = [saying('officer:questions.save'), saying('officer:safeguard.sources')];
-    const record = catalogueOf('officer')['evidence.record'] ?? '';
+    const [save, sources] = [saying('case:questions.save'), saying('case:safeguard.sources')];
+    const record = catalogueOf('case')['evidence.record'] ?? '';
     const isToDo = ({ name }: Stop): boolean => save.test(name) || name.startsWith(record) || sources.test(name);
     for (let step = 0; step < MOST_STEPS; step += 1) {
       const open = (await control.allTextContents()).find((title) => !waiting.some((each) => title.startsWith(each)));
@@ -130,7 +130,7 @@ export class WholeFile {
       if (save.test(name)) await this.reviewedAfter(() => this.keyboard.press('Space'));
       else {
         await this.keyboard.press('Space');
-        await this.page.getByLabel(saying('officer:evidence.outcome')).waitFor();
+        await this.page.getByLabel(saying('case:evidence.outcome')).waitFor();
         await this.record();
       }
     }

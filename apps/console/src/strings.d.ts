@@ -4,6 +4,7 @@ import type analyst from './analyst/strings/en.json';
 import type app from './app/strings/en.json';
 import type beside from './beside/strings/en.json';
 import type bulk from './bulk/strings/en.json';
+import type ofCase from './case/strings/en.json';
 import type directory from './directory/strings/en.json';
 import type facts from '../../../libs/contracts/src/vocabulary/strings/facts/en.json';
 import type funding from './funding/strings/en.json';
@@ -40,6 +41,7 @@ interface Catalogues {
   app: typeof app;
   beside: typeof beside;
   bulk: typeof bulk;
+  case: typeof ofCase;
   directory: typeof directory;
   facts: typeof facts;
   funding: typeof funding;

@@ -18,16 +18,14 @@ export function askFor({ asks = [] }: ScreenAt, path: Record<string, string> = {
   for (const { path: asksFor, query = {} } of asks) ask(asksFor, { path, query }, within).catch(() => undefined);
 }
 
-export interface FirstScreen {
-  readonly folder: string;
-  readonly load: ScreenAt['load'];
-}
+/** A screen with the folder of its area. */
+export type ScreenOf = ScreenAt & { readonly folder: string };
 
 /**
  * On a slow network what is fetched one after the other takes seconds: who is signed in, their screen and its words are fetched beside
  * the frame they will stand in. What fails here is fetched again, and its failure shown, by what needs it.
  */
-export async function fetchAhead(): Promise<FirstScreen | undefined> {
+export async function fetchAhead(): Promise<ScreenOf | undefined> {
   const language = preferred();
   const words = Promise.allSettled(['app', 'terms'].map(async (folder) => catalogueOf(folder, language)));
   const session = await ask('/auth/me');
@@ -37,12 +35,11 @@ export async function fetchAhead(): Promise<FirstScreen | undefined> {
   const address = location.pathname === '/' ? (homeOf(areas, roles) ?? '/') : location.pathname;
   for (const { folder, screens } of areas) {
     for (const screen of screens) {
-      const { path, load } = screen;
-      const parameters = parametersOf(address, path);
+      const parameters = parametersOf(address, screen.path);
       if (parameters === undefined) continue;
       askFor(screen, parameters);
-      await Promise.all([words, catalogueOf(folder, language), load()]);
-      return { folder, load };
+      await Promise.all([words, ...[folder, ...(screen.words ?? [])].map(async (name) => catalogueOf(name, language)), screen.load()]);
+      return { ...screen, folder };
     }
   }
   return undefined;

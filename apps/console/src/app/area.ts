@@ -7,6 +7,8 @@ export type Role = components['schemas']['SignedInDto']['roles'][number];
 export interface ScreenAt {
   readonly path: string;
   readonly load: () => Promise<{ readonly Screen: ComponentType }>;
+  /** Catalogues beside its area's that it cannot be drawn without: fetched with it, not after it. */
+  readonly words?: readonly string[];
   /** What it asks first, with the parameters of its address: asked for while the screen itself is still being fetched. */
   readonly asks?: readonly { readonly path: keyof paths; readonly query?: Readonly<Record<string, unknown>> }[];
   /** Key of the area's catalogue for its entry in the menu; without it the screen is reached from another. */

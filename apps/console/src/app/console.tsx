@@ -6,7 +6,7 @@ import type { ComponentType } from 'react';
 import { Redirect, Route, Switch, useLocation } from 'wouter';
 import { Loading } from '../ui/loading.js';
 import { homeOf, openTo } from './area.js';
-import type { FirstScreen } from './ahead.js';
+import type { ScreenOf } from './ahead.js';
 import type { Area, ScreenAt } from './area.js';
 import { Boundary } from './boundary.js';
 import { Nowhere } from './nowhere.js';
@@ -15,29 +15,29 @@ import { Shell } from './shell.js';
 import { SignedInBeside } from './signed-in-beside.js';
 
 /** What a screen needs before it can be seen, fetched side by side: its module, its words, and those of the domain. */
-async function fetchScreen(folder: string, load: ScreenAt['load']) {
-  const [module] = await Promise.all([load(), i18next.loadNamespaces([folder, 'terms'])]);
+async function fetchScreen({ folder, words = [], load }: ScreenOf) {
+  const [module] = await Promise.all([load(), i18next.loadNamespaces([folder, ...words, 'terms'])]);
   return { default: module.Screen };
 }
 
 const ready = new Map<ScreenAt['load'], ComponentType>();
 
 /** Fetches a screen before it is drawn: it then appears at once, and not after a sign that it loads. */
-export async function makeReady({ folder, load }: FirstScreen): Promise<void> {
-  ready.set(load, (await fetchScreen(folder, load)).default);
+export async function makeReady(screen: ScreenOf): Promise<void> {
+  ready.set(screen.load, (await fetchScreen(screen)).default);
 }
 
-function screenAt(folder: string, load: ScreenAt['load']): ComponentType {
-  const Later = lazy(() => fetchScreen(folder, load));
+function screenAt(screen: ScreenOf): ComponentType {
+  const Later = lazy(() => fetchScreen(screen));
   return function Here() {
     // Whichever it is, it stays while the screen is open, or everything typed in it would be gone.
-    const [Screen] = useState<ComponentType>(() => ready.get(load) ?? Later);
+    const [Screen] = useState<ComponentType>(() => ready.get(screen.load) ?? Later);
     return <Screen />;
   };
 }
 
 /** One component for each screen, made once. */
-const screensOf = ({ folder, screens }: Area) => screens.map((screen) => ({ ...screen, Screen: screenAt(folder, screen.load) }));
+const screensOf = ({ folder, screens }: Area) => screens.map((screen) => ({ ...screen, Screen: screenAt({ ...screen, folder }) }));
 let made: readonly (Area & { readonly screens: ReturnType<typeof screensOf> })[] | undefined;
 
 /** After everything that somebody waits for. */
@@ -46,7 +46,7 @@ const SOON_MS = 3_000;
 async function fetchScreens({ folder, screens }: Area): Promise<void> {
   // A browser may not try again what it could not fetch once.
   if (!navigator.onLine) return;
-  for (const { load } of screens) await makeReady({ folder, load });
+  for (const screen of screens) await makeReady({ ...screen, folder });
 }
 
 /** Where people arrive they do most of their work: its other screens are there before they go to them. */

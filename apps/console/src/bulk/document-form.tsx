@@ -17,7 +17,7 @@ type Kind = (typeof EVIDENCE_KIND_CODES)[number];
 
 /** One document that proves the same for several cases: a country opinion, the minutes of a conference, one paper of a family. */
 export function DocumentForm({ cases, onDone }: { readonly cases: readonly Chosen[]; readonly onDone: () => void }) {
-  const { t } = useTranslation(['bulk', 'officer']);
+  const { t } = useTranslation(['bulk', 'case']);
   const { nameOf, whoOf } = useFacts();
   const [typed, setTyped, forget] = useKept(`document ${aboutThese(cases)}`, EMPTY);
   const [file, setFile] = useState<File | null>(null);
@@ -31,7 +31,7 @@ export function DocumentForm({ cases, onDone }: { readonly cases: readonly Chose
   /** Records that exist already: who tries again because the file did not arrive makes no second one. */
   const recorded = useRef(new Map<string, readonly string[]>());
   const field = (key: keyof typeof EMPTY) => ({
-    label: key === 'outcome' ? t('officer:evidence.outcome') : t(key),
+    label: key === 'outcome' ? t('case:evidence.outcome') : t(key),
     value: typed[key],
     disabled: isFixed,
     onChange: ({ currentTarget }: { readonly currentTarget: { readonly value: string } }) => {
@@ -92,8 +92,8 @@ export function DocumentForm({ cases, onDone }: { readonly cases: readonly Chose
             required
             data={[
               { value: '', label: '' },
-              { value: 'favourable', label: t('officer:evidence.favourable') },
-              { value: 'adverse', label: t('officer:evidence.against') },
+              { value: 'favourable', label: t('case:evidence.favourable') },
+              { value: 'adverse', label: t('case:evidence.against') },
             ]}
           />
           <TextInput type="date" required {...field('validFrom')} />

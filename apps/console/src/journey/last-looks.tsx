@@ -2,7 +2,7 @@ import { Button, Group, Text } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
 import { api } from '../api/client.js';
 import type { components } from '../api/schema.js';
-import type { PlannedReturn } from '../officer/case/planned-return.js';
+import type { PlannedReturn } from '../case/planned-return.js';
 import { useReasons } from '../reasons/reasons.js';
 import { everybodyOf, useWho } from '../travellers/who-travels.js';
 import { useFormat } from '../ui/format.js';

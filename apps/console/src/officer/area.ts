@@ -13,6 +13,6 @@ export const OFFICER: Area = {
       asks: [{ path: '/api/returns', query: queryOf({ view: 'mine' }) }, { path: '/api/returns/counts' }],
     },
     { path: '/returns/new', menu: 'menu.register', load: () => import('./register/register.js') },
-    { path: '/returns/:caseRef', load: () => import('./case/case.js'), asks: [{ path: '/api/returns/{caseRef}' }] },
+    { path: '/returns/:caseRef', load: () => import('../case/case.js'), words: ['case'], asks: [{ path: '/api/returns/{caseRef}' }] },
   ],
 };

@@ -17,6 +17,6 @@ export const OVERSIGHT: Area = {
       load: () => import('../officer/worklist.js'),
       asks: [{ path: '/api/returns', query: queryOf({ view: 'mine' }) }],
     },
-    { path: '/returns/:caseRef', load: () => import('./case.js'), asks: [{ path: '/api/returns/{caseRef}' }] },
+    { path: '/returns/:caseRef', load: () => import('./case.js'), words: ['officer', 'case'], asks: [{ path: '/api/returns/{caseRef}' }] },
   ],
 };

@@ -3,7 +3,7 @@ import { useCallback, useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { api } from '../api/client.js';
 import { useMe } from '../app/person.js';
-import type { PlannedReturn } from '../officer/case/planned-return.js';
+import type { PlannedReturn } from '../case/planned-return.js';
 import { WhichOne } from '../travellers/which-one.js';
 import { useFormat } from '../ui/format.js';
 import { Loaded } from '../ui/loading.js';

@@ -2,7 +2,7 @@ import { Title } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
 import { api } from '../api/client.js';
 import { LastLooks } from '../journey/last-looks.js';
-import type { PlannedReturn } from '../officer/case/planned-return.js';
+import type { PlannedReturn } from '../case/planned-return.js';
 
 /** In the last days before the journey a counsellor asks whether each person still wants to go, however often: a no suspends the approval at once. */
 export function LastWord({ planned }: { readonly planned: PlannedReturn }) {

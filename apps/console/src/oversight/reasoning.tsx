@@ -1,7 +1,7 @@
 import { Button } from '@mantine/core';
 import { lazy, Suspense, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { PlannedReturn } from '../officer/case/planned-return.js';
+import type { PlannedReturn } from '../case/planned-return.js';
 import { Loading } from '../ui/loading.js';
 
 const ReviewedSafeguards = lazy(async () => ({ default: (await import('../papers/reviewed-safeguards.js')).ReviewedSafeguards }));

@@ -1,7 +1,7 @@
 import { List, Text, Title } from '@mantine/core';
 import type { components } from '../api/schema.js';
 import type { Journey } from '../journey/legs.js';
-import type { PlannedReturn } from '../officer/case/planned-return.js';
+import type { PlannedReturn } from '../case/planned-return.js';
 import type { Words } from './words.js';
 
 export interface LetterContent {

@@ -8,8 +8,8 @@ import { useMe } from '../app/person.js';
 import { useFacts } from '../facts/facts.js';
 import { EntryDetail, kindOf } from '../history/entry.js';
 import { useKinds } from '../history/kinds.js';
-import { helpStanding } from '../officer/case/planned-return.js';
-import type { PlannedReturn } from '../officer/case/planned-return.js';
+import { helpStanding } from '../case/planned-return.js';
+import type { PlannedReturn } from '../case/planned-return.js';
 import { useReasons } from '../reasons/reasons.js';
 import { useConcerned } from '../travellers/who-travels.js';
 import { useAllPages } from '../ui/all-pages.js';
@@ -127,7 +127,7 @@ function Everything({ caseRef }: { readonly caseRef: string }) {
 const isGeneral = (reason: string): boolean => !/^S[GV]-/.test(reason);
 
 function Report({ planned }: { readonly planned: PlannedReturn }) {
-  const { t } = useTranslation(['papers', 'terms', 'officer']);
+  const { t } = useTranslation(['papers', 'terms', 'case']);
   const format = useFormat();
   const titleOf = useTitles();
   const reasonOf = useReasons();
@@ -161,7 +161,7 @@ function Report({ planned }: { readonly planned: PlannedReturn }) {
           <List size="sm">
             {support.required.map((code) => (
               <List.Item key={code}>
-                {titleOf(code)}: {t(`officer:support.${helpStanding(support, code)}`)}
+                {titleOf(code)}: {t(`case:support.${helpStanding(support, code)}`)}
               </List.Item>
             ))}
           </List>

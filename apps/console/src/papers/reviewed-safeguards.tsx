@@ -2,7 +2,7 @@ import { List, Text, Title } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
 import { api } from '../api/client.js';
 import type { components } from '../api/schema.js';
-import type { PlannedReturn } from '../officer/case/planned-return.js';
+import type { PlannedReturn } from '../case/planned-return.js';
 import { useRules } from '../rules/rules.js';
 import { useBecause } from '../travellers/who-travels.js';
 import { comma, useFormat } from '../ui/format.js';

@@ -10,10 +10,10 @@ export const PARTNER: Area = {
   parts: [
     () => import('./meeting.js'),
     () => import('../ui/region-select.js'),
-    () => import('../officer/case/halt.js'),
+    () => import('../case/halt.js'),
     async () => {
       const { catalogueOf, preferred } = await import('../app/catalogues.js');
-      return catalogueOf('officer', preferred());
+      return catalogueOf('case', preferred());
     },
   ],
   screens: [

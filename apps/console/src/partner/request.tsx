@@ -19,7 +19,7 @@ import type { SupportRequest } from './support-request.js';
 /** Comes when somebody is promised: most requests never get that far. */
 const Meeting = lazy(() => import('./meeting.js'));
 const NewHour = lazy(() => import('./new-hour.js'));
-const Halt = lazy(async () => ({ default: (await import('../officer/case/halt.js')).Halt }));
+const Halt = lazy(async () => ({ default: (await import('../case/halt.js')).Halt }));
 
 /** Nobody has left yet, and the days on which somebody would are not over: afterwards a concern calls everybody who can help. */
 const isBeforeDeparture = ({ hasLeft, plannedDates }: SupportRequest): boolean =>

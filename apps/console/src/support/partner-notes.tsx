@@ -2,7 +2,7 @@ import { Alert, Button, Group, List, Paper, Stack, Text, Title } from '@mantine/
 import { useTranslation } from 'react-i18next';
 import { api } from '../api/client.js';
 import type { components } from '../api/schema.js';
-import type { PlannedReturn } from '../officer/case/planned-return.js';
+import type { PlannedReturn } from '../case/planned-return.js';
 import { useFormat } from '../ui/format.js';
 import { ProblemNotice } from '../ui/problem-notice.js';
 import { isWithin, movedTo } from './other-days.js';

@@ -8,7 +8,7 @@ import { useMe } from '../app/person.js';
 import { isAuthority } from '../officer/worklist-filter.js';
 import { fieldError } from '../refusals/refusal.js';
 import { ProblemNotice } from '../ui/problem-notice.js';
-import type { PlannedReturn } from '../officer/case/planned-return.js';
+import type { PlannedReturn } from '../case/planned-return.js';
 
 type Choice = components['schemas']['ServiceChoiceDto'];
 

@@ -1,7 +1,7 @@
 import { Button, SimpleGrid, TextInput } from '@mantine/core';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { PlannedReturn } from '../officer/case/planned-return.js';
+import type { PlannedReturn } from '../case/planned-return.js';
 import type { Known } from '../oversight/known-person.js';
 import { useKept } from '../ui/kept.js';
 import { EntryForm } from './entry-form.js';

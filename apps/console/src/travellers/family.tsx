@@ -1,7 +1,7 @@
 import { Anchor, Group, Text } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'wouter';
-import type { PlannedReturn } from '../officer/case/planned-return.js';
+import type { PlannedReturn } from '../case/planned-return.js';
 
 /** The other returns without which this one does not depart (G-14). */
 export function Family({ planned: { party, caseRef } }: { readonly planned: PlannedReturn }) {

@@ -2,7 +2,7 @@ import { NativeSelect, SimpleGrid, Text, TextInput } from '@mantine/core';
 import { FACTS } from '@safeguard/vocabulary/facts';
 import { useTranslation } from 'react-i18next';
 import { useFacts } from '../facts/facts.js';
-import type { PlannedReturn } from '../officer/case/planned-return.js';
+import type { PlannedReturn } from '../case/planned-return.js';
 import { useKept } from '../ui/kept.js';
 import { EntryForm } from './entry-form.js';
 import { useTravellers } from './who-travels.js';

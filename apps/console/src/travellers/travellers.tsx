@@ -1,7 +1,7 @@
 import { Button, List, Stack, Text, Title } from '@mantine/core';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { PlannedReturn } from '../officer/case/planned-return.js';
+import type { PlannedReturn } from '../case/planned-return.js';
 import { ProblemNotice } from '../ui/problem-notice.js';
 import { SureButton } from '../ui/sure-button.js';
 import { Joining } from './joining.js';

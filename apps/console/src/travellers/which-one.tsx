@@ -1,5 +1,5 @@
 import { Text } from '@mantine/core';
-import type { PlannedReturn } from '../officer/case/planned-return.js';
+import type { PlannedReturn } from '../case/planned-return.js';
 import { everybodyOf, useWho } from './who-travels.js';
 
 interface Props {

@@ -2,7 +2,7 @@ import { useTranslation } from 'react-i18next';
 import { api } from '../api/client.js';
 import type { components } from '../api/schema.js';
 import { subjectOf, useFacts } from '../facts/facts.js';
-import type { PlannedReturn } from '../officer/case/planned-return.js';
+import type { PlannedReturn } from '../case/planned-return.js';
 import { comma } from '../ui/format.js';
 
 type PersonBody = components['schemas']['PersonBody'];

@@ -1,0 +1,55 @@
+import { Alert, Stack, Text } from '@mantine/core';
+import { useTranslation } from 'react-i18next';
+import { useFacts } from '../facts/facts.js';
+import { useRules } from '../rules/rules.js';
+import { comma, useFormat } from '../ui/format.js';
+import { useTitles } from '../ui/titles.js';
+import { whenDue } from '../officer/due-on.js';
+import type { PlannedReturn } from './planned-return.js';
+
+const COLOURS: Partial<Record<PlannedReturn['state'], string>> = {
+  approved: 'green',
+  'ready-for-decision': 'cyan',
+  'awaiting-support': 'yellow',
+};
+
+/** The first thing to read: may this person be returned, and if not, who must do what by when. The API says it (design 8). */
+export function Answer({ planned }: { readonly planned: PlannedReturn }) {
+  const { t } = useTranslation(['case', 'officer', 'terms']);
+  const format = useFormat();
+  const titleOf = useTitles();
+  const { nameOf } = useFacts();
+  const { wordingOf } = useRules();
+  const { state, turn, yourTurn, dueOn } = planned;
+  const whose = turn.whose as 'officer';
+  const [first = ''] = turn.codes;
+  const names = turn.codes.map((code) => nameOf(code)).join(comma());
+  const isSafeguard = turn.about === 'safeguard';
+  return (
+    <Alert
+      color={COLOURS[state] ?? 'gray'}
+      title={<Text fw={700}>{t(`answer.${state}`)}</Text>}
+      c="var(--mantine-color-text)"
+      variant="outline"
+    >
+      <Stack gap={4}>
+        <Text>
+          <strong>{t(`terms:who.${whose}`)}:</strong> {turn.about === 'safeguard' ? titleOf(first) : t(`turn.${turn.about}`, { names })}
+          {yourTurn && (
+            <>
+              {' '}
+              <mark>{t('officer:worklist.your-turn')}</mark>
+            </>
+          )}
+        </Text>
+        {isSafeguard && <Text>{wordingOf(first, 'remedy', turn.sentence)}</Text>}
+        {isSafeguard && turn.codes.length > 1 && <Text size="sm">{t('turn.more', { count: turn.codes.length - 1 })}</Text>}
+        {dueOn !== null && (
+          <Text size="sm" c="dimmed">
+            {t(`officer:${whenDue(dueOn)}`, { when: format.day(dueOn) })}
+          </Text>
+        )}
+      </Stack>
+    </Alert>
+  );
+}

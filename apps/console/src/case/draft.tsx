@@ -1,0 +1,57 @@
+import { useTranslation } from 'react-i18next';
+import { useLocation } from 'wouter';
+import { api } from '../api/client.js';
+import { useKept } from '../ui/kept.js';
+import { SureButton } from '../ui/sure-button.js';
+import { ReturnForm } from '../officer/register/return-form.js';
+import { bodyOf, typedOf } from '../officer/register/typed-return.js';
+import type { PlannedReturn } from './planned-return.js';
+
+/** A draft, to go on with where it was left. */
+export function Draft({
+  planned: { caseRef, draft },
+  refetch,
+}: {
+  readonly planned: PlannedReturn;
+  readonly refetch: () => Promise<unknown>;
+}) {
+  const { t } = useTranslation('officer');
+  const [, go] = useLocation();
+  const params = { path: { caseRef } };
+  const form = { name: `draft ${caseRef}`, initial: typedOf(draft ?? {}) };
+  const [, , forget] = useKept(form.name, form.initial);
+  const replace = api.useMutation('put', '/api/returns/{caseRef}/draft');
+  const discard = api.useMutation('delete', '/api/returns/{caseRef}', {
+    onSuccess: () => {
+      forget();
+      go('/returns');
+    },
+  });
+  const submit = api.useMutation('post', '/api/returns/{caseRef}/submission');
+  return (
+    <>
+      <ReturnForm
+        {...form}
+        error={replace.error ?? submit.error ?? discard.error}
+        isSending={submit.isPending}
+        keep={async (typed) => {
+          await replace.mutateAsync({ params, body: bodyOf(typed, draft) });
+          await refetch();
+          go('/returns');
+        }}
+        register={async (typed) => {
+          await replace.mutateAsync({ params, body: bodyOf(typed, draft) });
+          await submit.mutateAsync({ params });
+          await refetch();
+        }}
+      />
+      <SureButton
+        label={t('register.discard')}
+        about={t('case.title', { reference: caseRef.slice(-8) })}
+        consequence={t('register.discard-sure')}
+        isSending={discard.isPending}
+        act={() => discard.mutate({ params })}
+      />
+    </>
+  );
+}

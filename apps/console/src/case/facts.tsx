@@ -1,0 +1,110 @@
+import { Button, Group, SimpleGrid, Stack, TextInput, Title } from '@mantine/core';
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { api } from '../api/client.js';
+import { fieldError } from '../refusals/refusal.js';
+import { factsOfPrincipal } from '../travellers/who-travels.js';
+import { useKept } from '../ui/kept.js';
+import { ProblemNotice } from '../ui/problem-notice.js';
+import { FactField } from './fact-field.js';
+import type { Facts as Stated } from './fact-field.js';
+import { PlacesOfRisk } from './places-of-risk.js';
+import type { PlaceOfRisk } from './places-of-risk.js';
+import type { PlannedReturn } from './planned-return.js';
+import { Disclosed, Said } from './said.js';
+
+interface Typed {
+  readonly earliest?: string;
+  readonly latest?: string;
+  readonly facts: Stated;
+  readonly placesOfRisk?: readonly PlaceOfRisk[];
+}
+const NOTHING: Typed = { facts: {} };
+
+function FactsForm({ planned, onDone }: { readonly planned: PlannedReturn; readonly onDone: () => void }) {
+  const { t } = useTranslation(['case', 'officer']);
+  const { caseRef, revision, travelWindow } = planned;
+  const [typed, keep, forget] = useKept(`facts ${caseRef}`, NOTHING);
+  const revise = api.useMutation('patch', '/api/returns/{caseRef}');
+  const known = factsOfPrincipal(planned);
+  const saidOf = (fact: string): unknown => typed.facts[fact] ?? known[fact] ?? 'unknown';
+  const say = (facts: Typed['facts']): void => keep({ ...typed, facts: { ...typed.facts, ...facts } });
+  const earliest = typed.earliest ?? travelWindow?.earliest ?? '';
+  const latest = typed.latest ?? travelWindow?.latest ?? '';
+  const isMoved = typed.earliest !== undefined || typed.latest !== undefined;
+  const close = (): void => {
+    forget();
+    onDone();
+  };
+  const save = async (): Promise<void> => {
+    await revise.mutateAsync({
+      params: { path: { caseRef }, header: { 'If-Match': `"${revision}"` } },
+      body: {
+        facts: typed.facts,
+        ...(typed.placesOfRisk === undefined ? {} : { placesOfRisk: typed.placesOfRisk.map((place) => ({ ...place })) }),
+        ...(isMoved ? { travelWindow: earliest === '' && latest === '' ? null : { earliest, latest } } : {}),
+      },
+    });
+    close();
+  };
+  const day = (name: 'earliest' | 'latest', value: string) => ({
+    type: 'date',
+    label: t(`officer:register.${name}`),
+    value,
+    error: fieldError(revise.error, `#/travelWindow/${name}`),
+    onChange: ({ currentTarget }: { currentTarget: { value: string } }) => keep({ ...typed, [name]: currentTarget.value }),
+  });
+  return (
+    <form
+      aria-labelledby="facts"
+      onSubmit={(event) => {
+        event.preventDefault();
+        save().catch(() => undefined); // shown below
+      }}
+    >
+      <Stack>
+        <SimpleGrid cols={{ base: 1, sm: 2 }}>
+          <TextInput {...day('earliest', earliest)} />
+          <TextInput {...day('latest', latest)} />
+          <Said known={known} saidOf={saidOf} say={say} error={revise.error} />
+        </SimpleGrid>
+        <FactField fact="traffickingPlaces" saidOf={saidOf} say={say} />
+        <PlacesOfRisk
+          places={typed.placesOfRisk ?? planned.excludedPlaces.map((place) => ({ place }))}
+          destination={String(saidOf('destinationCountry'))}
+          say={(placesOfRisk) => keep({ ...typed, placesOfRisk })}
+        />
+        <Disclosed saidOf={saidOf} say={say} />
+        {revise.error !== null && <ProblemNotice error={revise.error} isWrite />}
+        <Group>
+          <Button type="submit" loading={revise.isPending}>
+            {t('facts.save')}
+          </Button>
+          <Button variant="default" onClick={close}>
+            {t('cancel')}
+          </Button>
+        </Group>
+      </Stack>
+    </form>
+  );
+}
+
+/** What is known, to be corrected: every change is a new version of the case, which is reviewed anew. */
+export function Facts({ planned }: { readonly planned: PlannedReturn }) {
+  const { t } = useTranslation('case');
+  const [isOpen, setOpen] = useState(false);
+  return (
+    <section aria-labelledby="facts">
+      <Title order={2} id="facts" mb="xs">
+        {t('facts.title')}
+      </Title>
+      {isOpen ? (
+        <FactsForm planned={planned} onDone={() => setOpen(false)} />
+      ) : (
+        <Button variant="default" onClick={() => setOpen(true)}>
+          {t('facts.open')}
+        </Button>
+      )}
+    </section>
+  );
+}

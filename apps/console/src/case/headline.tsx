@@ -1,0 +1,28 @@
+import { Group, Text } from '@mantine/core';
+import { useTranslation } from 'react-i18next';
+import { useFormat } from '../ui/format.js';
+import { StateBadge } from '../ui/state-badge.js';
+import type { PlannedReturn } from './planned-return.js';
+
+/** What anybody asks first about a case: how it stands, where the person would go and when, and how dangerous that is. */
+export function Headline({ planned }: { readonly planned: PlannedReturn }) {
+  const { t } = useTranslation(['case', 'officer', 'terms']);
+  const format = useFormat();
+  const { state, facts, travelWindow, review, externalReferences } = planned;
+  const country = facts['destinationCountry'];
+  return (
+    <Group gap="md">
+      <StateBadge state={state} name={t(`terms:state.${state}`)} />
+      {typeof country === 'string' && country !== 'unknown' && <Text size="sm">{format.country(country)}</Text>}
+      {travelWindow !== null && (
+        <Text size="sm">{t('officer:case.travel', { days: format.days(travelWindow.earliest, travelWindow.latest) })}</Text>
+      )}
+      {review !== null && <Text size="sm">{t(`terms:level.${review.overallLevel}`)}</Text>}
+      {externalReferences.map(({ system, number }) => (
+        <Text key={`${system} ${number}`} size="sm">
+          {t('officer:register.number')}: <bdi>{number}</bdi>
+        </Text>
+      ))}
+    </Group>
+  );
+}

@@ -1,0 +1,153 @@
+import { Button, Group, NativeSelect, Stack, TextInput, Title } from '@mantine/core';
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { api } from '../api/client.js';
+import { useMe } from '../app/person.js';
+import { useFacts } from '../facts/facts.js';
+import { kindOf } from '../history/entry.js';
+import { useKinds } from '../history/kinds.js';
+import { Family } from '../travellers/family.js';
+import { useFormat } from '../ui/format.js';
+import { useKept } from '../ui/kept.js';
+import { TextForm } from '../ui/text-form.js';
+import { zoneOf, zonesWith } from '../ui/time-zones.js';
+import type { PlannedReturn } from './planned-return.js';
+import { NO_DETAILS, possibleActs, useRareActs } from './rare-acts.js';
+import type { Act, Details } from './rare-acts.js';
+
+const LEFT_BY = ['unknown', 'person', 'authority', 'police', 'other-authority'] as const;
+const KNOWN_THROUGH = ['other', 'own-record', 'carrier', 'border', 'representative', 'partner', 'person', 'press'] as const;
+
+const WRONG = ['wrong-details', 'wrong-case', 'recorded-twice', 'wrong-file', 'did-not-happen'] as const;
+const LATEST = 50;
+/** Where a refusal says that the words are not right. */
+const POINTERS: Partial<Record<Act, string>> = { outside: '#/account', mistake: '#/explanation' };
+
+interface MoreProps {
+  readonly act: Act;
+  readonly caseRef: string;
+  readonly details: Details;
+  readonly tell: (details: Details) => void;
+}
+
+/** Nothing on record is changed: a later entry takes an earlier one back. */
+function Mistake({ caseRef, details, tell }: Omit<MoreProps, 'act'>) {
+  const { t } = useTranslation('case');
+  const format = useFormat();
+  const wordsOf = useKinds();
+  const { data } = api.useQuery('get', '/api/returns/{caseRef}/timeline', {
+    params: { path: { caseRef }, query: { limit: LATEST, newestFirst: true } },
+  });
+  const acts = (data?.entries ?? []).filter(({ source, retractedBy }) => source === 'act' && retractedBy === null);
+  return (
+    <Group align="flex-end">
+      <NativeSelect
+        label={t('other.entry')}
+        required
+        value={details.actId}
+        data={[
+          { value: '', label: '' },
+          ...acts.map((entry) => ({ value: entry.id, label: `${wordsOf(kindOf(entry))} · ${format.time(entry.happenedAt)}` })),
+        ]}
+        onChange={({ currentTarget }) => tell({ ...details, actId: currentTarget.value })}
+      />
+      <NativeSelect
+        label={t('other.wrong')}
+        value={details.wrong}
+        data={WRONG.map((value) => ({ value, label: t(`other.${value}`) }))}
+        onChange={({ currentTarget }) => tell({ ...details, wrong: currentTarget.value })}
+      />
+    </Group>
+  );
+}
+
+function More({ act, caseRef, details, tell }: MoreProps) {
+  const { t } = useTranslation(['case', 'journey', 'travellers']);
+  const { whoOf } = useFacts();
+  const named = (values: readonly string[]) => values.map((value) => ({ value, label: whoOf(value) }));
+  const field = (name: keyof Details) => ({
+    value: details[name],
+    onChange: ({ currentTarget }: { readonly currentTarget: { readonly value: string } }) =>
+      tell({ ...details, [name]: currentTarget.value }),
+  });
+  switch (act) {
+    case 'outside':
+      return (
+        <Group>
+          <NativeSelect {...field('by')} label={t('other.by')} data={named(LEFT_BY)} />
+          <NativeSelect {...field('knownThrough')} label={t('other.through')} data={named(KNOWN_THROUGH)} />
+        </Group>
+      );
+    case 'diverted':
+      return (
+        <Group align="flex-end">
+          <TextInput {...field('place')} label={t('other.place')} required maxLength={80} />
+          <TextInput {...field('arrivesLocal')} type="datetime-local" label={t('other.arrives')} required />
+          <NativeSelect {...field('arrivesZone')} label={t('journey:arrivesZone')} required data={[...zonesWith(details.arrivesZone)]} />
+        </Group>
+      );
+    case 'family':
+      return <TextInput {...field('relative')} label={t('travellers:family.relative')} required maxLength={120} maw={560} />;
+    case 'separation':
+      return <TextInput {...field('guardianHeard')} label={t('other.guardian')} maxLength={400} maw={560} />;
+    case 'mistake':
+      return <Mistake caseRef={caseRef} details={details} tell={tell} />;
+    default:
+      return null;
+  }
+}
+
+/** What happens more rarely: the plan ends, somebody is gone, somebody comes back, the case is closed. */
+export function OtherActs({ planned }: { readonly planned: PlannedReturn }) {
+  const { t } = useTranslation('case');
+  const [chosen, choose] = useState<Act>();
+  const [details, tell, forget] = useKept(`other ${planned.caseRef}`, {
+    ...NO_DETAILS,
+    arrivesZone: zoneOf(planned.facts['destinationCountry']),
+  });
+  // One text whatever is chosen: none is left behind where nobody sees it.
+  const why = `other why ${planned.caseRef}`;
+  const [, , forgetWhy] = useKept(why, '');
+  const send = useRareActs(planned);
+  const possible = possibleActs(planned, useMe().roles.includes('senior-officer'));
+  if (possible.length === 0) return null;
+  const end = (): void => {
+    forget();
+    forgetWhy();
+    choose(undefined);
+  };
+  return (
+    <section aria-labelledby="other">
+      <Title order={2} id="other" mb="xs">
+        {t('other.title')}
+      </Title>
+      <Stack>
+        <Family planned={planned} />
+        <NativeSelect
+          label={t('other.what')}
+          maw={560}
+          value={chosen ?? ''}
+          data={[{ value: '', label: '' }, ...possible.map((value) => ({ value, label: t(`other.${value}`) }))]}
+          onChange={({ currentTarget: { value } }) => (value === '' ? end() : choose(value as Act))}
+        />
+        {chosen !== undefined && (
+          <>
+            <More act={chosen} caseRef={planned.caseRef} details={details} tell={tell} />
+            <TextForm
+              key={chosen}
+              name={why}
+              label={t('other.why')}
+              action={t('other.do')}
+              pointer={POINTERS[chosen] ?? '#/reasons'}
+              send={(text) => send(chosen, text, details)}
+              onDone={end}
+            />
+            <Button variant="subtle" w="fit-content" onClick={end}>
+              {t('cancel')}
+            </Button>
+          </>
+        )}
+      </Stack>
+    </section>
+  );
+}

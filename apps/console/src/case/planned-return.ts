@@ -1,0 +1,42 @@
+import { FACTS } from '@safeguard/vocabulary/facts';
+import type { components } from '../api/schema.js';
+
+export type PlannedReturn = components['schemas']['ReturnView'];
+/** What a decision by this reader would meet now. */
+export type Outlook = components['schemas']['DecisionOutlookView'];
+export type OpenSafeguard = components['schemas']['OpenSafeguardView'];
+
+/** How far help is settled: what needs no confirmation any more is not promised by anybody, the person declined it. */
+export const helpStanding = ({ confirmed, uncovered }: NonNullable<PlannedReturn['support']>, code: (typeof confirmed)[number]) =>
+  confirmed.includes(code) ? 'confirmed' : uncovered.includes(code) ? 'open' : 'declined';
+
+/** What may be answered; undefined for a fact that is derived or is more than a choice. */
+export function answersTo(fact: string): readonly string[] | undefined {
+  const declared = Object.hasOwn(FACTS, fact) ? FACTS[fact as keyof typeof FACTS] : undefined;
+  if (declared === undefined || (declared.by as readonly string[]).includes('system')) return undefined;
+  if (declared.kind === 'tri') return ['yes', 'no'];
+  return declared.kind === 'enum' || declared.kind === 'text' ? declared.values : undefined;
+}
+
+/** No halt holds it any more, and nobody lets it go on. */
+export const OVER: ReadonlySet<PlannedReturn['state']> = new Set([
+  'refused',
+  'withdrawn',
+  'departed',
+  'departed-outside',
+  'arrived',
+  'in-follow-up',
+  'closed',
+]);
+
+/** Somebody stopped this very return: what holds it up may also be another file of the person, or an order about many. */
+export const isStopped = ({ halts }: PlannedReturn): boolean => halts.includes('stop') || halts.includes('person-missing');
+
+/** Submitted and decided or not: nobody has left yet, and the plan stands. */
+export const BEFORE_DEPARTURE: ReadonlySet<PlannedReturn['state']> = new Set([
+  'awaiting-support',
+  'blocked',
+  'ready-for-decision',
+  'approved',
+  'suspended',
+]);

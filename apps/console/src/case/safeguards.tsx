@@ -1,0 +1,57 @@
+import { Accordion, Group, Stack, Text, Title } from '@mantine/core';
+import { useTranslation } from 'react-i18next';
+import { useTitles } from '../ui/titles.js';
+import { useWays } from './missing-papers.js';
+import type { OpenSafeguard, PlannedReturn } from './planned-return.js';
+import { useReasonsBehind } from './reasons-behind.js';
+import { SafeguardDetail } from './safeguard-detail.js';
+
+function Heading({ open }: { readonly open: OpenSafeguard }) {
+  const { t } = useTranslation('terms');
+  const titleOf = useTitles();
+  return (
+    <Stack gap={2}>
+      <Text fw={600}>{titleOf(open.code, open.title)}</Text>
+      <Text size="sm" c="dimmed">
+        {t(`effect.${open.effect}`)} · {t(`standing.${open.standing}`)} · {t(`who.${open.whose as 'officer'}`)}
+      </Text>
+    </Stack>
+  );
+}
+
+/** Every safeguard that stands, the weightiest first; opened, it says what it asks, why, and the way to satisfy it. */
+export function Safeguards({ planned }: { readonly planned: PlannedReturn }) {
+  const { t } = useTranslation(['case', 'officer']);
+  const { openSafeguards, review } = planned;
+  const reasons = useReasonsBehind(planned);
+  const { easiest } = useWays(planned);
+  if (review === null) return null;
+  return (
+    <section aria-labelledby="safeguards">
+      <Title order={2} id="safeguards" mb="xs">
+        {t('officer:safeguards.title', { count: openSafeguards.length })}
+      </Title>
+      {openSafeguards.length === 0 ? (
+        <Text>{t('safeguards.none')}</Text>
+      ) : (
+        <Accordion variant="separated" order={3}>
+          {openSafeguards.map((open) => (
+            <Accordion.Item key={open.code} value={open.code}>
+              <Accordion.Control>
+                <Heading open={open} />
+              </Accordion.Control>
+              <Accordion.Panel>
+                <SafeguardDetail planned={planned} open={open} reasons={reasons} ways={easiest.get(open.code) ?? []} />
+              </Accordion.Panel>
+            </Accordion.Item>
+          ))}
+        </Accordion>
+      )}
+      <Group mt="xs">
+        <Text size="sm" c="dimmed">
+          {t('safeguards.rest', { satisfied: review.satisfied.length, notApplicable: review.notApplicable.length })}
+        </Text>
+      </Group>
+    </section>
+  );
+}

@@ -1,0 +1,43 @@
+import { Button, Timeline as Entries, Title } from '@mantine/core';
+import { useTranslation } from 'react-i18next';
+import { api, BY_CURSOR } from '../api/client.js';
+import { EntryDetail, kindOf } from '../history/entry.js';
+import { useKinds } from '../history/kinds.js';
+import { Loaded } from '../ui/loading.js';
+
+/** Who did what, when, what it changed, and why; the latest first. */
+export function Timeline({ caseRef }: { readonly caseRef: string }) {
+  const { t } = useTranslation('history');
+  const wordsOf = useKinds();
+  const timeline = api.useInfiniteQuery(
+    'get',
+    '/api/returns/{caseRef}/timeline',
+    { params: { path: { caseRef }, query: { limit: 20, newestFirst: true } } },
+    BY_CURSOR,
+  );
+  return (
+    <section aria-labelledby="timeline">
+      <Title order={2} id="timeline" mb="md">
+        {t('title')}
+      </Title>
+      <Loaded query={timeline}>
+        {({ pages }) => (
+          <Entries bulletSize={14} lineWidth={2}>
+            {pages.flatMap(({ entries }) =>
+              entries.map((entry) => (
+                <Entries.Item key={entry.id} title={wordsOf(kindOf(entry))}>
+                  <EntryDetail entry={entry} />
+                </Entries.Item>
+              )),
+            )}
+          </Entries>
+        )}
+      </Loaded>
+      {timeline.hasNextPage && (
+        <Button variant="default" mt="sm" loading={timeline.isFetchingNextPage} onClick={() => void timeline.fetchNextPage()}>
+          {t('earlier')}
+        </Button>
+      )}
+    </section>
+  );
+}
