@@ -81,6 +81,23 @@ test('another partner’s shelter is another place and needs a new decision; the
   expect((await intake.act('olga.officer', moved, 'decision', APPROVE)).body).toMatchObject({ state: 'approved' });
 });
 
+test('a partner that comes back has said yes since it came back, and not since it first did', async () => {
+  const { returnId } = await suspendedCase();
+  const other = await addConfirmation(intake.projections, returnId, EIGHT);
+  const change = (id: string, set: string) =>
+    intake.outside.query(`UPDATE support_confirmation SET ${set} WHERE confirmation_id = $1`, [id]);
+  await change(other, `status = 'withdrawn', received_at = guard_now() + interval '1 hour'`);
+  const first = `(SELECT partner_id FROM support_confirmation WHERE return_id = '${returnId}' ORDER BY stands_since LIMIT 1)`;
+  await change(
+    await addConfirmation(intake.projections, returnId, EIGHT),
+    `partner_id = ${first}, stands_since = guard_now() + interval '3 hours'`,
+  );
+  const { rows } = await intake.outside.query(`SELECT DISTINCT since > guard_now() + interval '2 hours' AS late FROM taken_over($1)`, [
+    returnId,
+  ]);
+  expect(rows).toEqual([{ late: true }]);
+});
+
 test('a first signature for one shelter is not completed by a second for another', async () => {
   const required = [...EIGHT, 'SV-03'];
   const file = await intake.given({ level: 'high', required, confirmed: required });

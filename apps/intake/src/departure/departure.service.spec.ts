@@ -396,21 +396,21 @@ describe('a family', () => {
     }
   });
 
+  const withMother = async (): Promise<[CaseFile, CaseFile]> => {
+    const [mother, child] = (await givenTravellers(2, { partyId: await family() })) as [CaseFile, CaseFile];
+    await intake.outside.query(`UPDATE return_revision SET facts = facts || '{"childSituation": "with-parent"}' WHERE return_id = $1`, [
+      child.returnId,
+    ]);
+    return [mother, child];
+  };
+  const guarded = async ({ returnId }: CaseFile): Promise<unknown> =>
+    (
+      await intake.outside.query('SELECT journey_obstacles($1, journey_id, guard_now()) AS open FROM journey_return WHERE return_id = $1', [
+        returnId,
+      ])
+    ).rows[0].open;
+
   test('a child that was cleared as being with a parent does not leave without one, whether she has died or a separation says so', async () => {
-    const withMother = async (): Promise<[CaseFile, CaseFile]> => {
-      const [mother, child] = (await givenTravellers(2, { partyId: await family() })) as [CaseFile, CaseFile];
-      await intake.outside.query(`UPDATE return_revision SET facts = facts || '{"childSituation": "with-parent"}' WHERE return_id = $1`, [
-        child.returnId,
-      ]);
-      return [mother, child];
-    };
-    const guarded = async ({ returnId }: CaseFile): Promise<unknown> =>
-      (
-        await intake.outside.query(
-          'SELECT journey_obstacles($1, journey_id, guard_now()) AS open FROM journey_return WHERE return_id = $1',
-          [returnId],
-        )
-      ).rows[0].open;
     const [dead, orphan] = await withMother();
     expect((await intake.act('olga.officer', dead, 'closing', { reason: 'death', explanation: REASONS.reasons })).status).toBe(200);
     expect(codes((await depart(orphan)).body)).toEqual([dead.caseRef]);
@@ -429,6 +429,37 @@ describe('a family', () => {
     expect([codes((await depart(alone)).body), await guarded(alone)]).toEqual([['without-parent'], ['without-parent']]);
     for (const file of (await withMother()).reverse()) expect((await depart(file)).body).toMatchObject({ state: 'departed' });
     for (const file of await withMother()) expect((await depart(file)).body).toMatchObject({ state: 'departed' });
+  });
+
+  test.each([
+    ['she is stopped', (mother: CaseFile) => intake.act('mona.monitor', mother, 'stop', { reasons: 'She is not at the gate.' }, {})],
+    [
+      'she asks for asylum',
+      async ({ returnId }: CaseFile) => {
+        await revise(intake.acts, returnId, 2);
+        const asks = `UPDATE return_revision SET facts = facts || '{"asylumStatus": "wishes-to-claim"}' WHERE return_id = $1 AND revision = 2`;
+        await intake.outside.query(asks, [returnId]);
+        await intake.acts.query('UPDATE planned_return SET revision = 2 WHERE return_id = $1', [returnId]);
+      },
+    ],
+    [
+      'the child is put on a later flight',
+      async (_: CaseFile, { caseRef, returnId }: CaseFile) => {
+        const { rows } = await intake.outside.query('SELECT journey_id FROM journey_return WHERE return_id = $1', [returnId]);
+        const later = { legs: legs(travelDay, '19:00', '23:00'), returns: [caseRef], reason: 'The child missed the flight.' };
+        const moved = await intake.send('patch', 'olga.officer', `/api/journeys/${rows[0].journey_id as string}`, later, { revision: 1 });
+        expect(moved.status).toBe(200);
+        await intake.clock.advance({ hours: 9 });
+      },
+    ],
+  ])('a mother who has checked in is no parent on board once %s', async (_, happens) => {
+    const [mother, child] = await withMother();
+    expect((await depart(mother)).body).toMatchObject({ state: 'departed' });
+    await happens(mother, child);
+    expect((await depart(child)).body).toMatchObject({
+      obstacles: expect.arrayContaining([expect.objectContaining({ code: 'without-parent' })]),
+    });
+    expect(await guarded(child)).toContain('without-parent');
   });
 
   test('G-14: whoever has another file in the family is not left behind by the one that was closed', async () => {

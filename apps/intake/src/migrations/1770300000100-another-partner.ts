@@ -6,7 +6,7 @@ const OWN = 'LANGUAGE plpgsql SECURITY DEFINER SET search_path = public, pg_temp
 const FUNCTIONS = `
 ALTER TABLE support_confirmation ADD stands_since timestamptz;
 GRANT UPDATE (stands_since) ON support_confirmation TO intake_projections;
-COMMENT ON COLUMN support_confirmation.stands_since IS 'When it was first heard here as a promise: received_at moves with every version';
+COMMENT ON COLUMN support_confirmation.stands_since IS 'When it was first heard here as a promise: received_at moves with every version. Null where it stood before this was kept';
 
 -- Kinds of which a paper answers what happened at an instant: filed since, not dated before that day (UTC), good
 -- for the planned days, about that person where one is named, and no hearsay where a bar hangs on it.
@@ -24,13 +24,14 @@ BEGIN
 END $$;
 
 -- Services that another partner keeps open in the place of one whose promise ended, and since when both are known here: what was
--- filed while nobody had said yes was not agreed with the new one.
+-- filed while nobody had said yes was not agreed with the new one. A promise of its own that had ended before is no such yes.
 CREATE FUNCTION taken_over(of_return uuid) RETURNS TABLE (confirmation_id uuid, service text, since timestamptz) ${OWN} AS $$
 BEGIN
   RETURN QUERY
   SELECT c.confirmation_id, s.code, greatest(c.received_at, (
            SELECT min(n.stands_since) FROM public.support_confirmation n
-            WHERE n.return_id = of_return AND n.partner_id = ANY (keeping.partners) AND s.code = ANY (n.services)))
+            WHERE n.return_id = of_return AND n.partner_id = ANY (keeping.partners) AND s.code = ANY (n.services)
+              AND (n.status = 'standing' OR n.received_at > c.received_at)))
     FROM public.support_confirmation c CROSS JOIN LATERAL unnest(c.services) s (code)
    CROSS JOIN LATERAL (SELECT array_agg(n.partner_id) AS partners FROM public.support_confirmation n
                         WHERE n.return_id = of_return AND n.status = 'standing' AND s.code = ANY (n.services)) keeping

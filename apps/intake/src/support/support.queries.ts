@@ -67,7 +67,7 @@ const CONFIRMED = `
           organisation = excluded.organisation, services = excluded.services, covers_from = excluded.covers_from, covers_to = excluded.covers_to,
           country = excluded.country, region = excluded.region, valid_until = excluded.valid_until, lead = excluded.lead,
           accepted_arrival_at = excluded.accepted_arrival_at, ended_at = NULL, end_reason = NULL, received_at = excluded.received_at,
-          stands_since = coalesce(c.stands_since, excluded.stands_since)
+          stands_since = coalesce(c.stands_since, CASE WHEN c.status <> 'standing' THEN excluded.stands_since END)
       WHERE excluded.version > c.version AND c.return_id = excluded.return_id
   )
   ${FOUND}`;
