@@ -105,6 +105,14 @@ export async function lockArrival(tx: Tx, caseRef: string): Promise<ArrivalRow |
   return rows[0];
 }
 
+/** Nobody takes over an arrival that was called off: it goes on naming a partner that has had to let go since. As the system. */
+export async function isLetGo(tx: Tx, caseRef: string): Promise<boolean> {
+  const rows = await tx.query<object[]>(`SELECT FROM arrival a WHERE a.case_ref = $1 AND a.state = 'called-off' AND ${MUST_LET_GO}`, [
+    caseRef,
+  ]);
+  return rows.length > 0;
+}
+
 /** Counts an event of the arrival or its follow-ups; the caller holds the lock. */
 export async function nextVersion(tx: Tx, caseRef: string): Promise<number> {
   const [rows] = await tx.query<[{ version: number }[], number]>(

@@ -19,6 +19,7 @@ import {
   callOffArrivals,
   expectArrivals,
   handOver,
+  isLetGo,
   lockArrival,
   markWarned,
   nextVersion,
@@ -120,7 +121,8 @@ export class ArrivalService {
       const now = this.clock.now();
       const arrival = await lockArrival(tx, caseRef.toLowerCase());
       const partnerId = arrival?.partnerId ?? null;
-      if (arrival === undefined || partnerId === null || !looksAfter(caller, arrival)) {
+      const isOut = arrival?.state === 'called-off' && (await asSystem(tx, () => isLetGo(tx, arrival.caseRef)));
+      if (arrival === undefined || partnerId === null || isOut || !looksAfter(caller, arrival)) {
         throw new NotYours('There is no arrival that you were asked to await.');
       }
       this.check(arrival, caller, dto, now);

@@ -844,6 +844,22 @@ test('a partner that she names on the way does not stay for her, although nobody
   expect((await service.call(COORDINATOR, 'post', `/api/returns/${caseRef}/concern`, { safety: 'threatened' })).status).toBe(404);
 });
 
+test('a partner that is barred after she turned back learns nothing of her by trying', async () => {
+  const { partnerId } = await service.partner('ngo-harbour');
+  const caseRef = await onTheWay();
+  const turnedBack = { caseRef, revision: 1, version: 8, authority: 'authority-north', destinationCountry: 'MD', at: DEPARTED };
+  await service.send(messageOf(ReturnSuspended, { ...turnedBack, causes: ['turned-back'] }));
+  const tries = async (): Promise<number[]> => [
+    (await arrive(caseRef, { condition: 'safe', at: DEPARTED })).status,
+    (await service.call(COORDINATOR, 'post', `/api/returns/${caseRef}/concern`, { safety: 'threatened' })).status,
+  ];
+  await until(async () => (await service.rows(`SELECT FROM arrival WHERE case_ref = $1 AND state = 'called-off'`, [caseRef])).length === 1);
+  expect(await tries()).toEqual([409, 201]);
+  const [request] = await service.rows<{ id: string }>('SELECT support_request_id AS id FROM support_case WHERE case_ref = $1', [caseRef]);
+  expect((await service.call('olga.officer', 'post', `/api/support-requests/${request!.id}/bar`, { partnerId })).status).toBe(200);
+  expect(await tries()).toEqual([404, 404]);
+});
+
 test('who is on the way is listed by when they arrive, not by who was promised first, page after page', async () => {
   await service.partner('ngo-harbour', { places: 10 });
   const atNight = await onTheWay({ scheduledArrivalAt: '2027-03-23T22:00:00.000Z' });

@@ -5,9 +5,11 @@ import { asSystem, recordAudit, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { Clock, FieldProblems, newId, NotYours } from '@safeguard/platform';
 import { answersFor, attentionRaised } from '../support-request/support-messages.js';
+import { isLetGo } from '../arrival/arrival.queries.js';
 import { isOfPartner, looksAfter } from '../arrival/looks-after.js';
 import type { ConcernDto, ConcernView } from './concern.dto.js';
 import { followedCase, hasPromised, insertConcern } from './follow-up.queries.js';
+import type { FollowedCase } from './follow-up.queries.js';
 
 /** "Not safe": does not wait for the next follow-up, and never for a form to be complete. */
 @Injectable()
@@ -25,7 +27,7 @@ export class ConcernService {
   raise(caller: Caller, caseRef: string, { safety, retrafficking = 'unknown', told }: ConcernDto): Promise<ConcernView> {
     return this.transactions.answer(caller, async (tx) => {
       const at = this.clock.now();
-      const followed = await asSystem(tx, () => followedCase(tx, caseRef.toLowerCase()));
+      const followed = await asSystem(tx, () => this.followed(tx, caseRef.toLowerCase()));
       const isOther = followed !== undefined && !looksAfter(caller, followed) && (await this.helps(tx, caller, followed.caseRef));
       if (followed === undefined || (!isOther && !looksAfter(caller, followed)))
         throw new NotYours('There is no such case that you follow.');
@@ -58,6 +60,11 @@ export class ConcernService {
       );
       return { concernId };
     });
+  }
+
+  private async followed(tx: Tx, caseRef: string): Promise<FollowedCase | undefined> {
+    const followed = await followedCase(tx, caseRef);
+    return followed !== undefined && (await isLetGo(tx, caseRef)) ? { ...followed, organisation: null, byLiaison: false } : followed;
   }
 
   private async helps(tx: Tx, { roles, organisation }: Caller, caseRef: string): Promise<boolean> {

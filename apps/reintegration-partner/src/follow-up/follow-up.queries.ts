@@ -2,6 +2,7 @@ import { MOST_ON_RECORD } from '@safeguard/contracts';
 import type { ServiceCode } from '@safeguard/contracts';
 import { changeOne } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
+import { MUST_LET_GO } from '../support-request/must-let-go.js';
 import { IS_LIVE } from '../support-request/support-case.js';
 import type { PlannedFollowUp } from './due-dates.js';
 
@@ -262,11 +263,13 @@ export async function followedCase(tx: Tx, caseRef: string): Promise<FollowedCas
   return rows[0];
 }
 
-/** Whether the caller's organisation promised something for the case, whatever became of it: it may see what the leading partner does not. Not one that is kept from the case: by trying it would learn when she has left. */
+/**
+ * Whether the caller's organisation promised something for the case: it may see what the leading partner does not. Not one that must not
+ * come near her any more: by trying it would learn when she has left.
+ */
 export async function hasPromised(tx: Tx, caseRef: string, organisation: string): Promise<boolean> {
   const rows = await tx.query<object[]>(
-    `SELECT FROM confirmation k JOIN support_case c USING (case_ref)
-      WHERE k.case_ref = $1 AND k.organisation = $2 AND k.partner_id <> ALL (c.barred_partners) LIMIT 1`,
+    `SELECT FROM confirmation a WHERE a.case_ref = $1 AND a.organisation = $2 AND NOT ${MUST_LET_GO} LIMIT 1`,
     [caseRef, organisation],
   );
   return rows.length > 0;

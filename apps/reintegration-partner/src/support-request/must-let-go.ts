@@ -1,5 +1,5 @@
 /**
- * Whoever awaits or visits somebody (`arrival a`) must not come near them any more, whether or not another partner takes over. In SQL: no
+ * Whoever awaits, visits or has promised (`a`, with `case_ref` and `partner_id`) must not come near them any more, whether or not another partner takes over. In SQL: no
  * partner that runs out of a paper is sent away from somebody who has nobody else.
  */
 export const MUST_LET_GO = `(EXISTS (SELECT FROM partner p WHERE p.partner_id = a.partner_id AND (p.status = 'suspended' OR p.conflicts <> '{}'))
