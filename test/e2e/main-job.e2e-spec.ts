@@ -172,6 +172,20 @@ test('no approval while country-risk cannot say that its review still stands', a
   expect((await decide(caseRef)).body).toMatchObject({ state: 'approved' });
 });
 
+test('a partner that she names is kept from her sister too, although nobody thought of that file', async () => {
+  const naming = await registered(mesh, { ...baselineCase(mesh), party: { kind: 'family' } });
+  const { partyId } = (await caseOf(mesh, naming)).body.party;
+  const sister = await ready(mesh, { ...baselineCase(mesh), party: { partyId } });
+  const promised = 'SELECT partner_id AS "partnerId" FROM confirmation WHERE case_ref = $1';
+  const [partner] = await mesh.rows<{ partnerId: string }>('reintegration-partner', promised, [sister]);
+  const [{ id: hers }, { id: sisters }] = [await requestFor(mesh, naming), await requestFor(mesh, sister)];
+  expect((await mesh.send('olga.officer', 'post', `/api/support-requests/${hers}/bar`, partner)).status).toBe(200);
+  expect((await decide(sister)).body).toMatchObject({ type: '/problems/not-cleared', obstacles: [{ code: 'G-10' }] });
+  await inState(mesh, sister, 'awaiting-support');
+  expect((await mesh.get('olga.officer', `/api/support-requests/${sisters}/matching`)).body.barred).toMatchObject([partner]);
+  await confirmed(mesh, sister, 'celia.coordinator');
+});
+
 test('a partner that withdraws after approval suspends it; nothing but a person brings it back', async () => {
   const caseRef = await ready(mesh);
   await decide(caseRef);

@@ -117,6 +117,9 @@ export class SupportWithdrawn extends SupportEnded {
   @IsIn(DECLINE_REASONS) reason!: DeclineReason;
 }
 
+/** Other cases that a question about one names at most. */
+export const MOST_RELATED = 1_000;
+
 /** Asked at decision and departure: do these confirmations still stand? Answered with `StandingAnswer`. */
 export class SupportStandingQuestion {
   static readonly type: string = 'support.standing';
@@ -129,6 +132,8 @@ export class SupportStandingQuestion {
   @IsArray() @ArrayMaxSize(40) @IsUUID(undefined, { each: true }) confirmationIds!: string[];
   /** Services that count as covered because the person declined them (domain reference 8.2). */
   @IsOptional() @IsArray() @ArrayMaxSize(40) @IsIn(SERVICE_CODES, { each: true }) declined?: ServiceCode[];
+  /** Cases of the same party, and other files of the same people: a partner that is kept from one of them is kept from this one. */
+  @IsOptional() @IsArray() @ArrayMaxSize(MOST_RELATED) @IsUUID(undefined, { each: true }) related?: string[];
 }
 
 /** How a partner is called: people who are told of a decision read who receives them. */

@@ -161,16 +161,15 @@ export class CaseActService {
   }
 
   /** A look at the case before a question to other services, with what is refused without asking; nothing stays locked. */
-  look(
+  look<Found>(
     caller: Caller,
     of: OfCase,
-    refuse: (tx: Tx, standing: CaseStanding, now: Date) => Promise<unknown>,
-  ): Promise<{ readonly standing: CaseStanding; readonly now: Date }> {
+    refuse: (tx: Tx, standing: CaseStanding, now: Date) => Promise<Found>,
+  ): Promise<{ readonly standing: CaseStanding; readonly now: Date; readonly found: Found }> {
     return this.transactions.run(caller, async (tx) => {
       const standing = await this.lock(tx, caller, of);
       const now = this.clock.now();
-      await refuse(tx, standing, now);
-      return { standing, now };
+      return { standing, now, found: await refuse(tx, standing, now) };
     });
   }
 }

@@ -10,6 +10,7 @@ import type { OfCase } from '../act/case-act.service.js';
 import { raised } from '../act/raised.js';
 import { AgeingService } from '../planned-return/ageing.service.js';
 import type { CaseStanding } from '../planned-return/case-standing.js';
+import { relatedCases } from '../same-person/same-person.queries.js';
 import { notCleared } from './not-cleared.service.js';
 import { isAbout, silentServices, standingObstacles } from './standing.js';
 import type { Answered, Standing } from './standing.js';
@@ -35,10 +36,13 @@ export class StandingService {
    * `standing-unknown` 503 names who did not answer, `not-cleared` 409 who said no.
    */
   async ask(caller: Caller, of: OfCase, refuse: (tx: Tx, standing: CaseStanding, now: Date) => Promise<unknown>): Promise<Standing> {
-    const { standing, now } = await this.cases.look(caller, of, refuse);
+    const { standing, now, found } = await this.cases.look(caller, of, async (tx, read, at) => {
+      await refuse(tx, read, at);
+      return relatedCases(tx, read.returnId);
+    });
     const about = standingQuestion(standing);
     if (about === null || !(await this.ageing.isUpToDate(standing))) throw notCleared([{ code: 'G-02', guard: 'G-02' }]);
-    const answers = await this.answers(about);
+    const answers = await this.answers(about, found);
     const silent = silentServices(answers);
     const obstacles = standingObstacles(answers);
     if (silent.length + obstacles.length === 0) return { about, ...answers };
@@ -55,17 +59,14 @@ export class StandingService {
     if (!isAbout(live, standingQuestion(standing))) throw notCleared([{ code: 'G-10', guard: 'G-10', reasons: ['changed-since-asked'] }]);
   }
 
-  private async answers({
-    caseRef,
-    revision,
-    reviewId,
-    confirmationIds,
-    declined,
-  }: StandingQuestion): Promise<Pick<Standing, 'riskReview' | 'support'>> {
+  private async answers(
+    { caseRef, revision, reviewId, confirmationIds, declined }: StandingQuestion,
+    related: string[],
+  ): Promise<Pick<Standing, 'riskReview' | 'support'>> {
     const [riskReview, support] = await Promise.all([
       this.answer(messageOf(RiskReviewStandingQuestion, { caseRef, revision, reviewId })),
       this.answer(
-        messageOf(SupportStandingQuestion, { caseRef, revision, confirmationIds: [...confirmationIds], declined: [...declined] }),
+        messageOf(SupportStandingQuestion, { caseRef, revision, confirmationIds: [...confirmationIds], declined: [...declined], related }),
       ),
     ]);
     return { riskReview, support };

@@ -133,6 +133,7 @@ import { NotedAgainst1770200000100 } from './1770200000100-noted-against.js';
 import { AnotherPartner1770300000100 } from './1770300000100-another-partner.js';
 import { SaidSince1770300000200 } from './1770300000200-said-since.js';
 import { WithAParent1770300000300 } from './1770300000300-with-a-parent.js';
+import { RelatedCases1770400000100 } from './1770400000100-related-cases.js';
 
 /** Intake's schema, oldest first. */
 
@@ -269,6 +270,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   AnotherPartner1770300000100,
   SaidSince1770300000200,
   WithAParent1770300000300,
+  RelatedCases1770400000100,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

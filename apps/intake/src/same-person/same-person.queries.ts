@@ -1,3 +1,4 @@
+import { MOST_RELATED } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
 import type { NamedFile, RelatedFile } from './earlier-file.js';
 
@@ -58,4 +59,16 @@ export async function holdRecent(tx: Tx, firstId: string): Promise<number> {
     [firstId],
   );
   return rows[0]?.held ?? 0;
+}
+
+/**
+ * Cases of the same party and other files of the same people, with any authority; nothing for a return of somebody else's. Where there
+ * are too many, one more than a question holds: it then gets no answer, instead of a yes about some of them.
+ */
+export async function relatedCases(tx: Tx, returnId: string): Promise<string[]> {
+  const rows = await tx.query<{ caseRef: string }[]>('SELECT c AS "caseRef" FROM related_cases($1) c LIMIT $2', [
+    returnId,
+    MOST_RELATED + 1,
+  ]);
+  return rows.map(({ caseRef }) => caseRef);
 }

@@ -73,6 +73,18 @@ test('a refusal is not walked around by registering again, in another authority 
   });
 });
 
+test('partners are kept from the other files of a person, with any authority, and only her own authority can ask which these are', async () => {
+  const token = newToken();
+  const [north, elsewhere] = [await identify(intake.acts, await intake.given(), token), await intake.given()];
+  const other = await identify(intake.acts, await intake.given(), token);
+  await intake.outside.query(`UPDATE planned_return SET organisation = 'authority-south' WHERE return_id = $1`, [other.returnId]);
+  const related = async (of: CaseFile, acts = intake.acts) => (await acts.query('SELECT related_cases($1) AS ref', [of.returnId])).rows;
+  expect([await related(north), await related(other, south)]).toEqual([[{ ref: other.caseRef }], [{ ref: north.caseRef }]]);
+  expect([await related(elsewhere), await related(north, south)]).toEqual([[], []]);
+  await intake.outside.query('UPDATE earlier_file SET by_name = true WHERE $1 IN (return_id, earlier_id)', [north.returnId]);
+  expect(await related(north)).toEqual([]);
+});
+
 test('nor where one of the two files has a name and no year of birth; a like name alone halts nobody', async () => {
   const register = async (user: User, identity: object) => (await intake.post(user, '/api/returns', { persons: [{ identity }] })).body;
   const full = (family: string) => ({ names: [{ given: 'Olena', family }], birthDate: '1999-03-04' });

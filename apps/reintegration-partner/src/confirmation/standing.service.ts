@@ -4,6 +4,7 @@ import type { SupportStandingQuestion } from '@safeguard/contracts';
 import { SYSTEM, Transactions } from '@safeguard/persistence';
 import { Clock, dayOf } from '@safeguard/platform';
 import { ArrivalHourService } from '../hour/arrival-hour.service.js';
+import { BarredPartnerService } from '../matching/barred-partner.service.js';
 import { promiseObstacles } from '../matching/lasting-obstacles.js';
 import { partnerObstacles } from '../matching/partner-obstacles.js';
 import { PartnerDirectory } from '../partner/partner-directory.service.js';
@@ -18,10 +19,12 @@ export class StandingService {
     private readonly cases: SupportCaseService,
     private readonly directory: PartnerDirectory,
     private readonly hours: ArrivalHourService,
+    private readonly barring: BarredPartnerService,
     private readonly clock: Clock,
   ) {}
 
   async answer(question: SupportStandingQuestion): Promise<StandingAnswer> {
+    await this.barring.takeOver(question.caseRef.toLowerCase(), question.related ?? []);
     const answer = await this.look(question);
     // Where a promise cannot be kept any more others are asked, instead of a no that nothing follows from.
     if (!answer.stands) await this.askOthers(question.caseRef.toLowerCase());

@@ -20,3 +20,12 @@ export async function namesOf(tx: Tx, partnerIds: readonly string[]): Promise<Re
 export async function setBarred(tx: Tx, caseRef: string, partnerIds: readonly string[]): Promise<void> {
   await tx.query('UPDATE support_case SET barred_partners = $2 WHERE case_ref = $1', [caseRef, partnerIds]);
 }
+
+/** Partners that are kept from any of these cases. */
+export async function barredFrom(tx: Tx, caseRefs: readonly string[]): Promise<string[]> {
+  const rows = await tx.query<{ id: string }[]>(
+    'SELECT DISTINCT unnest(barred_partners) AS id FROM support_case WHERE case_ref = ANY ($1)',
+    [caseRefs],
+  );
+  return rows.map(({ id }) => id);
+}
