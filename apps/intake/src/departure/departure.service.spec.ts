@@ -435,11 +435,13 @@ describe('a family', () => {
     ['she is stopped', (mother: CaseFile) => intake.act('mona.monitor', mother, 'stop', { reasons: 'She is not at the gate.' }, {})],
     [
       'she asks for asylum',
-      async ({ returnId }: CaseFile) => {
+      async (mother: CaseFile) => {
+        const { returnId } = mother;
         await revise(intake.acts, returnId, 2);
         const asks = `UPDATE return_revision SET facts = facts || '{"asylumStatus": "wishes-to-claim"}' WHERE return_id = $1 AND revision = 2`;
         await intake.outside.query(asks, [returnId]);
         await intake.acts.query('UPDATE planned_return SET revision = 2 WHERE return_id = $1', [returnId]);
+        await addReview(intake.projections, mother, { revision: 2, version: 2 });
       },
     ],
     [
