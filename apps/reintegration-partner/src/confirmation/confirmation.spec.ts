@@ -4,6 +4,7 @@ import {
   messageOf,
   OrganisationCalendarArranged,
   ReturnApproved,
+  ReturnSubmitted,
   ReturnHourChanged,
   ReturnRefused,
   ReturnRevised,
@@ -554,10 +555,10 @@ test('an older event after a newer one changes nothing', async () => {
 });
 
 describe('does this confirmation still stand', () => {
-  const ask = async (caseRef: string, revision: number, confirmationIds: string[]) => {
+  const ask = async (caseRef: string, revision: number, confirmationIds: string[], related: string[] = []) => {
     const { stands, reasons } = await service.app
       .get(RabbitMqClient)
-      .ask(messageOf(SupportStandingQuestion, { caseRef, revision, confirmationIds }), StandingAnswer, { timeoutMs: 5_000 });
+      .ask(messageOf(SupportStandingQuestion, { caseRef, revision, confirmationIds, related }), StandingAnswer, { timeoutMs: 5_000 });
     return { stands, reasons };
   };
   const confirmed = async () => {
@@ -571,6 +572,28 @@ describe('does this confirmation still stand', () => {
   test('yes, while it covers everything', async () => {
     const { message, id } = await confirmed();
     expect(await ask(message.caseRef, 1, [id])).toEqual({ stands: true, reasons: [] });
+  });
+
+  test('a bar passes both ways between related cases, never into another authority’s, and not back where a senior ended it', async () => {
+    const { message: mother, id, partnerId } = await confirmed();
+    const [child, elsewhere] = [facts(), { ...facts(), authority: 'authority-south' }];
+    const { requestId } = await service.requested(child);
+    await service.requested(messageOf(ReturnSubmitted, elsewhere));
+    const barredIn = async () =>
+      (await service.rows<{ ref: string }>(`SELECT case_ref AS ref FROM support_case WHERE barred_partners <> '{}'`))
+        .map(({ ref }) => ref)
+        .sort();
+    const change = (user: 'olga.officer' | 'sara.senior', how: string) =>
+      service.call(user, 'post', `/api/support-requests/${requestId}/${how}`, { partnerId });
+    expect((await change('olga.officer', 'bar')).status).toBe(200);
+    const others = [mother.caseRef, elsewhere.caseRef];
+    expect((await ask(child.caseRef, 1, [], others)).reasons).toEqual(['partner-barred']);
+    expect(await barredIn()).toEqual([mother.caseRef, child.caseRef].sort());
+    expect((await ask(mother.caseRef, 1, [id], [child.caseRef])).reasons).toContain('confirmation-ended');
+    expect((await change('sara.senior', 'bar/end')).status).toBe(200);
+    expect((await ask(child.caseRef, 1, [], others)).reasons).not.toContain('partner-barred');
+    expect((await ask(elsewhere.caseRef, 1, [], [mother.caseRef])).reasons).toEqual(['partner-barred']);
+    expect(await barredIn()).toEqual(others.sort());
   });
 
   test('no, when it does not cover everything, names something else, or nothing is known', async () => {

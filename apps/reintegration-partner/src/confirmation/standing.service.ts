@@ -24,7 +24,9 @@ export class StandingService {
   ) {}
 
   async answer(question: SupportStandingQuestion): Promise<StandingAnswer> {
-    await this.barring.takeOver(question.caseRef.toLowerCase(), question.related ?? []);
+    // Also where only another of the family loses a promise by it: intake must hear of that before anybody leaves without her.
+    if (await this.barring.passOn(question.caseRef, question.related ?? []))
+      return Object.assign(new StandingAnswer(), { stands: false, reasons: ['partner-barred'] });
     const answer = await this.look(question);
     // Where a promise cannot be kept any more others are asked, instead of a no that nothing follows from.
     if (!answer.stands) await this.askOthers(question.caseRef.toLowerCase());

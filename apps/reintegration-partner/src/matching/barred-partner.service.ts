@@ -5,7 +5,13 @@ import type { AccessContext, Tx } from '@safeguard/persistence';
 import { Clock, FieldProblems, NotYours } from '@safeguard/platform';
 import type { SupportCase } from '../support-request/support-case.js';
 import { SupportCaseService } from '../support-request/support-case.service.js';
-import { barredFrom, caseOfRequest, namesOf, setBarred } from './matching.queries.js';
+import { barsToPassOn, caseOfRequest, namesOf, setBarred } from './matching.queries.js';
+
+/** A case with those who are barred now, and the partners of whom that is new. */
+interface Change {
+  readonly changed: SupportCase;
+  readonly about: readonly string[];
+}
 
 /**
  * A partner that the person names as linked to her traffickers, or as her creditor, employer or landlord, is out of her case (domain reference
@@ -29,15 +35,23 @@ export class BarredPartnerService {
     return this.change(caller, 'support-request.admit', requestId, partnerId, (barred) => barred.filter((each) => each !== partnerId));
   }
 
-  /** Whoever is kept from her mother's case, or from an earlier one of her own, is kept from this one from now on. */
-  async takeOver(caseRef: string, related: readonly string[]): Promise<void> {
-    if (related.length === 0) return;
-    await this.transactions.run(SYSTEM, async (tx) => {
-      const elsewhere = await barredFrom(tx, related);
-      const each = elsewhere.length === 0 ? undefined : (await this.cases.lock(tx, [caseRef])).get(caseRef);
-      if (each === undefined) return;
-      const news = elsewhere.filter((partnerId) => !each.barred.includes(partnerId));
-      if (news.length > 0) await this.keep(tx, each, [...each.barred, ...news], SYSTEM, 'support-request.bar', news);
+  /**
+   * Whoever is kept from one case of a party, or from one file of a person, is kept from the others of this authority from now on, also
+   * from those that have left. Answers whether that was news to any of them.
+   */
+  async passOn(caseRef: string, related: readonly string[]): Promise<boolean> {
+    if (related.length === 0) return false;
+    return this.transactions.run(SYSTEM, async (tx) => {
+      const lacking = await barsToPassOn(tx, [caseRef, ...related]);
+      if (lacking.size === 0) return false;
+      const locked = await this.cases.lock(tx, [...lacking.keys()]);
+      const news = await barsToPassOn(tx, [caseRef, ...related]); // a senior officer may have admitted one meanwhile
+      const changes = [...locked.values()].flatMap((each) => {
+        const about = news.get(each.caseRef);
+        return about === undefined ? [] : [{ changed: { ...each, barred: [...each.barred, ...about] }, about }];
+      });
+      await this.keep(tx, changes, SYSTEM, 'support-request.bar');
+      return locked.size > 0;
     });
   }
 
@@ -49,20 +63,19 @@ export class BarredPartnerService {
       if ((await namesOf(tx, [partnerId])).size === 0)
         throw new FieldProblems([{ pointer: '#/partnerId', rule: 'partner', detail: 'must be a partner of the directory' }]);
       const barred = next(each.barred);
-      await this.keep(tx, each, barred, caller, action, [partnerId]);
+      await this.keep(tx, [{ changed: { ...each, barred }, about: [partnerId] }], caller, action);
       return { barred };
     });
   }
 
-  private async keep(tx: Tx, each: SupportCase, barred: string[], caller: AccessContext, action: string, about: readonly string[]) {
+  private async keep(tx: Tx, changes: readonly Change[], caller: AccessContext, action: string): Promise<void> {
     const at = this.clock.now();
-    const { caseRef: subject, requestId: supportRequestId } = each;
-    await asSystem(tx, () => setBarred(tx, subject, barred));
-    await this.cases.replan(tx, [{ ...each, barred }], at);
-    await recordAudit(
-      tx,
-      about.map((partnerId) => ({ action, caller, subject, detail: { supportRequestId, partnerId } })),
-      at,
+    const cases = changes.map(({ changed }) => changed);
+    for (const { caseRef, barred } of cases) await asSystem(tx, () => setBarred(tx, caseRef, barred));
+    await this.cases.replan(tx, cases, at);
+    const entries = changes.flatMap(({ changed: { caseRef, requestId }, about }) =>
+      about.map((partnerId) => ({ action, caller, subject: caseRef, detail: { supportRequestId: requestId, partnerId } })),
     );
+    await recordAudit(tx, entries, at);
   }
 }

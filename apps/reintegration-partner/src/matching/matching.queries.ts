@@ -16,16 +16,23 @@ export async function namesOf(tx: Tx, partnerIds: readonly string[]): Promise<Re
   return new Map(rows.map(({ id, name }) => [id, name]));
 }
 
-/** Under the lock of the case. */
+/** Under the lock of the case. Who was barred and is no longer is remembered as admitted. */
 export async function setBarred(tx: Tx, caseRef: string, partnerIds: readonly string[]): Promise<void> {
-  await tx.query('UPDATE support_case SET barred_partners = $2 WHERE case_ref = $1', [caseRef, partnerIds]);
+  await tx.query(
+    `UPDATE support_case SET barred_partners = $2::uuid[],
+       admitted_partners = ARRAY(SELECT unnest(admitted_partners || barred_partners) EXCEPT SELECT unnest($2::uuid[])) WHERE case_ref = $1`,
+    [caseRef, partnerIds],
+  );
 }
 
-/** Partners that are kept from any of these cases. */
-export async function barredFrom(tx: Tx, caseRefs: readonly string[]): Promise<string[]> {
-  const rows = await tx.query<{ id: string }[]>(
-    'SELECT DISTINCT unnest(barred_partners) AS id FROM support_case WHERE case_ref = ANY ($1)',
+/** Partners that are kept from one of these related cases and not yet from another, by case; only cases of the first one's authority. */
+export async function barsToPassOn(tx: Tx, caseRefs: readonly string[]): Promise<ReadonlyMap<string, readonly string[]>> {
+  const rows = await tx.query<{ caseRef: string; partnerIds: string[] }[]>(
+    `WITH related AS MATERIALIZED (SELECT * FROM support_case WHERE case_ref = ANY ($1::uuid[]))
+     SELECT c.case_ref AS "caseRef", array_agg(b.id::text) AS "partnerIds"
+       FROM related c JOIN (SELECT DISTINCT unnest(barred_partners) FROM related) b (id) ON b.id <> ALL (c.barred_partners || c.admitted_partners)
+      WHERE c.authority = (SELECT authority FROM related WHERE case_ref = ($1::uuid[])[1]) GROUP BY c.case_ref`,
     [caseRefs],
   );
-  return rows.map(({ id }) => id);
+  return new Map(rows.map(({ caseRef, partnerIds }) => [caseRef, partnerIds]));
 }

@@ -46,6 +46,7 @@ import { HandedOver1769900000200 } from './1769900000200-handed-over.js';
 import { PartnerChanges1769900000300 } from './1769900000300-partner-changes.js';
 import { HasLeft1770000000100 } from './1770000000100-has-left.js';
 import { NotForHer1770300000100 } from './1770300000100-not-for-her.js';
+import { AdmittedAgain1770400000100 } from './1770400000100-admitted-again.js';
 
 export const MIGRATIONS: MigrationClass[] = [
   PartnerDirectory1764000000001,
@@ -99,4 +100,5 @@ export const MIGRATIONS: MigrationClass[] = [
   PartnerChanges1769900000300,
   HasLeft1770000000100,
   NotForHer1770300000100,
+  AdmittedAgain1770400000100,
 ];
