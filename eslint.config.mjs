@@ -1,4 +1,3 @@
-import reactHooks from 'eslint-plugin-react-hooks';
 import tseslint from 'typescript-eslint';
 
 const OUTSIDE_PLATFORM = [
@@ -44,7 +43,7 @@ export default tseslint.config(
   },
   {
     files: ['apps/console/**/*.{ts,tsx}'],
-    extends: [tseslint.configs.strict, reactHooks.configs.flat['recommended-latest']],
+    extends: [tseslint.configs.strict],
     rules: {
       'max-lines': ['warn', { max: 250, skipBlankLines: true, skipComments: true }],
       'max-lines-per-function': ['warn', { max: 80, skipBlankLines: true, skipComments: true }],

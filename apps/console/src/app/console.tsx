@@ -38,7 +38,7 @@ function screenAt(screen: ScreenOf): ComponentType {
 
 /** One component for each screen, made once. */
 const screensOf = ({ folder, screens }: Area) => screens.map((screen) => ({ ...screen, Screen: screenAt({ ...screen, folder }) }));
-let made: readonly (Area & { readonly screens: ReturnType<typeof screensOf> })[] | undefined;
+const WITH_SCREENS = AREAS.map((area) => ({ ...area, screens: screensOf(area) }));
 
 /** After everything that somebody waits for. */
 const SOON_MS = 3_000;
@@ -62,8 +62,7 @@ export function Console() {
   useLiveUpdates();
   const { roles } = useMe();
   const [path] = useLocation();
-  made ??= AREAS.map((area) => ({ ...area, screens: screensOf(area) }));
-  const areas = openTo(roles, made);
+  const areas = openTo(roles, WITH_SCREENS);
   const screens = areas.flatMap((area) => area.screens);
   const home = homeOf(areas, roles);
   useReady(areas.find((area) => area.screens[0]?.path === home));

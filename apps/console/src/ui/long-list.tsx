@@ -34,7 +34,7 @@ export function LongList<T>({ label, items, keyOf, children, rowHeight, more, em
   const [isSeen, setSeen] = useState(false);
   useEffect(() => startTransition(() => setSeen(true)), []);
   // What stands above may have grown; the same place changes nothing.
-  // eslint-disable-next-line react-hooks/exhaustive-deps
+  // oxlint-disable-next-line react/exhaustive-deps
   useLayoutEffect(() => {
     setTop(list.current?.offsetTop ?? 0);
   });
