@@ -40,8 +40,8 @@ export class ReReviewWorker implements OnApplicationBootstrap, BeforeApplication
 
   private async sweep(): Promise<void> {
     try {
-      const cases = await this.again.drain(() => this.stopped);
-      if (cases > 0) this.logger.log({ cases }, 'cases reviewed again');
+      const done = await this.again.drain(() => this.stopped);
+      if (done > 0) this.logger.log({ done }, 'reviews and destinations brought up to date');
     } catch (error) {
       this.logger.warn({ err: error }, 'looking for outdated reviews failed and is tried again');
     }
