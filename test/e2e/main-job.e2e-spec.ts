@@ -1,5 +1,5 @@
 import { until } from '@safeguard/testing';
-import { baselineCase, caseOf, confirmed, dayFrom, inState, ready, registered, requestFor } from './cases.js';
+import { baselineCase, caseOf, confirmed, dayFrom, inState, ready, registered, requestFor, takenAway } from './cases.js';
 import { Mesh } from './mesh.js';
 
 let mesh: Mesh;
@@ -172,18 +172,24 @@ test('no approval while country-risk cannot say that its review still stands', a
   expect((await decide(caseRef)).body).toMatchObject({ state: 'approved' });
 });
 
-test('a partner that she names is kept from her sister too, although nobody thought of that file', async () => {
+test('a partner that she names is kept from her sisters too: at once from one who has left, at the signature from one who joins later', async () => {
   const naming = await registered(mesh, { ...baselineCase(mesh), party: { kind: 'family' } });
   const { partyId } = (await caseOf(mesh, naming)).body.party;
-  const sister = await ready(mesh, { ...baselineCase(mesh), party: { partyId } });
+  const sister = () => ready(mesh, { ...baselineCase(mesh), party: { partyId } });
+  const abroad = await sister();
+  await takenAway(mesh, abroad);
+  const handover = async () => (await mesh.get('carla.coordinator', `/api/returns/${abroad}/handover`)).status;
+  expect(await handover()).toBe(200);
   const promised = 'SELECT partner_id AS "partnerId" FROM confirmation WHERE case_ref = $1';
-  const [partner] = await mesh.rows<{ partnerId: string }>('reintegration-partner', promised, [sister]);
-  const [{ id: hers }, { id: sisters }] = [await requestFor(mesh, naming), await requestFor(mesh, sister)];
-  expect((await mesh.send('olga.officer', 'post', `/api/support-requests/${hers}/bar`, partner)).status).toBe(200);
-  expect((await decide(sister)).body).toMatchObject({ type: '/problems/not-cleared', obstacles: [{ code: 'G-10' }] });
-  await inState(mesh, sister, 'awaiting-support');
-  expect((await mesh.get('olga.officer', `/api/support-requests/${sisters}/matching`)).body.barred).toMatchObject([partner]);
-  await confirmed(mesh, sister, 'celia.coordinator');
+  const [partner] = await mesh.rows<{ partnerId: string }>('reintegration-partner', promised, [abroad]);
+  const { id } = await requestFor(mesh, naming);
+  expect((await mesh.send('olga.officer', 'post', `/api/support-requests/${id}/bar`, partner)).status).toBe(200);
+  await until(async () => (await handover()) === 404);
+
+  const later = await sister();
+  expect((await decide(later)).body).toMatchObject({ type: '/problems/not-cleared', obstacles: [{ reasons: ['partner-barred'] }] });
+  await inState(mesh, later, 'awaiting-support');
+  await confirmed(mesh, later, 'celia.coordinator');
 });
 
 test('a partner that withdraws after approval suspends it; nothing but a person brings it back', async () => {

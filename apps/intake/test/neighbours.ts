@@ -22,6 +22,7 @@ import {
   ReturnObjectionLodged,
   ReturnObjectionResolved,
   ReturnRefused,
+  ReturnRelated,
   ReturnReopened,
   ReturnRevised,
   ReturnStatusChanged,
@@ -151,6 +152,9 @@ class PartnerConsumer {
     this.neighbour.heard(batch);
   }
   @EventPattern<string>(ReturnErased.type) erased(@Payload() batch: Received<ReturnErased>[]): void {
+    this.neighbour.heard(batch);
+  }
+  @EventPattern<string>(ReturnRelated.type) related(@Payload() batch: Received<ReturnRelated>[]): void {
     this.neighbour.heard(batch);
   }
   @EventPattern<string>(ReturnHourChanged.type) hourChanged(@Payload() batch: Received<ReturnHourChanged>[]): void {

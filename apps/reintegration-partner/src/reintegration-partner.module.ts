@@ -36,6 +36,7 @@ import { ArrivalHourController } from './hour/arrival-hour.controller.js';
 import { ArrivalHourService } from './hour/arrival-hour.service.js';
 import { CONSTRAINT_PROBLEMS } from './constraint-problems.js';
 import { DemonstrationService } from './partner/demonstration.service.js';
+import { BarredPartnerConsumer } from './matching/barred-partner.consumer.js';
 import { BarredPartnerService } from './matching/barred-partner.service.js';
 import { MatchingController } from './matching/matching.controller.js';
 import { MatchingService } from './matching/matching.service.js';
@@ -97,6 +98,7 @@ export class ReintegrationPartnerModule {
         ReturnEventConsumer,
         StandingConsumer,
         ArrivalHourConsumer,
+        BarredPartnerConsumer,
         LetterConsumer,
         FindingsConsumer,
         PartnerNameConsumer,

@@ -28,6 +28,8 @@ import type { ServiceCode } from './vocabulary/services.js';
 
 /** Accounts that one message names at most. */
 export const MOST_INVITED = 100;
+/** Cases that one message names as related to another at most. */
+export const MOST_RELATED = 1_000;
 /** As what somebody is let into one case (domain reference 2). */
 const INVITED_AS = [...TOLD_BY_INVITATION, 'identifier'];
 
@@ -217,6 +219,18 @@ export class ReturnInvited {
   @IsArray() @ArrayMaxSize(MOST_INVITED) @ValidateNested({ each: true }) @Type(() => InvitedAccount) invited!: InvitedAccount[];
   /** The latest wins. What is raised later says itself whom it is for. */
   @IsISO8601() at!: string;
+}
+
+/** The cases of the same party and the other files of the same people, named because this partner was kept from the case. */
+export class ReturnRelated {
+  static readonly type: string = 'return.related';
+  static readonly version: number = 1;
+  static subjectOf(message: ReturnRelated): string {
+    return message.caseRef;
+  }
+  @IsUUID() caseRef!: string;
+  @IsUUID() partnerId!: string;
+  @IsArray() @ArrayMaxSize(MOST_RELATED) @IsUUID(undefined, { each: true }) related!: string[];
 }
 
 /** Another authority has the case from now on: what is still to be seen to is theirs. */

@@ -16,7 +16,7 @@ import {
   Min,
   ValidateNested,
 } from 'class-validator';
-import { TravelWindow } from './return.messages.js';
+import { MOST_RELATED, TravelWindow } from './return.messages.js';
 import { IsCountryCode, IsDay, IsRegionCode } from './validators.js';
 import { DECLINE_REASONS } from './vocabulary/process.js';
 import type { DeclineReason } from './vocabulary/process.js';
@@ -117,8 +117,16 @@ export class SupportWithdrawn extends SupportEnded {
   @IsIn(DECLINE_REASONS) reason!: DeclineReason;
 }
 
-/** Other cases that a question about one names at most. */
-export const MOST_RELATED = 1_000;
+/** An authority keeps this partner from the case. Intake answers with `ReturnRelated` where the case has related ones. */
+export class PartnerBarred {
+  static readonly type: string = 'support.partner-barred';
+  static readonly version: number = 1;
+  static subjectOf(message: PartnerBarred): string {
+    return message.caseRef;
+  }
+  @IsUUID() caseRef!: string;
+  @IsUUID() partnerId!: string;
+}
 
 /** Asked at decision and departure: do these confirmations still stand? Answered with `StandingAnswer`. */
 export class SupportStandingQuestion {

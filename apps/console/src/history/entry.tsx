@@ -10,8 +10,12 @@ import { CodeTitle } from './code-title.js';
 
 export type Entry = components['schemas']['TimelineEntryDto'];
 
-/** A question with which a proposal was sent back is on record as what took its signature back. */
-export const kindOf = ({ kind, changed }: Entry): string => (kind === 'retract' && changed['reason'] === 'question' ? 'question' : kind);
+/** What an entry is to a reader, where the kind of its act would mislead. */
+export function kindOf({ kind, changed }: Entry): string {
+  // A question with which a proposal was sent back is on record as what took its signature back.
+  if (kind === 'retract' && changed['reason'] === 'question') return 'question';
+  return kind === 'notify' && changed['understood'] === false ? 'not-understood' : kind;
+}
 
 const textOf = (value: unknown): string | undefined => (typeof value === 'string' || typeof value === 'number' ? String(value) : undefined);
 const listOf = (value: unknown): readonly string[] => (Array.isArray(value) ? value.map(String) : []);

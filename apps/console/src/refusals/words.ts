@@ -50,6 +50,12 @@ const rowOf = ({ pointer }: Breach): string | undefined => /^#\/(\d+)$/.exec(poi
 const meaningIn = (alike: typeof ALIKE, rule: string): string =>
   Object.keys(alike).find((meaning) => alike[meaning]?.includes(rule)) ?? rule;
 
+/** The one obstacle that no page shows, before or after: it comes with the attempt. */
+function isPartnerBarred(problem: Problem | undefined): boolean {
+  const { obstacles = [] } = (problem ?? {}) as { readonly obstacles?: readonly { readonly reasons?: readonly string[] }[] };
+  return obstacles.some(({ reasons }) => reasons?.includes('partner-barred'));
+}
+
 /** What a broken rule asks for: `rule.…` of this catalogue. */
 export function meaningOf({ rule, detail }: Pick<Breach, 'rule' | 'detail'>): string {
   if (rule === 'is-length') return detail.includes('longer') ? 'min-length' : 'max-length';
@@ -80,7 +86,9 @@ export function useRefusalWords(problem: Problem | undefined) {
     isReady: ready,
     title: own ?? said('refusals:other') ?? problem?.title,
     detail: own === undefined || SAYS_MORE.includes(slug) ? problem?.detail : undefined,
-    advice: said(`refusals:do.${slug}`) ?? said(`refusals:do.${ADVICE[status] ?? (status >= 500 ? 'unavailable' : 'other')}`),
+    advice:
+      said(`refusals:do.${isPartnerBarred(problem) ? 'partner-barred' : slug}`) ??
+      said(`refusals:do.${ADVICE[status] ?? (status >= 500 ? 'unavailable' : 'other')}`),
     /** Of the field, as its form names it. */
     nameOf: (breach: Breach): string | undefined => {
       const row = rowOf(breach);

@@ -38,7 +38,7 @@ export class StandingService {
   async ask(caller: Caller, of: OfCase, refuse: (tx: Tx, standing: CaseStanding, now: Date) => Promise<unknown>): Promise<Standing> {
     const { standing, now, found } = await this.cases.look(caller, of, async (tx, read, at) => {
       await refuse(tx, read, at);
-      return relatedCases(tx, read.returnId);
+      return relatedCases(tx, read.caseRef);
     });
     const about = standingQuestion(standing);
     if (about === null || !(await this.ageing.isUpToDate(standing))) throw notCleared([{ code: 'G-02', guard: 'G-02' }]);

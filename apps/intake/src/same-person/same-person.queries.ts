@@ -63,12 +63,12 @@ export async function holdRecent(tx: Tx, firstId: string): Promise<number> {
 
 /**
  * Cases of the same party and other files of the same people, with any authority; nothing for a return of somebody else's. Where there
- * are too many, one more than a question holds: it then gets no answer, instead of a yes about some of them.
+ * are too many, one more than a message holds: it is then refused, instead of speaking of some of them.
  */
-export async function relatedCases(tx: Tx, returnId: string): Promise<string[]> {
-  const rows = await tx.query<{ caseRef: string }[]>('SELECT c AS "caseRef" FROM related_cases($1) c LIMIT $2', [
-    returnId,
-    MOST_RELATED + 1,
-  ]);
-  return rows.map(({ caseRef }) => caseRef);
+export async function relatedCases(tx: Tx, caseRef: string): Promise<string[]> {
+  const rows = await tx.query<{ ref: string }[]>(
+    'SELECT ref FROM planned_return p CROSS JOIN related_cases(p.return_id) ref WHERE p.case_ref = $1 LIMIT $2',
+    [caseRef, MOST_RELATED + 1],
+  );
+  return rows.map(({ ref }) => ref);
 }

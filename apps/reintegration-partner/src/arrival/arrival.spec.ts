@@ -838,7 +838,8 @@ test('a partner that she names on the way does not stay for her, although nobody
   const [request] = await service.rows<{ id: string }>('SELECT support_request_id AS id FROM support_case WHERE case_ref = $1', [caseRef]);
   expect((await service.call('olga.officer', 'post', `/api/support-requests/${request!.id}/bar`, { partnerId })).status).toBe(200);
   await service.expectLeft(SupportLapsed, about(caseRef));
-  expect((await alarm(caseRef, 'AL-10', 'critical')).audience).toContainEqual({ role: 'monitor' });
+  const { audience } = await alarm(caseRef, 'AL-10', 'critical');
+  expect(audience).toEqual([{ role: 'officer', organisation: 'authority-north' }, { role: 'monitor' }]);
   expect(await service.rows('SELECT partner_id FROM arrival WHERE case_ref = $1', [caseRef])).toEqual([{ partner_id: null }]);
   expect((await service.call(COORDINATOR, 'get', '/api/support-requests')).body.items).toEqual([]);
   expect((await service.call(COORDINATOR, 'post', `/api/returns/${caseRef}/concern`, { safety: 'threatened' })).status).toBe(404);

@@ -6,6 +6,7 @@ import {
   ReturnApproved,
   ReturnSubmitted,
   ReturnHourChanged,
+  ReturnRelated,
   ReturnRefused,
   ReturnRevised,
   ReturnWithdrawn,
@@ -594,6 +595,9 @@ describe('does this confirmation still stand', () => {
     expect((await ask(child.caseRef, 1, [], others)).reasons).not.toContain('partner-barred');
     expect((await ask(elsewhere.caseRef, 1, [], [mother.caseRef])).reasons).toEqual(['partner-barred']);
     expect(await barredIn()).toEqual(others.sort());
+    // What she says later is not answered by what a senior officer ended before.
+    await service.send(messageOf(ReturnRelated, { caseRef: mother.caseRef, partnerId, related: [child.caseRef] }));
+    await until(async () => (await barredIn()).includes(child.caseRef));
   });
 
   test('no, when it does not cover everything, names something else, or nothing is known', async () => {

@@ -1,5 +1,8 @@
 import { Injectable } from '@nestjs/common';
+import { messageOf, PartnerBarred } from '@safeguard/contracts';
+import type { ReturnRelated } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
+import { Outbox } from '@safeguard/messaging';
 import { asSystem, recordAudit, SYSTEM, Transactions } from '@safeguard/persistence';
 import type { AccessContext, Tx } from '@safeguard/persistence';
 import { Clock, FieldProblems, NotYours } from '@safeguard/platform';
@@ -22,6 +25,7 @@ export class BarredPartnerService {
   constructor(
     private readonly transactions: Transactions,
     private readonly cases: SupportCaseService,
+    private readonly outbox: Outbox,
     private readonly clock: Clock,
   ) {}
 
@@ -35,9 +39,22 @@ export class BarredPartnerService {
     return this.change(caller, 'support-request.admit', requestId, partnerId, (barred) => barred.filter((each) => each !== partnerId));
   }
 
+  /** A new bar reaches the related cases of its authority, also those that have left and those where an earlier one was ended. */
+  async extend(tx: Tx, bars: readonly ReturnRelated[]): Promise<void> {
+    const cases = await this.cases.lock(tx, [...new Set(bars.flatMap(({ caseRef, related }) => [caseRef, ...related]))]);
+    const news = new Map<string, string[]>();
+    for (const { caseRef, partnerId, related } of bars) {
+      const source = cases.get(caseRef);
+      if (source?.barred.includes(partnerId) !== true) continue; // ended meanwhile
+      for (const other of related.filter((ref) => cases.get(ref)?.authority === source.authority))
+        news.set(other, [...(news.get(other) ?? []), partnerId]);
+    }
+    await this.barToo(tx, cases, news);
+  }
+
   /**
-   * Whoever is kept from one case of a party, or from one file of a person, is kept from the others of this authority from now on, also
-   * from those that have left. Answers whether that was news to any of them.
+   * Before a signature or departure, for cases that became related after the bar or are with another authority. Answers whether any of
+   * them had not had it.
    */
   async passOn(caseRef: string, related: readonly string[]): Promise<boolean> {
     if (related.length === 0) return false;
@@ -45,14 +62,17 @@ export class BarredPartnerService {
       const lacking = await barsToPassOn(tx, [caseRef, ...related]);
       if (lacking.size === 0) return false;
       const locked = await this.cases.lock(tx, [...lacking.keys()]);
-      const news = await barsToPassOn(tx, [caseRef, ...related]); // a senior officer may have admitted one meanwhile
-      const changes = [...locked.values()].flatMap((each) => {
-        const about = news.get(each.caseRef);
-        return about === undefined ? [] : [{ changed: { ...each, barred: [...each.barred, ...about] }, about }];
-      });
-      await this.keep(tx, changes, SYSTEM, 'support-request.bar');
+      await this.barToo(tx, locked, await barsToPassOn(tx, [caseRef, ...related])); // a senior officer may have admitted one meanwhile
       return locked.size > 0;
     });
+  }
+
+  private async barToo(tx: Tx, locked: ReadonlyMap<string, SupportCase>, news: ReadonlyMap<string, readonly string[]>): Promise<void> {
+    const changes = [...locked.values()].flatMap((each) => {
+      const about = [...new Set(news.get(each.caseRef))].filter((partnerId) => !each.barred.includes(partnerId));
+      return about.length === 0 ? [] : [{ changed: { ...each, barred: [...each.barred, ...about] }, about }];
+    });
+    if (changes.length > 0) await this.keep(tx, changes, SYSTEM, 'support-request.bar');
   }
 
   private change(caller: Caller, action: string, requestId: string, partnerId: string, next: (barred: readonly string[]) => string[]) {
@@ -64,6 +84,7 @@ export class BarredPartnerService {
         throw new FieldProblems([{ pointer: '#/partnerId', rule: 'partner', detail: 'must be a partner of the directory' }]);
       const barred = next(each.barred);
       await this.keep(tx, [{ changed: { ...each, barred }, about: [partnerId] }], caller, action);
+      if (barred.includes(partnerId)) await this.outbox.add(tx, [messageOf(PartnerBarred, { caseRef: each.caseRef, partnerId })]);
       return { barred };
     });
   }

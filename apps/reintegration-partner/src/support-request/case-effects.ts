@@ -29,7 +29,7 @@ export type Plan = RequestPlan<ConfirmationRow, OfferRow> & {
 
 /** A case with what is to be done about it. */
 export interface Step {
-  readonly of: Pick<SupportCase, 'caseRef' | 'authority' | 'phase' | 'requestId' | 'supportLost' | 'need' | 'offers'>;
+  readonly of: Pick<SupportCase, 'caseRef' | 'authority' | 'phase' | 'requestId' | 'supportLost' | 'need' | 'offers' | 'barred'>;
   readonly plan: Plan;
   /** Confirmations taken back by their partner, with the reason; the others that end lapse. */
   readonly withdrawn?: ReadonlyMap<string, DeclineReason>;
@@ -223,7 +223,7 @@ function offers({ of, plan }: Step, at: Date, answerTimesAt: Surroundings['answe
   effects.messages.push(...over.flatMap((offer) => silenceOver(offer.offerId, at)));
 }
 
-function losses({ of, plan, lossIsNews }: Step, at: Date, effects: Effects): void {
+function losses({ of, plan, lossIsNews, withdrawn }: Step, at: Date, effects: Effects): void {
   const isOver = plan.covered || isClosed(of.phase);
   if (of.supportLost && isOver) {
     effects.found.push(of.caseRef);
@@ -236,6 +236,8 @@ function losses({ of, plan, lossIsNews }: Step, at: Date, effects: Effects): voi
   effects.lost.push(of.caseRef);
   // Abroad nothing else tells of it, and whoever took on the first loss would not hear of this one.
   const isFurther = of.phase === 'departed' && of.supportLost;
+  // By the alert whoever must not come near her would see when somebody else does, and could take it on.
+  const told = gone.filter((each) => !of.barred.includes(each.partnerId) && withdrawn?.get(each.confirmationId) !== 'conflict-of-interest');
   const earliest = of.need.window?.earliest;
   const isNear = earliest !== undefined && daysBetween(at.toISOString().slice(0, 10), earliest) <= CRITICAL_DAYS;
   effects.messages.push(
@@ -251,7 +253,7 @@ function losses({ of, plan, lossIsNews }: Step, at: Date, effects: Effects): voi
           { role: 'officer', organisation: of.authority },
           // Whoever is there already has nobody else to notice that nobody looks after them.
           ...(of.phase === 'departed' ? [{ role: 'monitor' }] : []),
-          ...[...new Set(gone.map((each) => each.organisation))].flatMap((organisation) => answersIn(of, organisation)),
+          ...[...new Set(told.map((each) => each.organisation))].flatMap((organisation) => answersIn(of, organisation)),
         ],
         reasons: [...new Set(gone.flatMap((each) => each.services))].slice(0, 60),
       },

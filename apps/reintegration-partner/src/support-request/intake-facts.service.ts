@@ -89,7 +89,7 @@ export class IntakeFactsService {
       const known = before.get(caseRef) ?? { need: null, confirmations: [], offers: [] };
       const plan = this.cases.plan(known, { need, phase, supportLost, barred }, at);
       const { authority, revision } = record;
-      const of = { caseRef, authority, phase, requestId, supportLost, need, offers: known.offers };
+      const of = { caseRef, authority, phase, requestId, supportLost, need, offers: known.offers, barred };
       // Before departure the authority sees what its change undoes: nobody leaves without. Afterwards somebody is left alone by it.
       const step: Step = { plan, of, lossIsNews: phase === 'departed', endedBy: 'revised' };
       const { nobodyFor } = plan;
