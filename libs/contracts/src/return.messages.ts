@@ -221,7 +221,7 @@ export class ReturnInvited {
   @IsISO8601() at!: string;
 }
 
-/** The cases of the same party and the other files of the same people, named because this partner was kept from the case. */
+/** The cases of the same party and the other files of the same people: a partner that is kept from one is kept from all. */
 export class ReturnRelated {
   static readonly type: string = 'return.related';
   static readonly version: number = 1;
@@ -229,7 +229,8 @@ export class ReturnRelated {
     return message.caseRef;
   }
   @IsUUID() caseRef!: string;
-  @IsUUID() partnerId!: string;
+  /** Who has just been kept from the case; absent where the person has left outside clearance, and so nobody asked. */
+  @IsOptional() @IsUUID() partnerId?: string;
   @IsArray() @ArrayMaxSize(MOST_RELATED) @IsUUID(undefined, { each: true }) related!: string[];
 }
 

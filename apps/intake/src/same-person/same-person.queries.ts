@@ -62,7 +62,7 @@ export async function holdRecent(tx: Tx, firstId: string): Promise<number> {
 }
 
 /**
- * Cases of the same party and other files of the same people, with any authority; nothing for a return of somebody else's. Where there
+ * Cases of the same party and other files of the same people, with any authority; nothing for a case that the caller may not see. Where there
  * are too many, one more than a message holds: it is then refused, instead of speaking of some of them.
  */
 export async function relatedCases(tx: Tx, caseRef: string): Promise<string[]> {

@@ -73,16 +73,21 @@ test('a refusal is not walked around by registering again, in another authority 
   });
 });
 
-test('partners are kept from the other files of a person, with any authority, and only her own authority can ask which these are', async () => {
-  const token = newToken();
-  const [north, elsewhere] = [await identify(intake.acts, await intake.given(), token), await intake.given()];
-  const other = await identify(intake.acts, await intake.given(), token);
-  await intake.outside.query(`UPDATE planned_return SET organisation = 'authority-south' WHERE return_id = $1`, [other.returnId]);
-  const related = async (of: CaseFile, acts = intake.acts) => (await acts.query('SELECT related_cases($1) AS ref', [of.returnId])).rows;
-  expect([await related(north), await related(other, south)]).toEqual([[{ ref: other.caseRef }], [{ ref: north.caseRef }]]);
-  expect([await related(elsewhere), await related(north, south)]).toEqual([[], []]);
-  await intake.outside.query('UPDATE earlier_file SET by_name = true WHERE $1 IN (return_id, earlier_id)', [north.returnId]);
-  expect(await related(north)).toEqual([]);
+test('related to a case are its party, the other files of its people with any authority, and theirs of each other; no namesakes', async () => {
+  const [token, partyId] = [newToken(), randomUUID()];
+  await intake.acts.query(`INSERT INTO party (party_id, organisation, kind, created_at) VALUES ($1, 'authority-north', 'family', now())`, [
+    partyId,
+  ]);
+  const before = await identify(intake.acts, await intake.given(), token);
+  const [mother, child] = [await identify(intake.acts, await intake.given({ partyId }), token), await intake.given({ partyId })];
+  await intake.outside.query(`UPDATE planned_return SET organisation = 'authority-south' WHERE return_id = $1`, [before.returnId]);
+  const related = async ({ returnId }: CaseFile) =>
+    new Set((await intake.acts.query('SELECT related_cases($1) AS ref', [returnId])).rows.map(({ ref }) => ref));
+  const files = [before, mother, child];
+  for (const file of files)
+    expect(await related(file)).toEqual(new Set(files.filter((other) => other !== file).map(({ caseRef }) => caseRef)));
+  await intake.outside.query('UPDATE earlier_file SET by_name = true WHERE $1 IN (return_id, earlier_id)', [before.returnId]);
+  expect([await related(before), await related(child)]).toEqual([new Set(), new Set([mother.caseRef])]);
 });
 
 test('nor where one of the two files has a name and no year of birth; a like name alone halts nobody', async () => {

@@ -598,6 +598,9 @@ describe('does this confirmation still stand', () => {
     // What she says later is not answered by what a senior officer ended before.
     await service.send(messageOf(ReturnRelated, { caseRef: mother.caseRef, partnerId, related: [child.caseRef] }));
     await until(async () => (await barredIn()).includes(child.caseRef));
+    await change('sara.senior', 'bar/end');
+    await service.send(messageOf(ReturnRelated, { caseRef: elsewhere.caseRef, partnerId, related: [child.caseRef] }));
+    await until(async () => (await ask(child.caseRef, 1, [], [elsewhere.caseRef])).reasons.includes('partner-barred'));
   });
 
   test('no, when it does not cover everything, names something else, or nothing is known', async () => {

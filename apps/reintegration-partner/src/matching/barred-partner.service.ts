@@ -8,7 +8,8 @@ import type { AccessContext, Tx } from '@safeguard/persistence';
 import { Clock, FieldProblems, NotYours } from '@safeguard/platform';
 import type { SupportCase } from '../support-request/support-case.js';
 import { SupportCaseService } from '../support-request/support-case.service.js';
-import { barsToPassOn, caseOfRequest, namesOf, setBarred } from './matching.queries.js';
+import { barsToPassOn, caseOfRequest, forgetAdmission, namesOf, setBarred } from './matching.queries.js';
+import type { NewBar } from './matching.queries.js';
 
 /** A case with those who are barred now, and the partners of whom that is new. */
 interface Change {
@@ -39,15 +40,20 @@ export class BarredPartnerService {
     return this.change(caller, 'support-request.admit', requestId, partnerId, (barred) => barred.filter((each) => each !== partnerId));
   }
 
-  /** A new bar reaches the related cases of its authority, also those that have left and those where an earlier one was ended. */
-  async extend(tx: Tx, bars: readonly ReturnRelated[]): Promise<void> {
-    const cases = await this.cases.lock(tx, [...new Set(bars.flatMap(({ caseRef, related }) => [caseRef, ...related]))]);
-    const news = new Map<string, string[]>();
-    for (const { caseRef, partnerId, related } of bars) {
+  /**
+   * A new bar reaches the related cases of its authority, also those that have left and those where an earlier one was ended; another
+   * authority's take it over at their next signature. Without a new one, the bars that stand are passed on.
+   */
+  async extend(tx: Tx, messages: readonly ReturnRelated[]): Promise<void> {
+    const cases = await this.cases.lock(tx, [...new Set(messages.flatMap(({ caseRef, related }) => [caseRef, ...related]))]);
+    const news: NewBar[] = [];
+    for (const { caseRef, partnerId, related } of messages) {
       const source = cases.get(caseRef);
-      if (source?.barred.includes(partnerId) !== true) continue; // ended meanwhile
-      for (const other of related.filter((ref) => cases.get(ref)?.authority === source.authority))
-        news.set(other, [...(news.get(other) ?? []), partnerId]);
+      if (partnerId === undefined) news.push(...(await barsToPassOn(tx, [caseRef, ...related])));
+      else if (source?.barred.includes(partnerId) === true) {
+        await forgetAdmission(tx, related, partnerId);
+        news.push(...related.filter((ref) => cases.get(ref)?.authority === source.authority).map((ref) => ({ caseRef: ref, partnerId })));
+      }
     }
     await this.barToo(tx, cases, news);
   }
@@ -60,16 +66,18 @@ export class BarredPartnerService {
     if (related.length === 0) return false;
     return this.transactions.run(SYSTEM, async (tx) => {
       const lacking = await barsToPassOn(tx, [caseRef, ...related]);
-      if (lacking.size === 0) return false;
-      const locked = await this.cases.lock(tx, [...lacking.keys()]);
-      await this.barToo(tx, locked, await barsToPassOn(tx, [caseRef, ...related])); // a senior officer may have admitted one meanwhile
+      if (lacking.length === 0) return false;
+      const locked = await this.cases.lock(tx, [...new Set(lacking.map((bar) => bar.caseRef))]);
+      // Read anew: a senior officer may have admitted one meanwhile.
+      await this.barToo(tx, locked, await barsToPassOn(tx, [caseRef, ...related]));
       return locked.size > 0;
     });
   }
 
-  private async barToo(tx: Tx, locked: ReadonlyMap<string, SupportCase>, news: ReadonlyMap<string, readonly string[]>): Promise<void> {
+  private async barToo(tx: Tx, locked: ReadonlyMap<string, SupportCase>, news: readonly NewBar[]): Promise<void> {
     const changes = [...locked.values()].flatMap((each) => {
-      const about = [...new Set(news.get(each.caseRef))].filter((partnerId) => !each.barred.includes(partnerId));
+      const lacking = news.filter(({ caseRef, partnerId }) => caseRef === each.caseRef && !each.barred.includes(partnerId));
+      const about = [...new Set(lacking.map(({ partnerId }) => partnerId))];
       return about.length === 0 ? [] : [{ changed: { ...each, barred: [...each.barred, ...about] }, about }];
     });
     if (changes.length > 0) await this.keep(tx, changes, SYSTEM, 'support-request.bar');

@@ -25,14 +25,26 @@ export async function setBarred(tx: Tx, caseRef: string, partnerIds: readonly st
   );
 }
 
-/** Partners that are kept from one of these related cases and not yet from another, by case; only cases of the first one's authority. */
-export async function barsToPassOn(tx: Tx, caseRefs: readonly string[]): Promise<ReadonlyMap<string, readonly string[]>> {
-  const rows = await tx.query<{ caseRef: string; partnerIds: string[] }[]>(
+/** Under the lock of the cases: what was admitted there says nothing of a bar that came later. */
+export async function forgetAdmission(tx: Tx, caseRefs: readonly string[], partnerId: string): Promise<void> {
+  await tx.query(
+    'UPDATE support_case SET admitted_partners = array_remove(admitted_partners, $2) WHERE case_ref = ANY ($1) AND $2 = ANY (admitted_partners)',
+    [caseRefs, partnerId],
+  );
+}
+
+export interface NewBar {
+  readonly caseRef: string;
+  readonly partnerId: string;
+}
+
+/** Partners that are kept from one of these related cases and not yet from another; only for cases of the first one's authority. */
+export function barsToPassOn(tx: Tx, caseRefs: readonly string[]): Promise<NewBar[]> {
+  return tx.query(
     `WITH related AS MATERIALIZED (SELECT * FROM support_case WHERE case_ref = ANY ($1::uuid[]))
-     SELECT c.case_ref AS "caseRef", array_agg(b.id::text) AS "partnerIds"
+     SELECT c.case_ref AS "caseRef", b.id AS "partnerId"
        FROM related c JOIN (SELECT DISTINCT unnest(barred_partners) FROM related) b (id) ON b.id <> ALL (c.barred_partners || c.admitted_partners)
-      WHERE c.authority = (SELECT authority FROM related WHERE case_ref = ($1::uuid[])[1]) GROUP BY c.case_ref`,
+      WHERE c.authority = (SELECT authority FROM related WHERE case_ref = ($1::uuid[])[1])`,
     [caseRefs],
   );
-  return new Map(rows.map(({ caseRef, partnerIds }) => [caseRef, partnerIds]));
 }
