@@ -19,7 +19,7 @@ interface Change {
 
 /**
  * A partner that the person names as linked to her traffickers, or as her creditor, employer or landlord, is out of her case (domain reference
- * 8.4). To the partner it looks like any promise that lapses: to tell it why would tell it what she said.
+ * 8.4). The partner only finds the request gone: to tell it why would tell it what she said.
  */
 @Injectable()
 export class BarredPartnerService {
