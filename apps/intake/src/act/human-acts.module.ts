@@ -33,6 +33,8 @@ import { RecheckService } from '../recheck/recheck.service.js';
 import { RetractionController } from '../retraction/retraction.controller.js';
 import { RetractionService } from '../retraction/retraction.service.js';
 import { SamePersonController } from '../same-person/same-person.controller.js';
+import { PartnerBarredConsumer } from '../same-person/partner-barred.consumer.js';
+import { RelatedCasesService } from '../same-person/related-cases.service.js';
 import { SamePersonService } from '../same-person/same-person.service.js';
 import { SamePersonWorker } from '../same-person/same-person.worker.js';
 import { ServiceChoiceController } from '../service-choice/service-choice.controller.js';
@@ -58,6 +60,7 @@ import { CaseActModule } from './case-act.module.js';
     ObjectionController,
     StopController,
     SamePersonController,
+    PartnerBarredConsumer,
     WithdrawalController,
     NotifiedController,
     RecheckController,
@@ -81,6 +84,7 @@ import { CaseActModule } from './case-act.module.js';
     ObjectionService,
     StopService,
     SamePersonService,
+    RelatedCasesService,
     SamePersonWorker,
     WithdrawalService,
     NotifiedService,

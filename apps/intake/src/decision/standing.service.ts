@@ -10,7 +10,7 @@ import type { OfCase } from '../act/case-act.service.js';
 import { raised } from '../act/raised.js';
 import { AgeingService } from '../planned-return/ageing.service.js';
 import type { CaseStanding } from '../planned-return/case-standing.js';
-import { relatedCases } from '../same-person/same-person.queries.js';
+import { RelatedCasesService } from '../same-person/related-cases.service.js';
 import { notCleared } from './not-cleared.service.js';
 import { isAbout, silentServices, standingObstacles } from './standing.js';
 import type { Answered, Standing } from './standing.js';
@@ -29,6 +29,7 @@ export class StandingService {
     private readonly client: RabbitMqClient,
     private readonly outbox: Outbox,
     private readonly ageing: AgeingService,
+    private readonly related: RelatedCasesService,
   ) {}
 
   /**
@@ -38,7 +39,7 @@ export class StandingService {
   async ask(caller: Caller, of: OfCase, refuse: (tx: Tx, standing: CaseStanding, now: Date) => Promise<unknown>): Promise<Standing> {
     const { standing, now, found } = await this.cases.look(caller, of, async (tx, read, at) => {
       await refuse(tx, read, at);
-      return relatedCases(tx, read.caseRef);
+      return this.related.of(tx, read.caseRef);
     });
     const about = standingQuestion(standing);
     if (about === null || !(await this.ageing.isUpToDate(standing))) throw notCleared([{ code: 'G-02', guard: 'G-02' }]);

@@ -1,7 +1,6 @@
 import { Injectable } from '@nestjs/common';
-import { messageOf, MOST_RELATED, ReturnDeparted, ReturnRelated } from '@safeguard/contracts';
+import { messageOf, ReturnDeparted } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
-import { Outbox } from '@safeguard/messaging';
 import type { Tx } from '@safeguard/persistence';
 import { FieldProblems, newId, Problem } from '@safeguard/platform';
 import { ActService } from '../act/act.service.js';
@@ -17,7 +16,7 @@ import { journeyTooLong } from '../journey/journey-length.js';
 import type { CaseStanding } from '../planned-return/case-standing.js';
 import { deriveState } from '../planned-return/return-state.js';
 import type { Announcement } from '../planned-return/state-change.js';
-import { relatedCases } from '../same-person/same-person.queries.js';
+import { RelatedCasesService } from '../same-person/related-cases.service.js';
 import type { DepartureDto, DepartureOutsideDto } from './departure.dto.js';
 import { departureObstacles } from './departure-obstacles.js';
 import type { DepartureRecord } from './departure-obstacles.js';
@@ -60,7 +59,7 @@ export class DepartureService {
   constructor(
     private readonly cases: CaseActService,
     private readonly acts: ActService,
-    private readonly outbox: Outbox,
+    private readonly related: RelatedCasesService,
     private readonly standings: StandingService,
     private readonly journeys: JourneyService,
   ) {}
@@ -131,9 +130,8 @@ export class DepartureService {
         known_through: knownThrough,
         recorded_at: now,
       });
-      // No handshake went before, which would have kept from her whom her family has named. Nothing may keep this from being recorded.
-      const related = (await relatedCases(tx, standing.caseRef)).slice(0, MOST_RELATED);
-      if (related.length > 0) await this.outbox.add(tx, [messageOf(ReturnRelated, { caseRef: standing.caseRef, related })]);
+      // No handshake went before, which would have kept from her whom her family has named.
+      await this.related.announce(tx, { caseRef: standing.caseRef });
       return {
         result: { departureId, actId: recorded.actId },
         announcements: [departedAnnouncement(standing, { departedAt, scheduledArrivalAt, outside: true })],

@@ -1,4 +1,3 @@
-import { MOST_RELATED } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
 import type { NamedFile, RelatedFile } from './earlier-file.js';
 
@@ -61,14 +60,11 @@ export async function holdRecent(tx: Tx, firstId: string): Promise<number> {
   return rows[0]?.held ?? 0;
 }
 
-/**
- * Cases of the same party and other files of the same people, with any authority; nothing for a case that the caller may not see. Where there
- * are too many, one more than a message holds: it is then refused, instead of speaking of some of them.
- */
-export async function relatedCases(tx: Tx, caseRef: string): Promise<string[]> {
+/** Cases of the same party and other files of the same people, with any authority; nothing for a case that the caller may not see. */
+export async function relatedCases(tx: Tx, caseRef: string, limit: number): Promise<string[]> {
   const rows = await tx.query<{ ref: string }[]>(
     'SELECT ref FROM planned_return p CROSS JOIN related_cases(p.return_id) ref WHERE p.case_ref = $1 LIMIT $2',
-    [caseRef, MOST_RELATED + 1],
+    [caseRef, limit],
   );
   return rows.map(({ ref }) => ref);
 }

@@ -1,8 +1,7 @@
 import { Module } from '@nestjs/common';
 import { CaseStateModule } from '../planned-return/case-state.module.js';
-import { PartnerBarredConsumer } from './partner-barred.consumer.js';
 import { SupportConsumer } from './support.consumer.js';
 import { SupportService } from './support.service.js';
 
-@Module({ imports: [CaseStateModule], controllers: [SupportConsumer, PartnerBarredConsumer], providers: [SupportService] })
+@Module({ imports: [CaseStateModule], controllers: [SupportConsumer], providers: [SupportService] })
 export class SupportModule {}

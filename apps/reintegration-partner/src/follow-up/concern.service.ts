@@ -5,7 +5,7 @@ import { asSystem, recordAudit, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { Clock, FieldProblems, newId, NotYours } from '@safeguard/platform';
 import { answersFor, attentionRaised } from '../support-request/support-messages.js';
-import { isLetGo } from '../arrival/arrival.queries.js';
+import { ArrivalService } from '../arrival/arrival.service.js';
 import { isOfPartner, looksAfter } from '../arrival/looks-after.js';
 import type { ConcernDto, ConcernView } from './concern.dto.js';
 import { followedCase, hasPromised, insertConcern } from './follow-up.queries.js';
@@ -16,6 +16,7 @@ import type { FollowedCase } from './follow-up.queries.js';
 export class ConcernService {
   constructor(
     private readonly transactions: Transactions,
+    private readonly arrivals: ArrivalService,
     private readonly outbox: Outbox,
     private readonly clock: Clock,
   ) {}
@@ -27,7 +28,7 @@ export class ConcernService {
   raise(caller: Caller, caseRef: string, { safety, retrafficking = 'unknown', told }: ConcernDto): Promise<ConcernView> {
     return this.transactions.answer(caller, async (tx) => {
       const at = this.clock.now();
-      const followed = await asSystem(tx, () => this.followed(tx, caseRef.toLowerCase()));
+      const followed = await this.followed(tx, caseRef.toLowerCase());
       const isOther = followed !== undefined && !looksAfter(caller, followed) && (await this.helps(tx, caller, followed.caseRef));
       if (followed === undefined || (!isOther && !looksAfter(caller, followed)))
         throw new NotYours('There is no such case that you follow.');
@@ -63,8 +64,10 @@ export class ConcernService {
   }
 
   private async followed(tx: Tx, caseRef: string): Promise<FollowedCase | undefined> {
-    const followed = await followedCase(tx, caseRef);
-    return followed !== undefined && (await isLetGo(tx, caseRef)) ? { ...followed, organisation: null, byLiaison: false } : followed;
+    const followed = await asSystem(tx, () => followedCase(tx, caseRef));
+    return followed !== undefined && (await this.arrivals.isLetGo(tx, caseRef))
+      ? { ...followed, organisation: null, byLiaison: false }
+      : followed;
   }
 
   private async helps(tx: Tx, { roles, organisation }: Caller, caseRef: string): Promise<boolean> {

@@ -1,0 +1,22 @@
+import { Injectable } from '@nestjs/common';
+import { messageOf, MOST_RELATED, ReturnRelated } from '@safeguard/contracts';
+import { Outbox } from '@safeguard/messaging';
+import type { Tx } from '@safeguard/persistence';
+import { relatedCases } from './same-person.queries.js';
+
+/** Who belongs to whom is known here alone: a partner that is kept from one case is to be kept from her family's and her other files too. */
+@Injectable()
+export class RelatedCasesService {
+  constructor(private readonly outbox: Outbox) {}
+
+  /** Where there are too many, one more than a message holds: a question is then refused, instead of answered for some of them. */
+  of(tx: Tx, caseRef: string): Promise<string[]> {
+    return relatedCases(tx, caseRef, MOST_RELATED + 1);
+  }
+
+  /** Names them to reintegration-partner, where there are any; `partnerId`: who has just been kept from the case. */
+  async announce(tx: Tx, about: Pick<ReturnRelated, 'caseRef' | 'partnerId'>): Promise<void> {
+    const related = await relatedCases(tx, about.caseRef, MOST_RELATED);
+    if (related.length > 0) await this.outbox.add(tx, [messageOf(ReturnRelated, { ...about, related })]);
+  }
+}
