@@ -100,7 +100,7 @@ export class BarredPartnerService {
   private async keep(tx: Tx, changes: readonly Change[], caller: AccessContext, action: string): Promise<void> {
     const at = this.clock.now();
     const cases = changes.map(({ changed }) => changed);
-    for (const { caseRef, barred } of cases) await asSystem(tx, () => setBarred(tx, caseRef, barred));
+    await asSystem(tx, () => setBarred(tx, cases));
     await this.cases.replan(tx, cases, at);
     const entries = changes.flatMap(({ changed: { caseRef, requestId }, about }) =>
       about.map((partnerId) => ({ action, caller, subject: caseRef, detail: { supportRequestId: requestId, partnerId } })),

@@ -1,4 +1,5 @@
 import type { Tx } from '@safeguard/persistence';
+import type { SupportCase } from '../support-request/support-case.js';
 
 /** The case of a request that the caller may see: row-level security decides. */
 export async function caseOfRequest(tx: Tx, requestId: string): Promise<string | undefined> {
@@ -16,12 +17,13 @@ export async function namesOf(tx: Tx, partnerIds: readonly string[]): Promise<Re
   return new Map(rows.map(({ id, name }) => [id, name]));
 }
 
-/** Under the lock of the case. Who was barred and is no longer is remembered as admitted. */
-export async function setBarred(tx: Tx, caseRef: string, partnerIds: readonly string[]): Promise<void> {
+/** Under the lock of the cases. Who was barred and is no longer is remembered as admitted. */
+export async function setBarred(tx: Tx, cases: readonly Pick<SupportCase, 'caseRef' | 'barred'>[]): Promise<void> {
   await tx.query(
-    `UPDATE support_case SET barred_partners = $2::uuid[],
-       admitted_partners = ARRAY(SELECT unnest(admitted_partners || barred_partners) EXCEPT SELECT unnest($2::uuid[])) WHERE case_ref = $1`,
-    [caseRef, partnerIds],
+    `UPDATE support_case SET barred_partners = r.barred,
+       admitted_partners = ARRAY(SELECT unnest(admitted_partners || barred_partners) EXCEPT SELECT unnest(r.barred))
+       FROM jsonb_to_recordset($1::jsonb) AS r ("caseRef" uuid, barred uuid[]) WHERE case_ref = r."caseRef"`,
+    [JSON.stringify(cases.map(({ caseRef, barred }) => ({ caseRef, barred })))],
   );
 }
 
