@@ -1,7 +1,7 @@
 import { changeOne } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import type { HandedOver, Led } from '../support-request/case-effects.js';
-import { MUST_LET_GO } from '../support-request/must-let-go.js';
+import { IS_LET_GO, MUST_LET_GO } from '../support-request/must-let-go.js';
 
 export interface ArrivalRow {
   readonly caseRef: string;
@@ -105,11 +105,9 @@ export async function lockArrival(tx: Tx, caseRef: string): Promise<ArrivalRow |
   return rows[0];
 }
 
-/** Nobody takes over an arrival that was called off: it goes on naming a partner that has had to let go since. As the system. */
+/** As the system: a partner does not see who is barred. */
 export async function isLetGo(tx: Tx, caseRef: string): Promise<boolean> {
-  const rows = await tx.query<object[]>(`SELECT FROM arrival a WHERE a.case_ref = $1 AND a.state = 'called-off' AND ${MUST_LET_GO}`, [
-    caseRef,
-  ]);
+  const rows = await tx.query<object[]>(`SELECT FROM arrival a WHERE a.case_ref = $1 AND ${IS_LET_GO}`, [caseRef]);
   return rows.length > 0;
 }
 

@@ -102,11 +102,6 @@ export class ArrivalService {
     return handOver(tx, led);
   }
 
-  /** Whether an arrival that was called off names a partner that has had to let go since. */
-  isLetGo(tx: Tx, caseRef: string): Promise<boolean> {
-    return asSystem(tx, () => isLetGo(tx, caseRef));
-  }
-
   async callOff(tx: Tx, caseRefs: readonly string[]): Promise<void> {
     const at = this.clock.now();
     const warned = await callOffArrivals(tx, caseRefs);
@@ -126,7 +121,7 @@ export class ArrivalService {
       const now = this.clock.now();
       const arrival = await lockArrival(tx, caseRef.toLowerCase());
       const partnerId = arrival?.partnerId ?? null;
-      const isOut = arrival?.state === 'called-off' && (await this.isLetGo(tx, arrival.caseRef));
+      const isOut = arrival?.state === 'called-off' && (await asSystem(tx, () => isLetGo(tx, arrival.caseRef)));
       if (arrival === undefined || partnerId === null || isOut || !looksAfter(caller, arrival)) {
         throw new NotYours('There is no arrival that you were asked to await.');
       }

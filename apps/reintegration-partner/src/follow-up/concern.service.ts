@@ -5,18 +5,15 @@ import { asSystem, recordAudit, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { Clock, FieldProblems, newId, NotYours } from '@safeguard/platform';
 import { answersFor, attentionRaised } from '../support-request/support-messages.js';
-import { ArrivalService } from '../arrival/arrival.service.js';
 import { isOfPartner, looksAfter } from '../arrival/looks-after.js';
 import type { ConcernDto, ConcernView } from './concern.dto.js';
 import { followedCase, hasPromised, insertConcern } from './follow-up.queries.js';
-import type { FollowedCase } from './follow-up.queries.js';
 
 /** "Not safe": does not wait for the next follow-up, and never for a form to be complete. */
 @Injectable()
 export class ConcernService {
   constructor(
     private readonly transactions: Transactions,
-    private readonly arrivals: ArrivalService,
     private readonly outbox: Outbox,
     private readonly clock: Clock,
   ) {}
@@ -28,7 +25,7 @@ export class ConcernService {
   raise(caller: Caller, caseRef: string, { safety, retrafficking = 'unknown', told }: ConcernDto): Promise<ConcernView> {
     return this.transactions.answer(caller, async (tx) => {
       const at = this.clock.now();
-      const followed = await this.followed(tx, caseRef.toLowerCase());
+      const followed = await asSystem(tx, () => followedCase(tx, caseRef.toLowerCase()));
       const isOther = followed !== undefined && !looksAfter(caller, followed) && (await this.helps(tx, caller, followed.caseRef));
       if (followed === undefined || (!isOther && !looksAfter(caller, followed)))
         throw new NotYours('There is no such case that you follow.');
@@ -61,13 +58,6 @@ export class ConcernService {
       );
       return { concernId };
     });
-  }
-
-  private async followed(tx: Tx, caseRef: string): Promise<FollowedCase | undefined> {
-    const followed = await asSystem(tx, () => followedCase(tx, caseRef));
-    return followed !== undefined && (await this.arrivals.isLetGo(tx, caseRef))
-      ? { ...followed, organisation: null, byLiaison: false }
-      : followed;
   }
 
   private async helps(tx: Tx, { roles, organisation }: Caller, caseRef: string): Promise<boolean> {

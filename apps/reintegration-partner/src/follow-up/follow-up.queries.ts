@@ -2,7 +2,7 @@ import { MOST_ON_RECORD } from '@safeguard/contracts';
 import type { ServiceCode } from '@safeguard/contracts';
 import { changeOne } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
-import { MUST_LET_GO } from '../support-request/must-let-go.js';
+import { IS_LET_GO, MUST_LET_GO } from '../support-request/must-let-go.js';
 import { IS_LIVE } from '../support-request/support-case.js';
 import type { PlannedFollowUp } from './due-dates.js';
 
@@ -257,7 +257,8 @@ export interface FollowedCase {
 
 export async function followedCase(tx: Tx, caseRef: string): Promise<FollowedCase | undefined> {
   const rows = await tx.query<FollowedCase[]>(
-    'SELECT case_ref AS "caseRef", authority, country, organisation, by_liaison AS "byLiaison" FROM arrival WHERE case_ref = $1',
+    `SELECT case_ref AS "caseRef", authority, country, CASE WHEN stays THEN organisation END AS organisation, stays AND by_liaison AS "byLiaison"
+       FROM arrival a CROSS JOIN LATERAL (SELECT NOT ${IS_LET_GO} AS stays) partner WHERE case_ref = $1`,
     [caseRef],
   );
   return rows[0];
