@@ -7,6 +7,7 @@ import { buildConsole } from './console.mjs';
 import { isOurs, runToEnd } from './processes.mjs';
 
 export const REPOSITORY = fileURLToPath(new URL('../../', import.meta.url));
+const BUNDLE = fileURLToPath(new URL('./bundle.mjs', import.meta.url));
 const SOURCES = ['apps', 'libs'];
 /** What tests alone need is not built, but stays part of the tree the tests run on. */
 const NOT_BUILT = /\.(spec|e2e-spec|d)\.m?ts$|\/tsconfig\.[a-z]+\.json$|^libs\/testing\//;
@@ -74,7 +75,7 @@ export function sourcesDigest(root = REPOSITORY) {
       .update(`${file}\0`)
       .update(readFileSync(join(root, file)))
       .update('\0');
-  return digest.digest('hex');
+  return digest.update(readFileSync(BUNDLE)).digest('hex');
 }
 
 export function buildIsCurrent(root = REPOSITORY) {
@@ -99,6 +100,7 @@ export async function build(root = REPOSITORY) {
     const swc = join(root, 'node_modules/@swc/cli/bin/swc.js');
     const ignored = '**/*.spec.ts,**/*.d.ts,libs/testing/**,apps/console/**';
     await runToEnd(process.execPath, [swc, ...SOURCES, '-d', fresh, '--ignore', ignored, '--quiet'], { cwd: root });
+    await runToEnd(process.execPath, [BUNDLE, fresh], { cwd: root });
     if (ofConsole.length > 0) {
       const sources = ['package-lock.json', ...ofConsole, ...files.filter((name) => name.startsWith('libs/contracts/src/vocabulary/'))];
       await buildConsole(root, sources, { built: join(root, 'dist/console'), to: join(fresh, 'console') });

@@ -1,4 +1,4 @@
-import { spawn } from 'node:child_process';
+import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -12,8 +12,11 @@ describe('dependencies and build, only when needed', () => {
     writeFileSync(join(root, file), text);
   };
 
+  const printed = (program: string): string => execFileSync(process.execPath, [join(root, program)], { encoding: 'utf8' }).trim();
+
   beforeEach(() => {
     root = mkdtempSync(join(tmpdir(), 'install-'));
+    write('package.json', '{ "type": "module" }');
     write('package-lock.json', JSON.stringify({ packages: { '': {}, 'node_modules/a': { version: '1.0.0' } } }));
   });
   afterEach(() => {
@@ -62,13 +65,13 @@ describe('dependencies and build, only when needed', () => {
     cpSync('.swcrc', join(root, '.swcrc'));
     symlinkSync(resolve('node_modules'), join(root, 'node_modules'));
     write('libs/a/src/index.ts', 'export const one: number = 1;');
-    write('apps/b/src/main.ts', "import { one } from '@safeguard/a'; export const two = one + 1;");
+    write('apps/b/src/main.ts', "import { one } from '@safeguard/a'; console.log(one + 1);");
     write('apps/b/src/main.spec.ts', 'throw new Error();');
     write('apps/b/data/table.yaml', 'a: 1');
     expect(buildIsCurrent(root)).toBe(false);
     await build(root);
     expect(buildIsCurrent(root)).toBe(true);
-    expect(readFileSync(join(root, 'dist/apps/b/src/main.js'), 'utf8')).toContain('../../../libs/a/src/index.js');
+    expect(printed('dist/apps/b/src/main.js')).toBe('2');
     expect(readFileSync(join(root, 'dist/apps/b/data/table.yaml'), 'utf8')).toBe('a: 1');
     expect(existsSync(join(root, 'dist/apps/b/src/main.spec.js'))).toBe(false);
 
@@ -76,9 +79,36 @@ describe('dependencies and build, only when needed', () => {
     expect(buildIsCurrent(root)).toBe(false);
     rmSync(join(root, 'libs/a/src/index.ts'));
     write('libs/a/src/other.ts', 'export {};');
+    await expect(build(root)).rejects.toThrow('libs/a');
+    write('apps/b/src/main.ts', 'export {};');
     await build(root);
     expect(existsSync(join(root, 'dist/libs/a/src/index.js'))).toBe(false);
     expect(readFileSync(join(root, 'dist/apps/b/data/table.yaml'), 'utf8')).toBe('a: 2');
+  });
+
+  test('a service is one file, whose parts still find their data and share one copy of each library', async () => {
+    cpSync('.swcrc', join(root, '.swcrc'));
+    symlinkSync(resolve('node_modules'), join(root, 'node_modules'));
+    write('libs/a/src/word.txt', 'found');
+    write(
+      'libs/a/src/index.ts',
+      "import { readFileSync } from 'node:fs'; export const word = readFileSync(new URL('./word.txt', import.meta.url), 'utf8');",
+    );
+    write(
+      'apps/b/src/main.ts',
+      `import 'reflect-metadata';
+      import { PickType } from '@nestjs/swagger';
+      import { word } from '@safeguard/a';
+      import { plainToInstance, Type } from 'class-transformer';
+      class Leg {}
+      class Journey { @Type(() => Leg) legs!: Leg[]; }
+      class Change extends PickType(Journey, ['legs']) {}
+      console.log(word, plainToInstance(Change, { legs: [{}] }).legs[0].constructor.name, 'Ж');`,
+    );
+    await build(root);
+    rmSync(join(root, 'node_modules'));
+    rmSync(join(root, 'dist/libs/a/src/index.js'));
+    expect(printed('dist/apps/b/src/main.js')).toBe('found Leg Ж');
   });
 
   test('a build that fails leaves the last one in place', async () => {

@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import type { SpawnSyncReturns } from 'node:child_process';
-import { appendFileSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { appendFileSync, existsSync, mkdtempSync, readdirSync, readFileSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { until } from '@safeguard/testing';
@@ -94,6 +94,12 @@ describe('npm start', () => {
       encoding: 'utf8',
     });
     expect(tried.stdout).toBe('200');
+  });
+
+  test('the services as they are built, each one file, offer the API that is documented', async () => {
+    const offered = (await (await fetch(`${system.address}/openapi.json`)).json()) as Record<string, unknown>;
+    const { paths, components } = JSON.parse(readFileSync('docs/openapi.json', 'utf8')) as Record<string, unknown>;
+    expect(offered).toMatchObject({ paths, components });
   });
 
   test('secrets and data are for their owner’s eyes only', () => {
