@@ -172,13 +172,12 @@ test('no approval while country-risk cannot say that its review still stands', a
   expect((await decide(caseRef)).body).toMatchObject({ state: 'approved' });
 });
 
-test('a partner that she names is kept from her sisters too: at once from one who has left, at removal or signature from those who join later', async () => {
+test('a partner that she names is kept from her sisters too: from one who has left, one who is registered later, one who is found to be hers', async () => {
   const naming = await registered(mesh, { ...baselineCase(mesh), party: { kind: 'family' } });
   const { partyId } = (await caseOf(mesh, naming)).body.party;
-  const sister = () => ready(mesh, { ...baselineCase(mesh), party: { partyId } });
-  const abroad = await sister();
+  const abroad = await ready(mesh, { ...baselineCase(mesh), party: { partyId } });
   await takenAway(mesh, abroad);
-  const handover = async (of = abroad) => (await mesh.get('carla.coordinator', `/api/returns/${of}/handover`)).status;
+  const handover = async () => (await mesh.get('carla.coordinator', `/api/returns/${abroad}/handover`)).status;
   expect(await handover()).toBe(200);
   const promised = 'SELECT partner_id AS "partnerId" FROM confirmation WHERE case_ref = $1';
   const [partner] = await mesh.rows<{ partnerId: string }>('reintegration-partner', promised, [abroad]);
@@ -186,13 +185,15 @@ test('a partner that she names is kept from her sisters too: at once from one wh
   expect((await mesh.send('olga.officer', 'post', `/api/support-requests/${id}/bar`, partner)).status).toBe(200);
   await until(async () => (await handover()) === 404);
 
-  const removed = await sister();
-  await takenAway(mesh, removed);
-  await until(async () => (await handover(removed)) === 404);
-  const later = await sister();
-  expect((await decide(later)).body).toMatchObject({ type: '/problems/not-cleared', obstacles: [{ reasons: ['partner-barred'] }] });
-  await inState(mesh, later, 'awaiting-support');
+  const later = await registered(mesh, { ...baselineCase(mesh), party: { partyId } });
   await confirmed(mesh, later, 'celia.coordinator');
+  const asked = 'SELECT FROM offer WHERE case_ref = $1 AND partner_id = $2';
+  expect(await mesh.rows('reintegration-partner', asked, [later, partner?.partnerId])).toEqual([]);
+
+  const found = await ready(mesh);
+  const tie = { with: naming, reasons: 'They are sisters, as both have said.' };
+  expect((await mesh.send('olga.officer', 'post', `/api/returns/${found}/family`, tie)).status).toBe(200);
+  await inState(mesh, found, 'awaiting-support');
 });
 
 test('a partner that withdraws after approval suspends it; nothing but a person brings it back', async () => {

@@ -74,6 +74,8 @@ export class FactsOnRecord {
   @IsArray() @ArrayUnique() @IsIn(SERVICE_CODES, { each: true }) addedServices!: ServiceCode[];
   /** Gazetteer ids near which support must not be offered; without reason (design 10, ruling 5). */
   @IsArray() @ArrayMaxSize(200) @IsString({ each: true }) excludedPlaces!: string[];
+  /** As in `ReturnRelated`, where there are any: a partner that is kept from one of them is not even asked for this one. */
+  @IsOptional() @IsArray() @ArrayMaxSize(MOST_RELATED) @IsUUID(undefined, { each: true }) related?: string[];
 }
 
 /** First revision is on record: review it, and ask for support. */
@@ -229,7 +231,7 @@ export class ReturnRelated {
     return message.caseRef;
   }
   @IsUUID() caseRef!: string;
-  /** Who has just been kept from the case; absent where the person has left outside clearance, and so nobody asked. */
+  /** Who has just been kept from the case; absent where it has joined a family, or the person has left outside clearance. */
   @IsOptional() @IsUUID() partnerId?: string;
   @IsArray() @ArrayMaxSize(MOST_RELATED) @IsUUID(undefined, { each: true }) related!: string[];
 }

@@ -34,7 +34,6 @@ import { RetractionController } from '../retraction/retraction.controller.js';
 import { RetractionService } from '../retraction/retraction.service.js';
 import { SamePersonController } from '../same-person/same-person.controller.js';
 import { PartnerBarredConsumer } from '../same-person/partner-barred.consumer.js';
-import { RelatedCasesService } from '../same-person/related-cases.service.js';
 import { SamePersonService } from '../same-person/same-person.service.js';
 import { SamePersonWorker } from '../same-person/same-person.worker.js';
 import { ServiceChoiceController } from '../service-choice/service-choice.controller.js';
@@ -84,7 +83,6 @@ import { CaseActModule } from './case-act.module.js';
     ObjectionService,
     StopService,
     SamePersonService,
-    RelatedCasesService,
     SamePersonWorker,
     WithdrawalService,
     NotifiedService,

@@ -7,6 +7,7 @@ import { ActService } from '../act/act.service.js';
 import { CaseActService } from '../act/case-act.service.js';
 import type { CaseAnswer } from '../act/case-act.service.js';
 import type { CaseStanding } from '../planned-return/case-standing.js';
+import { RelatedCasesService } from '../same-person/related-cases.service.js';
 import type { FamilyDto } from './departure.dto.js';
 import { joinFamily, partyKind } from './departure.queries.js';
 
@@ -21,6 +22,7 @@ export class FamilyService {
     private readonly transactions: Transactions,
     private readonly cases: CaseActService,
     private readonly acts: ActService,
+    private readonly related: RelatedCasesService,
   ) {}
 
   /** On record in both cases, and undone by a separation only. `not-found` 404 for either; 422 where both have a family already. */
@@ -37,6 +39,7 @@ export class FamilyService {
       const standings: CaseStanding[] = [];
       for (const of of both) standings.push(await this.cases.lock(tx, caller, of));
       await this.join(tx, caller, standings);
+      await this.related.announce(tx, { caseRef: own.caseRef });
       await this.cases.performWithin(tx, caller, other, record);
       return this.cases.performWithin(tx, caller, own, record);
     };

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import type { ReturnState } from '@safeguard/contracts';
+import type { FactsOnRecord, ReturnState } from '@safeguard/contracts';
 import { rolesFor } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Outbox, runWithCauses } from '@safeguard/messaging';
@@ -11,6 +11,7 @@ import type { EvidenceInput } from '../evidence/read-evidence.js';
 import { IdentityVault } from '../identity-vault/identity-vault.service.js';
 import type { CaseVault, NewCase } from '../identity-vault/identity-vault.service.js';
 import type { Hint } from '../imports/row-draft.js';
+import { RelatedCasesService } from '../same-person/related-cases.service.js';
 import { registrationAlerts } from './case-alerts.js';
 import { newCaseStanding } from './case-standing.js';
 import { factsOnRecord } from './facts-on-record.js';
@@ -44,6 +45,8 @@ export interface Registration {
   readonly rows: RegistrationRows;
   /** Made for this return and its persons; a draft has that of the return already. */
   readonly keys: NewCase['keys'];
+  readonly facts: FactsOnRecord;
+  /** Those that follow the facts. */
   readonly messages: readonly object[];
   readonly audit: AuditEntry;
   /** A party that is there already. */
@@ -78,6 +81,7 @@ export class RegistrationService {
     private readonly transactions: Transactions,
     private readonly outbox: Outbox,
     private readonly vault: IdentityVault,
+    private readonly related: RelatedCasesService,
     private readonly clock: Clock,
   ) {}
 
@@ -130,11 +134,8 @@ export class RegistrationService {
       returnId: of.returnId,
       rows,
       keys: sealed?.keys ?? [],
-      messages: [
-        factsOnRecord({ ...record, travelWindow, addedServices, evidence: evidence.map(codedRecord) }),
-        ...change.messages,
-        ...registrationAlerts(standing, prepared, at),
-      ],
+      facts: factsOnRecord({ ...record, travelWindow, addedServices, evidence: evidence.map(codedRecord) }),
+      messages: [...change.messages, ...registrationAlerts(standing, prepared, at)],
       audit: {
         action: 'return.register',
         caller,
@@ -167,6 +168,11 @@ export class RegistrationService {
       this.vault.keep(registrations.flatMap(({ keys }) => keys)), // beside the statement, and there before the commit
       from === 'draft' ? submitDraftRows(tx, rows) : insertRegistrations(tx, rows),
     ]);
+    // Who has no name and joins nobody is related to nobody: most rows of an import.
+    await this.related.nameIn(
+      tx,
+      registrations.filter((each) => each.joins !== undefined || each.rows.tokens.length > 0),
+    );
     await recordAudit(
       tx,
       registrations.map(({ audit }) => audit),
@@ -174,7 +180,7 @@ export class RegistrationService {
     );
     await this.outbox.add(
       tx,
-      registrations.flatMap(({ messages }) => messages),
+      registrations.flatMap(({ facts, messages }) => [facts, ...messages]),
     );
   }
 

@@ -9,6 +9,7 @@ import type { Performed } from '../act/case-act.service.js';
 import { isAdditive } from '../facts/additive-revision.js';
 import { IdentityVault } from '../identity-vault/identity-vault.service.js';
 import type { CaseVault } from '../identity-vault/identity-vault.service.js';
+import { RelatedCasesService } from '../same-person/related-cases.service.js';
 import { factAlerts } from './case-alerts.js';
 import type { OpenedCase } from './case-file.service.js';
 import type { CaseStanding } from './case-standing.js';
@@ -66,6 +67,7 @@ export class RevisionRecordService {
   constructor(
     private readonly acts: ActService,
     private readonly vault: IdentityVault,
+    private readonly related: RelatedCasesService,
   ) {}
 
   async record(tx: Tx, allowed: AllowedRevision, now: Date): Promise<Performed<Revised>> {
@@ -105,13 +107,12 @@ export class RevisionRecordService {
     const { travelWindow, excludedPlaces, evidence } = after;
     const { addedServices } = next;
     const message = { caseRef, revision, recordedAt: now, authority: standing.organisation, prepared };
+    const facts = factsOnRecord({ ...message, travelWindow, evidence, addedServices, excludedPlaces });
+    await this.related.nameIn(tx, [{ returnId, facts }]);
     const evidenceIds = rows.evidence.map((row) => row['evidence_id'] as string);
     return {
       result: { persons: personAnswers(next.persons), evidenceIds, changed: true },
-      alerts: [
-        factsOnRecord({ ...message, travelWindow, evidence, addedServices, excludedPlaces }),
-        ...factAlerts(standing, before.facts, after.facts, now),
-      ],
+      alerts: [facts, ...factAlerts(standing, before.facts, after.facts, now)],
     };
   }
 

@@ -1,8 +1,9 @@
 import { Injectable } from '@nestjs/common';
 import { messageOf, MOST_RELATED, ReturnRelated } from '@safeguard/contracts';
+import type { FactsOnRecord } from '@safeguard/contracts';
 import { Outbox } from '@safeguard/messaging';
 import type { Tx } from '@safeguard/persistence';
-import { relatedCases } from './same-person.queries.js';
+import { relatedCases, relatedCasesOfEach } from './same-person.queries.js';
 
 /** Who belongs to whom is known here alone: a partner that is kept from one case is to be kept from her family's and her other files too. */
 @Injectable()
@@ -12,6 +13,17 @@ export class RelatedCasesService {
   /** Where there are too many, one more than a message holds: a question is then refused, instead of answered for some of them. */
   of(tx: Tx, caseRef: string): Promise<string[]> {
     return relatedCases(tx, caseRef, MOST_RELATED + 1);
+  }
+
+  /** Adds them to facts that are about to be sent, once these are on record: a message of its own might come after partners were asked. */
+  async nameIn(tx: Tx, unsent: readonly { readonly returnId: string; readonly facts: FactsOnRecord }[]): Promise<void> {
+    if (unsent.length === 0) return;
+    const returnIds = unsent.map(({ returnId }) => returnId);
+    const found = await relatedCasesOfEach(tx, returnIds, MOST_RELATED);
+    for (const { returnId, facts } of unsent) {
+      const related = found.get(returnId) ?? [];
+      if (related.length > 0) facts.related = related;
+    }
   }
 
   /** Names them to reintegration-partner, where there are any; `partnerId`: who has just been kept from the case. */

@@ -68,3 +68,12 @@ export async function relatedCases(tx: Tx, caseRef: string, limit: number): Prom
   );
   return rows.map(({ ref }) => ref);
 }
+
+/** The same by `returnId`, for returns that this transaction has written. */
+export async function relatedCasesOfEach(tx: Tx, returnIds: readonly string[], limit: number): Promise<Map<string, string[]>> {
+  const rows = await tx.query<{ id: string; refs: string[] }[]>(
+    'SELECT id, ARRAY(SELECT related_cases(id) LIMIT $2) AS refs FROM unnest($1::uuid[]) id',
+    [returnIds, limit],
+  );
+  return new Map(rows.map(({ id, refs }) => [id, refs]));
+}

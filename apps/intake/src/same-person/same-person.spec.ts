@@ -1,4 +1,5 @@
 import { randomUUID } from 'node:crypto';
+import { ReturnRevised, ReturnSubmitted } from '@safeguard/contracts';
 import { SIGNED, until } from '@safeguard/testing';
 import type pg from 'pg';
 import { ActingIntake, APPROVE, REFUSE } from '../../test/acting-intake.js';
@@ -88,6 +89,19 @@ test('related to a case are its party, the other files of its people with any au
     expect(await related(file)).toEqual(new Set(files.filter((other) => other !== file).map(({ caseRef }) => caseRef)));
   await intake.outside.query('UPDATE earlier_file SET by_name = true WHERE $1 IN (return_id, earlier_id)', [before.returnId]);
   expect([await related(before), await related(child)]).toEqual([new Set(), new Set([mother.caseRef])]);
+});
+
+test('her other files are named with the facts themselves: at registration, and when a revision says who she is', async () => {
+  const persons = [{ identity: { names: [{ given: 'Mirela', family: 'Invented-Twice' }], birthDate: '1997-05-06' } }];
+  const register = async (body: object) => (await intake.post('olga.officer', '/api/returns', body)).body as CaseFile;
+  const named = async (message: { type: string }, file: CaseFile) => (await intake.heard(intake.partner, message, file))['related'];
+  const first = await register({ persons });
+  const second = await register({ persons });
+  expect([await named(ReturnSubmitted, first), await named(ReturnSubmitted, second)]).toEqual([undefined, [first.caseRef]]);
+  const { body: third } = await intake.post('olga.officer', '/api/returns', { persons: [{}] });
+  const identified = [{ personRef: third.persons[0].personRef, ...persons[0] }];
+  await intake.send('patch', 'olga.officer', `/api/returns/${third.caseRef}`, { persons: identified }, { revision: 1 });
+  expect(new Set((await named(ReturnRevised, third)) as string[])).toEqual(new Set([first.caseRef, second.caseRef]));
 });
 
 test('nor where one of the two files has a name and no year of birth; a like name alone halts nobody', async () => {

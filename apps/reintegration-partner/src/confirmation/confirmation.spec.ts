@@ -575,32 +575,48 @@ describe('does this confirmation still stand', () => {
     expect(await ask(message.caseRef, 1, [id])).toEqual({ stands: true, reasons: [] });
   });
 
-  test('a bar passes both ways between related cases, never into another authority’s, and not back where a senior ended it', async () => {
+  const barredIn = async () =>
+    new Set(
+      (await service.rows<{ ref: string }>(`SELECT case_ref AS ref FROM support_case WHERE barred_partners <> '{}'`)).map(({ ref }) => ref),
+    );
+
+  test('a bar passes both ways between related cases, also into another authority’s, and not back where a senior ended it', async () => {
     const { message: mother, id, partnerId } = await confirmed();
     const [child, elsewhere] = [facts(), { ...facts(), authority: 'authority-south' }];
     const { requestId } = await service.requested(child);
     await service.requested(messageOf(ReturnSubmitted, elsewhere));
-    const barredIn = async () =>
-      (await service.rows<{ ref: string }>(`SELECT case_ref AS ref FROM support_case WHERE barred_partners <> '{}'`))
-        .map(({ ref }) => ref)
-        .sort();
     const change = (user: 'olga.officer' | 'sara.senior', how: string) =>
       service.call(user, 'post', `/api/support-requests/${requestId}/${how}`, { partnerId });
     expect((await change('olga.officer', 'bar')).status).toBe(200);
     const others = [mother.caseRef, elsewhere.caseRef];
     expect((await ask(child.caseRef, 1, [], others)).reasons).toEqual(['partner-barred']);
-    expect(await barredIn()).toEqual([mother.caseRef, child.caseRef].sort());
+    expect(await barredIn()).toEqual(new Set([child.caseRef, ...others]));
     expect((await ask(mother.caseRef, 1, [id], [child.caseRef])).reasons).toContain('confirmation-ended');
     expect((await change('sara.senior', 'bar/end')).status).toBe(200);
     expect((await ask(child.caseRef, 1, [], others)).reasons).not.toContain('partner-barred');
-    expect((await ask(elsewhere.caseRef, 1, [], [mother.caseRef])).reasons).toEqual(['partner-barred']);
-    expect(await barredIn()).toEqual(others.sort());
+    // A bar that was ended before intake answered takes no admission back.
+    await service.send(messageOf(ReturnRelated, { caseRef: child.caseRef, partnerId, related: [...others, child.caseRef] }));
+    await service.settled();
+    expect(await barredIn()).toEqual(new Set(others));
     // What she says later is not answered by what a senior officer ended before.
-    await service.send(messageOf(ReturnRelated, { caseRef: mother.caseRef, partnerId, related: [child.caseRef] }));
-    await until(async () => (await barredIn()).includes(child.caseRef));
-    await change('sara.senior', 'bar/end');
     await service.send(messageOf(ReturnRelated, { caseRef: elsewhere.caseRef, partnerId, related: [child.caseRef] }));
-    await until(async () => (await ask(child.caseRef, 1, [], [elsewhere.caseRef])).reasons.includes('partner-barred'));
+    await until(async () => (await barredIn()).has(child.caseRef));
+  });
+
+  test('a partner that is kept from a related case is never asked, whether the facts or the news of the bar come first', async () => {
+    const { message: mother, requestId, partnerId } = await confirmed();
+    await service.partner('ngo-lighthouse');
+    await service.call('olga.officer', 'post', `/api/support-requests/${requestId}/bar`, { partnerId });
+    const [later, overtaken, erased] = [facts({ related: [mother.caseRef] }), facts(), newId()];
+    await service.db.query(`INSERT INTO erased_case VALUES ($1, 'nothing', now(), now())`, [erased]);
+    await service.requested(later);
+    await service.send(messageOf(ReturnRelated, { caseRef: mother.caseRef, partnerId, related: [overtaken.caseRef, erased] }));
+    await until(async () => (await barredIn()).has(overtaken.caseRef));
+    await service.requested(overtaken);
+    const asked = 'SELECT o.organisation, c.authority FROM offer o JOIN support_case c USING (case_ref) WHERE case_ref = $1';
+    for (const { caseRef } of [later, overtaken])
+      expect(await service.rows(asked, [caseRef])).toEqual([{ organisation: 'ngo-lighthouse', authority: 'authority-north' }]);
+    expect(await barredIn()).toEqual(new Set([mother.caseRef, later.caseRef, overtaken.caseRef]));
   });
 
   test('no, when it does not cover everything, names something else, or nothing is known', async () => {

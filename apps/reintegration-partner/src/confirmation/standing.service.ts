@@ -25,12 +25,16 @@ export class StandingService {
 
   async answer(question: SupportStandingQuestion): Promise<StandingAnswer> {
     // Also where only another of the family loses a promise by it: intake must hear of that before anybody leaves without her.
-    if (await this.barring.passOn(question.caseRef, question.related ?? []))
-      return Object.assign(new StandingAnswer(), { stands: false, reasons: ['partner-barred'] });
+    if (await this.isBarredAnew(question)) return Object.assign(new StandingAnswer(), { stands: false, reasons: ['partner-barred'] });
     const answer = await this.look(question);
     // Where a promise cannot be kept any more others are asked, instead of a no that nothing follows from.
     if (!answer.stands) await this.askOthers(question.caseRef.toLowerCase());
     return answer;
+  }
+
+  /** The last net: for files that were found to be one person's by the database alone. */
+  private async isBarredAnew(question: SupportStandingQuestion): Promise<boolean> {
+    return (question.related ?? []).length > 0 && this.transactions.run(SYSTEM, (tx) => this.barring.passOn(tx, [question]));
   }
 
   private askOthers(caseRef: string): Promise<void> {

@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { messageOf, PartnerBarred } from '@safeguard/contracts';
-import type { ReturnRelated } from '@safeguard/contracts';
+import type { FactsOnRecord, ReturnRelated } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
 import { Outbox } from '@safeguard/messaging';
 import { asSystem, recordAudit, SYSTEM, Transactions } from '@safeguard/persistence';
@@ -8,14 +8,10 @@ import type { AccessContext, Tx } from '@safeguard/persistence';
 import { Clock, FieldProblems, NotYours } from '@safeguard/platform';
 import type { SupportCase } from '../support-request/support-case.js';
 import { SupportCaseService } from '../support-request/support-case.service.js';
-import { barsToPassOn, caseOfRequest, forgetAdmission, namesOf, setBarred } from './matching.queries.js';
+import { addBars, barsToPassOn, caseOfRequest, forgetAdmission, lockOrReserve, namesOf, setBarred } from './matching.queries.js';
 import type { NewBar } from './matching.queries.js';
 
-/** A case with those who are barred now, and the partners of whom that is new. */
-interface Change {
-  readonly changed: SupportCase;
-  readonly about: readonly string[];
-}
+type WithRelated = Pick<FactsOnRecord, 'caseRef' | 'related'>;
 
 /**
  * A partner that the person names as linked to her traffickers, or as her creditor, employer or landlord, is out of her case (domain reference
@@ -40,47 +36,30 @@ export class BarredPartnerService {
     return this.change(caller, 'support-request.admit', requestId, partnerId, (barred) => barred.filter((each) => each !== partnerId));
   }
 
-  /**
-   * A new bar reaches the related cases of its authority, also those that have left and those where an earlier one was ended; another
-   * authority's take it over at their next signature. Without a new one, the bars that stand are passed on.
-   */
+  /** As `passOn`; a new bar also reaches cases where an earlier one was ended. */
   async extend(tx: Tx, messages: readonly ReturnRelated[]): Promise<void> {
-    const cases = await this.cases.lock(tx, [...new Set(messages.flatMap(({ caseRef, related }) => [caseRef, ...related]))]);
-    const news: NewBar[] = [];
-    for (const { caseRef, partnerId, related } of messages) {
-      const source = cases.get(caseRef);
-      if (partnerId === undefined) news.push(...(await barsToPassOn(tx, [caseRef, ...related])));
-      else if (source?.barred.includes(partnerId) === true) {
-        await forgetAdmission(tx, related, partnerId);
-        news.push(...related.filter((ref) => cases.get(ref)?.authority === source.authority).map((ref) => ({ caseRef: ref, partnerId })));
-      }
-    }
-    await this.barToo(tx, cases, news);
+    await this.cases.lock(tx, [...new Set(messages.flatMap(({ caseRef, related }) => [caseRef, ...related]))]);
+    for (const { caseRef, partnerId, related } of messages)
+      if (partnerId !== undefined) await forgetAdmission(tx, { caseRef, partnerId }, related);
+    await this.passOn(tx, messages);
   }
 
   /**
-   * Before a signature or departure, for cases that became related after the bar or are with another authority. Answers whether any of
-   * them had not had it.
+   * A partner that is kept from one of related cases is kept from all: with whichever authority, also from those that have left and those
+   * whose facts have not come yet. Answers whether any of them had not had it.
    */
-  async passOn(caseRef: string, related: readonly string[]): Promise<boolean> {
-    if (related.length === 0) return false;
-    return this.transactions.run(SYSTEM, async (tx) => {
-      const lacking = await barsToPassOn(tx, [caseRef, ...related]);
-      if (lacking.length === 0) return false;
-      const locked = await this.cases.lock(tx, [...new Set(lacking.map((bar) => bar.caseRef))]);
-      // Read anew: a senior officer may have admitted one meanwhile.
-      await this.barToo(tx, locked, await barsToPassOn(tx, [caseRef, ...related]));
-      return locked.size > 0;
-    });
-  }
-
-  private async barToo(tx: Tx, locked: ReadonlyMap<string, SupportCase>, news: readonly NewBar[]): Promise<void> {
-    const changes = [...locked.values()].flatMap((each) => {
-      const lacking = news.filter(({ caseRef, partnerId }) => caseRef === each.caseRef && !each.barred.includes(partnerId));
-      const about = [...new Set(lacking.map(({ partnerId }) => partnerId))];
-      return about.length === 0 ? [] : [{ changed: { ...each, barred: [...each.barred, ...about] }, about }];
-    });
-    if (changes.length > 0) await this.keep(tx, changes, SYSTEM, 'support-request.bar');
+  async passOn(tx: Tx, cases: readonly WithRelated[]): Promise<boolean> {
+    const groups = cases.flatMap(({ caseRef, related = [] }) => (related.length === 0 ? [] : [[caseRef, ...related]]));
+    const lacking = groups.length === 0 ? [] : await barsToPassOn(tx, groups);
+    if (lacking.length === 0) return false;
+    const locked = new Set(lacking.map(({ caseRef }) => caseRef));
+    await lockOrReserve(tx, [...locked]);
+    // Read anew: a senior officer may have admitted one meanwhile.
+    const bars = (await barsToPassOn(tx, groups)).filter(({ caseRef }) => locked.has(caseRef));
+    await addBars(tx, bars);
+    const changed = await this.cases.read(tx, [...new Set(bars.map(({ caseRef }) => caseRef))]);
+    await this.follow(tx, changed, bars, SYSTEM, 'support-request.bar');
+    return true;
   }
 
   private change(caller: Caller, action: string, requestId: string, partnerId: string, next: (barred: readonly string[]) => string[]) {
@@ -90,21 +69,28 @@ export class BarredPartnerService {
       if (each?.authority !== caller.organisation) throw new NotYours('There is no such request that you may see.');
       if ((await namesOf(tx, [partnerId])).size === 0)
         throw new FieldProblems([{ pointer: '#/partnerId', rule: 'partner', detail: 'must be a partner of the directory' }]);
-      const barred = next(each.barred);
-      await this.keep(tx, [{ changed: { ...each, barred }, about: [partnerId] }], caller, action);
-      if (barred.includes(partnerId)) await this.outbox.add(tx, [messageOf(PartnerBarred, { caseRef: each.caseRef, partnerId })]);
+      const [barred, about] = [next(each.barred), { caseRef: each.caseRef, partnerId }];
+      await asSystem(tx, () => setBarred(tx, each.caseRef, barred));
+      await this.follow(tx, new Map([[each.caseRef, { ...each, barred }]]), [about], caller, action);
+      if (barred.includes(partnerId)) await this.outbox.add(tx, [messageOf(PartnerBarred, about)]);
       return { barred };
     });
   }
 
-  private async keep(tx: Tx, changes: readonly Change[], caller: AccessContext, action: string): Promise<void> {
+  /** `changed`: those of the cases that have a request. */
+  private async follow(
+    tx: Tx,
+    changed: ReadonlyMap<string, SupportCase>,
+    about: readonly NewBar[],
+    caller: AccessContext,
+    action: string,
+  ): Promise<void> {
     const at = this.clock.now();
-    const cases = changes.map(({ changed }) => changed);
-    await asSystem(tx, () => setBarred(tx, cases));
-    await this.cases.replan(tx, cases, at);
-    const entries = changes.flatMap(({ changed: { caseRef, requestId }, about }) =>
-      about.map((partnerId) => ({ action, caller, subject: caseRef, detail: { supportRequestId: requestId, partnerId } })),
-    );
+    if (changed.size > 0) await this.cases.replan(tx, [...changed.values()], at);
+    const entries = about.map(({ caseRef, partnerId }) => {
+      const detail = { supportRequestId: changed.get(caseRef)?.requestId ?? null, partnerId };
+      return { action, caller, subject: caseRef, detail };
+    });
     await recordAudit(tx, entries, at);
   }
 }

@@ -1,5 +1,4 @@
 import type { Tx } from '@safeguard/persistence';
-import type { SupportCase } from '../support-request/support-case.js';
 
 /** The case of a request that the caller may see: row-level security decides. */
 export async function caseOfRequest(tx: Tx, requestId: string): Promise<string | undefined> {
@@ -17,21 +16,22 @@ export async function namesOf(tx: Tx, partnerIds: readonly string[]): Promise<Re
   return new Map(rows.map(({ id, name }) => [id, name]));
 }
 
-/** Under the lock of the cases. Who was barred and is no longer is remembered as admitted. */
-export async function setBarred(tx: Tx, cases: readonly Pick<SupportCase, 'caseRef' | 'barred'>[]): Promise<void> {
+/** Under the lock of the case. Who was barred and is no longer is remembered as admitted. */
+export async function setBarred(tx: Tx, caseRef: string, barred: readonly string[]): Promise<void> {
   await tx.query(
-    `UPDATE support_case SET barred_partners = r.barred,
-       admitted_partners = ARRAY(SELECT unnest(admitted_partners || barred_partners) EXCEPT SELECT unnest(r.barred))
-       FROM jsonb_to_recordset($1::jsonb) AS r ("caseRef" uuid, barred uuid[]) WHERE case_ref = r."caseRef"`,
-    [JSON.stringify(cases.map(({ caseRef, barred }) => ({ caseRef, barred })))],
+    `UPDATE support_case SET barred_partners = $2,
+       admitted_partners = ARRAY(SELECT unnest(admitted_partners || barred_partners) EXCEPT SELECT unnest($2::uuid[])) WHERE case_ref = $1`,
+    [caseRef, barred],
   );
 }
 
-/** Under the lock of the cases: what was admitted there says nothing of a bar that came later. */
-export async function forgetAdmission(tx: Tx, caseRefs: readonly string[], partnerId: string): Promise<void> {
+/** Under the lock of the cases: what was admitted in related ones says nothing of a bar that came later, as long as that stands. */
+export async function forgetAdmission(tx: Tx, bar: NewBar, related: readonly string[]): Promise<void> {
   await tx.query(
-    'UPDATE support_case SET admitted_partners = array_remove(admitted_partners, $2) WHERE case_ref = ANY ($1) AND $2 = ANY (admitted_partners)',
-    [caseRefs, partnerId],
+    `UPDATE support_case SET admitted_partners = array_remove(admitted_partners, $2)
+      WHERE case_ref = ANY ($3) AND $2 = ANY (admitted_partners)
+        AND EXISTS (SELECT FROM support_case s WHERE s.case_ref = $1 AND $2 = ANY (s.barred_partners))`,
+    [bar.caseRef, bar.partnerId, related],
   );
 }
 
@@ -40,13 +40,37 @@ export interface NewBar {
   readonly partnerId: string;
 }
 
-/** Partners that are kept from one of these related cases and not yet from another; only for cases of the first one's authority. */
-export function barsToPassOn(tx: Tx, caseRefs: readonly string[]): Promise<NewBar[]> {
+/** Partners that are kept from one case of a group and not yet from another, also from one whose facts are still on their way. */
+export function barsToPassOn(tx: Tx, groups: readonly (readonly string[])[]): Promise<NewBar[]> {
   return tx.query(
-    `WITH related AS MATERIALIZED (SELECT * FROM support_case WHERE case_ref = ANY ($1::uuid[]))
-     SELECT c.case_ref AS "caseRef", b.id AS "partnerId"
-       FROM related c JOIN (SELECT DISTINCT unnest(barred_partners) FROM related) b (id) ON b.id <> ALL (c.barred_partners || c.admitted_partners)
-      WHERE c.authority = (SELECT authority FROM related WHERE case_ref = ($1::uuid[])[1])`,
+    `WITH member AS MATERIALIZED (
+       SELECT m.of_group, m.case_ref, c.barred_partners, c.barred_partners || c.admitted_partners AS decided
+         FROM unnest($1::int[], $2::uuid[]) m (of_group, case_ref)
+         LEFT JOIN LATERAL (SELECT * FROM support_case s WHERE s.case_ref = m.case_ref LIMIT 1) c ON true)
+     SELECT DISTINCT m.case_ref AS "caseRef", b.id AS "partnerId"
+       FROM member m JOIN (SELECT DISTINCT of_group, unnest(barred_partners) AS id FROM member) b USING (of_group)
+      WHERE coalesce(b.id <> ALL (m.decided), NOT EXISTS (SELECT FROM erased_case e WHERE e.case_ref = m.case_ref))`,
+    [groups.flatMap((refs, index) => refs.map(() => index)), groups.flat()],
+  );
+}
+
+/**
+ * Locks these cases in one order for all. One that is not known yet gets a row of revision 0 and of nobody's authority, which its
+ * facts find; one that is just being made is waited for.
+ */
+export async function lockOrReserve(tx: Tx, caseRefs: readonly string[]): Promise<void> {
+  await tx.query(
+    `INSERT INTO support_case AS c (case_ref, authority) SELECT DISTINCT ref, '' FROM unnest($1::uuid[]) ref ORDER BY ref
+     ON CONFLICT (case_ref) DO UPDATE SET authority = c.authority WHERE false`,
     [caseRefs],
+  );
+}
+
+/** Under the lock of the cases, which have none of these yet. */
+export async function addBars(tx: Tx, bars: readonly NewBar[]): Promise<void> {
+  await tx.query(
+    `UPDATE support_case SET barred_partners = barred_partners || ARRAY(
+       SELECT b.id FROM unnest($1::uuid[], $2::uuid[]) b (ref, id) WHERE b.ref = case_ref) WHERE case_ref = ANY ($1)`,
+    [bars.map(({ caseRef }) => caseRef), bars.map(({ partnerId }) => partnerId)],
   );
 }

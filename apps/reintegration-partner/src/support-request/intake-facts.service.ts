@@ -4,6 +4,7 @@ import type { Tx } from '@safeguard/persistence';
 import { Clock, newId } from '@safeguard/platform';
 import { CatalogueService } from '../catalogue/catalogue.service.js';
 import { FollowUpService } from '../follow-up/follow-up.service.js';
+import { BarredPartnerService } from '../matching/barred-partner.service.js';
 import { needOf } from '../need/support-need.js';
 import { PartnerDirectory } from '../partner/partner-directory.service.js';
 import type { Step } from './case-effects.js';
@@ -24,11 +25,13 @@ export class IntakeFactsService {
     private readonly cases: SupportCaseService,
     private readonly movedDates: MovedDatesService,
     private readonly followUps: FollowUpService,
+    private readonly barring: BarredPartnerService,
     private readonly clock: Clock,
   ) {}
 
   /** Superseded revisions ask nobody: the newest decides, in whatever order they come. */
   async ask(tx: Tx, records: readonly FactsOnRecord[]): Promise<void> {
+    await this.barring.passOn(tx, records);
     const at = this.clock.now();
     const drafts = newestOfEachCase(records).map((record) => ({ record, caseRef: record.caseRef.toLowerCase(), requestId: newId() }));
     const heads = drafts.map(({ record, caseRef, requestId }) => ({
