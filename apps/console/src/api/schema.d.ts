@@ -16464,6 +16464,8 @@ export interface components {
             document?: string;
             reasons: string;
             guardianHeard?: string;
+            /** Format: uuid */
+            parent?: string;
         };
         ServiceChangeDto: {
             places?: number;

@@ -6,7 +6,7 @@ import { useMe } from '../app/person.js';
 import { useFacts } from '../facts/facts.js';
 import { kindOf } from '../history/entry.js';
 import { useKinds } from '../history/kinds.js';
-import { Family } from '../travellers/family.js';
+import { Family, othersOfFamily } from '../travellers/family.js';
 import { useFormat } from '../ui/format.js';
 import { useKept } from '../ui/kept.js';
 import { TextForm } from '../ui/text-form.js';
@@ -25,13 +25,13 @@ const POINTERS: Partial<Record<Act, string>> = { outside: '#/account', mistake: 
 
 interface MoreProps {
   readonly act: Act;
-  readonly caseRef: string;
+  readonly planned: PlannedReturn;
   readonly details: Details;
   readonly tell: (details: Details) => void;
 }
 
 /** Nothing on record is changed: a later entry takes an earlier one back. */
-function Mistake({ caseRef, details, tell }: Omit<MoreProps, 'act'>) {
+function Mistake({ planned: { caseRef }, details, tell }: Omit<MoreProps, 'act'>) {
   const { t } = useTranslation('case');
   const format = useFormat();
   const wordsOf = useKinds();
@@ -61,7 +61,7 @@ function Mistake({ caseRef, details, tell }: Omit<MoreProps, 'act'>) {
   );
 }
 
-function More({ act, caseRef, details, tell }: MoreProps) {
+function More({ act, planned, details, tell }: MoreProps) {
   const { t } = useTranslation(['case', 'journey', 'travellers']);
   const { whoOf } = useFacts();
   const named = (values: readonly string[]) => values.map((value) => ({ value, label: whoOf(value) }));
@@ -89,9 +89,21 @@ function More({ act, caseRef, details, tell }: MoreProps) {
     case 'family':
       return <TextInput {...field('relative')} label={t('travellers:family.relative')} required maxLength={120} maw={560} />;
     case 'separation':
-      return <TextInput {...field('guardianHeard')} label={t('other.guardian')} maxLength={400} maw={560} />;
+      return (
+        <>
+          <TextInput {...field('guardianHeard')} label={t('other.guardian')} maxLength={400} maw={560} />
+          {planned.facts['childSituation'] === 'with-parent' && (
+            <NativeSelect
+              {...field('parent')}
+              label={t('other.parent')}
+              maw={560}
+              data={[{ value: '', label: '' }, ...othersOfFamily(planned).map((value) => ({ value, label: value.slice(-8) }))]}
+            />
+          )}
+        </>
+      );
     case 'mistake':
-      return <Mistake caseRef={caseRef} details={details} tell={tell} />;
+      return <Mistake planned={planned} details={details} tell={tell} />;
     default:
       return null;
   }
@@ -132,7 +144,7 @@ export function OtherActs({ planned }: { readonly planned: PlannedReturn }) {
         />
         {chosen !== undefined && (
           <>
-            <More act={chosen} caseRef={planned.caseRef} details={details} tell={tell} />
+            <More act={chosen} planned={planned} details={details} tell={tell} />
             <TextForm
               key={chosen}
               name={why}

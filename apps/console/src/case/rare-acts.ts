@@ -54,6 +54,7 @@ export const NO_DETAILS = {
   arrivesLocal: '',
   arrivesZone: '',
   guardianHeard: '',
+  parent: '',
   relative: '',
   actId: '',
   wrong: 'wrong-details',
@@ -91,7 +92,7 @@ export function useRareActs({ caseRef, revision }: PlannedReturn) {
     return tie.mutateAsync({ params, body: { with: found === undefined || more.length > 0 ? typed : found.caseRef, reasons } });
   };
   return (act: Act, reasons: string, details: Details): Promise<unknown> => {
-    const { by, knownThrough, place, arrivesLocal, arrivesZone, guardianHeard, actId, wrong } = details;
+    const { by, knownThrough, place, arrivesLocal, arrivesZone, guardianHeard, parent, actId, wrong } = details;
     switch (act) {
       case 'withdraw-person':
         return withdraw.mutateAsync({ params: asRead, body: { by: 'person', reasons } });
@@ -102,7 +103,10 @@ export function useRareActs({ caseRef, revision }: PlannedReturn) {
       case 'family':
         return tieTo(details.relative.trim(), reasons);
       case 'separation':
-        return separate.mutateAsync({ params: asRead, body: { reasons, ...(guardianHeard === '' ? {} : { guardianHeard }) } });
+        return separate.mutateAsync({
+          params: asRead,
+          body: { reasons, ...(guardianHeard === '' ? {} : { guardianHeard }), ...(parent === '' ? {} : { parent }) },
+        });
       case 'outside':
         return outside.mutateAsync({ params, body: { by, knownThrough, account: reasons } as Outside });
       case 'diverted':

@@ -3,17 +3,20 @@ import { useTranslation } from 'react-i18next';
 import { Link } from 'wouter';
 import type { PlannedReturn } from '../case/planned-return.js';
 
-/** The other returns without which this one does not depart (G-14). */
-export function Family({ planned: { party, caseRef } }: { readonly planned: PlannedReturn }) {
+/** References of the other returns without which this one does not depart (G-14). */
+export const othersOfFamily = ({ party, caseRef }: PlannedReturn): string[] =>
+  party?.kind === 'family' ? party.members.map((member) => member.caseRef).filter((other) => other !== caseRef) : [];
+
+export function Family({ planned }: { readonly planned: PlannedReturn }) {
   const { t } = useTranslation('travellers');
-  const others = party?.kind === 'family' ? party.members.filter((member) => member.caseRef !== caseRef) : [];
+  const others = othersOfFamily(planned);
   if (others.length === 0) return null;
   return (
     <Group gap="xs">
       <Text>{t('family.together')}</Text>
-      {others.map((member) => (
-        <Anchor key={member.caseRef} component={Link} href={`/returns/${member.caseRef}`}>
-          <bdi>{member.caseRef.slice(-8)}</bdi>
+      {others.map((caseRef) => (
+        <Anchor key={caseRef} component={Link} href={`/returns/${caseRef}`}>
+          <bdi>{caseRef.slice(-8)}</bdi>
         </Anchor>
       ))}
     </Group>

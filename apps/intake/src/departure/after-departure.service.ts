@@ -9,6 +9,7 @@ import type { CaseStanding, LiveDeparture } from '../planned-return/case-standin
 import { arrivalOf } from '../planned-return/return-state.js';
 import type { AfterDepartureDto, DiversionDto, SeparationDto } from './departure.dto.js';
 import { departedAnnouncement, refuseTooLong } from './departure.service.js';
+import { familyAdults } from './family.js';
 
 export type Return = 'aborted' | 'turned-back' | 'entry-refused';
 
@@ -96,6 +97,9 @@ export class AfterDepartureService {
           { pointer: '#/guardianHeard', rule: 'guardian-heard', detail: 'must say how the guardian was heard: a child is concerned' },
         ]);
       }
+      const parent = dto.parent?.toLowerCase() ?? null;
+      if (parent !== null && !familyAdults(standing, party).includes(parent))
+        throw new FieldProblems([{ pointer: '#/parent', rule: 'parent', detail: 'must be the return of another adult of this family' }]);
       const recorded = await this.acts.record(tx, standing, {
         kind: 'separate-family',
         caller,
@@ -103,12 +107,14 @@ export class AfterDepartureService {
         details: dto,
         reasons: dto.reasons,
         text: { guardianHeard: dto.guardianHeard },
+        ...(parent === null ? {} : { logged: { parent } }),
       });
       await this.acts.effect(tx, standing, recorded, 'family_separation', {
         family_separation_id: newId(),
         party_id: partyId,
         decided_by: caller.userId,
         guardian_heard: dto.guardianHeard !== undefined,
+        parent_case_ref: parent,
         decided_at: recorded.recordedAt,
       });
       return { result: { actId: recorded.actId } };

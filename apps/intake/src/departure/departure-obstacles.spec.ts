@@ -27,6 +27,7 @@ const RECORD: DepartureRecord = {
   identified: true,
   unnamedToPartner: false,
   parentElsewhere: false,
+  namedParent: null,
   rechecks: RECHECK_KINDS.map((kind) => ({
     kind,
     outcome: 'holds',
@@ -97,6 +98,12 @@ test('a child that is with a parent leaves beside an adult of its family, not af
   const beside = (differences: object) => obstacles({}, { parentElsewhere: true, family: [{ ...left, ...differences }] });
   expect(beside({})).toEqual([]);
   for (const differences of [{ boarded: false }, { adult: false }]) expect(beside(differences)).toEqual(['case', 'without-parent']);
+  const stays = { ...left, returnId: 'other', departed: false, boarded: false, separated: true };
+  const apart = (adult: boolean | null, namedParent: string | null) =>
+    obstacles({}, { parentElsewhere: true, namedParent, family: [left, { ...stays, adult }] });
+  expect([apart(false, null), apart(true, 'mother')]).toEqual([[], []]);
+  for (const refused of [apart(true, null), apart(null, null), apart(true, 'other'), apart(false, 'nobody')])
+    expect(refused).toEqual(['case', 'without-parent']);
 });
 
 test('G-12: who turns out not to have understood is told anew, and the time runs from then', () => {

@@ -45,8 +45,8 @@ export interface FamilyMember {
   readonly travelsAlong: boolean;
   /** Departed on it, as it leaves now, and alive. */
   readonly boarded: boolean;
-  /** Which adult is a child's parent is not on record. */
-  readonly adult: boolean;
+  /** null: no review says. */
+  readonly adult: boolean | null;
 }
 
 /** What departure asks besides the standing of the case. Retracted acts are left out. */
@@ -58,6 +58,8 @@ export interface DepartureRecord {
   readonly unnamedToPartner: boolean;
   /** The return is of a child that is said to be with a parent, and none is on it: the parent has a return of her or his own. */
   readonly parentElsewhere: boolean;
+  /** Which of the family that is, where a separation says so. */
+  readonly namedParent: string | null;
   readonly rechecks: readonly Recheck[];
   /** When somebody of the return last came back: would not board, was turned back, was refused entry. */
   readonly cameBackAt: Date | null;
@@ -156,9 +158,15 @@ export function isHourOpen({ arrivesAt, plannedArrivals, acceptedArrivalAt }: De
   return arrivesAt !== null && plannedArrivals.some(isOther) && (acceptedArrivalAt === null || isOther(acceptedArrivalAt));
 }
 
-/** It was cleared without guardian, care arrangement and placement (SG-31, SG-32): no separation, and no closing of the parent's file, changes that. */
-const isWithoutParent = ({ parentElsewhere, family }: DepartureRecord): boolean =>
-  parentElsewhere && !family.some(({ adult, boarded, cleared, travelsAlong }) => adult && (boarded || (cleared && travelsAlong)));
+/**
+ * It was cleared without guardian, care arrangement and placement (SG-31, SG-32): no separation, and no closing of the parent's file,
+ * changes that. Until one is named, anybody of the family who is no child may be the parent, so all of them must leave with it.
+ */
+function isWithoutParent({ parentElsewhere, namedParent, family }: DepartureRecord): boolean {
+  const mayBe = family.filter(({ returnId, adult }) => (namedParent === null ? adult !== false : returnId === namedParent));
+  const leavesAlong = ({ adult, boarded, cleared, travelsAlong }: FamilyMember) => adult === true && (boarded || (cleared && travelsAlong));
+  return parentElsewhere && (mayBe.length === 0 || !mayBe.every(leavesAlong));
+}
 
 function timeObstacles({ current, approval }: CaseStanding, departedAt: Date, now: Date): string[] {
   const window = current?.window ?? null;

@@ -67,6 +67,12 @@ export class SeparationDto extends ActDto {
   @IsString()
   @Length(3, 400)
   guardianHeard?: string;
+
+  /** On a child's return: the reference of the parent it leaves with. Needed where another adult of the family stays behind. */
+  @ApiPropertyOptional({ format: 'uuid' })
+  @IsOptional()
+  @IsUUID()
+  parent?: string;
 }
 
 /** Two returns belong to one family. */

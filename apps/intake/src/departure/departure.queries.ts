@@ -10,6 +10,7 @@ export interface StoredDepartureRecord {
   readonly identified: boolean;
   readonly unnamedToPartner: boolean;
   readonly parentElsewhere: boolean;
+  readonly namedParent: string | null;
   readonly rechecks: readonly Recheck[];
   readonly cameBackAt: Date | null;
   readonly plannedArrivals: readonly Date[];
@@ -44,7 +45,7 @@ export async function departureRecord(
   );
   const [rest] = await tx.query<Omit<StoredDepartureRecord, 'rechecks' | 'notifications'>[]>(
     `SELECT ARRAY(SELECT n.person_ref::text FROM person n WHERE n.return_id = $1 AND n.left_at IS NULL) AS persons, names_everybody($1) AS identified,
-            has_parent_elsewhere($1) AS "parentElsewhere",
+            has_parent_elsewhere($1) AS "parentElsewhere", named_parent($1) AS "namedParent",
             EXISTS (SELECT FROM planned_return p JOIN return_revision v USING (return_id, revision) JOIN person n USING (return_id)
                      WHERE p.return_id = $1 AND v.facts ->> 'shareWithPartner' = 'yes' AND n.role = 'principal' AND n.left_at IS NULL
                        AND NOT consent_stands($1, n.person_ref, 'CN-02')) AS "unnamedToPartner",

@@ -396,11 +396,13 @@ describe('a family', () => {
     }
   });
 
+  const isWithParent = ({ returnId }: CaseFile) =>
+    intake.outside.query(`UPDATE return_revision SET facts = facts || '{"childSituation": "with-parent"}' WHERE return_id = $1`, [
+      returnId,
+    ]);
   const withMother = async (): Promise<[CaseFile, CaseFile]> => {
     const [mother, child] = (await givenTravellers(2, { partyId: await family() })) as [CaseFile, CaseFile];
-    await intake.outside.query(`UPDATE return_revision SET facts = facts || '{"childSituation": "with-parent"}' WHERE return_id = $1`, [
-      child.returnId,
-    ]);
+    await isWithParent(child);
     return [mother, child];
   };
   const guarded = async ({ returnId }: CaseFile): Promise<unknown> =>
@@ -429,6 +431,23 @@ describe('a family', () => {
     expect([codes((await depart(alone)).body), await guarded(alone)]).toEqual([['without-parent'], ['without-parent']]);
     for (const file of (await withMother()).reverse()) expect((await depart(file)).body).toMatchObject({ state: 'departed' });
     for (const file of await withMother()) expect((await depart(file)).body).toMatchObject({ state: 'departed' });
+  });
+
+  test('a grown brother is no parent: where an adult of the family stays behind, a senior officer names the one who is', async () => {
+    const [stays, goes, child] = (await givenTravellers(3, { partyId: await family() })) as [CaseFile, CaseFile, CaseFile];
+    await isWithParent(child);
+    await intake.act('mona.monitor', stays, 'stop', { reasons: 'She is ill.' }, {});
+    const separate = (file: CaseFile, parent?: string) => intake.act('sara.senior', file, 'separation', { ...REASONS, parent });
+    const isKept = async () =>
+      expect([codes((await depart(child)).body), await guarded(child)]).toEqual([['without-parent'], ['without-parent']]);
+    for (const file of [goes, child]) await separate(file);
+    await isKept();
+    for (const nobody of [child.caseRef, randomUUID()])
+      expect((await separate(child, nobody)).body.errors).toMatchObject([{ pointer: '#/parent', rule: 'parent' }]);
+    await separate(child, stays.caseRef);
+    await isKept();
+    await separate(child, goes.caseRef);
+    expect((await depart(child)).body).toMatchObject({ state: 'departed' });
   });
 
   test.each([

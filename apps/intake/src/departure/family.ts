@@ -11,6 +11,12 @@ export interface LetGo {
   readonly boarded: readonly string[];
 }
 
+const isAdult = ({ review }: CaseStanding): boolean | null => review?.safeguards.na.includes('SG-31') ?? null;
+
+/** Case references of the others who are known to be adults. */
+export const familyAdults = (standing: CaseStanding, party: readonly CaseStanding[]): string[] =>
+  party.filter((other) => other.returnId !== standing.returnId && isAdult(other) === true).map(({ caseRef }) => caseRef);
+
 /** The others of a family as G-14 sees them; `aboard`: whom the journey serves, by case reference, if there is one; `cleared`: who could board it. A draft counts: somebody was about to travel along. */
 export function familyOf(
   standing: CaseStanding,
@@ -29,6 +35,6 @@ export function familyOf(
       cleared: cleared.includes(other.caseRef),
       travelsAlong: aboard?.includes(other.caseRef) ?? true, // without a journey nobody leaves at all
       boarded: boarded.includes(other.caseRef),
-      adult: other.review?.safeguards.na.includes('SG-31') === true,
+      adult: isAdult(other),
     }));
 }

@@ -24,7 +24,11 @@ export function journeyRefusal(
 /** As the API says it. */
 export const REFUSALS = {
   'not-before-departure': { slug: 'not-before-departure', status: 409, detail: 'A journey is planned before departure only.' },
-  'outside-window': { slug: 'outside-window', status: 409, detail: 'The journey lies outside the travel window. Revise the window first.' },
+  'outside-window': {
+    slug: 'outside-window',
+    status: 409,
+    detail: 'The journey lies outside the travel window, by local days or by its departure in UTC. Revise the window first.',
+  },
   'way-not-reviewed': {
     slug: 'way-not-reviewed',
     status: 409,

@@ -26,7 +26,7 @@ import { journeyRefusal, REFUSALS } from './journey-refusal.js';
 import type { JourneyRefusal } from './journey-refusal.js';
 import { changedHours, findJourney, insertJourneyVersion, journeysOf, travelFactsOf } from './journey.queries.js';
 import type { StoredJourney } from './journey.queries.js';
-import { routeOf } from './route.js';
+import { lastDayOf, routeOf } from './route.js';
 import type { ReviewedPlan, Route } from './route.js';
 
 /** Without its legs: they name who waits where, and answers to writes are remembered. */
@@ -182,7 +182,7 @@ export class JourneyService {
     for (const of of concernedBy(returns, before)) standings.set(of.caseRef, await this.cases.lock(tx, caller, of));
     const served = returns.flatMap((caseRef) => standings.get(caseRef) ?? []);
     const route = kind === 'cancel-journey' ? (before?.route ?? null) : routeOf(legs);
-    if (kind !== 'cancel-journey') await this.refuseFor(tx, route, served, now);
+    if (kind !== 'cancel-journey') await this.refuseFor(tx, route && { ...route, lastDay: lastDayOf(route, hours.departsAt) }, served, now);
     const version = (before?.version ?? 0) + 1;
     const row = { journeyId, version, organisation: caller.organisation, ...hours, cancelled: kind === 'cancel-journey' };
     const vaults = await this.vault.vaultsOf([...standings.values()].map(({ returnId }) => returnId));

@@ -61,3 +61,9 @@ export function routeRefusals(route: Route | null, plan: ReviewedPlan): RouteRef
     ...(route !== null && isInsideWindow(route, plan) ? [] : (['outside-window'] as const)),
   ];
 }
+
+/** Approval, review and cover end with the window's last day in UTC: west of Greenwich an evening flight needs the day after too. */
+export function lastDayOf({ lastDay }: Route, departsAt: Date): string {
+  const leavesOn = departsAt.toISOString().slice(0, 10);
+  return leavesOn > lastDay ? leavesOn : lastDay;
+}

@@ -134,6 +134,7 @@ import { AnotherPartner1770300000100 } from './1770300000100-another-partner.js'
 import { SaidSince1770300000200 } from './1770300000200-said-since.js';
 import { WithAParent1770300000300 } from './1770300000300-with-a-parent.js';
 import { RelatedCases1770400000100 } from './1770400000100-related-cases.js';
+import { NamedParent1770500000100 } from './1770500000100-named-parent.js';
 
 /** Intake's schema, oldest first. */
 
@@ -271,6 +272,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   SaidSince1770300000200,
   WithAParent1770300000300,
   RelatedCases1770400000100,
+  NamedParent1770500000100,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

@@ -229,6 +229,7 @@ test('3.3 notified: being told of the decision changes no state, and T-08 runs f
       identified: true,
       unnamedToPartner: false,
       parentElsewhere: false,
+      namedParent: null,
       rechecks: [],
       cameBackAt: null,
       journeyChangedAt: null,
