@@ -107,7 +107,6 @@ export class AfterDepartureService {
         details: dto,
         reasons: dto.reasons,
         text: { guardianHeard: dto.guardianHeard },
-        ...(parent === null ? {} : { logged: { parent } }),
       });
       await this.acts.effect(tx, standing, recorded, 'family_separation', {
         family_separation_id: newId(),

@@ -99,10 +99,11 @@ test('a child that is with a parent leaves beside an adult of its family, not af
   expect(beside({})).toEqual([]);
   for (const differences of [{ boarded: false }, { adult: false }]) expect(beside(differences)).toEqual(['case', 'without-parent']);
   const stays = { ...left, returnId: 'other', departed: false, boarded: false, separated: true };
-  const apart = (adult: boolean | null, namedParent: string | null) =>
-    obstacles({}, { parentElsewhere: true, namedParent, family: [left, { ...stays, adult }] });
-  expect([apart(false, null), apart(true, 'mother')]).toEqual([[], []]);
-  for (const refused of [apart(true, null), apart(null, null), apart(true, 'other'), apart(false, 'nobody')])
+  const apart = (other: object, namedParent: string | null = null) =>
+    obstacles({}, { parentElsewhere: true, namedParent, family: [left, { ...stays, ...other }] });
+  expect([apart({ replaced: true }), apart({}, 'mother')]).toEqual([[], []]);
+  // The one who stays may be a mother of seventeen.
+  for (const refused of [apart({}), apart({ adult: false }), apart({}, 'other'), apart({}, 'nobody')])
     expect(refused).toEqual(['case', 'without-parent']);
 });
 

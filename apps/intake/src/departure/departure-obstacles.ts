@@ -45,8 +45,9 @@ export interface FamilyMember {
   readonly travelsAlong: boolean;
   /** Departed on it, as it leaves now, and alive. */
   readonly boarded: boolean;
-  /** null: no review says. */
-  readonly adult: boolean | null;
+  readonly adult: boolean;
+  /** A closed file of somebody who has another one in the family. */
+  readonly replaced?: boolean;
 }
 
 /** What departure asks besides the standing of the case. Retracted acts are left out. */
@@ -160,12 +161,12 @@ export function isHourOpen({ arrivesAt, plannedArrivals, acceptedArrivalAt }: De
 
 /**
  * It was cleared without guardian, care arrangement and placement (SG-31, SG-32): no separation, and no closing of the parent's file,
- * changes that. Until one is named, anybody of the family who is no child may be the parent, so all of them must leave with it.
+ * changes that. Until one is named, anybody of the family may be the parent, also a minor: all must leave with it, an adult among them.
  */
 function isWithoutParent({ parentElsewhere, namedParent, family }: DepartureRecord): boolean {
-  const mayBe = family.filter(({ returnId, adult }) => (namedParent === null ? adult !== false : returnId === namedParent));
-  const leavesAlong = ({ adult, boarded, cleared, travelsAlong }: FamilyMember) => adult === true && (boarded || (cleared && travelsAlong));
-  return parentElsewhere && (mayBe.length === 0 || !mayBe.every(leavesAlong));
+  const mayBe = family.filter(({ returnId, replaced }) => (namedParent === null ? replaced !== true : returnId === namedParent));
+  const leavesAlong = ({ boarded, cleared, travelsAlong }: FamilyMember) => boarded || (cleared && travelsAlong);
+  return parentElsewhere && !(mayBe.some(({ adult }) => adult) && mayBe.every(leavesAlong));
 }
 
 function timeObstacles({ current, approval }: CaseStanding, departedAt: Date, now: Date): string[] {

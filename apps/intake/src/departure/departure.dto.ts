@@ -68,7 +68,7 @@ export class SeparationDto extends ActDto {
   @Length(3, 400)
   guardianHeard?: string;
 
-  /** On a child's return: the reference of the parent it leaves with. Needed where another adult of the family stays behind. */
+  /** On a child's return: the reference of the parent it leaves with. Needed where anybody of the family stays behind. */
   @ApiPropertyOptional({ format: 'uuid' })
   @IsOptional()
   @IsUUID()

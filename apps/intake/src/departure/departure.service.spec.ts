@@ -433,7 +433,7 @@ describe('a family', () => {
     for (const file of await withMother()) expect((await depart(file)).body).toMatchObject({ state: 'departed' });
   });
 
-  test('a grown brother is no parent: where an adult of the family stays behind, a senior officer names the one who is', async () => {
+  test('a grown brother is no parent: where somebody of the family stays behind, a senior officer names the one who is', async () => {
     const [stays, goes, child] = (await givenTravellers(3, { partyId: await family() })) as [CaseFile, CaseFile, CaseFile];
     await isWithParent(child);
     await intake.act('mona.monitor', stays, 'stop', { reasons: 'She is ill.' }, {});
@@ -492,6 +492,7 @@ describe('a family', () => {
     );
     await intake.act('olga.officer', before, 'withdrawal', { by: 'authority', ...REASONS });
     expect((await intake.act('olga.officer', before, 'closing', { reason: 'withdrawn', explanation: REASONS.reasons })).status).toBe(200);
+    await isWithParent(mother); // nor is it waited for as a parent
     expect((await depart(mother)).body).toMatchObject({ state: 'departed' });
   });
 

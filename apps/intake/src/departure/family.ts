@@ -9,20 +9,22 @@ export interface LetGo {
   readonly separated: readonly string[];
   /** Their departure is recorded on this very journey. */
   readonly boarded: readonly string[];
+  /** Closed, and the person has another file in the family. */
+  readonly replaced: readonly string[];
 }
 
-const isAdult = ({ review }: CaseStanding): boolean | null => review?.safeguards.na.includes('SG-31') ?? null;
+const isAdult = ({ review }: CaseStanding): boolean => review?.safeguards.na.includes('SG-31') === true;
 
 /** Case references of the others who are known to be adults. */
 export const familyAdults = (standing: CaseStanding, party: readonly CaseStanding[]): string[] =>
-  party.filter((other) => other.returnId !== standing.returnId && isAdult(other) === true).map(({ caseRef }) => caseRef);
+  party.filter((other) => other.returnId !== standing.returnId && isAdult(other)).map(({ caseRef }) => caseRef);
 
 /** The others of a family as G-14 sees them; `aboard`: whom the journey serves, by case reference, if there is one; `cleared`: who could board it. A draft counts: somebody was about to travel along. */
 export function familyOf(
   standing: CaseStanding,
   party: readonly CaseStanding[],
   aboard: readonly string[] | undefined,
-  { gone, separated, boarded }: LetGo,
+  { gone, separated, boarded, replaced }: LetGo,
   cleared: readonly string[],
 ): FamilyMember[] {
   return party
@@ -36,5 +38,6 @@ export function familyOf(
       travelsAlong: aboard?.includes(other.caseRef) ?? true, // without a journey nobody leaves at all
       boarded: boarded.includes(other.caseRef),
       adult: isAdult(other),
+      replaced: replaced.includes(other.caseRef),
     }));
 }

@@ -11,14 +11,14 @@ const ANY_ADULT = `NOT EXISTS (
             AND EXISTS (SELECT FROM public.journey_return r WHERE r.journey_id = j.journey_id AND r.version = j.version AND r.return_id = other.return_id)))`;
 
 const WHOEVER_MAY_BE_THE_PARENT = `(
-    SELECT bool_and((judged.is_adult AND (public.has_boarded(other.return_id, j.journey_id)
+    SELECT bool_or((public.current_review(other.return_id)).safeguards -> 'na' ? 'SG-31')
+       AND bool_and((public.has_boarded(other.return_id, j.journey_id)
          OR other.state = 'approved' AND public.may_board(other.return_id, departed_at)
-            AND EXISTS (SELECT FROM public.journey_return r WHERE r.journey_id = j.journey_id AND r.version = j.version AND r.return_id = other.return_id))) IS TRUE)
+            AND EXISTS (SELECT FROM public.journey_return r WHERE r.journey_id = j.journey_id AND r.version = j.version AND r.return_id = other.return_id)) IS TRUE)
       FROM public.planned_return p
       JOIN public.party f ON f.party_id = p.party_id AND f.kind = 'family'
       JOIN public.planned_return other ON other.party_id = p.party_id AND other.return_id <> p.return_id
-      CROSS JOIN LATERAL (SELECT (public.current_review(other.return_id)).safeguards -> 'na' ? 'SG-31') judged (is_adult)
-     WHERE p.return_id = of_return AND coalesce(other.case_ref = public.named_parent(of_return), judged.is_adult IS NOT FALSE)) IS NOT TRUE`;
+     WHERE p.return_id = of_return AND coalesce(other.case_ref = public.named_parent(of_return), NOT public.is_replaced_file(other.return_id))) IS NOT TRUE`;
 
 /** Any adult of the family counted as the parent: a child left with her grown brother, without guardian, when the mother was stopped. */
 export class NamedParent1770500000100 implements MigrationInterface {
@@ -36,14 +36,22 @@ BEGIN
            WHERE s.return_id = of_return AND s.parent_case_ref IS NOT NULL AND NOT public.is_retracted(of_return, s.act_id)
            ORDER BY s.decided_at DESC, s.family_separation_id DESC LIMIT 1);
 END $$;
-REVOKE ALL ON FUNCTION named_parent FROM PUBLIC;
-GRANT EXECUTE ON FUNCTION named_parent TO intake_acts;
+
+-- Closed, while the same person has another file in the family that is not.
+CREATE FUNCTION is_replaced_file(of_return uuid) RETURNS boolean LANGUAGE plpgsql SECURITY DEFINER
+  SET search_path = public, pg_temp SET plan_cache_mode = force_generic_plan AS $$
+BEGIN
+  RETURN EXISTS (SELECT FROM public.planned_return p JOIN public.planned_return n USING (party_id)
+                  WHERE p.return_id = of_return AND p.state = 'closed' AND n.state <> 'closed' AND public.have_one_principal(n.return_id, of_return));
+END $$;
+REVOKE ALL ON FUNCTION named_parent, is_replaced_file FROM PUBLIC;
+GRANT EXECUTE ON FUNCTION named_parent, is_replaced_file TO intake_acts;
 ${inFunction('journey_obstacles', ANY_ADULT, WHOEVER_MAY_BE_THE_PARENT)}`);
   }
 
   async down(db: QueryRunner): Promise<void> {
     await db.query(`${inFunction('journey_obstacles', WHOEVER_MAY_BE_THE_PARENT, ANY_ADULT)}
-DROP FUNCTION named_parent;
+DROP FUNCTION named_parent, is_replaced_file;
 ALTER TABLE family_separation DROP parent_case_ref;`);
   }
 }

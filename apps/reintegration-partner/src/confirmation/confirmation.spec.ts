@@ -619,6 +619,20 @@ describe('does this confirmation still stand', () => {
     expect(await barredIn()).toEqual(new Set([mother.caseRef, later.caseRef, overtaken.caseRef]));
   });
 
+  test('where a revision brings a bar along, nobody is asked for the place that it gives up', async () => {
+    const { message: mother, requestId, partnerId } = await confirmed();
+    const child = facts();
+    await service.confirm(COORDINATOR, (await service.requested(child)).requestId);
+    await service.call('olga.officer', 'post', `/api/support-requests/${requestId}/bar`, { partnerId });
+    await service.partner('ngo-lighthouse');
+    const elsewhere = { revision: 2, destinationCountry: 'NG', destinationRegion: null, related: [mother.caseRef] };
+    await service.send(messageOf(ReturnRevised, { ...child, ...elsewhere }));
+    await until(async () => (await barredIn()).has(child.caseRef));
+    expect(await service.rows('SELECT organisation FROM offer WHERE case_ref = $1', [child.caseRef])).toEqual([
+      { organisation: 'ngo-harbour' },
+    ]);
+  });
+
   test('no, when it does not cover everything, names something else, or nothing is known', async () => {
     const { message, id } = await confirmed();
     expect((await ask(message.caseRef, 1, [])).reasons).toEqual(EIGHT);

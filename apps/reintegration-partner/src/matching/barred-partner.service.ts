@@ -46,20 +46,28 @@ export class BarredPartnerService {
 
   /**
    * A partner that is kept from one of related cases is kept from all: with whichever authority, also from those that have left and those
-   * whose facts have not come yet. Answers whether any of them had not had it.
+   * whose facts have not come yet. Answers whether any of them had not had it. `first` runs when the bars stand and before anybody is
+   * asked in the place of those barred.
    */
-  async passOn(tx: Tx, cases: readonly WithRelated[]): Promise<boolean> {
+  async passOn(tx: Tx, cases: readonly WithRelated[], first?: () => Promise<void>): Promise<boolean> {
+    const bars = await this.takeOver(tx, cases);
+    await first?.();
+    if (bars.length === 0) return false;
+    const changed = await this.cases.read(tx, [...new Set(bars.map(({ caseRef }) => caseRef))]);
+    await this.follow(tx, changed, bars, SYSTEM, 'support-request.bar');
+    return true;
+  }
+
+  private async takeOver(tx: Tx, cases: readonly WithRelated[]): Promise<NewBar[]> {
     const groups = cases.flatMap(({ caseRef, related = [] }) => (related.length === 0 ? [] : [[caseRef, ...related]]));
     const lacking = groups.length === 0 ? [] : await barsToPassOn(tx, groups);
-    if (lacking.length === 0) return false;
+    if (lacking.length === 0) return [];
     const locked = new Set(lacking.map(({ caseRef }) => caseRef));
     await lockOrReserve(tx, [...locked]);
     // Read anew: a senior officer may have admitted one meanwhile.
     const bars = (await barsToPassOn(tx, groups)).filter(({ caseRef }) => locked.has(caseRef));
     await addBars(tx, bars);
-    const changed = await this.cases.read(tx, [...new Set(bars.map(({ caseRef }) => caseRef))]);
-    await this.follow(tx, changed, bars, SYSTEM, 'support-request.bar');
-    return true;
+    return bars;
   }
 
   private change(caller: Caller, action: string, requestId: string, partnerId: string, next: (barred: readonly string[]) => string[]) {

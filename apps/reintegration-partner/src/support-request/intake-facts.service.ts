@@ -31,7 +31,11 @@ export class IntakeFactsService {
 
   /** Superseded revisions ask nobody: the newest decides, in whatever order they come. */
   async ask(tx: Tx, records: readonly FactsOnRecord[]): Promise<void> {
-    await this.barring.passOn(tx, records);
+    // Nobody is asked by the revision before, which may lack a place of risk.
+    await this.barring.passOn(tx, records, () => this.askForNewest(tx, records));
+  }
+
+  private async askForNewest(tx: Tx, records: readonly FactsOnRecord[]): Promise<void> {
     const at = this.clock.now();
     const drafts = newestOfEachCase(records).map((record) => ({ record, caseRef: record.caseRef.toLowerCase(), requestId: newId() }));
     const heads = drafts.map(({ record, caseRef, requestId }) => ({
