@@ -75,6 +75,8 @@ export class SupportConfirmed {
   @IsBoolean() lead!: boolean;
   /** The changed hour of arrival at which the partner has said that it will be there; null: none, or not any more. */
   @IsOptional() @IsISO8601() acceptedArrivalAt?: string | null;
+  /** Of a promise of housing: the same for the same place to live. Random, so that it says nothing of where that is. */
+  @IsOptional() @IsUUID() siteId?: string | null;
 }
 
 export class SupportDeclined {

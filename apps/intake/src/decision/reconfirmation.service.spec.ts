@@ -1,9 +1,12 @@
 import { randomUUID } from 'node:crypto';
-import { ReturnApproved, ReturnSuspended } from '@safeguard/contracts';
+import { messageOf, ReturnApproved, ReturnSuspended, SupportConfirmed } from '@safeguard/contracts';
+import type { ServiceCode } from '@safeguard/contracts';
 import { ActingIntake, APPROVE } from '../../test/acting-intake.js';
-import { addConfirmation, addPaper, addRequest, addReview, becomes, OLGA, revise } from '../../test/case-file.js';
-import type { CaseFile } from '../../test/case-file.js';
+import { addConfirmation, addPaper, addRequest, addReview, becomes, dayFromNow, OLGA, revise } from '../../test/case-file.js';
+import type { CaseFile, Given } from '../../test/case-file.js';
+import { confirmationMessage, received } from '../../test/running-intake.js';
 import { EIGHT } from '../../test/standing.js';
+import { SupportService } from '../support/support.service.js';
 
 let intake: ActingIntake;
 beforeAll(async () => {
@@ -79,6 +82,49 @@ test('another partner’s shelter is another place and needs a new decision; the
   expect((await intake.act('olga.officer', same, 'reconfirmation', REASONS)).body).toMatchObject({ state: 'approved' });
   expect(codes((await intake.act('olga.officer', moved, 'reconfirmation', REASONS)).body)).toEqual(['housed-elsewhere']);
   expect((await intake.act('olga.officer', moved, 'decision', APPROVE)).body).toMatchObject({ state: 'approved' });
+});
+
+describe('the same partner promises housing anew', () => {
+  const required: ServiceCode[] = [...EIGHT, 'SV-12'];
+  const [here, there] = [randomUUID(), randomUUID()];
+  const hear = (message: SupportConfirmed) => intake.app.get(SupportService).confirmed([received(message)]);
+  const promisedAnew = async (first: string | null, second: string | null, given: Given = {}) => {
+    const file = await intake.given({ required, confirmed: null, ...given });
+    const partnerId = randomUUID();
+    const promise = (siteId: string | null) =>
+      confirmationMessage(file.caseRef, [dayFromNow(15), dayFromNow(40)], { partnerId, services: required, siteId });
+    await hear(promise(first));
+    expect((await intake.act('sara.senior', file, 'decision', APPROVE)).body).toMatchObject({ state: 'approved' });
+    await loseSupport(file);
+    const anew = promise(second);
+    await hear(anew);
+    return { file, anew, answer: (await intake.act('olga.officer', file, 'reconfirmation', REASONS)).body };
+  };
+
+  test.each([
+    ['another site', here],
+    ['a site that nobody knew', null],
+  ])('after %s it is decided anew', async (_, first) => {
+    const { file, answer } = await promisedAnew(first, there);
+    expect(codes(answer)).toEqual(['housed-elsewhere']);
+    expect((await intake.act('olga.officer', file, 'decision', APPROVE)).body).toMatchObject({ state: 'approved' });
+  });
+
+  test('at the same site a re-confirmation will do', async () => {
+    expect((await promisedAnew(here, here)).answer).toMatchObject({ state: 'approved' });
+  });
+
+  test('at another site a child’s care is agreed anew, and the reception is not', async () => {
+    const { answer } = await promisedAnew(here, there, { evidenceEnds: { 'EV-20': null, 'EV-22': null } });
+    expect(codes(answer).filter((code) => code.startsWith('EV-'))).toEqual(['EV-20']);
+  });
+
+  test('a promise from before sites were kept that is sent again with one suspends nothing', async () => {
+    const { file, anew, answer } = await promisedAnew(null, null, { evidenceEnds: { 'EV-20': null } });
+    expect(answer).toMatchObject({ state: 'approved' });
+    await hear(messageOf(SupportConfirmed, { ...anew, version: 2, siteId: here }));
+    expect(await intake.stateOf(file)).toBe('approved');
+  });
 });
 
 test('a partner that comes back has said yes since it came back, and not since it first did', async () => {

@@ -8,7 +8,7 @@ const AGREED_WITH: readonly (readonly [EvidenceKind, readonly ServiceCode[]])[] 
   ['EV-22', ['SV-01']],
   ['EV-23', ['SV-06', 'SV-07', 'SV-10']],
 ];
-/** With another partner, these are another place to live. */
+/** With another partner, or at another site of the same, these are another place to live. */
 const HOUSING: readonly ServiceCode[] = ['SV-03', 'SV-04', 'SV-12'];
 
 /** G-09: kinds on file that are from before another partner took over what they speak of. They name people who will not be there. */
@@ -20,6 +20,6 @@ export function agreedWithAnother({ current, takenOver }: CaseStanding): Evidenc
   );
 }
 
-/** Domain reference 3.4: a confirmation by another partner needs a new decision where the place differs from the one that was signed for. */
+/** Domain reference 3.4: another confirmation needs a new decision where the place differs from the one that was signed for. */
 export const isHousedElsewhereSince = ({ takenOver }: CaseStanding, { decidedAt }: Decision): boolean =>
   takenOver.some(({ service, since }) => HOUSING.includes(service) && since > decidedAt);

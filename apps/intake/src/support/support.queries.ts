@@ -53,20 +53,22 @@ export async function storeRequests(tx: Tx, requests: readonly SupportRequested[
 const CONFIRMED = `
   WITH ${LOCKED}, stored AS (
     INSERT INTO support_confirmation AS c (confirmation_id, return_id, version, status, support_request_id, revision, partner_id, organisation,
-                                           services, covers_from, covers_to, country, region, valid_until, lead, accepted_arrival_at, received_at, stands_since)
+                                           services, covers_from, covers_to, country, region, valid_until, lead, accepted_arrival_at, site_id, received_at, stands_since)
     SELECT d.confirmation_id, l.return_id, d.version, 'standing', d.support_request_id, d.revision, d.partner_id, d.organisation,
            coalesce(string_to_array(d.services, ','), '{}'), d.covers_from, d.covers_to, d.country, d.region, d.valid_until, d.lead,
-           d.accepted_arrival_at, $16, $16
+           d.accepted_arrival_at, d.site_id, $17, $17
       FROM unnest(${listOfType(1, 'uuid')}, ${listOfType(2, 'uuid')}, ${listOfType(3, 'int')}, ${listOfType(4, 'uuid')}, ${listOfType(5, 'int')}, ${listOfType(6, 'uuid')}, ${listOfType(7, 'text')}, ${listOfType(8, 'text')}, ${listOfType(9, 'date')}, ${listOfType(10, 'date')},
-                  ${listOfType(11, 'text')}, ${listOfType(12, 'text')}, ${listOfType(13, 'timestamptz')}, ${listOfType(14, 'boolean')}, ${listOfType(15, 'timestamptz')})
+                  ${listOfType(11, 'text')}, ${listOfType(12, 'text')}, ${listOfType(13, 'timestamptz')}, ${listOfType(14, 'boolean')}, ${listOfType(15, 'timestamptz')}, ${listOfType(16, 'uuid')})
         AS d (case_ref, confirmation_id, version, support_request_id, revision, partner_id, organisation, services, covers_from, covers_to,
-              country, region, valid_until, lead, accepted_arrival_at)
+              country, region, valid_until, lead, accepted_arrival_at, site_id)
       JOIN kept l ON l.case_ref = d.case_ref
     ON CONFLICT (confirmation_id) DO UPDATE
       SET version = excluded.version, status = 'standing', support_request_id = excluded.support_request_id, revision = excluded.revision,
           organisation = excluded.organisation, services = excluded.services, covers_from = excluded.covers_from, covers_to = excluded.covers_to,
           country = excluded.country, region = excluded.region, valid_until = excluded.valid_until, lead = excluded.lead,
           accepted_arrival_at = excluded.accepted_arrival_at, ended_at = NULL, end_reason = NULL, received_at = excluded.received_at,
+          -- A promise never changes its site. One that was first heard without would seem to have moved, and suspend its approval, by naming it.
+          site_id = CASE WHEN c.covers_from IS NULL THEN excluded.site_id ELSE c.site_id END,
           stands_since = coalesce(c.stands_since, CASE WHEN c.status <> 'standing' THEN excluded.stands_since END)
       WHERE excluded.version > c.version AND c.return_id = excluded.return_id
   )
@@ -90,6 +92,7 @@ export async function storeConfirmations(tx: Tx, confirmations: readonly Support
     listParameter(newest.map(({ validUntil }) => validUntil)),
     listParameter(newest.map(({ lead }) => lead)),
     listParameter(newest.map(({ acceptedArrivalAt }) => acceptedArrivalAt ?? null)),
+    listParameter(newest.map(({ siteId }) => siteId ?? null)),
     at,
   ]);
   return rows as AnsweredCase[];

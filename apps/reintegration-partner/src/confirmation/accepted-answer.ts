@@ -12,6 +12,7 @@ export interface ConfirmationWrite {
   readonly partnerId: string;
   readonly organisation: string;
   readonly placeId: string;
+  readonly siteId: string | null;
   readonly services: Answer['services'];
   readonly coversFrom: string;
   readonly coversTo: string;
@@ -53,7 +54,7 @@ export interface AnswerDetails extends Answer {
 /** An answer given by phone or on paper counts after the call-back of a second person (domain reference 8.2). */
 export function confirmationOf(
   answer: AnswerDetails,
-  offer: OfferRow,
+  offer: OfferRow & Pick<ConfirmationWrite, 'siteId'>,
   desk: Desk,
   taken: Taken,
   by: { readonly userId: string; readonly person?: string | undefined; readonly channel: string; readonly confirmationId: string },
@@ -68,6 +69,7 @@ export function confirmationOf(
     partnerId: offer.partnerId,
     organisation: offer.organisation,
     placeId: offer.placeId,
+    siteId: offer.siteId,
     services: answer.services,
     coversFrom: answer.coversFrom,
     coversTo: answer.coversTo,
@@ -94,5 +96,5 @@ export function confirmationOf(
 
 /** The same as the case sees it. */
 export function liveOf(write: ConfirmationWrite, premises: readonly string[], at: Date): ConfirmationRow {
-  return { ...write, version: 1, premises, affirmedAt: at.toISOString(), acceptedArrivalAt: null };
+  return { ...write, version: 1, premises, siteChanged: false, affirmedAt: at.toISOString(), acceptedArrivalAt: null };
 }

@@ -168,7 +168,7 @@ export class ConfirmationService {
     const answer = answerOf(dto);
     const taken = takeAnswer(answer, offer, { ...desk, need }, terms);
     if ('slug' in taken) return { error: new Problem(taken.slug, taken.status, taken.detail, taken.members) };
-    const write = confirmationOf(answer, offer, desk, taken, {
+    const write = confirmationOf(answer, { ...offer, siteId: place?.siteId ?? null }, desk, taken, {
       userId: entry.caller.userId,
       person: entry.caller.person,
       channel: entry.channel,

@@ -327,6 +327,61 @@ test('a partner that moves near a place of risk loses who was to come there, and
   ]);
 });
 
+describe('a shelter whose premises change', () => {
+  const HOUSED = [...EIGHT, 'SV-03', 'SV-04'];
+  const move = (premises: string[]) => service.db.query('UPDATE partner_place SET premises = $1', [premises]);
+  const stands = ({ caseRef, confirmationId }: SupportConfirmed) =>
+    service.app
+      .get(RabbitMqClient)
+      .ask(messageOf(SupportStandingQuestion, { caseRef, revision: 1, confirmationIds: [confirmationId] }), StandingAnswer, {
+        timeoutMs: 5_000,
+      });
+  const confirm = async (requestId: string, services = HOUSED) => {
+    const { status, body } = await service.confirm(COORDINATOR, requestId, { services });
+    expect(status).toBe(201);
+    return service.expectLeft(SupportConfirmed, ({ confirmationId }) => confirmationId === body.confirmationId);
+  };
+  const housed = async () => {
+    await service.partner('ngo-harbour', { services: HOUSED, place: { premises: ['MD-BA', 'MD-OR'] } });
+    const { requestId } = await service.requested(facts({ facts: { ...facts().facts, safeHousing: 'no' } }));
+    return confirm(requestId);
+  };
+
+  test('loses its promises of a bed and no others, and is asked again for the new site', async () => {
+    const before = await housed();
+    const atHome = await confirm((await service.requested(facts())).requestId, EIGHT);
+    await service.due();
+    await move(['MD-BA', 'MD-OR', 'MD-SO']);
+    await service.due();
+    await service.expectLeft(SupportLapsed, about(before.caseRef));
+    await service.expectLeft(AttentionRaised, (each) => each.code === 'AL-10' && each.caseRef === before.caseRef);
+    expect([atHome.siteId, (await stands(atHome)).stands]).toEqual([null, true]);
+    const after = await confirm(before.supportRequestId);
+    expect([before.siteId, after.siteId]).toEqual([expect.any(String), expect.any(String)]);
+    expect(after.siteId).not.toBe(before.siteId);
+    expect(await stands(after)).toMatchObject({ stands: true });
+  });
+
+  test.each([
+    [['MD-SO'], false],
+    [[], false],
+    [['MD-OR', 'MD-BA'], true],
+    [['MD-OR'], true],
+  ])('G-10: to %j, before any round has looked: stands %s', async (premises, expected) => {
+    const promise = await housed();
+    await move(premises);
+    expect(await stands(promise)).toMatchObject({ stands: expected });
+  });
+
+  test('keeps whoever has left', async () => {
+    const { caseRef } = await housed();
+    await service.db.query(`UPDATE support_case SET phase = 'departed' WHERE case_ref = $1`, [caseRef]);
+    await move(['MD-SO']);
+    await service.due();
+    expect(await service.rows('SELECT state FROM confirmation')).toEqual([{ state: 'standing' }]);
+  });
+});
+
 test.each([
   ['receives people near a place of risk', { premises: ['MD-CU'] }],
   ['serves the region no more', { regions: ['MD-BA'] }],

@@ -8,6 +8,7 @@ import { BarredPartnerService } from '../matching/barred-partner.service.js';
 import { promiseObstacles } from '../matching/lasting-obstacles.js';
 import { partnerObstacles } from '../matching/partner-obstacles.js';
 import { PartnerDirectory } from '../partner/partner-directory.service.js';
+import { housesElsewhere } from '../support-request/support-case.js';
 import { SupportCaseService } from '../support-request/support-case.service.js';
 import { standingReasons } from './standing.js';
 
@@ -51,11 +52,13 @@ export class StandingService {
       // Without a lock: an answer never makes others wait, and whatever it misses is told by its own message.
       const each = (await this.cases.read(tx, [caseRef])).get(caseRef);
       await this.directory.refresh(tx, []);
-      const reasons = standingReasons(question, each, at, ({ placeId, services }) => {
+      const reasons = standingReasons(question, each, at, (promise) => {
+        const { placeId, services } = promise;
         const place = this.directory.place(placeId);
         if (place === undefined || each === undefined) return ['not-vetted'];
         const hasLeft = each.phase === 'departed';
         const against = promiseObstacles(place, { need: each.need, hasLeft }, services, dayOf(at));
+        if (housesElsewhere(promise, each)) against.push('place');
         // Before the journey the partner's papers are among these.
         return hasLeft ? [...partnerObstacles(place, dayOf(at)), ...against] : against;
       });

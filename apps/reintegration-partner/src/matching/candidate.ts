@@ -45,6 +45,8 @@ export interface Candidate extends PartnerStanding {
   readonly regions: readonly string[];
   /** Gazetteer ids of the towns and districts where it receives people. */
   readonly premises: readonly string[];
+  /** Another one whenever it may house people where it did not before. */
+  readonly siteId: string;
   readonly languages: readonly string[];
   readonly interpreterPaid: boolean;
   readonly childCapable: boolean;

@@ -31,6 +31,7 @@ function candidate(partnerId: string, overrides: Partial<Candidate> = {}): Candi
     country: 'MD',
     regions: [],
     premises: ['MD-CU'],
+    siteId: 'site',
     status: 'vetted',
     vettingExpiresOn: '2028-01-01',
     registrationExpiresOn: '2028-01-01',

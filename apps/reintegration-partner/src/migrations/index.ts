@@ -47,6 +47,7 @@ import { PartnerChanges1769900000300 } from './1769900000300-partner-changes.js'
 import { HasLeft1770000000100 } from './1770000000100-has-left.js';
 import { NotForHer1770300000100 } from './1770300000100-not-for-her.js';
 import { AdmittedAgain1770400000100 } from './1770400000100-admitted-again.js';
+import { Sites1770500000200 } from './1770500000200-sites.js';
 
 export const MIGRATIONS: MigrationClass[] = [
   PartnerDirectory1764000000001,
@@ -101,4 +102,5 @@ export const MIGRATIONS: MigrationClass[] = [
   HasLeft1770000000100,
   NotForHer1770300000100,
   AdmittedAgain1770400000100,
+  Sites1770500000200,
 ];

@@ -47,7 +47,7 @@ export async function readDirectory(tx: Tx, partnerIds: readonly string[] | null
        p.outcome_score AS "outcomeScore", p.answer_hours AS "answerHours",
        CASE WHEN c.organisation IS NOT NULL
          THEN jsonb_build_object('timeZone', c.time_zone, 'weekend', c.weekend, 'holidays', c.holidays) END AS calendar,
-       pl.partner_place_id AS "placeId", pl.country, pl.regions, pl.premises
+       pl.partner_place_id AS "placeId", pl.country, pl.regions, pl.premises, pl.site_id AS "siteId"
      FROM partner p JOIN partner_place pl USING (partner_id) LEFT JOIN organisation_calendar c USING (organisation)
      WHERE $1::uuid[] IS NULL OR p.partner_id = ANY ($1)
      ORDER BY p.partner_id, pl.partner_place_id`,

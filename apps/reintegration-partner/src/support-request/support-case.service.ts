@@ -26,7 +26,7 @@ import { partnersAsked, planClosed, planRequest } from './plan-request.js';
 import type { CaseOnRecord, FindPartners } from './plan-request.js';
 import { goOnWithout, letGo, showToWhoStays } from './partner-that-stays.queries.js';
 import type { LetGo } from './partner-that-stays.queries.js';
-import { isClosed, isLeading } from './support-case.js';
+import { housesElsewhere, isClosed, isLeading } from './support-case.js';
 import type { CasePhase, ConfirmationRow, LetterKind, OfferRow, SupportCase } from './support-case.js';
 import {
   lockCases,
@@ -138,12 +138,9 @@ export class SupportCaseService {
   }
 
   /** Whether the partner, as the directory has it now, can still do what it promised. */
-  canKeep(
-    { placeId, partnerId, services }: ConfirmationRow,
-    { need, phase, barred }: Pick<SupportCase, 'need' | 'phase' | 'barred'>,
-    today: string,
-  ): boolean {
-    if (barred.includes(partnerId)) return false;
+  canKeep(promise: ConfirmationRow, { need, phase, barred }: Pick<SupportCase, 'need' | 'phase' | 'barred'>, today: string): boolean {
+    const { placeId, partnerId, services } = promise;
+    if (barred.includes(partnerId) || housesElsewhere(promise, { need, phase })) return false;
     const [place, hasLeft] = [this.directory.place(placeId), phase === 'departed'];
     return place === undefined ? hasLeft : promiseObstacles(place, { need, hasLeft }, services, today).length === 0;
   }

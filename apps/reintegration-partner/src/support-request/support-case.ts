@@ -41,6 +41,10 @@ export interface ConfirmationRow extends LiveConfirmation {
   readonly revision: number;
   readonly organisation: string;
   readonly placeId: string;
+  /** Of its place when it was given. */
+  readonly siteId: string | null;
+  /** Its place has another site now. Read with the promise: the directory in memory may be older than that. */
+  readonly siteChanged: boolean;
   readonly lead: boolean;
   readonly state: LiveState;
   readonly validUntil: string;
@@ -54,6 +58,15 @@ export interface ConfirmationRow extends LiveConfirmation {
 
 /** Whoever meets and visits the person: a promise that does not count yet is none. */
 export const isLeading = ({ lead, state }: Pick<ConfirmationRow, 'lead' | 'state'>): boolean => lead && state === 'standing';
+
+const HOUSING: readonly ServiceCode[] = ['SV-03', 'SV-04', 'SV-12'];
+export const isHousing = (code: ServiceCode): boolean => HOUSING.includes(code);
+
+/** Domain reference 3.4: a bed was promised, and decided on, at one place. Whoever has left keeps it wherever it is: nobody else is there in time. */
+export const housesElsewhere = (
+  { siteChanged, services }: Pick<ConfirmationRow, 'siteChanged' | 'services'>,
+  { need, phase }: Pick<SupportCase, 'need' | 'phase'>,
+): boolean => siteChanged && phase !== 'departed' && need.services.some(({ code }) => isHousing(code) && services.includes(code));
 
 /** A case under its row lock, with its current request, live confirmations and every offer ever made in it. */
 export interface SupportCase {

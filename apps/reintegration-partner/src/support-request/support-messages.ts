@@ -9,6 +9,7 @@ import {
 } from '@safeguard/contracts';
 import type { Audience, DeclineReason, ServiceCode, Severity } from '@safeguard/contracts';
 import type { SupportNeed } from '../need/support-need.js';
+import { isHousing } from './support-case.js';
 import type { ConfirmationRow, OfferRow, SupportCase } from './support-case.js';
 
 export interface RequestHead {
@@ -46,6 +47,7 @@ type Confirmed = Omit<
   | 'persons'
   | 'children'
   | 'placeId'
+  | 'siteChanged'
   | 'acceptedArrivalAt'
 > & {
   readonly caseRef: string;
@@ -73,6 +75,7 @@ export function supportConfirmed(confirmation: Confirmed): SupportConfirmed {
     validUntil: confirmation.validUntil.toISOString(),
     lead: confirmation.lead,
     acceptedArrivalAt: isoOf(confirmation.acceptedArrivalAt),
+    siteId: confirmation.services.some(isHousing) ? confirmation.siteId : null,
   });
 }
 
