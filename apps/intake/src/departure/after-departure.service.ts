@@ -107,6 +107,7 @@ export class AfterDepartureService {
         details: dto,
         reasons: dto.reasons,
         text: { guardianHeard: dto.guardianHeard },
+        payload: parent === null ? {} : { parentReturn: parent },
       });
       await this.acts.effect(tx, standing, recorded, 'family_separation', {
         family_separation_id: newId(),

@@ -447,6 +447,7 @@ describe('a family', () => {
     await separate(child, stays.caseRef);
     await isKept();
     await separate(child, goes.caseRef);
+    expect(await intake.count('act', child, `payload ->> 'parentReturn' = '${goes.caseRef}'`)).toBe(1);
     expect((await depart(child)).body).toMatchObject({ state: 'departed' });
   });
 

@@ -20,6 +20,8 @@ const WHOEVER_MAY_BE_THE_PARENT = `(
       JOIN public.planned_return other ON other.party_id = p.party_id AND other.return_id <> p.return_id
      WHERE p.return_id = of_return AND coalesce(other.case_ref = public.named_parent(of_return), NOT public.is_replaced_file(other.return_id))) IS NOT TRUE`;
 
+const ENDS_WITH_THE_PERSON = ['knownThrough,language}', 'knownThrough,language,parentReturn}'] as const;
+
 /** Any adult of the family counted as the parent: a child left with her grown brother, without guardian, when the mother was stopped. */
 export class NamedParent1770500000100 implements MigrationInterface {
   readonly name = 'NamedParent1770500000100';
@@ -46,11 +48,13 @@ BEGIN
 END $$;
 REVOKE ALL ON FUNCTION named_parent, is_replaced_file FROM PUBLIC;
 GRANT EXECUTE ON FUNCTION named_parent, is_replaced_file TO intake_acts;
+${inFunction('unlink_case', ...ENDS_WITH_THE_PERSON)}
 ${inFunction('journey_obstacles', ANY_ADULT, WHOEVER_MAY_BE_THE_PARENT)}`);
   }
 
   async down(db: QueryRunner): Promise<void> {
     await db.query(`${inFunction('journey_obstacles', WHOEVER_MAY_BE_THE_PARENT, ANY_ADULT)}
+${inFunction('unlink_case', ENDS_WITH_THE_PERSON[1], ENDS_WITH_THE_PERSON[0])}
 DROP FUNCTION named_parent, is_replaced_file;
 ALTER TABLE family_separation DROP parent_case_ref;`);
   }
