@@ -67,6 +67,11 @@ describe('the overlays that ship', () => {
     expect(again.digest).toBe(rulebook.digest);
     expect([...again.ofStates.keys()]).toEqual(['DE', 'IT']);
   });
+
+  test('a stored rulebook that shortened what spares a service still compiles: its reviews have to replay', () => {
+    const overlays = { AT: { title: 'Austria, invented', bibliography: {}, validDays: { 'EV-04': 30 } } };
+    expect(rulebookFor(compileRulebook({ ...rulebook.content, overlays }), 'AT').content.reading.evidence.validDays['EV-04']).toBe(30);
+  });
 });
 
 describe('an overlay that weakens does not load, and says file, line and rule', () => {
@@ -141,6 +146,11 @@ describe('an overlay that weakens does not load, and says file, line and rule', 
     ],
     ['nothing stricter at all', () => strengthening('SG-03'), 'overlays/AT/overlay.yaml:6'],
     ['region notes held shorter', () => refusal('validDays: { EV-06: 30 }'), 'EV-06 is held by the destination'],
+    [
+      'a shorter validity that the required services would not follow',
+      () => refusal('validDays:', '  EV-17: 14', '  EV-04: 30'),
+      'overlays/AT/overlay.yaml:7 validDays: EV-04 can spare a service',
+    ],
   ])('%s', (_, refused, message) => {
     expect(refused()).toContain(message);
   });

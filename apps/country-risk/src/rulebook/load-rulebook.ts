@@ -1,6 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { SPARES_SERVICES } from '@safeguard/contracts';
 import { RuleError } from '@safeguard/rules';
 import type { RulePlace } from '@safeguard/rules';
 import { Ajv } from 'ajv';
@@ -141,6 +142,12 @@ function readOverlays(folder: string, validate: ValidateFunction, places: Map<st
       checkShape(source, validate);
       const { state, title, adds, strengthens, validDays, bibliography } = source.data as unknown as OverlayRules & { state: string };
       if (state !== named) throw new RuleError(`state is ${state} in the folder of ${named}`, placeOf(['state'], 'state'));
+      // Here and not where rulebooks are compiled: one that was stored with such days must still replay.
+      const sparing = SPARES_SERVICES.find((kind) => validDays?.[kind] !== undefined);
+      if (sparing !== undefined) {
+        const reason = `${sparing} can spare a service, and required services go by the days of the core in every State`;
+        throw new RuleError(reason, placeOf(['validDays', sparing], 'validDays'));
+      }
       for (const [list, rules] of Object.entries({ adds, strengthens })) {
         for (const [index, { code }] of (rules ?? []).entries()) {
           const name = list === 'adds' ? code : `${state} ${code}`;

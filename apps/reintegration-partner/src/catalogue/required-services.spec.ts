@@ -1,7 +1,8 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { FACTS, SERVICE_CODES } from '@safeguard/contracts';
+import { FACTS, SERVICE_CODES, SPARES_SERVICES } from '@safeguard/contracts';
 import type { CodedPerson, EvidenceRecord, FactName, Facts, ServiceCode } from '@safeguard/contracts';
+import { declaredGates } from '@safeguard/rules';
 import fc from 'fast-check';
 import { baselineEvidence, baselineFacts } from '@safeguard/testing';
 import { loadCatalogue } from './catalogue.loader.js';
@@ -94,6 +95,16 @@ test('4.0: safe housing without valid evidence does not spare the shelter', () =
   expect(codes(facts, stale)).toEqual(expect.arrayContaining(['SV-03', 'SV-04']));
   const hearsay = baselineEvidence('2027-02-10').map((each) => ({ ...each, basis: 'stated' as const }));
   expect(codes(facts, evidenceOf(record(hearsay), '2027-02-10'))).toEqual(expect.arrayContaining(['SV-03', 'SV-04']));
+});
+
+test('overlays may shorten no kind that the catalogue reads, since it is read here by the days of the core', () => {
+  const gates = declaredGates(FACTS);
+  const conditions = [...[...catalogue.services.values()].map((one) => one.requiredWhen), ...catalogue.groups.map((one) => one.neededWhen)];
+  const read = conditions
+    .flatMap(({ atoms }) => atoms)
+    .flatMap(({ kind, subject }) => (kind === 'evidence' ? [subject] : (gates[subject]?.evidence ?? [])));
+  // A region note spares nothing, and overlays cannot shorten it either.
+  expect(new Set(read.filter((kind) => kind !== 'EV-06'))).toEqual(new Set(SPARES_SERVICES));
 });
 
 test('a region note on the file spares nobody the shelter who fears her family: an analyst may have said otherwise since', () => {

@@ -294,6 +294,12 @@ export const OWN_ACCOUNT: Readonly<Partial<Record<Role, readonly IssuerRole[]>>>
 export const SAYS_UNTIL_WHEN: readonly EvidenceKind[] = ['EV-22', 'EV-28'];
 
 /**
+ * Kinds by which a reassuring fact spares a service (domain reference 8.1). reintegration-partner knows no State and reads them by the days
+ * of the core, so no overlay may shorten them.
+ */
+export const SPARES_SERVICES: readonly EvidenceKind[] = ['EV-01', 'EV-04', 'EV-16', 'EV-28', 'EV-30'];
+
+/**
  * Who is asked by link: people and bodies outside the authority. An officer, a senior officer (EV-34), an analyst and a data protection
  * officer write in their own account, where separation of duties sees them; the person's own word (EV-12, EV-30) is never asked by link.
  */
