@@ -64,6 +64,9 @@ evidence:
   saysNothingOfLaterAdvisory:
     EV-13: [SG-13]
     EV-34: [SG-13]
+  # Likewise when dated before a dimension of the destination became high, extreme or unknown: the levels may be the same, what was weighed is not.
+  saysNothingOfLaterWorsening:
+    EV-34: [SG-10, SG-15, SG-44, SG-46]
 review:
   # T-02, days of validity of a completed review.
   validDays: 30

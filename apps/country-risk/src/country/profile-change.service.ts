@@ -11,6 +11,7 @@ import type { ProfileSnapshot } from './profile.js';
 import { insertIndicatorValues, lockProfiles, storeVersions } from './profile.queries.js';
 import type { NewIndicatorValue } from './profile.queries.js';
 import { ProfileService } from './profile.service.js';
+import { withWorsenings } from './worsening.js';
 
 export interface ProfileChange {
   /** What changed: an import, an event, an analyst's entry. */
@@ -40,14 +41,17 @@ export class ProfileChangeService {
     const after = await this.profiles.compose(tx, [...locked.keys()], at);
     const changed = after.filter((next) => {
       const old = before.get(next.country ?? '');
-      return old === undefined || canonicalJson({ ...old, version: 0 }) !== canonicalJson({ ...next, version: 0 });
+      return old === undefined || madeOf(old) !== madeOf(next);
     });
+    if (changed.length === 0) return [];
+    const rulebook = await this.rulebooks.inForce(tx);
     const versions = changed.map((next) => {
       const country = next.country ?? '';
-      const version = before.has(country) ? (locked.get(country) ?? 0) + 1 : (locked.get(country) ?? 1);
-      return { country, version, snapshot: canonicalJson({ ...next, version }) };
+      const old = before.get(country);
+      const version = old === undefined ? (locked.get(country) ?? 1) : (locked.get(country) ?? 0) + 1;
+      const dated = old === undefined ? next : withWorsenings(old, next, rulebook.content.destination, dayOf(at));
+      return { country, version, snapshot: canonicalJson({ ...dated, version }) };
     });
-    if (versions.length === 0) return [];
     await storeVersions(tx, versions, change.cause, change.by.userId, at);
     const changeOf = (next: ProfileSnapshot): Changes =>
       changesBetween(contentOf(before.get(next.country ?? '') ?? UNKNOWN_DESTINATION), contentOf(next));
@@ -59,7 +63,6 @@ export class ProfileChangeService {
       }),
       at,
     );
-    const rulebook = await this.rulebooks.inForce(tx);
     const levelOf = (snapshot: ProfileSnapshot) => readProfile(snapshot, rulebook.content.destination, dayOf(at), null).level;
     await this.outbox.add(
       tx,
@@ -82,6 +85,9 @@ export class ProfileChangeService {
     await insertIndicatorValues(tx, values, by.userId, this.clock.now());
   }
 }
+
+/** Without what follows from earlier versions: that alone makes no new one. */
+const madeOf = ({ version: _version, worsened: _worsened, ...entered }: ProfileSnapshot): string => canonicalJson(entered);
 
 /** By name, as the audit log tells it: an indicator of a region as `D1-homicide@AL-11`. */
 function contentOf({ indicators, flags, notes, overrides = [] }: ProfileSnapshot): Readonly<Record<string, unknown>> {

@@ -1,5 +1,6 @@
 import { regionContains } from '@safeguard/contracts';
 import type { DestinationLevel, EvidenceRecord, Tri } from '@safeguard/contracts';
+import { daysAfter } from '@safeguard/rules';
 import type { DestinationRules } from '../rulebook/rulebook-content.js';
 import { destinationLevel } from './destination-level.js';
 import type { Dimensions } from './destination-level.js';
@@ -32,7 +33,14 @@ export interface ProfileSnapshot {
   readonly notes: readonly RegionNote[];
   /** Judgements of analysts on a region that count; absent where there is none. */
   readonly overrides?: readonly RegionOverride[];
+  /** Day on which a dimension last became worse (null = never), by region, `ELSEWHERE` and `ANYWHERE`; absent where none did. */
+  readonly worsened?: Readonly<Record<string, string | null>>;
 }
+/** Stands for every region of which nothing is said by itself: no region contains it. */
+export const ELSEWHERE = 'elsewhere';
+/** The country as it is read while the region is unknown. */
+export const ANYWHERE = 'anywhere';
+
 export interface RegionNote {
   readonly region: string | null;
   readonly record: EvidenceRecord;
@@ -62,6 +70,8 @@ export interface DestinationReading {
   readonly warnings?: readonly { readonly region: string | null; readonly dated: string }[];
   /** Day on which the latest non-return advisory in force there, or maybe in force, began or became known; absent where there is none. */
   readonly advisorySince?: string;
+  /** Latest day on which a dimension became worse there, by a change or by the passing of time; absent where none did. */
+  readonly worseSince?: string;
   /** First day on which this reading would differ by the passing of time alone; null = none known. */
   readonly changesOn: string | null;
   /** Day of the latest crisis that touches region or route: assessments dated before it fall (EV-01). */
@@ -85,6 +95,7 @@ const latest = (days: readonly (string | null)[]): string | null =>
     .sort()
     .at(-1) ?? null;
 const dayAfter = (day: string): string => new Date(Date.parse(`${day}T00:00:00Z`) + 86_400_000).toISOString().slice(0, 10);
+const turnsOf = ({ from, until }: Pick<FlagEntry, 'from' | 'until'>): string[] => (until === null ? [from] : [from, dayAfter(until)]);
 
 /** Of several entries the worst counts. */
 function readFlag(entries: readonly FlagEntry[], silent: Tri): Tri {
@@ -187,6 +198,30 @@ function crisisSince(said: readonly FlagEntry[], today: string): string | null {
   return latest(crises.map(({ from }) => from));
 }
 
+/** Whether a dimension rose to high or extreme, or is a new gap. A gap counts as high, so one that is filled with high is no rise. */
+export function isWorse(before: readonly ReadDimension[], after: readonly ReadDimension[]): boolean {
+  return after.some(({ code, level }) => {
+    const was = before.find((one) => one.code === code)?.level;
+    return level === 'high' ? was === 'low' || was === 'moderate' : level !== was && (level === 'extreme' || level === 'unknown');
+  });
+}
+
+/**
+ * What changes did is written in the version. What time did makes no version: it is found by reading the eve and the day of each turn.
+ * Who goes to an unknown region may go to any that became worse.
+ */
+function worseSince(
+  { worsened = {} }: ProfileSnapshot,
+  region: string | null,
+  turned: readonly string[],
+  readOn: (day: string) => readonly ReadDimension[],
+): Pick<DestinationReading, 'worseSince'> {
+  const written = region === null ? latest(Object.values(worsened)) : (worsened[region in worsened ? region : ELSEWHERE] ?? null);
+  const later = [...new Set(turned)].filter((day) => written === null || day > written).sort();
+  const since = later.findLast((day) => isWorse(readOn(daysAfter(day, -1)), readOn(day))) ?? written;
+  return since === null ? {} : { worseSince: since };
+}
+
 /**
  * Domain reference 6: levels, flags and ages as of a day, for a region of the country (null = unknown: the worst of country and
  * regions). Pure, so that an old review can be read again.
@@ -195,7 +230,8 @@ export function readProfile(snapshot: ProfileSnapshot, rules: DestinationRules, 
   const noted = notesFor(snapshot.notes, region, rules);
   const lowers = !readsWarnings(rules) || !isLastWordAgainst(noted);
   const overrides = (snapshot.overrides ?? []).filter(({ effect }) => effect === 'raise' || lowers);
-  const read = readRegion(snapshot.indicators, overrides, rules, today, region);
+  const readOn = (day: string): ReadDimension[] => readRegion(snapshot.indicators, overrides, rules, day, region);
+  const read = readOn(today);
   const dimensions = Object.fromEntries(read.map(({ code, level }) => [code, level]));
   const said = snapshot.flags.filter((entry) => concerns({ region: entry.region, isWorrying: entry.value !== 'no' }, region));
   const entries = said.filter((entry) => isInForce(entry, today));
@@ -205,10 +241,9 @@ export function readProfile(snapshot: ProfileSnapshot, rules: DestinationRules, 
   // While the region is unknown, a warning of one is a question and no finding: SG-09 asks for the region.
   const isWarned = noted.warnings?.some((warning) => warning.region === null || region !== null) === true;
   if (readsWarnings(rules)) flags[WARNED] = isWarned ? 'yes' : 'no';
-  const turns = [
-    ...indicators.filter(({ fresh }) => fresh).map((one) => one.staleOn),
-    ...[...said, ...overrides].flatMap(({ from, until }) => [from, ...(until === null ? [] : [dayAfter(until)])]),
-  ].filter((day) => day > today);
+  const levelTurns = [...indicators.map((one) => one.staleOn), ...overrides.flatMap(turnsOf)];
+  const turns = [...levelTurns, ...said.flatMap(turnsOf)].filter((day) => day > today);
+  const turned = levelTurns.filter((day) => day <= today);
   return {
     level: destinationLevel(dimensions, rules),
     dimensions,
@@ -218,6 +253,7 @@ export function readProfile(snapshot: ProfileSnapshot, rules: DestinationRules, 
     changesOn: turns.sort()[0] ?? null,
     crisisSince: crisisSince(said, today),
     ...inForceSince(entries, rules),
+    ...worseSince(snapshot, region, turned, readOn),
   };
 }
 

@@ -2,6 +2,7 @@ import { randomUUID } from 'node:crypto';
 import type { NestFastifyApplication } from '@nestjs/platform-fastify';
 import { Clock, createService, loadConfig } from '@safeguard/platform';
 import { declareTopology } from '@safeguard/messaging';
+import { SYSTEM, Transactions } from '@safeguard/persistence';
 import { AdjustableClock, testAuditKeyFile, testDatabase, testIssuer, testVhost, until } from '@safeguard/testing';
 import type { TestDatabase, TestIssuer, TestVhost } from '@safeguard/testing';
 import fc from 'fast-check';
@@ -13,6 +14,8 @@ import { MIGRATIONS } from '../migrations/index.js';
 import { loadRulebook } from '../rulebook/load-rulebook.js';
 import type { KnownLevel } from '../rulebook/rulebook-content.js';
 import type { IndicatorValue } from './dimension-level.js';
+import { readProfile } from './profile.js';
+import { ProfileService } from './profile.service.js';
 import { readRegion } from './region-override.js';
 import type { RegionOverride } from './region-override.js';
 
@@ -279,6 +282,38 @@ describe('over HTTP', () => {
     };
     expect(await noted('adverse', '2025-01-10')).toEqual([[{ region: null, dated: '2025-01-10' }], 'yes']);
     expect(await noted('favourable', '2025-01-11')).toEqual([[], 'no']);
+  });
+
+  test('a version says on which day a place became worse, and later ones keep that; a first profile is no worsening', async () => {
+    const enter = async (path: string, body: object) =>
+      request(app.getHttpServer())
+        .post(`/api/countries/CO/${path}`)
+        .set(await as('ana.analyst'))
+        .send(body)
+        .expect(201);
+    const worseSince = async () => {
+      const profiles = await app.get(Transactions).run(SYSTEM, (tx) => app.get(ProfileService).current(tx, ['CO']));
+      return ['CO-ANT', 'CO-BOY', null].map((region) => readProfile(profiles.get('CO')!, rules, '2026-02-02', region).worseSince);
+    };
+    await enter('indicators', {
+      ...{ indicator: 'ucdp-deaths', value: '300', publisher: 'UCDP GED', edition: 'GED 26.1' },
+      ...{ referencePeriod: '2025', referenceEnd: '2025-12-31', licence: 'CC BY 4.0', source: 'https://ucdp.uu.se' },
+    });
+    expect(await worseSince()).toEqual([undefined, undefined, undefined]);
+    // Dated back, so that only the version can tell when it became known.
+    await enter('region-overrides', {
+      region: 'CO-ANT',
+      dimension: 'D1',
+      effect: 'raise',
+      level: 'extreme',
+      source: 'field visit',
+      from: '2026-01-10',
+    });
+    expect(await worseSince()).toEqual([TODAY, undefined, TODAY]);
+    clock.set('2026-02-02T00:00:00Z');
+    await enter('region-notes', { outcome: 'favourable', dated: TODAY, summary: 'Invented for this test.', source: 'invented' });
+    clock.set('2026-02-01T00:00:00Z');
+    expect(await worseSince()).toEqual([TODAY, undefined, TODAY]);
   });
 
   const noteOn = (region: string, outcome: string, dated: string) =>

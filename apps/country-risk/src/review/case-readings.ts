@@ -32,21 +32,30 @@ export function evidenceOf(review: ReviewCase, destination: DestinationReading, 
   );
 }
 
-/** By kind the last day whose papers a crisis or an advisory has overtaken: assessments of its own day too, of others those before it. */
+/**
+ * By kind the last day whose papers a crisis, an advisory or a worse dimension has overtaken: assessments of its own day too, of others
+ * those before it.
+ */
 function overtaking(
-  { crisisSince, crisisNow, advisorySince }: DestinationReading,
+  { crisisSince, crisisNow, advisorySince, worseSince }: DestinationReading,
   rules: ReadingRules['evidence'],
 ): Record<string, string> | null {
-  if (crisisSince === null && crisisNow === null) return null;
   const assessments = crisisSince === null ? [] : rules.fallsWithCrisis.map((kind) => [kind, crisisSince] as const);
   const notes = crisisNow === null ? [] : (rules.saysNothingOfLaterCrisis ?? []).map((kind) => [kind, daysAfter(crisisNow, -1)] as const);
-  const answers =
-    advisorySince === undefined
-      ? []
-      : Object.entries(rules.saysNothingOfLaterAdvisory ?? {}).flatMap(([kind, safeguards]) =>
-          safeguards.map((safeguard) => [`${kind} ${safeguard}`, daysAfter(advisorySince, -1)] as const),
-        );
-  return Object.fromEntries([...assessments, ...notes, ...answers]);
+  // The later day last: it is the one that stays where both name a safeguard.
+  const answers = [
+    ...answersBefore(advisorySince, rules.saysNothingOfLaterAdvisory),
+    ...answersBefore(worseSince, rules.saysNothingOfLaterWorsening),
+  ].sort(([, a], [, b]) => (a < b ? -1 : a > b ? 1 : 0));
+  const overtaken = [...assessments, ...notes, ...answers];
+  return overtaken.length === 0 ? null : Object.fromEntries(overtaken);
+}
+
+function answersBefore(day: string | undefined, within: Readonly<Record<string, readonly string[]>> = {}): (readonly [string, string])[] {
+  if (day === undefined) return [];
+  return Object.entries(within).flatMap(([kind, safeguards]) =>
+    safeguards.map((safeguard) => [`${kind} ${safeguard}`, daysAfter(day, -1)] as const),
+  );
 }
 
 /** Readings of a case, each made once. */

@@ -36,7 +36,7 @@ const record = fc.record({
   from: offset,
   days: fc.option(fc.constantFrom(0, 5, 30, 60, 180)),
   persons: fc.constantFrom(undefined, [PRINCIPAL], [CHILD], [PRINCIPAL, CHILD]),
-  safeguards: fc.constantFrom(undefined, ['SG-43'], ['SG-40', 'SG-43']),
+  safeguards: fc.constantFrom(undefined, ['SG-43'], ['SG-40', 'SG-43'], ['SG-10', 'SG-44'], ['SG-15', 'SG-46']),
 });
 interface Drawn {
   readonly facts: Facts;
@@ -98,9 +98,10 @@ const destination: fc.Arbitrary<DestinationReading> = fc
     crisis: fc.option(fc.integer({ min: -60, max: 0 })),
     lasting: fc.option(fc.integer({ min: -60, max: 0 })),
     advised: fc.boolean(),
+    worse: fc.option(fc.integer({ min: -30, max: 0 }), { freq: 2 }),
     changes: fc.option(fc.integer({ min: 1, max: 40 })),
   })
-  .map(({ noted, crisis, lasting, advised, changes, ...of }) => ({
+  .map(({ noted, crisis, lasting, advised, worse, changes, ...of }) => ({
     ...of,
     read: [],
     notes: noted.map(({ outcome, from }) => ({
@@ -111,6 +112,7 @@ const destination: fc.Arbitrary<DestinationReading> = fc
     crisisSince: crisis === null ? null : day(crisis),
     crisisNow: lasting === null ? null : day(lasting),
     ...(lasting !== null && advised ? { advisorySince: day(lasting) } : {}),
+    ...(worse === null ? {} : { worseSince: day(worse) }),
   }));
 /** The same place after a change: mostly of what rules do not look at. */
 const afterChange = (at: DestinationReading): fc.Arbitrary<DestinationReading> =>

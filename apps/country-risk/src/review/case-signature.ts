@@ -108,16 +108,23 @@ function statesOf(evidence: DatedEvidence, records: readonly EvidenceRecord[], r
   });
 }
 
-/** What of a file tells by how late a crisis or an advisory its papers are overtaken: the date of the only one, of several all that decides between them. */
+/** What of a file tells by how late a crisis, an advisory or a worse dimension its papers are overtaken: the date of the only one, of several all that decides between them. */
 function datesThatCount({ evidence, travelWindow }: ReviewCase, { content }: Rulebook): unknown {
-  const { saysNothingOfLaterCrisis = [], saysNothingOfLaterAdvisory = {}, namesSafeguards } = content.reading.evidence;
+  const {
+    saysNothingOfLaterCrisis = [],
+    saysNothingOfLaterAdvisory = {},
+    saysNothingOfLaterWorsening = {},
+    namesSafeguards,
+  } = content.reading.evidence;
   const within = (safeguard: string, kind: string): EvidenceRecord[] =>
     evidence.filter(
       (record) => record.kind === kind && (!namesSafeguards.includes(kind) || record.safeguards?.includes(safeguard) === true),
     );
   return [
     evidence.filter(({ kind }) => saysNothingOfLaterCrisis.includes(kind)),
-    ...Object.entries(saysNothingOfLaterAdvisory).flatMap(([kind, safeguards]) => safeguards.map((safeguard) => within(safeguard, kind))),
+    ...[...Object.entries(saysNothingOfLaterAdvisory), ...Object.entries(saysNothingOfLaterWorsening)].flatMap(([kind, safeguards]) =>
+      safeguards.map((safeguard) => within(safeguard, kind)),
+    ),
   ].map((papers) => (papers.length > 1 ? [papers, travelWindow?.latest ?? null] : papers.map(({ validFrom }) => validFrom)));
 }
 
@@ -180,6 +187,7 @@ export function seenOf(destination: DestinationReading, rulebook: Rulebook): str
     destination.warnings !== undefined,
     destination.crisisNow,
     destination.advisorySince ?? null,
+    ...(rulebook.content.reading.evidence.saysNothingOfLaterWorsening === undefined ? [] : [destination.worseSince ?? null]),
   ]);
   destinations.set(destination, { rulebook, seen });
   return seen;

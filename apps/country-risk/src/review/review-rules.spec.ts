@@ -2,9 +2,10 @@ import type { EvidenceRecord, Facts } from '@safeguard/contracts';
 import { daysAfter } from '@safeguard/rules';
 import { readProfile } from '../country/profile.js';
 import type { ProfileSnapshot } from '../country/profile.js';
+import { compileRulebook } from '../rulebook/compile-rulebook.js';
 import { loadRulebook } from '../rulebook/load-rulebook.js';
 import { evidenceOf } from './case-readings.js';
-import { signatureOf } from './case-signature.js';
+import { seenOf, signatureOf } from './case-signature.js';
 import { evaluateReview } from './evaluate-review.js';
 import { compactTrace, outcomeDigest } from './outcome-digest.js';
 import { canonicalCase } from './review-case.js';
@@ -193,6 +194,30 @@ describe('canonical form and digests', () => {
     expect(files.map((one) => safeguardOf('SG-13', said, one)?.status)).toEqual(['open', 'open', 'satisfied']);
     expect(safeguardOf('SG-24', said, files[0]!)?.status).toBe('satisfied');
     expect(new Set(files.map((one) => signatureOf(one, rulebook, '2026-03-10').signature)).size).toBe(3);
+  });
+
+  const worse = { worsened: { elsewhere: '2026-03-06' } };
+  const answering = (code: string, noted: string) =>
+    of({ realRiskOfHarm: 'no', returnBasis: 'forced' }, [
+      ...(['EV-01', 'EV-03', 'EV-06', 'EV-31', 'EV-33'] as const).map((kind) => record(kind, '2026-05-01')),
+      { ...record('EV-34', '2026-05-01'), validFrom: noted, safeguards: [code] },
+    ]);
+
+  test.each(['SG-10', 'SG-15', 'SG-44', 'SG-46'])('%s: a senior note from before a dimension became worse does not answer it', (code) => {
+    const [older, newer] = [answering(code, '2026-03-05'), answering(code, '2026-03-06')];
+    const reviews = [safeguardOf(code, {}, older), safeguardOf(code, worse, older), safeguardOf(code, worse, newer)];
+    expect(reviews.map((one) => one?.status)).toEqual(['satisfied', 'open', 'satisfied']);
+    expect(signatureOf(older, rulebook, '2026-03-10').signature).not.toBe(signatureOf(newer, rulebook, '2026-03-10').signature);
+  });
+
+  test('a worse dimension has returns looked at again, but leaves a note on SG-25 and the reviews of an older rulebook alone', () => {
+    const there = readProfile({ ...profile, ...worse }, rulebook.content.destination, '2026-03-10', 'GE-TB');
+    expect(seenOf(there, rulebook)).not.toBe(seenOf(destination, rulebook));
+    expect(safeguardOf('SG-25', worse, answering('SG-25', '2026-03-05'))?.status).toBe('satisfied');
+    const { saysNothingOfLaterWorsening: _, ...evidence } = rulebook.content.reading.evidence;
+    const older = compileRulebook({ ...rulebook.content, reading: { ...rulebook.content.reading, evidence } });
+    const traceAt = (at: typeof there) => compactTrace(evaluateReview(answering('SG-10', '2026-03-05'), at, older, '2026-03-10'));
+    expect([traceAt(there), seenOf(there, older)]).toEqual([traceAt(destination), seenOf(destination, older)]);
   });
 
   test('the same input gives the same bytes, however often it is asked', () => {

@@ -52,6 +52,8 @@ export interface ReadingRules {
     readonly saysNothingOfLaterCrisis?: readonly string[];
     /** Safeguards by kind. Absent in rulebooks that let counselling from before an advisory cover it. */
     readonly saysNothingOfLaterAdvisory?: Readonly<Record<string, readonly string[]>>;
+    /** Safeguards by kind. Absent in rulebooks that let a senior note outlive a dimension that became worse. */
+    readonly saysNothingOfLaterWorsening?: Readonly<Record<string, readonly string[]>>;
   };
   readonly review: {
     readonly validDays: number;

@@ -1,0 +1,70 @@
+import { loadRulebook } from '../rulebook/load-rulebook.js';
+import type { IndicatorValue } from './dimension-level.js';
+import { readProfile } from './profile.js';
+import type { ProfileSnapshot } from './profile.js';
+import type { RegionOverride } from './region-override.js';
+import { staleOn } from './staleness.js';
+import { withWorsenings } from './worsening.js';
+
+const rules = loadRulebook().content.destination;
+const TODAY = '2026-02-10';
+const DEATHS = { low: 3, moderate: 30, high: 300, extreme: 1_500 };
+const deaths = (level: keyof typeof DEATHS, region: string | null = null, referenceEnd = '2025-12-31'): IndicatorValue => ({
+  ...{ indicator: 'ucdp-deaths', region, value: DEATHS[level], referencePeriod: referenceEnd.slice(0, 4), referenceEnd },
+  ...{ publisher: 'p', edition: 'e', licence: 'l', source: 's', importId: 'i', checksum: 'c' },
+});
+const profile = (indicators: IndicatorValue[], ...overrides: RegionOverride[]): ProfileSnapshot => ({
+  ...{ country: 'PH', version: 1, flags: [], notes: [] },
+  ...{ indicators, overrides },
+});
+const judged = (effect: RegionOverride['effect'], region: string, from: string, until: string | null = null): RegionOverride => ({
+  ...{ dimension: 'D1', level: 'high', source: 's' },
+  ...{ effect, region, from, until },
+});
+const since = (of: ProfileSnapshot, region: string | null, today = TODAY) => readProfile(of, rules, today, region).worseSince;
+
+test.each([
+  ['moderate', 'high', TODAY],
+  ['high', 'extreme', TODAY],
+  ['high', 'unknown', TODAY],
+  ['extreme', 'unknown', TODAY],
+  ['unknown', 'extreme', TODAY],
+  ['low', 'moderate', undefined],
+  ['high', 'high', undefined],
+  ['extreme', 'high', undefined],
+  ['unknown', 'high', undefined],
+] as const)('a dimension that goes from %s to %s is worse since %s', (from, to, expected) => {
+  const at = (level: typeof from | typeof to) => profile(level === 'unknown' ? [] : [deaths(level)]);
+  const next = withWorsenings(at(from), at(to), rules, TODAY);
+  expect([since(next, null), since(next, 'PH-13')]).toEqual([expected, expected]);
+});
+
+test('a region that becomes worse does so for what lies in it and for an unknown region, not for its neighbour', () => {
+  const quiet = [deaths('low'), deaths('extreme', 'PH-01')];
+  const next = withWorsenings(profile(quiet), profile(quiet, judged('raise', 'PH-14', '2026-01-01')), rules, TODAY);
+  expect(['PH-14', 'PH-LAS', null, 'PH-13'].map((region) => since(next, region))).toEqual([TODAY, TODAY, TODAY, undefined]);
+});
+
+test('a country that becomes worse is not hidden by its worst region, and spares one that has its own figure', () => {
+  const own = [deaths('extreme', 'PH-01'), deaths('low', 'PH-13')];
+  const next = withWorsenings(profile([deaths('low'), ...own]), profile([deaths('high'), ...own]), rules, TODAY);
+  expect(['PH-14', null, 'PH-13', 'PH-01'].map((region) => since(next, region))).toEqual([TODAY, TODAY, undefined, undefined]);
+});
+
+test('later versions keep the day, also of a region that they no longer name', () => {
+  const quiet = profile([deaths('low')]);
+  const raised = withWorsenings(quiet, profile([deaths('low'), deaths('high', 'PH-13')]), rules, TODAY);
+  const later = withWorsenings(withWorsenings(raised, quiet, rules, '2026-02-11'), quiet, rules, '2026-02-12');
+  expect(['PH-13', 'PH-14'].map((region) => since(later, region, '2026-02-12'))).toEqual([TODAY, undefined]);
+});
+
+test('time alone makes worse: a judgement that begins or ends, a figure that turns stale, also once it is replaced', () => {
+  const raised = profile([deaths('low')], judged('raise', 'PH-13', TODAY));
+  const lowered = profile([deaths('extreme')], judged('lower', 'PH-13', '2026-01-01', '2026-02-09'));
+  for (const one of [raised, lowered]) expect([since(one, 'PH-13', '2026-02-09'), since(one, 'PH-13')]).toEqual([undefined, TODAY]);
+  const rule = rules.dimensions.flatMap(({ indicators }) => indicators).find(({ code }) => code === 'ucdp-deaths');
+  const stale = staleOn('2025-12-31', rule!.staleAfterMonths);
+  const aged = profile([deaths('high')]);
+  const renewed = withWorsenings(aged, profile([deaths('high', null, stale)]), rules, stale);
+  expect([since(aged, null), since(aged, null, stale), since(renewed, null, stale)]).toEqual([undefined, stale, stale]);
+});
