@@ -213,12 +213,14 @@ export function isWorse(before: readonly ReadDimension[], after: readonly ReadDi
 function worseSince(
   { worsened = {} }: ProfileSnapshot,
   region: string | null,
-  turned: readonly string[],
-  readOn: (day: string) => readonly ReadDimension[],
+  turned: readonly { readonly day: string; readonly region: string | null }[],
+  readOn: (day: string, at: string | null) => readonly ReadDimension[],
 ): Pick<DestinationReading, 'worseSince'> {
   const written = region === null ? latest(Object.values(worsened)) : (worsened[region in worsened ? region : ELSEWHERE] ?? null);
-  const later = [...new Set(turned)].filter((day) => written === null || day > written).sort();
-  const since = later.findLast((day) => isWorse(readOn(daysAfter(day, -1)), readOn(day))) ?? written;
+  const later = [...new Set(turned.map(({ day }) => day))].filter((day) => written === null || day > written).sort();
+  const placesOf = (day: string): (string | null)[] =>
+    region === null ? [null, ...new Set(turned.flatMap((turn) => (turn.day === day ? (turn.region ?? ELSEWHERE) : [])))] : [region];
+  const since = later.findLast((day) => placesOf(day).some((at) => isWorse(readOn(daysAfter(day, -1), at), readOn(day, at)))) ?? written;
   return since === null ? {} : { worseSince: since };
 }
 
@@ -230,8 +232,8 @@ export function readProfile(snapshot: ProfileSnapshot, rules: DestinationRules, 
   const noted = notesFor(snapshot.notes, region, rules);
   const lowers = !readsWarnings(rules) || !isLastWordAgainst(noted);
   const overrides = (snapshot.overrides ?? []).filter(({ effect }) => effect === 'raise' || lowers);
-  const readOn = (day: string): ReadDimension[] => readRegion(snapshot.indicators, overrides, rules, day, region);
-  const read = readOn(today);
+  const readOn = (day: string, at: string | null): ReadDimension[] => readRegion(snapshot.indicators, overrides, rules, day, at);
+  const read = readOn(today, region);
   const dimensions = Object.fromEntries(read.map(({ code, level }) => [code, level]));
   const said = snapshot.flags.filter((entry) => concerns({ region: entry.region, isWorrying: entry.value !== 'no' }, region));
   const entries = said.filter((entry) => isInForce(entry, today));
@@ -241,9 +243,12 @@ export function readProfile(snapshot: ProfileSnapshot, rules: DestinationRules, 
   // While the region is unknown, a warning of one is a question and no finding: SG-09 asks for the region.
   const isWarned = noted.warnings?.some((warning) => warning.region === null || region !== null) === true;
   if (readsWarnings(rules)) flags[WARNED] = isWarned ? 'yes' : 'no';
-  const levelTurns = [...indicators.map((one) => one.staleOn), ...overrides.flatMap(turnsOf)];
-  const turns = [...levelTurns, ...said.flatMap(turnsOf)].filter((day) => day > today);
-  const turned = levelTurns.filter((day) => day <= today);
+  const levelTurns = [
+    ...indicators.map((one) => ({ day: one.staleOn, region: one.region })),
+    ...overrides.flatMap((one) => turnsOf(one).map((day) => ({ day, region: one.region }))),
+  ];
+  const turns = [...levelTurns.map(({ day }) => day), ...said.flatMap(turnsOf)].filter((day) => day > today);
+  const turned = levelTurns.filter(({ day }) => day <= today);
   return {
     level: destinationLevel(dimensions, rules),
     dimensions,

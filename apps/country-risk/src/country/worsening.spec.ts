@@ -68,3 +68,8 @@ test('time alone makes worse: a judgement that begins or ends, a figure that tur
   const renewed = withWorsenings(aged, profile([deaths('high', null, stale)]), rules, stale);
   expect([since(aged, null), since(aged, null, stale), since(renewed, null, stale)]).toEqual([undefined, stale, stale]);
 });
+
+test('for an unknown region, what time does to one is not hidden by another that is extreme already', () => {
+  const hidden = profile([deaths('low'), deaths('extreme', 'PH-01')], judged('raise', 'PH-13', TODAY));
+  expect([since(hidden, null, '2026-02-09'), since(hidden, null)]).toEqual([undefined, TODAY]);
+});

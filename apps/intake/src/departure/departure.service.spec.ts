@@ -495,6 +495,11 @@ describe('a family', () => {
     expect((await intake.act('olga.officer', before, 'closing', { reason: 'withdrawn', explanation: REASONS.reasons })).status).toBe(200);
     await isWithParent(mother); // nor is it waited for as a parent
     expect((await depart(mother)).body).toMatchObject({ state: 'departed' });
+    const isReplaced = async () => (await intake.outside.query('SELECT is_replaced_file($1) AS is', [before.returnId])).rows[0].is;
+    expect(await isReplaced()).toBe(true);
+    // A child on its mother's passport has her number, and is not she.
+    await addReview(intake.projections, child, { version: 2, child: true });
+    expect(await isReplaced()).toBe(false);
   });
 
   test('G-14: a separation covers nobody who came into the family after it', async () => {

@@ -39,12 +39,13 @@ BEGIN
            ORDER BY s.decided_at DESC, s.family_separation_id DESC LIMIT 1);
 END $$;
 
--- Closed, while the same person has another file in the family that is not.
+-- Closed, while the same person has another file in the family that is not. A child on its mother's passport is not she.
 CREATE FUNCTION is_replaced_file(of_return uuid) RETURNS boolean LANGUAGE plpgsql SECURITY DEFINER
   SET search_path = public, pg_temp SET plan_cache_mode = force_generic_plan AS $$
 BEGIN
   RETURN EXISTS (SELECT FROM public.planned_return p JOIN public.planned_return n USING (party_id)
-                  WHERE p.return_id = of_return AND p.state = 'closed' AND n.state <> 'closed' AND public.have_one_principal(n.return_id, of_return));
+                  WHERE p.return_id = of_return AND p.state = 'closed' AND n.state <> 'closed' AND public.have_one_principal(n.return_id, of_return)
+                    AND ((public.current_review(n.return_id)).safeguards -> 'na' ? 'SG-31') = ((public.current_review(of_return)).safeguards -> 'na' ? 'SG-31'));
 END $$;
 REVOKE ALL ON FUNCTION named_parent, is_replaced_file FROM PUBLIC;
 GRANT EXECUTE ON FUNCTION named_parent, is_replaced_file TO intake_acts;
