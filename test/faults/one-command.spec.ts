@@ -96,12 +96,6 @@ describe('npm start', () => {
     expect(tried.stdout).toBe('200');
   });
 
-  test('the services as they are built, each one file, offer the API that is documented', async () => {
-    const offered = (await (await fetch(`${system.address}/openapi.json`)).json()) as Record<string, unknown>;
-    const { paths, components } = JSON.parse(readFileSync('docs/openapi.json', 'utf8')) as Record<string, unknown>;
-    expect(offered).toMatchObject({ paths, components });
-  });
-
   test('secrets and data are for their owner’s eyes only', () => {
     const mode = (path: string): string => (statSync(join(folder, path)).mode & 0o777).toString(8);
     expect(mode('secrets')).toBe('700');
@@ -131,6 +125,15 @@ describe('npm start', () => {
     await until(isContent, 90_000, 'every service to be content').finally(() => {
       process.stderr.write(`idle memory in MB: ${JSON.stringify(used())}\n`);
     });
+  });
+
+  test('the services as they are built, each one file, offer the API that is documented', async () => {
+    const offered = await until(async () => {
+      const document = (await (await fetch(`${system.address}/api/openapi.json`)).json()) as object;
+      return 'x-missing' in document ? undefined : document; // a busy service may take longer over its part than the gateway waits
+    }, 60_000);
+    const { paths, components } = JSON.parse(readFileSync('docs/openapi.json', 'utf8')) as Record<string, unknown>;
+    expect(offered).toMatchObject({ paths, components });
   });
 
   test('a second one says who runs and starts nothing', () => {

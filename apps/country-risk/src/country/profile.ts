@@ -244,7 +244,7 @@ export function readProfile(snapshot: ProfileSnapshot, rules: DestinationRules, 
   const isWarned = noted.warnings?.some((warning) => warning.region === null || region !== null) === true;
   if (readsWarnings(rules)) flags[WARNED] = isWarned ? 'yes' : 'no';
   const levelTurns = [
-    ...indicators.map((one) => ({ day: one.staleOn, region: one.region })),
+    ...indicators.map((one) => ({ day: one.staleOn, region: one.value.region })),
     ...overrides.flatMap((one) => turnsOf(one).map((day) => ({ day, region: one.region }))),
   ];
   const turns = [...levelTurns.map(({ day }) => day), ...said.flatMap(turnsOf)].filter((day) => day > today);

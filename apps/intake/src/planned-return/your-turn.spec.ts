@@ -55,6 +55,8 @@ const workOut = async ({ returnId }: CaseFile): Promise<void> => {
     returnId,
   ]);
   await intake.app.get(DueService).deriveDue();
+  // The service's own worker may have been quicker to take it, and still be at it.
+  await intake.outside.query('SELECT FROM planned_return WHERE return_id = $1 FOR SHARE', [returnId]);
 };
 
 interface Scenario {
