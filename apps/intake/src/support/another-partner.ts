@@ -1,3 +1,4 @@
+import { isHousing } from '@safeguard/contracts';
 import type { EvidenceKind, ServiceCode } from '@safeguard/contracts';
 import type { CaseStanding, Decision } from '../planned-return/case-standing.js';
 
@@ -8,8 +9,6 @@ const AGREED_WITH: readonly (readonly [EvidenceKind, readonly ServiceCode[]])[] 
   ['EV-22', ['SV-01']],
   ['EV-23', ['SV-06', 'SV-07', 'SV-10']],
 ];
-/** With another partner, or at another site of the same, these are another place to live. */
-const HOUSING: readonly ServiceCode[] = ['SV-03', 'SV-04', 'SV-12'];
 
 /** G-09: kinds on file that are from before another partner took over what they speak of. They name people who will not be there. */
 export function agreedWithAnother({ current, takenOver }: CaseStanding): EvidenceKind[] {
@@ -22,4 +21,4 @@ export function agreedWithAnother({ current, takenOver }: CaseStanding): Evidenc
 
 /** Domain reference 3.4: another confirmation needs a new decision where the place differs from the one that was signed for. */
 export const isHousedElsewhereSince = ({ takenOver }: CaseStanding, { decidedAt }: Decision): boolean =>
-  takenOver.some(({ service, since }) => HOUSING.includes(service) && since > decidedAt);
+  takenOver.some(({ service, since }) => isHousing(service) && since > decidedAt);

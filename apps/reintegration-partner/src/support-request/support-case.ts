@@ -1,3 +1,4 @@
+import { isHousing } from '@safeguard/contracts';
 import type { ServiceCode } from '@safeguard/contracts';
 import type { SupportNeed } from '../need/support-need.js';
 import type { LiveConfirmation, OfferOnRecord } from './plan-request.js';
@@ -58,9 +59,6 @@ export interface ConfirmationRow extends LiveConfirmation {
 
 /** Whoever meets and visits the person: a promise that does not count yet is none. */
 export const isLeading = ({ lead, state }: Pick<ConfirmationRow, 'lead' | 'state'>): boolean => lead && state === 'standing';
-
-const HOUSING: readonly ServiceCode[] = ['SV-03', 'SV-04', 'SV-12'];
-export const isHousing = (code: ServiceCode): boolean => HOUSING.includes(code);
 
 /** Domain reference 3.4: a bed was promised, and decided on, at one place. Whoever has left keeps it wherever it is: nobody else is there in time. */
 export const housesElsewhere = (

@@ -1,6 +1,7 @@
 import {
   AttentionCleared,
   AttentionRaised,
+  isHousing,
   messageOf,
   SupportConfirmed,
   SupportLapsed,
@@ -9,7 +10,6 @@ import {
 } from '@safeguard/contracts';
 import type { Audience, DeclineReason, ServiceCode, Severity } from '@safeguard/contracts';
 import type { SupportNeed } from '../need/support-need.js';
-import { isHousing } from './support-case.js';
 import type { ConfirmationRow, OfferRow, SupportCase } from './support-case.js';
 
 export interface RequestHead {

@@ -42,3 +42,6 @@ export const SERVICES = {
 
 export type ServiceCode = keyof typeof SERVICES;
 export const SERVICE_CODES = Object.keys(SERVICES) as ServiceCode[];
+
+/** Whether it is a place to live: with another partner, or at another site of the same, that takes a new decision (domain reference 3.4). */
+export const isHousing = (code: ServiceCode): boolean => ['SV-03', 'SV-04', 'SV-12'].includes(code);
