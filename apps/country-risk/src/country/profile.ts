@@ -94,8 +94,7 @@ const latest = (days: readonly (string | null)[]): string | null =>
     .filter((day) => day !== null)
     .sort()
     .at(-1) ?? null;
-const dayAfter = (day: string): string => new Date(Date.parse(`${day}T00:00:00Z`) + 86_400_000).toISOString().slice(0, 10);
-const turnsOf = ({ from, until }: Pick<FlagEntry, 'from' | 'until'>): string[] => (until === null ? [from] : [from, dayAfter(until)]);
+const turnsOf = ({ from, until }: Pick<FlagEntry, 'from' | 'until'>): string[] => (until === null ? [from] : [from, daysAfter(until, 1)]);
 
 /** Of several entries the worst counts. */
 function readFlag(entries: readonly FlagEntry[], silent: Tri): Tri {

@@ -1,3 +1,4 @@
+import { dayOf } from '../time/working-days.js';
 import type { Leg } from './itinerary.js';
 
 /** Where a journey begins, passes and ends, and when: what is on record of its legs in the clear, for the guard that comes last. */
@@ -64,6 +65,6 @@ export function routeRefusals(route: Route | null, plan: ReviewedPlan): RouteRef
 
 /** Approval, review and cover end with the window's last day in UTC: west of Greenwich an evening flight needs the day after too. */
 export function lastDayOf({ lastDay }: Route, departsAt: Date): string {
-  const leavesOn = departsAt.toISOString().slice(0, 10);
+  const leavesOn = dayOf(departsAt);
   return leavesOn > lastDay ? leavesOn : lastDay;
 }
