@@ -49,7 +49,7 @@ export class ProfileChangeService {
       const country = next.country ?? '';
       const old = before.get(country);
       const version = old === undefined ? (locked.get(country) ?? 1) : (locked.get(country) ?? 0) + 1;
-      const dated = old === undefined ? next : withWorsenings(old, next, rulebook.content.destination, dayOf(at));
+      const dated = withWorsenings(old, next, rulebook.content.destination, dayOf(at));
       return { country, version, snapshot: canonicalJson({ ...dated, version }) };
     });
     await storeVersions(tx, versions, change.cause, change.by.userId, at);
@@ -87,7 +87,7 @@ export class ProfileChangeService {
 }
 
 /** Without what follows from earlier versions: that alone makes no new one. */
-const madeOf = ({ version: _version, worsened: _worsened, ...entered }: ProfileSnapshot): string => canonicalJson(entered);
+const madeOf = ({ version: _version, worsened: _worsened, madeOn: _madeOn, ...entered }: ProfileSnapshot): string => canonicalJson(entered);
 
 /** By name, as the audit log tells it: an indicator of a region as `D1-homicide@AL-11`. */
 function contentOf({ indicators, flags, notes, overrides = [] }: ProfileSnapshot): Readonly<Record<string, unknown>> {

@@ -35,6 +35,8 @@ export interface ProfileSnapshot {
   readonly overrides?: readonly RegionOverride[];
   /** Day on which a dimension last became worse (null = never), by region, `ELSEWHERE` and `ANYWHERE`; absent where none did. */
   readonly worsened?: Readonly<Record<string, string | null>>;
+  /** Up to this day, on which the version was made, `worsened` tells all; older versions do not say. */
+  readonly madeOn?: string;
 }
 /** Stands for every region of which nothing is said by itself: no region contains it. */
 export const ELSEWHERE = 'elsewhere';
@@ -247,7 +249,8 @@ export function readProfile(snapshot: ProfileSnapshot, rules: DestinationRules, 
     ...overrides.flatMap((one) => turnsOf(one).map((day) => ({ day, region: one.region }))),
   ];
   const turns = [...levelTurns.map(({ day }) => day), ...said.flatMap(turnsOf)].filter((day) => day > today);
-  const turned = levelTurns.filter(({ day }) => day <= today);
+  // Days before the version were lived with other figures: one that was stale when it came never turned so here.
+  const turned = levelTurns.filter(({ day }) => day <= today && day > (snapshot.madeOn ?? ''));
   return {
     level: destinationLevel(dimensions, rules),
     dimensions,

@@ -73,3 +73,14 @@ test('for an unknown region, what time does to one is not hidden by another that
   const hidden = profile([deaths('low'), deaths('extreme', 'PH-01')], judged('raise', 'PH-13', TODAY));
   expect([since(hidden, null, '2026-02-09'), since(hidden, null)]).toEqual([undefined, TODAY]);
 });
+
+test('a figure that is stale when it comes opens no gap that was there before, and hides none that time has opened', () => {
+  const old = profile([deaths('low', null, '2015-12-31')]);
+  const filled = withWorsenings(profile([]), old, rules, TODAY);
+  const ofRegion = withWorsenings(profile([deaths('high')]), profile([deaths('high'), deaths('low', 'PH-13', '2015-12-31')]), rules, TODAY);
+  const first = withWorsenings(undefined, old, rules, TODAY);
+  expect([since(filled, null), since(ofRegion, 'PH-13'), since(first, null)]).toEqual([undefined, undefined, undefined]);
+  const lessOld = withWorsenings(old, profile([deaths('low', null, '2018-12-31')]), rules, TODAY);
+  expect([since(old, null), since(lessOld, null)]).toEqual([expect.any(String), since(old, null)]);
+  expect(since(ofRegion, 'PH-13', '2040-01-01')).toBe(since(profile([deaths('high')]), null, '2040-01-01'));
+});

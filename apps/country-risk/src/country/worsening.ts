@@ -7,7 +7,14 @@ import type { ProfileSnapshot } from './profile.js';
  * The next version of a profile with the day on which each place last became worse: today where this change does it, else the day that
  * the version before knew, since the values that tell it may be gone now. One day a place at most, so it does not grow with time.
  */
-export function withWorsenings(before: ProfileSnapshot, next: ProfileSnapshot, rules: DestinationRules, today: string): ProfileSnapshot {
+export function withWorsenings(
+  before: ProfileSnapshot | undefined,
+  entered: ProfileSnapshot,
+  rules: DestinationRules,
+  today: string,
+): ProfileSnapshot {
+  const next = { ...entered, madeOn: today };
+  if (before === undefined) return next;
   const dayAt = (region: string | null): string | null => {
     const was = readProfile(before, rules, today, region);
     return isWorse(was.read, readProfile(next, rules, today, region).read) ? today : (was.worseSince ?? null);
