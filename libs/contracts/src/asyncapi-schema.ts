@@ -65,6 +65,7 @@ const CODED_EVIDENCE: Schema = listOf({
     validUntil: { type: ['string', 'null'], format: 'date' },
     safeguards: listOf(oneOf(Object.keys(SAFEGUARDS))),
     persons: listOf(UUID),
+    writtenAt: { type: 'string', format: 'date-time' },
   },
 });
 

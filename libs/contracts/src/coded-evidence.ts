@@ -3,7 +3,9 @@ import { isDay } from './day.js';
 import { EVIDENCE_BASES, EVIDENCE_KINDS, EVIDENCE_OUTCOMES, ISSUER_ROLES } from './vocabulary/evidence.js';
 import { SAFEGUARDS } from './vocabulary/safeguards.js';
 
-const FIELDS = new Set(['kind', 'outcome', 'basis', 'issuerRole', 'validFrom', 'validUntil', 'safeguards', 'persons']);
+const FIELDS = new Set(['kind', 'outcome', 'basis', 'issuerRole', 'validFrom', 'validUntil', 'safeguards', 'persons', 'writtenAt']);
+/** One form only: moments are compared as text. */
+const MOMENT = /^\d{4}-\d{2}-\d{2}T\d{2}:\d{2}:\d{2}\.\d{3}Z$/;
 const ISSUER_RULE = `must be one of ${ISSUER_ROLES.join(', ')}`;
 /** Codes of safeguards that a State adds to the core. */
 const OF_A_STATE = /^SG-[A-Z]{2}-[0-9]{2}$/;
@@ -28,7 +30,12 @@ function recordProblems(record: unknown, at: string): FieldProblem[] {
     until === null || (isDay(until) && until >= String(fields['validFrom'])),
     'must be null or a day not before validFrom',
   );
-  const { safeguards, persons } = fields;
+  const { safeguards, persons, writtenAt } = fields;
+  check(
+    'writtenAt',
+    writtenAt === undefined || (typeof writtenAt === 'string' && MOMENT.test(writtenAt)),
+    'must be a moment in UTC, with milliseconds',
+  );
   check(
     'safeguards',
     safeguards === undefined ||

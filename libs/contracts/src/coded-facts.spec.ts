@@ -84,6 +84,7 @@ describe('evidence records', () => {
     [{ validUntil: undefined }, '/0/validUntil'],
     [{ safeguards: ['SG-99'] }, '/0/safeguards'],
     [{ persons: ['someone'] }, '/0/persons'],
+    [{ writtenAt: '2026-11-01T12:00:00+02:00' }, '/0/writtenAt'],
     [{ issuerName: 'x' }, '/0/issuerName'],
   ])('%j is refused at %s', (difference, pointer) => {
     expect(evidenceProblems([{ ...record, ...difference }])).toContainEqual(expect.objectContaining({ pointer }));

@@ -67,6 +67,8 @@ evidence:
   # Likewise when dated before a dimension of the destination became high, extreme or unknown: the levels may be the same, what was weighed is not.
   saysNothingOfLaterWorsening:
     EV-34: [SG-10, SG-15, SG-44, SG-46]
+  # Whatever its date, a senior note answers only a worsening that came before it was written.
+  worseningByMoment: true
 review:
   # T-02, days of validity of a completed review.
   validDays: 30

@@ -49,7 +49,7 @@ export class ProfileChangeService {
       const country = next.country ?? '';
       const old = before.get(country);
       const version = old === undefined ? (locked.get(country) ?? 1) : (locked.get(country) ?? 0) + 1;
-      const dated = withWorsenings(old, next, rulebook.content.destination, dayOf(at));
+      const dated = withWorsenings(old, next, rulebook.content.destination, at.toISOString());
       return { country, version, snapshot: canonicalJson({ ...dated, version }) };
     });
     await storeVersions(tx, versions, change.cause, change.by.userId, at);

@@ -33,7 +33,7 @@ export interface ProfileSnapshot {
   readonly notes: readonly RegionNote[];
   /** Judgements of analysts on a region that count; absent where there is none. */
   readonly overrides?: readonly RegionOverride[];
-  /** Day on which a dimension last became worse (null = never), by region, `ELSEWHERE` and `ANYWHERE`; absent where none did. */
+  /** Moment (in older versions the day) at which a dimension last became worse (null = never), by region, `ELSEWHERE` and `ANYWHERE`; absent where none did. */
   readonly worsened?: Readonly<Record<string, string | null>>;
   /** Up to this day, on which the version was made, `worsened` tells all; older versions do not say. */
   readonly madeOn?: string;
@@ -74,6 +74,8 @@ export interface DestinationReading {
   readonly advisorySince?: string;
   /** Latest day on which a dimension became worse there, by a change or by the passing of time; absent where none did. */
   readonly worseSince?: string;
+  /** The moment of that, ISO 8601 in UTC; where only the day was kept, its end. */
+  readonly worseAt?: string;
   /** First day on which this reading would differ by the passing of time alone; null = none known. */
   readonly changesOn: string | null;
   /** Day of the latest crisis that touches region or route: assessments dated before it fall (EV-01). */
@@ -216,13 +218,16 @@ function worseSince(
   region: string | null,
   turned: readonly { readonly day: string; readonly region: string | null }[],
   readOn: (day: string, at: string | null) => readonly ReadDimension[],
-): Pick<DestinationReading, 'worseSince'> {
+): Pick<DestinationReading, 'worseSince' | 'worseAt'> {
   const written = region === null ? latest(Object.values(worsened)) : (worsened[region in worsened ? region : ELSEWHERE] ?? null);
   const later = [...new Set(turned.map(({ day }) => day))].filter((day) => written === null || day > written).sort();
   const placesOf = (day: string): (string | null)[] =>
     region === null ? [null, ...new Set(turned.flatMap((turn) => (turn.day === day ? (turn.region ?? ELSEWHERE) : [])))] : [region];
-  const since = later.findLast((day) => placesOf(day).some((at) => isWorse(readOn(daysAfter(day, -1), at), readOn(day, at)))) ?? written;
-  return since === null ? {} : { worseSince: since };
+  const byTime = later.findLast((day) => placesOf(day).some((at) => isWorse(readOn(daysAfter(day, -1), at), readOn(day, at))));
+  if (byTime !== undefined) return { worseSince: byTime, worseAt: `${byTime}T00:00:00.000Z` };
+  return written === null
+    ? {}
+    : { worseSince: written.slice(0, 10), worseAt: written.includes('T') ? written : `${written}T23:59:59.999Z` };
 }
 
 /**

@@ -310,6 +310,8 @@ describe('over HTTP', () => {
       from: '2026-01-10',
     });
     expect(await worseSince()).toEqual([TODAY, undefined, TODAY]);
+    const stored = await app.get(Transactions).run(SYSTEM, (tx) => app.get(ProfileService).current(tx, ['CO']));
+    expect(stored.get('CO')?.worsened?.['CO-ANT']).toMatch(`${TODAY}T00:`);
     clock.set('2026-02-02T00:00:00Z');
     await enter('region-notes', { outcome: 'favourable', dated: TODAY, summary: 'Invented for this test.', source: 'invented' });
     clock.set('2026-02-01T00:00:00Z');

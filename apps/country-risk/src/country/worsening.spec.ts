@@ -84,3 +84,13 @@ test('a figure that is stale when it comes opens no gap that was there before, a
   expect([since(old, null), since(lessOld, null)]).toEqual([expect.any(String), since(old, null)]);
   expect(since(ofRegion, 'PH-13', '2040-01-01')).toBe(since(profile([deaths('high')]), null, '2040-01-01'));
 });
+
+test('a change tells its moment, also in later versions; time strikes at midnight, and a version that knew only the day at its end', () => {
+  const at = (of: ProfileSnapshot) => readProfile(of, rules, '2026-02-11', 'PH-13').worseAt;
+  const noon = `${TODAY}T12:00:00.000Z`;
+  const high = profile([deaths('high')]);
+  const risen = withWorsenings(profile([deaths('low')]), high, rules, noon);
+  expect([since(risen, null), at(risen), at(withWorsenings(risen, high, rules, '2026-02-11T08:00:00.000Z'))]).toEqual([TODAY, noon, noon]);
+  expect(at(profile([deaths('low')], judged('raise', 'PH-13', TODAY)))).toBe(`${TODAY}T00:00:00.000Z`);
+  expect(at({ ...high, worsened: { elsewhere: TODAY } })).toBe(`${TODAY}T23:59:59.999Z`);
+});

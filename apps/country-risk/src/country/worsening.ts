@@ -4,28 +4,29 @@ import { ANYWHERE, ELSEWHERE, isWorse, readProfile } from './profile.js';
 import type { ProfileSnapshot } from './profile.js';
 
 /**
- * The next version of a profile with the day on which each place last became worse: today where this change does it, else the day that
- * the version before knew, since the values that tell it may be gone now. One day a place at most, so it does not grow with time.
+ * The next version of a profile with the moment at which each place last became worse: `now` where this change does it, else the one that
+ * the version before knew, since the values that tell it may be gone now. One a place at most, so it does not grow with time.
  */
 export function withWorsenings(
   before: ProfileSnapshot | undefined,
   entered: ProfileSnapshot,
   rules: DestinationRules,
-  today: string,
+  now: string,
 ): ProfileSnapshot {
+  const today = now.slice(0, 10);
   const next = { ...entered, madeOn: today };
   if (before === undefined) return next;
-  const dayAt = (region: string | null): string | null => {
+  const momentAt = (region: string | null): string | null => {
     const was = readProfile(before, rules, today, region);
-    return isWorse(was.read, readProfile(next, rules, today, region).read) ? today : (was.worseSince ?? null);
+    return isWorse(was.read, readProfile(next, rules, today, region).read) ? now : (was.worseAt ?? null);
   };
-  const elsewhere = dayAt(ELSEWHERE);
+  const elsewhere = momentAt(ELSEWHERE);
   const apart = regionsApart(before, next).flatMap((region) => {
-    const day = dayAt(region);
-    return day === elsewhere ? [] : [[region, day] as const];
+    const moment = momentAt(region);
+    return moment === elsewhere ? [] : [[region, moment] as const];
   });
-  const worsened = { ...Object.fromEntries(apart), [ELSEWHERE]: elsewhere, [ANYWHERE]: dayAt(null) };
-  return Object.values(worsened).every((day) => day === null) ? next : { ...next, worsened };
+  const worsened = { ...Object.fromEntries(apart), [ELSEWHERE]: elsewhere, [ANYWHERE]: momentAt(null) };
+  return Object.values(worsened).every((moment) => moment === null) ? next : { ...next, worsened };
 }
 
 /** Regions that may read otherwise than the rest of the country: those that either version names, and what lies in or around them. */

@@ -1,3 +1,4 @@
+import type { EvidenceRecord } from '@safeguard/contracts';
 import { DatedEvidence, daysAfter } from '@safeguard/rules';
 import type { EvidenceOnFile, Mode } from '@safeguard/rules';
 import { NOTED_KIND } from '../country/profile.js';
@@ -16,7 +17,7 @@ export function evidenceOf(review: ReviewCase, destination: DestinationReading, 
   const { content, evidence } = rulebookFor(rulebook, review.state);
   const rules = content.reading.evidence;
   const overtakenBy = overtaking(destination, rules);
-  const onFile = withDeterminations(recordsGiven(review, rules), review, today);
+  const onFile = withoutEarlierAnswers(withDeterminations(recordsGiven(review, rules), review, today), destination, rules);
   // A note on the file does not say of which place it speaks: it may be the routine one on the country.
   const records =
     destination.warnings === undefined ? onFile : onFile.filter(({ kind, outcome }) => kind !== NOTED_KIND || outcome === 'adverse');
@@ -56,6 +57,23 @@ function answersBefore(day: string | undefined, within: Readonly<Record<string, 
   return Object.entries(within).flatMap(([kind, safeguards]) =>
     safeguards.map((safeguard) => [`${kind} ${safeguard}`, daysAfter(day, -1)] as const),
   );
+}
+
+/**
+ * A date does not tell whether a note came before a worsening of its day, and it may be tomorrow's. One that does not say when it was
+ * written is of the beginning of its day.
+ */
+function withoutEarlierAnswers(
+  records: readonly EvidenceRecord[],
+  { worseAt }: DestinationReading,
+  { worseningByMoment, saysNothingOfLaterWorsening = {} }: ReadingRules['evidence'],
+): readonly EvidenceRecord[] {
+  if (worseningByMoment !== true || worseAt === undefined) return records;
+  return records.map((record) => {
+    const { kind, outcome, safeguards, validFrom, writtenAt = `${validFrom}T00:00:00.000Z` } = record;
+    if (safeguards === undefined || outcome === 'adverse' || writtenAt >= worseAt) return record;
+    return { ...record, safeguards: safeguards.filter((code) => saysNothingOfLaterWorsening[kind]?.includes(code) !== true) };
+  });
 }
 
 /** Readings of a case, each made once. */

@@ -125,7 +125,9 @@ function datesThatCount({ evidence, travelWindow }: ReviewCase, { content }: Rul
     ...[...Object.entries(saysNothingOfLaterAdvisory), ...Object.entries(saysNothingOfLaterWorsening)].flatMap(([kind, safeguards]) =>
       safeguards.map((safeguard) => within(safeguard, kind)),
     ),
-  ].map((papers) => (papers.length > 1 ? [papers, travelWindow?.latest ?? null] : papers.map(({ validFrom }) => validFrom)));
+  ].map((papers) =>
+    papers.length > 1 ? [papers, travelWindow?.latest ?? null] : papers.map(({ validFrom, writtenAt = '' }) => validFrom + writtenAt),
+  );
 }
 
 /** The day on which a record begins to count, or on which one that counts has run out. */
@@ -188,6 +190,7 @@ export function seenOf(destination: DestinationReading, rulebook: Rulebook): str
     destination.crisisNow,
     destination.advisorySince ?? null,
     ...(rulebook.content.reading.evidence.saysNothingOfLaterWorsening === undefined ? [] : [destination.worseSince ?? null]),
+    ...(rulebook.content.reading.evidence.worseningByMoment === true ? [destination.worseAt ?? null] : []),
   ]);
   destinations.set(destination, { rulebook, seen });
   return seen;

@@ -43,7 +43,7 @@ export function canonicalCase({ facts, evidence, travelWindow, persons, state }:
   for (const name of Object.keys(known).sort()) sorted[name] = known[name];
   return JSON.stringify({
     facts: sorted,
-    evidence: evidence.map(({ kind, outcome, basis, issuerRole, validFrom, validUntil, safeguards, persons: concerned }) => ({
+    evidence: evidence.map(({ kind, outcome, basis, issuerRole, validFrom, validUntil, safeguards, persons: concerned, writtenAt }) => ({
       kind,
       outcome,
       basis,
@@ -52,6 +52,7 @@ export function canonicalCase({ facts, evidence, travelWindow, persons, state }:
       validUntil,
       safeguards,
       persons: concerned,
+      writtenAt,
     })),
     travelWindow: travelWindow === null ? null : { earliest: travelWindow.earliest, latest: travelWindow.latest },
     persons: persons.map(

@@ -196,25 +196,50 @@ describe('canonical form and digests', () => {
     expect(new Set(files.map((one) => signatureOf(one, rulebook, '2026-03-10').signature)).size).toBe(3);
   });
 
-  const worse = { worsened: { elsewhere: '2026-03-06' } };
-  const answering = (code: string, noted: string) =>
+  const worse = { worsened: { elsewhere: '2026-03-06T12:00:00.000Z' } };
+  const answering = (code: string, noted: string, writtenAt?: string) =>
     of({ realRiskOfHarm: 'no', returnBasis: 'forced' }, [
       ...(['EV-01', 'EV-03', 'EV-06', 'EV-31', 'EV-33'] as const).map((kind) => record(kind, '2026-05-01')),
-      { ...record('EV-34', '2026-05-01'), validFrom: noted, safeguards: [code] },
+      { ...record('EV-34', '2026-05-01'), validFrom: noted, safeguards: [code], ...(writtenAt === undefined ? {} : { writtenAt }) },
     ]);
 
   test.each(['SG-10', 'SG-15', 'SG-44', 'SG-46'])('%s: a senior note from before a dimension became worse does not answer it', (code) => {
-    const [older, newer] = [answering(code, '2026-03-05'), answering(code, '2026-03-06')];
+    const [older, newer] = [answering(code, '2026-03-05'), answering(code, '2026-03-07')];
     const reviews = [safeguardOf(code, {}, older), safeguardOf(code, worse, older), safeguardOf(code, worse, newer)];
     expect(reviews.map((one) => one?.status)).toEqual(['satisfied', 'open', 'satisfied']);
     expect(signatureOf(older, rulebook, '2026-03-10').signature).not.toBe(signatureOf(newer, rulebook, '2026-03-10').signature);
+  });
+
+  const [MORNING, EVENING] = ['2026-03-06T09:00:00.000Z', '2026-03-06T18:00:00.000Z'];
+
+  test.each([
+    ['SG-10', '2026-03-06', MORNING, 'open'],
+    ['SG-10', '2026-03-07', MORNING, 'open'],
+    ['SG-10', '2026-03-06', undefined, 'open'],
+    ['SG-10', '2026-03-06', EVENING, 'satisfied'],
+    ['SG-25', '2026-03-06', MORNING, 'satisfied'],
+  ])('worse at noon: %s with a note of %s, written at %s, is %s', (code, noted, writtenAt, status) => {
+    const stored = JSON.parse(canonicalCase(answering(code, noted, writtenAt))) as ReviewCase;
+    expect(safeguardOf(code, worse, stored)?.status).toBe(status);
+  });
+
+  test('notes and worsenings of one day share no verdict, and an older rulebook goes by the day', () => {
+    const [early, late] = [answering('SG-10', '2026-03-06', MORNING), answering('SG-10', '2026-03-06', EVENING)];
+    expect(signatureOf(early, rulebook, '2026-03-10').signature).not.toBe(signatureOf(late, rulebook, '2026-03-10').signature);
+    const worseAt = (elsewhere: string) =>
+      readProfile({ ...profile, worsened: { elsewhere } }, rulebook.content.destination, '2026-03-10', 'GE-TB');
+    expect(seenOf(worseAt(MORNING), rulebook)).not.toBe(seenOf(worseAt(EVENING), rulebook));
+    const { worseningByMoment: _, ...evidence } = rulebook.content.reading.evidence;
+    const older = compileRulebook({ ...rulebook.content, reading: { ...rulebook.content.reading, evidence } });
+    const { safeguards } = evaluateReview(early, worseAt(EVENING), older, '2026-03-10');
+    expect(safeguards.find(({ code }) => code === 'SG-10')?.status).toBe('satisfied');
   });
 
   test('a worse dimension has returns looked at again, but leaves a note on SG-25 and the reviews of an older rulebook alone', () => {
     const there = readProfile({ ...profile, ...worse }, rulebook.content.destination, '2026-03-10', 'GE-TB');
     expect(seenOf(there, rulebook)).not.toBe(seenOf(destination, rulebook));
     expect(safeguardOf('SG-25', worse, answering('SG-25', '2026-03-05'))?.status).toBe('satisfied');
-    const { saysNothingOfLaterWorsening: _, ...evidence } = rulebook.content.reading.evidence;
+    const { saysNothingOfLaterWorsening: _, worseningByMoment: _moment, ...evidence } = rulebook.content.reading.evidence;
     const older = compileRulebook({ ...rulebook.content, reading: { ...rulebook.content.reading, evidence } });
     const traceAt = (at: typeof there) => compactTrace(evaluateReview(answering('SG-10', '2026-03-05'), at, older, '2026-03-10'));
     expect([traceAt(there), seenOf(there, older)]).toEqual([traceAt(destination), seenOf(destination, older)]);

@@ -54,6 +54,8 @@ export interface ReadingRules {
     readonly saysNothingOfLaterAdvisory?: Readonly<Record<string, readonly string[]>>;
     /** Safeguards by kind. Absent in rulebooks that let a senior note outlive a dimension that became worse. */
     readonly saysNothingOfLaterWorsening?: Readonly<Record<string, readonly string[]>>;
+    /** Absent in rulebooks that let every note of the day of a worsening answer it. */
+    readonly worseningByMoment?: boolean;
   };
   readonly review: {
     readonly validDays: number;

@@ -51,6 +51,7 @@ interface EvidenceRow {
   validUntil: string | null;
   safeguards: string[] | null;
   persons: string[] | null;
+  writtenAt: string | null;
 }
 
 /** Of `evidence e`: the revision at which it came onto the return, or the first after it that says where the return leads. */
@@ -71,6 +72,8 @@ const CURRENT = `
          (SELECT json_agg(json_build_object('evidenceId', e.evidence_id, 'kind', e.kind, 'outcome', e.outcome, 'basis', e.basis,
                    'issuerRole', e.issuer_role, 'validFrom', e.valid_from, 'validUntil', e.valid_until,
                    'safeguards', e.safeguards, 'persons', e.persons, 'about', persons_concerned(e), ${MADE_FOR},
+                   'writtenAt', (SELECT to_char(w.recorded_at AT TIME ZONE 'UTC', 'YYYY-MM-DD"T"HH24:MI:SS.MS"Z"') FROM return_revision w
+                     WHERE e.kind = 'EV-34' AND w.return_id = e.return_id AND w.revision = e.revision),
                    'foundAmong', (SELECT w.persons FROM return_revision w WHERE e.outcome = 'adverse' AND w.return_id = e.return_id AND w.revision = e.revision))
                  ORDER BY e.revision, e.evidence_id)
             FROM evidence e WHERE e.return_id = p.return_id
@@ -86,8 +89,14 @@ const CURRENT = `
                         ORDER BY x.revision DESC LIMIT 1) d ON true
    WHERE p.return_id = $1`;
 
-function evidenceOf({ evidenceId, safeguards, persons, ...record }: NonNullable<Row['evidence']>[number]): KeptEvidence {
-  return { ...record, evidenceId, ...(safeguards === null ? {} : { safeguards }), ...(persons === null ? {} : { persons }) };
+function evidenceOf({ evidenceId, safeguards, persons, writtenAt, ...record }: NonNullable<Row['evidence']>[number]): KeptEvidence {
+  return {
+    ...record,
+    evidenceId,
+    ...(safeguards === null ? {} : { safeguards }),
+    ...(persons === null ? {} : { persons }),
+    ...(writtenAt === null ? {} : { writtenAt }),
+  };
 }
 
 export async function loadCurrentCase(tx: Tx, returnId: string): Promise<StoredCase | undefined> {

@@ -30,7 +30,8 @@ export function factsOnRecord(of: RevisionOnRecord): ReturnSubmitted | ReturnRev
     travelWindow: of.travelWindow,
     persons: [...persons],
     facts,
-    evidence: [...of.evidence],
+    // A senior note that does not say when it was written comes with this revision.
+    evidence: of.evidence.map((record) => (record.kind === 'EV-34' ? { writtenAt: of.recordedAt.toISOString(), ...record } : record)),
     addedServices: [...of.addedServices],
     excludedPlaces: [...of.excludedPlaces],
   };

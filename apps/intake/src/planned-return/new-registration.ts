@@ -45,8 +45,8 @@ export function referredEvidence(
 }
 
 /** What of a record travels and is judged: never who issued it by name, never the document. */
-export function codedRecord(record: EvidenceInput): EvidenceRecord {
-  const { kind, outcome, basis, issuerRole, validFrom, validUntil, safeguards, persons } = record;
+export function codedRecord(record: EvidenceRecord): EvidenceRecord {
+  const { kind, outcome, basis, issuerRole, validFrom, validUntil, safeguards, persons, writtenAt } = record;
   return {
     kind,
     outcome,
@@ -56,6 +56,7 @@ export function codedRecord(record: EvidenceInput): EvidenceRecord {
     validUntil,
     ...(safeguards === undefined ? {} : { safeguards }),
     ...(persons === undefined ? {} : { persons }),
+    ...(writtenAt === undefined ? {} : { writtenAt }),
   };
 }
 

@@ -1,5 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { FollowUpRecorded, messageOf } from '@safeguard/contracts';
+import type { FactsOnRecord } from '@safeguard/contracts';
 import { StalledLog } from '@safeguard/messaging';
 import type { DemoUserName } from '@safeguard/identity';
 import type { Tx } from '@safeguard/persistence';
@@ -861,6 +862,19 @@ describe('evidence', () => {
     const issued = (await add(caseRef, record(note), 'sara.senior')).body.evidenceIds[0] as string;
     expect((await takeBack('selim.senior', issued, 4)).body).toMatchObject({ status: 403, type: '/problems/not-own-side' });
     expect((await takeBack('sara.senior', issued, 4)).status).toBe(201);
+  });
+
+  test('a senior note travels with the moment it was written, which nobody states and no later revision moves', async () => {
+    const { caseRef } = await registered();
+    const note = record({ kind: 'EV-34', basis: 'issued', issuerRole: 'senior-officer', safeguards: ['SG-10'] });
+    expect((await add(caseRef, { ...note, writtenAt: '2099-01-01T00:00:00.000Z' }, 'sara.senior')).status).toBe(422);
+    await add(caseRef, note, 'sara.senior');
+    intake.clock.set(new Date(intake.clock.now().getTime() + 1_000).toISOString());
+    await add(caseRef, record());
+    const revised = (await intake.said('return.revised')).map(({ body }) => body as unknown as FactsOnRecord);
+    const written = revised.map(({ evidence }) => evidence.flatMap(({ writtenAt }) => writtenAt ?? []));
+    const { recordedAt } = revised.find(({ revision }) => revision === 2)!;
+    expect(written).toEqual([[recordedAt], [recordedAt]]);
   });
 
   test('a stale If-Match is refused where one is given', async () => {

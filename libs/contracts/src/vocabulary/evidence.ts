@@ -232,6 +232,8 @@ export interface EvidenceRecord {
   readonly validUntil: string | null;
   /** EV-34 only: the safeguards the note answers. */
   readonly safeguards?: readonly string[];
+  /** EV-34 only: when intake recorded it, ISO 8601 in UTC. Older messages do not say. */
+  readonly writtenAt?: string;
   /** The persons it concerns, where not all of them. */
   readonly persons?: readonly string[];
 }
