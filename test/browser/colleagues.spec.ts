@@ -246,8 +246,10 @@ describe('who gets in, who no longer does, and who is called, in the console', (
       await choose(moved.getByRole('combobox', { name: 'Regions it serves from there' }), 'Durrës', 'Durr');
       await choose(moved.getByRole('combobox', { name: 'Districts where people are received' }), 'Tiranë', 'Tiran');
       expect(await barriers(page)).toEqual([]);
+      await moved.getByRole('checkbox', { name: 'It has moved to another address' }).check();
       await moved.getByRole('button', { name: 'Save the place' }).click();
       await page.getByText('Districts where people are received: Tiranë').waitFor();
+      expect(await mesh.rows('reintegration-partner', `SELECT FROM audit_entry WHERE detail ? 'moved'`)).toHaveLength(1);
 
       await show(page, '/people');
       await page.getByLabel('One account').fill('https://login.example|ada');

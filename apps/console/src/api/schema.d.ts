@@ -15619,6 +15619,7 @@ export interface components {
             label: string;
             /** Format: uuid */
             placeId?: string;
+            moved?: boolean;
         };
         PlaceDto: {
             country: string;

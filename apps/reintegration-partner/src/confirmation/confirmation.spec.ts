@@ -341,8 +341,8 @@ describe('a shelter whose premises change', () => {
     expect(status).toBe(201);
     return service.expectLeft(SupportConfirmed, ({ confirmationId }) => confirmationId === body.confirmationId);
   };
-  const housed = async () => {
-    await service.partner('ngo-harbour', { services: HOUSED, place: { premises: ['MD-BA', 'MD-OR'] } });
+  const housed = async (premises = ['MD-BA', 'MD-OR']) => {
+    await service.partner('ngo-harbour', { services: HOUSED, place: { premises } });
     const { requestId } = await service.requested(facts({ facts: { ...facts().facts, safeHousing: 'no' } }));
     return confirm(requestId);
   };
@@ -371,6 +371,22 @@ describe('a shelter whose premises change', () => {
     const promise = await housed();
     await move(premises);
     expect(await stands(promise)).toMatchObject({ stands: expected });
+  });
+
+  test.each([
+    ['a move within its district', ['MD-BA'], { premises: ['MD-BA'], moved: true }, false],
+    ['its first districts', [], { premises: ['MD-BA'] }, true],
+    ['nothing of its districts', ['MD-BA'], {}, true],
+  ])('the operator states %s', async (_, premises, said, expected) => {
+    const promise = await housed(premises);
+    const path = `/api/partners/${promise.partnerId}`;
+    const { version, places } = (await service.call(OPERATOR, 'get', path)).body;
+    const place = { placeId: places[0].placeId, country: 'MD', label: 'House', ...said };
+    const { body } = await service.call(OPERATOR, 'patch', path, { places: [place] }, { 'if-match': String(version) });
+    expect(body).toMatchObject({ proposed: null, places: [{ premises: ['MD-BA'] }] });
+    expect(await stands(promise)).toMatchObject({ stands: expected });
+    const logged = await service.rows(`SELECT FROM audit_entry WHERE subject = $1 AND detail ? 'moved'`, [promise.partnerId]);
+    expect(logged).toHaveLength(expected ? 0 : 1);
   });
 
   test('keeps whoever has left', async () => {

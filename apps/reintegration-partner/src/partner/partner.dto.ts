@@ -145,9 +145,11 @@ export class PartnerDto extends PartnerFields {
   places!: PlaceDto[];
 }
 
-/** A further place or, with `placeId`, one on record as it is from now on; its country stays. */
+/** A further place or, with `placeId`, one on record as it is from now on; its country stays, and so do `premises` that are not sent. */
 export class PlaceChangeDto extends PlaceDto {
   @ApiPropertyOptional({ format: 'uuid' }) @IsOptional() @IsUUID() placeId?: string;
+  /** People are housed at another address from now on, also within a district: promises of housing given there lapse. */
+  @ApiPropertyOptional() @IsOptional() @IsBoolean() moved?: boolean;
 }
 
 /** What an operator may change; places stay, services are changed one by one. */

@@ -70,11 +70,15 @@ export async function insertPlaces(tx: Tx, partnerId: string, places: readonly P
   );
 }
 
+/** `premises` null: as they are. */
+type PlaceAnew = Omit<PartnerPlace, 'premises'> & { readonly premises: readonly string[] | null; readonly moved: boolean };
+
 /** Says anew what is known of places; answers how many of them are this partner's, in the country they are in. */
-export async function updatePlaces(tx: Tx, partnerId: string, places: readonly PartnerPlace[]): Promise<number> {
+export async function updatePlaces(tx: Tx, partnerId: string, places: readonly PlaceAnew[]): Promise<number> {
   const [, changed] = await tx.query<[unknown, number]>(
-    `UPDATE partner_place p SET regions = r.regions, premises = r.premises, label = r.label
-     FROM jsonb_to_recordset($1::jsonb) AS r ("placeId" uuid, country text, regions text[], premises text[], label text)
+    `UPDATE partner_place p SET regions = r.regions, premises = coalesce(r.premises, p.premises), label = r.label,
+       site_id = CASE WHEN r.moved THEN gen_random_uuid() ELSE p.site_id END
+     FROM jsonb_to_recordset($1::jsonb) AS r ("placeId" uuid, country text, regions text[], premises text[], label text, moved boolean)
      WHERE p.partner_place_id = r."placeId" AND p.partner_id = $2 AND p.country = r.country`,
     [JSON.stringify(places), partnerId],
   );

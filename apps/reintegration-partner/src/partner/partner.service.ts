@@ -130,7 +130,9 @@ export class PartnerService {
       if ((await updatePartner(tx, partnerId, version, fields, at)) === null) throw changed(before.version);
       const after = await own(tx, partnerId);
       if (after.contactEmail !== before.contactEmail) await this.newAddress.write(tx, partnerId, at);
-      await recordAudit(tx, { action: 'partner.change', caller, subject: partnerId, detail: { changes: this.changes(before, after) } }, at);
+      // A stated move changes nothing that is shown, and ends promises all the same.
+      const detail = { changes: this.changes(before, after), ...(places.some(({ moved }) => moved === true) ? { moved: true } : {}) };
+      await recordAudit(tx, { action: 'partner.change', caller, subject: partnerId, detail }, at);
       return this.shown(caller, after);
     });
   }
@@ -142,7 +144,9 @@ export class PartnerService {
   }
 
   private async settle(tx: Tx, partnerId: string, places: NonNullable<PartnerChange['places']>): Promise<void> {
-    const known = places.flatMap((place) => (place.placeId === undefined ? [] : [{ ...placeOf(place), placeId: place.placeId }]));
+    const known = places.flatMap(({ placeId, premises = null, moved, ...place }) =>
+      placeId === undefined ? [] : [{ ...placeOf(place), placeId, premises, moved: moved === true }],
+    );
     if (known.length > 0 && (await updatePlaces(tx, partnerId, known)) !== known.length)
       throw new FieldProblems([{ pointer: '#/places', rule: 'place', detail: 'names a place that this partner does not have there' }]);
     await insertPlaces(tx, partnerId, places.filter(({ placeId }) => placeId === undefined).map(placeOf));

@@ -14,7 +14,7 @@ type FieldName = keyof Trust;
 type Trusted = Trust & { readonly places: readonly PartnerPlace[] };
 
 /** Without `placeId` a further one. */
-export type StatedPlace = Partial<PartnerPlace> & Pick<PartnerPlace, 'country' | 'label'>;
+export type StatedPlace = Partial<PartnerPlace> & Pick<PartnerPlace, 'country' | 'label'> & { readonly moved?: boolean };
 
 /** What an operator sends, as far as it is about trust. */
 export interface PartnerChange extends Partial<Trust> {
@@ -54,7 +54,8 @@ export function inTwoParts(before: Trusted, { places, ...fields }: PartnerChange
   const entries = Object.entries(fields) as [FieldName, unknown][];
   const waiting = entries.filter(([name, value]) => widens(before, name, value));
   const now = Object.fromEntries(entries.filter((entry) => !waiting.includes(entry))) as PartnerChange;
-  const left = (places ?? []).flatMap(({ placeId, premises = [] }) => {
+  const left = (places ?? []).flatMap(({ placeId, premises }) => {
+    if (premises == null) return [];
     const known = before.places.find((place) => place.placeId === placeId);
     return known?.premises.some((district) => !premises.includes(district)) === true ? [{ known, premises }] : [];
   });

@@ -1,4 +1,4 @@
-import { NativeSelect, TextInput } from '@mantine/core';
+import { Checkbox, NativeSelect, TextInput } from '@mantine/core';
 import { lazy, Suspense } from 'react';
 import { useTranslation } from 'react-i18next';
 import { fieldError } from '../../refusals/refusal.js';
@@ -16,6 +16,8 @@ export interface Place {
   readonly label: string;
   /** Of one on record. */
   readonly placeId?: string;
+  /** No address is kept, so a move within a district has to be said. */
+  readonly moved?: boolean;
 }
 export const NO_PLACE: Place = { country: '', regions: [], premises: [], label: '' };
 
@@ -29,7 +31,7 @@ interface Props {
 export function PlaceFields({ place, say, error }: Props) {
   const { t } = useTranslation(['operator', 'directory']);
   const countries = useCountries();
-  const { country, regions, premises, label, placeId } = place;
+  const { country, regions, premises, label, placeId, moved = false } = place;
   return (
     <>
       <NativeSelect
@@ -71,6 +73,14 @@ export function PlaceFields({ place, say, error }: Props) {
         error={fieldError(error, '#/places/0/label')}
         onChange={({ currentTarget: { value } }) => say({ ...place, label: value })}
       />
+      {placeId !== undefined && (
+        <Checkbox
+          label={t('directory:place-moved')}
+          description={t('directory:place-moved-explained')}
+          checked={moved}
+          onChange={({ currentTarget: { checked } }) => say({ ...place, moved: checked })}
+        />
+      )}
     </>
   );
 }
