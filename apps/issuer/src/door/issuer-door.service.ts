@@ -64,6 +64,8 @@ export class IssuerDoor {
 
   private async admitToPage(request: FastifyRequest, reply: FastifyReply): Promise<void> {
     const language = chosenNow(request);
+    // Every page reads it from the address; as a parameter that no handler declares it would be refused.
+    delete (request.query as Record<string, unknown>)['lang'];
     if (language !== undefined) reply.raw.setHeader('set-cookie', languageCookie(language, this.public.protocol === 'https:'));
     if (request.method !== 'POST') return;
     await count(this.attempts, request);

@@ -75,7 +75,9 @@ export class Invitations {
   private async send(tx: Tx, caller: Caller, accountId: string, dto: NewInvitationDto): Promise<AccountInvitationDto> {
     const secret = newSecret();
     const invited = await this.keep(tx, caller, accountId, secret, dto);
-    await this.mail.send(dto.email, `${this.config.ISSUER_URL.replace(/\/$/, '')}/invitation/${secret}`, dto.language ?? 'en');
+    // Where nobody chose one, the reader's browser knows better than our default.
+    const query = dto.language == null ? '' : `?lang=${dto.language}`;
+    await this.mail.send(dto.email, `${this.config.ISSUER_URL.replace(/\/$/, '')}/invitation/${secret}${query}`, dto.language ?? 'en');
     return invited;
   }
 

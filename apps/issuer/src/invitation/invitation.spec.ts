@@ -149,13 +149,24 @@ describe('an invitation', () => {
     const written = world.mail.mails.slice(before);
     expect(written).toHaveLength(1);
     expect(written[0]).toMatchObject({ to: { text: EMAIL }, subject: expect.stringMatching(/invitación/i) });
-    const secret = /\/invitation\/(\S+)/.exec(written[0]?.text ?? '')?.[1] ?? '';
+    const secret = /\/invitation\/([\w-]+)/.exec(written[0]?.text ?? '')?.[1] ?? '';
     expect(secret).toHaveLength(43);
+    const link = /\S+\/invitation\/\S+/.exec(written[0]?.text ?? '')?.[0] ?? '';
+    const page = await world.open(link);
+    expect([page.status, /<html lang="(\w+)"/.exec(page.text)?.[1]]).toEqual([200, 'es']);
+    // Its forms go to the same address.
+    expect(await world.send(link, { name: 'Lea', way: 'code' })).toMatchObject({ status: 200, text: expect.stringContaining('lang="es"') });
     const listed = await world.ask('carla.coordinator', 'GET', '/api/invitations?limit=200');
     expect(JSON.stringify(listed.body)).toContain(String(answers[0]?.body['invitationId']));
     expect(JSON.stringify([answers, listed])).not.toContain(secret);
     const kept = JSON.stringify(await world.rows('SELECT i::text AS t FROM invitation i UNION ALL SELECT k::text FROM idempotency_key k'));
     expect(kept).not.toMatch(new RegExp(`${secret}|${EMAIL}`));
+  });
+
+  test('the list of languages leads to a page, and any other query is refused', async () => {
+    const opened = (query: string) => world.open(`${world.issuer.address}/recovery?${query}`);
+    expect(await opened('lang=fr')).toMatchObject({ status: 200, text: expect.stringContaining('<html lang="fr"') });
+    expect((await opened('lang=fr&other=1')).status).toBe(422);
   });
 
   test('nobody is invited whom no mail reaches', async () => {
