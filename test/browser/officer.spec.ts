@@ -593,6 +593,45 @@ describe('an officer in the console', () => {
     PATIENCE_MS,
   );
 
+  inFullRun(
+    'names the parent among the adults of a family, told apart by age, and the history says whom',
+    async () => {
+      const { mesh } = consoles;
+      const childOf = (ageBand: string) =>
+        registered(mesh, {
+          ...baselineCase(mesh, { facts: { childSituation: 'with-parent' } }),
+          persons: [{ role: 'principal', ageBand }],
+        });
+      const [mother, sister, child] = await Promise.all([registered(mesh, baselineCase(mesh)), childOf('0-11'), childOf('12-15')]);
+      for (const other of [mother, sister])
+        await mesh.send('olga.officer', 'post', `/api/returns/${child}/family`, {
+          with: other,
+          reasons: 'One family, as their papers show.',
+        });
+      await Promise.all([inState(mesh, mother, 'awaiting-support'), inState(mesh, sister, 'blocked')]);
+      const page = await consoles.at('sara.senior', `/returns/${child}`);
+      await page.getByLabel('What happened?').selectOption('separation');
+      const parent = page.getByLabel(saying('case:other.parent'));
+      await parent.selectOption(mother);
+      expect(await parent.locator('option').allTextContents()).toEqual([
+        '',
+        `Age: 21-29 · Gender: Feminine · Waiting for support · ${mother.slice(-8)}`,
+      ]);
+      await page.getByLabel(saying('case:other.guardian')).fill('By telephone, today.');
+      await page.getByLabel('Say what happened, and why').fill('She is the mother, as the birth certificate shows.');
+      await page.getByRole('button', { name: 'Record it' }).click();
+      await page
+        .getByText(`Return of the parent: ${mother.slice(-8)}`)
+        .first()
+        .waitFor();
+      // Their requests would push the next journey's off the first screen of the partner's phone.
+      const ended = { by: 'authority', reasons: 'No longer planned by anybody.' };
+      for (const caseRef of [mother, sister, child])
+        await mesh.send('olga.officer', 'post', `/api/returns/${caseRef}/withdrawal`, ended, 1);
+    },
+    PATIENCE_MS,
+  );
+
   /** With the keyboard alone, from an empty form to a file in which only support is missing. */
   async function wholeFile(page: Page, say: (key: string) => RegExp): Promise<string> {
     const hands = keyboardOf(page);

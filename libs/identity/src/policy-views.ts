@@ -13,6 +13,8 @@ const CASE = [...WHOLE_FILE, 'monitor'] as const;
 export const VIEWS = {
   /** Responsible officer, deputy, team, the authority's file numbers, hints left by an import. */
   'return.own-notes': AUTHORITY,
+  /** Age and gender of the other adults of a child's family: for whoever names its parent, and in nobody's copy of their own file. */
+  'return.family-adults': ['senior-officer'],
   'return.excluded-places': WHOLE_FILE,
   'return.evidence-document': AUTHORITY,
   /** Documents behind nothing but records that were taken back: a paper that was on the wrong case is about somebody else. */

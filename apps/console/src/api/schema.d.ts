@@ -14517,6 +14517,13 @@ export interface components {
             /** @enum {string|null} */
             lastFailureReason: "not-public" | "unknown-host" | "no-connection" | "too-slow" | "certificate" | "redirects" | "refuses" | "fails" | "no-provider" | "no-text" | "not-sent" | null;
         };
+        FamilyAdultView: {
+            /** Format: uuid */
+            caseRef: string;
+            state: string;
+            ageBand: string;
+            gender: string;
+        };
         FamilyDto: {
             /** Format: uuid */
             with: string;
@@ -15561,6 +15568,7 @@ export interface components {
             partyId: string;
             kind: string;
             members: components["schemas"]["PartyMemberView"][];
+            adults?: components["schemas"]["FamilyAdultView"][];
         };
         PatchBody: {
             facts?: {

@@ -6,7 +6,7 @@ import { useMe } from '../app/person.js';
 import { useFacts } from '../facts/facts.js';
 import { kindOf } from '../history/entry.js';
 import { useKinds } from '../history/kinds.js';
-import { Family, othersOfFamily } from '../travellers/family.js';
+import { Family, usePossibleParents } from '../travellers/family.js';
 import { useFormat } from '../ui/format.js';
 import { useKept } from '../ui/kept.js';
 import { TextForm } from '../ui/text-form.js';
@@ -64,6 +64,7 @@ function Mistake({ planned: { caseRef }, details, tell }: Omit<MoreProps, 'act'>
 function More({ act, planned, details, tell }: MoreProps) {
   const { t } = useTranslation(['case', 'journey', 'travellers']);
   const { whoOf } = useFacts();
+  const parents = usePossibleParents(planned);
   const named = (values: readonly string[]) => values.map((value) => ({ value, label: whoOf(value) }));
   const field = (name: keyof Details) => ({
     value: details[name],
@@ -93,12 +94,7 @@ function More({ act, planned, details, tell }: MoreProps) {
         <>
           <TextInput {...field('guardianHeard')} label={t('other.guardian')} maxLength={400} maw={560} />
           {planned.facts['childSituation'] === 'with-parent' && (
-            <NativeSelect
-              {...field('parent')}
-              label={t('other.parent')}
-              maw={560}
-              data={[{ value: '', label: '' }, ...othersOfFamily(planned).map((value) => ({ value, label: value.slice(-8) }))]}
-            />
+            <NativeSelect {...field('parent')} label={t('other.parent')} maw={560} data={[{ value: '', label: '' }, ...parents]} />
           )}
         </>
       );

@@ -2,10 +2,26 @@ import { Anchor, Group, Text } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'wouter';
 import type { PlannedReturn } from '../case/planned-return.js';
+import { useFacts } from '../facts/facts.js';
 
 /** References of the other returns without which this one does not depart (G-14). */
-export const othersOfFamily = ({ party, caseRef }: PlannedReturn): string[] =>
+const othersOfFamily = ({ party, caseRef }: PlannedReturn): string[] =>
   party?.kind === 'family' ? party.members.map((member) => member.caseRef).filter((other) => other !== caseRef) : [];
+
+/** Who can be named as a child's parent, and what tells them apart. No names: these are read with a purpose, which a case page has not. */
+export function usePossibleParents({ party }: PlannedReturn): { value: string; label: string }[] {
+  const { t } = useTranslation('terms');
+  const { nameOf, answerOf } = useFacts();
+  return (party?.adults ?? []).map(({ caseRef, state, ageBand, gender }) => ({
+    value: caseRef,
+    label: [
+      `${nameOf('ageBand')}: ${answerOf(ageBand)}`,
+      `${nameOf('gender')}: ${answerOf(gender)}`,
+      t(`state.${state as PlannedReturn['state']}`),
+      caseRef.slice(-8),
+    ].join(' · '),
+  }));
+}
 
 export function Family({ planned }: { readonly planned: PlannedReturn }) {
   const { t } = useTranslation('travellers');

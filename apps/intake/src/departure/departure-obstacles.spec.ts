@@ -28,6 +28,7 @@ const RECORD: DepartureRecord = {
   unnamedToPartner: false,
   parentElsewhere: false,
   namedParent: null,
+  parentInDoubt: false,
   rechecks: RECHECK_KINDS.map((kind) => ({
     kind,
     outcome: 'holds',
@@ -102,6 +103,12 @@ test('a child that is with a parent leaves beside an adult of its family, not af
   const apart = (other: object, namedParent: string | null = null) =>
     obstacles({}, { parentElsewhere: true, namedParent, family: [left, { ...stays, ...other }] });
   expect([apart({ replaced: true }), apart({}, 'mother')]).toEqual([[], []]);
+  expect(obstacles({}, { parentInDoubt: true, family: [{ ...stays, separated: false }] })).toEqual([
+    'G-14',
+    'other',
+    'case',
+    'without-parent',
+  ]);
   // The one who stays may be a mother of seventeen.
   for (const refused of [apart({}), apart({ adult: false }), apart({}, 'other'), apart({}, 'nobody')])
     expect(refused).toEqual(['case', 'without-parent']);

@@ -61,6 +61,8 @@ export interface DepartureRecord {
   readonly parentElsewhere: boolean;
   /** Which of the family that is, where a separation says so. */
   readonly namedParent: string | null;
+  /** None is named, and no adult of the family is of an age to be taken for the parent: it may be a grown brother. */
+  readonly parentInDoubt: boolean;
   readonly rechecks: readonly Recheck[];
   /** When somebody of the return last came back: would not board, was turned back, was refused entry. */
   readonly cameBackAt: Date | null;
@@ -198,6 +200,8 @@ export function departureObstacles(
   const alone = record.family
     .filter((other) => !other.ended && !other.separated && !other.departed && !(other.cleared && other.travelsAlong))
     .map(({ returnId }) => returnId);
+  // A doubt is said beside G-14: two such children wait for each other, and neither file would say what helps.
+  const withoutParent = record.parentInDoubt || (alone.length === 0 && isWithoutParent(record));
   const expired = standing.approval !== null && dueAt('T-16', standing.approval.grantedAt) < now;
   const time = timeObstacles(standing, departedAt, now);
   return [
@@ -207,7 +211,7 @@ export function departureObstacles(
     ...objectionObstacles(timeToObject(standing, record), record, departedAt),
     ...(expired ? [{ guard: 'G-13', about: ['T-16'] } as const] : []),
     ...(alone.length > 0 ? [{ guard: 'G-14', about: alone } as const] : []),
-    ...(alone.length === 0 && isWithoutParent(record) ? [{ guard: 'case', about: ['without-parent'] } as const] : []),
+    ...(withoutParent ? [{ guard: 'case', about: ['without-parent'] } as const] : []),
     ...(record.identified ? [] : [{ guard: 'case', about: ['not-identified'] } as const]),
     // The partner would wait for somebody and not be told for whom.
     ...(record.unnamedToPartner ? [{ guard: 'case', about: ['not-named-to-partner'] } as const] : []),

@@ -396,13 +396,15 @@ describe('a family', () => {
     }
   });
 
-  const isWithParent = ({ returnId }: CaseFile) =>
-    intake.outside.query(`UPDATE return_revision SET facts = facts || '{"childSituation": "with-parent"}' WHERE return_id = $1`, [
-      returnId,
-    ]);
+  const says = ({ returnId }: CaseFile, facts: object) =>
+    intake.outside.query('UPDATE return_revision SET facts = facts || $2 WHERE return_id = $1', [returnId, facts]);
+  const isWithParent = async (child: CaseFile, ...adults: CaseFile[]) => {
+    await says(child, { childSituation: 'with-parent', ageBand: '0-11' });
+    for (const adult of adults) await says(adult, { ageBand: '21-29' });
+  };
   const withMother = async (): Promise<[CaseFile, CaseFile]> => {
     const [mother, child] = (await givenTravellers(2, { partyId: await family() })) as [CaseFile, CaseFile];
-    await isWithParent(child);
+    await isWithParent(child, mother);
     return [mother, child];
   };
   const guarded = async ({ returnId }: CaseFile): Promise<unknown> =>
@@ -435,7 +437,7 @@ describe('a family', () => {
 
   test('a grown brother is no parent: where somebody of the family stays behind, a senior officer names the one who is', async () => {
     const [stays, goes, child] = (await givenTravellers(3, { partyId: await family() })) as [CaseFile, CaseFile, CaseFile];
-    await isWithParent(child);
+    await isWithParent(child, stays, goes);
     await intake.act('mona.monitor', stays, 'stop', { reasons: 'She is ill.' }, {});
     const separate = (file: CaseFile, parent?: string) => intake.act('sara.senior', file, 'separation', { ...REASONS, parent });
     const isKept = async () =>
@@ -449,6 +451,51 @@ describe('a family', () => {
     await separate(child, goes.caseRef);
     expect(await intake.count('act', child, `payload ->> 'parentReturn' = '${goes.caseRef}'`)).toBe(1);
     expect((await depart(child)).body).toMatchObject({ state: 'departed' });
+  });
+
+  test('an adult too young to be taken for the parent is named first, and does not leave the child at the gate meanwhile', async () => {
+    const [adult, child] = await withMother();
+    for (const [ofAdult, ofChild, open] of [
+      ['18-20', '0-11', []],
+      ['30-59', '16-17', []],
+      ['60-plus', 'unknown', []],
+      ['unknown', '0-11', ['without-parent']],
+      ['18-20', '12-15', ['without-parent']],
+      ['21-29', '16-17', ['without-parent']],
+      ['21-29', 'under-18', ['without-parent']],
+      ['21-29', '12-15', ['without-parent']],
+    ] as const) {
+      await says(adult, { ageBand: ofAdult });
+      await says(child, { ageBand: ofChild });
+      expect([ofAdult, ofChild, await guarded(child)]).toEqual([ofAdult, ofChild, open]);
+    }
+    expect(codes((await depart(child)).body)).toEqual(['without-parent']);
+    expect([codes((await depart(adult)).body), await guarded(adult)]).toEqual([[child.caseRef], ['G-14']]);
+    await intake.act('sara.senior', child, 'separation', { ...REASONS, parent: adult.caseRef });
+    const history = await intake.get('olga.officer', `/api/returns/${child.caseRef}/timeline`);
+    expect(history.body.entries).toContainEqual(
+      expect.objectContaining({ kind: 'separate-family', changed: { parentReturn: adult.caseRef } }),
+    );
+    for (const file of [adult, child]) expect((await depart(file)).body).toMatchObject({ state: 'departed' });
+  });
+
+  test('a senior officer alone is shown who can be named as the parent, and whoever may be a minor is none', async () => {
+    const partyId = await family();
+    const [mother, sister, child] = [
+      await intake.given({ partyId }),
+      await intake.given({ partyId, child: true }),
+      await intake.given({ partyId }),
+    ];
+    await says(child, { childSituation: 'with-parent', ageBand: '12-15' });
+    await says(mother, { ageBand: '21-29', gender: 'feminine' });
+    await says(sister, { ageBand: '30-59' }); // as her passport has it; her age is in doubt
+    const shown = async (user: DemoUserName, { caseRef }: CaseFile) =>
+      (await intake.get(user, `/api/returns/${caseRef}`)).body.party.adults;
+    expect(await shown('sara.senior', child)).toEqual([
+      { caseRef: mother.caseRef, state: expect.any(String), ageBand: '21-29', gender: 'feminine' },
+    ]);
+    expect([await shown('olga.officer', child), await shown('sara.senior', mother)]).toEqual([undefined, undefined]);
+    expect((await intake.outside.query('SELECT is_parent_in_doubt($1) AS is', [child.returnId])).rows).toEqual([{ is: true }]);
   });
 
   test.each([
@@ -493,7 +540,7 @@ describe('a family', () => {
     );
     await intake.act('olga.officer', before, 'withdrawal', { by: 'authority', ...REASONS });
     expect((await intake.act('olga.officer', before, 'closing', { reason: 'withdrawn', explanation: REASONS.reasons })).status).toBe(200);
-    await isWithParent(mother); // nor is it waited for as a parent
+    await isWithParent(mother, child); // nor is it waited for as a parent
     expect((await depart(mother)).body).toMatchObject({ state: 'departed' });
     const isReplaced = async () => (await intake.outside.query('SELECT is_replaced_file($1) AS is', [before.returnId])).rows[0].is;
     expect(await isReplaced()).toBe(true);

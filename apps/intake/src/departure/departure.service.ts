@@ -193,6 +193,7 @@ export class DepartureService {
     if (derived.state !== 'approved') return false;
     const obstacles = [
       // Whether a parent leaves with the other is asked at the other's own departure: it may be this very one.
+      // A doubt about who that is counts here too, or the adult would leave and the child be kept at the gate.
       ...departureObstacles(other, derived, { ...(await this.recordAlone(tx, other, journey)), parentElsewhere: false }, departedAt, now),
       ...(journey === undefined ? [] : journeyObstacles([journey], await this.journeys.reviewedPlan(tx, other), departedAt)),
       ...(await consentObstacles(tx, other, now)),

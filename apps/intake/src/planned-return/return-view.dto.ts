@@ -152,10 +152,17 @@ export class PartyMemberView {
   @ApiProperty() state!: string;
 }
 
+export class FamilyAdultView extends PartyMemberView {
+  @ApiProperty() ageBand!: string;
+  @ApiProperty() gender!: string;
+}
+
 export class PartyView {
   @ApiProperty({ format: 'uuid' }) partyId!: string;
   @ApiProperty() kind!: string;
   @ApiProperty({ type: [PartyMemberView] }) members!: readonly PartyMemberView[];
+  /** Whom a separation accepts as `parent`. For a senior officer, on the return of a child that is `with-parent`. */
+  @ApiPropertyOptional({ type: [FamilyAdultView] }) adults?: readonly FamilyAdultView[];
 }
 
 /** Another file of the same person: that it is, whose, and how it stands; never what is in it. */

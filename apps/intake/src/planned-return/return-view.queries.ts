@@ -126,6 +126,25 @@ export interface DetailRow {
   readonly consents: readonly { readonly personRef: string; readonly code: string; readonly given: boolean; readonly at: string }[] | null;
 }
 
+export interface FamilyAdult {
+  readonly caseRef: string;
+  readonly state: string;
+  readonly ageBand: string;
+  readonly gender: string;
+}
+
+/** Whom a separation accepts as the parent. Not from their standings: these lock, and a departure locks the family in another order. */
+export function loadFamilyAdults(tx: Tx, returnId: string): Promise<FamilyAdult[]> {
+  return tx.query<FamilyAdult[]>(
+    `SELECT o.case_ref AS "caseRef", o.state,
+            coalesce(v.facts ->> 'ageBand', 'unknown') AS "ageBand", coalesce(v.facts ->> 'gender', 'unknown') AS gender
+       FROM planned_return p JOIN planned_return o ON o.party_id = p.party_id AND o.return_id <> p.return_id
+       JOIN return_revision v ON v.return_id = o.return_id AND v.revision = o.revision
+      WHERE p.return_id = $1 AND is_reviewed_as_adult(o.return_id) ORDER BY o.return_id`,
+    [returnId],
+  );
+}
+
 /** What the current revision says, besides what the state follows from. */
 export async function loadDetail(tx: Tx, returnId: string): Promise<DetailRow | undefined> {
   const rows = await tx.query<DetailRow[]>(

@@ -3,6 +3,7 @@ import type { Role } from '@safeguard/contracts';
 import { isShown, purposeOf } from '@safeguard/identity';
 import type { Act, Caller } from '@safeguard/identity';
 import { recordAudit, Transactions } from '@safeguard/persistence';
+import type { Tx } from '@safeguard/persistence';
 import { Clock } from '@safeguard/platform';
 import type { ActText } from '../act/act-text.js';
 import { notFound, seenCase } from '../act/roles-on-case.service.js';
@@ -19,7 +20,7 @@ import { deriveState } from './return-state.js';
 import type { DerivedState } from './return-state.js';
 import { isForPlan } from './made-for-place.js';
 import type { EvidenceRecordView, IdentityView, ReturnView } from './return-view.dto.js';
-import { keepLook, loadDetail, loadSealed, whoMay } from './return-view.queries.js';
+import { keepLook, loadDetail, loadFamilyAdults, loadSealed, whoMay } from './return-view.queries.js';
 import type { DetailRow, EvidenceView } from './return-view.queries.js';
 import { dayOf } from '../time/working-days.js';
 import { windowOf } from './travel-window.js';
@@ -58,13 +59,14 @@ export class ReturnViewService {
       const look = { action: 'return.read', caller, subject: caseRef, detail: { purpose: purposeOf(found.roles) } };
       await recordAudit(tx, look, now);
       const roles = right === 'person.export' ? ALL_THERE_IS : found.roles;
+      const party = await partyView(tx, found.returnId, detail, roles);
       const grounds = isShown('timeline.reasons-of-decisions', roles) ? (detail?.objections ?? []) : [];
       const papers = isShown('return.evidence-document', roles) ? (detail?.evidence ?? []) : [];
       const written = [...grounds, ...papers.map(({ evidenceId, document }) => ({ actId: evidenceId, sealed: document }))];
       const sealed = written.map(({ actId, sealed: text }) => ({ actId, sealed: text === null ? null : bytes(text) }));
       const viewWith = (texts: ReadonlyMap<string, ActText>): ReturnView => ({
         ...view(standing, derived, detail, texts, roles),
-        ...{ turn, yourTurn },
+        ...{ turn, yourTurn, party },
       });
       return { returnId: found.returnId, sealed, viewWith };
     });
@@ -117,7 +119,7 @@ function view(
   detail: DetailRow | undefined,
   texts: ReadonlyMap<string, ActText>,
   roles: readonly Role[],
-): Omit<ReturnView, 'turn' | 'yourTurn'> {
+): Omit<ReturnView, 'turn' | 'yourTurn' | 'party'> {
   const own = isShown('return.own-notes', roles);
   const facts = detail?.facts ?? {};
   const seesAll = isShown('return.all-facts', roles);
@@ -153,7 +155,6 @@ function view(
       stands: standingObjections(standing).some((objection) => objection.objectionId === objectionId),
     })),
     externalReferences: own ? (detail?.references ?? []) : [],
-    party: detail?.party ?? null,
     relatedFiles: detail?.relatedFiles ?? [],
     responsible: own && detail !== undefined ? responsibleOf(detail) : null,
     review: review === null || !isShown('return.review', roles) ? null : reviewView(review),
@@ -167,6 +168,13 @@ function view(
             suspendedBecause: standing.approval.suspension?.causes ?? null,
           },
   };
+}
+
+/** What is in the files of the others is told only where a parent may have to be named among them. */
+async function partyView(tx: Tx, returnId: string, detail: DetailRow | undefined, roles: readonly Role[]): Promise<ReturnView['party']> {
+  const party = detail?.party ?? null;
+  const mayName = detail?.facts['childSituation'] === 'with-parent' && isShown('return.family-adults', roles);
+  return party?.kind === 'family' && mayName ? { ...party, adults: await loadFamilyAdults(tx, returnId) } : party;
 }
 
 function responsibleOf(detail: DetailRow): ReturnView['responsible'] {

@@ -230,6 +230,7 @@ test('3.3 notified: being told of the decision changes no state, and T-08 runs f
       unnamedToPartner: false,
       parentElsewhere: false,
       namedParent: null,
+      parentInDoubt: false,
       rechecks: [],
       cameBackAt: null,
       journeyChangedAt: null,
