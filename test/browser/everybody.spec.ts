@@ -1064,12 +1064,13 @@ describe('everybody around an officer, in the console', () => {
     await page.getByLabel('Arrives (local time)').fill(`${day}T15:00`);
     await page.getByRole('button', { name: 'Change the journey' }).click();
     await until(
-      async () => (await mesh.rows('reintegration-partner', 'SELECT FROM arrival_hour WHERE case_ref = $1', [approved])).length > 0,
+      async () =>
+        (await mesh.rows('reintegration-partner', 'SELECT FROM arrival_hour WHERE case_ref = $1 AND NOT is_first', [approved])).length > 0,
     );
     await partner.reload();
-    await partner.getByText(/^The journey was moved: the person is now to arrive/).waitFor();
+    await partner.getByText(/^The person is to arrive/).waitFor();
     await partner.getByRole('button', { name: 'Yes, somebody will be there' }).click();
-    await partner.getByText(/^The journey was moved: you will be there/).waitFor();
+    await partner.getByText(/^You will be there/).waitFor();
 
     await page.getByRole('button', { name: 'Call the journey off' }).click();
     await page.getByLabel('Why? Write no names.').fill('The airline does not fly on that day.');

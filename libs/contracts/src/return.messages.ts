@@ -194,7 +194,7 @@ export class ReturnDeparted extends AboutReturn {
   @IsOptional() @IsIn(OVERALL_LEVELS) level!: OverallLevel | null;
 }
 
-/** The person is to arrive at another hour than was planned first: whoever leads at the destination says whether somebody will be there. */
+/** An hour of arrival was planned or changed: whoever leads at the destination says whether somebody will be there. */
 export class ReturnHourChanged {
   static readonly type: string = 'return.hour-changed';
   static readonly version: number = 1;
@@ -204,6 +204,8 @@ export class ReturnHourChanged {
   @IsUUID() caseRef!: string;
   @IsString() @Length(1, 64) authority!: string;
   @IsISO8601() arrivesAt!: string;
+  /** No other hour was ever planned: only a partner whose yes has conditions is asked. */
+  @IsOptional() @IsBoolean() first?: boolean;
   /** No journey serves the return any more: nobody is asked for the hour, which is that of the last one. */
   @IsOptional() @IsBoolean() cancelled?: boolean;
   /** When it was planned or cancelled: the latest wins. */

@@ -73,7 +73,9 @@ export class SupportConfirmed {
   @IsISO8601() validUntil!: string;
   /** Holds SV-23 and leads (domain reference 8.2 Split). */
   @IsBoolean() lead!: boolean;
-  /** The changed hour of arrival at which the partner has said that it will be there; null: none, or not any more. */
+  /** It was given on conditions: of whoever leads, the first hour of arrival is asked too. Absent in messages of earlier versions. */
+  @IsOptional() @IsBoolean() conditional?: boolean;
+  /** The hour of arrival at which the partner has said that it will be there; null: none, or not any more. */
   @IsOptional() @IsISO8601() acceptedArrivalAt?: string | null;
   /** Of a promise of housing: the same for the same place to live. Random, so that it says nothing of where that is. */
   @IsOptional() @IsUUID() siteId?: string | null;

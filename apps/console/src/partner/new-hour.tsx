@@ -13,7 +13,7 @@ interface Props {
   readonly onDone: () => void;
 }
 
-/** The journey was moved: nobody leaves before whoever waits at its end has said that somebody will be there. */
+/** The journey was moved, or the yes has conditions: nobody leaves before whoever waits at its end has said that somebody will be there. */
 export default function NewHour({ request, hour: { arrivesAt, state }, onDone }: Props) {
   const { t } = useTranslation('partner');
   const when = useFormat().time(arrivesAt);

@@ -97,6 +97,7 @@ test('V-0 lives a whole life: approved, told, waited for, checked, rebooked, dep
   await intake.act('olga.officer', file, 'rechecks', { kind: 'papers-and-plan', outcome: 'holds' });
   // No officer says for the partner that somebody will be there at the new hour.
   expect(await obstacles()).toMatchObject([{ code: 'arrival-hour' }]);
+  await until(async () => (await intake.heard(intake.partner, ReturnHourChanged, file))['first'] === false);
   const { arrivesAt } = await intake.heard(intake.partner, ReturnHourChanged, file);
   expect(arrivesAt).toBe(rebooked.body.arrivesAt);
   const promise = { confirmationId: file.confirmationId, version: 2, acceptedArrivalAt: String(arrivesAt) };

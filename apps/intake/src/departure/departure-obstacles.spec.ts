@@ -43,6 +43,7 @@ const RECORD: DepartureRecord = {
   arrivesAt: after(8 * HOUR),
   plannedArrivals: [after(8 * HOUR)],
   acceptedArrivalAt: null,
+  ledOnConditions: false,
   notifications: [telling(['person', 'representative', 'guardian'], after(-15 * DAY))],
   calendar: USUAL_CALENDAR,
   represented: false,
@@ -119,6 +120,12 @@ test('G-12: who turns out not to have understood is told anew, and the time runs
   expect(obstacles({}, { notifications: denied })).toEqual(['G-12', 'not-told']);
   expect(obstacles({}, { notifications: [...denied, telling(['person'], after(-DAY))] })).toEqual(['G-12', 'T-08']);
   expect(obstacles({}, { notifications: [...denied, telling(['person'], after(-11 * DAY))] })).toEqual([]);
+});
+
+test('G-11: under a yes on conditions nobody leaves before the first hour of arrival is accepted', () => {
+  const first = { plannedArrivals: [after(8 * HOUR)], ledOnConditions: true };
+  expect(obstacles({}, first)).toEqual(['G-11', 'arrival-hour']);
+  expect(obstacles({}, { ...first, acceptedArrivalAt: after(8 * HOUR) })).toEqual([]);
 });
 
 test('G-11: for a changed hour of arrival nobody leaves before whoever leads there has accepted that very hour', () => {

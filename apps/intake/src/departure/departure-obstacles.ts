@@ -73,8 +73,10 @@ export interface DepartureRecord {
   /** When it arrives, and every hour of arrival that was ever planned for this return. */
   readonly arrivesAt: Date | null;
   readonly plannedArrivals: readonly Date[];
-  /** The changed hour at which the partner that leads has said that it will be there. */
+  /** The hour at which the partner that leads has said that it will be there. */
   readonly acceptedArrivalAt: Date | null;
+  /** Its yes has conditions, such as an arrival by day. */
+  readonly ledOnConditions: boolean;
   /** The earliest first. */
   readonly notifications: readonly Notification[];
   /** Of the authority. */
@@ -155,10 +157,14 @@ export function lastLooks(ownWish: boolean, record: DepartureRecord, departedAt:
   );
 }
 
-/** Somebody waits there by the hours of the journey: after a change whoever leads there says so itself (domain reference 3.3). */
-export function isHourOpen({ arrivesAt, plannedArrivals, acceptedArrivalAt }: DepartureRecord): boolean {
+/**
+ * Somebody waits there by the hours of the journey: after a change whoever leads there says so itself (domain reference 3.3). So it does for
+ * the first hour where its yes has conditions: only the partner knows whether they are met.
+ */
+export function isHourOpen({ arrivesAt, plannedArrivals, acceptedArrivalAt, ledOnConditions }: DepartureRecord): boolean {
   const isOther = (hour: Date): boolean => hour.getTime() !== arrivesAt?.getTime();
-  return arrivesAt !== null && plannedArrivals.some(isOther) && (acceptedArrivalAt === null || isOther(acceptedArrivalAt));
+  const isAsked = ledOnConditions || plannedArrivals.some(isOther);
+  return arrivesAt !== null && isAsked && (acceptedArrivalAt === null || isOther(acceptedArrivalAt));
 }
 
 /**

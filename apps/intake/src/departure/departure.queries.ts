@@ -16,6 +16,7 @@ export interface StoredDepartureRecord {
   readonly cameBackAt: Date | null;
   readonly plannedArrivals: readonly Date[];
   readonly acceptedArrivalAt: Date | null;
+  readonly ledOnConditions: boolean;
   readonly notifications: readonly Notification[];
   readonly calendar: OrganisationCalendar;
   readonly represented: boolean;
@@ -54,6 +55,7 @@ export async function departureRecord(
             (SELECT max(x.at) FROM departure_event x WHERE x.return_id = $1 AND x.kind <> 'diverted' AND ${KEPT}) AS "cameBackAt",
             ARRAY(SELECT DISTINCT j.arrives_at FROM journey j JOIN journey_return r USING (journey_id, version) WHERE r.return_id = $1) AS "plannedArrivals",
             (SELECT max(c.accepted_arrival_at) FROM support_confirmation c WHERE c.return_id = $1 AND c.status = 'standing' AND c.lead) AS "acceptedArrivalAt",
+            EXISTS (SELECT FROM support_confirmation c WHERE c.return_id = $1 AND c.status = 'standing' AND c.lead AND c.conditional) AS "ledOnConditions",
             was_represented($1, signed.at) AS represented, signed.at AS "signedAt"
        FROM (SELECT max(d.decided_at) AS at FROM decision d WHERE d.return_id = $1 AND d.revision = $2 AND d.attempt = $3) signed`,
     of,

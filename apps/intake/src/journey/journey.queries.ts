@@ -93,23 +93,25 @@ export async function insertJourneyVersion(tx: Tx, planned: NewJourneyVersion): 
   );
 }
 
-export interface ChangedHour {
+export interface HourOfArrival {
   readonly returnId: string;
   readonly arrivesAt: Date;
   /** No journey serves the return any more; the hour is that of the last one. */
   readonly cancelled: boolean;
+  /** No other hour was ever planned. */
+  readonly first: boolean;
 }
 
 /**
- * Of these returns, those for which more than one hour of arrival was ever planned, with the one that holds now: of the journeys that still
+ * Of these returns, those for which an hour of arrival was ever planned, with the one that holds now: of the journeys that still
  * serve a return, that of `journeyId` or else the last that was planned.
  */
-export async function changedHours(tx: Tx, returnIds: readonly string[], journeyId: string): Promise<ReadonlyMap<string, ChangedHour>> {
-  const rows = await tx.query<ChangedHour[]>(
-    `SELECT DISTINCT ON (r.return_id) r.return_id AS "returnId", j.arrives_at AS "arrivesAt", x.cancelled
+export async function hoursOfArrival(tx: Tx, returnIds: readonly string[], journeyId: string): Promise<ReadonlyMap<string, HourOfArrival>> {
+  const rows = await tx.query<HourOfArrival[]>(
+    `SELECT DISTINCT ON (r.return_id) r.return_id AS "returnId", j.arrives_at AS "arrivesAt", x.cancelled,
+            NOT EXISTS (SELECT FROM journey_return o JOIN journey b USING (journey_id, version) WHERE o.return_id = r.return_id AND b.arrives_at <> j.arrives_at) AS first
        FROM journey_return r JOIN journey j USING (journey_id, version), LATERAL (SELECT j.cancelled OR NOT (${NEWEST}) AS cancelled) x
       WHERE r.return_id = ANY ($1)
-        AND EXISTS (SELECT FROM journey_return o JOIN journey b USING (journey_id, version) WHERE o.return_id = r.return_id AND b.arrives_at <> j.arrives_at)
       ORDER BY r.return_id, x.cancelled, (j.journey_id = $2) DESC, j.recorded_at DESC, j.journey_id DESC, j.version DESC`,
     [returnIds, journeyId],
   );

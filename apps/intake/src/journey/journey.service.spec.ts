@@ -4,6 +4,7 @@ import { until } from '@safeguard/testing';
 import { ActingIntake, APPROVE } from '../../test/acting-intake.js';
 import { becomes, dayFromNow, OLGA } from '../../test/case-file.js';
 import type { CaseFile } from '../../test/case-file.js';
+import { confirmationMessage } from '../../test/running-intake.js';
 
 let intake: ActingIntake;
 beforeAll(async () => {
@@ -159,14 +160,33 @@ test('who is taken off a journey is told too', async () => {
   expect(rows).toEqual([{ serves: 'false' }]);
 });
 
+test('a yes on conditions holds the first hour until it is accepted, also when an earlier version speaks of it again', async () => {
+  const file = await intake.given();
+  const { arrivesAt } = (await plan([file])).body as { arrivesAt: string };
+  const isHeldAfter = async (version: number, said: object): Promise<boolean> => {
+    const promise = { confirmationId: file.confirmationId, version, ...said };
+    await intake.partner.say(confirmationMessage(file.caseRef, [dayFromNow(15), dayFromNow(40)], promise));
+    await until(async () => (await intake.count('support_confirmation', file, `version = ${String(version)}`)) === 1);
+    const obstacles = (await intake.act('olga.officer', file, 'departure', {})).body.obstacles as { code: string }[];
+    return obstacles.some(({ code }) => code === 'arrival-hour');
+  };
+  expect(await isHeldAfter(2, {})).toBe(false);
+  expect(await isHeldAfter(3, { conditional: true })).toBe(true);
+  expect(await isHeldAfter(4, {})).toBe(true);
+  expect(await isHeldAfter(5, { conditional: true, acceptedArrivalAt: arrivesAt })).toBe(false);
+});
+
 test('an alternative that is cancelled leaves the first journey, of whose hour the partner hears again', async () => {
   const file = await intake.given();
   const first = await plan([file]);
+  // Told whatever was promised so far: a yes on conditions may come later.
+  expect(await intake.heard(intake.partner, ReturnHourChanged, file)).toMatchObject({ arrivesAt: first.body.arrivesAt, first: true });
   const other = await plan([file], { legs: legs(dayFromNow(22)) });
   const asked = async () => (await intake.heard(intake.partner, ReturnHourChanged, file))['arrivesAt'] as string;
-  expect(await asked()).toBe(other.body.arrivesAt);
+  await until(async () => (await asked()) === other.body.arrivesAt);
   await intake.send('delete', 'olga.officer', `/api/journeys/${other.body.journeyId}`, { reason: 'Not needed.' }, { revision: 1 });
   await until(async () => (await asked()) === first.body.arrivesAt);
+  expect(await intake.heard(intake.partner, ReturnHourChanged, file)).toMatchObject({ first: false });
   // Of an hour that nobody arrives at it is asked no more.
   await intake.send('delete', 'olga.officer', `/api/journeys/${first.body.journeyId}`, { reason: 'Not needed.' }, { revision: 1 });
   await until(async () => (await intake.heard(intake.partner, ReturnHourChanged, file))['cancelled'] === true);

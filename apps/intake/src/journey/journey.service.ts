@@ -24,7 +24,7 @@ import type { Leg, ToldLeg } from './itinerary.js';
 import type { JourneyCancellationDto, JourneyChangeDto, JourneyDto } from './journey.dto.js';
 import { journeyRefusal, REFUSALS } from './journey-refusal.js';
 import type { JourneyRefusal } from './journey-refusal.js';
-import { changedHours, findJourney, insertJourneyVersion, journeysOf, travelFactsOf } from './journey.queries.js';
+import { findJourney, hoursOfArrival, insertJourneyVersion, journeysOf, travelFactsOf } from './journey.queries.js';
 import type { StoredJourney } from './journey.queries.js';
 import { lastDayOf, routeOf } from './route.js';
 import type { ReviewedPlan, Route } from './route.js';
@@ -220,15 +220,16 @@ export class JourneyService {
   /**
    * After a change the partner that leads says whether somebody will be there: nobody else's word counts (G-11). Whoever is served no more
    * may still travel on another journey, of which the partner has to hear again, or on none: then it is asked no more.
+   * A first hour is sent whatever was promised so far: a yes on conditions may come later.
    */
   private async askWhoWaits(tx: Tx, standings: readonly CaseStanding[], journeyId: string, at: Date): Promise<void> {
     const returnIds = standings.map(({ returnId }) => returnId);
-    const changed = await changedHours(tx, returnIds, journeyId);
+    const hours = await hoursOfArrival(tx, returnIds, journeyId);
     const questions = standings.flatMap(({ returnId, caseRef, organisation }) => {
-      const hour = changed.get(returnId);
+      const hour = hours.get(returnId);
       if (hour === undefined) return [];
-      const { arrivesAt, cancelled } = hour;
-      const about = { caseRef, authority: organisation, arrivesAt: arrivesAt.toISOString(), at: at.toISOString() };
+      const { arrivesAt, cancelled, first } = hour;
+      const about = { caseRef, authority: organisation, arrivesAt: arrivesAt.toISOString(), first, at: at.toISOString() };
       return [messageOf<ReturnHourChanged>(ReturnHourChanged, cancelled ? { ...about, cancelled } : about)];
     });
     await this.outbox.add(tx, questions);

@@ -554,6 +554,19 @@ describe('the journey', () => {
     await depart(file, approvalId);
   });
 
+  test('waits for that word at its first hour too, where the partner leads on conditions', async () => {
+    const { file, approvalId } = await ready();
+    await outside.query('UPDATE support_confirmation SET conditional = true WHERE return_id = $1', [file.returnId]);
+    await travels(file);
+    await refused(depart(file, approvalId), file, /: arrival-hour$/);
+    await outside.query(
+      `UPDATE support_confirmation c SET accepted_arrival_at = j.arrives_at FROM journey j JOIN journey_return r USING (journey_id, version)
+        WHERE c.return_id = $1 AND r.return_id = $1`,
+      [file.returnId],
+    );
+    await depart(file, approvalId);
+  });
+
   test('is there, and serves whoever leaves on it', async () => {
     const { file, approvalId } = await ready();
     const without = acts.query(

@@ -137,6 +137,7 @@ import { RelatedCases1770400000100 } from './1770400000100-related-cases.js';
 import { NamedParent1770500000100 } from './1770500000100-named-parent.js';
 import { AnotherSite1770500000200 } from './1770500000200-another-site.js';
 import { OldEnough1770600000200 } from './1770600000200-old-enough.js';
+import { ConditionalYes1770600000100 } from './1770600000100-conditional-yes.js';
 
 /** Intake's schema, oldest first. */
 
@@ -277,6 +278,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   NamedParent1770500000100,
   AnotherSite1770500000200,
   OldEnough1770600000200,
+  ConditionalYes1770600000100,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

@@ -980,7 +980,7 @@ describe('on behalf of a partner without an account (8.2)', () => {
   });
 });
 
-describe('a changed hour of arrival (3.3)', () => {
+describe('the hour of arrival (3.3)', () => {
   const NOON = '2027-03-23T12:00:00.000Z';
   const NIGHT = '2027-03-23T23:00:00.000Z';
   const changed = (caseRef: string, arrivesAt: string, at: string) =>
@@ -1102,6 +1102,84 @@ describe('a changed hour of arrival (3.3)', () => {
     await changed(caseRef, NIGHT, '2027-03-01T12:00:00.000Z');
     await until(() => questions().length === 2);
     expect(await stateOf(path)).toBe('asked');
+  });
+
+  describe('that was planned first', () => {
+    const BY_DAY = { conditions: ['arrival-by-day'] };
+    const AT = '2027-03-01T10:00:00.000Z';
+    async function given() {
+      await service.partner('ngo-harbour');
+      const message = facts();
+      const { caseRef } = message;
+      const { requestId } = await service.requested(message);
+      const path = `/api/support-requests/${requestId}`;
+      return {
+        ...{ caseRef, requestId, path },
+        planned: async () => {
+          await service.send(
+            messageOf(ReturnHourChanged, { caseRef, authority: 'authority-north', arrivesAt: NIGHT, first: true, at: AT }),
+          );
+          await until(async () => (await service.rows('SELECT FROM arrival_hour')).length === 1);
+          await service.settled();
+        },
+        approved: async () => {
+          await service.send(
+            messageOf(ReturnApproved, { ...event(message, 4), outcomeDigest: 'a'.repeat(64), level: 'standard' as const }),
+          );
+          await until(async () => (await service.rows(`SELECT FROM support_case WHERE phase = 'approved'`)).length === 1);
+        },
+        inTheWay: async (confirmationId: string) => {
+          const question = messageOf(SupportStandingQuestion, { caseRef, revision: 1, confirmationIds: [confirmationId] });
+          return (await service.app.get(RabbitMqClient).ask(question, StandingAnswer, { timeoutMs: 5_000 })).reasons;
+        },
+        say: (answer: string) => service.call(COORDINATOR, 'post', `${path}/arrival-hour`, { arrivesAt: NIGHT, answer }),
+        questions: () => service.left(AttentionRaised, (each) => each.caseRef === caseRef && each.reasons.includes('new-hour')).length,
+      };
+    }
+
+    test('is asked of a partner that leads on conditions, which holds the departure even before the hour is heard of', async () => {
+      const { caseRef, requestId, path, planned, approved, inTheWay, say, questions } = await given();
+      const { confirmationId } = (await service.confirm(COORDINATOR, requestId, BY_DAY)).body as { confirmationId: string };
+      expect(await service.expectLeft(SupportConfirmed, about(caseRef))).toMatchObject({ conditional: true });
+      await approved();
+      expect(await inTheWay(confirmationId)).toEqual(['arrival-hour']);
+      await planned();
+      await planned();
+      expect([questions(), await stateOf(path), await inTheWay(confirmationId)]).toEqual([1, 'asked', ['arrival-hour']]);
+      await say('accepted');
+      expect(await acceptedFor(caseRef, NIGHT)).toMatchObject({ conditional: true });
+      expect(await inTheWay(confirmationId)).toEqual([]);
+    });
+
+    test('is asked of a yes on conditions that comes later; its refusal is over when another leads without any', async () => {
+      const { caseRef, requestId, path, planned, say, questions } = await given();
+      await planned();
+      await service.confirm(COORDINATOR, requestId, BY_DAY);
+      await until(() => questions() === 1);
+      await say('refused');
+      await service.partner('ngo-lighthouse');
+      await service.call(COORDINATOR, 'post', `${path}/withdrawal`, { reason: 'capacity' });
+      await service.settled();
+      const cleared = () => service.left(AttentionCleared, (each) => each.dedupeKey === `AL-27:hour-refused:${caseRef}`).length;
+      const before = cleared();
+      await service.confirm(OTHER, requestId);
+      await until(() => cleared() > before);
+      expect([questions(), await stateOf(path, OTHER)]).toEqual([1, undefined]);
+    });
+
+    test('is neither asked of nor shown to a plain yes, until the journey was moved away and back', async () => {
+      const { caseRef, requestId, path, planned, approved, inTheWay, say, questions } = await given();
+      const { confirmationId } = (await service.confirm(COORDINATOR, requestId)).body as { confirmationId: string };
+      await approved();
+      await planned();
+      expect([questions(), await stateOf(path), await inTheWay(confirmationId)]).toEqual([0, undefined, []]);
+      expect((await say('refused')).status).toBe(422);
+      // The move itself is overtaken, and the clock has not gone on.
+      await changed(caseRef, NIGHT, AT);
+      await until(() => questions() === 1);
+      await planned();
+      expect(await stateOf(path)).toBe('asked');
+    });
   });
 
   test('told by telephone it counts after the call-back of a second person', async () => {

@@ -12,7 +12,7 @@ import { ArrivalHourService } from './arrival-hour.service.js';
 export class ArrivalHourController {
   constructor(private readonly hours: ArrivalHourService) {}
 
-  /** The leading partner will be there at the new hour of arrival, or cannot; nobody leaves before it has said yes. */
+  /** The leading partner will be there at the hour of arrival, or cannot; nobody leaves before it has said yes. */
   @Post()
   @HttpCode(200)
   @Allows('support-request.answer')

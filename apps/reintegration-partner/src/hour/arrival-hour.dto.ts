@@ -5,7 +5,7 @@ import { OnBehalfDto } from '../confirmation/confirmation.dto.js';
 import { HOUR_STATES } from './arrival-hour.js';
 import type { HourState } from './arrival-hour.js';
 
-/** The word of the partner that leads on a new hour of arrival (domain reference 3.3). */
+/** The word of the partner that leads on an hour of arrival (domain reference 3.3). */
 export class HourAnswerDto {
   /** The hour it is about, as the partner read it: another one that was planned meanwhile is another question. */
   @ApiProperty({ format: 'date-time' })

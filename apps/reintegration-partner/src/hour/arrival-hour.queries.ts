@@ -1,10 +1,13 @@
 import type { ReturnHourChanged } from '@safeguard/contracts';
 import { changeOne } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
+import { IS_HOUR_ASKED } from './arrival-hour.js';
 
-/** An hour of arrival other than the first that was planned. */
+/** The hour of arrival that is planned now. */
 export interface PlannedHour {
   readonly arrivesAt: Date;
+  /** No other was ever planned. */
+  readonly first: boolean;
   /** Who was told that it is accepted, while a second person has not called back. */
   readonly toldTo: string | null;
   readonly toldPerson: string | null;
@@ -22,50 +25,61 @@ export async function meetCases(tx: Tx, changes: readonly ReturnHourChanged[]): 
   );
 }
 
-export interface OtherHour {
+export interface NotedHour {
   readonly caseRef: string;
   /** null: there is no journey any more. */
   readonly arrivesAt: Date | null;
-  /** null: this is the first that changed, or the first after there was no journey. */
+  /** null: this is the first that is heard of, or the first after there was no journey. */
   readonly before: Date | null;
+  readonly first: boolean;
+  /** Of the hour before; null without one. */
+  readonly wasFirst: boolean | null;
 }
 
-/** Under the lock of the cases: keeps the newest hour of each, in whatever order they come; answers those that have another than before. */
-export async function noteHours(tx: Tx, changes: readonly ReturnHourChanged[]): Promise<OtherHour[]> {
-  const changed = await tx.query<OtherHour[]>(
-    `WITH r AS (SELECT r."caseRef", CASE WHEN r.cancelled THEN NULL ELSE r."arrivesAt" END AS "arrivesAt", r.at, h.arrives_at AS before
-         FROM jsonb_to_recordset($1::jsonb) AS r ("caseRef" uuid, "arrivesAt" timestamptz, cancelled boolean, at timestamptz)
+/** Under the lock of the cases: keeps the newest hour of each, in whatever order they come; answers those that were kept. */
+export function noteHours(tx: Tx, changes: readonly ReturnHourChanged[]): Promise<NotedHour[]> {
+  return tx.query<NotedHour[]>(
+    `WITH r AS (SELECT r."caseRef", CASE WHEN r.cancelled THEN NULL ELSE r."arrivesAt" END AS "arrivesAt", r.at, h.arrives_at AS before,
+           coalesce(r.first, false) AS first, h.is_first AS "wasFirst"
+         FROM jsonb_to_recordset($1::jsonb) AS r ("caseRef" uuid, "arrivesAt" timestamptz, cancelled boolean, first boolean, at timestamptz)
          JOIN support_case c ON c.case_ref = r."caseRef" LEFT JOIN arrival_hour h ON h.case_ref = r."caseRef"
-         WHERE h.changed_at IS NULL OR r.at > h.changed_at),
-       noted AS (INSERT INTO arrival_hour AS h (case_ref, arrives_at, changed_at) SELECT "caseRef", "arrivesAt", at FROM r
-         ON CONFLICT (case_ref) DO UPDATE SET arrives_at = excluded.arrives_at, changed_at = excluded.changed_at,
+         WHERE h.changed_at IS NULL OR r.at > h.changed_at OR (r.at = h.changed_at AND h.is_first AND r.first IS NOT TRUE)),
+       noted AS (INSERT INTO arrival_hour AS h (case_ref, arrives_at, changed_at, is_first) SELECT "caseRef", "arrivesAt", at, first FROM r
+         ON CONFLICT (case_ref) DO UPDATE SET arrives_at = excluded.arrives_at, changed_at = excluded.changed_at, is_first = excluded.is_first,
            refused = h.refused AND h.arrives_at IS NOT DISTINCT FROM excluded.arrives_at,
            told_to = CASE WHEN h.arrives_at = excluded.arrives_at THEN h.told_to END,
            told_person = CASE WHEN h.arrives_at = excluded.arrives_at THEN h.told_person END,
            called_back_by = CASE WHEN h.arrives_at = excluded.arrives_at THEN h.called_back_by END)
-     SELECT "caseRef", "arrivesAt", before FROM r`,
+     SELECT "caseRef", "arrivesAt", before, first, "wasFirst" FROM r`,
     [JSON.stringify(changes)],
   );
-  return changed.filter(({ arrivesAt, before }) => before?.getTime() !== arrivesAt?.getTime());
 }
 
 export async function readHour(tx: Tx, caseRef: string): Promise<PlannedHour | undefined> {
   const rows = await tx.query<PlannedHour[]>(
-    `SELECT arrives_at AS "arrivesAt", CASE WHEN called_back_by IS NULL THEN told_to END AS "toldTo", told_person AS "toldPerson",
+    `SELECT arrives_at AS "arrivesAt", is_first AS first, CASE WHEN called_back_by IS NULL THEN told_to END AS "toldTo", told_person AS "toldPerson",
        confirmation_id AS "confirmationId" FROM arrival_hour WHERE case_ref = $1 AND arrives_at IS NOT NULL`,
     [caseRef],
   );
   return rows[0];
 }
 
+export interface UnansweredHour {
+  readonly caseRef: string;
+  readonly arrivesAt: Date;
+  /** false: a partner before had refused it, and whoever leads now has no conditions. */
+  readonly isAsked: boolean;
+}
+
 /**
  * Of these cases, those that wait for the word of whoever leads now on the hour that is planned now. Each table is told which cases: a list
  * is not carried across a join, and every confirmation read all that were ever given.
  */
-export function hoursToAsk(tx: Tx, caseRefs: readonly string[]): Promise<{ caseRef: string; arrivesAt: Date }[]> {
-  return tx.query<{ caseRef: string; arrivesAt: Date }[]>(
-    `SELECT h.case_ref AS "caseRef", h.arrives_at AS "arrivesAt" FROM arrival_hour h JOIN support_case c USING (case_ref) JOIN confirmation k USING (case_ref)
-     WHERE h.case_ref = ANY ($1) AND c.case_ref = ANY ($1) AND k.case_ref = ANY ($1)
+export function hoursToAsk(tx: Tx, caseRefs: readonly string[]): Promise<UnansweredHour[]> {
+  return tx.query<UnansweredHour[]>(
+    `SELECT h.case_ref AS "caseRef", h.arrives_at AS "arrivesAt", ${IS_HOUR_ASKED} AS "isAsked"
+     FROM arrival_hour h JOIN support_case c USING (case_ref) JOIN confirmation k USING (case_ref)
+     WHERE h.case_ref = ANY ($1) AND c.case_ref = ANY ($1) AND k.case_ref = ANY ($1) AND (${IS_HOUR_ASKED} OR h.refused)
        AND h.arrives_at IS NOT NULL AND c.phase <> 'departed' AND k.lead AND k.state = 'standing' AND k.accepted_arrival_at IS DISTINCT FROM h.arrives_at
        AND (h.confirmation_id IS DISTINCT FROM k.confirmation_id OR NOT (h.refused OR (h.told_to IS NOT NULL AND h.called_back_by IS NULL)))`,
     [caseRefs],
@@ -89,7 +103,7 @@ export async function noteCallBack(tx: Tx, caseRef: string, by: string): Promise
   await changeOne(tx, 'UPDATE arrival_hour SET called_back_by = $2 WHERE case_ref = $1', [caseRef, by]);
 }
 
-/** The hour for which a promise stands; null: for none but the first that was planned. */
+/** The hour for which a promise stands; null: for none, or without conditions for the first that was planned. */
 export async function acceptHour(tx: Tx, confirmationId: string, arrivesAt: Date | null): Promise<void> {
   await changeOne(tx, 'UPDATE confirmation SET accepted_arrival_at = $2, version = version + 1 WHERE confirmation_id = $1', [
     confirmationId,

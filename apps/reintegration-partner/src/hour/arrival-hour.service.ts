@@ -22,9 +22,12 @@ import {
   supportConfirmed,
 } from '../support-request/support-messages.js';
 import type { ArrivalHourView, HourAnswerDto } from './arrival-hour.dto.js';
+import { isAskedOf } from './arrival-hour.js';
 import { acceptHour, hoursToAsk, meetCases, noteAnswer, noteCallBack, noteHours, readHour } from './arrival-hour.queries.js';
+import type { NotedHour } from './arrival-hour.queries.js';
 
 const hourOf = ({ confirmationId }: ConfirmationRow): string => hourToldOf(confirmationId);
+const isOther = ({ arrivesAt, before }: NotedHour): boolean => before?.getTime() !== arrivesAt?.getTime();
 const NOBODY = { toldTo: null, toldPerson: null };
 
 /** An hour, and who is to be there. */
@@ -36,7 +39,8 @@ interface About {
 
 /**
  * A journey may move inside the travel window, and whoever is to wait at the other end says whether somebody will (domain reference 3.3):
- * the partner itself, or two liaisons for one without an account. Without its word nobody leaves for the new hour.
+ * the partner itself, or two liaisons for one without an account. Without its word nobody leaves for the new hour,
+ * nor for the first one where its yes has conditions.
  */
 @Injectable()
 export class ArrivalHourService {
@@ -57,7 +61,8 @@ export class ArrivalHourService {
       tx,
       newest.map(({ caseRef }) => caseRef),
     );
-    for (const { caseRef, arrivesAt, before } of await noteHours(tx, newest)) {
+    const noted = await noteHours(tx, newest);
+    for (const { caseRef, arrivesAt, before, first } of noted.filter(isOther)) {
       const each = cases.get(caseRef);
       if (each === undefined) continue;
       // Also of one that was asked, and whose days were moved since.
@@ -70,18 +75,24 @@ export class ArrivalHourService {
       const lead = leadOf(each);
       if (lead === undefined) continue;
       if (lead.acceptedArrivalAt !== null) await this.promiseFor(tx, each, lead, null);
-      const question = arrivesAt === null ? [] : [hourAsked({ each, lead, arrivesAt }, at)];
+      const question = arrivesAt === null || !isAskedOf(lead, { first }) ? [] : [hourAsked({ each, lead, arrivesAt }, at)];
       await this.outbox.add(tx, [attentionCleared(callBackKey(hourOf(lead)), at), ...question]);
     }
+    // Moved away and back, and the move itself was overtaken: the same hour is a question for every partner now.
+    const back = noted.filter((hour) => !isOther(hour) && hour.wasFirst === true && !hour.first).map(({ caseRef }) => caseRef);
+    if (back.length > 0) await this.askLeads(tx, back, at);
   }
 
   /** Whoever leads has not accepted the hour that is planned now. */
   async isOpen(tx: Tx, each: SupportCase): Promise<boolean> {
     const [lead, hour] = [leadOf(each), await readHour(tx, each.caseRef)];
-    return hour !== undefined && lead !== undefined && Date.parse(lead.acceptedArrivalAt ?? '') !== hour.arrivesAt.getTime();
+    if (lead === undefined) return false;
+    // An hour that was not heard of, being on its way or planned before first hours were told, meets no conditions.
+    if (hour === undefined) return isAskedOf(lead, { first: true });
+    return isAskedOf(lead, hour) && Date.parse(lead.acceptedArrivalAt ?? '') !== hour.arrivesAt.getTime();
   }
 
-  /** Whose promise counts from now on may lead, and has said nothing yet of an hour that changed while nobody did. */
+  /** Whose promise counts from now on may lead, and has said nothing yet of an hour that was planned while nobody did. */
   askLeads(tx: Tx, caseRefs: readonly string[], at: Date): Promise<void> {
     return asSystem(tx, async () => {
       const toAsk = await hoursToAsk(tx, caseRefs);
@@ -90,7 +101,8 @@ export class ArrivalHourService {
         tx,
         toAsk.map(({ caseRef }) => caseRef),
       );
-      const questions = toAsk.flatMap(({ caseRef, arrivesAt }) => {
+      const questions = toAsk.flatMap(({ caseRef, arrivesAt, isAsked }) => {
+        if (!isAsked) return [attentionCleared(hourRefusedKey(caseRef), at)];
         const each = cases.get(caseRef);
         const lead = each === undefined ? undefined : leadOf(each);
         return each === undefined || lead === undefined ? [] : [hourAsked({ each, lead, arrivesAt }, at)];
@@ -99,7 +111,7 @@ export class ArrivalHourService {
     });
   }
 
-  /** `not-found` 404, `nothing-confirmed` 409 for a partner that does not lead; 422 when another hour is planned now. */
+  /** `not-found` 404, `nothing-confirmed` 409 for a partner that does not lead; 422 when another hour is planned now, or none is asked. */
   answer(caller: Caller, requestId: string, { arrivesAt, answer, onBehalf }: HourAnswerDto): Promise<ArrivalHourView> {
     return this.transactions.answer(caller, async (tx) => {
       const { each, offer } = await askedCase(tx, this.cases, requestId, answering(caller, onBehalf));
@@ -107,7 +119,7 @@ export class ArrivalHourService {
       if (lead?.partnerId !== offer.partnerId) throw new Problem('nothing-confirmed', 409, 'This partner does not lead here.');
       const at = this.clock.now();
       const hour = await asSystem(tx, () => readHour(tx, each.caseRef));
-      if (hour?.arrivesAt.getTime() !== Date.parse(arrivesAt)) {
+      if (hour?.arrivesAt.getTime() !== Date.parse(arrivesAt) || !isAskedOf(lead, hour)) {
         throw new FieldProblems([{ pointer: '#/arrivesAt', rule: 'hour-planned', detail: 'must be the hour that is planned now' }]);
       }
       const said = { arrivesAt, answer, ...(onBehalf === undefined ? {} : { told: onBehalf }) };
@@ -234,7 +246,10 @@ function newestOfEachCase(changes: readonly ReturnHourChanged[]): ReturnHourChan
   const newest = new Map<string, ReturnHourChanged>();
   for (const change of changes) {
     const known = newest.get(change.caseRef.toLowerCase());
-    if (known === undefined || change.at > known.at) newest.set(change.caseRef.toLowerCase(), change);
+    // Of the same moment, a change is later than the first hour.
+    const isLater =
+      known === undefined || change.at > known.at || (change.at === known.at && known.first === true && change.first !== true);
+    if (isLater) newest.set(change.caseRef.toLowerCase(), change);
   }
   return [...newest.values()];
 }

@@ -53,7 +53,9 @@ export interface ConfirmationRow extends LiveConfirmation {
   /** When the partner last said that it stands. */
   readonly affirmedAt: string;
   readonly recordedBy: string;
-  /** The changed hour of arrival that the partner has accepted. */
+  /** On which the partner has said yes. */
+  readonly conditions: readonly string[];
+  /** The hour of arrival that the partner has accepted. */
   readonly acceptedArrivalAt: string | null;
 }
 

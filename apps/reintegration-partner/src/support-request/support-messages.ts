@@ -74,6 +74,7 @@ export function supportConfirmed(confirmation: Confirmed): SupportConfirmed {
     region: confirmation.region,
     validUntil: confirmation.validUntil.toISOString(),
     lead: confirmation.lead,
+    conditional: confirmation.conditions.length > 0,
     acceptedArrivalAt: isoOf(confirmation.acceptedArrivalAt),
     siteId: confirmation.services.some(isHousing) ? confirmation.siteId : null,
   });

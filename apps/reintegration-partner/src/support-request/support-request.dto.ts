@@ -101,7 +101,7 @@ export class OfferedRequestDto {
   @ApiPropertyOptional({ format: 'date-time', nullable: true, type: String }) scheduledArrivalAt?: string | null;
   /** On the way, or there: danger is then reported as a concern, and a stop comes too late. */
   @ApiPropertyOptional() hasLeft?: boolean;
-  /** A changed hour of arrival, and whether this partner, which leads, has said that it will be there. */
+  /** A changed hour of arrival, or under a yes on conditions the first, and whether this partner, which leads, has said that it will be there. */
   @ApiPropertyOptional({ nullable: true, type: ArrivalHourView }) arrivalHour?: ArrivalHourView | null;
   @ApiPropertyOptional() dependants?: number;
   @ApiPropertyOptional({ enum: SERVICE_CODES, isArray: true }) treatmentNeeds?: ServiceCode[];

@@ -1,4 +1,5 @@
 import type { Tx } from '@safeguard/persistence';
+import { IS_HOUR_ASKED } from '../hour/arrival-hour.js';
 import type { AuthorityView, OfferedRequest } from './offer-view.js';
 import { GOES_ON, IS_LIVE } from './support-case.js';
 import { NEED } from './support-case.queries.js';
@@ -32,7 +33,8 @@ const OFFERED = `SELECT r.support_request_id AS "requestId", r.request_number::t
         WHEN h.confirmation_id IS DISTINCT FROM k.confirmation_id THEN 'asked' WHEN h.refused THEN 'refused'
         WHEN h.told_to IS NOT NULL AND h.called_back_by IS NULL THEN 'awaiting-call-back' ELSE 'asked' END)
       FROM arrival_hour h JOIN confirmation k USING (case_ref)
-      WHERE h.case_ref = o.case_ref AND h.arrives_at IS NOT NULL AND k.partner_id = o.partner_id AND k.lead AND k.state = 'standing') AS "arrivalHour"
+      WHERE h.case_ref = o.case_ref AND h.arrives_at IS NOT NULL AND k.partner_id = o.partner_id AND k.lead AND k.state = 'standing'
+        AND ${IS_HOUR_ASKED}) AS "arrivalHour"
   FROM offer o JOIN support_request r USING (support_request_id) LEFT JOIN arrival a ON a.case_ref = o.case_ref AND a.${IS_AWAITED}`;
 
 export type OfferedRow = OfferedRequest & { readonly offerId: string };

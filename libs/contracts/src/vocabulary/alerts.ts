@@ -203,7 +203,7 @@ export const ALERTS = {
     escalatesTo: 'senior-officer',
   },
   'AL-27': {
-    trigger: 'journey changed or cancelled',
+    trigger: 'hour of arrival to accept, or journey changed or cancelled',
     severity: 'warning',
     audience: ['officer', 'partner-coordinator', 'leg-contact'],
     acknowledgeWithin: { hours: 4 },

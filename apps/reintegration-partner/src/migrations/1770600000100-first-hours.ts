@@ -1,0 +1,16 @@
+import type { MigrationInterface, QueryRunner } from 'typeorm';
+
+/** The first hour of arrival is heard of too, for a partner whose yes has conditions. All that were heard of so far had changed. */
+export class FirstHours1770600000100 implements MigrationInterface {
+  readonly name = 'FirstHours1770600000100';
+
+  async up(db: QueryRunner): Promise<void> {
+    await db.query(`
+ALTER TABLE arrival_hour ADD is_first boolean NOT NULL DEFAULT false;
+COMMENT ON COLUMN arrival_hour.is_first IS 'No other hour was ever planned: asked of, and shown to, a lead with conditions alone';`);
+  }
+
+  async down(db: QueryRunner): Promise<void> {
+    await db.query('DELETE FROM arrival_hour WHERE is_first; ALTER TABLE arrival_hour DROP is_first');
+  }
+}
