@@ -204,7 +204,7 @@ export class ReturnHourChanged {
   @IsUUID() caseRef!: string;
   @IsString() @Length(1, 64) authority!: string;
   @IsISO8601() arrivesAt!: string;
-  /** No other hour was ever planned: only a partner whose yes has conditions is asked. */
+  /** No other hour was ever planned: the partner is asked under conditions only. */
   @IsOptional() @IsBoolean() first?: boolean;
   /** No journey serves the return any more: nobody is asked for the hour, which is that of the last one. */
   @IsOptional() @IsBoolean() cancelled?: boolean;

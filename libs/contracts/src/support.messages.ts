@@ -73,7 +73,7 @@ export class SupportConfirmed {
   @IsISO8601() validUntil!: string;
   /** Holds SV-23 and leads (domain reference 8.2 Split). */
   @IsBoolean() lead!: boolean;
-  /** It was given on conditions: of whoever leads, the first hour of arrival is asked too. Absent in messages of earlier versions. */
+  /** It was given on conditions, or leads others that have some about the hour: of whoever leads, the first hour of arrival is asked too. Absent in messages of earlier versions. */
   @IsOptional() @IsBoolean() conditional?: boolean;
   /** The hour of arrival at which the partner has said that it will be there; null: none, or not any more. */
   @IsOptional() @IsISO8601() acceptedArrivalAt?: string | null;

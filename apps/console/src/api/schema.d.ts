@@ -13498,6 +13498,7 @@ export interface components {
             arrivesAt: string;
             /** @enum {string} */
             state: "asked" | "awaiting-call-back" | "accepted" | "refused";
+            othersConditions?: ("arrival-by-day" | "notice-48h")[];
         };
         ArrivalView: {
             /** Format: uuid */
@@ -14707,6 +14708,7 @@ export interface components {
             arrivesAt: string;
             /** @enum {string} */
             answer: "accepted" | "refused";
+            othersConditions?: ("arrival-by-day" | "notice-48h")[];
             onBehalf?: components["schemas"]["OnBehalfDto"];
         };
         IdentityAccessPage: {

@@ -13,23 +13,27 @@ interface Props {
   readonly onDone: () => void;
 }
 
-/** The journey was moved, or the yes has conditions: nobody leaves before whoever waits at its end has said that somebody will be there. */
-export default function NewHour({ request, hour: { arrivesAt, state }, onDone }: Props) {
-  const { t } = useTranslation('partner');
+/** The journey was moved, or a yes has conditions: nobody leaves before whoever waits at its end has said that somebody will be there. */
+export default function NewHour({ request, hour: { arrivesAt, state, othersConditions = [] }, onDone }: Props) {
+  const { t } = useTranslation(['partner', 'terms']);
   const when = useFormat().time(arrivesAt);
   const { onBehalf } = useOnBehalf(request.partnerId);
   const isComplete = useIsComplete();
   const params = { path: { id: request.supportRequestId } };
-  const answered = api.useMutation('post', '/api/support-requests/{id}/arrival-hour', { onSuccess: onDone });
+  const answered = api.useMutation('post', '/api/support-requests/{id}/arrival-hour', { onSettled: onDone });
   const calledBack = api.useMutation('post', '/api/support-requests/{id}/arrival-hour/call-back', { onSuccess: onDone });
   const say = (answer: 'accepted' | 'refused') => {
-    if (isComplete()) answered.mutate({ params, body: { arrivesAt, answer, ...(onBehalf === undefined ? {} : { onBehalf }) } });
+    if (isComplete())
+      answered.mutate({ params, body: { arrivesAt, answer, othersConditions, ...(onBehalf === undefined ? {} : { onBehalf }) } });
   };
   const error = answered.error ?? calledBack.error;
   if (state === 'accepted') return <Alert color="green">{t('hour.accepted', { when })}</Alert>;
   return (
     <Stack>
       <Alert color="orange">{t(state === 'refused' ? 'hour.refused' : 'hour.asked', { when })}</Alert>
+      {othersConditions.map((condition) => (
+        <Text key={condition}>{t('hour.others-condition', { condition: t(`terms:condition.${condition}`) })}</Text>
+      ))}
       {state === 'awaiting-call-back' && onBehalf !== undefined && (
         <>
           <Text size="sm">{t('behalf.call-back-explained')}</Text>

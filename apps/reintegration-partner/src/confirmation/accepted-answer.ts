@@ -96,5 +96,13 @@ export function confirmationOf(
 
 /** The same as the case sees it. */
 export function liveOf(write: ConfirmationWrite, premises: readonly string[], at: Date): ConfirmationRow {
-  return { ...write, version: 1, premises, siteChanged: false, affirmedAt: at.toISOString(), acceptedArrivalAt: null };
+  return {
+    ...write,
+    version: 1,
+    premises,
+    siteChanged: false,
+    affirmedAt: at.toISOString(),
+    acceptedArrivalAt: null,
+    othersConditions: null,
+  };
 }

@@ -218,7 +218,7 @@ export class ConfirmationService {
     );
     const messages = accepted.map(({ write }) =>
       write.state === 'standing'
-        ? supportConfirmed({ ...write, version: 1, validUntil: new Date(write.validUntil) })
+        ? supportConfirmed({ ...write, version: 1, othersConditions: null, validUntil: new Date(write.validUntil) })
         : callBackAwaited(write, write.country, at),
     );
     const confirmed = [...new Set(accepted.map((each) => each.desk))].flatMap((desk) => {
@@ -232,8 +232,8 @@ export class ConfirmationService {
       at,
       messages,
     );
-    const leading = accepted.filter(({ write }) => write.lead && write.state === 'standing').map(({ write }) => write.caseRef);
-    if (leading.length > 0) await this.hours.askLeads(tx, leading, at);
+    const counting = accepted.filter(({ write }) => write.state === 'standing').map(({ write }) => write.caseRef);
+    if (counting.length > 0) await this.hours.askLeads(tx, counting, at);
     // Who answers without an account changes its mind without one, and sees what was recorded for it.
     const byOtherWays = accepted.filter(({ write }) => write.channel !== 'account');
     await this.cases.write(

@@ -4,6 +4,7 @@ import {
   messageOf,
   OrganisationCalendarArranged,
   ReturnApproved,
+  ReturnDeparted,
   ReturnSubmitted,
   ReturnHourChanged,
   ReturnRelated,
@@ -1128,11 +1129,25 @@ describe('the hour of arrival (3.3)', () => {
           );
           await until(async () => (await service.rows(`SELECT FROM support_case WHERE phase = 'approved'`)).length === 1);
         },
+        departed: async () => {
+          await service.send(
+            messageOf(ReturnDeparted, {
+              ...event(message, 5),
+              departedAt: AT,
+              scheduledArrivalAt: NIGHT,
+              outside: false,
+              child: false,
+              level: null,
+            }),
+          );
+          await until(async () => (await service.rows('SELECT FROM arrival')).length === 1);
+        },
         inTheWay: async (confirmationId: string) => {
           const question = messageOf(SupportStandingQuestion, { caseRef, revision: 1, confirmationIds: [confirmationId] });
           return (await service.app.get(RabbitMqClient).ask(question, StandingAnswer, { timeoutMs: 5_000 })).reasons;
         },
-        say: (answer: string) => service.call(COORDINATOR, 'post', `${path}/arrival-hour`, { arrivesAt: NIGHT, answer }),
+        say: (answer: string, read = {}) =>
+          service.call(COORDINATOR, 'post', `${path}/arrival-hour`, { arrivesAt: NIGHT, answer, ...read }),
         questions: () => service.left(AttentionRaised, (each) => each.caseRef === caseRef && each.reasons.includes('new-hour')).length,
       };
     }
@@ -1165,6 +1180,70 @@ describe('the hour of arrival (3.3)', () => {
       await service.confirm(OTHER, requestId);
       await until(() => cleared() > before);
       expect([questions(), await stateOf(path, OTHER)]).toEqual([1, undefined]);
+    });
+
+    describe('beside a partner that does not lead', () => {
+      const READ = { othersConditions: ['arrival-by-day'] };
+      async function split() {
+        await service.partner('ngo-lighthouse');
+        const all = await given();
+        const led = await service.confirm(COORDINATOR, all.requestId, { services: EIGHT.filter((code) => code !== 'SV-01') });
+        const otherSays = async (conditions: string[]) => {
+          const { status, body } = await service.confirm(OTHER, all.requestId, { services: ['SV-01'], conditions });
+          expect(status).toBe(201);
+          return body.confirmationId as string;
+        };
+        const isHeld = async () => (await all.inTheWay(led.body.confirmationId as string)).includes('arrival-hour');
+        return { ...all, otherSays, isHeld };
+      }
+
+      test('is asked of whoever leads, who reads the conditions about the hour and no others', async () => {
+        const { caseRef, path, planned, approved, otherSays, isHeld, say, questions } = await split();
+        await planned();
+        await otherSays(['medicine-for-30-days', 'arrival-by-day', 'escort-to-arrival-point']);
+        await approved();
+        expect((await service.call(COORDINATOR, 'get', path)).body.arrivalHour).toMatchObject({ state: 'asked', ...READ });
+        expect([await stateOf(path, OTHER), await isHeld()]).toEqual([undefined, true]);
+        await until(() => questions() === 1);
+        expect(await acceptedFor(caseRef, null)).toMatchObject({ lead: true, conditional: true });
+        expect((await say('accepted')).body.errors).toMatchObject([{ rule: 'conditions-read' }]);
+        await say('accepted', READ);
+        expect(await isHeld()).toBe(false);
+      });
+
+      test('a yes to an hour is void when a condition comes, also one from before they were passed on', async () => {
+        const { caseRef, path, approved, otherSays, isHeld, say } = await split();
+        await changed(caseRef, NIGHT, AT);
+        await until(async () => (await stateOf(path)) === 'asked');
+        await say('accepted');
+        await otherSays(['arrival-by-day']);
+        await approved();
+        expect([await stateOf(path), await isHeld()]).toEqual(['asked', true]);
+        await say('accepted', READ);
+        await service.db.query('UPDATE confirmation SET others_conditions = NULL');
+        expect(await isHeld()).toBe(true);
+        // The journey is saved once more.
+        await changed(caseRef, NIGHT, '2027-03-01T11:00:00.000Z');
+        await until(async () => (await stateOf(path)) === 'asked');
+      });
+
+      test('a no is asked again when the condition is over', async () => {
+        const { requestId, path, planned, otherSays, say } = await split();
+        await otherSays(['arrival-by-day']);
+        await planned();
+        await say('refused');
+        await service.call(OTHER, 'post', `${path}/withdrawal`, { reason: 'capacity' });
+        expect((await service.confirm(COORDINATOR, requestId, { services: ['SV-01'] })).status).toBe(201);
+        expect((await service.call(COORDINATOR, 'get', path)).body.arrivalHour).toMatchObject({ state: 'asked', othersConditions: [] });
+      });
+    });
+
+    test('is no question any more once the person has left, nor is an hour that is heard of late', async () => {
+      const { requestId, path, planned, departed, say, questions } = await given();
+      await service.confirm(COORDINATOR, requestId, BY_DAY);
+      await departed();
+      await planned();
+      expect([questions(), await stateOf(path), (await say('refused')).status]).toEqual([0, undefined, 422]);
     });
 
     test('is neither asked of nor shown to a plain yes, until the journey was moved away and back', async () => {

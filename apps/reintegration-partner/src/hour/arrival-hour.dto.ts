@@ -1,8 +1,9 @@
 import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
+import type { SupportCondition } from '@safeguard/contracts';
 import { Type } from 'class-transformer';
-import { IsIn, IsISO8601, IsOptional, Matches, ValidateNested } from 'class-validator';
+import { ArrayMaxSize, IsArray, IsIn, IsISO8601, IsOptional, Matches, ValidateNested } from 'class-validator';
 import { OnBehalfDto } from '../confirmation/confirmation.dto.js';
-import { HOUR_STATES } from './arrival-hour.js';
+import { HOUR_CONDITIONS, HOUR_STATES } from './arrival-hour.js';
 import type { HourState } from './arrival-hour.js';
 
 /** The word of the partner that leads on an hour of arrival (domain reference 3.3). */
@@ -13,10 +14,19 @@ export class HourAnswerDto {
   @Matches(/(Z|[+-]\d\d:?\d\d)$/, { message: 'arrivesAt must say its offset from UTC' })
   arrivesAt!: string;
   @ApiProperty({ enum: ['accepted', 'refused'] }) @IsIn(['accepted', 'refused']) answer!: 'accepted' | 'refused';
+  /** As the partner read them: a yes does not count for one that came meanwhile. */
+  @ApiPropertyOptional({ enum: HOUR_CONDITIONS, isArray: true })
+  @IsOptional()
+  @IsArray()
+  @ArrayMaxSize(HOUR_CONDITIONS.length)
+  @IsIn(HOUR_CONDITIONS, { each: true })
+  othersConditions?: SupportCondition[];
   @ApiPropertyOptional({ type: OnBehalfDto }) @IsOptional() @ValidateNested() @Type(() => OnBehalfDto) onBehalf?: OnBehalfDto;
 }
 
 export class ArrivalHourView {
   @ApiProperty({ format: 'date-time' }) arrivesAt!: string;
   @ApiProperty({ enum: HOUR_STATES }) state!: HourState;
+  /** In a request: what other promises for this return depend on, as far as it is about the hour. */
+  @ApiPropertyOptional({ enum: HOUR_CONDITIONS, isArray: true }) othersConditions?: readonly SupportCondition[];
 }

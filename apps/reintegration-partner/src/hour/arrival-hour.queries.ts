@@ -1,7 +1,7 @@
 import type { ReturnHourChanged } from '@safeguard/contracts';
 import { changeOne } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
-import { IS_HOUR_ASKED } from './arrival-hour.js';
+import { HOUR_CONDITIONS, IS_HOUR_ASKED } from './arrival-hour.js';
 
 /** The hour of arrival that is planned now. */
 export interface PlannedHour {
@@ -31,16 +31,13 @@ export interface NotedHour {
   readonly arrivesAt: Date | null;
   /** null: this is the first that is heard of, or the first after there was no journey. */
   readonly before: Date | null;
-  readonly first: boolean;
-  /** Of the hour before; null without one. */
-  readonly wasFirst: boolean | null;
 }
 
 /** Under the lock of the cases: keeps the newest hour of each, in whatever order they come; answers those that were kept. */
 export function noteHours(tx: Tx, changes: readonly ReturnHourChanged[]): Promise<NotedHour[]> {
   return tx.query<NotedHour[]>(
     `WITH r AS (SELECT r."caseRef", CASE WHEN r.cancelled THEN NULL ELSE r."arrivesAt" END AS "arrivesAt", r.at, h.arrives_at AS before,
-           coalesce(r.first, false) AS first, h.is_first AS "wasFirst"
+           coalesce(r.first, false) AS first
          FROM jsonb_to_recordset($1::jsonb) AS r ("caseRef" uuid, "arrivesAt" timestamptz, cancelled boolean, first boolean, at timestamptz)
          JOIN support_case c ON c.case_ref = r."caseRef" LEFT JOIN arrival_hour h ON h.case_ref = r."caseRef"
          WHERE h.changed_at IS NULL OR r.at > h.changed_at OR (r.at = h.changed_at AND h.is_first AND r.first IS NOT TRUE)),
@@ -50,7 +47,7 @@ export function noteHours(tx: Tx, changes: readonly ReturnHourChanged[]): Promis
            told_to = CASE WHEN h.arrives_at = excluded.arrives_at THEN h.told_to END,
            told_person = CASE WHEN h.arrives_at = excluded.arrives_at THEN h.told_person END,
            called_back_by = CASE WHEN h.arrives_at = excluded.arrives_at THEN h.called_back_by END)
-     SELECT "caseRef", "arrivesAt", before, first, "wasFirst" FROM r`,
+     SELECT "caseRef", "arrivesAt", before FROM r`,
     [JSON.stringify(changes)],
   );
 }
@@ -84,6 +81,28 @@ export function hoursToAsk(tx: Tx, caseRefs: readonly string[]): Promise<Unanswe
        AND (h.confirmation_id IS DISTINCT FROM k.confirmation_id OR NOT (h.refused OR (h.told_to IS NOT NULL AND h.called_back_by IS NULL)))`,
     [caseRefs],
   );
+}
+
+/** Of these cases, those before departure in which whoever leads may have to hear of the conditions of others, or that they are over. */
+export async function withConditionsOfOthers(tx: Tx, caseRefs: readonly string[]): Promise<string[]> {
+  const rows = await tx.query<{ caseRef: string }[]>(
+    `SELECT DISTINCT k.case_ref AS "caseRef" FROM confirmation k JOIN support_case c USING (case_ref)
+     WHERE k.case_ref = ANY ($1) AND c.case_ref = ANY ($1) AND c.phase <> 'departed' AND k.state = 'standing'
+       AND CASE WHEN k.lead THEN k.others_conditions <> '{}' ELSE k.conditions && $2::text[] END`,
+    [caseRefs, HOUR_CONDITIONS],
+  );
+  return rows.map(({ caseRef }) => caseRef);
+}
+
+export async function noteConditionsOfOthers(tx: Tx, confirmationId: string, conditions: readonly string[]): Promise<void> {
+  await changeOne(tx, 'UPDATE confirmation SET others_conditions = $2 WHERE confirmation_id = $1', [confirmationId, conditions]);
+}
+
+/** A no, or a yes that waits for its call-back, was an answer to another question. */
+export async function forgetAnswer(tx: Tx, caseRef: string): Promise<void> {
+  await tx.query('UPDATE arrival_hour SET refused = false, told_to = NULL, told_person = NULL, called_back_by = NULL WHERE case_ref = $1', [
+    caseRef,
+  ]);
 }
 
 /** What a partner said of the hour, and whom it told where it has no account. */

@@ -22,8 +22,19 @@ import {
   supportConfirmed,
 } from '../support-request/support-messages.js';
 import type { ArrivalHourView, HourAnswerDto } from './arrival-hour.dto.js';
-import { isAskedOf } from './arrival-hour.js';
-import { acceptHour, hoursToAsk, meetCases, noteAnswer, noteCallBack, noteHours, readHour } from './arrival-hour.queries.js';
+import { conditionsOfOthers, isAnyNew, isAskedOf } from './arrival-hour.js';
+import {
+  acceptHour,
+  forgetAnswer,
+  hoursToAsk,
+  meetCases,
+  noteAnswer,
+  noteCallBack,
+  noteConditionsOfOthers,
+  noteHours,
+  readHour,
+  withConditionsOfOthers,
+} from './arrival-hour.queries.js';
 import type { NotedHour } from './arrival-hour.queries.js';
 
 const hourOf = ({ confirmationId }: ConfirmationRow): string => hourToldOf(confirmationId);
@@ -40,7 +51,7 @@ interface About {
 /**
  * A journey may move inside the travel window, and whoever is to wait at the other end says whether somebody will (domain reference 3.3):
  * the partner itself, or two liaisons for one without an account. Without its word nobody leaves for the new hour,
- * nor for the first one where its yes has conditions.
+ * nor for the first one where its yes has conditions, or that of another partner has some about the hour.
  */
 @Injectable()
 export class ArrivalHourService {
@@ -62,7 +73,7 @@ export class ArrivalHourService {
       newest.map(({ caseRef }) => caseRef),
     );
     const noted = await noteHours(tx, newest);
-    for (const { caseRef, arrivesAt, before, first } of noted.filter(isOther)) {
+    for (const { caseRef, before } of noted.filter(isOther)) {
       const each = cases.get(caseRef);
       if (each === undefined) continue;
       // Also of one that was asked, and whose days were moved since.
@@ -75,26 +86,32 @@ export class ArrivalHourService {
       const lead = leadOf(each);
       if (lead === undefined) continue;
       if (lead.acceptedArrivalAt !== null) await this.promiseFor(tx, each, lead, null);
-      const question = arrivesAt === null || !isAskedOf(lead, { first }) ? [] : [hourAsked({ each, lead, arrivesAt }, at)];
-      await this.outbox.add(tx, [attentionCleared(callBackKey(hourOf(lead)), at), ...question]);
+      await this.outbox.add(tx, [attentionCleared(callBackKey(hourOf(lead)), at)]);
     }
-    // Moved away and back, and the move itself was overtaken: the same hour is a question for every partner now.
-    const back = noted.filter((hour) => !isOther(hour) && hour.wasFirst === true && !hour.first).map(({ caseRef }) => caseRef);
-    if (back.length > 0) await this.askLeads(tx, back, at);
+    // Also for the same hour: it was moved away and back, or saved once more because nobody had been asked.
+    if (noted.length > 0)
+      await this.askLeads(
+        tx,
+        noted.map(({ caseRef }) => caseRef),
+        at,
+      );
   }
 
   /** Whoever leads has not accepted the hour that is planned now. */
   async isOpen(tx: Tx, each: SupportCase): Promise<boolean> {
     const [lead, hour] = [leadOf(each), await readHour(tx, each.caseRef)];
     if (lead === undefined) return false;
+    // Given before such conditions were passed on.
+    if (isAnyNew(conditionsOfOthers(each.confirmations), lead.othersConditions)) return true;
     // An hour that was not heard of, being on its way or planned before first hours were told, meets no conditions.
     if (hour === undefined) return isAskedOf(lead, { first: true });
     return isAskedOf(lead, hour) && Date.parse(lead.acceptedArrivalAt ?? '') !== hour.arrivesAt.getTime();
   }
 
-  /** Whose promise counts from now on may lead, and has said nothing yet of an hour that was planned while nobody did. */
+  /** Under the lock of the cases, after an hour was heard of or a promise has begun to count: asks whoever leads and owes an answer. */
   askLeads(tx: Tx, caseRefs: readonly string[], at: Date): Promise<void> {
     return asSystem(tx, async () => {
+      await this.passOnConditions(tx, caseRefs, at);
       const toAsk = await hoursToAsk(tx, caseRefs);
       if (toAsk.length === 0) return;
       const cases = await this.cases.read(
@@ -111,16 +128,35 @@ export class ArrivalHourService {
     });
   }
 
-  /** `not-found` 404, `nothing-confirmed` 409 for a partner that does not lead; 422 when another hour is planned now, or none is asked. */
-  answer(caller: Caller, requestId: string, { arrivesAt, answer, onBehalf }: HourAnswerDto): Promise<ArrivalHourView> {
+  /** Whoever leads answers for the hour to the others too (domain reference 8.2 Split); what it accepted before a condition came is void. */
+  private async passOnConditions(tx: Tx, caseRefs: readonly string[], at: Date): Promise<void> {
+    const concerned = await withConditionsOfOthers(tx, caseRefs);
+    if (concerned.length === 0) return;
+    for (const each of (await this.cases.read(tx, concerned)).values()) {
+      const [lead, othersConditions] = [leadOf(each), conditionsOfOthers(each.confirmations)];
+      if (lead === undefined || othersConditions.join() === (lead.othersConditions ?? []).join()) continue;
+      await noteConditionsOfOthers(tx, lead.confirmationId, othersConditions);
+      if (isAnyNew(othersConditions, lead.othersConditions)) await this.promiseFor(tx, each, { ...lead, othersConditions }, null);
+      await forgetAnswer(tx, each.caseRef);
+      await this.outbox.add(tx, [attentionCleared(hourRefusedKey(each.caseRef), at), attentionCleared(callBackKey(hourOf(lead)), at)]);
+    }
+  }
+
+  /** `not-found` 404, `nothing-confirmed` 409 for a partner that does not lead; 422 when another hour is planned now, or none is asked, or a condition was not read. */
+  answer(caller: Caller, requestId: string, { arrivesAt, answer, othersConditions, onBehalf }: HourAnswerDto): Promise<ArrivalHourView> {
     return this.transactions.answer(caller, async (tx) => {
       const { each, offer } = await askedCase(tx, this.cases, requestId, answering(caller, onBehalf));
       const lead = leadOf(each);
       if (lead?.partnerId !== offer.partnerId) throw new Problem('nothing-confirmed', 409, 'This partner does not lead here.');
       const at = this.clock.now();
       const hour = await asSystem(tx, () => readHour(tx, each.caseRef));
-      if (hour?.arrivesAt.getTime() !== Date.parse(arrivesAt) || !isAskedOf(lead, hour)) {
+      if (hour?.arrivesAt.getTime() !== Date.parse(arrivesAt) || !isAskedOf(lead, hour) || (hour.first && each.phase === 'departed')) {
         throw new FieldProblems([{ pointer: '#/arrivesAt', rule: 'hour-planned', detail: 'must be the hour that is planned now' }]);
+      }
+      if (answer === 'accepted' && isAnyNew(lead.othersConditions, othersConditions)) {
+        throw new FieldProblems([
+          { pointer: '#/othersConditions', rule: 'conditions-read', detail: 'must be the conditions that hold now' },
+        ]);
       }
       const said = { arrivesAt, answer, ...(onBehalf === undefined ? {} : { told: onBehalf }) };
       await this.audit(tx, caller, 'support-request.answer-hour', each, said, at);

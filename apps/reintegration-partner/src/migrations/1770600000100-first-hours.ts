@@ -7,10 +7,14 @@ export class FirstHours1770600000100 implements MigrationInterface {
   async up(db: QueryRunner): Promise<void> {
     await db.query(`
 ALTER TABLE arrival_hour ADD is_first boolean NOT NULL DEFAULT false;
-COMMENT ON COLUMN arrival_hour.is_first IS 'No other hour was ever planned: asked of, and shown to, a lead with conditions alone';`);
+COMMENT ON COLUMN arrival_hour.is_first IS 'No other hour was ever planned: asked of, and shown to, a lead under conditions alone';
+ALTER TABLE confirmation ADD others_conditions text[];
+COMMENT ON COLUMN confirmation.others_conditions IS 'Of a lead: the conditions about the hour that other promises have. Null: none ever had';`);
   }
 
   async down(db: QueryRunner): Promise<void> {
-    await db.query('DELETE FROM arrival_hour WHERE is_first; ALTER TABLE arrival_hour DROP is_first');
+    await db.query(
+      'DELETE FROM arrival_hour WHERE is_first; ALTER TABLE arrival_hour DROP is_first; ALTER TABLE confirmation DROP others_conditions',
+    );
   }
 }

@@ -55,7 +55,7 @@ export interface OfferedRequest {
   readonly scheduledArrivalAt: string | null;
   /** On the way, or there. */
   readonly hasLeft: boolean;
-  /** To the partner that leads, where another hour than the first is planned, or its yes has conditions. */
+  /** To the partner that leads, where another hour than the first is planned, or there are conditions. */
   readonly arrivalHour: ArrivalHour | null;
 }
 

@@ -22,7 +22,8 @@ export async function goOnWithout(tx: Tx, ended: readonly string[], abroad: read
        AND a.case_ref = k.case_ref AND a.partner_id = k.partner_id AND a.state <> 'called-off'
      RETURNING k.confirmation_id AS "confirmationId", k.version, k.case_ref AS "caseRef", k.support_request_id AS "requestId", k.revision,
        k.partner_id AS "partnerId", k.organisation, k.services, k.covers_from::text AS "coversFrom", k.covers_to::text AS "coversTo", k.country,
-       k.region, k.lead, k.conditions, k.accepted_arrival_at AS "acceptedArrivalAt", k.site_id AS "siteId"`,
+       k.region, k.lead, k.conditions, k.others_conditions AS "othersConditions",
+       k.accepted_arrival_at AS "acceptedArrivalAt", k.site_id AS "siteId"`,
     [ended, abroad, at],
   );
   return rows;

@@ -123,7 +123,8 @@ export async function readCases(tx: Tx, caseRefs: readonly string[], beforeRevis
            'persons', k.persons, 'children', k.children, 'premises', pl.premises, 'version', k.version,
            'requestId', k.support_request_id, 'revision', k.revision, 'organisation', k.organisation, 'placeId', k.partner_place_id,
            'lead', k.lead, 'state', k.state, 'validUntil', k.valid_until, 'reaffirmBy', k.reaffirm_by, 'affirmedAt', k.affirmed_at, 'recordedBy', k.recorded_by,
-           'conditions', k.conditions, 'acceptedArrivalAt', k.accepted_arrival_at, 'siteId', k.site_id, 'siteChanged', k.site_id IS DISTINCT FROM pl.site_id)
+           'conditions', k.conditions, 'othersConditions', k.others_conditions,
+           'acceptedArrivalAt', k.accepted_arrival_at, 'siteId', k.site_id, 'siteChanged', k.site_id IS DISTINCT FROM pl.site_id)
            ORDER BY k.confirmation_id), '[]')
         FROM confirmation k JOIN partner_place pl USING (partner_place_id)
         WHERE k.case_ref = c.case_ref AND k.${IS_LIVE}) AS confirmations,

@@ -55,6 +55,8 @@ export interface ConfirmationRow extends LiveConfirmation {
   readonly recordedBy: string;
   /** On which the partner has said yes. */
   readonly conditions: readonly string[];
+  /** Of one that leads: those about the hour on which others have said yes; null: there never were any. */
+  readonly othersConditions: readonly string[] | null;
   /** The hour of arrival that the partner has accepted. */
   readonly acceptedArrivalAt: string | null;
 }

@@ -10,6 +10,7 @@ import {
 } from '@safeguard/contracts';
 import type { Audience, DeclineReason, ServiceCode, Severity } from '@safeguard/contracts';
 import type { SupportNeed } from '../need/support-need.js';
+import { isConditional } from '../hour/arrival-hour.js';
 import type { ConfirmationRow, OfferRow, SupportCase } from './support-case.js';
 
 export interface RequestHead {
@@ -74,7 +75,7 @@ export function supportConfirmed(confirmation: Confirmed): SupportConfirmed {
     region: confirmation.region,
     validUntil: confirmation.validUntil.toISOString(),
     lead: confirmation.lead,
-    conditional: confirmation.conditions.length > 0,
+    conditional: isConditional(confirmation),
     acceptedArrivalAt: isoOf(confirmation.acceptedArrivalAt),
     siteId: confirmation.services.some(isHousing) ? confirmation.siteId : null,
   });

@@ -29,12 +29,13 @@ const OFFERED = `SELECT r.support_request_id AS "requestId", r.request_number::t
         ORDER BY k.state DESC, k.confirmation_id LIMIT 1),
       (SELECT ${promise(`'staying'`)} FROM confirmation k WHERE k.case_ref = o.case_ref AND k.partner_id = o.partner_id AND ${GOES_ON}
         ORDER BY k.ended_at DESC LIMIT 1)) AS confirmation,
-    (SELECT jsonb_build_object('arrivesAt', h.arrives_at, 'state', CASE WHEN k.accepted_arrival_at = h.arrives_at THEN 'accepted'
+    (SELECT jsonb_build_object('arrivesAt', h.arrives_at, 'othersConditions', coalesce(k.others_conditions, '{}'),
+        'state', CASE WHEN k.accepted_arrival_at = h.arrives_at THEN 'accepted'
         WHEN h.confirmation_id IS DISTINCT FROM k.confirmation_id THEN 'asked' WHEN h.refused THEN 'refused'
         WHEN h.told_to IS NOT NULL AND h.called_back_by IS NULL THEN 'awaiting-call-back' ELSE 'asked' END)
       FROM arrival_hour h JOIN confirmation k USING (case_ref)
       WHERE h.case_ref = o.case_ref AND h.arrives_at IS NOT NULL AND k.partner_id = o.partner_id AND k.lead AND k.state = 'standing'
-        AND ${IS_HOUR_ASKED}) AS "arrivalHour"
+        AND ${IS_HOUR_ASKED} AND (NOT h.is_first OR k.accepted_arrival_at = h.arrives_at OR NOT has_left(o.case_ref))) AS "arrivalHour"
   FROM offer o JOIN support_request r USING (support_request_id) LEFT JOIN arrival a ON a.case_ref = o.case_ref AND a.${IS_AWAITED}`;
 
 export type OfferedRow = OfferedRequest & { readonly offerId: string };
