@@ -136,8 +136,8 @@ import { WithAParent1770300000300 } from './1770300000300-with-a-parent.js';
 import { RelatedCases1770400000100 } from './1770400000100-related-cases.js';
 import { NamedParent1770500000100 } from './1770500000100-named-parent.js';
 import { AnotherSite1770500000200 } from './1770500000200-another-site.js';
-import { OldEnough1770600000200 } from './1770600000200-old-enough.js';
 import { ConditionalYes1770600000100 } from './1770600000100-conditional-yes.js';
+import { OldEnough1770600000200 } from './1770600000200-old-enough.js';
 
 /** Intake's schema, oldest first. */
 
@@ -277,8 +277,8 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   RelatedCases1770400000100,
   NamedParent1770500000100,
   AnotherSite1770500000200,
-  OldEnough1770600000200,
   ConditionalYes1770600000100,
+  OldEnough1770600000200,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

@@ -48,8 +48,8 @@ import { HasLeft1770000000100 } from './1770000000100-has-left.js';
 import { NotForHer1770300000100 } from './1770300000100-not-for-her.js';
 import { AdmittedAgain1770400000100 } from './1770400000100-admitted-again.js';
 import { Sites1770500000200 } from './1770500000200-sites.js';
-import { StatedMoves1770600000300 } from './1770600000300-stated-moves.js';
 import { FirstHours1770600000100 } from './1770600000100-first-hours.js';
+import { StatedMoves1770600000300 } from './1770600000300-stated-moves.js';
 
 export const MIGRATIONS: MigrationClass[] = [
   PartnerDirectory1764000000001,
@@ -105,6 +105,6 @@ export const MIGRATIONS: MigrationClass[] = [
   NotForHer1770300000100,
   AdmittedAgain1770400000100,
   Sites1770500000200,
-  StatedMoves1770600000300,
   FirstHours1770600000100,
+  StatedMoves1770600000300,
 ];
