@@ -610,7 +610,7 @@ describe('an officer in the console', () => {
         });
       await Promise.all([inState(mesh, mother, 'awaiting-support'), inState(mesh, sister, 'blocked')]);
       const page = await consoles.at('sara.senior', `/returns/${child}`);
-      await page.getByLabel('What happened?').selectOption('separation');
+      await page.getByLabel('What happened?').selectOption('name-parent');
       const parent = page.getByLabel(saying('case:other.parent'));
       await parent.selectOption(mother);
       expect(await parent.locator('option').allTextContents()).toEqual([

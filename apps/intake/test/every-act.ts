@@ -222,6 +222,7 @@ export async function everyAct(intake: ActingIntake): Promise<readonly Line[]> {
     line('lift', 'sara.senior', on(indebted, '/lift'), { ...lift, ...WHY }),
     line('lift as the second', 'selim.senior', on(indebted, '/lift/second'), { safeguard: 'SG-04', ...WHY }),
     line('tie a family', 'olga.officer', on(apart, '/family'), { with: indebted.caseRef, ...WHY }, null),
+    line('name a parent', 'sara.senior', on(apart, '/separation'), { parent: indebted.caseRef, separates: false, ...WHY }),
     line('let a family travel apart', 'sara.senior', on(apart, '/separation'), WHY),
     read('read the later file', 'sara.senior', on(later)),
     line('look at the earlier file', 'sara.senior', on(later, '/earlier-files/review'), (said) => ({

@@ -16477,6 +16477,8 @@ export interface components {
             guardianHeard?: string;
             /** Format: uuid */
             parent?: string;
+            /** @default true */
+            separates?: boolean;
         };
         ServiceChangeDto: {
             places?: number;

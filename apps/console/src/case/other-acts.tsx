@@ -89,6 +89,7 @@ function More({ act, planned, details, tell }: MoreProps) {
       );
     case 'family':
       return <TextInput {...field('relative')} label={t('travellers:family.relative')} required maxLength={120} maw={560} />;
+    case 'name-parent':
     case 'separation':
       return (
         <>

@@ -16,6 +16,7 @@ const ACTS = {
   'withdraw-authority': [...BEFORE, 'refused'],
   missing: BEFORE,
   family: [...BEFORE, ...ENDED],
+  'name-parent': BEFORE,
   separation: BEFORE,
   outside: [...BEFORE, ...ENDED, 'closed'],
   diverted: ON_THE_WAY,
@@ -33,15 +34,16 @@ const ACTS = {
 } as const satisfies Record<string, readonly State[]>;
 export type Act = keyof typeof ACTS;
 
-/** These make a case vanish from the work of others, or part a family. */
-const OF_SENIORS: readonly Act[] = ['duplicate', 'registered-in-error', 'separation'];
+/** These make a case vanish from the work of others, or decide who leaves with whom. */
+const OF_SENIORS: readonly Act[] = ['duplicate', 'registered-in-error', 'name-parent', 'separation'];
 
-export function possibleActs({ state, party }: PlannedReturn, isSenior: boolean): readonly Act[] {
+export function possibleActs({ state, party, facts }: PlannedReturn, isSenior: boolean): readonly Act[] {
   return (Object.keys(ACTS) as Act[]).filter(
     (act) =>
       (ACTS[act] as readonly State[]).includes(state) &&
       (isSenior || !OF_SENIORS.includes(act)) &&
-      (act !== 'separation' || party?.kind === 'family'),
+      (act !== 'separation' || party?.kind === 'family') &&
+      (act !== 'name-parent' || (party?.kind === 'family' && facts['childSituation'] === 'with-parent')),
   );
 }
 
@@ -102,10 +104,16 @@ export function useRareActs({ caseRef, revision }: PlannedReturn) {
         return stop.mutateAsync({ params, body: { reasons, cause: 'person-missing' } });
       case 'family':
         return tieTo(details.relative.trim(), reasons);
+      case 'name-parent':
       case 'separation':
         return separate.mutateAsync({
           params: asRead,
-          body: { reasons, ...(guardianHeard === '' ? {} : { guardianHeard }), ...(parent === '' ? {} : { parent }) },
+          body: {
+            reasons,
+            separates: act === 'separation',
+            ...(guardianHeard === '' ? {} : { guardianHeard }),
+            ...(parent === '' ? {} : { parent }),
+          },
         });
       case 'outside':
         return outside.mutateAsync({ params, body: { by, knownThrough, account: reasons } as Outside });

@@ -46,6 +46,7 @@ export const ACT_KINDS = {
   'cancel-journey': { retractable: 'never' },
   'tie-family': { retractable: 'never' },
   'separate-family': { retractable: 'senior' },
+  'name-parent': { retractable: 'senior' },
   depart: { retractable: 'senior' },
   'depart-outside': { retractable: 'senior' },
   'abort-departure': { retractable: 'never' },

@@ -84,7 +84,7 @@ export class AfterDepartureService {
     });
   }
 
-  /** G-14: a family travels apart only by a recorded, reasoned decision; the guardian is heard where a child is concerned. */
+  /** G-14: a family travels apart only by a recorded, reasoned decision; the guardian is heard where a child is concerned. A parent can be named without one. */
   separate(caller: Caller, caseRef: string, revision: number, dto: SeparationDto): Promise<{ readonly actId: string } & CaseAnswer> {
     return this.cases.perform(caller, { caseRef, revision, right: 'return.separate' }, async (tx, standing) => {
       const { partyId } = standing;
@@ -98,10 +98,11 @@ export class AfterDepartureService {
         ]);
       }
       const parent = dto.parent?.toLowerCase() ?? null;
-      if (parent !== null && !familyAdults(standing, party).includes(parent))
+      const separates = dto.separates ?? true;
+      if (parent === null ? !separates : !familyAdults(standing, party).includes(parent))
         throw new FieldProblems([{ pointer: '#/parent', rule: 'parent', detail: 'must be the return of another adult of this family' }]);
       const recorded = await this.acts.record(tx, standing, {
-        kind: 'separate-family',
+        kind: separates ? 'separate-family' : 'name-parent',
         caller,
         right: 'return.separate',
         details: dto,
@@ -115,6 +116,7 @@ export class AfterDepartureService {
         decided_by: caller.userId,
         guardian_heard: dto.guardianHeard !== undefined,
         parent_case_ref: parent,
+        separates,
         decided_at: recorded.recordedAt,
       });
       return { result: { actId: recorded.actId } };

@@ -48,6 +48,8 @@ export interface FamilyMember {
   readonly adult: boolean;
   /** A closed file of somebody who has another one in the family. */
   readonly replaced?: boolean;
+  /** The named parent, who has to wait for a third of the family (G-14). */
+  readonly waits?: boolean;
 }
 
 /** What departure asks besides the standing of the case. Retracted acts are left out. */
@@ -59,7 +61,7 @@ export interface DepartureRecord {
   readonly unnamedToPartner: boolean;
   /** The return is of a child that is said to be with a parent, and none is on it: the parent has a return of her or his own. */
   readonly parentElsewhere: boolean;
-  /** Which of the family that is, where a separation says so. */
+  /** Which of the family that is, where a senior officer has said so. */
   readonly namedParent: string | null;
   /** None is named, and no adult of the family is of an age to be taken for the parent: it may be a grown brother. */
   readonly parentInDoubt: boolean;
@@ -167,13 +169,17 @@ export function isHourOpen({ arrivesAt, plannedArrivals, acceptedArrivalAt, ledO
   return arrivesAt !== null && isAsked && (acceptedArrivalAt === null || isOther(acceptedArrivalAt));
 }
 
+/** G-14: would be left behind without a decision. */
+export const isWaitedFor = (other: FamilyMember): boolean =>
+  !other.ended && !other.separated && !other.departed && !(other.cleared && other.travelsAlong);
+
 /**
  * It was cleared without guardian, care arrangement and placement (SG-31, SG-32): no separation, and no closing of the parent's file,
  * changes that. Until one is named, anybody of the family may be the parent, also a minor: all must leave with it, an adult among them.
  */
 function isWithoutParent({ parentElsewhere, namedParent, family }: DepartureRecord): boolean {
   const mayBe = family.filter(({ returnId, replaced }) => (namedParent === null ? replaced !== true : returnId === namedParent));
-  const leavesAlong = ({ boarded, cleared, travelsAlong }: FamilyMember) => boarded || (cleared && travelsAlong);
+  const leavesAlong = ({ boarded, cleared, travelsAlong, waits }: FamilyMember) => boarded || (cleared && travelsAlong && waits !== true);
   return parentElsewhere && !(mayBe.some(({ adult }) => adult) && mayBe.every(leavesAlong));
 }
 
@@ -203,9 +209,7 @@ export function departureObstacles(
 ): DepartureObstacle[] {
   const unanswered = lastLooks(standing.current?.ownWish ?? false, record, departedAt).filter(({ answer }) => answer?.outcome !== 'holds');
   const failing = [...new Set(unanswered.map(({ kind }) => kind)), ...(isHourOpen(record) ? ['arrival-hour'] : [])];
-  const alone = record.family
-    .filter((other) => !other.ended && !other.separated && !other.departed && !(other.cleared && other.travelsAlong))
-    .map(({ returnId }) => returnId);
+  const alone = record.family.filter(isWaitedFor).map(({ returnId }) => returnId);
   // A doubt is said beside G-14: two such children wait for each other, and neither file would say what helps.
   const withoutParent = record.parentInDoubt || (alone.length === 0 && isWithoutParent(record));
   const expired = standing.approval !== null && dueAt('T-16', standing.approval.grantedAt) < now;

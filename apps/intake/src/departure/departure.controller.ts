@@ -134,7 +134,7 @@ export class DepartureController {
     return this.families.tie(caller, caseRef, dto);
   }
 
-  /** A family travels apart by a reasoned decision (G-14). */
+  /** A family travels apart by a reasoned decision (G-14); with `separates: false` a child's parent is named and nobody is parted. */
   @Post('separation')
   @HttpCode(200)
   @Allows('return.separate')

@@ -1,6 +1,6 @@
 import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
 import { IsReasons } from '@safeguard/platform';
-import { IsIn, IsISO8601, IsOptional, IsString, IsUUID, Length } from 'class-validator';
+import { IsBoolean, IsIn, IsISO8601, IsOptional, IsString, IsUUID, Length } from 'class-validator';
 import { ActDto } from '../act/act.dto.js';
 
 export class DepartureDto extends ActDto {
@@ -73,6 +73,12 @@ export class SeparationDto extends ActDto {
   @IsOptional()
   @IsUUID()
   parent?: string;
+
+  /** false: only the `parent` is named, and everybody still waits for everybody. */
+  @ApiPropertyOptional({ default: true })
+  @IsOptional()
+  @IsBoolean()
+  separates?: boolean;
 }
 
 /** Two returns belong to one family. */

@@ -471,12 +471,27 @@ describe('a family', () => {
     }
     expect(codes((await depart(child)).body)).toEqual(['without-parent']);
     expect([codes((await depart(adult)).body), await guarded(adult)]).toEqual([[child.caseRef], ['G-14']]);
-    await intake.act('sara.senior', child, 'separation', { ...REASONS, parent: adult.caseRef });
+    await intake.act('sara.senior', child, 'separation', { ...REASONS, parent: adult.caseRef, separates: false });
     const history = await intake.get('olga.officer', `/api/returns/${child.caseRef}/timeline`);
-    expect(history.body.entries).toContainEqual(
-      expect.objectContaining({ kind: 'separate-family', changed: { parentReturn: adult.caseRef } }),
-    );
+    expect(history.body.entries).toContainEqual(expect.objectContaining({ kind: 'name-parent', changed: { parentReturn: adult.caseRef } }));
     for (const file of [adult, child]) expect((await depart(file)).body).toMatchObject({ state: 'departed' });
+  });
+
+  test('naming the parent parts nobody, and no child leaves ahead of a mother who has to wait for another', async () => {
+    const [mother, child, brother] = (await givenTravellers(3, { partyId: await family() })) as [CaseFile, CaseFile, CaseFile];
+    await isWithParent(child, mother, brother);
+    await says(child, { ageBand: '12-15' });
+    const decide = (file: CaseFile, said = {}) => intake.act('sara.senior', file, 'separation', { ...REASONS, ...said });
+    expect((await decide(child, { separates: false })).body.errors).toMatchObject([{ pointer: '#/parent' }]);
+    await decide(child, { parent: mother.caseRef, separates: false });
+    expect(await guarded(child)).toEqual([]);
+    await intake.act('mona.monitor', brother, 'stop', { reasons: 'He is ill.' }, {});
+    expect(codes((await depart(child)).body)).toEqual([brother.caseRef]);
+    await decide(child);
+    expect(codes((await depart(child)).body)).toEqual(['without-parent']);
+    expect(await guarded(child)).toEqual(['without-parent']);
+    await decide(mother);
+    for (const file of [child, mother]) expect((await depart(file)).body).toMatchObject({ state: 'departed' });
   });
 
   test('a senior officer alone is shown who can be named as the parent, and whoever may be a minor is none', async () => {

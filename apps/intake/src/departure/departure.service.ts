@@ -18,7 +18,7 @@ import { deriveState } from '../planned-return/return-state.js';
 import type { Announcement } from '../planned-return/state-change.js';
 import { RelatedCasesService } from '../same-person/related-cases.service.js';
 import type { DepartureDto, DepartureOutsideDto } from './departure.dto.js';
-import { departureObstacles } from './departure-obstacles.js';
+import { departureObstacles, isWaitedFor } from './departure-obstacles.js';
 import type { DepartureRecord } from './departure-obstacles.js';
 import { departureRecord, letGo, partyKind } from './departure.queries.js';
 import type { StoredDepartureRecord } from './departure.queries.js';
@@ -175,10 +175,13 @@ export class DepartureService {
     for (const other of party) {
       if (other.returnId !== standing.returnId && (await this.mayBoard(tx, other, journey, departedAt, now))) cleared.push(other.caseRef);
     }
-    return {
-      ...own,
-      family: familyOf(standing, party, journey?.returns, await letGo(tx, standing.returnId, journey?.journeyId ?? null), cleared),
-    };
+    const seenBy = async (one: CaseStanding) =>
+      familyOf(one, party, journey?.returns, await letGo(tx, one.returnId, journey?.journeyId ?? null), cleared);
+    // A separation frees one return only: the child would be through the gate, and its mother be kept for whoever stays.
+    // Where none is named all leave with it, so nobody waits.
+    const parent = party.find(({ caseRef }) => caseRef === own.namedParent);
+    const waits = parent !== undefined && (await seenBy(parent)).some((other) => other.returnId !== standing.caseRef && isWaitedFor(other));
+    return { ...own, family: (await seenBy(standing)).map((other) => (other.returnId === own.namedParent ? { ...other, waits } : other)) };
   }
 
   private async recordAlone(tx: Tx, standing: CaseStanding, journey: TakenJourney | undefined): Promise<DepartureRecord> {

@@ -138,6 +138,7 @@ import { NamedParent1770500000100 } from './1770500000100-named-parent.js';
 import { AnotherSite1770500000200 } from './1770500000200-another-site.js';
 import { ConditionalYes1770600000100 } from './1770600000100-conditional-yes.js';
 import { OldEnough1770600000200 } from './1770600000200-old-enough.js';
+import { ParentWhoCanLeave1770600000400 } from './1770600000400-parent-who-can-leave.js';
 
 /** Intake's schema, oldest first. */
 
@@ -279,6 +280,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   AnotherSite1770500000200,
   ConditionalYes1770600000100,
   OldEnough1770600000200,
+  ParentWhoCanLeave1770600000400,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

@@ -81,6 +81,7 @@ const REASONED_DECISIONS: readonly ActKind[] = [
   'resolve-objection',
   'end-stop',
   'separate-family',
+  'name-parent',
 ];
 /** Whether what somebody wrote in an act is opened for this reader. */
 function readsText({ organisation, kind }: Pick<TimelineEntry, 'organisation' | 'kind'>, reader: TimelineReader): boolean {
