@@ -1166,6 +1166,13 @@ describe('the hour of arrival (3.3)', () => {
       expect(await inTheWay(confirmationId)).toEqual([]);
     });
 
+    test('tells intake of the conditions again, which it does not know of a promise from before the upgrade', async () => {
+      const { caseRef, requestId, planned } = await given();
+      await service.confirm(COORDINATOR, requestId, BY_DAY);
+      await planned();
+      expect(await acceptedFor(caseRef, null)).toMatchObject({ lead: true, conditional: true });
+    });
+
     test('is asked of a yes on conditions that comes later; its refusal is over when another leads without any', async () => {
       const { caseRef, requestId, path, planned, say, questions } = await given();
       await planned();

@@ -22,7 +22,7 @@ import {
   supportConfirmed,
 } from '../support-request/support-messages.js';
 import type { ArrivalHourView, HourAnswerDto } from './arrival-hour.dto.js';
-import { conditionsOfOthers, isAnyNew, isAskedOf } from './arrival-hour.js';
+import { conditionsOfOthers, isAnyNew, isAskedOf, isConditional } from './arrival-hour.js';
 import {
   acceptHour,
   forgetAnswer,
@@ -85,7 +85,8 @@ export class ArrivalHourService {
       );
       const lead = leadOf(each);
       if (lead === undefined) continue;
-      if (lead.acceptedArrivalAt !== null) await this.promiseFor(tx, each, lead, null);
+      // Of a promise from before conditions were told intake knows none, and the others of a family would not wait.
+      if (lead.acceptedArrivalAt !== null || (before === null && isConditional(lead))) await this.promiseFor(tx, each, lead, null);
       await this.outbox.add(tx, [attentionCleared(callBackKey(hourOf(lead)), at)]);
     }
     // Also for the same hour: it was moved away and back, or saved once more because nobody had been asked.
