@@ -26,6 +26,7 @@ import pg from 'pg';
 import type { QueryRunner } from 'typeorm';
 import { COORDINATOR, EIGHT, facts, OPERATOR, OTHER, PartnerHarness, person, TODAY } from '../../test/harness.js';
 import { NotesOnBehalf1767000011000 } from '../migrations/1767000011000-notes-on-behalf.js';
+import { callBackKey, hourAskedKey, hourRefusedKey, hourToldOf } from '../support-request/support-messages.js';
 
 let service: PartnerHarness;
 
@@ -1129,13 +1130,13 @@ describe('the hour of arrival (3.3)', () => {
           );
           await until(async () => (await service.rows(`SELECT FROM support_case WHERE phase = 'approved'`)).length === 1);
         },
-        departed: async () => {
+        departed: async (outside = false) => {
           await service.send(
             messageOf(ReturnDeparted, {
               ...event(message, 5),
               departedAt: AT,
               scheduledArrivalAt: NIGHT,
-              outside: false,
+              outside,
               child: false,
               level: null,
             }),
@@ -1251,6 +1252,21 @@ describe('the hour of arrival (3.3)', () => {
       await departed();
       await planned();
       expect([questions(), await stateOf(path), (await say('refused')).status]).toEqual([0, undefined, 422]);
+    });
+
+    test('leaves no alert that nobody can answer after a departure outside clearance, and no answer for another attempt', async () => {
+      const { caseRef, requestId, planned, departed, say } = await given();
+      const { confirmationId } = (await service.confirm(COORDINATOR, requestId, BY_DAY)).body as { confirmationId: string };
+      await planned();
+      await say('refused');
+      await service.settled();
+      const keys = [hourAskedKey(confirmationId, new Date(NIGHT)), hourRefusedKey(caseRef), callBackKey(hourToldOf(confirmationId))];
+      const cleared = () => keys.map((key) => service.left(AttentionCleared, ({ dedupeKey }) => dedupeKey === key).length);
+      const before = cleared();
+      service.clock.set(`${TODAY}T10:00:00.000Z`);
+      await departed(true);
+      await until(() => cleared().every((count, index) => count > (before[index] ?? 0)));
+      expect(await service.rows('SELECT refused FROM arrival_hour')).toEqual([{ refused: false }]);
     });
 
     test('is neither asked of nor shown to a plain yes, until the journey was moved away and back', async () => {

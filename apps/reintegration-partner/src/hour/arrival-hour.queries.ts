@@ -1,6 +1,7 @@
 import type { ReturnHourChanged } from '@safeguard/contracts';
 import { changeOne } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
+import { IS_LIVE } from '../support-request/support-case.js';
 import { HOUR_CONDITIONS, IS_HOUR_ASKED } from './arrival-hour.js';
 
 /** The hour of arrival that is planned now. */
@@ -103,6 +104,22 @@ export async function forgetAnswer(tx: Tx, caseRef: string): Promise<void> {
   await tx.query('UPDATE arrival_hour SET refused = false, told_to = NULL, told_person = NULL, called_back_by = NULL WHERE case_ref = $1', [
     caseRef,
   ]);
+}
+
+/** Of these cases, the first hours that were asked and not accepted. What was said is forgotten: for somebody who comes back it is asked anew. */
+export function forgetFirstHours(
+  tx: Tx,
+  caseRefs: readonly string[],
+): Promise<{ readonly caseRef: string; readonly confirmationId: string; readonly arrivesAt: Date }[]> {
+  return tx.query(
+    `WITH forgotten AS (
+       UPDATE arrival_hour h SET refused = false, told_to = NULL, told_person = NULL, called_back_by = NULL FROM confirmation k
+       WHERE h.case_ref = ANY ($1) AND k.case_ref = ANY ($1) AND k.case_ref = h.case_ref AND k.lead AND k.${IS_LIVE}
+         AND h.is_first AND ${IS_HOUR_ASKED} AND h.arrives_at IS NOT NULL AND k.accepted_arrival_at IS DISTINCT FROM h.arrives_at
+       RETURNING h.case_ref AS "caseRef", k.confirmation_id AS "confirmationId", h.arrives_at AS "arrivesAt")
+     SELECT * FROM forgotten`,
+    [caseRefs],
+  );
 }
 
 /** What a partner said of the hour, and whom it told where it has no account. */

@@ -26,6 +26,7 @@ import { conditionsOfOthers, isAnyNew, isAskedOf, isConditional } from './arriva
 import {
   acceptHour,
   forgetAnswer,
+  forgetFirstHours,
   hoursToAsk,
   meetCases,
   noteAnswer,
@@ -96,6 +97,19 @@ export class ArrivalHourService {
         noted.map(({ caseRef }) => caseRef),
         at,
       );
+  }
+
+  /** After the departure a first hour cannot be answered: no alert waits for that. */
+  async endFirstQuestions(tx: Tx, caseRefs: readonly string[], at: Date): Promise<void> {
+    const keys = (await forgetFirstHours(tx, caseRefs)).flatMap(({ caseRef, confirmationId, arrivesAt }) => [
+      hourAskedKey(confirmationId, arrivesAt),
+      hourRefusedKey(caseRef),
+      callBackKey(hourToldOf(confirmationId)),
+    ]);
+    await this.outbox.add(
+      tx,
+      keys.map((key) => attentionCleared(key, at)),
+    );
   }
 
   /** Whoever leads has not accepted the hour that is planned now. */

@@ -3,6 +3,7 @@ import type { ReturnDeparted } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
 import { Clock } from '@safeguard/platform';
 import { ArrivalService } from '../arrival/arrival.service.js';
+import { ArrivalHourService } from '../hour/arrival-hour.service.js';
 import { hasLeftOutside } from '../need/support-need.js';
 import { MovedDatesService } from '../support-request/moved-dates.service.js';
 import { SupportCaseService } from '../support-request/support-case.service.js';
@@ -24,6 +25,7 @@ export class ReturnEventService {
     private readonly cases: SupportCaseService,
     private readonly arrivals: ArrivalService,
     private readonly movedDates: MovedDatesService,
+    private readonly hours: ArrivalHourService,
     private readonly clock: Clock,
   ) {}
 
@@ -66,6 +68,7 @@ export class ReturnEventService {
     const asked = await this.cases.lock(tx, caseRefs);
     await this.arrivals.expect(tx, current, asked);
     await this.cases.noteLeaving(tx, caseRefs);
+    await this.hours.endFirstQuestions(tx, caseRefs, this.clock.now());
     const cases = await this.cases.read(tx, caseRefs);
     // Whoever is removed outside clearance may have nobody, or not all they need: somebody is asked after all, for the day they left.
     const alone = [...cases.values()].filter(({ need, confirmations }) => hasLeftOutside(need) || !confirmations.some(isLeading));
