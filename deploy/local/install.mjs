@@ -4,6 +4,7 @@ import { copyFileSync, existsSync, lstatSync, mkdirSync, readdirSync, readFileSy
 import { dirname, join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { buildConsole } from './console.mjs';
+import { installLockedPackages } from './locked-packages.mjs';
 import { isOurs, runToEnd } from './processes.mjs';
 
 export const REPOSITORY = fileURLToPath(new URL('../../', import.meta.url));
@@ -51,8 +52,7 @@ async function refuseToHarm(root) {
 
 export async function install(root = REPOSITORY) {
   await refuseToHarm(root);
-  const npm = process.env.npm_execpath?.endsWith('.js') ? [process.execPath, [process.env.npm_execpath]] : ['npm', []];
-  await runToEnd(npm[0], [...npm[1], 'ci', '--no-audit', '--no-fund', '--include=dev'], { cwd: root });
+  await installLockedPackages(root);
 }
 
 function* filesOf(root, folder) {

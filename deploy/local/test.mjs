@@ -7,9 +7,12 @@ import { spawn } from 'node:child_process';
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
+import { chromium } from './chromium.mjs';
 import { build, buildIsCurrent, install, InstallRefused, installIsCurrent, REPOSITORY } from './install.mjs';
+import { postgresPrograms } from './postgres-programs.mjs';
 import { abandonPrograms, ended, ProgramFailed, runToEnd } from './processes.mjs';
 import { paint, say, step } from './progress.mjs';
+import { brokerPrograms } from './rabbitmq-packages.mjs';
 
 const bin = (path) => join(REPOSITORY, 'node_modules', path);
 
@@ -137,11 +140,19 @@ async function runTests(args) {
   return { ...verdict([...files.filter((file) => !failing.includes(file)), ...alone]), unsteady };
 }
 
+/** Installing leaves a core idle. What cannot be fetched is tried again by whoever needs it, and they say what went wrong. */
+function fetchProgramsMeanwhile() {
+  const { TEST_DATABASE_URL, TEST_AMQP_URL } = process.env;
+  return Promise.allSettled([chromium(), TEST_DATABASE_URL || postgresPrograms(tmpdir()), TEST_AMQP_URL || brokerPrograms()]);
+}
+
 async function main(args) {
   const began = Date.now();
+  const fetching = args.length === 0 ? fetchProgramsMeanwhile() : undefined;
   if (!installIsCurrent()) await step('Installing dependencies', () => install());
   if (!buildIsCurrent()) await step('Building', () => build()); // fault tests kill real processes
   const failedChecks = args.length === 0 ? await runChecks() : 0;
+  await step('Fetching database, broker and browser', () => fetching);
   if (stopped) return 130;
   const { passed, failed, unsteady } = await runTests(args);
   if (stopped) return 130;
@@ -163,4 +174,5 @@ try {
 } catch (error) {
   say(`${paint(31, '✗')} ${error instanceof ProgramFailed || error instanceof InstallRefused ? error.message : error.stack}`);
   process.exitCode = 1;
+  abandonPrograms();
 }
