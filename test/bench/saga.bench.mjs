@@ -10,6 +10,7 @@
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { setTimeout as pause } from 'node:timers/promises';
 import pg from 'pg';
 import { newPassword, startPostgres } from '../../deploy/local/postgres.mjs';
 import { databaseUrl } from '../../deploy/local/provision.mjs';
@@ -25,6 +26,8 @@ const seconds = Number(process.env.SAGA_SECONDS ?? 20);
 const only = process.env.SAGA_ONLY;
 const statements = Number(process.env.SAGA_STATEMENTS ?? 0);
 const warmUp = Number(process.env.SAGA_WARM_UP ?? 2_000);
+
+const REPORTED_AFTER_MS = 11_000;
 
 const ms = (value) => `${value.toFixed(value < 100 ? 1 : 0)} ms`.padStart(9);
 const line = (name, { p50, p95, p99 }) => `${name} p50 ${ms(p50)}  p95 ${ms(p95)}  p99 ${ms(p99)}`;
@@ -42,7 +45,7 @@ async function measure(system, label, load, roots) {
 async function measureAll(system, servers) {
   const roots = { ...system.pids, ...servers };
   await drive({ system, count: warmUp });
-  await withDatabase((client) => client.query('CREATE EXTENSION IF NOT EXISTS pg_stat_statements; SELECT pg_stat_statements_reset()'));
+  await withDatabase(forgetWarmUp);
   const fast = await measure(system, 'as fast as it can', { count: cases }, roots);
   await withDatabase(printStatements);
   const half = Math.max(1, Math.round(fast.throughput / 2));
@@ -59,6 +62,14 @@ async function withDatabase(work, name = 'postgres') {
   await client.end();
 }
 
+/** Each database counts its functions by itself, and an idle connection reports them only after ten seconds. */
+async function forgetWarmUp(client) {
+  await pause(REPORTED_AFTER_MS);
+  await client.query('CREATE EXTENSION IF NOT EXISTS pg_stat_statements; SELECT pg_stat_statements_reset()');
+  const { rows } = await client.query("SELECT datname FROM pg_database WHERE datname LIKE 'safeguard%'");
+  for (const { datname } of rows) await withDatabase((each) => each.query('SELECT pg_stat_reset()'), datname);
+}
+
 async function printStatements(client) {
   const { rows } = await client.query(
     `SELECT round((total_exec_time + total_plan_time)::numeric / $1, 3) AS ms, calls, d.datname, regexp_replace(query, '\\s+', ' ', 'g') AS query
@@ -67,6 +78,7 @@ async function printStatements(client) {
   );
   for (const { ms: cost, calls, datname, query } of rows)
     console.log(`    ${cost} ms a case, ${calls} calls, ${datname}: ${query.slice(0, 220)}`);
+  await pause(REPORTED_AFTER_MS);
   for (const name of new Set(rows.map(({ datname }) => datname).filter((each) => each.startsWith('safeguard')))) await printFunctions(name);
 }
 
