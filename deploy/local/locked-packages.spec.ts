@@ -7,6 +7,7 @@ import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { install, installIsCurrent } from './install.mjs';
+import { abandonPrograms } from './processes.mjs';
 
 const NAME = '@some/part';
 const USUAL = '/@some/part/-/part-1.0.0.tgz';
@@ -76,6 +77,15 @@ describe('installing what is locked', () => {
     publish('/downloads/1.tgz', archive);
     await install(root);
     expect(installIsCurrent(root)).toBe(true);
+  });
+
+  test('is not begun again when it is stopped while it unpacks', async () => {
+    publish(USUAL, archive);
+    registry.prependOnceListener('request', () => {
+      abandonPrograms();
+    });
+    await expect(install(root)).rejects.toThrow('SIGTERM');
+    expect(asked).toEqual([USUAL]);
   });
 
   test('takes no other content than the locked one', async () => {

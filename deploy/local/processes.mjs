@@ -99,11 +99,12 @@ export function runToEnd(command, args, { onLine, ...options } = {}) {
     child.stdout.on('data', take);
     child.stderr.on('data', take);
     child.once('error', reject);
-    child.once('close', (code, signal) =>
-      code === 0
-        ? resolve(output)
-        : reject(new ProgramFailed(`${command} ended with ${signal ?? code}:\n${output.trim().slice(-3_000)}`, output.trim(), signal)),
-    );
+    child.once('close', (code, died) => {
+      // npm catches a signal, cleans up and ends as if it had failed.
+      const signal = died ?? (child.killed ? 'SIGTERM' : null);
+      if (code === 0) resolve(output);
+      else reject(new ProgramFailed(`${command} ended with ${signal ?? code}:\n${output.trim().slice(-3_000)}`, output.trim(), signal));
+    });
   });
 }
 
