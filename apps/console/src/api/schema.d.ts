@@ -15401,7 +15401,7 @@ export interface components {
             status?: "invited" | "vetted" | "suspended";
             /** Format: date */
             vettingExpiresOn?: string | null;
-            registrationNumber?: string;
+            registrationNumber?: string | null;
             /** Format: date */
             registrationExpiresOn?: string | null;
             /** Format: date */
@@ -15418,8 +15418,8 @@ export interface components {
             childStaffVetted?: boolean;
             competences?: ("lgbti" | "minority")[];
             specialisations?: ("trafficking" | "children" | "health" | "disability" | "protection")[];
-            outcomeScore?: number;
-            answerHours?: number;
+            outcomeScore?: number | null;
+            answerHours?: number | null;
             contactEmail?: string | null;
             contactPhone?: string | null;
             /** @default true */
@@ -15445,7 +15445,7 @@ export interface components {
             status?: "invited" | "vetted" | "suspended";
             /** Format: date */
             vettingExpiresOn?: string | null;
-            registrationNumber?: string;
+            registrationNumber?: string | null;
             /** Format: date */
             registrationExpiresOn?: string | null;
             /** Format: date */
@@ -15462,8 +15462,8 @@ export interface components {
             childStaffVetted?: boolean;
             competences?: ("lgbti" | "minority")[];
             specialisations?: ("trafficking" | "children" | "health" | "disability" | "protection")[];
-            outcomeScore?: number;
-            answerHours?: number;
+            outcomeScore?: number | null;
+            answerHours?: number | null;
             contactEmail?: string | null;
             contactPhone?: string | null;
             /** @default true */
@@ -15507,7 +15507,7 @@ export interface components {
             status?: "invited" | "vetted" | "suspended";
             /** Format: date */
             vettingExpiresOn?: string | null;
-            registrationNumber?: string;
+            registrationNumber?: string | null;
             /** Format: date */
             registrationExpiresOn?: string | null;
             /** Format: date */
@@ -15524,8 +15524,8 @@ export interface components {
             childStaffVetted?: boolean;
             competences?: ("lgbti" | "minority")[];
             specialisations?: ("trafficking" | "children" | "health" | "disability" | "protection")[];
-            outcomeScore?: number;
-            answerHours?: number;
+            outcomeScore?: number | null;
+            answerHours?: number | null;
             contactEmail?: string | null;
             contactPhone?: string | null;
             /** @default true */
@@ -15684,7 +15684,7 @@ export interface components {
             status?: "invited" | "vetted" | "suspended";
             /** Format: date */
             vettingExpiresOn?: string | null;
-            registrationNumber?: string;
+            registrationNumber?: string | null;
             /** Format: date */
             registrationExpiresOn?: string | null;
             /** Format: date */
@@ -15701,8 +15701,8 @@ export interface components {
             childStaffVetted?: boolean;
             competences?: ("lgbti" | "minority")[];
             specialisations?: ("trafficking" | "children" | "health" | "disability" | "protection")[];
-            outcomeScore?: number;
-            answerHours?: number;
+            outcomeScore?: number | null;
+            answerHours?: number | null;
             contactEmail?: string | null;
             contactPhone?: string | null;
             /** @default true */

@@ -93,9 +93,15 @@ function More({ act, planned, details, tell }: MoreProps) {
     case 'separation':
       return (
         <>
-          <TextInput {...field('guardianHeard')} label={t('other.guardian')} maxLength={400} maw={560} />
+          <TextInput {...field('guardianHeard')} label={t('other.guardian')} required={act === 'name-parent'} maxLength={400} maw={560} />
           {planned.facts['childSituation'] === 'with-parent' && (
-            <NativeSelect {...field('parent')} label={t('other.parent')} maw={560} data={[{ value: '', label: '' }, ...parents]} />
+            <NativeSelect
+              {...field('parent')}
+              label={t('other.parent')}
+              required={act === 'name-parent'}
+              maw={560}
+              data={[{ value: '', label: '' }, ...parents]}
+            />
           )}
         </>
       );

@@ -65,7 +65,7 @@ export class SeparationDto extends ActDto {
   @ApiPropertyOptional({ minLength: 3, maxLength: 400 })
   @IsOptional()
   @IsString()
-  @Length(3, 400)
+  @IsReasons(3, 400)
   guardianHeard?: string;
 
   /** On a child's return: the reference of the parent it leaves with. Needed where anybody of the family stays behind, or no adult of it is of an age to be taken for the parent. */

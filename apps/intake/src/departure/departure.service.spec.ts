@@ -618,6 +618,10 @@ describe('a family', () => {
     const [one] = (await givenTravellers(1, { partyId: await family(), child: true }, { second: true })) as [CaseFile];
     const silent = await intake.act('sara.senior', one, 'separation', REASONS);
     expect([silent.status, silent.body.errors[0].rule]).toEqual([422, 'guardian-heard']);
+    for (const guardianHeard of [null, '   ', '...']) {
+      const { status, body } = await intake.act('sara.senior', one, 'separation', { ...REASONS, guardianHeard });
+      expect([status, body.errors[0].pointer]).toEqual([422, '#/guardianHeard']);
+    }
     expect((await intake.act('sara.senior', one, 'separation', { ...REASONS, guardianHeard: 'In person, minutes on file.' })).status).toBe(
       200,
     );

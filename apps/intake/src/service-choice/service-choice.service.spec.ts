@@ -89,7 +89,8 @@ test('who may record it, and how', async () => {
   const file = await intake.given();
   const act = (user: Parameters<ActingIntake['act']>[0], body: object) => intake.act(user, file, 'service-choices', body);
   const { document: _, ...unsigned } = DECLINED;
-  expect((await act('olga.officer', unsigned)).body.errors).toMatchObject([{ pointer: '#/document', rule: 'document-required' }]);
+  for (const body of [unsigned, { ...unsigned, document: null }])
+    expect((await act('olga.officer', body)).body.errors).toMatchObject([{ pointer: '#/document', rule: 'document-required' }]);
   expect((await act('olga.officer', { ...DECLINED, whose: 'officer' })).status).toBe(422);
   expect((await act('olga.officer', { ...DECLINED, service: 'SV-99' })).status).toBe(422);
   expect((await act('mona.monitor', DECLINED)).status).toBe(403);

@@ -45,7 +45,8 @@ test('a monitor suspends a destination for every authority; only a monitor of th
   expect((await intake.act('olga.officer', file, 'decision', APPROVE)).status).toBe(409);
   expect((await end('sara.senior', body.suspensionId, { document: 'x' })).status).toBe(403);
   expect((await end('olga.officer', body.suspensionId, { document: 'x' })).status).toBe(403);
-  expect((await end('milan.monitor', body.suspensionId)).body.errors).toMatchObject([{ pointer: '#/document' }]);
+  for (const without of [{}, { document: null }, { document: ' ' }])
+    expect((await end('milan.monitor', body.suspensionId, without)).body.errors).toMatchObject([{ pointer: '#/document' }]);
   expect((await end('milan.monitor', body.suspensionId, { document: 'C 12/26-3' })).status).toBe(200);
   await until(async () => (await intake.stateOf(file)) === 'ready-for-decision');
 });

@@ -2,7 +2,6 @@ import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
 import { ORGANISATION_ID } from '@safeguard/identity';
 import { LANGUAGES } from '@safeguard/pages';
 import type { Language } from '@safeguard/pages';
-import { Transform } from 'class-transformer';
 import {
   ArrayMaxSize,
   ArrayMinSize,
@@ -21,9 +20,6 @@ import type { InvitationState } from './invitation.js';
 import { INVITED_ROLES } from './may-invite.js';
 import type { InvitedRole } from './may-invite.js';
 
-/** Forms send null for what is left out; a lawyer of no case would be one whom anybody may shut out unseen. */
-const noneForNull = ({ value }: { readonly value: unknown }): unknown => value ?? undefined;
-
 /** Who is to sign in, as what. */
 export class NewInvitationDto {
   @ApiProperty({ enum: INVITED_ROLES, isArray: true })
@@ -38,10 +34,10 @@ export class NewInvitationDto {
   @ApiProperty({ example: 'legal-aid' }) @Matches(ORGANISATION_ID) organisation!: string;
 
   /** The one case that a representative, guardian or counsellor is let into. */
-  @ApiPropertyOptional({ format: 'uuid' }) @Transform(noneForNull) @IsOptional() @IsUUID() caseRef?: string;
+  @ApiPropertyOptional({ format: 'uuid' }) @IsOptional() @IsUUID() caseRef?: string;
 
   /** Suggested to them; they may correct it. Stays with the issuer. */
-  @ApiPropertyOptional({ maxLength: 100 }) @Transform(noneForNull) @IsOptional() @IsString() @Length(1, 100) name?: string;
+  @ApiPropertyOptional({ maxLength: 100 }) @IsOptional() @IsString() @Length(1, 100) name?: string;
 
   /** Their own address: the link is sent there and shown to nobody else, whoever invites. It is not kept. */
   @ApiProperty({ format: 'email', maxLength: 254 }) @IsEmail() @Length(3, 254) email!: string;

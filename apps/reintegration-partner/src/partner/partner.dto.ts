@@ -100,7 +100,9 @@ export class PartnerFields {
   @IsIn(PARTNER_STATUSES)
   status?: (typeof PARTNER_STATUSES)[number];
   @OptionalDay() vettingExpiresOn?: string | null;
-  @ApiPropertyOptional({ maxLength: 80 }) @IsOptional() @IsString() @Length(1, 80) registrationNumber?: string;
+  @ApiPropertyOptional({ maxLength: 80, nullable: true, type: String }) @IsOptional() @IsString() @Length(1, 80) registrationNumber?:
+    | string
+    | null;
   @OptionalDay() registrationExpiresOn?: string | null;
   @OptionalDay() codeOfConductOn?: string | null;
   @OptionalDay() dataProtectionUntil?: string | null;
@@ -120,8 +122,12 @@ export class PartnerFields {
   @ApiPropertyOptional() @IsOptional() @IsBoolean() childStaffVetted?: boolean;
   @Codes(COMPETENCES, 10) competences?: string[];
   @Codes(SPECIALISATIONS, 10) specialisations?: string[];
-  @ApiPropertyOptional({ minimum: 0, maximum: 1 }) @IsOptional() @IsNumber() @Min(0) @Max(1) outcomeScore?: number;
-  @ApiPropertyOptional({ minimum: 0 }) @IsOptional() @IsInt() @Min(0) @Max(10_000) answerHours?: number;
+  @ApiPropertyOptional({ minimum: 0, maximum: 1, nullable: true, type: Number }) @IsOptional() @IsNumber() @Min(0) @Max(1) outcomeScore?:
+    | number
+    | null;
+  @ApiPropertyOptional({ minimum: 0, nullable: true, type: Number }) @IsOptional() @IsInt() @Min(0) @Max(10_000) answerHours?:
+    | number
+    | null;
   /** null takes it back. */
   @ApiPropertyOptional({ nullable: true, type: String }) @IsOptional() @IsEmail() contactEmail?: string | null;
   /** null takes it back. */

@@ -7,6 +7,7 @@ import { isRecord } from '../declared/declared-fields.js';
 import type { Constructor } from '../declared/declared-fields.js';
 import { instanceWhenValid } from '../declared/instance-when-valid.js';
 import { misplacedParts } from '../declared/misplaced-parts.js';
+import { whatIsGiven } from '../declared/what-is-given.js';
 import { FieldProblems } from './problem.js';
 import type { FieldError } from './problem.js';
 
@@ -95,8 +96,9 @@ export class ProblemValidationPipe extends ValidationPipe {
     if (value instanceof Readable || isInstanceOf(value, metadata.metatype)) return value;
     const declaring = metadata.type === 'body' && this.toValidate(metadata) ? (metadata.metatype as Constructor) : undefined;
     if (declaring === undefined) return this.validated(value, metadata, []);
-    const body = value === undefined ? {} : value; // absent counts as empty, so that the required fields are named
-    if (!isRecord(body)) throw new FieldProblems([{ pointer: '#', rule: 'is-object', detail: 'must be an object' }]);
+    const sent = value === undefined ? {} : value; // absent counts as empty, so that the required fields are named
+    if (!isRecord(sent)) throw new FieldProblems([{ pointer: '#', rule: 'is-object', detail: 'must be an object' }]);
+    const body = whatIsGiven(declaring, sent);
     return instanceWhenValid(declaring, body) ?? this.validated(body, metadata, misplacedErrors(declaring, body));
   }
 

@@ -1,0 +1,41 @@
+import { ApiPropertyOptional, PartialType } from '@nestjs/swagger';
+import { Type } from 'class-transformer';
+import { IsOptional, Length, ValidateNested } from 'class-validator';
+import { problemValidationPipe } from '../problem/validation.js';
+
+class Told {
+  @IsOptional() @Length(1, 20) saidBy?: string;
+}
+
+class Entry {
+  @IsOptional() @Length(1, 20) document?: string;
+  @IsOptional() @Length(1, 20, { each: true }) names?: string[];
+  @IsOptional() @ValidateNested() @Type(() => Told) told?: Told;
+  @IsOptional() @ValidateNested({ each: true }) @Type(() => Told) calls?: Told[];
+  @ApiPropertyOptional({ nullable: true, type: String }) @IsOptional() @Length(1, 20) phone?: string | null;
+}
+
+class Change extends PartialType(Entry) {}
+
+describe.each([Entry, Change])('what a body gives (%p)', (metatype) => {
+  const read = (body: object): Promise<unknown> => problemValidationPipe().transform(body, { type: 'body', metatype });
+
+  test('null gives nothing, at any depth, except where it is described as a value', async () => {
+    expect(await read({ document: null, told: null, calls: [{ saidBy: null }], phone: null })).toEqual({ calls: [{}], phone: null });
+  });
+
+  test.each([
+    [{ document: ' ' }, '#/document'],
+    [{ document: '\u200b\u00a0\n' }, '#/document'],
+    [{ names: ['one', '  '] }, '#/names'],
+    [{ told: { saidBy: '\t' } }, '#/told/saidBy'],
+    [{ calls: [{ saidBy: ' ' }] }, '#/calls/0/saidBy'],
+    [{ unheard: null }, '#/unheard'],
+  ])('%j is refused at %s', async (body, pointer) => {
+    await expect(read(body)).rejects.toMatchObject({ errors: [{ pointer }] });
+  });
+
+  test('words stay as they were written', async () => {
+    expect(await read({ document: ' A 12/26 ' })).toEqual({ document: ' A 12/26 ' });
+  });
+});
