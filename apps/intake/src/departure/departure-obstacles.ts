@@ -48,8 +48,10 @@ export interface FamilyMember {
   readonly adult: boolean;
   /** A closed file of somebody who has another one in the family. */
   readonly replaced?: boolean;
-  /** The named parent, who has to wait for a third of the family (G-14). */
+  /** The named parent, who has to wait for a third of the family (G-14) or for another child. */
   readonly waits?: boolean;
+  /** A `with-parent` child of whoever is asked about, planned on the same journey, that could not leave on it. */
+  readonly stranded?: boolean;
 }
 
 /** What departure asks besides the standing of the case. Retracted acts are left out. */
@@ -173,13 +175,21 @@ export function isHourOpen({ arrivesAt, plannedArrivals, acceptedArrivalAt, ledO
 export const isWaitedFor = (other: FamilyMember): boolean =>
   !other.ended && !other.separated && !other.departed && !(other.cleared && other.travelsAlong);
 
+const leavesAlong = ({ boarded, cleared, travelsAlong, waits }: FamilyMember): boolean =>
+  boarded || (cleared && travelsAlong && waits !== true);
+
+/** `others`: the family but for the parent, as the child sees it. A child that names nobody leaves with all of them only. */
+export function isStranded(child: FamilyMember, others: readonly FamilyMember[], named: boolean): boolean {
+  const keeps = (other: FamilyMember): boolean => isWaitedFor(other) || (!named && other.replaced !== true && !leavesAlong(other));
+  return child.travelsAlong && !child.departed && (!child.cleared || others.some(keeps));
+}
+
 /**
  * It was cleared without guardian, care arrangement and placement (SG-31, SG-32): no separation, and no closing of the parent's file,
  * changes that. Until one is named, anybody of the family may be the parent, also a minor: all must leave with it, an adult among them.
  */
 function isWithoutParent({ parentElsewhere, namedParent, family }: DepartureRecord): boolean {
   const mayBe = family.filter(({ returnId, replaced }) => (namedParent === null ? replaced !== true : returnId === namedParent));
-  const leavesAlong = ({ boarded, cleared, travelsAlong, waits }: FamilyMember) => boarded || (cleared && travelsAlong && waits !== true);
   return parentElsewhere && !(mayBe.some(({ adult }) => adult) && mayBe.every(leavesAlong));
 }
 
@@ -212,6 +222,8 @@ export function departureObstacles(
   const alone = record.family.filter(isWaitedFor).map(({ returnId }) => returnId);
   // A doubt is said beside G-14: two such children wait for each other, and neither file would say what helps.
   const withoutParent = record.parentInDoubt || (alone.length === 0 && isWithoutParent(record));
+  // A separation that was meant for a brother frees the mother from everybody: to leave her child, it is taken off the journey.
+  const childStays = alone.length === 0 && record.family.some(({ stranded }) => stranded === true);
   const expired = standing.approval !== null && dueAt('T-16', standing.approval.grantedAt) < now;
   const time = timeObstacles(standing, departedAt, now);
   return [
@@ -222,6 +234,7 @@ export function departureObstacles(
     ...(expired ? [{ guard: 'G-13', about: ['T-16'] } as const] : []),
     ...(alone.length > 0 ? [{ guard: 'G-14', about: alone } as const] : []),
     ...(withoutParent ? [{ guard: 'case', about: ['without-parent'] } as const] : []),
+    ...(childStays ? [{ guard: 'case', about: ['child-stays'] } as const] : []),
     ...(record.identified ? [] : [{ guard: 'case', about: ['not-identified'] } as const]),
     // The partner would wait for somebody and not be told for whom.
     ...(record.unnamedToPartner ? [{ guard: 'case', about: ['not-named-to-partner'] } as const] : []),

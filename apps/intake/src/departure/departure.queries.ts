@@ -76,6 +76,16 @@ export async function letGo(tx: Tx, returnId: string, journeyId: string | null):
   return found ?? { gone: [], separated: [], boarded: [], replaced: [] };
 }
 
+/** The `with-parent` children that name this return as their parent, or name none and may be its children. */
+export function childrenOf(tx: Tx, returnId: string): Promise<{ readonly caseRef: string; readonly named: boolean }[]> {
+  return tx.query(
+    `SELECT o.case_ref AS "caseRef", named_parent(o.return_id) IS NOT NULL AS named
+       FROM planned_return p JOIN planned_return o ON o.party_id = p.party_id AND o.return_id <> p.return_id
+      WHERE p.return_id = $1 AND may_be_child_of(o.return_id, $1)`,
+    [returnId],
+  );
+}
+
 /** Kind of the party, where the return belongs to one. */
 export async function partyKind(tx: Tx, partyId: string): Promise<string | undefined> {
   const rows = await tx.query<{ kind: string }[]>('SELECT kind FROM party WHERE party_id = $1', [partyId]);

@@ -494,6 +494,56 @@ describe('a family', () => {
     for (const file of [child, mother]) expect((await depart(file)).body).toMatchObject({ state: 'departed' });
   });
 
+  const isKeptFor = async (file: CaseFile, code: string) =>
+    expect([codes((await depart(file)).body), await guarded(file)]).toEqual([[code], [code]]);
+
+  test('no mother leaves ahead of a child that has to wait for another, whether she is named or not', async () => {
+    const [mother, child, brother] = (await givenTravellers(3, { partyId: await family() })) as [CaseFile, CaseFile, CaseFile];
+    await isWithParent(child, mother, brother);
+    const decide = (file: CaseFile, said = {}) => intake.act('sara.senior', file, 'separation', { ...REASONS, ...said });
+    await intake.act('mona.monitor', brother, 'stop', { reasons: 'He is ill.' }, {});
+    await decide(mother);
+    await isKeptFor(mother, 'child-stays');
+    await decide(child, { parent: mother.caseRef, separates: false });
+    await isKeptFor(mother, 'child-stays');
+    await decide(child);
+    expect((await depart(mother)).body).toMatchObject({ state: 'departed' });
+    expect((await depart(child)).body).toMatchObject({ state: 'departed' });
+  });
+
+  test('a child that cannot leave keeps its mother, and her other child, until it is taken off the journey', async () => {
+    const [mother, ill, sister] = (await givenTravellers(3, { partyId: await family() })) as [CaseFile, CaseFile, CaseFile];
+    for (const child of [ill, sister]) await isWithParent(child, mother);
+    await intake.act('mona.monitor', ill, 'stop', { reasons: 'The child is ill.' }, {});
+    for (const file of [mother, sister]) await intake.act('sara.senior', file, 'separation', REASONS);
+    await intake.act('sara.senior', ill, 'separation', { ...REASONS, parent: mother.caseRef, separates: false });
+    await intake.act('sara.senior', sister, 'separation', { ...REASONS, parent: mother.caseRef, separates: false });
+    await isKeptFor(mother, 'child-stays');
+    await isKeptFor(sister, 'without-parent');
+    const { rows } = await intake.outside.query('SELECT journey_id FROM journey_return WHERE return_id = $1', [ill.returnId]);
+    const without = { legs: legs(travelDay, '11:00'), returns: [mother.caseRef, sister.caseRef], reason: 'The child stays in hospital.' };
+    const changed = await intake.send('patch', 'olga.officer', `/api/journeys/${rows[0].journey_id as string}`, without, { revision: 1 });
+    expect(changed.status).toBe(200);
+    await intake.clock.advance({ hours: 1 });
+    for (const file of [mother, sister]) await intake.act('olga.officer', file, 'rechecks', { kind: 'papers-and-plan', outcome: 'holds' });
+    for (const file of [mother, sister]) expect((await depart(file)).body).toMatchObject({ state: 'departed' });
+  });
+
+  test('a child that cannot leave keeps neither the adult it does not name, nor its mother once its file is closed', async () => {
+    const [mother, child, uncle] = (await givenTravellers(3, { partyId: await family() })) as [CaseFile, CaseFile, CaseFile];
+    await isWithParent(child, mother, uncle);
+    await intake.act('mona.monitor', uncle, 'stop', { reasons: 'He is ill.' }, {});
+    for (const file of [mother, child]) await intake.act('sara.senior', file, 'separation', REASONS);
+    await isKeptFor(mother, 'child-stays');
+    await intake.act('sara.senior', child, 'separation', { ...REASONS, parent: mother.caseRef });
+    await intake.act('olga.officer', child, 'withdrawal', { by: 'authority', ...REASONS });
+    for (const file of [mother, uncle]) await intake.act('sara.senior', file, 'separation', REASONS);
+    expect([await guarded(mother), await guarded(uncle)]).toEqual([['child-stays'], []]);
+    await intake.act('olga.officer', child, 'closing', { reason: 'withdrawn', explanation: REASONS.reasons });
+    await intake.act('sara.senior', mother, 'separation', REASONS);
+    expect((await depart(mother)).body).toMatchObject({ state: 'departed' });
+  });
+
   test('a senior officer alone is shown who can be named as the parent, and whoever may be a minor is none', async () => {
     const partyId = await family();
     const [mother, sister, child] = [

@@ -18,9 +18,9 @@ import { deriveState } from '../planned-return/return-state.js';
 import type { Announcement } from '../planned-return/state-change.js';
 import { RelatedCasesService } from '../same-person/related-cases.service.js';
 import type { DepartureDto, DepartureOutsideDto } from './departure.dto.js';
-import { departureObstacles, isWaitedFor } from './departure-obstacles.js';
-import type { DepartureRecord } from './departure-obstacles.js';
-import { departureRecord, letGo, partyKind } from './departure.queries.js';
+import { departureObstacles, isStranded, isWaitedFor } from './departure-obstacles.js';
+import type { DepartureRecord, FamilyMember } from './departure-obstacles.js';
+import { childrenOf, departureRecord, letGo, partyKind } from './departure.queries.js';
 import type { StoredDepartureRecord } from './departure.queries.js';
 import { familyOf } from './family.js';
 import { journeyObstacles } from './journey-obstacles.js';
@@ -177,11 +177,26 @@ export class DepartureService {
     }
     const seenBy = async (one: CaseStanding) =>
       familyOf(one, party, journey?.returns, await letGo(tx, one.returnId, journey?.journeyId ?? null), cleared);
+    const withChildren = async (one: CaseStanding): Promise<FamilyMember[]> => {
+      const [family, children] = [await seenBy(one), await childrenOf(tx, one.returnId)];
+      const stranded: string[] = [];
+      for (const { caseRef, named } of children) {
+        const [child, member] = [party.find((each) => each.caseRef === caseRef), family.find(({ returnId }) => returnId === caseRef)];
+        if (child === undefined || member === undefined) throw new Error('a child of the family was not read with it');
+        const others = (await seenBy(child)).filter(({ returnId }) => returnId !== one.caseRef);
+        if (isStranded(member, others, named)) stranded.push(caseRef);
+      }
+      return family.map((other) => ({ ...other, stranded: stranded.includes(other.returnId) }));
+    };
     // A separation frees one return only: the child would be through the gate, and its mother be kept for whoever stays.
     // Where none is named all leave with it, so nobody waits.
     const parent = party.find(({ caseRef }) => caseRef === own.namedParent);
-    const waits = parent !== undefined && (await seenBy(parent)).some((other) => other.returnId !== standing.caseRef && isWaitedFor(other));
-    return { ...own, family: (await seenBy(standing)).map((other) => (other.returnId === own.namedParent ? { ...other, waits } : other)) };
+    const keeps = (other: FamilyMember) => other.returnId !== standing.caseRef && (isWaitedFor(other) || other.stranded === true);
+    const waits = parent !== undefined && (await withChildren(parent)).some(keeps);
+    return {
+      ...own,
+      family: (await withChildren(standing)).map((other) => (other.returnId === own.namedParent ? { ...other, waits } : other)),
+    };
   }
 
   private async recordAlone(tx: Tx, standing: CaseStanding, journey: TakenJourney | undefined): Promise<DepartureRecord> {
