@@ -1124,9 +1124,9 @@ describe('the hour of arrival (3.3)', () => {
           await until(async () => (await service.rows('SELECT FROM arrival_hour')).length === 1);
           await service.settled();
         },
-        approved: async () => {
+        approved: async (version = 4) => {
           await service.send(
-            messageOf(ReturnApproved, { ...event(message, 4), outcomeDigest: 'a'.repeat(64), level: 'standard' as const }),
+            messageOf(ReturnApproved, { ...event(message, version), outcomeDigest: 'a'.repeat(64), level: 'standard' as const }),
           );
           await until(async () => (await service.rows(`SELECT FROM support_case WHERE phase = 'approved'`)).length === 1);
         },
@@ -1267,6 +1267,21 @@ describe('the hour of arrival (3.3)', () => {
       await departed(true);
       await until(() => cleared().every((count, index) => count > (before[index] ?? 0)));
       expect(await service.rows('SELECT refused FROM arrival_hour')).toEqual([{ refused: false }]);
+    });
+
+    test.each([
+      ['is asked anew', `${TODAY}T11:00:00.000Z`, 2],
+      ['is not asked anew once it is past', NIGHT, 1],
+    ])('%s when somebody who left outside clearance is back', async (_, now, expected) => {
+      const { requestId, planned, departed, approved, say, questions } = await given();
+      await service.confirm(COORDINATOR, requestId, BY_DAY);
+      await planned();
+      await say('refused');
+      await departed(true);
+      service.clock.set(now);
+      await approved(6);
+      await service.settled();
+      expect(questions()).toBe(expected);
     });
 
     test('is neither asked of nor shown to a plain yes, until the journey was moved away and back', async () => {

@@ -62,6 +62,15 @@ export async function readHour(tx: Tx, caseRef: string): Promise<PlannedHour | u
   return rows[0];
 }
 
+/** Of these cases, those whose planned hour is still to come. */
+export async function withHourAhead(tx: Tx, caseRefs: readonly string[], at: Date): Promise<string[]> {
+  const rows = await tx.query<{ caseRef: string }[]>(
+    'SELECT case_ref AS "caseRef" FROM arrival_hour WHERE case_ref = ANY ($1) AND arrives_at > $2',
+    [caseRefs, at],
+  );
+  return rows.map(({ caseRef }) => caseRef);
+}
+
 export interface UnansweredHour {
   readonly caseRef: string;
   readonly arrivesAt: Date;

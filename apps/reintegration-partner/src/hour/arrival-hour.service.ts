@@ -35,6 +35,7 @@ import {
   noteHours,
   readHour,
   withConditionsOfOthers,
+  withHourAhead,
 } from './arrival-hour.queries.js';
 import type { NotedHour } from './arrival-hour.queries.js';
 
@@ -110,6 +111,12 @@ export class ArrivalHourService {
       tx,
       keys.map((key) => attentionCleared(key, at)),
     );
+  }
+
+  /** Under the lock of the cases, for who is back: the departure had ended the question, and the journey may still be taken. */
+  async askAgain(tx: Tx, caseRefs: readonly string[], at: Date): Promise<void> {
+    const ahead = caseRefs.length === 0 ? [] : await withHourAhead(tx, caseRefs, at);
+    if (ahead.length > 0) await this.askLeads(tx, ahead, at);
   }
 
   /** Whoever leads has not accepted the hour that is planned now. */

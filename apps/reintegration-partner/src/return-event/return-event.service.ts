@@ -49,6 +49,8 @@ export class ReturnEventService {
     if (current.length > 0) await this.cases.replan(tx, current, this.clock.now());
     await this.arrivals.callOff(tx, back);
     await this.cases.comeBack(tx, back, this.clock.now());
+    const planned = of((now, before) => before === 'departed' && now !== 'departed' && !isClosed(now));
+    await this.hours.askAgain(tx, planned, this.clock.now());
   }
 
   async depart(tx: Tx, departures: readonly ReturnDeparted[]): Promise<void> {
