@@ -476,6 +476,21 @@ describe('G-14 a family', () => {
     await depart(mother.file, mother.approvalId);
   });
 
+  test('nor while the hour of arrival of another is not accepted', async () => {
+    const { mother, child } = await family();
+    await clockAt('0');
+    const approvalId = await approve(acts, child);
+    await told(child);
+    await boarding();
+    await recheck(child);
+    const promised = (what: string, ...values: string[]) =>
+      outside.query(`UPDATE support_confirmation SET ${what} WHERE return_id = $1`, [mother.file.returnId, ...values]);
+    await promised('conditional = true');
+    await refused(depart(child, approvalId), child, /: G-14$/);
+    await promised('accepted_arrival_at = $2', hours(6));
+    await depart(child, approvalId);
+  });
+
   test('a separation decision lets one go alone', async () => {
     const { mother, partyId } = await family();
     await becomes(acts, SARA);
