@@ -5,6 +5,7 @@ import {
   AttentionCleared,
   AttentionRaised,
   CountryRiskChanged,
+  BarsChanged,
   EvidenceLetterDue,
   FindingsQuestion,
   LetterDue,
@@ -190,6 +191,9 @@ class NotificationConsumer {
     this.neighbour.heard(batch);
   }
   @EventPattern<string>(ReturnInvited.type) invited(@Payload() batch: Received<ReturnInvited>[]): void {
+    this.neighbour.heard(batch);
+  }
+  @EventPattern<string>(BarsChanged.type) barsChanged(@Payload() batch: Received<BarsChanged>[]): void {
     this.neighbour.heard(batch);
   }
   @EventPattern<string>(ReturnHandedOver.type) handedOver(@Payload() batch: Received<ReturnHandedOver>[]): void {

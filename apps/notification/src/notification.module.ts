@@ -10,6 +10,7 @@ import { AlertController } from './alert/alert.controller.js';
 import { AlertTelling } from './alert/alert-telling.service.js';
 import { AlertService } from './alert/alert.service.js';
 import { EscalationService } from './alert/escalation.service.js';
+import { BarService } from './alert/bar.service.js';
 import { HandOverService } from './alert/hand-over.service.js';
 import { NewcomerService } from './alert/newcomer.service.js';
 import { StormService } from './alert/storm.service.js';
@@ -52,7 +53,7 @@ import { WebhookSecrets } from './webhook/webhook-secrets.service.js';
 import { WebhookState } from './webhook/webhook-state.service.js';
 import { WebhookService } from './webhook/webhook.service.js';
 
-const ALERTING = [AlertService, AlertTelling, EscalationService, NewcomerService, HandOverService, StormService];
+const ALERTING = [AlertService, AlertTelling, EscalationService, NewcomerService, HandOverService, BarService, StormService];
 
 @Module({})
 export class NotificationModule {

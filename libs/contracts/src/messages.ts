@@ -43,6 +43,7 @@ import {
   StandingAnswer,
 } from './risk-review.messages.js';
 import {
+  BarsChanged,
   PartnerBarred,
   PartnerNameAnswer,
   PartnerNameQuestion,
@@ -85,6 +86,7 @@ export const EVENTS: readonly { readonly message: MessageClass; readonly from: s
     SupportLapsed,
     SupportWithdrawn,
     PartnerBarred,
+    BarsChanged,
     ArrivalConfirmed,
     ArrivalMissed,
     FollowUpRecorded,
@@ -153,6 +155,7 @@ export const CONSUMERS: Readonly<Record<ServiceName, readonly MessageClass[]>> =
     AttentionCleared,
     ReturnInvited,
     ReturnHandedOver,
+    BarsChanged,
     LetterDue,
     EvidenceLetterDue,
     ReturnStatusChanged,

@@ -132,6 +132,19 @@ export class PartnerBarred {
   @IsUUID() partnerId!: string;
 }
 
+/** Who is kept from the case now, after a bar, one that was passed on, or the end of one. The latest counts. */
+export class BarsChanged {
+  static readonly type: string = 'support.bars-changed';
+  static readonly version: number = 1;
+  static subjectOf(message: BarsChanged): string {
+    return message.caseRef;
+  }
+  @IsUUID() caseRef!: string;
+  /** Organisation ids of the partners. */
+  @IsArray() @ArrayUnique() @IsString({ each: true }) @Length(1, 64, { each: true }) organisations!: string[];
+  @IsISO8601() at!: string;
+}
+
 /** Asked at decision and departure: do these confirmations still stand? Answered with `StandingAnswer`. */
 export class SupportStandingQuestion {
   static readonly type: string = 'support.standing';

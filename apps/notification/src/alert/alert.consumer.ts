@@ -1,9 +1,10 @@
 import { Controller } from '@nestjs/common';
 import { EventPattern, Payload } from '@nestjs/microservices';
-import { AttentionCleared, AttentionRaised, ReturnHandedOver, ReturnInvited } from '@safeguard/contracts';
+import { AttentionCleared, AttentionRaised, BarsChanged, ReturnHandedOver, ReturnInvited } from '@safeguard/contracts';
 import { Inbox } from '@safeguard/messaging';
 import type { Received } from '@safeguard/messaging';
 import { AlertService } from './alert.service.js';
+import { BarService } from './bar.service.js';
 import { HandOverService } from './hand-over.service.js';
 import { NewcomerService } from './newcomer.service.js';
 
@@ -12,6 +13,7 @@ export class AlertConsumer {
   constructor(
     private readonly inbox: Inbox,
     private readonly alerts: AlertService,
+    private readonly bars: BarService,
     private readonly handOvers: HandOverService,
     private readonly newcomers: NewcomerService,
   ) {}
@@ -29,6 +31,11 @@ export class AlertConsumer {
   @EventPattern<string>(ReturnHandedOver.type)
   async onHandedOver(@Payload() batch: Received<ReturnHandedOver>[]): Promise<void> {
     await this.inbox.batch(batch, (tx, fresh) => this.handOvers.hear(tx, fresh));
+  }
+
+  @EventPattern<string>(BarsChanged.type)
+  async onBarsChanged(@Payload() batch: Received<BarsChanged>[]): Promise<void> {
+    await this.inbox.batch(batch, (tx, fresh) => this.bars.hear(tx, fresh));
   }
 
   @EventPattern<string>(ReturnInvited.type)

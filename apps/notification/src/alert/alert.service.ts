@@ -28,6 +28,7 @@ import {
 import type { AlertRow, AlertWrite } from './alert.queries.js';
 import { isBeyondPartners, isOfPartner, tagOf, tagsOf } from './audience.js';
 import type { Addressee } from './audience.js';
+import { withoutBarred } from './bar.queries.js';
 import { acknowledgeBy } from './escalation.js';
 import { acknowledgeMembers } from './storm.queries.js';
 import { quietSince, StormService } from './storm.service.js';
@@ -58,7 +59,8 @@ export class AlertService {
       tx,
       received.flatMap(({ caseRef }) => caseRef ?? []),
     );
-    const raised = received.filter(({ code, caseRef }) => code === 'AL-33' || !erased.has(caseRef?.toLowerCase() ?? ''));
+    const kept = received.filter(({ code, caseRef }) => code === 'AL-33' || !erased.has(caseRef?.toLowerCase() ?? ''));
+    const raised = await withoutBarred(tx, kept);
     if (raised.length === 0) return;
     const at = this.clock.now();
     // The newest counts: it may be of another authority, which took the case over.

@@ -3,6 +3,7 @@ import {
   AlertEscalated,
   AlertRaised,
   AttentionCleared,
+  BarsChanged,
   messageOf,
   ReturnHandedOver,
   ReturnInvited,
@@ -383,4 +384,59 @@ test.each([
   [`/${newId()}`, 404],
 ])('bad input %s is %i, never 500', async (path, status) => {
   expect((await service.call('mona.monitor', 'get', `/api/alerts${path}`)).status).toBe(status);
+});
+
+describe('8.4 a partner that is kept from a case', () => {
+  const partner = { sub: 'pia', organisation: 'ngo-named', roles: ['partner-coordinator'] };
+  const toPartner = { role: 'partner-coordinator', organisation: partner.organisation };
+  const audience = [{ role: 'officer', organisation: 'authority-north' }, toPartner];
+  const about = (caseRef: string, more: Parameters<typeof attention>[0] = {}) =>
+    attention({ caseRef, code: 'AL-07', dedupeKey: newId(), audience, authority: 'authority-north', ...more });
+  const bars = (caseRef: string, organisations: string[], hour = 10) =>
+    messageOf(BarsChanged, { caseRef, organisations, at: `2027-03-01T${hour}:00:00.000Z` });
+
+  test('finds its alerts closed and hears nothing more, while the others go on', async () => {
+    const caseRef = newId();
+    await service.call(partner, 'post', '/api/subscriptions', { channel: 'email', address: 'pia@named.example', digest: 'daily' });
+    const [open, itsOwn, seenTo] = [
+      about(caseRef, { severity: 'warning' }),
+      about(caseRef, { code: 'AL-27' }),
+      about(caseRef, { code: 'AL-15' }),
+    ];
+    await service.send(open, itsOwn, seenTo);
+    for (const [who, code] of [
+      [partner, 'AL-27'],
+      ['olga.officer', 'AL-15'],
+    ] as const) {
+      const { alertId } = (await alerts(who, `?code=${code}`))[0]!;
+      expect((await service.call(who, 'post', `/api/alerts/${alertId}/acknowledgement`)).status).toBe(200);
+    }
+    await service.due();
+    const itsMail = () => service.rows(`SELECT state FROM delivery WHERE address = 'pia@named.example' AND state <> 'sent'`);
+    expect(await itsMail()).toContainEqual({ state: 'collected' });
+    await service.send(bars(caseRef, [partner.organisation]));
+    expect(await alerts('olga.officer')).toMatchObject([{ state: 'open' }, { state: 'open' }]);
+    const seen = () => alerts(partner, '?state=open,acknowledged,closed');
+    const before = await seen();
+    expect(before.map(({ state }) => state)).toEqual(['closed', 'closed', 'closed']);
+    service.mail.mails.length = 0;
+    await service.send(about(caseRef), about(caseRef, { audience: [toPartner] }));
+    service.clock.set('2027-03-03T09:00:00.000Z');
+    await service.due();
+    await service.send(cleared(open.dedupeKey));
+    expect([await seen(), await itsMail(), service.mail.mails]).toEqual([before, [], []]);
+    expect(await alerts('olga.officer')).toHaveLength(2);
+  });
+
+  test('hears of other cases, and of this one after the bar has ended, in whatever order that is heard', async () => {
+    const [barred, admitted, other] = [newId(), newId(), newId()];
+    const named = [partner.organisation];
+    await service.sendInOrder(bars(barred, named, 11), bars(barred, []), bars(admitted, named), bars(admitted, [], 11));
+    await service.send(about(barred), about(admitted), about(other));
+    expect((await alerts(partner)).map(({ caseRef }) => caseRef).sort()).toEqual([admitted, other].sort());
+    const written = service.rows('UPDATE alert SET audience = $2 WHERE case_ref = $1', [barred, JSON.stringify(audience)]);
+    await expect(written).rejects.toThrow(/kept from its case/);
+    await service.app.get(Transactions).run(SYSTEM, (tx) => tx.query(`SELECT reduce_alerts($1, 'codes')`, [[barred]]));
+    expect(await service.rows('SELECT FROM case_bar WHERE case_ref = $1', [barred])).toEqual([]);
+  });
 });

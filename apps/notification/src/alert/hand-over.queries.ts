@@ -7,7 +7,7 @@ import type { AlertRow } from './alert.queries.js';
 export const OF_THE_CASE: readonly string[] = ['officer', 'senior-officer'];
 
 /** A crisis on the way, support that is lost, somebody who did not arrive or is in danger, a message that lies unread: not over by being taken on. */
-const LASTING: readonly AlertCode[] = ['AL-08', 'AL-10', 'AL-17', 'AL-19', 'AL-33'];
+export const LASTING: readonly AlertCode[] = ['AL-08', 'AL-10', 'AL-17', 'AL-19', 'AL-33'];
 
 export async function noteHandOvers(tx: Tx, messages: readonly ReturnHandedOver[], now: Date): Promise<void> {
   await tx.query(
@@ -23,7 +23,7 @@ export async function forgetHandOvers(tx: Tx, before: Date): Promise<void> {
 }
 
 /** An alert that was closed, with who has its case now, and when it was last said to be so. */
-export type LeftAlert = AlertRow & { readonly dedupeKey: string; readonly authority: string; readonly stillAt: Date };
+export type LeftAlert = AlertRow & { readonly dedupeKey: string; readonly authority: string | null; readonly stillAt: Date };
 
 /** Closes what is addressed to a former authority of its case and is not seen to. */
 export async function closeLeftBehind(tx: Tx, now: Date): Promise<LeftAlert[]> {

@@ -49,7 +49,7 @@ export class HandOverService {
 }
 
 /** Under its own time, so that a clearing which is still on its way ends it. */
-function raisedAnew({
+export function raisedAnew({
   code,
   severity,
   dedupeKey,
@@ -66,6 +66,8 @@ function raisedAnew({
     at: stillAt.toISOString(),
     dueAt: dueAt?.toISOString() ?? null,
     reasons: [...reasons],
-    audience: audience.map((entry) => (OF_THE_CASE.includes(entry.role) ? { role: entry.role, organisation: authority } : entry)),
+    audience: audience.map((entry) =>
+      authority !== null && OF_THE_CASE.includes(entry.role) ? { role: entry.role, organisation: authority } : entry,
+    ),
   } as AttentionRaised;
 }

@@ -19,6 +19,7 @@ import { GuestsCallNobody1769300007000 } from './1769300007000-guests-call-nobod
 import { ListedWithoutMembers1769700000200 } from './1769700000200-listed-without-members.js';
 import { SwitchedOff1770000000100 } from './1770000000100-switched-off.js';
 import { HandedOver1770100000100 } from './1770100000100-handed-over.js';
+import { BarredPartners1770600000510 } from './1770600000510-barred-partners.js';
 
 export const MIGRATIONS: MigrationClass[] = [
   Alerts1764000000001,
@@ -45,4 +46,5 @@ export const MIGRATIONS: MigrationClass[] = [
   EndedCases1769800000300,
   SwitchedOff1770000000100,
   HandedOver1770100000100,
+  BarredPartners1770600000510,
 ];

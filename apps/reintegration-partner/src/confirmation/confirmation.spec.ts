@@ -1,4 +1,5 @@
 import {
+  BarsChanged,
   AttentionCleared,
   AttentionRaised,
   messageOf,
@@ -33,6 +34,7 @@ let service: PartnerHarness;
 beforeAll(async () => {
   service = await PartnerHarness.start();
   await service.watch(
+    BarsChanged,
     SupportRequested,
     SupportConfirmed,
     SupportDeclined,
@@ -671,6 +673,9 @@ describe('does this confirmation still stand', () => {
     await service.send(messageOf(ReturnRelated, { caseRef: child.caseRef, partnerId, related: [...others, child.caseRef] }));
     await service.settled();
     expect(await barredIn()).toEqual(new Set(others));
+    const said = (ref: string) => service.left(BarsChanged).flatMap((each) => (each.caseRef === ref ? [each.organisations] : []));
+    await until(() => Promise.resolve(said(child.caseRef).length === 2));
+    expect([child.caseRef, ...others].map(said)).toEqual([[['ngo-harbour'], []], [['ngo-harbour']], [['ngo-harbour']]]);
     // What she says later is not answered by what a senior officer ended before.
     await service.send(messageOf(ReturnRelated, { caseRef: elsewhere.caseRef, partnerId, related: [child.caseRef] }));
     await until(async () => (await barredIn()).has(child.caseRef));

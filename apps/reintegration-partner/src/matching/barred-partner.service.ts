@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { messageOf, PartnerBarred } from '@safeguard/contracts';
+import { BarsChanged, messageOf, PartnerBarred } from '@safeguard/contracts';
 import type { FactsOnRecord, ReturnRelated } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
 import { Outbox } from '@safeguard/messaging';
@@ -8,7 +8,16 @@ import type { AccessContext, Tx } from '@safeguard/persistence';
 import { Clock, FieldProblems, NotYours } from '@safeguard/platform';
 import type { SupportCase } from '../support-request/support-case.js';
 import { SupportCaseService } from '../support-request/support-case.service.js';
-import { addBars, barsToPassOn, caseOfRequest, forgetAdmission, lockOrReserve, namesOf, setBarred } from './matching.queries.js';
+import {
+  addBars,
+  barredFrom,
+  barsToPassOn,
+  caseOfRequest,
+  forgetAdmission,
+  lockOrReserve,
+  namesOf,
+  setBarred,
+} from './matching.queries.js';
 import type { NewBar } from './matching.queries.js';
 
 type WithRelated = Pick<FactsOnRecord, 'caseRef' | 'related'>;
@@ -94,6 +103,12 @@ export class BarredPartnerService {
     action: string,
   ): Promise<void> {
     const at = this.clock.now();
+    const caseRefs = about.map(({ caseRef }) => caseRef);
+    const bars = await asSystem(tx, () => barredFrom(tx, caseRefs));
+    await this.outbox.add(
+      tx,
+      bars.map((each) => messageOf(BarsChanged, { ...each, at: at.toISOString() })),
+    );
     if (changed.size > 0) await this.cases.replan(tx, [...changed.values()], at);
     const entries = about.map(({ caseRef, partnerId }) => {
       const detail = { supportRequestId: changed.get(caseRef)?.requestId ?? null, partnerId };

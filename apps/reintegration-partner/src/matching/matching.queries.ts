@@ -35,6 +35,15 @@ export async function forgetAdmission(tx: Tx, bar: NewBar, related: readonly str
   );
 }
 
+/** The organisations that are kept from each of these cases. */
+export function barredFrom(tx: Tx, caseRefs: readonly string[]): Promise<{ caseRef: string; organisations: string[] }[]> {
+  return tx.query(
+    `SELECT c.case_ref AS "caseRef", ARRAY(SELECT p.organisation FROM partner p WHERE p.partner_id = ANY (c.barred_partners)) AS organisations
+       FROM support_case c WHERE c.case_ref = ANY ($1)`,
+    [caseRefs],
+  );
+}
+
 export interface NewBar {
   readonly caseRef: string;
   readonly partnerId: string;

@@ -1,0 +1,73 @@
+import { AttentionRaised } from '@safeguard/contracts';
+import type { BarsChanged } from '@safeguard/contracts';
+import type { Tx } from '@safeguard/persistence';
+import { COLUMNS } from './alert.queries.js';
+import { LASTING } from './hand-over.queries.js';
+import type { LeftAlert } from './hand-over.queries.js';
+
+const OF_A_PARTNER: readonly string[] = ['partner-coordinator', 'partner-caseworker', 'leg-contact'];
+/** An alert and a bar that were handled at the same moment would not see each other. Bars are rare: one lock does for all cases. */
+const LOCK = `hashtext('case_bar')`;
+
+/** The latest counts; of two at the same moment, whoever is named in either. */
+export async function noteBars(tx: Tx, messages: readonly BarsChanged[]): Promise<void> {
+  await tx.query(`SELECT pg_advisory_xact_lock(${LOCK})`);
+  for (const { caseRef, organisations, at } of messages) {
+    await tx.query(
+      `INSERT INTO case_bar AS b (case_ref, organisations, said_at) VALUES ($1, $2, $3)
+       ON CONFLICT (case_ref) DO UPDATE SET said_at = $3,
+         organisations = CASE WHEN b.said_at = $3 THEN b.organisations || $2::text[] ELSE $2 END WHERE b.said_at <= $3`,
+      [caseRef, organisations, at],
+    );
+  }
+}
+
+/** Without the partners that are kept from their cases; what was for those alone is left out. */
+export async function withoutBarred(tx: Tx, raised: readonly AttentionRaised[]): Promise<readonly AttentionRaised[]> {
+  const caseRefs = raised.flatMap(({ caseRef, audience }) =>
+    audience.some(({ role }) => OF_A_PARTNER.includes(role)) ? (caseRef ?? []) : [],
+  );
+  if (caseRefs.length === 0) return raised;
+  await tx.query(`SELECT pg_advisory_xact_lock_shared(${LOCK})`);
+  const bars = await tx.query<{ caseRef: string; organisations: string[] }[]>(
+    'SELECT case_ref AS "caseRef", organisations FROM case_bar WHERE case_ref = ANY ($1)',
+    [caseRefs],
+  );
+  return raised.flatMap((each) => {
+    const barred = bars.find(({ caseRef }) => caseRef === each.caseRef?.toLowerCase())?.organisations;
+    if (barred === undefined) return [each];
+    const audience = each.audience.filter(({ role, organisation = '' }) => !(OF_A_PARTNER.includes(role) && barred.includes(organisation)));
+    return audience.length === 0 ? [] : [Object.assign(new AttentionRaised(), each, { audience })];
+  });
+}
+
+/** `isSeenTo`: somebody who is not barred took it on, and that was all it asked. */
+type BarredAlert = LeftAlert & { readonly isSeenTo: boolean };
+
+/** Closes what is addressed to a partner that is kept from its case. */
+export async function closeOfBarred(tx: Tx, caseRefs: readonly string[], now: Date): Promise<BarredAlert[]> {
+  const [closed] = await tx.query<[BarredAlert[], number]>(
+    `WITH locked AS (
+       SELECT a.alert_id, a.state = 'acknowledged' AND a.code <> ALL ($3) AND a.acknowledged_organisation <> ALL (b.organisations) AS is_seen_to
+         FROM case_bar b JOIN alert a USING (case_ref)
+        WHERE b.case_ref = ANY ($1) AND a.state <> 'closed'
+          AND EXISTS (SELECT FROM jsonb_to_recordset(a.audience) AS e (role text, organisation text)
+                       WHERE e.role = ANY ($2) AND e.organisation = ANY (b.organisations))
+        ORDER BY a.dedupe_key FOR UPDATE OF a)
+     UPDATE alert a SET state = 'closed', closed_at = $4, version = a.version + 1 FROM locked l WHERE a.alert_id = l.alert_id
+     RETURNING ${COLUMNS}, a.dedupe_key AS "dedupeKey", a.authority, coalesce(a.still_at, a.raised_at) AS "stillAt", l.is_seen_to AS "isSeenTo"`,
+    [caseRefs, OF_A_PARTNER, LASTING, now],
+  );
+  return closed;
+}
+
+/** What has not gone out to them yet. Deleted, not cancelled: the owner of a webhook reads its log. */
+export async function dropWaiting(tx: Tx, caseRefs: readonly string[]): Promise<void> {
+  await tx.query(
+    `DELETE FROM delivery d USING case_bar b
+      WHERE b.case_ref = ANY ($1) AND d.state IN ('pending', 'collected') AND lower(d.content ->> 'caseRef') = b.case_ref::text
+        AND (EXISTS (SELECT FROM subscription s WHERE s.subscription_id = d.subscription_id AND s.organisation = ANY (b.organisations))
+          OR d.subscription_id IS NULL AND EXISTS (SELECT FROM duty_contact c WHERE c.address = d.address AND c.organisation = ANY (b.organisations)))`,
+    [caseRefs],
+  );
+}
