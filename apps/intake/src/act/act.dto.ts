@@ -1,7 +1,8 @@
 import { ApiPropertyOptional } from '@nestjs/swagger';
 import { CHANNELS, ROLES } from '@safeguard/contracts';
 import type { Channel, Role } from '@safeguard/contracts';
-import { IsIn, IsISO8601, IsOptional, IsString, Length, Matches } from 'class-validator';
+import { IsInstant } from '@safeguard/platform';
+import { IsIn, IsOptional, IsString, Length, Matches } from 'class-validator';
 
 /** Whose act it can be: a role of domain reference 2, or the person the case is about. */
 export const ACTORS = [...ROLES, 'person'] as const;
@@ -12,8 +13,7 @@ export class ActDto {
   /** When it happened; left out, it happens now. */
   @ApiPropertyOptional({ format: 'date-time' })
   @IsOptional()
-  @IsISO8601({ strict: true, strictSeparator: true })
-  @Matches(/(Z|[+-]\d\d:?\d\d)$/, { message: '$property must name its offset from UTC' })
+  @IsInstant()
   happenedAt?: string;
 
   /** How it reached the record; left out, through the caller's own account. */

@@ -210,7 +210,10 @@ test('every act asks a key service elsewhere before it locks its case, also for 
   }
   const { rows } = await intake.outside.query<{ kind: string }>('SELECT DISTINCT kind FROM act');
   expect(ACT_KIND_CODES.filter((kind) => !rows.some((row) => row.kind === kind))).toEqual(['depart']);
-  const named = await intake.get('olga.officer', `/api/returns/${said['revise'].caseRef}/identity?purpose=safeguard-review`);
+  const inCapitals = String(said['revise'].caseRef).toUpperCase();
+  const named = await intake.get('olga.officer', `/api/returns/${inCapitals}/identity?purpose=safeguard-review`);
+  // Whoever asks who read her name looks by the reference as it was given out.
+  expect((await intake.outside.query('SELECT FROM audit_entry WHERE subject = $1', [inCapitals])).rowCount).toBe(0);
   expect(JSON.stringify(named.body.persons)).toMatch(/Child Voltolini.*Somebody Else|Somebody Else.*Child Voltolini/);
 });
 

@@ -36,6 +36,8 @@ test('T-14: untraceable takes 90 days, four attempts after the last sign, two wa
     attempt('2026-11-10', 'call'),
   ];
   expect(closingRefusals('untraceable', { ...arrived, attempts }, now)).toEqual([]);
+  const twice = [...attempts.slice(2), ...attempts.slice(2)];
+  expect(closingRefusals('untraceable', { ...arrived, attempts: twice }, now)).toEqual(['T-14-attempts']);
   expect(closingRefusals('untraceable', { ...arrived, attempts: attempts.slice(1) }, now)).toEqual(['T-14-attempts']);
   expect(closingRefusals('untraceable', { ...arrived, attempts: attempts.map(({ at }) => ({ at, way: 'call' })) }, now)).toEqual([
     'T-14-ways',

@@ -65,7 +65,8 @@ function untraceableRefusals(closing: ClosingCase, now: Date): ClosingRefusal[] 
   const attempts = closing.attempts.filter(({ at }) => at <= now && (since === null || at >= since));
   const refusals: ClosingRefusal[] = [];
   if (since === null || now.getTime() - since.getTime() < UNTRACEABLE.days * 86_400_000) refusals.push('T-14-days');
-  if (attempts.length < UNTRACEABLE.attempts) refusals.push('T-14-attempts');
+  // One attempt that is listed four times is still one.
+  if (new Set(attempts.map(({ at }) => at.getTime())).size < UNTRACEABLE.attempts) refusals.push('T-14-attempts');
   if (new Set(attempts.map(({ way }) => way)).size < UNTRACEABLE.ways) refusals.push('T-14-ways');
   return refusals;
 }

@@ -1,7 +1,7 @@
 import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
-import { IsReasons } from '@safeguard/platform';
+import { IsInstant, IsReasons } from '@safeguard/platform';
 import { Type } from 'class-transformer';
-import { ArrayMaxSize, IsArray, IsIn, IsISO8601, IsOptional, IsString, ValidateNested } from 'class-validator';
+import { ArrayMaxSize, IsArray, IsIn, IsOptional, IsString, ValidateNested } from 'class-validator';
 import { ActDto } from '../act/act.dto.js';
 import { CLOSING_REASON_CODES } from './closing-reason.js';
 import type { ClosingReason } from './closing-reason.js';
@@ -10,7 +10,7 @@ export const CONTACT_WAYS = ['call', 'message', 'visit', 'relative-agreed', 'par
 
 export class ContactAttemptDto {
   @ApiProperty({ format: 'date-time' })
-  @IsISO8601({ strict: true, strictSeparator: true })
+  @IsInstant()
   at!: string;
 
   @ApiProperty({ enum: CONTACT_WAYS })

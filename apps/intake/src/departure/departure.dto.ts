@@ -1,6 +1,6 @@
 import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
-import { IsReasons } from '@safeguard/platform';
-import { IsBoolean, IsIn, IsISO8601, IsOptional, IsString, IsUUID, Length } from 'class-validator';
+import { IsInstant, IsReasons } from '@safeguard/platform';
+import { IsBoolean, IsIn, IsOptional, IsString, IsUUID, Length } from 'class-validator';
 import { ActDto } from '../act/act.dto.js';
 
 export class DepartureDto extends ActDto {
@@ -31,7 +31,7 @@ export class DepartureOutsideDto extends ActDto {
 
   @ApiPropertyOptional({ format: 'date-time' })
   @IsOptional()
-  @IsISO8601({ strict: true, strictSeparator: true })
+  @IsInstant()
   scheduledArrivalAt?: string;
 }
 
@@ -50,7 +50,7 @@ export class DiversionDto extends AfterDepartureDto {
 
   /** New T-10 counts from it. */
   @ApiProperty({ format: 'date-time' })
-  @IsISO8601({ strict: true, strictSeparator: true })
+  @IsInstant()
   scheduledArrivalAt!: string;
 }
 

@@ -139,8 +139,8 @@ import { AnotherSite1770500000200 } from './1770500000200-another-site.js';
 import { ConditionalYes1770600000100 } from './1770600000100-conditional-yes.js';
 import { OldEnough1770600000200 } from './1770600000200-old-enough.js';
 import { ParentWhoCanLeave1770600000400 } from './1770600000400-parent-who-can-leave.js';
-import { NoChildAtTheGate1770600000600 } from './1770600000600-no-child-at-the-gate.js';
 import { HoursOfTheOthers1770600000500 } from './1770600000500-hours-of-the-others.js';
+import { NoChildAtTheGate1770600000600 } from './1770600000600-no-child-at-the-gate.js';
 
 /** Intake's schema, oldest first. */
 
@@ -283,8 +283,8 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   ConditionalYes1770600000100,
   OldEnough1770600000200,
   ParentWhoCanLeave1770600000400,
-  NoChildAtTheGate1770600000600,
   HoursOfTheOthers1770600000500,
+  NoChildAtTheGate1770600000600,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

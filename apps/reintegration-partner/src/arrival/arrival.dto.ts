@@ -1,6 +1,7 @@
 import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
+import { IsInstant } from '@safeguard/platform';
 import { Type } from 'class-transformer';
-import { IsBoolean, IsIn, IsISO8601, IsOptional, IsString, Length, Matches, ValidateNested } from 'class-validator';
+import { IsBoolean, IsIn, IsOptional, IsString, Length, Matches, ValidateNested } from 'class-validator';
 import { ARRIVAL_CONDITIONS } from './arrival-condition.js';
 import type { ArrivalCondition } from './arrival-condition.js';
 
@@ -16,8 +17,7 @@ export class ArrivalDto {
   @ApiProperty({ enum: ARRIVAL_CONDITIONS }) @IsIn(ARRIVAL_CONDITIONS) condition!: ArrivalCondition;
   /** When the caseworker met the person, or stopped waiting. With offset. */
   @ApiProperty({ format: 'date-time' })
-  @IsISO8601({ strict: true, strictSeparator: true })
-  @Matches(/(Z|[+-]\d\d:?\d\d)$/, { message: 'at must say its offset from UTC' })
+  @IsInstant()
   at!: string;
   /** The partner took over the case; yes unless said otherwise. Where it did not, nobody looks after the person: as `not-met`. */
   @ApiPropertyOptional({ default: true }) @IsOptional() @IsBoolean() handoverAccepted?: boolean;

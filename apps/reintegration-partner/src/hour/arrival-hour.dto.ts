@@ -1,7 +1,8 @@
 import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
 import type { SupportCondition } from '@safeguard/contracts';
+import { IsInstant } from '@safeguard/platform';
 import { Type } from 'class-transformer';
-import { ArrayMaxSize, IsArray, IsIn, IsISO8601, IsOptional, Matches, ValidateNested } from 'class-validator';
+import { ArrayMaxSize, IsArray, IsIn, IsOptional, ValidateNested } from 'class-validator';
 import { OnBehalfDto } from '../confirmation/confirmation.dto.js';
 import { HOUR_CONDITIONS, HOUR_STATES } from './arrival-hour.js';
 import type { HourState } from './arrival-hour.js';
@@ -10,8 +11,7 @@ import type { HourState } from './arrival-hour.js';
 export class HourAnswerDto {
   /** The hour it is about, as the partner read it: another one that was planned meanwhile is another question. */
   @ApiProperty({ format: 'date-time' })
-  @IsISO8601({ strict: true, strictSeparator: true })
-  @Matches(/(Z|[+-]\d\d:?\d\d)$/, { message: 'arrivesAt must say its offset from UTC' })
+  @IsInstant()
   arrivesAt!: string;
   @ApiProperty({ enum: ['accepted', 'refused'] }) @IsIn(['accepted', 'refused']) answer!: 'accepted' | 'refused';
   /** As the partner read them: a yes does not count for one that came meanwhile. */

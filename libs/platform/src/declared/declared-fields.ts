@@ -1,5 +1,5 @@
 import { defaultMetadataStorage } from 'class-transformer/cjs/storage.js';
-import { getMetadataStorage, ValidationTypes } from 'class-validator';
+import { getMetadataStorage, IS_UUID, ValidationTypes } from 'class-validator';
 import type { ValidationArguments } from 'class-validator';
 
 export type Constructor = new () => object;
@@ -21,6 +21,7 @@ export interface DeclaredField {
   readonly nested: Constructor | undefined;
   /** Several parts instead of one. */
   readonly isList: boolean;
+  readonly isUuid: boolean;
   /** Whether it declares nothing besides: no conversion, no groups, no choice between classes. */
   readonly isPlain: boolean;
 }
@@ -61,6 +62,7 @@ function fieldOf(declaring: Constructor, name: string, rules: readonly Rule[]): 
     name,
     nested: nesting === undefined ? undefined : (type?.typeFunction() as Constructor),
     isList: nesting?.each === true,
+    isUuid: rules.some((rule) => rule.name === IS_UUID),
     conditions: rules
       .filter((rule) => rule.type === ValidationTypes.CONDITIONAL_VALIDATION)
       .map((rule) => rule.constraints[0] as DeclaredField['conditions'][number]),

@@ -1,6 +1,6 @@
 import { ApiPropertyOptional, PartialType } from '@nestjs/swagger';
 import { Type } from 'class-transformer';
-import { IsOptional, Length, ValidateNested } from 'class-validator';
+import { IsOptional, IsUUID, Length, ValidateIf, ValidateNested } from 'class-validator';
 import { problemValidationPipe } from '../problem/validation.js';
 
 class Told {
@@ -10,10 +10,29 @@ class Told {
 class Entry {
   @IsOptional() @Length(1, 20) document?: string;
   @IsOptional() @Length(1, 20, { each: true }) names?: string[];
+  @IsOptional() @IsUUID('all', { each: true }) persons?: string[];
   @IsOptional() @ValidateNested() @Type(() => Told) told?: Told;
   @IsOptional() @ValidateNested({ each: true }) @Type(() => Told) calls?: Told[];
   @ApiPropertyOptional({ nullable: true, type: String }) @IsOptional() @Length(1, 20) phone?: string | null;
 }
+
+class Days {
+  @ValidateIf((_, from) => from !== undefined) @Length(10, 10) from?: string;
+}
+
+const REFERENCE = '01a2b75e-0df3-74fa-b3a9-693015bcc5a9';
+
+test('a null that its field refuses is not taken for one left out', async () => {
+  await expect(problemValidationPipe().transform({ from: null }, { type: 'body', metatype: Days })).rejects.toMatchObject({
+    errors: [{ pointer: '#/from' }],
+  });
+});
+
+test('a reference in capitals is the same reference, in a path and in a body', async () => {
+  const [pipe, capitals] = [problemValidationPipe(), REFERENCE.toUpperCase()];
+  expect(await pipe.transform(capitals, { type: 'param', metatype: String, data: 'caseRef' })).toBe(REFERENCE);
+  expect(await pipe.transform({ persons: [capitals] }, { type: 'body', metatype: Entry })).toEqual({ persons: [REFERENCE] });
+});
 
 class Change extends PartialType(Entry) {}
 

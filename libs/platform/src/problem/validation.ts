@@ -1,6 +1,7 @@
 import { Injectable, ValidationPipe } from '@nestjs/common';
 import type { ArgumentMetadata } from '@nestjs/common';
 import { evidenceProblems, factProblems } from '@safeguard/contracts';
+import { isUUID } from 'class-validator';
 import type { ValidationError } from 'class-validator';
 import { Readable } from 'node:stream';
 import { isRecord } from '../declared/declared-fields.js';
@@ -94,6 +95,8 @@ export class ProblemValidationPipe extends ValidationPipe {
   override async transform(value: unknown, metadata: ArgumentMetadata): Promise<unknown> {
     // A message was checked and built by the transport; a stream is read by its handler.
     if (value instanceof Readable || isInstanceOf(value, metadata.metatype)) return value;
+    // The database finds a case by capitals too; the record of who read it would not be found by them.
+    if (metadata.type === 'param' && typeof value === 'string' && isUUID(value, 'loose')) return value.toLowerCase();
     const declaring = metadata.type === 'body' && this.toValidate(metadata) ? (metadata.metatype as Constructor) : undefined;
     if (declaring === undefined) return this.validated(value, metadata, []);
     const sent = value === undefined ? {} : value; // absent counts as empty, so that the required fields are named

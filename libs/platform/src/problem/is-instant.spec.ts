@@ -1,0 +1,19 @@
+import { validateSync } from 'class-validator';
+import { IsInstant } from './is-instant.js';
+
+class Arrival {
+  @IsInstant() at!: string;
+}
+
+const isTaken = (at: string): boolean => validateSync(Object.assign(new Arrival(), { at })).length === 0;
+
+test.each(['2027-01-04T16:30Z', '2027-01-04T20:30:00+04:00', '2027-01-04T20:30:00.000+0400'])('%s is a moment', (at) => {
+  expect([isTaken(at), new Date(at).toISOString()]).toEqual([true, '2027-01-04T16:30:00.000Z']);
+});
+
+test.each(['2027-01-04', '2027-01-04T20:30', '2027-W01-1T10:00Z', '2027-004T10:00Z', '20270104T1000Z', '2027-02-30T10:00Z'])(
+  '%s is none',
+  (at) => {
+    expect(isTaken(at)).toBe(false);
+  },
+);
