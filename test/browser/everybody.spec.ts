@@ -990,7 +990,7 @@ describe('everybody around an officer, in the console', () => {
     await page.getByRole('button', { name: 'Record the decision' }).click();
     await page.getByText('Yes: the return is approved.').waitFor();
 
-    const [day, zone] = [dayFrom(mesh, 21), 'UTC'];
+    const [day, zone] = [dayFrom(mesh, 21), 'Europe/Tirane'];
     const contact = { name: 'Duty desk', organisation: 'ngo-harbour', phone: '+1 555 0100' };
     const times = { departsLocal: `${day}T10:00`, departsZone: zone, arrivesLocal: `${day}T12:00`, arrivesZone: zone };
     const way = { from: 'Vienna', fromCountry: 'AT', to: 'Tirana', toCountry: 'AL', toRegion: 'AL-11' };
@@ -1068,7 +1068,7 @@ describe('everybody around an officer, in the console', () => {
         (await mesh.rows('reintegration-partner', 'SELECT FROM arrival_hour WHERE case_ref = $1 AND NOT is_first', [approved])).length > 0,
     );
     await partner.reload();
-    await partner.getByText(/^The person is to arrive/).waitFor();
+    await partner.getByText(/^The person is to arrive on .* 3:00\sPM Central European/).waitFor();
     await partner.getByRole('button', { name: 'Yes, somebody will be there' }).click();
     await partner.getByText(/^You will be there/).waitFor();
 

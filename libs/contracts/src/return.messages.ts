@@ -204,6 +204,8 @@ export class ReturnHourChanged {
   @IsUUID() caseRef!: string;
   @IsString() @Length(1, 64) authority!: string;
   @IsISO8601() arrivesAt!: string;
+  /** Of the place of arrival, by its IANA name: the hour is shown as the clocks there show it. */
+  @IsOptional() @IsString() @Length(1, 64) timeZone?: string;
   /** No other hour was ever planned: the partner is asked under conditions only. */
   @IsOptional() @IsBoolean() first?: boolean;
   /** No journey serves the return any more: nobody is asked for the hour, which is that of the last one. */

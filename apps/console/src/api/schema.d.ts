@@ -13496,6 +13496,8 @@ export interface components {
         ArrivalHourView: {
             /** Format: date-time */
             arrivesAt: string;
+            /** @example Asia/Tbilisi */
+            timeZone?: string | null;
             /** @enum {string} */
             state: "asked" | "awaiting-call-back" | "accepted" | "refused";
             othersConditions?: ("arrival-by-day" | "notice-48h")[];

@@ -12,10 +12,11 @@ interface Props {
   readonly caseRef: string;
   /** null while nobody is on the way. */
   readonly expectedAt: string | null;
+  readonly timeZone: string | null;
 }
 
 /** One tap when the person is there, or is not: silence calls others (T-10). */
-export function Arrival({ caseRef, expectedAt }: Props) {
+export function Arrival({ caseRef, expectedAt, timeZone }: Props) {
   const { t } = useTranslation('partner');
   const format = useFormat();
   const letters = useLetters();
@@ -40,7 +41,7 @@ export function Arrival({ caseRef, expectedAt }: Props) {
         <Title order={2} size="h4" id="arrival">
           {t('arrival')}
         </Title>
-        <Text size="sm">{t('arrival.expected', { when: format.time(expectedAt) })}</Text>
+        <Text size="sm">{t('arrival.expected', { when: format.zoned(expectedAt, timeZone) })}</Text>
         <Text size="sm">{t('arrival.explained')}</Text>
         {kept === undefined && recorded}
         {kept !== undefined && kept.refused === undefined ? (

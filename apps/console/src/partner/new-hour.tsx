@@ -14,9 +14,9 @@ interface Props {
 }
 
 /** The journey was moved, or a yes has conditions: nobody leaves before whoever waits at its end has said that somebody will be there. */
-export default function NewHour({ request, hour: { arrivesAt, state, othersConditions = [] }, onDone }: Props) {
+export default function NewHour({ request, hour: { arrivesAt, timeZone, state, othersConditions = [] }, onDone }: Props) {
   const { t } = useTranslation(['partner', 'terms']);
-  const when = useFormat().time(arrivesAt);
+  const when = useFormat().zoned(arrivesAt, timeZone);
   const { onBehalf } = useOnBehalf(request.partnerId);
   const isComplete = useIsComplete();
   const params = { path: { id: request.supportRequestId } };

@@ -84,7 +84,13 @@ export function Screen() {
           {(request) => (
             <OnBehalf partnerId={request.partnerId}>
               {request.caseRef !== undefined && <Text fw={600}>{t('case', { reference: request.caseRef.slice(-8) })}</Text>}
-              {request.caseRef !== undefined && <Arrival caseRef={request.caseRef} expectedAt={request.scheduledArrivalAt ?? null} />}
+              {request.caseRef !== undefined && (
+                <Arrival
+                  caseRef={request.caseRef}
+                  expectedAt={request.scheduledArrivalAt ?? null}
+                  timeZone={request.arrivalHour?.timeZone ?? null}
+                />
+              )}
               {request.caseRef !== undefined && (
                 <Suspense>
                   {request.arrivalHour?.state !== undefined && mayAnswer && (

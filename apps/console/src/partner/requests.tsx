@@ -65,7 +65,7 @@ function Arriving() {
       <Title order={2} id="arriving" mb="xs">
         {t('arriving', { count: expected.length })}
       </Title>
-      {expected.map(({ supportRequestId, caseRef, at, ageBand, country }) => (
+      {expected.map(({ supportRequestId, caseRef, at, arrivalHour, ageBand, country }) => (
         <Paper
           key={supportRequestId}
           component={Link}
@@ -77,7 +77,7 @@ function Arriving() {
           c="inherit"
           td="none"
         >
-          <Text fw={600}>{format.time(at)}</Text>
+          <Text fw={600}>{format.zoned(at, arrivalHour?.timeZone)}</Text>
           <Text size="sm">
             {country !== null && `${format.country(country)} · `}
             {t(`terms:age.${ageBand}`)}

@@ -12,6 +12,17 @@ export const isolated = (text: string): string => `\u2068${text}\u2069`;
 export const arrow = (from: string, to: string, language = i18next.language): string =>
   `${isolated(from)} ${directionOf(language) === 'rtl' ? '←' : '→'} ${isolated(to)}`;
 
+const ZONED = { year: 'numeric', month: 'short', day: 'numeric', hour: 'numeric', minute: '2-digit', timeZoneName: 'long' } as const;
+
+/** A browser may be older than a zone: then in its own, which is named as well. */
+function clockOf(language: string, timeZone: string | undefined): Intl.DateTimeFormat {
+  try {
+    return new Intl.DateTimeFormat(language, { ...ZONED, timeZone });
+  } catch {
+    return new Intl.DateTimeFormat(language, ZONED);
+  }
+}
+
 /** Each of these takes a browser as long as a whole row of a list: they are made when they are first needed, once for each language. */
 export function formatsOf(language: string) {
   const made = new Map<string, unknown>();
@@ -36,6 +47,9 @@ export function formatsOf(language: string) {
     weekday: (value: string) =>
       apart(dates('weekday', { weekday: 'short', day: 'numeric', month: 'short', timeZone: 'UTC' }).format(dayOf(value))),
     time: (value: string) => apart(dates('time', { dateStyle: 'medium', timeStyle: 'short' }).format(new Date(value))),
+    /** As the clocks of `zone` show it, or without one those of the reader; it always says which. */
+    zoned: (value: string, zone?: string | null) =>
+      apart(once(`time in ${zone ?? ''}`, () => clockOf(language, zone ?? undefined)).format(new Date(value))),
     /** Of the place, as on the ticket. */
     local: (value: string) =>
       apart(dates('local', { dateStyle: 'medium', timeStyle: 'short', timeZone: 'UTC' }).format(new Date(`${value}Z`))),

@@ -94,6 +94,7 @@ export async function insertJourneyVersion(tx: Tx, planned: NewJourneyVersion): 
 }
 
 export interface HourOfArrival {
+  readonly journeyId: string;
   readonly returnId: string;
   readonly arrivesAt: Date;
   /** No journey serves the return any more; the hour is that of the last one. */
@@ -108,7 +109,7 @@ export interface HourOfArrival {
  */
 export async function hoursOfArrival(tx: Tx, returnIds: readonly string[], journeyId: string): Promise<ReadonlyMap<string, HourOfArrival>> {
   const rows = await tx.query<HourOfArrival[]>(
-    `SELECT DISTINCT ON (r.return_id) r.return_id AS "returnId", j.arrives_at AS "arrivesAt", x.cancelled,
+    `SELECT DISTINCT ON (r.return_id) r.return_id AS "returnId", j.journey_id AS "journeyId", j.arrives_at AS "arrivesAt", x.cancelled,
             NOT EXISTS (SELECT FROM journey_return o JOIN journey b USING (journey_id, version) WHERE o.return_id = r.return_id AND b.arrives_at <> j.arrives_at) AS first
        FROM journey_return r JOIN journey j USING (journey_id, version), LATERAL (SELECT j.cancelled OR NOT (${NEWEST}) AS cancelled) x
       WHERE r.return_id = ANY ($1)

@@ -181,12 +181,15 @@ test('an alternative that is cancelled leaves the first journey, of whose hour t
   const first = await plan([file]);
   // Told whatever was promised so far: a yes on conditions may come later.
   expect(await intake.heard(intake.partner, ReturnHourChanged, file)).toMatchObject({ arrivesAt: first.body.arrivesAt, first: true });
-  const other = await plan([file], { legs: legs(dayFromNow(22)) });
+  const other = await plan([file], {
+    legs: legs(dayFromNow(22)).map((leg, at) => (at === 1 ? { ...leg, arrivesZone: 'Africa/Accra' } : leg)),
+  });
   const asked = async () => (await intake.heard(intake.partner, ReturnHourChanged, file))['arrivesAt'] as string;
   await until(async () => (await asked()) === other.body.arrivesAt);
+  expect(await intake.heard(intake.partner, ReturnHourChanged, file)).toMatchObject({ timeZone: 'Africa/Accra' });
   await intake.send('delete', 'olga.officer', `/api/journeys/${other.body.journeyId}`, { reason: 'Not needed.' }, { revision: 1 });
   await until(async () => (await asked()) === first.body.arrivesAt);
-  expect(await intake.heard(intake.partner, ReturnHourChanged, file)).toMatchObject({ first: false });
+  expect(await intake.heard(intake.partner, ReturnHourChanged, file)).toMatchObject({ first: false, timeZone: 'Africa/Lagos' });
   // Of an hour that nobody arrives at it is asked no more.
   await intake.send('delete', 'olga.officer', `/api/journeys/${first.body.journeyId}`, { reason: 'Not needed.' }, { revision: 1 });
   await until(async () => (await intake.heard(intake.partner, ReturnHourChanged, file))['cancelled'] === true);

@@ -25,9 +25,14 @@ import type { JourneyCancellationDto, JourneyChangeDto, JourneyDto } from './jou
 import { journeyRefusal, REFUSALS } from './journey-refusal.js';
 import type { JourneyRefusal } from './journey-refusal.js';
 import { findJourney, hoursOfArrival, insertJourneyVersion, journeysOf, travelFactsOf } from './journey.queries.js';
-import type { StoredJourney } from './journey.queries.js';
+import type { HourOfArrival, StoredJourney } from './journey.queries.js';
 import { lastDayOf, routeOf } from './route.js';
 import type { ReviewedPlan, Route } from './route.js';
+
+interface SavedLegs {
+  readonly journeyId: string;
+  readonly legs: readonly Leg[];
+}
 
 /** Without its legs: they name who waits where, and answers to writes are remembered. */
 export interface JourneyHours {
@@ -211,7 +216,7 @@ export class JourneyService {
         ...(planned.reason === undefined ? {} : { reasons: planned.reason }),
       });
     }
-    await this.askWhoWaits(tx, [...standings.values()], journeyId, now);
+    await this.askWhoWaits(tx, [...standings.values()], { journeyId, legs }, now);
     if (before !== undefined)
       await this.outbox.add(tx, alertsOf([...standings.values()], journeyId, version, [before.departsAt, hours.departsAt], now));
     return hoursOf({ ...row, returns });
@@ -222,17 +227,32 @@ export class JourneyService {
    * may still travel on another journey, of which the partner has to hear again, or on none: then it is asked no more.
    * A first hour is sent whatever was promised so far: a yes on conditions may come later.
    */
-  private async askWhoWaits(tx: Tx, standings: readonly CaseStanding[], journeyId: string, at: Date): Promise<void> {
+  private async askWhoWaits(tx: Tx, standings: readonly CaseStanding[], saved: SavedLegs, at: Date): Promise<void> {
     const returnIds = standings.map(({ returnId }) => returnId);
-    const hours = await hoursOfArrival(tx, returnIds, journeyId);
-    const questions = standings.flatMap(({ returnId, caseRef, organisation }) => {
+    const hours = await hoursOfArrival(tx, returnIds, saved.journeyId);
+    const questions: object[] = [];
+    for (const { returnId, caseRef, organisation } of standings) {
       const hour = hours.get(returnId);
-      if (hour === undefined) return [];
+      if (hour === undefined) continue;
       const { arrivesAt, cancelled, first } = hour;
       const about = { caseRef, authority: organisation, arrivesAt: arrivesAt.toISOString(), first, at: at.toISOString() };
-      return [messageOf<ReturnHourChanged>(ReturnHourChanged, cancelled ? { ...about, cancelled } : about)];
-    });
+      const timeZone = cancelled ? undefined : await this.zoneOf(tx, hour, saved);
+      questions.push(
+        messageOf<ReturnHourChanged>(ReturnHourChanged, {
+          ...about,
+          ...(cancelled && { cancelled }),
+          ...(timeZone !== undefined && { timeZone }),
+        }),
+      );
+    }
     await this.outbox.add(tx, questions);
+  }
+
+  /** Of the place where the journey of this hour ends, which may be another than the one that was saved. */
+  private async zoneOf(tx: Tx, { returnId, journeyId }: HourOfArrival, saved: SavedLegs): Promise<string | undefined> {
+    if (journeyId === saved.journeyId) return saved.legs.at(-1)?.arrivesZone;
+    const other = (await journeysOf(tx, returnId)).find((each) => each.journeyId === journeyId);
+    return other === undefined ? undefined : (await this.legsOf(other)).at(-1)?.arrivesZone;
   }
 
   /** Opened by the key of any return it serves: the last of them takes the legs along when its person is erased. */

@@ -1057,6 +1057,22 @@ describe('the hour of arrival (3.3)', () => {
     await until(() => refusals() > before);
   });
 
+  test('is told with the time zone of the place of arrival, and never with that of an earlier journey', async () => {
+    await service.partner('ngo-harbour');
+    const message = facts();
+    const { requestId } = await service.requested(message);
+    await service.confirm(COORDINATOR, requestId);
+    const about = { caseRef: message.caseRef, authority: 'authority-north', arrivesAt: NIGHT };
+    const shown = async () =>
+      (await service.call(COORDINATOR, 'get', `/api/support-requests/${requestId}`)).body.arrivalHour as object | null;
+    await service.send(messageOf(ReturnHourChanged, { ...about, timeZone: 'Asia/Tbilisi', at: '2027-03-01T10:00:00.000Z' }));
+    await until(async () => (await shown()) !== null);
+    expect(await shown()).toMatchObject({ timeZone: 'Asia/Tbilisi' });
+    await changed(message.caseRef, NOON, '2027-03-01T11:00:00.000Z');
+    await until(async () => (await service.rows(`SELECT FROM arrival_hour WHERE arrives_at = '${NOON}'`)).length === 1);
+    expect(await shown()).toMatchObject({ timeZone: null });
+  });
+
   test('that was planned while nobody led is asked of whoever says yes, and of whoever says again that it stands', async () => {
     await service.partner('ngo-harbour');
     const message = facts();

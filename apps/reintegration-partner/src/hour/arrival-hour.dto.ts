@@ -26,6 +26,8 @@ export class HourAnswerDto {
 
 export class ArrivalHourView {
   @ApiProperty({ format: 'date-time' }) arrivesAt!: string;
+  /** In a request: that of the place of arrival, in which the hour is to be shown; null where it is not known. */
+  @ApiPropertyOptional({ nullable: true, type: String, example: 'Asia/Tbilisi' }) timeZone?: string | null;
   @ApiProperty({ enum: HOUR_STATES }) state!: HourState;
   /** In a request: what other promises for this return depend on, as far as it is about the hour. */
   @ApiPropertyOptional({ enum: HOUR_CONDITIONS, isArray: true }) othersConditions?: readonly SupportCondition[];

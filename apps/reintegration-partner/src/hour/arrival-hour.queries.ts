@@ -38,12 +38,15 @@ export interface NotedHour {
 export function noteHours(tx: Tx, changes: readonly ReturnHourChanged[]): Promise<NotedHour[]> {
   return tx.query<NotedHour[]>(
     `WITH r AS (SELECT r."caseRef", CASE WHEN r.cancelled THEN NULL ELSE r."arrivesAt" END AS "arrivesAt", r.at, h.arrives_at AS before,
-           coalesce(r.first, false) AS first
-         FROM jsonb_to_recordset($1::jsonb) AS r ("caseRef" uuid, "arrivesAt" timestamptz, cancelled boolean, first boolean, at timestamptz)
+           coalesce(r.first, false) AS first, r."timeZone"
+         FROM jsonb_to_recordset($1::jsonb) AS r ("caseRef" uuid, "arrivesAt" timestamptz, cancelled boolean, first boolean, at timestamptz,
+           "timeZone" text)
          JOIN support_case c ON c.case_ref = r."caseRef" LEFT JOIN arrival_hour h ON h.case_ref = r."caseRef"
          WHERE h.changed_at IS NULL OR r.at > h.changed_at OR (r.at = h.changed_at AND h.is_first AND r.first IS NOT TRUE)),
-       noted AS (INSERT INTO arrival_hour AS h (case_ref, arrives_at, changed_at, is_first) SELECT "caseRef", "arrivesAt", at, first FROM r
+       noted AS (INSERT INTO arrival_hour AS h (case_ref, arrives_at, changed_at, is_first, time_zone)
+         SELECT "caseRef", "arrivesAt", at, first, "timeZone" FROM r
          ON CONFLICT (case_ref) DO UPDATE SET arrives_at = excluded.arrives_at, changed_at = excluded.changed_at, is_first = excluded.is_first,
+           time_zone = excluded.time_zone,
            refused = h.refused AND h.arrives_at IS NOT DISTINCT FROM excluded.arrives_at,
            told_to = CASE WHEN h.arrives_at = excluded.arrives_at THEN h.told_to END,
            told_person = CASE WHEN h.arrives_at = excluded.arrives_at THEN h.told_person END,

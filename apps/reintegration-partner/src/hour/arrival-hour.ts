@@ -7,6 +7,7 @@ export type HourState = (typeof HOUR_STATES)[number];
 
 export interface ArrivalHour {
   readonly arrivesAt: string;
+  readonly timeZone: string | null;
   readonly state: HourState;
   readonly othersConditions: readonly SupportCondition[];
 }

@@ -29,7 +29,7 @@ const OFFERED = `SELECT r.support_request_id AS "requestId", r.request_number::t
         ORDER BY k.state DESC, k.confirmation_id LIMIT 1),
       (SELECT ${promise(`'staying'`)} FROM confirmation k WHERE k.case_ref = o.case_ref AND k.partner_id = o.partner_id AND ${GOES_ON}
         ORDER BY k.ended_at DESC LIMIT 1)) AS confirmation,
-    (SELECT jsonb_build_object('arrivesAt', h.arrives_at, 'othersConditions', coalesce(k.others_conditions, '{}'),
+    (SELECT jsonb_build_object('arrivesAt', h.arrives_at, 'timeZone', h.time_zone, 'othersConditions', coalesce(k.others_conditions, '{}'),
         'state', CASE WHEN k.accepted_arrival_at = h.arrives_at THEN 'accepted'
         WHEN h.confirmation_id IS DISTINCT FROM k.confirmation_id THEN 'asked' WHEN h.refused THEN 'refused'
         WHEN h.told_to IS NOT NULL AND h.called_back_by IS NULL THEN 'awaiting-call-back' ELSE 'asked' END)
