@@ -1069,6 +1069,10 @@ describe('everybody around an officer, in the console', () => {
     );
     await partner.reload();
     await partner.getByText(/^The person is to arrive on .* 3:00\sPM Central European/).waitFor();
+    await partner.getByRole('button', { name: 'No, not at that hour' }).click();
+    await show(page, '/alerts');
+    await page.getByText('The partner has refused the hour of arrival: plan another').waitFor();
+    await show(page, `/returns/${approved}`);
     await partner.getByRole('button', { name: 'Yes, somebody will be there' }).click();
     await partner.getByText(/^You will be there/).waitFor();
 

@@ -45,6 +45,7 @@ export function AlertCard({ alert }: { readonly alert: Alert }) {
   const acknowledge = api.useMutation('post', '/api/alerts/{id}/acknowledgement');
   const { alertId, code, severity, state, country, raisedAt, acknowledgeBy, acknowledgedOrganisation, escalatedTo } = alert;
   const { organisation } = useMe();
+  const title = t(alert.reasons.includes('hour-refused') ? 'hour-refused' : code);
   const waits = state === 'open' && acknowledgeBy !== null;
   return (
     <Paper withBorder p="sm" mb="xs">
@@ -54,7 +55,7 @@ export function AlertCard({ alert }: { readonly alert: Alert }) {
             <Badge color={COLOURS[severity]} variant="dot" tt="none">
               {t(`severity.${severity}`)}
             </Badge>
-            <Text fw={600}>{t(code)}</Text>
+            <Text fw={600}>{title}</Text>
           </Group>
           <Group gap="sm">
             <Behind alert={alert} />
@@ -78,7 +79,7 @@ export function AlertCard({ alert }: { readonly alert: Alert }) {
             variant="light"
             loading={acknowledge.isPending}
             onClick={() => acknowledge.mutate({ params: { path: { id: alertId } } })}
-            aria-label={`${t('acknowledge')}: ${t(code)}`}
+            aria-label={`${t('acknowledge')}: ${title}`}
           >
             {t('acknowledge')}
           </Button>
