@@ -1067,7 +1067,13 @@ describe('everybody around an officer, in the console', () => {
       async () =>
         (await mesh.rows('reintegration-partner', 'SELECT FROM arrival_hour WHERE case_ref = $1 AND NOT is_first', [approved])).length > 0,
     );
-    await partner.reload();
+    await show(partner, '/alerts');
+    await partner.getByRole('link', { name: `Case ${approved.slice(-8)}` }).click();
+    await partner
+      .getByRole('link')
+      .filter({ hasText: approved.slice(-8) })
+      .getByText('Hour of arrival to accept')
+      .click();
     await partner.getByText(/^The person is to arrive on .* 3:00\sPM Central European/).waitFor();
     await partner.getByRole('button', { name: 'No, not at that hour' }).click();
     await show(page, '/alerts');

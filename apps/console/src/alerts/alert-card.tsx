@@ -6,6 +6,7 @@ import type { components } from '../api/schema.js';
 import { useMe } from '../app/person.js';
 import { OFFICER } from '../officer/area.js';
 import { OVERSIGHT } from '../oversight/area.js';
+import { PARTNER } from '../partner/area.js';
 import { useFormat } from '../ui/format.js';
 import { useOrganisations } from '../ui/organisations.js';
 import { ProblemNotice } from '../ui/problem-notice.js';
@@ -16,8 +17,8 @@ const COLOURS: Readonly<Record<Alert['severity'], string>> = { info: 'gray', war
 /** Whose screens show a case. */
 const READS_CASES = new Set([...OFFICER.roles, ...OVERSIGHT.roles]);
 
-/** What stands behind an alert: its case, or the alerts it stands for. */
-function Behind({ alert: { alertId, caseRef, count } }: { readonly alert: Alert }) {
+/** What stands behind an alert: its case, the requests that wait for a partner's answer, or the alerts it stands for. */
+function Behind({ alert: { alertId, caseRef, count, reasons } }: { readonly alert: Alert }) {
   const { t } = useTranslation('alerts');
   const { roles } = useMe();
   if (count > 1) {
@@ -29,9 +30,11 @@ function Behind({ alert: { alertId, caseRef, count } }: { readonly alert: Alert 
   }
   if (caseRef === null) return null;
   const name = t('case', { reference: caseRef.slice(-8) });
-  if (!roles.some((role) => READS_CASES.has(role))) return <Text size="sm">{name}</Text>;
+  const readsCases = roles.some((role) => READS_CASES.has(role));
+  const isAsked = reasons.includes('new-hour') && roles.some((role) => PARTNER.roles.includes(role));
+  if (!readsCases && !isAsked) return <Text size="sm">{name}</Text>;
   return (
-    <Anchor component={Link} href={`/returns/${caseRef}`} size="sm">
+    <Anchor component={Link} href={isAsked ? '/requests' : `/returns/${caseRef}`} size="sm">
       {name}
     </Anchor>
   );

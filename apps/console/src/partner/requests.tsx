@@ -14,11 +14,18 @@ import type { SupportRequest } from './support-request.js';
 /** What a list says of a promise that does not simply stand. */
 const UNSETTLED: Partial<Record<string, 'behalf.awaited' | 'staying'>> = { 'awaiting-call-back': 'behalf.awaited', staying: 'staying' };
 
+const HOUR_UNSETTLED: Partial<Record<string, 'behalf.awaited' | 'hour.to-accept'>> = {
+  asked: 'hour.to-accept',
+  'awaiting-call-back': 'behalf.awaited',
+};
+
 function Row({ request }: { readonly request: SupportRequest }) {
   const { t } = useTranslation(['partner', 'terms']);
   const format = useFormat();
   const { supportRequestId, number, caseRef, state, country, plannedWeeks, ageBand, services, answerBy, confirmation } = request;
-  const unsettled = UNSETTLED[confirmation?.state ?? ''];
+  const hasArrived = request.hasLeft === true && typeof request.scheduledArrivalAt !== 'string';
+  const hour = hasArrived ? undefined : request.arrivalHour;
+  const unsettled = UNSETTLED[confirmation?.state ?? ''] ?? HOUR_UNSETTLED[hour?.state ?? ''];
   const due = state !== 'confirmed' ? answerBy : confirmation?.state === 'moved' ? confirmation.reaffirmBy : null;
   return (
     <Paper component={Link} href={`/requests/${supportRequestId}`} withBorder p="sm" mb="xs" display="block" c="inherit" td="none">

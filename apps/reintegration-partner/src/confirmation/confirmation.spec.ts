@@ -1188,6 +1188,28 @@ describe('the hour of arrival (3.3)', () => {
       expect(await inTheWay(confirmationId)).toEqual([]);
     });
 
+    test('is among what waits for an answer while it is asked, for whoever leads alone', async () => {
+      const { requestId, planned, say } = await given();
+      const waiting = async (user = COORDINATOR) =>
+        (await service.call(user, 'get', '/api/support-requests?open=true')).body.items.length as number;
+      await service.confirm(COORDINATOR, requestId, BY_DAY);
+      expect(await waiting()).toBe(0);
+      await planned();
+      expect([await waiting(), await waiting(OTHER)]).toEqual([1, 0]);
+      for (const answer of ['refused', 'accepted']) {
+        await say(answer);
+        expect(await waiting()).toBe(0);
+      }
+    });
+
+    test('waits for no answer once the person has left', async () => {
+      const { requestId, planned, departed } = await given();
+      await service.confirm(COORDINATOR, requestId, BY_DAY);
+      await planned();
+      await departed(true);
+      expect((await service.call(COORDINATOR, 'get', '/api/support-requests?open=true')).body.items).toEqual([]);
+    });
+
     test('tells intake of the conditions again, which it does not know of a promise from before the upgrade', async () => {
       const { caseRef, requestId, planned } = await given();
       await service.confirm(COORDINATOR, requestId, BY_DAY);
@@ -1336,6 +1358,8 @@ describe('the hour of arrival (3.3)', () => {
     expect((await service.call(SECOND, 'post', `${path}/arrival-hour/call-back`, {})).body.type).toBe('/problems/not-awaiting-call-back');
     const told = await service.call(LIAISON, 'post', `${path}/arrival-hour`, { arrivesAt: NIGHT, answer: 'accepted', onBehalf });
     expect(told.body.state).toBe('awaiting-call-back');
+    const waiting = await service.call(SECOND, 'get', '/api/support-requests?open=true');
+    expect(waiting.body.items).toMatchObject([{ arrivalHour: { state: 'awaiting-call-back' } }]);
     await expect(service.db.query('UPDATE arrival_hour SET called_back_by = told_to')).rejects.toThrow('arrival_hour_second_person');
     expect((await service.call(LIAISON, 'post', `${path}/arrival-hour/call-back`, {})).body.type).toBe('/problems/second-person');
     await service.settled();

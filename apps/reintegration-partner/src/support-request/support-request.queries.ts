@@ -17,6 +17,11 @@ const promise = (state: string): string => `jsonb_build_object('confirmationId',
   'coversFrom', k.covers_from, 'coversTo', k.covers_to, 'lead', k.lead, 'state', ${state}, 'validUntil', k.valid_until,
   'reaffirmBy', k.reaffirm_by, 'caseworker', k.caseworker, 'alternate', k.alternate, 'conditions', k.conditions)`;
 
+/** Of `arrival_hour h`, for the lead of `confirmation k`. */
+const HOUR_STATE = `CASE WHEN k.accepted_arrival_at = h.arrives_at THEN 'accepted'
+  WHEN h.confirmation_id IS DISTINCT FROM k.confirmation_id THEN 'asked' WHEN h.refused THEN 'refused'
+  WHEN h.told_to IS NOT NULL AND h.called_back_by IS NULL THEN 'awaiting-call-back' ELSE 'asked' END`;
+
 /** Whoever stays with somebody abroad until another partner leads is told of the case as before. */
 const OFFERED = `SELECT r.support_request_id AS "requestId", r.request_number::text AS "requestNumber", r.version, r.case_ref AS "caseRef",
     o.state, o.offered_at AS "offeredAt", o.answer_due_at AS "answerDueAt", o.partner_id AS "partnerId", o.services AS asked,
@@ -30,9 +35,7 @@ const OFFERED = `SELECT r.support_request_id AS "requestId", r.request_number::t
       (SELECT ${promise(`'staying'`)} FROM confirmation k WHERE k.case_ref = o.case_ref AND k.partner_id = o.partner_id AND ${GOES_ON}
         ORDER BY k.ended_at DESC LIMIT 1)) AS confirmation,
     (SELECT jsonb_build_object('arrivesAt', h.arrives_at, 'timeZone', h.time_zone, 'othersConditions', coalesce(k.others_conditions, '{}'),
-        'state', CASE WHEN k.accepted_arrival_at = h.arrives_at THEN 'accepted'
-        WHEN h.confirmation_id IS DISTINCT FROM k.confirmation_id THEN 'asked' WHEN h.refused THEN 'refused'
-        WHEN h.told_to IS NOT NULL AND h.called_back_by IS NULL THEN 'awaiting-call-back' ELSE 'asked' END)
+        'state', ${HOUR_STATE})
       FROM arrival_hour h JOIN confirmation k USING (case_ref)
       WHERE h.case_ref = o.case_ref AND h.arrives_at IS NOT NULL AND k.partner_id = o.partner_id AND k.lead AND k.state = 'standing'
         AND ${IS_HOUR_ASKED} AND (NOT h.is_first OR k.accepted_arrival_at = h.arrives_at OR NOT has_left(o.case_ref))) AS "arrivalHour"
@@ -53,14 +56,20 @@ const PROMISED = `o.state = 'confirmed'`;
 const AWAITED = `${PROMISED} AND EXISTS (SELECT FROM confirmation k
   WHERE k.case_ref = o.case_ref AND k.partner_id = o.partner_id AND k.state IN ('awaiting-call-back', 'moved'))`;
 
+/** An hour of arrival waits for the word of whoever leads, or for its call-back; a changed one also while the person is on the way. */
+const HOUR_AWAITED = `${PROMISED} AND EXISTS (SELECT FROM confirmation k JOIN arrival_hour h USING (case_ref)
+  WHERE k.case_ref = o.case_ref AND k.partner_id = o.partner_id AND k.lead AND k.state = 'standing' AND h.arrives_at IS NOT NULL
+    AND ${IS_HOUR_ASKED} AND ${HOUR_STATE} IN ('asked', 'awaiting-call-back')
+    AND (NOT has_left(k.case_ref) OR (NOT h.is_first AND EXISTS (SELECT FROM arrival w WHERE w.case_ref = k.case_ref AND w.${IS_AWAITED}))))`;
+
 /** Where the next page may lie: each part has an index in the order of the list, or is as small as what is under way. */
 function partsOf({ organisation, open, arriving }: Which): string[] {
   const of = (table: string): string => (organisation === null ? `${table}.by_liaison AND $1::text IS NULL` : `${table}.organisation = $1`);
   if (arriving) {
-    const shown = open ? `(${OPEN} OR (${AWAITED}))` : `(${OPEN} OR ${PROMISED})`;
+    const shown = open ? `(${OPEN} OR (${AWAITED}) OR (${HOUR_AWAITED}))` : `(${OPEN} OR ${PROMISED})`;
     return [`arrival a JOIN offer o USING (case_ref) WHERE a.${IS_AWAITED} AND ${of('a')} AND ${of('o')} AND ${shown}`];
   }
-  return [`offer o WHERE ${of('o')} AND ${OPEN}`, `offer o WHERE ${of('o')} AND ${open ? AWAITED : PROMISED}`];
+  return (open ? [OPEN, AWAITED, HOUR_AWAITED] : [OPEN, PROMISED]).map((which) => `offer o WHERE ${of('o')} AND ${which}`);
 }
 
 /** Positions carry milliseconds. */
