@@ -494,6 +494,20 @@ describe('a family', () => {
     for (const file of [child, mother]) expect((await depart(file)).body).toMatchObject({ state: 'departed' });
   });
 
+  test.each(['ABM', 'AMB', 'BAM', 'BMA', 'MAB', 'MBA'])(
+    'a mother M, a child A that names her and a child B leave in the order %s',
+    async (order) => {
+      const files = await givenTravellers(3, { partyId: await family() });
+      const [mother, a, b] = files as [CaseFile, CaseFile, CaseFile];
+      for (const child of [a, b]) await isWithParent(child, mother);
+      await intake.act('sara.senior', a, 'separation', { ...REASONS, parent: mother.caseRef, separates: false });
+      for (const who of order) {
+        const { body } = await depart(files['MAB'.indexOf(who)]!);
+        expect([who, codes(body), body.state]).toEqual([who, [], 'departed']);
+      }
+    },
+  );
+
   const isKeptFor = async (file: CaseFile, code: string) =>
     expect([codes((await depart(file)).body), await guarded(file)]).toEqual([[code], [code]]);
 

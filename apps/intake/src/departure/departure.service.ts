@@ -171,7 +171,8 @@ export class DepartureService {
     const { partyId } = standing;
     if (partyId === null || (await partyKind(tx, partyId)) !== 'family') return own;
     const party = await this.cases.party(tx, standing);
-    const cleared: string[] = [];
+    // To the others this return counts as cleared: where it is not, its own obstacles say so.
+    const cleared = [standing.caseRef];
     for (const other of party) {
       if (other.returnId !== standing.returnId && (await this.mayBoard(tx, other, journey, departedAt, now))) cleared.push(other.caseRef);
     }
