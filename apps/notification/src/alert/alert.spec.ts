@@ -13,6 +13,7 @@ import { newId } from '@safeguard/platform';
 import { untilWaitingForLock } from '@safeguard/testing';
 import { attention, cleared, NotificationHarness } from '../../test/harness.js';
 import { AlertService } from './alert.service.js';
+import { NewcomerService } from './newcomer.service.js';
 
 let service: NotificationHarness;
 
@@ -425,7 +426,49 @@ describe('8.4 a partner that is kept from a case', () => {
     await service.due();
     await service.send(cleared(open.dedupeKey));
     expect([await seen(), await itsMail(), service.mail.mails]).toEqual([before, [], []]);
-    expect(await alerts('olga.officer')).toHaveLength(2);
+    expect(await alerts('olga.officer')).toHaveLength(3);
+  });
+
+  test('does not keep somebody who is shown out from losing an alert that named them both', async () => {
+    const caseRef = newId();
+    const counsellor = { role: 'counsellor', account: service.markOf('cora') };
+    await service.send(about(caseRef, { code: 'AL-15', audience: [...audience, counsellor] }));
+    await service.send(bars(caseRef, [partner.organisation]));
+    const invited = messageOf(ReturnInvited, { caseRef, invited: [], at: '2027-03-01T11:00:00.000Z' });
+    await service.app.get(Transactions).run(SYSTEM, (tx) => service.app.get(NewcomerService).hear(tx, [invited]));
+    expect(await service.rows(`SELECT FROM alert_audience WHERE tag LIKE 'counsellor@%'`)).toEqual([]);
+  });
+
+  test('leaves what was for it alone to the officers of the case and the monitor', async () => {
+    const caseRef = newId();
+    await service.send(about(caseRef, { code: 'AL-18', severity: 'warning', audience: [toPartner] }));
+    await service.send(bars(caseRef, [partner.organisation]));
+    for (const who of ['olga.officer', 'mona.monitor'] as const)
+      expect(await alerts(who)).toMatchObject([{ code: 'AL-18', state: 'open' }]);
+    expect([await alerts(partner), await alerts('oskar.officer')]).toEqual([[], []]);
+  });
+
+  test('does not end the time in which another partner has to delete, though an officer took that on', async () => {
+    const caseRef = newId();
+    const dueAt = '2027-03-20T09:00:00.000Z';
+    await service.send(about(caseRef, { code: 'AL-15', dueAt, audience: [...audience, { ...toPartner, organisation: 'ngo-harbour' }] }));
+    const { alertId } = (await alerts('olga.officer'))[0]!;
+    expect((await service.call('olga.officer', 'post', `/api/alerts/${alertId}/acknowledgement`)).body.state).toBe('acknowledged');
+    await service.send(bars(caseRef, [partner.organisation]));
+    expect([await alerts('carla.coordinator'), await alerts(partner)]).toMatchObject([[{ code: 'AL-15', dueAt }], []]);
+  });
+
+  test('takes no waiting mail from a guardian of the same organisation', async () => {
+    const caseRef = newId();
+    const greta = { sub: 'greta', organisation: partner.organisation, roles: ['guardian'] };
+    await service.call(greta, 'post', '/api/subscriptions', { channel: 'email', address: 'greta@named.example', digest: 'daily' });
+    await service.send(
+      about(caseRef, { code: 'AL-04', severity: 'warning', audience: [{ role: 'guardian', account: service.markOf('greta') }] }),
+    );
+    const waiting = () => service.rows(`SELECT address FROM delivery WHERE state = 'collected'`);
+    expect(await waiting()).toHaveLength(1);
+    await service.send(bars(caseRef, [partner.organisation]));
+    expect(await waiting()).toEqual([{ address: 'greta@named.example' }]);
   });
 
   test('hears of other cases, and of this one after the bar has ended, in whatever order that is heard', async () => {

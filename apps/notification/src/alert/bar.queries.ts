@@ -22,7 +22,12 @@ export async function noteBars(tx: Tx, messages: readonly BarsChanged[]): Promis
   }
 }
 
-/** Without the partners that are kept from their cases; what was for those alone is left out. */
+const inTheirPlace = ({ authority = null }: AttentionRaised) => [
+  ...(authority === null ? [] : [{ role: 'officer', organisation: authority }]),
+  { role: 'monitor' },
+];
+
+/** Without the partners that are kept from their cases; what was for those alone is for the officers of the case and the monitor. */
 export async function withoutBarred(tx: Tx, raised: readonly AttentionRaised[]): Promise<readonly AttentionRaised[]> {
   const caseRefs = raised.flatMap(({ caseRef, audience }) =>
     audience.some(({ role }) => OF_A_PARTNER.includes(role)) ? (caseRef ?? []) : [],
@@ -33,22 +38,23 @@ export async function withoutBarred(tx: Tx, raised: readonly AttentionRaised[]):
     'SELECT case_ref AS "caseRef", organisations FROM case_bar WHERE case_ref = ANY ($1)',
     [caseRefs],
   );
-  return raised.flatMap((each) => {
+  return raised.map((each) => {
     const barred = bars.find(({ caseRef }) => caseRef === each.caseRef?.toLowerCase())?.organisations;
-    if (barred === undefined) return [each];
+    if (barred === undefined) return each;
     const audience = each.audience.filter(({ role, organisation = '' }) => !(OF_A_PARTNER.includes(role) && barred.includes(organisation)));
-    return audience.length === 0 ? [] : [Object.assign(new AttentionRaised(), each, { audience })];
+    return Object.assign(new AttentionRaised(), each, { audience: audience.length === 0 ? inTheirPlace(each) : audience });
   });
 }
 
-/** `isSeenTo`: somebody who is not barred took it on, and that was all it asked. */
+/** `isSeenTo`: somebody who is not barred took it on, and that was all it asked: no deadline is ahead. */
 type BarredAlert = LeftAlert & { readonly isSeenTo: boolean };
 
 /** Closes what is addressed to a partner that is kept from its case. */
 export async function closeOfBarred(tx: Tx, caseRefs: readonly string[], now: Date): Promise<BarredAlert[]> {
   const [closed] = await tx.query<[BarredAlert[], number]>(
     `WITH locked AS (
-       SELECT a.alert_id, a.state = 'acknowledged' AND a.code <> ALL ($3) AND a.acknowledged_organisation <> ALL (b.organisations) AS is_seen_to
+       SELECT a.alert_id, a.state = 'acknowledged' AND a.code <> ALL ($3) AND a.acknowledged_organisation <> ALL (b.organisations)
+              AND (a.due_at IS NULL OR a.due_at <= $4) AS is_seen_to
          FROM case_bar b JOIN alert a USING (case_ref)
         WHERE b.case_ref = ANY ($1) AND a.state <> 'closed'
           AND EXISTS (SELECT FROM jsonb_to_recordset(a.audience) AS e (role text, organisation text)
@@ -61,13 +67,14 @@ export async function closeOfBarred(tx: Tx, caseRefs: readonly string[], now: Da
   return closed;
 }
 
-/** What has not gone out to them yet. Deleted, not cancelled: the owner of a webhook reads its log. */
+/** What has not gone out to them yet as partners: a guardian of the same organisation keeps hers. Deleted, not cancelled: the owner of a webhook reads its log. */
 export async function dropWaiting(tx: Tx, caseRefs: readonly string[]): Promise<void> {
   await tx.query(
     `DELETE FROM delivery d USING case_bar b
       WHERE b.case_ref = ANY ($1) AND d.state IN ('pending', 'collected') AND lower(d.content ->> 'caseRef') = b.case_ref::text
-        AND (EXISTS (SELECT FROM subscription s WHERE s.subscription_id = d.subscription_id AND s.organisation = ANY (b.organisations))
-          OR d.subscription_id IS NULL AND EXISTS (SELECT FROM duty_contact c WHERE c.address = d.address AND c.organisation = ANY (b.organisations)))`,
-    [caseRefs],
+        AND (EXISTS (SELECT FROM subscription s WHERE s.subscription_id = d.subscription_id AND s.organisation = ANY (b.organisations) AND s.roles && $2)
+          OR d.subscription_id IS NULL AND EXISTS (
+            SELECT FROM duty_contact c WHERE c.address = d.address AND c.organisation = ANY (b.organisations) AND c.role = ANY ($2)))`,
+    [caseRefs, OF_A_PARTNER],
   );
 }

@@ -31,8 +31,9 @@ BEGIN
   RETURN NEW;
 END $$;
 REVOKE ALL ON FUNCTION refuse_barred_audience FROM PUBLIC;
+-- A closed alert goes on naming the partner, and others are still taken out of its audience.
 CREATE TRIGGER alert_not_for_barred BEFORE INSERT OR UPDATE OF audience ON alert
-  FOR EACH ROW WHEN (NEW.case_ref IS NOT NULL) EXECUTE FUNCTION refuse_barred_audience();
+  FOR EACH ROW WHEN (NEW.case_ref IS NOT NULL AND NEW.state <> 'closed') EXECUTE FUNCTION refuse_barred_audience();
 ${inFunction('reduce_alerts', REDUCES, FORGETS)}`);
   }
 
