@@ -4,24 +4,26 @@
  * the same number is used by nobody here, so holding it is the promise: the kernel gives it to one process of the machine
  * and takes it back when that process ends, however it ends.
  */
+import { randomInt } from 'node:crypto';
 import { createSocket } from 'node:dgram';
 import { createServer } from 'node:net';
 
 const HOST = '127.0.0.1';
-/** A free port found by the system may be promised to another starter already: a few tries are plenty. */
+/** Below those that systems hand out by themselves: any outgoing connection could take one of these before its server listens. */
+const SPARE = [20_000, 32_000];
+/** A spare port may be in use, or promised to another starter already: a few tries are plenty. */
 const TRIES = 20;
 
 /** What this process holds: port number to the socket that holds it. */
 const held = new Map();
 
-/** The port when nobody listens on it (0: one that the system gives), else undefined. */
+/** The port when nobody listens on it, else undefined. */
 function tryPort(port) {
   return new Promise((resolve) => {
     const server = createServer();
     server.once('error', () => resolve(undefined));
     server.listen({ port, host: HOST, exclusive: true }, () => {
-      const { port: got } = server.address();
-      server.close(() => resolve(got));
+      server.close(() => resolve(port));
     });
   });
 }
@@ -44,10 +46,9 @@ function hold(port) {
 
 /** The wanted port on loopback, else another free one. No other starter gets it while this process lives. */
 export async function claimPort(wanted = 0) {
-  for (const candidate of [wanted, ...Array.from({ length: TRIES }, () => 0)]) {
-    if (held.has(candidate)) continue;
-    const port = await tryPort(candidate);
-    if (port === undefined || held.has(port) || !(await hold(port))) continue;
+  const spare = Array.from({ length: TRIES }, () => randomInt(...SPARE));
+  for (const port of wanted === 0 ? spare : [wanted, ...spare]) {
+    if (held.has(port) || (await tryPort(port)) === undefined || !(await hold(port))) continue;
     if ((await tryPort(port)) !== undefined) return port; // its former holder may have let it go with a server still on it
     releasePort(port);
   }

@@ -66,3 +66,9 @@ test('a server that comes back gets its port again, and nobody else of the same 
   releasePort(port);
   expect(await claimPort(port)).toBe(port);
 });
+
+test('a spare port is none that the system gives to an outgoing connection meanwhile', async () => {
+  const port = await claimPort();
+  releasePort(port);
+  expect(port).toBeLessThan(32_768);
+});
