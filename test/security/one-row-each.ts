@@ -30,7 +30,7 @@ interface Column {
 
 function valueOf({ plain, type, referred }: Column): string {
   const value = VALUES[type] ?? (type.endsWith('[]') ? `'{}'` : type === 'text' ? `'x'` : '1');
-  if (plain.includes('organisation')) return `'authority-north'`;
+  if (plain.includes('organisation')) return type.endsWith('[]') ? `'{authority-north}'` : `'authority-north'`;
   if (plain === 'time_zone') return `'UTC'`; // days are counted in it before a policy is asked
   return referred === null ? value : `coalesce(${referred}, ${value})`;
 }

@@ -15,6 +15,7 @@ import {
 } from 'class-validator';
 import fc from 'fast-check';
 import { instanceWhenValid } from './instance-when-valid.js';
+import { whatIsGiven } from './what-is-given.js';
 import { FieldProblems } from '../problem/problem.js';
 import { ProblemValidationPipe } from '../problem/validation.js';
 
@@ -82,7 +83,7 @@ test('the quick way says yes only where the full validator does, with the same i
   let accepted = 0;
   await fc.assert(
     fc.asyncProperty(body, async (value) => {
-      const quick = instanceWhenValid(Body, value);
+      const quick = instanceWhenValid(Body, whatIsGiven(Body, value));
       if (quick === null) return;
       accepted += 1;
       expect(quick).toBeInstanceOf(Body);
