@@ -8,9 +8,11 @@ import { runToEnd } from './processes.mjs';
 
 const CLEAN_INSTALL = ['ci', '--no-audit', '--no-fund', '--include=dev'];
 
-function npm(cwd, args) {
+function npm(cwd, args, killSignal) {
   const script = process.env.npm_execpath;
-  return script?.endsWith('.js') ? runToEnd(process.execPath, [script, ...args], { cwd }) : runToEnd('npm', args, { cwd });
+  return script?.endsWith('.js')
+    ? runToEnd(process.execPath, [script, ...args], { cwd, killSignal })
+    : runToEnd('npm', args, { cwd, killSignal });
 }
 
 function withAddresses(lock, registry) {
@@ -32,7 +34,7 @@ async function installByAddresses(root) {
   try {
     for (const file of ['package.json', '.npmrc']) if (existsSync(join(root, file))) copyFileSync(join(root, file), join(aside, file));
     writeFileSync(join(aside, 'package-lock.json'), JSON.stringify(withAddresses(lock, registry)));
-    await npm(aside, CLEAN_INSTALL);
+    await npm(aside, CLEAN_INSTALL, 'SIGKILL'); // asked politely, it unpacks everything first; nothing here is worth waiting for
     rmSync(join(root, 'node_modules'), { recursive: true, force: true });
     renameSync(join(aside, 'node_modules'), join(root, 'node_modules'));
   } finally {

@@ -79,12 +79,12 @@ describe('installing what is locked', () => {
     expect(installIsCurrent(root)).toBe(true);
   });
 
-  test('is not begun again when it is stopped while it unpacks', async () => {
+  test('ends at once, and is not begun again, when it is stopped while it unpacks', async () => {
     publish(USUAL, archive);
     registry.prependOnceListener('request', () => {
       abandonPrograms();
     });
-    await expect(install(root)).rejects.toThrow('SIGTERM');
+    await expect(install(root)).rejects.toThrow('SIGKILL');
     expect(asked).toEqual([USUAL]);
   });
 

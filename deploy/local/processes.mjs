@@ -69,10 +69,11 @@ export async function stopChild(child, { signal = 'SIGTERM', graceMs = 10_000 } 
   clearTimeout(timer);
 }
 
-const programs = new Set();
+/** Each with the signal that it must be ended by, if any. */
+const programs = new Map();
 
 /** Ends every program of `runToEnd` that still runs. */
-export const abandonPrograms = (signal = 'SIGTERM') => programs.forEach((child) => child.kill(signal));
+export const abandonPrograms = (signal = 'SIGTERM') => programs.forEach((own, child) => child.kill(own ?? signal));
 
 /** A program of ours ended badly; the message carries its last words. */
 export class ProgramFailed extends Error {
@@ -85,10 +86,10 @@ export class ProgramFailed extends Error {
 }
 
 /** Runs a program to its end; rejects with its last output when it fails. */
-export function runToEnd(command, args, { onLine, ...options } = {}) {
+export function runToEnd(command, args, { onLine, killSignal, ...options } = {}) {
   return new Promise((resolve, reject) => {
     const child = spawn(command, args, { stdio: ['ignore', 'pipe', 'pipe'], ...options });
-    programs.add(child);
+    programs.set(child, killSignal);
     child.once('close', () => programs.delete(child));
     let output = '';
     const take = (chunk) => {
