@@ -61,3 +61,6 @@ function isResidual(value: unknown): boolean {
 }
 
 export const IsResidual = decorator('isResidual', isResidual, (args) => `${args.property} must name services and both standings`);
+
+/** ISO 8601 also knows weeks, days of the year and times of no zone: JavaScript reads the first two as no time, the last in the server's zone. */
+export const DAY_TIME_AND_OFFSET = /^\d{4}-\d\d-\d\dT\d\d:\d\d(:\d\d(\.\d{1,9})?)?(Z|[+-]\d\d:?\d\d)$/;

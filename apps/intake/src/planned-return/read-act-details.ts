@@ -1,4 +1,4 @@
-import { CHANNELS, ROLES } from '@safeguard/contracts';
+import { CHANNELS, DAY_TIME_AND_OFFSET, ROLES } from '@safeguard/contracts';
 import type { Channel } from '@safeguard/contracts';
 import type { FieldReading } from './field-reading.js';
 
@@ -14,12 +14,12 @@ export interface ActStated {
 }
 
 const ACTORS = [...ROLES, 'person'] as const;
-const INSTANT = /^\d{4}-\d\d-\d\dT\d\d:\d\d(:\d\d(\.\d{1,9})?)?(Z|[+-]\d\d:?\d\d)$/;
 
 export function readActDetails(reading: FieldReading, value: unknown, at: string): ActStated | undefined {
   const fields = reading.object(value, at, ['happenedAt', 'channel', 'whose', 'onBehalfOf', 'document', 'reasons']);
   if (fields === undefined) return undefined;
-  const isInstant = (text: unknown): text is string => typeof text === 'string' && INSTANT.test(text) && !Number.isNaN(Date.parse(text));
+  const isInstant = (text: unknown): text is string =>
+    typeof text === 'string' && DAY_TIME_AND_OFFSET.test(text) && !Number.isNaN(Date.parse(text));
   const stated = {
     happenedAt: reading.field(fields, 'happenedAt', at, (text, where) =>
       reading.where(text, where, isInstant, 'is-instant', 'an instant with its offset from UTC'),
