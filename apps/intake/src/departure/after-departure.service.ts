@@ -97,7 +97,7 @@ export class AfterDepartureService {
           { pointer: '#/guardianHeard', rule: 'guardian-heard', detail: 'must say how the guardian was heard: a child is concerned' },
         ]);
       }
-      const parent = dto.parent?.toLowerCase() ?? null;
+      const parent = dto.parent ?? null;
       const separates = dto.separates ?? true;
       if (parent === null ? !separates : !familyAdults(standing, party).includes(parent))
         throw new FieldProblems([{ pointer: '#/parent', rule: 'parent', detail: 'must be the return of another adult of this family' }]);
