@@ -111,11 +111,11 @@ export async function noteConditionsOfOthers(tx: Tx, confirmationId: string, con
   await changeOne(tx, 'UPDATE confirmation SET others_conditions = $2 WHERE confirmation_id = $1', [confirmationId, conditions]);
 }
 
+const UNANSWERED = 'refused = false, told_to = NULL, told_person = NULL, called_back_by = NULL';
+
 /** A no, or a yes that waits for its call-back, was an answer to another question. */
 export async function forgetAnswer(tx: Tx, caseRef: string): Promise<void> {
-  await tx.query('UPDATE arrival_hour SET refused = false, told_to = NULL, told_person = NULL, called_back_by = NULL WHERE case_ref = $1', [
-    caseRef,
-  ]);
+  await tx.query(`UPDATE arrival_hour SET ${UNANSWERED} WHERE case_ref = $1`, [caseRef]);
 }
 
 /** Of these cases, the first hours that were asked and not accepted. What was said is forgotten: for somebody who comes back it is asked anew. */
@@ -125,7 +125,7 @@ export function forgetFirstHours(
 ): Promise<{ readonly caseRef: string; readonly confirmationId: string; readonly arrivesAt: Date }[]> {
   return tx.query(
     `WITH forgotten AS (
-       UPDATE arrival_hour h SET refused = false, told_to = NULL, told_person = NULL, called_back_by = NULL FROM confirmation k
+       UPDATE arrival_hour h SET ${UNANSWERED} FROM confirmation k
        WHERE h.case_ref = ANY ($1) AND k.case_ref = ANY ($1) AND k.case_ref = h.case_ref AND k.lead AND k.${IS_LIVE}
          AND h.is_first AND ${IS_HOUR_ASKED} AND h.arrives_at IS NOT NULL AND k.accepted_arrival_at IS DISTINCT FROM h.arrives_at
        RETURNING h.case_ref AS "caseRef", k.confirmation_id AS "confirmationId", h.arrives_at AS "arrivesAt")
