@@ -65,7 +65,7 @@ export interface DepartureRecord {
   readonly parentElsewhere: boolean;
   /** Which of the family that is, where a senior officer has said so. */
   readonly namedParent: string | null;
-  /** None is named, and no adult of the family is of an age to be taken for the parent: it may be a grown brother. */
+  /** None is named, and no adult of the family is of an age to be taken for the parent: it may be a grown brother. Or who is named will not leave any more. */
   readonly parentInDoubt: boolean;
   readonly rechecks: readonly Recheck[];
   /** When somebody of the return last came back: would not board, was turned back, was refused entry. */

@@ -558,6 +558,17 @@ describe('a family', () => {
     expect((await depart(mother)).body).toMatchObject({ state: 'departed' });
   });
 
+  test('a child whose named parent has died keeps the other adult back until a parent is named anew', async () => {
+    const [mother, child, father] = (await givenTravellers(3, { partyId: await family() })) as [CaseFile, CaseFile, CaseFile];
+    await isWithParent(child, mother, father);
+    await intake.act('sara.senior', child, 'separation', { ...REASONS, parent: father.caseRef, separates: false });
+    await intake.act('olga.officer', father, 'closing', { reason: 'death', explanation: REASONS.reasons });
+    for (const file of [mother, child]) await intake.act('sara.senior', file, 'separation', REASONS);
+    await isKeptFor(mother, 'child-stays');
+    await intake.act('sara.senior', child, 'separation', { ...REASONS, parent: mother.caseRef, separates: false });
+    for (const file of [mother, child]) expect((await depart(file)).body).toMatchObject({ state: 'departed' });
+  });
+
   test('a senior officer alone is shown who can be named as the parent, and whoever may be a minor is none', async () => {
     const partyId = await family();
     const [mother, sister, child] = [

@@ -141,6 +141,7 @@ import { OldEnough1770600000200 } from './1770600000200-old-enough.js';
 import { ParentWhoCanLeave1770600000400 } from './1770600000400-parent-who-can-leave.js';
 import { HoursOfTheOthers1770600000500 } from './1770600000500-hours-of-the-others.js';
 import { NoChildAtTheGate1770600000600 } from './1770600000600-no-child-at-the-gate.js';
+import { ParentNamedAnew1770700000001 } from './1770700000001-parent-named-anew.js';
 
 /** Intake's schema, oldest first. */
 
@@ -285,6 +286,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   ParentWhoCanLeave1770600000400,
   HoursOfTheOthers1770600000500,
   NoChildAtTheGate1770600000600,
+  ParentNamedAnew1770700000001,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),
