@@ -37,6 +37,13 @@ export function suspensionRefusals(order: WantedOrder, by: { readonly role: Role
   return refusals;
 }
 
+/** An order about a misspelt authority would be on record, and hold nobody. */
+export const UNKNOWN_AUTHORITY: Refusal = {
+  pointer: '#/organisation',
+  rule: 'known-authority',
+  detail: 'must be the short name of an authority that has registered a return',
+};
+
 export const DOCUMENT_REQUIRED: Refusal = {
   pointer: '#/document',
   rule: 'document-required',

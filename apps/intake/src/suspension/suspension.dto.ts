@@ -1,16 +1,17 @@
 import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
 import { IsCountryCode } from '@safeguard/contracts';
+import { ORGANISATION_ID } from '@safeguard/identity';
 import { IsReasons, PageQuery, TrueOrFalse } from '@safeguard/platform';
 import { IsBoolean, IsIn, IsOptional, IsString, Length, Matches } from 'class-validator';
 import { SUSPENSION_SOURCES } from './suspension-refusal.js';
 import type { SuspensionSource } from './suspension-refusal.js';
 
 export class SuspensionOrderDto {
-  /** The authority whose returns are suspended. A senior officer's order is always about the own one; left out by a monitor: all. */
+  /** The authority whose returns are suspended; it has registered at least one. A senior officer's order is always about the own one; left out by a monitor: all. */
   @ApiPropertyOptional()
   @IsOptional()
   @IsString()
-  @Matches(/^[A-Za-z0-9][A-Za-z0-9._-]{0,99}$/)
+  @Matches(ORGANISATION_ID)
   organisation?: string;
   /** The destination to which returns are suspended; left out: every one. */
   @ApiPropertyOptional({ description: 'ISO 3166-1 alpha-2' }) @IsOptional() @IsCountryCode() country?: string;

@@ -60,6 +60,11 @@ export async function findSuspension(tx: Tx, suspensionId: string): Promise<Foun
   return rows[0];
 }
 
+/** Whether the caller sees any return of it, open or not. */
+export async function isKnownAuthority(tx: Tx, organisation: string): Promise<boolean> {
+  return (await tx.query<object[]>('SELECT FROM planned_return WHERE organisation = $1 LIMIT 1', [organisation])).length > 0;
+}
+
 /** Open returns that the caller sees and an order is about. */
 export async function returnsUnder(tx: Tx, { organisation, country }: Pick<SuspensionRow, 'organisation' | 'country'>): Promise<number> {
   const rows = await tx.query<{ count: number }[]>(

@@ -51,6 +51,14 @@ test('a monitor suspends a destination for every authority; only a monitor of th
   await until(async () => (await intake.stateOf(file)) === 'ready-for-decision');
 });
 
+test('an order about a misspelt authority is refused, since it would hold nobody', async () => {
+  await intake.given();
+  const about = async (organisation: string) => (await order('mona.monitor', { source: 'monitor', country: 'TL', organisation })).body;
+  expect((await about('Authority-North')).errors).toMatchObject([{ pointer: '#/organisation', rule: 'matches' }]);
+  expect((await about('authority-nort')).errors).toMatchObject([{ pointer: '#/organisation', rule: 'known-authority' }]);
+  expect((await end('mona.monitor', (await about('authority-north')).suspensionId)).status).toBe(200);
+});
+
 test('who may order what', async () => {
   const refused = [
     await order('olga.officer', {}),

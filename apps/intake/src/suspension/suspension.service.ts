@@ -8,13 +8,14 @@ import { decodeCursor, encodeCursor, recordAudit, recordList, Transactions } fro
 import { Clock, FieldProblems, newId, Problem } from '@safeguard/platform';
 import { actingRole } from '../act/acting-role.js';
 import { IdentityVault } from '../identity-vault/identity-vault.service.js';
-import { DOCUMENT_REQUIRED, suspensionRefusals } from './suspension-refusal.js';
+import { DOCUMENT_REQUIRED, suspensionRefusals, UNKNOWN_AUTHORITY } from './suspension-refusal.js';
 import type { SuspensionAnswer, SuspensionEndDto, SuspensionOrderDto, SuspensionPage, SuspensionQuery } from './suspension.dto.js';
 import {
   findSuspension,
   insertSuspension,
   insertSuspensionEnd,
   isAnybodyLeaving,
+  isKnownAuthority,
   listSuspensions,
   returnsUnder,
 } from './suspension.queries.js';
@@ -40,6 +41,8 @@ export class SuspensionService {
     if (refusals.length > 0) throw new FieldProblems(refusals);
     const target = { organisation: role === 'monitor' ? (dto.organisation ?? null) : caller.organisation, country: dto.country ?? null };
     return this.transactions.answer(caller, async (tx) => {
+      const other = target.organisation === caller.organisation ? null : target.organisation;
+      if (other !== null && !(await isKnownAuthority(tx, other))) throw new FieldProblems([UNKNOWN_AUTHORITY]);
       const at = this.clock.now();
       const suspensionId = newId();
       const { source } = dto;
