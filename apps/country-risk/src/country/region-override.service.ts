@@ -139,13 +139,14 @@ export class RegionOverrideService {
     check('level', 'lowering', level !== 'low' && level !== 'extreme', 'may be lowered to high or moderate, never below');
     check('from', 'day', from >= today, 'must not lie in the past');
     check('until', 'lowering', until === undefined || until <= daysFrom(from, LOWERED.days), `must be within ${String(LOWERED.days)} days`);
-    const since = daysFrom(today, -LOWERED.noteDays);
+    // Counted from the first day of the lowering: one note would else carry it for years, a quarter at a time.
+    const since = daysFrom(from, -LOWERED.noteDays);
     const hasNote = noteId !== undefined && (await hasFavourableNote(tx, noteId, country, region, since));
     check(
       'noteId',
       'evidence',
       hasNote,
-      `must name a favourable region note (EV-06) on that region of the last ${String(LOWERED.noteDays)} days, with none against it since`,
+      `must name a favourable region note (EV-06) on that region of the ${String(LOWERED.noteDays)} days before from, with none against it since`,
     );
     return problems;
   }

@@ -209,6 +209,7 @@ describe('over HTTP', () => {
       [{ dimension: 'D11' }, '#/dimension'],
       [{ level: 'low' }, '#/level'],
       [{ from: '2026-01-01' }, '#/from'],
+      [{ from: '2026-05-03' }, '#/noteId'],
       [{ until: '2026-05-03' }, '#/until'],
     ] as const) {
       const refusal = await post('region-overrides', { ...lower, ...change });
