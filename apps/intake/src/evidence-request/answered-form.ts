@@ -15,7 +15,13 @@ const FIELDS: readonly (readonly [end: RegExp, field: PageField, message: FieldM
   [/\/outcome$/, 'outcome', 'missing'],
 ];
 
-const first = (values: Values, name: PageField): string => values.get(name)?.[0]?.trim() ?? '';
+const AFFIRMATIONS: readonly PageField[] = ['truth', 'independent'];
+
+/** Who gives two answers to one question has given none. */
+function said(values: Values, name: PageField): string {
+  const [only = '', ...more] = values.get(name) ?? [];
+  return more.length === 0 ? only.trim() : '';
+}
 
 const chosenPersons = (values: Values, asked: AskedRecord): string[] =>
   asked.persons.map(({ personRef }) => personRef).filter((personRef) => values.get('person')?.includes(personRef));
@@ -23,9 +29,10 @@ const chosenPersons = (values: Values, asked: AskedRecord): string[] =>
 /** What the page asks for and the form leaves out. */
 export function missingFields(values: Values, asked: AskedRecord): Map<PageField, FieldMessage> {
   const needed: PageField[] = ['outcome', 'date', 'name', 'body', 'truth'];
+  if ((values.get('until') ?? []).length > 1) needed.push('until');
   if (isRegistered(asked.issuerRole)) needed.push('register');
   if (mustBeIndependent(asked.issuerRole)) needed.push('independent');
-  const missing = needed.filter((name) => first(values, name) === '');
+  const missing = needed.filter((name) => (AFFIRMATIONS.includes(name) ? said(values, name) !== 'yes' : said(values, name) === ''));
   // A record that names nobody would concern everybody on the case.
   if (asked.persons.length > 0 && chosenPersons(values, asked).length === 0) missing.push('person');
   return new Map(missing.map((name) => [name, 'missing']));
@@ -43,16 +50,16 @@ export function mistakesOf(problems: readonly FieldProblem[]): Map<PageField, Fi
 /** The form as a record of evidence; kinds, role and the choice of persons are what was asked, whatever was sent. */
 export function recordOf(values: Values, asked: AskedRecord): Readonly<Record<string, unknown>> {
   const persons = chosenPersons(values, asked);
-  const register = first(values, 'register');
-  const until = first(values, 'until');
+  const register = said(values, 'register');
+  const until = said(values, 'until');
   return {
     kinds: asked.kinds,
     issuerRole: asked.issuerRole,
     basis: 'issued',
-    outcome: first(values, 'outcome'),
-    validFrom: first(values, 'date'),
+    outcome: said(values, 'outcome'),
+    validFrom: said(values, 'date'),
     ...(until === '' ? {} : { validUntil: until }),
-    issuer: { name: first(values, 'name'), organisation: first(values, 'body'), ...(register === '' ? {} : { registerNumber: register }) },
+    issuer: { name: said(values, 'name'), organisation: said(values, 'body'), ...(register === '' ? {} : { registerNumber: register }) },
     ...(persons.length === 0 ? {} : { persons }),
   };
 }

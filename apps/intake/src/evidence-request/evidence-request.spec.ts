@@ -64,7 +64,12 @@ const signed = (of: Registered): Record<string, string> => ({
   independent: 'yes',
   truth: 'yes',
 });
-async function fill(link: string, fields: Readonly<Record<string, string>>, file?: Buffer, name = 'certificate.pdf'): Promise<Response> {
+async function fill(
+  link: string,
+  fields: Readonly<Record<string, string | string[]>>,
+  file?: Buffer,
+  name = 'certificate.pdf',
+): Promise<Response> {
   const sending = request(intake.app.getHttpServer()).post(link);
   for (const [field, value] of Object.entries(fields)) sending.field(field, value);
   return file === undefined ? sending : sending.attach('file', file, name);
@@ -186,7 +191,7 @@ test('what is missing or wrong is marked on the page, and nothing is recorded un
   const of = await registered();
   const { link } = await ask(of);
   const { independent: _, ...dependent } = signed(of);
-  const cases: [Record<string, string>, Buffer | undefined, string][] = [
+  const cases: [Record<string, string | string[]>, Buffer | undefined, string][] = [
     [{ ...signed(of), date: today(30) }, undefined, REQUEST_TEXTS.fr.wrongDate],
     [{ ...signed(of), date: 'yesterday' }, undefined, REQUEST_TEXTS.fr.wrongDate],
     [{ ...signed(of), until: today(300) }, undefined, REQUEST_TEXTS.fr.wrongDate],
@@ -194,6 +199,8 @@ test('what is missing or wrong is marked on the page, and nothing is recorded un
     [{ ...signed(of), person: of.caseRef }, undefined, REQUEST_TEXTS.fr.missing],
     [{ ...signed(of), outcome: 'perfect' }, undefined, REQUEST_TEXTS.fr.missing],
     [dependent, undefined, REQUEST_TEXTS.fr.missing],
+    [{ ...signed(of), independent: 'no' }, undefined, REQUEST_TEXTS.fr.missing],
+    [{ ...signed(of), outcome: ['favourable', 'adverse'] }, undefined, REQUEST_TEXTS.fr.missing],
     [signed(of), Buffer.from('<svg onload="alert(1)">'.repeat(50)), REQUEST_TEXTS.fr.wrongFile],
     [signed(of), Buffer.concat([pdf('x'), Buffer.alloc(33 * 1_048_576)]), REQUEST_TEXTS.fr.largeFile],
   ];

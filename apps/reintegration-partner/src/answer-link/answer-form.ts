@@ -16,8 +16,9 @@ export type LinkAnswer =
 
 const oneOf = <T extends string>(values: readonly T[], value: string | null): T | null => values.find((each) => each === value) ?? null;
 
-/** What the form on the page says; null when something is missing or makes no sense. */
+/** What the form on the page says; null when something is missing, is said twice, or makes no sense. */
 export function readAnswer(form: URLSearchParams): LinkAnswer | null {
+  if ([...form.keys()].some((name) => name !== 'service' && form.getAll(name).length > 1)) return null;
   switch (form.get('act')) {
     case 'confirm':
       return { act: 'confirm', services: null };

@@ -161,6 +161,7 @@ test('a part, a no, and an answer that says nothing', async () => {
   const link = await linkOf(some.caseRef);
   expect((await answer(link, { act: 'part' })).status).toBe(422);
   expect((await answer(link, { act: 'confirm-all' })).status).toBe(422);
+  expect((await answer(link, { act: ['confirm', 'decline'], reason: 'funding' })).status).toBe(422);
   expect((await answer(link, { act: 'part', service: ['SV-05', 'SV-08', 'SV-99'] })).status).toBe(200);
   expect(await service.rows('SELECT services FROM confirmation')).toEqual([{ services: ['SV-05', 'SV-08'] }]);
   expect((await answer(await linkOf(none.caseRef), { act: 'decline', reason: 'funding' })).status).toBe(200);
