@@ -73,6 +73,7 @@ function readKinds(reading: FieldReading, fields: Readonly<Record<string, unknow
   }
   if (kind !== undefined) return [reading.oneOf(kind, `${at}/kind`, EVIDENCE_KIND_CODES) ?? []].flat();
   const list = reading.list(kinds, `${at}/kinds`, 12, (code, where) => reading.oneOf(code, where, EVIDENCE_KIND_CODES)) ?? [];
+  if (Array.isArray(kinds) && kinds.length === 0) reading.refuse(`${at}/kinds`, 'array-min-size', 'must name at least 1 kind');
   if (new Set(list).size < list.length) reading.refuse(`${at}/kinds`, 'array-unique', 'must name every kind once');
   return list;
 }
@@ -104,7 +105,7 @@ function endOf(
       : usual;
   }
   if (given === null) {
-    return validDays !== null || kind === 'EV-22'
+    return validDays !== null || SAYS_UNTIL_WHEN.includes(kind)
       ? reading.refuse(`${at}/validUntil`, 'evidence-validUntil', `must be a day: ${kind} is valid for ${EVIDENCE_KINDS[kind].validity}`)
       : null;
   }

@@ -1,4 +1,5 @@
 import type { FactName } from '@safeguard/contracts';
+import { EARLIEST_BIRTH } from '../person/read-persons.js';
 import * as codes from './htcds-codes.js';
 import { countryOf } from './import-codes.js';
 import type { CodeTable } from './import-codes.js';
@@ -117,7 +118,7 @@ const eventPart =
 const birthDate: ReadCell = (row, cell, column) => {
   const day = /^\d{4}(-\d{2})?$/.test(cell) ? cell : row.day(cell, column);
   // The year of a child's birth, typed into a cell for dates, is that many days after 1900.
-  if (day !== undefined && day < '1910')
+  if (day !== undefined && day < EARLIEST_BIRTH)
     row.refuse(column, 'date', 'must be a day as YYYY-MM-DD: a year in a cell for dates reads as a day of 1905');
   else if (day !== undefined) row.identity['birthDate'] = day;
   row.from('/persons/0/identity/birthDate', column);

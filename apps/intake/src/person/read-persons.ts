@@ -24,6 +24,8 @@ const FIELDS = ['key', 'personRef', 'role', 'relation', 'ageBand', 'gender', 'id
 /** What is stated of the principal among the facts and of nobody else there. */
 const AMONG_FACTS = ['gender', ...FACTS_PER_PERSON];
 const MAX_PERSONS = 40;
+/** Before it lie the days that older systems write for an unknown one: by them a child would be taken for an adult. */
+export const EARLIEST_BIRTH = '1910';
 const ROLES = ['principal', 'accompanying'] as const;
 export const PERSON_KEY = /^[a-z0-9][a-z0-9-]{0,39}$/;
 
@@ -46,6 +48,8 @@ function checkBand(reading: FieldReading, person: PersonInput, at: string, today
   if (born === undefined) return;
   if (possibleDays(born).earliest > today) {
     reading.refuse(`${at}/identity/birthDate`, 'birth-date-future', 'must not lie in the future');
+  } else if (born < EARLIEST_BIRTH) {
+    reading.refuse(`${at}/identity/birthDate`, 'birth-date', `must not lie before ${EARLIEST_BIRTH}: leave it out where it is not known`);
   } else if (person.ageBand !== undefined && person.ageBand !== ageBandOn(today, born)) {
     reading.refuse(`${at}/ageBand`, 'contradiction', 'ageBand and identity/birthDate contradict each other');
   }

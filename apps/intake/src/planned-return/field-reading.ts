@@ -1,3 +1,4 @@
+import { isBlank } from '@safeguard/contracts';
 import type { FieldProblem } from '@safeguard/contracts';
 
 /** Characters that no name, number or reference holds: C0, C1, bidirectional overrides, and half of a surrogate pair. */
@@ -62,7 +63,7 @@ export class FieldReading {
   text(value: unknown, pointer: string, max: number): string | undefined {
     if (typeof value !== 'string') return this.refuse(pointer, 'is-string', 'must be text');
     const trimmed = value.trim();
-    if (trimmed.length === 0 || trimmed.length > max) return this.refuse(pointer, 'length', `must have 1 to ${String(max)} characters`);
+    if (isBlank(trimmed) || trimmed.length > max) return this.refuse(pointer, 'length', `must have 1 to ${String(max)} characters`);
     return UNPRINTABLE.test(trimmed) ? this.refuse(pointer, 'text', 'must hold no control characters') : trimmed;
   }
 

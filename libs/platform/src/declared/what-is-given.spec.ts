@@ -28,9 +28,14 @@ test('a null that its field refuses is not taken for one left out', async () => 
   });
 });
 
-test('a reference in capitals is the same reference, in a path and in a body', async () => {
+test('a reference in capitals is the same reference, in a path, a query and a body', async () => {
   const [pipe, capitals] = [problemValidationPipe(), REFERENCE.toUpperCase()];
   expect(await pipe.transform(capitals, { type: 'param', metatype: String, data: 'caseRef' })).toBe(REFERENCE);
+  expect(await pipe.transform({ also: `${capitals},${capitals}`, of: [capitals], name: 'A' }, { type: 'query' })).toEqual({
+    also: `${REFERENCE},${REFERENCE}`,
+    of: [REFERENCE],
+    name: 'A',
+  });
   expect(await pipe.transform({ persons: [capitals] }, { type: 'body', metatype: Entry })).toEqual({ persons: [REFERENCE] });
 });
 

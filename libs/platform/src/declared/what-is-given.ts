@@ -1,7 +1,6 @@
+import { isBlank } from '@safeguard/contracts';
 import { declaredFields, isRecord } from './declared-fields.js';
 import type { Constructor, DeclaredField } from './declared-fields.js';
-
-const BLANK = /^[\p{White_Space}\p{Default_Ignorable_Code_Point}]+$/u;
 
 /** As the API's description says it: there null means something, such as "take it off the record". */
 function isNullable(declaring: Constructor, name: string): boolean {
@@ -10,7 +9,7 @@ function isNullable(declaring: Constructor, name: string): boolean {
 }
 
 function said({ nested, isUuid }: DeclaredField, value: unknown): unknown {
-  if (typeof value === 'string') return BLANK.test(value) ? '' : isUuid ? value.toLowerCase() : value;
+  if (typeof value === 'string') return isBlank(value) ? '' : isUuid ? value.toLowerCase() : value;
   return nested !== undefined && isRecord(value) ? whatIsGiven(nested, value) : value;
 }
 

@@ -72,6 +72,13 @@ function misplacedErrors(declaring: Constructor, body: Readonly<Record<string, u
     }));
 }
 
+/** Of references in an address. The database finds a case by capitals too; the record of who read it would not be found by them. */
+function inSmallLetters(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map(inSmallLetters);
+  if (isRecord(value)) return Object.fromEntries(Object.entries(value).map(([name, given]) => [name, inSmallLetters(given)]));
+  return typeof value === 'string' && value.split(',').every((each) => isUUID(each.trim(), 'loose')) ? value.toLowerCase() : value;
+}
+
 /** Mistakes are collected per argument; the pipe is a singleton, so where they were found travels in the error. */
 class Violations extends Error {
   constructor(readonly errors: ValidationError[]) {
@@ -95,8 +102,7 @@ export class ProblemValidationPipe extends ValidationPipe {
   override async transform(value: unknown, metadata: ArgumentMetadata): Promise<unknown> {
     // A message was checked and built by the transport; a stream is read by its handler.
     if (value instanceof Readable || isInstanceOf(value, metadata.metatype)) return value;
-    // The database finds a case by capitals too; the record of who read it would not be found by them.
-    if (metadata.type === 'param' && typeof value === 'string' && isUUID(value, 'loose')) return value.toLowerCase();
+    if (metadata.type === 'param' || metadata.type === 'query') return this.validated(inSmallLetters(value), metadata, []);
     const declaring = metadata.type === 'body' && this.toValidate(metadata) ? (metadata.metatype as Constructor) : undefined;
     if (declaring === undefined) return this.validated(value, metadata, []);
     const sent = value === undefined ? {} : value; // absent counts as empty, so that the required fields are named
