@@ -67,6 +67,18 @@ function bindingOf({ cnf }: Readonly<Record<string, unknown>>): Pick<Caller, 'ce
   return typeof certificate === 'string' && Object.keys(cnf as object).length === 1 ? { certificate } : null;
 }
 
+/** Whose word is seconded by somebody else's. */
+const WITH_FOUR_EYES: readonly Role[] = ['officer', 'senior-officer', 'analyst', 'operator', 'partner-liaison'];
+
+/** Who is behind the account. Null: the issuer is to say so and does not, so that two accounts of one signer would count as two people. */
+function personOf(claims: Readonly<Record<string, unknown>>, issuer: OidcIssuer, roles: readonly Role[]): Pick<Caller, 'person'> | null {
+  if (issuer.claims.person === undefined) return {};
+  const said = claimAt(claims, issuer.claims.person);
+  const person = typeof said === 'string' || Number.isSafeInteger(said) ? String(said) : '';
+  if (person !== '') return { person: createHash('sha256').update(person).digest('hex') };
+  return roles.some((role) => WITH_FOUR_EYES.includes(role)) ? null : {};
+}
+
 /** The caller of a token whose signature holds, or null when its claims are not exactly what we agreed with issuers. */
 export function callerFromClaims(claims: Readonly<Record<string, unknown>>, issuer: OidcIssuer): Caller | null {
   const { sub, scope } = claims;
@@ -78,14 +90,15 @@ export function callerFromClaims(claims: Readonly<Record<string, unknown>>, issu
   const name = claimAt(claims, issuer.claims.name);
   if (name !== undefined && (typeof name !== 'string' || name.length > 200)) return null;
   const machine = isMachine(claims);
-  const person = issuer.claims.person === undefined ? undefined : claimAt(claims, issuer.claims.person);
+  const person = personOf(claims, issuer, machine ? [] : roles);
+  if (person === null) return null;
   return Object.freeze({
     issuer: issuer.issuer,
     userId: `${issuer.issuer}|${sub}`,
     organisation,
     roles: Object.freeze([...roles]),
     name: name ?? sub,
-    ...(typeof person === 'string' && person !== '' ? { person: createHash('sha256').update(person).digest('hex') } : {}),
+    ...person,
     machine,
     ...binding,
     ...(machine && scope !== undefined ? { scopes: Object.freeze(textsOf(scope).flatMap((each) => each.split(' '))) } : {}),

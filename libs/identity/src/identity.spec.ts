@@ -210,6 +210,18 @@ describe('who is calling', () => {
     await strict.close();
   });
 
+  test('where an issuer is to say who is behind an account, nobody who signs with another comes in without that', async () => {
+    const naming = await start(issuer, { claims: { person: 'staff' } });
+    const mine = async (user: 'olga.officer' | 'omar.officer' | 'mona.monitor', claims = {}) =>
+      get('/api/mine', await issuer.forgedToken(user, { claims }), naming);
+    const { person } = (await mine('olga.officer', { staff: '4711' })).body;
+    expect([person, (await mine('omar.officer', { staff: 4711 })).body.person]).toEqual([expect.stringMatching(/^[0-9a-f]{64}$/), person]);
+    for (const claims of [{}, { staff: '' }, { staff: ['4711'] }]) expect((await mine('olga.officer', claims)).status).toBe(401);
+    expect((await mine('olga.officer', { machine: true })).status).toBe(200);
+    expect((await mine('mona.monitor')).status).not.toBe(401);
+    await naming.close();
+  });
+
   test('the scopes of a machine narrow its roles; a scope we do not know allows nothing', async () => {
     const status = async (scope: string) =>
       (await get('/api/mine', await issuer.forgedToken('olga.officer', { claims: { machine: true, scope } }))).status;
