@@ -69,7 +69,7 @@ export async function dropUnsent(tx: Tx, deliveryIds: readonly string[]): Promis
 }
 
 /** An alert with those for whom it is too from now on. */
-export type WidenedAlert = AlertRow & { readonly newcomers: readonly AudienceEntry[] };
+export type WidenedAlert = AlertRow & { readonly authority: string | null; readonly newcomers: readonly AudienceEntry[] };
 
 /**
  * Makes those who are invited an audience of what was raised before they came, is for their role and is not closed, for cases of which that
@@ -99,7 +99,7 @@ export async function widenAlerts(tx: Tx, forInvited: ForInvited, since: Date, m
   const [widened] = await tx.query<[WidenedAlert[], number]>(
     `UPDATE alert a SET version = a.version + 1,
        audience = CASE WHEN jsonb_array_length(a.audience || r.newcomers) > $2 THEN a.audience ELSE a.audience || r.newcomers END
-     FROM jsonb_to_recordset($1::jsonb) AS r ("alertId" uuid, newcomers jsonb) WHERE a.alert_id = r."alertId" RETURNING ${COLUMNS}, r.newcomers`,
+     FROM jsonb_to_recordset($1::jsonb) AS r ("alertId" uuid, newcomers jsonb) WHERE a.alert_id = r."alertId" RETURNING ${COLUMNS}, a.authority, r.newcomers`,
     [JSON.stringify(added), most],
   );
   return widened;

@@ -71,6 +71,17 @@ test.each([
   expect(service.mail.mails).toHaveLength(count);
 });
 
+test('a subscription to an authority gets what is about its case and for monitors alone, by mail and in the application', async () => {
+  await subscribe('mona.monitor', { organisation: 'authority-north' });
+  await service.call('mona.monitor', 'post', '/api/subscriptions', { channel: 'in-app', organisation: 'authority-north' });
+  for (const authority of ['authority-north', 'authority-south'])
+    await service.send(attention({ audience: [{ role: 'monitor' }], authority }));
+  await service.due();
+  expect(service.mail.mails).toHaveLength(1);
+  const { items } = (await service.call('mona.monitor', 'get', '/api/alerts?subscribed=true')).body;
+  expect(items).toEqual([expect.not.objectContaining({ authority: expect.anything() })]);
+});
+
 test('an escalation is a mail of its own, to those it goes up to', async () => {
   await subscribe('sara.senior', {});
   await service.send(attention());

@@ -38,6 +38,8 @@ export interface AlertOccasion {
   readonly severity: Severity;
   readonly country: string | null;
   readonly audience: readonly AudienceEntry[];
+  /** Of its case: an alert for monitors alone names none in its audience. */
+  readonly authority: string | null;
 }
 
 /** A subscription chooses among what is addressed to its owner; it never shows more. */
@@ -47,7 +49,9 @@ export function wantsAlert(subscription: Subscription, alert: AlertOccasion): bo
     (topics.length === 0 || topics.includes(alert.code)) &&
     SEVERITIES.indexOf(alert.severity) >= SEVERITIES.indexOf(minSeverity) &&
     (country === null || country === alert.country) &&
-    (forOrganisation === null || alert.audience.some((entry) => entry.organisation === forOrganisation)) &&
+    (forOrganisation === null ||
+      forOrganisation === alert.authority ||
+      alert.audience.some((entry) => entry.organisation === forOrganisation)) &&
     isAddressed(alert.audience, subscription)
   );
 }
