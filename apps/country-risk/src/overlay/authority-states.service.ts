@@ -1,5 +1,6 @@
 import { Injectable, Logger } from '@nestjs/common';
 import { isCountryCode } from '@safeguard/contracts';
+import { ORGANISATION_ID } from '@safeguard/identity';
 import { CountryRiskConfig } from '../country-risk.config.js';
 
 /** To which State each authority belongs. Only what is configured is known: whose law binds an authority is never guessed. */
@@ -27,7 +28,7 @@ export class AuthorityStates {
 function statesIn(text: string): Map<string, string> {
   const written: unknown = JSON.parse(text);
   const entries = typeof written === 'object' && written !== null && !Array.isArray(written) ? Object.entries(written) : null;
-  if (entries?.every(([, state]) => isCountryCode(state)) !== true)
-    throw new Error('COUNTRY_RISK_AUTHORITY_STATES must be a JSON object of organisations and ISO 3166-1 codes');
+  if (entries?.every(([authority, state]) => ORGANISATION_ID.test(authority) && isCountryCode(state)) !== true)
+    throw new Error('COUNTRY_RISK_AUTHORITY_STATES must be a JSON object of organisations, by their short names, and ISO 3166-1 codes');
   return new Map(entries as [string, string][]);
 }
