@@ -124,7 +124,14 @@ export class PartnerHarness extends ServiceHarness {
       conflictDeclaredOn: '2027-01-01',
       languages: ['ro'],
       specialisations: ['trafficking'],
-      places: [{ country: overrides.country ?? 'MD', label: 'House', premises: ['MD-BA'], ...overrides.place }],
+      places: [
+        {
+          country: overrides.country ?? 'MD',
+          label: 'House',
+          premises: (overrides.country ?? 'MD') === 'MD' ? ['MD-BA'] : [],
+          ...overrides.place,
+        },
+      ],
       ...overrides.partner,
     });
     if (created.status !== 201) throw new Error(`partner: ${JSON.stringify(created.body)}`);

@@ -1,5 +1,5 @@
 import { ApiProperty, ApiPropertyOptional, PartialType } from '@nestjs/swagger';
-import { FACTS, IsCountryCode, IsDay, IsRegionCode, SERVICE_CODES } from '@safeguard/contracts';
+import { FACTS, IsCountryCode, IsDay, IsRegionCode, regionContains, SERVICE_CODES } from '@safeguard/contracts';
 import type { ServiceCode } from '@safeguard/contracts';
 import { PageQuery } from '@safeguard/platform';
 import { Transform, Type } from 'class-transformer';
@@ -21,6 +21,7 @@ import {
   Matches,
   Max,
   Min,
+  ValidateBy,
   ValidateIf,
   ValidateNested,
 } from 'class-validator';
@@ -48,6 +49,23 @@ const Codes =
     for (const rule of [IsOptional(), IsArray(), ArrayMaxSize(most), ArrayUnique(), IsIn(values, { each: true })]) rule(target, key);
   };
 
+/** ISO 3166-2 has the districts of Kosovo under the code of Serbia alone. */
+const liesIn = (country: string, district: string): boolean =>
+  district.startsWith(`${country}-`) || (country === 'XK' && regionContains('RS-KM', district) === 'yes');
+
+/** A district of another country is near no place of risk: anybody would be housed there. */
+const LiesInItsCountry = (): PropertyDecorator =>
+  ValidateBy(
+    {
+      name: 'region',
+      validator: {
+        validate: (district: unknown, args) => typeof district !== 'string' || liesIn((args?.object as PlaceDto).country, district),
+        defaultMessage: () => 'must be districts of the country of the place',
+      },
+    },
+    { each: true },
+  );
+
 export class PlaceDto {
   @ApiProperty() @IsCountryCode() country!: string;
   /** ISO 3166-2 regions served from there; empty or absent = the whole country. */
@@ -65,6 +83,7 @@ export class PlaceDto {
   @ArrayMaxSize(200)
   @ArrayUnique()
   @IsRegionCode({ each: true })
+  @LiesInItsCountry()
   premises?: string[];
   /** What the partner calls it; never an address. */
   @ApiProperty({ maxLength: 80 }) @IsString() @Length(1, 80) label!: string;

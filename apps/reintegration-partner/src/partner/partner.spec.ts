@@ -264,12 +264,17 @@ test('a place that moves or serves other regions is said anew; its country stays
   expect(after.body.places).toEqual([{ ...before, label: 'New house', regions: ['MD-BA'], premises: ['MD-BA', 'MD-CU'] }]);
   const agreed = await service.call(SECOND, 'patch', path, { status: 'vetted' }, { 'if-match': '2' });
   expect(agreed.body.places).toEqual([{ ...before, label: 'New house', regions: ['MD-BA'], premises: ['MD-CU'] }]);
-  expect((await change(3, { country: 'GE' })).body.errors).toEqual([expect.objectContaining({ pointer: '#/places', rule: 'place' })]);
+  expect((await change(3, { country: 'GE', premises: [] })).body.errors).toEqual([
+    expect.objectContaining({ pointer: '#/places', rule: 'place' }),
+  ]);
   const other = await service.partner('ngo-lighthouse');
   const stolen = { places: [{ ...before, label: 'Mine' }] };
   expect((await service.call(OPERATOR, 'patch', `/api/partners/${other.partnerId}`, stolen, { 'if-match': '1' })).status).toBe(422);
   // Where somebody is received is compared with places of risk: a code of another kind would never be one.
   expect((await change(3, { premises: ['geonames:618426'] })).status).toBe(422);
+  expect((await change(3, { premises: ['MD-CU', 'ME-01'] })).body.errors).toMatchObject([
+    { pointer: '#/places/0/premises', rule: 'region' },
+  ]);
 });
 
 test('whoever has not declared its conflicts for a year is found, and an address is taken back', async () => {
