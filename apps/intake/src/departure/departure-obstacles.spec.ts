@@ -86,7 +86,7 @@ test('G-11: a look that failed and waits for its paper stands, also where it was
   expect(obstacles({}, { rechecks: [...RECORD.rechecks, { ...failed, awaitsPaper: false }] })).toEqual([]);
 });
 
-test('a child that is with a parent leaves beside an adult of its family, not after one who left on another journey', () => {
+test('a child that is with a parent leaves beside the adult it names, not after one who left on another journey', () => {
   const left = {
     returnId: 'mother',
     ended: false,
@@ -97,22 +97,21 @@ test('a child that is with a parent leaves beside an adult of its family, not af
     boarded: true,
     adult: true,
   };
-  const beside = (differences: object) => obstacles({}, { parentElsewhere: true, family: [{ ...left, ...differences }] });
+  const beside = (differences: object) =>
+    obstacles({}, { parentElsewhere: true, namedParent: 'mother', family: [{ ...left, ...differences }] });
   expect(beside({})).toEqual([]);
   for (const differences of [{ boarded: false }, { adult: false }]) expect(beside(differences)).toEqual(['case', 'without-parent']);
   const stays = { ...left, returnId: 'other', departed: false, boarded: false, separated: true };
   const apart = (other: object, namedParent: string | null = null) =>
     obstacles({}, { parentElsewhere: true, namedParent, family: [left, { ...stays, ...other }] });
-  expect([apart({ replaced: true }), apart({}, 'mother')]).toEqual([[], []]);
+  expect(apart({}, 'mother')).toEqual([]);
   expect(obstacles({}, { parentInDoubt: true, family: [{ ...stays, separated: false }] })).toEqual([
     'G-14',
     'other',
     'case',
     'without-parent',
   ]);
-  // The one who stays may be a mother of seventeen.
-  for (const refused of [apart({}), apart({ adult: false }), apart({}, 'other'), apart({}, 'nobody')])
-    expect(refused).toEqual(['case', 'without-parent']);
+  for (const refused of [apart({}), apart({}, 'other'), apart({}, 'nobody')]) expect(refused).toEqual(['case', 'without-parent']);
 });
 
 test('G-12: who turns out not to have understood is told anew, and the time runs from then', () => {

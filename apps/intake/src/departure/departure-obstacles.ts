@@ -46,8 +46,6 @@ export interface FamilyMember {
   /** Departed on it, as it leaves now, and alive. */
   readonly boarded: boolean;
   readonly adult: boolean;
-  /** A closed file of somebody who has another one in the family. */
-  readonly replaced?: boolean;
   /** The named parent, who has to wait for a third of the family (G-14) or for another child. */
   readonly waits?: boolean;
   /** A `with-parent` child of whoever is asked about, planned on the same journey, that could not leave on it. */
@@ -65,7 +63,7 @@ export interface DepartureRecord {
   readonly parentElsewhere: boolean;
   /** Which of the family that is, where a senior officer has said so. */
   readonly namedParent: string | null;
-  /** None is named, and no adult of the family is of an age to be taken for the parent: it may be a grown brother. Or who is named will not leave any more. */
+  /** None is named, or who is named will not leave any more. Nobody is taken for the parent: it may be a grown brother, or who sold the child. */
   readonly parentInDoubt: boolean;
   readonly rechecks: readonly Recheck[];
   /** When somebody of the return last came back: would not board, was turned back, was refused entry. */
@@ -178,19 +176,17 @@ export const isWaitedFor = (other: FamilyMember): boolean =>
 const leavesAlong = ({ boarded, cleared, travelsAlong, waits }: FamilyMember): boolean =>
   boarded || (cleared && travelsAlong && waits !== true);
 
-/** `others`: the family but for the parent, as the child sees it. A child that names nobody leaves with all of them only. */
-export function isStranded(child: FamilyMember, others: readonly FamilyMember[], named: boolean): boolean {
-  const keeps = (other: FamilyMember): boolean => isWaitedFor(other) || (!named && other.replaced !== true && !leavesAlong(other));
-  return child.travelsAlong && !child.departed && (!child.cleared || others.some(keeps));
+/** `others`: the family but for the parent, as the child sees it. */
+export function isStranded(child: FamilyMember, others: readonly FamilyMember[]): boolean {
+  return child.travelsAlong && !child.departed && (!child.cleared || others.some(isWaitedFor));
 }
 
 /**
  * It was cleared without guardian, care arrangement and placement (SG-31, SG-32): no separation, and no closing of the parent's file,
- * changes that. Until one is named, anybody of the family may be the parent, also a minor: all must leave with it, an adult among them.
+ * changes that.
  */
 function isWithoutParent({ parentElsewhere, namedParent, family }: DepartureRecord): boolean {
-  const mayBe = family.filter(({ returnId, replaced }) => (namedParent === null ? replaced !== true : returnId === namedParent));
-  return parentElsewhere && !(mayBe.some(({ adult }) => adult) && mayBe.every(leavesAlong));
+  return parentElsewhere && !family.some((other) => other.returnId === namedParent && other.adult && leavesAlong(other));
 }
 
 function timeObstacles({ current, approval }: CaseStanding, departedAt: Date, now: Date): string[] {

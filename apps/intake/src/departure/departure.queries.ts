@@ -68,18 +68,17 @@ export async function letGo(tx: Tx, returnId: string, journeyId: string | null):
   const [found] = await tx.query<LetGo[]>(
     `SELECT coalesce(array_agg(o.case_ref::text) FILTER (WHERE has_left_family(o.return_id)), '{}') AS gone,
             coalesce(array_agg(o.case_ref::text) FILTER (WHERE is_separated_from(p.return_id, o.return_id)), '{}') AS separated,
-            coalesce(array_agg(o.case_ref::text) FILTER (WHERE has_boarded(o.return_id, $2)), '{}') AS boarded,
-            coalesce(array_agg(o.case_ref::text) FILTER (WHERE is_replaced_file(o.return_id)), '{}') AS replaced
+            coalesce(array_agg(o.case_ref::text) FILTER (WHERE has_boarded(o.return_id, $2)), '{}') AS boarded
        FROM planned_return p JOIN planned_return o ON o.party_id = p.party_id AND o.return_id <> p.return_id WHERE p.return_id = $1`,
     [returnId, journeyId],
   );
-  return found ?? { gone: [], separated: [], boarded: [], replaced: [] };
+  return found ?? { gone: [], separated: [], boarded: [] };
 }
 
 /** The `with-parent` children that name this return as their parent, or name none and may be its children. */
-export function childrenOf(tx: Tx, returnId: string): Promise<{ readonly caseRef: string; readonly named: boolean }[]> {
+export function childrenOf(tx: Tx, returnId: string): Promise<{ readonly caseRef: string }[]> {
   return tx.query(
-    `SELECT o.case_ref AS "caseRef", named_parent(o.return_id) IS NOT NULL AS named
+    `SELECT o.case_ref AS "caseRef"
        FROM planned_return p JOIN planned_return o ON o.party_id = p.party_id AND o.return_id <> p.return_id
       WHERE p.return_id = $1 AND may_be_child_of(o.return_id, $1)`,
     [returnId],

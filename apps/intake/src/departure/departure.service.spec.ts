@@ -398,13 +398,13 @@ describe('a family', () => {
 
   const says = ({ returnId }: CaseFile, facts: object) =>
     intake.outside.query('UPDATE return_revision SET facts = facts || $2 WHERE return_id = $1', [returnId, facts]);
-  const isWithParent = async (child: CaseFile, ...adults: CaseFile[]) => {
-    await says(child, { childSituation: 'with-parent', ageBand: '0-11' });
-    for (const adult of adults) await says(adult, { ageBand: '21-29' });
-  };
+  const isWithParent = (child: CaseFile) => says(child, { childSituation: 'with-parent', ageBand: '0-11' });
+  const names = (child: CaseFile, { caseRef }: CaseFile) =>
+    intake.act('sara.senior', child, 'separation', { ...REASONS, parent: caseRef, separates: false });
   const withMother = async (): Promise<[CaseFile, CaseFile]> => {
     const [mother, child] = (await givenTravellers(2, { partyId: await family() })) as [CaseFile, CaseFile];
-    await isWithParent(child, mother);
+    await isWithParent(child);
+    await names(child, mother);
     return [mother, child];
   };
   const guarded = async ({ returnId }: CaseFile): Promise<unknown> =>
@@ -417,7 +417,7 @@ describe('a family', () => {
   test('a child that was cleared as being with a parent does not leave without one, whether she has died or a separation says so', async () => {
     const [dead, orphan] = await withMother();
     expect((await intake.act('olga.officer', dead, 'closing', { reason: 'death', explanation: REASONS.reasons })).status).toBe(200);
-    expect(codes((await depart(orphan)).body)).toEqual([dead.caseRef]);
+    expect(codes((await depart(orphan)).body)).toEqual([dead.caseRef, 'without-parent']);
     await intake.act('sara.senior', orphan, 'separation', REASONS);
     expect([codes((await depart(orphan)).body), await guarded(orphan)]).toEqual([['without-parent'], ['without-parent']]);
     const father = [{ personRef: randomUUID(), role: 'accompanying', relation: 'parent', ageBand: '30-59' }];
@@ -437,7 +437,7 @@ describe('a family', () => {
 
   test('a grown brother is no parent: where somebody of the family stays behind, a senior officer names the one who is', async () => {
     const [stays, goes, child] = (await givenTravellers(3, { partyId: await family() })) as [CaseFile, CaseFile, CaseFile];
-    await isWithParent(child, stays, goes);
+    await isWithParent(child);
     await intake.act('mona.monitor', stays, 'stop', { reasons: 'She is ill.' }, {});
     const separate = (file: CaseFile, parent?: string) => intake.act('sara.senior', file, 'separation', { ...REASONS, parent });
     const isKept = async () =>
@@ -453,25 +453,14 @@ describe('a family', () => {
     expect((await depart(child)).body).toMatchObject({ state: 'departed' });
   });
 
-  test('an adult too young to be taken for the parent is named first, and does not leave the child at the gate meanwhile', async () => {
-    const [adult, child] = await withMother();
-    for (const [ofAdult, ofChild, open] of [
-      ['18-20', '0-11', []],
-      ['30-59', '16-17', []],
-      ['60-plus', 'unknown', []],
-      ['unknown', '0-11', ['without-parent']],
-      ['18-20', '12-15', ['without-parent']],
-      ['21-29', '16-17', ['without-parent']],
-      ['21-29', 'under-18', ['without-parent']],
-      ['21-29', '12-15', ['without-parent']],
-    ] as const) {
-      await says(adult, { ageBand: ofAdult });
-      await says(child, { ageBand: ofChild });
-      expect([ofAdult, ofChild, await guarded(child)]).toEqual([ofAdult, ofChild, open]);
-    }
+  test('no adult of any age is taken for the parent before being named, nor leaves the child at the gate meanwhile', async () => {
+    const [adult, child] = (await givenTravellers(2, { partyId: await family() })) as [CaseFile, CaseFile];
+    await isWithParent(child);
+    await says(adult, { ageBand: '30-59' });
+    expect(await guarded(child)).toEqual(['without-parent']);
     expect(codes((await depart(child)).body)).toEqual(['without-parent']);
     expect([codes((await depart(adult)).body), await guarded(adult)]).toEqual([[child.caseRef], ['G-14']]);
-    await intake.act('sara.senior', child, 'separation', { ...REASONS, parent: adult.caseRef, separates: false });
+    await names(child, adult);
     const history = await intake.get('olga.officer', `/api/returns/${child.caseRef}/timeline`);
     expect(history.body.entries).toContainEqual(expect.objectContaining({ kind: 'name-parent', changed: { parentReturn: adult.caseRef } }));
     for (const file of [adult, child]) expect((await depart(file)).body).toMatchObject({ state: 'departed' });
@@ -479,7 +468,7 @@ describe('a family', () => {
 
   test('naming the parent parts nobody, and no child leaves ahead of a mother who has to wait for another', async () => {
     const [mother, child, brother] = (await givenTravellers(3, { partyId: await family() })) as [CaseFile, CaseFile, CaseFile];
-    await isWithParent(child, mother, brother);
+    await isWithParent(child);
     await says(child, { ageBand: '12-15' });
     const decide = (file: CaseFile, said = {}) => intake.act('sara.senior', file, 'separation', { ...REASONS, ...said });
     expect((await decide(child, { separates: false })).body.errors).toMatchObject([{ pointer: '#/parent' }]);
@@ -494,26 +483,23 @@ describe('a family', () => {
     for (const file of [child, mother]) expect((await depart(file)).body).toMatchObject({ state: 'departed' });
   });
 
-  test.each(['ABM', 'AMB', 'BAM', 'BMA', 'MAB', 'MBA'])(
-    'a mother M, a child A that names her and a child B leave in the order %s',
-    async (order) => {
-      const files = await givenTravellers(3, { partyId: await family() });
-      const [mother, a, b] = files as [CaseFile, CaseFile, CaseFile];
-      for (const child of [a, b]) await isWithParent(child, mother);
-      await intake.act('sara.senior', a, 'separation', { ...REASONS, parent: mother.caseRef, separates: false });
-      for (const who of order) {
-        const { body } = await depart(files['MAB'.indexOf(who)]!);
-        expect([who, codes(body), body.state]).toEqual([who, [], 'departed']);
-      }
-    },
-  );
+  test.each(['ABM', 'AMB', 'BAM', 'BMA', 'MAB', 'MBA'])('a mother M and her children A and B leave in the order %s', async (order) => {
+    const files = await givenTravellers(3, { partyId: await family() });
+    const [mother, a, b] = files as [CaseFile, CaseFile, CaseFile];
+    for (const child of [a, b]) await isWithParent(child);
+    for (const child of [a, b]) await names(child, mother);
+    for (const who of order) {
+      const { body } = await depart(files['MAB'.indexOf(who)]!);
+      expect([who, codes(body), body.state]).toEqual([who, [], 'departed']);
+    }
+  });
 
   const isKeptFor = async (file: CaseFile, code: string) =>
     expect([codes((await depart(file)).body), await guarded(file)]).toEqual([[code], [code]]);
 
   test('no mother leaves ahead of a child that has to wait for another, whether she is named or not', async () => {
     const [mother, child, brother] = (await givenTravellers(3, { partyId: await family() })) as [CaseFile, CaseFile, CaseFile];
-    await isWithParent(child, mother, brother);
+    await isWithParent(child);
     const decide = (file: CaseFile, said = {}) => intake.act('sara.senior', file, 'separation', { ...REASONS, ...said });
     await intake.act('mona.monitor', brother, 'stop', { reasons: 'He is ill.' }, {});
     await decide(mother);
@@ -527,11 +513,11 @@ describe('a family', () => {
 
   test('a child that cannot leave keeps its mother, and her other child, until it is taken off the journey', async () => {
     const [mother, ill, sister] = (await givenTravellers(3, { partyId: await family() })) as [CaseFile, CaseFile, CaseFile];
-    for (const child of [ill, sister]) await isWithParent(child, mother);
+    for (const child of [ill, sister]) await isWithParent(child);
     await intake.act('mona.monitor', ill, 'stop', { reasons: 'The child is ill.' }, {});
     for (const file of [mother, sister]) await intake.act('sara.senior', file, 'separation', REASONS);
-    await intake.act('sara.senior', ill, 'separation', { ...REASONS, parent: mother.caseRef, separates: false });
-    await intake.act('sara.senior', sister, 'separation', { ...REASONS, parent: mother.caseRef, separates: false });
+    await names(ill, mother);
+    await names(sister, mother);
     await isKeptFor(mother, 'child-stays');
     await isKeptFor(sister, 'without-parent');
     const { rows } = await intake.outside.query('SELECT journey_id FROM journey_return WHERE return_id = $1', [ill.returnId]);
@@ -545,7 +531,7 @@ describe('a family', () => {
 
   test('a child that cannot leave keeps neither the adult it does not name, nor its mother once its file is closed', async () => {
     const [mother, child, uncle] = (await givenTravellers(3, { partyId: await family() })) as [CaseFile, CaseFile, CaseFile];
-    await isWithParent(child, mother, uncle);
+    await isWithParent(child);
     await intake.act('mona.monitor', uncle, 'stop', { reasons: 'He is ill.' }, {});
     for (const file of [mother, child]) await intake.act('sara.senior', file, 'separation', REASONS);
     await isKeptFor(mother, 'child-stays');
@@ -560,12 +546,12 @@ describe('a family', () => {
 
   test('a child whose named parent has died keeps the other adult back until a parent is named anew', async () => {
     const [mother, child, father] = (await givenTravellers(3, { partyId: await family() })) as [CaseFile, CaseFile, CaseFile];
-    await isWithParent(child, mother, father);
-    await intake.act('sara.senior', child, 'separation', { ...REASONS, parent: father.caseRef, separates: false });
+    await isWithParent(child);
+    await names(child, father);
     await intake.act('olga.officer', father, 'closing', { reason: 'death', explanation: REASONS.reasons });
     for (const file of [mother, child]) await intake.act('sara.senior', file, 'separation', REASONS);
     await isKeptFor(mother, 'child-stays');
-    await intake.act('sara.senior', child, 'separation', { ...REASONS, parent: mother.caseRef, separates: false });
+    await names(child, mother);
     for (const file of [mother, child]) expect((await depart(file)).body).toMatchObject({ state: 'departed' });
   });
 
@@ -630,13 +616,7 @@ describe('a family', () => {
     );
     await intake.act('olga.officer', before, 'withdrawal', { by: 'authority', ...REASONS });
     expect((await intake.act('olga.officer', before, 'closing', { reason: 'withdrawn', explanation: REASONS.reasons })).status).toBe(200);
-    await isWithParent(mother, child); // nor is it waited for as a parent
     expect((await depart(mother)).body).toMatchObject({ state: 'departed' });
-    const isReplaced = async () => (await intake.outside.query('SELECT is_replaced_file($1) AS is', [before.returnId])).rows[0].is;
-    expect(await isReplaced()).toBe(true);
-    // A child on its mother's passport has her number, and is not she.
-    await addReview(intake.projections, child, { version: 2, child: true });
-    expect(await isReplaced()).toBe(false);
   });
 
   test('G-14: a separation covers nobody who came into the family after it', async () => {

@@ -181,16 +181,15 @@ export class DepartureService {
     const withChildren = async (one: CaseStanding): Promise<FamilyMember[]> => {
       const [family, children] = [await seenBy(one), await childrenOf(tx, one.returnId)];
       const stranded: string[] = [];
-      for (const { caseRef, named } of children) {
+      for (const { caseRef } of children) {
         const [child, member] = [party.find((each) => each.caseRef === caseRef), family.find(({ returnId }) => returnId === caseRef)];
         if (child === undefined || member === undefined) throw new Error('a child of the family was not read with it');
         const others = (await seenBy(child)).filter(({ returnId }) => returnId !== one.caseRef);
-        if (isStranded(member, others, named)) stranded.push(caseRef);
+        if (isStranded(member, others)) stranded.push(caseRef);
       }
       return family.map((other) => ({ ...other, stranded: stranded.includes(other.returnId) }));
     };
     // A separation frees one return only: the child would be through the gate, and its mother be kept for whoever stays.
-    // Where none is named all leave with it, so nobody waits.
     const parent = party.find(({ caseRef }) => caseRef === own.namedParent);
     const keeps = (other: FamilyMember) => other.returnId !== standing.caseRef && (isWaitedFor(other) || other.stranded === true);
     const waits = parent !== undefined && (await withChildren(parent)).some(keeps);

@@ -9,8 +9,6 @@ export interface LetGo {
   readonly separated: readonly string[];
   /** Their departure is recorded on this very journey. */
   readonly boarded: readonly string[];
-  /** Closed, and the person has another file in the family. */
-  readonly replaced: readonly string[];
 }
 
 const isAdult = ({ review }: CaseStanding): boolean => review?.safeguards.na.includes('SG-31') === true;
@@ -24,7 +22,7 @@ export function familyOf(
   standing: CaseStanding,
   party: readonly CaseStanding[],
   aboard: readonly string[] | undefined,
-  { gone, separated, boarded, replaced }: LetGo,
+  { gone, separated, boarded }: LetGo,
   cleared: readonly string[],
 ): FamilyMember[] {
   return party
@@ -38,6 +36,5 @@ export function familyOf(
       travelsAlong: aboard?.includes(other.caseRef) ?? true, // without a journey nobody leaves at all
       boarded: boarded.includes(other.caseRef),
       adult: isAdult(other),
-      replaced: replaced.includes(other.caseRef),
     }));
 }
