@@ -256,6 +256,7 @@ describe('who gets in, who no longer does, and who is called, in the console', (
       await page.getByLabel('The other account').fill('https://other.example|a.smith');
       await page.getByRole('button', { name: 'They are one person' }).click();
       await page.getByText('https://login.example|ada = https://other.example|a.smith').waitFor();
+      await page.getByRole('listitem').getByText('never seen here: https://login.example|ada, https://other.example|a.smith').waitFor();
       expect(await barriers(page)).toEqual([]);
 
       const phone = await consoles.at('carla.coordinator', '/places', { width: 360 });

@@ -13390,6 +13390,7 @@ export interface components {
         AccountLinkView: {
             /** Format: uuid */
             linkId: string;
+            neverSeen: string[];
             accounts: string[];
             /** Format: date-time */
             linkedAt: string;
@@ -15130,6 +15131,7 @@ export interface components {
         LinkedAnswerDto: {
             /** Format: uuid */
             linkId: string;
+            neverSeen: string[];
         };
         LoggedDeliveryView: {
             /** Format: uuid */

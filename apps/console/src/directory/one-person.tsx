@@ -8,6 +8,15 @@ import { ProblemNotice } from '../ui/problem-notice.js';
 
 const EMPTY = { one: '', other: '' };
 
+function NeverSeen({ accounts }: { readonly accounts: readonly string[] }) {
+  const { t } = useTranslation('directory');
+  return (
+    <Text span inherit display="block" fw={700} style={{ overflowWrap: 'anywhere' }}>
+      {t('link.never-seen')} <bdi>{accounts.join(', ')}</bdi>
+    </Text>
+  );
+}
+
 /** Whoever has two accounts signs once: an operator who knows it says so. */
 export default function OnePerson() {
   const { t } = useTranslation('directory');
@@ -50,13 +59,16 @@ export default function OnePerson() {
           <Button type="submit" variant="default" w="fit-content" loading={link.isPending}>
             {t('link.do')}
           </Button>
-          {link.isSuccess && <Text role="status">{t('link.done')}</Text>}
+          {link.isSuccess && (
+            <Text role="status">{link.data.neverSeen.length === 0 ? t('link.done') : <NeverSeen accounts={link.data.neverSeen} />}</Text>
+          )}
         </Stack>
       </form>
       <List mt="sm" size="sm">
-        {known.data?.links.map(({ linkId, accounts, linkedAt }) => (
+        {known.data?.links.map(({ linkId, accounts, linkedAt, neverSeen }) => (
           <List.Item key={linkId} style={{ overflowWrap: 'anywhere' }}>
             <bdi>{accounts.join(' = ')}</bdi> · {format.day(linkedAt)}
+            {neverSeen.length > 0 && <NeverSeen accounts={neverSeen} />}
           </List.Item>
         ))}
       </List>

@@ -27,10 +27,11 @@ export class ComparisonDto {
 
 export class LinkedAnswerDto {
   @ApiProperty({ format: 'uuid' }) linkId!: string;
+  /** Those of the accounts that intake has never seen: not used yet, or mistyped, and then the real one is not linked. */
+  @ApiProperty({ type: [String] }) neverSeen!: readonly string[];
 }
 
-class AccountLinkView {
-  @ApiProperty({ format: 'uuid' }) linkId!: string;
+class AccountLinkView extends LinkedAnswerDto {
   /** User ids (`issuer|sub`). */
   @ApiProperty({ type: [String] }) accounts!: readonly string[];
   @ApiProperty({ type: String, format: 'date-time' }) linkedAt!: Date;

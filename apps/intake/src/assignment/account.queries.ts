@@ -29,8 +29,17 @@ export async function isSamePerson(tx: Tx, one: string, other: string): Promise<
   return rows[0]?.same ?? false;
 }
 
-export interface AccountLink {
+export async function neverSeenOf(tx: Tx, link: string): Promise<readonly string[]> {
+  const rows = await tx.query<{ account: string }[]>('SELECT unnest(never_seen_of_link($1)) AS account', [link]);
+  return rows.map(({ account }) => account);
+}
+
+export interface Linked {
   readonly linkId: string;
+  readonly neverSeen: readonly string[];
+}
+
+export interface AccountLink extends Linked {
   readonly accounts: readonly string[];
   readonly linkedAt: Date;
 }
@@ -38,7 +47,8 @@ export interface AccountLink {
 /** What operators linked, newest first. */
 export function linksOf(tx: Tx, limit: number): Promise<AccountLink[]> {
   return tx.query<AccountLink[]>(
-    `SELECT substr(person, 6) AS "linkId", array_agg(user_id ORDER BY user_id) AS accounts, min(recorded_at) AS "linkedAt"
+    `SELECT substr(person, 6) AS "linkId", array_agg(user_id ORDER BY user_id) AS accounts, min(recorded_at) AS "linkedAt",
+            never_seen_of_link(person) AS "neverSeen"
        FROM account_person WHERE person LIKE 'link:%' GROUP BY person ORDER BY min(recorded_at) DESC, person LIMIT $1`,
     [limit],
   );

@@ -4,8 +4,8 @@ import { recordAudit, SYSTEM, Transactions } from '@safeguard/persistence';
 import { Clock, newId } from '@safeguard/platform';
 import { LRUCache } from 'lru-cache';
 import { IdentityVault } from '../identity-vault/identity-vault.service.js';
-import { isSamePerson, keepAccount, keepPerson, linksOf } from './account.queries.js';
-import type { AccountLink } from './account.queries.js';
+import { isSamePerson, keepAccount, keepPerson, linksOf, neverSeenOf } from './account.queries.js';
+import type { AccountLink, Linked } from './account.queries.js';
 
 const KNOWN = 10_000;
 const MOST_LINKS = 500;
@@ -39,13 +39,14 @@ export class AccountService {
   }
 
   /** Says that these accounts are one person's. Only ever added to: an operator who could part them could lend somebody a second vote. */
-  link(caller: Caller, accounts: readonly string[]): Promise<{ readonly linkId: string }> {
+  link(caller: Caller, accounts: readonly string[]): Promise<Linked> {
     const linkId = newId();
     return this.transactions.answer(caller, async (tx) => {
       const at = this.clock.now();
       await keepPerson(tx, accounts, `link:${linkId}`, caller.userId, at);
       await recordAudit(tx, { action: 'account.link', caller, subject: linkId, detail: { accounts } }, at);
-      return { linkId };
+      // Told, not refused: a second account is best linked before it is first used.
+      return { linkId, neverSeen: await neverSeenOf(tx, `link:${linkId}`) };
     });
   }
 

@@ -113,6 +113,18 @@ describe('one pair of eyes', () => {
     expect(links.body.links).toHaveLength(2);
   });
 
+  test('a linked account that was never seen is named, since a mistyped one binds nobody', async () => {
+    const issuer = intake.issuer.issuers[0]?.issuer ?? '';
+    const [known, later] = [await account('oskar.officer'), `${issuer}|konrad.counsellor`];
+    const { body } = await intake.post('otto.operator', '/api/accounts/links', { accounts: [known, later] });
+    const listed = async () => (await intake.get('otto.operator', '/api/accounts/links')).body.links as unknown[];
+    expect(body).toMatchObject({ neverSeen: [later] });
+    expect(await listed()).toContainEqual(expect.objectContaining({ linkId: body['linkId'], neverSeen: [later] }));
+    await account('konrad.counsellor');
+    expect(await listed()).toContainEqual(expect.objectContaining({ linkId: body['linkId'], neverSeen: [] }));
+    await intake.outside.query('DELETE FROM account_person WHERE user_id = ANY ($1)', [[known, later]]);
+  });
+
   test('accounts of two issuers that name the same person are one pair of eyes', async () => {
     const file = await proposed();
     const issuer = intake.issuer.issuers[0]?.issuer ?? '';

@@ -142,6 +142,7 @@ import { ParentWhoCanLeave1770600000400 } from './1770600000400-parent-who-can-l
 import { HoursOfTheOthers1770600000500 } from './1770600000500-hours-of-the-others.js';
 import { NoChildAtTheGate1770600000600 } from './1770600000600-no-child-at-the-gate.js';
 import { ParentNamedAnew1770700000001 } from './1770700000001-parent-named-anew.js';
+import { LinkedNeverSeen1770700000500 } from './1770700000500-linked-never-seen.js';
 import { NoParentByDefault1770700000600 } from './1770700000600-no-parent-by-default.js';
 
 /** Intake's schema, oldest first. */
@@ -288,6 +289,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   HoursOfTheOthers1770600000500,
   NoChildAtTheGate1770600000600,
   ParentNamedAnew1770700000001,
+  LinkedNeverSeen1770700000500,
   NoParentByDefault1770700000600,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
