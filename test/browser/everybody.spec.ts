@@ -739,7 +739,12 @@ describe('everybody around an officer, in the console', () => {
   });
 
   test('an officer lets a guardian into one case, by a link that only the guardian is sent', async () => {
+    const mistyped = { userId: 'https://login.example|konard', role: 'counsellor' };
+    expect((await consoles.mesh.send('olga.officer', 'post', `/api/returns/${caseRef}/access`, mistyped)).status).toBe(201);
     const page = await consoles.at('olga.officer', `/returns/${caseRef}`);
+    const nobodys = page.getByRole('listitem').filter({ hasText: /konard.*Has not come in yet/ });
+    await nobodys.getByRole('button', { name: 'End the access' }).click();
+    await nobodys.waitFor({ state: 'detached' });
     await page.getByRole('button', { name: 'Let somebody in' }).click();
     const form = page.getByRole('form', { name: 'Let somebody in' });
     await form.getByLabel('Where do they work?').fill('elsewhere');

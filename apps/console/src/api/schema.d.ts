@@ -13350,6 +13350,7 @@ export interface components {
             role: "representative" | "guardian" | "counsellor" | "identifier";
             /** Format: date-time */
             grantedAt: string;
+            hasComeIn: boolean;
         };
         AccountDto: {
             /** Format: uuid */

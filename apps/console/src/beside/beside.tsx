@@ -26,10 +26,15 @@ export function Beside({ caseRef }: { readonly caseRef: string }) {
       {error !== null && <ProblemNotice error={error} retry={() => void refetch()} />}
       {data?.items.length === 0 && <Text mb="xs">{t('nobody')}</Text>}
       <Box component="ul" className="entries" fz="sm" mb="sm">
-        {data?.items.map(({ userId, role }) => (
+        {data?.items.map(({ userId, role, hasComeIn }) => (
           <li key={userId + role}>
             <span>
               {whoOf(role)}: {accountName(userId)}
+              {!hasComeIn && (
+                <Text span inherit display="block" fw={700}>
+                  {t('not-come-in')}
+                </Text>
+              )}
             </span>
             <Button
               size="compact-xs"

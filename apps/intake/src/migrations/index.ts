@@ -143,6 +143,7 @@ import { HoursOfTheOthers1770600000500 } from './1770600000500-hours-of-the-othe
 import { NoChildAtTheGate1770600000600 } from './1770600000600-no-child-at-the-gate.js';
 import { ParentNamedAnew1770700000001 } from './1770700000001-parent-named-anew.js';
 import { LinkedNeverSeen1770700000500 } from './1770700000500-linked-never-seen.js';
+import { ComeIn1770700000501 } from './1770700000501-come-in.js';
 import { NoParentByDefault1770700000600 } from './1770700000600-no-parent-by-default.js';
 
 /** Intake's schema, oldest first. */
@@ -290,6 +291,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   NoChildAtTheGate1770600000600,
   ParentNamedAnew1770700000001,
   LinkedNeverSeen1770700000500,
+  ComeIn1770700000501,
   NoParentByDefault1770700000600,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),

@@ -26,6 +26,8 @@ class AccessView {
   @ApiProperty() userId!: string;
   @ApiProperty({ enum: INVITED_ROLES }) role!: string;
   @ApiProperty({ format: 'date-time' }) grantedAt!: Date;
+  /** Whether this account has read the case since it was first let in. Until then it may be nobody's, and its alerts reach nobody. */
+  @ApiProperty() hasComeIn!: boolean;
 }
 export class AccessListView {
   @ApiProperty({ type: [AccessView] }) items!: readonly AccessView[];

@@ -3,4 +3,5 @@ export interface Access {
   readonly userId: string;
   readonly role: string;
   readonly grantedAt: Date;
+  readonly hasComeIn: boolean;
 }

@@ -115,7 +115,8 @@ export async function endAccess(tx: Tx, returnId: string, userId: string, role: 
 
 export async function listAccess(tx: Tx, returnId: string): Promise<Access[]> {
   return tx.query<Access[]>(
-    `SELECT user_id AS "userId", role, granted_at AS "grantedAt" FROM case_access WHERE return_id = $1 AND ended_at IS NULL ORDER BY role, user_id`,
+    `SELECT user_id AS "userId", role, granted_at AS "grantedAt", has_come_in(return_id, user_id) AS "hasComeIn"
+       FROM case_access WHERE return_id = $1 AND ended_at IS NULL ORDER BY role, user_id`,
     [returnId],
   );
 }

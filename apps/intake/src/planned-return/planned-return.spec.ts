@@ -1201,6 +1201,21 @@ describe('consents and invitations', () => {
     expect((await consent(one.caseRef, { personRef: one.persons[0]!.personRef, code: 'CN-01', given: 'no' })).status).toBe(422);
   });
 
+  test('whoever was let in has not come in until that account has read this case', async () => {
+    const [{ caseRef }, other] = [await registered(), await registered()];
+    const read = async (ref: string, user: DemoUserName) => (await http.get(`/api/returns/${ref}`).set(await as(user))).status;
+    const cameIn = async (): Promise<unknown[]> => {
+      const { body } = await http.get(`/api/returns/${caseRef}/access`).set(await as('olga.officer'));
+      return (body.items as { role: string; hasComeIn: boolean }[]).map(({ role, hasComeIn }) => ({ [role]: hasComeIn }));
+    };
+    for (const ref of [caseRef, other.caseRef]) await invite(ref, 'konrad.counsellor', 'counsellor');
+    await invite(caseRef, 'gabor.guardain' as DemoUserName, 'guardian');
+    expect([await read(other.caseRef, 'konrad.counsellor'), await read(caseRef, 'olga.officer')]).toEqual([200, 200]);
+    expect(await cameIn()).toEqual([{ counsellor: false }, { guardian: false }]);
+    expect([await read(caseRef, 'konrad.counsellor'), await read(caseRef, 'gabor.guardian')]).toEqual([200, 404]);
+    expect(await cameIn()).toEqual([{ counsellor: true }, { guardian: false }]);
+  });
+
   test('invited, a counsellor sees the case and records consents; uninvited again, it is not there', async () => {
     const { caseRef, persons } = await registered();
     const see = async (): Promise<number> => (await http.get(`/api/returns/${caseRef}`).set(await as('konrad.counsellor'))).status;
