@@ -55,7 +55,8 @@ export class ArrivalService {
       const scheduled = departure.scheduledArrivalAt;
       return {
         caseRef,
-        authority: departure.authority,
+        // A hand-over is a revision, and may have overtaken this message.
+        authority: each !== undefined && each.revision > departure.revision ? each.authority : departure.authority,
         country: departure.destinationCountry ?? each?.need.country ?? null,
         partnerId: lead?.partnerId ?? null,
         organisation: lead?.organisation ?? null,

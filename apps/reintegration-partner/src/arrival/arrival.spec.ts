@@ -210,6 +210,31 @@ test('the alarm is for the authority that the case was handed to on the way', as
   expect((await alarm(caseRef, 'AL-17')).audience).toContainEqual({ role: 'officer', organisation: 'authority-south' });
 });
 
+test.each([
+  ['the departure comes after the hand-over', ['north', 'south', 'left']],
+  ['a diversion does', ['north', 'left', 'south', 'diverted']],
+  ['the hand-over is the first of the facts to come', ['left', 'south', 'north']],
+  ['facts from before the hand-over come after the departure', ['leftSouth', 'north']],
+] as const)('the former authority does not get a case back when %s', async (_, order) => {
+  const north = facts();
+  const { caseRef } = north;
+  const since = { revision: 2, authority: 'authority-south' };
+  const messages = {
+    north,
+    south: messageOf(ReturnRevised, { ...north, ...since }),
+    left: departed(caseRef),
+    leftSouth: departed(caseRef, since),
+    diverted: departed(caseRef, { version: 8 }),
+  };
+  for (const name of order) {
+    await service.send(messages[name]);
+    await service.settled();
+  }
+  service.clock.set('2027-03-24T02:00:00.000Z');
+  await service.due();
+  expect((await alarm(caseRef, 'AL-17')).authority).toBe('authority-south');
+});
+
 test('an authority that takes a case over while the person is missed is told so too', async () => {
   const caseRef = await onTheWay();
   service.clock.set('2027-03-25T03:00:00.000Z');

@@ -67,11 +67,13 @@ export class IntakeFactsService {
     const needs = new Map(
       current.map(({ record, caseRef, leftOn }) => [caseRef, { ...needOf(record, this.catalogues.required(record)), leftOn }]),
     );
-    const left = revised.filter(({ phase }) => phase === 'departed');
-    if (left.length > 0)
+    // Also by the first facts that come: the departure may have overtaken them.
+    const left = current.filter(({ phase }) => phase === 'departed');
+    const sinceLeaving = left.filter(({ record, eventRevision }) => record.revision >= eventRevision);
+    if (sinceLeaving.length > 0)
       await this.followUps.moveToAuthority(
         tx,
-        left.map(({ caseRef, record: { authority } }) => ({ caseRef, authority })),
+        sinceLeaving.map(({ caseRef, record: { authority } }) => ({ caseRef, authority })),
       );
     await this.followUps.decline(
       tx,

@@ -15,6 +15,8 @@ export interface CaseUpserted {
   /** Of the directory, to save asking for it apart. */
   readonly directoryVersion: string;
   readonly requestVersion: number;
+  /** That the newest event of the return named. */
+  readonly eventRevision: number;
   readonly phase: CasePhase;
   readonly supportLost: boolean;
   readonly barred: readonly string[];
@@ -42,7 +44,7 @@ export async function upsertCases(tx: Tx, rows: readonly CaseUpsert[]): Promise<
        support_request_id = excluded.support_request_id,
        phase = CASE WHEN c.phase = 'refused' AND excluded.revision > c.event_revision THEN 'open' ELSE c.phase END
      WHERE excluded.revision > c.revision
-     RETURNING case_ref AS "caseRef", request_version AS "requestVersion", phase, support_lost AS "supportLost", barred_partners::text[] AS barred, ${LEFT_ON}::text AS "leftOn",
+     RETURNING case_ref AS "caseRef", request_version AS "requestVersion", event_revision AS "eventRevision", phase, support_lost AS "supportLost", barred_partners::text[] AS barred, ${LEFT_ON}::text AS "leftOn",
        (SELECT d.version::text FROM directory_version d) AS "directoryVersion"`,
     [JSON.stringify(rows)],
   );
