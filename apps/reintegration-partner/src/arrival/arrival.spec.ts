@@ -133,6 +133,19 @@ test('monitoring declined: the arrival is confirmed, no follow-up is planned', a
   expect((await arrive(caseRef, { condition: 'safe', at: LANDS })).body.followUps).toEqual([]);
 });
 
+test('monitoring declined: no follow-up is planned either when the departure has overtaken the facts', async () => {
+  await service.partner('ngo-harbour');
+  const message = facts({ facts: { ...facts().facts, monitoringChoice: 'declined' } });
+  const { caseRef } = message;
+  await service.send(departed(caseRef));
+  await service.settled();
+  const { requestId } = await service.requested(message);
+  const [offer] = await service.rows<{ services: string[] }>('SELECT services FROM offer WHERE case_ref = $1', [caseRef]);
+  expect((await service.confirm(COORDINATOR, requestId, { services: offer?.services })).status).toBe(201);
+  service.clock.set('2027-03-23T15:00:00.000Z');
+  expect((await arrive(caseRef, { condition: 'safe', at: LANDS })).body.followUps).toEqual([]);
+});
+
 test('a partner without an account: its silence reaches the liaison, who records what it tells by telephone', async () => {
   const [liaison, second] = ['leo.liaison', { sub: 'lena.liaison', organisation: 'operations', roles: ['partner-liaison'] }] as const;
   const { partnerId } = await service.partner('ngo-village', { partner: { hasAccount: false } });

@@ -77,7 +77,7 @@ export class IntakeFactsService {
       );
     await this.followUps.decline(
       tx,
-      revised.flatMap(({ caseRef, phase }) => (phase === 'departed' && needs.get(caseRef)?.monitoringDeclined === true ? [caseRef] : [])),
+      left.flatMap(({ caseRef }) => (needs.get(caseRef)?.monitoringDeclined === true ? [caseRef] : [])),
     );
     await this.followUps.resume(
       tx,
