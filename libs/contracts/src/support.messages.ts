@@ -157,6 +157,8 @@ export class SupportStandingQuestion {
   @IsArray() @ArrayMaxSize(40) @IsUUID(undefined, { each: true }) confirmationIds!: string[];
   /** Services that count as covered because the person declined them (domain reference 8.2). */
   @IsOptional() @IsArray() @ArrayMaxSize(40) @IsIn(SERVICE_CODES, { each: true }) declined?: ServiceCode[];
+  /** Asked at the departure: whoever leads must stand by the hour of arrival too. */
+  @IsOptional() @IsBoolean() departing?: boolean;
   /** Cases of the same party, and other files of the same people: a partner that is kept from one of them is kept from this one. */
   @IsOptional() @IsArray() @ArrayMaxSize(MOST_RELATED) @IsUUID(undefined, { each: true }) related?: string[];
 }

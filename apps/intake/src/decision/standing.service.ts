@@ -43,7 +43,7 @@ export class StandingService {
     });
     const about = standingQuestion(standing);
     if (about === null || !(await this.ageing.isUpToDate(standing))) throw notCleared([{ code: 'G-02', guard: 'G-02' }]);
-    const answers = await this.answers(about, found);
+    const answers = await this.answers(about, found, of.right === 'return.depart');
     const silent = silentServices(answers);
     const obstacles = standingObstacles(answers);
     if (silent.length + obstacles.length === 0) return { about, ...answers };
@@ -63,11 +63,19 @@ export class StandingService {
   private async answers(
     { caseRef, revision, reviewId, confirmationIds, declined }: StandingQuestion,
     related: string[],
+    departing: boolean,
   ): Promise<Pick<Standing, 'riskReview' | 'support'>> {
     const [riskReview, support] = await Promise.all([
       this.answer(messageOf(RiskReviewStandingQuestion, { caseRef, revision, reviewId })),
       this.answer(
-        messageOf(SupportStandingQuestion, { caseRef, revision, confirmationIds: [...confirmationIds], declined: [...declined], related }),
+        messageOf(SupportStandingQuestion, {
+          caseRef,
+          revision,
+          confirmationIds: [...confirmationIds],
+          declined: [...declined],
+          related,
+          departing,
+        }),
       ),
     ]);
     return { riskReview, support };

@@ -136,6 +136,9 @@ describe('a departure is refused, and says why', () => {
     expect((await depart(file)).body).toMatchObject({ type: '/problems/standing-unknown', services: ['reintegration-partner'] });
     intake.partner.neighbour.answer = { stands: false, reasons: ['lapsed'] };
     expect(codes((await depart(file)).body)).toEqual(['G-10']);
+    // The hour of arrival is asked about at the departure, and not at the decision.
+    const asked = intake.partner.neighbour.questions as { caseRef: string; departing?: boolean }[];
+    expect(asked.filter(({ caseRef }) => caseRef === file.caseRef).map(({ departing }) => departing)).toEqual([false, true, true]);
     intake.partner.neighbour.answer = { stands: true, reasons: [] };
     intake.partner.neighbour.meanwhile = async () => {
       intake.partner.neighbour.meanwhile = () => Promise.resolve();

@@ -1164,8 +1164,8 @@ describe('the hour of arrival (3.3)', () => {
           );
           await until(async () => (await service.rows('SELECT FROM arrival')).length === 1);
         },
-        inTheWay: async (confirmationId: string) => {
-          const question = messageOf(SupportStandingQuestion, { caseRef, revision: 1, confirmationIds: [confirmationId] });
+        inTheWay: async (confirmationId: string, more = {}) => {
+          const question = messageOf(SupportStandingQuestion, { caseRef, revision: 1, confirmationIds: [confirmationId], ...more });
           return (await service.app.get(RabbitMqClient).ask(question, StandingAnswer, { timeoutMs: 5_000 })).reasons;
         },
         say: (answer: string, read = {}) =>
@@ -1186,6 +1186,16 @@ describe('the hour of arrival (3.3)', () => {
       await say('accepted');
       expect(await acceptedFor(caseRef, NIGHT)).toMatchObject({ conditional: true });
       expect(await inTheWay(confirmationId)).toEqual([]);
+    });
+
+    test('holds a departure once its yes is taken back, also while the approval was not heard of', async () => {
+      const { requestId, planned, inTheWay, say } = await given();
+      const { confirmationId } = (await service.confirm(COORDINATOR, requestId, BY_DAY)).body as { confirmationId: string };
+      await planned();
+      await say('accepted');
+      expect(await inTheWay(confirmationId, { departing: true })).toEqual([]);
+      await say('refused');
+      expect([await inTheWay(confirmationId), await inTheWay(confirmationId, { departing: true })]).toEqual([[], ['arrival-hour']]);
     });
 
     test('is among what waits for an answer while it is asked, for whoever leads alone', async () => {

@@ -62,8 +62,9 @@ export class StandingService {
         // Before the journey the partner's papers are among these.
         return hasLeft ? [...partnerObstacles(place, dayOf(at)), ...against] : against;
       });
-      // Of what is approved it is asked when somebody is about to leave.
-      if (each?.phase === 'approved' && (await this.hours.isOpen(tx, each))) reasons.push('arrival-hour');
+      // The approval may not have been heard of yet. An older intake does not say why it asks: of what is approved, it is to leave.
+      const isLeaving = question.departing === true || each?.phase === 'approved';
+      if (each !== undefined && isLeaving && (await this.hours.isOpen(tx, each))) reasons.push('arrival-hour');
       return Object.assign(new StandingAnswer(), { stands: reasons.length === 0, reasons });
     });
   }
