@@ -38,11 +38,14 @@ export interface Expected {
   readonly dueAt: Date;
 }
 
+type ArrivalBefore = ArrivalRow & { readonly arrivedAt: Date | null; readonly reportedAt: Date | null };
+
 /** What was on record before these departures; locked in one order. */
-export function arrivalsBefore(tx: Tx, caseRefs: readonly string[]): Promise<(ArrivalRow & { readonly arrivedAt: Date | null })[]> {
-  return tx.query(`SELECT ${COLUMNS}, arrived_at AS "arrivedAt" FROM arrival WHERE case_ref = ANY ($1) ORDER BY case_ref FOR UPDATE`, [
-    caseRefs,
-  ]);
+export function arrivalsBefore(tx: Tx, caseRefs: readonly string[]): Promise<ArrivalBefore[]> {
+  return tx.query(
+    `SELECT ${COLUMNS}, arrived_at AS "arrivedAt", reported_at AS "reportedAt" FROM arrival WHERE case_ref = ANY ($1) ORDER BY case_ref FOR UPDATE`,
+    [caseRefs],
+  );
 }
 
 /** Somebody is on the way, and awaited anew. */
@@ -60,7 +63,20 @@ export async function expectArrivals(tx: Tx, rows: readonly Expected[]): Promise
        organisation = excluded.organisation, by_liaison = excluded.by_liaison, departed_at = excluded.departed_at,
        scheduled_arrival_at = excluded.scheduled_arrival_at, outside = excluded.outside, more_follow_ups = excluded.more_follow_ups,
        monitoring_declined = excluded.monitoring_declined, state = 'expected', due_at = excluded.due_at, warned = 0,
-       condition = NULL, arrived_at = NULL, recorded_by = NULL, recorded_for = NULL`,
+       condition = NULL, arrived_at = NULL, recorded_by = NULL, recorded_for = NULL, reported_at = NULL`,
+    [JSON.stringify(rows)],
+  );
+}
+
+/** The journey was another than was known when the person was reported as not met: the report stands, the last alarm counts from the new hour. */
+export async function keepNotMet(tx: Tx, rows: readonly Expected[]): Promise<void> {
+  if (rows.length === 0) return;
+  await tx.query(
+    `UPDATE arrival a SET authority = r.authority, country = r.country, departed_at = r."departedAt", outside = r.outside,
+       scheduled_arrival_at = r."scheduledArrivalAt", more_follow_ups = r."moreFollowUps", due_at = r."dueAt", warned = 1
+     FROM jsonb_to_recordset($1::jsonb) AS r ("caseRef" uuid, authority text, country text, "departedAt" timestamptz, outside boolean,
+       "scheduledArrivalAt" timestamptz, "moreFollowUps" boolean, "dueAt" timestamptz)
+     WHERE a.case_ref = r."caseRef"`,
     [JSON.stringify(rows)],
   );
 }
@@ -126,6 +142,7 @@ export interface Recorded {
   readonly arrivedAt: string | null;
   readonly recordedBy: string;
   readonly recordedFor: object | null;
+  readonly reportedAt: Date;
   readonly dueAt: Date | null;
   readonly warned: number;
 }
@@ -133,8 +150,8 @@ export interface Recorded {
 export async function recordArrival(tx: Tx, caseRef: string, recorded: Recorded): Promise<void> {
   await changeOne(
     tx,
-    `UPDATE arrival SET state = $2, condition = $3, arrived_at = $4, recorded_by = $5, recorded_for = $6, due_at = $7, warned = $8
-     WHERE case_ref = $1`,
+    `UPDATE arrival SET state = $2, condition = $3, arrived_at = $4, recorded_by = $5, recorded_for = $6, due_at = $7, warned = $8,
+       reported_at = $9 WHERE case_ref = $1`,
     [
       caseRef,
       recorded.state,
@@ -144,6 +161,7 @@ export async function recordArrival(tx: Tx, caseRef: string, recorded: Recorded)
       recorded.recordedFor === null ? null : JSON.stringify(recorded.recordedFor),
       recorded.dueAt,
       recorded.warned,
+      recorded.reportedAt,
     ],
   );
 }

@@ -20,6 +20,7 @@ import {
   expectArrivals,
   handOver,
   isLetGo,
+  keepNotMet,
   lockArrival,
   markWarned,
   nextVersion,
@@ -46,6 +47,12 @@ export class ArrivalService {
 
   /** Starts T-10 for each departure; the leading partner is who holds SV-23, if anybody does. A confirmed arrival stays, unless the person left after it. */
   async expect(tx: Tx, departures: readonly ReturnDeparted[], cases: ReadonlyMap<string, SupportCase>): Promise<void> {
+    const said = new Map(departures.map(({ caseRef, at }) => [caseRef.toLowerCase(), new Date(at)]));
+    const before = await arrivalsBefore(tx, [...said.keys()]);
+    // That somebody was not met is not undone by what was said earlier and comes late; nor where it is not known which was first.
+    const notMet = before.flatMap(({ caseRef, state, reportedAt }) =>
+      state === 'not-met' && (reportedAt === null || reportedAt >= (said.get(caseRef) ?? reportedAt)) ? [caseRef] : [],
+    );
     const rows = departures.map((departure) => {
       const caseRef = departure.caseRef.toLowerCase();
       const each = cases.get(caseRef);
@@ -69,14 +76,12 @@ export class ArrivalService {
         monitoringDeclined: each?.need.monitoringDeclined ?? false,
         dueAt: arrivalDue(
           { departedAt, scheduledArrivalAt: scheduled === null ? null : new Date(scheduled) },
-          0,
+          notMet.includes(caseRef) ? 1 : 0,
           this.catalogues.catalogue.timers.arrival,
         ),
       };
     });
-    const caseRefs = rows.map(({ caseRef }) => caseRef);
     const left = new Map(rows.map(({ caseRef, departedAt }) => [caseRef, new Date(departedAt)]));
-    const before = await arrivalsBefore(tx, caseRefs);
     const arrived = before.filter(({ state }) => state === 'confirmed');
     const there = arrived.flatMap(({ caseRef, arrivedAt }) =>
       arrivedAt !== null && arrivedAt >= (left.get(caseRef) ?? arrivedAt) ? [caseRef] : [],
@@ -88,13 +93,17 @@ export class ArrivalService {
     );
     await expectArrivals(
       tx,
-      rows.filter(({ caseRef }) => !there.includes(caseRef)),
+      rows.filter(({ caseRef }) => !there.includes(caseRef) && !notMet.includes(caseRef)),
+    );
+    await keepNotMet(
+      tx,
+      rows.filter(({ caseRef }) => notMet.includes(caseRef)),
     );
     // After a diversion T-10 begins anew: an alarm that somebody took on would swallow the next one, and nothing else would close it.
     const warned = before.filter(({ state }) => state === 'missed' || state === 'not-met');
     await this.outbox.add(
       tx,
-      warned.flatMap(({ caseRef }) => this.cleared(caseRef, this.clock.now())),
+      warned.flatMap(({ caseRef }) => this.cleared(caseRef, this.clock.now(), notMet.includes(caseRef))),
     );
   }
 
@@ -157,6 +166,7 @@ export class ArrivalService {
       arrivedAt: dto.at,
       recordedBy: caller.userId,
       recordedFor: dto.told ?? null,
+      reportedAt: now,
       dueAt: null,
       warned: arrival.warned,
     });
@@ -191,6 +201,7 @@ export class ArrivalService {
       arrivedAt: null,
       recordedBy: caller.userId,
       recordedFor,
+      reportedAt: now,
       dueAt: isCritical ? null : criticalAt,
       warned: isCritical ? 2 : 1,
     });
@@ -231,8 +242,9 @@ export class ArrivalService {
     });
   }
 
-  private cleared(caseRef: string, at: Date): object[] {
-    return Object.values(arrivalKeys(caseRef)).map((key) => attentionCleared(key, at));
+  private cleared(caseRef: string, at: Date, isStillNotMet = false): object[] {
+    const { high, critical, notMet } = arrivalKeys(caseRef);
+    return [high, critical, ...(isStillNotMet ? [] : [notMet])].map((key) => attentionCleared(key, at));
   }
 
   private alarm(arrival: ArrivalRow, which: keyof ReturnType<typeof arrivalKeys>, reasons: readonly string[], at: Date): object {

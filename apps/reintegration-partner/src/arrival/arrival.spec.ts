@@ -485,6 +485,23 @@ test('a diversion closes the alarms of the earlier hour, so that the next silenc
 });
 
 test.each([
+  ['before it, and heard of late, leaves', '2027-03-23T15:00:00.000Z', 'not-met'],
+  ['after it ends', '2027-03-23T16:30:00.000Z', 'expected'],
+])('“she was not met”: a diversion that was recorded %s the alarm; T-10 counts from the new hour', async (_, at, state) => {
+  const caseRef = await onTheWay();
+  service.clock.set('2027-03-23T16:00:00.000Z');
+  await arrive(caseRef, { condition: 'not-met', at: LANDS });
+  const { dedupeKey } = await alarm(caseRef, 'AL-17', 'critical');
+  service.clock.set('2027-03-23T17:00:00.000Z');
+  await service.send(departed(caseRef, { version: 8, at, scheduledArrivalAt: '2027-03-23T15:30:00.000Z' }));
+  await service.settled();
+  expect(await service.rows('SELECT state, due_at FROM arrival WHERE case_ref = $1', [caseRef])).toEqual([
+    { state, due_at: new Date(state === 'not-met' ? '2027-03-24T15:30:00Z' : '2027-03-24T03:30:00Z') },
+  ]);
+  expect(service.left(AttentionCleared, (each) => each.dedupeKey === dedupeKey)).toHaveLength(state === 'not-met' ? 0 : 1);
+});
+
+test.each([
   ['in the future', { at: '2027-03-24T09:00:00Z' }, 422],
   ['before the departure', { at: '2027-03-23T07:00:00Z' }, 422],
   ['without an offset', { at: '2027-03-23T14:00:00' }, 422],

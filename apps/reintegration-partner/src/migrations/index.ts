@@ -50,6 +50,7 @@ import { AdmittedAgain1770400000100 } from './1770400000100-admitted-again.js';
 import { Sites1770500000200 } from './1770500000200-sites.js';
 import { FirstHours1770600000100 } from './1770600000100-first-hours.js';
 import { StatedMoves1770600000300 } from './1770600000300-stated-moves.js';
+import { WhenReported1770700000300 } from './1770700000300-when-reported.js';
 
 export const MIGRATIONS: MigrationClass[] = [
   PartnerDirectory1764000000001,
@@ -107,4 +108,5 @@ export const MIGRATIONS: MigrationClass[] = [
   Sites1770500000200,
   FirstHours1770600000100,
   StatedMoves1770600000300,
+  WhenReported1770700000300,
 ];
