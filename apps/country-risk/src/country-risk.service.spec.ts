@@ -489,6 +489,28 @@ describe('country-risk', () => {
     expect(await until(async () => (await db.query(revised, [removed])).rows[0])).toEqual({ is_open: false });
   });
 
+  test.each([
+    [ReturnSubmitted, 1, 'MK'],
+    [ReturnRevised, 2, 'BA'],
+  ])('a crisis on the way is told when the facts that name the country come after it (%#)', async (type, revision, country) => {
+    const caseRef = randomUUID();
+    await send([
+      messageOf(ReturnDeparted, {
+        ...{ caseRef, revision, version: 2, authority: 'authority-north', destinationCountry: COUNTRY, at: clock.now().toISOString() },
+        ...{ departedAt: `${TODAY}T08:00:00.000Z`, scheduledArrivalAt: null, outside: true, child: false, level: null },
+      }),
+    ]);
+    await until(async () => (await db.query('SELECT FROM reviewed_return WHERE case_ref = $1', [caseRef])).rows[0]);
+    const { body } = await http()
+      .post('/api/country-events')
+      .set(await as('ana.analyst'))
+      .send({ country, flag: 'crisisEvent', value: 'yes', source: 'war, demonstration', from: TODAY })
+      .expect(201);
+    await send([messageOf(type, facts(caseRef, revision, {}, { transitCountries: [country] }))]);
+    const raised = await until(() => published.find(({ body: of }) => of['dedupeKey'] === `AL-08:${body.eventId}:${caseRef}`));
+    expect(raised.body).toMatchObject({ severity: 'critical', caseRef, country });
+  });
+
   test('a review past its end is made again as of then, and evidence that ended opens its safeguard', async () => {
     const caseRef = randomUUID();
     await send([submitted(facts(caseRef, 1, { destinationCountry: 'AL', destinationRegion: 'AL-11' }))]);

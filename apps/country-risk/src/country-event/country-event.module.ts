@@ -5,15 +5,15 @@ import { CountryEventController } from './country-event.controller.js';
 import { CountryEventService } from './country-event.service.js';
 import { DepartureConsumer } from './departure.consumer.js';
 import { EndedEventsWorker } from './ended-events.worker.js';
-import { EventAlerts } from './event-alerts.service.js';
+import { EventAlertsModule } from './event-alerts.module.js';
 import { RegionNoteController } from './region-note.controller.js';
 import { RegionNoteService } from './region-note.service.js';
 import { ReportedEventService } from './reported-event.service.js';
 
 @Module({
-  imports: [CountryModule, ReviewModule],
+  imports: [CountryModule, EventAlertsModule, ReviewModule],
   controllers: [CountryEventController, RegionNoteController, DepartureConsumer],
-  providers: [CountryEventService, EndedEventsWorker, EventAlerts, RegionNoteService, ReportedEventService],
-  exports: [EventAlerts, ReportedEventService],
+  providers: [CountryEventService, EndedEventsWorker, RegionNoteService, ReportedEventService],
+  exports: [EventAlertsModule, ReportedEventService],
 })
 export class CountryEventModule {}

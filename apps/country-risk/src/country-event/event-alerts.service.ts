@@ -33,7 +33,7 @@ export class EventAlerts {
     );
   }
 
-  /** A departure may be heard of after the event that met it on the way. */
+  /** A departure, or the way that it takes, may be heard of after the event that met it on the way. */
   async catchUp(tx: Tx, caseRefs: readonly string[]): Promise<void> {
     const at = this.clock.now();
     const met = await enteredSinceLeaving(tx, caseRefs, at);

@@ -1,8 +1,11 @@
 import { Controller } from '@nestjs/common';
 import { EventPattern, Payload } from '@nestjs/microservices';
 import { ReturnClosed, ReturnReopened, ReturnRevised, ReturnSubmitted, ReturnWithdrawn } from '@safeguard/contracts';
+import type { FactsOnRecord } from '@safeguard/contracts';
 import { Inbox } from '@safeguard/messaging';
 import type { Received } from '@safeguard/messaging';
+import type { Tx } from '@safeguard/persistence';
+import { EventAlerts } from '../country-event/event-alerts.service.js';
 import { ReviewService } from './review.service.js';
 
 /** Facts on record are reviewed; a return that ends is no longer reviewed again, unless it goes on after all. */
@@ -11,16 +14,17 @@ export class ReviewConsumer {
   constructor(
     private readonly inbox: Inbox,
     private readonly reviews: ReviewService,
+    private readonly alerts: EventAlerts,
   ) {}
 
   @EventPattern<string>(ReturnSubmitted.type)
   async onSubmitted(@Payload() batch: Received<ReturnSubmitted>[]): Promise<void> {
-    await this.inbox.batch(batch, (tx, fresh) => this.reviews.reviewReceived(tx, fresh));
+    await this.inbox.batch(batch, (tx, fresh) => this.review(tx, fresh));
   }
 
   @EventPattern<string>(ReturnRevised.type)
   async onRevised(@Payload() batch: Received<ReturnRevised>[]): Promise<void> {
-    await this.inbox.batch(batch, (tx, fresh) => this.reviews.reviewReceived(tx, fresh));
+    await this.inbox.batch(batch, (tx, fresh) => this.review(tx, fresh));
   }
 
   @EventPattern<string>(ReturnWithdrawn.type)
@@ -36,5 +40,14 @@ export class ReviewConsumer {
   @EventPattern<string>(ReturnReopened.type)
   async onReopened(@Payload() batch: Received<ReturnReopened>[]): Promise<void> {
     await this.inbox.batch(batch, (tx, fresh) => this.reviews.follow(tx, fresh, { isOpen: true }));
+  }
+
+  /** Only the facts name the countries on the way, and they may come after the departure and an event there. */
+  private async review(tx: Tx, records: readonly FactsOnRecord[]): Promise<void> {
+    await this.reviews.reviewReceived(tx, records);
+    await this.alerts.catchUp(
+      tx,
+      records.map(({ caseRef }) => caseRef),
+    );
   }
 }

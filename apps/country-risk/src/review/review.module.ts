@@ -1,5 +1,6 @@
 import { Module } from '@nestjs/common';
 import { CountryModule } from '../country/country.module.js';
+import { EventAlertsModule } from '../country-event/event-alerts.module.js';
 import { OverlayModule } from '../overlay/overlay.module.js';
 import { RulebookModule } from '../rulebook/rulebook.module.js';
 import { JudgementService } from './judgement.service.js';
@@ -17,7 +18,7 @@ import { StoredReviewService } from './stored-review.service.js';
 import { VerdictStore } from './verdict.store.js';
 
 @Module({
-  imports: [CountryModule, RulebookModule, OverlayModule],
+  imports: [CountryModule, EventAlertsModule, RulebookModule, OverlayModule],
   controllers: [ReviewConsumer, ReviewController, ReviewsOfCaseResponder, StandingResponder, ReasonsResponder],
   providers: [
     JudgementService,
