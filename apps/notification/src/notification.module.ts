@@ -11,6 +11,7 @@ import { AlertTelling } from './alert/alert-telling.service.js';
 import { AlertService } from './alert/alert.service.js';
 import { EscalationService } from './alert/escalation.service.js';
 import { BarService } from './alert/bar.service.js';
+import { ClearingService } from './alert/clearing.service.js';
 import { HandOverService } from './alert/hand-over.service.js';
 import { NewcomerService } from './alert/newcomer.service.js';
 import { StormService } from './alert/storm.service.js';
@@ -53,7 +54,16 @@ import { WebhookSecrets } from './webhook/webhook-secrets.service.js';
 import { WebhookState } from './webhook/webhook-state.service.js';
 import { WebhookService } from './webhook/webhook.service.js';
 
-const ALERTING = [AlertService, AlertTelling, EscalationService, NewcomerService, HandOverService, BarService, StormService];
+const ALERTING = [
+  AlertService,
+  AlertTelling,
+  ClearingService,
+  EscalationService,
+  NewcomerService,
+  HandOverService,
+  BarService,
+  StormService,
+];
 
 @Module({})
 export class NotificationModule {

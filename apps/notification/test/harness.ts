@@ -3,6 +3,7 @@ import type { MessageClass } from '@safeguard/contracts';
 import { sqlStateOf } from '@safeguard/persistence';
 import { newId } from '@safeguard/platform';
 import { emptyTables, MailHost, testAuditKeyFile } from '@safeguard/testing';
+import type { QueryRunner } from 'typeorm';
 import { ServiceHarness } from '../../../libs/messaging/test/service-harness.js';
 import type { Ground } from '../../../libs/messaging/test/service-harness.js';
 import { MIGRATIONS } from '../src/migrations/index.js';
@@ -92,6 +93,13 @@ export class NotificationHarness extends ServiceHarness {
   async due(): Promise<void> {
     await this.app.get(DueWorker).runDue();
     await this.app.get(Sender).idle();
+  }
+
+  /** The rows that are there, as an older version would have left them, go through that migration. */
+  async upgrade(name: string): Promise<void> {
+    const migration = MIGRATIONS.map((Each) => new Each()).find((each) => each.name?.startsWith(name));
+    await migration!.down(this.db as unknown as QueryRunner);
+    await migration!.up(this.db as unknown as QueryRunner);
   }
 
   async reset(): Promise<void> {

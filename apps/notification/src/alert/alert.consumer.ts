@@ -5,6 +5,7 @@ import { Inbox } from '@safeguard/messaging';
 import type { Received } from '@safeguard/messaging';
 import { AlertService } from './alert.service.js';
 import { BarService } from './bar.service.js';
+import { ClearingService } from './clearing.service.js';
 import { HandOverService } from './hand-over.service.js';
 import { NewcomerService } from './newcomer.service.js';
 
@@ -14,6 +15,7 @@ export class AlertConsumer {
     private readonly inbox: Inbox,
     private readonly alerts: AlertService,
     private readonly bars: BarService,
+    private readonly clearings: ClearingService,
     private readonly handOvers: HandOverService,
     private readonly newcomers: NewcomerService,
   ) {}
@@ -25,7 +27,7 @@ export class AlertConsumer {
 
   @EventPattern<string>(AttentionCleared.type)
   async onCleared(@Payload() batch: Received<AttentionCleared>[]): Promise<void> {
-    await this.inbox.batch(batch, (tx, fresh) => this.alerts.clear(tx, fresh));
+    await this.inbox.batch(batch, (tx, fresh) => this.clearings.hear(tx, fresh));
   }
 
   @EventPattern<string>(ReturnHandedOver.type)

@@ -18,7 +18,7 @@ export interface AlertWrite {
   readonly authority: string | null;
   readonly tags: readonly string[];
   readonly raisedAt: string;
-  /** Of several raises in a row the latest: no clearing before it ends the alert. */
+  /** Of several raises in a row the latest: after a clearing that is older it goes on as a new alert. */
   readonly stillAt: string;
   readonly acknowledgeBy: Date | null;
   /** What makes alerts one kind, of which many become a storm. */
@@ -43,7 +43,10 @@ export async function raiseAlerts(tx: Tx, rows: readonly AlertWrite[], quietSinc
        FROM r LEFT JOIN storm s ON s.storm_key = r."stormKey" AND s.last_at >= $2 LEFT JOIN alert g ON g.alert_id = s.group_id AND g.state = 'open'
        WHERE NOT EXISTS (SELECT FROM attention_cleared c WHERE c.dedupe_key = r."dedupeKey" AND c.cleared_at >= r."stillAt")
        ORDER BY "dedupeKey"
-       ON CONFLICT (dedupe_key) WHERE state <> 'closed' DO UPDATE SET still_at = excluded.still_at WHERE coalesce(a.still_at, a.raised_at) < excluded.still_at
+       ON CONFLICT (dedupe_key) WHERE state <> 'closed' DO UPDATE SET still_at = excluded.still_at,
+           said_again = jsonb_build_object('severity', excluded.severity, 'country', excluded.country, 'dueAt', excluded.due_at,
+             'reasons', excluded.reasons, 'audience', excluded.audience, 'authority', excluded.authority)
+         WHERE coalesce(a.still_at, a.raised_at) < excluded.still_at
        RETURNING alert_id, group_id),
      told AS (
        -- Of what was known already, the id is another: nobody is told again.
@@ -71,30 +74,6 @@ export async function closeHandedOver(tx: Tx, rows: readonly AlertWrite[], now: 
   return closed;
 }
 
-/** Closes what these clearings end, and remembers them for raises that come later. */
-export async function clearAlerts(
-  tx: Tx,
-  rows: readonly { readonly dedupeKey: string; readonly at: string }[],
-  now: Date,
-): Promise<AlertHead[]> {
-  const values = JSON.stringify(rows);
-  await tx.query(
-    `INSERT INTO attention_cleared AS c (dedupe_key, cleared_at, recorded_at)
-     SELECT "dedupeKey", at, $2 FROM jsonb_to_recordset($1::jsonb) AS r ("dedupeKey" text, at timestamptz) ORDER BY 1
-     ON CONFLICT (dedupe_key) DO UPDATE SET cleared_at = greatest(c.cleared_at, excluded.cleared_at), recorded_at = excluded.recorded_at`,
-    [values, now],
-  );
-  const [closed] = await tx.query<[AlertHead[], number]>(
-    `WITH r AS (SELECT * FROM jsonb_to_recordset($1::jsonb) AS r ("dedupeKey" text, at timestamptz)),
-       locked AS (SELECT a.alert_id FROM alert a JOIN r ON r."dedupeKey" = a.dedupe_key
-         WHERE a.state <> 'closed' AND coalesce(a.still_at, a.raised_at) <= r.at ORDER BY a.dedupe_key FOR UPDATE OF a)
-     UPDATE alert SET state = 'closed', closed_at = $2, version = version + 1
-     WHERE alert_id IN (SELECT alert_id FROM locked) RETURNING ${HEAD}`,
-    [values, now],
-  );
-  return closed;
-}
-
 const IS_EMPTY = `NOT EXISTS (SELECT FROM alert m WHERE m.group_id = g.alert_id AND m.state <> 'closed')`;
 
 /** Closes groups whose members are all closed. Clearings side by side do not see each other, so it is asked again later. */
@@ -107,18 +86,6 @@ export async function closeEmptyGroups(tx: Tx, now: Date): Promise<AlertHead[]> 
   const [closed] = await tx.query<[AlertHead[], number]>(
     `UPDATE alert g SET state = 'closed', closed_at = $1, version = version + 1 WHERE alert_id = ANY ($2) AND ${IS_EMPTY} RETURNING ${HEAD}`,
     [now, empty.map(({ id }) => id)],
-  );
-  return closed;
-}
-
-/** A raise and its clearing that were handled at the same moment did not see each other; afterwards they do. */
-export async function closeMissed(tx: Tx, since: Date, now: Date): Promise<AlertHead[]> {
-  const [closed] = await tx.query<[AlertHead[], number]>(
-    `WITH locked AS (SELECT a.alert_id FROM alert a JOIN attention_cleared c USING (dedupe_key)
-       WHERE c.recorded_at >= $1 AND a.state <> 'closed' AND coalesce(a.still_at, a.raised_at) <= c.cleared_at ORDER BY a.dedupe_key FOR UPDATE OF a)
-     UPDATE alert SET state = 'closed', closed_at = $2, version = version + 1
-     WHERE alert_id IN (SELECT alert_id FROM locked) RETURNING ${HEAD}`,
-    [since, now],
   );
   return closed;
 }

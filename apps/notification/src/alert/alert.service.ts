@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { SEVERITIES, TOLD_BY_INVITATION } from '@safeguard/contracts';
-import type { AttentionCleared, AttentionRaised, OrganisationCalendar, Severity } from '@safeguard/contracts';
+import type { AttentionRaised, OrganisationCalendar, Severity } from '@safeguard/contracts';
 import { SIDES } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { erasedAmong, Outbox } from '@safeguard/messaging';
@@ -14,17 +14,7 @@ import { Subscriptions } from '../subscription/subscriptions.service.js';
 import { alertRaised, alertSettled } from './alert-messages.js';
 import { AlertTelling } from './alert-telling.service.js';
 import type { AlertPage, AlertPageDto, AlertView } from './alert.dto.js';
-import {
-  acknowledge,
-  clearAlerts,
-  closeEmptyGroups,
-  closeHandedOver,
-  listAlerts,
-  listDeadlines,
-  listMembers,
-  raiseAlerts,
-  readAlert,
-} from './alert.queries.js';
+import { acknowledge, closeHandedOver, listAlerts, listDeadlines, listMembers, raiseAlerts, readAlert } from './alert.queries.js';
 import type { AlertRow, AlertWrite } from './alert.queries.js';
 import { isBeyondPartners, isOfPartner, tagOf, tagsOf } from './audience.js';
 import type { Addressee } from './audience.js';
@@ -87,16 +77,6 @@ export class AlertService {
     await this.outbox.add(
       tx,
       [...single, ...formed, ...grown].map((alert) => alertRaised(alert, at)),
-    );
-  }
-
-  async clear(tx: Tx, cleared: readonly AttentionCleared[]): Promise<void> {
-    const at = this.clock.now();
-    const latest = [...latestTimes(cleared)].map(([dedupeKey, clearedAt]) => ({ dedupeKey, at: clearedAt }));
-    const closed = [...(await clearAlerts(tx, latest, at)), ...(await closeEmptyGroups(tx, at))];
-    await this.outbox.add(
-      tx,
-      closed.map((alert) => alertSettled(alert, at)),
     );
   }
 

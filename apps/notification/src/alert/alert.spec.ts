@@ -219,13 +219,62 @@ test('filters and pages: nothing twice, nothing missing, newest first', async ()
   expect(await alerts('mona.monitor', `?caseRef=${first?.caseRef ?? ''}`)).toHaveLength(1);
 });
 
-test('raised, cleared and raised again while nobody read along: the danger is there, whatever comes late', async () => {
-  const first = attention({ at: '2027-03-01T09:00:00.000Z' });
-  const again = attention({ ...first, at: '2027-03-01T09:10:00.000Z' });
-  await service.sendInOrder(first, again, cleared(first.dedupeKey, '2027-03-01T09:05:00.000Z'));
-  expect(await service.rows('SELECT state FROM alert')).toEqual([{ state: 'open' }]);
-  await service.send(cleared(first.dedupeKey, '2027-03-01T09:15:00.000Z'));
-  expect(await service.rows('SELECT state FROM alert')).toEqual([{ state: 'closed' }]);
+describe('raised, cleared and raised again, and the clearing comes last', () => {
+  const first = attention();
+  const over = cleared(first.dedupeKey, '2027-03-01T09:05:00.000Z');
+  const again = attention({ ...first, severity: 'critical', reasons: ['SG-02'], at: '2027-03-01T09:10:00.000Z' });
+  const kept = () => service.rows(`SELECT state, severity, reasons FROM alert WHERE code = 'AL-02' ORDER BY raised_at`);
+  const ended = { state: 'closed', severity: 'high', reasons: ['SG-01'] };
+  const asInOrder = [ended, { state: 'open', severity: 'critical', reasons: ['SG-02'] }];
+  async function takenOn(): Promise<void> {
+    await service.call('olga.officer', 'post', '/api/subscriptions', { channel: 'email', address: 'olga@north.example' });
+    await service.send(first);
+    await service.due();
+    const { alertId } = (await alerts('olga.officer'))[0]!;
+    expect((await service.call('olga.officer', 'post', `/api/alerts/${alertId}/acknowledgement`)).body.state).toBe('acknowledged');
+  }
+  const mails = async () => {
+    await service.due();
+    return service.mail.mails.filter(({ subject }) => !subject?.includes('Escalated')).length;
+  };
+
+  test('the danger is there, whatever comes late, until it is cleared itself', async () => {
+    await service.sendInOrder(first, again, over);
+    expect(await kept()).toEqual(asInOrder);
+    await service.send(cleared(first.dedupeKey, '2027-03-01T09:15:00.000Z'));
+    expect(await alerts('mona.monitor')).toEqual([]);
+  });
+
+  test('whoever took on the first alarm is told of the second, once, as it was raised', async () => {
+    await takenOn();
+    await service.send(again);
+    expect(await mails()).toBe(1); // without a clearing it is the same alarm
+    await service.sendInOrder(over, over, again, first);
+    expect([await kept(), await mails()]).toEqual([asInOrder, 2]);
+  });
+
+  test('also where the clearing did not see the alert', async () => {
+    await takenOn();
+    await service.db.query('INSERT INTO attention_cleared VALUES ($1, $2, $2)', [over.dedupeKey, over.at]);
+    await service.send(again);
+    expect([await mails(), await kept()]).toEqual([2, asInOrder]);
+  });
+
+  test('an alarm that an older version swallowed is told after the upgrade; one that was only repeated is not', async () => {
+    await takenOn();
+    const repeated = attention({ code: 'AL-03', audience: [{ role: 'monitor' }] });
+    await service.sendInOrder(
+      again,
+      cleared(repeated.dedupeKey, '2027-03-01T08:00:00.000Z'),
+      repeated,
+      attention({ ...repeated, at: again.at }),
+    );
+    await service.db.query('INSERT INTO attention_cleared VALUES ($1, $2, $2)', [over.dedupeKey, over.at]);
+    service.clock.advance({ hours: 2 });
+    await service.upgrade('SecondAlarm');
+    expect([await mails(), await kept()]).toEqual([2, [ended, { ...ended, state: 'open' }]]);
+    expect(await service.rows(`SELECT state FROM alert WHERE code = 'AL-03'`)).toEqual([{ state: 'open' }]);
+  });
 });
 
 test('whoever takes a case over is told, and whoever had it is not, in whatever order it is heard', async () => {

@@ -6,10 +6,11 @@ import { Clock } from '@safeguard/platform';
 import { DeliveryService } from '../delivery/delivery.service.js';
 import { OnDuty } from '../organisation/on-duty.service.js';
 import { Subscriptions } from '../subscription/subscriptions.service.js';
-import { alertEscalated, alertSettled, MOST_AUDIENCE, nobodyTold } from './alert-messages.js';
-import { closeEmptyGroups, closeMissed, forgetClearings, takeUnacknowledged, writeEscalations } from './alert.queries.js';
+import { alertEscalated, MOST_AUDIENCE, nobodyTold } from './alert-messages.js';
+import { forgetClearings, takeUnacknowledged, writeEscalations } from './alert.queries.js';
 import type { DueAlert, EscalationWrite } from './alert.queries.js';
 import { reaches, tagOf, withoutThoseItIsAbout } from './audience.js';
+import { ClearingService } from './clearing.service.js';
 import { acknowledgeBy, escalationOf } from './escalation.js';
 import type { Escalation } from './escalation.js';
 import { noticeOf } from './notice-of.js';
@@ -28,6 +29,7 @@ export class EscalationService {
     private readonly subscriptions: Subscriptions,
     private readonly deliveries: DeliveryService,
     private readonly duty: OnDuty,
+    private readonly clearings: ClearingService,
     private readonly outbox: Outbox,
     private readonly clock: Clock,
   ) {}
@@ -86,14 +88,9 @@ export class EscalationService {
   async reconcile(): Promise<number> {
     return this.transactions.run(SYSTEM, async (tx) => {
       const at = this.clock.now();
-      const missed = await closeMissed(tx, new Date(at.getTime() - 10 * MINUTE_MS), at);
-      const closed = [...missed, ...(await closeEmptyGroups(tx, at))];
+      await this.clearings.closeMissed(tx, new Date(at.getTime() - 10 * MINUTE_MS), at);
       await forgetClearings(tx, new Date(at.getTime() - CLEARING_DAYS * DAY_MS));
       await forgetStorms(tx, new Date(at.getTime() - DAY_MS));
-      await this.outbox.add(
-        tx,
-        closed.map((alert) => alertSettled(alert, at)),
-      );
       return 0;
     });
   }

@@ -52,7 +52,9 @@ test('alerts lose where the case led with its person, and go with its record', a
   const caseRef = raised.caseRef!;
   await harness.probe.sendEvent(raised);
   await until(async () => (await alerts(caseRef))[0]);
+  await harness.send(attention({ ...raised, at: '2027-03-01T09:10:00.000Z' }));
   await told(caseRef, 'codes');
+  expect(JSON.stringify(await harness.rows('SELECT * FROM alert WHERE case_ref = $1', [caseRef]))).not.toContain('SG-01');
   expect(await alerts(caseRef)).toEqual([{ code: 'AL-02', country: null, reasons: [] }]);
   await told(caseRef, 'nothing');
   expect(await alerts(caseRef)).toEqual([]);

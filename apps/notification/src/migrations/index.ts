@@ -20,6 +20,7 @@ import { ListedWithoutMembers1769700000200 } from './1769700000200-listed-withou
 import { SwitchedOff1770000000100 } from './1770000000100-switched-off.js';
 import { HandedOver1770100000100 } from './1770100000100-handed-over.js';
 import { BarredPartners1770600000510 } from './1770600000510-barred-partners.js';
+import { SecondAlarm1770700000200 } from './1770700000200-second-alarm.js';
 
 export const MIGRATIONS: MigrationClass[] = [
   Alerts1764000000001,
@@ -47,4 +48,5 @@ export const MIGRATIONS: MigrationClass[] = [
   SwitchedOff1770000000100,
   HandedOver1770100000100,
   BarredPartners1770600000510,
+  SecondAlarm1770700000200,
 ];

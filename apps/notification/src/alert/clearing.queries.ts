@@ -1,0 +1,48 @@
+import type { AttentionRaised } from '@safeguard/contracts';
+import type { Tx } from '@safeguard/persistence';
+import { COLUMNS } from './alert.queries.js';
+import type { LeftAlert } from './hand-over.queries.js';
+
+export type ClearedAlert = LeftAlert & {
+  /** Its cause came back after the clearing, and that was heard first. */
+  readonly isBack: boolean;
+  /** What the latest raise said; null where an older version heard it. */
+  readonly saidAgain: Partial<AttentionRaised> | null;
+};
+
+/** SQL: closes those of the keys that were raised before their clearing. */
+const closing = (keys: string): string => `
+  WITH locked AS (SELECT a.alert_id, c.cleared_at FROM alert a JOIN attention_cleared c USING (dedupe_key)
+    WHERE a.dedupe_key = ANY (${keys}) AND a.state <> 'closed' AND a.raised_at <= c.cleared_at ORDER BY a.dedupe_key FOR UPDATE OF a)
+  UPDATE alert a SET state = 'closed', closed_at = $2, version = a.version + 1 FROM locked l WHERE a.alert_id = l.alert_id
+  RETURNING ${COLUMNS}, a.dedupe_key AS "dedupeKey", a.authority, coalesce(a.still_at, a.raised_at) AS "stillAt",
+    coalesce(a.still_at > l.cleared_at, false) AS "isBack", a.said_again AS "saidAgain"`;
+
+/** Closes what these clearings end, and remembers them for raises that come later. */
+export async function clearAlerts(
+  tx: Tx,
+  rows: readonly { readonly dedupeKey: string; readonly at: string }[],
+  now: Date,
+): Promise<ClearedAlert[]> {
+  await tx.query(
+    `INSERT INTO attention_cleared AS c (dedupe_key, cleared_at, recorded_at)
+     SELECT "dedupeKey", max(at), $2 FROM jsonb_to_recordset($1::jsonb) AS r ("dedupeKey" text, at timestamptz) GROUP BY 1 ORDER BY 1
+     ON CONFLICT (dedupe_key) DO UPDATE SET cleared_at = greatest(c.cleared_at, excluded.cleared_at), recorded_at = excluded.recorded_at`,
+    [JSON.stringify(rows), now],
+  );
+  const [closed] = await tx.query<[ClearedAlert[], number]>(closing('$1::text[]'), [rows.map(({ dedupeKey }) => dedupeKey), now]);
+  return closed;
+}
+
+/**
+ * A raise and its clearing that were handled at the same moment did not see each other; afterwards they do. What was raised again is looked
+ * at however old its clearing is: an older version left it standing.
+ */
+export async function closeMissed(tx: Tx, since: Date, now: Date): Promise<ClearedAlert[]> {
+  const [closed] = await tx.query<[ClearedAlert[], number]>(
+    closing(`ARRAY(SELECT dedupe_key FROM attention_cleared WHERE recorded_at >= $1
+      UNION ALL SELECT dedupe_key FROM alert WHERE state <> 'closed' AND still_at > raised_at)`),
+    [since, now],
+  );
+  return closed;
+}
