@@ -12,7 +12,7 @@ import { until } from '@safeguard/testing';
 import { ActingIntake, APPROVE, REFUSE } from '../../test/acting-intake.js';
 import { act, becomes, dayFromNow, OLGA, revise } from '../../test/case-file.js';
 import type { CaseFile } from '../../test/case-file.js';
-import { InvitedByAccount1769300007000 } from '../migrations/1769300007000-invited-by-account.js';
+import { InvitedSaidAgain1770700000202 } from '../migrations/1770700000202-invited-said-again.js';
 
 let intake: ActingIntake;
 beforeAll(async () => {
@@ -204,7 +204,7 @@ describe('an objection', () => {
     expect(changed['invited']).toEqual([gabor, rita]);
     expect((await intake.act('gabor.guardian', file, 'objections', OBJECTION, {})).status).toBe(201);
     // Of whoever was invited before that was said at all, an upgrade says it.
-    await new InvitedByAccount1769300007000().up(intake.outside);
+    await new InvitedSaidAgain1770700000202().up(intake.outside);
     const upgrade = await until(() => intake.notification.neighbour.of(ReturnInvited, file.caseRef)[1]);
     expect(upgrade['invited']).toEqual([gabor, rita]);
     expect((await intake.act('olga.officer', file, 'objections', OBJECTION, {})).status).toBe(403);

@@ -20,6 +20,7 @@ import { isBeyondPartners, isOfPartner, tagOf, tagsOf } from './audience.js';
 import type { Addressee } from './audience.js';
 import { withoutBarred } from './bar.queries.js';
 import { acknowledgeBy } from './escalation.js';
+import { forInvitedNow } from './invited.queries.js';
 import { acknowledgeMembers } from './storm.queries.js';
 import { quietSince, StormService } from './storm.service.js';
 
@@ -50,7 +51,7 @@ export class AlertService {
       received.flatMap(({ caseRef }) => caseRef ?? []),
     );
     const kept = received.filter(({ code, caseRef }) => code === 'AL-33' || !erased.has(caseRef?.toLowerCase() ?? ''));
-    const raised = await withoutBarred(tx, kept);
+    const raised = await withoutBarred(tx, await forInvitedNow(tx, kept));
     if (raised.length === 0) return;
     const at = this.clock.now();
     // The newest counts: it may be of another authority, which took the case over.

@@ -87,21 +87,19 @@ test('a clearing that comes before its raise stands', async () => {
   expect(await alerts('mona.monitor', '?state=open,acknowledged,closed')).toEqual([]);
 });
 
-test('a clearing, and who is invited now, are remembered for as long as a dead letter may say otherwise', async () => {
+test('a clearing is remembered for as long as a dead letter may say otherwise', async () => {
   const [waiting, other] = [attention(), attention()];
-  for (const { dedupeKey, caseRef } of [waiting, other]) {
+  for (const { dedupeKey } of [waiting, other]) {
     await service.db.query(`INSERT INTO attention_cleared VALUES ($1, '2026-01-01', '2026-01-01')`, [dedupeKey]);
-    await service.send(messageOf(ReturnInvited, { caseRef: caseRef!, invited: [], at: '2026-01-01T00:00:00.000Z' }));
   }
-  await service.db.query(`UPDATE invited_now SET recorded_at = '2026-01-01' WHERE case_ref = ANY ($1)`, [[waiting.caseRef, other.caseRef]]);
   await service.db.query(
     `INSERT INTO dead_letter (dead_letter_id, death_key, queue, type, reason, error, attempts, headers, body, died_at, collected_at, alert_key)
      SELECT gen_random_uuid(), s, 'q', 't', 'r', 'e', 1, jsonb_build_object('cloudEvents:subject', s), '', now(), now(), 'told' FROM unnest($1::text[]) s`,
-    [[waiting.dedupeKey, waiting.caseRef]],
+    [[waiting.dedupeKey]],
   );
   await service.due();
-  const left = `SELECT dedupe_key AS key FROM attention_cleared WHERE recorded_at = '2026-01-01' UNION ALL SELECT case_ref::text FROM invited_now WHERE recorded_at = '2026-01-01'`;
-  expect(await service.rows(left)).toEqual([{ key: waiting.dedupeKey }, { key: waiting.caseRef }]);
+  const left = `SELECT dedupe_key AS key FROM attention_cleared WHERE recorded_at = '2026-01-01'`;
+  expect(await service.rows(left)).toEqual([{ key: waiting.dedupeKey }]);
   await service.db.query('DELETE FROM dead_letter');
 });
 
@@ -336,6 +334,35 @@ test('whoever is shown out of a case has none of its alerts left, in whatever or
   expect(await service.rows(`SELECT DISTINCT audience FROM alert WHERE code = 'AL-04'`)).toEqual([{ audience: [{ role: 'monitor' }] }]);
   await service.send(said(3, [guardian]));
   expect(await alerts(greta)).toHaveLength(3);
+});
+
+test.each([0, 2, 400])('an alert that comes %i days late is for the guardian of today, not for one who was shown out', async (days) => {
+  const caseRef = newId();
+  const [greta, gabor] = ['greta', 'gabor'].map((sub) => ({ sub, organisation: 'guardians-east', roles: ['guardian'] }));
+  const guardian = (sub: string) => ({ role: 'guardian', account: service.markOf(sub) });
+  await service.send(messageOf(ReturnInvited, { caseRef, invited: [guardian('gabor')], at: '2027-03-01T10:00:00.000Z' }));
+  service.clock.advance({ days });
+  await service.due();
+  for (const who of [greta!, gabor!])
+    await service.call(who, 'post', '/api/subscriptions', { channel: 'email', address: `${who.sub}@guardians.example` });
+  const raised = attention({ caseRef, code: 'AL-04', audience: [{ role: 'monitor' }, guardian('greta')] });
+  await service.send(raised);
+  expect(await alerts(greta!)).toEqual([]);
+  await service.due();
+  expect(service.mail.mails.map(({ to }) => [to].flat()[0]?.text)).toEqual(['gabor@guardians.example']);
+  expect([await alerts(gabor!), await alerts('mona.monitor', '?code=AL-04')]).toMatchObject([[{ caseRef }], [{ caseRef }]]);
+  // What is raised later says itself whom it is for: she was let in again, and word of that is on its way.
+  await service.send(attention({ ...raised, dedupeKey: newId(), at: '2027-03-01T11:00:00.000Z' }));
+  expect(await alerts(greta!)).toHaveLength(1);
+});
+
+test('a late alert that was for nobody but somebody who is shown out is for the monitor', async () => {
+  const caseRef = newId();
+  await service.sendInOrder(
+    messageOf(ReturnInvited, { caseRef, invited: [], at: '2027-03-01T10:00:00.000Z' }),
+    attention({ caseRef, code: 'AL-04', audience: [{ role: 'guardian', account: service.markOf('greta') }] }),
+  );
+  expect(await service.rows('SELECT tag FROM alert_audience')).toEqual([{ tag: 'monitor' }]);
 });
 
 describe('a case that is handed over', () => {

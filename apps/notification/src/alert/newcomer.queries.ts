@@ -3,9 +3,8 @@ import type { Tx } from '@safeguard/persistence';
 import type { Addressee, AudienceEntry } from './audience.js';
 import { COLUMNS } from './alert.queries.js';
 import type { AlertRow } from './alert.queries.js';
-import { MAY_COME_AGAIN } from './may-come-again.js';
 
-/** What was said earlier and comes later changes nothing. */
+/** What was said earlier and comes later changes nothing. Kept until the person is erased: an alert may come however late. */
 export async function noteInvited(tx: Tx, messages: readonly ReturnInvited[], now: Date): Promise<void> {
   await tx.query(
     `INSERT INTO invited_now AS n (case_ref, invited, said_at, recorded_at)
@@ -15,10 +14,6 @@ export async function noteInvited(tx: Tx, messages: readonly ReturnInvited[], no
        WHERE n.said_at <= excluded.said_at`,
     [JSON.stringify(messages), now],
   );
-}
-
-export async function forgetInvited(tx: Tx, before: Date): Promise<void> {
-  await tx.query(`DELETE FROM invited_now WHERE recorded_at < $1 AND case_ref::text NOT IN (${MAY_COME_AGAIN})`, [before]);
 }
 
 /** Roles that are told by invitation, with the alerts that are for them because of it. */

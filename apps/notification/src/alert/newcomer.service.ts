@@ -1,7 +1,6 @@
 import { Injectable } from '@nestjs/common';
-import { ALERT_CODES, ALERTS, TOLD_BY_INVITATION } from '@safeguard/contracts';
 import type { ReturnInvited } from '@safeguard/contracts';
-import { Outbox } from '@safeguard/messaging';
+import { erasedAmong, Outbox } from '@safeguard/messaging';
 import { SYSTEM, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { Clock } from '@safeguard/platform';
@@ -10,17 +9,10 @@ import { Subscriptions } from '../subscription/subscriptions.service.js';
 import { alertRaised, MOST_AUDIENCE } from './alert-messages.js';
 import { AlertTelling } from './alert-telling.service.js';
 import { tagsOf } from './audience.js';
-import { dropUnsent, forgetInvited, narrowAlerts, noteInvited, unsentOf, widenAlerts } from './newcomer.queries.js';
-import type { ForInvited } from './newcomer.queries.js';
+import { FOR_INVITED } from './invited.queries.js';
+import { dropUnsent, narrowAlerts, noteInvited, unsentOf, widenAlerts } from './newcomer.queries.js';
 
 const DAY_MS = 24 * 60 * 60_000;
-/** So late an earlier word on who is invited may still come; where it lies as a dead letter, later too. */
-const KNOWN_DAYS = 30;
-
-const FOR_INVITED: ForInvited = ALERT_CODES.flatMap((code) => {
-  const audience: readonly string[] = ALERTS[code].audience;
-  return TOLD_BY_INVITATION.filter((role) => audience.includes(role)).map((role) => ({ role, code }));
-});
 
 /**
  * A lawyer, guardian or counsellor comes to a case after it began: what is still open of it and for their role is theirs too. Whoever is
@@ -39,21 +31,24 @@ export class NewcomerService {
 
   async hear(tx: Tx, messages: readonly ReturnInvited[]): Promise<void> {
     const at = this.clock.now();
-    await noteInvited(tx, messages, at);
+    const erased = await erasedAmong(
+      tx,
+      messages.map(({ caseRef }) => caseRef),
+    );
+    await noteInvited(
+      tx,
+      messages.filter(({ caseRef }) => !erased.has(caseRef.toLowerCase())),
+      at,
+    );
     await this.address(tx, at);
   }
 
-  /** Alerts that were raised before somebody came or went and arrived here after that was said. Returns 0: one round does it all. */
+  /** Alerts that were handled at the same moment as word of who came or went, and did not see it. Returns 0: one round does it all. */
   reconcile(): Promise<number> {
     return this.transactions.run(SYSTEM, async (tx) => {
-      await forgetInvited(tx, this.daysAgo(KNOWN_DAYS));
-      await this.address(tx, this.daysAgo(1));
+      await this.address(tx, new Date(this.clock.now().getTime() - DAY_MS));
       return 0;
     });
-  }
-
-  private daysAgo(days: number): Date {
-    return new Date(this.clock.now().getTime() - days * DAY_MS);
   }
 
   /** What is collected for a digest waits for a day: by then its reader may have been shown out. A digest that is written goes as it is. */

@@ -1,4 +1,4 @@
-import { messageOf, ReturnErased } from '@safeguard/contracts';
+import { messageOf, ReturnErased, ReturnInvited } from '@safeguard/contracts';
 import type { LeftOfCase } from '@safeguard/contracts';
 import { newId } from '@safeguard/platform';
 import { until } from '@safeguard/testing';
@@ -61,4 +61,19 @@ test('alerts lose where the case led with its person, and go with its record', a
   expect(
     await harness.rows(`SELECT detail FROM audit_entry WHERE action = 'case.reduce' AND subject = $1 ORDER BY audit_entry_id`, [caseRef]),
   ).toEqual([{ detail: { left: 'codes' } }, { detail: { left: 'nothing' } }]);
+});
+
+test('who is invited is known until the person is erased, and not again; an upgrade forgets it of those erased before', async () => {
+  const [caseRef, before, other] = [newId(), newId(), newId()];
+  const said = (ref: string) => messageOf(ReturnInvited, { caseRef: ref, invited: [], at: NOW });
+  const known = () => harness.rows('SELECT case_ref AS ref FROM invited_now');
+  await harness.send(said(caseRef), said(other));
+  await told(caseRef, 'codes');
+  expect(await known()).toEqual([{ ref: other }]);
+  await harness.send(said(caseRef));
+  expect(await known()).toEqual([{ ref: other }]);
+  await told(before, 'codes');
+  await harness.rows(`INSERT INTO invited_now VALUES ($1, '[]', $2, $2)`, [before, NOW]);
+  await harness.upgrade('InvitedUntilErased');
+  expect(await known()).toEqual([{ ref: other }]);
 });

@@ -21,6 +21,7 @@ import { SwitchedOff1770000000100 } from './1770000000100-switched-off.js';
 import { HandedOver1770100000100 } from './1770100000100-handed-over.js';
 import { BarredPartners1770600000510 } from './1770600000510-barred-partners.js';
 import { SecondAlarm1770700000200 } from './1770700000200-second-alarm.js';
+import { InvitedUntilErased1770700000201 } from './1770700000201-invited-until-erased.js';
 
 export const MIGRATIONS: MigrationClass[] = [
   Alerts1764000000001,
@@ -49,4 +50,5 @@ export const MIGRATIONS: MigrationClass[] = [
   HandedOver1770100000100,
   BarredPartners1770600000510,
   SecondAlarm1770700000200,
+  InvitedUntilErased1770700000201,
 ];
