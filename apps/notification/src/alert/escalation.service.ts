@@ -64,7 +64,7 @@ export class EscalationService {
     const { roster } = this.duty;
     const occasionOf = (alert: DueAlert) => ({
       occasion: `escalated:${alert.alertId}:${alert.escalations + 1}`,
-      notice: noticeOf(alert, 'escalated'),
+      notice: noticeOf({ ...alert, version: alert.version + 1 }, 'escalated', at),
     });
     const occasions = told.map(({ alert, escalation }) => ({
       ...occasionOf(alert),

@@ -5,6 +5,8 @@ import type { Notice } from '../text/notice.js';
 export function noticeOf(
   alert: {
     readonly alertId: string;
+    readonly version: number;
+    readonly raisedAt: string | Date;
     readonly code: string;
     readonly severity: Severity;
     readonly caseRef: string | null;
@@ -14,8 +16,10 @@ export function noticeOf(
     readonly count?: number;
   },
   kind: 'raised' | 'escalated',
+  at = alert.raisedAt,
 ): Notice {
-  const { alertId, code, severity, caseRef, country, dueAt, acknowledgeBy, count = 1 } = alert;
+  const { alertId, version, code, severity, caseRef, country, dueAt, acknowledgeBy, count = 1 } = alert;
   const due = dueAt ?? acknowledgeBy;
-  return { kind, code, severity, alertId, caseRef, country, state: null, dueAt: due === null ? null : new Date(due).toISOString(), count };
+  const times = { dueAt: due === null ? null : new Date(due).toISOString(), occurredAt: new Date(at).toISOString() };
+  return { kind, code, severity, alertId, version, caseRef, country, state: null, count, ...times };
 }

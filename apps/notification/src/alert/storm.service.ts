@@ -53,7 +53,8 @@ export class StormService {
     );
     const heads = groups.map(({ groupId, like, isNew, version }) => {
       const now = joined.find((each) => each.groupId === groupId) ?? { version, count: 1 };
-      return { isNew, head: { ...like, alertId: groupId, caseRef: null, dueAt: null, version: now.version, count: now.count } };
+      const own = { alertId: groupId, caseRef: null, dueAt: null, raisedAt: at.toISOString() };
+      return { isNew, head: { ...like, ...own, version: now.version, count: now.count } };
     });
     const grouped = new Set(storms.flatMap((kind) => kind.alerts));
     return {

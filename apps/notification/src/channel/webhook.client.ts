@@ -13,9 +13,11 @@ import { SendFailure } from './send-failure.js';
 
 /** What a receiver gets: a kind and references; it fetches what it may see. */
 function payloadOf(notice: Notice, at: Date): object {
-  const { kind, code, severity, alertId, caseRef, country, state, dueAt, count } = notice;
+  const { kind, code, severity, alertId, caseRef, country, state, dueAt, count, occurredAt, version } = notice;
   const type = kind === 'event' ? code : kind === 'test' ? 'webhook.test' : `alert.${kind}`;
-  return { type, timestamp: at.toISOString(), data: { code, severity, alertId, caseRef, country, state, dueAt, count } };
+  // What an older version wrote lacks the last two, and goes on without them: the same id has the same bytes.
+  const data = { code, severity, alertId, caseRef, country, state, dueAt, count, occurredAt, version };
+  return { type, timestamp: at.toISOString(), data };
 }
 
 /** Events to systems of others, as Standard Webhooks prescribes: signed, with an id that stays the same over attempts. */

@@ -96,7 +96,8 @@ export class DeliveryService {
     const { webhookId, url } = webhook;
     const row = { deliveryId, subscriptionId: null, webhookId, recipient: `webhook:${webhookId}`, occasion: `test:${deliveryId}` };
     const how = { channel: 'webhook', lane: laneOf('webhook', webhookId), address: url, language: 'en', timeZone: 'UTC' } as const;
-    await this.insert(tx, [{ ...row, ...how, content: notice, state: 'pending', attemptAt: at }], at);
+    const content = { ...notice, occurredAt: at.toISOString(), version: null };
+    await this.insert(tx, [{ ...row, ...how, content, state: 'pending', attemptAt: at }], at);
     return deliveryId;
   }
 

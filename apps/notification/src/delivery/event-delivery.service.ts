@@ -6,7 +6,7 @@ import type { EventOccasion } from '../subscription/match-subscriptions.js';
 import { Subscriptions } from '../subscription/subscriptions.service.js';
 import { DeliveryService } from './delivery.service.js';
 
-export type ToldEvent = EventOccasion & { readonly caseRef: string | null };
+export type ToldEvent = EventOccasion & { readonly caseRef: string | null; readonly at: string };
 
 /** Deliveries of events that are no alerts. */
 @Injectable()
@@ -30,9 +30,9 @@ export class EventDeliveryService {
       );
       const kept = events.filter(({ event }) => !erased.has(event.caseRef?.toLowerCase() ?? ''));
       const occasions = kept.map(({ id, event }) => {
-        const { topic, caseRef, country, state } = event;
-        const about = { code: topic, caseRef, country, state };
-        const notice = { kind: 'event', severity: null, alertId: null, dueAt: null, count: 1, ...about } as const;
+        const { topic, caseRef, country, state, at } = event;
+        const about = { code: topic, caseRef, country, state, occurredAt: new Date(at).toISOString() };
+        const notice = { kind: 'event', severity: null, alertId: null, version: null, dueAt: null, count: 1, ...about } as const;
         return { occasion: `event:${id}`, notice, to: this.subscriptions.toTellEvent(event) };
       });
       await this.deliveries.write(tx, occasions, this.clock.now());

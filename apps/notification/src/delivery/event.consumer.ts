@@ -9,6 +9,7 @@ interface AboutReturn {
   readonly caseRef: string;
   readonly authority: string;
   readonly destinationCountry: string | null;
+  readonly at: string;
 }
 
 const aboutReturn = (topic: ToldEvent['topic'], event: AboutReturn, state: string | null): ToldEvent => ({
@@ -17,6 +18,7 @@ const aboutReturn = (topic: ToldEvent['topic'], event: AboutReturn, state: strin
   authority: event.authority,
   state,
   caseRef: event.caseRef,
+  at: event.at,
 });
 
 /** Events somebody may have subscribed to. Most concern nobody; those leave no trace here. */
@@ -43,12 +45,13 @@ export class EventConsumer {
   onCountryRiskChanged(@Payload() batch: Received<CountryRiskChanged>[]): Promise<void> {
     // A profile that was only looked at again is no news to anybody.
     const changed = batch.filter(({ data: { from, to } }) => from !== to);
-    return this.events.tell(changed, ({ country, to }) => ({
+    return this.events.tell(changed, ({ country, to, at }) => ({
       topic: 'country-risk.changed',
       country,
       authority: null,
       state: to,
       caseRef: null,
+      at,
     }));
   }
 }

@@ -14,6 +14,10 @@ export interface Notice {
   readonly dueAt: string | null;
   /** Alerts that this one stands for; 1 = itself. */
   readonly count: number;
+  /** When it happened, not when it was heard of here. Missing, as `version` is, in what an older version wrote and what no webhook gets. */
+  readonly occurredAt?: string;
+  /** Of the alert, after what is told. */
+  readonly version?: number | null;
 }
 
 /** What is about no case. */

@@ -1,4 +1,4 @@
-import { AlertRaised } from '@safeguard/contracts';
+import { AlertRaised, messageOf, ReturnStatusChanged } from '@safeguard/contracts';
 import { newId } from '@safeguard/platform';
 import { until } from '@safeguard/testing';
 import { Webhook } from 'standardwebhooks';
@@ -53,12 +53,40 @@ test('an event is signed, carries codes and references only, and its secret lies
       state: null,
       dueAt: '2027-03-02T09:00:00.000Z',
       count: 1,
+      occurredAt: raised.at,
+      version: 1,
     },
   });
   expect(verified(secret, got!)).toBe(true);
   expect(verified(`whsec_${Buffer.alloc(32).toString('base64')}`, got!)).toBe(false);
   const [row] = await service.rows<{ sealed: Buffer }>('SELECT sealed FROM webhook_secret');
   expect(row?.sealed.includes(Buffer.from(secret.slice(6)))).toBe(false);
+});
+
+const dataOf = (receiver: Receiver) => receiver.received.map(({ body }) => (JSON.parse(body) as { data: object }).data);
+
+test('a receiver can put in order what is told of an alert: by when it happened, and by its version', async () => {
+  const { receiver } = await receiving('mona.monitor', { topics: ['AL-02'] });
+  await service.send(attention({ at: '2027-03-01T10:30:00+02:00' }));
+  await service.due();
+  service.clock.set('2027-03-02T09:00:01.000Z');
+  await service.due();
+  expect(dataOf(receiver)).toMatchObject([
+    { occurredAt: '2027-03-01T08:30:00.000Z', version: 1 },
+    { occurredAt: '2027-03-02T09:00:01.000Z', version: 2 },
+  ]);
+  expect((await service.call('mona.monitor', 'get', '/api/alerts?code=AL-02')).body.items).toMatchObject([{ version: 2 }]);
+});
+
+test('and events that overtook each other', async () => {
+  const { receiver } = await receiving('mona.monitor', { topics: ['return.status-changed'] });
+  const about = { caseRef: newId(), revision: 1, version: 1, authority: 'authority-north', destinationCountry: 'MD', reasons: [] };
+  const times = ['2027-03-01T08:30:00.000Z', '2027-03-01T08:00:00.000Z'];
+  for (const at of times) {
+    await service.send(messageOf(ReturnStatusChanged, { ...about, from: null, to: 'blocked', at }));
+    await service.due();
+  }
+  expect(dataOf(receiver)).toMatchObject(times.map((occurredAt) => ({ occurredAt, version: null })));
 });
 
 test.each([
