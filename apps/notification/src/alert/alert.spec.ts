@@ -12,6 +12,7 @@ import { SYSTEM, Transactions } from '@safeguard/persistence';
 import { newId } from '@safeguard/platform';
 import { untilWaitingForLock } from '@safeguard/testing';
 import { attention, cleared, NotificationHarness } from '../../test/harness.js';
+import { answers, Receiver } from '../../test/receiver.js';
 import { AlertService } from './alert.service.js';
 import { NewcomerService } from './newcomer.service.js';
 
@@ -503,6 +504,64 @@ describe('8.4 a partner that is kept from a case', () => {
     await service.send(cleared(open.dedupeKey));
     expect([await seen(), await itsMail(), service.mail.mails]).toEqual([before, [], []]);
     expect(await alerts('olga.officer')).toHaveLength(3);
+  });
+
+  describe('is sent nothing of it that still waits', () => {
+    let [caseRef, other] = ['', ''];
+    beforeEach(() => {
+      [caseRef, other] = [newId(), newId()];
+    });
+    const onDuty = async (who: typeof partner | 'sara.senior', role: string, address: string) => {
+      const named = await service.call(who, 'post', '/api/subscriptions/duty', { role, contacts: [{ channel: 'email', address }] });
+      expect(named.status).toBe(200);
+    };
+    const waiting = (address: string) =>
+      service.rows(`SELECT DISTINCT content ->> 'caseRef' AS ref FROM delivery WHERE state = 'pending' AND address = $1`, [address]);
+    async function called(): Promise<void> {
+      service.mail.refusing = 451;
+      await onDuty(partner, toPartner.role, 'night@named.example');
+      await onDuty('sara.senior', 'officer', 'night@north.example');
+      await service.send(about(caseRef), about(other));
+      await service.due();
+      expect(await waiting('night@named.example')).toHaveLength(2);
+    }
+    const replaced = () => onDuty(partner, toPartner.role, 'day@named.example');
+    const barred = () => service.send(bars(caseRef, [partner.organisation]));
+    const upgraded = () => service.upgrade('CalledAs');
+    const barredByOlder = async () => {
+      await service.rows(`INSERT INTO case_bar VALUES ($1, $2, now())`, [caseRef, [partner.organisation]]);
+    };
+
+    test('by its webhook', async () => {
+      const receiver = await Receiver.start();
+      try {
+        receiver.behaviour = answers(503);
+        const { webhookId } = (await service.call(partner, 'post', '/api/webhooks', { url: receiver.url })).body as { webhookId: string };
+        await service.call(partner, 'post', '/api/subscriptions', { channel: 'webhook', webhookId });
+        await service.send(about(caseRef), about(other));
+        await service.due();
+        expect(await waiting(receiver.url)).toHaveLength(2);
+        await barred();
+        expect(await waiting(receiver.url)).toEqual([{ ref: other }]);
+      } finally {
+        await receiver.stop();
+      }
+    });
+
+    test.each([
+      ['who is on duty', [barred]],
+      ['who was replaced', [replaced, barred]],
+      ['who was replaced after an upgrade', [upgraded, replaced, barred]],
+      ['who was replaced before an upgrade', [replaced, upgraded, barred]],
+      ['whom an older version overlooked', [replaced, barredByOlder, upgraded]],
+    ])('by a contact %s', async (_, steps) => {
+      await called();
+      for (const step of steps) await step();
+      expect(await waiting('night@named.example')).toEqual([{ ref: other }]);
+      const toOfficers = `SELECT FROM delivery d JOIN alert a ON d.occasion = 'raised:' || a.alert_id WHERE d.address = 'night@north.example'
+        AND a.audience @> '[{"organisation": "ngo-named"}]'`;
+      expect(await service.rows(toOfficers)).toHaveLength(2);
+    });
   });
 
   test('does not keep somebody who is shown out from losing an alert that named them both', async () => {

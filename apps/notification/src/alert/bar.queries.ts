@@ -74,7 +74,9 @@ export async function dropWaiting(tx: Tx, caseRefs: readonly string[]): Promise<
       WHERE b.case_ref = ANY ($1) AND d.state IN ('pending', 'collected') AND lower(d.content ->> 'caseRef') = b.case_ref::text
         AND (EXISTS (SELECT FROM subscription s WHERE s.subscription_id = d.subscription_id AND s.organisation = ANY (b.organisations) AND s.roles && $2)
           OR d.subscription_id IS NULL AND EXISTS (
-            SELECT FROM duty_contact c WHERE c.address = d.address AND c.organisation = ANY (b.organisations) AND c.role = ANY ($2)))`,
+            SELECT FROM (SELECT role, organisation FROM duty_contact WHERE address = d.address
+                         UNION ALL SELECT * FROM jsonb_to_recordset(d.called_as) AS n (role text, organisation text)) c
+             WHERE c.organisation = ANY (b.organisations) AND c.role = ANY ($2)))`,
     [caseRefs, OF_A_PARTNER],
   );
 }

@@ -13,6 +13,8 @@ export interface DeliveryWrite {
   readonly channel: PushChannel;
   readonly lane: string;
   readonly address: string;
+  /** Of a contact on duty, for whom the address was named then: it may be replaced before this has left. */
+  readonly calledAs?: readonly { readonly role: string; readonly organisation: string }[];
   readonly language: Language;
   readonly timeZone: string;
   readonly content: Content;
@@ -33,11 +35,11 @@ export async function insertDeliveries(
   if (rows.length === 0) return new Set();
   const written = await tx.query<{ deliveryId: string; attempts: number }[]>(
     `INSERT INTO delivery (delivery_id, subscription_id, webhook_id, recipient, occasion, channel, lane, address, language, time_zone,
-       content, state, created_at, attempts, attempt_at)
-     SELECT "deliveryId", "subscriptionId", "webhookId", recipient, occasion, channel, lane, address, language, "timeZone", content,
-       state, $2, CASE WHEN is_lent THEN 1 ELSE 0 END, CASE WHEN is_lent THEN $4 ELSE "attemptAt" END
+       called_as, content, state, created_at, attempts, attempt_at)
+     SELECT "deliveryId", "subscriptionId", "webhookId", recipient, occasion, channel, lane, address, language, "timeZone",
+       "calledAs", content, state, $2, CASE WHEN is_lent THEN 1 ELSE 0 END, CASE WHEN is_lent THEN $4 ELSE "attemptAt" END
      FROM jsonb_to_recordset($1::jsonb) AS r ("deliveryId" uuid, "subscriptionId" uuid, "webhookId" uuid, recipient text, occasion text,
-       channel text, lane text, address text, language text, "timeZone" text, content jsonb, state text, "attemptAt" timestamptz),
+       channel text, lane text, address text, language text, "timeZone" text, "calledAs" jsonb, content jsonb, state text, "attemptAt" timestamptz),
        LATERAL (SELECT "deliveryId" = ANY ($3::uuid[]) AND NOT EXISTS (SELECT FROM receiver f WHERE f.lane = r.lane AND f.failures > 0) AS is_lent) l
      WHERE ("subscriptionId" IS NULL OR EXISTS (SELECT FROM subscription s WHERE s.subscription_id = r."subscriptionId"))
        AND ("webhookId" IS NULL OR EXISTS (SELECT FROM webhook w WHERE w.webhook_id = r."webhookId"))

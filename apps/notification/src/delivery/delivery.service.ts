@@ -23,7 +23,8 @@ export interface Occasion {
 export interface DutyOccasion {
   readonly occasion: string;
   readonly notice: Notice;
-  readonly contact: Reading & { readonly recipient: string; readonly channel: 'email' | 'sms'; readonly address: string };
+  readonly contact: Reading &
+    Required<Pick<DeliveryWrite, 'calledAs'>> & { readonly recipient: string; readonly channel: 'email' | 'sms'; readonly address: string };
 }
 
 /** Everybody's queue: a webhook has its own, mail and text messages have one each, since one provider takes them all. */
@@ -48,7 +49,7 @@ export class DeliveryService {
   async writeDuty(tx: Tx, occasions: readonly DutyOccasion[], at: Date): Promise<void> {
     await this.insert(
       tx,
-      occasions.map(({ occasion, notice, contact: { recipient, channel, address, language, timeZone } }) => ({
+      occasions.map(({ occasion, notice, contact: { recipient, channel, address, calledAs, language, timeZone } }) => ({
         deliveryId: newId(),
         subscriptionId: null,
         webhookId: null,
@@ -57,6 +58,7 @@ export class DeliveryService {
         channel,
         lane: laneOf(channel, null),
         address,
+        calledAs,
         language,
         timeZone,
         content: notice,

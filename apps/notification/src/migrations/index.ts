@@ -22,6 +22,7 @@ import { HandedOver1770100000100 } from './1770100000100-handed-over.js';
 import { BarredPartners1770600000510 } from './1770600000510-barred-partners.js';
 import { SecondAlarm1770700000200 } from './1770700000200-second-alarm.js';
 import { InvitedUntilErased1770700000201 } from './1770700000201-invited-until-erased.js';
+import { CalledAs1770700000203 } from './1770700000203-called-as.js';
 
 export const MIGRATIONS: MigrationClass[] = [
   Alerts1764000000001,
@@ -51,4 +52,5 @@ export const MIGRATIONS: MigrationClass[] = [
   BarredPartners1770600000510,
   SecondAlarm1770700000200,
   InvitedUntilErased1770700000201,
+  CalledAs1770700000203,
 ];

@@ -42,11 +42,11 @@ export class DutyRoster {
   at(audience: readonly AudienceEntry[], position: number): Contact[] {
     return this.among(audience)
       .filter((contact) => contact.position === position)
-      .map(contactOf);
+      .map((contact) => contactOf(contact, this.contacts));
   }
 
   all(audience: readonly AudienceEntry[]): Contact[] {
-    return this.among(audience).map(contactOf);
+    return this.among(audience).map((contact) => contactOf(contact, this.contacts));
   }
 
   private among(audience: readonly AudienceEntry[]): DutyContact[] {
@@ -57,10 +57,11 @@ export class DutyRoster {
 }
 
 /** Known by the address, so that somebody who is named twice is told once. */
-const contactOf = ({ channel, address, language, timeZone }: DutyContact): Contact => ({
+const contactOf = ({ channel, address, language, timeZone }: DutyContact, all: readonly DutyContact[]): Contact => ({
   recipient: `${channel}:${address}`,
   channel,
   address,
+  calledAs: all.filter((each) => each.address === address).map(({ role, organisation }) => ({ role, organisation })),
   language,
   timeZone,
 });
