@@ -19,6 +19,7 @@ import { CapacityController } from './capacity/capacity.controller.js';
 import { CapacityService } from './capacity/capacity.service.js';
 import { CatalogueService } from './catalogue/catalogue.service.js';
 import { AnswerService } from './confirmation/answer.service.js';
+import { AuthorityConditionsService } from './confirmation/authority-conditions.service.js';
 import { ConfirmationController } from './confirmation/confirmation.controller.js';
 import { ConfirmationService } from './confirmation/confirmation.service.js';
 import { StandingConsumer } from './confirmation/standing.consumer.js';
@@ -126,6 +127,7 @@ export class ReintegrationPartnerModule {
         ConfirmationService,
         AnswerService,
         StandingService,
+        AuthorityConditionsService,
         ArrivalHourService,
         NoteService,
         FundingService,

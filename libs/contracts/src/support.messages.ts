@@ -22,6 +22,8 @@ import { DECLINE_REASONS } from './vocabulary/process.js';
 import type { DeclineReason } from './vocabulary/process.js';
 import { SERVICE_CODES } from './vocabulary/services.js';
 import type { ServiceCode } from './vocabulary/services.js';
+import { AUTHORITY_CONDITIONS } from './vocabulary/support-conditions.js';
+import type { AuthorityCondition } from './vocabulary/support-conditions.js';
 
 export class RequiredService {
   @IsIn(SERVICE_CODES) code!: ServiceCode;
@@ -75,6 +77,8 @@ export class SupportConfirmed {
   @IsBoolean() lead!: boolean;
   /** It was given on conditions, or leads others that have some about the hour: of whoever leads, the first hour of arrival is asked too. Absent in messages of earlier versions. */
   @IsOptional() @IsBoolean() conditional?: boolean;
+  /** Those of its conditions that the authority has to meet before departure (G-11). Absent in messages of earlier versions. */
+  @IsOptional() @IsArray() @ArrayUnique() @IsIn(AUTHORITY_CONDITIONS, { each: true }) authorityConditions?: AuthorityCondition[];
   /** The hour of arrival at which the partner has said that it will be there; null: none, or not any more. */
   @IsOptional() @IsISO8601() acceptedArrivalAt?: string | null;
   /** Of a promise of housing: the same for the same place to live. Random, so that it says nothing of where that is. */
@@ -145,6 +149,12 @@ export class BarsChanged {
   @IsISO8601() at!: string;
 }
 
+/** What intake knows the authority has to meet for the promises that stand in a case. */
+export class HeardConditions {
+  @IsUUID() caseRef!: string;
+  @IsArray() @ArrayUnique() @IsIn(AUTHORITY_CONDITIONS, { each: true }) conditions!: AuthorityCondition[];
+}
+
 /** Asked at decision and departure: do these confirmations still stand? Answered with `StandingAnswer`. */
 export class SupportStandingQuestion {
   static readonly type: string = 'support.standing';
@@ -155,6 +165,13 @@ export class SupportStandingQuestion {
   @IsUUID() caseRef!: string;
   @IsInt() @Min(1) revision!: number;
   @IsArray() @ArrayMaxSize(40) @IsUUID(undefined, { each: true }) confirmationIds!: string[];
+  /** At a departure: of this case and of the approved ones of its family. Empty at a decision; absent in questions of earlier versions. */
+  @IsOptional()
+  @IsArray()
+  @ArrayMaxSize(MOST_RELATED + 1)
+  @ValidateNested({ each: true })
+  @Type(() => HeardConditions)
+  heardConditions?: HeardConditions[];
   /** Services that count as covered because the person declined them (domain reference 8.2). */
   @IsOptional() @IsArray() @ArrayMaxSize(40) @IsIn(SERVICE_CODES, { each: true }) declined?: ServiceCode[];
   /** Asked at the departure: whoever leads must stand by the hour of arrival too. */

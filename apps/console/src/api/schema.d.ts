@@ -15023,7 +15023,7 @@ export interface components {
         };
         LastLookView: {
             /** @enum {string} */
-            kind: "consent" | "fitness" | "litigation" | "papers-and-plan";
+            kind: "consent" | "fitness" | "litigation" | "papers-and-plan" | "interpreter-paid" | "medicine-for-30-days" | "escort-to-arrival-point";
             /** Format: uuid */
             personRef: string | null;
             /** @enum {string|null} */
@@ -15845,7 +15845,7 @@ export interface components {
             onBehalfOf?: string;
             document?: string;
             /** @enum {string} */
-            kind: "consent" | "fitness" | "litigation" | "papers-and-plan";
+            kind: "consent" | "fitness" | "litigation" | "papers-and-plan" | "interpreter-paid" | "medicine-for-30-days" | "escort-to-arrival-point";
             /** @enum {string} */
             outcome: "holds" | "fails";
             /** Format: uuid */

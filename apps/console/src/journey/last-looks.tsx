@@ -11,10 +11,15 @@ import { ProblemNotice } from '../ui/problem-notice.js';
 type LastLook = components['schemas']['LastLookView'];
 
 /** The answer with which the person may leave. */
-const GOOD = { consent: 'yes', fitness: 'yes', litigation: 'no', 'papers-and-plan': 'yes' } as const satisfies Record<
-  LastLook['kind'],
-  'yes' | 'no'
->;
+const GOOD = {
+  consent: 'yes',
+  fitness: 'yes',
+  litigation: 'no',
+  'papers-and-plan': 'yes',
+  'interpreter-paid': 'yes',
+  'medicine-for-30-days': 'yes',
+  'escort-to-arrival-point': 'yes',
+} as const satisfies Record<LastLook['kind'], 'yes' | 'no'>;
 export const isLastLook = (code: string): code is LastLook['kind'] => Object.hasOwn(GOOD, code);
 
 interface Props {

@@ -50,10 +50,10 @@ const rowOf = ({ pointer }: Breach): string | undefined => /^#\/(\d+)$/.exec(poi
 const meaningIn = (alike: typeof ALIKE, rule: string): string =>
   Object.keys(alike).find((meaning) => alike[meaning]?.includes(rule)) ?? rule;
 
-/** The one obstacle that no page shows, before or after: it comes with the attempt. */
-function isPartnerBarred(problem: Problem | undefined): boolean {
+/** The obstacles that no page shows, before or after: they come with the attempt. */
+function unshownObstacle(problem: Problem | undefined): string | undefined {
   const { obstacles = [] } = (problem ?? {}) as { readonly obstacles?: readonly { readonly reasons?: readonly string[] }[] };
-  return obstacles.some(({ reasons }) => reasons?.includes('partner-barred'));
+  return ['partner-barred', 'conditions-not-heard'].find((reason) => obstacles.some(({ reasons }) => reasons?.includes(reason)));
 }
 
 /** What a broken rule asks for: `rule.…` of this catalogue. */
@@ -87,7 +87,7 @@ export function useRefusalWords(problem: Problem | undefined) {
     title: own ?? said('refusals:other') ?? problem?.title,
     detail: own === undefined || SAYS_MORE.includes(slug) ? problem?.detail : undefined,
     advice:
-      said(`refusals:do.${isPartnerBarred(problem) ? 'partner-barred' : slug}`) ??
+      said(`refusals:do.${unshownObstacle(problem) ?? slug}`) ??
       said(`refusals:do.${ADVICE[status] ?? (status >= 500 ? 'unavailable' : 'other')}`),
     /** Of the field, as its form names it. */
     nameOf: (breach: Breach): string | undefined => {

@@ -18,7 +18,7 @@ export const GUARDS = {
   'G-08': 'no suspension of the case, destination or authority in force',
   'G-09': 'every relied-on evidence valid on the planned date',
   'G-10': 'live answers say that review and support still stand',
-  'G-11': 'consent, fitness, litigation record and papers checked again within 72 h before departure',
+  'G-11': 'consent, fitness, litigation record, papers and partners’ conditions checked again within 72 h before departure',
   'G-12': 'objection window over',
   'G-13': 'approval not older than T-16',
   'G-14': 'a family travels together, or its separation was decided',

@@ -11,6 +11,7 @@ import { raised } from '../act/raised.js';
 import { AgeingService } from '../planned-return/ageing.service.js';
 import type { CaseStanding } from '../planned-return/case-standing.js';
 import { RelatedCasesService } from '../same-person/related-cases.service.js';
+import { heardConditions } from './heard-conditions.queries.js';
 import { notCleared } from './not-cleared.service.js';
 import { isAbout, silentServices, standingObstacles } from './standing.js';
 import type { Answered, Standing } from './standing.js';
@@ -39,11 +40,13 @@ export class StandingService {
   async ask(caller: Caller, of: OfCase, refuse: (tx: Tx, standing: CaseStanding, now: Date) => Promise<unknown>): Promise<Standing> {
     const { standing, now, found } = await this.cases.look(caller, of, async (tx, read, at) => {
       await refuse(tx, read, at);
-      return this.related.of(tx, read.caseRef);
+      const departing = of.right === 'return.depart';
+      const heard = departing ? await heardConditions(tx, read.returnId, read.partyId) : [];
+      return { related: await this.related.of(tx, read.caseRef), heardConditions: heard, departing };
     });
     const about = standingQuestion(standing);
     if (about === null || !(await this.ageing.isUpToDate(standing))) throw notCleared([{ code: 'G-02', guard: 'G-02' }]);
-    const answers = await this.answers(about, found, of.right === 'return.depart');
+    const answers = await this.answers(about, found);
     const silent = silentServices(answers);
     const obstacles = standingObstacles(answers);
     if (silent.length + obstacles.length === 0) return { about, ...answers };
@@ -62,20 +65,12 @@ export class StandingService {
 
   private async answers(
     { caseRef, revision, reviewId, confirmationIds, declined }: StandingQuestion,
-    related: string[],
-    departing: boolean,
+    found: Pick<SupportStandingQuestion, 'related' | 'heardConditions' | 'departing'>,
   ): Promise<Pick<Standing, 'riskReview' | 'support'>> {
     const [riskReview, support] = await Promise.all([
       this.answer(messageOf(RiskReviewStandingQuestion, { caseRef, revision, reviewId })),
       this.answer(
-        messageOf(SupportStandingQuestion, {
-          caseRef,
-          revision,
-          confirmationIds: [...confirmationIds],
-          declined: [...declined],
-          related,
-          departing,
-        }),
+        messageOf(SupportStandingQuestion, { caseRef, revision, confirmationIds: [...confirmationIds], declined: [...declined], ...found }),
       ),
     ]);
     return { riskReview, support };

@@ -15,10 +15,11 @@ import {
 } from '../../test/standing.js';
 import type { CaseStanding } from '../planned-return/case-standing.js';
 import { deriveState } from '../planned-return/return-state.js';
-import { RECHECK_KINDS } from '../recheck/recheck-kind.js';
+import { requiredRechecks } from '../recheck/recheck-kind.js';
 import { departureObstacles, timeToObject } from './departure-obstacles.js';
 import type { DepartureRecord } from './departure-obstacles.js';
 
+const RECHECK_KINDS = requiredRechecks(true, []);
 /** Travels today; told a fortnight and a day ago; everything checked again yesterday. */
 const TODAY = { ...CURRENT, window: { earliest: '2026-03-01', latest: '2026-03-03' } };
 const SIGNED = after(-20 * DAY);
@@ -44,6 +45,7 @@ const RECORD: DepartureRecord = {
   plannedArrivals: [after(8 * HOUR)],
   acceptedArrivalAt: null,
   ledOnConditions: false,
+  authorityConditions: [],
   notifications: [telling(['person', 'representative', 'guardian'], after(-15 * DAY))],
   calendar: USUAL_CALENDAR,
   represented: false,

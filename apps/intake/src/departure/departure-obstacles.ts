@@ -79,6 +79,8 @@ export interface DepartureRecord {
   readonly acceptedArrivalAt: Date | null;
   /** Its yes has conditions, such as an arrival by day. */
   readonly ledOnConditions: boolean;
+  /** What the authority has to meet for the promises that stand, of whichever partner. */
+  readonly authorityConditions: readonly string[];
   /** The earliest first. */
   readonly notifications: readonly Notification[];
   /** Of the authority. */
@@ -149,7 +151,7 @@ export function lastLooks(ownWish: boolean, record: DepartureRecord, departedAt:
     (look.kind !== 'papers-and-plan' || isOfThisPlan(look));
   const persons: readonly (string | null)[] = record.persons.length === 0 ? [null] : record.persons;
   const looks = record.rechecks.filter(({ checkedAt }) => checkedAt <= departedAt).sort(byTime);
-  return requiredRechecks(ownWish).flatMap((kind) =>
+  return requiredRechecks(ownWish, record.authorityConditions).flatMap((kind) =>
     persons.map((personRef) => {
       const atThem = looks.filter((look) => look.kind === kind && (look.personRef === null || look.personRef === personRef));
       const byName = atThem.find((look) => look.personRef !== null);

@@ -17,6 +17,7 @@ export interface StoredDepartureRecord {
   readonly plannedArrivals: readonly Date[];
   readonly acceptedArrivalAt: Date | null;
   readonly ledOnConditions: boolean;
+  readonly authorityConditions: readonly string[];
   readonly notifications: readonly Notification[];
   readonly calendar: OrganisationCalendar;
   readonly represented: boolean;
@@ -56,6 +57,7 @@ export async function departureRecord(
             ARRAY(SELECT DISTINCT j.arrives_at FROM journey j JOIN journey_return r USING (journey_id, version) WHERE r.return_id = $1) AS "plannedArrivals",
             (SELECT max(c.accepted_arrival_at) FROM support_confirmation c WHERE c.return_id = $1 AND c.status = 'standing' AND c.lead) AS "acceptedArrivalAt",
             EXISTS (SELECT FROM support_confirmation c WHERE c.return_id = $1 AND c.status = 'standing' AND c.lead AND c.conditional) AS "ledOnConditions",
+            ARRAY(SELECT unnest(c.authority_conditions) FROM support_confirmation c WHERE c.return_id = $1 AND c.status = 'standing') AS "authorityConditions",
             was_represented($1, signed.at) AS represented, signed.at AS "signedAt"
        FROM (SELECT max(d.decided_at) AS at FROM decision d WHERE d.return_id = $1 AND d.revision = $2 AND d.attempt = $3) signed`,
     of,

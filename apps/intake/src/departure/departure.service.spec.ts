@@ -7,6 +7,7 @@ import {
   ReturnDeparted,
   ReturnInvited,
   ReturnSuspended,
+  SupportLapsed,
   USUAL_CALENDAR,
 } from '@safeguard/contracts';
 import type { DemoUserName } from '@safeguard/identity';
@@ -14,6 +15,7 @@ import { until } from '@safeguard/testing';
 import { ActingIntake, APPROVE, REFUSE } from '../../test/acting-intake.js';
 import { addPaper, addPerson, addRequest, addReview, agreedElsewhere, becomes, OLGA, revise } from '../../test/case-file.js';
 import type { CaseFile, Given } from '../../test/case-file.js';
+import { confirmationMessage } from '../../test/running-intake.js';
 import { EIGHT } from '../../test/standing.js';
 import { daysToObject } from '../notified/objection-window.js';
 import { AgeingWorker } from '../planned-return/ageing.worker.js';
@@ -91,6 +93,60 @@ const givenTraveller = async (given: Given = {}, steps: Steps = {}): Promise<Cas
 const yearsAhead = () => new Date(intake.clock.now().getTime() + 1_000 * 86_400_000).toISOString();
 const JOURNEY_TOO_LONG = [{ pointer: '#/scheduledArrivalAt', rule: 'journey-length' }];
 const depart = (file: CaseFile, body: object = {}) => intake.act('olga.officer', file, 'departure', body);
+const family = async () => {
+  const partyId = randomUUID();
+  await intake.acts.query(`INSERT INTO party (party_id, organisation, kind, created_at) VALUES ($1, 'authority-north', 'family', now())`, [
+    partyId,
+  ]);
+  return partyId;
+};
+
+describe('a condition that the authority has to meet', () => {
+  const MEDICINE = 'medicine-for-30-days';
+  /** Of a second partner, which does not lead. */
+  async function promised(file: CaseFile, said: object, confirmationId: string = randomUUID(), version = 1) {
+    const fields = { confirmationId, version, lead: false, services: ['SV-07' as const], validUntil: yearsAhead(), ...said };
+    const message = confirmationMessage(file.caseRef, [shifted(travelDay, -7), shifted(travelDay, 18)], fields);
+    await intake.partner.say(message);
+    await heard(file, confirmationId, version);
+    return message;
+  }
+  const heard = (file: CaseFile, id: string, version: number) =>
+    until(
+      async () => (await intake.count('support_confirmation', file, `confirmation_id = '${id}' AND version = ${String(version)}`)) === 1,
+    );
+  const look = (file: CaseFile, kind: string, outcome = 'holds') => intake.act('olga.officer', file, 'rechecks', { kind, outcome });
+
+  test('is a last look for as long as its promise stands, whatever an earlier version says of it', async () => {
+    const file = await givenTraveller();
+    const { confirmationId } = await promised(file, { authorityConditions: [MEDICINE] });
+    await promised(file, {}, confirmationId, 2);
+    const escort = await promised(file, { authorityConditions: ['escort-to-arrival-point', MEDICINE] });
+    expect(codes((await depart(file)).body)).toEqual([MEDICINE, 'escort-to-arrival-point']);
+    const { supportRequestId, caseRef, partnerId, services } = escort;
+    const ended = { confirmationId: escort.confirmationId, version: 2, supportRequestId, caseRef, partnerId, services };
+    await intake.partner.say(messageOf(SupportLapsed, { ...ended, at: intake.clock.now().toISOString() }));
+    await heard(file, escort.confirmationId, 2);
+    expect(codes((await depart(file)).body)).toEqual([MEDICINE]);
+    await look(file, MEDICINE);
+    expect((await depart(file)).body).toMatchObject({ state: 'departed' });
+  });
+
+  test('holds the family too, of whom the partner service is told what was heard; one that is not met suspends', async () => {
+    const [child, mother] = (await givenTravellers(2, { partyId: await family() })) as [CaseFile, CaseFile];
+    await promised(mother, { authorityConditions: [MEDICINE] });
+    expect((await depart(child)).body.obstacles).toEqual([{ code: mother.caseRef, guard: 'G-14' }]);
+    await look(mother, MEDICINE);
+    expect((await depart(child)).body).toMatchObject({ state: 'departed' });
+    expect(intake.partner.neighbour.questions.at(-1)).toMatchObject({
+      heardConditions: expect.arrayContaining([
+        { caseRef: child.caseRef, conditions: [] },
+        { caseRef: mother.caseRef, conditions: [MEDICINE] },
+      ]),
+    });
+    expect((await look(mother, MEDICINE, 'fails')).body).toMatchObject({ state: 'suspended' });
+  });
+});
 
 describe('a departure is refused, and says why', () => {
   test.each([
@@ -314,15 +370,6 @@ describe('a departure is refused, and says why', () => {
 });
 
 describe('a family', () => {
-  const family = async () => {
-    const partyId = randomUUID();
-    await intake.acts.query(
-      `INSERT INTO party (party_id, organisation, kind, created_at) VALUES ($1, 'authority-north', 'family', now())`,
-      [partyId],
-    );
-    return partyId;
-  };
-
   test('G-14: departs together, both orders at once without one left behind', async () => {
     const files = await givenTravellers(2, { partyId: await family() });
     const both = await Promise.all(files.map((file) => depart(file)));

@@ -491,6 +491,21 @@ describe('G-14 a family', () => {
     await depart(child, approvalId);
   });
 
+  test('nor while a condition of a partner is not met for another', async () => {
+    const { mother, child } = await family();
+    await clockAt('0');
+    const approvalId = await approve(acts, child);
+    await told(child);
+    await boarding();
+    await recheck(child);
+    await outside.query(`UPDATE support_confirmation SET authority_conditions = '{medicine-for-30-days}' WHERE return_id = $1`, [
+      mother.file.returnId,
+    ]);
+    await refused(depart(child, approvalId), child, /: G-14$/);
+    await recheck(mother.file, ['medicine-for-30-days']);
+    await depart(child, approvalId);
+  });
+
   test('a separation decision lets one go alone', async () => {
     const { mother, partyId } = await family();
     await becomes(acts, SARA);
@@ -566,6 +581,20 @@ describe('the journey', () => {
     await accepts(hours(6));
     await refused(depart(file, approvalId), file, /: arrival-hour$/);
     await accepts(hours(9));
+    await depart(file, approvalId);
+  });
+
+  test('waits for a last look at each condition that the authority has to meet', async () => {
+    const { file, approvalId } = await ready();
+    await outside.query(
+      `UPDATE support_confirmation SET authority_conditions = '{interpreter-paid,medicine-for-30-days}' WHERE return_id = $1`,
+      [file.returnId],
+    );
+    await recheck(file, ['interpreter-paid']);
+    await refused(depart(file, approvalId), file, /: G-11$/);
+    await recheck(file, ['medicine-for-30-days'], { at: hours(-73) });
+    await refused(depart(file, approvalId), file, /: G-11$/);
+    await recheck(file, ['medicine-for-30-days']);
     await depart(file, approvalId);
   });
 

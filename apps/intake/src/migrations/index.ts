@@ -142,6 +142,7 @@ import { ParentWhoCanLeave1770600000400 } from './1770600000400-parent-who-can-l
 import { HoursOfTheOthers1770600000500 } from './1770600000500-hours-of-the-others.js';
 import { NoChildAtTheGate1770600000600 } from './1770600000600-no-child-at-the-gate.js';
 import { ParentNamedAnew1770700000001 } from './1770700000001-parent-named-anew.js';
+import { ConditionsMet1770700000100 } from './1770700000100-conditions-met.js';
 import { InvitedSaidAgain1770700000202 } from './1770700000202-invited-said-again.js';
 import { LinkedNeverSeen1770700000500 } from './1770700000500-linked-never-seen.js';
 import { ComeIn1770700000501 } from './1770700000501-come-in.js';
@@ -291,6 +292,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   HoursOfTheOthers1770600000500,
   NoChildAtTheGate1770600000600,
   ParentNamedAnew1770700000001,
+  ConditionsMet1770700000100,
   InvitedSaidAgain1770700000202,
   LinkedNeverSeen1770700000500,
   ComeIn1770700000501,

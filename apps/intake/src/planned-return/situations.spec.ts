@@ -239,7 +239,15 @@ test('3.3 notified: being told of the decision changes no state, and T-08 runs f
       represented: true,
     },
     calendar: USUAL_CALENDAR,
-    ...{ signedAt: after(-DAY), family: [], arrivesAt: null, plannedArrivals: [], acceptedArrivalAt: null, ledOnConditions: false },
+    ...{
+      signedAt: after(-DAY),
+      family: [],
+      arrivesAt: null,
+      plannedArrivals: [],
+      acceptedArrivalAt: null,
+      ledOnConditions: false,
+      authorityConditions: [],
+    },
   };
   const told = (...parties: DepartureRecord['notifications'][number]['told']): DepartureRecord => ({
     ...untold,

@@ -12,7 +12,7 @@ export class RecheckDto extends ActDto {
   @IsIn(RECHECK_KINDS)
   kind!: RecheckKind;
 
-  /** `fails`: the consent was taken back, the person is not fit, an order was made, a paper or the plan changed. */
+  /** `fails`: the consent was taken back, the person is not fit, an order was made, a paper or the plan changed, a partner's condition cannot be met. */
   @ApiProperty({ enum: RECHECK_OUTCOMES })
   @IsIn(RECHECK_OUTCOMES)
   outcome!: RecheckOutcome;

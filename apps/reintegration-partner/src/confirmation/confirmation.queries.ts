@@ -73,10 +73,10 @@ export async function insertConfirmations(tx: Tx, confirmations: readonly Confir
   await tx.query(
     `INSERT INTO confirmation (confirmation_id, version, case_ref, support_request_id, revision, partner_id, organisation,
        partner_place_id, services, covers_from, covers_to, country, region, persons, children, lead, state, valid_until, reaffirm_by,
-       due_at, caseworker, alternate, conditions, recorded_by, recorded_person, said_by, number_called, channel, document, site_id, confirmed_at, affirmed_at)
+       due_at, caseworker, alternate, conditions, recorded_by, recorded_person, said_by, number_called, channel, document, site_id, confirmed_at, affirmed_at, conditions_told)
      SELECT "confirmationId", 1, "caseRef", "requestId", revision, "partnerId", organisation, "placeId", services, "coversFrom",
        "coversTo", country, region, persons, children, lead, state, "validUntil", "reaffirmBy", "dueAt", caseworker, alternate,
-       conditions, "recordedBy", "recordedPerson", "saidBy", "numberCalled", channel, document, "siteId", $2, $2
+       conditions, "recordedBy", "recordedPerson", "saidBy", "numberCalled", channel, document, "siteId", $2, $2, true
      FROM jsonb_to_recordset($1::jsonb) AS c ("confirmationId" uuid, "caseRef" uuid, "requestId" uuid, revision integer,
        "partnerId" uuid, organisation text, "placeId" uuid, services text[], "coversFrom" date, "coversTo" date, country text,
        region text, persons integer, children integer, lead boolean, state text, "validUntil" timestamptz, "reaffirmBy" timestamptz,

@@ -630,6 +630,54 @@ test('an older event after a newer one changes nothing', async () => {
   expect(await service.rows('SELECT phase FROM support_case')).toEqual([{ phase: 'withdrawn' }]);
 });
 
+describe('conditions that the authority has to meet', () => {
+  const MEDICINE = 'medicine-for-30-days' as const;
+  async function given() {
+    await service.partner('ngo-harbour');
+    await service.partner('ngo-lighthouse');
+    const message = facts();
+    const { caseRef } = message;
+    const { requestId } = await service.requested(message);
+    const led = await service.confirm(COORDINATOR, requestId, { services: EIGHT.filter((code) => code !== 'SV-01') });
+    const other = await service.confirm(OTHER, requestId, { services: ['SV-01'], conditions: [MEDICINE] });
+    const confirmationIds = [led.body.confirmationId, other.body.confirmationId] as string[];
+    const ask = async (said: object) => {
+      const question = messageOf(SupportStandingQuestion, { caseRef, revision: 1, confirmationIds, ...said });
+      const { stands, reasons } = await service.app.get(RabbitMqClient).ask(question, StandingAnswer, { timeoutMs: 5_000 });
+      return stands ? 'stands' : reasons;
+    };
+    const told = (version: number) =>
+      service.expectLeft(SupportConfirmed, (each) => each.confirmationId === confirmationIds[1] && each.version === version);
+    return { message, caseRef, ask, told };
+  }
+
+  test('hold a departure until intake has heard of them, and are told again', async () => {
+    const { message, caseRef, ask, told } = await given();
+    expect(await ask({ heardConditions: [{ caseRef, conditions: [] }] })).toEqual(['conditions-not-heard']);
+    for (const version of [1, 2]) expect(await told(version)).toMatchObject({ lead: false, authorityConditions: [MEDICINE] });
+    expect(await ask({ heardConditions: [{ caseRef, conditions: [MEDICINE] }] })).toBe('stands');
+    // At the departure of a relative.
+    expect(await ask({ caseRef: newId(), heardConditions: [{ caseRef, conditions: [] }] })).toContain('conditions-not-heard');
+    expect(await ask({})).toBe('stands');
+    await service.send(messageOf(ReturnApproved, { ...event(message, 4), outcomeDigest: 'a'.repeat(64), level: 'standard' as const }));
+    await until(async () => (await service.rows(`SELECT FROM support_case WHERE phase = 'approved'`)).length === 1);
+    // An intake of an earlier version checks none; a decision asks about none.
+    expect([await ask({}), await ask({ heardConditions: [] })]).toEqual([['conditions-not-heard'], 'stands']);
+  });
+
+  test('are told once more, unasked, where an earlier version took the promise', async () => {
+    const { told } = await given();
+    const versions = () => service.rows('SELECT version FROM confirmation ORDER BY lead');
+    await service.due();
+    expect(await versions()).toEqual([{ version: 1 }, { version: 1 }]);
+    await service.db.query('UPDATE confirmation SET conditions_told = DEFAULT');
+    await service.due();
+    await service.due();
+    expect(await told(2)).toMatchObject({ authorityConditions: [MEDICINE] });
+    expect(await versions()).toEqual([{ version: 2 }, { version: 1 }]);
+  });
+});
+
 describe('does this confirmation still stand', () => {
   const ask = async (caseRef: string, revision: number, confirmationIds: string[], related: string[] = []) => {
     const { stands, reasons } = await service.app

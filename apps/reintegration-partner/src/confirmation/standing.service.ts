@@ -10,6 +10,7 @@ import { partnerObstacles } from '../matching/partner-obstacles.js';
 import { PartnerDirectory } from '../partner/partner-directory.service.js';
 import { housesElsewhere } from '../support-request/support-case.js';
 import { SupportCaseService } from '../support-request/support-case.service.js';
+import { AuthorityConditionsService } from './authority-conditions.service.js';
 import { standingReasons } from './standing.js';
 
 /** Answers from what is committed now; what commits after the answer is told by a message and suspends (design 10, ruling 16). */
@@ -21,6 +22,7 @@ export class StandingService {
     private readonly directory: PartnerDirectory,
     private readonly hours: ArrivalHourService,
     private readonly barring: BarredPartnerService,
+    private readonly conditions: AuthorityConditionsService,
     private readonly clock: Clock,
   ) {}
 
@@ -30,7 +32,8 @@ export class StandingService {
     const answer = await this.look(question);
     // Where a promise cannot be kept any more others are asked, instead of a no that nothing follows from.
     if (!answer.stands) await this.askOthers(question.caseRef.toLowerCase());
-    return answer;
+    if (!(await this.conditions.tellUnheard(question))) return answer;
+    return Object.assign(new StandingAnswer(), { stands: false, reasons: ['conditions-not-heard', ...answer.reasons].slice(0, 50) });
   }
 
   /** The last net: for files that were found to be one person's by the database alone. */

@@ -50,6 +50,7 @@ import { AdmittedAgain1770400000100 } from './1770400000100-admitted-again.js';
 import { Sites1770500000200 } from './1770500000200-sites.js';
 import { FirstHours1770600000100 } from './1770600000100-first-hours.js';
 import { StatedMoves1770600000300 } from './1770600000300-stated-moves.js';
+import { ConditionsTold1770700000101 } from './1770700000101-conditions-told.js';
 import { WhenReported1770700000300 } from './1770700000300-when-reported.js';
 
 export const MIGRATIONS: MigrationClass[] = [
@@ -108,5 +109,6 @@ export const MIGRATIONS: MigrationClass[] = [
   Sites1770500000200,
   FirstHours1770600000100,
   StatedMoves1770600000300,
+  ConditionsTold1770700000101,
   WhenReported1770700000300,
 ];

@@ -1,6 +1,7 @@
 import {
   AttentionCleared,
   AttentionRaised,
+  authorityConditionsAmong,
   isHousing,
   messageOf,
   SupportConfirmed,
@@ -76,6 +77,7 @@ export function supportConfirmed(confirmation: Confirmed): SupportConfirmed {
     validUntil: confirmation.validUntil.toISOString(),
     lead: confirmation.lead,
     conditional: isConditional(confirmation),
+    authorityConditions: authorityConditionsAmong(confirmation.conditions),
     acceptedArrivalAt: isoOf(confirmation.acceptedArrivalAt),
     siteId: confirmation.services.some(isHousing) ? confirmation.siteId : null,
   });

@@ -6,6 +6,7 @@ import { atMostEvery, DueTasks } from '@safeguard/platform';
 import { DataSource } from 'typeorm';
 import { ArrivalService } from '../arrival/arrival.service.js';
 import { CapacityService } from '../capacity/capacity.service.js';
+import { AuthorityConditionsService } from '../confirmation/authority-conditions.service.js';
 import { ErasureService } from '../erasure/erasure.service.js';
 import { FollowUpService } from '../follow-up/follow-up.service.js';
 import { ReintegrationPartnerConfig } from '../reintegration-partner.config.js';
@@ -28,6 +29,7 @@ export class DueWorker extends DueTasks {
     notes: NoteService,
     quality: QualityService,
     erasures: ErasureService,
+    conditions: AuthorityConditionsService,
     queues: QueueDepth,
     { REINTEGRATION_PARTNER_DUE_POLL_MS }: ReintegrationPartnerConfig,
     @InjectDataSource() dataSource: DataSource,
@@ -44,6 +46,7 @@ export class DueWorker extends DueTasks {
       { name: 'partners without ground', run: queues.unhurried(() => changes.endIneligible()) },
       { name: 'outgrown promises', run: queues.unhurried(() => changes.endOutgrown()) },
       { name: 'new partners', run: queues.unhurried(() => changes.askNewPartners()) },
+      { name: 'untold conditions', run: queues.unhurried(() => conditions.tellUntold()) },
       forgetAnswers(dataSource),
     ]);
   }
