@@ -583,6 +583,21 @@ describe('8.4 a partner that is kept from a case', () => {
     expect([await alerts(partner), await alerts('oskar.officer')]).toEqual([[], []]);
   });
 
+  test.each([
+    ['is open', false],
+    ['a liaison took on', true],
+  ])('and has no accounts leaves them what %s, too', async (_, isTakenOn) => {
+    const caseRef = newId();
+    const liaison = { sub: 'lia', organisation: 'liaisons', roles: ['partner-liaison'] };
+    await service.send(about(caseRef, { code: 'AL-18', severity: 'warning', audience: [toPartner, { role: 'partner-liaison' }] }));
+    const { alertId } = (await alerts(liaison))[0]!;
+    if (isTakenOn) expect((await service.call(liaison, 'post', `/api/alerts/${alertId}/acknowledgement`)).status).toBe(200);
+    await service.send(bars(caseRef, [partner.organisation]));
+    for (const who of ['olga.officer', 'mona.monitor'] as const)
+      expect(await alerts(who)).toMatchObject([{ code: 'AL-18', state: 'open' }]);
+    expect(await alerts(liaison)).toEqual([]);
+  });
+
   test('does not end the time in which another partner has to delete, though an officer took that on', async () => {
     const caseRef = newId();
     const dueAt = '2027-03-20T09:00:00.000Z';

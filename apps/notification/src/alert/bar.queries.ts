@@ -6,6 +6,8 @@ import { LASTING } from './hand-over.queries.js';
 import type { LeftAlert } from './hand-over.queries.js';
 
 const OF_A_PARTNER: readonly string[] = ['partner-coordinator', 'partner-caseworker', 'leg-contact'];
+/** Named beside a partner without accounts, and only to speak for it. */
+const LIAISON = 'partner-liaison';
 /** An alert and a bar that were handled at the same moment would not see each other. Bars are rare: one lock does for all cases. */
 const LOCK = `hashtext('case_bar')`;
 
@@ -27,7 +29,7 @@ const inTheirPlace = ({ authority = null }: AttentionRaised) => [
   { role: 'monitor' },
 ];
 
-/** Without the partners that are kept from their cases; what was for those alone is for the officers of the case and the monitor. */
+/** Without the partners that are kept from their cases, and liaisons who have none left to speak for; what was for those alone is for the officers of the case and the monitor. */
 export async function withoutBarred(tx: Tx, raised: readonly AttentionRaised[]): Promise<readonly AttentionRaised[]> {
   const caseRefs = raised.flatMap(({ caseRef, audience }) =>
     audience.some(({ role }) => OF_A_PARTNER.includes(role)) ? (caseRef ?? []) : [],
@@ -41,12 +43,17 @@ export async function withoutBarred(tx: Tx, raised: readonly AttentionRaised[]):
   return raised.map((each) => {
     const barred = bars.find(({ caseRef }) => caseRef === each.caseRef?.toLowerCase())?.organisations;
     if (barred === undefined) return each;
-    const audience = each.audience.filter(({ role, organisation = '' }) => !(OF_A_PARTNER.includes(role) && barred.includes(organisation)));
+    const others = each.audience.filter(({ role, organisation = '' }) => !(OF_A_PARTNER.includes(role) && barred.includes(organisation)));
+    if (others.length === each.audience.length) return each;
+    const audience = others.some(({ role }) => OF_A_PARTNER.includes(role)) ? others : others.filter(({ role }) => role !== LIAISON);
     return Object.assign(new AttentionRaised(), each, { audience: audience.length === 0 ? inTheirPlace(each) : audience });
   });
 }
 
-/** `isSeenTo`: somebody who is not barred took it on, and that was all it asked: no deadline is ahead. */
+/**
+ * `isSeenTo`: somebody who is not barred took it on, and that was all it asked: no deadline is ahead. Where liaisons were told, only the
+ * authority counts: they are of any organisation, and would have left it to the partner.
+ */
 type BarredAlert = LeftAlert & { readonly isSeenTo: boolean };
 
 /** Closes what is addressed to a partner that is kept from its case. */
@@ -54,6 +61,7 @@ export async function closeOfBarred(tx: Tx, caseRefs: readonly string[], now: Da
   const [closed] = await tx.query<[BarredAlert[], number]>(
     `WITH locked AS (
        SELECT a.alert_id, a.state = 'acknowledged' AND a.code <> ALL ($3) AND a.acknowledged_organisation <> ALL (b.organisations)
+              AND (NOT a.audience @> $5::jsonb OR a.acknowledged_organisation IS NOT DISTINCT FROM a.authority)
               AND (a.due_at IS NULL OR a.due_at <= $4) AS is_seen_to
          FROM case_bar b JOIN alert a USING (case_ref)
         WHERE b.case_ref = ANY ($1) AND a.state <> 'closed'
@@ -62,7 +70,7 @@ export async function closeOfBarred(tx: Tx, caseRefs: readonly string[], now: Da
         ORDER BY a.dedupe_key FOR UPDATE OF a)
      UPDATE alert a SET state = 'closed', closed_at = $4, version = a.version + 1 FROM locked l WHERE a.alert_id = l.alert_id
      RETURNING ${COLUMNS}, a.dedupe_key AS "dedupeKey", a.authority, coalesce(a.still_at, a.raised_at) AS "stillAt", l.is_seen_to AS "isSeenTo"`,
-    [caseRefs, OF_A_PARTNER, LASTING, now],
+    [caseRefs, OF_A_PARTNER, LASTING, now, JSON.stringify([{ role: LIAISON }])],
   );
   return closed;
 }
