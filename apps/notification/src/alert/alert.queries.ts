@@ -23,6 +23,9 @@ export interface AlertWrite {
   readonly acknowledgeBy: Date | null;
   /** What makes alerts one kind, of which many become a storm. */
   readonly stormKey: string;
+  /** Of one that is raised anew after it had gone up. */
+  readonly escalations?: number;
+  readonly escalatedTo?: string;
 }
 
 /**
@@ -34,12 +37,13 @@ export async function raiseAlerts(tx: Tx, rows: readonly AlertWrite[], quietSinc
   const raised = await tx.query<{ alertId: string; groupId: string | null }[]>(
     `WITH r AS (
        SELECT * FROM jsonb_to_recordset($1::jsonb) AS r ("alertId" uuid, "dedupeKey" text, code text, severity text, "caseRef" uuid,
-         country text, "dueAt" timestamptz, reasons text[], audience jsonb, authority text, tags text[], "raisedAt" timestamptz, "stillAt" timestamptz, "acknowledgeBy" timestamptz, "stormKey" text)),
+         country text, "dueAt" timestamptz, reasons text[], audience jsonb, authority text, tags text[], "raisedAt" timestamptz, "stillAt" timestamptz, "acknowledgeBy" timestamptz, "stormKey" text,
+         escalations int, "escalatedTo" text)),
      raised AS (
        INSERT INTO alert AS a (alert_id, dedupe_key, code, severity, case_ref, country, due_at, reasons, audience, authority, raised_at, still_at,
-         acknowledge_by, storm_key, group_id)
+         acknowledge_by, storm_key, group_id, escalations, escalated_to)
        SELECT "alertId", "dedupeKey", r.code, r.severity, "caseRef", r.country, "dueAt", r.reasons, r.audience, r.authority, "raisedAt", "stillAt",
-         CASE WHEN g.alert_id IS NULL THEN "acknowledgeBy" END, "stormKey", g.alert_id
+         CASE WHEN g.alert_id IS NULL THEN "acknowledgeBy" END, "stormKey", g.alert_id, coalesce(r.escalations, 0), r."escalatedTo"
        FROM r LEFT JOIN storm s ON s.storm_key = r."stormKey" AND s.last_at >= $2 LEFT JOIN alert g ON g.alert_id = s.group_id AND g.state = 'open'
        WHERE NOT EXISTS (SELECT FROM attention_cleared c WHERE c.dedupe_key = r."dedupeKey" AND c.cleared_at >= r."stillAt")
        ORDER BY "dedupeKey"

@@ -21,6 +21,8 @@ import type { Addressee } from './audience.js';
 import { withoutBarred } from './bar.queries.js';
 import { acknowledgeBy } from './escalation.js';
 import { forInvitedNow } from './invited.queries.js';
+import { goneUp, withThoseAbove } from './gone-up.js';
+import type { Course } from './gone-up.js';
 import { acknowledgeMembers } from './storm.queries.js';
 import { quietSince, StormService } from './storm.service.js';
 
@@ -43,8 +45,8 @@ export class AlertService {
     private readonly clock: Clock,
   ) {}
 
-  /** Whole batches at a time: at least one alert comes with every registered case. */
-  async raise(tx: Tx, received: readonly AttentionRaised[]): Promise<void> {
+  /** Whole batches at a time: at least one alert comes with every registered case. `courses`: by key, of those that are raised anew. */
+  async raise(tx: Tx, received: readonly AttentionRaised[], courses?: ReadonlyMap<string, Course>): Promise<void> {
     // What comes after the erasure of its person is not kept; that word of the erasure was lost somewhere has to be heard.
     const erased = await erasedAmong(
       tx,
@@ -58,10 +60,11 @@ export class AlertService {
     const byKey = new Map(raised.toSorted((a, b) => Date.parse(a.at) - Date.parse(b.at)).map((each) => [each.dedupeKey, each]));
     const stillAt = latestTimes(raised);
     await this.duty.refresh(tx, await this.subscriptions.refresh(tx));
-    const rows = [...byKey.values()].map((attention) => ({
+    const fresh = [...byKey.values()].map((attention) => ({
       ...writeOf(attention, at, this.duty.calendarsOf(attention.audience)),
       stillAt: stillAt.get(attention.dedupeKey) ?? attention.at,
     }));
+    const rows = fresh.map((row) => goneUp(row, courses?.get(row.dedupeKey)));
     const over = await closeHandedOver(tx, rows, at);
     const raisedNow = await raiseAlerts(tx, rows, quietSince(at));
     const news = rows.flatMap((row) => {
@@ -74,10 +77,10 @@ export class AlertService {
     );
     if (news.length === 0) return;
     const { single, formed, grown } = await this.storms.group(tx, news, at);
-    await this.telling.tellRaised(tx, [...single, ...formed], at);
+    await this.telling.tellRaised(tx, [...single, ...formed].map(withThoseAbove), at);
     await this.outbox.add(
       tx,
-      [...single, ...formed, ...grown].map((alert) => alertRaised(alert, at)),
+      [...single, ...formed, ...grown].map((alert) => alertRaised(withThoseAbove(alert), at)),
     );
   }
 

@@ -388,6 +388,20 @@ describe('a case that is handed over', () => {
     expect(await alerts('oskar.officer')).toEqual([]);
   });
 
+  test('takes an alarm along as high as it has gone, in the new authority, with the time that was left', async () => {
+    const caseRef = newId();
+    const senior = { sub: 'selma', organisation: 'authority-south', roles: ['senior-officer'] };
+    await service.send(alarm(caseRef, 'AL-15'));
+    await service.rows(`UPDATE alert SET acknowledge_by = raised_at`);
+    await service.due();
+    service.clock.set('2027-03-01T12:00:00.000Z');
+    await service.send(handed(caseRef, 'authority-north', 'authority-south', '12:00'));
+    expect([await alerts('sara.senior'), await alerts(senior)]).toMatchObject([
+      [],
+      [{ state: 'open', escalatedTo: 'senior-officer', acknowledgeBy: '2027-03-01T13:00:00.000Z' }],
+    ]);
+  });
+
   test('and an alarm that comes afterwards from a service that had not heard of it', async () => {
     const caseRef = newId();
     await service.sendInOrder(handed(caseRef, 'authority-north', 'authority-south', '07:59'), alarm(caseRef, 'AL-19'));
@@ -606,6 +620,24 @@ describe('8.4 a partner that is kept from a case', () => {
     expect((await service.call('olga.officer', 'post', `/api/alerts/${alertId}/acknowledgement`)).body.state).toBe('acknowledged');
     await service.send(bars(caseRef, [partner.organisation]));
     expect([await alerts('carla.coordinator'), await alerts(partner)]).toMatchObject([[{ code: 'AL-15', dueAt }], []]);
+  });
+
+  test.each([1, 21])('takes nothing from those an alert has gone up to, and gains it no time: one of %i', async (count) => {
+    const caseRef = newId();
+    await service.send(about(caseRef), ...Array.from({ length: count - 1 }, () => about(newId())));
+    await service.call('sara.senior', 'post', '/api/subscriptions', { channel: 'email', address: 'sara@north.example' });
+    service.clock.set('2027-03-01T13:00:00.000Z');
+    await service.due();
+    expect(await alerts('sara.senior')).toMatchObject([{ count }]);
+    service.clock.set('2027-03-01T16:00:00.000Z');
+    await service.send(bars(caseRef, [partner.organisation], 16));
+    const anew = await alerts('sara.senior', `?caseRef=${caseRef}`);
+    expect(anew).toMatchObject([{ state: 'open', escalatedTo: 'senior-officer', acknowledgeBy: '2027-03-01T17:00:00.000Z' }]);
+    const told = await service.rows('SELECT address FROM delivery WHERE occasion = $1', [`raised:${anew[0]!.alertId}`]);
+    expect(told).toEqual([{ address: 'sara@north.example' }]);
+    service.clock.set('2027-03-01T17:00:00.000Z');
+    await service.due();
+    expect(await alerts('sara.senior', `?caseRef=${caseRef}`)).toMatchObject([{ escalatedTo: 'authority-head' }]);
   });
 
   test('takes no waiting mail from a guardian of the same organisation', async () => {

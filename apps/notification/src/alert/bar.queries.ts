@@ -2,7 +2,7 @@ import { AttentionRaised } from '@safeguard/contracts';
 import type { BarsChanged } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
 import { COLUMNS } from './alert.queries.js';
-import { LASTING } from './hand-over.queries.js';
+import { COURSE, LASTING } from './hand-over.queries.js';
 import type { LeftAlert } from './hand-over.queries.js';
 
 const OF_A_PARTNER: readonly string[] = ['partner-coordinator', 'partner-caseworker', 'leg-contact'];
@@ -69,7 +69,8 @@ export async function closeOfBarred(tx: Tx, caseRefs: readonly string[], now: Da
                        WHERE e.role = ANY ($2) AND e.organisation = ANY (b.organisations))
         ORDER BY a.dedupe_key FOR UPDATE OF a)
      UPDATE alert a SET state = 'closed', closed_at = $4, version = a.version + 1 FROM locked l WHERE a.alert_id = l.alert_id
-     RETURNING ${COLUMNS}, a.dedupe_key AS "dedupeKey", a.authority, coalesce(a.still_at, a.raised_at) AS "stillAt", l.is_seen_to AS "isSeenTo"`,
+     RETURNING ${COLUMNS}, a.dedupe_key AS "dedupeKey", a.authority, coalesce(a.still_at, a.raised_at) AS "stillAt", l.is_seen_to AS "isSeenTo",
+       ${COURSE}`,
     [caseRefs, OF_A_PARTNER, LASTING, now, JSON.stringify([{ role: LIAISON }])],
   );
   return closed;

@@ -2,6 +2,7 @@ import type { AlertCode, ReturnHandedOver } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
 import { COLUMNS } from './alert.queries.js';
 import type { AlertRow } from './alert.queries.js';
+import type { Course } from './gone-up.js';
 
 /** Roles that see to a case for as long as their authority has it. */
 export const OF_THE_CASE: readonly string[] = ['officer', 'senior-officer'];
@@ -23,7 +24,17 @@ export async function forgetHandOvers(tx: Tx, before: Date): Promise<void> {
 }
 
 /** An alert that was closed, with who has its case now, and when it was last said to be so. */
-export type LeftAlert = AlertRow & { readonly dedupeKey: string; readonly authority: string | null; readonly stillAt: Date };
+export type LeftAlert = AlertRow & {
+  readonly dedupeKey: string;
+  readonly authority: string | null;
+  readonly stillAt: Date;
+  readonly course: Course;
+};
+
+/** SQL, for the statement that closes `a`: a subquery still sees it as it was. Of a member of a group, the group has the time and goes up. */
+export const COURSE = `(SELECT jsonb_build_object('escalations', greatest(o.escalations, g.escalations),
+    'acknowledgeBy', CASE WHEN o.state = 'open' THEN coalesce(o.acknowledge_by, g.acknowledge_by) END)
+  FROM alert o LEFT JOIN alert g ON g.alert_id = o.group_id WHERE o.alert_id = a.alert_id) AS course`;
 
 /** Closes what is addressed to a former authority of its case and is not seen to. */
 export async function closeLeftBehind(tx: Tx, now: Date): Promise<LeftAlert[]> {
@@ -35,7 +46,7 @@ export async function closeLeftBehind(tx: Tx, now: Date): Promise<LeftAlert[]> {
                         WHERE e.role = ANY ($2) AND e.organisation = ANY (h.formers) AND e.organisation <> h.authority)
          ORDER BY a.dedupe_key FOR UPDATE OF a)
      UPDATE alert a SET state = 'closed', closed_at = $3, version = a.version + 1 FROM locked l WHERE a.alert_id = l.alert_id
-     RETURNING ${COLUMNS}, a.dedupe_key AS "dedupeKey", l.authority, coalesce(a.still_at, a.raised_at) AS "stillAt"`,
+     RETURNING ${COLUMNS}, a.dedupe_key AS "dedupeKey", l.authority, coalesce(a.still_at, a.raised_at) AS "stillAt", ${COURSE}`,
     [LASTING, OF_THE_CASE, now],
   );
   return closed;

@@ -6,6 +6,7 @@ import type { Tx } from '@safeguard/persistence';
 import { Clock } from '@safeguard/platform';
 import { alertSettled } from './alert-messages.js';
 import { AlertService } from './alert.service.js';
+import type { Course } from './gone-up.js';
 import { closeLeftBehind, forgetHandOvers, noteHandOvers, OF_THE_CASE } from './hand-over.queries.js';
 import type { LeftAlert } from './hand-over.queries.js';
 
@@ -44,9 +45,12 @@ export class HandOverService {
       tx,
       left.map((alert) => alertSettled(alert, at)),
     );
-    await this.alerts.raise(tx, left.map(raisedAnew));
+    await this.alerts.raise(tx, left.map(raisedAnew), coursesOf(left));
   }
 }
+
+export const coursesOf = (left: readonly LeftAlert[]): Map<string, Course> =>
+  new Map(left.map(({ dedupeKey, course }) => [dedupeKey, course]));
 
 /** Under its own time, so that a clearing which is still on its way ends it. */
 export function raisedAnew({

@@ -46,8 +46,10 @@ export async function insertGroups(tx: Tx, rows: readonly GroupWrite[], at: Date
   await tx.query(
     `WITH r AS (SELECT * FROM jsonb_to_recordset($1::jsonb) AS r ("groupId" uuid, "stormKey" text, "like" uuid)),
      written AS (
-       INSERT INTO alert (alert_id, dedupe_key, code, severity, case_ref, country, reasons, audience, authority, raised_at, acknowledge_by, is_group, storm_key)
-       SELECT r."groupId", 'storm:' || r."groupId", a.code, a.severity, NULL, a.country, '{}', a.audience, a.authority, $2, a.acknowledge_by, true, r."stormKey"
+       INSERT INTO alert (alert_id, dedupe_key, code, severity, case_ref, country, reasons, audience, authority, raised_at, acknowledge_by, is_group, storm_key,
+         escalations, escalated_to)
+       SELECT r."groupId", 'storm:' || r."groupId", a.code, a.severity, NULL, a.country, '{}', a.audience, a.authority, $2, a.acknowledge_by, true, r."stormKey",
+         a.escalations, a.escalated_to
        FROM r JOIN alert a ON a.alert_id = r."like")
      UPDATE storm s SET group_id = r."groupId" FROM r WHERE s.storm_key = r."stormKey"`,
     [values, at],

@@ -1,0 +1,34 @@
+import { MOST_AUDIENCE } from './alert-messages.js';
+import type { AlertWrite } from './alert.queries.js';
+import { tagOf } from './audience.js';
+import { escalationOf } from './escalation.js';
+import type { Escalation, Unacknowledged } from './escalation.js';
+
+/** How far an alert had come when it was closed to be raised anew. `acknowledgeBy` null: it was taken on, or nobody need. */
+export interface Course {
+  readonly escalations: number;
+  readonly acknowledgeBy: string | null;
+}
+
+const stepsOf = (alert: Unacknowledged, escalations: number): Escalation[] =>
+  Array.from({ length: escalations }, (_, before) => escalationOf(alert, before) ?? []).flat();
+
+/** As high up as its predecessor, with the time that one had left. Who is above is asked anew: the case may have another authority. */
+export function goneUp(row: AlertWrite, course: Course | undefined): AlertWrite {
+  if (course === undefined) return row;
+  const { escalations } = course;
+  const acknowledgeBy = course.acknowledgeBy === null ? row.acknowledgeBy : new Date(course.acknowledgeBy);
+  const steps = stepsOf(row, escalations);
+  const last = steps.at(-1);
+  if (last === undefined) return { ...row, acknowledgeBy };
+  const tags = [...new Set([...row.tags, ...steps.flatMap(({ audience }) => audience.map(tagOf))])];
+  // A kind of its own: in a group that has not gone up, those above would not see it.
+  return { ...row, acknowledgeBy, escalations, escalatedTo: last.to, tags, stormKey: `${row.stormKey}|${last.to}` };
+}
+
+/** For telling: those above knew it under another id. */
+export function withThoseAbove<A extends AlertWrite>(alert: A): A {
+  if (alert.escalations === undefined) return alert;
+  const all = [...alert.audience, ...stepsOf(alert, alert.escalations).flatMap(({ audience }) => audience)];
+  return { ...alert, audience: [...new Map(all.map((entry) => [tagOf(entry), entry])).values()].slice(0, MOST_AUDIENCE) };
+}
