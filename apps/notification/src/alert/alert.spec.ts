@@ -13,6 +13,7 @@ import { newId } from '@safeguard/platform';
 import { untilWaitingForLock } from '@safeguard/testing';
 import { attention, cleared, NotificationHarness } from '../../test/harness.js';
 import { answers, Receiver } from '../../test/receiver.js';
+import { DigestService } from '../delivery/digest.service.js';
 import { AlertService } from './alert.service.js';
 import { NewcomerService } from './newcomer.service.js';
 
@@ -651,6 +652,23 @@ describe('8.4 a partner that is kept from a case', () => {
     expect(await waiting()).toHaveLength(1);
     await service.send(bars(caseRef, [partner.organisation]));
     expect(await waiting()).toEqual([{ address: 'greta@named.example' }]);
+  });
+
+  test.each([0, 1])('reads nothing of the case in a digest that is put together and not sent, beside %i of others', async (others) => {
+    const [caseRef, other] = [newId(), newId()];
+    for (const [who, address] of [
+      [partner, 'pia@named.example'],
+      ['olga.officer', 'olga@north.example'],
+    ] as const)
+      await service.call(who, 'post', '/api/subscriptions', { channel: 'email', address, digest: 'hourly' });
+    await service.send(...[caseRef, other].slice(0, others + 1).map((each) => about(each, { code: 'AL-09', severity: 'warning' })));
+    service.clock.set('2027-03-01T10:00:00.000Z');
+    await service.app.get(DigestService).collectDue();
+    await service.send(bars(caseRef, [partner.organisation]));
+    const digests = (address: string) =>
+      service.rows(`SELECT content FROM delivery WHERE address = $1 AND state = 'pending' AND content ->> 'kind' = 'digest'`, [address]);
+    expect(await digests('pia@named.example')).toMatchObject(others === 0 ? [] : [{ content: { total: 1, items: [{ caseRef: other }] } }]);
+    expect(await digests('olga@north.example')).toMatchObject([{ content: { total: others + 1 } }]);
   });
 
   test('hears of other cases, and of this one after the bar has ended, in whatever order that is heard', async () => {

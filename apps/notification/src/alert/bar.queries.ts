@@ -4,6 +4,7 @@ import type { Tx } from '@safeguard/persistence';
 import { COLUMNS } from './alert.queries.js';
 import { COURSE, LASTING } from './hand-over.queries.js';
 import type { LeftAlert } from './hand-over.queries.js';
+import { dropUnsent } from './newcomer.queries.js';
 
 const OF_A_PARTNER: readonly string[] = ['partner-coordinator', 'partner-caseworker', 'leg-contact'];
 /** Named beside a partner without accounts, and only to speak for it. */
@@ -74,6 +75,25 @@ export async function closeOfBarred(tx: Tx, caseRefs: readonly string[], now: Da
     [caseRefs, OF_A_PARTNER, LASTING, now, JSON.stringify([{ role: LIAISON }])],
   );
   return closed;
+}
+
+/** Takes the case out of their digests that are put together and not sent. After `dropWaiting`, which waits for one that is being made. */
+export async function dropFromDigests(tx: Tx, caseRefs: readonly string[]): Promise<void> {
+  const [left] = await tx.query<[{ id: string; total: number }[], number]>(
+    `WITH barred AS (
+       SELECT s.subscription_id, array_agg(b.case_ref::text) AS refs FROM case_bar b
+         JOIN subscription s ON s.organisation = ANY (b.organisations) AND s.roles && $2 WHERE b.case_ref = ANY ($1) GROUP BY 1)
+     UPDATE delivery d SET content = d.content || (
+         SELECT jsonb_build_object('items', coalesce(jsonb_agg(item ORDER BY place) FILTER (WHERE stays), '[]'),
+                                   'total', (d.content ->> 'total')::int - count(*) FILTER (WHERE NOT stays))
+           FROM jsonb_array_elements(d.content -> 'items') WITH ORDINALITY AS i (item, place),
+                LATERAL (SELECT coalesce(lower(item ->> 'caseRef'), '') <> ALL (b.refs) AS stays) s)
+       FROM barred b WHERE d.subscription_id = b.subscription_id AND d.state = 'pending' AND d.content ->> 'kind' = 'digest'
+     RETURNING d.delivery_id AS id, (d.content ->> 'total')::int AS total`,
+    [caseRefs, OF_A_PARTNER],
+  );
+  const empty = left.filter(({ total }) => total === 0).map(({ id }) => id);
+  if (empty.length > 0) await dropUnsent(tx, empty);
 }
 
 /** What has not gone out to them yet as partners: a guardian of the same organisation keeps hers. Deleted, not cancelled: the owner of a webhook reads its log. */

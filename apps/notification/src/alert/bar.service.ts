@@ -5,7 +5,7 @@ import type { Tx } from '@safeguard/persistence';
 import { Clock } from '@safeguard/platform';
 import { alertSettled } from './alert-messages.js';
 import { AlertService } from './alert.service.js';
-import { closeOfBarred, dropWaiting, noteBars } from './bar.queries.js';
+import { closeOfBarred, dropFromDigests, dropWaiting, noteBars } from './bar.queries.js';
 import { coursesOf, raisedAnew } from './hand-over.service.js';
 
 /**
@@ -29,6 +29,7 @@ export class BarService {
     );
     const closed = await closeOfBarred(tx, caseRefs, at);
     await dropWaiting(tx, caseRefs);
+    await dropFromDigests(tx, caseRefs);
     await this.outbox.add(
       tx,
       closed.map((alert) => alertSettled(alert, at)),
