@@ -14,6 +14,8 @@ import { ProblemNotice } from '../ui/problem-notice.js';
 export type Alert = components['schemas']['AlertView'];
 
 const COLOURS: Readonly<Record<Alert['severity'], string>> = { info: 'gray', warning: 'yellow', high: 'orange', critical: 'red' };
+/** Reasons that say more than the code. */
+const TITLED = ['hour-refused', 'site-changed'] as const;
 /** Whose screens show a case. */
 const READS_CASES = new Set([...OFFICER.roles, ...OVERSIGHT.roles]);
 
@@ -48,7 +50,7 @@ export function AlertCard({ alert }: { readonly alert: Alert }) {
   const acknowledge = api.useMutation('post', '/api/alerts/{id}/acknowledgement');
   const { alertId, code, severity, state, country, raisedAt, acknowledgeBy, acknowledgedOrganisation, escalatedTo } = alert;
   const { organisation } = useMe();
-  const title = t(alert.reasons.includes('hour-refused') ? 'hour-refused' : code);
+  const title = t(TITLED.find((reason) => alert.reasons.includes(reason)) ?? code);
   const waits = state === 'open' && acknowledgeBy !== null;
   return (
     <Paper withBorder p="sm" mb="xs">

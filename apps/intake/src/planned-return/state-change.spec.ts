@@ -24,10 +24,10 @@ test('who left without support is not out of it: that alert is ended by whoever 
   const ready = readyCase();
   const departure = { departedAt: NOW, scheduledArrivalAt: NOW } as NonNullable<typeof ready.departure>;
   const cleared = (standing: typeof ready): unknown[] => {
-    const stored = { ...standing.stored, attention: ['AL-10', 'AL-25'] };
+    const stored = { ...standing.stored, attention: ['AL-10', 'AL-10:critical', 'AL-25'] };
     const { messages } = stateChange({ ...standing, stored }, deriveState(standing, NOW), NOW);
     return messages.filter((message) => message instanceof AttentionCleared).map(({ dedupeKey }) => dedupeKey.slice(0, 5));
   };
-  expect(cleared(ready)).toEqual(['AL-10', 'AL-25']);
+  expect(cleared(ready)).toEqual(['AL-10', 'AL-10', 'AL-25']);
   expect(cleared({ ...ready, departure })).toEqual(['AL-25']);
 });

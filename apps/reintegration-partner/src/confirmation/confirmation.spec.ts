@@ -393,6 +393,18 @@ describe('a shelter whose premises change', () => {
     expect(logged).toHaveLength(expected ? 0 : 1);
   });
 
+  test('shortly before the journey says why, in the one alert that intake raises too, and ends it', async () => {
+    const { caseRef, supportRequestId } = await housed();
+    service.clock.set('2027-03-20T09:00:00Z');
+    await move(['MD-SO']);
+    await service.due();
+    const dedupeKey = `AL-10:critical:${caseRef}`;
+    const alert = await service.expectLeft(AttentionRaised, (each) => each.code === 'AL-10' && each.caseRef === caseRef);
+    expect(alert).toMatchObject({ dedupeKey, severity: 'critical', reasons: expect.arrayContaining(['site-changed', 'SV-03']) });
+    await confirm(supportRequestId);
+    await service.expectLeft(AttentionCleared, (each) => each.dedupeKey === dedupeKey);
+  });
+
   test('keeps whoever has left', async () => {
     const { caseRef } = await housed();
     await service.db.query(`UPDATE support_case SET phase = 'departed' WHERE case_ref = $1`, [caseRef]);

@@ -4,7 +4,7 @@ import type { ServiceCatalogue } from '../catalogue/service-catalogue.js';
 import { hasLeftOutside } from '../need/support-need.js';
 import type { AnswerTimes } from './answer-times.js';
 import type { RequestPlan } from './plan-request.js';
-import { isClosed, isLeading } from './support-case.js';
+import { housesElsewhere, isClosed, isLeading } from './support-case.js';
 import type { ConfirmationRow, OfferRow, SupportCase } from './support-case.js';
 import {
   answersIn,
@@ -15,6 +15,7 @@ import {
   hourRefusedKey,
   hourToldOf,
   lossKey,
+  nearLossKey,
   reaffirmKey,
   silenceOver,
   supportConfirmed,
@@ -227,7 +228,7 @@ function losses({ of, plan, lossIsNews, withdrawn }: Step, at: Date, effects: Ef
   const isOver = plan.covered || isClosed(of.phase);
   if (of.supportLost && isOver) {
     effects.found.push(of.caseRef);
-    effects.messages.push(attentionCleared(lossKey(of.caseRef), at));
+    effects.messages.push(attentionCleared(lossKey(of.caseRef), at), attentionCleared(nearLossKey(of.caseRef), at));
   }
   const isUnprepared = of.phase === 'departed' && (hasLeftOutside(of.need) || !plan.kept.some(isLeading));
   if (isUnprepared && !isOver && !of.supportLost) effects.neverHad.push(of.caseRef);
@@ -240,12 +241,15 @@ function losses({ of, plan, lossIsNews, withdrawn }: Step, at: Date, effects: Ef
   const told = gone.filter((each) => !of.barred.includes(each.partnerId) && withdrawn?.get(each.confirmationId) !== 'conflict-of-interest');
   const earliest = of.need.window?.earliest;
   const isNear = earliest !== undefined && daysBetween(at.toISOString().slice(0, 10), earliest) <= CRITICAL_DAYS;
+  // A second loss is news beside the first, which may have been taken on.
+  const key = isNear && of.phase !== 'departed' && !of.supportLost ? nearLossKey(of.caseRef) : lossKey(of.caseRef);
+  const hasMoved = gone.some((each) => housesElsewhere(each, of));
   effects.messages.push(
     attentionRaised(
       {
         code: 'AL-10',
         severity: isNear || of.phase === 'departed' ? 'critical' : 'high',
-        dedupeKey: isFurther ? furtherLossKey(gone[0]?.confirmationId ?? of.caseRef) : lossKey(of.caseRef),
+        dedupeKey: isFurther ? furtherLossKey(gone[0]?.confirmationId ?? of.caseRef) : key,
         caseRef: of.caseRef,
         authority: of.authority,
         country: of.need.country,
@@ -255,7 +259,7 @@ function losses({ of, plan, lossIsNews, withdrawn }: Step, at: Date, effects: Ef
           ...(of.phase === 'departed' ? [{ role: 'monitor' }] : []),
           ...[...new Set(told.map((each) => each.organisation))].flatMap((organisation) => answersIn(of, organisation)),
         ],
-        reasons: [...new Set(gone.flatMap((each) => each.services))].slice(0, 60),
+        reasons: [...(hasMoved ? ['site-changed'] : []), ...new Set(gone.flatMap((each) => each.services))].slice(0, 60),
       },
       at,
     ),
