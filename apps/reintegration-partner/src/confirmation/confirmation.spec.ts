@@ -345,9 +345,9 @@ describe('a shelter whose premises change', () => {
     expect(status).toBe(201);
     return service.expectLeft(SupportConfirmed, ({ confirmationId }) => confirmationId === body.confirmationId);
   };
-  const housed = async (premises = ['MD-BA', 'MD-OR']) => {
+  const housed = async (premises = ['MD-BA', 'MD-OR'], excludedPlaces: string[] = []) => {
     await service.partner('ngo-harbour', { services: HOUSED, place: { premises } });
-    const { requestId } = await service.requested(facts({ facts: { ...facts().facts, safeHousing: 'no' } }));
+    const { requestId } = await service.requested(facts({ facts: { ...facts().facts, safeHousing: 'no' }, excludedPlaces }));
     return confirm(requestId);
   };
 
@@ -403,6 +403,16 @@ describe('a shelter whose premises change', () => {
     expect(alert).toMatchObject({ dedupeKey, severity: 'critical', reasons: expect.arrayContaining(['site-changed', 'SV-03']) });
     await confirm(supportRequestId);
     await service.expectLeft(AttentionCleared, (each) => each.dedupeKey === dedupeKey);
+  });
+
+  test('near a place of risk of somebody who has left is told to her officers and the monitor', async () => {
+    const { caseRef } = await housed(['MD-BA'], ['MD-CU']);
+    await service.db.query(`UPDATE support_case SET phase = 'departed' WHERE case_ref = $1`, [caseRef]);
+    await move(['MD-CU']);
+    await service.due();
+    const alert = await service.expectLeft(AttentionRaised, (each) => each.code === 'AL-10' && each.caseRef === caseRef);
+    expect(alert.severity).toBe('critical');
+    expect(alert.audience).toEqual(expect.arrayContaining([{ role: 'officer', organisation: 'authority-north' }, { role: 'monitor' }]));
   });
 
   test('keeps whoever has left', async () => {
