@@ -6,11 +6,23 @@ import { LongList } from '../ui/long-list.js';
 import { Page } from '../ui/page.js';
 import { AlertCard } from './alert-card.js';
 
-/** The alerts that one stands for: what happened to many returns at once is told once. */
+function Single({ id }: { readonly id: string }) {
+  const alert = api.useQuery('get', '/api/alerts/{id}', { params: { path: { id } } });
+  return <Loaded query={alert}>{(loaded) => <AlertCard alert={loaded} />}</Loaded>;
+}
+
+/** The alerts that one stands for: what happened to many returns at once is told once. Mail leads here also for one that stands for itself. */
 export function Screen() {
   const { t } = useTranslation('alerts');
   const { id = '' } = useParams();
   const members = api.useInfiniteQuery('get', '/api/alerts/{id}/members', { params: { path: { id } } }, BY_CURSOR);
+  if (members.data?.pages[0]?.items.length === 0) {
+    return (
+      <Page title={t('menu')}>
+        <Single id={id} />
+      </Page>
+    );
+  }
   return (
     <Page title={t('together')}>
       <Loaded query={members}>
