@@ -133,6 +133,8 @@ export interface LastLook {
   readonly answer: Recheck | null;
 }
 
+const OF_ONE_JOURNEY: readonly RecheckKind[] = ['papers-and-plan', 'escort-to-arrival-point'];
+
 /** Latest first; of two answers at the same instant the worse one counts. */
 const byTime = (a: Recheck, b: Recheck): number => b.checkedAt.getTime() - a.checkedAt.getTime() || (a.outcome < b.outcome ? -1 : 1);
 
@@ -148,7 +150,7 @@ export function lastLooks(ownWish: boolean, record: DepartureRecord, departedAt:
   const isFresh = (look: Recheck): boolean =>
     look.checkedAt.getTime() >= earliest &&
     (record.cameBackAt === null || look.checkedAt > record.cameBackAt) &&
-    (look.kind !== 'papers-and-plan' || isOfThisPlan(look));
+    (!OF_ONE_JOURNEY.includes(look.kind) || isOfThisPlan(look));
   const persons: readonly (string | null)[] = record.persons.length === 0 ? [null] : record.persons;
   const looks = record.rechecks.filter(({ checkedAt }) => checkedAt <= departedAt).sort(byTime);
   return requiredRechecks(ownWish, record.authorityConditions).flatMap((kind) =>

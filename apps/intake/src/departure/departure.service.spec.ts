@@ -132,6 +132,23 @@ describe('a condition that the authority has to meet', () => {
     expect((await depart(file)).body).toMatchObject({ state: 'departed' });
   });
 
+  test('an escort is looked at again for a changed journey, and the medicine is not', async () => {
+    const file = await givenTraveller();
+    const escort = 'escort-to-arrival-point';
+    await promised(file, { authorityConditions: [escort, MEDICINE] });
+    for (const kind of [escort, MEDICINE]) await look(file, kind);
+    const { rows } = await intake.outside.query('SELECT journey_id FROM journey_return WHERE return_id = $1', [file.returnId]);
+    const journeyId = rows[0].journey_id as string;
+    const rebooked = { legs: legs(travelDay, '11:00'), returns: [file.caseRef], reason: 'The flight was rebooked.' };
+    expect((await intake.send('patch', 'olga.officer', `/api/journeys/${journeyId}`, rebooked, { revision: 1 })).status).toBe(200);
+    await intake.clock.advance({ hours: 1 });
+    await look(file, 'papers-and-plan');
+    const guarded = await intake.outside.query('SELECT journey_obstacles($1, $2, guard_now()) AS open', [file.returnId, journeyId]);
+    expect([codes((await depart(file)).body), guarded.rows[0].open]).toEqual([[escort], ['G-11']]);
+    await look(file, escort);
+    expect((await depart(file)).body).toMatchObject({ state: 'departed' });
+  });
+
   test('holds the family too, of whom the partner service is told what was heard; one that is not met suspends', async () => {
     const [child, mother] = (await givenTravellers(2, { partyId: await family() })) as [CaseFile, CaseFile];
     await promised(mother, { authorityConditions: [MEDICINE] });
