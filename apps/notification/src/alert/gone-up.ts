@@ -1,5 +1,5 @@
 import { MOST_AUDIENCE } from './alert-messages.js';
-import type { AlertWrite } from './alert.queries.js';
+import type { AlertWrite } from './alert-write.js';
 import { tagOf } from './audience.js';
 import { escalationOf } from './escalation.js';
 import type { Escalation, Unacknowledged } from './escalation.js';

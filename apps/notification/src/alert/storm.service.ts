@@ -2,7 +2,7 @@ import { Injectable } from '@nestjs/common';
 import type { Tx } from '@safeguard/persistence';
 import { newId } from '@safeguard/platform';
 import { NotificationConfig } from '../notification.config.js';
-import type { AlertWrite } from './alert.queries.js';
+import type { AlertWrite } from './alert-write.js';
 import { beginAnew, countRaised, growGroups, insertGroups, joinGroups, leaveGroups } from './storm.queries.js';
 import type { StormCount } from './storm.queries.js';
 
