@@ -613,6 +613,19 @@ describe('8.4 a partner that is kept from a case', () => {
     expect(await alerts(liaison)).toEqual([]);
   });
 
+  test('does not end a second alarm that overtook the clearing of the first, which an officer took on', async () => {
+    const first = about(newId(), { code: 'AL-27' });
+    await service.send(first);
+    const { alertId } = (await alerts('olga.officer'))[0]!;
+    expect((await service.call('olga.officer', 'post', `/api/alerts/${alertId}/acknowledgement`)).body.state).toBe('acknowledged');
+    await service.sendInOrder(
+      attention({ ...first, at: '2027-03-01T09:10:00.000Z' }),
+      bars(first.caseRef!, [partner.organisation]),
+      cleared(first.dedupeKey, '2027-03-01T09:05:00.000Z'),
+    );
+    expect([await alerts('olga.officer'), await alerts(partner)]).toMatchObject([[{ code: 'AL-27', state: 'open' }], []]);
+  });
+
   test('does not end the time in which another partner has to delete, though an officer took that on', async () => {
     const caseRef = newId();
     const dueAt = '2027-03-20T09:00:00.000Z';

@@ -53,7 +53,8 @@ export async function withoutBarred(tx: Tx, raised: readonly AttentionRaised[]):
 
 /**
  * `isSeenTo`: somebody who is not barred took it on, and that was all it asked: no deadline is ahead. Where liaisons were told, only the
- * authority counts: they are of any organisation, and would have left it to the partner.
+ * authority counts: they are of any organisation, and would have left it to the partner. What was said again may be a second alarm
+ * whose first one's clearing is still on its way.
  */
 type BarredAlert = LeftAlert & { readonly isSeenTo: boolean };
 
@@ -63,7 +64,7 @@ export async function closeOfBarred(tx: Tx, caseRefs: readonly string[], now: Da
     `WITH locked AS (
        SELECT a.alert_id, a.state = 'acknowledged' AND a.code <> ALL ($3) AND a.acknowledged_organisation <> ALL (b.organisations)
               AND (NOT a.audience @> $5::jsonb OR a.acknowledged_organisation IS NOT DISTINCT FROM a.authority)
-              AND (a.due_at IS NULL OR a.due_at <= $4) AS is_seen_to
+              AND coalesce(a.still_at, a.raised_at) <= a.raised_at AND (a.due_at IS NULL OR a.due_at <= $4) AS is_seen_to
          FROM case_bar b JOIN alert a USING (case_ref)
         WHERE b.case_ref = ANY ($1) AND a.state <> 'closed'
           AND EXISTS (SELECT FROM jsonb_to_recordset(a.audience) AS e (role text, organisation text)
