@@ -29,5 +29,6 @@ test('who left without support is not out of it: that alert is ended by whoever 
     return messages.filter((message) => message instanceof AttentionCleared).map(({ dedupeKey }) => dedupeKey.slice(0, 5));
   };
   expect(cleared(ready)).toEqual(['AL-10', 'AL-10', 'AL-25']);
-  expect(cleared({ ...ready, departure })).toEqual(['AL-25']);
+  // The critical one is intake's alone: nobody else would end it.
+  expect(cleared({ ...ready, departure })).toEqual(['AL-10', 'AL-25']);
 });

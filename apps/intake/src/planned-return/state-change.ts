@@ -73,7 +73,7 @@ export function audienceOf(
 const dedupeKey = (key: string, caseRef: string): string => `${key}:${caseRef}`;
 
 /** reintegration-partner raises the same alert under the same key: of whoever has left, it alone says when support is there again. */
-const isLeftToPartners = (key: string, { departure }: CaseStanding): boolean => key.startsWith('AL-10') && departure !== null;
+const isLeftToPartners = (key: string, { departure }: CaseStanding): boolean => key === 'AL-10' && departure !== null;
 
 /** An alert of this kind that is over for whoever was told of it. */
 export const attentionOver = (key: string, caseRef: string, at: Date): AttentionCleared =>

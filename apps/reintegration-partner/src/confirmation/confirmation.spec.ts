@@ -393,14 +393,15 @@ describe('a shelter whose premises change', () => {
     expect(logged).toHaveLength(expected ? 0 : 1);
   });
 
-  test('shortly before the journey says why, in the one alert that intake raises too, and ends it', async () => {
+  test('shortly before the journey says why, also to its partner, under a key that intake’s alert to the other partners does not swallow', async () => {
     const { caseRef, supportRequestId } = await housed();
     service.clock.set('2027-03-20T09:00:00Z');
     await move(['MD-SO']);
     await service.due();
-    const dedupeKey = `AL-10:critical:${caseRef}`;
+    const dedupeKey = `AL-10:${caseRef}`;
     const alert = await service.expectLeft(AttentionRaised, (each) => each.code === 'AL-10' && each.caseRef === caseRef);
     expect(alert).toMatchObject({ dedupeKey, severity: 'critical', reasons: expect.arrayContaining(['site-changed', 'SV-03']) });
+    expect(alert.audience).toContainEqual({ role: 'partner-coordinator', organisation: 'ngo-harbour' });
     await confirm(supportRequestId);
     await service.expectLeft(AttentionCleared, (each) => each.dedupeKey === dedupeKey);
   });

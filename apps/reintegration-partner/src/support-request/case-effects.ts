@@ -15,7 +15,6 @@ import {
   hourRefusedKey,
   hourToldOf,
   lossKey,
-  nearLossKey,
   reaffirmKey,
   silenceOver,
   supportConfirmed,
@@ -228,7 +227,7 @@ function losses({ of, plan, lossIsNews, withdrawn }: Step, at: Date, effects: Ef
   const isOver = plan.covered || isClosed(of.phase);
   if (of.supportLost && isOver) {
     effects.found.push(of.caseRef);
-    effects.messages.push(attentionCleared(lossKey(of.caseRef), at), attentionCleared(nearLossKey(of.caseRef), at));
+    effects.messages.push(attentionCleared(lossKey(of.caseRef), at));
   }
   const isUnprepared = of.phase === 'departed' && (hasLeftOutside(of.need) || !plan.kept.some(isLeading));
   if (isUnprepared && !isOver && !of.supportLost) effects.neverHad.push(of.caseRef);
@@ -241,15 +240,14 @@ function losses({ of, plan, lossIsNews, withdrawn }: Step, at: Date, effects: Ef
   const told = gone.filter((each) => !of.barred.includes(each.partnerId) && withdrawn?.get(each.confirmationId) !== 'conflict-of-interest');
   const earliest = of.need.window?.earliest;
   const isNear = earliest !== undefined && daysBetween(at.toISOString().slice(0, 10), earliest) <= CRITICAL_DAYS;
-  // A second loss is news beside the first, which may have been taken on.
-  const key = isNear && of.phase !== 'departed' && !of.supportLost ? nearLossKey(of.caseRef) : lossKey(of.caseRef);
   const hasMoved = gone.some((each) => housesElsewhere(each, of));
   effects.messages.push(
     attentionRaised(
       {
         code: 'AL-10',
         severity: isNear || of.phase === 'departed' ? 'critical' : 'high',
-        dedupeKey: isFurther ? furtherLossKey(gone[0]?.confirmationId ?? of.caseRef) : key,
+        // Not the key of intake's critical alert, which is for the partners that stay: of two under one key, one is told to nobody.
+        dedupeKey: isFurther ? furtherLossKey(gone[0]?.confirmationId ?? of.caseRef) : lossKey(of.caseRef),
         caseRef: of.caseRef,
         authority: of.authority,
         country: of.need.country,

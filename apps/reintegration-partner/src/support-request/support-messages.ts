@@ -164,8 +164,6 @@ export const nobodyKey = (authority: string, country: string): string => `AL-09:
 export const hourAskedKey = (confirmationId: string, arrivesAt: Date): string => `AL-27:hour:${confirmationId}:${arrivesAt.toISOString()}`;
 export const hourRefusedKey = (caseRef: string): string => `AL-27:hour-refused:${caseRef}`;
 export const lossKey = (caseRef: string): string => `AL-10:${caseRef}`;
-/** As intake calls it so near the journey: under another key the officer would have it twice. */
-export const nearLossKey = (caseRef: string): string => `AL-10:critical:${caseRef}`;
 export const furtherLossKey = (confirmationId: string): string => `AL-10:further:${confirmationId}`;
 /** Apart from the loss of a promise: whoever was told of that is told of this too. */
 export const aloneKey = (caseRef: string): string => `AL-10:alone:${caseRef}`;
