@@ -1241,6 +1241,16 @@ describe('external references', () => {
       .set(await as(user))
       .send(body);
 
+  test('one that looks like a UUID in capitals is found as it was written', async () => {
+    const reference = { system: 'files', number: '3F2504E0-4F89-41D3-9A0C-0305E82C3301' };
+    const { caseRef } = await registered({ externalReferences: [reference] });
+    const found = await http
+      .get('/api/returns')
+      .query(reference)
+      .set(await as('olga.officer'));
+    expect(found.body.items).toMatchObject([{ caseRef }]);
+  });
+
   test('put once or twice, it is there once; another case’s number is refused; dropped, it is free', async () => {
     const [one, other] = [await registered(), await registered()];
     const reference = { system: 'files', number: 'PUT-1' };

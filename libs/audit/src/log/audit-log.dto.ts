@@ -1,7 +1,7 @@
 import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
 import { PageQuery, TrueOrFalse } from '@safeguard/platform';
-import { Type } from 'class-transformer';
-import { IsBoolean, IsInt, IsISO8601, IsOptional, IsString, Length, Max, Min } from 'class-validator';
+import { Transform, Type } from 'class-transformer';
+import { IsBoolean, IsInt, IsISO8601, IsOptional, IsString, isUUID, Length, Max, Min } from 'class-validator';
 
 const LARGEST = Number.MAX_SAFE_INTEGER;
 
@@ -31,7 +31,12 @@ export class ConsistencyView {
 
 export class EntryQuery extends PageQuery {
   /** A case reference, or what else the act was about. */
-  @ApiPropertyOptional() @IsOptional() @IsString() @Length(1, 200) subject?: string;
+  @ApiPropertyOptional()
+  @IsOptional()
+  @Transform(({ value }: { value: unknown }) => (typeof value === 'string' && isUUID(value, 'loose') ? value.toLowerCase() : value))
+  @IsString()
+  @Length(1, 200)
+  subject?: string;
   /** Issuer and subject of the account. */
   @ApiPropertyOptional() @IsOptional() @IsString() @Length(1, 600) actor?: string;
   @ApiPropertyOptional({ format: 'date-time' }) @IsOptional() @IsISO8601({ strict: true, strictSeparator: true }) from?: string;

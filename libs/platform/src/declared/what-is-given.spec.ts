@@ -36,6 +36,7 @@ test('a reference in capitals is the same reference, in a path, a query and a bo
     of: [REFERENCE],
     name: 'A',
   });
+  expect(await pipe.transform({ persons: [capitals] }, { type: 'query', metatype: Entry })).toEqual({ persons: [REFERENCE] });
   expect(await pipe.transform({ persons: [capitals] }, { type: 'body', metatype: Entry })).toEqual({ persons: [REFERENCE] });
 });
 

@@ -4,7 +4,7 @@ import { evidenceProblems, factProblems } from '@safeguard/contracts';
 import { isUUID } from 'class-validator';
 import type { ValidationError } from 'class-validator';
 import { Readable } from 'node:stream';
-import { isRecord } from '../declared/declared-fields.js';
+import { declaredFields, isRecord } from '../declared/declared-fields.js';
 import type { Constructor } from '../declared/declared-fields.js';
 import { instanceWhenValid } from '../declared/instance-when-valid.js';
 import { misplacedParts } from '../declared/misplaced-parts.js';
@@ -73,9 +73,13 @@ function misplacedErrors(declaring: Constructor, body: Readonly<Record<string, u
 }
 
 /** Of references in an address. The database finds a case by capitals too; the record of who read it would not be found by them. */
-function inSmallLetters(value: unknown): unknown {
-  if (Array.isArray(value)) return value.map(inSmallLetters);
-  if (isRecord(value)) return Object.fromEntries(Object.entries(value).map(([name, given]) => [name, inSmallLetters(given)]));
+function inSmallLetters(value: unknown, declaring?: Constructor): unknown {
+  if (Array.isArray(value)) return value.map((each) => inSmallLetters(each));
+  if (isRecord(value)) {
+    // What is declared as something else only looks like one: an authority's file number may be a GUID in capitals.
+    const isOther = (name: string): boolean => declaring !== undefined && declaredFields(declaring).get(name)?.isUuid === false;
+    return Object.fromEntries(Object.entries(value).map(([name, given]) => [name, isOther(name) ? given : inSmallLetters(given)]));
+  }
   return typeof value === 'string' && value.split(',').every((each) => isUUID(each.trim(), 'loose')) ? value.toLowerCase() : value;
 }
 
@@ -102,9 +106,9 @@ export class ProblemValidationPipe extends ValidationPipe {
   override async transform(value: unknown, metadata: ArgumentMetadata): Promise<unknown> {
     // A message was checked and built by the transport; a stream is read by its handler.
     if (value instanceof Readable || isInstanceOf(value, metadata.metatype)) return value;
-    if (metadata.type === 'param' || metadata.type === 'query') return this.validated(inSmallLetters(value), metadata, []);
-    const declaring = metadata.type === 'body' && this.toValidate(metadata) ? (metadata.metatype as Constructor) : undefined;
-    if (declaring === undefined) return this.validated(value, metadata, []);
+    const declaring = this.toValidate(metadata) ? (metadata.metatype as Constructor) : undefined;
+    if (metadata.type === 'param' || metadata.type === 'query') return this.validated(inSmallLetters(value, declaring), metadata, []);
+    if (metadata.type !== 'body' || declaring === undefined) return this.validated(value, metadata, []);
     const sent = value === undefined ? {} : value; // absent counts as empty, so that the required fields are named
     if (!isRecord(sent)) throw new FieldProblems([{ pointer: '#', rule: 'is-object', detail: 'must be an object' }]);
     const body = whatIsGiven(declaring, sent);
