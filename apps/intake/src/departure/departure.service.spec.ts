@@ -622,6 +622,29 @@ describe('a family', () => {
     for (const file of [mother, child]) expect((await depart(file)).body).toMatchObject({ state: 'departed' });
   });
 
+  test('a child whose named parent has left without it keeps the other adult back until a parent is named anew', async () => {
+    const [mother, child, father] = (await givenTravellers(3, { partyId: await family() })) as [CaseFile, CaseFile, CaseFile];
+    await isWithParent(child);
+    await names(child, father);
+    const removed = { by: 'police', knownThrough: 'representative', account: 'Put on a plane in the night.' };
+    expect((await intake.act('olga.officer', father, 'departure-outside', removed, {})).status).toBe(200);
+    expect([await guarded(mother), codes((await depart(mother)).body)]).toEqual([['G-14'], [child.caseRef]]);
+    await names(child, mother);
+    for (const file of [mother, child]) expect((await depart(file)).body).toMatchObject({ state: 'departed' });
+  });
+
+  test('in an upgrade a mother who has checked in can still be named, and older replicas find what they ask for', async () => {
+    const [mother, child] = (await givenTravellers(2, { partyId: await family() })) as [CaseFile, CaseFile];
+    await depart(mother);
+    await isWithParent(child);
+    await isKeptFor(child, 'without-parent');
+    const { adults } = (await intake.get('sara.senior', `/api/returns/${child.caseRef}`)).body.party;
+    expect(adults).toMatchObject([{ caseRef: mother.caseRef, state: 'departed' }]);
+    await names(child, mother);
+    expect((await depart(child)).body).toMatchObject({ state: 'departed' });
+    expect((await intake.acts.query('SELECT is_replaced_file($1) AS is', [mother.returnId])).rows).toEqual([{ is: false }]);
+  });
+
   test('a senior officer alone is shown who can be named as the parent, and whoever may be a minor is none', async () => {
     const partyId = await family();
     const [mother, sister, child] = [

@@ -31,25 +31,15 @@ const WITH_ALL = [
 export class NoParentByDefault1770700000600 implements MigrationInterface {
   readonly name = 'NoParentByDefault1770700000600';
 
+  /** `is_replaced_file` stays: replicas of the version before ask it at every departure of a family. */
   async up(db: QueryRunner): Promise<void> {
     await db.query(`${inFunction('is_parent_in_doubt', ...BY_AGE)}
 ${inFunction('journey_obstacles', ...WHOEVER_MAY_BE)}
-${inFunction('strands_child', ...WITH_ALL)}
-DROP FUNCTION is_replaced_file;`);
+${inFunction('strands_child', ...WITH_ALL)}`);
   }
 
   async down(db: QueryRunner): Promise<void> {
-    await db.query(`
-CREATE FUNCTION is_replaced_file(of_return uuid) RETURNS boolean LANGUAGE plpgsql SECURITY DEFINER
-  SET search_path = public, pg_temp SET plan_cache_mode = force_generic_plan AS $$
-BEGIN
-  RETURN EXISTS (SELECT FROM public.planned_return p JOIN public.planned_return n USING (party_id)
-                  WHERE p.return_id = of_return AND p.state = 'closed' AND n.state <> 'closed' AND public.have_one_principal(n.return_id, of_return)
-                    AND public.is_reviewed_as_adult(n.return_id) = public.is_reviewed_as_adult(of_return));
-END $$;
-REVOKE ALL ON FUNCTION is_replaced_file FROM PUBLIC;
-GRANT EXECUTE ON FUNCTION is_replaced_file TO intake_acts;
-${inFunction('strands_child', WITH_ALL[1], WITH_ALL[0])}
+    await db.query(`${inFunction('strands_child', WITH_ALL[1], WITH_ALL[0])}
 ${inFunction('journey_obstacles', WHOEVER_MAY_BE[1], WHOEVER_MAY_BE[0])}
 ${inFunction('is_parent_in_doubt', BY_AGE[1], BY_AGE[0])}`);
   }

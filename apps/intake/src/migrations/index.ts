@@ -147,6 +147,7 @@ import { InvitedSaidAgain1770700000202 } from './1770700000202-invited-said-agai
 import { LinkedNeverSeen1770700000500 } from './1770700000500-linked-never-seen.js';
 import { ComeIn1770700000501 } from './1770700000501-come-in.js';
 import { NoParentByDefault1770700000600 } from './1770700000600-no-parent-by-default.js';
+import { ParentGoneAhead1770700000601 } from './1770700000601-parent-gone-ahead.js';
 
 /** Intake's schema, oldest first. */
 
@@ -297,6 +298,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   LinkedNeverSeen1770700000500,
   ComeIn1770700000501,
   NoParentByDefault1770700000600,
+  ParentGoneAhead1770700000601,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),
