@@ -112,6 +112,8 @@ class Known {
       const before = this.place.get(given.placeId);
       const twin = this.labelled.get(labelKey(place));
       if (before !== undefined && before.partnerId !== partnerId) refuse('taken', `${given.placeId} is a place of another partner`);
+      // Its premises, which no file names, would stay in the other country: near no place of risk.
+      if (before !== undefined && before.country !== given.country) refuse('place', `${given.label} is a place in another country`);
       if (twin !== undefined && twin.placeId !== given.placeId) refuse('place-exists', `${given.label} is there under another id`);
       const essence = ({ country, regions, label }: ExchangedPlace): unknown[] => [country, sorted(regions), label];
       return before !== undefined && isSame(essence(before), essence(given)) ? [] : [place];

@@ -144,6 +144,14 @@ test('no file says where requests to a vetted partner go: two operators do', asy
   expect(preview.body).toMatchObject({ changed: 0, problems: [{ pointer: '#/contents/0', rule: 'takes-two' }] });
 });
 
+test('no file takes a place to another country: its premises would stay behind, near no place of risk there', async () => {
+  await service.partner('ngo-harbour', { place: { premises: ['MD-CU'] } });
+  const preview = await send(JSON.parse(JSON.stringify(await exported()).replaceAll('"MD"', '"GE"')));
+  await apply(preview.body.importId);
+  expect(await service.rows('SELECT country, premises FROM partner_place')).toEqual([{ country: 'MD', premises: ['MD-CU'] }]);
+  expect(preview.body).toMatchObject({ changed: 0, problems: [{ pointer: '#/contents/0', rule: 'place' }] });
+});
+
 test('an organisation that breaks a rule is refused whole, with place and rule; the others are taken', async () => {
   await service.partner('ngo-harbour');
   const { contents } = await exported();
