@@ -253,6 +253,24 @@ describe('raised, cleared and raised again, and the clearing comes last', () => 
     expect([await kept(), await mails()]).toEqual([asInOrder, 2]);
   });
 
+  test.each([
+    ['a bar', BarsChanged, { organisations: ['ngo-named'] }, 'authority-north'],
+    ['a hand-over', ReturnHandedOver, { former: 'authority-north', authority: 'authority-south' }, 'authority-south'],
+  ])('%s in between leaves the second alarm as grave as it is, and for whom it is', async (_, type, said, authority) => {
+    const caseRef = newId();
+    const of = { caseRef, dedupeKey: `AL-02:${caseRef}`, authority: 'authority-north' };
+    const partner = (organisation: string) => ({ role: 'partner-coordinator', organisation });
+    await service.sendInOrder(
+      attention({ ...first, ...of, audience: [...first.audience, partner('ngo-named')] }),
+      attention({ ...again, ...of, audience: [...first.audience, partner('ngo-harbour')] }),
+      Object.assign(new type(), { caseRef, ...said, at: '2027-03-01T09:20:00.000Z' }),
+      cleared(of.dedupeKey, over.at),
+    );
+    const second = [{ caseRef, state: 'open', severity: 'critical' }];
+    expect(await alerts({ sub: 'otto', organisation: authority, roles: ['officer'] })).toMatchObject(second);
+    expect(await alerts('carla.coordinator')).toMatchObject(second);
+  });
+
   test('also where the clearing did not see the alert', async () => {
     await takenOn();
     await service.db.query('INSERT INTO attention_cleared VALUES ($1, $2, $2)', [over.dedupeKey, over.at]);
@@ -587,6 +605,20 @@ describe('8.4 a partner that is kept from a case', () => {
     const invited = messageOf(ReturnInvited, { caseRef, invited: [], at: '2027-03-01T11:00:00.000Z' });
     await service.app.get(Transactions).run(SYSTEM, (tx) => service.app.get(NewcomerService).hear(tx, [invited]));
     expect(await service.rows(`SELECT FROM alert_audience WHERE tag LIKE 'counsellor@%'`)).toEqual([]);
+  });
+
+  test('leaves nothing to somebody who was shown out before the alert was repeated, though that is heard last', async () => {
+    const caseRef = newId();
+    const cora = { sub: 'cora', organisation: 'counsellors', roles: ['counsellor'] };
+    const first = about(caseRef, { code: 'AL-15', audience: [...audience, { role: 'counsellor', account: service.markOf('cora') }] });
+    await service.send(first);
+    expect(await alerts(cora)).toHaveLength(1);
+    await service.sendInOrder(
+      attention({ ...first, audience, at: '2027-03-01T09:10:00.000Z' }),
+      bars(caseRef, [partner.organisation]),
+      messageOf(ReturnInvited, { caseRef, invited: [], at: '2027-03-01T09:05:00.000Z' }),
+    );
+    expect([await alerts(cora), await alerts('olga.officer')]).toMatchObject([[], [{ caseRef }]]);
   });
 
   test('leaves what was for it alone to the officers of the case and the monitor', async () => {

@@ -72,7 +72,7 @@ export async function closeOfBarred(tx: Tx, caseRefs: readonly string[], now: Da
         ORDER BY a.dedupe_key FOR UPDATE OF a)
      UPDATE alert a SET state = 'closed', closed_at = $4, version = a.version + 1 FROM locked l WHERE a.alert_id = l.alert_id
      RETURNING ${COLUMNS}, a.dedupe_key AS "dedupeKey", a.authority, coalesce(a.still_at, a.raised_at) AS "stillAt", l.is_seen_to AS "isSeenTo",
-       ${COURSE}`,
+       a.said_again AS "saidAgain", ${COURSE}`,
     [caseRefs, OF_A_PARTNER, LASTING, now, JSON.stringify([{ role: LIAISON }])],
   );
   return closed;

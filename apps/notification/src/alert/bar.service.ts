@@ -6,7 +6,7 @@ import { Clock } from '@safeguard/platform';
 import { alertSettled } from './alert-messages.js';
 import { AlertService } from './alert.service.js';
 import { closeOfBarred, dropFromDigests, dropWaiting, noteBars } from './bar.queries.js';
-import { coursesOf, raisedAnew } from './hand-over.service.js';
+import { raiseAnew } from './hand-over.service.js';
 
 /**
  * A partner that is kept from a case finds its alerts closed, as when their cause is gone: if they vanished it could tell what she said.
@@ -34,6 +34,10 @@ export class BarService {
       tx,
       closed.map((alert) => alertSettled(alert, at)),
     );
-    await this.alerts.raise(tx, closed.filter(({ isSeenTo }) => !isSeenTo).map(raisedAnew), coursesOf(closed));
+    await raiseAnew(
+      this.alerts,
+      tx,
+      closed.filter(({ isSeenTo }) => !isSeenTo),
+    );
   }
 }

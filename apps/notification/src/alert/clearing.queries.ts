@@ -1,4 +1,3 @@
-import type { AttentionRaised } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
 import { COLUMNS } from './alert.queries.js';
 import type { LeftAlert } from './hand-over.queries.js';
@@ -6,8 +5,6 @@ import type { LeftAlert } from './hand-over.queries.js';
 export type ClearedAlert = LeftAlert & {
   /** Its cause came back after the clearing, and that was heard first. */
   readonly isBack: boolean;
-  /** What the latest raise said; null where an older version heard it. */
-  readonly saidAgain: Partial<AttentionRaised> | null;
 };
 
 /** SQL: closes those of the keys that were raised before their clearing. */

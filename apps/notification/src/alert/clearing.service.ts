@@ -8,7 +8,7 @@ import { closeEmptyGroups } from './alert.queries.js';
 import { AlertService } from './alert.service.js';
 import { clearAlerts, closeMissed } from './clearing.queries.js';
 import type { ClearedAlert } from './clearing.queries.js';
-import { raisedAnew } from './hand-over.service.js';
+import { lastSaid } from './hand-over.service.js';
 
 /**
  * An alert ends with its cause. A raise that overtook the clearing looked like a repetition and was told to nobody: it becomes the new alert
@@ -36,7 +36,7 @@ export class ClearingService {
       tx,
       [...closed, ...(await closeEmptyGroups(tx, at))].map((alert) => alertSettled(alert, at)),
     );
-    const back = closed.filter(({ isBack }) => isBack).map((alert) => Object.assign(raisedAnew(alert), alert.saidAgain));
+    const back = closed.filter(({ isBack }) => isBack).map(lastSaid);
     await this.alerts.raise(tx, back);
   }
 }

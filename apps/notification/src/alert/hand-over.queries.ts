@@ -1,4 +1,4 @@
-import type { AlertCode, ReturnHandedOver } from '@safeguard/contracts';
+import type { AlertCode, AttentionRaised, ReturnHandedOver } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
 import { COLUMNS } from './alert.queries.js';
 import type { AlertRow } from './alert.queries.js';
@@ -28,6 +28,8 @@ export type LeftAlert = AlertRow & {
   readonly dedupeKey: string;
   readonly authority: string | null;
   readonly stillAt: Date;
+  /** What the latest raise said; null where there was but one, or an older version heard it. */
+  readonly saidAgain: Partial<AttentionRaised> | null;
   readonly course: Course;
 };
 
@@ -46,7 +48,8 @@ export async function closeLeftBehind(tx: Tx, now: Date): Promise<LeftAlert[]> {
                         WHERE e.role = ANY ($2) AND e.organisation = ANY (h.formers) AND e.organisation <> h.authority)
          ORDER BY a.dedupe_key FOR UPDATE OF a)
      UPDATE alert a SET state = 'closed', closed_at = $3, version = a.version + 1 FROM locked l WHERE a.alert_id = l.alert_id
-     RETURNING ${COLUMNS}, a.dedupe_key AS "dedupeKey", l.authority, coalesce(a.still_at, a.raised_at) AS "stillAt", ${COURSE}`,
+     RETURNING ${COLUMNS}, a.dedupe_key AS "dedupeKey", l.authority, coalesce(a.still_at, a.raised_at) AS "stillAt",
+       a.said_again AS "saidAgain", ${COURSE}`,
     [LASTING, OF_THE_CASE, now],
   );
   return closed;

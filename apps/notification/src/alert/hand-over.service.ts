@@ -6,7 +6,6 @@ import type { Tx } from '@safeguard/persistence';
 import { Clock } from '@safeguard/platform';
 import { alertSettled } from './alert-messages.js';
 import { AlertService } from './alert.service.js';
-import type { Course } from './gone-up.js';
 import { closeLeftBehind, forgetHandOvers, noteHandOvers, OF_THE_CASE } from './hand-over.queries.js';
 import type { LeftAlert } from './hand-over.queries.js';
 
@@ -45,15 +44,23 @@ export class HandOverService {
       tx,
       left.map((alert) => alertSettled(alert, at)),
     );
-    await this.alerts.raise(tx, left.map(raisedAnew), coursesOf(left));
+    await raiseAnew(this.alerts, tx, left);
   }
 }
 
-export const coursesOf = (left: readonly LeftAlert[]): Map<string, Course> =>
-  new Map(left.map(({ dedupeKey, course }) => [dedupeKey, course]));
+/**
+ * As it was raised and then as it was said again, each under its own time: a clearing or a guardian's end that is still on its way may lie
+ * between the two, and the second be a graver alarm for others.
+ */
+export async function raiseAnew(alerts: AlertService, tx: Tx, left: readonly LeftAlert[]): Promise<void> {
+  const courses = new Map(left.map(({ dedupeKey, course }) => [dedupeKey, course]));
+  const first = left.map((alert) => forAuthority(firstSaid(alert), alert));
+  const again = left.filter(({ stillAt, raisedAt }) => stillAt > raisedAt).map((alert) => forAuthority(lastSaid(alert), alert));
+  await alerts.raise(tx, first, courses);
+  await alerts.raise(tx, again, courses);
+}
 
-/** Under its own time, so that a clearing which is still on its way ends it. */
-export function raisedAnew({
+function firstSaid({
   code,
   severity,
   dedupeKey,
@@ -63,15 +70,21 @@ export function raisedAnew({
   reasons,
   audience,
   authority,
-  stillAt,
+  raisedAt,
 }: LeftAlert): AttentionRaised {
   return {
-    ...{ code, severity, dedupeKey, caseRef, country, authority },
-    at: stillAt.toISOString(),
+    ...{ code, severity, dedupeKey, caseRef, country, authority, audience },
+    at: raisedAt.toISOString(),
     dueAt: dueAt?.toISOString() ?? null,
     reasons: [...reasons],
-    audience: audience.map((entry) =>
-      authority !== null && OF_THE_CASE.includes(entry.role) ? { role: entry.role, organisation: authority } : entry,
-    ),
   } as AttentionRaised;
+}
+
+export const lastSaid = (alert: LeftAlert): AttentionRaised =>
+  Object.assign(firstSaid(alert), alert.saidAgain, { at: alert.stillAt.toISOString() });
+
+function forAuthority(said: AttentionRaised, { authority }: LeftAlert): AttentionRaised {
+  if (authority === null) return said;
+  const audience = said.audience.map((entry) => (OF_THE_CASE.includes(entry.role) ? { role: entry.role, organisation: authority } : entry));
+  return Object.assign(said, { authority, audience });
 }
