@@ -100,23 +100,28 @@ export async function leaveGroups(
   );
 }
 
-/** Open alerts of these kinds since then belong to their group from now on; its deadline is the earliest of theirs. */
+/**
+ * Open alerts of these kinds since then belong to their group from now on; its deadline is the earliest of theirs. So do `news`, however
+ * old: only the group is told for them.
+ */
 export async function joinGroups(
   tx: Tx,
   rows: readonly { readonly groupId: string; readonly stormKey: string }[],
   since: Date,
+  news: readonly string[],
 ): Promise<(Grown & { readonly count: number })[]> {
   if (rows.length === 0) return [];
   const [joined] = await tx.query<[(Grown & { readonly count: number })[], number]>(
     `WITH r AS (SELECT * FROM jsonb_to_recordset($1::jsonb) AS r ("groupId" uuid, "stormKey" text)),
      members AS (SELECT a.alert_id, r."groupId", a.acknowledge_by FROM r JOIN alert a ON a.storm_key = r."stormKey"
-       WHERE a.group_id IS NULL AND NOT a.is_group AND a.state = 'open' AND a.raised_at >= $2 ORDER BY a.dedupe_key FOR UPDATE OF a),
+       WHERE a.group_id IS NULL AND NOT a.is_group AND a.state = 'open' AND (a.raised_at >= $2 OR a.alert_id = ANY ($3::uuid[]))
+       ORDER BY a.dedupe_key FOR UPDATE OF a),
      moved AS (UPDATE alert a SET group_id = m."groupId", acknowledge_by = NULL FROM members m WHERE a.alert_id = m.alert_id),
      sums AS (SELECT "groupId", min(acknowledge_by) AS earliest, count(*)::int AS joined FROM members GROUP BY 1)
      UPDATE alert g SET version = g.version + 1, acknowledge_by = least(g.acknowledge_by, sums.earliest)
      FROM sums WHERE g.alert_id = sums."groupId"
      RETURNING g.alert_id AS "groupId", g.version, sums.joined AS count`,
-    [JSON.stringify(rows), since],
+    [JSON.stringify(rows), since, news],
   );
   return joined;
 }

@@ -50,6 +50,7 @@ export class StormService {
       tx,
       joining.map(({ groupId, stormKey }) => ({ groupId, stormKey })),
       new Date(at.getTime() - OF_ONE_STORM_MS),
+      joining.flatMap(({ alerts }) => alerts.map(({ alertId }) => alertId)),
     );
     const heads = groups.map(({ groupId, like, isNew, version }) => {
       const now = joined.find((each) => each.groupId === groupId) ?? { version, count: 1 };

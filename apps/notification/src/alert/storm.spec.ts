@@ -1,8 +1,9 @@
 import { AlertAcknowledged, AlertRaised, messageOf, ReturnInvited, SEVERITIES } from '@safeguard/contracts';
-import { Transactions } from '@safeguard/persistence';
+import { SYSTEM, Transactions } from '@safeguard/persistence';
 import { until, untilWaitingForLock } from '@safeguard/testing';
 import { attention, cleared, NotificationHarness } from '../../test/harness.js';
 import { listAlerts } from './alert.queries.js';
+import { AlertService } from './alert.service.js';
 
 let service: NotificationHarness;
 
@@ -119,6 +120,15 @@ test('one mail stands for a storm', async () => {
   await service.due();
   expect(service.mail.mails.length).toBeLessThan(20);
   expect(service.mail.mails.filter((mail) => /\d+ alerts of this kind together/.test(mail.text ?? ''))).toHaveLength(1);
+});
+
+test('of alerts that come late, or anew with their cases, that mail leads to them and not to an empty group', async () => {
+  const late = storm(25);
+  service.clock.advance({ hours: 2 });
+  await service.app.get(Transactions).run(SYSTEM, (tx) => service.app.get(AlertService).raise(tx, late));
+  await service.due();
+  expect(await service.rows('SELECT state FROM alert WHERE is_group')).toEqual([{ state: 'open' }]);
+  expect(await alerts('olga.officer')).toMatchObject([{ count: 25 }]);
 });
 
 test('acknowledged, it is so for every member, and what comes after is news', async () => {
