@@ -130,14 +130,14 @@ test('after a stop the worker catches up, in batches, and two of them never take
   await dueNow(files);
   const worker = intake.app.get(DueWorker);
   await Promise.all([worker.runDue(), worker.runDue(), worker.runDue()]);
+  // The round that the service began by itself may still hold a batch, which these three passed over.
+  await until(async () => {
+    const { rowCount } = await intake.outside.query('SELECT FROM planned_return WHERE next_change_at <= $1', [intake.clock.now()]);
+    return rowCount === 0;
+  });
   for (const file of files) expect((await rowOf(file)).state).toBe('ready-for-decision');
   const changes = (await intake.said('return.status-changed')).map(({ body }) => body['caseRef']);
   expect(new Set(changes).size).toBe(changes.length);
-  const { rows } = await intake.outside.query<{ left: number }>(
-    'SELECT count(*)::int AS left FROM planned_return WHERE next_change_at <= $1',
-    [intake.clock.now()],
-  );
-  expect(rows[0]!.left).toBe(0);
 });
 
 test('one case that cannot be derived is put off and holds up nobody', async () => {
