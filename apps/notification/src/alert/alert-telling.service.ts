@@ -2,6 +2,7 @@ import { Injectable } from '@nestjs/common';
 import type { Tx } from '@safeguard/persistence';
 import { DeliveryService } from '../delivery/delivery.service.js';
 import { OnDuty } from '../organisation/on-duty.service.js';
+import type { Contact } from '../organisation/on-duty.service.js';
 import { Presence } from '../presence/presence.service.js';
 import type { AlertOccasion } from '../subscription/match-subscriptions.js';
 import { Subscriptions } from '../subscription/subscriptions.service.js';
@@ -11,7 +12,7 @@ import { isAddressed, reaches, withoutThoseItIsAbout } from './audience.js';
 import { noticeOf } from './notice-of.js';
 import type { NewAlert } from './storm.service.js';
 
-type TellableAlert = AlertOccasion & Parameters<typeof noticeOf>[0];
+type TellableAlert = AlertOccasion & Parameters<typeof noticeOf>[0] & Pick<NewAlert, 'escalations'>;
 
 interface Told<A> {
   readonly alert: A;
@@ -57,13 +58,15 @@ export class AlertTelling {
       to: this.subscriptions.toTell(alert),
     }));
     await this.deliveries.write(tx, told, at);
-    const urgent = alerts.filter((alert) => alert.acknowledgeBy !== null && ['high', 'critical'].includes(alert.severity));
-    const called = urgent.flatMap((alert) =>
-      this.duty.roster
-        .at(alert.audience, 1)
-        .map((contact) => ({ occasion: `raised:${alert.alertId}`, notice: noticeOf(alert, 'raised'), contact })),
-    );
+    const called = told.flatMap(({ alert, occasion, notice }) => this.toCall(alert).map((contact) => ({ occasion, notice, contact })));
     await this.deliveries.writeDuty(tx, called, at);
     return told;
+  }
+
+  /** One that is raised anew after it had gone up is past the turns of those further down the order: they would never be called. */
+  private toCall({ audience, acknowledgeBy, severity, escalations }: TellableAlert): Contact[] {
+    if (acknowledgeBy === null) return [];
+    if (escalations !== undefined) return this.duty.roster.all(audience);
+    return ['high', 'critical'].includes(severity) ? this.duty.roster.at(audience, 1) : [];
   }
 }

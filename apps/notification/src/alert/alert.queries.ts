@@ -1,6 +1,7 @@
 import type { Tx } from '@safeguard/persistence';
 import type { AlertHead } from './alert-messages.js';
 import type { AlertWrite } from './alert-write.js';
+import type { Course } from './gone-up.js';
 import { MAY_COME_AGAIN } from './may-come-again.js';
 
 /**
@@ -40,14 +41,21 @@ export async function raiseAlerts(tx: Tx, rows: readonly AlertWrite[], quietSinc
 
 const HEAD = `alert_id AS "alertId", version, code, severity, case_ref AS "caseRef", country, audience`;
 
+/** SQL, for the statement that closes `a`: a subquery still sees it as it was. Of a member of a group, the group has the time and goes up. */
+export const COURSE = `(SELECT jsonb_build_object('escalations', greatest(o.escalations, g.escalations),
+    'acknowledgeBy', CASE WHEN o.state = 'open' THEN coalesce(o.acknowledge_by, g.acknowledge_by) END)
+  FROM alert o LEFT JOIN alert g ON g.alert_id = o.group_id WHERE o.alert_id = a.alert_id) AS course`;
+
+type ClosedAlert = AlertHead & { readonly dedupeKey: string; readonly course: Course };
+
 /** Closes what the authority was told that had the case before: its alert would keep the new one from being told. */
-export async function closeHandedOver(tx: Tx, rows: readonly AlertWrite[], now: Date): Promise<AlertHead[]> {
-  const [closed] = await tx.query<[AlertHead[], number]>(
+export async function closeHandedOver(tx: Tx, rows: readonly AlertWrite[], now: Date): Promise<ClosedAlert[]> {
+  const [closed] = await tx.query<[ClosedAlert[], number]>(
     `WITH locked AS (SELECT a.alert_id FROM alert a
        JOIN jsonb_to_recordset($1::jsonb) AS r ("dedupeKey" text, authority text, "stillAt" timestamptz) ON r."dedupeKey" = a.dedupe_key
       WHERE a.state <> 'closed' AND a.authority <> r.authority AND coalesce(a.still_at, a.raised_at) < r."stillAt" ORDER BY a.dedupe_key FOR UPDATE OF a)
-     UPDATE alert SET state = 'closed', closed_at = $2, version = version + 1
-     WHERE alert_id IN (SELECT alert_id FROM locked) RETURNING ${HEAD}`,
+     UPDATE alert a SET state = 'closed', closed_at = $2, version = version + 1
+     WHERE alert_id IN (SELECT alert_id FROM locked) RETURNING ${HEAD}, dedupe_key AS "dedupeKey", ${COURSE}`,
     [JSON.stringify(rows), now],
   );
   return closed;

@@ -65,8 +65,10 @@ export class AlertService {
       ...writeOf(attention, at, this.duty.calendarsOf(attention.audience)),
       stillAt: stillAt.get(attention.dedupeKey) ?? attention.at,
     }));
-    const rows = fresh.map((row) => goneUp(row, courses?.get(row.dedupeKey)));
-    const over = await closeHandedOver(tx, rows, at);
+    const over = await closeHandedOver(tx, fresh, at);
+    // A raise for the new authority may overtake the word of the hand-over, which then finds nothing to take along.
+    const overtaken = new Map(over.map(({ dedupeKey, course }) => [dedupeKey, course]));
+    const rows = fresh.map((row) => goneUp(row, courses?.get(row.dedupeKey) ?? overtaken.get(row.dedupeKey)));
     const raisedNow = await raiseAlerts(tx, rows, quietSince(at));
     const news = rows.flatMap((row) => {
       const groupId = raisedNow.get(row.alertId);

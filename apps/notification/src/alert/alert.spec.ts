@@ -407,14 +407,25 @@ describe('a case that is handed over', () => {
     expect(await alerts('oskar.officer')).toEqual([]);
   });
 
-  test('takes an alarm along as high as it has gone, in the new authority, with the time that was left', async () => {
+  const saidAnew = (caseRef: string) =>
+    Object.assign(alarm(caseRef, 'AL-15'), {
+      authority: 'authority-south',
+      audience: [{ role: 'officer', organisation: 'authority-south' }],
+      at: '2027-03-01T12:00:00.000Z',
+    });
+
+  test.each([
+    ['the hand-over', (caseRef: string) => handed(caseRef, 'authority-north', 'authority-south', '12:00')],
+    ['the alarm for the new authority', saidAnew],
+  ])('takes an alarm along as high as it has gone, with the time that was left, when %s is heard first', async (_, heardFirst) => {
     const caseRef = newId();
     const senior = { sub: 'selma', organisation: 'authority-south', roles: ['senior-officer'] };
-    await service.send(alarm(caseRef, 'AL-15'));
+    await alerts(senior); // where nobody was here lately it would go further up at once
+    await service.send(Object.assign(alarm(caseRef, 'AL-15'), { authority: 'authority-north' }));
     await service.rows(`UPDATE alert SET acknowledge_by = raised_at`);
     await service.due();
     service.clock.set('2027-03-01T12:00:00.000Z');
-    await service.send(handed(caseRef, 'authority-north', 'authority-south', '12:00'));
+    await service.send(heardFirst(caseRef));
     expect([await alerts('sara.senior'), await alerts(senior)]).toMatchObject([
       [],
       [{ state: 'open', escalatedTo: 'senior-officer', acknowledgeBy: '2027-03-01T13:00:00.000Z' }],

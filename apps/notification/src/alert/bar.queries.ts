@@ -1,8 +1,8 @@
 import { AttentionRaised } from '@safeguard/contracts';
 import type { BarsChanged } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
-import { COLUMNS } from './alert.queries.js';
-import { COURSE, LASTING } from './hand-over.queries.js';
+import { COLUMNS, COURSE } from './alert.queries.js';
+import { LASTING } from './hand-over.queries.js';
 import type { LeftAlert } from './hand-over.queries.js';
 import { dropUnsent } from './newcomer.queries.js';
 

@@ -17,7 +17,9 @@ const stepsOf = (alert: Unacknowledged, escalations: number): Escalation[] =>
 export function goneUp(row: AlertWrite, course: Course | undefined): AlertWrite {
   if (course === undefined) return row;
   const { escalations } = course;
-  const acknowledgeBy = course.acknowledgeBy === null ? row.acknowledgeBy : new Date(course.acknowledgeBy);
+  const left = course.acknowledgeBy === null ? null : new Date(course.acknowledgeBy);
+  // What is said now may be graver, and allow less.
+  const acknowledgeBy = left === null || (row.acknowledgeBy !== null && row.acknowledgeBy < left) ? row.acknowledgeBy : left;
   const steps = stepsOf(row, escalations);
   const last = steps.at(-1);
   if (last === undefined) return { ...row, acknowledgeBy };

@@ -1,6 +1,6 @@
 import type { AlertCode, AttentionRaised, ReturnHandedOver } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
-import { COLUMNS } from './alert.queries.js';
+import { COLUMNS, COURSE } from './alert.queries.js';
 import type { AlertRow } from './alert.queries.js';
 import type { Course } from './gone-up.js';
 
@@ -32,11 +32,6 @@ export type LeftAlert = AlertRow & {
   readonly saidAgain: Partial<AttentionRaised> | null;
   readonly course: Course;
 };
-
-/** SQL, for the statement that closes `a`: a subquery still sees it as it was. Of a member of a group, the group has the time and goes up. */
-export const COURSE = `(SELECT jsonb_build_object('escalations', greatest(o.escalations, g.escalations),
-    'acknowledgeBy', CASE WHEN o.state = 'open' THEN coalesce(o.acknowledge_by, g.acknowledge_by) END)
-  FROM alert o LEFT JOIN alert g ON g.alert_id = o.group_id WHERE o.alert_id = a.alert_id) AS course`;
 
 /** Closes what is addressed to a former authority of its case and is not seen to. */
 export async function closeLeftBehind(tx: Tx, now: Date): Promise<LeftAlert[]> {

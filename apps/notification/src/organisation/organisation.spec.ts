@@ -1,4 +1,5 @@
-import { OrganisationCalendarArranged } from '@safeguard/contracts';
+import { messageOf, OrganisationCalendarArranged, ReturnHandedOver } from '@safeguard/contracts';
+import { newId } from '@safeguard/platform';
 import { until } from '@safeguard/testing';
 import { attention, NotificationHarness } from '../../test/harness.js';
 import { mayName } from '@safeguard/identity';
@@ -44,6 +45,19 @@ test('the first on duty is told at once, then the next, and all whom it goes up 
   const [alert] = (await service.call('olga.officer', 'get', '/api/alerts')).body.items as { alertId: string }[];
   await service.call('olga.officer', 'post', `/api/alerts/${alert?.alertId ?? ''}/acknowledgement`);
   expect(await round(48)).toEqual([]);
+});
+
+test('an alarm that has gone up and is handed over calls everybody on duty there: their turns are over and would not come', async () => {
+  await named('salma.senior', 'officer', 'first@example.org', 'second@example.org');
+  await named('salma.senior', 'senior-officer', 'lead@example.org', 'deputy@example.org');
+  const caseRef = newId();
+  await service.send(attention({ code: 'AL-07', caseRef }));
+  service.clock.advance({ hours: 5 });
+  await service.due();
+  const at = service.clock.now().toISOString();
+  await service.send(messageOf(ReturnHandedOver, { caseRef, former: 'authority-north', authority: 'authority-south', at }));
+  await service.due();
+  expect(told().sort()).toEqual(['deputy', 'first', 'lead', 'second'].map((name) => [`${name}@example.org`, 'AL-07']));
 });
 
 test('working days are those of the organisation: its weekend, its holidays, its clock', async () => {
