@@ -1072,13 +1072,10 @@ describe('everybody around an officer, in the console', () => {
       async () =>
         (await mesh.rows('reintegration-partner', 'SELECT FROM arrival_hour WHERE case_ref = $1 AND NOT is_first', [approved])).length > 0,
     );
+    await show(partner, '/requests');
+    await inLongList(partner.locator(`a[href="/requests/${id}"]`).getByText('Hour of arrival to accept'));
     await show(partner, '/alerts');
     await partner.getByRole('link', { name: `Case ${approved.slice(-8)}` }).click();
-    await partner
-      .getByRole('link')
-      .filter({ hasText: approved.slice(-8) })
-      .getByText('Hour of arrival to accept')
-      .click();
     await partner.getByText(/^The person is to arrive on .* 3:00\sPM Central European/).waitFor();
     await partner.getByRole('button', { name: 'No, not at that hour' }).click();
     await show(page, '/alerts');

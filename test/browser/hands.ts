@@ -29,7 +29,9 @@ export async function choose(field: Locator, name: string, typed = name): Promis
 
 /** Only rows near the window are in the page: one further down is scrolled to. */
 export async function inLongList(row: Locator): Promise<Locator> {
-  const onward = 'scrollTo(0, innerHeight + scrollY < document.documentElement.scrollHeight - 1 ? scrollY + 200 : 0)';
+  // Rows follow the scrolling by a frame: one that is counted before then belongs to where the window was.
+  const onward = `scrollTo(0, innerHeight + scrollY < document.documentElement.scrollHeight - 1 ? scrollY + 200 : 0);
+    new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(() => setTimeout(drawn))))`;
   await until(async () => (await row.count()) > 0 || (await row.page().evaluate<undefined>(onward)));
   return row;
 }

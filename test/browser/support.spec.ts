@@ -1,8 +1,8 @@
 import { until } from '@safeguard/testing';
-import { baselineCase, dayFrom, firstVisitDue, inState, ready, registered, requestFor, takenAway } from '../e2e/cases.js';
+import { baselineCase, changedByTwo, dayFrom, firstVisitDue, inState, ready, registered, requestFor, takenAway } from '../e2e/cases.js';
 import type { Mesh } from '../e2e/mesh.js';
 import { barriers, ConsoleInBrowser, oneIn, show } from './browser.js';
-import { choose } from './hands.js';
+import { choose, inLongList } from './hands.js';
 
 /** Somebody for whom support is promised, and who is already on the way. */
 async function left(mesh: Mesh): Promise<string> {
@@ -433,5 +433,29 @@ describe('what decides who helps at the destination, in the console', () => {
     await page.getByRole('button', { name: 'Add a leg' }).click();
     await zones.last().waitFor();
     expect(await chosen()).toEqual(['', 'Europe/Tirane']);
+  });
+
+  each('a liaison answers for either of two partners that are asked for the same case', async () => {
+    const { mesh } = consoles;
+    const [past, future] = [dayFrom(mesh, -1), dayFrom(mesh, 700)];
+    const papers = { codeOfConductOn: past, conflictDeclaredOn: past, vettingExpiresOn: future, registrationExpiresOn: future };
+    const alike = { ...papers, dataProtectionUntil: future, hasAccount: false, languages: ['en'], specialisations: ['trafficking'] };
+    const names = ['Hamlet', 'Hearth'];
+    for (const name of names) {
+      const partner = { ...alike, name, organisation: `ngo-${name.toLowerCase()}`, places: [{ country: 'AM', label: 'Office' }] };
+      const { body } = await mesh.send('otto.operator', 'post', '/api/partners', partner);
+      const path = `/api/partners/${String(body.partnerId)}`;
+      expect((await mesh.send('otto.operator', 'post', `${path}/services`, { code: 'SV-01', places: 5 })).status).toBe(201);
+      await changedByTwo(mesh, (await mesh.get('otto.operator', path)).body as { partnerId: string; version: number }, {
+        status: 'vetted',
+      });
+    }
+    const facts = { destinationCountry: 'AM', destinationRegion: 'AM-ER', languages: ['en'] };
+    await requestFor(mesh, await registered(mesh, baselineCase(mesh, { facts })), 'leo.liaison');
+    for (const name of names) {
+      const page = await consoles.at('leo.liaison', '/requests');
+      await (await inLongList(page.getByRole('link', { name }))).click();
+      await page.getByRole('group', { name: `You answer for a partner: ${name}` }).waitFor();
+    }
   });
 });

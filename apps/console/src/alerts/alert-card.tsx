@@ -19,8 +19,8 @@ const TITLED = ['hour-refused', 'site-changed'] as const;
 /** Whose screens show a case. */
 const READS_CASES = new Set([...OFFICER.roles, ...OVERSIGHT.roles]);
 
-/** What stands behind an alert: its case, the requests that wait for a partner's answer, or the alerts it stands for. */
-function Behind({ alert: { alertId, caseRef, count, reasons } }: { readonly alert: Alert }) {
+/** What stands behind an alert: its case, a partner's request for that case, or the alerts it stands for. */
+function Behind({ alert: { alertId, caseRef, count } }: { readonly alert: Alert }) {
   const { t } = useTranslation('alerts');
   const { roles } = useMe();
   if (count > 1) {
@@ -33,10 +33,10 @@ function Behind({ alert: { alertId, caseRef, count, reasons } }: { readonly aler
   if (caseRef === null) return null;
   const name = t('case', { reference: caseRef.slice(-8) });
   const readsCases = roles.some((role) => READS_CASES.has(role));
-  const isAsked = reasons.includes('new-hour') && roles.some((role) => PARTNER.roles.includes(role));
-  if (!readsCases && !isAsked) return <Text size="sm">{name}</Text>;
+  const isPartner = roles.some((role) => PARTNER.roles.includes(role));
+  if (!readsCases && !isPartner) return <Text size="sm">{name}</Text>;
   return (
-    <Anchor component={Link} href={isAsked ? '/requests' : `/returns/${caseRef}`} size="sm">
+    <Anchor component={Link} href={readsCases ? `/returns/${caseRef}` : `/requests?case=${caseRef}`} size="sm">
       {name}
     </Anchor>
   );

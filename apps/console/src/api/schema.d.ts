@@ -11743,7 +11743,9 @@ export interface paths {
         };
         get: {
             parameters: {
-                query?: never;
+                query?: {
+                    partnerId?: string;
+                };
                 header?: never;
                 path: {
                     id: string;

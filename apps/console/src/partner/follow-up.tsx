@@ -14,7 +14,7 @@ import { Concern } from './concern.js';
 import { DELIVERED, MORE, QUESTIONS, reportOf } from './follow-up-report.js';
 import type { Answers, Question, Service } from './follow-up-report.js';
 import { draftOf, useLetters } from './letters.js';
-import { OnBehalf, useIsComplete, useTold } from './on-behalf.js';
+import { OnBehalf, useAddressOfRequest, useIsComplete, useTold } from './on-behalf.js';
 import { Page } from '../ui/page.js';
 
 interface Fields {
@@ -158,6 +158,7 @@ export function Screen() {
     staleTime: Infinity,
     gcTime: 0,
   });
+  const addressOf = useAddressOfRequest();
   return (
     <Page title={t('report.title')}>
       {followUp !== undefined && (
@@ -167,7 +168,7 @@ export function Screen() {
         </Text>
       )}
       {typeof followUp?.supportRequestId === 'string' && (
-        <Anchor component={Link} href={`/requests/${followUp.supportRequestId}`} w="fit-content">
+        <Anchor component={Link} href={addressOf(followUp.supportRequestId, followUp.partnerId)} w="fit-content">
           {t('report.whom', { number: followUp.number })}
         </Anchor>
       )}

@@ -27,12 +27,25 @@ export function useOnBehalf(partnerId: string): { readonly onBehalf?: components
   return told === undefined ? {} : { onBehalf: { ...told, partnerId } };
 }
 
+const useIsLiaison = (): boolean => useMe().roles.includes('partner-liaison');
+
+/** For whom a liaison speaks here; nothing for partners, who know who they are. */
+export function useSpokenFor(partnerId?: string) {
+  const enabled = useIsLiaison() && partnerId !== undefined;
+  return api.useQuery('get', '/api/partners/{id}', { params: { path: { id: partnerId ?? '' } } }, { enabled }).data;
+}
+
+/** Where a request is opened. Several partners of a liaison may be asked for the same one, so the address says whose it is. */
+export function useAddressOfRequest(): (supportRequestId: string, partnerId: string | null) => string {
+  const isLiaison = useIsLiaison();
+  return (id, partnerId) => `/requests/${id}${isLiaison && partnerId !== null ? `?partner=${partnerId}` : ''}`;
+}
+
 /** Partners without an account answer through a liaison (domain reference 8.2), who says who of them said it, and how. */
 export function OnBehalf({ partnerId, children }: { readonly partnerId?: string; readonly children: ReactNode }) {
   const { t } = useTranslation('partner');
-  const isLiaison = useMe().roles.includes('partner-liaison');
-  const isNamed = isLiaison && partnerId !== undefined;
-  const partner = api.useQuery('get', '/api/partners/{id}', { params: { path: { id: partnerId ?? '' } } }, { enabled: isNamed });
+  const isLiaison = useIsLiaison();
+  const partner = useSpokenFor(partnerId);
   const [saidBy, setSaidBy] = useState('');
   const [channel, setChannel] = useState<Told['channel']>('phone');
   const [number, setNumber] = useState('');
@@ -43,7 +56,7 @@ export function OnBehalf({ partnerId, children }: { readonly partnerId?: string;
   return (
     <Said value={{ saidBy, channel, ...numberCalled }}>
       <form ref={form} onSubmit={(event) => event.preventDefault()}>
-        <Fieldset legend={[t('behalf'), ...(partner.data === undefined ? [] : [partner.data.name])].join(': ')}>
+        <Fieldset legend={[t('behalf'), ...(partner === undefined ? [] : [partner.name])].join(': ')}>
           <SimpleGrid cols={{ base: 1, sm: 3 }}>
             <TextInput
               label={t('behalf.who')}
@@ -63,7 +76,7 @@ export function OnBehalf({ partnerId, children }: { readonly partnerId?: string;
                 label={t('behalf.number')}
                 type="tel"
                 pattern="\+?[0-9 \(\)\/\-]{4,30}"
-                description={partner.data?.contactPhone}
+                description={partner?.contactPhone}
                 value={number}
                 onChange={({ currentTarget }) => setNumber(currentTarget.value)}
               />

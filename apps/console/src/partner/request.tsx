@@ -1,7 +1,7 @@
 import { Alert, Button, List, Paper, Text, Title } from '@mantine/core';
 import { lazy, Suspense, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { Link, useParams } from 'wouter';
+import { Link, useParams, useSearchParams } from 'wouter';
 import { api } from '../api/client.js';
 import { problemOf } from '../api/problem.js';
 import { useMe } from '../app/person.js';
@@ -72,7 +72,10 @@ export function Screen() {
   const mayAnswer = roles.some((role) => role === 'partner-coordinator' || role === 'partner-liaison');
   /** Whoever speaks for partners without an account meets nobody. */
   const isPartner = roles.some((role) => role === 'partner-coordinator' || role === 'partner-caseworker');
-  const found = api.useQuery('get', '/api/support-requests/{id}', { params: { path: { id } } });
+  const partnerId = useSearchParams()[0].get('partner');
+  const found = api.useQuery('get', '/api/support-requests/{id}', {
+    params: { path: { id }, query: partnerId === null ? {} : { partnerId } },
+  });
   const [isGivenUp, setGivenUp] = useState(false);
   const givingUp = { onMutate: () => setGivenUp(true), onError: () => setGivenUp(false), onSuccess: () => void found.refetch() };
   return (
@@ -82,7 +85,7 @@ export function Screen() {
       ) : (
         <Loaded query={found}>
           {(request) => (
-            <OnBehalf partnerId={request.partnerId}>
+            <OnBehalf key={request.partnerId} partnerId={request.partnerId}>
               {request.caseRef !== undefined && <Text fw={600}>{t('case', { reference: request.caseRef.slice(-8) })}</Text>}
               {request.caseRef !== undefined && (
                 <Arrival

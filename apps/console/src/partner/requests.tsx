@@ -1,14 +1,15 @@
 import { Badge, Group, Paper, SegmentedControl, Stack, Text, Title } from '@mantine/core';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { Link } from 'wouter';
+import { Link, Redirect, useSearchParams } from 'wouter';
 import { api, BY_CURSOR } from '../api/client.js';
 import { useAllPages } from '../ui/all-pages.js';
 import { useFormat } from '../ui/format.js';
-import { Loaded } from '../ui/loading.js';
+import { Loaded, Loading } from '../ui/loading.js';
 import { LongList } from '../ui/long-list.js';
 import { Page } from '../ui/page.js';
 import { ProblemNotice } from '../ui/problem-notice.js';
+import { useAddressOfRequest, useSpokenFor } from './on-behalf.js';
 import type { SupportRequest } from './support-request.js';
 
 /** What a list says of a promise that does not simply stand. */
@@ -19,16 +20,20 @@ const HOUR_UNSETTLED: Partial<Record<string, 'behalf.awaited' | 'hour.to-accept'
   'awaiting-call-back': 'behalf.awaited',
 };
 
+const keyOf = ({ supportRequestId, partnerId }: SupportRequest): string => `${supportRequestId} ${partnerId}`;
+
 function Row({ request }: { readonly request: SupportRequest }) {
   const { t } = useTranslation(['partner', 'terms']);
   const format = useFormat();
-  const { supportRequestId, number, caseRef, state, country, plannedWeeks, ageBand, services, answerBy, confirmation } = request;
+  const { supportRequestId, partnerId, number, caseRef, state, country, plannedWeeks, ageBand, services, answerBy, confirmation } = request;
+  const href = useAddressOfRequest()(supportRequestId, partnerId);
+  const partner = useSpokenFor(partnerId);
   const hasArrived = request.hasLeft === true && typeof request.scheduledArrivalAt !== 'string';
   const hour = hasArrived ? undefined : request.arrivalHour;
   const unsettled = UNSETTLED[confirmation?.state ?? ''] ?? HOUR_UNSETTLED[hour?.state ?? ''];
   const due = state !== 'confirmed' ? answerBy : confirmation?.state === 'moved' ? confirmation.reaffirmBy : null;
   return (
-    <Paper component={Link} href={`/requests/${supportRequestId}`} withBorder p="sm" mb="xs" display="block" c="inherit" td="none">
+    <Paper component={Link} href={href} withBorder p="sm" mb="xs" display="block" c="inherit" td="none">
       <Stack gap={2}>
         <Group justify="space-between" gap="xs">
           <Text fw={600}>
@@ -44,6 +49,12 @@ function Row({ request }: { readonly request: SupportRequest }) {
           )}
         </Group>
         <Text size="sm">
+          {partner !== undefined && (
+            <>
+              <bdi>{partner.name}</bdi>
+              {' · '}
+            </>
+          )}
           {number}
           {caseRef !== undefined && ` · ${t('case', { reference: caseRef.slice(-8) })}`}
           {plannedWeeks !== null && ` · ${t('request.weeks')}: ${format.days(plannedWeeks.from, plannedWeeks.to)}`}
@@ -62,6 +73,7 @@ function Arriving() {
   const format = useFormat();
   const arriving = api.useInfiniteQuery('get', '/api/support-requests', { params: { query: { arriving: true } } }, BY_CURSOR);
   useAllPages(arriving);
+  const addressOf = useAddressOfRequest();
   const expected = (arriving.data?.pages ?? [])
     .flatMap(({ items }) => items)
     .flatMap(({ scheduledArrivalAt: at, ...request }) => (typeof at === 'string' ? [{ ...request, at }] : []));
@@ -72,11 +84,11 @@ function Arriving() {
       <Title order={2} id="arriving" mb="xs">
         {t('arriving', { count: expected.length })}
       </Title>
-      {expected.map(({ supportRequestId, caseRef, at, arrivalHour, ageBand, country }) => (
+      {expected.map(({ supportRequestId, partnerId, caseRef, at, arrivalHour, ageBand, country }) => (
         <Paper
-          key={supportRequestId}
+          key={`${supportRequestId} ${partnerId}`}
           component={Link}
-          href={`/requests/${supportRequestId}`}
+          href={addressOf(supportRequestId, partnerId)}
           withBorder
           p="sm"
           mb="xs"
@@ -98,7 +110,7 @@ function Arriving() {
 }
 
 /** What this organisation is asked for, what waits for its answer first. */
-export function Screen() {
+function Requests() {
   const { t } = useTranslation('partner');
   const [open, setOpen] = useState(true);
   const requests = api.useInfiniteQuery('get', '/api/support-requests', { params: { query: open ? { open } : {} } }, BY_CURSOR);
@@ -120,7 +132,7 @@ export function Screen() {
           <LongList
             label={t('menu.requests')}
             items={pages.flatMap((page) => page.items)}
-            keyOf={(request) => request.supportRequestId}
+            keyOf={keyOf}
             rowHeight={104}
             more={requests}
             empty={t('requests.empty')}
@@ -131,4 +143,27 @@ export function Screen() {
       </Loaded>
     </Page>
   );
+}
+
+/** Where an alert leads. A liaison may speak for several partners of one case, and chooses; without a promise that stands there is the list. */
+function OfCase({ caseRef }: { readonly caseRef: string }) {
+  const { t } = useTranslation('partner');
+  const found = api.useQuery('get', '/api/support-requests', { params: { query: { caseRef } } });
+  const addressOf = useAddressOfRequest();
+  if (found.isLoading) return <Loading />;
+  const [first, ...others] = found.data?.items ?? [];
+  if (first === undefined) return <Requests />;
+  if (others.length === 0) return <Redirect to={addressOf(first.supportRequestId, first.partnerId)} replace />;
+  return (
+    <Page title={t('case', { reference: caseRef.slice(-8) })}>
+      {[first, ...others].map((request) => (
+        <Row key={keyOf(request)} request={request} />
+      ))}
+    </Page>
+  );
+}
+
+export function Screen() {
+  const caseRef = useSearchParams()[0].get('case');
+  return caseRef === null ? <Requests /> : <OfCase caseRef={caseRef} />;
 }

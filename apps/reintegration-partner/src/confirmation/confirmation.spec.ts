@@ -921,6 +921,32 @@ describe('on behalf of a partner without an account (8.2)', () => {
     expect((await service.call(SECOND, 'post', path, {})).body.type).toBe('/problems/not-awaiting-call-back');
   });
 
+  test('of two partners that are asked for one case the liaison opens either, and without a word the one who leads', async () => {
+    const { partnerId: other } = await service.partner('ngo-hamlet', { partner: { hasAccount: false } });
+    const { requestId, onBehalf } = await asked();
+    const path = `/api/support-requests/${requestId}`;
+    const opened = async (query = ''): Promise<unknown> => (await service.call(LIAISON, 'get', `${path}${query}`)).body.partnerId;
+    for (const partnerId of [other, onBehalf.partnerId]) expect(await opened(`?partnerId=${partnerId.toUpperCase()}`)).toBe(partnerId);
+    expect((await service.call(LIAISON, 'get', `${path}?partnerId=${requestId}`)).status).toBe(404);
+    expect((await service.call(LIAISON, 'get', `${path}?partnerId=village`)).body.errors).toMatchObject([{ rule: 'is-uuid' }]);
+    const last = (await opened()) === other ? onBehalf.partnerId : other;
+    expect((await service.confirm(LIAISON, requestId, { onBehalf: { ...onBehalf, partnerId: last } })).status).toBe(201);
+    expect(await opened()).toBe(last);
+  });
+
+  test('a request is found by its case only by who was told the case', async () => {
+    await service.partner('ngo-harbour');
+    const { message, requestId, onBehalf } = await asked();
+    await service.confirm(COORDINATOR, (await service.requested(facts())).requestId);
+    const found = async (user: typeof LIAISON | typeof COORDINATOR): Promise<unknown> =>
+      (await service.call(user, 'get', `/api/support-requests?caseRef=${message.caseRef}`)).body.items;
+    const { confirmationId } = (await service.confirm(LIAISON, requestId, { onBehalf })).body as { confirmationId: string };
+    expect([await found(COORDINATOR), await found(LIAISON)]).toEqual([[], []]);
+    await service.probe.answerFor('intake', { same: false });
+    await service.call(SECOND, 'post', `/api/support-requests/${requestId}/confirmations/${confirmationId}/call-back`, {});
+    expect([await found(COORDINATOR), await found(LIAISON)]).toMatchObject([[], [{ supportRequestId: requestId }]]);
+  });
+
   test('the alarm of lost support goes on until what was promised by telephone counts', async () => {
     await service.partner('ngo-harbour');
     const { message, requestId, onBehalf } = await asked();

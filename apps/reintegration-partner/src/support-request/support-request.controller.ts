@@ -3,7 +3,7 @@ import { ApiOkResponse, ApiTags } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { ApiProblems } from '@safeguard/platform';
-import { OfferedRequestDto, SupportRequestPage, SupportRequestPageDto } from './support-request.dto.js';
+import { OfferedRequestDto, SupportRequestPage, SupportRequestPageDto, WhoseRequestDto } from './support-request.dto.js';
 import { SupportRequestService } from './support-request.service.js';
 
 @ApiTags('support requests')
@@ -24,7 +24,7 @@ export class SupportRequestController {
   @Allows('support-request.read')
   @ApiOkResponse({ type: OfferedRequestDto })
   @ApiProblems('not-found')
-  read(@CurrentCaller() caller: Caller, @Param('id', ParseUUIDPipe) id: string): Promise<object> {
-    return this.requests.read(caller, id);
+  read(@CurrentCaller() caller: Caller, @Param('id', ParseUUIDPipe) id: string, @Query() { partnerId }: WhoseRequestDto): Promise<object> {
+    return this.requests.read(caller, id, partnerId);
   }
 }

@@ -12,8 +12,13 @@ export class SupportRequestPageDto extends PageQuery {
   @ApiPropertyOptional() @IsOptional() @TrueOrFalse() @IsBoolean() open?: boolean;
   /** Partners only: whose person is on the way to them, or should have arrived; by when they arrive. */
   @ApiPropertyOptional() @IsOptional() @TrueOrFalse() @IsBoolean() arriving?: boolean;
-  /** Authority and monitor only: the requests of one case. */
+  /** The requests of one case; a partner finds only those whose support it has confirmed. */
   @ApiPropertyOptional({ format: 'uuid' }) @IsOptional() @IsUUID() caseRef?: string;
+}
+
+export class WhoseRequestDto {
+  /** A liaison speaks for several partners, who may be asked for the same case. Left out: whoever leads, else one of them. */
+  @ApiPropertyOptional({ format: 'uuid' }) @IsOptional() @IsUUID() partnerId?: string;
 }
 
 class LabelledServiceDto {

@@ -48,6 +48,7 @@ interface Which {
   readonly organisation: string | null;
   readonly open: boolean;
   readonly arriving: boolean;
+  readonly caseRef: string | null;
 }
 
 const OPEN = `o.state IN ('open', 'silent')`;
@@ -72,25 +73,32 @@ function partsOf({ organisation, open, arriving }: Which): string[] {
   return (open ? [OPEN, AWAITED, HOUR_AWAITED] : [OPEN, PROMISED]).map((which) => `offer o WHERE ${of('o')} AND ${which}`);
 }
 
+/** Only who was told the reference finds a request by it: whoever is merely asked must not learn that it is about this case. */
+const OF_CASE = `o.case_ref = $5 AND EXISTS (SELECT FROM confirmation k
+  WHERE k.case_ref = o.case_ref AND k.partner_id = o.partner_id AND (k.state = 'standing' OR ${GOES_ON}))`;
+
 /** Positions carry milliseconds. */
 const ARRIVES_AT = `date_trunc('milliseconds', coalesce(a.scheduled_arrival_at, a.departed_at))`;
 
 /** Requests offered to the caller; row-level security shows it no others. Of people on the way the next to arrive comes first. */
 export function offeredRequests(tx: Tx, which: Which, after: Position | null, limit: number): Promise<OfferedRow[]> {
   const order = `${which.arriving ? ARRIVES_AT : 'o.offered_at'}, o.offer_id`;
+  const ofCase = which.caseRef === null ? '$5::uuid IS NULL' : OF_CASE;
   const parts = partsOf(which).map(
-    (part) => `(SELECT o.offer_id FROM ${part} AND (${order}) > ($2::timestamptz, $3::uuid) ORDER BY ${order} LIMIT $4)`,
+    (part) => `(SELECT o.offer_id FROM ${part} AND ${ofCase} AND (${order}) > ($2::timestamptz, $3::uuid) ORDER BY ${order} LIMIT $4)`,
   );
   return tx.query<OfferedRow[]>(`${OFFERED} WHERE o.offer_id = ANY (ARRAY(${parts.join(' UNION ALL ')})) ORDER BY ${order} LIMIT $4`, [
     which.organisation,
     after?.at ?? '-infinity',
     after?.id ?? '00000000-0000-0000-0000-000000000000',
     limit,
+    which.caseRef,
   ]);
 }
 
-export async function offeredRequest(tx: Tx, requestId: string): Promise<OfferedRow[]> {
-  return tx.query<OfferedRow[]>(`${OFFERED} WHERE r.support_request_id = $1 ORDER BY o.offer_id`, [requestId]);
+export async function offeredRequest(tx: Tx, requestId: string, partnerId: string | null): Promise<OfferedRow[]> {
+  const which = 'r.support_request_id = $1 AND ($2::uuid IS NULL OR o.partner_id = $2)';
+  return tx.query<OfferedRow[]>(`${OFFERED} WHERE ${which} ORDER BY o.offer_id`, [requestId, partnerId]);
 }
 
 export async function requestOfOffer(tx: Tx, offerId: string): Promise<OfferedRow | undefined> {

@@ -29,26 +29,27 @@ export class SupportRequestService {
   async list(caller: Caller, page: SupportRequestPageDto): Promise<SupportRequestPage> {
     const limit = page.limit ?? PAGE;
     const after = page.cursor === undefined ? null : positionOf(page.cursor);
+    const caseRef = page.caseRef ?? null;
     return this.transactions.run(caller, async (tx) => {
       if (isPartner(caller)) {
         const organisation = isLiaison(caller) ? null : caller.organisation;
         const arriving = page.arriving ?? false;
-        const rows = await offeredRequests(tx, { organisation, open: page.open ?? false, arriving }, after, limit);
+        const rows = await offeredRequests(tx, { organisation, open: page.open ?? false, arriving, caseRef }, after, limit);
         await this.recordCases(tx, caller, rows);
         const items = rows.map((row) => this.told(row));
         return pageOf(items, rows.length === limit ? rows.map((row) => ({ at: positionIn(row, arriving), id: row.offerId })) : []);
       }
       const authority = isAllowedIn('mandate', caller.roles, 'support-request.read') ? null : caller.organisation;
-      const filter = { authority, caseRef: page.caseRef ?? null, openOnly: page.open ?? false };
+      const filter = { authority, caseRef, openOnly: page.open ?? false };
       const items = await requestsOfAuthority(tx, filter, after, limit);
       await this.recordCases(tx, caller, items);
       return pageOf(items, items.length === limit ? items.map((item) => ({ at: item.createdAt, id: item.supportRequestId })) : []);
     });
   }
 
-  async read(caller: Caller, requestId: string): Promise<object> {
+  async read(caller: Caller, requestId: string, partnerId?: string): Promise<object> {
     return this.transactions.run(caller, async (tx) => {
-      const found = await this.seen(tx, caller, requestId);
+      const found = await this.seen(tx, caller, requestId, partnerId);
       if (found === undefined) throw new NotYours('There is no such request that you may see.');
       const { caseRef: subject, view } = found;
       const detail = { purpose: purposeOf(caller.roles), supportRequestId: requestId };
@@ -57,9 +58,16 @@ export class SupportRequestService {
     });
   }
 
-  private async seen(tx: Tx, caller: Caller, requestId: string): Promise<{ readonly caseRef: string; readonly view: object } | undefined> {
+  private async seen(
+    tx: Tx,
+    caller: Caller,
+    requestId: string,
+    partnerId?: string,
+  ): Promise<{ readonly caseRef: string; readonly view: object } | undefined> {
     if (!isPartner(caller)) return (await requestOfAuthority(tx, requestId)).map((view) => ({ caseRef: view.caseRef, view }))[0];
-    return (await offeredRequest(tx, requestId)).map((row) => ({ caseRef: row.caseRef, view: this.told(row) }))[0];
+    const rows = await offeredRequest(tx, requestId, partnerId ?? null);
+    const row = rows.find(({ confirmation }) => confirmation?.lead === true) ?? rows[0];
+    return row === undefined ? undefined : { caseRef: row.caseRef, view: this.told(row) };
   }
 
   private recordCases(tx: Tx, caller: Caller, of: readonly { readonly caseRef: string }[]): Promise<void> {

@@ -311,7 +311,7 @@ test.each([
       return [];
     },
   };
-  await offeredRequests(explained as unknown as Tx, which, null, 50);
+  await offeredRequests(explained as unknown as Tx, { ...which, caseRef: null }, null, 50);
   client.release();
   expect(read).toBeLessThan(300);
 });
