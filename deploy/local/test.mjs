@@ -121,6 +121,7 @@ const AT_MOST_AGAIN = 3;
 /**
  * Two cores run four services, a broker and a database beside each other, and a test may lose its time to its neighbours. Up to
  * three files that failed run once more, alone; what passes then is named in the last lines, so that it is mended, not forgotten.
+ * Whoever names tests is mending them, and gets the first answer.
  */
 async function runTests(args) {
   const files = await jest(args);
@@ -129,7 +130,7 @@ async function runTests(args) {
   const failing = files.filter(({ status }) => status === 'failed');
   const paths = failing.map(({ name }) => name);
   const mayRunAgain = failing.length > 0 && failing.length <= AT_MOST_AGAIN && !paths.some((path) => NO_SECOND_CHANCE.test(path));
-  if (!mayRunAgain || stopped) return { ...verdict(files), unsteady: [] };
+  if (!mayRunAgain || stopped || args.length > 0) return { ...verdict(files), unsteady: [] };
   say(`\nOnce more, alone: ${paths.map((path) => relative(REPOSITORY, path)).join(', ')}`);
   const alone = await jest(['--runInBand', '--runTestsByPath', ...paths]);
   if (!alone || verdict(alone).failed > 0) return { ...verdict(files), unsteady: [] };

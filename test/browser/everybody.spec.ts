@@ -1075,7 +1075,10 @@ describe('everybody around an officer, in the console', () => {
     await show(partner, '/requests');
     await inLongList(partner.locator(`a[href="/requests/${id}"]`).getByText('Hour of arrival to accept'));
     await show(partner, '/alerts');
-    await partner.getByRole('link', { name: `Case ${approved.slice(-8)}` }).click();
+    await partner
+      .getByRole('link', { name: `Case ${approved.slice(-8)}` })
+      .first()
+      .click();
     await partner.getByText(/^The person is to arrive on .* 3:00\sPM Central European/).waitFor();
     await partner.getByRole('button', { name: 'No, not at that hour' }).click();
     await show(page, '/alerts');
