@@ -101,6 +101,12 @@ export class ConsoleInBrowser {
     return this.complaints.splice(0);
   }
 
+  /** Between two tests: a screen that stays open fetches anew whenever anything happens to any case. */
+  async lookAway(): Promise<void> {
+    const pages = this.browser.contexts().flatMap((context) => context.pages());
+    await Promise.all(pages.map((page) => page.evaluate("history.pushState(null, '', '/nowhere')")));
+  }
+
   /** Closes whatever is open: after hours or days went by, or where somebody's session ended. */
   async leaveAll(): Promise<void> {
     await Promise.all(this.browser.contexts().map((context) => context.close()));

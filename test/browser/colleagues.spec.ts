@@ -20,6 +20,7 @@ describe('who gets in, who no longer does, and who is called, in the console', (
   });
   afterAll(() => consoles.stop());
   afterEach(() => expect(consoles.complained()).toEqual([]));
+  beforeEach(() => consoles.lookAway());
 
   // Each in one look, and what somebody fills in by a link in both; with TEST_FULL=1 all of them.
   test('whoever has no account finds no barrier in what they are shown: light, or in the dark in Arabic on a phone', async () => {

@@ -84,6 +84,7 @@ describe('everybody around an officer, in the console', () => {
   });
   afterAll(() => consoles.stop());
   afterEach(() => expect(consoles.complained()).toEqual([]));
+  beforeEach(() => consoles.lookAway());
 
   const letIn = async (to: string, ...users: readonly (readonly [user: string, role: string])[]): Promise<void> => {
     for (const [user, role] of users) {

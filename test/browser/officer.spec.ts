@@ -21,6 +21,7 @@ describe('an officer in the console', () => {
   }, PATIENCE_MS);
   afterAll(() => consoles.stop());
   afterEach(() => expect(consoles.complained()).toEqual([]));
+  beforeEach(() => consoles.lookAway());
 
   const look = (page: Page): Promise<unknown> => page.evaluate("document.dispatchEvent(new Event('visibilitychange', { bubbles: true }))");
 

@@ -20,6 +20,7 @@ describe('what decides who helps at the destination, in the console', () => {
   });
   afterAll(() => consoles.stop());
   afterEach(() => expect(consoles.complained()).toEqual([]));
+  beforeEach(() => consoles.lookAway());
 
   each('an operator finds a partner fit for children and exposed people, and says for whom a single service is', async () => {
     const { mesh } = consoles;
