@@ -177,10 +177,14 @@ export function listMembers(
   );
 }
 
+interface AlertOfAuthority extends AlertRow {
+  readonly authority: string | null;
+}
+
 /** An alert that is for one of the tags. */
-export async function readAlert(tx: Tx, alertId: string, tags: readonly string[], lock: boolean): Promise<AlertRow | undefined> {
-  const rows = await tx.query<AlertRow[]>(
-    `SELECT ${COLUMNS} FROM alert a WHERE a.alert_id = $1
+export async function readAlert(tx: Tx, alertId: string, tags: readonly string[], lock: boolean): Promise<AlertOfAuthority | undefined> {
+  const rows = await tx.query<AlertOfAuthority[]>(
+    `SELECT ${COLUMNS}, a.authority FROM alert a WHERE a.alert_id = $1
        AND EXISTS (SELECT FROM alert_audience x WHERE x.alert_id = a.alert_id AND x.tag = ANY ($2)) ${lock ? 'FOR UPDATE' : ''}`,
     [alertId, tags],
   );
@@ -210,8 +214,7 @@ export async function passOn(tx: Tx, alertIds: readonly (string | null)[], at: D
   ]);
 }
 
-export interface DueAlert extends AlertRow {
-  readonly authority: string | null;
+export interface DueAlert extends AlertOfAuthority {
   readonly escalations: number;
 }
 

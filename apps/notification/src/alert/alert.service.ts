@@ -17,7 +17,7 @@ import type { AlertPage, AlertPageDto, AlertView } from './alert.dto.js';
 import { acknowledge, closeHandedOver, listAlerts, listDeadlines, listMembers, raiseAlerts, readAlert } from './alert.queries.js';
 import type { AlertRow } from './alert.queries.js';
 import type { AlertWrite } from './alert-write.js';
-import { isBeyondPartners, isOfPartner, tagOf, tagsOf } from './audience.js';
+import { isOnlyTold, tagOf, tagsOf } from './audience.js';
 import type { Addressee } from './audience.js';
 import { withoutBarred } from './bar.queries.js';
 import { acknowledgeBy } from './escalation.js';
@@ -138,8 +138,8 @@ export class AlertService {
       if (alert === undefined) throw notFound();
       if (alert.state === 'closed') throw new Problem('alert-closed', 409, 'Its cause is gone already.');
       if (alert.state === 'acknowledged') return viewOf(caller, alert);
-      // Whoever was to look after a person does not alone end the search for them.
-      const staysOpen = isBeyondPartners(alert.code) && caller.roles.every(isOfPartner);
+      // Whoever was to look after a person does not alone end the search for them, nor does somebody who may not even open the case.
+      const staysOpen = isOnlyTold(caller, alert);
       await acknowledge(tx, alert.alertId, { ...caller, staysOpen }, at);
       if (alert.isGroup && !staysOpen) await asSystem(tx, () => acknowledgeMembers(tx, alert.alertId));
       await this.outbox.add(tx, [alertSettled({ ...alert, version: alert.version + 1 }, at)]);

@@ -495,6 +495,19 @@ test.each(['AL-17', 'AL-08', 'AL-07', 'AL-15'] as const)(
 );
 
 test.each([
+  ['a liaison, who speaks for a partner', { organisation: 'operations', roles: ['partner-liaison'] }, 'open'],
+  ['an identifier of another authority', { organisation: 'authority-south', roles: ['identifier'] }, 'open'],
+  ['an identifier of the case’s authority', { organisation: 'authority-north', roles: ['identifier'] }, 'acknowledged'],
+])('danger that is taken on by %s goes up all the same, unless they can see to it', async (_, who, state) => {
+  const audience = [{ role: 'partner-liaison' }, { role: 'identifier' }, { role: 'monitor' }];
+  await service.send(attention({ code: 'AL-19', severity: 'critical', authority: 'authority-north', audience }));
+  const user = { sub: 'somebody', ...who };
+  const [alert] = await alerts(user);
+  expect((await service.call(user, 'post', `/api/alerts/${alert?.alertId ?? ''}/acknowledgement`)).body.state).toBe(state);
+  expect(await service.rows('SELECT state FROM alert')).toEqual([{ state }]);
+});
+
+test.each([
   ['?cursor=x', 400],
   ['?state=perhaps', 422],
   ['?minSeverity=loud', 422],

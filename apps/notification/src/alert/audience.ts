@@ -1,5 +1,6 @@
 import { accountMark, TOLD_BY_INVITATION } from '@safeguard/contracts';
 import type { AlertCode } from '@safeguard/contracts';
+import { SIDES } from '@safeguard/identity';
 
 /** Who is to be told: a role, everywhere or in one organisation, or one account in it. */
 export interface AudienceEntry {
@@ -40,9 +41,16 @@ export function isAddressed(audience: readonly AudienceEntry[], who: Addressee):
  */
 const BEYOND_PARTNERS: readonly AlertCode[] = ['AL-07', 'AL-08', 'AL-10', 'AL-15', 'AL-17', 'AL-19'];
 
-export const isBeyondPartners = (code: AlertCode): boolean => BEYOND_PARTNERS.includes(code);
+const isBeyondPartners = (code: AlertCode): boolean => BEYOND_PARTNERS.includes(code);
 
-export const isOfPartner = (role: string): boolean => role === 'partner-coordinator' || role === 'partner-caseworker';
+/** A liaison only passes on, and can do no more than the partner could. */
+const isOfPartner = (role: string): boolean => SIDES.support.some((each) => each === role);
+
+/** Whether somebody is told of it and cannot see to it: a partner, or an identifier who is not of the case's authority. */
+export function isOnlyTold(who: Addressee, { code, authority }: { readonly code: AlertCode; readonly authority: string | null }): boolean {
+  const isOutside = authority !== null && authority !== who.organisation;
+  return who.roles.every((role) => (isOfPartner(role) ? isBeyondPartners(code) : role === 'identifier' && isOutside));
+}
 
 /** Whether what is sent by a subscription is read by somebody of that audience. */
 export const reaches = (
