@@ -156,6 +156,7 @@ export const readyCase = (differences: Partial<CaseStanding> = {}): CaseStanding
   confirmations: [CONFIRMATION],
   partnerOrganisations: ['ngo-harbour'],
   formerPartners: [],
+  partnersByLiaison: [],
   ...differences,
 });
 

@@ -75,6 +75,8 @@ export class SupportConfirmed {
   @IsISO8601() validUntil!: string;
   /** Holds SV-23 and leads (domain reference 8.2 Split). */
   @IsBoolean() lead!: boolean;
+  /** The partner has no account: what it is to hear is told to the liaisons. Absent in messages of earlier versions. */
+  @IsOptional() @IsBoolean() byLiaison?: boolean;
   /** It was given on conditions, or leads others that have some about the hour: of whoever leads, the first hour of arrival is asked too. Absent in messages of earlier versions. */
   @IsOptional() @IsBoolean() conditional?: boolean;
   /** Those of its conditions that the authority has to meet before departure (G-11). Absent in messages of earlier versions. */

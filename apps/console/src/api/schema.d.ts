@@ -13750,6 +13750,8 @@ export interface components {
              */
             retrafficking?: "none" | "suspected" | "confirmed" | "unknown";
             told?: components["schemas"]["ToldDto"];
+            /** Format: uuid */
+            partnerId?: string;
         };
         ConcernView: {
             /** Format: uuid */

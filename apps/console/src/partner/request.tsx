@@ -102,7 +102,9 @@ export function Screen() {
                   {isPartner && <Meeting caseRef={request.caseRef} />}
                 </Suspense>
               )}
-              {request.caseRef !== undefined && request.hasLeft === true && <Concern caseRef={request.caseRef} />}
+              {request.caseRef !== undefined && request.hasLeft === true && (
+                <Concern caseRef={request.caseRef} partnerId={request.partnerId} />
+              )}
               <Promised request={request} mayAnswer={mayAnswer} givingUp={givingUp} onDone={() => void found.refetch()} />
               <Paper withBorder p="md">
                 <Asked request={request} />

@@ -1,9 +1,10 @@
-import { AttentionRaised, ReturnApproved } from '@safeguard/contracts';
+import { AttentionRaised, messageOf, ReturnApproved, SupportConfirmed } from '@safeguard/contracts';
 import { baselineFacts, SIGNED, until } from '@safeguard/testing';
 import type pg from 'pg';
 import { ActingIntake, APPROVE } from '../../test/acting-intake.js';
 import { addConfirmation, addPerson, addRequest, addReview, becomes, Connections, dayFromNow, OLGA } from '../../test/case-file.js';
 import type { CaseFile } from '../../test/case-file.js';
+import { confirmationMessage, withdrawalMessage } from '../../test/running-intake.js';
 import { EIGHT } from '../../test/standing.js';
 
 let intake: ActingIntake;
@@ -260,6 +261,31 @@ test('CN-04: what happened to the person is told with her or his word alone, and
     audience: [{ role: 'partner-coordinator', organisation: 'ngo-harbour' }],
   });
   expect(raised().filter(({ country }) => country === null)).toHaveLength(1);
+});
+
+test('what a partner without an account has to hear is told to the liaisons, also after its promise is over', async () => {
+  const file = await registered();
+  const promise = confirmationMessage(file.caseRef, [dayFromNow(14), dayFromNow(40)], { organisation: 'ngo-village', lead: false });
+  const heard = (version: number) =>
+    until(async () => {
+      const which = 'SELECT FROM support_confirmation WHERE confirmation_id = $1 AND version = $2';
+      return (await intake.outside.query(which, [promise.confirmationId, version])).rowCount === 1;
+    });
+  const takenBack = async (isOfInterest: (alert: Record<string, unknown>) => boolean) => {
+    await say(file, 'CN-04', false);
+    const raised = () => intake.notification.neighbour.of(AttentionRaised, file.caseRef);
+    return (await until(() => raised().find((alert) => alert['code'] === 'AL-15' && isOfInterest(alert))))['audience'];
+  };
+  await intake.partner.say(messageOf(SupportConfirmed, { ...promise, byLiaison: true }));
+  await heard(1);
+  // An older replica does not say it, which does not make it untrue.
+  await intake.partner.say(messageOf(SupportConfirmed, { ...promise, version: 2 }));
+  await heard(2);
+  expect(await takenBack(() => true)).toContainEqual({ role: 'partner-liaison' });
+  await intake.partner.say(withdrawalMessage(promise, 3));
+  await heard(3);
+  const toFormer = await takenBack(({ country }) => country === null);
+  expect(toFormer).toEqual([{ role: 'partner-coordinator', organisation: 'ngo-village' }, { role: 'partner-liaison' }]);
 });
 
 describe('whatever statement asks in the name of a partner that keeps support open', () => {

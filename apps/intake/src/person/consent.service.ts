@@ -45,8 +45,8 @@ function withdrawalAlerts(standing: CaseStanding, code: ConsentCode, at: Date): 
   const holders = isHeld || code === 'CN-01' ? standing : { ...standing, partnerOrganisations: [] };
   const audience = [...audienceOf('AL-15', holders), ...(code === 'CN-06' ? [{ role: 'monitor' }] : [])];
   const former = standing.formerPartners.filter((organisation) => isHeld && !standing.partnerOrganisations.includes(organisation));
-  const toFormer = audienceOf('AL-15', { ...standing, partnerOrganisations: former }).filter(({ organisation = '' }) =>
-    former.includes(organisation),
+  const toFormer = audienceOf('AL-15', { ...standing, partnerOrganisations: former }).filter(({ role }) =>
+    SIDES.support.some((each) => each === role),
   );
   return [
     raised('AL-15', standing, { ...about, subject, audience }),

@@ -86,7 +86,13 @@ interface Row {
   required_services: string;
   partners_asked: number;
   declined_by_partners: string | null;
-  confirmations: (Stored<Confirmation> & { status: 'standing' | 'lapsed' | 'withdrawn'; takenOver: Stored<TakenOver>[] | null })[] | null;
+  confirmations:
+    | (Stored<Confirmation> & {
+        status: 'standing' | 'lapsed' | 'withdrawn';
+        byLiaison: boolean | null;
+        takenOver: Stored<TakenOver>[] | null;
+      })[]
+    | null;
   orders: string | null;
   acts: Acts | null;
 }
@@ -167,7 +173,14 @@ function supportOf(
   row: Row,
 ): Pick<
   CaseStanding,
-  'supportRequest' | 'confirmations' | 'lostServices' | 'takenOver' | 'partnerOrganisations' | 'formerPartners' | 'declinedByPartners'
+  | 'supportRequest'
+  | 'confirmations'
+  | 'lostServices'
+  | 'takenOver'
+  | 'partnerOrganisations'
+  | 'formerPartners'
+  | 'partnersByLiaison'
+  | 'declinedByPartners'
 > {
   const confirmations = row.confirmations ?? [];
   return {
@@ -180,6 +193,7 @@ function supportOf(
     takenOver: confirmations.flatMap(({ takenOver }) => takenOver ?? []).map((each) => ({ ...each, since: instant(each.since) })),
     partnerOrganisations: organisationsOf(confirmations.filter(({ status }) => status === 'standing')),
     formerPartners: organisationsOf(confirmations.filter(({ status }) => status !== 'standing')),
+    partnersByLiaison: organisationsOf(confirmations.filter(({ byLiaison }) => byLiaison === true)),
     declinedByPartners: listOf(row.declined_by_partners),
   };
 }

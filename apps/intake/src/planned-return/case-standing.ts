@@ -169,6 +169,8 @@ export interface CaseStanding {
   readonly partnerOrganisations: readonly string[];
   /** Whose promise is over. They hear no more of when the person travels: one may have left for a conflict of interest. */
   readonly formerPartners: readonly string[];
+  /** Those of either kind that have no account, and hear through a liaison. */
+  readonly partnersByLiaison: readonly string[];
   /** Services a partner declined for this revision's request. */
   readonly declinedByPartners: readonly ServiceCode[];
   /** Services the person declined after counselling. */
@@ -224,6 +226,7 @@ export function newCaseStanding(registered: RegisteredReturn): CaseStanding {
     takenOver: [],
     partnerOrganisations: [],
     formerPartners: [],
+    partnersByLiaison: [],
     declinedByPartners: [],
     declinedByPerson: [],
     decisions: [],

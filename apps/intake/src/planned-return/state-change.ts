@@ -61,12 +61,14 @@ const OF_THE_PARTNERS: readonly string[] = ['partner-coordinator', 'partner-case
 
 export function audienceOf(
   code: keyof typeof ALERTS,
-  standing: Pick<CaseStanding, 'organisation' | 'partnerOrganisations'>,
+  standing: Pick<CaseStanding, 'organisation' | 'partnerOrganisations' | 'partnersByLiaison'>,
 ): AttentionRaised['audience'] {
   return ALERTS[code].audience.flatMap((role): AttentionRaised['audience'] => {
     if (OF_THE_AUTHORITY.includes(role)) return [{ role, organisation: standing.organisation }];
-    if (OF_THE_PARTNERS.includes(role)) return standing.partnerOrganisations.slice(0, 15).map((organisation) => ({ role, organisation }));
-    return [{ role }];
+    if (!OF_THE_PARTNERS.includes(role)) return [{ role }];
+    const partners = standing.partnerOrganisations.slice(0, 15);
+    const isPassedOn = role === 'partner-coordinator' && partners.some((each) => standing.partnersByLiaison.includes(each));
+    return [...partners.map((organisation) => ({ role, organisation })), ...(isPassedOn ? [{ role: 'partner-liaison' }] : [])];
   });
 }
 

@@ -53,14 +53,14 @@ export async function storeRequests(tx: Tx, requests: readonly SupportRequested[
 const CONFIRMED = `
   WITH ${LOCKED}, stored AS (
     INSERT INTO support_confirmation AS c (confirmation_id, return_id, version, status, support_request_id, revision, partner_id, organisation,
-                                           services, covers_from, covers_to, country, region, valid_until, lead, accepted_arrival_at, site_id, conditional, authority_conditions, received_at, stands_since)
+                                           services, covers_from, covers_to, country, region, valid_until, lead, accepted_arrival_at, site_id, conditional, authority_conditions, by_liaison, received_at, stands_since)
     SELECT d.confirmation_id, l.return_id, d.version, 'standing', d.support_request_id, d.revision, d.partner_id, d.organisation,
            coalesce(string_to_array(d.services, ','), '{}'), d.covers_from, d.covers_to, d.country, d.region, d.valid_until, d.lead,
-           d.accepted_arrival_at, d.site_id, d.conditional, coalesce(string_to_array(d.authority_conditions, ','), '{}'), $19, $19
+           d.accepted_arrival_at, d.site_id, d.conditional, coalesce(string_to_array(d.authority_conditions, ','), '{}'), d.by_liaison, $20, $20
       FROM unnest(${listOfType(1, 'uuid')}, ${listOfType(2, 'uuid')}, ${listOfType(3, 'int')}, ${listOfType(4, 'uuid')}, ${listOfType(5, 'int')}, ${listOfType(6, 'uuid')}, ${listOfType(7, 'text')}, ${listOfType(8, 'text')}, ${listOfType(9, 'date')}, ${listOfType(10, 'date')},
-                  ${listOfType(11, 'text')}, ${listOfType(12, 'text')}, ${listOfType(13, 'timestamptz')}, ${listOfType(14, 'boolean')}, ${listOfType(15, 'timestamptz')}, ${listOfType(16, 'uuid')}, ${listOfType(17, 'boolean')}, ${listOfType(18, 'text')})
+                  ${listOfType(11, 'text')}, ${listOfType(12, 'text')}, ${listOfType(13, 'timestamptz')}, ${listOfType(14, 'boolean')}, ${listOfType(15, 'timestamptz')}, ${listOfType(16, 'uuid')}, ${listOfType(17, 'boolean')}, ${listOfType(18, 'text')}, ${listOfType(19, 'boolean')})
         AS d (case_ref, confirmation_id, version, support_request_id, revision, partner_id, organisation, services, covers_from, covers_to,
-              country, region, valid_until, lead, accepted_arrival_at, site_id, conditional, authority_conditions)
+              country, region, valid_until, lead, accepted_arrival_at, site_id, conditional, authority_conditions, by_liaison)
       JOIN kept l ON l.case_ref = d.case_ref
     ON CONFLICT (confirmation_id) DO UPDATE
       SET version = excluded.version, status = 'standing', support_request_id = excluded.support_request_id, revision = excluded.revision,
@@ -72,6 +72,7 @@ const CONFIRMED = `
           -- Nor does it lose its conditions: a message of an earlier version only does not tell of them.
           conditional = c.conditional OR excluded.conditional,
           authority_conditions = coalesce(nullif(excluded.authority_conditions, '{}'), c.authority_conditions),
+          by_liaison = coalesce(excluded.by_liaison, c.by_liaison),
           stands_since = coalesce(c.stands_since, CASE WHEN c.status <> 'standing' THEN excluded.stands_since END)
       WHERE excluded.version > c.version AND c.return_id = excluded.return_id
   )
@@ -98,6 +99,7 @@ export async function storeConfirmations(tx: Tx, confirmations: readonly Support
     listParameter(newest.map(({ siteId }) => siteId ?? null)),
     listParameter(newest.map(({ conditional }) => conditional ?? false)),
     listParameter(newest.map(({ authorityConditions }) => (authorityConditions ?? []).join(','))),
+    listParameter(newest.map(({ byLiaison }) => byLiaison ?? null)),
     at,
   ]);
   return rows as AnsweredCase[];

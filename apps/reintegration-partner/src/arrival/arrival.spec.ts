@@ -173,6 +173,63 @@ test('a partner without an account: its silence reaches the liaison, who records
   expect((await report(String(body.items[0].followUpId), { told }, liaison)).status).toBe(201);
 });
 
+describe('a shelter without an account beside the partner that leads', () => {
+  const [liaison, second] = ['leo.liaison', { sub: 'lena.liaison', organisation: 'operations', roles: ['partner-liaison'] }] as const;
+  const told = { saidBy: 'Head of house', channel: 'phone' };
+  async function leftFor(hasAccount: boolean): Promise<{ caseRef: string; requestId: string; lead: string; shelter: string }> {
+    const [housing, rest] = [['SV-02'], EIGHT.filter((code) => code !== 'SV-02')];
+    const { partnerId: lead } = await service.partner('ngo-harbour', { services: rest, partner: { hasAccount } });
+    const { partnerId: shelter } = await service.partner('ngo-village', { services: housing, partner: { hasAccount: false } });
+    const message = facts();
+    const { requestId } = await service.requested(message);
+    await service.probe.answerFor('intake', { same: false });
+    const telephoned = async (partnerId: string, services: string[]): Promise<void> => {
+      const { body } = await service.confirm(liaison, requestId, { services, onBehalf: { partnerId, ...told } });
+      const callBack = `/api/support-requests/${requestId}/confirmations/${String(body.confirmationId)}/call-back`;
+      expect((await service.call(second, 'post', callBack, {})).status).toBe(200);
+    };
+    await (hasAccount ? service.confirm(COORDINATOR, requestId, { services: rest }) : telephoned(lead, rest));
+    await telephoned(shelter, housing);
+    await service.send(departed(message.caseRef));
+    await until(async () => (await service.rows('SELECT FROM arrival WHERE case_ref = $1', [message.caseRef])).length === 1);
+    return { caseRef: message.caseRef, requestId, lead, shelter };
+  }
+
+  test.each([
+    ['has an account', true],
+    ['has none either', false],
+  ])('says through the liaison that she is in danger, and a lead that %s is not told', async (_, hasAccount) => {
+    const { caseRef, shelter } = await leftFor(hasAccount);
+    const say = (body: object) => service.call(liaison, 'post', `/api/returns/${caseRef}/concern`, { safety: 'harmed', ...body });
+    expect((await say({ partnerId: shelter })).body.errors).toMatchObject([{ pointer: '#/told', rule: 'on-behalf' }]);
+    expect((await say({ partnerId: newId(), told })).status).toBe(404);
+    expect((await say({ partnerId: shelter.toUpperCase(), told })).status).toBe(201);
+    const { audience, reasons } = await alarm(caseRef, 'AL-19', 'critical');
+    expect(audience.filter(({ role }) => role.startsWith('partner'))).toEqual([
+      { role: 'partner-coordinator', organisation: 'ngo-village' },
+      { role: 'partner-liaison' },
+    ]);
+    expect(reasons).toEqual(['not-safe', 'harmed']);
+    // Danger is not refused for want of saying whose word it is.
+    expect((await say({ told })).status).toBe(201);
+  });
+
+  test('is not spoken for once it must let go, nor is a lead that speaks for itself', async () => {
+    const { caseRef, lead, shelter } = await leftFor(true);
+    const say = (partnerId: string) =>
+      service.call(liaison, 'post', `/api/returns/${caseRef}/concern`, { safety: 'harmed', partnerId, told });
+    await service.db.query(`UPDATE partner SET status = 'suspended' WHERE partner_id = $1`, [shelter]);
+    expect([(await say(lead)).status, (await say(shelter)).status]).toEqual([404, 404]);
+  });
+
+  test('is not asked whether she arrived: its word would count as that of whoever was to meet her', async () => {
+    const { requestId, lead, shelter } = await leftFor(false);
+    const read = async (path: string) => (await service.call(liaison, 'get', `/api/support-requests${path}`)).body;
+    expect((await read('?arriving=true')).items).toMatchObject([{ partnerId: lead }]);
+    expect(await read(`/${requestId}?partnerId=${shelter}`)).toMatchObject({ hasLeft: true, scheduledArrivalAt: null });
+  });
+});
+
 test('AL-33: a departure that cannot be read here is a critical alert for the authority until an operator settles it', async () => {
   const message = departed(newId());
   await service.probe.sendEvent(message, { content: Buffer.from(JSON.stringify({ ...message, departedAt: 'yesterday' })) });
@@ -538,7 +595,7 @@ test('"not safe" can be said at any time, and every time it is a critical alert'
   expect((await say(CASEWORKER, { safety: 'safe' })).status).toBe(422);
   expect((await say(CASEWORKER, { safety: 'threatened' })).status).toBe(201);
   expect((await say(CASEWORKER, { safety: 'contacted-by-traffickers', retrafficking: 'suspected' })).status).toBe(201);
-  expect(await alarm(caseRef, 'AL-19', 'critical')).toMatchObject({ reasons: ['not-safe'] });
+  expect(await alarm(caseRef, 'AL-19', 'critical')).toMatchObject({ reasons: ['not-safe', 'threatened'] });
   await service.settled();
   expect(service.left(AttentionRaised, about(caseRef))).toHaveLength(2);
 });

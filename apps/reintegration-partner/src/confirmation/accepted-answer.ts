@@ -11,6 +11,7 @@ export interface ConfirmationWrite {
   readonly revision: number;
   readonly partnerId: string;
   readonly organisation: string;
+  readonly byLiaison: boolean;
   readonly placeId: string;
   readonly siteId: string | null;
   readonly services: Answer['services'];
@@ -68,6 +69,7 @@ export function confirmationOf(
     revision: desk.revision,
     partnerId: offer.partnerId,
     organisation: offer.organisation,
+    byLiaison: offer.byLiaison,
     placeId: offer.placeId,
     siteId: offer.siteId,
     services: answer.services,

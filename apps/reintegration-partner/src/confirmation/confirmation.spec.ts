@@ -915,7 +915,11 @@ describe('on behalf of a partner without an account (8.2)', () => {
     expect((await service.call(SECOND, 'post', path, {})).body.type).toBe('/problems/second-person');
     intake.same = false;
     expect((await service.call(SECOND, 'post', path, {})).status).toBe(200);
-    expect(await service.expectLeft(SupportConfirmed, about(message.caseRef))).toMatchObject({ organisation: 'ngo-village', lead: true });
+    expect(await service.expectLeft(SupportConfirmed, about(message.caseRef))).toMatchObject({
+      organisation: 'ngo-village',
+      lead: true,
+      byLiaison: true,
+    });
     await service.expectLeft(AttentionCleared, waits);
     expect((await service.call(SECOND, 'get', '/api/support-requests?open=true')).body.items).toEqual([]);
     expect((await service.call(SECOND, 'post', path, {})).body.type).toBe('/problems/not-awaiting-call-back');
@@ -932,6 +936,19 @@ describe('on behalf of a partner without an account (8.2)', () => {
     const last = (await opened()) === other ? onBehalf.partnerId : other;
     expect((await service.confirm(LIAISON, requestId, { onBehalf: { ...onBehalf, partnerId: last } })).status).toBe(201);
     expect(await opened()).toBe(last);
+  });
+
+  test('a second promise is not hidden behind the first while it awaits its call-back, and the case stays known', async () => {
+    const { message, requestId, onBehalf } = await asked();
+    const path = `/api/support-requests/${requestId}`;
+    await service.probe.answerFor('intake', { same: false });
+    for (const services of [EIGHT.slice(1), EIGHT.slice(0, 1)]) {
+      const { confirmationId } = (await service.confirm(LIAISON, requestId, { onBehalf, services })).body as { confirmationId: string };
+      const { body } = await service.call(SECOND, 'get', path);
+      expect(body.confirmation).toMatchObject({ confirmationId, state: 'awaiting-call-back' });
+      expect(body.caseRef).toBe(services.length === 1 ? message.caseRef : undefined);
+      expect((await service.call(SECOND, 'post', `${path}/confirmations/${confirmationId}/call-back`, {})).status).toBe(200);
+    }
   });
 
   test('a request is found by its case only by who was told the case', async () => {
@@ -1030,6 +1047,8 @@ describe('on behalf of a partner without an account (8.2)', () => {
     const moved = await service.requested(messageOf(ReturnRevised, { ...message, revision: 2, travelWindow }));
     const path = `/api/support-requests/${moved.requestId}/confirmations/${confirmationId}`;
     await service.expectLeft(SupportLapsed, about(message.caseRef));
+    // The alert that asks for its word names the case.
+    expect((await service.call(LIAISON, 'get', `/api/support-requests?caseRef=${message.caseRef}`)).body.items).toHaveLength(1);
     const told = { saidBy: 'Head of house', channel: 'phone' };
     expect((await service.call(SECOND, 'post', `${path}/reaffirmation`, told)).body.state).toBe('awaiting-call-back');
     expect((await service.call(SECOND, 'post', `${path}/call-back`, {})).body.type).toBe('/problems/second-person');

@@ -1,6 +1,6 @@
 import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
 import { Type } from 'class-transformer';
-import { IsIn, IsOptional, ValidateNested } from 'class-validator';
+import { IsIn, IsOptional, IsUUID, ValidateNested } from 'class-validator';
 import { ToldDto } from '../arrival/arrival.dto.js';
 import { SAFETIES, SIGNS } from './follow-up-findings.js';
 
@@ -11,6 +11,8 @@ export class ConcernDto {
   @ApiProperty({ enum: CONCERNS }) @IsIn(CONCERNS) safety!: Exclude<(typeof SAFETIES)[number], 'safe'>;
   @ApiPropertyOptional({ enum: SIGNS, default: 'unknown' }) @IsOptional() @IsIn(SIGNS) retrafficking?: (typeof SIGNS)[number];
   @ApiPropertyOptional({ type: ToldDto }) @IsOptional() @ValidateNested() @Type(() => ToldDto) told?: ToldDto;
+  /** A liaison says whose word it is. Left out: of the partner that leads where that has no account, else of another that has none. */
+  @ApiPropertyOptional({ format: 'uuid' }) @IsOptional() @IsUUID() partnerId?: string;
 }
 
 export class ConcernView {

@@ -7,7 +7,8 @@ import { Clock, FieldProblems, newId, NotYours } from '@safeguard/platform';
 import { answersFor, attentionRaised } from '../support-request/support-messages.js';
 import { isOfPartner, looksAfter } from '../arrival/looks-after.js';
 import type { ConcernDto, ConcernView } from './concern.dto.js';
-import { followedCase, hasPromised, insertConcern } from './follow-up.queries.js';
+import { followedCase, hasPromised, insertConcern, promisedThroughLiaison } from './follow-up.queries.js';
+import type { FollowedCase } from './follow-up.queries.js';
 
 /** "Not safe": does not wait for the next follow-up, and never for a form to be complete. */
 @Injectable()
@@ -22,20 +23,18 @@ export class ConcernService {
    * Raises AL-19 in the commit that records it; every concern is an alert of its own. From the partner that leads the case and from every
    * other that promised something for it, whose word the leading one is not told: it may be about them. 404 for anybody else.
    */
-  raise(caller: Caller, caseRef: string, { safety, retrafficking = 'unknown', told }: ConcernDto): Promise<ConcernView> {
+  raise(caller: Caller, caseRef: string, { safety, retrafficking = 'unknown', told, partnerId }: ConcernDto): Promise<ConcernView> {
     return this.transactions.answer(caller, async (tx) => {
       const at = this.clock.now();
       const followed = await asSystem(tx, () => followedCase(tx, caseRef.toLowerCase()));
-      const isOther = followed !== undefined && !looksAfter(caller, followed) && (await this.helps(tx, caller, followed.caseRef));
-      if (followed === undefined || (!isOther && !looksAfter(caller, followed)))
-        throw new NotYours('There is no such case that you follow.');
-      if (!isOther && !isOfPartner(caller, followed) && told === undefined) {
+      const whose = followed && (await asSystem(tx, () => whoseWord(tx, caller, followed, partnerId?.toLowerCase() ?? null)));
+      if (followed === undefined || whose === undefined) throw new NotYours('There is no such case that you follow.');
+      if (!isOfPartner(caller, whose) && told === undefined) {
         throw new FieldProblems([{ pointer: '#/told', rule: 'on-behalf', detail: 'says who of the partner told it, and how' }]);
       }
       const concernId = newId();
       await insertConcern(tx, { concernId, caseRef: followed.caseRef, safety, retrafficking, by: caller.userId, told: told ?? null }, at);
-      const { organisation, byLiaison } = isOther ? { organisation: caller.organisation, byLiaison: false } : followed;
-      const partner = organisation === null ? [] : answersFor({ organisation, byLiaison });
+      const partner = answersFor(whose);
       await this.outbox.add(tx, [
         attentionRaised(
           {
@@ -46,22 +45,39 @@ export class ConcernService {
             authority: followed.authority,
             country: followed.country,
             audience: [...partner, { role: 'monitor' }, { role: 'identifier' }, { role: 'officer', organisation: followed.authority }],
-            reasons: ['not-safe'],
+            reasons: ['not-safe', safety],
           },
           at,
         ),
       ]);
       await recordAudit(
         tx,
-        { action: 'concern.raise', caller, subject: followed.caseRef, detail: { concernId, safety, retrafficking } },
+        {
+          action: 'concern.raise',
+          caller,
+          subject: followed.caseRef,
+          detail: { concernId, safety, retrafficking, partner: whose.organisation },
+        },
         at,
       );
       return { concernId };
     });
   }
+}
 
-  private async helps(tx: Tx, { roles, organisation }: Caller, caseRef: string): Promise<boolean> {
-    const isPartner = roles.includes('partner-coordinator') || roles.includes('partner-caseworker');
-    return isPartner && (await asSystem(tx, () => hasPromised(tx, caseRef, organisation)));
-  }
+/** Of which partner the caller is, or for which they speak; undefined: of none that may say anything about this case. */
+async function whoseWord(
+  tx: Tx,
+  caller: Caller,
+  followed: FollowedCase,
+  partnerId: string | null,
+): Promise<{ readonly organisation: string; readonly byLiaison: boolean } | undefined> {
+  const { caseRef, organisation, byLiaison } = followed;
+  const isOfLead =
+    isOfPartner(caller, followed) || (looksAfter(caller, followed) && (partnerId ?? followed.partnerId) === followed.partnerId);
+  if (isOfLead && organisation !== null) return { organisation, byLiaison };
+  const own = { organisation: caller.organisation, byLiaison: false };
+  if (isOfPartner(caller, own) && (await hasPromised(tx, caseRef, own.organisation))) return own;
+  const spokenFor = caller.roles.includes('partner-liaison') ? await promisedThroughLiaison(tx, caseRef, partnerId) : undefined;
+  return spokenFor === undefined ? undefined : { organisation: spokenFor, byLiaison: true };
 }

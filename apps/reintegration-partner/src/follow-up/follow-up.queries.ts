@@ -251,13 +251,15 @@ export interface FollowedCase {
   readonly caseRef: string;
   readonly authority: string;
   readonly country: string | null;
+  readonly partnerId: string | null;
   readonly organisation: string | null;
   readonly byLiaison: boolean;
 }
 
 export async function followedCase(tx: Tx, caseRef: string): Promise<FollowedCase | undefined> {
   const rows = await tx.query<FollowedCase[]>(
-    `SELECT case_ref AS "caseRef", authority, country, CASE WHEN stays THEN organisation END AS organisation, stays AND by_liaison AS "byLiaison"
+    `SELECT case_ref AS "caseRef", authority, country, partner_id AS "partnerId",
+            CASE WHEN stays THEN organisation END AS organisation, stays AND by_liaison AS "byLiaison"
        FROM arrival a CROSS JOIN LATERAL (SELECT NOT ${IS_LET_GO} AS stays) partner WHERE case_ref = $1`,
     [caseRef],
   );
@@ -274,6 +276,19 @@ export async function hasPromised(tx: Tx, caseRef: string, organisation: string)
     [caseRef, organisation],
   );
   return rows.length > 0;
+}
+
+/** The organisation of a partner without an account that promised something for the case, as `hasPromised`; `partnerId` null: of any. */
+export async function promisedThroughLiaison(tx: Tx, caseRef: string, partnerId: string | null): Promise<string | undefined> {
+  const rows = await tx.query<{ organisation: string }[]>(
+    `SELECT a.organisation FROM confirmation a JOIN offer o USING (case_ref, partner_id)
+      WHERE a.case_ref = $1 AND ($2::uuid IS NULL OR a.partner_id = $2) AND o.by_liaison AND NOT ${MUST_LET_GO}
+        -- As the database asks when the concern is written.
+        AND (a.said_by IS NOT NULL OR o.state IN ('open', 'silent', 'confirmed'))
+      ORDER BY a.confirmation_id DESC LIMIT 1`,
+    [caseRef, partnerId],
+  );
+  return rows[0]?.organisation;
 }
 
 export async function insertConcern(

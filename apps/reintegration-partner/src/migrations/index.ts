@@ -52,6 +52,7 @@ import { FirstHours1770600000100 } from './1770600000100-first-hours.js';
 import { StatedMoves1770600000300 } from './1770600000300-stated-moves.js';
 import { ConditionsTold1770700000101 } from './1770700000101-conditions-told.js';
 import { WhenReported1770700000300 } from './1770700000300-when-reported.js';
+import { ConcernsByTelephone1770700000700 } from './1770700000700-concerns-by-telephone.js';
 
 export const MIGRATIONS: MigrationClass[] = [
   PartnerDirectory1764000000001,
@@ -111,4 +112,5 @@ export const MIGRATIONS: MigrationClass[] = [
   StatedMoves1770600000300,
   ConditionsTold1770700000101,
   WhenReported1770700000300,
+  ConcernsByTelephone1770700000700,
 ];

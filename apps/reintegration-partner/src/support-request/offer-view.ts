@@ -47,11 +47,13 @@ export interface OfferedRequest {
   /** Services this partner was asked for. */
   readonly asked: readonly ServiceCode[];
   readonly need: SupportNeed;
-  /** Its own confirmation that stands or waits for the call-back. */
+  /** Its own confirmation that stands or waits for a word; of several, the one that presses most. */
   readonly confirmation: OwnConfirmation | null;
+  /** Any of them stands, or it stays with somebody abroad: it is told of the case. */
+  readonly isConfirmed: boolean;
   readonly funding: Funding | null;
   readonly notes: readonly Note[];
-  /** While the person is on the way; when they left, where nobody said when they arrive. */
+  /** While the person is on the way to this partner; when they left, where nobody said when they arrive. */
   readonly scheduledArrivalAt: string | null;
   /** On the way, or there. */
   readonly hasLeft: boolean;
@@ -105,8 +107,7 @@ export interface PartnerView {
 }
 
 /** Whether somebody is on the way whom this partner is to meet. */
-export const meets = ({ confirmation, scheduledArrivalAt }: PartnerView): boolean =>
-  confirmation?.lead === true && (scheduledArrivalAt ?? null) !== null;
+export const meets = ({ scheduledArrivalAt }: PartnerView): boolean => (scheduledArrivalAt ?? null) !== null;
 
 /** Who is asked after the days of the journey takes over somebody who is there already: from the day on which it says yes. */
 function daysWanted({ need, offeredAt, state }: OfferedRequest, today: string): Window | null {

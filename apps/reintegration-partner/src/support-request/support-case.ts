@@ -41,6 +41,7 @@ export interface ConfirmationRow extends LiveConfirmation {
   readonly requestId: string;
   readonly revision: number;
   readonly organisation: string;
+  readonly byLiaison: boolean;
   readonly placeId: string;
   /** Of its place when it was given. */
   readonly siteId: string | null;

@@ -76,6 +76,7 @@ export function supportConfirmed(confirmation: Confirmed): SupportConfirmed {
     region: confirmation.region,
     validUntil: confirmation.validUntil.toISOString(),
     lead: confirmation.lead,
+    byLiaison: confirmation.byLiaison,
     conditional: isConditional(confirmation),
     authorityConditions: authorityConditionsAmong(confirmation.conditions),
     acceptedArrivalAt: isoOf(confirmation.acceptedArrivalAt),

@@ -22,16 +22,22 @@ const HOUR_STATE = `CASE WHEN k.accepted_arrival_at = h.arrives_at THEN 'accepte
   WHEN h.confirmation_id IS DISTINCT FROM k.confirmation_id THEN 'asked' WHEN h.refused THEN 'refused'
   WHEN h.told_to IS NOT NULL AND h.called_back_by IS NULL THEN 'awaiting-call-back' ELSE 'asked' END`;
 
-/** Whoever stays with somebody abroad until another partner leads is told of the case as before. */
+/** Of `offer o`: that partner has a promise in one of these states, or stays with somebody abroad until another partner leads. */
+const hasPromise = (states: string): string => `EXISTS (SELECT FROM confirmation k
+  WHERE k.case_ref = o.case_ref AND k.partner_id = o.partner_id AND (k.state IN (${states}) OR ${GOES_ON}))`;
+
+/** Of several promises of one partner that one is shown about which something has to be done first. */
+const MOST_PRESSING = `k.state = 'standing', k.state <> 'moved', k.reaffirm_by, k.lead DESC, k.confirmation_id`;
+
 const OFFERED = `SELECT r.support_request_id AS "requestId", r.request_number::text AS "requestNumber", r.version, r.case_ref AS "caseRef",
     o.state, o.offered_at AS "offeredAt", o.answer_due_at AS "answerDueAt", o.partner_id AS "partnerId", o.services AS asked,
     o.offer_id AS "offerId", ${NEED} AS need, coalesce(a.scheduled_arrival_at, a.departed_at) AS "scheduledArrivalAt",
-    CASE WHEN o.state IN ('open', 'silent') THEN false ELSE has_left(o.case_ref) END AS "hasLeft",
+    CASE WHEN o.state IN ('open', 'silent') THEN false ELSE has_left(o.case_ref) END AS "hasLeft", ${hasPromise(`'standing'`)} AS "isConfirmed",
     o.funding, (SELECT coalesce(jsonb_agg(jsonb_build_object('noteId', n.offer_note_id, 'kind', n.kind, 'question', n.question,
         'coversFrom', n.covers_from, 'coversTo', n.covers_to, 'persons', n.persons, 'askedAt', n.asked_at, 'answer', n.answer)
         ORDER BY n.asked_at, n.offer_note_id), '[]') FROM offer_note n WHERE n.offer_id = o.offer_id) AS notes,
     coalesce((SELECT ${promise('k.state')} FROM confirmation k WHERE k.case_ref = o.case_ref AND k.partner_id = o.partner_id AND k.${IS_LIVE}
-        ORDER BY k.state DESC, k.confirmation_id LIMIT 1),
+        ORDER BY ${MOST_PRESSING} LIMIT 1),
       (SELECT ${promise(`'staying'`)} FROM confirmation k WHERE k.case_ref = o.case_ref AND k.partner_id = o.partner_id AND ${GOES_ON}
         ORDER BY k.ended_at DESC LIMIT 1)) AS confirmation,
     (SELECT jsonb_build_object('arrivesAt', h.arrives_at, 'timeZone', h.time_zone, 'othersConditions', coalesce(k.others_conditions, '{}'),
@@ -39,7 +45,8 @@ const OFFERED = `SELECT r.support_request_id AS "requestId", r.request_number::t
       FROM arrival_hour h JOIN confirmation k USING (case_ref)
       WHERE h.case_ref = o.case_ref AND h.arrives_at IS NOT NULL AND k.partner_id = o.partner_id AND k.lead AND k.state = 'standing'
         AND ${IS_HOUR_ASKED} AND (NOT h.is_first OR k.accepted_arrival_at = h.arrives_at OR NOT has_left(o.case_ref))) AS "arrivalHour"
-  FROM offer o JOIN support_request r USING (support_request_id) LEFT JOIN arrival a ON a.case_ref = o.case_ref AND a.${IS_AWAITED}`;
+  FROM offer o JOIN support_request r USING (support_request_id) 
+  LEFT JOIN arrival a ON a.case_ref = o.case_ref AND a.partner_id = o.partner_id AND a.${IS_AWAITED}`;
 
 export type OfferedRow = OfferedRequest & { readonly offerId: string };
 
@@ -68,14 +75,13 @@ function partsOf({ organisation, open, arriving }: Which): string[] {
   const of = (table: string): string => (organisation === null ? `${table}.by_liaison AND $1::text IS NULL` : `${table}.organisation = $1`);
   if (arriving) {
     const shown = open ? `(${OPEN} OR (${AWAITED}) OR (${HOUR_AWAITED}))` : `(${OPEN} OR ${PROMISED})`;
-    return [`arrival a JOIN offer o USING (case_ref) WHERE a.${IS_AWAITED} AND ${of('a')} AND ${of('o')} AND ${shown}`];
+    return [`arrival a JOIN offer o USING (case_ref, partner_id) WHERE a.${IS_AWAITED} AND ${of('a')} AND ${of('o')} AND ${shown}`];
   }
   return (open ? [OPEN, AWAITED, HOUR_AWAITED] : [OPEN, PROMISED]).map((which) => `offer o WHERE ${of('o')} AND ${which}`);
 }
 
 /** Only who was told the reference finds a request by it: whoever is merely asked must not learn that it is about this case. */
-const OF_CASE = `o.case_ref = $5 AND EXISTS (SELECT FROM confirmation k
-  WHERE k.case_ref = o.case_ref AND k.partner_id = o.partner_id AND (k.state = 'standing' OR ${GOES_ON}))`;
+const OF_CASE = `o.case_ref = $5 AND ${hasPromise(`'standing', 'moved'`)}`;
 
 /** Positions carry milliseconds. */
 const ARRIVES_AT = `date_trunc('milliseconds', coalesce(a.scheduled_arrival_at, a.departed_at))`;

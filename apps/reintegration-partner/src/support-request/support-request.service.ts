@@ -88,8 +88,7 @@ export class SupportRequestService {
 
   private told(row: OfferedRequest): PartnerView {
     const view = partnerView(row, (code) => this.label(code), dayOf(this.clock.now()));
-    const isConfirmed = ['standing', 'staying'].includes(row.confirmation?.state ?? '');
-    return toldToPartner(isConfirmed ? 'confirmed' : 'offered', view) as PartnerView;
+    return toldToPartner(row.isConfirmed ? 'confirmed' : 'offered', view) as PartnerView;
   }
 
   private label(code: ServiceCode): ServiceLabel {
