@@ -1,14 +1,13 @@
 import { Button, Timeline as Entries, Title } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
 import { api, BY_CURSOR } from '../api/client.js';
-import { EntryDetail, kindOf } from '../history/entry.js';
-import { useKinds } from '../history/kinds.js';
+import { EntryDetail, useEntryTitle } from '../history/entry.js';
 import { Loaded } from '../ui/loading.js';
 
 /** Who did what, when, what it changed, and why; the latest first. */
 export function Timeline({ caseRef }: { readonly caseRef: string }) {
   const { t } = useTranslation('history');
-  const wordsOf = useKinds();
+  const headingOf = useEntryTitle();
   const timeline = api.useInfiniteQuery(
     'get',
     '/api/returns/{caseRef}/timeline',
@@ -25,7 +24,7 @@ export function Timeline({ caseRef }: { readonly caseRef: string }) {
           <Entries bulletSize={14} lineWidth={2}>
             {pages.flatMap(({ entries }) =>
               entries.map((entry) => (
-                <Entries.Item key={entry.id} title={wordsOf(kindOf(entry))}>
+                <Entries.Item key={entry.id} title={headingOf(entry)}>
                   <EntryDetail entry={entry} />
                 </Entries.Item>
               )),

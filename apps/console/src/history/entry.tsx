@@ -7,6 +7,8 @@ import { useFormat } from '../ui/format.js';
 import { useTitles } from '../ui/titles.js';
 import { useAccountName } from './account.js';
 import { CodeTitle } from './code-title.js';
+import { findingOf } from './finding.js';
+import { useKinds } from './kinds.js';
 
 export type Entry = components['schemas']['TimelineEntryDto'];
 
@@ -15,6 +17,16 @@ export function kindOf({ kind, changed }: Entry): string {
   // A question with which a proposal was sent back is on record as what took its signature back.
   if (kind === 'retract' && changed['reason'] === 'question') return 'question';
   return kind === 'notify' && changed['understood'] === false ? 'not-understood' : kind;
+}
+
+/** What happened, in one sentence. */
+export function useEntryTitle(): (entry: Entry) => string {
+  const { t } = useTranslation('oversight');
+  const wordsOf = useKinds();
+  return (entry) => {
+    const found = findingOf(entry);
+    return found === undefined ? wordsOf(kindOf(entry)) : t(`found.${found}`);
+  };
 }
 
 const textOf = (value: unknown): string | undefined => (typeof value === 'string' || typeof value === 'number' ? String(value) : undefined);

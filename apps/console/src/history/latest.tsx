@@ -2,16 +2,15 @@ import { List, Text } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
 import { api } from '../api/client.js';
 import { Loaded } from '../ui/loading.js';
-import { EntryDetail, kindOf } from './entry.js';
+import { EntryDetail, useEntryTitle } from './entry.js';
 import type { Entry } from './entry.js';
-import { useKinds } from './kinds.js';
 
 const AT_MOST = 50;
 
 /** What happened to a case lately, as far as `isMeant` means it. */
 export function Latest({ caseRef, isMeant }: { readonly caseRef: string; readonly isMeant: (entry: Entry) => boolean }) {
   const { t } = useTranslation('history');
-  const wordsOf = useKinds();
+  const headingOf = useEntryTitle();
   const timeline = api.useQuery('get', '/api/returns/{caseRef}/timeline', {
     params: { path: { caseRef }, query: { limit: AT_MOST, newestFirst: true } },
   });
@@ -25,7 +24,7 @@ export function Latest({ caseRef, isMeant }: { readonly caseRef: string; readonl
             {meant.map((entry) => (
               <List.Item key={entry.id}>
                 <Text size="sm" fw={600}>
-                  {wordsOf(kindOf(entry))}
+                  {headingOf(entry)}
                 </Text>
                 <EntryDetail entry={entry} />
               </List.Item>

@@ -6,8 +6,7 @@ import { Link, useParams } from 'wouter';
 import { api, BY_CURSOR } from '../api/client.js';
 import { useMe } from '../app/person.js';
 import { useFacts } from '../facts/facts.js';
-import { EntryDetail, kindOf } from '../history/entry.js';
-import { useKinds } from '../history/kinds.js';
+import { EntryDetail, useEntryTitle } from '../history/entry.js';
 import { helpStanding } from '../case/planned-return.js';
 import type { PlannedReturn } from '../case/planned-return.js';
 import { useReasons } from '../reasons/reasons.js';
@@ -92,7 +91,7 @@ function Documents({ planned }: { readonly planned: PlannedReturn }) {
 /** The whole record, however long: a court reads all of it or none. */
 function Everything({ caseRef }: { readonly caseRef: string }) {
   const { t } = useTranslation(['papers', 'history']);
-  const wordsOf = useKinds();
+  const headingOf = useEntryTitle();
   const timeline = api.useInfiniteQuery(
     'get',
     '/api/returns/{caseRef}/timeline',
@@ -109,7 +108,7 @@ function Everything({ caseRef }: { readonly caseRef: string }) {
               entries.map((entry) => (
                 <List.Item key={entry.id}>
                   <Text size="sm" fw={600}>
-                    {wordsOf(kindOf(entry))}
+                    {headingOf(entry)}
                   </Text>
                   <EntryDetail entry={entry} />
                 </List.Item>

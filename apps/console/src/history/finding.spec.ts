@@ -1,0 +1,14 @@
+import { findingOf } from './finding.js';
+
+test.each([
+  ['arrival-confirmed', { condition: 'safe' }, undefined],
+  ['arrival-confirmed', { condition: 'concern' }, 'concern'],
+  ['arrival-missed', { cause: 'not-met' }, undefined],
+  ['arrival-missed', { cause: 'no-answer' }, 'no-answer'],
+  ['arrival-follow-up', { adverse: false, notReached: false }, undefined],
+  ['arrival-follow-up', { adverse: true }, 'adverse'],
+  ['arrival-follow-up', { adverse: true, notReached: true }, 'not-reached'],
+  ['record-evidence', { adverse: true }, undefined],
+])('in the history, %s with %j tells of: %s', (kind, changed, found) => {
+  expect(findingOf({ kind, changed })).toBe(found);
+});
