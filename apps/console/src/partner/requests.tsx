@@ -1,4 +1,4 @@
-import { Badge, Group, Paper, SegmentedControl, Stack, Text, Title } from '@mantine/core';
+import { Alert, Badge, Group, Paper, SegmentedControl, Stack, Text, Title } from '@mantine/core';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link, Redirect, useSearchParams } from 'wouter';
@@ -110,12 +110,17 @@ function Arriving() {
 }
 
 /** What this organisation is asked for, what waits for its answer first. */
-function Requests() {
+function Requests({ notice }: { readonly notice?: string }) {
   const { t } = useTranslation('partner');
   const [open, setOpen] = useState(true);
   const requests = api.useInfiniteQuery('get', '/api/support-requests', { params: { query: open ? { open } : {} } }, BY_CURSOR);
   return (
     <Page title={t('menu.requests')}>
+      {notice !== undefined && (
+        <Alert color="yellow" role="status">
+          {notice}
+        </Alert>
+      )}
       <Arriving />
       <SegmentedControl
         w={{ base: '100%', sm: 'fit-content' }}
@@ -145,20 +150,19 @@ function Requests() {
   );
 }
 
-/** Where an alert leads. A liaison may speak for several partners of one case, and chooses; without a promise that stands there is the list. */
+/** Where an alert leads. A liaison may speak for several partners of one case, and chooses; that no promise stands is said above the list. */
 function OfCase({ caseRef }: { readonly caseRef: string }) {
   const { t } = useTranslation('partner');
   const found = api.useQuery('get', '/api/support-requests', { params: { query: { caseRef } } });
   const addressOf = useAddressOfRequest();
   if (found.isLoading) return <Loading />;
   const [first, ...others] = found.data?.items ?? [];
-  if (first === undefined) return <Requests />;
-  if (others.length === 0) return <Redirect to={addressOf(first.supportRequestId, first.partnerId)} replace />;
+  const reference = caseRef.slice(-8);
+  if (first === undefined && found.isSuccess) return <Requests notice={t('requests.none-of-case', { reference })} />;
+  if (first !== undefined && others.length === 0) return <Redirect to={addressOf(first.supportRequestId, first.partnerId)} replace />;
   return (
-    <Page title={t('case', { reference: caseRef.slice(-8) })}>
-      {[first, ...others].map((request) => (
-        <Row key={keyOf(request)} request={request} />
-      ))}
+    <Page title={t('case', { reference })}>
+      <Loaded query={found}>{({ items }) => items.map((request) => <Row key={keyOf(request)} request={request} />)}</Loaded>
     </Page>
   );
 }
