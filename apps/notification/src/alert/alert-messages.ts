@@ -40,20 +40,23 @@ export const alertSettled = (alert: AlertHead, at: Date): AlertAcknowledged =>
 export const alertEscalated = (alert: AlertHead, to: string, at: Date): AlertEscalated =>
   messageOf<AlertEscalated>(AlertEscalated, { ...fieldsOf(alert, at), to });
 
+/** An organisation's id may be longer than a reason: it goes in pieces. What no reason could hold is left out, or nobody would be told at all. */
+const asReasons = (organisation = ''): string[] => (/^[A-Za-z0-9-]+$/.test(organisation) ? (organisation.match(/.{1,40}/g) ?? []) : []);
+
 /**
  * Nobody took these on in time, and there is no mail address and no telephone of anybody whom they are for: they stand in lists only. Told
- * to operators, once a day for each organisation.
+ * to operators, once a day for each organisation, which the reasons after the first name.
  */
 export function nobodyTold(alerts: readonly AlertHead[], at: Date): AttentionRaised[] {
   const code = 'AL-28' as const;
   const urgent = alerts.filter((alert) => alert.code !== code && (alert.severity === 'high' || alert.severity === 'critical'));
-  const organisations = new Set(urgent.flatMap(({ audience }) => audience.map(({ organisation }) => organisation ?? 'everywhere')));
+  const organisations = new Set(urgent.flatMap(({ audience }) => audience.map(({ organisation }) => organisation)));
   return [...organisations].map((organisation) =>
     messageOf<AttentionRaised>(AttentionRaised, {
       code,
       severity: ALERTS[code].severity,
-      dedupeKey: `${code}:nobody-told:${organisation}:${at.toISOString().slice(0, 10)}`,
-      reasons: ['nobody-told'],
+      dedupeKey: `${code}:nobody-told:${organisation ?? 'everywhere'}:${at.toISOString().slice(0, 10)}`,
+      reasons: ['nobody-told', ...asReasons(organisation)],
       caseRef: null,
       country: null,
       dueAt: null,

@@ -200,7 +200,9 @@ function positionOf(cursor: string): { at: string; id: string } {
 }
 
 /** A partner is in the country of origin: why an approval fell, and which safeguard or factor stands, is about the person (domain reference 8.5). */
-function reasonsFor({ roles }: Caller, { code, reasons }: AlertRow): AlertRow['reasons'] {
+function reasonsFor({ roles, organisation }: Caller, { code, reasons }: AlertRow): AlertRow['reasons'] {
+  // AL-28 goes up to the senior officers of all authorities: who has nobody on duty is for operators, and for that organisation.
+  if (code === 'AL-28' && !roles.includes('operator') && reasons.slice(1).join('') !== organisation) return reasons.slice(0, 1);
   if (!SIDES.support.some((role) => roles.includes(role))) return reasons;
   return code === 'AL-07' ? [] : reasons.filter((reason) => !/^(SG|RF)-/.test(reason));
 }

@@ -184,6 +184,23 @@ test('an urgent alert in time for nobody, with nobody’s address, is told to op
   );
 });
 
+test('operators read which organisation was not told, whatever its id; of other organisations nobody does', async () => {
+  const long = `ngo-${'x'.repeat(59)}`;
+  const audience = ['authority-north', long, 'no_reason.holds/this'].map((organisation) => ({ role: 'officer', organisation }));
+  await service.send(attention({ audience }));
+  for (const hours of [26, 5]) {
+    service.clock.advance({ hours });
+    await service.due();
+    await service.settled();
+  }
+  const named = async (user: User) => {
+    const { items } = (await service.call(user, 'get', '/api/alerts?code=AL-28')).body as { items: { reasons: string[] }[] };
+    return [...new Set(items.map(({ reasons }) => reasons.slice(1).join('')))].sort();
+  };
+  expect(await named('otto.operator')).toEqual(['', 'authority-north', long]);
+  expect(await named('sara.senior')).toEqual(['', 'authority-north']);
+});
+
 test.each([
   [
     'the partner that it is about',
