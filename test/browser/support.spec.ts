@@ -1,7 +1,8 @@
+import { randomUUID } from 'node:crypto';
 import { until } from '@safeguard/testing';
 import { baselineCase, changedByTwo, dayFrom, firstVisitDue, inState, ready, registered, requestFor, takenAway } from '../e2e/cases.js';
 import type { Mesh } from '../e2e/mesh.js';
-import { barriers, ConsoleInBrowser, oneIn, show } from './browser.js';
+import { barriers, ConsoleInBrowser, inFullRun, oneIn, show } from './browser.js';
 import { choose, inLongList } from './hands.js';
 
 /** Somebody for whom support is promised, and who is already on the way. */
@@ -458,5 +459,74 @@ describe('what decides who helps at the destination, in the console', () => {
       await (await inLongList(page.getByRole('link', { name }))).click();
       await page.getByRole('group', { name: `You answer for a partner: ${name}` }).waitFor();
     }
+  });
+
+  inFullRun('a worrying arrival is said as that in alert and history, and a partner is told when no promise stands', async () => {
+    const { mesh } = consoles;
+    const caseRef = await left(mesh);
+    const { id } = await requestFor(mesh, caseRef);
+    const partner = await consoles.at('casper.caseworker', `/requests/${id}`);
+    await partner.getByRole('button', { name: 'Arrived, but something worries us' }).click();
+    await inState(mesh, caseRef, 'arrived');
+    const worry = 'The person has arrived, but something worries the partner';
+    const monitor = await consoles.at('mona.monitor', '/alerts');
+    await monitor.getByRole('button', { name: `I take care of it: ${worry}` }).waitFor();
+    const officer = await consoles.at('olga.officer', `/returns/${caseRef}`);
+    await officer.locator('[aria-labelledby=timeline]').getByText(worry).waitFor();
+
+    const other = randomUUID();
+    const none = partner.getByText(`No promise of yours stands for case ${other.slice(-8)}.`);
+    const isOfCase = (url: URL): boolean => url.searchParams.has('caseRef');
+    await partner.route(isOfCase, (route) => route.fulfill({ status: 500, json: {} }));
+    await show(partner, `/requests?case=${other}`);
+    const again = partner.getByRole('button', { name: 'Try again' });
+    await again.waitFor();
+    expect(await none.count()).toBe(0);
+    await partner.unroute(isOfCase);
+    await again.click();
+    await none.waitFor();
+    expect(await barriers(partner)).toEqual([]);
+  });
+
+  inFullRun('an alert says in words what it is about, and leads to where its reader acts', async () => {
+    const [caseRef, raisedAt] = [randomUUID(), '2027-03-01T12:00:00.000Z'];
+    const untouched = { state: 'open', acknowledgeBy: null, acknowledgedOrganisation: null, escalatedTo: null };
+    const usual = { ...untouched, severity: 'high', caseRef, country: null, dueAt: null, reasons: [], raisedAt, count: 1 };
+    const told = async (user: Parameters<typeof consoles.signIn>[0], ...alerts: object[]) => {
+      const page = await consoles.signIn(user, '/alerts');
+      const items = alerts.map((alert) => ({ ...usual, alertId: randomUUID(), ...alert }));
+      await page.route('**/api/alerts?*', (route) => route.fulfill({ json: { items } }));
+      await page.reload();
+      return page;
+    };
+    const liaison = await told(
+      'leo.liaison',
+      { code: 'AL-15', reasons: ['CN-04'], dueAt: '2027-03-15T12:00:00.000Z' },
+      { code: 'AL-19', reasons: ['not-safe', 'threatened'] },
+    );
+    await liaison.getByText('No longer agreed to: The partner is told what happened, for care').waitFor();
+    await liaison.getByText(/^Delete what you were told.* Pass this on/).waitFor();
+    await liaison.getByText('The partner must delete it by Mar 15, 2027').waitFor();
+    await liaison.getByText('Safety: Threatened').waitFor();
+
+    const operator = await told(
+      'otto.operator',
+      { code: 'AL-33', reasons: ['intake', 'follow-up-recorded'] },
+      { code: 'AL-28', reasons: ['nobody-told', 'ngo-far', '-away'], caseRef: null },
+    );
+    await operator.getByText('Part of the system: Returns').waitFor();
+    await operator.getByText('The message: A follow-up was reported').waitFor();
+    await operator.getByText('It was meant for: ngo-far-away').waitFor();
+    expect(await operator.getByRole('main').getByRole('link', { name: 'Undelivered messages' }).getAttribute('href')).toBe('/dead-letters');
+    expect(await barriers(operator)).toEqual([]);
+
+    const dpo = await told('dina.dpo', { code: 'AL-30' });
+    await dpo.getByRole('link', { name: `Case ${caseRef.slice(-8)}` }).click();
+    expect(await dpo.getByRole('textbox').first().inputValue()).toBe(caseRef);
+
+    const monitor = await told('mona.monitor', { code: 'AL-23', reasons: ['issuer', 'audit-log'], caseRef: null });
+    await monitor.getByRole('main').getByRole('link', { name: 'Record of acts' }).click();
+    expect(await monitor.getByLabel('Part of the record').inputValue()).toBe('issuer');
+    await Promise.all([liaison, operator, dpo, monitor].map((page) => page.context().close()));
   });
 });

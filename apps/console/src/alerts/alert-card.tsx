@@ -4,41 +4,51 @@ import { Link } from 'wouter';
 import { api } from '../api/client.js';
 import type { components } from '../api/schema.js';
 import { useMe } from '../app/person.js';
-import { OFFICER } from '../officer/area.js';
-import { OVERSIGHT } from '../oversight/area.js';
-import { PARTNER } from '../partner/area.js';
 import { useFormat } from '../ui/format.js';
 import { useOrganisations } from '../ui/organisations.js';
 import { ProblemNotice } from '../ui/problem-notice.js';
+import { Particulars } from './particulars.js';
+import { titleOf } from './what-it-says.js';
+import { leadsOf } from './where-it-leads.js';
 
 export type Alert = components['schemas']['AlertView'];
 
 const COLOURS: Readonly<Record<Alert['severity'], string>> = { info: 'gray', warning: 'yellow', high: 'orange', critical: 'red' };
-/** Reasons that say more than the code. */
-const TITLED = ['hour-refused', 'site-changed'] as const;
-/** Whose screens show a case. */
-const READS_CASES = new Set([...OFFICER.roles, ...OVERSIGHT.roles]);
+const SCREENS = ['dead-letters', 'system', 'record'] as const;
 
-/** What stands behind an alert: its case, a partner's request for that case, or the alerts it stands for. */
-function Behind({ alert: { alertId, caseRef, count } }: { readonly alert: Alert }) {
+function Lead({ to, children }: { readonly to: string | undefined; readonly children: string }) {
+  if (to === undefined) return <Text size="sm">{children}</Text>;
+  return (
+    <Anchor component={Link} href={to} size="sm">
+      {children}
+    </Anchor>
+  );
+}
+
+/** What stands behind an alert: its case or the alerts it stands for, its country, and the screens on which the reader acts. */
+function Behind({ alert }: { readonly alert: Alert }) {
   const { t } = useTranslation('alerts');
-  const { roles } = useMe();
+  const format = useFormat();
+  const { alertId, caseRef, country, count } = alert;
+  const leads = leadsOf(alert, useMe().roles);
   if (count > 1) {
     return (
-      <Anchor component={Link} href={`/alerts/${alertId}`} size="sm">
-        {t('many', { count })}
-      </Anchor>
+      <>
+        <Lead to={`/alerts/${alertId}`}>{t('many', { count })}</Lead>
+        {country !== null && <Lead to={leads.country}>{format.country(country)}</Lead>}
+      </>
     );
   }
-  if (caseRef === null) return null;
-  const name = t('case', { reference: caseRef.slice(-8) });
-  const readsCases = roles.some((role) => READS_CASES.has(role));
-  const isPartner = roles.some((role) => PARTNER.roles.includes(role));
-  if (!readsCases && !isPartner) return <Text size="sm">{name}</Text>;
   return (
-    <Anchor component={Link} href={readsCases ? `/returns/${caseRef}` : `/requests?case=${caseRef}`} size="sm">
-      {name}
-    </Anchor>
+    <>
+      {caseRef !== null && <Lead to={leads.case}>{t('case', { reference: caseRef.slice(-8) })}</Lead>}
+      {country !== null && <Lead to={leads.country}>{format.country(country)}</Lead>}
+      {SCREENS.filter((screen) => screen in leads).map((screen) => (
+        <Lead key={screen} to={leads[screen]}>
+          {t(`to.${screen}`)}
+        </Lead>
+      ))}
+    </>
   );
 }
 
@@ -48,9 +58,9 @@ export function AlertCard({ alert }: { readonly alert: Alert }) {
   const format = useFormat();
   const called = useOrganisations();
   const acknowledge = api.useMutation('post', '/api/alerts/{id}/acknowledgement');
-  const { alertId, code, severity, state, country, raisedAt, acknowledgeBy, acknowledgedOrganisation, escalatedTo } = alert;
+  const { alertId, severity, state, raisedAt, acknowledgeBy, acknowledgedOrganisation, escalatedTo } = alert;
   const { organisation } = useMe();
-  const title = t(TITLED.find((reason) => alert.reasons.includes(reason)) ?? code);
+  const title = t(titleOf(alert));
   const waits = state === 'open' && acknowledgeBy !== null;
   return (
     <Paper withBorder p="sm" mb="xs">
@@ -62,9 +72,9 @@ export function AlertCard({ alert }: { readonly alert: Alert }) {
             </Badge>
             <Text fw={600}>{title}</Text>
           </Group>
+          <Particulars alert={alert} />
           <Group gap="sm">
             <Behind alert={alert} />
-            {country !== null && <Text size="sm">{format.country(country)}</Text>}
             <Text size="sm" c="dimmed">
               {t('from', { when: format.time(raisedAt) })}
             </Text>

@@ -2,18 +2,26 @@ import { Alert, Anchor } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'wouter';
 import type { Alert as Told } from './alert-card.js';
+import { titleOf } from './what-it-says.js';
 
 interface Props {
-  readonly code: Told['code'];
+  readonly alert: Pick<Told, 'code' | 'reasons'>;
   readonly page: string;
   readonly close: () => void;
 }
 
 /** What just happened, and the way to it. */
-export default function News({ code, page, close }: Props) {
+export default function News({ alert, page, close }: Props) {
   const { t } = useTranslation(['alerts', 'app']);
   return (
-    <Alert className="news" variant="outline" title={t(code)} withCloseButton closeButtonLabel={t('app:guide.close')} onClose={close}>
+    <Alert
+      className="news"
+      variant="outline"
+      title={t(titleOf(alert))}
+      withCloseButton
+      closeButtonLabel={t('app:guide.close')}
+      onClose={close}
+    >
       <Anchor component={Link} href={page} size="sm" onClick={close}>
         {t('notice.open')}
       </Anchor>

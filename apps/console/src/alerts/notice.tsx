@@ -20,7 +20,7 @@ export default function Notice() {
     <div role="status" className="corner not-on-paper">
       {isNews && here !== OWN_PAGE && (
         <Suspense>
-          <News code={newest.code} page={OWN_PAGE} close={() => setSeen(newest.alertId)} />
+          <News alert={newest} page={OWN_PAGE} close={() => setSeen(newest.alertId)} />
         </Suspense>
       )}
     </div>

@@ -1,6 +1,7 @@
 import { Alert, Button, Group, Stack, Text, TextInput, Title } from '@mantine/core';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { useSearchParams } from 'wouter';
 import { api } from '../api/client.js';
 import { useKept } from '../ui/kept.js';
 import { Page } from '../ui/page.js';
@@ -80,7 +81,7 @@ function Erase({ caseRef }: { readonly caseRef: string }) {
 /** What a person may ask for: all that is known of them, and that it be erased. */
 export function Screen() {
   const { t } = useTranslation('protection');
-  const [typed, setTyped] = useState('');
+  const [typed, setTyped] = useState(useSearchParams()[0].get('case') ?? '');
   const caseRef = typed.trim().toLowerCase();
   const isReference = REFERENCE.test(caseRef);
   return (

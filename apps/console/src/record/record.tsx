@@ -2,6 +2,7 @@ import { Group, NativeSelect, TextInput } from '@mantine/core';
 import { useDebouncedValue } from '@mantine/hooks';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { useSearchParams } from 'wouter';
 import { api, BY_CURSOR } from '../api/client.js';
 import { useMe } from '../app/person.js';
 import { Loaded } from '../ui/loading.js';
@@ -21,7 +22,8 @@ export function Screen() {
   const nameOf = useServiceName();
   const { roles } = useMe();
   const verifies = VERIFIERS.some((role) => roles.includes(role));
-  const [log, setLog] = useState<LogName>('intake');
+  const asked = useSearchParams()[0].get('log');
+  const [log, setLog] = useState<LogName>(LOGS.find((name) => name === asked) ?? 'intake');
   const [typed, setTyped] = useState('');
   const [subject] = useDebouncedValue(typed.trim(), AFTER_TYPING_MS);
   const query = subject === '' ? {} : { subject };

@@ -1,0 +1,65 @@
+import type { components } from '../api/schema.js';
+import type { Role } from '../app/area.js';
+import { PARTNER } from '../partner/area.js';
+
+type Alert = components['schemas']['AlertView'];
+type Cause = Pick<Alert, 'code' | 'reasons'>;
+
+/** Reasons that say more than their code. With another code the same reason means something else. */
+const TITLED = {
+  'AL-10': ['site-changed'],
+  'AL-17': ['not-met', 'handover-refused', 'no-lead-partner', 'T-10'],
+  'AL-19': ['not-safe', 'arrival-concern', 'adverse-follow-up', 'two-missed'],
+  'AL-23': ['audit-log'],
+  'AL-27': ['hour-refused'],
+  'AL-28': ['nobody-told'],
+} as const;
+type Title = Alert['code'] | (typeof TITLED)[keyof typeof TITLED][number];
+
+const DANGERS = ['threatened', 'contacted-by-traffickers', 'harmed', 'unknown'] as const;
+/** Consents by which a partner holds or does something (domain reference 10). */
+const OF_PARTNERS = ['CN-02', 'CN-04', 'CN-05'] as const;
+/** Their `dueAt` is only the time to take them on, which a card says anyway. */
+const DUE_WHEN_TAKEN_ON: readonly Alert['code'][] = ['AL-08', 'AL-23'];
+
+export function titleOf({ code, reasons }: Cause): Title {
+  const titled: Partial<Record<Alert['code'], readonly Title[]>> = TITLED;
+  return titled[code]?.find((reason) => reasons.includes(reason)) ?? code;
+}
+
+/** Which danger, consent, service, message or organisation: by its code. */
+export interface Particular {
+  readonly about: 'safety' | 'consent' | 'service' | 'message' | 'organisation';
+  readonly what: string;
+}
+
+export function particularsOf({ code, reasons }: Cause): Particular[] {
+  const of = (about: Particular['about'], what = ''): Particular[] => (what === '' ? [] : [{ about, what }]);
+  const [first, ...rest] = reasons;
+  // SG-23 is the safeguard that the consent to the return itself satisfies.
+  const consent = reasons.includes('SG-23') ? 'CN-01' : reasons.find((reason) => reason.startsWith('CN-'));
+  const danger = DANGERS.find((each) => reasons.includes(each));
+  if (code === 'AL-15') return of('consent', consent);
+  if (code === 'AL-19') return of('safety', danger);
+  if (code === 'AL-23' && rest.includes('audit-log')) return of('service', first);
+  // An organisation's id may be longer than a reason, and comes in pieces.
+  if (code === 'AL-28' && first === 'nobody-told') return of('organisation', rest.join(''));
+  return code === 'AL-33' ? [...of('service', first), ...of('message', rest[0])] : [];
+}
+
+/** What a partner has to do now that a consent is withdrawn; a liaison speaks for partners who read no alerts. */
+export function tasksOf({ code, reasons }: Cause, roles: readonly Role[]): ((typeof OF_PARTNERS)[number] | 'pass-on')[] {
+  if (code !== 'AL-15' || !PARTNER.roles.some((role) => roles.includes(role))) return [];
+  const own = OF_PARTNERS.filter((consent) => reasons.includes(consent));
+  return roles.includes('partner-liaison') ? [...own, 'pass-on'] : own;
+}
+
+/** Taking an alert on does not meet its deadline: that stands until the alert is closed. */
+export function deadlineOf({ code, reasons, state, dueAt }: Cause & Pick<Alert, 'state' | 'dueAt'>) {
+  if (dueAt === null || state === 'closed' || DUE_WHEN_TAKEN_ON.includes(code)) return undefined;
+  return { words: code === 'AL-15' && reasons.includes('CN-04') ? 'due.deletion' : 'due', at: dueAt } as const;
+}
+
+/** The types that a reason may stand for: it cannot hold the dot of `follow-up.recorded`, and has a dash there. */
+export const messageTypesOf = (reason: string): string[] =>
+  [...reason.matchAll(/-/g)].map(({ index }) => `${reason.slice(0, index)}.${reason.slice(index + 1)}`);
