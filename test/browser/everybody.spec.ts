@@ -240,6 +240,14 @@ describe('everybody around an officer, in the console', () => {
     await reports(page);
     await show(page, `/requests/${id}`);
     await page.getByText(`Case ${client.slice(-8)}`).waitFor();
+
+    await mesh.send('casper.caseworker', 'post', `/api/returns/${client}/concern`, { safety: 'harmed' });
+    const monitor = await consoles.at('mona.monitor', `/returns/${client}`);
+    await monitor.getByText('A partner reported danger').first().waitFor();
+    await monitor
+      .getByText(/^Harmed · .*[Hh]arbour/)
+      .first()
+      .waitFor();
   });
 
   inFullRun('a coordinator says with one tap that a bed is taken by somebody else', async () => {

@@ -351,6 +351,10 @@ test('V-0 from registration to closing: approved, told, waited for, checked, reb
   const timeline = async (): Promise<{ entries: { kind: string }[] }> =>
     (await mesh.get('mona.monitor', `/api/returns/${caseRef}/timeline?limit=100`)).body;
   await until(async () => (await timeline()).entries.filter(({ kind }) => kind === 'arrival-follow-up').length === 4);
+  // Whoever follows an alarm to the case reads there what was reported, and whom to ask.
+  expect((await mesh.send('carla.coordinator', 'post', `/api/returns/${caseRef}/concern`, { safety: 'threatened' })).status).toBe(201);
+  const danger = await until(async () => (await timeline()).entries.find(({ kind }) => kind === 'arrival-concern'));
+  expect(danger).toMatchObject({ changed: { safety: 'threatened', organisation: 'ngo-harbour' } });
   await act(
     'olga.officer',
     'closing',
@@ -368,7 +372,7 @@ test('V-0 from registration to closing: approved, told, waited for, checked, reb
   // The person may have all of it: also what the partner found, and who waited where.
   const exported = await mesh.get('dina.dpo', `/api/returns/${caseRef}/subject-export`);
   const [file] = exported.body.files;
-  expect(file.afterReturn.map(({ what }: { what: string }) => what)).toEqual(['arrival', ...Array<string>(4).fill('follow-up')]);
+  expect(file.afterReturn.map(({ what }: { what: string }) => what)).toEqual(['arrival', ...Array<string>(4).fill('follow-up'), 'concern']);
   expect(file.afterReturn[1]).toMatchObject({ month: 1, safety: 'safe', housing: 'stable', rating: 4 });
   expect(file.journeys[0].legs[0].contact).toBeDefined();
   // What was needed, whom it was asked of, and why the return was judged as it was.

@@ -1,4 +1,17 @@
-import { ArrayMaxSize, IsArray, IsBoolean, IsISO8601, IsIn, IsInt, IsObject, IsOptional, IsUUID, Min } from 'class-validator';
+import {
+  ArrayMaxSize,
+  IsArray,
+  IsBoolean,
+  IsISO8601,
+  IsIn,
+  IsInt,
+  IsObject,
+  IsOptional,
+  IsString,
+  IsUUID,
+  Length,
+  Min,
+} from 'class-validator';
 import { MOST_ON_RECORD } from './message.js';
 
 abstract class AboutArrival {
@@ -48,6 +61,18 @@ export class FollowUpOverdue extends AboutArrival {
   @IsUUID() followUpId!: string;
   @IsISO8601() dueAt!: string;
   @IsOptional() @IsBoolean() secondInARow?: boolean;
+}
+
+/** What a partner can report between two follow-ups; `unknown`: something is wrong, and it does not know what. */
+export const DANGERS = ['threatened', 'contacted-by-traffickers', 'harmed', 'unknown'] as const;
+
+/** Any partner that promised something says that the person is not safe. The alarm (AL-19) is a message of its own. */
+export class ConcernRaised extends AboutArrival {
+  static readonly type: string = 'concern.raised';
+  static readonly version: number = 1;
+  /** Whose word it is: whom to ask what happened. */
+  @IsString() @Length(1, 64) organisation!: string;
+  @IsIn(DANGERS) safety!: (typeof DANGERS)[number];
 }
 
 /** Asked when somebody is to have all that is known of them (GDPR 15): the support that was sought, and what was found after the return. */

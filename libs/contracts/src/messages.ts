@@ -3,6 +3,7 @@ import { AlertAcknowledged, AlertEscalated, AlertRaised, AttentionCleared, Atten
 import {
   ArrivalConfirmed,
   ArrivalMissed,
+  ConcernRaised,
   FindingsAnswer,
   FindingsQuestion,
   FollowUpOverdue,
@@ -91,6 +92,7 @@ export const EVENTS: readonly { readonly message: MessageClass; readonly from: s
     ArrivalMissed,
     FollowUpRecorded,
     FollowUpOverdue,
+    ConcernRaised,
     LetterDue,
   ].map((message) => ({ message, from: 'reintegration-partner' })),
   ...[AttentionRaised, AttentionCleared].map((message) => ({ message, from: 'the owner of the cause' })),
@@ -132,6 +134,7 @@ export const CONSUMERS: Readonly<Record<ServiceName, readonly MessageClass[]>> =
     ArrivalMissed,
     FollowUpRecorded,
     FollowUpOverdue,
+    ConcernRaised,
     OrganisationCalendarArranged,
   ],
   'country-risk': [ReturnSubmitted, ReturnRevised, ReturnWithdrawn, ReturnClosed, ReturnReopened, ReturnDeparted, ReturnErased],

@@ -4,6 +4,7 @@ import type { components } from '../api/schema.js';
 import { useFacts } from '../facts/facts.js';
 import { useReasons } from '../reasons/reasons.js';
 import { useFormat } from '../ui/format.js';
+import { useOrganisations } from '../ui/organisations.js';
 import { useTitles } from '../ui/titles.js';
 import { useAccountName } from './account.js';
 import { CodeTitle } from './code-title.js';
@@ -44,12 +45,16 @@ function useChanges() {
     typeof code === 'string' && typeof given === 'boolean'
       ? [`${t(`terms:${code as 'CN-01'}`)}: ${t(given ? 'oversight:consent.give' : 'oversight:consent.withdraw')}`]
       : [];
+  const called = useOrganisations();
+  const dangerIn = ({ safety, organisation }: Entry['changed']): string[] =>
+    typeof safety === 'string' && typeof organisation === 'string' ? [t(`terms:safety.${safety as 'harmed'}`), called(organisation)] : [];
   return ({ changed }: Entry): string[] => {
     const [level, revision, outcome, check] = [changed['level'], changed['revision'], changed['outcome'], changed['kind']].map(textOf);
     const parent = textOf(changed['parentReturn']);
     const people = [changed['officer'], changed['deputy'], changed['team']].flatMap((who) => textOf(who) ?? []);
     return [
       ...consentIn(changed),
+      ...dangerIn(changed),
       ...(level === undefined ? [] : [t(`terms:level.${level as 'high'}`)]),
       ...listOf(changed['causes']).map((code) => reasonOf(code)),
       ...(check === undefined ? [] : [reasonOf(check)]),

@@ -8,7 +8,7 @@ import { useIsComplete, useTold } from './on-behalf.js';
 const DANGERS = ['threatened', 'contacted-by-traffickers', 'harmed', 'unknown'] as const;
 
 /** Danger does not wait for the next follow-up, nor for a network: one word, and everybody who can help is called as soon as it arrives. */
-export function Concern({ caseRef, partnerId }: { readonly caseRef: string; readonly partnerId: string }) {
+export function Concern({ caseRef, partnerId }: { readonly caseRef: string; readonly partnerId: string | null }) {
   const { t } = useTranslation(['partner', 'terms']);
   const told = useTold();
   const isComplete = useIsComplete();
@@ -17,7 +17,7 @@ export function Concern({ caseRef, partnerId }: { readonly caseRef: string; read
   const refused = said.find((each) => each.refused !== undefined)?.refused;
   const say = async (safety: (typeof DANGERS)[number]): Promise<void> => {
     if (!isComplete()) return;
-    await letters.send({ to: 'concern', id: caseRef, body: { safety, partnerId, ...told } });
+    await letters.send({ to: 'concern', id: caseRef, body: { safety, ...(partnerId === null ? {} : { partnerId }), ...told } });
   };
   return (
     <section aria-labelledby="concern">

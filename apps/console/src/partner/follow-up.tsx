@@ -136,7 +136,7 @@ function ReportForm({ id, earlier, followUp }: Props) {
       <Button w="fit-content" disabled={report === undefined} loading={letters.isSending} onClick={() => void send()}>
         {t('report.send')}
       </Button>
-      {!isReached && followUp !== undefined && <Concern caseRef={followUp.caseRef} />}
+      {!isReached && followUp !== undefined && <Concern caseRef={followUp.caseRef} partnerId={followUp.partnerId} />}
     </>
   );
 }

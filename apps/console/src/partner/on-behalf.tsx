@@ -27,7 +27,7 @@ export function useOnBehalf(partnerId: string): { readonly onBehalf?: components
   return told === undefined ? {} : { onBehalf: { ...told, partnerId } };
 }
 
-const useIsLiaison = (): boolean => useMe().roles.includes('partner-liaison');
+export const useIsLiaison = (): boolean => useMe().roles.includes('partner-liaison');
 
 /** For whom a liaison speaks here; nothing for partners, who know who they are. */
 export function useSpokenFor(partnerId?: string) {

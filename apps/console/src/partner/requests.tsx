@@ -9,7 +9,7 @@ import { Loaded, Loading } from '../ui/loading.js';
 import { LongList } from '../ui/long-list.js';
 import { Page } from '../ui/page.js';
 import { ProblemNotice } from '../ui/problem-notice.js';
-import { useAddressOfRequest, useSpokenFor } from './on-behalf.js';
+import { useAddressOfRequest, useIsLiaison, useSpokenFor } from './on-behalf.js';
 import type { SupportRequest } from './support-request.js';
 
 /** What a list says of a promise that does not simply stand. */
@@ -150,16 +150,16 @@ function Requests({ notice }: { readonly notice?: string }) {
   );
 }
 
-/** Where an alert leads. A liaison may speak for several partners of one case, and chooses; that no promise stands is said above the list. */
+/** Where an alert leads. A liaison is shown whose promises there are, since the alert may be about another partner; that no promise stands is said above the list. */
 function OfCase({ caseRef }: { readonly caseRef: string }) {
   const { t } = useTranslation('partner');
   const found = api.useQuery('get', '/api/support-requests', { params: { query: { caseRef } } });
-  const addressOf = useAddressOfRequest();
+  const isLiaison = useIsLiaison();
   if (found.isLoading) return <Loading />;
-  const [first, ...others] = found.data?.items ?? [];
+  const [first] = found.data?.items ?? [];
   const reference = caseRef.slice(-8);
   if (first === undefined && found.isSuccess) return <Requests notice={t('requests.none-of-case', { reference })} />;
-  if (first !== undefined && others.length === 0) return <Redirect to={addressOf(first.supportRequestId, first.partnerId)} replace />;
+  if (first !== undefined && !isLiaison) return <Redirect to={`/requests/${first.supportRequestId}`} replace />;
   return (
     <Page title={t('case', { reference })}>
       <Loaded query={found}>{({ items }) => items.map((request) => <Row key={keyOf(request)} request={request} />)}</Loaded>

@@ -1,6 +1,6 @@
 import { Controller } from '@nestjs/common';
 import { EventPattern, Payload } from '@nestjs/microservices';
-import { ArrivalConfirmed, ArrivalMissed, FollowUpOverdue, FollowUpRecorded } from '@safeguard/contracts';
+import { ArrivalConfirmed, ArrivalMissed, ConcernRaised, FollowUpOverdue, FollowUpRecorded } from '@safeguard/contracts';
 import type { Received } from '@safeguard/messaging';
 import { ArrivalService } from './arrival.service.js';
 
@@ -26,5 +26,10 @@ export class ArrivalConsumer {
   @EventPattern<string>(FollowUpOverdue.type)
   async onOverdue(@Payload() batch: Received<FollowUpOverdue>[]): Promise<void> {
     await this.arrivals.other('follow-up-overdue', batch);
+  }
+
+  @EventPattern<string>(ConcernRaised.type)
+  async onConcern(@Payload() batch: Received<ConcernRaised>[]): Promise<void> {
+    await this.arrivals.other('concern', batch);
   }
 }

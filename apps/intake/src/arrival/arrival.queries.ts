@@ -5,7 +5,7 @@ import type { AnsweredCase } from '../planned-return/answered-cases.js';
 export interface ArrivalRow {
   readonly caseRef: string;
   readonly version: number;
-  readonly kind: 'confirmed' | 'missed' | 'follow-up' | 'follow-up-overdue';
+  readonly kind: 'confirmed' | 'missed' | 'follow-up' | 'follow-up-overdue' | 'concern';
   readonly partnerId: string;
   readonly at: string;
   readonly detail: Readonly<Record<string, unknown>>;

@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { ALERTS, AttentionRaised, messageOf } from '@safeguard/contracts';
-import type { ArrivalConfirmed, ArrivalMissed, FollowUpOverdue, FollowUpRecorded } from '@safeguard/contracts';
+import type { ArrivalConfirmed, ArrivalMissed, ConcernRaised, FollowUpOverdue, FollowUpRecorded } from '@safeguard/contracts';
 import { Outbox } from '@safeguard/messaging';
 import type { Received } from '@safeguard/messaging';
 import type { Tx } from '@safeguard/persistence';
@@ -10,7 +10,7 @@ import { audienceOf } from '../planned-return/state-change.js';
 import { storeArrivals } from './arrival.queries.js';
 import type { ArrivalRow } from './arrival.queries.js';
 
-type ArrivalMessage = ArrivalConfirmed | ArrivalMissed | FollowUpRecorded | FollowUpOverdue;
+type ArrivalMessage = ArrivalConfirmed | ArrivalMissed | FollowUpRecorded | FollowUpOverdue | ConcernRaised;
 
 const rowOf = (kind: ArrivalRow['kind'], { caseRef, version, partnerId, at, ...detail }: ArrivalMessage): ArrivalRow => ({
   caseRef,
@@ -21,7 +21,7 @@ const rowOf = (kind: ArrivalRow['kind'], { caseRef, version, partnerId, at, ...d
   detail,
 });
 
-/** What partners report from the destination: arrivals, follow-ups, and their absence. */
+/** What partners report from the destination: arrivals, follow-ups, their absence, and danger. */
 @Injectable()
 export class ArrivalService {
   constructor(
@@ -44,7 +44,7 @@ export class ArrivalService {
 
   other(
     kind: Exclude<ArrivalRow['kind'], 'confirmed'>,
-    batch: readonly Received<ArrivalMissed | FollowUpRecorded | FollowUpOverdue>[],
+    batch: readonly Received<Exclude<ArrivalMessage, ArrivalConfirmed>>[],
   ): Promise<void> {
     return this.answers.record(batch, (tx, messages, at) =>
       storeArrivals(

@@ -149,6 +149,7 @@ import { ComeIn1770700000501 } from './1770700000501-come-in.js';
 import { NoParentByDefault1770700000600 } from './1770700000600-no-parent-by-default.js';
 import { ParentGoneAhead1770700000601 } from './1770700000601-parent-gone-ahead.js';
 import { ThroughLiaisons1770700000700 } from './1770700000700-through-liaisons.js';
+import { DangerReported1770700000701 } from './1770700000701-danger-reported.js';
 
 /** Intake's schema, oldest first. */
 
@@ -301,6 +302,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   NoParentByDefault1770700000600,
   ParentGoneAhead1770700000601,
   ThroughLiaisons1770700000700,
+  DangerReported1770700000701,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

@@ -126,7 +126,7 @@ export interface LiveDeparture {
 }
 
 export interface ArrivalEvent {
-  readonly kind: 'confirmed' | 'missed' | 'follow-up' | 'follow-up-overdue';
+  readonly kind: 'confirmed' | 'missed' | 'follow-up' | 'follow-up-overdue' | 'concern';
   readonly at: Date;
   readonly handoverAccepted: boolean;
 }

@@ -3,6 +3,7 @@ import {
   ArrivalMissed,
   AttentionCleared,
   AttentionRaised,
+  ConcernRaised,
   FollowUpOverdue,
   FollowUpRecorded,
   messageOf,
@@ -32,6 +33,7 @@ beforeAll(async () => {
     ArrivalMissed,
     FollowUpRecorded,
     FollowUpOverdue,
+    ConcernRaised,
     AttentionRaised,
     AttentionCleared,
     SupportConfirmed,
@@ -210,6 +212,7 @@ describe('a shelter without an account beside the partner that leads', () => {
       { role: 'partner-liaison' },
     ]);
     expect(reasons).toEqual(['not-safe', 'harmed']);
+    expect(await service.expectLeft(ConcernRaised, about(caseRef))).toMatchObject({ partnerId: shelter, organisation: 'ngo-village' });
     // Danger is not refused for want of saying whose word it is.
     expect((await say({ told })).status).toBe(201);
   });

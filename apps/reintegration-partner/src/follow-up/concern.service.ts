@@ -1,14 +1,16 @@
 import { Injectable } from '@nestjs/common';
+import { ConcernRaised, messageOf } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
 import { Outbox } from '@safeguard/messaging';
 import { asSystem, recordAudit, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { Clock, FieldProblems, newId, NotYours } from '@safeguard/platform';
 import { answersFor, attentionRaised } from '../support-request/support-messages.js';
+import { nextVersion } from '../arrival/arrival.queries.js';
 import { isOfPartner, looksAfter } from '../arrival/looks-after.js';
 import type { ConcernDto, ConcernView } from './concern.dto.js';
-import { followedCase, hasPromised, insertConcern, promisedThroughLiaison } from './follow-up.queries.js';
-import type { FollowedCase } from './follow-up.queries.js';
+import { followedCase, insertConcern, whoPromised } from './follow-up.queries.js';
+import type { FollowedCase, Reporter } from './follow-up.queries.js';
 
 /** "Not safe": does not wait for the next follow-up, and never for a form to be complete. */
 @Injectable()
@@ -27,7 +29,7 @@ export class ConcernService {
     return this.transactions.answer(caller, async (tx) => {
       const at = this.clock.now();
       const followed = await asSystem(tx, () => followedCase(tx, caseRef.toLowerCase()));
-      const whose = followed && (await asSystem(tx, () => whoseWord(tx, caller, followed, partnerId?.toLowerCase() ?? null)));
+      const whose = followed && (await asSystem(tx, () => whoseWord(tx, caller, followed, partnerId?.toLowerCase())));
       if (followed === undefined || whose === undefined) throw new NotYours('There is no such case that you follow.');
       if (!isOfPartner(caller, whose) && told === undefined) {
         throw new FieldProblems([{ pointer: '#/told', rule: 'on-behalf', detail: 'says who of the partner told it, and how' }]);
@@ -35,7 +37,10 @@ export class ConcernService {
       const concernId = newId();
       await insertConcern(tx, { concernId, caseRef: followed.caseRef, safety, retrafficking, by: caller.userId, told: told ?? null }, at);
       const partner = answersFor(whose);
+      const version = await asSystem(tx, () => nextVersion(tx, followed.caseRef));
+      const about = { caseRef: followed.caseRef, version, at: at.toISOString() };
       await this.outbox.add(tx, [
+        messageOf(ConcernRaised, { ...about, partnerId: whose.partnerId, organisation: whose.organisation, safety }),
         attentionRaised(
           {
             code: 'AL-19',
@@ -66,18 +71,10 @@ export class ConcernService {
 }
 
 /** Of which partner the caller is, or for which they speak; undefined: of none that may say anything about this case. */
-async function whoseWord(
-  tx: Tx,
-  caller: Caller,
-  followed: FollowedCase,
-  partnerId: string | null,
-): Promise<{ readonly organisation: string; readonly byLiaison: boolean } | undefined> {
-  const { caseRef, organisation, byLiaison } = followed;
-  const isOfLead =
-    isOfPartner(caller, followed) || (looksAfter(caller, followed) && (partnerId ?? followed.partnerId) === followed.partnerId);
-  if (isOfLead && organisation !== null) return { organisation, byLiaison };
-  const own = { organisation: caller.organisation, byLiaison: false };
-  if (isOfPartner(caller, own) && (await hasPromised(tx, caseRef, own.organisation))) return own;
-  const spokenFor = caller.roles.includes('partner-liaison') ? await promisedThroughLiaison(tx, caseRef, partnerId) : undefined;
-  return spokenFor === undefined ? undefined : { organisation: spokenFor, byLiaison: true };
+async function whoseWord(tx: Tx, caller: Caller, followed: FollowedCase, named: string | undefined): Promise<Reporter | undefined> {
+  const { partnerId, organisation, byLiaison } = followed;
+  const lead = partnerId === null || organisation === null ? [] : [{ partnerId, organisation, byLiaison }];
+  const all = [...lead, ...(await whoPromised(tx, followed.caseRef))];
+  const spokenFor = all.find((each) => looksAfter(caller, each) && each.partnerId === (named ?? each.partnerId));
+  return spokenFor ?? all.find((each) => isOfPartner(caller, each));
 }

@@ -1,6 +1,8 @@
+import { DANGERS } from '@safeguard/contracts';
+
 /** Values of a follow-up report (domain reference 8.6). Coded throughout: no free text on the person. */
 export const CONTACTS = ['in-person', 'call', 'message', 'not-reached', 'declined'] as const;
-export const SAFETIES = ['safe', 'threatened', 'contacted-by-traffickers', 'harmed', 'unknown'] as const;
+export const SAFETIES = ['safe', ...DANGERS] as const;
 /** `unknown` where nobody could find out; it never counts as `none`. */
 export const SIGNS = ['none', 'suspected', 'confirmed', 'unknown'] as const;
 export const CONDITIONS_OF_LIFE = ['stable', 'fragile', 'none', 'n/a'] as const;

@@ -266,29 +266,25 @@ export async function followedCase(tx: Tx, caseRef: string): Promise<FollowedCas
   return rows[0];
 }
 
-/**
- * Whether the caller's organisation promised something for the case: it may see what the leading partner does not. Not one that must not
- * come near her any more: by trying it would learn when she has left.
- */
-export async function hasPromised(tx: Tx, caseRef: string, organisation: string): Promise<boolean> {
-  const rows = await tx.query<object[]>(
-    `SELECT FROM confirmation a WHERE a.case_ref = $1 AND a.organisation = $2 AND NOT ${MUST_LET_GO} LIMIT 1`,
-    [caseRef, organisation],
-  );
-  return rows.length > 0;
+/** Whose word a concern is. */
+export interface Reporter {
+  readonly partnerId: string;
+  readonly organisation: string;
+  readonly byLiaison: boolean;
 }
 
-/** The organisation of a partner without an account that promised something for the case, as `hasPromised`; `partnerId` null: of any. */
-export async function promisedThroughLiaison(tx: Tx, caseRef: string, partnerId: string | null): Promise<string | undefined> {
-  const rows = await tx.query<{ organisation: string }[]>(
-    `SELECT a.organisation FROM confirmation a JOIN offer o USING (case_ref, partner_id)
-      WHERE a.case_ref = $1 AND ($2::uuid IS NULL OR a.partner_id = $2) AND o.by_liaison AND NOT ${MUST_LET_GO}
-        -- As the database asks when the concern is written.
-        AND (a.said_by IS NOT NULL OR o.state IN ('open', 'silent', 'confirmed'))
-      ORDER BY a.confirmation_id DESC LIMIT 1`,
-    [caseRef, partnerId],
+/**
+ * Who promised something for the case, the latest first: they may see what the leading partner does not. Not one that must not come near
+ * her any more: by trying it would learn when she has left. A liaison speaks for those whose promise the database shows a liaison.
+ */
+export function whoPromised(tx: Tx, caseRef: string): Promise<Reporter[]> {
+  return tx.query<Reporter[]>(
+    `SELECT a.partner_id AS "partnerId", a.organisation,
+            coalesce(o.by_liaison AND (a.said_by IS NOT NULL OR o.state IN ('open', 'silent', 'confirmed')), false) AS "byLiaison"
+       FROM confirmation a LEFT JOIN offer o USING (case_ref, partner_id)
+      WHERE a.case_ref = $1 AND NOT ${MUST_LET_GO} ORDER BY a.confirmation_id DESC`,
+    [caseRef],
   );
-  return rows[0]?.organisation;
 }
 
 export async function insertConcern(
