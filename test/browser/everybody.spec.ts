@@ -852,7 +852,7 @@ describe('everybody around an officer, in the console', () => {
     await page.getByText('No: something stands in the way.').waitFor({ state: 'detached' });
   });
 
-  test('a counsellor records the counselling and signs of pressure, and a guardian objects, on a phone in Arabic too', async () => {
+  inFullRun('a counsellor records the counselling and signs of pressure, and a guardian objects, on a phone in Arabic too', async () => {
     const { mesh } = consoles;
     const client = await registered(
       mesh,

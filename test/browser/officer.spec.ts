@@ -55,7 +55,7 @@ describe('an officer in the console', () => {
     await page.getByText('Your session has ended').waitFor({ state: 'detached' });
   }
 
-  test(
+  inFullRun(
     'registers a return, sees what an answer changes, and ends the plan',
     async () => {
       const page = await consoles.at('olga.officer');
