@@ -502,12 +502,12 @@ describe('what decides who helps at the destination, in the console', () => {
     const liaison = await told(
       'leo.liaison',
       { code: 'AL-15', reasons: ['CN-04'], dueAt: '2027-03-15T12:00:00.000Z' },
-      { code: 'AL-19', reasons: ['not-safe', 'threatened'] },
+      { code: 'AL-19', reasons: ['not-safe'] },
     );
     await liaison.getByText('No longer agreed to: The partner is told what happened, for care').waitFor();
     await liaison.getByText(/^Delete what you were told.* Pass this on/).waitFor();
     await liaison.getByText('The partner must delete it by Mar 15, 2027').waitFor();
-    await liaison.getByText('Safety: Threatened').waitFor();
+    await liaison.getByText('A partner fears for the person’s safety').waitFor();
 
     const operator = await told(
       'otto.operator',

@@ -18,7 +18,6 @@ test.each([
 });
 
 test.each([
-  ['AL-19', ['not-safe', 'contacted-by-traffickers'], { safety: 'contacted-by-traffickers' }],
   ['AL-19', ['not-safe'], {}],
   ['AL-15', ['CN-04'], { consent: 'CN-04' }],
   ['AL-15', ['SG-23'], { consent: 'CN-01' }],

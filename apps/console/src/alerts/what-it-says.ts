@@ -16,7 +16,6 @@ const TITLED = {
 } as const;
 type Title = Alert['code'] | (typeof TITLED)[keyof typeof TITLED][number];
 
-const DANGERS = ['threatened', 'contacted-by-traffickers', 'harmed', 'unknown'] as const;
 /** Consents by which a partner holds or does something (domain reference 10). */
 const OF_PARTNERS = ['CN-02', 'CN-04', 'CN-05'] as const;
 /** Their `dueAt` is only the time to take them on, which a card says anyway. */
@@ -27,9 +26,9 @@ export function titleOf({ code, reasons }: Cause): Title {
   return titled[code]?.find((reason) => reasons.includes(reason)) ?? code;
 }
 
-/** Which danger, consent, service, message or organisation: by its code. */
+/** Which consent, service, message or organisation: by its code. */
 export interface Particular {
-  readonly about: 'safety' | 'consent' | 'service' | 'message' | 'organisation';
+  readonly about: 'consent' | 'service' | 'message' | 'organisation';
   readonly what: string;
 }
 
@@ -38,9 +37,7 @@ export function particularsOf({ code, reasons }: Cause): Particular[] {
   const [first, ...rest] = reasons;
   // SG-23 is the safeguard that the consent to the return itself satisfies.
   const consent = reasons.includes('SG-23') ? 'CN-01' : reasons.find((reason) => reason.startsWith('CN-'));
-  const danger = DANGERS.find((each) => reasons.includes(each));
   if (code === 'AL-15') return of('consent', consent);
-  if (code === 'AL-19') return of('safety', danger);
   if (code === 'AL-23' && rest.includes('audit-log')) return of('service', first);
   // An organisation's id may be longer than a reason, and comes in pieces.
   if (code === 'AL-28' && first === 'nobody-told') return of('organisation', rest.join(''));

@@ -13,6 +13,7 @@ export class DangerReported1770700000701 implements MigrationInterface {
   }
 
   async down(db: QueryRunner): Promise<void> {
-    await db.query(only(KINDS));
+    // What was reported meanwhile stays on record.
+    await db.query(`${only(KINDS)} NOT VALID`);
   }
 }

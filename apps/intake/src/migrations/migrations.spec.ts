@@ -33,3 +33,15 @@ test('whatever acts ask keeps its plans: a function that is replaced forgets it,
   await client.end();
   expect(rows.map(({ name }) => name)).toEqual(PLANNED_EACH_TIME);
 });
+
+test('a case stands the same whether a partner asks or anybody else: whoever changes one of the two functions changes both', async () => {
+  const client = new pg.Client({ connectionString: database.ownerUrl });
+  await client.connect();
+  const { rows } = await client.query<{ source: string }>(
+    `SELECT prosrc AS source FROM pg_proc WHERE proname IN ('case_standing', 'supported_standing')`,
+  );
+  await client.end();
+  const [one, other] = rows.map(({ source }) => source.slice(source.lastIndexOf('RETURN QUERY')));
+  expect(one).toContain('support_confirmation');
+  expect(one).toBe(other);
+});

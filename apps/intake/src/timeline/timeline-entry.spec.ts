@@ -42,3 +42,15 @@ test('the representative sees the file, a counsellor only what was done', () => 
   expect(visibleEntry(entry, reader('legal-aid', 'representative'))).toMatchObject({ reasons: 'free text', recordedBy: null });
   expect(visibleEntry(entry, reader('legal-aid', 'counsellor'))).toMatchObject({ reasons: null, document: null, kind: 'stop' });
 });
+
+test.each([
+  ['officer', true],
+  ['monitor', true],
+  ['representative', true],
+  ['counsellor', false],
+  ['identifier', false],
+] as const)('which partner reported which danger is read by a %s: %s', (role, isRead) => {
+  const changed = { organisation: 'ngo-village', safety: 'harmed' };
+  const seen = visibleEntry({ ...entry, source: 'arrival', kind: 'arrival-concern', changed }, reader('anywhere', role));
+  expect(seen.changed).toEqual(isRead ? changed : {});
+});

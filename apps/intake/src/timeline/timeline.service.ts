@@ -98,6 +98,8 @@ export function visibleEntry(entry: TimelineEntry, reader: TimelineReader): Time
   const isRead = readsText(entry, reader);
   return {
     ...entry,
+    // A counsellor may work for the partner that the report is about.
+    changed: entry.kind === 'arrival-concern' && !isShown('return.support', reader.roles) ? {} : entry.changed,
     recordedBy: own ? entry.recordedBy : null,
     document: readsDocument(entry, reader) ? entry.document : null,
     reasons: isRead ? entry.reasons : null,

@@ -1,6 +1,5 @@
 import { accountMark, TOLD_BY_INVITATION } from '@safeguard/contracts';
 import type { AlertCode } from '@safeguard/contracts';
-import { SIDES } from '@safeguard/identity';
 
 /** Who is to be told: a role, everywhere or in one organisation, or one account in it. */
 export interface AudienceEntry {
@@ -44,7 +43,7 @@ const BEYOND_PARTNERS: readonly AlertCode[] = ['AL-07', 'AL-08', 'AL-10', 'AL-15
 const isBeyondPartners = (code: AlertCode): boolean => BEYOND_PARTNERS.includes(code);
 
 /** A liaison only passes on, and can do no more than the partner could. */
-const isOfPartner = (role: string): boolean => SIDES.support.some((each) => each === role);
+const isOfPartner = (role: string): boolean => ['partner-coordinator', 'partner-caseworker', 'partner-liaison'].includes(role);
 
 /** Whether somebody is told of it and cannot see to it: a partner, or an identifier who is not of the case's authority. */
 export function isOnlyTold(who: Addressee, { code, authority }: { readonly code: AlertCode; readonly authority: string | null }): boolean {

@@ -211,7 +211,7 @@ describe('a shelter without an account beside the partner that leads', () => {
       { role: 'partner-coordinator', organisation: 'ngo-village' },
       { role: 'partner-liaison' },
     ]);
-    expect(reasons).toEqual(['not-safe', 'harmed']);
+    expect(reasons).toEqual(['not-safe']);
     expect(await service.expectLeft(ConcernRaised, about(caseRef))).toMatchObject({ partnerId: shelter, organisation: 'ngo-village' });
     // Danger is not refused for want of saying whose word it is.
     expect((await say({ told })).status).toBe(201);
@@ -223,6 +223,15 @@ describe('a shelter without an account beside the partner that leads', () => {
       service.call(liaison, 'post', `/api/returns/${caseRef}/concern`, { safety: 'harmed', partnerId, told });
     await service.db.query(`UPDATE partner SET status = 'suspended' WHERE partner_id = $1`, [shelter]);
     expect([(await say(lead)).status, (await say(shelter)).status]).toEqual([404, 404]);
+  });
+
+  test('is heard when its word comes after it had to let go, and is told nothing more', async () => {
+    const { caseRef, shelter } = await leftFor(false);
+    await service.db.query(`UPDATE partner SET status = 'suspended' WHERE partner_id = $1`, [shelter]);
+    const said = await service.call(liaison, 'post', `/api/returns/${caseRef}/concern`, { safety: 'harmed', partnerId: shelter, told });
+    expect(said.status).toBe(201);
+    expect((await alarm(caseRef, 'AL-19', 'critical')).audience.map(({ role }) => role)).toEqual(['monitor', 'identifier', 'officer']);
+    expect(await service.expectLeft(ConcernRaised, about(caseRef))).toMatchObject({ organisation: 'ngo-village', safety: 'harmed' });
   });
 
   test('is not asked whether she arrived: its word would count as that of whoever was to meet her', async () => {
@@ -598,7 +607,7 @@ test('"not safe" can be said at any time, and every time it is a critical alert'
   expect((await say(CASEWORKER, { safety: 'safe' })).status).toBe(422);
   expect((await say(CASEWORKER, { safety: 'threatened' })).status).toBe(201);
   expect((await say(CASEWORKER, { safety: 'contacted-by-traffickers', retrafficking: 'suspected' })).status).toBe(201);
-  expect(await alarm(caseRef, 'AL-19', 'critical')).toMatchObject({ reasons: ['not-safe', 'threatened'] });
+  expect(await alarm(caseRef, 'AL-19', 'critical')).toMatchObject({ reasons: ['not-safe'] });
   await service.settled();
   expect(service.left(AttentionRaised, about(caseRef))).toHaveLength(2);
 });

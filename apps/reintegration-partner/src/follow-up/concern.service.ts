@@ -6,10 +6,9 @@ import { asSystem, recordAudit, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { Clock, FieldProblems, newId, NotYours } from '@safeguard/platform';
 import { answersFor, attentionRaised } from '../support-request/support-messages.js';
-import { nextVersion } from '../arrival/arrival.queries.js';
 import { isOfPartner, looksAfter } from '../arrival/looks-after.js';
 import type { ConcernDto, ConcernView } from './concern.dto.js';
-import { followedCase, insertConcern, whoPromised } from './follow-up.queries.js';
+import { followedCase, insertConcern, nextEventVersion, whoPromised } from './follow-up.queries.js';
 import type { FollowedCase, Reporter } from './follow-up.queries.js';
 
 /** "Not safe": does not wait for the next follow-up, and never for a form to be complete. */
@@ -36,8 +35,8 @@ export class ConcernService {
       }
       const concernId = newId();
       await insertConcern(tx, { concernId, caseRef: followed.caseRef, safety, retrafficking, by: caller.userId, told: told ?? null }, at);
-      const partner = answersFor(whose);
-      const version = await asSystem(tx, () => nextVersion(tx, followed.caseRef));
+      const partner = whose.isOut ? [] : answersFor(whose);
+      const version = await asSystem(tx, () => nextEventVersion(tx, followed.caseRef));
       const about = { caseRef: followed.caseRef, version, at: at.toISOString() };
       await this.outbox.add(tx, [
         messageOf(ConcernRaised, { ...about, partnerId: whose.partnerId, organisation: whose.organisation, safety }),
@@ -50,7 +49,8 @@ export class ConcernService {
             authority: followed.authority,
             country: followed.country,
             audience: [...partner, { role: 'monitor' }, { role: 'identifier' }, { role: 'officer', organisation: followed.authority }],
-            reasons: ['not-safe', safety],
+            // Which danger is for whoever may open the case.
+            reasons: ['not-safe'],
           },
           at,
         ),
@@ -73,8 +73,13 @@ export class ConcernService {
 /** Of which partner the caller is, or for which they speak; undefined: of none that may say anything about this case. */
 async function whoseWord(tx: Tx, caller: Caller, followed: FollowedCase, named: string | undefined): Promise<Reporter | undefined> {
   const { partnerId, organisation, byLiaison } = followed;
-  const lead = partnerId === null || organisation === null ? [] : [{ partnerId, organisation, byLiaison }];
+  const lead = partnerId === null || organisation === null ? [] : [{ partnerId, organisation, byLiaison, isOut: false }];
   const all = [...lead, ...(await whoPromised(tx, followed.caseRef))];
-  const spokenFor = all.find((each) => looksAfter(caller, each) && each.partnerId === (named ?? each.partnerId));
-  return spokenFor ?? all.find((each) => isOfPartner(caller, each));
+  const own = all.filter((each) => !each.isOut && looksAfter(caller, each));
+  if (own.length === 0) return undefined;
+  // What a liaison wrote down may have waited for a network while another partner took over: it is heard, and stays the word of who said it.
+  return (
+    all.find((each) => each.partnerId === named && looksAfter(caller, each)) ??
+    (named === undefined ? own[0] : own.find((each) => isOfPartner(caller, each)))
+  );
 }

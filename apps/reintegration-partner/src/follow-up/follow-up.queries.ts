@@ -271,18 +271,19 @@ export interface Reporter {
   readonly partnerId: string;
   readonly organisation: string;
   readonly byLiaison: boolean;
+  /**
+   * It must not come near her any more, and by trying would learn when she has left; or it has no account, and the database shows a
+   * liaison nothing of its promise any more.
+   */
+  readonly isOut: boolean;
 }
 
-/**
- * Who promised something for the case, the latest first: they may see what the leading partner does not. Not one that must not come near
- * her any more: by trying it would learn when she has left. A liaison speaks for those whose promise the database shows a liaison.
- */
+/** Who promised something for the case, the latest first: they may see what the leading partner does not. */
 export function whoPromised(tx: Tx, caseRef: string): Promise<Reporter[]> {
   return tx.query<Reporter[]>(
-    `SELECT a.partner_id AS "partnerId", a.organisation,
-            coalesce(o.by_liaison AND (a.said_by IS NOT NULL OR o.state IN ('open', 'silent', 'confirmed')), false) AS "byLiaison"
-       FROM confirmation a LEFT JOIN offer o USING (case_ref, partner_id)
-      WHERE a.case_ref = $1 AND NOT ${MUST_LET_GO} ORDER BY a.confirmation_id DESC`,
+    `SELECT a.partner_id AS "partnerId", a.organisation, o.by_liaison IS TRUE AS "byLiaison",
+            ${MUST_LET_GO} OR (o.by_liaison AND a.said_by IS NULL AND o.state NOT IN ('open', 'silent', 'confirmed')) IS TRUE AS "isOut"
+       FROM confirmation a LEFT JOIN offer o USING (case_ref, partner_id) WHERE a.case_ref = $1 ORDER BY a.confirmation_id DESC`,
     [caseRef],
   );
 }
