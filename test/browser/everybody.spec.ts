@@ -1082,7 +1082,7 @@ describe('everybody around an officer, in the console', () => {
         (await mesh.rows('reintegration-partner', 'SELECT FROM arrival_hour WHERE case_ref = $1 AND NOT is_first', [approved])).length > 0,
     );
     await show(partner, '/requests');
-    await inLongList(partner.locator(`a[href="/requests/${id}"]`).getByText('Hour of arrival to accept'));
+    await inLongList(partner.locator(`a[href="/requests/${id}"]`).getByText('Hour of arrival to accept'), 'waitFor');
     await show(partner, '/alerts');
     await partner
       .getByRole('link', { name: `Case ${approved.slice(-8)}` })
@@ -1173,7 +1173,7 @@ describe('everybody around an officer, in the console', () => {
   inFullRun('what happened to many returns at once is one alert, and opens to all of them', async () => {
     const { alert } = await (shown ??= makeExamples());
     const page = await consoles.at('mona.monitor', '/alerts');
-    await (await inLongList(page.locator(`a[href="/alerts/${String(alert)}"]`))).click();
+    await inLongList(page.locator(`a[href="/alerts/${String(alert)}"]`), 'click');
     await page.getByRole('main').getByRole('listitem').nth(1).waitFor();
   });
 

@@ -27,13 +27,24 @@ export async function choose(field: Locator, name: string, typed = name): Promis
   await option.click();
 }
 
-/** Only rows near the window are in the page: one further down is scrolled to. */
-export async function inLongList(row: Locator): Promise<Locator> {
+/**
+ * Only rows near the window are in the page: one further down is scrolled to. It is looked for anew when it leaves the page before it is
+ * reached, as when the list is put in another order meanwhile.
+ */
+export async function inLongList(row: Locator, act: 'click' | 'check' | 'waitFor'): Promise<void> {
   // Rows follow the scrolling by a frame: one that is counted before then belongs to where the window was.
   const onward = `scrollTo(0, innerHeight + scrollY < document.documentElement.scrollHeight - 1 ? scrollY + 200 : 0);
     new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(() => setTimeout(drawn))))`;
-  await until(async () => (await row.count()) > 0 || (await row.page().evaluate<undefined>(onward)));
-  return row;
+  await until(async () => {
+    if ((await row.count()) === 0) return row.page().evaluate<undefined>(onward);
+    return row[act]({ timeout: 10_000 }).then(
+      () => true,
+      (error: unknown) => {
+        if (error instanceof Error && error.name === 'TimeoutError') return false;
+        throw error;
+      },
+    );
+  });
 }
 
 /** Counts how often a page is clicked or tapped from now on, as its browser hears it. */

@@ -801,8 +801,7 @@ describe('an officer in the console', () => {
   );
 
   async function tick(page: Page, caseRef: string): Promise<void> {
-    const box = await inLongList(page.getByLabel(`Choose case ${caseRef.slice(-8)}`));
-    await box.check();
+    await inLongList(page.getByLabel(`Choose case ${caseRef.slice(-8)}`), 'check');
   }
 
   /** One document, one journey, one halt for several returns; then each approval is read and confirmed again for itself. */

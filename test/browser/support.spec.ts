@@ -456,7 +456,7 @@ describe('what decides who helps at the destination, in the console', () => {
     await requestFor(mesh, await registered(mesh, baselineCase(mesh, { facts })), 'leo.liaison');
     for (const name of names) {
       const page = await consoles.at('leo.liaison', '/requests');
-      await (await inLongList(page.getByRole('link', { name }))).click();
+      await inLongList(page.getByRole('link', { name }), 'click');
       await page.getByRole('group', { name: `You answer for a partner: ${name}` }).waitFor();
     }
   });
