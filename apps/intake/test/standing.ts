@@ -65,6 +65,7 @@ export const CURRENT: CurrentRevision = {
   destinationCountry: 'NG',
   destinationRegion: null,
   ownWish: true,
+  childWithoutParent: false,
   evidenceEnds: { 'EV-01': '2026-05-30', 'EV-07': null },
 };
 

@@ -85,6 +85,8 @@ export function clearance(standing: CaseStanding, at: Date): Clearance {
   const obstacles: Obstacle[] = [
     ...reviewObstacles(standing, at),
     ...safeguardObstacles(open),
+    // SG-31 and SG-32 are asked of the principal alone: such a child would leave without guardian or care.
+    ...(standing.current?.childWithoutParent === true ? [{ guard: 'G-03', about: ['child-along'] } as const] : []),
     ...(cover.complete && !supportOpen ? [] : [{ guard: 'G-06', about: [...(supportOpen ? ['SG-34'] : []), ...cover.uncovered] } as const]),
     ...(objections.length === 0 ? [] : [{ guard: 'G-07', about: [] } as const]),
     ...(standing.halts.length === 0 ? [] : [{ guard: 'G-08', about: [...new Set(standing.halts)].sort() } as const]),

@@ -502,6 +502,33 @@ describe('a family', () => {
     for (const file of await withMother()) expect((await depart(file)).body).toMatchObject({ state: 'departed' });
   });
 
+  test('a child that only travels along has no guardian: without a parent on that return, nothing is approved and nobody leaves', async () => {
+    const along = (relation: string | undefined, ageBand: string, more = {}) => ({ role: 'accompanying', relation, ageBand, ...more });
+    const takes = async ({ returnId }: CaseFile, ...companions: object[]): Promise<unknown> => {
+      const persons = [{ role: 'principal', ageBand: '18-20' }, ...companions].map((person) => ({ personRef: randomUUID(), ...person }));
+      await intake.outside.query('UPDATE return_revision SET persons = $2 WHERE return_id = $1', [returnId, JSON.stringify(persons)]);
+      return (await intake.outside.query('SELECT clearance($1, guard_now())', [returnId])).rows[0].clearance;
+    };
+    const [brother, file] = [along('sibling', '0-11'), await intake.given()];
+    for (const companions of [[along('child', 'unknown')], [along('sibling', '18-20')], [brother, along('parent', '30-59')]])
+      expect(await takes(file, ...companions)).toEqual([]);
+    for (const companions of [
+      [along(undefined, '16-17')],
+      [along('spouse', 'unknown')],
+      [along('sibling', '18-20', { countsAsChild: 'yes' })],
+      [along('other', '12-15'), along('parent', '30-59')],
+      [brother, along('carer', '30-59')],
+      [brother],
+    ])
+      expect(await takes(file, ...companions)).toEqual(['G-03', 'child-along']);
+    expect(codes((await intake.act('sara.senior', file, 'decision', APPROVE)).body)).toEqual(['child-along']);
+    const { body } = await intake.get('olga.officer', `/api/returns/${file.caseRef}`);
+    expect(body).toMatchObject({ state: 'blocked', turn: { about: 'child-along', whose: 'officer' } });
+    const [approved] = (await givenTravellers(1)) as [CaseFile];
+    await takes(approved, brother);
+    expect(codes((await depart(approved)).body)).toContain('child-along');
+  });
+
   test('a grown brother is no parent: where somebody of the family stays behind, a senior officer names the one who is', async () => {
     const [stays, goes, child] = (await givenTravellers(3, { partyId: await family() })) as [CaseFile, CaseFile, CaseFile];
     await isWithParent(child);

@@ -150,6 +150,7 @@ import { NoParentByDefault1770700000600 } from './1770700000600-no-parent-by-def
 import { ParentGoneAhead1770700000601 } from './1770700000601-parent-gone-ahead.js';
 import { ThroughLiaisons1770700000700 } from './1770700000700-through-liaisons.js';
 import { DangerReported1770700000701 } from './1770700000701-danger-reported.js';
+import { ChildAlong1770700000800 } from './1770700000800-child-along.js';
 
 /** Intake's schema, oldest first. */
 
@@ -303,6 +304,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   ParentGoneAhead1770700000601,
   ThroughLiaisons1770700000700,
   DangerReported1770700000701,
+  ChildAlong1770700000800,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

@@ -2,3 +2,24 @@
 export function textIn(values: readonly string[]): string {
   return values.map((value) => `'${value.replaceAll("'", "''")}'`).join(', ');
 }
+
+/** What stood in a function, and what stands there now. */
+export type Change = readonly [before: string, now: string];
+export const undone = (changes: readonly Change[]): Change[] => changes.map(([before, now]) => [now, before] as const).reverse();
+
+/** Like `inFunction`, where parameters or columns change: the function is made anew for that, and only its owner may call it. */
+export const reshaped = (name: string, changes: readonly Change[]): string => `
+DO $change$
+DECLARE
+  definition text := pg_get_functiondef('${name}'::regproc);
+BEGIN${changes
+  .map(
+    ([before, now]) => `
+  IF position($text$${before}$text$ IN definition) = 0 THEN RAISE EXCEPTION '${name} has changed'; END IF;
+  definition := replace(definition, $text$${before}$text$, $text$${now}$text$);`,
+  )
+  .join('')}
+  DROP FUNCTION ${name};
+  EXECUTE definition;
+END $change$;
+REVOKE ALL ON FUNCTION ${name} FROM PUBLIC;`;

@@ -69,6 +69,7 @@ interface Row {
   destination_country: string | null;
   destination_region: string | null;
   own_wish: boolean;
+  child_without_parent: boolean;
   evidence_ends: Record<string, string | null>;
   additive_since: number;
   review_id: string | null;
@@ -109,6 +110,7 @@ function currentOf(row: Row): CaseStanding['current'] {
     destinationCountry: row.destination_country,
     destinationRegion: row.destination_region,
     ownWish: row.own_wish,
+    childWithoutParent: row.child_without_parent,
     evidenceEnds: row.evidence_ends,
   };
 }

@@ -21,6 +21,8 @@ export interface CurrentRevision {
   readonly destinationCountry: string | null;
   readonly destinationRegion: string | null;
   readonly ownWish: boolean;
+  /** Somebody who travels along is a child, or may be, and no parent of that child is on this return. */
+  readonly childWithoutParent: boolean;
   /** Per kind with favourable evidence: last day of the longest valid record; null = until changed. */
   readonly evidenceEnds: Readonly<Record<string, string | null>>;
 }

@@ -110,6 +110,7 @@ export class RegistrationService {
         destinationCountry: countryOf(prepared),
         destinationRegion: null,
         ownWish: false,
+        childWithoutParent: false,
         evidenceEnds: prepared.evidenceEnds,
       },
     });

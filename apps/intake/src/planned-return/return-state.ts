@@ -58,7 +58,9 @@ export function openState(standing: CaseStanding, judged: Clearance, at: Date): 
   const reasons = codesOf(judged.obstacles);
   if (judged.obstacles.some(({ guard }) => guard === 'G-02')) return { state: 'under-review', reasons };
   const halted = judged.obstacles.some(({ guard }) => guard === 'G-08' || guard === 'G-09');
-  const barred = judged.open.some(({ effect, awaitsServicesOnly }) => effect !== 'advisory' && !awaitsServicesOnly);
+  const barred =
+    standing.current?.childWithoutParent === true ||
+    judged.open.some(({ effect, awaitsServicesOnly }) => effect !== 'advisory' && !awaitsServicesOnly);
   if (barred || halted || standingObjections(standing).length > 0) return { state: 'blocked', reasons };
   if (judged.obstacles.length > 0) return { state: judged.cover.confirmable ? 'awaiting-support' : 'blocked', reasons };
   return { state: 'ready-for-decision', reasons: awaitedSignature(standing, at) };

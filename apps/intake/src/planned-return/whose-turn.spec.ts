@@ -16,7 +16,15 @@ const standing: CaseStanding = newCaseStanding({
   caseRef: '00000000-0000-7000-8000-000000000002',
   organisation: 'authority-north',
   submittedAt: NOW,
-  current: { recordedAt: NOW, window: null, destinationCountry: 'AL', destinationRegion: null, ownWish: true, evidenceEnds: {} },
+  current: {
+    recordedAt: NOW,
+    window: null,
+    destinationCountry: 'AL',
+    destinationRegion: null,
+    ownWish: true,
+    childWithoutParent: false,
+    evidenceEnds: {},
+  },
 });
 const derived = (state: ReturnState, overrides: Partial<DerivedState> = {}): DerivedState => ({
   ...deriveState(standing, NOW),

@@ -19,6 +19,7 @@ export const TURNS = [
   'earlier-file',
   'halted',
   'objection',
+  'child-along',
   'another-partner',
   'safeguard',
   'other',
@@ -119,6 +120,14 @@ const EARLIER_FILE = turn(
   ['G-08'],
 );
 
+const CHILD_ALONG = turn(
+  'child-along',
+  'officer',
+  'Somebody who travels along is a child, or may be, and no parent of theirs is on this return. Correct age or relation if they are wrong. ' +
+    'Otherwise register a return of the child’s own in the same family, and have a senior officer take it off this one.',
+  ['G-03'],
+);
+
 function blockedTurn(standing: CaseStanding, derived: DerivedState, at: Date): Turn {
   if (standing.halts.length > 0 && standing.halts.every((halt) => halt === 'authority' || halt === 'destination')) {
     const whose = standing.orderedBy.includes('senior-officer') ? 'senior-officer' : 'monitor';
@@ -129,6 +138,7 @@ function blockedTurn(standing: CaseStanding, derived: DerivedState, at: Date): T
     return turn('halted', 'senior-officer', 'The return is halted: a senior officer ends the stop, or it stays.', ['G-08']);
   if (standingObjections(standing).length > 0)
     return turn('objection', 'senior-officer', 'An objection stands: it waits for its resolution.', ['G-07']);
+  if (standing.current?.childWithoutParent === true) return CHILD_ALONG;
   const papers = agreedWithAnother(standing);
   if (papers.length > 0)
     return turn(
