@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { messageOf, ReturnApproved, ReturnSuspended, SupportConfirmed } from '@safeguard/contracts';
 import type { ServiceCode } from '@safeguard/contracts';
 import { ActingIntake, APPROVE } from '../../test/acting-intake.js';
-import { addConfirmation, addPaper, addRequest, addReview, becomes, dayFromNow, OLGA, revise } from '../../test/case-file.js';
+import { addConfirmation, addPaper, addPerson, addRequest, addReview, becomes, dayFromNow, OLGA, revise } from '../../test/case-file.js';
 import type { CaseFile, Given } from '../../test/case-file.js';
 import { confirmationMessage, received } from '../../test/running-intake.js';
 import { EIGHT } from '../../test/standing.js';
@@ -69,6 +69,22 @@ test('what was agreed with a partner who withdrew is agreed anew with the next; 
   const hearsay = await addPaper(intake, file, 'EV-20', { required, basis: 'stated' });
   expect([codes(await reconfirm(hearsay)), await guarded()]).toEqual([['another-partner', 'EV-20'], ['G-09']]);
   expect(await reconfirm(await addPaper(intake, file, 'EV-20', { required }))).toMatchObject({ state: 'approved' });
+});
+
+test('a new paper about the child does not stand in for the mother’s, nor hers for the child’s', async () => {
+  const required = [...EIGHT, 'SV-06'];
+  const file = await suspendedCase({ required, confirmed: required, evidenceEnds: { 'EV-22': null, 'EV-23': null } });
+  const [mother, child] = [await addPerson(intake.acts, file), await addPerson(intake.acts, file)];
+  const filed = (kind: string, ...persons: string[]) => addPaper(intake, file, kind, { required, persons });
+  await filed('EV-22');
+  await filed('EV-23', child);
+  await addConfirmation(intake.projections, file.returnId, required);
+  const reconfirm = async (revision: number) => (await intake.act('olga.officer', file, 'reconfirmation', REASONS, { revision })).body;
+  await filed('EV-22', child);
+  expect(codes(await reconfirm(await filed('EV-23', mother)))).toEqual(['another-partner', 'EV-22', 'EV-23']);
+  expect((await intake.outside.query('SELECT clearance($1, guard_now())', [file.returnId])).rows).toEqual([{ clearance: ['G-09'] }]);
+  await filed('EV-22', mother);
+  expect(await reconfirm(await filed('EV-23', child))).toMatchObject({ state: 'approved' });
 });
 
 test('another partner’s shelter is another place and needs a new decision; the same partner’s, promised anew, does not', async () => {

@@ -151,6 +151,7 @@ import { ParentGoneAhead1770700000601 } from './1770700000601-parent-gone-ahead.
 import { ThroughLiaisons1770700000700 } from './1770700000700-through-liaisons.js';
 import { DangerReported1770700000701 } from './1770700000701-danger-reported.js';
 import { ChildAlong1770700000800 } from './1770700000800-child-along.js';
+import { AgreedForWhom1770700000801 } from './1770700000801-agreed-for-whom.js';
 
 /** Intake's schema, oldest first. */
 
@@ -305,6 +306,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   ThroughLiaisons1770700000700,
   DangerReported1770700000701,
   ChildAlong1770700000800,
+  AgreedForWhom1770700000801,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

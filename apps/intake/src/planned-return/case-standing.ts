@@ -68,7 +68,7 @@ export interface TakenOver {
   readonly service: ServiceCode;
   /** Since when both the end and the new promise are known here. */
   readonly since: Date;
-  /** Kinds of which a paper was filed, and dated, since. */
+  /** Kinds of which a paper was filed, and dated, since, for each traveller whom the earlier ones concerned. */
   readonly papersSince: readonly string[];
 }
 

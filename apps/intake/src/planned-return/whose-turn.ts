@@ -144,7 +144,7 @@ function blockedTurn(standing: CaseStanding, derived: DerivedState, at: Date): T
     return turn(
       'another-partner',
       'officer',
-      `Another partner has taken over. Agree anew with it, and put on file: ${papers.join(', ')}.`,
+      `Another partner has taken over. Agree anew with it, and put on file, for each person whom the earlier ones concerned: ${papers.join(', ')}.`,
       papers,
     );
   return openTurn(standing, derived.openSafeguards, at);
