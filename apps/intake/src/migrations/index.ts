@@ -152,6 +152,7 @@ import { ThroughLiaisons1770700000700 } from './1770700000700-through-liaisons.j
 import { DangerReported1770700000701 } from './1770700000701-danger-reported.js';
 import { ChildAlong1770700000800 } from './1770700000800-child-along.js';
 import { AgreedForWhom1770700000801 } from './1770700000801-agreed-for-whom.js';
+import { NoOfACompanion1770700000802 } from './1770700000802-no-of-a-companion.js';
 
 /** Intake's schema, oldest first. */
 
@@ -307,6 +308,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   DangerReported1770700000701,
   ChildAlong1770700000800,
   AgreedForWhom1770700000801,
+  NoOfACompanion1770700000802,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

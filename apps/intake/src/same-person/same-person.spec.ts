@@ -516,6 +516,42 @@ test('the cooling-off on the next file runs from when her no was recorded, and a
   expect((await intake.outside.query('SELECT consent_obstacles($1) AS codes', [own.returnId])).rows).toEqual([{ codes: ['T-09'] }]);
 });
 
+test('her no follows her onto a file on which she travels along, and only a consent that is hers answers it', async () => {
+  const token = newToken();
+  const own = await identify(intake.acts, await intake.given(), token);
+  const [approved, forced] = [await intake.given(), await intake.given({ ownWish: false })];
+  const [he, she] = [await addPerson(intake.acts, approved), await addPerson(intake.acts, approved, token)];
+  await review('sara.senior', approved, (await view(approved)).relatedFiles);
+  await approve(intake.acts, approved);
+  await intake.act('olga.officer', own, 'withdrawal', { by: 'person', reasons: 'She stays, she said.' });
+  await addPerson(intake.acts, forced);
+  await addPerson(intake.acts, forced, token);
+  const against = async ({ returnId }: CaseFile): Promise<unknown> =>
+    (await intake.outside.query('SELECT consent_obstacles($1) AS codes', [returnId])).rows[0].codes;
+  expect([await against(approved), await against(forced)]).toEqual([['SG-23'], ['T-09']]);
+  const { rows } = await intake.outside.query('SELECT causes FROM approval_suspension WHERE return_id = $1', [approved.returnId]);
+  expect(rows).toEqual([{ causes: ['SG-23'] }]);
+
+  await intake.outside.query(
+    `UPDATE withdrawal SET withdrawn_at = now() - interval '2 days', recorded_at = now() - interval '2 days' WHERE return_id = $1`,
+    [own.returnId],
+  );
+  const agrees = async (...persons: string[]): Promise<unknown> => {
+    await intake.acts.query(
+      `INSERT INTO evidence (return_id, evidence_id, revision, kind, outcome, basis, issuer_role, valid_from, persons, act_id)
+       VALUES ($1, gen_random_uuid(), 1, 'EV-12', 'favourable', 'shown', 'person', $2, $3, $4)`,
+      [approved.returnId, dayFromNow(0), persons, await act(intake.acts, approved.returnId, 'add-evidence')],
+    );
+    return against(approved);
+  };
+  // A paper that names nobody is about those who were on the file when it came.
+  await intake.outside.query('UPDATE return_revision SET persons = $2 WHERE return_id = $1', [
+    approved.returnId,
+    JSON.stringify([{ personRef: he, role: 'principal' }]),
+  ]);
+  expect([await agrees(), await agrees(he), await agrees(she)]).toEqual([['SG-23'], ['SG-23'], []]);
+});
+
 test('a finding against one child is not answered by a paper about another, nor by one that was taken back', async () => {
   const [one, other] = [newToken(), newToken()];
   const file = await intake.given();
