@@ -3,7 +3,7 @@ import { until } from '@safeguard/testing';
 import { baselineCase, changedByTwo, dayFrom, firstVisitDue, inState, ready, registered, requestFor, takenAway } from '../e2e/cases.js';
 import type { Mesh } from '../e2e/mesh.js';
 import { barriers, ConsoleInBrowser, inFullRun, oneIn, show } from './browser.js';
-import { choose, inLongList } from './hands.js';
+import { choose, inLongList, saying } from './hands.js';
 
 /** Somebody for whom support is promised, and who is already on the way. */
 async function left(mesh: Mesh): Promise<string> {
@@ -145,13 +145,21 @@ describe('what decides who helps at the destination, in the console', () => {
     const along = page.getByRole('region', { name: 'Who travels along?' });
     await along.getByText('Nobody has said yet who travels along.').waitFor();
     await along.getByRole('button', { name: 'Add somebody who travels along' }).click();
-    await along.getByLabel('Age', { exact: true }).selectOption('0-11');
+    // Whose child it is decides whether it may travel on this return: nobody is one because nothing was chosen.
+    expect(await along.getByLabel('Who is it?').inputValue()).toBe('');
+    await along.getByLabel('Who is it?').selectOption('Brother or sister');
     await along.getByLabel('Given names').fill('Ben');
     expect(await barriers(page)).toEqual([]);
     await along.getByRole('button', { name: 'Add somebody who travels along' }).click();
+    await page.getByText(saying('case:turn.child-along')).first().waitFor();
+    await along.getByRole('button', { name: /^What matters for them: Brother or sister/ }).click();
+    await along.getByLabel('Who is it?').selectOption('child');
+    await along.getByLabel('Age', { exact: true }).selectOption('0-11');
+    await along.getByRole('button', { name: 'Save' }).click();
     await along.getByRole('button', { name: 'What matters for them: Child, 0-11' }).waitFor();
     // A second one of that age is told apart, and called the same wherever somebody is asked of whom something is known.
     await along.getByRole('button', { name: 'Add somebody who travels along' }).click();
+    await along.getByLabel('Who is it?').selectOption('child');
     await along.getByLabel('Age', { exact: true }).selectOption('0-11');
     await along.getByRole('button', { name: 'Add somebody who travels along' }).click();
     await along.getByRole('button', { name: 'What matters for them: Child 2, 0-11' }).waitFor();

@@ -5,10 +5,10 @@ import { useFacts } from '../facts/facts.js';
 import type { PlannedReturn } from '../case/planned-return.js';
 import { useKept } from '../ui/kept.js';
 import { EntryForm } from './entry-form.js';
+import { Relation } from './relation.js';
 import { useTravellers } from './who-travels.js';
 
-const RELATIONS = ['child', 'spouse', 'parent', 'sibling', 'carer', 'other'] as const;
-const EMPTY = { relation: 'child', ageBand: 'unknown', gender: 'unknown', given: '', family: '', birthDate: '' };
+const EMPTY = { relation: '', ageBand: 'unknown', gender: 'unknown', given: '', family: '', birthDate: '' };
 
 interface Props {
   readonly planned: PlannedReturn;
@@ -50,11 +50,7 @@ export function Joining({ planned, onDone }: Props) {
     <EntryForm label={t('add')} action={t('add')} isPending={isPending} error={error} send={send} cancel={close}>
       <Text size="sm">{t('add.everybody')}</Text>
       <SimpleGrid cols={{ base: 1, sm: 2 }}>
-        <NativeSelect
-          {...field('relation')}
-          label={t('relation')}
-          data={RELATIONS.map((value) => ({ value, label: t(`relation.${value}`) }))}
-        />
+        <Relation value={typed.relation} onChange={(relation) => keep({ ...typed, relation })} />
         <TextInput {...field('birthDate')} label={t('birthDate')} placeholder="2019-04-30" />
         {typed.birthDate === '' && (
           <NativeSelect

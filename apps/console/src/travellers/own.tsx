@@ -5,13 +5,14 @@ import { useFacts } from '../facts/facts.js';
 import type { PlannedReturn } from '../case/planned-return.js';
 import { useKept } from '../ui/kept.js';
 import { EntryForm } from './entry-form.js';
+import { Relation } from './relation.js';
 import { OWN_FACTS, useTravellers } from './who-travels.js';
 import type { Companion } from './who-travels.js';
 
 const OF_CHILDREN: readonly string[] = ['bestInterestsOutcome', 'childHeard'];
 /** Old enough for sure: whoever turned 18 on the way keeps the safeguards of a child. */
 const ADULT = new Set(['21-29', '30-59', '60-plus']);
-const answersOf = (fact: (typeof OWN_FACTS)[number]): readonly string[] => {
+const answersOf = (fact: (typeof OWN_FACTS)[number] | 'ageBand'): readonly string[] => {
   const declared = FACTS[fact];
   return 'values' in declared ? declared.values : ['yes', 'no'];
 };
@@ -34,6 +35,8 @@ export function Own({ planned, companion, who, onDone }: Props) {
   const isAdult = isPrincipal ? planned.facts['isChild'] === 'no' : ADULT.has(ageBand);
   const [typed, keep, forget] = useKept(`own ${planned.caseRef} ${personRef}`, NOTHING);
   const { correct, correctPrincipal, isPending, error } = useTravellers(planned);
+  // An age that is on record may follow from a date of birth, and is corrected there.
+  const asked = [...(!isPrincipal && ageBand === 'unknown' ? (['ageBand'] as const) : []), ...OWN_FACTS];
   const close = (): void => {
     forget();
     onDone();
@@ -51,15 +54,20 @@ export function Own({ planned, companion, who, onDone }: Props) {
       cancel={close}
     >
       <SimpleGrid cols={{ base: 1, sm: 2 }}>
-        {OWN_FACTS.filter((fact) => !isAdult || !OF_CHILDREN.includes(fact)).map((fact) => (
-          <NativeSelect
-            key={fact}
-            label={nameOf(fact)}
-            value={typed[fact] ?? companion[fact] ?? 'unknown'}
-            data={['unknown', ...answersOf(fact)].map((value) => ({ value, label: answerOf(value) }))}
-            onChange={({ currentTarget: { value } }) => keep({ ...typed, [fact]: value })}
-          />
-        ))}
+        {!isPrincipal && (
+          <Relation value={typed['relation'] ?? companion.relation ?? ''} onChange={(relation) => keep({ ...typed, relation })} />
+        )}
+        {asked
+          .filter((fact) => !isAdult || !OF_CHILDREN.includes(fact))
+          .map((fact) => (
+            <NativeSelect
+              key={fact}
+              label={nameOf(fact)}
+              value={typed[fact] ?? companion[fact] ?? 'unknown'}
+              data={['unknown', ...answersOf(fact)].map((value) => ({ value, label: answerOf(value) }))}
+              onChange={({ currentTarget: { value } }) => keep({ ...typed, [fact]: value })}
+            />
+          ))}
       </SimpleGrid>
     </EntryForm>
   );
