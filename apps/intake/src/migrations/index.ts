@@ -153,6 +153,7 @@ import { DangerReported1770700000701 } from './1770700000701-danger-reported.js'
 import { ChildAlong1770700000800 } from './1770700000800-child-along.js';
 import { AgreedForWhom1770700000801 } from './1770700000801-agreed-for-whom.js';
 import { NoOfACompanion1770700000802 } from './1770700000802-no-of-a-companion.js';
+import { LeanCasePolicies1770700000803 } from './1770700000803-lean-case-policies.js';
 
 /** Intake's schema, oldest first. */
 
@@ -309,6 +310,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   ChildAlong1770700000800,
   AgreedForWhom1770700000801,
   NoOfACompanion1770700000802,
+  LeanCasePolicies1770700000803,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),
