@@ -40,8 +40,10 @@ test('a value is found in every encoding it may hide in', () => {
   for (const [name, bytes] of encodingsOf(WORD)) writeFileSync(join(folder, 'below', name), around(bytes));
   for (const before of [7, 8, 9])
     writeFileSync(join(folder, `sentence${String(before)}`), Buffer.from(`${'.'.repeat(before)}${WORD} and more`).toString('base64'));
+  // Its first byte is the last of a stretch of nothing.
+  writeFileSync(join(folder, 'after-nothing'), Buffer.concat([Buffer.alloc(8_191), Buffer.from(WORD, 'utf16le').swap16()]));
   const found = tracesBelow(folder, [WORD]).join('\n');
-  for (const name of [...encodingsOf(WORD).keys(), 'sentence7', 'sentence8', 'sentence9']) expect(found).toContain(name);
+  for (const name of [...encodingsOf(WORD).keys(), 'sentence7', 'sentence8', 'sentence9', 'after-nothing']) expect(found).toContain(name);
   writeFileSync(join(folder, 'harmless'), 'nothing here');
   expect(found).not.toContain('harmless');
   rmSync(folder, { recursive: true });

@@ -2,6 +2,8 @@ import { closeSync, openSync, readdirSync, readSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 
 const CHUNK = 1 << 24;
+/** Most of a write-ahead log and of a queue's files is room that nothing was written to yet. */
+const UNWRITTEN = Buffer.alloc(4_096);
 
 /** A value in the clear and in the encodings in which systems write things down: wide text, hex, base64 wherever it begins, percent signs. */
 export function encodingsOf(value: string): ReadonlyMap<string, Buffer> {
@@ -55,6 +57,10 @@ function searcher(wanted: readonly Wanted[]): (part: Buffer, found: (encoding: s
     const seen = new Set<Buffer>();
     let last = 0;
     for (let end = 0; end < part.length; end += 1) {
+      while (end % UNWRITTEN.length === 0 && UNWRITTEN.equals(part.subarray(end, end + UNWRITTEN.length))) {
+        end += UNWRITTEN.length;
+        last = 0;
+      }
       last = ((last << 8) | (part[end] as number)) & 0xffffff;
       if (begins[last] === 0 || end < 2) continue;
       for (const [encoding, bytes] of beginning.get(last) ?? []) {
