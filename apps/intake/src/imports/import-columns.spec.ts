@@ -276,6 +276,28 @@ describe('headers', () => {
   test('a column nobody understands is named, not silently dropped', () => {
     expect(header(['prs_FirstName', 'prs_Gender', 'Notes']).warnings).toEqual([expect.stringContaining('Notes')]);
   });
+
+  test('words that only sound like columns leave no name in the open', () => {
+    expect(header(['Ada Example', 'Asylum status', 'Threats received']).warnings).toEqual(['not understood and not read: #1']);
+  });
+
+  test('words that a person’s row may hold are no header below a row that is as full: she would be lost with it', () => {
+    const ada = ['Ada Example', '05/04/99', 'Stateless', 'Detained'];
+    expect(headerAt([['Name', 'Born', 'Nationality', 'Custody'], ada])).toBe(-1);
+    expect(headerAt([['Export of June'], ['Name', 'Gender', 'Citizenship']])).toBe(1);
+    expect(
+      headerAt([
+        ['Person', 'Person'],
+        ['Gender', 'Citizenship'],
+      ]),
+    ).toBe(1);
+    expect(
+      headerAt([
+        ['Name', 'Sex', 'Other'],
+        ['prs_FirstName', 'prs_Gender', 'Notes'],
+      ]),
+    ).toBe(1);
+  });
 });
 
 describe('values', () => {
@@ -342,6 +364,8 @@ describe('JSON lines', () => {
     [{ nonsense: 1 }, [['nonsense', 'unknown-column']]],
     [{ facts: { detained: 'perhaps' } }, [['facts/detained', 'fact-value']]],
     [{ prs_Gender: { a: 1 } }, [['prs_Gender', 'value']]],
+    [{ prs_Birthdate: '2012-04-05', prs_BirthDate: '1999-04-05' }, [['prs_BirthDate', 'duplicate-column']]],
+    [{ ageBroad: '9--17', age_broad: '30--38' }, [['age_broad', 'duplicate-column']]],
   ])('%j is refused at %j', (line, expected) => {
     expect(refused(readJsonRow(line, context))).toEqual(expected);
   });

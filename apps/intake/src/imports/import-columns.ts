@@ -22,11 +22,25 @@ export interface Header {
   readonly warnings: readonly string[];
 }
 
-/** The first of these rows that names columns we understand; -1 when none does. */
+const filled = (row: readonly string[]): string[] => row.filter((cell) => cell.trim() !== '');
+
+/** "Stateless" and "Threats received" name columns, and may be said of a person too; `prs_Gender` and `fileNumber` are not. */
+const isSurelyHeader = (row: readonly string[]): boolean =>
+  row.filter((cell) => /_|[a-z][A-Z]/.test(cell) && columnNamed(cell) !== undefined).length > 1 &&
+  !row.some((cell) => /\d{4}|@/.test(cell));
+
+/**
+ * The first of these rows that names most columns we understand; -1 when none does, or when it may be a person's row below a header
+ * that nobody understands: she and all above her would be lost.
+ */
 export function headerAt(rows: readonly (readonly string[])[]): number {
   const counts = rows.map((row) => row.filter((cell) => cell !== '' && columnNamed(cell) !== undefined).length);
   const most = Math.max(0, ...counts);
-  return most === 0 ? -1 : counts.indexOf(most);
+  if (most === 0) return -1;
+  const at = counts.indexOf(most);
+  const titles = filled(rows[at] ?? []);
+  const mayBePerson = most < titles.length && !isSurelyHeader(titles);
+  return mayBePerson && rows.slice(0, at).some((above) => filled(above).length >= titles.length) ? -1 : at;
 }
 
 /** Reads a header row. Two columns of one meaning are refused: which of them counts would be a guess. */
@@ -37,8 +51,8 @@ export function readHeader(row: readonly string[]): Header | HeaderProblem {
   });
   const twice = columns.filter(({ column }, at) => columns.findIndex((other) => other.column === column) !== at).map(({ title }) => title);
   if (twice.length > 0) return { rule: 'duplicate-column', detail: `column ${twice.join(', ')} is there twice` };
-  // Warnings are kept unsealed, and "Stateless" or "Detained" makes a header of a person's row: what may be one is not quoted.
-  const isQuoted = columns.length > 1 && !row.some((title) => /\d{4}|@/.test(title));
+  // Warnings are kept unsealed: what may be a person's row is not quoted.
+  const isQuoted = isSurelyHeader(row);
   const unknown = row.flatMap((title, index) =>
     title === '' || columnNamed(title) !== undefined ? [] : [isQuoted ? title.slice(0, 60) : `#${String(index + 1)}`],
   );

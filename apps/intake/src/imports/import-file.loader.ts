@@ -117,6 +117,14 @@ async function* tableRows(
   if (remarks.nameless) yield { warning: 'cells under columns without a name are not read' };
 }
 
+/** Further sheets are no reason to refuse: the publisher's template has three. */
+async function* sheetRows(bytes: AsyncIterable<Uint8Array>, context: ReadingContext): AsyncGenerator<ImportRow | ImportWarning> {
+  let sheets = 1;
+  const rows = xlsxRows(bytes, (count) => (sheets = count));
+  yield* tableRows(rows, true, context);
+  if (sheets > 1) yield { warning: `only the first of ${String(sheets)} sheets is read` };
+}
+
 async function* lineRows(bytes: AsyncIterable<Uint8Array>, charset: string, context: ReadingContext): AsyncGenerator<ImportRow> {
   for await (const { row, line } of jsonLines(bytes, charset)) {
     if ('unreadable' in line)
@@ -136,7 +144,7 @@ export function importRows(
     case 'csv':
       return tableRows(csvRows(bytes, charset), false, context);
     case 'xlsx':
-      return tableRows(xlsxRows(bytes), true, context);
+      return sheetRows(bytes, context);
     case 'jsonl':
       return lineRows(bytes, charset, context);
   }

@@ -225,8 +225,19 @@ test('a file holds no senior note: it would become that of a colleague who appli
 });
 
 test('a person’s row that is taken for the header leaves no name in the open', async () => {
-  const { body: job } = await upload('Name,Born,Nationality\nAda Example,1999-04-05,Stateless\nBo Example,2001-01-01,Albania\n');
+  const { body: job } = await upload('Ada Example,05/04/99,Stateless,Detained\nBo Example,01/01/01,Albania,Free\n');
   expect(job.warnings).toEqual(['not understood and not read: #1, #2']);
+});
+
+test('a row that has slipped under a column that is not read is refused; one that is only numbered is none', async () => {
+  const rows = ['1,H-1,Bo,yes', '"2,H-2,Ada,yes"', '3;H-3;Cy;yes', '4;H-4;Di;yes,,,', '5,,,', '6.'];
+  const { body: job } = await upload(['No.,fileNumber,prs_FirstName,threatsReceived', ...rows].join('\n'));
+  expect(job.rows).toMatchObject({ read: 4, accepted: 1, refused: 3 });
+  expect(await refusals(job.jobId)).toEqual([
+    [3, '', 'column-count'],
+    [4, '', 'column-count'],
+    [5, '', 'nothing-read'],
+  ]);
 });
 
 test('all or nothing: one refused row refuses the file', async () => {
@@ -266,7 +277,9 @@ test('a workbook is previewed and applied like any other file: dates, numbers an
     ...[{ value: 'Feminine' }, { value: country }, { value: true, type: Boolean }, { value: number, type: Number }],
   ];
   const rows = [header.map((value) => ({ value })), row('Ada', 'AL', 1), row('Bo', 'Atlantis', 2), row('Cy', 'MEX', 3)];
-  const { body: job } = await upload(await writeXlsx(rows).toBuffer(), XLSX, { source: 'workbook' });
+  const sheets = [{ data: rows }, { data: [row('Di', 'AL', 4)] }];
+  const { body: job } = await upload(await writeXlsx(sheets).toBuffer(), XLSX, { source: 'workbook' });
+  expect(job.warnings).toEqual(['only the first of 2 sheets is read']);
   expect(job).toMatchObject({ status: 'previewed', rows: { read: 3, accepted: 2, refused: 1, applied: 0 } });
   expect(await refusals(job.jobId)).toEqual([[3, 'prs_Citizenship', 'unknown-value']]);
   await apply(job.jobId);

@@ -9,7 +9,7 @@ import { finishEvent } from './htcds-columns.js';
 import type { Header } from './import-columns.js';
 import { columnNamed } from './import-columns.js';
 import { RowDraft } from './row-draft.js';
-import type { CellProblem, Hint, ReadCell } from './row-draft.js';
+import type { CellProblem, Column, Hint, ReadCell } from './row-draft.js';
 
 /** A row that may be registered. */
 export interface AcceptedRow {
@@ -20,8 +20,12 @@ export type RowResult = { readonly accepted: AcceptedRow } | { readonly refused:
 
 const MAX_CELL = 2_000;
 
-export const isBlank = (header: Header, cells: readonly string[]): boolean =>
+const isUnread = (header: Header, cells: readonly string[]): boolean =>
   header.columns.every(({ index }) => (cells[index] ?? '').trim() === '');
+
+/** Empty, or numbered in advance in a column that is not read. Anything more may be a person whose cells have slipped. */
+export const isBlank = (header: Header, cells: readonly string[]): boolean =>
+  isUnread(header, cells) && /^(\d{1,6}\.?)?$/.test(cells.join(' ').trim());
 
 /** What would stop the registration itself: contradictions between the facts of the row. */
 function contradictions(input: ReturnInput, context: ReadingContext): CellProblem[] | undefined {
@@ -62,6 +66,8 @@ function readCell(draft: RowDraft, cell: string, title: string, read: ReadCell):
 
 /** Reads a row of a table by its header: everything that is wrong with it, or what to register. */
 export function readTableRow(header: Header, cells: readonly string[], context: ReadingContext): RowResult {
+  if (isUnread(header, cells))
+    return { refused: [{ column: '', rule: 'nothing-read', detail: 'has text only in columns that are not read' }] };
   const draft = new RowDraft();
   for (const { column, title, index } of header.columns) {
     const cell = (cells[index] ?? '').trim();
@@ -85,13 +91,16 @@ export function readJsonRow(value: unknown, context: ReadingContext): RowResult 
   const names = Object.keys(value);
   if (names.some((name) => (RETURN_FIELDS as readonly string[]).includes(name))) return readBody(value, context);
   const draft = new RowDraft();
+  const named = new Set<Column | undefined>();
   for (const name of names) {
     const column = columnNamed(name);
     const raw = (value as Record<string, unknown>)[name];
     const cell = raw === null ? '' : cellOf(raw)?.trim();
     if (column === undefined) draft.refuse(name.slice(0, 80), 'unknown-column', 'is no column that is understood');
+    else if (named.has(column)) draft.refuse(name.slice(0, 80), 'duplicate-column', 'is there twice, under two names');
     else if (cell === undefined) draft.refuse(name.slice(0, 80), 'value', 'must be text, a number, true, false or a list of texts');
     else if (cell !== '') readCell(draft, cell, name, column.read);
+    named.add(column);
   }
   if (names.length === 0) draft.refuse('', 'empty', 'the object says nothing');
   finishEvent(draft);

@@ -43,10 +43,12 @@ async function gathered(bytes: AsyncIterable<Uint8Array>): Promise<Buffer> {
   return Buffer.concat(chunks);
 }
 
-/** Rows of the first sheet of a workbook, every cell as text, dates as YYYY-MM-DD. */
-export async function* xlsxRows(file: AsyncIterable<Uint8Array>): AsyncGenerator<string[]> {
+/** Rows of the first sheet of a workbook, every cell as text, dates as YYYY-MM-DD. `onSheets` hears how many sheets it has. */
+export async function* xlsxRows(file: AsyncIterable<Uint8Array>, onSheets?: (count: number) => void): AsyncGenerator<string[]> {
   const bytes = await gathered(file);
-  const entries = workbookEntries(bytes).map(({ at, compressed, size, method }) => ({ at, compressed, size, method }));
+  const parts = workbookEntries(bytes);
+  onSheets?.(parts.filter(({ name }) => /^xl\/worksheets\/[^/]+\.xml$/.test(name)).length);
+  const entries = parts.map(({ at, compressed, size, method }) => ({ at, compressed, size, method }));
   const library = createRequire(import.meta.url).resolve('read-excel-file/universal');
   const child = spawn(process.execPath, [`--max-old-space-size=${String(HEAP_MB)}`, '-e', READER, library, JSON.stringify(entries)], {
     stdio: ['pipe', 'pipe', 'ignore'],
