@@ -8,7 +8,7 @@ import { Clock, FieldProblems, Problem } from '@safeguard/platform';
 import { askedCase, caseOfRequest, neverAsked } from '../confirmation/asked-case.service.js';
 import { answering } from '../confirmation/on-behalf.service.js';
 import { SupportCaseService } from '../support-request/support-case.service.js';
-import { isLeading } from '../support-request/support-case.js';
+import { isAskedByLiaison, isLeading } from '../support-request/support-case.js';
 import type { ConfirmationRow, SupportCase } from '../support-request/support-case.js';
 import {
   answersIn,
@@ -202,8 +202,7 @@ export class ArrivalHourService {
     return this.transactions.answer(caller, async (tx) => {
       const each = await caseOfRequest(tx, this.cases, requestId);
       const lead = each === undefined ? undefined : leadOf(each);
-      const isSpokenFor = each?.offers.some((offer) => offer.partnerId === lead?.partnerId && offer.byLiaison) === true;
-      if (each === undefined || lead === undefined || !isSpokenFor) throw neverAsked();
+      if (each === undefined || lead === undefined || !isAskedByLiaison(each, lead.partnerId)) throw neverAsked();
       const at = this.clock.now();
       const hour = await asSystem(tx, () => readHour(tx, each.caseRef));
       if (hour === undefined || hour.toldTo === null || hour.confirmationId !== lead.confirmationId)

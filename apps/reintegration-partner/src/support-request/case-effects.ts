@@ -4,7 +4,7 @@ import type { ServiceCatalogue } from '../catalogue/service-catalogue.js';
 import { hasLeftOutside } from '../need/support-need.js';
 import type { AnswerTimes } from './answer-times.js';
 import type { RequestPlan } from './plan-request.js';
-import { housesElsewhere, isClosed, isLeading } from './support-case.js';
+import { housesElsewhere, isAskedByLiaison, isClosed, isLeading } from './support-case.js';
 import type { ConfirmationRow, OfferRow, SupportCase } from './support-case.js';
 import {
   answersIn,
@@ -268,6 +268,6 @@ function losses({ of, plan, lossIsNews, withdrawn }: Step, at: Date, effects: Ef
 function leads({ of, plan }: Step, effects: Effects): void {
   if (of.phase !== 'departed') return;
   const lead = plan.kept.find(isLeading);
-  const byLiaison = of.offers.some((offer) => offer.partnerId === lead?.partnerId && offer.byLiaison);
+  const byLiaison = isAskedByLiaison(of, lead?.partnerId);
   effects.led.push({ caseRef: of.caseRef, partnerId: lead?.partnerId ?? null, organisation: lead?.organisation ?? null, byLiaison });
 }

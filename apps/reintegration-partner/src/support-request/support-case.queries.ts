@@ -1,6 +1,6 @@
 import type { Tx } from '@safeguard/persistence';
 import type { SupportNeed } from '../need/support-need.js';
-import { IS_LIVE } from './support-case.js';
+import { IS_LIVE, isAskedByLiaison } from './support-case.js';
 import type { CasePhase, OfferRow, SupportCase } from './support-case.js';
 
 export interface CaseUpsert {
@@ -126,7 +126,6 @@ export async function readCases(tx: Tx, caseRefs: readonly string[], beforeRevis
            'requestId', k.support_request_id, 'revision', k.revision, 'organisation', k.organisation, 'placeId', k.partner_place_id,
            'lead', k.lead, 'state', k.state, 'validUntil', k.valid_until, 'reaffirmBy', k.reaffirm_by, 'affirmedAt', k.affirmed_at, 'recordedBy', k.recorded_by,
            'conditions', k.conditions, 'othersConditions', k.others_conditions,
-           'byLiaison', EXISTS (SELECT FROM offer o WHERE o.case_ref = k.case_ref AND o.partner_id = k.partner_id AND o.by_liaison),
            'acceptedArrivalAt', k.accepted_arrival_at, 'siteId', k.site_id, 'siteChanged', k.site_id IS DISTINCT FROM pl.site_id)
            ORDER BY k.confirmation_id), '[]')
         FROM confirmation k JOIN partner_place pl USING (partner_place_id)
@@ -141,8 +140,15 @@ export async function readCases(tx: Tx, caseRefs: readonly string[], beforeRevis
      WHERE c.case_ref = ANY ($1)`,
     [caseRefs],
   );
-  return new Map(rows.map((row) => [row.caseRef, { ...row, offers: row.offers.map((offer) => withoutPromise(offer, row)) }]));
+  return new Map(rows.map((row) => [row.caseRef, completed(row)]));
 }
+
+/** Offers and promises each take from the other what their own rows do not say. */
+const completed = (row: SupportCase): SupportCase => ({
+  ...row,
+  offers: row.offers.map((offer) => withoutPromise(offer, row)),
+  confirmations: row.confirmations.map((each) => ({ ...each, byLiaison: isAskedByLiaison(row, each.partnerId) })),
+});
 
 /** Of a partner that only stays until another one leads (`showToWhoStays`) nothing is kept: it may be asked anew, unless it has said no. */
 function withoutPromise(offer: OfferRow, { confirmations }: SupportCase): OfferRow {

@@ -65,6 +65,10 @@ export interface ConfirmationRow extends LiveConfirmation {
 /** Whoever meets and visits the person: a promise that does not count yet is none. */
 export const isLeading = ({ lead, state }: Pick<ConfirmationRow, 'lead' | 'state'>): boolean => lead && state === 'standing';
 
+/** A liaison speaks for the partner in this case: one of its offers went that way. */
+export const isAskedByLiaison = ({ offers }: Pick<SupportCase, 'offers'>, partnerId: string | undefined): boolean =>
+  offers.some((offer) => offer.partnerId === partnerId && offer.byLiaison);
+
 /** Domain reference 3.4: a bed was promised, and decided on, at one place. Whoever has left keeps it wherever it is: nobody else is there in time. */
 export const housesElsewhere = (
   { siteChanged, services }: Pick<ConfirmationRow, 'siteChanged' | 'services'>,
