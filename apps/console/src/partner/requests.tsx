@@ -20,7 +20,8 @@ const HOUR_UNSETTLED: Partial<Record<string, 'behalf.awaited' | 'hour.to-accept'
   'awaiting-call-back': 'behalf.awaited',
 };
 
-const keyOf = ({ supportRequestId, partnerId }: SupportRequest): string => `${supportRequestId} ${partnerId}`;
+const keyOf = ({ supportRequestId, partnerId }: Pick<SupportRequest, 'supportRequestId' | 'partnerId'>): string =>
+  `${supportRequestId} ${partnerId}`;
 
 function Row({ request }: { readonly request: SupportRequest }) {
   const { t } = useTranslation(['partner', 'terms']);
@@ -86,7 +87,7 @@ function Arriving() {
       </Title>
       {expected.map(({ supportRequestId, partnerId, caseRef, at, arrivalHour, ageBand, country }) => (
         <Paper
-          key={`${supportRequestId} ${partnerId}`}
+          key={keyOf({ supportRequestId, partnerId })}
           component={Link}
           href={addressOf(supportRequestId, partnerId)}
           withBorder

@@ -103,7 +103,9 @@ export const COLUMNS = `a.alert_id AS "alertId", a.version, a.code, a.severity, 
   a.is_group AS "isGroup", a.group_id AS "groupId",
   CASE WHEN a.is_group THEN members_not_closed(a.alert_id) ELSE 1 END AS count`;
 
-type ListedAlert = AlertRow & { readonly authority: string | null };
+interface AlertOfAuthority extends AlertRow {
+  readonly authority: string | null;
+}
 
 export interface AlertFilter {
   readonly tags: readonly string[];
@@ -122,12 +124,12 @@ export function listAlerts(
   filter: AlertFilter,
   before: { readonly at: string; readonly id: string } | null,
   limit: number,
-): Promise<ListedAlert[]> {
+): Promise<AlertOfAuthority[]> {
   const urgent = filter.severities.includes('info') ? '' : `AND x.severity <> 'info'`;
   // In the text and not among the values: each of these has an index of its own, and a plan is kept.
   const listed = filter.byInvitation ? '' : 'AND NOT x.is_in_group';
   const among = filter.caseRef === null ? listed : 'AND a.case_ref = $8';
-  return tx.query<ListedAlert[]>(
+  return tx.query<AlertOfAuthority[]>(
     `SELECT ${COLUMNS}, a.authority FROM (
        SELECT DISTINCT page.alert_id FROM unnest($1::text[]) AS t (tag), LATERAL (
          SELECT x.alert_id FROM alert_audience x JOIN alert a USING (alert_id)
@@ -175,10 +177,6 @@ export function listMembers(
      ORDER BY a.raised_at DESC, a.alert_id DESC LIMIT $4`,
     [groupId, before?.at ?? 'infinity', before?.id ?? 'ffffffff-ffff-ffff-ffff-ffffffffffff', limit],
   );
-}
-
-interface AlertOfAuthority extends AlertRow {
-  readonly authority: string | null;
 }
 
 /** An alert that is for one of the tags. */
