@@ -61,8 +61,10 @@ function confirmed({ rule, level, value }: ReadIndicator, others: readonly ReadI
   if (rule.confirm === undefined || level !== rule.confirm.level) return level;
   const { indicator, atLeast, otherwise } = rule.confirm;
   const second = others.find((other) => other.rule.code === indicator && other.value.region === value.region && other.fresh);
-  // Nothing known of the second: the worse level stands.
-  return second === undefined || Number(second.value.value) >= atLeast ? level : otherwise;
+  const known = second?.value.value;
+  // Nothing known of the second, or no value of its scale: the worse level stands.
+  if (second === undefined || typeof known !== 'number' || isOutOfRange(second.rule, known)) return level;
+  return known >= atLeast ? level : otherwise;
 }
 
 /** A dimension takes the worst level of its fresh indicators; without one it is unknown. */

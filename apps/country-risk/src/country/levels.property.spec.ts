@@ -145,7 +145,7 @@ describe('domain reference 6, cut-offs', () => {
     const rate = (per: number) => value({ indicator: 'ucdp-deaths-per-million', value: per });
     expect(readDimension(dimension('D1'), [deaths], '2025-06-01').level).toBe('extreme');
     expect(readDimension(dimension('D1'), [deaths, rate(9.9)], '2025-06-01').level).toBe('high');
-    expect(readDimension(dimension('D1'), [deaths, rate(10)], '2025-06-01').level).toBe('extreme');
+    for (const per of [10, Number.NaN, -1]) expect(readDimension(dimension('D1'), [deaths, rate(per)], '2025-06-01').level).toBe('extreme');
   });
 
   test.each([

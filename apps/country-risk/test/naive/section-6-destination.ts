@@ -85,7 +85,8 @@ function dimensionLevel(dimension: string, measured: readonly Measured[], today:
     if (rule?.dimension !== dimension || !isFresh(one, rule.months, today)) return [];
     const level = rule.level(one.value);
     const [rate] = rates;
-    const isRare = one.indicator === 'ucdp-deaths' && level === 'extreme' && rate !== undefined && Number(rate.value) < 10;
+    const isRare =
+      one.indicator === 'ucdp-deaths' && level === 'extreme' && typeof rate?.value === 'number' && rate.value >= 0 && rate.value < 10;
     return [isRare ? 'high' : level];
   });
   return WORST_FIRST.find((level) => levels.includes(level)) ?? 'unknown';
