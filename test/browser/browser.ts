@@ -23,12 +23,15 @@ interface Look {
   readonly width?: number;
 }
 
+/** A long run outlives a sign-in: first what needs a fresh one is refused, then the session ends. */
+const KEPT_MS = 180_000;
+
 /** What each page asked for and has not got: a screen that does not come waits for one of these, or for none. */
 const unanswered = new WeakMap<Page, ReadonlySet<string>>();
 
 /** The console as people use it: a real browser, the real mesh behind it. */
 export class ConsoleInBrowser {
-  private readonly pages = new Map<string, Page>();
+  private readonly pages = new Map<string, { readonly page: Page; readonly since: number }>();
 
   private constructor(
     readonly mesh: Mesh,
@@ -46,18 +49,18 @@ export class ConsoleInBrowser {
     return new ConsoleInBrowser(mesh, browser);
   }
 
-  /** The page of somebody who signed in before, led to `path`; a new one when they have none in this language. */
+  /** The page of somebody who signed in before, led to `path`; a new one when they have no recent one in this language. */
   async at(user: DemoUserName, path = '/', { language = 'en', width = DESK.width }: Omit<Look, 'scheme'> = {}): Promise<Page> {
     const whose = `${user} ${language}`;
     const own = this.pages.get(whose);
-    if (own === undefined || own.isClosed()) {
+    if (own === undefined || own.page.isClosed() || Date.now() - own.since > KEPT_MS) {
       const page = await this.signIn(user, path, { language, width });
-      this.pages.set(whose, page);
+      this.pages.set(whose, { page, since: Date.now() });
       return page;
     }
-    await own.setViewportSize({ ...DESK, width });
-    await show(own, path);
-    return own;
+    await own.page.setViewportSize({ ...DESK, width });
+    await show(own.page, path);
+    return own.page;
   }
 
   /** A page of somebody who just signed in, at `path`. */

@@ -49,6 +49,8 @@ interface Try {
 
 let intake: ActingIntake;
 let pool: Pool;
+/** For a call that names a second case. */
+let relative: CaseFile;
 const folder = mkdtempSync(join(tmpdir(), 'rights-'));
 const files = new Map<ReturnState, CaseFile & { readonly actId: string }>();
 
@@ -71,6 +73,7 @@ beforeAll(async () => {
         [file.returnId, `${issuer}|invited.${role}`, role],
       );
   }
+  relative = await intake.given();
   await intake.app.listen(0, '127.0.0.1');
   pool = new Pool(await intake.app.getUrl(), { connections: AT_ONCE });
 }, 120_000);
@@ -102,12 +105,10 @@ async function answer(each: Try): Promise<string> {
   const { method, path, body } = each.call;
   const query = QUERIES.find(([of]) => of.test(`${method} ${path}`))?.[1] ?? '';
   const token = await intake.issuer.token(userOf(each));
+  const given = { actId: file.actId, by: path.endsWith('/withdrawal') ? 'person' : 'police', with: relative.caseRef };
   const [type, content] = TAKES_A_FILE.test(`${method} ${path}`)
     ? ['application/pdf', '%PDF']
-    : [
-        'application/json',
-        body && JSON.stringify(sampleOf(body, { actId: file.actId, by: path.endsWith('/withdrawal') ? 'person' : 'police' })),
-      ];
+    : ['application/json', body && JSON.stringify(sampleOf(body, given))];
   const ask = () =>
     pool.request({
       method: method.toUpperCase(),

@@ -353,6 +353,8 @@ describe('signing in with a browser', () => {
   });
 
   test('signing out everywhere: a lost device that its issuer still knows begins no session without a new proof', async () => {
+    // Issuers count whole seconds: a proof within the second of the last test's sign-out would be none after it.
+    await pause(1_000);
     const lost = (await world.signIn('omar.officer')).browser;
     const clicked = () => world.untilCallback(lost, '/auth/sign-in?issuer=demonstration&return_to=/returns', 'omar.officer');
     expect((await lost.open(await clicked())).status).toBe(303);
