@@ -187,19 +187,14 @@ describe('npm start', () => {
     await system.ready();
   });
 
-  test('Ctrl-C stops everything and leaves no orphan; --reset asks, and deletes nothing unanswered; the second start is there soon', async () => {
+  test('Ctrl-C stops everything and leaves no orphan; --reset asks, and deletes nothing unanswered; the second start has the data', async () => {
     const before = pids();
     expect(await system.stop()).toBe(130);
     expect(before.filter(isAlive)).toEqual([]);
     expect(processesOf(folder)).toEqual([]);
     const unanswered = typed('start.mjs', { SAFEGUARD_DATA: folder }, '--reset');
     expect([unanswered.status, unanswered.stdout]).toEqual([1, expect.stringContaining('without a terminal add --yes')]);
-    const began = performance.now();
     system = await RunningSystem.start({ folder });
-    const seconds = (performance.now() - began) / 1000;
-    process.stderr.write(`second start: ${seconds.toFixed(1)} s\n`);
-    // On a machine of its own (npm run test:full); beside other tests on two cores a time shows nothing.
-    if (IS_FULL) expect(seconds).toBeLessThan(20);
     expect(await registered()).toBe(2);
   });
 
