@@ -17,6 +17,11 @@ export const PARTS = {
     what: 'take a person off the return, or put somebody else in her or his place',
     who: SENIOR,
   },
+  'name-a-parent': {
+    of: 'return.revise',
+    what: 'change the relation of somebody on file so that a child who travels along has a parent on the return',
+    who: SENIOR,
+  },
   'take-finding-back': {
     of: 'return.evidence',
     what: 'take back an adverse finding of the authority, or a favourable record that came by a signed link',

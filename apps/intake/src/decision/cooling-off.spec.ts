@@ -15,6 +15,6 @@ test('T-09: an enforced return waits thirty days after a consent was taken back,
 
 test('SG-23: an own wish needs a consent of each who travels, an enforced return rests on none', () => {
   const missing = (ownWish: boolean, isMissing: boolean) => missingConsentObstacles(returnOf(ownWish), isMissing);
-  expect(missing(true, true)).toEqual([{ guard: 'G-04', about: ['SG-23'] }]);
+  expect(missing(true, true)).toEqual([{ guard: 'G-04', about: ['SG-23', 'consent-anew'] }]);
   expect([missing(true, false), missing(false, true)]).toEqual([[], []]);
 });

@@ -3,7 +3,7 @@ import { dueAt } from '../time/timers.js';
 
 export type ConsentObstacle =
   | { readonly guard: 'case'; readonly about: readonly ['T-09'] }
-  | { readonly guard: 'G-04'; readonly about: readonly ['SG-23'] };
+  | { readonly guard: 'G-04'; readonly about: readonly ['SG-23', 'consent-anew'] };
 
 /**
  * T-09 (CETS 13): whoever took a consent back is not returned by force before a cooling-off has passed. The plan may go on as the
@@ -18,7 +18,10 @@ export function coolingOffObstacles(
   return now < dueAt('T-09', consentWithdrawnAt) ? [{ guard: 'case', about: ['T-09'] }] : [];
 }
 
-/** SG-23: who goes of the own wish and took the consent back goes by a new one only; so does everybody who travels along. */
+/**
+ * SG-23: who goes of the own wish and has said no goes by a new consent only; so does everybody who travels along. The review knows
+ * nothing of other files and may show SG-23 satisfied, so `consent-anew` says what is wanted.
+ */
 export function missingConsentObstacles({ current }: Pick<CaseStanding, 'current'>, isMissing: boolean): ConsentObstacle[] {
-  return isMissing && current?.ownWish === true ? [{ guard: 'G-04', about: ['SG-23'] }] : [];
+  return isMissing && current?.ownWish === true ? [{ guard: 'G-04', about: ['SG-23', 'consent-anew'] }] : [];
 }

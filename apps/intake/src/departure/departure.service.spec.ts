@@ -504,16 +504,25 @@ describe('a family', () => {
 
   test('a child that only travels along has no guardian: without a parent on that return, nothing is approved and nobody leaves', async () => {
     const along = (relation: string | undefined, ageBand: string, more = {}) => ({ role: 'accompanying', relation, ageBand, ...more });
+    const familyInvolved = ({ returnId }: CaseFile, answer: string) =>
+      intake.outside.query('UPDATE return_revision SET facts = facts || $2 WHERE return_id = $1', [returnId, { familyInvolved: answer }]);
     const takes = async ({ returnId }: CaseFile, ...companions: object[]): Promise<unknown> => {
       const persons = [{ role: 'principal', ageBand: '18-20' }, ...companions].map((person) => ({ personRef: randomUUID(), ...person }));
       await intake.outside.query('UPDATE return_revision SET persons = $2 WHERE return_id = $1', [returnId, JSON.stringify(persons)]);
       return (await intake.outside.query('SELECT clearance($1, guard_now())', [returnId])).rows[0].clearance;
     };
     const [brother, file] = [along('sibling', '0-11'), await intake.given()];
+    for (const answer of ['yes', 'unknown']) {
+      await familyInvolved(file, answer);
+      expect(await takes(file, brother, along('parent', '30-59'))).toEqual(['G-03', 'child-along']);
+      expect(await takes(file, along('child', '0-11'))).toEqual([]);
+    }
+    await familyInvolved(file, 'no');
     for (const companions of [[along('child', 'unknown')], [along('sibling', '18-20')], [brother, along('parent', '30-59')]])
       expect(await takes(file, ...companions)).toEqual([]);
     for (const companions of [
       [along(undefined, '16-17')],
+      [along('child', '12-15')],
       [along('spouse', 'unknown')],
       [along('sibling', '18-20', { countsAsChild: 'yes' })],
       [along('other', '12-15'), along('parent', '30-59')],

@@ -154,6 +154,8 @@ import { ChildAlong1770700000800 } from './1770700000800-child-along.js';
 import { AgreedForWhom1770700000801 } from './1770700000801-agreed-for-whom.js';
 import { NoOfACompanion1770700000802 } from './1770700000802-no-of-a-companion.js';
 import { LeanCasePolicies1770700000803 } from './1770700000803-lean-case-policies.js';
+import { HerOwnWord1770700000900 } from './1770700000900-her-own-word.js';
+import { WhoCanBeTheParent1770700000901 } from './1770700000901-who-can-be-the-parent.js';
 
 /** Intake's schema, oldest first. */
 
@@ -311,6 +313,8 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   AgreedForWhom1770700000801,
   NoOfACompanion1770700000802,
   LeanCasePolicies1770700000803,
+  HerOwnWord1770700000900,
+  WhoCanBeTheParent1770700000901,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

@@ -1,4 +1,4 @@
-import type { FactName, Facts } from '@safeguard/contracts';
+import type { CodedPerson, FactName, Facts } from '@safeguard/contracts';
 import { mayDoPart } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import type { Tx } from '@safeguard/persistence';
@@ -37,4 +37,29 @@ export function refuseMakingAdult({ roles }: Caller, file: CaseFile, next: NextR
   if (grown(file).length === 0 || mayDoPart('leave-somebody-out', roles)) return;
   const persons = grown(nextRevision(file, NO_PATCH, [], today, newId).next.after);
   if (persons.length > 0) throw new Problem('senior-required', 403, 'A senior officer says that a child on file is none.', { persons });
+}
+
+const CHILD = ['child', 'son', 'daughter'];
+const PARENT = ['parent', 'mother', 'father'];
+const SIBLING = ['sibling', 'brother', 'sister'];
+
+/** `senior-required` 403: another word for somebody on file can give a child a parent, who spares it a guardian (`child-along`). */
+export function refuseMakingParent({ roles }: Caller, file: CaseFile, { after }: NextRevision): void {
+  const children = childrenOf(after);
+  const along = after.persons.filter(({ role }) => role === 'accompanying');
+  const mayBeChild = ({ personRef, ageBand }: CodedPerson): boolean => ageBand === 'unknown' || children.includes(personRef);
+  if (!along.some(mayBeChild) || mayDoPart('name-a-parent', roles)) return;
+  const persons = along
+    .filter((person) => {
+      const before = file.persons.find(({ personRef }) => personRef === person.personRef)?.relation;
+      const becomes = (words: readonly string[]): boolean =>
+        before !== undefined && !words.includes(before) && words.includes(person.relation ?? '');
+      // From child to sibling is free, since that takes a parent away; the other way round is not.
+      return mayBeChild(person) ? becomes(CHILD) || becomes([...CHILD, ...SIBLING]) : becomes(PARENT);
+    })
+    .map(({ personRef }) => personRef);
+  if (persons.length > 0)
+    throw new Problem('senior-required', 403, 'A senior officer changes a relation so that a child has a parent on this return.', {
+      persons,
+    });
 }

@@ -674,6 +674,25 @@ describe('revision', () => {
     expect(dispelled.body.type).toBe('/problems/senior-required');
   });
 
+  test('nor does an officer give a child a parent by another word for somebody on file, but may take one away', async () => {
+    const relabelled = async (relations: readonly (string | undefined)[], place: 0 | 1, relation: string, ageBand = '0-11') => {
+      const along = [ageBand, '30-59'].map((band, index) => ({ role: 'accompanying', relation: relations[index], ageBand: band }));
+      const { caseRef, persons } = await registered(baseline({ persons: [{ role: 'principal', ageBand: '21-29' }, ...along] }));
+      const stated = persons.map(({ personRef }, index) => ({
+        role: index === 0 ? 'principal' : 'accompanying',
+        personRef,
+        ...(index === place + 1 ? { relation } : {}),
+      }));
+      return (await patch(caseRef, 1, { persons: stated })).status;
+    };
+    expect(await relabelled(['sibling', 'carer'], 0, 'child')).toBe(403);
+    expect(await relabelled(['sibling', 'carer'], 1, 'mother')).toBe(403);
+    expect(await relabelled(['other', 'parent'], 0, 'sibling')).toBe(403);
+    expect(await relabelled(['child', 'carer'], 0, 'sibling')).toBe(200);
+    expect(await relabelled([undefined, 'carer'], 0, 'child')).toBe(200);
+    expect(await relabelled(['sibling', 'carer'], 1, 'parent', '18-20')).toBe(200);
+  });
+
   test('her no is not made a yes by a change of the facts', async () => {
     const { caseRef, persons } = await registered();
     const no = { personRef: persons[0]?.personRef, code: 'CN-02', given: false };

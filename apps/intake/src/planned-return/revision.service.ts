@@ -17,7 +17,7 @@ import { loadCurrentCase, originsOf } from './current-case.queries.js';
 import { FieldReading } from './field-reading.js';
 import { personAnswers } from './new-registration.js';
 import { isSameRecord, nextRevision, personOnFile } from './next-revision.js';
-import { refuseMakingAdult, refuseYesAfterNo } from './overruling.service.js';
+import { refuseMakingAdult, refuseMakingParent, refuseYesAfterNo } from './overruling.service.js';
 import { readPatch } from './read-patch.js';
 import type { ReturnPatch } from './read-patch.js';
 import { endOf } from './return-state.js';
@@ -98,6 +98,7 @@ export class RevisionService {
     refuseLeavingSomebodyOut(caller, opened, next);
     if (isOfAuthority && revising.isAfterNo !== true) {
       refuseMakingAdult(caller, opened.file, next, today);
+      refuseMakingParent(caller, opened.file, next);
       await refuseYesAfterNo(tx, standing.returnId, opened.file, stated.facts);
       const overruled = await overruledWarnings(tx, asked, next);
       if (overruled.length > 0) throw fieldProblems(overruled);

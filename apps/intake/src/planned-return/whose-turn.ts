@@ -123,7 +123,9 @@ const EARLIER_FILE = turn(
 const CHILD_ALONG = turn(
   'child-along',
   'officer',
-  'Somebody who travels along is a child, or may be, and no parent of theirs is on this return. Correct age or relation if they are wrong. ' +
+  'Somebody who travels along is a child, or may be, and no parent of theirs is on this return. ' +
+    'The parent of the person who returns counts only where the family is known not to be involved in the trafficking. ' +
+    'Correct age or relation if they are wrong. ' +
     'Otherwise register a return of the child’s own in the same family, and have a senior officer take it off this one.',
   ['G-03'],
 );

@@ -363,7 +363,7 @@ test('whoever has said no is not registered once more and returned by the old co
   const willing = await registeredAgain();
   await expect(approve(intake.acts, willing)).rejects.toThrow(/not cleared: .*SG-23/);
   const refusal = await intake.act('omar.officer', willing, 'decision', APPROVE);
-  expect([refusal.status, JSON.stringify(refusal.body)]).toEqual([409, expect.stringContaining('SG-23')]);
+  expect(refusal.body).toMatchObject({ status: 409, obstacles: [{ code: 'SG-23' }, { code: 'consent-anew' }] });
 
   const { rows } = await intake.acts.query(`SELECT person_ref FROM person WHERE return_id = $1 AND role = 'principal'`, [willing.returnId]);
   await intake.acts.query(
@@ -516,6 +516,24 @@ test('the cooling-off on the next file runs from when her no was recorded, and a
   expect((await intake.outside.query('SELECT consent_obstacles($1) AS codes', [own.returnId])).rows).toEqual([{ codes: ['T-09'] }]);
 });
 
+const against = async ({ returnId }: Pick<CaseFile, 'returnId'>): Promise<unknown> =>
+  (await intake.outside.query('SELECT consent_obstacles($1) AS codes', [returnId])).rows[0].codes;
+
+/** Puts a word on the return itself (EV-12) on file. */
+async function recordsWord({ returnId }: CaseFile, outcome: string, day: string, persons: readonly string[]): Promise<void> {
+  await intake.acts.query(
+    `INSERT INTO evidence (return_id, evidence_id, revision, kind, outcome, basis, issuer_role, valid_from, persons, act_id)
+     VALUES ($1, gen_random_uuid(), 1, 'EV-12', $2, 'shown', 'person', $3, $4, $5)`,
+    [returnId, outcome, day, persons, await act(intake.acts, returnId, 'add-evidence')],
+  );
+}
+
+/** What stands against the return once a consent of today names these persons. */
+async function agrees(file: CaseFile, ...persons: string[]): Promise<unknown> {
+  await recordsWord(file, 'favourable', dayFromNow(0), persons);
+  return against(file);
+}
+
 test('her no follows her onto a file on which she travels along, and only a consent that is hers answers it', async () => {
   const token = newToken();
   const own = await identify(intake.acts, await intake.given(), token);
@@ -526,8 +544,6 @@ test('her no follows her onto a file on which she travels along, and only a cons
   await intake.act('olga.officer', own, 'withdrawal', { by: 'person', reasons: 'She stays, she said.' });
   await addPerson(intake.acts, forced);
   await addPerson(intake.acts, forced, token);
-  const against = async ({ returnId }: CaseFile): Promise<unknown> =>
-    (await intake.outside.query('SELECT consent_obstacles($1) AS codes', [returnId])).rows[0].codes;
   expect([await against(approved), await against(forced)]).toEqual([['SG-23'], ['T-09']]);
   const { rows } = await intake.outside.query('SELECT causes FROM approval_suspension WHERE return_id = $1', [approved.returnId]);
   expect(rows).toEqual([{ causes: ['SG-23'] }]);
@@ -536,20 +552,47 @@ test('her no follows her onto a file on which she travels along, and only a cons
     `UPDATE withdrawal SET withdrawn_at = now() - interval '2 days', recorded_at = now() - interval '2 days' WHERE return_id = $1`,
     [own.returnId],
   );
-  const agrees = async (...persons: string[]): Promise<unknown> => {
-    await intake.acts.query(
-      `INSERT INTO evidence (return_id, evidence_id, revision, kind, outcome, basis, issuer_role, valid_from, persons, act_id)
-       VALUES ($1, gen_random_uuid(), 1, 'EV-12', 'favourable', 'shown', 'person', $2, $3, $4)`,
-      [approved.returnId, dayFromNow(0), persons, await act(intake.acts, approved.returnId, 'add-evidence')],
-    );
-    return against(approved);
+  expect([await agrees(approved), await agrees(approved, he), await agrees(approved, she)]).toEqual([['SG-23'], ['SG-23'], []]);
+});
+
+test('a consent that names nobody answers the no of the person who returns, not that of somebody who travels along', async () => {
+  const saysNo = async (place: 0 | 1): Promise<[CaseFile, string]> => {
+    const file = await intake.given();
+    const personRef = [await addPerson(intake.acts, file), await addPerson(intake.acts, file)][place] ?? '';
+    await recordsWord(file, 'adverse', dayFromNow(-1), [personRef]);
+    return [file, personRef];
   };
-  // A paper that names nobody is about those who were on the file when it came.
-  await intake.outside.query('UPDATE return_revision SET persons = $2 WHERE return_id = $1', [
-    approved.returnId,
-    JSON.stringify([{ personRef: he, role: 'principal' }]),
-  ]);
-  expect([await agrees(), await agrees(he), await agrees(she)]).toEqual([['SG-23'], ['SG-23'], []]);
+  const [[his], [hers, she]] = [await saysNo(0), await saysNo(1)];
+  expect([await agrees(his), await agrees(hers), await agrees(hers, she)]).toEqual([[], ['SG-23'], []]);
+});
+
+test.each(['as a consent', 'as a paper', 'as a fact'])(
+  'who refused an enforced return, %s, does not leave as a companion of her own wish unasked',
+  async (how) => {
+    const token = newToken();
+    const own = await intake.given({ ownWish: false, evidence: [] });
+    const personRef = await addPerson(intake.acts, own, token);
+    const family = await intake.given();
+    await addPerson(intake.acts, family);
+    await addPerson(intake.acts, family, token);
+    await review('sara.senior', family, (await view(family)).relatedFiles);
+    await approve(intake.acts, family);
+    const at = `/api/returns/${own.caseRef}`;
+    if (how === 'as a paper') await recordsWord(own, 'adverse', dayFromNow(0), []);
+    else if (how === 'as a fact') await intake.send('patch', 'olga.officer', at, { facts: { consentStatus: 'refused' } }, { revision: 1 });
+    else await intake.post('olga.officer', `${at}/consents`, { personRef, code: 'CN-01', given: false, ...SIGNED });
+    expect(await against(family)).toEqual(['SG-23']);
+    const { rows } = await intake.outside.query('SELECT causes FROM approval_suspension WHERE return_id = $1', [family.returnId]);
+    expect(rows).toEqual([{ causes: ['SG-23'] }]);
+    // She took nothing back, so no cooling-off begins on her own file.
+    expect(await against(own)).toEqual([]);
+  },
+);
+
+test('a refusal with which a file was registered holds on her other files as well', async () => {
+  const persons = [{ identity: somebody() }];
+  await register({ facts: { returnBasis: 'forced', consentStatus: 'refused' }, persons });
+  expect(await against(await register({ facts: { returnBasis: 'voluntary' }, persons }))).toEqual(['SG-23']);
 });
 
 test('a finding against one child is not answered by a paper about another, nor by one that was taken back', async () => {
