@@ -162,13 +162,13 @@ const SHEET = (rows: string): Buffer =>
   Buffer.from(
     `<?xml version="1.0"?><worksheet xmlns="http://schemas.openxmlformats.org/spreadsheetml/2006/main"><sheetData>${rows}</sheetData></worksheet>`,
   );
-const workbook = (sheet: Buffer, declared?: number): Buffer =>
+const workbook = (sheet: Buffer, declared?: number, properties = ''): Buffer =>
   archive([
     { name: 'xl/worksheets/sheet1.xml', content: sheet, ...(declared === undefined ? {} : { declared }) },
     {
       name: 'xl/workbook.xml',
       content: Buffer.from(
-        '<?xml version="1.0"?><workbook xmlns="http://schemas.openxmlformats.org/spreadsheetml/2006/main" xmlns:r="http://schemas.openxmlformats.org/officeDocument/2006/relationships"><sheets><sheet name="S" sheetId="1" r:id="rId1"/></sheets></workbook>',
+        `<?xml version="1.0"?><workbook xmlns="http://schemas.openxmlformats.org/spreadsheetml/2006/main" xmlns:r="http://schemas.openxmlformats.org/officeDocument/2006/relationships">${properties}<sheets><sheet name="S" sheetId="1" r:id="rId1"/></sheets></workbook>`,
       ),
     },
     {
@@ -194,6 +194,12 @@ describe('XLSX', () => {
       ['prs_Birthdate', 'prs_NumberOfChildren', 'con_Consent'],
       ['1999-04-05', '2', 'true'],
     ]);
+  });
+
+  test('days counted from 1904, said as LibreOffice says it, are not read four years early', async () => {
+    const rows = (flag: string) => all(xlsxRows(bytes(workbook(SHEET(''), undefined, `<workbookPr date1904="${flag}"/>`))));
+    await expect(rows('true')).rejects.toMatchObject({ rule: 'xlsx', detail: expect.stringContaining('1904') });
+    expect(await rows('false')).toEqual([]);
   });
 
   test('a workbook made by hand is read', async () => {

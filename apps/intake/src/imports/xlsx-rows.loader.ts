@@ -7,6 +7,8 @@ import { workbookEntries } from './xlsx-archive.js';
 const MAX_BYTES = 20 * 1024 * 1024;
 const HEAP_MB = 320;
 const TIMEOUT_MS = 120_000;
+/** The reader knows days counted from 1904 by Excel's `1` alone; after LibreOffice's `true` everybody would be four years older. */
+const MISREAD_EPOCH = /date1904\s*=\s*["'](?!(0|1|false)["'])/;
 
 /**
  * Runs in a process of its own: the reader builds the whole table in memory, and a hostile workbook (one cell at XFD1048576) can
@@ -21,8 +23,11 @@ const cell = (value) => value == null ? '' : value instanceof Date ? value.toISO
 process.stdin.on('data', (chunk) => chunks.push(chunk)).on('end', async () => {
   try {
     const bytes = Buffer.concat(chunks);
-    for (const { at, compressed, size, method } of entries) {
-      if (method === 8 && inflateRawSync(bytes.subarray(at, at + compressed), { maxOutputLength: size + 1 }).length !== size) throw new Error('size');
+    for (const { isWorkbook, at, compressed, size, method } of entries) {
+      const packed = bytes.subarray(at, at + compressed);
+      const part = method === 8 ? inflateRawSync(packed, { maxOutputLength: size + 1 }) : packed;
+      if (part.length !== size) throw new Error('size');
+      if (isWorkbook && ${String(MISREAD_EPOCH)}.test(part.toString())) process.exit(4);
     }
     const rows = await readSheet(bytes.buffer.slice(bytes.byteOffset, bytes.byteOffset + bytes.length), 1);
     for (const row of rows) {
@@ -48,7 +53,8 @@ export async function* xlsxRows(file: AsyncIterable<Uint8Array>, onSheets?: (cou
   const bytes = await gathered(file);
   const parts = workbookEntries(bytes);
   onSheets?.(parts.filter(({ name }) => /^xl\/worksheets\/[^/]+\.xml$/.test(name)).length);
-  const entries = parts.map(({ at, compressed, size, method }) => ({ at, compressed, size, method }));
+  // Without their names, which may be longer than the arguments of a process.
+  const entries = parts.map(({ name, ...place }) => ({ ...place, isWorkbook: name === 'xl/workbook.xml' }));
   const library = createRequire(import.meta.url).resolve('read-excel-file/universal');
   const child = spawn(process.execPath, [`--max-old-space-size=${String(HEAP_MB)}`, '-e', READER, library, JSON.stringify(entries)], {
     stdio: ['pipe', 'pipe', 'ignore'],
@@ -67,6 +73,7 @@ export async function* xlsxRows(file: AsyncIterable<Uint8Array>, onSheets?: (cou
     for await (const line of createInterface({ input: child.stdout, crlfDelay: Infinity })) yield JSON.parse(line) as string[];
     const code = await ended;
     if (code === 3) throw new RefusedFile('xlsx', 'the workbook cannot be read');
+    if (code === 4) throw new RefusedFile('xlsx', 'the workbook counts days from 1904 in a way that is not read: send it as CSV');
     if (code !== 0) throw new RefusedFile('xlsx-size', 'the workbook needs more memory or time than a table may: send it as CSV');
   } finally {
     child.kill('SIGKILL');
