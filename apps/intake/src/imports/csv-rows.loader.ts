@@ -5,6 +5,8 @@ import { decodeText } from './decode-text.loader.js';
 import { RefusedFile } from './refused-file.js';
 
 const MAX_RECORD = 256 * 1024;
+/** As wide as a spreadsheet gets. */
+const MAX_CELLS = 16_384;
 const DELIMITERS = [',', ';', '\t'];
 
 /** The delimiter that the first line has most of, outside quotes. */
@@ -39,12 +41,15 @@ export async function* csvRows(bytes: AsyncIterable<Uint8Array>, charset: string
     record_delimiter: LINE_ENDS,
     relax_column_count: true,
     max_record_size: MAX_RECORD,
+    // Delimiters do not count towards that size: those beyond the last cell become text, which does.
+    ignore_last_delimiters: MAX_CELLS + 1,
     skip_empty_lines: false,
   };
   const parser = Readable.from(text).compose(parse(options)) as AsyncIterable<string[]>;
   let row = 0;
   try {
     for await (const record of parser) {
+      if (record.length > MAX_CELLS) throw new RefusedFile('csv', `a record has more than ${String(MAX_CELLS)} cells`, row + 1);
       row += 1;
       yield record;
     }

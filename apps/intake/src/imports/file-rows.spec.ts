@@ -77,6 +77,10 @@ describe('CSV', () => {
     expect(await refusal(csvRows(bytes(text), 'utf-8'))).toMatchObject({ rule });
   });
 
+  test.each([20_000, 300_000])('a record of %i delimiters is refused, not gathered', async (count) => {
+    expect(await refusal(csvRows(bytes('a,b\n', ','.repeat(count)), 'utf-8'))).toMatchObject({ rule: 'csv' });
+  });
+
   test('eight megabytes pass with little memory', async () => {
     const line = Buffer.from(`${'abcdefgh,'.repeat(20)}\n`.repeat(1_000));
     const rounds = Math.ceil((8 * 1024 * 1024) / line.length);
