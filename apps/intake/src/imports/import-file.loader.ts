@@ -32,6 +32,10 @@ export interface ImportWarning {
 }
 
 const HEADER_WITHIN = 10;
+const MAX_PROBLEMS_A_ROW = 40;
+
+/** Rows wait in batches, and one line can have tens of thousands of problems. */
+const cut = (result: RowResult): RowResult => ('refused' in result ? { refused: result.refused.slice(0, MAX_PROBLEMS_A_ROW) } : result);
 
 export function formatOf(contentType: string): ImportFormat {
   const essence = contentType.split(';', 1)[0]?.trim().toLowerCase() ?? '';
@@ -92,7 +96,11 @@ async function* tableRows(
   const read = (cells: string[], row: number): ImportRow | undefined => {
     if (isBlank(header, cells)) return undefined;
     remarks.nameless ||= (first[at] ?? []).some((title, index) => index > 0 && title.trim() === '' && (cells[index] ?? '').trim() !== '');
-    return { row, canonical: canonicalOf(header, cells), result: slipped(width, cells, padded) ?? readTableRow(header, cells, context) };
+    return {
+      row,
+      canonical: canonicalOf(header, cells),
+      result: slipped(width, cells, padded) ?? cut(readTableRow(header, cells, context)),
+    };
   };
   let row = at + 1;
   for (const cells of first.slice(at + 1)) {
@@ -129,7 +137,7 @@ async function* lineRows(bytes: AsyncIterable<Uint8Array>, charset: string, cont
   for await (const { row, line } of jsonLines(bytes, charset)) {
     if ('unreadable' in line)
       yield { row, canonical: '', result: { refused: [{ column: '', rule: 'json', detail: 'must be one JSON object' }] } };
-    else yield { row, canonical: JSON.stringify(ordered(line.value)), result: readJsonRow(line.value, context) };
+    else yield { row, canonical: JSON.stringify(ordered(line.value)), result: cut(readJsonRow(line.value, context)) };
   }
 }
 

@@ -21,9 +21,10 @@ export interface Upload {
 }
 
 const BATCH = 250;
+/** Long rows are written sooner: a full batch of the longest would not fit into memory. */
+const BATCH_CHARACTERS = 4_000_000;
 export const MAX_ROWS = 250_000;
 const MAX_WARNINGS = 20;
-const MAX_CELLS_A_ROW = 40;
 const CHANGED = {
   column: 'fileNumber',
   rule: 'changed-since-import',
@@ -89,6 +90,7 @@ export class ImportPreviewService {
   private async read(caller: Caller, jobId: string, upload: Upload, reading: Reading, bytes: AsyncIterable<Uint8Array>): Promise<void> {
     const context = { today: dayOf(this.clock.now()), roles: caller.roles };
     const write = this.writer(caller, jobId, await this.vault.createJobKey(jobId), upload.source, reading);
+    let characters = 0;
     for await (const entry of importRows(bytes, upload.contentType, context)) {
       if ('warning' in entry) {
         if (reading.warnings.length < MAX_WARNINGS) reading.warnings.push(entry.warning);
@@ -97,7 +99,10 @@ export class ImportPreviewService {
       reading.rows += 1;
       if (reading.rows > MAX_ROWS) throw new RefusedFile('rows', `a file may have ${String(MAX_ROWS)} rows`, entry.row);
       reading.batch.push(entry);
-      if (reading.batch.length >= BATCH) await write();
+      characters += entry.canonical.length;
+      if (reading.batch.length < BATCH && characters < BATCH_CHARACTERS) continue;
+      await write();
+      characters = 0;
     }
     await write();
     if (reading.rows === 0) throw new RefusedFile('empty', 'the file holds no row to read');
@@ -114,7 +119,7 @@ export class ImportPreviewService {
       const refusedRows = new Set<number>();
       const refuse = (row: number, cells: readonly Omit<RefusedCell, 'row' | 'ordinal'>[]): void => {
         refusedRows.add(row);
-        cells.slice(0, MAX_CELLS_A_ROW).forEach(({ column, rule, detail }, ordinal) => {
+        cells.forEach(({ column, rule, detail }, ordinal) => {
           refused.push({ row, ordinal, column: column.slice(0, 80), rule, detail: detail.slice(0, 300) });
         });
       };
