@@ -6,7 +6,7 @@ import type { CodeTable } from './import-codes.js';
 import type { Column, ReadCell, RowDraft } from './row-draft.js';
 
 /** Recognised and kept nowhere: not needed here, or about people who work on the case. */
-const unkept: ReadCell = () => undefined;
+export const unkept: ReadCell = () => undefined;
 
 const name =
   (part: 'given' | 'family'): ReadCell =>

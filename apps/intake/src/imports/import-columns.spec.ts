@@ -57,8 +57,12 @@ describe('HTCDS 2.0', () => {
       });
       expect(asked.length).toBeGreaterThan(300);
       for (const [name, code, label] of asked) {
-        expect([name, code, accepted(row({ [name]: code }))]).toEqual([name, code, expect.objectContaining({ input: expect.anything() })]);
-        expect([name, label, accepted(row({ [name]: `${label}\u00a0` }))]).toEqual([
+        expect([name, code, accepted(row({ fileNumber: 'F-1', [name]: code }))]).toEqual([
+          name,
+          code,
+          expect.objectContaining({ input: expect.anything() }),
+        ]);
+        expect([name, label, accepted(row({ fileNumber: 'F-1', [name]: `${label}\u00a0` }))]).toEqual([
           name,
           label,
           expect.objectContaining({ input: expect.anything() }),

@@ -17,3 +17,18 @@ test.each([{}, { facts: {} }])('of a line with many problems forty wait to be wr
   const [row] = await read([JSON.stringify({ ...line, ...unknown })], 'application/x-ndjson');
   expect(row).toHaveLength(1 + 40);
 });
+
+test.each([
+  ['fileNumber,prs_FirstName,threatsReceived', 'H-4;Ada Example;yes,,', 'fileNumber slipped'],
+  ['fileNumber,prs_FirstName,threatsReceived', 'H-4;Example, Ada;yes,', 'fileNumber slipped'],
+  ['fileNumber;prs_FirstName;threatsReceived', 'H-4,Ada Example,yes;;', 'fileNumber slipped'],
+  ['prs_FirstName,prs_SecondName,threatsReceived', '"Ada,Example,yes",,', 'prs_FirstName slipped'],
+  ['yearOfRegistration,gender,meansThreats', '2020;Woman;1,,', 'yearOfRegistration slipped'],
+  ['cas_CaseOwner,prs_FirstName,threatsReceived', 'Olga;Ada Example;yes,,', 'nothing-read'],
+  ['prs_FirstName,cas_Status', ',Open', 'nothing-read'],
+  ['vic_MethodsOfControl,prs_FirstName', 'DebtBondage;PhysicalThreats,', 'accepted'],
+  ['prs_FirstName,fileNumber', '"Example, Ada","12,4"', 'accepted'],
+  ['fileNumber,prs_FirstName', 'H-4,', 'accepted'],
+])('under %s the row %s: %s', async (header, row, outcome) => {
+  expect(await read([header, row])).toEqual([[2, outcome]]);
+});

@@ -5,7 +5,7 @@ import type { ReferredPerson } from '../planned-return/new-registration.js';
 import { prepareRevision } from '../planned-return/prepare-revision.js';
 import { readReturn, RETURN_FIELDS } from '../planned-return/read-return.js';
 import type { ReadingContext, ReturnInput } from '../planned-return/read-return.js';
-import { finishEvent } from './htcds-columns.js';
+import { finishEvent, unkept } from './htcds-columns.js';
 import type { Header } from './import-columns.js';
 import { columnNamed } from './import-columns.js';
 import { RowDraft } from './row-draft.js';
@@ -21,7 +21,7 @@ export type RowResult = { readonly accepted: AcceptedRow } | { readonly refused:
 const MAX_CELL = 2_000;
 
 const isUnread = (header: Header, cells: readonly string[]): boolean =>
-  header.columns.every(({ index }) => (cells[index] ?? '').trim() === '');
+  header.columns.every(({ column, index }) => column.read === unkept || (cells[index] ?? '').trim() === '');
 
 /** Empty, or numbered in advance in a column that is not read. Anything more may be a person whose cells have slipped. */
 export const isBlank = (header: Header, cells: readonly string[]): boolean =>
@@ -64,6 +64,19 @@ function readCell(draft: RowDraft, cell: string, title: string, read: ReadCell):
   else read(draft, cell, title);
 }
 
+/**
+ * The column that seems to hold a whole row, written with another delimiter: the file number, which is kept unsealed, or the only
+ * filled one, unless it was understood as a list.
+ */
+function slippedInto(header: Header, cells: readonly string[], draft: RowDraft): string | undefined {
+  const filled = header.columns.filter(({ index }) => (cells[index] ?? '').trim() !== '');
+  const isAlone = filled.length === 1 && cells.length > 1 && Object.keys(draft.facts).length === 0;
+  return filled.find(({ column, index }) => {
+    const cell = (cells[index] ?? '').trim();
+    return isAlone ? /[,;\t]/.test(cell) : column.name === 'fileNumber' && cell.includes(';');
+  })?.title;
+}
+
 /** Reads a row of a table by its header: everything that is wrong with it, or what to register. */
 export function readTableRow(header: Header, cells: readonly string[], context: ReadingContext): RowResult {
   if (isUnread(header, cells))
@@ -73,6 +86,8 @@ export function readTableRow(header: Header, cells: readonly string[], context: 
     const cell = (cells[index] ?? '').trim();
     if (cell !== '') readCell(draft, cell, title, column.read);
   }
+  const slipped = slippedInto(header, cells, draft);
+  if (slipped !== undefined) draft.refuse(slipped, 'slipped', 'seems to hold several cells, parted by another delimiter');
   finishEvent(draft);
   return finish(draft, context);
 }
