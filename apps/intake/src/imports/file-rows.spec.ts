@@ -206,6 +206,11 @@ describe('XLSX', () => {
     expect(await rows('false')).toEqual([]);
   });
 
+  test('a formula that failed comes as its error, not as an empty cell', async () => {
+    const cells = `<c r="A1" t="e"><f>X1</f><v>#REF!</v></c><c t='e' r="B1"><v>#N/A</v></c>${CELL('C1', 'Zoë t="e"')}`;
+    expect(await all(xlsxRows(bytes(workbook(SHEET(`<row r="1">${cells}</row>`)))))).toEqual([['#REF!', '#N/A', 'Zoë t="e"']]);
+  });
+
   test('a workbook made by hand is read', async () => {
     expect(await all(xlsxRows(bytes(workbook(SHEET(`<row r="1">${CELL('A1', 'x')}${CELL('B1', 'y')}</row>`)))))).toEqual([['x', 'y']]);
   });

@@ -32,3 +32,11 @@ test.each([
 ])('under %s the row %s: %s', async (header, row, outcome) => {
   expect(await read([header, row])).toEqual([[2, outcome]]);
 });
+
+test('the error of a formula is no name, number or country', async () => {
+  expect(await read(['prs_FirstName,fileNumber,prs_Citizenship', '#REF!,#DIV/0!,#N/A', '#NAME?,Err:502,AL', 'Ada,#12,AL'])).toEqual([
+    [2, 'prs_FirstName formula-error', 'fileNumber formula-error', 'prs_Citizenship formula-error'],
+    [3, 'prs_FirstName formula-error', 'fileNumber formula-error'],
+    [4, 'accepted'],
+  ]);
+});

@@ -19,6 +19,8 @@ export interface AcceptedRow {
 export type RowResult = { readonly accepted: AcceptedRow } | { readonly refused: readonly CellProblem[] };
 
 const MAX_CELL = 2_000;
+/** What a spreadsheet shows, and exports, where a formula failed: `#N/A`, `#REF!`, `#NAME?`, `Err:502`. */
+const FORMULA_ERROR = /^(#N\/A|#GETTING_DATA|#[A-Z][A-Z/0_]*[!?]|Err:\d{3})$/;
 
 const isUnread = (header: Header, cells: readonly string[]): boolean =>
   header.columns.every(({ column, index }) => column.read === unkept || (cells[index] ?? '').trim() === '');
@@ -61,6 +63,7 @@ function finish(draft: RowDraft, context: ReadingContext): RowResult {
 function readCell(draft: RowDraft, cell: string, title: string, read: ReadCell): void {
   if (cell.length > MAX_CELL) draft.refuse(title, 'length', `must have at most ${String(MAX_CELL)} characters`);
   else if (cell.includes('\0') || cell.includes('\uFFFD')) draft.refuse(title, 'text', 'holds characters that cannot be read');
+  else if (FORMULA_ERROR.test(cell)) draft.refuse(title, 'formula-error', 'holds the error of a formula instead of a value');
   else read(draft, cell, title);
 }
 

@@ -9,6 +9,8 @@ const HEAP_MB = 320;
 const TIMEOUT_MS = 120_000;
 /** The reader knows days counted from 1904 by Excel's `1` alone; after LibreOffice's `true` everybody would be four years older. */
 const MISREAD_EPOCH = /date1904\s*=\s*["'](?!(0|1|false)["'])/;
+/** The type of a cell whose formula failed (`#N/A`), which the reader would give as empty. */
+const ERROR_CELL = /(<(?:\w+:)?c(?:\s[^<>]*)?\st\s*=\s*)["']e["']/g;
 
 /**
  * Runs in a process of its own: the reader builds the whole table in memory, and a hostile workbook (one cell at XFD1048576) can
@@ -18,18 +20,27 @@ const READER = `
 const { inflateRawSync } = require('node:zlib');
 const { readSheet } = require(process.argv[1]);
 const entries = JSON.parse(process.argv[2]);
+const { unzipSync, zipSync } = require(process.argv[3]);
 const chunks = [];
 const cell = (value) => value == null ? '' : value instanceof Date ? value.toISOString().replace('T00:00:00.000Z', '') : String(value);
+const withErrorsAsText = (bytes) => {
+  const parts = Object.entries(unzipSync(bytes, { filter: ({ name }) => name.endsWith('.xml') || name.endsWith('.rels') }));
+  const mended = (part) => Buffer.from(Buffer.from(part).toString('latin1').replace(${String(ERROR_CELL)}, '$1"str"'), 'latin1');
+  return zipSync(Object.fromEntries(parts.map(([name, part]) => [name, mended(part)])), { level: 0 });
+};
 process.stdin.on('data', (chunk) => chunks.push(chunk)).on('end', async () => {
   try {
     const bytes = Buffer.concat(chunks);
+    let hasErrors = false;
     for (const { isWorkbook, at, compressed, size, method } of entries) {
       const packed = bytes.subarray(at, at + compressed);
       const part = method === 8 ? inflateRawSync(packed, { maxOutputLength: size + 1 }) : packed;
       if (part.length !== size) throw new Error('size');
       if (isWorkbook && ${String(MISREAD_EPOCH)}.test(part.toString())) process.exit(4);
+      hasErrors ||= part.toString('latin1').search(${String(ERROR_CELL)}) >= 0;
     }
-    const rows = await readSheet(bytes.buffer.slice(bytes.byteOffset, bytes.byteOffset + bytes.length), 1);
+    const book = hasErrors ? withErrorsAsText(bytes) : bytes;
+    const rows = await readSheet(book.buffer.slice(book.byteOffset, book.byteOffset + book.length), 1);
     for (const row of rows) {
       if (!process.stdout.write(JSON.stringify(row.map(cell)) + '\\n')) await new Promise((go) => process.stdout.once('drain', go));
     }
@@ -55,8 +66,9 @@ export async function* xlsxRows(file: AsyncIterable<Uint8Array>, onSheets?: (cou
   onSheets?.(parts.filter(({ name }) => /^xl\/worksheets\/[^/]+\.xml$/.test(name)).length);
   // Without their names, which may be longer than the arguments of a process.
   const entries = parts.map(({ name, ...place }) => ({ ...place, isWorkbook: name === 'xl/workbook.xml' }));
-  const library = createRequire(import.meta.url).resolve('read-excel-file/universal');
-  const child = spawn(process.execPath, [`--max-old-space-size=${String(HEAP_MB)}`, '-e', READER, library, JSON.stringify(entries)], {
+  const require = createRequire(import.meta.url);
+  const given = [require.resolve('read-excel-file/universal'), JSON.stringify(entries), require.resolve('fflate')];
+  const child = spawn(process.execPath, [`--max-old-space-size=${String(HEAP_MB)}`, '-e', READER, ...given], {
     stdio: ['pipe', 'pipe', 'ignore'],
     env: {},
     timeout: TIMEOUT_MS,
