@@ -27,7 +27,7 @@ async function csvRows(file: File): Promise<string[][]> {
   const text = await textOf(file);
   const firstLine = text.split(/[\r\n]/, 1)[0] ?? '';
   const delimiter = [...DELIMITERS].sort((a, b) => firstLine.split(b).length - firstLine.split(a).length)[0] ?? ',';
-  return parse(text, { delimiter, relax_column_count: true });
+  return parse(text, { delimiter, relax_column_count: true, relax_quotes: true });
 }
 
 const cellText = (cell: unknown): string =>

@@ -1,6 +1,7 @@
 import { LINE_ENDS } from '@safeguard/platform';
 import { Readable } from 'node:stream';
 import { CsvError, parse } from 'csv-parse';
+import { parse as parseRecord } from 'csv-parse/sync';
 import { decodeText } from './decode-text.loader.js';
 import { RefusedFile } from './refused-file.js';
 
@@ -45,11 +46,16 @@ export async function* csvRows(bytes: AsyncIterable<Uint8Array>, charset: string
     ignore_last_delimiters: MAX_CELLS + 1,
     skip_empty_lines: false,
   };
-  const parser = Readable.from(text).compose(parse(options)) as AsyncIterable<string[]>;
+  const parser = Readable.from(text).compose(parse({ ...options, relax_quotes: true, raw: true })) as AsyncIterable<{
+    record: string[];
+    raw: string;
+  }>;
   let row = 0;
   try {
-    for await (const record of parser) {
+    for await (const { record, raw } of parser) {
       if (record.length > MAX_CELLS) throw new RefusedFile('csv', `a record has more than ${String(MAX_CELLS)} cells`, row + 1);
+      // A stray quotation mark is harmless within one line only: over several it may have swallowed rows, so those are read strictly.
+      if (record.some((cell) => /[\r\n]/.test(cell))) parseRecord(raw, options);
       row += 1;
       yield record;
     }
@@ -68,7 +74,7 @@ function csvDetail(error: CsvError): string {
       return `a record is larger than ${String(MAX_RECORD / 1024)} kB`;
     case 'INVALID_OPENING_QUOTE':
     case 'CSV_INVALID_CLOSING_QUOTE':
-      return 'a quotation mark stands inside a value that is not quoted';
+      return 'a record of several lines has a stray quotation mark: it may hold other rows';
     default:
       return 'the file is no readable CSV';
   }

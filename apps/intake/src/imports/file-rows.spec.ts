@@ -38,6 +38,16 @@ describe('CSV', () => {
     ]);
   });
 
+  test('a stray quotation mark is a character of its cell', async () => {
+    const file = 'a,b\r\nAda "Dee" Example,1\r\n"Dee" Example,5"\r\n"""No"",\r\nshe said",""\r\n';
+    expect(await all(csvRows(bytes(file), 'utf-8'))).toEqual([
+      ['a', 'b'],
+      ['Ada "Dee" Example', '1'],
+      ['"Dee" Example', '5"'],
+      ['"No",\r\nshe said', ''],
+    ]);
+  });
+
   test('lines of one file may end differently', async () => {
     expect(await all(csvRows(bytes('a,b\r\n1,2\n3,4\r', '\n5,6\r7,"8\n9"'), 'utf-8'))).toEqual([
       ['a', 'b'],
@@ -71,7 +81,7 @@ describe('CSV', () => {
 
   test.each([
     ['a,b\n"open', 'csv'],
-    ['a,b\n1,2\n"x"y,3', 'csv'],
+    ['a,b\n1,"x\n2,y "z" y', 'csv'],
     [`a\n"${'x'.repeat(300_000)}"`, 'csv'],
   ])('malformed input is refused with its row', async (text, rule) => {
     expect(await refusal(csvRows(bytes(text), 'utf-8'))).toMatchObject({ rule });

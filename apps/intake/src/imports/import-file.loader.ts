@@ -65,7 +65,9 @@ function ordered(value: unknown): unknown {
 
 /** A row with more or fewer cells than the header has columns has slipped: its cells stand under other names. */
 function slipped(width: number, cells: readonly string[], padded: boolean): RowResult | undefined {
-  const extra = cells.slice(width).some((cell) => cell.trim() !== '');
+  // Empty cells at the end do no harm, unless quotation marks that were meant to hold a cell together pushed them there.
+  const hasQuote = !padded && cells.some((cell) => cell.includes('"'));
+  const extra = cells.slice(width).some((cell) => hasQuote || cell.trim() !== '');
   if (!extra && (padded || cells.length >= width)) return undefined;
   return { refused: [{ column: '', rule: 'column-count', detail: `must have ${String(width)} cells as the header has` }] };
 }

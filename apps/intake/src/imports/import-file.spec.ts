@@ -40,3 +40,12 @@ test('the error of a formula is no name, number or country', async () => {
     [4, 'accepted'],
   ]);
 });
+
+test('quotation marks that hold nothing together refuse their row alone', async () => {
+  const rows = ['H-1, "Example, Ada",', 'H-2,"Bo "B", Example",', 'H-3,Cy "Dee" Example,Sample'];
+  expect(await read(['fileNumber,prs_FirstName,prs_SecondName', ...rows])).toEqual([
+    [2, 'column-count'],
+    [3, 'column-count'],
+    [4, 'accepted'],
+  ]);
+});
