@@ -5,6 +5,7 @@ const REMARKS = {
   unread: /^not understood and not read: (?<columns>.*)$/s,
   labels: /^labels of row (?<row>\d+) stand over other columns \((?<columns>.*)\): the names of row (?<names>\d+) count$/s,
   nameless: /^cells under columns without a name are not read$/,
+  above: /^rows above the header in row (?<row>\d+) are not read$/,
   sheets: /^only the first of (?<sheets>\d+) sheets is read$/,
 } as const;
 

@@ -93,6 +93,7 @@ async function* tableRows(
   }
   const { header, at } = headerOf(first);
   const width = first[at]?.length ?? 0;
+  if (first.slice(0, at).flat().join('').trim() !== '') yield { warning: `rows above the header in row ${String(at + 1)} are not read` };
   for (const warning of header.warnings) yield { warning };
   const remarks = { nameless: false };
   const read = (cells: string[], row: number): ImportRow | undefined => {

@@ -49,3 +49,9 @@ test('quotation marks that hold nothing together refuse their row alone', async 
     [4, 'accepted'],
   ]);
 });
+
+test('text above the header is told of, and not quoted', async () => {
+  const table = ['prs_FirstName,threatsReceived', 'Zoe,yes'];
+  expect(await read(['Ada,yes', ...table])).toEqual(['rows above the header in row 2 are not read', [3, 'accepted']]);
+  expect(await read([' ,', ...table])).toEqual([[3, 'accepted']]);
+});
