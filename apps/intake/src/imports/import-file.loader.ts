@@ -1,7 +1,7 @@
 import type { ReadingContext } from '../planned-return/read-return.js';
 import { csvRows } from './csv-rows.loader.js';
 import { charsetOf } from './decode-text.loader.js';
-import { headerAt, isLabelRow, misplacedLabels, readHeader } from './import-columns.js';
+import { columnNamed, headerAt, isLabelRow, misplacedLabels, readHeader } from './import-columns.js';
 import type { Header } from './import-columns.js';
 import { jsonLines } from './json-lines.loader.js';
 import { isBlank, readJsonRow, readTableRow } from './read-row.js';
@@ -74,6 +74,9 @@ function slipped(width: number, cells: readonly string[], padded: boolean): RowR
 
 function headerOf(first: readonly string[][]): { header: Header; at: number } {
   const at = headerAt(first);
+  if (at < 0 && first.flat().some((cell) => columnNamed(cell) !== undefined)) {
+    throw new RefusedFile('header', 'the row that names columns may be about a person: if it is the header, remove the rows above it', 1);
+  }
   if (at < 0) throw new RefusedFile('header', 'no row at the top names columns of HTCDS, CTDC or the fact vocabulary', 1);
   const read = readHeader((first[at] ?? []).map((cell) => cell.trim()));
   if ('rule' in read) throw new RefusedFile(read.rule, read.detail, at + 1);

@@ -55,3 +55,15 @@ test('text above the header is told of, and not quoted', async () => {
   expect(await read(['Ada,yes', ...table])).toEqual(['rows above the header in row 2 are not read', [3, 'accepted']]);
   expect(await read([' ,', ...table])).toEqual([[3, 'accepted']]);
 });
+
+test('a numbered spare row is none, whatever its formulas make of nothing', async () => {
+  const said = await read(['No.,prs_FirstName,Age,Checked', '1,,0,FALSE', '2,,#N/A,', '3,,17,']);
+  expect(said.slice(1)).toEqual([[4, 'nothing-read']]);
+});
+
+test('a header that may be a person’s row is refused as that, not as missing', async () => {
+  await expect(read(['Person,Person,Case', 'Gender,Citizenship,Notes'])).rejects.toMatchObject({
+    rule: 'header',
+    detail: expect.stringContaining('remove the rows above'),
+  });
+});

@@ -25,9 +25,18 @@ const FORMULA_ERROR = /^(#N\/A|#GETTING_DATA|#[A-Z][A-Z/0_]*[!?]|Err:\d{3})$/;
 const isUnread = (header: Header, cells: readonly string[]): boolean =>
   header.columns.every(({ column, index }) => column.read === unkept || (cells[index] ?? '').trim() === '');
 
+/** What a formula makes of an empty row. */
+const isIdle = (cell: string): boolean => /^(0|false)$/i.test(cell.trim()) || FORMULA_ERROR.test(cell.trim());
+
 /** Empty, or numbered in advance in a column that is not read. Anything more may be a person whose cells have slipped. */
 export const isBlank = (header: Header, cells: readonly string[]): boolean =>
-  isUnread(header, cells) && /^(\d{1,6}\.?)?$/.test(cells.join(' ').trim());
+  isUnread(header, cells) &&
+  /^(\d{1,6}\.?)?$/.test(
+    cells
+      .filter((cell) => !isIdle(cell))
+      .join(' ')
+      .trim(),
+  );
 
 /** What would stop the registration itself: contradictions between the facts of the row. */
 function contradictions(input: ReturnInput, context: ReadingContext): CellProblem[] | undefined {
