@@ -1,10 +1,13 @@
 import { LINE_ENDS } from '@safeguard/platform';
 import { Readable } from 'node:stream';
 import { CsvError, parse } from 'csv-parse';
+import { parse as parseRecord } from 'csv-parse/sync';
 import { decodeText } from './decode-text.loader.js';
 import { RefusedFile } from './refused-file.js';
 
 const MAX_RECORD = 256 * 1024;
+/** As wide as a spreadsheet gets. */
+const MAX_CELLS = 16_384;
 const DELIMITERS = [',', ';', '\t'];
 
 /** The delimiter that the first line has most of, outside quotes. */
@@ -39,12 +42,20 @@ export async function* csvRows(bytes: AsyncIterable<Uint8Array>, charset: string
     record_delimiter: LINE_ENDS,
     relax_column_count: true,
     max_record_size: MAX_RECORD,
+    // Delimiters do not count towards that size: those beyond the last cell become text, which does.
+    ignore_last_delimiters: MAX_CELLS + 1,
     skip_empty_lines: false,
   };
-  const parser = Readable.from(text).compose(parse(options)) as AsyncIterable<string[]>;
+  const parser = Readable.from(text).compose(parse({ ...options, relax_quotes: true, raw: true })) as AsyncIterable<{
+    record: string[];
+    raw: string;
+  }>;
   let row = 0;
   try {
-    for await (const record of parser) {
+    for await (const { record, raw } of parser) {
+      if (record.length > MAX_CELLS) throw new RefusedFile('csv', `a record has more than ${String(MAX_CELLS)} cells`, row + 1);
+      // A stray quotation mark is harmless within one line only: over several it may have swallowed rows, so those are read strictly.
+      if (record.some((cell) => /[\r\n]/.test(cell))) parseRecord(raw, options);
       row += 1;
       yield record;
     }
@@ -63,7 +74,7 @@ function csvDetail(error: CsvError): string {
       return `a record is larger than ${String(MAX_RECORD / 1024)} kB`;
     case 'INVALID_OPENING_QUOTE':
     case 'CSV_INVALID_CLOSING_QUOTE':
-      return 'a quotation mark stands inside a value that is not quoted';
+      return 'a record of several lines has a stray quotation mark: it may hold other rows';
     default:
       return 'the file is no readable CSV';
   }

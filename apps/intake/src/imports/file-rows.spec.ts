@@ -38,6 +38,16 @@ describe('CSV', () => {
     ]);
   });
 
+  test('a stray quotation mark is a character of its cell', async () => {
+    const file = 'a,b\r\nAda "Dee" Example,1\r\n"Dee" Example,5"\r\n"""No"",\r\nshe said",""\r\n';
+    expect(await all(csvRows(bytes(file), 'utf-8'))).toEqual([
+      ['a', 'b'],
+      ['Ada "Dee" Example', '1'],
+      ['"Dee" Example', '5"'],
+      ['"No",\r\nshe said', ''],
+    ]);
+  });
+
   test('lines of one file may end differently', async () => {
     expect(await all(csvRows(bytes('a,b\r\n1,2\n3,4\r', '\n5,6\r7,"8\n9"'), 'utf-8'))).toEqual([
       ['a', 'b'],
@@ -71,10 +81,14 @@ describe('CSV', () => {
 
   test.each([
     ['a,b\n"open', 'csv'],
-    ['a,b\n1,2\n"x"y,3', 'csv'],
+    ['a,b\n1,"x\n2,y "z" y', 'csv'],
     [`a\n"${'x'.repeat(300_000)}"`, 'csv'],
   ])('malformed input is refused with its row', async (text, rule) => {
     expect(await refusal(csvRows(bytes(text), 'utf-8'))).toMatchObject({ rule });
+  });
+
+  test.each([20_000, 300_000])('a record of %i delimiters is refused, not gathered', async (count) => {
+    expect(await refusal(csvRows(bytes('a,b\n', ','.repeat(count)), 'utf-8'))).toMatchObject({ rule: 'csv' });
   });
 
   test('eight megabytes pass with little memory', async () => {
@@ -162,13 +176,13 @@ const SHEET = (rows: string): Buffer =>
   Buffer.from(
     `<?xml version="1.0"?><worksheet xmlns="http://schemas.openxmlformats.org/spreadsheetml/2006/main"><sheetData>${rows}</sheetData></worksheet>`,
   );
-const workbook = (sheet: Buffer, declared?: number): Buffer =>
+const workbook = (sheet: Buffer, declared?: number, properties = ''): Buffer =>
   archive([
     { name: 'xl/worksheets/sheet1.xml', content: sheet, ...(declared === undefined ? {} : { declared }) },
     {
       name: 'xl/workbook.xml',
       content: Buffer.from(
-        '<?xml version="1.0"?><workbook xmlns="http://schemas.openxmlformats.org/spreadsheetml/2006/main" xmlns:r="http://schemas.openxmlformats.org/officeDocument/2006/relationships"><sheets><sheet name="S" sheetId="1" r:id="rId1"/></sheets></workbook>',
+        `<?xml version="1.0"?><workbook xmlns="http://schemas.openxmlformats.org/spreadsheetml/2006/main" xmlns:r="http://schemas.openxmlformats.org/officeDocument/2006/relationships">${properties}<sheets><sheet name="S" sheetId="1" r:id="rId1"/></sheets></workbook>`,
       ),
     },
     {
@@ -194,6 +208,17 @@ describe('XLSX', () => {
       ['prs_Birthdate', 'prs_NumberOfChildren', 'con_Consent'],
       ['1999-04-05', '2', 'true'],
     ]);
+  });
+
+  test('days counted from 1904, said as LibreOffice says it, are not read four years early', async () => {
+    const rows = (flag: string) => all(xlsxRows(bytes(workbook(SHEET(''), undefined, `<workbookPr date1904="${flag}"/>`))));
+    await expect(rows('true')).rejects.toMatchObject({ rule: 'xlsx', detail: expect.stringContaining('1904') });
+    expect(await rows('false')).toEqual([]);
+  });
+
+  test('a formula that failed comes as its error, not as an empty cell', async () => {
+    const cells = `<c r="A1" t="e"><f>X1</f><v>#REF!</v></c><c t='e' r="B1"><v>#N/A</v></c>${CELL('C1', 'Zoë t="e"')}`;
+    expect(await all(xlsxRows(bytes(workbook(SHEET(`<row r="1">${cells}</row>`)))))).toEqual([['#REF!', '#N/A', 'Zoë t="e"']]);
   });
 
   test('a workbook made by hand is read', async () => {

@@ -1,7 +1,7 @@
 import type { ReadingContext } from '../planned-return/read-return.js';
 import { csvRows } from './csv-rows.loader.js';
 import { charsetOf } from './decode-text.loader.js';
-import { headerAt, isLabelRow, misplacedLabels, readHeader } from './import-columns.js';
+import { columnNamed, headerAt, isLabelRow, misplacedLabels, readHeader } from './import-columns.js';
 import type { Header } from './import-columns.js';
 import { jsonLines } from './json-lines.loader.js';
 import { isBlank, readJsonRow, readTableRow } from './read-row.js';
@@ -32,6 +32,10 @@ export interface ImportWarning {
 }
 
 const HEADER_WITHIN = 10;
+const MAX_PROBLEMS_A_ROW = 40;
+
+/** Rows wait in batches, and one line can have tens of thousands of problems. */
+const cut = (result: RowResult): RowResult => ('refused' in result ? { refused: result.refused.slice(0, MAX_PROBLEMS_A_ROW) } : result);
 
 export function formatOf(contentType: string): ImportFormat {
   const essence = contentType.split(';', 1)[0]?.trim().toLowerCase() ?? '';
@@ -61,13 +65,18 @@ function ordered(value: unknown): unknown {
 
 /** A row with more or fewer cells than the header has columns has slipped: its cells stand under other names. */
 function slipped(width: number, cells: readonly string[], padded: boolean): RowResult | undefined {
-  const extra = cells.slice(width).some((cell) => cell.trim() !== '');
+  // Empty cells at the end do no harm, unless quotation marks that were meant to hold a cell together pushed them there.
+  const hasQuote = !padded && cells.some((cell) => cell.includes('"'));
+  const extra = cells.slice(width).some((cell) => hasQuote || cell.trim() !== '');
   if (!extra && (padded || cells.length >= width)) return undefined;
   return { refused: [{ column: '', rule: 'column-count', detail: `must have ${String(width)} cells as the header has` }] };
 }
 
 function headerOf(first: readonly string[][]): { header: Header; at: number } {
   const at = headerAt(first);
+  if (at < 0 && first.flat().some((cell) => columnNamed(cell) !== undefined)) {
+    throw new RefusedFile('header', 'the row that names columns may be about a person: if it is the header, remove the rows above it', 1);
+  }
   if (at < 0) throw new RefusedFile('header', 'no row at the top names columns of HTCDS, CTDC or the fact vocabulary', 1);
   const read = readHeader((first[at] ?? []).map((cell) => cell.trim()));
   if ('rule' in read) throw new RefusedFile(read.rule, read.detail, at + 1);
@@ -87,12 +96,17 @@ async function* tableRows(
   }
   const { header, at } = headerOf(first);
   const width = first[at]?.length ?? 0;
+  if (first.slice(0, at).flat().join('').trim() !== '') yield { warning: `rows above the header in row ${String(at + 1)} are not read` };
   for (const warning of header.warnings) yield { warning };
   const remarks = { nameless: false };
   const read = (cells: string[], row: number): ImportRow | undefined => {
     if (isBlank(header, cells)) return undefined;
     remarks.nameless ||= (first[at] ?? []).some((title, index) => index > 0 && title.trim() === '' && (cells[index] ?? '').trim() !== '');
-    return { row, canonical: canonicalOf(header, cells), result: slipped(width, cells, padded) ?? readTableRow(header, cells, context) };
+    return {
+      row,
+      canonical: canonicalOf(header, cells),
+      result: slipped(width, cells, padded) ?? cut(readTableRow(header, cells, context)),
+    };
   };
   let row = at + 1;
   for (const cells of first.slice(at + 1)) {
@@ -129,7 +143,7 @@ async function* lineRows(bytes: AsyncIterable<Uint8Array>, charset: string, cont
   for await (const { row, line } of jsonLines(bytes, charset)) {
     if ('unreadable' in line)
       yield { row, canonical: '', result: { refused: [{ column: '', rule: 'json', detail: 'must be one JSON object' }] } };
-    else yield { row, canonical: JSON.stringify(ordered(line.value)), result: readJsonRow(line.value, context) };
+    else yield { row, canonical: JSON.stringify(ordered(line.value)), result: cut(readJsonRow(line.value, context)) };
   }
 }
 

@@ -5,7 +5,7 @@ import type { ReferredPerson } from '../planned-return/new-registration.js';
 import { prepareRevision } from '../planned-return/prepare-revision.js';
 import { readReturn, RETURN_FIELDS } from '../planned-return/read-return.js';
 import type { ReadingContext, ReturnInput } from '../planned-return/read-return.js';
-import { finishEvent } from './htcds-columns.js';
+import { finishEvent, unkept } from './htcds-columns.js';
 import type { Header } from './import-columns.js';
 import { columnNamed } from './import-columns.js';
 import { RowDraft } from './row-draft.js';
@@ -19,13 +19,24 @@ export interface AcceptedRow {
 export type RowResult = { readonly accepted: AcceptedRow } | { readonly refused: readonly CellProblem[] };
 
 const MAX_CELL = 2_000;
+/** What a spreadsheet shows, and exports, where a formula failed: `#N/A`, `#REF!`, `#NAME?`, `Err:502`. */
+const FORMULA_ERROR = /^(#N\/A|#GETTING_DATA|#[A-Z][A-Z/0_]*[!?]|Err:\d{3})$/;
 
 const isUnread = (header: Header, cells: readonly string[]): boolean =>
-  header.columns.every(({ index }) => (cells[index] ?? '').trim() === '');
+  header.columns.every(({ column, index }) => column.read === unkept || (cells[index] ?? '').trim() === '');
+
+/** What a formula makes of an empty row. */
+const isIdle = (cell: string): boolean => /^(0|false)$/i.test(cell.trim()) || FORMULA_ERROR.test(cell.trim());
 
 /** Empty, or numbered in advance in a column that is not read. Anything more may be a person whose cells have slipped. */
 export const isBlank = (header: Header, cells: readonly string[]): boolean =>
-  isUnread(header, cells) && /^(\d{1,6}\.?)?$/.test(cells.join(' ').trim());
+  isUnread(header, cells) &&
+  /^(\d{1,6}\.?)?$/.test(
+    cells
+      .filter((cell) => !isIdle(cell))
+      .join(' ')
+      .trim(),
+  );
 
 /** What would stop the registration itself: contradictions between the facts of the row. */
 function contradictions(input: ReturnInput, context: ReadingContext): CellProblem[] | undefined {
@@ -61,7 +72,21 @@ function finish(draft: RowDraft, context: ReadingContext): RowResult {
 function readCell(draft: RowDraft, cell: string, title: string, read: ReadCell): void {
   if (cell.length > MAX_CELL) draft.refuse(title, 'length', `must have at most ${String(MAX_CELL)} characters`);
   else if (cell.includes('\0') || cell.includes('\uFFFD')) draft.refuse(title, 'text', 'holds characters that cannot be read');
+  else if (FORMULA_ERROR.test(cell)) draft.refuse(title, 'formula-error', 'holds the error of a formula instead of a value');
   else read(draft, cell, title);
+}
+
+/**
+ * The column that seems to hold a whole row, written with another delimiter: the file number, which is kept unsealed, or the only
+ * filled one, unless it was understood as a list.
+ */
+function slippedInto(header: Header, cells: readonly string[], draft: RowDraft): string | undefined {
+  const filled = header.columns.filter(({ index }) => (cells[index] ?? '').trim() !== '');
+  const isAlone = filled.length === 1 && cells.length > 1 && Object.keys(draft.facts).length === 0;
+  return filled.find(({ column, index }) => {
+    const cell = (cells[index] ?? '').trim();
+    return isAlone ? /[,;\t]/.test(cell) : column.name === 'fileNumber' && cell.includes(';');
+  })?.title;
 }
 
 /** Reads a row of a table by its header: everything that is wrong with it, or what to register. */
@@ -73,6 +98,8 @@ export function readTableRow(header: Header, cells: readonly string[], context: 
     const cell = (cells[index] ?? '').trim();
     if (cell !== '') readCell(draft, cell, title, column.read);
   }
+  const slipped = slippedInto(header, cells, draft);
+  if (slipped !== undefined) draft.refuse(slipped, 'slipped', 'seems to hold several cells, parted by another delimiter');
   finishEvent(draft);
   return finish(draft, context);
 }

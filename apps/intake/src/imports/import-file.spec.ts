@@ -1,0 +1,69 @@
+import { Readable } from 'node:stream';
+import { importRows } from './import-file.loader.js';
+
+/** What comes of a file: its warnings, and of each row the number with `accepted` or with column and rule of every problem. */
+async function read(lines: readonly string[], type = 'text/csv'): Promise<unknown[]> {
+  const said: unknown[] = [];
+  for await (const entry of importRows(Readable.from([Buffer.from(lines.join('\n'))]), type, { today: '2026-06-15', roles: ['officer'] })) {
+    if ('warning' in entry) said.push(entry.warning);
+    else if ('accepted' in entry.result) said.push([entry.row, 'accepted']);
+    else said.push([entry.row, ...entry.result.refused.map(({ column, rule }) => `${column} ${rule}`.trim())]);
+  }
+  return said;
+}
+
+test.each([{}, { facts: {} }])('of a line with many problems forty wait to be written: %j', async (line) => {
+  const unknown = Object.fromEntries(Array.from({ length: 100 }, (_, index) => [`k${String(index)}`, 1]));
+  const [row] = await read([JSON.stringify({ ...line, ...unknown })], 'application/x-ndjson');
+  expect(row).toHaveLength(1 + 40);
+});
+
+test.each([
+  ['fileNumber,prs_FirstName,threatsReceived', 'H-4;Ada Example;yes,,', 'fileNumber slipped'],
+  ['fileNumber,prs_FirstName,threatsReceived', 'H-4;Example, Ada;yes,', 'fileNumber slipped'],
+  ['fileNumber;prs_FirstName;threatsReceived', 'H-4,Ada Example,yes;;', 'fileNumber slipped'],
+  ['prs_FirstName,prs_SecondName,threatsReceived', '"Ada,Example,yes",,', 'prs_FirstName slipped'],
+  ['yearOfRegistration,gender,meansThreats', '2020;Woman;1,,', 'yearOfRegistration slipped'],
+  ['cas_CaseOwner,prs_FirstName,threatsReceived', 'Olga;Ada Example;yes,,', 'nothing-read'],
+  ['prs_FirstName,cas_Status', ',Open', 'nothing-read'],
+  ['vic_MethodsOfControl,prs_FirstName', 'DebtBondage;PhysicalThreats,', 'accepted'],
+  ['prs_FirstName,fileNumber', '"Example, Ada","12,4"', 'accepted'],
+  ['fileNumber,prs_FirstName', 'H-4,', 'accepted'],
+])('under %s the row %s: %s', async (header, row, outcome) => {
+  expect(await read([header, row])).toEqual([[2, outcome]]);
+});
+
+test('the error of a formula is no name, number or country', async () => {
+  expect(await read(['prs_FirstName,fileNumber,prs_Citizenship', '#REF!,#DIV/0!,#N/A', '#NAME?,Err:502,AL', 'Ada,#12,AL'])).toEqual([
+    [2, 'prs_FirstName formula-error', 'fileNumber formula-error', 'prs_Citizenship formula-error'],
+    [3, 'prs_FirstName formula-error', 'fileNumber formula-error'],
+    [4, 'accepted'],
+  ]);
+});
+
+test('quotation marks that hold nothing together refuse their row alone', async () => {
+  const rows = ['H-1, "Example, Ada",', 'H-2,"Bo "B", Example",', 'H-3,Cy "Dee" Example,Sample'];
+  expect(await read(['fileNumber,prs_FirstName,prs_SecondName', ...rows])).toEqual([
+    [2, 'column-count'],
+    [3, 'column-count'],
+    [4, 'accepted'],
+  ]);
+});
+
+test('text above the header is told of, and not quoted', async () => {
+  const table = ['prs_FirstName,threatsReceived', 'Zoe,yes'];
+  expect(await read(['Ada,yes', ...table])).toEqual(['rows above the header in row 2 are not read', [3, 'accepted']]);
+  expect(await read([' ,', ...table])).toEqual([[3, 'accepted']]);
+});
+
+test('a numbered spare row is none, whatever its formulas make of nothing', async () => {
+  const said = await read(['No.,prs_FirstName,Age,Checked', '1,,0,FALSE', '2,,#N/A,', '3,,17,']);
+  expect(said.slice(1)).toEqual([[4, 'nothing-read']]);
+});
+
+test('a header that may be a person’s row is refused as that, not as missing', async () => {
+  await expect(read(['Person,Person,Case', 'Gender,Citizenship,Notes'])).rejects.toMatchObject({
+    rule: 'header',
+    detail: expect.stringContaining('remove the rows above'),
+  });
+});
