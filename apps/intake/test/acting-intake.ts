@@ -154,6 +154,11 @@ export class ActingIntake {
     return this.connections.open('intake_acts', { organisation });
   }
 
+  /** As migrations connect. */
+  connectionOfOwner(): Promise<pg.Client> {
+    return this.connections.open('owner');
+  }
+
   givenBy(acts: pg.Client, organisation: string, differences: Given = {}): Promise<CaseFile> {
     return givenCase(acts, this.projections, { ...differences, organisation });
   }

@@ -17,6 +17,12 @@ const CHANGES = [
                 ELSE n.person_ref = ANY (e.persons) END`,
   ],
   ['is_consent_missing_within', "(p.persons = '{}' OR", "((p.persons = '{}' AND NOT public.travels_along(r.person_ref)) OR"],
+  // A no may be on a file before anybody knows whose file it is.
+  [
+    'hold_identified_returns',
+    'RETURN NULL;',
+    'PERFORM public.suspend_linked_files(ARRAY(SELECT DISTINCT f.return_id FROM fresh f WHERE f.identifying));\n  RETURN NULL;',
+  ],
 ] as const;
 
 const SETTINGS = 'LANGUAGE plpgsql VOLATILE SECURITY DEFINER SET search_path = public, pg_temp SET plan_cache_mode = force_generic_plan';
@@ -61,7 +67,24 @@ BEGIN
      ) said (at)
      GROUP BY a.person_ref;
 END $$;
-REVOKE ALL ON FUNCTION travels_along, refusals_elsewhere FROM PUBLIC;
+
+-- Of these returns and the other files of their people, suspends those whose approval a no now stands against.
+CREATE FUNCTION suspend_linked_files(ids uuid[]) RETURNS void ${SETTINGS} AS $$
+DECLARE
+  linked CONSTANT uuid[] := ARRAY(
+    SELECT DISTINCT unnest(ARRAY[f.return_id, f.earlier_id]) FROM public.earlier_file f WHERE f.return_id = ANY (ids) OR f.earlier_id = ANY (ids));
+  a record;
+BEGIN
+  IF linked = '{}' THEN RETURN; END IF;
+  FOR a IN SELECT p.return_id, l.approval_id, public.consent_obstacles(p.return_id) AS causes FROM public.planned_return p
+     CROSS JOIN LATERAL (SELECT x.approval_id FROM public.approval x WHERE x.return_id = p.return_id ORDER BY x.seq DESC LIMIT 1) l
+     WHERE p.return_id = ANY (linked) AND p.state IN ('approved', 'under-review')
+       AND NOT EXISTS (SELECT FROM public.approval_suspension s WHERE s.return_id = p.return_id AND s.approval_id = l.approval_id) ORDER BY 1
+  LOOP
+    IF cardinality(a.causes) > 0 THEN PERFORM public.suspend_approval(a.return_id, a.approval_id, a.causes); END IF;
+  END LOOP;
+END $$;
+REVOKE ALL ON FUNCTION travels_along, refusals_elsewhere, suspend_linked_files FROM PUBLIC;
 ${CHANGES.map(([name, before, now]) => inFunction(name, before, now)).join('')}
 
 CREATE TRIGGER no_suspends_own_files AFTER INSERT ON recheck FOR EACH ROW WHEN (NEW.kind = 'consent' AND NEW.outcome = 'fails')
@@ -76,6 +99,6 @@ ${LOOK_AGAIN}`);
 DROP TRIGGER no_suspends_own_files ON recheck;
 DROP TRIGGER no_suspends_own_files ON evidence;
 ${CHANGES.map(([name, before, now]) => inFunction(name, now, before)).join('')}
-DROP FUNCTION travels_along, refusals_elsewhere;`);
+DROP FUNCTION travels_along, refusals_elsewhere, suspend_linked_files;`);
   }
 }

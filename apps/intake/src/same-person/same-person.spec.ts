@@ -5,6 +5,8 @@ import type pg from 'pg';
 import { ActingIntake, APPROVE, REFUSE } from '../../test/acting-intake.js';
 import { act, addPerson, approve, becomes, dayFromNow, OLGA, OMAR, SARA } from '../../test/case-file.js';
 import type { CaseFile } from '../../test/case-file.js';
+import { HerOwnWord1770700000900 } from '../migrations/1770700000900-her-own-word.js';
+import { WhoCanBeTheParent1770700000901 } from '../migrations/1770700000901-who-can-be-the-parent.js';
 import { SamePersonService } from './same-person.service.js';
 
 let intake: ActingIntake;
@@ -15,6 +17,11 @@ beforeAll(async () => {
 });
 afterAll(() => intake.stop());
 beforeEach(() => becomes(intake.acts, OLGA));
+
+async function suspendedFor({ returnId }: CaseFile): Promise<string[]> {
+  const { rows } = await intake.outside.query('SELECT causes FROM approval_suspension WHERE return_id = $1', [returnId]);
+  return rows.flatMap(({ causes }) => causes as string[]);
+}
 
 const REASONS = 'The first refusal was for an illness that has since been treated.';
 let tokens = 0;
@@ -545,8 +552,7 @@ test('her no follows her onto a file on which she travels along, and only a cons
   await addPerson(intake.acts, forced);
   await addPerson(intake.acts, forced, token);
   expect([await against(approved), await against(forced)]).toEqual([['SG-23'], ['T-09']]);
-  const { rows } = await intake.outside.query('SELECT causes FROM approval_suspension WHERE return_id = $1', [approved.returnId]);
-  expect(rows).toEqual([{ causes: ['SG-23'] }]);
+  expect(await suspendedFor(approved)).toEqual(['SG-23']);
 
   await intake.outside.query(
     `UPDATE withdrawal SET withdrawn_at = now() - interval '2 days', recorded_at = now() - interval '2 days' WHERE return_id = $1`,
@@ -582,17 +588,51 @@ test.each(['as a consent', 'as a paper', 'as a fact'])(
     else if (how === 'as a fact') await intake.send('patch', 'olga.officer', at, { facts: { consentStatus: 'refused' } }, { revision: 1 });
     else await intake.post('olga.officer', `${at}/consents`, { personRef, code: 'CN-01', given: false, ...SIGNED });
     expect(await against(family)).toEqual(['SG-23']);
-    const { rows } = await intake.outside.query('SELECT causes FROM approval_suspension WHERE return_id = $1', [family.returnId]);
-    expect(rows).toEqual([{ causes: ['SG-23'] }]);
+    expect(await suspendedFor(family)).toEqual(['SG-23']);
     // She took nothing back, so no cooling-off begins on her own file.
     expect(await against(own)).toEqual([]);
   },
 );
 
-test('a refusal with which a file was registered holds on her other files as well', async () => {
+test('a refusal with which a file is registered holds on her later files, and suspends the approval of an earlier one', async () => {
   const persons = [{ identity: somebody() }];
+  const [approved, named] = [await intake.given(), await register({ persons })];
+  await intake.outside.query('UPDATE person_token SET return_id = $1, person_ref = $2 WHERE return_id = $3', [
+    approved.returnId,
+    await addPerson(intake.acts, approved),
+    named.returnId,
+  ]);
+  await approve(intake.acts, approved);
   await register({ facts: { returnBasis: 'forced', consentStatus: 'refused' }, persons });
+  expect(await suspendedFor(approved)).toEqual(['SG-23']);
   expect(await against(await register({ facts: { returnBasis: 'voluntary' }, persons }))).toEqual(['SG-23']);
+});
+
+test('an upgrade suspends what was approved over a refusal, or with a parent who may have sold the elder sister', async () => {
+  const owner = await intake.connectionOfOwner();
+  const migrations = [new HerOwnWord1770700000900(), new WhoCanBeTheParent1770700000901()];
+  for (const migration of migrations.toReversed()) await migration.down(owner as never);
+  const token = newToken();
+  const own = await identify(intake.acts, await intake.given({ ownWish: false, evidence: [] }), token);
+  const [asked, withBrother, other] = [await intake.given(), await intake.given(), await intake.given()];
+  await addPerson(intake.acts, asked);
+  await addPerson(intake.acts, asked, token);
+  await review('sara.senior', asked, (await view(asked)).relatedFiles);
+  const family = [
+    { role: 'principal', ageBand: '18-20' },
+    { role: 'accompanying', relation: 'sibling', ageBand: '0-11' },
+    { role: 'accompanying', relation: 'parent', ageBand: '30-59' },
+  ].map((person) => ({ personRef: randomUUID(), ...person }));
+  await intake.outside.query('UPDATE return_revision SET persons = $2 WHERE return_id = $1', [
+    withBrother.returnId,
+    JSON.stringify(family),
+  ]);
+  const suspensions = async () => [await suspendedFor(asked), await suspendedFor(withBrother), await suspendedFor(other)];
+  for (const file of [asked, withBrother, other]) await approve(intake.acts, file);
+  await recordsWord(own, 'adverse', dayFromNow(0), []);
+  expect(await suspensions()).toEqual([[], [], []]);
+  for (const migration of migrations) await migration.up(owner as never);
+  expect(await suspensions()).toEqual([['SG-23'], ['G-03', 'child-along'], []]);
 });
 
 test('a finding against one child is not answered by a paper about another, nor by one that was taken back', async () => {
