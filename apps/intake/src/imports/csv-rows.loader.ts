@@ -1,6 +1,7 @@
 import { LINE_ENDS } from '@safeguard/platform';
 import { Readable } from 'node:stream';
 import { CsvError, parse } from 'csv-parse';
+import type { Options } from 'csv-parse';
 import { parse as parseRecord } from 'csv-parse/sync';
 import { decodeText } from './decode-text.loader.js';
 import { RefusedFile } from './refused-file.js';
@@ -9,6 +10,18 @@ const MAX_RECORD = 256 * 1024;
 /** As wide as a spreadsheet gets. */
 const MAX_CELLS = 16_384;
 const DELIMITERS = [',', ';', '\t'];
+
+/** The cells of a row. `hasStrayQuote`: nobody knows where they were meant to begin and end. */
+export type Cells = string[] & { readonly hasStrayQuote?: boolean };
+
+function isWellQuoted(record: string, options: Options): boolean {
+  try {
+    parseRecord(record, options);
+    return true;
+  } catch {
+    return false;
+  }
+}
 
 /** The delimiter that the first line has most of, outside quotes. */
 function delimiterOf(firstLine: string): string {
@@ -35,7 +48,7 @@ async function withFirstLine(text: AsyncGenerator<string>): Promise<{ firstLine:
 }
 
 /** Records of a CSV file, one at a time: memory does not grow with the file. */
-export async function* csvRows(bytes: AsyncIterable<Uint8Array>, charset: string): AsyncGenerator<string[]> {
+export async function* csvRows(bytes: AsyncIterable<Uint8Array>, charset: string): AsyncGenerator<Cells> {
   const { firstLine, text } = await withFirstLine(decodeText(bytes, charset));
   const options = {
     delimiter: delimiterOf(firstLine),
@@ -54,10 +67,11 @@ export async function* csvRows(bytes: AsyncIterable<Uint8Array>, charset: string
   try {
     for await (const { record, raw } of parser) {
       if (record.length > MAX_CELLS) throw new RefusedFile('csv', `a record has more than ${String(MAX_CELLS)} cells`, row + 1);
-      // A stray quotation mark is harmless within one line only: over several it may have swallowed rows, so those are read strictly.
-      if (record.some((cell) => /[\r\n]/.test(cell))) parseRecord(raw, options);
+      const hasStrayQuote = record.some((cell) => cell.includes('"')) && !isWellQuoted(raw, options);
+      if (hasStrayQuote && record.some((cell) => /[\r\n]/.test(cell)))
+        throw new RefusedFile('csv', 'a record of several lines has a stray quotation mark: it may hold other rows', row + 1);
       row += 1;
-      yield record;
+      yield hasStrayQuote ? Object.assign(record, { hasStrayQuote }) : record;
     }
   } catch (error) {
     if (error instanceof CsvError) throw new RefusedFile('csv', csvDetail(error), row + 1, { cause: error });
@@ -72,9 +86,6 @@ function csvDetail(error: CsvError): string {
       return 'a quotation mark is not closed';
     case 'CSV_MAX_RECORD_SIZE':
       return `a record is larger than ${String(MAX_RECORD / 1024)} kB`;
-    case 'INVALID_OPENING_QUOTE':
-    case 'CSV_INVALID_CLOSING_QUOTE':
-      return 'a record of several lines has a stray quotation mark: it may hold other rows';
     default:
       return 'the file is no readable CSV';
   }

@@ -38,14 +38,11 @@ describe('CSV', () => {
     ]);
   });
 
-  test('a stray quotation mark is a character of its cell', async () => {
+  test('a stray quotation mark marks its row, and no other', async () => {
     const file = 'a,b\r\nAda "Dee" Example,1\r\n"Dee" Example,5"\r\n"""No"",\r\nshe said",""\r\n';
-    expect(await all(csvRows(bytes(file), 'utf-8'))).toEqual([
-      ['a', 'b'],
-      ['Ada "Dee" Example', '1'],
-      ['"Dee" Example', '5"'],
-      ['"No",\r\nshe said', ''],
-    ]);
+    const rows = await all(csvRows(bytes(file), 'utf-8'));
+    expect(rows.map(({ hasStrayQuote }) => hasStrayQuote === true)).toEqual([false, true, true, false]);
+    expect(rows[3]).toEqual(['"No",\r\nshe said', '']);
   });
 
   test('lines of one file may end differently', async () => {
@@ -176,7 +173,7 @@ const SHEET = (rows: string): Buffer =>
   Buffer.from(
     `<?xml version="1.0"?><worksheet xmlns="http://schemas.openxmlformats.org/spreadsheetml/2006/main"><sheetData>${rows}</sheetData></worksheet>`,
   );
-const workbook = (sheet: Buffer, declared?: number, properties = ''): Buffer =>
+const workbook = (sheet: Buffer, declared?: number, properties = '', ...more: Parameters<typeof archive>[0]): Buffer =>
   archive([
     { name: 'xl/worksheets/sheet1.xml', content: sheet, ...(declared === undefined ? {} : { declared }) },
     {
@@ -191,10 +188,18 @@ const workbook = (sheet: Buffer, declared?: number, properties = ''): Buffer =>
         '<?xml version="1.0"?><Relationships xmlns="http://schemas.openxmlformats.org/package/2006/relationships"><Relationship Id="rId1" Type="http://schemas.openxmlformats.org/officeDocument/2006/relationships/worksheet" Target="worksheets/sheet1.xml"/></Relationships>',
       ),
     },
+    ...more,
   ]);
 const CELL = (ref: string, text: string): string => `<c r="${ref}" t="inlineStr"><is><t>${text}</t></is></c>`;
 
 describe('XLSX', () => {
+  test('a part whose size was not checked is not unpacked, also where two counts of the parts differ', async () => {
+    const hidden = { name: 'xl/worksheets/sheet1.xml', content: SHEET(`<row r="1">${CELL('A1', 'hidden')}</row>`) };
+    const content = workbook(SHEET(`<row r="1">${CELL('A1', 'checked')}</row>`), undefined, '', hidden);
+    content.writeUInt16LE(3, content.length - 12);
+    expect(await all(xlsxRows(bytes(content)))).toEqual([['checked']]);
+  });
+
   test('cells of every type come as text, dates as days', async () => {
     const content = await writeXlsx([
       [{ value: 'prs_Birthdate' }, { value: 'prs_NumberOfChildren' }, { value: 'con_Consent' }],

@@ -1,5 +1,6 @@
 import type { ReadingContext } from '../planned-return/read-return.js';
 import { csvRows } from './csv-rows.loader.js';
+import type { Cells } from './csv-rows.loader.js';
 import { charsetOf } from './decode-text.loader.js';
 import { columnNamed, headerAt, isLabelRow, misplacedLabels, readHeader } from './import-columns.js';
 import type { Header } from './import-columns.js';
@@ -63,11 +64,13 @@ function ordered(value: unknown): unknown {
   );
 }
 
-/** A row with more or fewer cells than the header has columns has slipped: its cells stand under other names. */
-function slipped(width: number, cells: readonly string[], padded: boolean): RowResult | undefined {
-  // Empty cells at the end do no harm, unless quotation marks that were meant to hold a cell together pushed them there.
-  const hasQuote = !padded && cells.some((cell) => cell.includes('"'));
-  const extra = cells.slice(width).some((cell) => hasQuote || cell.trim() !== '');
+/** A row with more or fewer cells than the header has columns has slipped, and one with a stray quotation mark may have. */
+function slipped(width: number, cells: Cells, padded: boolean): RowResult | undefined {
+  if (cells.hasStrayQuote === true)
+    return {
+      refused: [{ column: '', rule: 'stray-quote', detail: 'must have quotation marks around whole cells only, and doubled within them' }],
+    };
+  const extra = cells.slice(width).some((cell) => cell.trim() !== '');
   if (!extra && (padded || cells.length >= width)) return undefined;
   return { refused: [{ column: '', rule: 'column-count', detail: `must have ${String(width)} cells as the header has` }] };
 }
@@ -84,11 +87,11 @@ function headerOf(first: readonly string[][]): { header: Header; at: number } {
 }
 
 async function* tableRows(
-  rows: AsyncGenerator<string[]>,
+  rows: AsyncGenerator<Cells>,
   padded: boolean,
   context: ReadingContext,
 ): AsyncGenerator<ImportRow | ImportWarning> {
-  const first: string[][] = [];
+  const first: Cells[] = [];
   while (first.length < HEADER_WITHIN) {
     const next = await rows.next();
     if (next.done === true) break;
@@ -99,7 +102,7 @@ async function* tableRows(
   if (first.slice(0, at).flat().join('').trim() !== '') yield { warning: `rows above the header in row ${String(at + 1)} are not read` };
   for (const warning of header.warnings) yield { warning };
   const remarks = { nameless: false };
-  const read = (cells: string[], row: number): ImportRow | undefined => {
+  const read = (cells: Cells, row: number): ImportRow | undefined => {
     if (isBlank(header, cells)) return undefined;
     remarks.nameless ||= (first[at] ?? []).some((title, index) => index > 0 && title.trim() === '' && (cells[index] ?? '').trim() !== '');
     return {

@@ -41,12 +41,22 @@ test('the error of a formula is no name, number or country', async () => {
   ]);
 });
 
+test.each(['#NV', '#N/D', '#Н/Д', '#ЗНАЧ!', '#¡VALOR!', '#¿NOMBRE?', '#YOK'])('nor is it in another language: %s', async (error) => {
+  expect(await read(['fileNumber,prs_FirstName', `H-1,${error}`])).toEqual([[2, 'prs_FirstName formula-error']]);
+});
+
 test('quotation marks that hold nothing together refuse their row alone', async () => {
-  const rows = ['H-1, "Example, Ada",', 'H-2,"Bo "B", Example",', 'H-3,Cy "Dee" Example,Sample'];
+  const rows = [
+    'H-1, "Example, Ada",',
+    'H-2,"Bo "B", Example",',
+    'H-3, "Example, Cy"',
+    'H-4,Di, "two',
+    'lines,of,text"',
+    'H-5,"Eve ""E""",Sample',
+  ];
   expect(await read(['fileNumber,prs_FirstName,prs_SecondName', ...rows])).toEqual([
-    [2, 'column-count'],
-    [3, 'column-count'],
-    [4, 'accepted'],
+    ...[2, 3, 4, 5, 6].map((row) => [row, 'stray-quote']),
+    [7, 'accepted'],
   ]);
 });
 

@@ -19,8 +19,8 @@ export interface AcceptedRow {
 export type RowResult = { readonly accepted: AcceptedRow } | { readonly refused: readonly CellProblem[] };
 
 const MAX_CELL = 2_000;
-/** What a spreadsheet shows, and exports, where a formula failed: `#N/A`, `#REF!`, `#NAME?`, `Err:502`. */
-const FORMULA_ERROR = /^(#N\/A|#GETTING_DATA|#[A-Z][A-Z/0_]*[!?]|Err:\d{3})$/;
+/** What a spreadsheet shows, and exports, where a formula failed: `#N/A`, `#REF!`, `#NAME?`, `Err:502`, in the language of its user. */
+const FORMULA_ERROR = /^(#(N\/[ABD]|NV|YOK|Н\/Д|GETTING_DATA)|#[¡¿]?\p{Lu}[\p{Lu}/0_]*[!?]|Err:\d{3})$/u;
 
 const isUnread = (header: Header, cells: readonly string[]): boolean =>
   header.columns.every(({ column, index }) => column.read === unkept || (cells[index] ?? '').trim() === '');

@@ -19,27 +19,23 @@ const ERROR_CELL = /(<(?:\w+:)?c(?:\s[^<>]*)?\st\s*=\s*)["']e["']/g;
 const READER = `
 const { inflateRawSync } = require('node:zlib');
 const { readSheet } = require(process.argv[1]);
-const entries = JSON.parse(process.argv[2]);
-const { unzipSync, zipSync } = require(process.argv[3]);
+const { zipSync } = require(process.argv[2]);
 const chunks = [];
 const cell = (value) => value == null ? '' : value instanceof Date ? value.toISOString().replace('T00:00:00.000Z', '') : String(value);
-const withErrorsAsText = (bytes) => {
-  const parts = Object.entries(unzipSync(bytes, { filter: ({ name }) => name.endsWith('.xml') || name.endsWith('.rels') }));
-  const mended = (part) => Buffer.from(Buffer.from(part).toString('latin1').replace(${String(ERROR_CELL)}, '$1"str"'), 'latin1');
-  return zipSync(Object.fromEntries(parts.map(([name, part]) => [name, mended(part)])), { level: 0 });
-};
 process.stdin.on('data', (chunk) => chunks.push(chunk)).on('end', async () => {
   try {
-    const bytes = Buffer.concat(chunks);
-    let hasErrors = false;
-    for (const { isWorkbook, at, compressed, size, method } of entries) {
+    const given = Buffer.concat(chunks);
+    const bytes = given.subarray(given.indexOf(10) + 1);
+    const parts = {};
+    for (const { name, at, compressed, size, method } of JSON.parse(given.subarray(0, given.indexOf(10)))) {
       const packed = bytes.subarray(at, at + compressed);
-      const part = method === 8 ? inflateRawSync(packed, { maxOutputLength: size + 1 }) : packed;
+      const part = (method === 8 ? inflateRawSync(packed, { maxOutputLength: size + 1 }) : packed).toString('latin1');
       if (part.length !== size) throw new Error('size');
-      if (isWorkbook && ${String(MISREAD_EPOCH)}.test(part.toString())) process.exit(4);
-      hasErrors ||= part.toString('latin1').search(${String(ERROR_CELL)}) >= 0;
+      if (name === 'xl/workbook.xml' && ${String(MISREAD_EPOCH)}.test(part)) process.exit(4);
+      parts[name] = Buffer.from(part.replace(${String(ERROR_CELL)}, '$1"str"'), 'latin1');
     }
-    const book = hasErrors ? withErrorsAsText(bytes) : bytes;
+    // The reader unpacks whatever it finds in an archive, so it gets one of the checked parts alone.
+    const book = zipSync(parts, { level: 0 });
     const rows = await readSheet(book.buffer.slice(book.byteOffset, book.byteOffset + book.length), 1);
     for (const row of rows) {
       if (!process.stdout.write(JSON.stringify(row.map(cell)) + '\\n')) await new Promise((go) => process.stdout.once('drain', go));
@@ -64,11 +60,9 @@ export async function* xlsxRows(file: AsyncIterable<Uint8Array>, onSheets?: (cou
   const bytes = await gathered(file);
   const parts = workbookEntries(bytes);
   onSheets?.(parts.filter(({ name }) => /^xl\/worksheets\/[^/]+\.xml$/.test(name)).length);
-  // Without their names, which may be longer than the arguments of a process.
-  const entries = parts.map(({ name, ...place }) => ({ ...place, isWorkbook: name === 'xl/workbook.xml' }));
   const require = createRequire(import.meta.url);
-  const given = [require.resolve('read-excel-file/universal'), JSON.stringify(entries), require.resolve('fflate')];
-  const child = spawn(process.execPath, [`--max-old-space-size=${String(HEAP_MB)}`, '-e', READER, ...given], {
+  const libraries = [require.resolve('read-excel-file/universal'), require.resolve('fflate')];
+  const child = spawn(process.execPath, [`--max-old-space-size=${String(HEAP_MB)}`, '-e', READER, ...libraries], {
     stdio: ['pipe', 'pipe', 'ignore'],
     env: {},
     timeout: TIMEOUT_MS,
@@ -80,7 +74,8 @@ export async function* xlsxRows(file: AsyncIterable<Uint8Array>, onSheets?: (cou
       resolve(null);
     });
   });
-  child.stdin.on('error', () => undefined).end(bytes);
+  child.stdin.on('error', () => undefined).write(`${JSON.stringify(parts)}\n`);
+  child.stdin.end(bytes);
   try {
     for await (const line of createInterface({ input: child.stdout, crlfDelay: Infinity })) yield JSON.parse(line) as string[];
     const code = await ended;
