@@ -523,6 +523,7 @@ describe('a family', () => {
     for (const companions of [
       [along(undefined, '16-17')],
       [along('child', '12-15')],
+      [brother, along('parent', '18-20')],
       [along('spouse', 'unknown')],
       [along('sibling', '18-20', { countsAsChild: 'yes' })],
       [along('other', '12-15'), along('parent', '30-59')],

@@ -16,7 +16,11 @@ const CHANGES = [
                 THEN NOT public.travels_along(n.person_ref) AND coalesce(n.person_ref = ANY (public.persons_concerned(e)), true)
                 ELSE n.person_ref = ANY (e.persons) END`,
   ],
-  ['is_consent_missing_within', "(p.persons = '{}' OR", "((p.persons = '{}' AND NOT public.travels_along(r.person_ref)) OR"],
+  [
+    'is_consent_missing_within',
+    "(p.persons = '{}' OR",
+    "((p.persons = '{}' AND NOT public.travels_along(coalesce(r.person_ref, n.person_ref))) OR",
+  ],
   // A no may be on a file before anybody knows whose file it is.
   [
     'hold_identified_returns',

@@ -3,17 +3,24 @@ import type { MigrationInterface, QueryRunner } from 'typeorm';
 import { reshaped, undone } from './sql-text.js';
 import type { Change } from './sql-text.js';
 
+/** SQL: by their age bands the one is under twelve, or at most eight years older than the other. */
+const isTooYoung = (parent: string, child: string): string => `(${parent} = '0-11'
+  OR ${parent} IN ('12-15', '16-17', 'under-18', '18-20') AND ${child} IN ('12-15', '16-17', '18-20')
+  OR ${parent} IN ('12-15', '16-17', 'under-18', '18-20', '21-29') AND ${child} IN ('21-29', '30-59', '60-plus')) IS TRUE`;
+const OF_THE_PRINCIPAL = `(jsonb_path_query_first(persons, '$[*] ? (@.role == "principal").ageBand') #>> '{}')`;
+
 const CHANGES: readonly Change[] = [
   ['(persons jsonb)', '(persons jsonb, facts jsonb)'],
   ['AS relation,', "AS relation, x.person ->> 'ageBand' AS age_band,"],
   [
     "c.relation NOT IN ('child', 'son', 'daughter')",
-    `NOT (c.relation IN ('child', 'son', 'daughter') AND NOT EXISTS (
-             SELECT FROM jsonb_array_elements(persons) x (person) WHERE x.person ->> 'role' = 'principal'
-                AND (x.person ->> 'ageBand' = '0-11'
-                     OR x.person ->> 'ageBand' IN ('12-15', '16-17', 'under-18', '18-20') AND c.age_band IN ('12-15', '16-17', '18-20'))))`,
+    `(c.relation NOT IN ('child', 'son', 'daughter') OR ${isTooYoung(OF_THE_PRINCIPAL, 'c.age_band')})`,
   ],
   ["('sibling', 'brother', 'sister')", `('sibling', 'brother', 'sister') AND (facts ->> 'familyInvolved' = 'no') IS TRUE`],
+  [
+    'WHERE p.is_of_age',
+    `WHERE NOT ${isTooYoung('p.age_band', 'c.age_band')} AND NOT ${isTooYoung('p.age_band', OF_THE_PRINCIPAL)} AND p.is_of_age`,
+  ],
 ];
 
 const asking = (changes: readonly Change[], before: string, now: string): string => `${reshaped('has_child_without_parent', changes)}

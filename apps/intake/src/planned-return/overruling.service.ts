@@ -55,7 +55,7 @@ export function refuseMakingParent({ roles }: Caller, file: CaseFile, { after }:
       const becomes = (words: readonly string[]): boolean =>
         before !== undefined && !words.includes(before) && words.includes(person.relation ?? '');
       // From child to sibling is free, since that takes a parent away; the other way round is not.
-      return mayBeChild(person) ? becomes(CHILD) || becomes([...CHILD, ...SIBLING]) : becomes(PARENT);
+      return becomes(PARENT) || (mayBeChild(person) && (becomes(CHILD) || becomes([...CHILD, ...SIBLING])));
     })
     .map(({ personRef }) => personRef);
   if (persons.length > 0)

@@ -675,8 +675,8 @@ describe('revision', () => {
   });
 
   test('nor does an officer give a child a parent by another word for somebody on file, but may take one away', async () => {
-    const relabelled = async (relations: readonly (string | undefined)[], place: 0 | 1, relation: string, ageBand = '0-11') => {
-      const along = [ageBand, '30-59'].map((band, index) => ({ role: 'accompanying', relation: relations[index], ageBand: band }));
+    const relabelled = async (relations: readonly (string | undefined)[], place: 0 | 1, relation: string, bands = ['0-11', '30-59']) => {
+      const along = bands.map((band, index) => ({ role: 'accompanying', relation: relations[index], ageBand: band }));
       const { caseRef, persons } = await registered(baseline({ persons: [{ role: 'principal', ageBand: '21-29' }, ...along] }));
       const stated = persons.map(({ personRef }, index) => ({
         role: index === 0 ? 'principal' : 'accompanying',
@@ -690,7 +690,8 @@ describe('revision', () => {
     expect(await relabelled(['other', 'parent'], 0, 'sibling')).toBe(403);
     expect(await relabelled(['child', 'carer'], 0, 'sibling')).toBe(200);
     expect(await relabelled([undefined, 'carer'], 0, 'child')).toBe(200);
-    expect(await relabelled(['sibling', 'carer'], 1, 'parent', '18-20')).toBe(200);
+    expect(await relabelled(['sibling', 'carer'], 1, 'parent', ['18-20', '30-59'])).toBe(200);
+    expect(await relabelled(['sibling', 'carer'], 1, 'mother', ['0-11', 'unknown'])).toBe(403);
   });
 
   test('her no is not made a yes by a change of the facts', async () => {

@@ -570,6 +570,10 @@ test('a consent that names nobody answers the no of the person who returns, not 
   };
   const [[his], [hers, she]] = [await saysNo(0), await saysNo(1)];
   expect([await agrees(his), await agrees(hers), await agrees(hers, she)]).toEqual([[], ['SG-23'], []]);
+  const ofBoth = await intake.given();
+  const [, wife] = [await addPerson(intake.acts, ofBoth), await addPerson(intake.acts, ofBoth)];
+  await recordsWord(ofBoth, 'adverse', dayFromNow(-1), []);
+  expect([await agrees(ofBoth), await agrees(ofBoth, wife)]).toEqual([['SG-23'], []]);
 });
 
 test.each(['as a consent', 'as a paper', 'as a fact'])(
