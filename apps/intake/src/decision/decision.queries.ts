@@ -97,6 +97,12 @@ export async function consentWithdrawnAt(tx: Tx, returnId: string): Promise<Date
   return rows[0]?.at ?? null;
 }
 
+/** Whether somebody who travels no longer agrees, and no consent of a later day speaks for that person. */
+export async function isConsentMissing(tx: Tx, returnId: string): Promise<boolean> {
+  const rows = await tx.query<{ missing: boolean }[]>('SELECT is_consent_missing($1) AS missing', [returnId]);
+  return rows[0]?.missing ?? true;
+}
+
 export interface Signature {
   readonly actId: string;
   readonly signedBy: string;

@@ -1,6 +1,5 @@
 import type { Caller } from '@safeguard/identity';
 import type { Tx } from '@safeguard/persistence';
-import { isConsentMissing } from '../person/person.queries.js';
 import type { CaseStanding } from '../planned-return/case-standing.js';
 import type { DerivedState } from '../planned-return/return-state.js';
 import { dueAt } from '../time/timers.js';
@@ -8,7 +7,7 @@ import { approvalObstacles, reconfirmationObstacles } from './approval-obstacles
 import type { DecisionObstacle } from './approval-obstacles.js';
 import { coolingOffObstacles, missingConsentObstacles } from './cooling-off.js';
 import type { ConsentObstacle } from './cooling-off.js';
-import { consentWithdrawnAt, freersOf, isOnOtherSide, issuersOf, resolversOf } from './decision.queries.js';
+import { consentWithdrawnAt, freersOf, isConsentMissing, isOnOtherSide, issuersOf, resolversOf } from './decision.queries.js';
 import { signerRefusal } from './refusals.js';
 import type { SigningStep } from './required-signatures.js';
 
