@@ -66,6 +66,8 @@ export default defineConfig({
     modulePreload: { polyfill: false },
     rolldownOptions: {
       output: {
+        // The first script names every other, and digests do not compress. Seven is the least that the bundler takes.
+        chunkFileNames: 'assets/[name]-[hash:7].js',
         codeSplitting: {
           groups: [
             // The page's own script, and what it needs to fetch everything else at once.
