@@ -1,28 +1,12 @@
 /** The mesh as `npm start` runs it, on a given database and broker; what `load.mjs` drives. */
-import { spawn } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
-import { openSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { setTimeout as pause } from 'node:timers/promises';
-import { fileURLToPath } from 'node:url';
 import { call } from './load.mjs';
+import { startSystem } from './system.mjs';
 
-const REPOSITORY = fileURLToPath(new URL('../../', import.meta.url));
 const SERVICES = ['gateway', 'intake', 'country-risk', 'reintegration-partner', 'notification'];
 const EVENTS = { 'support.requested': 'requested', 'risk-review.completed': 'reviewed', 'return.status-changed': 'status' };
-
-async function untilAnnounced(folder, supervisor, terminal) {
-  for (;;) {
-    if (supervisor.exitCode !== null) throw new Error(`npm start ended:\n${readFileSync(terminal, 'utf8').slice(-3_000)}`);
-    try {
-      const { pid, address, issuer } = JSON.parse(readFileSync(join(folder, 'start.lock'), 'utf8'));
-      if (pid === supervisor.pid && address && issuer) return { address, issuer };
-    } catch {
-      // not yet
-    }
-    await pause(100);
-  }
-}
 
 /** Machine accounts of the demonstration: a case system that hands over files, and a partner's system that answers. */
 async function machineToken(issuer, clientId) {
@@ -44,24 +28,14 @@ function announcement({ fields, content }) {
 
 /** `nodeOptions`: as the floor has them; empty, the small memory that `npm start` gives its services. */
 export async function startMesh({ adminUrl, amqpUrl, folder, payload, nodeOptions = '--max-semi-space-size=64' }) {
-  const terminal = join(folder, 'terminal.log');
-  const output = openSync(terminal, 'a');
-  const supervisor = spawn(process.execPath, ['deploy/local/start.mjs'], {
-    cwd: REPOSITORY,
-    env: {
-      ...process.env,
-      SAFEGUARD_DATA: folder,
-      DATABASE_URL: adminUrl,
-      AMQP_URL: amqpUrl,
-      NO_COLOR: '1',
-      NODE_OPTIONS: nodeOptions,
-      LOG_LEVEL: 'warn',
-      // Tens of thousands arrive in the same weeks.
-      REINTEGRATION_PARTNER_DEMONSTRATION_PLACES: '200000',
-    },
-    stdio: ['ignore', output, output],
+  const { address, issuer, stop } = await startSystem(folder, {
+    DATABASE_URL: adminUrl,
+    AMQP_URL: amqpUrl,
+    NODE_OPTIONS: nodeOptions,
+    LOG_LEVEL: 'warn',
+    // Tens of thousands arrive in the same weeks.
+    REINTEGRATION_PARTNER_DEMONSTRATION_PLACES: '200000',
   });
-  const { address, issuer } = await untilAnnounced(folder, supervisor, terminal);
   const [authority, partner] = [
     await machineToken(issuer, 'authority-north-case-system'),
     await machineToken(issuer, 'ngo-harbour-system'),
@@ -91,9 +65,6 @@ export async function startMesh({ adminUrl, amqpUrl, folder, payload, nodeOption
       });
       return problem;
     },
-    stop: async () => {
-      supervisor.kill('SIGINT');
-      await new Promise((resolve) => supervisor.once('exit', resolve));
-    },
+    stop,
   };
 }
