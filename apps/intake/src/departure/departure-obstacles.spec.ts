@@ -98,6 +98,7 @@ test('a child that is with a parent leaves beside the adult it names, not after 
     travelsAlong: true,
     boarded: true,
     adult: true,
+    hasChildHere: false,
   };
   const beside = (differences: object) =>
     obstacles({}, { parentElsewhere: true, namedParent: 'mother', family: [{ ...left, ...differences }] });
@@ -254,6 +255,7 @@ test.each<[string, string, Partial<CaseStanding>, Partial<DepartureRecord>, Date
           travelsAlong: true,
           boarded: false,
           adult: true,
+          hasChildHere: false,
         },
       ],
     },
@@ -274,6 +276,7 @@ test.each<[string, string, Partial<CaseStanding>, Partial<DepartureRecord>, Date
           travelsAlong: false,
           boarded: false,
           adult: true,
+          hasChildHere: false,
         },
       ],
     },
@@ -299,15 +302,45 @@ test('what was found at one is answered at that person', () => {
 test.each([
   [
     'everybody else has left',
-    { returnId: 'c', ended: false, separated: false, departed: true, cleared: false, travelsAlong: true, boarded: false, adult: true },
+    {
+      returnId: 'c',
+      ended: false,
+      separated: false,
+      departed: true,
+      cleared: false,
+      travelsAlong: true,
+      boarded: false,
+      adult: true,
+      hasChildHere: false,
+    },
   ],
   [
     'everybody else is cleared',
-    { returnId: 'c', ended: false, separated: false, departed: false, cleared: true, travelsAlong: true, boarded: false, adult: true },
+    {
+      returnId: 'c',
+      ended: false,
+      separated: false,
+      departed: false,
+      cleared: true,
+      travelsAlong: true,
+      boarded: false,
+      adult: true,
+      hasChildHere: false,
+    },
   ],
   [
     'the other case is closed',
-    { returnId: 'c', ended: true, separated: false, departed: false, cleared: false, travelsAlong: true, boarded: false, adult: true },
+    {
+      returnId: 'c',
+      ended: true,
+      separated: false,
+      departed: false,
+      cleared: false,
+      travelsAlong: true,
+      boarded: false,
+      adult: true,
+      hasChildHere: false,
+    },
   ],
 ])('G-14 holds when %s', (_, member) => {
   expect(obstacles({}, { family: [member] })).toEqual([]);
@@ -323,6 +356,7 @@ test('G-14 a separation decision lets one go alone, but not without whoever came
     travelsAlong: true,
     boarded: false,
     adult: true,
+    hasChildHere: false,
   };
   expect(obstacles({}, { family: [brother] })).toEqual([]);
   expect(obstacles({}, { family: [brother, { ...brother, returnId: 'daughter', separated: false }] })).toEqual(['G-14', 'daughter']);

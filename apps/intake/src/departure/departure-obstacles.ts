@@ -46,6 +46,8 @@ export interface FamilyMember {
   /** Departed on it, as it leaves now, and alive. */
   readonly boarded: boolean;
   readonly adult: boolean;
+  /** A child is on their return, or may be, that has not left. */
+  readonly hasChildHere: boolean;
   /** The named parent, who has to wait for a third of the family (G-14) or for another child. */
   readonly waits?: boolean;
   /** A `with-parent` child of whoever is asked about, planned on the same journey, that could not leave on it. */
@@ -186,6 +188,15 @@ export function isStranded(child: FamilyMember, others: readonly FamilyMember[])
 }
 
 /**
+ * An adult leaves a child of the family behind, and was reviewed as if nobody stayed: a separation decides G-14, it does not assess family
+ * life (SG-27; ECHR 8, CRC 9). Who is whose child is not on record, so it is asked of every adult.
+ */
+export function leavesChildUnassessed({ review }: CaseStanding, family: readonly FamilyMember[]): boolean {
+  const isUnassessedAdult = (['SG-27', 'SG-31'] as const).every((code) => review?.safeguards.na.includes(code) === true);
+  return isUnassessedAdult && family.some(({ hasChildHere, cleared, travelsAlong }) => hasChildHere && !(cleared && travelsAlong));
+}
+
+/**
  * It was cleared without guardian, care arrangement and placement (SG-31, SG-32): no separation, and no closing of the parent's file,
  * changes that.
  */
@@ -224,6 +235,7 @@ export function departureObstacles(
   const withoutParent = record.parentInDoubt || (alone.length === 0 && isWithoutParent(record));
   // A separation that was meant for a brother frees the mother from everybody: to leave her child, it is taken off the journey.
   const childStays = alone.length === 0 && record.family.some(({ stranded }) => stranded === true);
+  const childLeft = alone.length === 0 && !childStays && leavesChildUnassessed(standing, record.family);
   const expired = standing.approval !== null && dueAt('T-16', standing.approval.grantedAt) < now;
   const time = timeObstacles(standing, departedAt, now);
   return [
@@ -235,6 +247,7 @@ export function departureObstacles(
     ...(alone.length > 0 ? [{ guard: 'G-14', about: alone } as const] : []),
     ...(withoutParent ? [{ guard: 'case', about: ['without-parent'] } as const] : []),
     ...(childStays ? [{ guard: 'case', about: ['child-stays'] } as const] : []),
+    ...(childLeft ? [{ guard: 'case', about: ['child-left-behind'] } as const] : []),
     ...(record.identified ? [] : [{ guard: 'case', about: ['not-identified'] } as const]),
     // The partner would wait for somebody and not be told for whom.
     ...(record.unnamedToPartner ? [{ guard: 'case', about: ['not-named-to-partner'] } as const] : []),

@@ -70,11 +70,12 @@ export async function letGo(tx: Tx, returnId: string, journeyId: string | null):
   const [found] = await tx.query<LetGo[]>(
     `SELECT coalesce(array_agg(o.case_ref::text) FILTER (WHERE has_left_family(o.return_id)), '{}') AS gone,
             coalesce(array_agg(o.case_ref::text) FILTER (WHERE is_separated_from(p.return_id, o.return_id)), '{}') AS separated,
-            coalesce(array_agg(o.case_ref::text) FILTER (WHERE has_boarded(o.return_id, $2)), '{}') AS boarded
+            coalesce(array_agg(o.case_ref::text) FILTER (WHERE has_boarded(o.return_id, $2)), '{}') AS boarded,
+            coalesce(array_agg(o.case_ref::text) FILTER (WHERE has_child_here(o.return_id)), '{}') AS "withChildHere"
        FROM planned_return p JOIN planned_return o ON o.party_id = p.party_id AND o.return_id <> p.return_id WHERE p.return_id = $1`,
     [returnId, journeyId],
   );
-  return found ?? { gone: [], separated: [], boarded: [] };
+  return found ?? { gone: [], separated: [], boarded: [], withChildHere: [] };
 }
 
 /** The `with-parent` children that name this return as their parent, or name none and may be its children. */

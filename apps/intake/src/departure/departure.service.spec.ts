@@ -16,7 +16,7 @@ import { ActingIntake, APPROVE, REFUSE } from '../../test/acting-intake.js';
 import { addPaper, addPerson, addRequest, addReview, agreedElsewhere, becomes, OLGA, revise } from '../../test/case-file.js';
 import type { CaseFile, Given } from '../../test/case-file.js';
 import { confirmationMessage } from '../../test/running-intake.js';
-import { EIGHT } from '../../test/standing.js';
+import { EIGHT, safeguards } from '../../test/standing.js';
 import { daysToObject } from '../notified/objection-window.js';
 import { AgeingWorker } from '../planned-return/ageing.worker.js';
 import { dayOf } from '../time/working-days.js';
@@ -601,6 +601,36 @@ describe('a family', () => {
   const isKeptFor = async (file: CaseFile, code: string) =>
     expect([codes((await depart(file)).body), await guarded(file)]).toEqual([[code], [code]]);
 
+  /** As if her review had asked who is left behind (SG-27), and had the assessment. */
+  const isAssessed = async ({ returnId }: CaseFile): Promise<void> => {
+    const { met, na, ...rest } = safeguards();
+    const assessed = { ...rest, met: [...met, 'SG-27'], na: na.filter((code) => code !== 'SG-27') };
+    await intake.outside.query('UPDATE risk_review SET safeguards = $2 WHERE return_id = $1', [returnId, assessed]);
+  };
+
+  test.each([
+    ['is not on the journey', () => Promise.resolve()],
+    ['is refused', (child: CaseFile) => intake.act('olga.officer', child, 'decision', REFUSE)],
+  ])('SG-27: no separation sends a mother away from a child that %s, while her review says that nobody stays', async (_, stays) => {
+    const [mother, child] = (await givenTravellers(2, { partyId: await family() }, { aboard: 1 })) as [CaseFile, CaseFile];
+    await addReview(intake.projections, child, { version: 2, child: true });
+    await stays(child);
+    await intake.act('sara.senior', mother, 'separation', { ...REASONS, guardianHeard: 'In person, minutes on file.' });
+    await isKeptFor(mother, 'child-left-behind');
+    await isAssessed(mother);
+    expect((await depart(mother)).body).toMatchObject({ state: 'departed' });
+  });
+
+  test('SG-27: a child that has died is not left behind, but one that travelled along with who has died is', async () => {
+    const [mother, other] = (await givenTravellers(2, { partyId: await family() }, { aboard: 1 })) as [CaseFile, CaseFile];
+    await addReview(intake.projections, other, { version: 2, child: true });
+    await intake.act('olga.officer', other, 'closing', { reason: 'death', explanation: REASONS.reasons });
+    await intake.act('sara.senior', mother, 'separation', { ...REASONS, guardianHeard: 'In person, minutes on file.' });
+    expect(await guarded(mother)).toEqual([]);
+    await intake.outside.query(`UPDATE person SET role = 'accompanying' WHERE return_id = $1`, [other.returnId]);
+    await isKeptFor(mother, 'child-left-behind');
+  });
+
   test('no mother leaves ahead of a child that has to wait for another, whether she is named or not', async () => {
     const [mother, child, brother] = (await givenTravellers(3, { partyId: await family() })) as [CaseFile, CaseFile, CaseFile];
     await isWithParent(child);
@@ -618,6 +648,7 @@ describe('a family', () => {
   test('a child that cannot leave keeps its mother, and her other child, until it is taken off the journey', async () => {
     const [mother, ill, sister] = (await givenTravellers(3, { partyId: await family() })) as [CaseFile, CaseFile, CaseFile];
     for (const child of [ill, sister]) await isWithParent(child);
+    await isAssessed(sister); // her review is that of an adult here
     await intake.act('mona.monitor', ill, 'stop', { reasons: 'The child is ill.' }, {});
     for (const file of [mother, sister]) await intake.act('sara.senior', file, 'separation', REASONS);
     await names(ill, mother);
@@ -630,6 +661,9 @@ describe('a family', () => {
     expect(changed.status).toBe(200);
     await intake.clock.advance({ hours: 1 });
     for (const file of [mother, sister]) await intake.act('olga.officer', file, 'rechecks', { kind: 'papers-and-plan', outcome: 'holds' });
+    await isKeptFor(mother, 'child-left-behind');
+    await isKeptFor(sister, 'without-parent');
+    await isAssessed(mother);
     for (const file of [mother, sister]) expect((await depart(file)).body).toMatchObject({ state: 'departed' });
   });
 
@@ -642,6 +676,7 @@ describe('a family', () => {
     await intake.act('sara.senior', child, 'separation', { ...REASONS, parent: mother.caseRef });
     await intake.act('olga.officer', child, 'withdrawal', { by: 'authority', ...REASONS });
     for (const file of [mother, uncle]) await intake.act('sara.senior', file, 'separation', REASONS);
+    for (const file of [mother, uncle]) await isAssessed(file);
     expect([await guarded(mother), await guarded(uncle)]).toEqual([['child-stays'], []]);
     await intake.act('olga.officer', child, 'closing', { reason: 'withdrawn', explanation: REASONS.reasons });
     await intake.act('sara.senior', mother, 'separation', REASONS);
@@ -793,6 +828,7 @@ describe('a family', () => {
     await addReview(intake.projections, other, { version: 2, child: true });
     expect(codes((await depart(one)).body)).toEqual([other.caseRef]);
     await intake.act('sara.senior', one, 'separation', { ...REASONS, guardianHeard: 'In person, minutes on file.' });
+    await isAssessed(one);
     expect((await depart(one)).body).toMatchObject({ state: 'departed' });
   });
 

@@ -18,7 +18,7 @@ import { deriveState } from '../planned-return/return-state.js';
 import type { Announcement } from '../planned-return/state-change.js';
 import { RelatedCasesService } from '../same-person/related-cases.service.js';
 import type { DepartureDto, DepartureOutsideDto } from './departure.dto.js';
-import { departureObstacles, isStranded, isWaitedFor } from './departure-obstacles.js';
+import { departureObstacles, isStranded, isWaitedFor, leavesChildUnassessed } from './departure-obstacles.js';
 import type { DepartureRecord, FamilyMember } from './departure-obstacles.js';
 import { childrenOf, departureRecord, letGo, partyKind } from './departure.queries.js';
 import type { StoredDepartureRecord } from './departure.queries.js';
@@ -191,8 +191,9 @@ export class DepartureService {
     };
     // A separation frees one return only: the child would be through the gate, and its mother be kept for whoever stays.
     const parent = party.find(({ caseRef }) => caseRef === own.namedParent);
-    const keeps = (other: FamilyMember) => other.returnId !== standing.caseRef && (isWaitedFor(other) || other.stranded === true);
-    const waits = parent !== undefined && (await withChildren(parent)).some(keeps);
+    const hers = parent === undefined ? [] : (await withChildren(parent)).filter(({ returnId }) => returnId !== standing.caseRef);
+    const keeps = (other: FamilyMember) => isWaitedFor(other) || other.stranded === true;
+    const waits = parent !== undefined && (hers.some(keeps) || leavesChildUnassessed(parent, hers));
     return {
       ...own,
       family: (await withChildren(standing)).map((other) => (other.returnId === own.namedParent ? { ...other, waits } : other)),

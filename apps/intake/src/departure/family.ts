@@ -9,6 +9,8 @@ export interface LetGo {
   readonly separated: readonly string[];
   /** Their departure is recorded on this very journey. */
   readonly boarded: readonly string[];
+  /** A child is on their return, or may be, that has not left. */
+  readonly withChildHere: readonly string[];
 }
 
 const isAdult = ({ review }: CaseStanding): boolean => review?.safeguards.na.includes('SG-31') === true;
@@ -22,7 +24,7 @@ export function familyOf(
   standing: CaseStanding,
   party: readonly CaseStanding[],
   aboard: readonly string[] | undefined,
-  { gone, separated, boarded }: LetGo,
+  { gone, separated, boarded, withChildHere }: LetGo,
   cleared: readonly string[],
 ): FamilyMember[] {
   return party
@@ -36,5 +38,6 @@ export function familyOf(
       travelsAlong: aboard?.includes(other.caseRef) ?? true, // without a journey nobody leaves at all
       boarded: boarded.includes(other.caseRef),
       adult: isAdult(other),
+      hasChildHere: withChildHere.includes(other.caseRef),
     }));
 }

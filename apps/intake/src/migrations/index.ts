@@ -156,6 +156,7 @@ import { NoOfACompanion1770700000802 } from './1770700000802-no-of-a-companion.j
 import { LeanCasePolicies1770700000803 } from './1770700000803-lean-case-policies.js';
 import { HerOwnWord1770700000900 } from './1770700000900-her-own-word.js';
 import { WhoCanBeTheParent1770700000901 } from './1770700000901-who-can-be-the-parent.js';
+import { ChildLeftBehind1770800000100 } from './1770800000100-child-left-behind.js';
 
 /** Intake's schema, oldest first. */
 
@@ -315,6 +316,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   LeanCasePolicies1770700000803,
   HerOwnWord1770700000900,
   WhoCanBeTheParent1770700000901,
+  ChildLeftBehind1770800000100,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),
