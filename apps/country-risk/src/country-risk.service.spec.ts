@@ -511,6 +511,45 @@ describe('country-risk', () => {
     expect(raised.body).toMatchObject({ severity: 'critical', caseRef, country });
   });
 
+  test.each([
+    ['departure', 'BG'],
+    ['facts', 'HR'],
+  ])('a crisis and the %s that it meets do not miss each other when they are written at the same time', async (last, country) => {
+    const [open, caseRef] = [randomUUID(), randomUUID()];
+    const departure = messageOf(ReturnDeparted, {
+      ...{ caseRef, revision: 1, version: 2, authority: 'authority-north', destinationCountry: COUNTRY, at: clock.now().toISOString() },
+      ...{ departedAt: `${TODAY}T08:00:00.000Z`, scheduledArrivalAt: null, outside: true, child: false, level: null },
+    });
+    const [passes, alsoPasses] = [caseRef, open].map((of) =>
+      submitted(facts(of, 1, { travelWindow: null }, { transitCountries: [country] })),
+    );
+    const [before, meanwhile] = last === 'facts' ? [departure, passes!] : [passes!, departure];
+    const has = async (sql: string, ...values: string[]) => ((await db.query(sql, values)).rowCount === 0 ? undefined : true);
+    await send([alsoPasses!, before]);
+    await reviewOf(open);
+    await until(() => has('SELECT FROM reviewed_return WHERE case_ref = $1', caseRef));
+    // The event has looked for travellers, and is held before its commit.
+    await db.query('BEGIN; LOCK TABLE event_alert IN SHARE MODE');
+    const entered = http()
+      .post('/api/country-events')
+      .set(await as('ana.analyst'))
+      .send({ country, flag: 'crisisEvent', value: 'yes', source: 'war, demonstration', from: TODAY })
+      .then(({ body }) => body.eventId as string);
+    await until(() => has(`SELECT FROM pg_locks WHERE relation = 'event_alert'::regclass AND NOT granted`));
+    await send([meanwhile]);
+    await until(() =>
+      has(
+        `SELECT FROM reviewed_return WHERE case_ref = $1 AND revision = 1 AND departed_at IS NOT NULL
+         UNION ALL SELECT FROM pg_locks l JOIN pg_database d ON d.oid = l.database
+                    WHERE d.datname = current_database() AND l.locktype = 'advisory' AND NOT l.granted`,
+        caseRef,
+      ),
+    );
+    await db.query('COMMIT');
+    const key = `AL-08:${await entered}:${caseRef}`;
+    expect((await until(() => published.find(({ body }) => body['dedupeKey'] === key))).body).toMatchObject({ severity: 'critical' });
+  });
+
   test('a review past its end is made again as of then, and evidence that ended opens its safeguard', async () => {
     const caseRef = randomUUID();
     await send([submitted(facts(caseRef, 1, { destinationCountry: 'AL', destinationRegion: 'AL-11' }))]);

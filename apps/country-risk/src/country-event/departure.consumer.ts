@@ -19,7 +19,7 @@ export class DepartureConsumer {
   async onDeparted(@Payload() batch: Received<ReturnDeparted>[]): Promise<void> {
     await this.inbox.batch(batch, async (tx, fresh) => {
       await this.reviews.follow(tx, fresh);
-      await this.alerts.catchUp(
+      await this.alerts.catchUpWithDeparted(
         tx,
         fresh.map(({ caseRef }) => caseRef),
       );

@@ -5,35 +5,41 @@ import { Outbox } from '@safeguard/messaging';
 import { asSystem, SYSTEM, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { Clock, dayOf } from '@safeguard/platform';
+import { SettlementRecordService } from '../country/settlement-record.service.js';
 import { keepEventAlerts, takeEnded, takeOfCases } from './event-alert.queries.js';
 import { eventAttentions } from './event-attention.js';
 import type { EnteredEvent } from './event-attention.js';
-import { enteredSinceLeaving, returnsMetIn } from './met-returns.queries.js';
+import { countriesOnTheWay, enteredSinceLeaving, returnsMetIn } from './met-returns.queries.js';
 
 /** Alerts of events (AL-08), from their beginning to their end. Whoever enters an event learns of no case: the rows are the service's own. */
 @Injectable()
 export class EventAlerts {
   constructor(
     private readonly transactions: Transactions,
+    private readonly settlements: SettlementRecordService,
     private readonly outbox: Outbox,
     private readonly clock: Clock,
   ) {}
 
-  /** Tells whoever must know of events that were just entered. */
+  /** Tells whoever must know of events that were just entered. It takes turns with `catchUp`, or each would commit without seeing the other. */
   async raise(tx: Tx, events: readonly EnteredEvent[]): Promise<void> {
+    const countries = events.map(({ country }) => country);
+    await this.settlements.awaitHolders(tx, countries);
     const at = this.clock.now();
-    const found = await returnsMetIn(
-      tx,
-      events.map(({ country }) => country),
-      at,
-    );
+    const found = await returnsMetIn(tx, countries, at);
     await this.tell(
       tx,
       events.flatMap((event) => eventAttentions(event, found, at).map((alert) => ({ alert, eventId: event.eventId }))),
     );
   }
 
-  /** A departure, or the way that it takes, may be heard of after the event that met it on the way. */
+  /** `catchUp` for departures that were just written: these hold no profile, as reviews do. */
+  async catchUpWithDeparted(tx: Tx, caseRefs: readonly string[]): Promise<void> {
+    await this.settlements.hold(tx, await countriesOnTheWay(tx, caseRefs));
+    await this.catchUp(tx, caseRefs);
+  }
+
+  /** A departure, or the way that it takes, may be heard of after the event that met it. The caller holds the profiles on that way. */
   async catchUp(tx: Tx, caseRefs: readonly string[]): Promise<void> {
     const at = this.clock.now();
     const met = await enteredSinceLeaving(tx, caseRefs, at);

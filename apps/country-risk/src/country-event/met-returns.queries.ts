@@ -7,6 +7,16 @@ export async function returnsMetIn(tx: Tx, countries: readonly string[], at: Dat
   return tx.query('SELECT country, passes, case_ref AS "caseRef", authority FROM returns_met_in($1, $2)', [[...new Set(countries)], at]);
 }
 
+/** Where these returns lead and what they pass, as far as that is known here. */
+export async function countriesOnTheWay(tx: Tx, caseRefs: readonly string[]): Promise<string[]> {
+  const rows = await tx.query<{ country: string }[]>(
+    `SELECT DISTINCT c.country FROM reviewed_return r, unnest(r.transit || r.country) AS c (country)
+      WHERE r.case_ref = ANY ($1) AND c.country IS NOT NULL`,
+    [caseRefs],
+  );
+  return rows.map(({ country }) => country);
+}
+
 /** Events in force that were entered after these people had left, while they are still on the way. */
 export function enteredSinceLeaving(tx: Tx, caseRefs: readonly string[], at: Date): Promise<(EnteredEvent & MetReturn)[]> {
   return tx.query(

@@ -21,8 +21,8 @@ export class SettlementRecordService {
     if (countries.length > 0) await holdProfiles(tx, countries);
   }
 
-  /** Waits for who holds a profile: afterwards the reviews that were in the making can be seen. */
-  async awaitHolders(tx: Tx, country: string): Promise<void> {
-    await awaitHolders(tx, country);
+  /** Waits for who holds a profile: afterwards what they wrote can be seen, and who comes later waits for the commit of `tx`. */
+  async awaitHolders(tx: Tx, countries: readonly string[]): Promise<void> {
+    await awaitHolders(tx, countries);
   }
 }

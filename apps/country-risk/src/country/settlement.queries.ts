@@ -31,6 +31,9 @@ export async function holdProfiles(tx: Tx, countries: readonly string[]): Promis
 }
 
 /** Waits for reviews in the making that may have been begun by an older version: afterwards all of them can be seen. */
-export async function awaitHolders(tx: Tx, country: string): Promise<void> {
-  await tx.query('SELECT pg_advisory_xact_lock($1, hashtext($2))', [PROFILE_LOCKS, country]);
+export async function awaitHolders(tx: Tx, countries: readonly string[]): Promise<void> {
+  await tx.query('SELECT pg_advisory_xact_lock($1, hashtext(country)) FROM unnest($2::text[]) AS country', [
+    PROFILE_LOCKS,
+    [...new Set(countries)].sort(),
+  ]);
 }

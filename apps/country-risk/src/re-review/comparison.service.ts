@@ -50,7 +50,7 @@ export class ComparisonService {
 
   async compare(destination: Unsettled): Promise<Compared> {
     const { country, version } = destination;
-    await this.transactions.run(SYSTEM, (tx) => this.record.awaitHolders(tx, country));
+    await this.transactions.run(SYSTEM, (tx) => this.record.awaitHolders(tx, [country]));
     return this.transactions.run(SYSTEM, async (tx) => {
       const today = dayOf(this.clock.now());
       const rulebook = await this.rulebooks.inForce(tx);
