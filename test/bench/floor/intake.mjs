@@ -1,7 +1,7 @@
 /** Floor: takes cases over HTTP, publishes them, gathers the answers, says when a case is ready. */
 import { randomUUID } from 'node:crypto';
 import { createServer } from 'node:http';
-import { answer, batched, consumer, database, event, fail, packed, publisher, readBody } from './wire.mjs';
+import { answer, batched, consumer, database, event, fail, KEPT_OPEN, packed, publisher, readBody } from './wire.mjs';
 
 const { DATABASE_URL, AMQP_URL, PORT } = process.env;
 const db = database(DATABASE_URL);
@@ -55,7 +55,7 @@ await consumer(AMQP_URL, 'floor.intake', ['review.completed', 'support.requested
   if (rows.length > 0) publish(rows.map(({ id, body }) => ({ id, type: 'case.ready', body })));
 });
 
-createServer((request, response) => {
+createServer(KEPT_OPEN, (request, response) => {
   readBody(request)
     .then(async (body) => {
       JSON.parse(body); // as whoever reads it must

@@ -1,7 +1,7 @@
 /** Floor: asks for support for each submitted case; takes confirmations over HTTP. */
 import { randomUUID } from 'node:crypto';
 import { createServer } from 'node:http';
-import { answer, batched, consumer, database, fail, publisher, readBody } from './wire.mjs';
+import { answer, batched, consumer, database, fail, KEPT_OPEN, publisher, readBody } from './wire.mjs';
 
 const { DATABASE_URL, AMQP_URL, PORT } = process.env;
 const db = database(DATABASE_URL);
@@ -45,7 +45,7 @@ await consumer(AMQP_URL, 'floor.support', ['case.submitted'], async (_, batch) =
   publish(rows.map(({ id, body }) => ({ id, type: 'support.requested', body })));
 });
 
-createServer((request, response) => {
+createServer(KEPT_OPEN, (request, response) => {
   readBody(request)
     .then(async (body) => {
       JSON.parse(body);

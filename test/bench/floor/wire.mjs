@@ -132,6 +132,9 @@ export function packed(bodies) {
 
 export const event = (type, data) => ({ id: randomUUID(), type, body: Buffer.isBuffer(data) ? data : Buffer.from(JSON.stringify(data)) });
 
+/** Node closes an idle connection after 5 s, and a request that is sent on it at that moment is reset and ends the run. */
+export const KEPT_OPEN = { keepAliveTimeout: 0 };
+
 export function readBody(request) {
   return new Promise((resolve, reject) => {
     const chunks = [];
