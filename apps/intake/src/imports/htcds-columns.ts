@@ -11,6 +11,8 @@ export const unkept: ReadCell = () => undefined;
 const name =
   (part: 'given' | 'family'): ReadCell =>
   (row, cell, column) => {
+    // What a formula makes of an empty cell: a spare row would become somebody who counts as named.
+    if (/^\d+$/.test(cell)) row.refuse(column, 'name', 'must be a name, not a number');
     // First and middle names are both given names; one column after the other.
     row.name[part] = row.name[part] === undefined ? cell : `${row.name[part]} ${cell}`;
     row.from(`/persons/0/identity/names/0/${part}`, column);

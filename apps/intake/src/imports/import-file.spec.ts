@@ -71,6 +71,13 @@ test('a numbered spare row is none, whatever its formulas make of nothing', asyn
   expect(said.slice(1)).toEqual([[4, 'nothing-read']]);
 });
 
+test('the 0 that a formula makes of an empty name is nobody', async () => {
+  expect(await read(['prs_FirstName,prs_SecondName', '0,0', 'Zoe,Sample 2'])).toEqual([
+    [2, 'prs_FirstName name', 'prs_SecondName name'],
+    [3, 'accepted'],
+  ]);
+});
+
 test('a header that may be a person’s row is refused as that, not as missing', async () => {
   await expect(read(['Person,Person,Case', 'Gender,Citizenship,Notes'])).rejects.toMatchObject({
     rule: 'header',
