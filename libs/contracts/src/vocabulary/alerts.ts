@@ -69,7 +69,8 @@ export const ALERTS = {
   'AL-08': {
     trigger: 'country event, advisory or suspension with open returns',
     severity: 'high',
-    audience: ['officer', 'analyst', 'monitor', 'partner-coordinator'],
+    // A partner without an account hears of it through a liaison only.
+    audience: ['officer', 'analyst', 'monitor', 'partner-coordinator', 'partner-liaison'],
     acknowledgeWithin: { hours: 4 },
     escalatesTo: 'authority-head',
     critical: { acknowledgeWithin: { hours: 1 } },
