@@ -29,7 +29,7 @@ async function registered(evidence: readonly object[]): Promise<CaseFile & { rea
     facts: { yearsAway: 2, lgbti: 'yes', nationalities: ['AL'], destinationCountry: 'AL' },
     persons: [{ identity: { names: [{ full: 'Canary Voltolini' }], birthDate: '1990' } }],
     evidence,
-    responsible: { officer: 'me', team: 'returns-2' },
+    responsible: { officer: `${intake.issuer.issuers[0]?.issuer ?? ''}|olga.officer`, team: 'returns-2' },
   });
   expect([response.status, response.body.errors]).toEqual([201, undefined]);
   const { caseRef, persons } = response.body;

@@ -15,6 +15,15 @@ export async function keepAccount(tx: Tx, { userId, organisation, grade, sealedN
   );
 }
 
+/** How many of these accounts were last seen as an officer, of either grade, of this authority. */
+export async function countOfficers(tx: Tx, organisation: string, userIds: readonly string[]): Promise<number> {
+  const rows = await tx.query<unknown[]>('SELECT FROM account WHERE user_id = ANY ($2) AND organisation = $1 AND grade IS NOT NULL', [
+    organisation,
+    userIds,
+  ]);
+  return rows.length;
+}
+
 /** The same again changes nothing. */
 export async function keepPerson(tx: Tx, accounts: readonly string[], person: string, by: string, at: Date): Promise<void> {
   await tx.query(

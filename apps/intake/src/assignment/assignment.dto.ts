@@ -8,7 +8,7 @@ const NAME = /^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$/;
 
 /** At least one of the two. */
 export class AssignmentDto {
-  /** User id (`issuer|sub`) of the responsible officer. */
+  /** User id (`issuer|sub`) of the responsible officer: one of `GET /api/returns/assignees`. */
   @ApiPropertyOptional()
   @IsOptional()
   @Matches(USER)

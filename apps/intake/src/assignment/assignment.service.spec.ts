@@ -167,6 +167,19 @@ describe('one pair of eyes', () => {
   });
 });
 
+test('a case is given to an officer of its authority who has signed in, and to nobody else; others registered beside it are taken', async () => {
+  const file = await intake.given();
+  const [omar, strangers] = [await account('omar.officer'), ['me@north', await account('oskar.officer'), await account('ida.identifier')]];
+  const register = (officer: string) => intake.post('olga.officer', '/api/returns', { facts: {}, responsible: { officer } });
+  for (const officer of [...strangers, `${omar}x`]) {
+    const assigned = await intake.send('put', 'olga.officer', `/api/returns/${file.caseRef}/assignment`, { officer }, { revision: 1 });
+    expect(assigned.body).toMatchObject({ status: 422, errors: [{ pointer: '#/officer' }] });
+    const [, refused, taken] = await Promise.all([register(omar), register(officer), register(omar)]);
+    expect([refused.body, taken.status]).toMatchObject([{ status: 422, errors: [{ pointer: '#/responsible/officer' }] }, 201]);
+  }
+  expect(await intake.count('assignment', file)).toBe(0);
+});
+
 test('a case handed over is gone for the old authority; its approval is re-confirmed by the new one', async () => {
   const file = await intake.given();
   await intake.act('olga.officer', file, 'decision', APPROVE);

@@ -18,6 +18,7 @@ import { attentionOver } from '../planned-return/state-change.js';
 import { StopService } from '../stop/stop.service.js';
 import type { AssignmentDto, CaseHandOverDto, DeputyDto } from './assignment.dto.js';
 import { attentionOf, knownAuthorities, moveToAuthority, setDeputy, setResponsible, suspendForHandOver } from './assignment.queries.js';
+import { refuseUnknownOfficers } from './known-officer.service.js';
 
 export interface Assigned {
   readonly actId: string;
@@ -49,6 +50,7 @@ export class AssignmentService {
       if (officer === undefined && team === undefined) {
         throw new FieldProblems([{ pointer: '#/officer', rule: 'one-of', detail: 'officer or team must be given' }]);
       }
+      if (officer !== undefined) await refuseUnknownOfficers(tx, standing.organisation, [officer], '#/officer');
       const kind = officer === undefined ? 'assign-team' : 'assign-officer';
       const recorded = await this.acts.record(tx, standing, { kind, caller, right: 'return.assign', payload: { officer, team } });
       if (officer !== undefined) await this.keep(tx, standing, recorded, { kind: 'officer', assignee: officer });

@@ -201,7 +201,7 @@ test('a word in every field of a case, and each is found again in the export and
     travelWindow: { earliest: '2031-05-06', latest: '2031-05-08' },
     placesOfRisk: [{ place: 'AL-01', reason: word('place of risk') }],
     externalReferences: [{ system: 'files', number: word('file number') }],
-    responsible: { officer: 'me', team: 'canary-team' },
+    responsible: { team: 'canary-team' },
   });
   expect([registration.status, registration.body.errors]).toEqual([201, undefined]);
   words.push('AL-11', '"lgbti"', '2031-05-06', '"yearsAway":47', 'canary-team');

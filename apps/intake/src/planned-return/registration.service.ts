@@ -7,6 +7,7 @@ import { answerKey, Batches, recordAudit, rememberAnswers, Transactions } from '
 import type { AnswerKey, AuditEntry, Outcome, Tx } from '@safeguard/persistence';
 import { Clock, dayOf, FieldProblems, newId, NotYours, Problem } from '@safeguard/platform';
 import { actingRole } from '../act/acting-role.js';
+import { refuseUnknownOfficers } from '../assignment/known-officer.service.js';
 import type { EvidenceInput } from '../evidence/read-evidence.js';
 import { IdentityVault } from '../identity-vault/identity-vault.service.js';
 import type { CaseVault, NewCase } from '../identity-vault/identity-vault.service.js';
@@ -51,6 +52,8 @@ export interface Registration {
   readonly audit: AuditEntry;
   /** A party that is there already. */
   readonly joins: string | undefined;
+  /** The responsible officer, where one is named. */
+  readonly officer: string | undefined;
   readonly answer: RegistrationAnswer;
 }
 
@@ -148,6 +151,7 @@ export class RegistrationService {
         },
       },
       joins: input.party !== undefined && 'partyId' in input.party ? input.party.partyId : undefined,
+      officer: input.responsible.officer,
       answer: { caseRef, revision: 1, state: derived.state, reasons: derived.reasons, persons: personAnswers(persons) },
     };
   }
@@ -164,6 +168,8 @@ export class RegistrationService {
     const [first] = registrations;
     if (first === undefined) return;
     await this.checkParties(tx, first.caller, [...new Set(registrations.flatMap(({ joins }) => joins ?? []))]);
+    const officers = registrations.flatMap(({ officer }) => officer ?? []);
+    await refuseUnknownOfficers(tx, first.caller.organisation, officers, '#/responsible/officer');
     const rows = mergedRows(registrations.map((registration) => registration.rows));
     await Promise.all([
       this.vault.keep(registrations.flatMap(({ keys }) => keys)), // beside the statement, and there before the commit
