@@ -431,6 +431,7 @@ describe('country-risk', () => {
       expect.arrayContaining([null, travelling, passing, setsOut, unheardOf].map((caseRef) => [caseRef, 'critical'])),
     );
     expect(raised('XK')).toHaveLength(5);
+    expect(raised('XK').find(({ caseRef }) => caseRef === null)?.['audience']).toContainEqual({ role: 'partner-liaison' });
     expect(raised('XK').find(({ caseRef }) => caseRef === travelling)).toMatchObject({
       dueAt: `${TODAY}T10:00:00.000Z`,
       audience: [{ role: 'officer', organisation: 'authority-north' }, { role: 'monitor' }],
@@ -548,6 +549,28 @@ describe('country-risk', () => {
     await db.query('COMMIT');
     const key = `AL-08:${await entered}:${caseRef}`;
     expect((await until(() => published.find(({ body }) => body['dedupeKey'] === key))).body).toMatchObject({ severity: 'critical' });
+  });
+
+  test.each([
+    ['RS', 'RS-KM'],
+    ['RS', 'RS-28'],
+    ['XK', 'RS-28'],
+  ])('a crisis or a warning in Kosovo is refused as %s, %s: it would touch no return there', async (country, region) => {
+    const said = { region, source: 'war, demonstration' };
+    for (const [path, body] of [
+      ['/api/country-events', { ...said, country, flag: 'crisisEvent', value: 'yes', from: TODAY }],
+      [
+        `/api/countries/${country}/region-notes`,
+        { ...said, outcome: 'adverse', dated: TODAY, summary: 'Returns there are dangerous now.' },
+      ],
+    ] as const) {
+      const refused = await http()
+        .post(path)
+        .set(await as('ana.analyst'))
+        .send(body)
+        .expect(422);
+      expect(refused.body.errors).toEqual([{ pointer: '#/region', rule: 'region', detail: expect.stringContaining('the country XK') }]);
+    }
   });
 
   test('a review past its end is made again as of then, and evidence that ended opens its safeguard', async () => {

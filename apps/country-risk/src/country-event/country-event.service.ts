@@ -1,4 +1,5 @@
 import { Injectable } from '@nestjs/common';
+import { countryOfRegion } from '@safeguard/contracts';
 import { recordAudit, SYSTEM, Transactions } from '@safeguard/persistence';
 import type { AccessContext } from '@safeguard/persistence';
 import { Clock, FieldProblems, newId, Problem } from '@safeguard/platform';
@@ -65,8 +66,11 @@ export class CountryEventService {
   }
 }
 
+/** 422 for a region that no return to this country leads to: what is said of it would touch nobody. */
 export function checkRegion(country: string, region: string | null): void {
-  if (region !== null && !region.startsWith(`${country}-`)) {
-    throw new FieldProblems([{ pointer: '#/region', rule: 'region', detail: 'is no region of that country' }]);
-  }
+  if (region === null) return;
+  const keptUnder = countryOfRegion(region);
+  if (keptUnder === country && region.startsWith(country)) return;
+  const detail = keptUnder === 'XK' ? 'is in Kosovo, which is entered as the country XK, without a region' : 'is no region of that country';
+  throw new FieldProblems([{ pointer: '#/region', rule: 'region', detail }]);
 }

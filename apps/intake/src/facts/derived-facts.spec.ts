@@ -177,6 +177,8 @@ describe('F-TX-12 recruitedInReturnRegion', () => {
     [places(undefined), undefined],
     [places(undefined, 'IT'), 'no'],
     [places('AL-11', 'AL', 'transit'), undefined],
+    [{ ...places('RS-28', 'RS'), destinationCountry: 'XK', destinationRegion: 'unknown' }, undefined],
+    [{ ...places('RS-00', 'RS'), destinationCountry: 'XK', destinationRegion: 'unknown' }, 'no'],
     [{ destinationCountry: 'AL' }, undefined],
     [{ ...places('AL-11'), destinationRegion: 'unknown' }, undefined],
     [{ traffickingPlaces: [{ country: 'IT', stage: 'recruitment' as const }] }, undefined],

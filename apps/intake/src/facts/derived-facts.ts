@@ -1,4 +1,4 @@
-import { concerns, FACTS, regionContains, T_13_DAYS } from '@safeguard/contracts';
+import { concerns, countryOfRegion, FACTS, regionContains, T_13_DAYS } from '@safeguard/contracts';
 import type { CodedPerson, EvidenceKind, EvidenceRecord, FactName, Facts, TraffickingPlace, TravelWindow, Tri } from '@safeguard/contracts';
 import { ageBandOn, later, possibleDays, UNDER_18 } from './age.js';
 import type { PartialDay } from './age.js';
@@ -161,7 +161,7 @@ function recruitedInReturnRegion(stated: Stated): Tri {
   if (!Array.isArray(places) || country === 'unknown') return 'unknown';
   const recruited = (places as readonly TraffickingPlace[]).filter((place) => place.stage === 'recruitment');
   const answers = recruited.map((place): Tri => {
-    if (place.country !== country) return 'no';
+    if (place.country !== country && (place.region === undefined || countryOfRegion(place.region) !== country)) return 'no';
     return place.region === undefined || region === 'unknown' ? 'unknown' : regionContains(region, place.region);
   });
   if (answers.includes('yes')) return 'yes';

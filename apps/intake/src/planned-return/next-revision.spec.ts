@@ -61,6 +61,16 @@ describe('what is on file', () => {
     expect(saidAgain.problems.map(({ rule }) => rule)).toEqual(['contradiction', 'contradiction']);
   });
 
+  test.each(['RS-KM', 'RS-28'])(
+    'Kosovo is not reviewed as a part of Serbia (%s), and a file that has it so keeps no bad news out',
+    (region) => {
+      const place = { destinationCountry: 'RS', destinationRegion: region, nationalities: ['RS'] };
+      const { problems } = nextRevision(onFile, { ...NO_PATCH, facts: place }, [], TODAY, String);
+      expect(problems).toMatchObject([{ pointer: '/facts/destinationRegion', rule: 'region', detail: expect.stringContaining('XK') }]);
+      expect(next({ facts: { interimMeasure: 'yes' } }, { facts: { ...onFile.facts, ...place } }).after.facts.interimMeasure).toBe('yes');
+    },
+  );
+
   test('an early pregnancy is asked again when the journey moves to later days', () => {
     const until = (latest: string) => ({ travelWindow: { earliest: '2026-03-20', latest } });
     const pregnant = { ...until('2026-03-25'), facts: { ...onFile.facts, pregnancy: 'early' } } as const;

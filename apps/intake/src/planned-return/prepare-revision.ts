@@ -1,4 +1,4 @@
-import { deniedByFindings, FACTS_KEPT_IN_INTAKE, travellingFacts, withFindings } from '@safeguard/contracts';
+import { countryOfRegion, deniedByFindings, FACTS_KEPT_IN_INTAKE, travellingFacts, withFindings } from '@safeguard/contracts';
 import type { CodedPerson, EvidenceRecord, Facts, FieldProblem, TravelWindow } from '@safeguard/contracts';
 import { contradictingPairs, contradictionsIn } from '../facts/contradictions.js';
 import { deriveFacts } from '../facts/derived-facts.js';
@@ -61,6 +61,13 @@ const OF_A_CHILD: FieldProblem = {
   detail: 'is about whoever returns, who is no child: say it of the child, under persons',
 };
 
+/** Under the code of Serbia it would be judged by Serbia's profile, and nothing that happens in Kosovo would touch it. */
+const IN_KOSOVO: FieldProblem = {
+  pointer: '/facts/destinationRegion',
+  rule: 'region',
+  detail: 'is in Kosovo, which is reviewed as the country XK, without a region',
+};
+
 /**
  * Makes a revision of what is stated, or says everything that contradicts. `statedNow`: what this very request says; where it denies
  * an adverse finding that still stands, it is refused. What the findings say is set either way.
@@ -76,8 +83,11 @@ export function prepareRevision(
   const { travelling, kept } = split(facts);
   // Said of a mother it is said of no child of hers: taken, it would count for nothing, and nobody would know.
   const isUnheard = statedNow.facts.bestInterestsOutcome === 'against-return' && facts.bestInterestsOutcome !== 'against-return';
+  // Of what is said now only: a region on file keeps nobody from saying anything else.
+  const { destinationRegion } = statedNow.facts;
+  const isInKosovo = typeof destinationRegion === 'string' && countryOfRegion(destinationRegion) === 'XK';
   return {
-    problems: [...denied, ...contradictions, ...(isUnheard ? [OF_A_CHILD] : [])],
+    problems: [...denied, ...contradictions, ...(isUnheard ? [OF_A_CHILD] : []), ...(isInKosovo ? [IN_KOSOVO] : [])],
     revision: { facts: travelling, disclosures: kept, persons, evidenceEnds: evidenceEnds(stated.evidence, stated.today) },
   };
 }

@@ -1,5 +1,5 @@
 import { ApiProperty, ApiPropertyOptional, PartialType } from '@nestjs/swagger';
-import { FACTS, IsCountryCode, IsDay, IsRegionCode, regionContains, SERVICE_CODES } from '@safeguard/contracts';
+import { countryOfRegion, FACTS, IsCountryCode, IsDay, IsRegionCode, SERVICE_CODES } from '@safeguard/contracts';
 import type { ServiceCode } from '@safeguard/contracts';
 import { PageQuery } from '@safeguard/platform';
 import { Transform, Type } from 'class-transformer';
@@ -49,17 +49,14 @@ const Codes =
     for (const rule of [IsOptional(), IsArray(), ArrayMaxSize(most), ArrayUnique(), IsIn(values, { each: true })]) rule(target, key);
   };
 
-/** ISO 3166-2 has the districts of Kosovo under the code of Serbia alone. */
-const liesIn = (country: string, district: string): boolean =>
-  district.startsWith(`${country}-`) || (country === 'XK' && regionContains('RS-KM', district) === 'yes');
-
 /** A district of another country is near no place of risk: anybody would be housed there. */
 const LiesInItsCountry = (): PropertyDecorator =>
   ValidateBy(
     {
       name: 'region',
       validator: {
-        validate: (district: unknown, args) => typeof district !== 'string' || liesIn((args?.object as PlaceDto).country, district),
+        validate: (district: unknown, args) =>
+          typeof district !== 'string' || countryOfRegion(district) === (args?.object as PlaceDto).country,
         defaultMessage: () => 'must be districts of the country of the place',
       },
     },

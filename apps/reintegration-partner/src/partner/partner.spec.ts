@@ -277,6 +277,20 @@ test('a place that moves or serves other regions is said anew; its country stays
   ]);
 });
 
+test('a shelter in Kosovo is no place in Serbia: who is housed there would be reviewed by another profile', async () => {
+  const { partnerId } = await service.partner('ngo-harbour');
+  const add = (country: string) =>
+    service.call(
+      OPERATOR,
+      'patch',
+      `/api/partners/${partnerId}`,
+      { places: [{ country, label: 'House', premises: ['RS-28'] }] },
+      { 'if-match': '1' },
+    );
+  expect((await add('RS')).body.errors).toMatchObject([{ pointer: '#/places/0/premises', rule: 'region' }]);
+  expect((await add('XK')).status).toBe(200);
+});
+
 test('whoever has not declared its conflicts for a year is found, and an address is taken back', async () => {
   const { partnerId } = await service.partner('ngo-harbour', { partner: { contactEmail: 'night@harbour.example' } });
   await service.partner('ngo-lighthouse');

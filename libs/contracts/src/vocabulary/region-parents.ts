@@ -215,3 +215,9 @@ export function regionContains(container: string, region: string): 'yes' | 'no' 
   if (container.slice(0, 2) !== region.slice(0, 2)) return 'no';
   return MAY_CONTAIN_ANY.has(container) !== MAY_CONTAIN_ANY.has(region) ? 'unknown' : 'no';
 }
+
+/**
+ * The country whose profile, events and notes are about a region. ISO 3166-2 has Kosovo and its districts under the code of Serbia alone,
+ * while publishers report on it as XK. This follows the data and takes no position on status.
+ */
+export const countryOfRegion = (region: string): string => (liesInside(region, 'RS-KM') ? 'XK' : region.slice(0, 2));
