@@ -93,7 +93,7 @@ test('a later finding about everybody answers an earlier one about a companion',
   expect(withFindings({ facts: {}, persons }, about, TODAY).persons[1]?.bestInterestsOutcome).toBe('for-return');
 });
 
-test.each(['EV-01', 'EV-03', 'EV-05', 'EV-12', 'EV-14', 'EV-22', 'EV-32'] as const)(
+test.each(['EV-01', 'EV-03', 'EV-05', 'EV-12', 'EV-14', 'EV-15', 'EV-22', 'EV-32', 'EV-33'] as const)(
   'an adverse %s about who travels along is one about the return, until a later one speaks for that person',
   (kind) => {
     const [name, value] = ADVERSE_SETS[kind]!;

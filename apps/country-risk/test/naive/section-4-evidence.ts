@@ -19,7 +19,13 @@ function dayNumber(day: string): number {
 }
 
 /** Findings whose fact another kind shows: run out, they stand until a later one of either kind. */
-const SHOWN_BY_ANOTHER: Readonly<Record<string, string>> = { 'EV-26': 'EV-01', 'EV-32': 'EV-13', 'EV-35': 'EV-17' };
+const SHOWN_BY_ANOTHER: Readonly<Record<string, string>> = {
+  'EV-15': 'EV-14',
+  'EV-26': 'EV-01',
+  'EV-32': 'EV-13',
+  'EV-33': 'EV-11',
+  'EV-35': 'EV-17',
+};
 
 /** Whether a finding against somebody (null: whoever it is) stands today: not run out, and not followed by a better one. */
 export function stands(against: EvidenceRecord, person: string | null, of: NaiveCase): boolean {

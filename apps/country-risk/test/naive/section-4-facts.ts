@@ -81,6 +81,7 @@ const SET_BY: Readonly<Record<string, readonly [string, string]>> = {
   'EV-05': ['criminalisationRisk', 'yes'],
   'EV-12': ['consentStatus', 'refused'],
   'EV-14': ['residenceOption', 'available'],
+  'EV-15': ['familyInHostCountry', 'yes'],
   'EV-17': ['travelFitness', 'unfit'],
   'EV-18': ['bestInterestsOutcome', 'against-return'],
   'EV-20': ['careArrangement', 'none'],
@@ -89,6 +90,7 @@ const SET_BY: Readonly<Record<string, readonly [string, string]>> = {
   'EV-25': ['presenceNeeded', 'yes'],
   'EV-26': ['witnessProtection', 'needed'],
   'EV-32': ['canDecide', 'no'],
+  'EV-33': ['compelledOffences', 'yes'],
   'EV-35': ['travelFitness', 'unfit'],
 };
 export const factSetBy = (kind: string): string | undefined => SET_BY[kind]?.[0];

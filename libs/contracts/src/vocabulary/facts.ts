@@ -500,6 +500,7 @@ export const ADVERSE_SETS: Readonly<Partial<Record<EvidenceKind, readonly [FactN
   'EV-05': ['criminalisationRisk', 'yes'],
   'EV-12': ['consentStatus', 'refused'],
   'EV-14': ['residenceOption', 'available'],
+  'EV-15': ['familyInHostCountry', 'yes'],
   'EV-17': ['travelFitness', 'unfit'],
   'EV-18': ['bestInterestsOutcome', 'against-return'],
   'EV-20': ['careArrangement', 'none'],
@@ -508,5 +509,6 @@ export const ADVERSE_SETS: Readonly<Partial<Record<EvidenceKind, readonly [FactN
   'EV-25': ['presenceNeeded', 'yes'],
   'EV-26': ['witnessProtection', 'needed'],
   'EV-32': ['canDecide', 'no'],
+  'EV-33': ['compelledOffences', 'yes'],
   'EV-35': ['travelFitness', 'unfit'],
 };
