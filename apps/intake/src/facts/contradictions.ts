@@ -103,6 +103,21 @@ function nationalElsewhere(facts: Facts): FieldProblem[] {
   );
 }
 
+/** Of facts as they were stated, where the admission is the principal's own. */
+export function leadsToOwnCountry({ destinationAdmission, destinationCountry, nationalities }: Facts): boolean {
+  return destinationAdmission === 'national' || (Array.isArray(nationalities) && nationalities.includes(destinationCountry));
+}
+
+/** F-LP-16 lifts SG-20, and nobody's asylum claim is examined by the State that it is made against (Refugee Convention 33). */
+export function transferToOwnCountry(stated: Facts): FieldProblem[] {
+  if (stated.responsibleStateTransfer !== 'yes' || !leadsToOwnCountry(stated)) return [];
+  return contradictory(
+    ['responsibleStateTransfer', 'destinationCountry'],
+    'contradiction',
+    'responsibleStateTransfer yes and destinationCountry contradict each other: the own country takes over no asylum claim',
+  );
+}
+
 function regionWithoutCountry(facts: Facts): FieldProblem[] {
   if (known(facts, 'destinationRegion') === undefined || known(facts, 'destinationCountry') !== undefined) return [];
   return contradictory(

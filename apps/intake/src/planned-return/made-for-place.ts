@@ -28,7 +28,9 @@ const stated = (value: unknown): string | null => (typeof value === 'string' && 
 
 /** Whether a record counts where the return leads now. A danger that was found counts everywhere. */
 export function isForPlace({ kind, outcome, madeFor }: Omit<Made, 'plannedFor'>, facts: Facts): boolean {
-  if (outcome === 'adverse' || madeFor === undefined || !OF_A_COUNTRY.includes(kind)) return true;
+  // An asylum record is about a country where it shows that this one takes the claim over (F-LP-16).
+  const isOfCountry = OF_A_COUNTRY.includes(kind) || (kind === 'EV-09' && facts.responsibleStateTransfer === 'yes');
+  if (outcome === 'adverse' || madeFor === undefined || !isOfCountry) return true;
   const [country, region] = [stated(facts.destinationCountry), stated(facts.destinationRegion)];
   if (country !== null && madeFor.country !== null && country !== madeFor.country) return false;
   const isElsewhere = region !== null && madeFor.region !== null && regionContains(madeFor.region, region) !== 'yes';

@@ -71,6 +71,36 @@ describe('what is on file', () => {
     },
   );
 
+  describe('SG-20: that Italy takes over an asylum claim', () => {
+    const claim = { asylumStatus: 'pending', responsibleStateTransfer: 'yes', nationalities: ['NG'], destinationRegion: 'unknown' };
+    const toItaly: Partial<CaseFile> = {
+      facts: { ...onFile.facts, ...claim, destinationCountry: 'IT' },
+      persons: onFile.persons.map((person) => ({ ...person, destinationAdmission: 'temporary-right' })),
+      evidence: onFile.evidence.map((record) => ({ ...record, madeFor: { country: 'IT', region: null, transit: [] } })),
+    };
+    const after = (facts: ReturnPatch['facts']) => {
+      const { after: revision } = next({ facts }, toItaly);
+      return [revision.facts.responsibleStateTransfer, revision.evidence.some(({ kind }) => kind === 'EV-09')];
+    };
+
+    test('says nothing of another country, and neither does its paper', () => {
+      expect(after({ otherDebts: 'yes' })).toEqual(['yes', true]);
+      expect(after({ destinationCountry: 'FR' })).toEqual([undefined, true]);
+      expect(after({ destinationCountry: 'FR', responsibleStateTransfer: 'yes' })).toEqual(['yes', false]);
+    });
+
+    test.each([{ destinationCountry: 'NG' }, { nationalities: ['NG', 'IT'] }, { destinationAdmission: 'national', nationalities: [] }])(
+      'falls, and cannot be said again, where the return leads to the own country: %j',
+      (facts) => {
+        expect(after(facts)[0]).toBeUndefined();
+        const saidAgain = { ...NO_PATCH, facts: { ...facts, responsibleStateTransfer: 'yes' } };
+        expect(nextRevision({ ...onFile, ...toItaly }, saidAgain, [], TODAY, String).problems).toContainEqual(
+          expect.objectContaining({ pointer: '/facts/responsibleStateTransfer', rule: 'contradiction' }),
+        );
+      },
+    );
+  });
+
   test('an early pregnancy is asked again when the journey moves to later days', () => {
     const until = (latest: string) => ({ travelWindow: { earliest: '2026-03-20', latest } });
     const pregnant = { ...until('2026-03-25'), facts: { ...onFile.facts, pregnancy: 'early' } } as const;

@@ -2,6 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { CodedPerson, EvidenceRecord, Facts, FieldProblem, ServiceCode, TravelWindow } from '@safeguard/contracts';
 import type { EvidenceInput } from '../evidence/read-evidence.js';
 import type { RevisionContent } from '../facts/additive-revision.js';
+import { leadsToOwnCountry } from '../facts/contradictions.js';
 import { FACTS_PER_PERSON, statedFacts } from '../facts/derived-facts.js';
 import { isPersonOnFile, isSamePerson } from '../facts/same-person.js';
 import type { Identity } from '../person/identity.js';
@@ -127,6 +128,14 @@ function outgrown({ facts, travelWindow: before }: CaseFile, window: TravelWindo
   return facts.pregnancy === 'early' && (window?.latest ?? '') > (before?.latest ?? '') ? ['pregnancy'] : [];
 }
 
+/** That one State takes over an asylum claim says nothing of another, or of her own: it is asked again (SG-20). */
+function notTakenOver(file: CaseFile, { facts, unknown }: ReturnPatch): string[] {
+  const before = statedFacts(file.facts, file.persons);
+  const after = nextFacts(before, facts, unknown);
+  const isElsewhere = after.destinationCountry !== before.destinationCountry || leadsToOwnCountry(after);
+  return before.responsibleStateTransfer === 'yes' && isElsewhere ? ['responsibleStateTransfer'] : [];
+}
+
 /** What the person on file agreed to, nobody in her place has. Dangers stay: it may be the same woman, under her real name at last. */
 function agreedIn(facts: Facts): string[] {
   const yes = (['consentUnderstood', 'shareWithPartner', 'shareWithOriginAuthorities'] as const).filter((name) => facts[name] === 'yes');
@@ -190,10 +199,11 @@ export function nextRevision(
     : [];
   const kept = file.evidence.filter((record) => !retracted.includes(record.evidenceId) && !setAside.includes(record));
   const travelWindow = patch.travelWindow === undefined ? file.travelWindow : patch.travelWindow;
+  const askedAnew = [...patch.unknown, ...notTakenOver(file, patch)];
   const counting = {
     evidence: kept,
     travelWindow,
-    facts: nextFacts(file.facts, patch.facts, patch.unknown),
+    facts: nextFacts(file.facts, patch.facts, askedAnew),
     persons: persons.map(statedPerson),
   };
   const evidence = [...evidenceOnFile(counting), ...referred.evidence.map(codedRecord)];
@@ -212,7 +222,7 @@ export function nextRevision(
     facts: statedFacts({ ...file.facts, ...file.disclosures }, file.persons),
     persons: nextPersons(file, undefined, refAt, []).map(statedPerson),
   };
-  const unknown = [...patch.unknown, ...overtakenFacts({ ...stated, ...asBefore })];
+  const unknown = [...askedAnew, ...overtakenFacts({ ...stated, ...asBefore })];
   const { problems: contradictions, revision: prepared } = prepareRevision(
     {
       ...stated,

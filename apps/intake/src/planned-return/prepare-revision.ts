@@ -1,6 +1,6 @@
 import { countryOfRegion, deniedByFindings, FACTS_KEPT_IN_INTAKE, travellingFacts, withFindings } from '@safeguard/contracts';
 import type { CodedPerson, EvidenceRecord, Facts, FieldProblem, TravelWindow } from '@safeguard/contracts';
-import { contradictingPairs, contradictionsIn } from '../facts/contradictions.js';
+import { contradictingPairs, contradictionsIn, transferToOwnCountry } from '../facts/contradictions.js';
 import { deriveFacts } from '../facts/derived-facts.js';
 import type { PersonStated } from '../facts/derived-facts.js';
 
@@ -79,7 +79,10 @@ export function prepareRevision(
   const denied = deniedByFindings(statedNow, stated.evidence, stated.today, stated.persons);
   const told = withFindings(stated, stated.evidence, stated.today);
   const { facts, persons } = deriveFacts({ ...stated, ...told, asOf: stated.today });
-  const contradictions = contradictionsIn(facts).map((problem) => ({ ...problem, pointer: `/facts${problem.pointer}` }));
+  const contradictions = [...contradictionsIn(facts), ...transferToOwnCountry(stated.facts)].map((problem) => ({
+    ...problem,
+    pointer: `/facts${problem.pointer}`,
+  }));
   const { travelling, kept } = split(facts);
   // Said of a mother it is said of no child of hers: taken, it would count for nothing, and nobody would know.
   const isUnheard = statedNow.facts.bestInterestsOutcome === 'against-return' && facts.bestInterestsOutcome !== 'against-return';
