@@ -15,13 +15,13 @@ export async function keepAccount(tx: Tx, { userId, organisation, grade, sealedN
   );
 }
 
-/** How many of these accounts were last seen as an officer, of either grade, of this authority. */
-export async function countOfficers(tx: Tx, organisation: string, userIds: readonly string[]): Promise<number> {
-  const rows = await tx.query<unknown[]>('SELECT FROM account WHERE user_id = ANY ($2) AND organisation = $1 AND grade IS NOT NULL', [
-    organisation,
-    userIds,
-  ]);
-  return rows.length;
+/** Those of these accounts that were last seen as an officer, of either grade, of this authority. */
+export async function officersAmong(tx: Tx, organisation: string, userIds: readonly string[]): Promise<string[]> {
+  const rows = await tx.query<{ userId: string }[]>(
+    'SELECT user_id AS "userId" FROM account WHERE user_id = ANY ($2) AND organisation = $1 AND grade IS NOT NULL',
+    [organisation, userIds],
+  );
+  return rows.map(({ userId }) => userId);
 }
 
 /** The same again changes nothing. */

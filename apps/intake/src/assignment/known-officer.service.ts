@@ -1,12 +1,21 @@
 import type { Tx } from '@safeguard/persistence';
 import { FieldProblems } from '@safeguard/platform';
-import { countOfficers } from './account.queries.js';
+import { officersAmong } from './account.queries.js';
 
-/** 422 at `pointer` unless all are officers of this authority who have signed in: a case given to a mistyped id is nobody's turn. */
+/** A case that is given to a mistyped id is nobody's turn. */
+export const UNKNOWN_OFFICER = {
+  rule: 'is-in',
+  detail: 'must be an officer of your authority who has signed in (GET /api/returns/assignees)',
+} as const;
+
+/** Those of these accounts that no case of this authority can be given to. */
+export async function unknownOfficers(tx: Tx, organisation: string, userIds: readonly string[]): Promise<string[]> {
+  if (userIds.length === 0) return [];
+  const known = await officersAmong(tx, organisation, userIds);
+  return userIds.filter((userId) => !known.includes(userId));
+}
+
+/** 422 at `pointer` where there is one. */
 export async function refuseUnknownOfficers(tx: Tx, organisation: string, userIds: readonly string[], pointer: string): Promise<void> {
-  const named = [...new Set(userIds)];
-  if (named.length === 0 || (await countOfficers(tx, organisation, named)) === named.length) return;
-  throw new FieldProblems([
-    { pointer, rule: 'is-in', detail: 'must be an officer of your authority who has signed in (GET /api/returns/assignees)' },
-  ]);
+  if ((await unknownOfficers(tx, organisation, userIds)).length > 0) throw new FieldProblems([{ pointer, ...UNKNOWN_OFFICER }]);
 }

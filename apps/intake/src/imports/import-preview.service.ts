@@ -3,6 +3,7 @@ import { Injectable } from '@nestjs/common';
 import type { Caller } from '@safeguard/identity';
 import { Transactions } from '@safeguard/persistence';
 import { Clock, dayOf, newId, Problem } from '@safeguard/platform';
+import { UNKNOWN_OFFICER, unknownOfficers } from '../assignment/known-officer.service.js';
 import { IdentityVault } from '../identity-vault/identity-vault.service.js';
 import type { Job } from '../jobs/job.js';
 import { JobStore } from '../jobs/job-store.service.js';
@@ -114,7 +115,7 @@ export class ImportPreviewService {
     return async () => {
       const rows = reading.batch.splice(0);
       if (rows.length === 0) return;
-      const read: (StagedRow & { readonly rowDigest: string })[] = [];
+      const read: (StagedRow & { readonly rowDigest: string; readonly officer: string | undefined })[] = [];
       const refused: RefusedCell[] = [];
       const refusedRows = new Set<number>();
       const refuse = (row: number, cells: readonly Omit<RefusedCell, 'row' | 'ordinal'>[]): void => {
@@ -137,14 +138,18 @@ export class ImportPreviewService {
         }
         const externalReferences = [{ ...key, rowDigest }, ...input.externalReferences.slice(1)];
         const sealed = this.vault.sealRow(jobKey, `job-row:${jobId}:${String(row)}`, { input: { ...input, externalReferences }, hints });
-        read.push({ row, ...key, sealed, rowDigest });
+        read.push({ row, ...key, sealed, rowDigest, officer: input.responsible.officer });
       }
       await this.transactions.run(caller, async (tx) => {
         const known = await knownKeys(tx, caller.organisation, read);
         // An import changes no case: passed as "on file already", an asylum claim made since, or another person, would be lost unseen.
         const changed = read.filter((row) => known.has(keyText(row)) && known.get(keyText(row)) !== row.rowDigest);
         for (const row of changed) refuse(row.row, [differingFrom(known.get(keyText(row)))]);
-        const accepted = read.filter((row) => !changed.includes(row));
+        const officers = read.flatMap(({ officer }) => officer ?? []);
+        const unknown = await unknownOfficers(tx, caller.organisation, officers);
+        const forNobody = read.filter((row) => !known.has(keyText(row)) && row.officer !== undefined && unknown.includes(row.officer));
+        for (const { row } of forNobody) refuse(row, [{ column: 'responsible/officer', ...UNKNOWN_OFFICER }]);
+        const accepted = read.filter(({ row }) => !refusedRows.has(row));
         // Whoever is on file is not kept a second time: erased meanwhile, she would be shown here, and registered again.
         const staged = accepted.filter((row) => !known.has(keyText(row)));
         await stageRows(tx, jobId, staged);

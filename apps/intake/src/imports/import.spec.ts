@@ -247,6 +247,13 @@ test('all or nothing: one refused row refuses the file', async () => {
   expect((await apply(job.jobId, { allOrNothing: 'perhaps' })).status).toBe(422);
 });
 
+test('a row that is given to nobody is refused in the preview, so that all or nothing holds', async () => {
+  const rows = [{ facts: { destinationCountry: 'AL' } }, { facts: { destinationCountry: 'GE' }, responsible: { officer: 'typo' } }];
+  const { body: job } = await upload(rows.map((row) => JSON.stringify(row)).join('\n'), 'application/x-ndjson', { source: 'nobodys' });
+  expect(job.rows).toMatchObject({ read: 2, accepted: 1, refused: 1 });
+  expect((await apply(job.jobId, { allOrNothing: 'true' })).status).toBe(409);
+});
+
 test('CTDC rows: every one a return, nothing invented, enforced where nobody said otherwise', async () => {
   const all = process.env['TEST_FULL'] === '1' ? 3_000 : 600;
   const { body: job } = await upload(
