@@ -559,6 +559,7 @@ describe('country-risk', () => {
     const said = { region, source: 'war, demonstration' };
     for (const [path, body] of [
       ['/api/country-events', { ...said, country, flag: 'crisisEvent', value: 'yes', from: TODAY }],
+      [`/api/countries/${country}/region-overrides`, { ...said, dimension: 'D1', effect: 'raise', level: 'extreme', from: TODAY }],
       [
         `/api/countries/${country}/region-notes`,
         { ...said, outcome: 'adverse', dated: TODAY, summary: 'Returns there are dangerous now.' },

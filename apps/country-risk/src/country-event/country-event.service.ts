@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { countryOfRegion } from '@safeguard/contracts';
+import { whyNoRegionOf } from '@safeguard/contracts';
 import { recordAudit, SYSTEM, Transactions } from '@safeguard/persistence';
 import type { AccessContext } from '@safeguard/persistence';
 import { Clock, FieldProblems, newId, Problem } from '@safeguard/platform';
@@ -68,9 +68,6 @@ export class CountryEventService {
 
 /** 422 for a region that no return to this country leads to: what is said of it would touch nobody. */
 export function checkRegion(country: string, region: string | null): void {
-  if (region === null) return;
-  const keptUnder = countryOfRegion(region);
-  if (keptUnder === country && region.startsWith(country)) return;
-  const detail = keptUnder === 'XK' ? 'is in Kosovo, which is entered as the country XK, without a region' : 'is no region of that country';
-  throw new FieldProblems([{ pointer: '#/region', rule: 'region', detail }]);
+  const detail = region === null ? null : whyNoRegionOf(country, region);
+  if (detail !== null) throw new FieldProblems([{ pointer: '#/region', rule: 'region', detail }]);
 }

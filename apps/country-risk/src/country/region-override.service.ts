@@ -1,4 +1,5 @@
 import { Injectable } from '@nestjs/common';
+import { whyNoRegionOf } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
 import { OtherEyes } from '@safeguard/messaging';
 import type { Signer } from '@safeguard/messaging';
@@ -126,7 +127,8 @@ export class RegionOverrideService {
     };
     const { dimensions } = (await this.rulebooks.inForce(tx)).content.destination;
     const { region, dimension, effect, level, noteId, from, until } = entry;
-    check('region', 'region', region.startsWith(`${country}-`), 'is no region of that country');
+    const detail = whyNoRegionOf(country, region);
+    if (detail !== null) problems.push({ pointer: '#/region', rule: 'region', detail });
     check(
       'dimension',
       'dimension',

@@ -55,4 +55,5 @@ test('each impossible field is named', () => {
     ['#/legs/1/toRegion', 'region'],
   ]);
   expect(itineraryProblems([leg(), { ...onward, departsLocal: '2026-05-05T01:00' }])).toMatchObject([{ rule: 'leg-order' }]);
+  expect(itineraryProblems([leg({ toCountry: 'RS', toRegion: 'RS-KM' })])).toMatchObject([{ pointer: '#/legs/0/toRegion' }]);
 });

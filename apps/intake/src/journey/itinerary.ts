@@ -1,3 +1,4 @@
+import { whyNoRegionOf } from '@safeguard/contracts';
 import { journeyTooLong } from './journey-length.js';
 import { instantOf, isZone } from './local-time.js';
 
@@ -71,8 +72,8 @@ export function itineraryProblems(legs: readonly Leg[]): ItineraryProblem[] {
       problems.push({ pointer: at('from'), rule: 'leg-gap', detail: 'must be the place where the leg before ends' });
     if (before !== undefined && before.toCountry !== leg.fromCountry)
       problems.push({ pointer: at('fromCountry'), rule: 'leg-gap', detail: 'must be the country where the leg before ends' });
-    if (leg.toRegion?.startsWith(`${leg.toCountry}-`) === false)
-      problems.push({ pointer: at('toRegion'), rule: 'region', detail: 'must be a region of the country where the leg ends' });
+    const detail = leg.toRegion == null ? null : whyNoRegionOf(leg.toCountry, leg.toRegion);
+    if (detail !== null) problems.push({ pointer: at('toRegion'), rule: 'region', detail });
     arrivedAt = arrives;
   }
   const hours = problems.length === 0 ? itineraryHours(legs) : null;

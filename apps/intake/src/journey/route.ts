@@ -1,3 +1,4 @@
+import { countryOfRegion } from '@safeguard/contracts';
 import { dayOf } from '../time/working-days.js';
 import type { Leg } from './itinerary.js';
 
@@ -40,6 +41,7 @@ function isReviewedWay({ countries, region }: Route, { destinationCountry, desti
   return (
     countries.length > 1 &&
     countries.at(-1) === destinationCountry &&
+    (region === null || countryOfRegion(region) === destinationCountry) &&
     (destinationRegion === null || region === destinationRegion) &&
     countries.slice(1, -1).every((country) => known.includes(country))
   );

@@ -221,3 +221,9 @@ export function regionContains(container: string, region: string): 'yes' | 'no' 
  * while publishers report on it as XK. This follows the data and takes no position on status.
  */
 export const countryOfRegion = (region: string): string => (liesInside(region, 'RS-KM') ? 'XK' : region.slice(0, 2));
+
+/** Why no return to this country leads to that region, as the detail of a problem; null where one can. */
+export function whyNoRegionOf(country: string, region: string): string | null {
+  if (countryOfRegion(region) === 'XK') return 'is in Kosovo, which is entered as the country XK, without a region';
+  return region.startsWith(`${country}-`) ? null : 'is no region of that country';
+}

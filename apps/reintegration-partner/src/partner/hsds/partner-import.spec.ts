@@ -1,3 +1,4 @@
+import { randomUUID } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { newId } from '@safeguard/platform';
@@ -236,4 +237,10 @@ test('the examples of the standard itself are read', () => {
     ],
     leftOut: [{ rule: 'region' }, { rule: 'service' }],
   });
+});
+
+test('a shelter in a district of Kosovo is a place in XK, which is where returns to it lead', () => {
+  const locations = [{ id: randomUUID(), name: 'House', addresses: [{ country: 'XK', state_province: 'RS-25' }] }];
+  const { partners } = readOrganizations({ id: randomUUID(), name: 'Shelter', description: 'Invented', locations });
+  expect(partners).toMatchObject([{ places: [{ country: 'XK', regions: [] }] }]);
 });

@@ -1,4 +1,4 @@
-import { FACTS, isCountryCode, isRegionCode, SERVICES } from '@safeguard/contracts';
+import { countryOfRegion, FACTS, isCountryCode, isRegionCode, SERVICES } from '@safeguard/contracts';
 import type { ServiceCode } from '@safeguard/contracts';
 import { EXCLUDABLE_GROUPS } from '../../matching/candidate.js';
 import { HSDS } from './exchanged-partner.js';
@@ -105,14 +105,16 @@ function readPlace(location: Fields, leftOut: DocumentProblem[]): ExchangedPlace
   const placeId = location.id();
   const label = location.text('name', 1_000).slice(0, 80);
   const areas = areasOf(location);
-  const countries = new Set(areas.map((area) => area.slice(0, 2)));
+  const countries = new Set(areas.map((area) => (isRegionCode(area) ? countryOfRegion(area) : area)));
   const [country] = countries;
   if (country === undefined || countries.size > 1) {
     const detail = 'no ISO 3166-2 region or country that it serves is named: add the place by hand';
     leftOut.push({ pointer: location.pointer, rule: 'region', detail });
     return null;
   }
-  return { placeId, country, regions: areas.filter(isRegionCode).sort(), label: label === '' ? country : label };
+  // A return to Kosovo names no region, so a place that serves only some would be offered none.
+  const regions = areas.filter((area) => isRegionCode(area) && area.startsWith(country)).sort();
+  return { placeId, country, regions, label: label === '' ? country : label };
 }
 
 function areasOf(location: Fields): string[] {
