@@ -30,6 +30,7 @@ const RECORD: DepartureRecord = {
   parentElsewhere: false,
   namedParent: null,
   parentInDoubt: false,
+  adultAlong: false,
   rechecks: RECHECK_KINDS.map((kind) => ({
     kind,
     outcome: 'holds',

@@ -52,6 +52,8 @@ export interface FamilyMember {
   readonly waits?: boolean;
   /** A `with-parent` child of whoever is asked about, planned on the same journey, that could not leave on it. */
   readonly stranded?: boolean;
+  /** With a child, anybody's, planned on the same journey, and could not leave on it. */
+  readonly keptAtTheGate?: boolean;
 }
 
 /** What departure asks besides the standing of the case. Retracted acts are left out. */
@@ -67,6 +69,8 @@ export interface DepartureRecord {
   readonly namedParent: string | null;
   /** None is named, or who is named will not leave any more. Nobody is taken for the parent: it may be a grown brother, or who sold the child. */
   readonly parentInDoubt: boolean;
+  /** Somebody travels along who is not known to be a child. */
+  readonly adultAlong: boolean;
   readonly rechecks: readonly Recheck[];
   /** When somebody of the return last came back: would not board, was turned back, was refused entry. */
   readonly cameBackAt: Date | null;
@@ -191,9 +195,13 @@ export function isStranded(child: FamilyMember, others: readonly FamilyMember[])
  * An adult leaves a child of the family behind, and was reviewed as if nobody stayed: a separation decides G-14, it does not assess family
  * life (SG-27; ECHR 8, CRC 9). Who is whose child is not on record, so it is asked of every adult.
  */
-export function leavesChildUnassessed({ review }: CaseStanding, family: readonly FamilyMember[]): boolean {
-  const isUnassessedAdult = (['SG-27', 'SG-31'] as const).every((code) => review?.safeguards.na.includes(code) === true);
-  return isUnassessedAdult && family.some(({ hasChildHere, cleared, travelsAlong }) => hasChildHere && !(cleared && travelsAlong));
+export function leavesChildUnassessed(
+  { review }: CaseStanding,
+  { family, adultAlong }: Pick<DepartureRecord, 'family' | 'adultAlong'>,
+): boolean {
+  const notApplied = review?.safeguards.na ?? [];
+  const stays = (other: FamilyMember): boolean => other.hasChildHere && (!other.travelsAlong || other.keptAtTheGate === true);
+  return notApplied.includes('SG-27') && (notApplied.includes('SG-31') || adultAlong) && family.some(stays);
 }
 
 /**
@@ -235,7 +243,7 @@ export function departureObstacles(
   const withoutParent = record.parentInDoubt || (alone.length === 0 && isWithoutParent(record));
   // A separation that was meant for a brother frees the mother from everybody: to leave her child, it is taken off the journey.
   const childStays = alone.length === 0 && record.family.some(({ stranded }) => stranded === true);
-  const childLeft = alone.length === 0 && !childStays && leavesChildUnassessed(standing, record.family);
+  const childLeft = alone.length === 0 && !childStays && leavesChildUnassessed(standing, record);
   const expired = standing.approval !== null && dueAt('T-16', standing.approval.grantedAt) < now;
   const time = timeObstacles(standing, departedAt, now);
   return [

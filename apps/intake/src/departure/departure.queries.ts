@@ -12,6 +12,7 @@ export interface StoredDepartureRecord {
   readonly parentElsewhere: boolean;
   readonly namedParent: string | null;
   readonly parentInDoubt: boolean;
+  readonly adultAlong: boolean;
   readonly rechecks: readonly Recheck[];
   readonly cameBackAt: Date | null;
   readonly plannedArrivals: readonly Date[];
@@ -49,6 +50,7 @@ export async function departureRecord(
   const [rest] = await tx.query<Omit<StoredDepartureRecord, 'rechecks' | 'notifications'>[]>(
     `SELECT ARRAY(SELECT n.person_ref::text FROM person n WHERE n.return_id = $1 AND n.left_at IS NULL) AS persons, names_everybody($1) AS identified,
             has_parent_elsewhere($1) AS "parentElsewhere", named_parent($1) AS "namedParent", is_parent_in_doubt($1) AS "parentInDoubt",
+            has_adult_along($1) AS "adultAlong",
             EXISTS (SELECT FROM planned_return p JOIN return_revision v USING (return_id, revision) JOIN person n USING (return_id)
                      WHERE p.return_id = $1 AND v.facts ->> 'shareWithPartner' = 'yes' AND n.role = 'principal' AND n.left_at IS NULL
                        AND NOT consent_stands($1, n.person_ref, 'CN-02')) AS "unnamedToPartner",

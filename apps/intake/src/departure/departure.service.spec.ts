@@ -337,6 +337,26 @@ describe('a departure is refused, and says why', () => {
     expect(codes((await depart(file)).body)).toEqual(['way-not-reviewed']);
   });
 
+  test('a journey that was planned to end in Kosovo is not taken on a review of Serbia', async () => {
+    const file = await givenTraveller();
+    const toSerbia = `UPDATE return_revision SET facts = facts || '{"destinationCountry": "RS"}', destination_country = 'RS', destination_region = NULL`;
+    await intake.outside.query(`${toSerbia} WHERE return_id = $1`, [file.returnId]);
+    const refusals = async (region: string) => {
+      const { rows } = await intake.outside.query(
+        `UPDATE journey j SET countries = '{AT,RS}', region = $2 FROM journey_return r
+          WHERE r.journey_id = j.journey_id AND r.return_id = $1 RETURNING j.journey_id`,
+        [file.returnId, region],
+      );
+      const guard = await intake.outside.query('SELECT journey_obstacles($1, $2, guard_now()) AS open', [
+        file.returnId,
+        rows[0].journey_id,
+      ]);
+      return [codes((await depart(file)).body).includes('way-not-reviewed'), guard.rows[0].open];
+    };
+    expect(await refusals('RS-28')).toEqual([true, ['way-not-reviewed']]);
+    expect(await refusals('RS-00')).toEqual([false, []]);
+  });
+
   test('G-11, T-08: what a guard counts from is not dated back on the recorder’s word, nor into the future', async () => {
     const file = await givenTraveller({}, { notified: null, rechecks: [] });
     const early = new Date(intake.clock.now().getTime() - 30 * 3_600_000).toISOString();
@@ -601,6 +621,7 @@ describe('a family', () => {
   const isKeptFor = async (file: CaseFile, code: string) =>
     expect([codes((await depart(file)).body), await guarded(file)]).toEqual([[code], [code]]);
 
+  const HEARD = { ...REASONS, guardianHeard: 'In person, minutes on file.' };
   /** As if her review had asked who is left behind (SG-27), and had the assessment. */
   const isAssessed = async ({ returnId }: CaseFile): Promise<void> => {
     const { met, na, ...rest } = safeguards();
@@ -611,21 +632,46 @@ describe('a family', () => {
   test.each([
     ['is not on the journey', () => Promise.resolve()],
     ['is refused', (child: CaseFile) => intake.act('olga.officer', child, 'decision', REFUSE)],
+    [
+      'is handed to another State',
+      (child: CaseFile) => intake.act('selim.senior', child, 'closing', { reason: 'transferred', explanation: REASONS.reasons }),
+    ],
   ])('SG-27: no separation sends a mother away from a child that %s, while her review says that nobody stays', async (_, stays) => {
     const [mother, child] = (await givenTravellers(2, { partyId: await family() }, { aboard: 1 })) as [CaseFile, CaseFile];
     await addReview(intake.projections, child, { version: 2, child: true });
     await stays(child);
-    await intake.act('sara.senior', mother, 'separation', { ...REASONS, guardianHeard: 'In person, minutes on file.' });
+    await intake.act('sara.senior', mother, 'separation', HEARD);
     await isKeptFor(mother, 'child-left-behind');
     await isAssessed(mother);
     expect((await depart(mother)).body).toMatchObject({ state: 'departed' });
+  });
+
+  test('SG-27: a parent who travels along on the return of one child is not sent away from another either', async () => {
+    const [leaving, staying] = (await givenTravellers(2, { partyId: await family() }, { aboard: 1 })) as [CaseFile, CaseFile];
+    await addReview(intake.projections, staying, { version: 2, child: true });
+    const ofChild = 'UPDATE risk_review SET safeguards = $2 WHERE return_id = $1';
+    await intake.outside.query(ofChild, [leaving.returnId, safeguards({ child: true })]);
+    await intake.act('sara.senior', leaving, 'separation', HEARD);
+    expect(await guarded(leaving)).toEqual([]);
+    const father = [{ personRef: randomUUID(), role: 'accompanying', relation: 'parent', ageBand: '30-59' }];
+    await intake.outside.query('UPDATE return_revision SET persons = $2 WHERE return_id = $1', [leaving.returnId, JSON.stringify(father)]);
+    await isKeptFor(leaving, 'child-left-behind');
+  });
+
+  test('SG-27: a child on her journey stays too where it has to wait for somebody else', async () => {
+    const partyId = await family();
+    const [mother, child, father] = (await givenTravellers(3, { partyId }, { aboard: 2 })) as [CaseFile, CaseFile, CaseFile];
+    await isWithParent(child);
+    await names(child, father);
+    await intake.act('sara.senior', mother, 'separation', HEARD);
+    await isKeptFor(mother, 'child-left-behind');
   });
 
   test('SG-27: a child that has died is not left behind, but one that travelled along with who has died is', async () => {
     const [mother, other] = (await givenTravellers(2, { partyId: await family() }, { aboard: 1 })) as [CaseFile, CaseFile];
     await addReview(intake.projections, other, { version: 2, child: true });
     await intake.act('olga.officer', other, 'closing', { reason: 'death', explanation: REASONS.reasons });
-    await intake.act('sara.senior', mother, 'separation', { ...REASONS, guardianHeard: 'In person, minutes on file.' });
+    await intake.act('sara.senior', mother, 'separation', HEARD);
     expect(await guarded(mother)).toEqual([]);
     await intake.outside.query(`UPDATE person SET role = 'accompanying' WHERE return_id = $1`, [other.returnId]);
     await isKeptFor(mother, 'child-left-behind');

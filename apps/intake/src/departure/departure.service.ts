@@ -180,20 +180,22 @@ export class DepartureService {
       familyOf(one, party, journey?.returns, await letGo(tx, one.returnId, journey?.journeyId ?? null), cleared);
     const withChildren = async (one: CaseStanding): Promise<FamilyMember[]> => {
       const [family, children] = [await seenBy(one), await childrenOf(tx, one.returnId)];
-      const stranded: string[] = [];
-      for (const { caseRef } of children) {
-        const [child, member] = [party.find((each) => each.caseRef === caseRef), family.find(({ returnId }) => returnId === caseRef)];
-        if (child === undefined || member === undefined) throw new Error('a child of the family was not read with it');
-        const others = (await seenBy(child)).filter(({ returnId }) => returnId !== one.caseRef);
-        if (isStranded(member, others)) stranded.push(caseRef);
+      const seen: FamilyMember[] = [];
+      for (const member of family) {
+        const its = party.find(({ caseRef }) => caseRef === member.returnId);
+        if (its === undefined) throw new Error('somebody of the family was not read with it');
+        const isOwn = children.some(({ caseRef }) => caseRef === member.returnId);
+        const others = isOwn || member.hasChildHere ? (await seenBy(its)).filter(({ returnId }) => returnId !== one.caseRef) : null;
+        const keptAtTheGate = others !== null && isStranded(member, others);
+        seen.push({ ...member, keptAtTheGate, stranded: isOwn && keptAtTheGate });
       }
-      return family.map((other) => ({ ...other, stranded: stranded.includes(other.returnId) }));
+      return seen;
     };
     // A separation frees one return only: the child would be through the gate, and its mother be kept for whoever stays.
     const parent = party.find(({ caseRef }) => caseRef === own.namedParent);
     const hers = parent === undefined ? [] : (await withChildren(parent)).filter(({ returnId }) => returnId !== standing.caseRef);
     const keeps = (other: FamilyMember) => isWaitedFor(other) || other.stranded === true;
-    const waits = parent !== undefined && (hers.some(keeps) || leavesChildUnassessed(parent, hers));
+    const waits = parent !== undefined && (hers.some(keeps) || leavesChildUnassessed(parent, { family: hers, adultAlong: false }));
     return {
       ...own,
       family: (await withChildren(standing)).map((other) => (other.returnId === own.namedParent ? { ...other, waits } : other)),

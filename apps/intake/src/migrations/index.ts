@@ -157,6 +157,8 @@ import { LeanCasePolicies1770700000803 } from './1770700000803-lean-case-policie
 import { HerOwnWord1770700000900 } from './1770700000900-her-own-word.js';
 import { WhoCanBeTheParent1770700000901 } from './1770700000901-who-can-be-the-parent.js';
 import { ChildLeftBehind1770800000100 } from './1770800000100-child-left-behind.js';
+import { KnownOnAnotherFile1770800000200 } from './1770800000200-known-on-another-file.js';
+import { JourneyToKosovo1770800000300 } from './1770800000300-journey-to-kosovo.js';
 
 /** Intake's schema, oldest first. */
 
@@ -317,6 +319,8 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   HerOwnWord1770700000900,
   WhoCanBeTheParent1770700000901,
   ChildLeftBehind1770800000100,
+  KnownOnAnotherFile1770800000200,
+  JourneyToKosovo1770800000300,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

@@ -231,6 +231,7 @@ test('3.3 notified: being told of the decision changes no state, and T-08 runs f
       parentElsewhere: false,
       namedParent: null,
       parentInDoubt: false,
+      adultAlong: false,
       rechecks: [],
       cameBackAt: null,
       journeyChangedAt: null,

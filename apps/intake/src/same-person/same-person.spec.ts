@@ -1,5 +1,13 @@
 import { randomUUID } from 'node:crypto';
-import { ReturnRevised, ReturnSubmitted } from '@safeguard/contracts';
+import {
+  ArrivalConfirmed,
+  ArrivalMissed,
+  ConcernRaised,
+  FollowUpRecorded,
+  messageOf,
+  ReturnRevised,
+  ReturnSubmitted,
+} from '@safeguard/contracts';
 import { SIGNED, until } from '@safeguard/testing';
 import type pg from 'pg';
 import { ActingIntake, APPROVE, REFUSE } from '../../test/acting-intake.js';
@@ -464,6 +472,79 @@ test('a court’s measure on one file holds the other, once, and is not left beh
   await intake.act('olga.officer', second, 'withdrawal', GIVEN_UP);
   await intake.act('olga.officer', first, 'withdrawal', GIVEN_UP, { revision: 3 });
   expect((await view(await register({ persons }))).halts).toEqual(['same-person']);
+});
+
+test.each([
+  [{ asylumStatus: 'wishes-to-claim' }, ['same-person']],
+  [{ asylumStatus: 'protected' }, ['same-person']],
+  [{ realRiskOfHarm: 'yes' }, ['same-person']],
+  [{ identificationStatus: 'reasonable-grounds' }, ['same-person']],
+  [{ reflectionStatus: 'running' }, ['same-person']],
+  [{ travelFitness: 'unfit' }, ['same-person']],
+  [{ debtOutstanding: 'no' }, []],
+])('what bars a return is not left behind with a plan that is ended: %j halts the next by %j', async (facts, halts) => {
+  const persons = [{ identity: somebody() }];
+  await intake.act('olga.officer', await register({ persons, facts }), 'withdrawal', GIVEN_UP);
+  expect((await view(await register({ persons }))).halts).toEqual(halts);
+});
+
+test('a child is not registered again as an adult without a look, and as a child with none', async () => {
+  const numbers = [{ kind: 'passport', number: 'A12345678' }];
+  const aged = (years: number) => [{ identity: { ...somebody(), numbers, birthDate: dayFromNow(-366 * years) } }];
+  await intake.act('olga.officer', await register({ persons: aged(15) }), 'withdrawal', GIVEN_UP);
+  const again = await register({ persons: aged(15) });
+  expect((await view(again)).halts).toEqual([]);
+  await intake.act('olga.officer', again, 'withdrawal', GIVEN_UP);
+  const evidence = [
+    { kind: 'EV-28', outcome: 'favourable', basis: 'shown', issuerRole: 'officer', validFrom: dayFromNow(0), validUntil: dayFromNow(400) },
+  ];
+  expect((await view(await register({ persons: aged(25), facts: { ageInDoubt: 'no' }, evidence }))).halts).toEqual(['same-person']);
+});
+
+describe('what a partner reported after her first return', () => {
+  const about = ({ caseRef }: CaseFile, version: number) => ({ caseRef, version, partnerId: randomUUID(), at: new Date().toISOString() });
+  const arrived = (file: CaseFile, condition: 'safe' | 'concern' = 'safe') =>
+    messageOf(ArrivalConfirmed, { ...about(file, 2), condition, handoverAccepted: true });
+  const harmed = (file: CaseFile) => messageOf(ConcernRaised, { ...about(file, 3), organisation: 'ngo-harbour', safety: 'harmed' });
+  const missed = (file: CaseFile) => messageOf(ArrivalMissed, { ...about(file, 1), cause: 'not-met' });
+  const visited = (file: CaseFile, adverse: boolean) =>
+    messageOf(FollowUpRecorded, { ...about(file, 3), followUpId: randomUUID(), month: 1, adverse, last: false, stopped: false });
+  async function reports(file: CaseFile, messages: readonly object[]): Promise<void> {
+    const before = await intake.count('arrival_event', file);
+    for (const message of messages) await intake.partner.say(message);
+    await until(async () => (await intake.count('arrival_event', file)) === before + messages.length);
+  }
+  async function returned(token: number): Promise<CaseFile> {
+    const file = await identify(intake.acts, await intake.given(), token);
+    const left = await intake.act('olga.officer', file, 'departure-outside', { by: 'person', knownThrough: 'partner', account: REASONS });
+    expect(left.body).toMatchObject({ state: 'departed-outside' });
+    return file;
+  }
+
+  test.each<[string, (file: CaseFile) => object[], string[]]>([
+    ['that she was harmed', (file) => [arrived(file), harmed(file)], ['same-person']],
+    ['a concern at her arrival', (file) => [arrived(file, 'concern')], ['same-person']],
+    ['an adverse visit', (file) => [arrived(file), visited(file, true)], ['same-person']],
+    ['that she was never met', (file) => [missed(file)], ['same-person']],
+    ['that she came late, and is well', (file) => [missed(file), arrived(file), visited(file, false)], []],
+  ])('%s', async (_, said, halts) => {
+    const token = newToken();
+    const first = await returned(token);
+    await reports(first, said(first));
+    expect((await view(await identify(intake.acts, await intake.given(), token))).halts).toEqual(halts);
+  });
+
+  test('suspends the second return where it comes after its approval, until a senior officer has looked', async () => {
+    const token = newToken();
+    const first = await returned(token);
+    await reports(first, [arrived(first)]);
+    const second = await identify(intake.acts, await intake.given(), token);
+    expect((await intake.act('sara.senior', second, 'decision', APPROVE)).body.state).toBe('approved');
+    await reports(first, [harmed(first)]);
+    expect(await view(second)).toMatchObject({ state: 'suspended', halts: ['same-person'] });
+    await review('selim.senior', second, (await view(second)).relatedFiles);
+    expect((await view(second)).halts).toEqual([]);
+  });
 });
 
 test('who took a colleague’s refusal back does not approve on a new file of the person either', async () => {
