@@ -242,5 +242,5 @@ test('the examples of the standard itself are read', () => {
 test('a shelter in a district of Kosovo is a place in XK, which is where returns to it lead', () => {
   const locations = [{ id: randomUUID(), name: 'House', addresses: [{ country: 'XK', state_province: 'RS-25' }] }];
   const { partners } = readOrganizations({ id: randomUUID(), name: 'Shelter', description: 'Invented', locations });
-  expect(partners).toMatchObject([{ places: [{ country: 'XK', regions: [] }] }]);
+  expect(partners).toMatchObject([{ partner: { places: [{ country: 'XK', regions: [] }] } }]);
 });
