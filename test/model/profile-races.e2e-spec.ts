@@ -7,7 +7,8 @@ import { Mesh } from '../e2e/mesh.js';
 const RACES = Number(process.env['RACES'] ?? (process.env['TEST_FULL'] === '1' ? 10_000 : 48));
 /** Cases decided at the same time, each at a moment of its own around one change; the same ones again and again. */
 const AT_ONCE = RACES > 1_000 ? 100 : 24;
-const AROUND_MS = 120;
+/** How long before and after the change decisions are sent: at first, and at most where the machine is too busy for any to come before it. */
+const AROUND_MS = { first: 120, most: 3_840 };
 const PLACE = { country: 'AL', region: 'AL-11' };
 const APPROVE = { outcome: 'approve', reasons: 'Every safeguard is satisfied and support is confirmed.' };
 
@@ -55,12 +56,12 @@ async function changeProfile(): Promise<string> {
 }
 
 /** Decides every case at a moment of its own; the profile changes in the middle. @returns the status of each decision, and the event. */
-async function race(caseRefs: readonly string[]): Promise<{ statuses: number[]; eventId: string }> {
+async function race(caseRefs: readonly string[], aroundMs: number): Promise<{ statuses: number[]; eventId: string }> {
   const decide = async (caseRef: string, index: number): Promise<number> => {
-    await pause((AROUND_MS * 2 * index) / caseRefs.length);
+    await pause((aroundMs * 2 * index) / caseRefs.length);
     return (await mesh.send('olga.officer', 'post', `/api/returns/${caseRef}/decision`, APPROVE, 1)).status;
   };
-  const change = pause(AROUND_MS).then(changeProfile);
+  const change = pause(aroundMs).then(changeProfile);
   const statuses = await Promise.all(caseRefs.map(decide));
   return { statuses, eventId: await change };
 }
@@ -124,9 +125,10 @@ test(
     const caseRefs = await readyCases(AT_ONCE);
     /** Approved in an earlier race: a suspension never ends by itself, only by another decision. */
     const suspended = new Set<string>();
-    while (outcomes.refused + outcomes.suspended < RACES) {
+    let aroundMs = AROUND_MS.first;
+    while (outcomes.refused + outcomes.suspended < RACES || (outcomes.suspended === 0 && aroundMs < AROUND_MS.most)) {
       caseRefs.push(...caseRefs.splice(0, 7)); // at another moment each time
-      const { statuses, eventId } = await race(caseRefs);
+      const { statuses, eventId } = await race(caseRefs, aroundMs);
       await settled();
       const stateOf = new Map((await statesOf(caseRefs)).map(({ caseRef, state }) => [caseRef, state]));
       const approved = await Promise.all(
@@ -135,6 +137,7 @@ test(
       for (const [index, caseRef] of caseRefs.entries()) if (approved[index]) suspended.add(caseRef);
       outcomes.suspended += approved.filter(Boolean).length;
       outcomes.refused += approved.filter((one) => !one).length;
+      if (!approved.includes(true)) aroundMs = Math.min(2 * aroundMs, AROUND_MS.most);
       const reason = 'The race is over, the advisory was invented.';
       const ended = await mesh.send('ana.analyst', 'post', `/api/country-events/${eventId}/end`, { reason });
       expect([ended.status, ended.body]).toEqual([200, expect.anything()]);

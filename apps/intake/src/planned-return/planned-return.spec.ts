@@ -981,7 +981,12 @@ describe('evidence', () => {
 
     test.each([
       ['a claim for compensation', { remedyStatus: 'claim-pending' }, { remedyStatus: 'concluded' }, 'remedyStatus'],
-      ['an asylum claim, by a transfer', { asylumStatus: 'pending' }, { responsibleStateTransfer: 'yes' }, 'asylumStatus'],
+      [
+        'an asylum claim, by a transfer',
+        { asylumStatus: 'pending' },
+        { responsibleStateTransfer: 'yes', destinationAdmission: 'temporary-right', nationalities: ['SN'] },
+        'asylumStatus',
+      ],
     ])('nor what the return has to wait for: %s', async (_, said, facts, name) => {
       const { caseRef } = await toldBy('rita.representative', said);
       expect(await says(caseRef, { facts })).toMatchObject(warnedOf(`#/facts/${name}`));
