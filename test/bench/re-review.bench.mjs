@@ -52,6 +52,9 @@ const ORDINARY = {
   'missing-treaties': '0',
 };
 
+/** Where nobody has looked for crises, every review reckons with one already, and a real one changes no outcome. */
+const LOOKS = ['conflicts-looked-up', 'disasters-looked-up', 'advisories-looked-up', 'suspensions-looked-up'];
+
 /** Nor need a service for a million returns live on what a demonstration has: with 8 MB for what is young it collects a fifth of the time. */
 const ROOM = ['--max-old-space-size=1024', '--max-semi-space-size=64'];
 const profileFolder = process.env.REREVIEW_PROFILES;
@@ -136,7 +139,7 @@ async function outdated(client) {
   return rows[0].any;
 }
 
-/** Enters something for each destination and waits until nothing is outdated and nothing under way. */
+/** Enters something for each destination and waits until nothing is outdated and nothing under way. Returns how many were told. */
 async function change(label, destinations, enter, { client, seen, roots }) {
   const countries = destinations.map(({ country }) => country);
   const { rows } = await client.query('SELECT count(*)::int AS n FROM reviewed_return WHERE country = ANY ($1) AND is_open', [countries]);
@@ -154,9 +157,10 @@ async function change(label, destinations, enter, { client, seen, roots }) {
   console.log(
     `${label}: touches ${String(rows[0].n)} returns; ${String(made)} judged again, ${String(told)} came out otherwise and were told`,
   );
-  console.log(`  entered after ${entered.toFixed(1)} s, last review committed after ${committed.toFixed(1)} s (at most 60), last message taken after ${((seen.last - began) / 1000).toFixed(1)} s`); // prettier-ignore
+  console.log(`  entered after ${entered.toFixed(1)} s, last review committed after ${committed.toFixed(1)} s (at most 60), ${told === 0 ? 'no message' : `last message taken after ${((seen.last - began) / 1000).toFixed(1)} s`}`); // prettier-ignore
   console.log(`  new returns meanwhile: ${String(seen.latencies.length)}, reviewed p50 ${quantile(seen.latencies, 0.5).toFixed(0)} ms, p99 ${quantile(seen.latencies, 0.99).toFixed(0)} ms (at most 250)`); // prettier-ignore
   console.log(`  CPU, s: ${JSON.stringify(Object.fromEntries(Object.keys(cpu).map((name) => [name, Number((cpu[name] - before.cpu[name]).toFixed(1))])))}`); // prettier-ignore
+  return told;
 }
 
 const today = () => new Date().toISOString().slice(0, 10);
@@ -224,6 +228,7 @@ try {
     // The first six have little rule of law: a worse tier changes what is seen of them, not how it is judged.
     for (const [code, value] of Object.entries({ ...ORDINARY, ...(index < 6 ? { 'wgi-rule-of-law': '5' } : {}) }))
       await indicator(country, code, value, lastMonth, door);
+    for (const look of LOOKS) await indicator(country, look, 'yes', today(), door);
   }
   if (statements > 0) await client.query('CREATE EXTENSION IF NOT EXISTS pg_stat_statements');
   const { rows } = await client.query(
@@ -243,7 +248,8 @@ try {
   if (statements > 0) await client.query('SELECT pg_stat_statements_reset()');
   const at = { client, seen, roots: { service: service.pid, database: database.process.pid, broker: broker.process.pid } };
   const six = DESTINATIONS.slice(0, 6);
-  await change('a crisis in a region of six destinations', six, crisisIn(region, door), at);
+  const told = await change('a crisis in a region of six destinations', six, crisisIn(region, door), at);
+  if (told === 0) throw new Error('the crisis changed no outcome: nothing was measured');
   await change('a worse tier of six destinations', six, ({ country }) => indicator(country, 'tip-tier', '2 Watch List', today(), door), at);
   await change('a crisis in a region of every destination', DESTINATIONS, crisisIn(region + 1, door), at);
   await stopComing();
