@@ -30,7 +30,8 @@ DECLARE
 BEGIN
   IF (public.live_departure(of_return)).departure_id IS NOT NULL OR public.is_replaced_file(of_return) THEN RETURN false; END IF;
   IF public.has_left_family(of_return) AND 'transferred' <> ALL (closed_for) THEN RETURN false; END IF;
-  IF 'death' = ANY (closed_for) AND NOT EXISTS (SELECT FROM public.person n WHERE n.return_id = of_return AND n.role = 'accompanying' AND n.left_at IS NULL) THEN
+  IF 'death' = ANY (closed_for)
+     AND NOT EXISTS (SELECT FROM public.person n WHERE n.return_id = of_return AND n.role = 'accompanying' AND n.left_at IS NULL) THEN
     RETURN false;
   END IF;
   RETURN coalesce((public.current_review(of_return)).child, true) OR public.has_parent_elsewhere(of_return);
