@@ -1,4 +1,4 @@
-import { countryOfRegion, deniedByFindings, FACTS_KEPT_IN_INTAKE, travellingFacts, withFindings } from '@safeguard/contracts';
+import { deniedByFindings, FACTS_KEPT_IN_INTAKE, travellingFacts, whyNoRegionOf, withFindings } from '@safeguard/contracts';
 import type { CodedPerson, EvidenceRecord, Facts, FieldProblem, TravelWindow } from '@safeguard/contracts';
 import { contradictingPairs, contradictionsIn, transferToOwnCountry } from '../facts/contradictions.js';
 import { deriveFacts } from '../facts/derived-facts.js';
@@ -61,12 +61,11 @@ const OF_A_CHILD: FieldProblem = {
   detail: 'is about whoever returns, who is no child: say it of the child, under persons',
 };
 
-/** Under the code of Serbia it would be judged by Serbia's profile, and nothing that happens in Kosovo would touch it. */
-const IN_KOSOVO: FieldProblem = {
-  pointer: '/facts/destinationRegion',
-  rule: 'region',
-  detail: 'is in Kosovo, which is reviewed as the country XK, without a region',
-};
+/** Kosovo under the code of Serbia would be judged by Serbia's profile. A region of another country is a contradiction, and told as that. */
+function regionNotReviewed({ destinationRegion: region }: Facts): FieldProblem[] {
+  const detail = typeof region === 'string' && region !== 'unknown' ? whyNoRegionOf(region.slice(0, 2), region) : null;
+  return detail === null ? [] : [{ pointer: '/facts/destinationRegion', rule: 'region', detail }];
+}
 
 /**
  * Makes a revision of what is stated, or says everything that contradicts. `statedNow`: what this very request says; where it denies
@@ -87,10 +86,9 @@ export function prepareRevision(
   // Said of a mother it is said of no child of hers: taken, it would count for nothing, and nobody would know.
   const isUnheard = statedNow.facts.bestInterestsOutcome === 'against-return' && facts.bestInterestsOutcome !== 'against-return';
   // Of what is said now only: a region on file keeps nobody from saying anything else.
-  const { destinationRegion } = statedNow.facts;
-  const isInKosovo = typeof destinationRegion === 'string' && countryOfRegion(destinationRegion) === 'XK';
+  const notReviewed = regionNotReviewed(statedNow.facts);
   return {
-    problems: [...denied, ...contradictions, ...(isUnheard ? [OF_A_CHILD] : []), ...(isInKosovo ? [IN_KOSOVO] : [])],
+    problems: [...denied, ...contradictions, ...(isUnheard ? [OF_A_CHILD] : []), ...notReviewed],
     revision: { facts: travelling, disclosures: kept, persons, evidenceEnds: evidenceEnds(stated.evidence, stated.today) },
   };
 }
