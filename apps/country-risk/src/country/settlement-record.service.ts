@@ -23,6 +23,6 @@ export class SettlementRecordService {
 
   /** Waits for who holds a profile: afterwards what they wrote can be seen, and who comes later waits for the commit of `tx`. */
   async awaitHolders(tx: Tx, countries: readonly string[]): Promise<void> {
-    await awaitHolders(tx, countries);
+    if (countries.length > 0) await awaitHolders(tx, countries);
   }
 }

@@ -185,8 +185,10 @@ export class DepartureService {
         const its = party.find(({ caseRef }) => caseRef === member.returnId);
         if (its === undefined) throw new Error('somebody of the family was not read with it');
         const isOwn = children.some(({ caseRef }) => caseRef === member.returnId);
-        const others = isOwn || member.hasChildHere ? (await seenBy(its)).filter(({ returnId }) => returnId !== one.caseRef) : null;
-        const keptAtTheGate = others !== null && isStranded(member, others);
+        const isAsked = (isOwn || member.hasChildHere) && member.travelsAlong;
+        // For whom it waits matters only where nothing of its own keeps it.
+        const others = isAsked && member.cleared ? (await seenBy(its)).filter(({ returnId }) => returnId !== one.caseRef) : [];
+        const keptAtTheGate = isAsked && isStranded(member, others);
         seen.push({ ...member, keptAtTheGate, stranded: isOwn && keptAtTheGate });
       }
       return seen;
