@@ -54,6 +54,18 @@ const RECORD: DepartureRecord = {
   family: [],
 };
 
+/** Planned on the same journey, and not cleared for it. */
+const RELATIVE = {
+  ended: false,
+  separated: false,
+  departed: false,
+  cleared: false,
+  travelsAlong: true,
+  boarded: false,
+  adult: true,
+  hasChildHere: false,
+};
+
 function travelling(differences: Partial<CaseStanding> = {}): CaseStanding {
   const [confirmation] = readyCase().confirmations;
   return approvedCase({
@@ -90,17 +102,7 @@ test('G-11: a look that failed and waits for its paper stands, also where it was
 });
 
 test('a child that is with a parent leaves beside the adult it names, not after one who left on another journey', () => {
-  const left = {
-    returnId: 'mother',
-    ended: false,
-    separated: false,
-    departed: true,
-    cleared: false,
-    travelsAlong: true,
-    boarded: true,
-    adult: true,
-    hasChildHere: false,
-  };
+  const left = { ...RELATIVE, returnId: 'mother', departed: true, boarded: true };
   const beside = (differences: object) =>
     obstacles({}, { parentElsewhere: true, namedParent: 'mother', family: [{ ...left, ...differences }] });
   expect(beside({})).toEqual([]);
@@ -246,19 +248,7 @@ test.each<[string, string, Partial<CaseStanding>, Partial<DepartureRecord>, Date
     'another of the family is not cleared',
     {},
     {
-      family: [
-        {
-          returnId: 'child',
-          ended: false,
-          separated: false,
-          departed: false,
-          cleared: false,
-          travelsAlong: true,
-          boarded: false,
-          adult: true,
-          hasChildHere: false,
-        },
-      ],
+      family: [{ ...RELATIVE, returnId: 'child' }],
     },
     NOW,
   ],
@@ -267,19 +257,7 @@ test.each<[string, string, Partial<CaseStanding>, Partial<DepartureRecord>, Date
     'another of the family is not on the same journey',
     {},
     {
-      family: [
-        {
-          returnId: 'child',
-          ended: false,
-          separated: false,
-          departed: false,
-          cleared: true,
-          travelsAlong: false,
-          boarded: false,
-          adult: true,
-          hasChildHere: false,
-        },
-      ],
+      family: [{ ...RELATIVE, returnId: 'child', cleared: true, travelsAlong: false }],
     },
     NOW,
   ],
@@ -301,64 +279,15 @@ test('what was found at one is answered at that person', () => {
 });
 
 test.each([
-  [
-    'everybody else has left',
-    {
-      returnId: 'c',
-      ended: false,
-      separated: false,
-      departed: true,
-      cleared: false,
-      travelsAlong: true,
-      boarded: false,
-      adult: true,
-      hasChildHere: false,
-    },
-  ],
-  [
-    'everybody else is cleared',
-    {
-      returnId: 'c',
-      ended: false,
-      separated: false,
-      departed: false,
-      cleared: true,
-      travelsAlong: true,
-      boarded: false,
-      adult: true,
-      hasChildHere: false,
-    },
-  ],
-  [
-    'the other case is closed',
-    {
-      returnId: 'c',
-      ended: true,
-      separated: false,
-      departed: false,
-      cleared: false,
-      travelsAlong: true,
-      boarded: false,
-      adult: true,
-      hasChildHere: false,
-    },
-  ],
+  ['everybody else has left', { ...RELATIVE, returnId: 'c', departed: true }],
+  ['everybody else is cleared', { ...RELATIVE, returnId: 'c', cleared: true }],
+  ['the other case is closed', { ...RELATIVE, returnId: 'c', ended: true }],
 ])('G-14 holds when %s', (_, member) => {
   expect(obstacles({}, { family: [member] })).toEqual([]);
 });
 
 test('G-14 a separation decision lets one go alone, but not without whoever came into the family later', () => {
-  const brother = {
-    returnId: 'brother',
-    ended: false,
-    separated: true,
-    departed: false,
-    cleared: false,
-    travelsAlong: true,
-    boarded: false,
-    adult: true,
-    hasChildHere: false,
-  };
+  const brother = { ...RELATIVE, returnId: 'brother', separated: true };
   expect(obstacles({}, { family: [brother] })).toEqual([]);
   expect(obstacles({}, { family: [brother, { ...brother, returnId: 'daughter', separated: false }] })).toEqual(['G-14', 'daughter']);
 });
