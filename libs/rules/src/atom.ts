@@ -7,7 +7,7 @@ export interface Atom {
   readonly op: 'atom';
   /** Place among the atoms of its condition: what a compact trace names it by. */
   readonly index: number;
-  readonly kind: 'fact' | 'flag' | 'level' | 'evidence' | 'service' | 'deferred';
+  readonly kind: 'fact' | 'flag' | 'level' | 'evidence' | 'finding' | 'service' | 'deferred';
   /** In the notation of the domain reference: `maybe(threatsReceived)`, `ev(EV-03)`. */
   readonly text: string;
   /** The fact, flag, level, evidence kind or deferred name it looks at; for services the group. */
@@ -143,18 +143,18 @@ export function levelAtom(level: string, scale: readonly string[], floor: string
   };
 }
 
-/** `sets`: the fact that an adverse finding sets; while that waits for an act (a new examination), the finding does. */
-export function evidenceAtom(
-  kind: string,
-  asker: Asker,
-  sets: { readonly fact: string; readonly pending: readonly string[] } | null,
-): Atom {
+/** The fact that an adverse finding sets; while that waits for an act (a new examination), the finding does. */
+export type SetByFinding = { readonly fact: string; readonly pending: readonly string[] } | null;
+
+const findingWaits = (reading: Reading, sets: SetByFinding): boolean =>
+  reading.mode === 'pending' && sets?.pending.includes((reading.facts as Record<string, string>)[sets.fact] ?? '') === true;
+
+export function evidenceAtom(kind: string, asker: Asker, sets: SetByFinding): Atom {
   const test = (reading: Reading): boolean => {
     const state = reading.evidence.state(kind, asker.safeguard);
     if (state === 'holds' || (state === 'stated' && !asker.bar)) return true;
     if (reading.mode === 'record') return false;
-    if (state !== 'adverse') return true;
-    return reading.mode === 'pending' && sets?.pending.includes((reading.facts as Record<string, string>)[sets.fact] ?? '') === true;
+    return state !== 'adverse' || findingWaits(reading, sets);
   };
   return {
     op: 'atom',
@@ -163,6 +163,21 @@ export function evidenceAtom(
     text: `ev(${kind})`,
     subject: kind,
     helper: 'ev',
+    test,
+    count: (reading) => (test(reading) ? YES : NO),
+  };
+}
+
+/** An adverse finding of a kind that no later paper has answered. It is on file or it is not: of it there is no unknown. */
+export function findingAtom(helper: 'against' | 'not against', kind: string, sets: SetByFinding): Atom {
+  const test = (reading: Reading): boolean => (reading.evidence.isAgainst(kind) && !findingWaits(reading, sets)) === (helper === 'against');
+  return {
+    op: 'atom',
+    index: 0,
+    kind: 'finding',
+    text: `${helper}(${kind})`,
+    subject: kind,
+    helper,
     test,
     count: (reading) => (test(reading) ? YES : NO),
   };

@@ -1,6 +1,6 @@
 import type { ASTNode } from '@marcbachmann/cel-js';
-import { deferredAtom, evidenceAtom, factAtom, flagAtom, levelAtom, serviceAtom } from './atom.js';
-import type { Asker, Atom } from './atom.js';
+import { deferredAtom, evidenceAtom, factAtom, findingAtom, flagAtom, levelAtom, serviceAtom } from './atom.js';
+import type { Asker, Atom, SetByFinding } from './atom.js';
 import type { Purpose, RuleEnvironment } from './environment.js';
 import { RuleError } from './rule-error.js';
 import type { RulePlace } from './rule-error.js';
@@ -36,6 +36,9 @@ function unlawful(purpose: Purpose, helper: string, negated: boolean, about: Abo
   if (purpose === 'factor') {
     if (negated) return 'a factor counts what is the case; a negation could count an unknown as no';
     return helper === 'is' || helper === 'over' ? null : `a factor is three-valued and uses is and over, not ${helper}`;
+  }
+  if (helper === 'against') {
+    return negated === (purpose === 'met') ? null : 'a finding against the return makes a rule apply or keeps it open, never the reverse';
   }
   if (purpose === 'met') {
     if (negated) return 'a negation in a met condition lets an unknown pass; name the values that satisfy it with is(…)';
@@ -139,9 +142,13 @@ class Compiler {
     const [first, second] = args;
     if (first === undefined) return this.fail(`${helper} names nothing`);
     switch (helper) {
-      case 'ev': {
+      case 'ev':
+      case 'against': {
         this.allow(helper, negated);
-        return this.evidence(this.literal(first));
+        const kind = this.literal(first);
+        if (!this.environment.evidenceKinds.has(kind)) this.fail(`${kind} is no declared evidence kind`);
+        const sets = this.setByFinding(kind);
+        return helper === 'ev' ? evidenceAtom(kind, this.asker, sets) : findingAtom(negated ? 'not against' : 'against', kind, sets);
       }
       case 'svc':
       case 'svcAny': {
@@ -164,11 +171,10 @@ class Compiler {
     }
   }
 
-  private evidence(kind: string): Atom {
-    if (!this.environment.evidenceKinds.has(kind)) this.fail(`${kind} is no declared evidence kind`);
+  private setByFinding(kind: string): SetByFinding {
     const fact = this.environment.findings?.[kind];
     const pending = fact === undefined ? undefined : this.environment.pending[fact];
-    return evidenceAtom(kind, this.asker, fact === undefined || pending === undefined ? null : { fact, pending });
+    return fact === undefined || pending === undefined ? null : { fact, pending };
   }
 
   private about(helper: string, path: string, second: ASTNode | undefined, negated: boolean): Atom {

@@ -10,10 +10,14 @@ export interface EvidenceRules {
   readonly namesSafeguards: ReadonlySet<string>;
   /** An adverse finding does not wait for the day on it: east of Greenwich a paper of tonight bears tomorrow's date. */
   readonly againstAtOnce: boolean;
+  /** Somebody's word that things have changed answers no adverse finding. */
+  readonly answeredByPaperOnly: boolean;
 }
 
 export interface EvidenceQuestion {
   readonly records: readonly EvidenceRecord[];
+  /** Read together with the records, but about a place and not about this return, which may lead elsewhere: no finding of the file. */
+  readonly notes?: readonly EvidenceRecord[];
   /** Today, `YYYY-MM-DD`. */
   readonly today: string;
   /** Last day of the travel window; null while unknown. */
@@ -70,15 +74,17 @@ const isLater = (a: string | null, b: string | null): boolean => b !== null && (
 export class DatedEvidence implements EvidenceOnFile {
   private readonly byKind = new Map<string, EvidenceRecord[]>();
   private readonly found = new Map<string, ConsultedEvidence>();
+  private readonly findings: readonly EvidenceRecord[];
   private readonly through: string;
 
   constructor(
     private readonly question: EvidenceQuestion,
     private readonly rules: EvidenceRules,
   ) {
-    const { records, today, lastDay } = question;
+    const { records, notes = NONE, today, lastDay } = question;
+    this.findings = records.filter(({ outcome }) => outcome === 'adverse');
     this.through = lastDay !== null && lastDay > today ? lastDay : today;
-    for (const record of records) {
+    for (const record of notes.length === 0 ? records : [...records, ...notes]) {
       if (record.validFrom > today && !(rules.againstAtOnce && record.outcome === 'adverse')) continue;
       const others = this.byKind.get(record.kind);
       if (others === undefined) this.byKind.set(record.kind, [record]);
@@ -88,6 +94,15 @@ export class DatedEvidence implements EvidenceOnFile {
 
   state(kind: string, safeguard: string | null): EvidenceState {
     return this.find(kind, safeguard).state;
+  }
+
+  isAgainst(kind: string): boolean {
+    const findings = this.findings.filter((record) => record.kind === kind);
+    // Not consulted without one: no review relies on a favourable paper that no rule asks for, or ends with it.
+    if (findings.length === 0) return false;
+    const named = this.rules.namesSafeguards.has(kind) ? findings.flatMap(({ safeguards = [] }) => safeguards) : [];
+    // All are asked, in one order: a trace is the same however the records came.
+    return [null, ...named.sort()].map((safeguard) => this.state(kind, safeguard)).includes('adverse');
   }
 
   /** Every kind that was asked for, with what was found: what a review relied on. */
@@ -132,12 +147,13 @@ export class DatedEvidence implements EvidenceOnFile {
 
   private forPerson(kind: string, records: readonly EvidenceRecord[], person: string | null, overtaken: string): Found {
     let lastAdverse = '';
-    let lastFavourable = '';
-    for (const { outcome, persons, validFrom } of records) {
+    let lastAnswer = '';
+    for (const { outcome, basis, persons, validFrom } of records) {
       if (!concerns(persons, person)) continue;
-      if (outcome === 'favourable') lastFavourable = validFrom > lastFavourable ? validFrom : lastFavourable;
-      else lastAdverse = validFrom > lastAdverse ? validFrom : lastAdverse;
+      if (outcome === 'adverse') lastAdverse = validFrom > lastAdverse ? validFrom : lastAdverse;
+      else if (basis !== 'stated' || !this.rules.answeredByPaperOnly) lastAnswer = validFrom > lastAnswer ? validFrom : lastAnswer;
     }
+    if (lastAdverse !== '' && lastAnswer <= lastAdverse) return ADVERSE;
     const notBefore = overtaken > lastAdverse ? overtaken : lastAdverse;
     let best: Found | undefined;
     if (this.question.lastDay !== null || !this.rules.boundToWindow.has(kind)) {
@@ -150,7 +166,6 @@ export class DatedEvidence implements EvidenceOnFile {
           best = found;
       }
     }
-    if (best !== undefined) return best;
-    return lastAdverse !== '' && lastFavourable <= lastAdverse ? ADVERSE : MISSING;
+    return best ?? MISSING;
   }
 }

@@ -6,6 +6,8 @@ export type EvidenceState = 'holds' | 'stated' | 'adverse' | 'missing';
 export interface EvidenceOnFile {
   /** `safeguard`: the one that asks, for notes that must name what they answer. */
   state(kind: string, safeguard: string | null): EvidenceState;
+  /** Whether a finding of that kind stands against the return, whichever safeguard it names. */
+  isAgainst(kind: string): boolean;
 }
 
 /**

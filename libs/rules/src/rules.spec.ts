@@ -42,7 +42,7 @@ function reading(given: Given = {}): Reading {
     facts: given.facts ?? {},
     flags: given.flags ?? {},
     level: (name) => given.levels?.[name],
-    evidence: { state: (kind) => given.evidence?.[kind] ?? 'missing' },
+    evidence: { state: (kind) => given.evidence?.[kind] ?? 'missing', isAgainst: (kind) => given.evidence?.[kind] === 'adverse' },
     servicesThere: given.servicesThere ?? false,
   };
 }
@@ -59,6 +59,10 @@ describe('a condition is refused, with file, line, rule and reason', () => {
     ['applies', 'may(f.identificationStatus, [])', /names no value/],
     ['applies', 'is(c.crisisEvent, [])', /names no value/],
     ['applies', "ev('EV-01')", /does not belong into an applies/],
+    ['applies', "!against('EV-31')", /never the reverse/],
+    ['met', "against('EV-31')", /never the reverse/],
+    ['factor', "against('EV-31')", /three-valued/],
+    ['applies', "against('EV-99')", /EV-99 is no declared evidence/],
     ['met', 'maybe(f.debtOutstanding)', /maybe is true of an unknown/],
     ['met', "!is(f.debtOutstanding, ['yes'])", /lets an unknown pass/],
     ['met', 'mayOwn', /may is true of an unknown/],
@@ -112,7 +116,7 @@ describe('reading rules of domain reference 4.0', () => {
   ])('%s (%s), stated %s', (source, purpose, value, withEvidence, without, ofUnknown) => {
     const condition = compile(source, purpose);
     const fact = condition.atoms[0]?.subject ?? '';
-    const all = { state: () => 'holds' as const };
+    const all = { state: () => 'holds' as const, isAgainst: () => false };
     expect(holds(condition, { ...reading({ facts: { [fact]: value } }), evidence: all })).toBe(withEvidence);
     expect(holds(condition, reading({ facts: { [fact]: value } }))).toBe(without);
     expect(holds(condition, { ...reading({ facts: { [fact]: 'unknown' } }), evidence: all })).toBe(ofUnknown);
@@ -309,6 +313,7 @@ describe('evidence on file (domain reference 4.2)', () => {
     boundToWindow: new Set(['EV-22']),
     namesSafeguards: new Set(['EV-34']),
     againstAtOnce: true,
+    answeredByPaperOnly: true,
   };
   const record = (parts: Partial<EvidenceRecord>): EvidenceRecord => ({
     kind: 'EV-01',
@@ -339,6 +344,16 @@ describe('evidence on file (domain reference 4.2)', () => {
     const tonight = { validFrom: '2026-03-11' };
     expect(state([record({}), record({ ...tonight, outcome: 'adverse' })])).toBe('adverse');
     expect(state([record(tonight), record({ ...tonight, outcome: 'adverse' })], { today: '2026-03-11' })).toBe('adverse');
+  });
+  test("somebody's word answers no finding, except under a rulebook of the time when it did", () => {
+    const records = [record({ outcome: 'adverse' }), record({ basis: 'stated', validFrom: '2026-03-02' })];
+    const question = { records, today: '2026-03-10', lastDay: null, personsFor: () => [] };
+    expect(state(records)).toBe('adverse');
+    expect(new DatedEvidence(question, { ...rules, answeredByPaperOnly: false }).state('EV-01', null)).toBe('stated');
+  });
+  test('looking for a finding relies on no favourable paper', () => {
+    const file = new DatedEvidence({ records: [record({})], today: '2026-03-10', lastDay: null, personsFor: () => [] }, rules);
+    expect([file.isAgainst('EV-01'), file.consulted()]).toEqual([false, []]);
   });
   test('valid through the last day of the window counts, one day less does not', () => {
     expect(state([record({ validUntil: '2026-03-20' })])).toBe('holds');

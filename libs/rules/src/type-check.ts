@@ -36,6 +36,7 @@ const HELPERS = [
   'over(Whole, int): bool',
   'atLeast(Level, string): bool',
   'ev(string): bool',
+  'against(string): bool',
   'svc(string): bool',
   'svcAny(list<string>): bool',
 ];

@@ -30,6 +30,8 @@ export function SafeguardDetail({ planned, open, reasons, ways }: Props) {
   const { wordingOf } = useRules();
   const [isWider, widen] = useState(false);
   const because = reviewed?.because ?? [];
+  // The usual remedy asks for papers that may all be there.
+  const isFoundAgainst = open.standing === 'adverse' && because.some(({ expression }) => expression.includes('against('));
   const [shortest = [], ...others] = ways;
   const { roles } = useMe();
   const mayLift = isAuthority(roles) && open.lift !== null;
@@ -54,7 +56,7 @@ export function SafeguardDetail({ planned, open, reasons, ways }: Props) {
       )}
       <Text fw={600}>{t('safeguard.way')}</Text>
       {shortest.length === 0 ? (
-        <Text>{wordingOf(open.code, 'remedy', open.nextStep)}</Text>
+        <Text>{isFoundAgainst ? t('safeguard.finding') : wordingOf(open.code, 'remedy', open.nextStep)}</Text>
       ) : (
         <Way planned={planned} safeguard={open.code} way={shortest} />
       )}

@@ -31,7 +31,7 @@ export function useFacts() {
     const fact = `${subject}: ${found.join(comma())}`;
     if (evidence === undefined || evidenceState === undefined) return fact;
     const paper = `${nameOf(evidence)}: ${t(`facts:state.${evidenceState}`)}`;
-    return expression.startsWith('ev(') ? paper : `${fact} (${paper})`;
+    return expression.includes('(EV-') ? paper : `${fact} (${paper})`;
   };
   return { nameOf, answerOf, whoOf, becauseOf };
 }

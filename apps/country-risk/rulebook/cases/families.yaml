@@ -187,7 +187,7 @@
   with:
     - { kind: EV-18, outcome: adverse, validFrom: 2026-02-10 }
     - { kind: EV-18, persons: [mother], validFrom: 2026-03-01 }
-  expect: { individual: low, overall: standard, open: { SG-30: unanswered }, services: [SV-14] }
+  expect: { individual: low, overall: standard, open: { SG-30: adverse }, services: [SV-14] }
 - id: family-determination-against-mother
   title: The panel decides for the child's return, then against it in a paper that names the mother
   facts: { dependentChildren: yes }

@@ -13,9 +13,9 @@ safeguards:
     effect: senior-review
     lift: senior-note
     applies: >-
-      atLeast(r.overall, 'high') || maybe(f.isChild)
+      atLeast(r.overall, 'high') || maybe(f.isChild) || against('EV-31') || against('EV-34')
     met: >-
-      ev('EV-31') && ev('EV-34')
+      ev('EV-31') && ev('EV-34') && !against('EV-34')
     sources:
       - { instrument: 'NRM 2022' }
       - { instrument: ODIHR, article: 'P2, P7' }

@@ -35,8 +35,9 @@ safeguards:
     effect: blocks
     lift: none
     applies: true
+    # An assessment says "safe", or "safe with the measures of the safety plan": it does not outlast a finding that there are none.
     met: >-
-      is(f.assessmentStatus, ['done']) && is(f.disclosureOpportunity, ['yes']) && ev('EV-01')
+      is(f.assessmentStatus, ['done']) && is(f.disclosureOpportunity, ['yes']) && ev('EV-01') && !against('EV-02')
     sources:
       - { instrument: ODIHR, article: 'P1' }
       - { instrument: CETS, article: '16(2)' }
@@ -103,7 +104,7 @@ safeguards:
       A family assessment (EV-04), a safety plan (EV-02) and a place to live away from the family: shelter, a child placement, or own safe housing in another viable region.
     effect: blocks
     lift: none
-    applies: maybe(f.familyInvolved)
+    applies: maybe(f.familyInvolved) || against('EV-04')
     met: >-
       ev('EV-04') && ev('EV-02') && (svcAny(['SV-03', 'SV-12']) || (is(f.safeHousing, ['yes']) && is(f.relocationViable, ['yes'])))
     sources:
@@ -153,7 +154,7 @@ safeguards:
       A region note (EV-06), and either another viable region or traffickers shown to be absent and unable to locate the person.
     effect: blocks
     lift: L1
-    applies: maybe(f.recruitedInReturnRegion) || may(f.destinationRegion) || maybe(c.placeWarned)
+    applies: maybe(f.recruitedInReturnRegion) || may(f.destinationRegion) || maybe(c.placeWarned) || against('EV-06')
     met: >-
       ev('EV-06') && (is(f.relocationViable, ['yes']) || (is(f.traffickersAtDestination, ['no']) && is(f.traffickersCanLocate, ['no'])))
     sources:

@@ -116,7 +116,7 @@ safeguards:
     lift: none
     applies: true
     met: >-
-      is(f.legalAidGiven, ['yes']) && ev('EV-11')
+      is(f.legalAidGiven, ['yes']) && ev('EV-11') && !against('EV-10')
     sources:
       - { instrument: CETS, article: '12(1), 15(2)' }
       - { instrument: EU, article: '12(2)' }

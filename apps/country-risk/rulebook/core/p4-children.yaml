@@ -12,7 +12,7 @@ safeguards:
       A determination in favour of return for each child (EV-18). If it is against: refuse (N-09).
     effect: absolute-bar
     lift: none
-    applies: maybe(f.isChild) || maybe(f.dependentChildren)
+    applies: maybe(f.isChild) || maybe(f.dependentChildren) || against('EV-18')
     # The domain reference asks for the outcome only of a child that returns itself: an old paper then outweighed a reopened determination.
     met: >-
       is(f.bestInterestsOutcome, ['for-return']) && ev('EV-18')
@@ -31,7 +31,7 @@ safeguards:
       A guardian appointed (EV-19), or a parent shown not to be involved, and the views of the child recorded (EV-21).
     effect: absolute-bar
     lift: none
-    applies: maybe(f.isChild)
+    applies: maybe(f.isChild) || against('EV-21')
     met: >-
       ((is(f.guardianAppointed, ['yes']) && ev('EV-19')) || (is(f.childSituation, ['with-parent']) && is(f.familyInvolved, ['no']))) && is(f.childHeard, ['yes']) && ev('EV-21')
     sources:
@@ -49,7 +49,7 @@ safeguards:
     effect: absolute-bar
     lift: none
     applies: >-
-      maybe(f.isChild) && may(f.childSituation, ['separated', 'unaccompanied'])
+      (maybe(f.isChild) && may(f.childSituation, ['separated', 'unaccompanied'])) || against('EV-20')
     met: >-
       is(f.careArrangement, ['confirmed']) && (is(f.familyAssessment, ['positive']) || is(f.receivingGuardian, ['yes'])) && ev('EV-04') && ev('EV-20')
     sources:

@@ -59,9 +59,9 @@ safeguards:
     effect: blocks
     lift: L1
     applies: >-
-      maybe(f.treatmentOngoing) || maybe(f.mentalHealthCondition) || maybe(f.substanceDependence)
+      maybe(f.treatmentOngoing) || maybe(f.mentalHealthCondition) || maybe(f.substanceDependence) || against('EV-16') || against('EV-23')
     met: >-
-      ev('EV-23')
+      ev('EV-23') && !against('EV-16')
     sources:
       - { instrument: RD, article: '5' }
       - { instrument: ICESCR, article: '12' }
@@ -76,7 +76,8 @@ safeguards:
     effect: blocks
     lift: L1
     applies: >-
-      maybe(f.disability) || may(f.ageBand, ['60-plus']) || may(f.pregnancy, ['early', 'late', 'recent-birth']) || is(f.exposedGroup, ['yes'])
+      maybe(f.disability) || may(f.ageBand, ['60-plus']) || may(f.pregnancy, ['early', 'late', 'recent-birth']) || is(f.exposedGroup, ['yes']) ||
+      against('EV-24') || against('EV-32')
     met: >-
       ev('EV-24')
     sources:

@@ -13,7 +13,7 @@ safeguards:
     effect: blocks
     lift: L1
     applies: >-
-      may(f.proceedings, ['owed', 'investigation', 'trial']) && maybe(f.presenceNeeded)
+      (may(f.proceedings, ['owed', 'investigation', 'trial']) && maybe(f.presenceNeeded)) || against('EV-25')
     met: >-
       ev('EV-25')
     sources:

@@ -56,6 +56,8 @@ evidence:
   againstAnybody: true
   # Days are those of UTC, and east of Greenwich a paper of tonight bears tomorrow's date: a finding against does not wait for it.
   againstAtOnce: true
+  # That the conference has met again, or the physician thought better of it, is shown and not merely said.
+  answeredByPaperOnly: true
   # Falls with a later crisis event once the region is affected, or with one in a transit country.
   fallsWithCrisis: [EV-01]
   # Dated before a crisis in force at the place, it does not count while that crisis lasts.

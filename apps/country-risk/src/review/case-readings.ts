@@ -23,7 +23,8 @@ export function evidenceOf(review: ReviewCase, destination: DestinationReading, 
     destination.warnings === undefined ? onFile : onFile.filter(({ kind, outcome }) => kind !== NOTED_KIND || outcome === 'adverse');
   return new DatedEvidence(
     {
-      records: destination.notes.length === 0 ? records : [...records, ...destination.notes],
+      records,
+      notes: destination.notes,
       today,
       lastDay: review.travelWindow?.latest ?? null,
       personsFor: personsConcerned(review.persons, review.facts, rules),

@@ -121,6 +121,12 @@ function becauseView(read: ShownReview, safeguard: string, atom: Atom): BecauseV
   };
 }
 
+/** That nothing was found against the return is no reason to give: a finding is named where there is one. */
+function findingViews({ review }: ShownReview, { text, subject }: Atom): BecauseView[] {
+  const stands = review.trace.evidence.some(({ kind, state }) => kind === subject && state === 'adverse');
+  return stands ? [{ expression: text, evidence: subject, evidenceState: 'adverse' }] : [];
+}
+
 function safeguardViews(read: ShownReview): ReviewedView[] {
   const { review } = read;
   const rulebook = rulebookFor(read.rulebook, read.reviewCase.state);
@@ -130,7 +136,7 @@ function safeguardViews(read: ShownReview): ReviewedView[] {
     if (rule === undefined || trace === undefined) throw new Error('a trace names every safeguard of its rulebook');
     const view = ({ holds, because }: Decision): DecisionView => ({
       holds,
-      because: because.map((atom) => becauseView(read, rule.code, atom)),
+      because: because.flatMap((atom) => (atom.kind === 'finding' ? findingViews(read, atom) : [becauseView(read, rule.code, atom)])),
     });
     const { code, title, question, explanation, remedy, effect, lift } = rule;
     return {

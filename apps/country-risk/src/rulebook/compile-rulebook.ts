@@ -154,7 +154,7 @@ function compileOne(content: RulebookContent, places: Places): Rulebook {
   );
   checkVocabulary(content, places);
   const environment = environmentOf(content);
-  const { validDays, boundToWindow, namesSafeguards, againstAtOnce = false } = content.reading.evidence;
+  const { validDays, boundToWindow, namesSafeguards, againstAtOnce = false, answeredByPaperOnly = false } = content.reading.evidence;
   const canonical = canonicalJson(content);
   return {
     digest: digestOf(canonical),
@@ -165,7 +165,13 @@ function compileOne(content: RulebookContent, places: Places): Rulebook {
       ...rule,
       condition: compileCondition(rule.condition, 'factor', environment, places(`${rule.code} condition`)),
     })),
-    evidence: { validDays, boundToWindow: new Set(boundToWindow), namesSafeguards: new Set(namesSafeguards), againstAtOnce },
+    evidence: {
+      validDays,
+      boundToWindow: new Set(boundToWindow),
+      namesSafeguards: new Set(namesSafeguards),
+      againstAtOnce,
+      answeredByPaperOnly,
+    },
     ofStates: new Map(),
   };
 }

@@ -47,6 +47,8 @@ export interface ReadingRules {
     readonly againstAnybody?: boolean;
     /** Absent in rulebooks that let an adverse finding wait for the day on it. */
     readonly againstAtOnce?: boolean;
+    /** Absent in rulebooks that let somebody's word answer an adverse finding. */
+    readonly answeredByPaperOnly?: boolean;
     readonly fallsWithCrisis: readonly string[];
     /** Absent in rulebooks that let a note from before a crisis speak of it. */
     readonly saysNothingOfLaterCrisis?: readonly string[];

@@ -126,10 +126,11 @@ function readView({ kind, subject, group }: Atom, { content }: Rulebook): ReadBy
       const { code, by, ...declared } = FACTS[subject as FactName];
       return [{ kind, name: subject, code, by, ...('evidence' in declared ? { evidence: declared.evidence } : {}) }];
     }
-    case 'evidence': {
+    case 'evidence':
+    case 'finding': {
       const { title, issuer } = EVIDENCE_KINDS[subject as EvidenceKind];
       const validDays = content.reading.evidence.validDays[subject];
-      return [{ kind, name: subject, title, by: [issuer], ...(validDays === undefined ? {} : { validDays }) }];
+      return [{ kind: 'evidence', name: subject, title, by: [issuer], ...(validDays === undefined ? {} : { validDays }) }];
     }
     case 'service':
       return (group ?? []).map((name) => ({ kind, name, title: (SERVICES as Record<string, { title: string }>)[name]?.title ?? name }));

@@ -23,6 +23,8 @@ export function atomWays(atom: Atom, wanted: boolean, asking: Asking): readonly 
   switch (atom.kind) {
     case 'evidence':
       return evidenceWays(atom, asking);
+    case 'finding':
+      return atom.test(asking.at.pending) === wanted ? [obtaining(atom.subject, asking)] : [];
     case 'fact':
       return factWays(atom, wanted, asking);
     case 'flag':
@@ -70,7 +72,7 @@ function notBefore(kind: string, { of: { review, rulebook, today } }: Asking): {
   return first > today ? { notBefore: first } : {};
 }
 
-const everything = (state: EvidenceState) => ({ state: () => state });
+const everything = (state: EvidenceState) => ({ state: () => state, isAgainst: () => state === 'adverse' });
 
 /** How an atom reads a value of its fact, with and without the papers behind it. */
 function truthOf(atom: Atom, value: unknown, state: EvidenceState, reading: Reading): boolean {

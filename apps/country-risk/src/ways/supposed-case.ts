@@ -51,6 +51,10 @@ class WithObtained implements EvidenceOnFile {
     const name = this.rules.namesSafeguards.has(kind) ? `${kind} ${safeguard ?? ''}` : `${kind} `;
     return this.obtained.has(name) ? 'holds' : this.file.state(kind, safeguard);
   }
+
+  isAgainst(kind: string): boolean {
+    return !this.obtained.has(`${kind} `) && this.file.isAgainst(kind);
+  }
 }
 
 interface Base {

@@ -182,6 +182,23 @@ test(
   PATIENCE_MS,
 );
 
+describe('a finding against the return, of today, holds every written case that nothing else holds', () => {
+  const clear = loadWrittenCases(rulebook).filter(({ input }) => workExample(input, rulebook, needOf).open.length === 0);
+  /** That no guardian was appointed says nothing of the return; a no, and being unable to say yes, nothing of an enforced one. */
+  const isBesideThePoint = (kind: string, isOwnWish: boolean): boolean =>
+    kind === 'EV-19' || (!isOwnWish && ['EV-12', 'EV-32'].includes(kind));
+
+  test.each(EVIDENCE_KIND_CODES.filter((kind) => !isBesideThePoint(kind, true)))('%s', (kind) => {
+    const asked = clear.filter(({ isOwnWish }) => !isBesideThePoint(kind, isOwnWish));
+    const passing = asked.filter(({ input }) => {
+      const evidence = [...(input.evidence ?? []), { kind, outcome: 'adverse' as const }];
+      return workExample({ ...input, evidence }, rulebook, needOf).open.length === 0;
+    });
+    expect(asked.length).toBeGreaterThan(50);
+    expect(passing.map(({ id }) => id)).toEqual([]);
+  });
+});
+
 test('levels: for all counts of factors, one more never lowers, and no known destination is worse than an unknown one', () => {
   const tables = rulebook.content.levels;
   const ORDER = ['standard', 'elevated', 'high', 'critical'];

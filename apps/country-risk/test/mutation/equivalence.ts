@@ -47,6 +47,7 @@ function questionsOf(trees: readonly Tree[], environment: RuleEnvironment): Ques
         return [{ about: 'fact', name: subject, answers: valuesOf(subject) }, ...behind];
       }
       case 'evidence':
+      case 'finding':
         return [{ about: 'evidence', name: subject, answers: STATES }];
       case 'flag':
         return [{ about: 'flag', name: subject, answers: ['yes', 'no', 'unknown'] }];
@@ -116,7 +117,10 @@ export function areEquivalent(whenAsked: Tree, ours: Tree, theirs: Tree, environ
       facts: given.fact,
       flags: given.flag as Reading['flags'],
       level: (name) => given.level[name] as string | undefined,
-      evidence: { state: (kind) => (given.evidence[kind] as EvidenceState | undefined) ?? 'missing' },
+      evidence: {
+        state: (kind) => (given.evidence[kind] as EvidenceState | undefined) ?? 'missing',
+        isAgainst: (kind) => given.evidence[kind] === 'adverse',
+      },
       servicesThere: false,
     };
     let required: string[] | undefined;

@@ -81,6 +81,10 @@ function mistaken(atom: Atom, environment: RuleEnvironment): string[] {
       return otherLevels(atom, environment);
     case 'evidence':
       return EVIDENCE_KIND_CODES.filter((kind) => kind !== atom.subject).map((kind) => `ev('${kind}')`);
+    case 'finding': {
+      const not = atom.helper === 'against' ? '' : '!';
+      return EVIDENCE_KIND_CODES.filter((kind) => kind !== atom.subject).map((kind) => `${not}against('${kind}')`);
+    }
     case 'service': {
       const group = atom.group ?? [];
       return atom.helper === 'svc'

@@ -81,6 +81,10 @@ function isAbout(person: string | null, record: EvidenceRecord, of: NaiveCase): 
   return person === null || (record.persons ?? []).length === 0 || (record.persons ?? []).includes(person);
 }
 
+const ANY_SAFEGUARD = 'any';
+const speaksOf = (safeguard: string, { kind, safeguards = [] }: EvidenceRecord): boolean =>
+  kind !== 'EV-34' || safeguard === ANY_SAFEGUARD || safeguards.includes(safeguard);
+
 /** What is on file for one person (null: whoever it is). The newest finding counts; on one day the adverse one. */
 function foundFor(person: string | null, of: NaiveCase, kind: string, safeguard: string): Found {
   const records = of.evidence.filter(
@@ -91,11 +95,13 @@ function foundFor(person: string | null, of: NaiveCase, kind: string, safeguard:
         record.outcome === 'adverse' ||
         record.issuerRole === 'guardian' ||
         of.facts['isChild'] === 'no') &&
-      (kind !== 'EV-34' || (record.safeguards ?? []).includes(safeguard)) &&
+      speaksOf(safeguard, record) &&
       isAbout(person, record, of),
   );
   const adverse = records.filter(({ outcome }) => outcome === 'adverse');
   const favourable = records.filter(({ outcome }) => outcome === 'favourable');
+  const papers = favourable.filter(({ basis }) => basis !== 'stated');
+  if (adverse.some((against) => papers.every((record) => record.validFrom <= against.validFrom))) return 'adverse';
   const valid = favourable.filter(
     (record) =>
       lastDay(record) >= through(of) &&
@@ -105,8 +111,7 @@ function foundFor(person: string | null, of: NaiveCase, kind: string, safeguard:
       !(kind === 'EV-22' && of.window === null),
   );
   if (valid.some(({ basis }) => basis !== 'stated')) return 'valid';
-  if (valid.length > 0) return 'merely stated';
-  return adverse.some((against) => favourable.every((record) => record.validFrom <= against.validFrom)) ? 'adverse' : 'missing';
+  return valid.length > 0 ? 'merely stated' : 'missing';
 }
 
 /** Whether a finding about that person still says something of the return: a no to it does only while she travels. */
@@ -115,9 +120,7 @@ export const matters = (kind: string, person: string | null, { persons }: NaiveC
 
 /** Whom a paper of that kind was ever against, whether she still travels or not; by the safeguard that a note answers. */
 function oncePutInDoubt(kind: string, of: NaiveCase, safeguard: string): string[] {
-  const against = of.evidence.filter(
-    (record) => record.kind === kind && record.outcome === 'adverse' && (kind !== 'EV-34' || (record.safeguards ?? []).includes(safeguard)),
-  );
+  const against = of.evidence.filter((record) => record.kind === kind && record.outcome === 'adverse' && speaksOf(safeguard, record));
   const named = against.flatMap(({ persons = [] }) => (persons.length > 0 ? persons : of.persons.map(({ personRef }) => personRef)));
   return named.filter((person) => matters(kind, person, of));
 }
@@ -151,6 +154,12 @@ export function found(of: NaiveCase, kind: string, safeguard: string): Found {
   const answer = answers.get(key) ?? lookUp(of, kind, safeguard);
   answers.set(key, answer);
   return answer;
+}
+
+/** Whether the last word of a kind is against the return; of senior notes, the last of all or the last on some safeguard (ADR 0011). */
+export function isFoundAgainst(of: NaiveCase, kind: string): boolean {
+  const notes = kind === 'EV-34' ? of.evidence.filter((record) => record.kind === kind && record.outcome === 'adverse') : [];
+  return [ANY_SAFEGUARD, ...notes.flatMap(({ safeguards = [] }) => safeguards)].some((code) => found(of, kind, code) === 'adverse');
 }
 
 /** Of a grown-up it counts only while no paper says whom the determination is about. */

@@ -1,5 +1,5 @@
 import type { NaiveCase } from './naive-case.js';
-import { found } from './section-4-evidence.js';
+import { found, isFoundAgainst } from './section-4-evidence.js';
 import { evidenceFor, factSetBy, waits } from './section-4-facts.js';
 
 /** Domain reference 5.1: as on record; unknown reassures and what is missing is there; besides, what waits turned out well. */
@@ -21,6 +21,7 @@ export interface Helpers {
   flagIs(flag: string, value: string): boolean;
   atLeast(level: string, floor: string): boolean;
   ev(kind: string): boolean;
+  against(kind: string): boolean;
 }
 export type Asking<T> = (helpers: Helpers) => T;
 
@@ -118,11 +119,16 @@ export class NaiveReading {
       ev: (kind) => {
         if (this.isValid(kind)) return true;
         if (cautious) return false;
-        if (found(of, kind, this.safeguard) !== 'adverse') return true;
-        const sets = factSetBy(kind);
-        return mode === 'pending' && sets !== undefined && waits(sets, this.facts[sets]);
+        return found(of, kind, this.safeguard) !== 'adverse' || this.turnsOutWell(kind);
       },
+      against: (kind) => isFoundAgainst(of, kind) && !this.turnsOutWell(kind),
     };
+  }
+
+  /** A finding waits while the fact that it sets does. */
+  private turnsOutWell(kind: string): boolean {
+    const sets = factSetBy(kind);
+    return this.mode === 'pending' && sets !== undefined && waits(sets, this.facts[sets]);
   }
 
   /**

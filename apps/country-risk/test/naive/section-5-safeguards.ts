@@ -16,7 +16,7 @@ const own = (h: Helpers): boolean => h.is('returnBasis', 'voluntary', 'assisted-
 const enforced = (h: Helpers): boolean => h.isnot('returnBasis', 'voluntary', 'assisted-voluntary');
 const mayOwn = (h: Helpers): boolean => h.may('returnBasis', 'voluntary', 'assisted-voluntary');
 
-/** Domain reference 5.3, row by row. */
+/** Domain reference 5.3, row by row; `against` is what ADR 0011 adds to it. */
 export const SAFEGUARDS: Readonly<Record<string, NaiveSafeguard>> = {
   // Non-refoulement
   'SG-01': {
@@ -28,7 +28,7 @@ export const SAFEGUARDS: Readonly<Record<string, NaiveSafeguard>> = {
   'SG-02': {
     bar: false,
     applies: () => true,
-    met: (h) => h.is('assessmentStatus', 'done') && h.is('disclosureOpportunity', 'yes') && h.ev('EV-01'),
+    met: (h) => h.is('assessmentStatus', 'done') && h.is('disclosureOpportunity', 'yes') && h.ev('EV-01') && !h.against('EV-02'),
   },
   // Traffickers near
   'SG-03': {
@@ -51,7 +51,7 @@ export const SAFEGUARDS: Readonly<Record<string, NaiveSafeguard>> = {
   // Family involved
   'SG-06': {
     bar: false,
-    applies: (h) => h.maybe('familyInvolved'),
+    applies: (h) => h.maybe('familyInvolved') || h.against('EV-04'),
     met: (h, s) =>
       h.ev('EV-04') && h.ev('EV-02') && (s.any('SV-03', 'SV-12') || (h.is('safeHousing', 'yes') && h.is('relocationViable', 'yes'))),
   },
@@ -70,7 +70,7 @@ export const SAFEGUARDS: Readonly<Record<string, NaiveSafeguard>> = {
   // Region
   'SG-09': {
     bar: false,
-    applies: (h) => h.maybe('recruitedInReturnRegion') || h.may('destinationRegion') || h.flag('placeWarned'),
+    applies: (h) => h.maybe('recruitedInReturnRegion') || h.may('destinationRegion') || h.flag('placeWarned') || h.against('EV-06'),
     met: (h) =>
       h.ev('EV-06') && (h.is('relocationViable', 'yes') || (h.is('traffickersAtDestination', 'no') && h.is('traffickersCanLocate', 'no'))),
   },
@@ -162,7 +162,7 @@ export const SAFEGUARDS: Readonly<Record<string, NaiveSafeguard>> = {
   'SG-22': {
     bar: false,
     applies: () => true,
-    met: (h) => h.is('legalAidGiven', 'yes') && h.ev('EV-11'),
+    met: (h) => h.is('legalAidGiven', 'yes') && h.ev('EV-11') && !h.against('EV-10'),
   },
   // Informed consent
   'SG-23': {
@@ -220,14 +220,14 @@ export const SAFEGUARDS: Readonly<Record<string, NaiveSafeguard>> = {
   // Best interests
   'SG-30': {
     bar: true,
-    applies: (h) => h.maybe('isChild') || h.maybe('dependentChildren'),
+    applies: (h) => h.maybe('isChild') || h.maybe('dependentChildren') || h.against('EV-18'),
     // Also for a child who travels along (ADR 0011).
     met: (h) => h.is('bestInterestsOutcome', 'for-return') && h.ev('EV-18'),
   },
   // Guardian and voice
   'SG-31': {
     bar: true,
-    applies: (h) => h.maybe('isChild'),
+    applies: (h) => h.maybe('isChild') || h.against('EV-21'),
     met: (h) =>
       ((h.is('guardianAppointed', 'yes') && h.ev('EV-19')) || (h.is('childSituation', 'with-parent') && h.is('familyInvolved', 'no'))) &&
       h.is('childHeard', 'yes') &&
@@ -236,7 +236,7 @@ export const SAFEGUARDS: Readonly<Record<string, NaiveSafeguard>> = {
   // Care
   'SG-32': {
     bar: true,
-    applies: (h) => h.maybe('isChild') && h.may('childSituation', 'separated', 'unaccompanied'),
+    applies: (h) => (h.maybe('isChild') && h.may('childSituation', 'separated', 'unaccompanied')) || h.against('EV-20'),
     met: (h) =>
       h.is('careArrangement', 'confirmed') &&
       (h.is('familyAssessment', 'positive') || h.is('receivingGuardian', 'yes')) &&
@@ -265,8 +265,13 @@ export const SAFEGUARDS: Readonly<Record<string, NaiveSafeguard>> = {
   // Continuity of treatment
   'SG-36': {
     bar: false,
-    applies: (h) => h.maybe('treatmentOngoing') || h.maybe('mentalHealthCondition') || h.maybe('substanceDependence'),
-    met: (h) => h.ev('EV-23'),
+    applies: (h) =>
+      h.maybe('treatmentOngoing') ||
+      h.maybe('mentalHealthCondition') ||
+      h.maybe('substanceDependence') ||
+      h.against('EV-16') ||
+      h.against('EV-23'),
+    met: (h) => h.ev('EV-23') && !h.against('EV-16'),
   },
   // Special needs
   'SG-37': {
@@ -275,13 +280,15 @@ export const SAFEGUARDS: Readonly<Record<string, NaiveSafeguard>> = {
       h.maybe('disability') ||
       h.may('ageBand', '60-plus') ||
       h.may('pregnancy', 'early', 'late', 'recent-birth') ||
-      h.is('exposedGroup', 'yes'),
+      h.is('exposedGroup', 'yes') ||
+      h.against('EV-24') ||
+      h.against('EV-32'),
     met: (h) => h.ev('EV-24'),
   },
   // Proceedings
   'SG-38': {
     bar: false,
-    applies: (h) => h.may('proceedings', 'owed', 'investigation', 'trial') && h.maybe('presenceNeeded'),
+    applies: (h) => (h.may('proceedings', 'owed', 'investigation', 'trial') && h.maybe('presenceNeeded')) || h.against('EV-25'),
     met: (h) => h.ev('EV-25'),
   },
   // Witness protection, also over there?
@@ -325,8 +332,8 @@ export const SAFEGUARDS: Readonly<Record<string, NaiveSafeguard>> = {
   // High or critical level, or a child
   'SG-44': {
     bar: false,
-    applies: (h) => h.atLeast('overall', 'high') || h.maybe('isChild'),
-    met: (h) => h.ev('EV-31') && h.ev('EV-34'),
+    applies: (h) => h.atLeast('overall', 'high') || h.maybe('isChild') || h.against('EV-31') || h.against('EV-34'),
+    met: (h) => h.ev('EV-31') && h.ev('EV-34') && !h.against('EV-34'),
   },
   // Two grave factors established or more
   'SG-45': {

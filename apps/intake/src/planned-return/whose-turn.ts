@@ -72,7 +72,9 @@ export function nextStep(open: OpenSafeguard): { readonly whose: string; readonl
   if (open.standing === 'adverse' && open.effect === 'absolute-bar') return { whose: 'officer', step: REFUSE };
   if (!isCore(open.code)) return { whose: 'officer', step: 'Read the review: this safeguard belongs to a national overlay.' };
   const { whose, nextStep: step } = SAFEGUARD_GUIDANCE[open.code];
-  return open.standing === 'adverse' ? { whose, step: `What is on record speaks against it. ${step}` } : { whose, step };
+  return open.standing === 'adverse'
+    ? { whose, step: `What is on record speaks against it; an adverse finding is answered only by a later paper of its kind. ${step}` }
+    : { whose, step };
 }
 
 const turn = (about: TurnAbout, whose: string, sentence: string, codes: readonly string[] = []): Turn => ({

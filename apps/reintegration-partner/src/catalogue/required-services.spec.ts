@@ -13,8 +13,9 @@ const catalogue = loadCatalogue();
 const THE_EIGHT = ['SV-01', 'SV-02', 'SV-05', 'SV-08', 'SV-16', 'SV-23', 'SV-24', 'SV-26'];
 const onFile = (kinds: readonly string[]) => ({
   state: (kind: string) => (kinds.includes(kind) ? ('holds' as const) : ('missing' as const)),
+  isAgainst: () => false,
 });
-const EVERYTHING = { state: () => 'holds' as const };
+const EVERYTHING = { state: () => 'holds' as const, isAgainst: () => false };
 const codes = (facts: Facts, evidence = EVERYTHING as Parameters<typeof requiredServices>[2]) =>
   requiredServices(catalogue, facts, evidence).map((service) => service.code);
 

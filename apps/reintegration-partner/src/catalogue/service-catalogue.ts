@@ -74,6 +74,7 @@ export const EVIDENCE_RULES: EvidenceRules = {
   boundToWindow: new Set<EvidenceKind>(['EV-22']),
   namesSafeguards: new Set<EvidenceKind>(['EV-34']),
   againstAtOnce: true,
+  answeredByPaperOnly: true,
 };
 
 /** Evidence that must exist for each person of the return (domain reference 4.0, Persons). */

@@ -66,7 +66,7 @@ function Reads({ reads }: { readonly reads: Rule['reads'] }) {
   );
 }
 
-const WORDS = ['maybe', 'notshown', 'is', 'may', 'over', 'atLeast', 'ev', 'svc', 'svcAny'] as const;
+const WORDS = ['maybe', 'notshown', 'is', 'may', 'over', 'atLeast', 'ev', 'against', 'svc', 'svcAny'] as const;
 
 /** The words of the rules' own language, for whoever never read a program. */
 function Glossary({ text }: { readonly text: string }) {
