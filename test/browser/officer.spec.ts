@@ -996,6 +996,19 @@ describe('an officer in the console', () => {
     await inState(mesh, caseRef, 'in-follow-up');
     await until(async () => (await keptBy(phone)) === '[]');
   }
+
+  test('reads which paper speaks against a return, and is not asked for papers that are there', async () => {
+    const { mesh } = consoles;
+    const caseRef = await registered(mesh, baselineCase(mesh));
+    const evidence = [{ kind: 'EV-02', issuerRole: 'counsellor', outcome: 'adverse', basis: 'shown', validFrom: dayFrom(mesh, 0) }];
+    await mesh.send('olga.officer', 'post', `/api/returns/${caseRef}/evidence`, { evidence }, 1);
+    await inState(mesh, caseRef, 'blocked');
+    const page = await consoles.at('olga.officer');
+    await show(page, `/returns/${caseRef}`);
+    await page.getByRole('button', { name: /^Individual assessment/ }).click();
+    await page.getByText('Safety plan agreed with the person: speaks against it').waitFor();
+    await page.getByText(saying('case:safeguard.finding')).waitFor();
+  });
 });
 
 const PDF = Buffer.from(`%PDF-1.4\n1 0 obj<</Type/Catalog>>endobj\ntrailer<</Root 1 0 R>>\n%${'scanned '.repeat(30)}\n%%EOF`);

@@ -67,6 +67,25 @@ test('figures that raise the level of a destination suspend what is approved for
   expect(openOf(await inState(mesh, caseRef, 'suspended')).length).toBeGreaterThan(0);
 });
 
+test('a case conference that nobody had to hold is against the return: the approval is suspended until a later one is shown', async () => {
+  const caseRef = await approved('AL', 'AL-02');
+  const at = `/api/returns/${caseRef}`;
+  const file = async (outcome: string, basis: string, day: number, revision: number): Promise<void> => {
+    const evidence = [{ kind: 'EV-31', issuerRole: 'nrm-lead', outcome, basis, validFrom: dayFrom(mesh, day) }];
+    expect((await mesh.send('olga.officer', 'post', `${at}/evidence`, { evidence }, revision)).status).toBeLessThan(300);
+    await until(async () => (await reviewsAt(caseRef)) === revision + 1);
+  };
+  await file('adverse', 'shown', -2, 1);
+  expect(openOf(await inState(mesh, caseRef, 'suspended'))).toEqual(['SG-44']);
+  const { safeguards } = (await mesh.get('olga.officer', `${at}/reasons`)).body;
+  const finding = { expression: 'against(EV-31)', evidence: 'EV-31', evidenceState: 'adverse' };
+  expect(safeguards).toContainEqual(expect.objectContaining({ code: 'SG-44', because: expect.arrayContaining([finding]) }));
+  await file('favourable', 'stated', -1, 2);
+  expect(openOf((await caseOf(mesh, caseRef)).body)).toEqual(['SG-44']);
+  await file('favourable', 'shown', 0, 3);
+  expect(openOf((await caseOf(mesh, caseRef)).body)).toEqual([]);
+});
+
 test('a case handed to another authority is judged by the law of its State before anybody there decides', async () => {
   const facts = { returnBasis: 'forced', returnDecision: 'enforceable', appealStatus: 'exhausted', pregnancy: 'early' } as const;
   const caseRef = await registered(mesh, baselineCase(mesh, { facts }));
