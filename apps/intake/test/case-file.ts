@@ -235,14 +235,21 @@ export async function addPaper(
   } = {},
 ): Promise<number> {
   const { returnId } = file;
-  const { rows } = await outside.query<{ revision: number; evidenceEnds: object; earliest: string; latest: string; today: string }>(
+  const { rows } = await outside.query<{
+    revision: number;
+    evidenceEnds: object;
+    earliest: string;
+    latest: string;
+    today: string;
+    country: string;
+  }>(
     `SELECT revision + 1 AS revision, evidence_ends AS "evidenceEnds", window_earliest::text AS earliest, window_latest::text AS latest,
-            (guard_now() AT TIME ZONE 'UTC')::date::text AS today
+            (guard_now() AT TIME ZONE 'UTC')::date::text AS today, destination_country AS country
        FROM return_revision WHERE return_id = $1 ORDER BY 1 DESC LIMIT 1`,
     [returnId],
   );
-  const { revision, evidenceEnds, earliest, latest, today } = rows[0]!;
-  await revise(acts, returnId, revision, { additive: true, evidenceEnds, window: [earliest, latest] });
+  const { revision, evidenceEnds, earliest, latest, today, country } = rows[0]!;
+  await revise(acts, returnId, revision, { additive: true, evidenceEnds, window: [earliest, latest], country });
   await outside.query('UPDATE return_revision SET recorded_at = guard_now() WHERE return_id = $1 AND revision = $2', [returnId, revision]);
   await acts.query(
     `INSERT INTO evidence (return_id, evidence_id, revision, kind, outcome, basis, issuer_role, valid_from, act_id, persons)

@@ -16836,7 +16836,7 @@ export interface components {
         };
         TurnView: {
             /** @enum {string} */
-            about: "draft" | "review" | "suspended-by-order" | "earlier-file" | "halted" | "objection" | "child-along" | "another-partner" | "safeguard" | "other" | "support-planned" | "no-partner" | "support" | "decision" | "second-signature" | "decision-again" | "reconfirmation" | "approved" | "refused" | "on-the-way" | "follow-up" | "withdrawn" | "closed";
+            about: "draft" | "review" | "suspended-by-order" | "earlier-file" | "halted" | "objection" | "child-along" | "admission-anew" | "another-partner" | "safeguard" | "other" | "support-planned" | "no-partner" | "support" | "decision" | "second-signature" | "decision-again" | "reconfirmation" | "approved" | "refused" | "on-the-way" | "follow-up" | "withdrawn" | "closed";
             /**
              * @description A role, an issuer of evidence who was asked or let into the case, `system` or `nobody`
              * @example officer

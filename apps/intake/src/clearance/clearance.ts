@@ -81,7 +81,11 @@ export function clearance(standing: CaseStanding, at: Date): Clearance {
   const supportOpen = open.some(({ code }) => code === 'SG-34');
   const objections = standingObjections(standing);
   const ofAnother = agreedWithAnother(standing);
-  const fallen = [...new Set([...evidenceFallen(standing, at), ...(ofAnother.length === 0 ? [] : ['another-partner', ...ofAnother])])];
+  const anew = [
+    ...(ofAnother.length === 0 ? [] : ['another-partner', ...ofAnother]),
+    ...(standing.admissionDisproved ? ['admission-anew'] : []),
+  ];
+  const fallen = [...new Set([...evidenceFallen(standing, at), ...anew])];
   const obstacles: Obstacle[] = [
     ...reviewObstacles(standing, at),
     ...safeguardObstacles(open),

@@ -935,11 +935,15 @@ describe('what happens on the way', () => {
         type: '/problems/not-travelling',
       });
       expect(codes((await depart(file)).body)).toContain('not-approved');
-      expect((await intake.act('omar.officer', file, 'reconfirmation', REASONS)).body).toMatchObject({ state: 'approved' });
+      await intake.clock.advance({ minutes: 1 });
+      const revision = event === 'entry-refused' ? await addPaper(intake, file, 'EV-28') : 1;
+      const then = async (path: string, body: object = {}) => (await intake.act('omar.officer', file, path, body, { revision })).body;
+      expect(await then('reconfirmation', REASONS)).toMatchObject({ state: 'approved' });
       // What was asked before she would not board says nothing about boarding now.
-      expect(codes((await depart(file)).body)).toEqual([...KINDS]);
-      for (const kind of KINDS) await intake.act('olga.officer', file, 'rechecks', { kind, outcome: 'holds' });
-      expect((await depart(file)).body).toMatchObject({ state: 'departed' });
+      expect(codes(await then('departure'))).toEqual([...KINDS]);
+      await intake.clock.advance({ minutes: 1 });
+      for (const kind of KINDS) await then('rechecks', { kind, outcome: 'holds' });
+      expect(await then('departure')).toMatchObject({ state: 'departed' });
     },
   );
 

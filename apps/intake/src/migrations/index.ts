@@ -159,6 +159,7 @@ import { WhoCanBeTheParent1770700000901 } from './1770700000901-who-can-be-the-p
 import { ChildLeftBehind1770800000100 } from './1770800000100-child-left-behind.js';
 import { KnownOnAnotherFile1770800000200 } from './1770800000200-known-on-another-file.js';
 import { JourneyToKosovo1770800000300 } from './1770800000300-journey-to-kosovo.js';
+import { AdmittedAnew1770900000100 } from './1770900000100-admitted-anew.js';
 
 /** Intake's schema, oldest first. */
 
@@ -321,6 +322,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   ChildLeftBehind1770800000100,
   KnownOnAnotherFile1770800000200,
   JourneyToKosovo1770800000300,
+  AdmittedAnew1770900000100,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

@@ -29,6 +29,7 @@ interface Acts {
   stops: Halt[] | null;
   asked: { readonly requests: readonly Stored<{ issuer: IssuerRole; until: Date }>[]; readonly invited: readonly Role[] };
   departure: Stored<LiveDeparture> | null;
+  admissionDisproved: boolean;
   arrivals: Stored<ArrivalEvent>[] | null;
   withdrawnAt: number | null;
   closedAt: number | null;
@@ -43,6 +44,7 @@ const NO_ACTS: Acts = {
   stops: null,
   asked: { requests: [], invited: [] },
   departure: null,
+  admissionDisproved: false,
   arrivals: null,
   withdrawnAt: null,
   closedAt: null,
@@ -243,6 +245,7 @@ function standingOf(row: Row): CaseStanding {
     review: reviewOf(row),
     ...supportOf(row),
     ...actsOf(acts),
+    admissionDisproved: acts.admissionDisproved,
     asked: askedOf(acts),
     halts: [...(acts.stops ?? []), ...orders.map(([scope]) => scope)],
     orderedBy: orders.map(([, by]) => by),

@@ -188,6 +188,8 @@ export interface CaseStanding {
   /** Who was asked for a record and has not answered, or was let into the case. */
   readonly asked: readonly Asked[];
   readonly departure: LiveDeparture | null;
+  /** The destination refused entry, and no document check (EV-28) made since speaks for everybody who travels. */
+  readonly admissionDisproved: boolean;
   readonly arrivals: readonly ArrivalEvent[];
   /** When recorded. */
   readonly withdrawnAt: Date | null;
@@ -239,6 +241,7 @@ export function newCaseStanding(registered: RegisteredReturn): CaseStanding {
     orderedBy: [],
     asked: [],
     departure: null,
+    admissionDisproved: false,
     arrivals: [],
     withdrawnAt: null,
     closedAt: null,

@@ -20,6 +20,7 @@ export const TURNS = [
   'halted',
   'objection',
   'child-along',
+  'admission-anew',
   'another-partner',
   'safeguard',
   'other',
@@ -132,6 +133,14 @@ const CHILD_ALONG = turn(
   ['G-03'],
 );
 
+const ADMISSION_ANEW = turn(
+  'admission-anew',
+  'officer',
+  'The destination refused entry. Check identity, papers and admission anew (EV-28) for everybody who travels: ' +
+    'dated on the day of the refusal or later, and not on somebody’s word alone.',
+  ['EV-28'],
+);
+
 function blockedTurn(standing: CaseStanding, derived: DerivedState, at: Date): Turn {
   if (standing.halts.length > 0 && standing.halts.every((halt) => halt === 'authority' || halt === 'destination')) {
     const whose = standing.orderedBy.includes('senior-officer') ? 'senior-officer' : 'monitor';
@@ -143,6 +152,7 @@ function blockedTurn(standing: CaseStanding, derived: DerivedState, at: Date): T
   if (standingObjections(standing).length > 0)
     return turn('objection', 'senior-officer', 'An objection stands: it waits for its resolution.', ['G-07']);
   if (standing.current?.childWithoutParent === true) return CHILD_ALONG;
+  if (standing.admissionDisproved) return ADMISSION_ANEW;
   const papers = agreedWithAnother(standing);
   if (papers.length > 0)
     return turn(

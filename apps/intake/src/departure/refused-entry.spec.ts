@@ -1,0 +1,156 @@
+import { randomInt } from 'node:crypto';
+import { ActingIntake, APPROVE } from '../../test/acting-intake.js';
+import { act, addPaper, addPerson, becomes, insertApproval, OLGA, OMAR, revise } from '../../test/case-file.js';
+import type { CaseFile } from '../../test/case-file.js';
+import { AdmittedAnew1770900000100 } from '../migrations/1770900000100-admitted-anew.js';
+import { AgeingWorker } from '../planned-return/ageing.worker.js';
+
+let intake: ActingIntake;
+beforeAll(async () => {
+  intake = await ActingIntake.start();
+  await intake.app.get(AgeingWorker).onModuleDestroy();
+});
+afterAll(() => intake.stop());
+beforeEach(async () => {
+  await becomes(intake.acts, OLGA);
+  await intake.clock.moveTo(new Date());
+});
+
+const REASONS = { reasons: 'We looked at the whole file again and it holds.' };
+const codes = (body: { obstacles?: { code: string }[] }): string[] => (body.obstacles ?? []).map(({ code }) => code);
+const view = async ({ caseRef }: CaseFile) => (await intake.get('olga.officer', `/api/returns/${caseRef}`)).body;
+const reconfirm = async (file: CaseFile, revision = 1) =>
+  (await intake.act('sara.senior', file, 'reconfirmation', REASONS, { revision })).body;
+const guarded = async ({ returnId }: CaseFile): Promise<string[]> =>
+  (await intake.outside.query('SELECT clearance($1, guard_now())', [returnId])).rows[0].clearance as string[];
+
+async function approved(token?: number): Promise<CaseFile> {
+  const file = await intake.given();
+  await addPerson(intake.acts, file, token);
+  expect((await intake.act('sara.senior', file, 'decision', APPROVE)).body).toMatchObject({ state: 'approved' });
+  return file;
+}
+
+async function refusedEntry(file: CaseFile, meanwhile: () => Promise<unknown> = () => Promise.resolve()): Promise<CaseFile> {
+  await intake.clock.advance({ minutes: 1 });
+  const left = { by: 'police', knownThrough: 'partner', account: 'Put on a plane in the night.' };
+  expect((await intake.act('olga.officer', file, 'departure-outside', left, {})).body).toMatchObject({ state: 'departed-outside' });
+  await meanwhile();
+  await intake.clock.advance({ minutes: 1 });
+  const { body } = await intake.act('olga.officer', file, 'entry-refused', { reasons: 'They say she is not their national.' }, {});
+  expect(body).toMatchObject({ state: 'suspended' });
+  await intake.clock.advance({ minutes: 1 });
+  return file;
+}
+
+/** The next revision leads to that country, from now by the guard's clock. */
+async function moved({ returnId }: CaseFile, revision: number, country: string): Promise<void> {
+  await revise(intake.acts, returnId, revision, { country });
+  await intake.outside.query('UPDATE return_revision SET recorded_at = guard_now() WHERE return_id = $1 AND revision = $2', [
+    returnId,
+    revision,
+  ]);
+  await intake.acts.query('UPDATE planned_return SET revision = $2 WHERE return_id = $1', [returnId, revision]);
+}
+
+test('nobody is sent again on the document check that the refusal disproved, and the officer is told what it takes', async () => {
+  const file = await refusedEntry(await approved());
+  expect(codes(await reconfirm(file))).toEqual(['admission-anew']);
+  expect(codes((await intake.act('sara.senior', file, 'decision', APPROVE)).body)).toContain('admission-anew');
+  expect(codes((await intake.act('olga.officer', file, 'departure', {})).body)).toContain('admission-anew');
+  expect((await view(file)).turn).toMatchObject({ about: 'admission-anew', whose: 'officer', codes: ['EV-28'] });
+
+  const { rows } = await intake.outside.query('SELECT approval_id FROM approval WHERE return_id = $1', [file.returnId]);
+  await becomes(intake.acts, OMAR);
+  const byHand = { kind: 'reconfirmed', continues: rows[0].approval_id as string, confirmedBy: OMAR };
+  await expect(insertApproval(intake.acts, file, await act(intake.acts, file.returnId, 'reconfirm'), byHand)).rejects.toThrow(
+    /not cleared: .*admission-anew/,
+  );
+  await becomes(intake.acts, OLGA);
+  expect(await reconfirm(file, await addPaper(intake, file, 'EV-28'))).toMatchObject({ state: 'approved' });
+});
+
+test.each([
+  ['hearsay', { basis: 'stated' }],
+  ['the old paper filed once more', { daysOld: 7 }],
+  ['a paper whose day has not come', { daysOld: -2 }],
+])('%s is no new check', async (_, paper) => {
+  const file = await refusedEntry(await approved());
+  expect(codes(await reconfirm(file, await addPaper(intake, file, 'EV-28', paper)))).toEqual(['admission-anew']);
+});
+
+test('nor is one from before the refusal, one that ends before the journey, or one that was taken back', async () => {
+  const file = await approved();
+  await addPaper(intake, file, 'EV-28');
+  await refusedEntry(file);
+  expect(await guarded(file)).toContain('admission-anew');
+
+  const OF_REVISION = 'return_id = $1 AND revision = $2';
+  const short = await addPaper(intake, file, 'EV-28');
+  await intake.outside.query(`UPDATE evidence SET valid_until = valid_from + 2 WHERE ${OF_REVISION}`, [file.returnId, short]);
+  expect(await guarded(file)).toContain('admission-anew');
+
+  const good = await addPaper(intake, file, 'EV-28');
+  expect(await guarded(file)).toEqual([]);
+  await intake.acts.query(
+    `INSERT INTO evidence_retraction (return_id, evidence_id, revision, act_id) SELECT return_id, evidence_id, revision, $3 FROM evidence WHERE ${OF_REVISION}`,
+    [file.returnId, good, await act(intake.acts, file.returnId, 'retract-evidence')],
+  );
+  expect(await guarded(file)).toContain('admission-anew');
+});
+
+test('a check of the mother does not let her child in', async () => {
+  const file = await intake.given();
+  const [mother, child] = [await addPerson(intake.acts, file), await addPerson(intake.acts, file)];
+  await intake.act('sara.senior', file, 'decision', APPROVE);
+  await refusedEntry(file);
+  expect(codes(await reconfirm(file, await addPaper(intake, file, 'EV-28', { persons: [mother] })))).toEqual(['admission-anew']);
+  expect(await reconfirm(file, await addPaper(intake, file, 'EV-28', { persons: [child] }))).toMatchObject({ state: 'approved' });
+});
+
+test('another country has refused nobody, and a check made for it is none for the first', async () => {
+  const file = await refusedEntry(await approved());
+  await moved(file, 2, 'GH');
+  expect(await guarded(file)).not.toContain('admission-anew');
+  const revision = await addPaper(intake, file, 'EV-28');
+  await moved(file, revision + 1, 'NG');
+  expect(await guarded(file)).toContain('admission-anew');
+});
+
+test('a destination that was corrected while she was on the way may be the one that refused', async () => {
+  const file = await approved();
+  await refusedEntry(file, () => moved(file, 2, 'GH'));
+  expect(await guarded(file)).toContain('admission-anew');
+});
+
+test('her other file is halted, also one that is approved already; so is a new one after the plan was given up', async () => {
+  const token = randomInt(2 ** 47);
+  const older = await approved(token);
+  const file = await intake.given();
+  await addPerson(intake.acts, file, token);
+  const files = ((await view(file)).relatedFiles as Record<string, string>[]).map(({ fileRef, outcome, questions }) => ({
+    fileRef,
+    outcome,
+    questions,
+  }));
+  await intake.act('selim.senior', file, 'earlier-files/review', { files, ...REASONS });
+  await intake.act('sara.senior', file, 'decision', APPROVE);
+  expect([await intake.stateOf(older), await intake.stateOf(file)]).toEqual(['approved', 'approved']);
+  await refusedEntry(file);
+  expect(await view(older)).toMatchObject({ state: 'suspended', turn: { about: 'earlier-file' } });
+
+  for (const each of [older, file]) await intake.act('olga.officer', each, 'withdrawal', { by: 'authority', ...REASONS });
+  const next = await intake.given();
+  await addPerson(intake.acts, next, token);
+  expect(await guarded(next)).toEqual(['G-08']);
+});
+
+test('an upgrade suspends what was confirmed again on the old check', async () => {
+  const owner = await intake.connectionOfOwner();
+  const migration = new AdmittedAnew1770900000100();
+  await migration.down(owner as never);
+  const [file, other] = [await refusedEntry(await approved()), await approved()];
+  expect(await reconfirm(file)).toMatchObject({ state: 'approved' });
+  await migration.up(owner as never);
+  expect([await intake.stateOf(file), await intake.stateOf(other)]).toEqual(['suspended', 'approved']);
+});
