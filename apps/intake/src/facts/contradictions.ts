@@ -1,3 +1,4 @@
+import { regionContains } from '@safeguard/contracts';
 import type { FactName, Facts, FactValue, FieldProblem } from '@safeguard/contracts';
 import { oldestOf, UNDER_18 } from './age.js';
 
@@ -116,6 +117,22 @@ export function transferToOwnCountry(stated: Facts): FieldProblem[] {
     'contradiction',
     'responsibleStateTransfer yes and destinationCountry contradict each other: the own country takes over no asylum claim',
   );
+}
+
+/** Whose town a place of risk is (domain reference 8.3): while any of them may be there, a safeguard asks for a safety plan. */
+const RISK_PERSONS = [
+  'traffickersAtDestination',
+  'debtOutstanding',
+  'partnerViolenceRisk',
+  'honourViolenceRisk',
+  'familyInvolved',
+] as const;
+
+/** Whether the return leads where somebody who is a danger lives or works, or may, while the facts say that there is nobody. */
+export function deniesPlaceOfRisk(facts: Facts, places: readonly string[]): boolean {
+  const region = known(facts, 'destinationRegion');
+  const leadsThere = typeof region === 'string' && places.some((place) => regionContains(place, region) !== 'no');
+  return leadsThere && RISK_PERSONS.every((name) => facts[name] === 'no');
 }
 
 function regionWithoutCountry(facts: Facts): FieldProblem[] {

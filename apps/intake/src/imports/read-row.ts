@@ -47,6 +47,7 @@ function contradictions(input: ReturnInput, context: ReadingContext): CellProble
     companionsKnown: input.companionsKnown,
     evidence: input.evidence.map(codedRecord),
     travelWindow: input.travelWindow,
+    placesOfRisk: input.placesOfRisk.map(({ place }) => place),
     today: context.today,
     processStartedOn: context.today,
   };

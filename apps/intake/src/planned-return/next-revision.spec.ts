@@ -101,6 +101,30 @@ describe('what is on file', () => {
     );
   });
 
+  describe('SG-03: that no trafficker is at the destination', () => {
+    const toTirana = { facts: { ...onFile.facts, destinationCountry: 'AL', destinationRegion: 'AL-11' } };
+    const warned = { ...toTirana, excludedPlaces: ['AL-11'] };
+    const said = (patch: Partial<ReturnPatch>, file: Partial<CaseFile>) => next(patch, file).after.facts.traffickersAtDestination;
+
+    test('is asked again when a place of risk is named there, or the return moves to one', () => {
+      expect(said({ placesOfRisk: [{ place: 'AL-02' }] }, toTirana)).toBe('no');
+      expect(said({ placesOfRisk: [{ place: 'AL-11' }] }, toTirana)).toBeUndefined();
+      expect(said({ facts: { destinationRegion: 'AL-02' } }, { ...toTirana, excludedPlaces: ['AL-02'] })).toBeUndefined();
+    });
+
+    test('falls by itself on a file from before, and cannot be said again', () => {
+      expect(next({}, warned).derivedDiffer).toBe(true);
+      const saidAgain = { ...NO_PATCH, facts: { traffickersAtDestination: 'no' } };
+      expect(nextRevision({ ...onFile, ...warned }, saidAgain, [], TODAY, String).problems).toMatchObject([
+        { pointer: '/facts/traffickersAtDestination', rule: 'place-of-risk' },
+      ]);
+    });
+
+    test('stays while the file says who else is a danger there', () => {
+      expect(said({ facts: { partnerViolenceRisk: 'yes' } }, warned)).toBe('no');
+    });
+  });
+
   test('an early pregnancy is asked again when the journey moves to later days', () => {
     const until = (latest: string) => ({ travelWindow: { earliest: '2026-03-20', latest } });
     const pregnant = { ...until('2026-03-25'), facts: { ...onFile.facts, pregnancy: 'early' } } as const;

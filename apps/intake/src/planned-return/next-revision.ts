@@ -208,12 +208,15 @@ export function nextRevision(
   };
   const evidence = [...evidenceOnFile(counting), ...referred.evidence.map(codedRecord)];
   const companionsKnown = patch.companionsKnown ?? (file.persons.length > 1 || file.facts.dependentChildren === 'no');
+  const excludedPlaces =
+    patch.placesOfRisk === undefined ? file.excludedPlaces : [...new Set(patch.placesOfRisk.map(({ place }) => place))];
   const stated = {
     disclosedBefore: file.disclosedBefore,
     persons: persons.map(statedPerson),
     companionsKnown,
     evidence,
     travelWindow,
+    placesOfRisk: excludedPlaces,
     today,
     processStartedOn: file.submittedOn,
   };
@@ -240,8 +243,6 @@ export function nextRevision(
   if (!file.addedServices.every((service) => addedServices.includes(service))) {
     problems.push({ pointer: '/addedServices', rule: 'only-adds', detail: 'must keep the services that were added before' });
   }
-  const excludedPlaces =
-    patch.placesOfRisk === undefined ? file.excludedPlaces : [...new Set(patch.placesOfRisk.map(({ place }) => place))];
   const { facts, persons: codedPersons, disclosures } = prepared;
   for (const [index, name] of patch.asked.entries()) {
     if (name in facts)

@@ -1,6 +1,6 @@
 import { deniedByFindings, FACTS_KEPT_IN_INTAKE, travellingFacts, whyNoRegionOf, withFindings } from '@safeguard/contracts';
 import type { CodedPerson, EvidenceRecord, Facts, FieldProblem, TravelWindow } from '@safeguard/contracts';
-import { contradictingPairs, contradictionsIn, transferToOwnCountry } from '../facts/contradictions.js';
+import { contradictingPairs, contradictionsIn, deniesPlaceOfRisk, transferToOwnCountry } from '../facts/contradictions.js';
 import { deriveFacts } from '../facts/derived-facts.js';
 import type { PersonStated } from '../facts/derived-facts.js';
 
@@ -11,6 +11,7 @@ export interface RevisionStated {
   readonly companionsKnown: boolean;
   readonly evidence: readonly EvidenceRecord[];
   readonly travelWindow: TravelWindow | null;
+  readonly placesOfRisk: readonly string[];
   readonly today: string;
   readonly processStartedOn: string;
   readonly disclosedBefore?: boolean;
@@ -61,6 +62,12 @@ const OF_A_CHILD: FieldProblem = {
   detail: 'is about whoever returns, who is no child: say it of the child, under persons',
 };
 
+const BESIDE_DANGER: FieldProblem = {
+  pointer: '/facts/traffickersAtDestination',
+  rule: 'place-of-risk',
+  detail: 'no contradicts placesOfRisk: the return leads to one of them, and no fact says who is a danger there',
+};
+
 /** Kosovo under the code of Serbia would be judged by Serbia's profile. A region of another country is a contradiction, and told as that. */
 function regionNotReviewed({ destinationRegion: region }: Facts): FieldProblem[] {
   const detail = typeof region === 'string' && region !== 'unknown' ? whyNoRegionOf(region.slice(0, 2), region) : null;
@@ -77,7 +84,10 @@ export function prepareRevision(
 ): { readonly problems: readonly FieldProblem[]; readonly revision: PreparedRevision } {
   const denied = deniedByFindings(statedNow, stated.evidence, stated.today, stated.persons);
   const told = withFindings(stated, stated.evidence, stated.today);
-  const { facts, persons } = deriveFacts({ ...stated, ...told, asOf: stated.today });
+  // An earlier no is asked anew: a warning is never refused for what was believed before it.
+  const isBesideDanger = deniesPlaceOfRisk(told.facts, stated.placesOfRisk);
+  const believed: Facts = isBesideDanger ? { ...told.facts, traffickersAtDestination: 'unknown' } : told.facts;
+  const { facts, persons } = deriveFacts({ ...stated, ...told, facts: believed, asOf: stated.today });
   const contradictions = [...contradictionsIn(facts), ...transferToOwnCountry(stated.facts)].map((problem) => ({
     ...problem,
     pointer: `/facts${problem.pointer}`,
@@ -85,10 +95,11 @@ export function prepareRevision(
   const { travelling, kept } = split(facts);
   // Said of a mother it is said of no child of hers: taken, it would count for nothing, and nobody would know.
   const isUnheard = statedNow.facts.bestInterestsOutcome === 'against-return' && facts.bestInterestsOutcome !== 'against-return';
+  const isDeniedNow = isBesideDanger && statedNow.facts.traffickersAtDestination === 'no';
   // Of what is said now only: a region on file keeps nobody from saying anything else.
   const notReviewed = regionNotReviewed(statedNow.facts);
   return {
-    problems: [...denied, ...contradictions, ...(isUnheard ? [OF_A_CHILD] : []), ...notReviewed],
+    problems: [...denied, ...contradictions, ...(isUnheard ? [OF_A_CHILD] : []), ...(isDeniedNow ? [BESIDE_DANGER] : []), ...notReviewed],
     revision: { facts: travelling, disclosures: kept, persons, evidenceEnds: evidenceEnds(stated.evidence, stated.today) },
   };
 }

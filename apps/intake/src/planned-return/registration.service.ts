@@ -238,6 +238,7 @@ function preparedRegistration(
     companionsKnown: input.companionsKnown,
     evidence: referred.evidence.map(codedRecord),
     travelWindow: input.travelWindow,
+    placesOfRisk: input.placesOfRisk.map(({ place }) => place),
     today,
     processStartedOn: today,
   };
