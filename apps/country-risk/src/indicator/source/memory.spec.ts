@@ -27,6 +27,16 @@ async function readInChild(...asked: readonly (readonly [name: string, size: num
 }
 const PATIENCE_MS = isFull ? 3_000_000 : 280_000;
 
+test(
+  'what the test itself holds is not counted as the reader’s',
+  async () => {
+    const held = Buffer.alloc(MOST_MB * 1024 * 1024, 1);
+    const [outcome] = await readInChild(['commas in one line', 1]);
+    expect(outcome?.maxRssMb).toBeLessThan(held.length / 1024 / 1024);
+  },
+  PATIENCE_MS,
+);
+
 const XML = 'http://schemas.openxmlformats.org';
 const LINK = `${XML}/officeDocument/2006/relationships`;
 /** A workbook of one sheet with these rows. */
