@@ -11,6 +11,8 @@ const CHILD = join(dirname(shippedRulebook()), 'test/read-in-child.mjs');
 const isFull = process.env['TEST_FULL'] === '1';
 const MEGABYTES = isFull ? 1024 : 12;
 const MOST_MB = 400;
+/** Held lower, so that a busy machine does not take a workbook to the limit. */
+const MOST_WORKBOOK_MB = 320;
 
 interface Outcome {
   readonly refused?: { readonly pointer: string; readonly rule: string };
@@ -63,6 +65,7 @@ describe('a workbook of a few kilobytes is refused before it takes the memory of
 
   const BOOKS = [
     ['with a cell in its last corner', '<row r="1048576"><c r="XFD1048576"><v>1</v></c></row>', 'xlsx-size'],
+    ['with a cell far beyond its last column', '<row r="1"><c r="ZZZZZZ1"><v>1</v></c></row>', 'xlsx-size'],
     ['full of text', Array.from({ length: 780 }, (_, index) => textRow(index + 1)).join(''), 'header'],
     [
       'that unpacks to more than any publisher’s',
@@ -82,7 +85,7 @@ describe('a workbook of a few kilobytes is refused before it takes the memory of
 
   test.each(BOOKS.map(([name, , rule], index) => [name, rule, index] as const))('%s', (_, rule, index) => {
     expect(outcomes[index]).toMatchObject({ refused: { rule } });
-    expect(outcomes[index]?.maxRssMb).toBeLessThan(MOST_MB);
+    expect(outcomes[index]?.maxRssMb).toBeLessThan(MOST_WORKBOOK_MB);
   });
 });
 
