@@ -1,3 +1,4 @@
+import { isRegionCode, whyNoRegionOf } from '@safeguard/contracts';
 import { numberOf, shown, tidy } from './cell.js';
 import type { CheckRule } from './source-description.js';
 import type { SourceRow } from './source-row.js';
@@ -117,10 +118,13 @@ function between({ column, lower, upper }: Extract<CheckRule, { kind: 'between' 
 /** One analyst fills in a table and applies it: by a region's own value they would lower the region alone, which takes two. */
 function noRegion({ column }: Extract<CheckRule, { kind: 'no-region' }>): RowCheck {
   return {
-    row: (row) =>
-      (row.text(column) ?? '') === ''
-        ? []
-        : [problem(row, column, 'must be empty: a region is raised or lowered by an override', 'region')],
+    row: (row) => {
+      const region = row.text(column) ?? '';
+      if (region === '') return [];
+      // Who only emptied the cell would give a figure of Kosovo to Serbia.
+      const elsewhere = isRegionCode(region) ? whyNoRegionOf(region.slice(0, 2), region) : null;
+      return [problem(row, column, elsewhere ?? 'must be empty: a region is raised or lowered by an override', 'region')];
+    },
     end: () => [],
   };
 }

@@ -1,4 +1,4 @@
-import { alpha2Of, COUNTRIES, isCountryCode, isRegionCode } from '@safeguard/contracts';
+import { alpha2Of, COUNTRIES, isCountryCode, isRegionCode, whyNoRegionOf } from '@safeguard/contracts';
 import { shown } from './cell.js';
 import { patternOf } from './pattern.js';
 import type { CodeTable, CountryRule, RegionRule, Scheme } from './source-description.js';
@@ -62,7 +62,7 @@ export function regionNamed(name: string, country: string, rule: RegionRule, reg
   const ending = (rule.drop ?? []).find((words) => name.endsWith(words));
   const short = ending === undefined ? name : name.slice(0, -ending.length);
   const stated = rule.names?.[short] ?? rule.names?.[name];
-  if (stated !== undefined) return isRegionCode(stated) && stated.startsWith(`${country}-`) ? stated : undefined;
+  if (stated !== undefined) return isRegionCode(stated) && whyNoRegionOf(country, stated) === null ? stated : undefined;
   const found = (regions.get(country) ?? []).filter((region) => [name, short].some((one) => plain(region.name) === plain(one)));
   return found.length === 1 ? found[0]?.code : undefined;
 }
