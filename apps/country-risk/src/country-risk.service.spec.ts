@@ -574,6 +574,17 @@ describe('country-risk', () => {
     }
   });
 
+  test.each(['RS?region=RS-KM', 'RS?region=RS-28', 'XK?region=RS-28'])(
+    'Kosovo is not read with the profile of Serbia: %s',
+    async (place) => {
+      const refused = await http()
+        .get(`/api/countries/${place}`)
+        .set(await as('olga.officer'))
+        .expect(422);
+      expect(refused.body.errors).toEqual([{ pointer: '?region', rule: 'region', detail: expect.stringContaining('the country XK') }]);
+    },
+  );
+
   test('a review past its end is made again as of then, and evidence that ended opens its safeguard', async () => {
     const caseRef = randomUUID();
     await send([submitted(facts(caseRef, 1, { destinationCountry: 'AL', destinationRegion: 'AL-11' }))]);

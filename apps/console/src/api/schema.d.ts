@@ -2604,7 +2604,7 @@ export interface paths {
                         "application/json": components["schemas"]["CountryView"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/invalid-fields` */
                 default: {
                     headers: {
                         [name: string]: unknown;

@@ -22,7 +22,7 @@ export class CountryController {
   @Get(':code')
   @Allows('country.read')
   @ApiOkResponse({ type: CountryView })
-  @ApiProblems('not-found')
+  @ApiProblems('not-found', 'invalid-fields')
   read(@Param('code') code: string, @Query() query: CountryQuery): Promise<CountryView> {
     return this.countries.read(code, query);
   }

@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
-import { COUNTRIES, isCountryCode } from '@safeguard/contracts';
+import { COUNTRIES, isCountryCode, whyNoRegionOf } from '@safeguard/contracts';
 import { SYSTEM, Transactions } from '@safeguard/persistence';
-import { Clock, dayOf, Problem } from '@safeguard/platform';
+import { Clock, dayOf, FieldProblems, Problem } from '@safeguard/platform';
 import { RulebookService } from '../rulebook/rulebook.service.js';
 import { countryListItem, countryView } from './country.dto.js';
 import type { CountryListView, CountryQuery, CountryView, LevelHistoryView } from './country.dto.js';
@@ -52,6 +52,9 @@ export class CountryService {
   async read(code: string, query: CountryQuery): Promise<CountryView> {
     const country = countryCode(code);
     const region = query.region ?? null;
+    // Kosovo under the code of Serbia would be read with Serbia's profile.
+    const detail = region === null ? null : whyNoRegionOf(region.slice(0, 2), region);
+    if (detail !== null) throw new FieldProblems([{ pointer: '?region', rule: 'region', detail }]);
     if (region !== null && !region.startsWith(`${country}-`)) {
       throw new Problem('not-found', 404, 'The region is none of this country.');
     }

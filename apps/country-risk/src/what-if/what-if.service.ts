@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { withFindings } from '@safeguard/contracts';
+import { isRegionCode, whyNoRegionOf, withFindings } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
 import { recordAudit, Transactions } from '@safeguard/persistence';
 import { Clock, dayOf, FieldProblems } from '@safeguard/platform';
@@ -23,18 +23,24 @@ export interface Supposed extends Supposition {
   readonly verdict: Verdict;
 }
 
+/** Kosovo under the code of Serbia would be judged by Serbia's profile. */
+const whyNotReviewed = (region: unknown): string | null => (isRegionCode(region) ? whyNoRegionOf(region.slice(0, 2), region) : null);
+
 /** What no field rule sees: how parts of the case belong together. */
 function problemsOf({ reviewCase, country, region }: Supposition): FieldError[] {
-  const { travelWindow, persons } = reviewCase;
+  const { facts, travelWindow, persons } = reviewCase;
   const problems: FieldError[] = [];
   const refuse = (pointer: string, rule: string, detail: string): void => {
     problems.push({ pointer: `#/${pointer}`, rule, detail });
   };
   if (travelWindow !== null && travelWindow.latest < travelWindow.earliest)
     refuse('travelWindow/latest', 'window-order', 'must not be before earliest');
-  if (region !== null && country !== null && !region.startsWith(`${country}-`))
+  const [ofPlace, ofFacts] = [whyNotReviewed(region), facts.destinationRegion === region ? null : whyNotReviewed(facts.destinationRegion)];
+  if (ofPlace !== null) refuse('destinationRegion', 'region', ofPlace);
+  else if (region !== null && country === null) refuse('destinationCountry', 'region-of-country', 'is missing beside its region');
+  else if (region !== null && country !== null && !region.startsWith(`${country}-`))
     refuse('destinationRegion', 'region-of-country', `is no region of ${country}`);
-  if (region !== null && country === null) refuse('destinationCountry', 'region-of-country', 'is missing beside its region');
+  if (ofFacts !== null) refuse('facts/destinationRegion', 'region', ofFacts);
   if (persons.length > 0 && persons.filter(({ role }) => role === 'principal').length !== 1)
     refuse('persons', 'one-principal', 'must hold exactly one principal');
   if (new Set(persons.map(({ personRef }) => personRef)).size !== persons.length)

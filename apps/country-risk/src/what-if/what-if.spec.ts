@@ -195,6 +195,16 @@ describe('asking the rulebook', () => {
     });
 
     test.each([
+      ['#/destinationRegion', { destinationCountry: 'RS', destinationRegion: 'RS-KM' }],
+      ['#/destinationRegion', { destinationCountry: 'XK', destinationRegion: 'RS-28' }],
+      ['#/facts/destinationRegion', { destinationCountry: 'RS', facts: { destinationRegion: 'RS-28' } }],
+    ])('Kosovo is not supposed as a part of Serbia: %s of %j', async (pointer, place) => {
+      const answer = await ask({ facts: {}, ...place });
+      expect(answer.status).toBe(422);
+      expect(answer.body.errors).toEqual([{ pointer, rule: 'region', detail: expect.stringContaining('the country XK') }]);
+    });
+
+    test.each([
       ['olga.officer', 200],
       ['sara.senior', 200],
       ['mona.monitor', 200],
