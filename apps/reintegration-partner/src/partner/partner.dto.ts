@@ -1,5 +1,14 @@
 import { ApiProperty, ApiPropertyOptional, PartialType } from '@nestjs/swagger';
-import { countryOfRegion, FACTS, IsCountryCode, IsDay, IsRegionCode, SERVICE_CODES } from '@safeguard/contracts';
+import {
+  countryOfRegion,
+  FACTS,
+  IsCountryCode,
+  IsDay,
+  IsRegionCode,
+  isRegionCode,
+  SERVICE_CODES,
+  whyNoRegionOf,
+} from '@safeguard/contracts';
 import type { ServiceCode } from '@safeguard/contracts';
 import { PageQuery } from '@safeguard/platform';
 import { Transform, Type } from 'class-transformer';
@@ -63,6 +72,21 @@ const LiesInItsCountry = (): PropertyDecorator =>
     { each: true },
   );
 
+function whyNotServed({ country, regions }: PlaceDto): string | undefined {
+  const codes = Array.isArray(regions) ? regions.filter(isRegionCode) : [];
+  return codes.map((region) => whyNoRegionOf(country, region)).find((detail) => detail !== null);
+}
+
+/** A place that serves a region to which no return leads would be offered nobody, and nobody would see why. */
+const AreRegionsOfReturns = (): PropertyDecorator =>
+  ValidateBy({
+    name: 'region',
+    validator: {
+      validate: (_, args) => whyNotServed(args?.object as PlaceDto) === undefined,
+      defaultMessage: (args) => `one of them ${whyNotServed(args?.object as PlaceDto) ?? ''}`,
+    },
+  });
+
 export class PlaceDto {
   @ApiProperty() @IsCountryCode() country!: string;
   /** ISO 3166-2 regions served from there; empty or absent = the whole country. */
@@ -72,6 +96,7 @@ export class PlaceDto {
   @ArrayMaxSize(200)
   @ArrayUnique()
   @IsRegionCode({ each: true })
+  @AreRegionsOfReturns()
   regions?: string[];
   /** ISO 3166-2 districts where people are received: compared with places of risk, which have no other codes. */
   @ApiPropertyOptional({ isArray: true, type: String })

@@ -291,6 +291,17 @@ test('a shelter in Kosovo is no place in Serbia: who is housed there would be re
   expect((await add('XK')).status).toBe(200);
 });
 
+test.each([
+  ['RS', 'RS-KM', 'the country XK'],
+  ['XK', 'RS-28', 'the country XK'],
+  ['RS', 'GE-TB', 'no region of that country'],
+])('a place in %s does not serve %s: no return leads there', async (country, region, why) => {
+  const { partnerId } = await service.partner('ngo-harbour');
+  const places = [{ country, label: 'House', regions: [region] }];
+  const { body } = await service.call(OPERATOR, 'patch', `/api/partners/${partnerId}`, { places }, { 'if-match': '1' });
+  expect(body.errors).toEqual([{ pointer: '#/places/0/regions', rule: 'region', detail: expect.stringContaining(why) }]);
+});
+
 test('whoever has not declared its conflicts for a year is found, and an address is taken back', async () => {
   const { partnerId } = await service.partner('ngo-harbour', { partner: { contactEmail: 'night@harbour.example' } });
   await service.partner('ngo-lighthouse');
