@@ -70,7 +70,14 @@ export function PlacesOfRisk({ places, destination, say }: Props) {
           />
           {country !== '' && (
             <Suspense fallback={<Loading />}>
-              <RegionSelect country={country} label={t('place.region')} unknown={t('value.unknown')} value={place} onChange={setPlace} />
+              <RegionSelect
+                country={country}
+                districts
+                label={t('place.region')}
+                unknown={t('value.unknown')}
+                value={place}
+                onChange={setPlace}
+              />
             </Suspense>
           )}
           <TextInput

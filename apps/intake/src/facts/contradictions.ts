@@ -1,4 +1,4 @@
-import { regionContains } from '@safeguard/contracts';
+import { countryOfRegion, regionContains } from '@safeguard/contracts';
 import type { FactName, Facts, FactValue, FieldProblem } from '@safeguard/contracts';
 import { oldestOf, UNDER_18 } from './age.js';
 
@@ -131,8 +131,9 @@ const RISK_PERSONS = [
 /** Whether the return leads where somebody who is a danger lives or works, or may, while the facts say that there is nobody. */
 export function deniesPlaceOfRisk(facts: Facts, places: readonly string[]): boolean {
   const region = known(facts, 'destinationRegion');
-  const leadsThere = typeof region === 'string' && places.some((place) => regionContains(place, region) !== 'no');
-  return leadsThere && RISK_PERSONS.every((name) => facts[name] === 'no');
+  const mayLeadTo = (place: string): boolean =>
+    typeof region === 'string' ? regionContains(place, region) !== 'no' : countryOfRegion(place) === facts.destinationCountry;
+  return places.some(mayLeadTo) && RISK_PERSONS.every((name) => facts[name] === 'no');
 }
 
 function regionWithoutCountry(facts: Facts): FieldProblem[] {

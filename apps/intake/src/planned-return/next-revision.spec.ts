@@ -112,6 +112,12 @@ describe('what is on file', () => {
       expect(said({ facts: { destinationRegion: 'AL-02' } }, { ...toTirana, excludedPlaces: ['AL-02'] })).toBeUndefined();
     });
 
+    test('is asked again where nobody says to which region of that country she goes', () => {
+      const toKosovo = { facts: { ...onFile.facts, destinationCountry: 'XK', destinationRegion: 'unknown' } };
+      expect(said({ placesOfRisk: [{ place: 'RS-00' }] }, toKosovo)).toBe('no');
+      expect(said({ placesOfRisk: [{ place: 'RS-27' }] }, toKosovo)).toBeUndefined();
+    });
+
     test('falls by itself on a file from before, and cannot be said again', () => {
       expect(next({}, warned).derivedDiffer).toBe(true);
       const saidAgain = { ...NO_PATCH, facts: { traffickersAtDestination: 'no' } };

@@ -56,6 +56,7 @@ export function PlaceFields({ place, say, error }: Props) {
           />
           <RegionsSelect
             country={country}
+            districts
             label={t('directory:premises')}
             description={t('directory:premises-explained')}
             value={premises}
