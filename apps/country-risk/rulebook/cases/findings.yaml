@@ -96,3 +96,42 @@
   with: [{ kind: EV-32, outcome: adverse }]
   without: [EV-24]
   expect: { individual: low, overall: standard, open: { SG-37: unanswered } }
+- id: finding-specialist
+  title: The specialist's no was entered as good for one day; a physician has since found her fit
+  asOf: 2026-03-10
+  with: [{ kind: EV-35, outcome: adverse, validFrom: 2026-03-01, validUntil: 2026-03-01 }, { kind: EV-17, validFrom: 2026-03-02 }]
+  expect: { individual: low, overall: standard, open: { SG-29: adverse } }
+- id: finding-family-life
+  title: The finding on her family life has run out; the authority has since reviewed residence grounds
+  asOf: 2026-03-10
+  with: [{ kind: EV-15, outcome: adverse, validFrom: 2026-03-01, validUntil: 2026-03-01 }, { kind: EV-14, validFrom: 2026-03-02 }]
+  expect: { individual: low, overall: standard, open: { SG-27: adverse } }
+- id: finding-witness
+  title: The finding on her risk as a witness has run out; a general assessment has followed
+  asOf: 2026-03-10
+  with: [{ kind: EV-26, outcome: adverse, validFrom: 2026-03-01, validUntil: 2026-03-01 }, { kind: EV-01, validFrom: 2026-03-02 }]
+  expect: { individual: low, overall: standard, open: { SG-39: adverse } }
+- id: finding-punishment
+  title: The finding that charges stand has run out; she has since had legal advice
+  asOf: 2026-03-10
+  with: [{ kind: EV-33, outcome: adverse, validFrom: 2026-03-01, validUntil: 2026-03-01 }, { kind: EV-11, validFrom: 2026-03-02 }]
+  expect: { individual: low, overall: standard, open: { SG-25: adverse } }
+- id: finding-child-taken-off
+  title: The panel decided for the son's return and against the daughter's; the daughter is taken off the list
+  why: That the others go without her is a new question for the panel (CRC 9).
+  facts: { dependentChildren: yes }
+  asOf: 2026-03-10
+  persons:
+    - { personRef: mother, role: principal, ageBand: 30-59 }
+    - {
+        personRef: son,
+        role: accompanying,
+        ageBand: 0-11,
+        destinationAdmission: national,
+        travelFitness: fit,
+        bestInterestsOutcome: for-return,
+      }
+  with:
+    - { kind: EV-18, persons: [son], validFrom: 2026-03-01 }
+    - { kind: EV-18, persons: [daughter], outcome: adverse, validFrom: 2026-03-01 }
+  expect: { individual: low, overall: standard, factors: [RF-20], open: { SG-30: adverse }, services: [SV-14] }

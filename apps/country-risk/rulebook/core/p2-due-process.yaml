@@ -167,7 +167,7 @@ safeguards:
       A non-punishment review (EV-33) and a senior note (EV-34).
     effect: senior-review
     lift: senior-note
-    applies: maybe(f.compelledOffences) || maybe(f.entryBan)
+    applies: maybe(f.compelledOffences) || maybe(f.entryBan) || against('EV-33')
     met: >-
       ev('EV-33') && ev('EV-34')
     sources:

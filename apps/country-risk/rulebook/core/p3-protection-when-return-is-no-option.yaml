@@ -31,7 +31,7 @@ safeguards:
       An assessment of family and private life, with the children left behind (EV-15).
     effect: blocks
     lift: L1
-    applies: maybe(f.familyInHostCountry) || maybe(f.soleCarerInHost)
+    applies: maybe(f.familyInHostCountry) || maybe(f.soleCarerInHost) || against('EV-15')
     met: >-
       ev('EV-15')
     sources:
@@ -66,7 +66,8 @@ safeguards:
     lift: none
     applies: true
     met: >-
-      is(f.travelFitness, ['fit', 'fit-with-conditions']) && ev('EV-17') && (is(f.pregnancy, ['no', 'early']) || ev('EV-35')) && (is(f.selfHarmRisk, ['no']) || ev('EV-35'))
+      is(f.travelFitness, ['fit', 'fit-with-conditions']) && ev('EV-17') && (is(f.pregnancy, ['no', 'early']) || ev('EV-35')) && (is(f.selfHarmRisk, ['no']) || ev('EV-35')) &&
+      !against('EV-35')
     sources:
       - { instrument: ECHR, article: '2, 3' }
       - { instrument: RD, article: '5, 9(2)' }

@@ -30,7 +30,8 @@ safeguards:
     effect: blocks
     lift: none
     applies: >-
-      may(f.witnessProtection, ['needed']) || (may(f.proceedings, ['owed', 'investigation', 'trial']) && maybe(f.gaveInformation))
+      may(f.witnessProtection, ['needed']) || (may(f.proceedings, ['owed', 'investigation', 'trial']) && maybe(f.gaveInformation)) ||
+      against('EV-26')
     met: >-
       is(f.witnessProtection, ['in-place', 'not-needed']) && ev('EV-26')
     sources:

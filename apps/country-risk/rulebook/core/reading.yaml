@@ -56,7 +56,7 @@ evidence:
   againstAnybody: true
   # Days are those of UTC, and east of Greenwich a paper of tonight bears tomorrow's date: a finding against does not wait for it.
   againstAtOnce: true
-  # That the conference has met again, or the physician thought better of it, is shown and not merely said.
+  # Not by somebody's word, nor by taking the child off the list whom it is about, nor by an analyst's note that knows nothing of the file.
   answeredByPaperOnly: true
   # Falls with a later crisis event once the region is affected, or with one in a transit country.
   fallsWithCrisis: [EV-01]

@@ -21,17 +21,19 @@ export function evidenceOf(review: ReviewCase, destination: DestinationReading, 
   // A note on the file does not say of which place it speaks: it may be the routine one on the country.
   const records =
     destination.warnings === undefined ? onFile : onFile.filter(({ kind, outcome }) => kind !== NOTED_KIND || outcome === 'adverse');
-  return new DatedEvidence(
-    {
-      records,
-      notes: destination.notes,
-      today,
-      lastDay: review.travelWindow?.latest ?? null,
-      personsFor: personsConcerned(review.persons, review.facts, rules),
-      ...(overtakenBy === null ? {} : { overtakenBy }),
-    },
-    evidence,
-  );
+  const asked = {
+    today,
+    lastDay: review.travelWindow?.latest ?? null,
+    personsFor: personsConcerned(review.persons, review.facts, rules),
+    ...(overtakenBy === null ? {} : { overtakenBy }),
+  };
+  // Nor does the routine note know what was found for this person.
+  const isFoundForHer =
+    rules.answeredByPaperOnly === true &&
+    destination.notes.length > 0 &&
+    new DatedEvidence({ ...asked, records: onFile }, evidence).isAgainst(NOTED_KIND);
+  const notes = isFoundForHer ? destination.notes.filter(({ outcome }) => outcome === 'adverse') : destination.notes;
+  return new DatedEvidence({ ...asked, records, notes }, evidence);
 }
 
 /**

@@ -44,7 +44,11 @@ export function personsConcerned(
   const refs = (wanted: (person: CodedPerson) => boolean): string[] => persons.filter(wanted).map(({ personRef }) => personRef);
   return (kind, records) => {
     if (rules.forEveryPerson.includes(kind)) return refs(() => true);
-    if (rules.forEveryChild.includes(kind)) return childrenAmong(persons, facts);
+    if (rules.forEveryChild.includes(kind)) {
+      const isGone = (ref: string): boolean => persons.length > 0 && persons.every(({ personRef }) => personRef !== ref);
+      const gone = rules.answeredByPaperOnly === true ? foundAgainst(persons, records).filter(isGone) : [];
+      return [...childrenAmong(persons, facts), ...gone];
+    }
     const principal = refs(({ role }) => role === 'principal');
     if (principal.length === 0 || rules.againstAnybody !== true) return principal;
     return [...new Set([...principal, ...foundAgainst(persons, records)])];

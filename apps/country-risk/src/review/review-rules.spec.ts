@@ -142,6 +142,13 @@ describe('canonical form and digests', () => {
     expect(noteReads({ notes: [note(null, 'adverse', '2026-03-01'), note('GE-TB', 'favourable', '2026-03-05')] })).toBe('holds');
   });
 
+  test('nor does it answer one on her own file; a later one there does', () => {
+    const notes = [note(null, 'favourable', '2026-03-05')];
+    const found = note(null, 'adverse', '2026-03-01').record;
+    expect(noteReads({ notes }, 'GE-TB', [found])).toBe('adverse');
+    expect(noteReads({ notes }, 'GE-TB', [found, note(null, 'favourable', '2026-03-02').record])).toBe('holds');
+  });
+
   test('a note says nothing of an advisory against return that was entered after it, however old the advisory is', () => {
     const advisory = {
       flag: 'nonReturnAdvisory',

@@ -47,7 +47,7 @@ export interface ReadingRules {
     readonly againstAnybody?: boolean;
     /** Absent in rulebooks that let an adverse finding wait for the day on it. */
     readonly againstAtOnce?: boolean;
-    /** Absent in rulebooks that let somebody's word answer an adverse finding. */
+    /** Absent in rulebooks in which a word, a region note or a shorter list of children answered an adverse finding. */
     readonly answeredByPaperOnly?: boolean;
     readonly fallsWithCrisis: readonly string[];
     /** Absent in rulebooks that let a note from before a crisis speak of it. */

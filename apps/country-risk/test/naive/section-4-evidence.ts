@@ -136,7 +136,9 @@ function concerned(kind: string, of: NaiveCase, safeguard: string): string[] {
     const principal = those(({ role }) => role === 'principal');
     return principal.length === 0 ? [] : [...principal, ...oncePutInDoubt(kind, of, safeguard)];
   }
-  const listed = those((person) => mayBeChild(person, of));
+  const onTheList = those(() => true);
+  const leftBehind = onTheList.length === 0 ? [] : oncePutInDoubt(kind, of, safeguard).filter((ref) => !onTheList.includes(ref));
+  const listed = [...those((person) => mayBeChild(person, of)), ...leftBehind];
   const isOneAlong = of.persons.some((person) => person.role === 'accompanying' && mayBeChild(person, of));
   if (of.persons.length === 0 || isOneAlong || of.facts['dependentChildren'] === 'no') return listed;
   // 3.4: a child who turns 18 in the process keeps the safeguards of one.

@@ -186,7 +186,7 @@ export const SAFEGUARDS: Readonly<Record<string, NaiveSafeguard>> = {
   // Non-punishment
   'SG-25': {
     bar: false,
-    applies: (h) => h.maybe('compelledOffences') || h.maybe('entryBan'),
+    applies: (h) => h.maybe('compelledOffences') || h.maybe('entryBan') || h.against('EV-33'),
     met: (h) => h.ev('EV-33') && h.ev('EV-34'),
   },
   // Alternatives
@@ -198,7 +198,7 @@ export const SAFEGUARDS: Readonly<Record<string, NaiveSafeguard>> = {
   // Family and private life
   'SG-27': {
     bar: false,
-    applies: (h) => h.maybe('familyInHostCountry') || h.maybe('soleCarerInHost'),
+    applies: (h) => h.maybe('familyInHostCountry') || h.maybe('soleCarerInHost') || h.against('EV-15'),
     met: (h) => h.ev('EV-15'),
   },
   // Serious illness without treatment in reach
@@ -215,7 +215,8 @@ export const SAFEGUARDS: Readonly<Record<string, NaiveSafeguard>> = {
       h.is('travelFitness', 'fit', 'fit-with-conditions') &&
       h.ev('EV-17') &&
       (h.is('pregnancy', 'no', 'early') || h.ev('EV-35')) &&
-      (h.is('selfHarmRisk', 'no') || h.ev('EV-35')),
+      (h.is('selfHarmRisk', 'no') || h.ev('EV-35')) &&
+      !h.against('EV-35'),
   },
   // Best interests
   'SG-30': {
@@ -295,7 +296,9 @@ export const SAFEGUARDS: Readonly<Record<string, NaiveSafeguard>> = {
   'SG-39': {
     bar: false,
     applies: (h) =>
-      h.may('witnessProtection', 'needed') || (h.may('proceedings', 'owed', 'investigation', 'trial') && h.maybe('gaveInformation')),
+      h.may('witnessProtection', 'needed') ||
+      (h.may('proceedings', 'owed', 'investigation', 'trial') && h.maybe('gaveInformation')) ||
+      h.against('EV-26'),
     met: (h) => h.is('witnessProtection', 'in-place', 'not-needed') && h.ev('EV-26'),
   },
   // Remedies

@@ -33,7 +33,7 @@ interface Row {
   added_services: ServiceCode[];
   excluded_places: string[];
   submitted_on: string;
-  evidence: (EvidenceRow & Pick<KeptEvidence, 'evidenceId' | 'plannedFor' | 'madeFor' | 'about' | 'foundAmong'>)[] | null;
+  evidence: (EvidenceRow & Pick<KeptEvidence, 'evidenceId' | 'plannedFor' | 'madeFor' | 'about' | 'foundAmong' | 'filed'>)[] | null;
   evidence_ends: StoredCase['evidenceEnds'];
   disclosed_before: boolean;
   is_sealed: boolean;
@@ -74,6 +74,8 @@ const CURRENT = `
                    'safeguards', e.safeguards, 'persons', e.persons, 'about', persons_concerned(e), ${MADE_FOR},
                    'writtenAt', (SELECT to_char(w.recorded_at AT TIME ZONE 'UTC', 'YYYY-MM-DD"T"HH24:MI:SS.MS"Z"') FROM return_revision w
                      WHERE e.kind = 'EV-34' AND w.return_id = e.return_id AND w.revision = e.revision),
+                   'filed', (SELECT json_build_object('revision', w.revision, 'on', (w.recorded_at AT TIME ZONE 'UTC')::date)
+                     FROM return_revision w WHERE w.return_id = e.return_id AND w.revision = e.revision),
                    'foundAmong', (SELECT w.persons FROM return_revision w WHERE e.outcome = 'adverse' AND w.return_id = e.return_id AND w.revision = e.revision))
                  ORDER BY e.revision, e.evidence_id)
             FROM evidence e WHERE e.return_id = p.return_id

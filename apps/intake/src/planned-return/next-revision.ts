@@ -21,6 +21,8 @@ export interface KeptEvidence extends EvidenceRecord, MadeForPlan {
   readonly about: readonly string[] | null;
   /** Of an adverse record: everybody who was on the return when it was recorded. */
   readonly foundAmong?: readonly PersonOfReturn[] | null;
+  /** With which revision, and on which day (UTC), it came onto the file. */
+  readonly filed?: { readonly revision: number; readonly on: string };
 }
 
 /** The current revision, opened: coded parts as stored, sealed ones in the clear. */
@@ -166,9 +168,22 @@ function ofItsPersons(record: KeptEvidence, persons: readonly PersonOfReturn[]):
 
 type Plan = Pick<CaseFile, 'evidence' | 'travelWindow' | 'facts'> & { readonly persons: readonly PersonOfReturn[] };
 
-/** The evidence of a file as it counts for its people, its window and its place. */
-export const evidenceOnFile = ({ evidence, travelWindow, facts, persons }: Plan): EvidenceRecord[] =>
-  evidence.filter((record) => isForPlan(record, travelWindow, facts)).map((record) => codedRecord(ofItsPersons(record, persons)));
+type Filed = EvidenceRecord & Pick<KeptEvidence, 'filed'>;
+
+/** A paper may bear tomorrow's date. By its date it would answer a finding of today that was made when it lay on the file already. */
+function isOvertaken({ kind, outcome, validFrom, filed }: Filed, all: readonly Filed[]): boolean {
+  if (outcome === 'adverse' || filed === undefined || validFrom <= filed.on) return false;
+  const later = all.filter((other) => other.kind === kind && (other.filed?.revision ?? Infinity) > filed.revision);
+  return later.some((other) => other.outcome === 'adverse' && other.validFrom >= filed.on && other.validFrom < validFrom);
+}
+
+/** The evidence of a file as it counts for its people, its window and its place, and beside what is being `added`. */
+export function evidenceOnFile({ evidence, travelWindow, facts, persons }: Plan, added: readonly EvidenceRecord[] = []): EvidenceRecord[] {
+  const all = [...evidence, ...added];
+  return evidence
+    .filter((record) => isForPlan(record, travelWindow, facts) && !isOvertaken(record, all))
+    .map((record) => codedRecord(ofItsPersons(record, persons)));
+}
 
 function isOvercounted(file: CaseFile, counting: readonly EvidenceRecord[], today: string): boolean {
   const ends = evidenceEnds(counting, today);
@@ -206,7 +221,8 @@ export function nextRevision(
     facts: nextFacts(file.facts, patch.facts, askedAnew),
     persons: persons.map(statedPerson),
   };
-  const evidence = [...evidenceOnFile(counting), ...referred.evidence.map(codedRecord)];
+  const added = referred.evidence.map(codedRecord);
+  const evidence = [...evidenceOnFile(counting, added), ...added];
   const companionsKnown = patch.companionsKnown ?? (file.persons.length > 1 || file.facts.dependentChildren === 'no');
   const excludedPlaces =
     patch.placesOfRisk === undefined ? file.excludedPlaces : [...new Set(patch.placesOfRisk.map(({ place }) => place))];

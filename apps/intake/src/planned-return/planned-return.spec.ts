@@ -735,6 +735,19 @@ describe('revision', () => {
     expect(act).toEqual({ channel: 'phone', whose: 'person' });
   });
 
+  test('a paper that bears the date of tomorrow answers no finding of today that came after it', async () => {
+    const assessment = { kind: 'EV-01', issuerRole: 'assessor', basis: 'shown' };
+    const ahead = { ...assessment, outcome: 'favourable', validFrom: dayFromNow(1) };
+    const { caseRef } = await registered(baseline());
+    expect((await patch(caseRef, 1, { evidence: [ahead] })).status).toBe(200);
+    expect((await patch(caseRef, 2, { evidence: [{ ...assessment, outcome: 'adverse', validFrom: today() }] })).status).toBe(200);
+    expect((await patch(caseRef, 3, { facts: { otherDebts: 'yes' } })).status).toBe(200);
+    const revisions = (await intake.said())
+      .filter(({ type }) => type === 'return.revised')
+      .map(({ body }) => body as unknown as FactsOnRecord);
+    expect(revisions.map(({ evidence }) => evidence.some(({ validFrom }) => validFrom === ahead.validFrom))).toEqual([true, false, false]);
+  });
+
   test('a place of risk that is named again keeps its reason; one that is not is none any more', async () => {
     const { caseRef } = await registered(baseline({ placesOfRisk: [{ place: 'AL-02', reason: 'His brother' }, { place: 'AL-03' }] }));
     expect((await patch(caseRef, 1, { placesOfRisk: [{ place: 'AL-02' }, { place: 'AL-11', reason: 'His bar' }] })).status).toBe(200);

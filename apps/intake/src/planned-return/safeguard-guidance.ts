@@ -27,7 +27,7 @@ export const SAFEGUARD_GUIDANCE: Readonly<Record<SafeguardCode, SafeguardGuidanc
     'Individual assessment. Has somebody qualified assessed this person for this place, after a safe chance to speak?',
     'ODIHR P1; CETS 16(2); UNP 11; UNG 6; Rantsev',
     'counsellor',
-    'Give a safe opportunity to speak and have the assessment (EV-01) done by a trained assessor.',
+    'Give a safe opportunity to speak and have the assessment (EV-01) done by a trained assessor. A safety plan (EV-02) against the return is made anew.',
   ),
   'SG-03': guidance(
     'Traffickers near. Are they, or contacts of theirs, at the destination or able to find the person?',
@@ -147,7 +147,7 @@ export const SAFEGUARD_GUIDANCE: Readonly<Record<SafeguardCode, SafeguardGuidanc
     'Legal aid and interpretation given before the decision?',
     'CETS 12(1), 15(2); EU 12(2); RD 13(4); ODIHR P2',
     'lawyer',
-    'Have legal advice given in a language understood (EV-11).',
+    'Have legal advice given in a language understood (EV-11). A litigation record (EV-10) against the return needs a later one.',
   ),
   'SG-23': guidance(
     'Informed consent: own language, capacity, time, independent advice?',
@@ -189,7 +189,7 @@ export const SAFEGUARD_GUIDANCE: Readonly<Record<SafeguardCode, SafeguardGuidanc
     'Fit to travel, including pregnancy and self-harm risk?',
     'ECHR 2, 3; RD 5, 9(2); ODIHR P1',
     'physician',
-    'Obtain the fitness certificate (EV-17), and EV-35 where pregnancy or self-harm risk ask for it.',
+    'Obtain the fitness certificate (EV-17), and EV-35 where pregnancy or self-harm risk ask for it, or an earlier one is against the journey.',
   ),
   'SG-30': guidance(
     'Best interests. Formal determination for the child, and for every child travelling along?',
@@ -231,7 +231,7 @@ export const SAFEGUARD_GUIDANCE: Readonly<Record<SafeguardCode, SafeguardGuidanc
     'Continuity of treatment',
     'RD 5; ICESCR 12; IOM 2007',
     'physician',
-    'Secure provider, first appointment, medicine and cost (EV-23).',
+    'Secure provider, first appointment, medicine and cost (EV-23). A health screening (EV-16) against the return needs a later one.',
   ),
   'SG-37': guidance(
     'Special needs: disability, age, pregnancy, LGBTI, minority',
@@ -279,7 +279,7 @@ export const SAFEGUARD_GUIDANCE: Readonly<Record<SafeguardCode, SafeguardGuidanc
     "High or critical level, or a child: case conference held, person heard, senior officer's note?",
     'NRM 2022; ODIHR P2, P7',
     'nrm-lead',
-    'Hold the case conference, the person heard (EV-31), then the senior note (EV-34).',
+    'Hold the case conference, the person heard (EV-31), then the senior note (EV-34), also on every safeguard on which an earlier one is against the return.',
   ),
   'SG-45': guidance(
     'Two grave factors established or more: no enforced return',
