@@ -33,11 +33,13 @@ export async function resolversOf(tx: Tx, returnId: string): Promise<string[]> {
 
 /**
  * Accounts that let this return go on: ended a stop or a suspension that held it, lifted a safeguard of the current revision, or took
- * back somebody else's refusal, also by the revision that re-opened the case.
+ * back an adverse record or somebody else's refusal, also by the revision that re-opened the case.
  */
 export async function freersOf(tx: Tx, returnId: string): Promise<string[]> {
   const rows = await tx.query<{ freed_by: string }[]>(
     `SELECT e.ended_by AS freed_by FROM stop_end e WHERE e.return_id = $1
+     UNION SELECT a.recorded_by FROM evidence_retraction t JOIN evidence e USING (return_id, evidence_id) JOIN act a ON a.act_id = t.act_id
+      WHERE t.return_id = $1 AND e.outcome = 'adverse'
      UNION SELECT l.signed_by FROM lift l JOIN planned_return p USING (return_id, revision)
       WHERE l.return_id = $1 AND NOT EXISTS (SELECT FROM act a WHERE a.return_id = l.return_id AND a.retracts = l.act_id)
      UNION SELECT e.ended_by FROM planned_return p JOIN return_revision v USING (return_id, revision)

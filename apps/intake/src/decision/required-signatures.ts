@@ -58,14 +58,14 @@ export interface OtherSides {
   readonly assessors: readonly string[];
   /** Accounts that put an objection to this return aside. */
   readonly resolvers: readonly string[];
-  /** Accounts that ended a stop or a suspension of this return, lifted a safeguard of this revision, or re-opened the case after a refusal. */
+  /** Accounts that ended a stop or a suspension, lifted a safeguard of this revision, took a finding back, or re-opened a refused case. */
   readonly freers: readonly string[];
 }
 
 /**
  * Why this person may not give this signature (separation of duties, domain reference 2). `assessors` are the accounts
  * behind EV-01: who judged the danger does not also decide on the return; nor does who put an objection to it aside, ended a halt of
- * it, lifted a safeguard or re-opened it after a refusal.
+ * it, lifted a safeguard, took a finding back or re-opened it after a refusal.
  */
 export function signatureRefusals(
   signer: Signing,

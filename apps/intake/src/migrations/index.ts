@@ -160,6 +160,7 @@ import { ChildLeftBehind1770800000100 } from './1770800000100-child-left-behind.
 import { KnownOnAnotherFile1770800000200 } from './1770800000200-known-on-another-file.js';
 import { JourneyToKosovo1770800000300 } from './1770800000300-journey-to-kosovo.js';
 import { AdmittedAnew1770900000100 } from './1770900000100-admitted-anew.js';
+import { FindingTakenBack1770900000200 } from './1770900000200-finding-taken-back.js';
 
 /** Intake's schema, oldest first. */
 
@@ -323,6 +324,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   KnownOnAnotherFile1770800000200,
   JourneyToKosovo1770800000300,
   AdmittedAnew1770900000100,
+  FindingTakenBack1770900000200,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

@@ -1,0 +1,70 @@
+import { randomInt } from 'node:crypto';
+import { ActingIntake, APPROVE } from '../../test/acting-intake.js';
+import { act, addPerson, approve, becomes, OLGA } from '../../test/case-file.js';
+import type { CaseFile } from '../../test/case-file.js';
+import { FindingTakenBack1770900000200 } from '../migrations/1770900000200-finding-taken-back.js';
+
+let intake: ActingIntake;
+beforeAll(async () => {
+  intake = await ActingIntake.start();
+});
+afterAll(() => intake.stop());
+beforeEach(() => becomes(intake.acts, OLGA));
+
+const decide = async (user: 'sara.senior' | 'selim.senior', file: CaseFile) => (await intake.act(user, file, 'decision', APPROVE)).body;
+
+/** A case that is ready for its decision, from which that account has taken a risk assessment. */
+async function takenBack(outcome: string, by = { user: `${intake.issuer.issuers[0]!.issuer}|sara.senior` }): Promise<CaseFile> {
+  const file = await intake.given();
+  const { rows } = await intake.acts.query(
+    `INSERT INTO evidence (return_id, evidence_id, revision, kind, outcome, basis, issuer_role, valid_from, act_id)
+     VALUES ($1, gen_random_uuid(), 1, 'EV-01', $2, 'shown', 'assessor', current_date, $3) RETURNING evidence_id`,
+    [file.returnId, outcome, await act(intake.acts, file.returnId, 'add-evidence')],
+  );
+  await becomes(intake.acts, by);
+  await intake.acts.query('INSERT INTO evidence_retraction (return_id, evidence_id, revision, act_id) VALUES ($1, $2, 1, $3)', [
+    file.returnId,
+    rows[0].evidence_id,
+    await act(intake.acts, file.returnId, 'retract-evidence'),
+  ]);
+  await becomes(intake.acts, OLGA);
+  return file;
+}
+
+test('who took a finding back does not approve, and is told why; a colleague does', async () => {
+  const file = await takenBack('adverse');
+  expect(await decide('sara.senior', file)).toMatchObject({ type: '/problems/separation-of-duties', refusals: ['freer-decides'] });
+  expect(await decide('selim.senior', file)).toMatchObject({ state: 'approved' });
+});
+
+test('nor at a prompt', async () => {
+  await expect(approve(intake.acts, await takenBack('adverse', OLGA))).rejects.toThrow(/separation-of-duties/);
+});
+
+test('nor on a new file of the person', async () => {
+  const token = randomInt(2 ** 47);
+  const first = await takenBack('adverse');
+  await addPerson(intake.acts, first, token);
+  await intake.act('olga.officer', first, 'withdrawal', { by: 'authority', reasons: 'The plan is given up and made anew.' });
+  const file = await intake.given();
+  await addPerson(intake.acts, file, token);
+  expect(await decide('sara.senior', file)).toMatchObject({ type: '/problems/separation-of-duties' });
+  expect(await decide('selim.senior', file)).toMatchObject({ state: 'approved' });
+});
+
+test('who took back a favourable paper has freed nothing', async () => {
+  expect(await decide('sara.senior', await takenBack('favourable'))).toMatchObject({ state: 'approved' });
+});
+
+test('an upgrade suspends what was approved by whoever took the finding back', async () => {
+  const owner = await intake.connectionOfOwner();
+  const migration = new FindingTakenBack1770900000200();
+  await migration.down(owner as never);
+  const [alone, byAnother] = [await takenBack('adverse', OLGA), await takenBack('adverse')];
+  for (const file of [alone, byAnother]) await approve(intake.acts, file);
+  await migration.up(owner as never);
+  const { rows } = await intake.outside.query('SELECT return_id, causes FROM approval_suspension WHERE return_id = ANY ($1)', [
+    [alone.returnId, byAnother.returnId],
+  ]);
+  expect(rows).toEqual([{ return_id: alone.returnId, causes: ['G-01'] }]);
+});
