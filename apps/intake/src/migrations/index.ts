@@ -161,6 +161,7 @@ import { KnownOnAnotherFile1770800000200 } from './1770800000200-known-on-anothe
 import { JourneyToKosovo1770800000300 } from './1770800000300-journey-to-kosovo.js';
 import { AdmittedAnew1770900000100 } from './1770900000100-admitted-anew.js';
 import { FindingTakenBack1770900000200 } from './1770900000200-finding-taken-back.js';
+import { AnsweredForWhat1770900000300 } from './1770900000300-answered-for-what.js';
 
 /** Intake's schema, oldest first. */
 
@@ -325,6 +326,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   JourneyToKosovo1770800000300,
   AdmittedAnew1770900000100,
   FindingTakenBack1770900000200,
+  AnsweredForWhat1770900000300,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),
