@@ -37,10 +37,12 @@ export type Act = keyof typeof ACTS;
 /** These make a case vanish from the work of others, or decide who leaves with whom. */
 const OF_SENIORS: readonly Act[] = ['duplicate', 'registered-in-error', 'name-parent', 'separation'];
 
-export function possibleActs({ state, party, facts }: PlannedReturn, isSenior: boolean): readonly Act[] {
+export function possibleActs({ state, reasons, party, facts }: PlannedReturn, isSenior: boolean): readonly Act[] {
+  // That it was a refused entry is often learnt when she is back.
+  const cameBack = state === 'suspended' && reasons.some((reason) => reason === 'turned-back' || reason === 'aborted');
   return (Object.keys(ACTS) as Act[]).filter(
     (act) =>
-      (ACTS[act] as readonly State[]).includes(state) &&
+      ((ACTS[act] as readonly State[]).includes(state) || (act === 'entry-refused' && cameBack)) &&
       (isSenior || !OF_SENIORS.includes(act)) &&
       (act !== 'separation' || party?.kind === 'family') &&
       (act !== 'name-parent' || (party?.kind === 'family' && facts['childSituation'] === 'with-parent')),

@@ -8,6 +8,7 @@ import type { CaseAnswer } from '../act/case-act.service.js';
 import type { CaseStanding, LiveDeparture } from '../planned-return/case-standing.js';
 import { arrivalOf } from '../planned-return/return-state.js';
 import type { AfterDepartureDto, DiversionDto, SeparationDto } from './departure.dto.js';
+import { departureCutShort } from './departure.queries.js';
 import { departedAnnouncement, refuseTooLong } from './departure.service.js';
 import { familyAdults } from './family.js';
 
@@ -27,10 +28,14 @@ export class AfterDepartureService {
     private readonly acts: ActService,
   ) {}
 
-  /** Aborted before leaving the country, turned back on the way, entry refused at the destination. `not-travelling` 409. */
+  /**
+   * Aborted before leaving the country, turned back on the way, entry refused at the destination. `not-travelling` 409. None is taken
+   * back, but a refused entry may follow either of the others: it is often learnt later, and only it asks for a new EV-28.
+   */
   comeBack(caller: Caller, caseRef: string, kind: Return, dto: AfterDepartureDto): Promise<{ readonly actId: string } & CaseAnswer> {
     return this.cases.perform(caller, { caseRef, right: 'return.depart' }, async (tx, standing) => {
-      const departure = travelling(standing);
+      const isAfterwards = kind === 'entry-refused' && standing.departure === null;
+      const departure = (isAfterwards ? await departureCutShort(tx, standing.returnId) : undefined) ?? travelling(standing);
       const recorded = await this.acts.record(tx, standing, {
         kind: KINDS[kind],
         caller,

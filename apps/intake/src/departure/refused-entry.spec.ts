@@ -17,6 +17,7 @@ beforeEach(async () => {
 });
 
 const REASONS = { reasons: 'We looked at the whole file again and it holds.' };
+const LEFT = { by: 'police', knownThrough: 'partner', account: 'Put on a plane in the night.' };
 const codes = (body: { obstacles?: { code: string }[] }): string[] => (body.obstacles ?? []).map(({ code }) => code);
 const view = async ({ caseRef }: CaseFile) => (await intake.get('olga.officer', `/api/returns/${caseRef}`)).body;
 const reconfirm = async (file: CaseFile, revision = 1) =>
@@ -33,8 +34,7 @@ async function approved(token?: number): Promise<CaseFile> {
 
 async function refusedEntry(file: CaseFile, meanwhile: () => Promise<unknown> = () => Promise.resolve()): Promise<CaseFile> {
   await intake.clock.advance({ minutes: 1 });
-  const left = { by: 'police', knownThrough: 'partner', account: 'Put on a plane in the night.' };
-  expect((await intake.act('olga.officer', file, 'departure-outside', left, {})).body).toMatchObject({ state: 'departed-outside' });
+  expect((await intake.act('olga.officer', file, 'departure-outside', LEFT, {})).body).toMatchObject({ state: 'departed-outside' });
   await meanwhile();
   await intake.clock.advance({ minutes: 1 });
   const { body } = await intake.act('olga.officer', file, 'entry-refused', { reasons: 'They say she is not their national.' }, {});
@@ -121,6 +121,21 @@ test('a destination that was corrected while she was on the way may be the one t
   const file = await approved();
   await refusedEntry(file, () => moved(file, 2, 'GH'));
   expect(await guarded(file)).toContain('admission-anew');
+});
+
+test.each(['turned-back', 'departure-aborted'])('a refusal that was entered as %s is put right, once', async (path) => {
+  const file = await approved();
+  const refuse = async () => (await intake.act('olga.officer', file, 'entry-refused', REASONS, {})).body;
+  expect(await refuse()).toMatchObject({ type: '/problems/not-travelling' });
+  await intake.clock.advance({ minutes: 1 });
+  await intake.act('olga.officer', file, 'departure-outside', LEFT, {});
+  await intake.clock.advance({ minutes: 1 });
+  await intake.act('olga.officer', file, path, REASONS, {});
+  expect(await reconfirm(file)).toMatchObject({ state: 'approved' });
+
+  expect(await refuse()).toMatchObject({ state: 'suspended' });
+  expect(codes(await reconfirm(file))).toEqual(['admission-anew']);
+  expect(await refuse()).toMatchObject({ type: '/problems/not-travelling' });
 });
 
 test('her other file is halted, also one that is approved already; so is a new one after the plan was given up', async () => {
