@@ -3,6 +3,7 @@ import { ActingIntake, APPROVE } from '../../test/acting-intake.js';
 import { act, addPaper, addPerson, becomes, insertApproval, OLGA, OMAR, revise } from '../../test/case-file.js';
 import type { CaseFile } from '../../test/case-file.js';
 import { AdmittedAnew1770900000100 } from '../migrations/1770900000100-admitted-anew.js';
+import { RefusedOnAnotherFile1770900000400 } from '../migrations/1770900000400-refused-on-another-file.js';
 import { AgeingWorker } from '../planned-return/ageing.worker.js';
 
 let intake: ActingIntake;
@@ -41,6 +42,15 @@ async function refusedEntry(file: CaseFile, meanwhile: () => Promise<unknown> = 
   expect(body).toMatchObject({ state: 'suspended' });
   await intake.clock.advance({ minutes: 1 });
   return file;
+}
+
+async function lookedAt(file: CaseFile): Promise<void> {
+  const files = ((await view(file)).relatedFiles as Record<string, string>[]).map(({ fileRef, outcome, questions }) => ({
+    fileRef,
+    outcome,
+    questions,
+  }));
+  await intake.act('selim.senior', file, 'earlier-files/review', { files, ...REASONS });
 }
 
 /** The next revision leads to that country, from now by the guard's clock. */
@@ -143,12 +153,7 @@ test('her other file is halted, also one that is approved already; so is a new o
   const older = await approved(token);
   const file = await intake.given();
   await addPerson(intake.acts, file, token);
-  const files = ((await view(file)).relatedFiles as Record<string, string>[]).map(({ fileRef, outcome, questions }) => ({
-    fileRef,
-    outcome,
-    questions,
-  }));
-  await intake.act('selim.senior', file, 'earlier-files/review', { files, ...REASONS });
+  await lookedAt(file);
   await intake.act('sara.senior', file, 'decision', APPROVE);
   expect([await intake.stateOf(older), await intake.stateOf(file)]).toEqual(['approved', 'approved']);
   await refusedEntry(file);
@@ -157,15 +162,56 @@ test('her other file is halted, also one that is approved already; so is a new o
   for (const each of [older, file]) await intake.act('olga.officer', each, 'withdrawal', { by: 'authority', ...REASONS });
   const next = await intake.given();
   await addPerson(intake.acts, next, token);
-  expect(await guarded(next)).toEqual(['G-08']);
+  expect(await guarded(next)).toContain('G-08');
+});
+
+/** A new file of whoever was refused entry on one that was given up, after a senior officer's look. */
+async function registeredAnew(): Promise<CaseFile & { readonly her: string }> {
+  const token = randomInt(2 ** 47);
+  await intake.act('olga.officer', await refusedEntry(await approved(token)), 'withdrawal', { by: 'authority', ...REASONS });
+  const file = await intake.given();
+  const her = await addPerson(intake.acts, file, token);
+  await lookedAt(file);
+  return { ...file, her };
+}
+
+test('no look frees a new file from the refusal: it takes a new check of her, and of nobody who was not refused', async () => {
+  const file = await registeredAnew();
+  const companion = await addPerson(intake.acts, file);
+  expect(codes((await intake.act('sara.senior', file, 'decision', APPROVE)).body)).toEqual(['admission-anew']);
+  await addPaper(intake, file, 'EV-28', { daysOld: 7 });
+  await addPaper(intake, file, 'EV-28', { persons: [companion] });
+  expect(await guarded(file)).toContain('admission-anew');
+
+  const other = await registeredAnew();
+  await addPerson(intake.acts, other);
+  const revision = await addPaper(intake, other, 'EV-28', { persons: [other.her] });
+  expect((await intake.act('sara.senior', other, 'decision', APPROVE, { revision })).body).toMatchObject({ state: 'approved' });
+});
+
+test('a new file to another country needs the look alone', async () => {
+  const file = await registeredAnew();
+  await moved(file, 2, 'GH');
+  expect(await guarded(file)).not.toContain('admission-anew');
+});
+
+test('an upgrade suspends a new file that was approved on the look', async () => {
+  const owner = await intake.connectionOfOwner();
+  const migration = new RefusedOnAnotherFile1770900000400();
+  await migration.down(owner as never);
+  const file = await registeredAnew();
+  expect((await intake.act('sara.senior', file, 'decision', APPROVE)).body).toMatchObject({ state: 'approved' });
+  await migration.up(owner as never);
+  expect(await intake.stateOf(file)).toBe('suspended');
 });
 
 test('an upgrade suspends what was confirmed again on the old check', async () => {
   const owner = await intake.connectionOfOwner();
-  const migration = new AdmittedAnew1770900000100();
-  await migration.down(owner as never);
+  const migrations = [new AdmittedAnew1770900000100(), new RefusedOnAnotherFile1770900000400()];
+  for (const migration of migrations.toReversed()) await migration.down(owner as never);
   const [file, other] = [await refusedEntry(await approved()), await approved()];
   expect(await reconfirm(file)).toMatchObject({ state: 'approved' });
-  await migration.up(owner as never);
+  await migrations[0]!.up(owner as never);
   expect([await intake.stateOf(file), await intake.stateOf(other)]).toEqual(['suspended', 'approved']);
+  await migrations[1]!.up(owner as never);
 });
