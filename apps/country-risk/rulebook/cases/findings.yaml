@@ -135,3 +135,22 @@
     - { kind: EV-18, persons: [son], validFrom: 2026-03-01 }
     - { kind: EV-18, persons: [daughter], outcome: adverse, validFrom: 2026-03-01 }
   expect: { individual: low, overall: standard, factors: [RF-20], open: { SG-30: adverse }, services: [SV-14] }
+- id: finding-child-taken-off-answered
+  title: The panel was against the daughter's return and later for it, both long ago; now she stays
+  facts: { dependentChildren: yes }
+  asOf: 2026-03-10
+  persons:
+    - { personRef: mother, role: principal, ageBand: 30-59 }
+    - {
+        personRef: son,
+        role: accompanying,
+        ageBand: 0-11,
+        destinationAdmission: national,
+        travelFitness: fit,
+        bestInterestsOutcome: for-return,
+      }
+  with:
+    - { kind: EV-18, persons: [son], validFrom: 2026-03-01 }
+    - { kind: EV-18, persons: [daughter], outcome: adverse, validFrom: 2025-10-01 }
+    - { kind: EV-18, persons: [daughter], validFrom: 2025-11-01 }
+  expect: { individual: low, overall: standard, factors: [RF-20], also: [SG-30], services: [SV-14] }

@@ -1,4 +1,4 @@
-import { foundAgainst } from '@safeguard/contracts';
+import { concerns, foundAgainst } from '@safeguard/contracts';
 import type { CodedPerson, EvidenceRecord, Facts, Tri } from '@safeguard/contracts';
 import type { ReadingRules } from '../rulebook/rulebook-content.js';
 import type { ReviewCase } from './review-case.js';
@@ -32,6 +32,16 @@ function childrenAmong(persons: readonly CodedPerson[], facts: Facts): string[] 
   return [...refs, ...(justGrownUp.length === 0 ? [NOT_LISTED] : justGrownUp.map(({ personRef }) => personRef))];
 }
 
+/** Who no longer travels and whose last paper is against the return. Once that is answered, nobody renews papers for her. */
+function takenOffUnanswered(persons: readonly CodedPerson[], records: readonly EvidenceRecord[]): string[] {
+  return foundAgainst(persons, records).filter((ref) => {
+    if (persons.length === 0 || persons.some(({ personRef }) => personRef === ref)) return false;
+    const hers = records.filter((record) => concerns(record, ref));
+    const answers = hers.filter(({ outcome, basis }) => outcome === 'favourable' && basis !== 'stated');
+    return hers.some(({ outcome, validFrom }) => outcome === 'adverse' && answers.every((answer) => answer.validFrom <= validFrom));
+  });
+}
+
 /**
  * Whom a record of a kind must concern (domain reference 4.0, Persons): everybody, every child, or the principal, and then everybody whom
  * one was against: a real risk for the daughter bars the return of her mother, until something later of that kind speaks for the daughter.
@@ -45,9 +55,7 @@ export function personsConcerned(
   return (kind, records) => {
     if (rules.forEveryPerson.includes(kind)) return refs(() => true);
     if (rules.forEveryChild.includes(kind)) {
-      const isGone = (ref: string): boolean => persons.length > 0 && persons.every(({ personRef }) => personRef !== ref);
-      const gone = rules.answeredByPaperOnly === true ? foundAgainst(persons, records).filter(isGone) : [];
-      return [...childrenAmong(persons, facts), ...gone];
+      return [...childrenAmong(persons, facts), ...(rules.answeredByPaperOnly === true ? takenOffUnanswered(persons, records) : [])];
     }
     const principal = refs(({ role }) => role === 'principal');
     if (principal.length === 0 || rules.againstAnybody !== true) return principal;

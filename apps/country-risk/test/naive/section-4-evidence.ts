@@ -137,7 +137,8 @@ function concerned(kind: string, of: NaiveCase, safeguard: string): string[] {
     return principal.length === 0 ? [] : [...principal, ...oncePutInDoubt(kind, of, safeguard)];
   }
   const onTheList = those(() => true);
-  const leftBehind = onTheList.length === 0 ? [] : oncePutInDoubt(kind, of, safeguard).filter((ref) => !onTheList.includes(ref));
+  const gone = onTheList.length === 0 ? [] : oncePutInDoubt(kind, of, safeguard).filter((ref) => !onTheList.includes(ref));
+  const leftBehind = gone.filter((ref) => foundFor(ref, of, kind, safeguard) === 'adverse');
   const listed = [...those((person) => mayBeChild(person, of)), ...leftBehind];
   const isOneAlong = of.persons.some((person) => person.role === 'accompanying' && mayBeChild(person, of));
   if (of.persons.length === 0 || isOneAlong || of.facts['dependentChildren'] === 'no') return listed;

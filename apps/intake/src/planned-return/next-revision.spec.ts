@@ -131,6 +131,21 @@ describe('what is on file', () => {
     });
   });
 
+  test('a paper dated tomorrow gives way to a later finding about the same person only', () => {
+    const ahead = {
+      ...onFile.evidence[0]!,
+      kind: 'EV-17',
+      validFrom: '2026-03-03',
+      persons: ['boy'],
+      filed: { revision: 1, on: TODAY },
+    } as const;
+    const isKeptBeside = (personRef: string): boolean => {
+      const found = { ...ahead, outcome: 'adverse', validFrom: TODAY, persons: [personRef], filed: { revision: 2, on: TODAY } } as const;
+      return next({}, { evidence: [ahead, found] }).after.evidence.some(({ outcome }) => outcome === 'favourable');
+    };
+    expect([isKeptBeside('boy'), isKeptBeside('sister')]).toEqual([false, true]);
+  });
+
   test('an early pregnancy is asked again when the journey moves to later days', () => {
     const until = (latest: string) => ({ travelWindow: { earliest: '2026-03-20', latest } });
     const pregnant = { ...until('2026-03-25'), facts: { ...onFile.facts, pregnancy: 'early' } } as const;

@@ -1,4 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
+import { concerns } from '@safeguard/contracts';
 import type { CodedPerson, EvidenceRecord, Facts, FieldProblem, ServiceCode, TravelWindow } from '@safeguard/contracts';
 import type { EvidenceInput } from '../evidence/read-evidence.js';
 import type { RevisionContent } from '../facts/additive-revision.js';
@@ -171,10 +172,11 @@ type Plan = Pick<CaseFile, 'evidence' | 'travelWindow' | 'facts'> & { readonly p
 type Filed = EvidenceRecord & Pick<KeptEvidence, 'filed'>;
 
 /** A paper may bear tomorrow's date. By its date it would answer a finding of today that was made when it lay on the file already. */
-function isOvertaken({ kind, outcome, validFrom, filed }: Filed, all: readonly Filed[]): boolean {
+function isOvertaken({ kind, outcome, validFrom, filed, persons = [] }: Filed, all: readonly Filed[]): boolean {
   if (outcome === 'adverse' || filed === undefined || validFrom <= filed.on) return false;
   const later = all.filter((other) => other.kind === kind && (other.filed?.revision ?? Infinity) > filed.revision);
-  return later.some((other) => other.outcome === 'adverse' && other.validFrom >= filed.on && other.validFrom < validFrom);
+  const ofSame = later.filter((other) => persons.length === 0 || persons.some((personRef) => concerns(other, personRef)));
+  return ofSame.some((other) => other.outcome === 'adverse' && other.validFrom >= filed.on && other.validFrom < validFrom);
 }
 
 /** The evidence of a file as it counts for its people, its window and its place, and beside what is being `added`. */
