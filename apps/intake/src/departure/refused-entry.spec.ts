@@ -3,7 +3,6 @@ import { ActingIntake, APPROVE } from '../../test/acting-intake.js';
 import { act, addPaper, addPerson, becomes, insertApproval, OLGA, OMAR, revise } from '../../test/case-file.js';
 import type { CaseFile } from '../../test/case-file.js';
 import { AdmittedAnew1770900000100 } from '../migrations/1770900000100-admitted-anew.js';
-import { RefusedOnAnotherFile1770900000400 } from '../migrations/1770900000400-refused-on-another-file.js';
 import { AgeingWorker } from '../planned-return/ageing.worker.js';
 
 let intake: ActingIntake;
@@ -197,7 +196,7 @@ test('a new file to another country needs the look alone', async () => {
 
 test('an upgrade suspends a new file that was approved on the look', async () => {
   const owner = await intake.connectionOfOwner();
-  const migration = new RefusedOnAnotherFile1770900000400();
+  const migration = new AdmittedAnew1770900000100();
   await migration.down(owner as never);
   const file = await registeredAnew();
   expect((await intake.act('sara.senior', file, 'decision', APPROVE)).body).toMatchObject({ state: 'approved' });
@@ -207,11 +206,10 @@ test('an upgrade suspends a new file that was approved on the look', async () =>
 
 test('an upgrade suspends what was confirmed again on the old check', async () => {
   const owner = await intake.connectionOfOwner();
-  const migrations = [new AdmittedAnew1770900000100(), new RefusedOnAnotherFile1770900000400()];
-  for (const migration of migrations.toReversed()) await migration.down(owner as never);
+  const migration = new AdmittedAnew1770900000100();
+  await migration.down(owner as never);
   const [file, other] = [await refusedEntry(await approved()), await approved()];
   expect(await reconfirm(file)).toMatchObject({ state: 'approved' });
-  await migrations[0]!.up(owner as never);
+  await migration.up(owner as never);
   expect([await intake.stateOf(file), await intake.stateOf(other)]).toEqual(['suspended', 'approved']);
-  await migrations[1]!.up(owner as never);
 });

@@ -1,12 +1,25 @@
 import { inFunction } from '@safeguard/persistence';
 import type { MigrationInterface, QueryRunner } from 'typeorm';
 
-const OWN = 'LANGUAGE plpgsql SECURITY DEFINER SET search_path = public, pg_temp SET plan_cache_mode = force_generic_plan';
+const SETTINGS = 'SET search_path = public, pg_temp SET plan_cache_mode = force_generic_plan';
+const OWN = `LANGUAGE plpgsql SECURITY DEFINER ${SETTINGS}`;
+const NOT_LEFT = "('under-review', 'blocked', 'awaiting-support', 'ready-for-decision', 'approved', 'suspended')";
 
 const FUNCTIONS = `
--- Refusals of entry that no document check has answered for everybody who travels, and by which country; null: nobody had said.
--- A plan can be corrected while she is on the way: every country counts that it named from the departure to the refusal.
-CREATE FUNCTION unanswered_refusals(of_return uuid) RETURNS TABLE (act_id uuid, country text) ${OWN} AS $$
+-- Where the return led at that revision, or first led afterwards; null: nobody has said.
+CREATE FUNCTION place_at(of_return uuid, of_revision int, OUT country text, OUT region text) LANGUAGE plpgsql STABLE ${SETTINGS} AS $$
+BEGIN
+  SELECT v.destination_country INTO country FROM public.return_revision v
+   WHERE v.return_id = of_return AND v.revision >= of_revision AND v.destination_country IS NOT NULL ORDER BY v.revision LIMIT 1;
+  SELECT v.destination_region INTO region FROM public.return_revision v
+   WHERE v.return_id = of_return AND v.revision >= of_revision AND v.destination_country = country AND v.destination_region IS NOT NULL
+   ORDER BY v.revision LIMIT 1;
+END $$;
+
+-- Refusals of entry on of_file that no document check on of_return, which may be the same file, has answered for everybody it concerns,
+-- and by which country; null: nobody had said. A file can be corrected while she is on the way: every country counts
+-- that it named from the departure to the refusal.
+CREATE FUNCTION unanswered_refusals(of_return uuid, of_file uuid) RETURNS TABLE (act_id uuid, country text) ${OWN} AS $$
 BEGIN
   RETURN QUERY
   SELECT DISTINCT r.act_id, led.destination_country FROM public.departure_event r
@@ -14,10 +27,15 @@ BEGIN
     JOIN public.departure d ON d.departure_id = r.departure_id
     JOIN public.planned_return p ON p.return_id = of_return
     LEFT JOIN public.return_revision v ON v.return_id = of_return AND v.revision = p.revision
-    LEFT JOIN public.return_revision led ON led.return_id = of_return
+    LEFT JOIN public.return_revision led ON led.return_id = of_file
      AND (led.revision = d.revision OR led.revision > d.revision AND led.recorded_at < a.recorded_at)
     LEFT JOIN public.person n ON n.return_id = of_return AND n.left_at IS NULL
-   WHERE r.return_id = of_return AND r.kind = 'entry-refused' AND NOT public.is_retracted(of_return, r.act_id) AND NOT EXISTS (
+   WHERE r.return_id = of_file AND r.kind = 'entry-refused' AND NOT public.is_retracted(of_file, r.act_id)
+     AND (of_file = of_return OR EXISTS (
+       SELECT FROM public.person_token x JOIN public.person_token y ON y.token = x.token AND y.return_id = of_file AND y.identifying
+         JOIN public.person b ON b.person_ref = y.person_ref AND coalesce(b.left_at > d.departed_at, true)
+        WHERE x.return_id = of_return AND x.person_ref = n.person_ref AND x.identifying))
+     AND NOT EXISTS (
      SELECT FROM public.evidence e JOIN public.return_revision filed ON filed.return_id = e.return_id AND filed.revision = e.revision
       WHERE e.return_id = of_return AND e.kind = 'EV-28' AND e.outcome = 'favourable' AND e.basis <> 'stated'
         AND filed.recorded_at > greatest(a.recorded_at, r.at)
@@ -28,13 +46,23 @@ BEGIN
         AND NOT EXISTS (SELECT FROM public.evidence_retraction x WHERE x.return_id = of_return AND x.evidence_id = e.evidence_id));
 END $$;
 
--- Whether such a refusal is by the country to which the return leads now, or may be.
+-- Whether such a refusal, on any file of those who travel, is by the country to which the return leads now, or may be.
 CREATE FUNCTION is_admission_disproved(of_return uuid) RETURNS boolean ${OWN} AS $$
 BEGIN
-  RETURN EXISTS (SELECT FROM public.unanswered_refusals(of_return) r, public.planned_return p JOIN public.return_revision v USING (return_id, revision)
+  -- Asked whenever a case is read, and hardly any has a refusal.
+  IF NOT EXISTS (SELECT FROM public.departure_event x WHERE x.return_id = of_return AND x.kind = 'entry-refused')
+     AND NOT EXISTS (SELECT FROM public.earlier_file x WHERE x.return_id = of_return)
+     AND NOT EXISTS (SELECT FROM public.earlier_file x WHERE x.earlier_id = of_return) THEN
+    RETURN false;
+  END IF;
+  RETURN EXISTS (SELECT FROM (SELECT of_return UNION SELECT x.earlier_id FROM public.earlier_file x WHERE x.return_id = of_return
+                              UNION SELECT x.return_id FROM public.earlier_file x WHERE x.earlier_id = of_return) f (file_id)
+                  CROSS JOIN LATERAL public.unanswered_refusals(of_return, f.file_id) r,
+                        public.planned_return p JOIN public.return_revision v USING (return_id, revision)
                   WHERE p.return_id = of_return AND coalesce(r.country = v.destination_country, true));
 END $$;
-REVOKE ALL ON FUNCTION unanswered_refusals, is_admission_disproved FROM PUBLIC;
+
+REVOKE ALL ON FUNCTION place_at, unanswered_refusals, is_admission_disproved FROM PUBLIC;
 GRANT EXECUTE ON FUNCTION is_admission_disproved TO intake_acts, intake_projections, intake_worker;`;
 
 const OBJECTED = '  IF EXISTS (SELECT FROM public.objection o WHERE';
@@ -48,7 +76,7 @@ const CHANGES = [
   ['clearance', OBJECTED, DISPROVED + OBJECTED],
   ['case_standing', ARRIVALS, IN_STANDING],
   ['supported_standing', ARRIVALS, IN_STANDING],
-  ['open_questions', OBJECTIONS, `UNION SELECT r.act_id FROM public.unanswered_refusals(of_return) r\n    ${OBJECTIONS}`],
+  ['open_questions', OBJECTIONS, `UNION SELECT r.act_id FROM public.unanswered_refusals(of_return, of_return) r\n    ${OBJECTIONS}`],
 ] as const;
 
 /** Who was refused entry could be sent again on the very check of identity and admission (EV-28) that the refusal had disproved. */
@@ -71,13 +99,13 @@ BEGIN
   PERFORM settle_approvals(ids);
   PERFORM hold_for_earlier_files(ids);
   UPDATE planned_return p SET next_change_at = guard_now()
-   WHERE p.return_id = ANY (ids) AND p.state IN ('under-review', 'blocked', 'awaiting-support', 'ready-for-decision', 'approved', 'suspended');
+   WHERE p.return_id = ANY (ids) AND p.state IN ${NOT_LEFT};
 END $$;`);
   }
 
   async down(db: QueryRunner): Promise<void> {
     await db.query(`DROP TRIGGER departure_event_holds_namesakes ON departure_event;
 ${CHANGES.map(([name, before, now]) => inFunction(name, now, before)).join('')}
-DROP FUNCTION is_admission_disproved, unanswered_refusals;`);
+DROP FUNCTION is_admission_disproved, unanswered_refusals, place_at;`);
   }
 }

@@ -12,16 +12,6 @@ const OF_A_REGION = ['EV-01', 'EV-02', 'EV-04', 'EV-06', 'EV-20', 'EV-22'];
 const SETTINGS = 'LANGUAGE plpgsql STABLE SET search_path = public, pg_temp SET plan_cache_mode = force_generic_plan';
 
 const FUNCTIONS = `
--- Where the return led at that revision, or first led afterwards; null: nobody has said.
-CREATE FUNCTION place_at(of_return uuid, of_revision int, OUT country text, OUT region text) ${SETTINGS} AS $$
-BEGIN
-  SELECT v.destination_country INTO country FROM public.return_revision v
-   WHERE v.return_id = of_return AND v.revision >= of_revision AND v.destination_country IS NOT NULL ORDER BY v.revision LIMIT 1;
-  SELECT v.destination_region INTO region FROM public.return_revision v
-   WHERE v.return_id = of_return AND v.revision >= of_revision AND v.destination_country = country AND v.destination_region IS NOT NULL
-   ORDER BY v.revision LIMIT 1;
-END $$;
-
 -- Whether a paper was made for where the return led when the finding was filed, and for where it leads now: the next file may lead to either.
 -- Which region lies in which is not known here, so any other is another place.
 CREATE FUNCTION is_for_place_of(paper evidence, finding evidence) RETURNS boolean ${SETTINGS} AS $$
@@ -43,7 +33,7 @@ BEGIN
     SELECT FROM public.return_revision v CROSS JOIN LATERAL (SELECT (v.recorded_at AT TIME ZONE 'UTC')::date) filed (day)
      WHERE v.return_id = paper.return_id AND v.revision = paper.revision AND paper.valid_from > filed.day AND finding.valid_from >= filed.day);
 END $$;
-REVOKE ALL ON FUNCTION place_at, is_for_place_of, is_dated_past FROM PUBLIC;`;
+REVOKE ALL ON FUNCTION is_for_place_of, is_dated_past FROM PUBLIC;`;
 
 const EACH_PERSON = 'ARRAY[NULL::uuid])) w (person)';
 const CONCERNS = 'AND (public.persons_concerned(n) IS NULL';
@@ -76,6 +66,6 @@ SELECT hold_for_earlier_files(ARRAY(SELECT DISTINCT e.return_id FROM evidence e 
 
   async down(db: QueryRunner): Promise<void> {
     await db.query(`${CHANGES.map(([before, now]) => inFunction('open_questions', now, before)).join('')}
-DROP FUNCTION is_dated_past, is_for_place_of, place_at;`);
+DROP FUNCTION is_dated_past, is_for_place_of;`);
   }
 }
