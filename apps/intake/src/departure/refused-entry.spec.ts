@@ -194,6 +194,18 @@ test('a new file to another country needs the look alone', async () => {
   expect(await guarded(file)).not.toContain('admission-anew');
 });
 
+test.each([
+  ['NG', false],
+  ['GH', true],
+])('a new check from before a destination was named is for the first that is: %s', async (first, isAsked) => {
+  const file = await registeredAnew();
+  const revision = await addPaper(intake, file, 'EV-28');
+  await intake.outside.query('UPDATE return_revision SET destination_country = NULL WHERE return_id = $1', [file.returnId]);
+  await moved(file, revision + 1, first);
+  await moved(file, revision + 2, 'NG');
+  expect((await guarded(file)).includes('admission-anew')).toBe(isAsked);
+});
+
 test('an upgrade suspends a new file that was approved on the look', async () => {
   const owner = await intake.connectionOfOwner();
   const migration = new AdmittedAnew1770900000100();

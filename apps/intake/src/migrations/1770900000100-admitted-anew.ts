@@ -42,7 +42,7 @@ BEGIN
         AND e.valid_from BETWEEN (r.at AT TIME ZONE 'UTC')::date AND (public.guard_now() AT TIME ZONE 'UTC')::date
         AND coalesce(e.valid_until >= v.window_latest, true) AND coalesce(n.person_ref = ANY (public.persons_concerned(e)), true)
         -- One that was made for another country would let the disproved one count again once the return moves back.
-        AND (led.destination_country IS NULL OR filed.destination_country = led.destination_country)
+        AND (led.destination_country IS NULL OR (public.place_at(of_return, e.revision)).country = led.destination_country)
         AND NOT EXISTS (SELECT FROM public.evidence_retraction x WHERE x.return_id = of_return AND x.evidence_id = e.evidence_id));
 END $$;
 
