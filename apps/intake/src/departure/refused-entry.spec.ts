@@ -194,6 +194,46 @@ test('a new file to another country needs the look alone', async () => {
   expect(await guarded(file)).not.toContain('admission-anew');
 });
 
+test('a refusal that is recorded late is not charged to a destination that was named after she was back', async () => {
+  const file = await approved();
+  for (const [path, body] of [
+    ['departure-outside', LEFT],
+    ['turned-back', REASONS],
+  ] as const) {
+    await intake.act('olga.officer', file, path, body, {});
+    await intake.clock.advance({ minutes: 1 });
+  }
+  await moved(file, 2, 'GH');
+  await intake.clock.advance({ minutes: 1 });
+  expect((await intake.act('olga.officer', file, 'entry-refused', REASONS, {})).status).toBe(200);
+  expect(await guarded(file)).not.toContain('admission-anew');
+  await moved(file, 3, 'NG');
+  expect(await guarded(file)).toContain('admission-anew');
+});
+
+test.each([
+  ['a companion who was added on the way was refused', 'on the way', 'accompanying', true],
+  ['a companion who joined afterwards was not', 'afterwards', 'accompanying', false],
+  ['a principal who was named afterwards may be the same woman', 'afterwards', 'principal', true],
+])('on her own file: %s', async (_, when, role, isAsked) => {
+  const token = randomInt(2 ** 47);
+  const refused = await approved();
+  const joins = async () => {
+    if (role === 'principal')
+      await intake.outside.query('UPDATE person SET left_at = guard_now() WHERE return_id = $1', [refused.returnId]);
+    await intake.outside.query(
+      `WITH n AS (INSERT INTO person (person_ref, return_id, role, added_at) VALUES (gen_random_uuid(), $1, $2, guard_now()) RETURNING person_ref)
+       INSERT INTO person_token (token, return_id, person_ref, identifying) SELECT $3, $1, person_ref, true FROM n`,
+      [refused.returnId, role, token],
+    );
+  };
+  await refusedEntry(refused, when === 'on the way' ? joins : undefined);
+  if (when === 'afterwards') await joins();
+  const own = await intake.given();
+  await addPerson(intake.acts, own, token);
+  expect((await guarded(own)).includes('admission-anew')).toBe(isAsked);
+});
+
 test.each([
   ['NG', false],
   ['GH', true],

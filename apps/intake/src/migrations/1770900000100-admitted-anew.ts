@@ -17,23 +17,28 @@ BEGIN
 END $$;
 
 -- Refusals of entry on of_file that no document check on of_return, which may be the same file, has answered for everybody it concerns,
--- and by which country; null: nobody had said. A file can be corrected while she is on the way: every country counts
--- that it named from the departure to the refusal.
+-- and by which country; null: nobody had said. A file can be corrected while she is on the way: every country and every person counts
+-- that it named until the journey was first recorded as over, which may be long before the refusal was.
 CREATE FUNCTION unanswered_refusals(of_return uuid, of_file uuid) RETURNS TABLE (act_id uuid, country text) ${OWN} AS $$
 BEGIN
   RETURN QUERY
   SELECT DISTINCT r.act_id, led.destination_country FROM public.departure_event r
     JOIN public.act a ON a.act_id = r.act_id
     JOIN public.departure d ON d.departure_id = r.departure_id
+   CROSS JOIN LATERAL (SELECT min(t.recorded_at) AS at FROM public.departure_event x JOIN public.act t ON t.act_id = x.act_id
+                        WHERE x.return_id = of_file AND x.departure_id = r.departure_id AND x.kind <> 'diverted'
+                          AND NOT public.is_retracted(of_file, x.act_id)) ended
     JOIN public.planned_return p ON p.return_id = of_return
     LEFT JOIN public.return_revision v ON v.return_id = of_return AND v.revision = p.revision
     LEFT JOIN public.return_revision led ON led.return_id = of_file
-     AND (led.revision = d.revision OR led.revision > d.revision AND led.recorded_at < a.recorded_at)
+     AND (led.revision = d.revision OR led.revision > d.revision AND led.recorded_at < ended.at)
     LEFT JOIN public.person n ON n.return_id = of_return AND n.left_at IS NULL
    WHERE r.return_id = of_file AND r.kind = 'entry-refused' AND NOT public.is_retracted(of_file, r.act_id)
      AND (of_file = of_return OR EXISTS (
        SELECT FROM public.person_token x JOIN public.person_token y ON y.token = x.token AND y.return_id = of_file AND y.identifying
          JOIN public.person b ON b.person_ref = y.person_ref AND coalesce(b.left_at > d.departed_at, true)
+          -- A later principal may be the same woman under her real name.
+          AND (b.added_at <= ended.at OR b.role = 'principal')
         WHERE x.return_id = of_return AND x.person_ref = n.person_ref AND x.identifying))
      AND NOT EXISTS (
      SELECT FROM public.evidence e JOIN public.return_revision filed ON filed.return_id = e.return_id AND filed.revision = e.revision
