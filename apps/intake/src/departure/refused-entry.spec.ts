@@ -1,4 +1,5 @@
 import { randomInt } from 'node:crypto';
+import { until } from '@safeguard/testing';
 import { ActingIntake, APPROVE } from '../../test/acting-intake.js';
 import { act, addPaper, addPerson, becomes, insertApproval, OLGA, OMAR, revise } from '../../test/case-file.js';
 import type { CaseFile } from '../../test/case-file.js';
@@ -192,6 +193,37 @@ test('a new file to another country needs the look alone', async () => {
   const file = await registeredAnew();
   await moved(file, 2, 'GH');
   expect(await guarded(file)).not.toContain('admission-anew');
+});
+
+/** The token of somebody whose refusal was answered on its own file, which was then given up: it halts no other. */
+async function answeredAndGivenUp(): Promise<number> {
+  const token = randomInt(2 ** 47);
+  const file = await refusedEntry(await approved(token));
+  const revision = await addPaper(intake, file, 'EV-28');
+  expect(await reconfirm(file, revision)).toMatchObject({ state: 'approved' });
+  await intake.act('olga.officer', file, 'withdrawal', { by: 'authority', ...REASONS }, { revision });
+  return token;
+}
+
+test('a new file on which nobody has acted says what it waits for, in the case and in the lists', async () => {
+  const token = await answeredAndGivenUp();
+  const file = await intake.given();
+  await addPerson(intake.acts, file, token);
+  const { state, turn } = await view(file);
+  expect(turn).toMatchObject({ about: 'admission-anew' });
+  expect(state).not.toBe('ready-for-decision');
+  await until(async () => (await intake.count('planned_return', file, `state = '${state}' AND turn_about = 'admission-anew'`)) === 1);
+  expect(codes((await intake.act('sara.senior', file, 'decision', APPROVE)).body)).toEqual(['admission-anew']);
+});
+
+test('an approval falls once its file turns out to be hers', async () => {
+  const token = await answeredAndGivenUp();
+  const file = await approved();
+  await intake.acts.query(
+    'INSERT INTO person_token (token, return_id, person_ref, identifying) SELECT $1, return_id, person_ref, true FROM person WHERE return_id = $2',
+    [token, file.returnId],
+  );
+  expect(await intake.stateOf(file)).toBe('suspended');
 });
 
 test('a refusal that is recorded late is not charged to a destination that was named after she was back', async () => {

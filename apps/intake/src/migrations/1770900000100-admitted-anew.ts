@@ -67,7 +67,21 @@ BEGIN
                   WHERE p.return_id = of_return AND coalesce(r.country = v.destination_country, true));
 END $$;
 
-REVOKE ALL ON FUNCTION place_at, unanswered_refusals, is_admission_disproved FROM PUBLIC;
+-- A refusal that is answered on its own file halts no other, so nothing else tells that one when they are linked.
+CREATE FUNCTION follow_refusals(ids uuid[]) RETURNS void LANGUAGE plpgsql ${SETTINGS} AS $$
+DECLARE
+  files uuid[] := ARRAY(
+    SELECT CASE r.return_id WHEN f.return_id THEN f.earlier_id ELSE f.return_id END FROM public.earlier_file f
+      JOIN public.departure_event r ON r.return_id IN (f.return_id, f.earlier_id) AND r.kind = 'entry-refused'
+     WHERE f.return_id = ANY (ids) OR f.earlier_id = ANY (ids));
+BEGIN
+  IF files = '{}' THEN RETURN; END IF;
+  files := ARRAY(SELECT p.return_id FROM public.planned_return p WHERE p.return_id = ANY (files) AND p.state IN ${NOT_LEFT} ORDER BY 1 FOR UPDATE);
+  PERFORM public.settle_approvals(ARRAY(SELECT f FROM unnest(files) f WHERE public.is_admission_disproved(f)));
+  UPDATE public.planned_return p SET next_change_at = public.guard_now() WHERE p.return_id = ANY (files);
+END $$;
+
+REVOKE ALL ON FUNCTION place_at, unanswered_refusals, is_admission_disproved, follow_refusals FROM PUBLIC;
 GRANT EXECUTE ON FUNCTION is_admission_disproved TO intake_acts, intake_projections, intake_worker;`;
 
 const OBJECTED = '  IF EXISTS (SELECT FROM public.objection o WHERE';
@@ -75,12 +89,25 @@ const DISPROVED = "  IF public.is_admission_disproved(of_return) THEN obstacles 
 const ARRIVALS = "'arrivals', (SELECT";
 const IN_STANDING = `'admissionDisproved', public.is_admission_disproved(p.return_id),\n           ${ARRIVALS}`;
 const OBJECTIONS = 'UNION SELECT o.act_id FROM public.objection o';
+/** A file without an act of its own can be bound by a refusal on another. */
+const ANY_ACT = "'retract-evidence') LIMIT 1)";
+const ANY_ACT_OR_REFUSAL = `${ANY_ACT} OR public.is_admission_disproved(p.return_id)`;
+const HELD = 'RETURN public.hold_linked_files(ids);';
+const HELD_AND_FOLLOWED = `DECLARE
+    halted CONSTANT int := public.hold_linked_files(ids);
+  BEGIN
+    PERFORM public.follow_refusals(ids);
+    RETURN halted;
+  END;`;
 
 /** Function, what stood in it, and what stands there now. */
 const CHANGES = [
   ['clearance', OBJECTED, DISPROVED + OBJECTED],
   ['case_standing', ARRIVALS, IN_STANDING],
   ['supported_standing', ARRIVALS, IN_STANDING],
+  ['case_standing', ANY_ACT, ANY_ACT_OR_REFUSAL],
+  ['supported_standing', ANY_ACT, ANY_ACT_OR_REFUSAL],
+  ['hold_for_earlier_files', HELD, HELD_AND_FOLLOWED],
   ['open_questions', OBJECTIONS, `UNION SELECT r.act_id FROM public.unanswered_refusals(of_return, of_return) r\n    ${OBJECTIONS}`],
 ] as const;
 
@@ -111,6 +138,6 @@ END $$;`);
   async down(db: QueryRunner): Promise<void> {
     await db.query(`DROP TRIGGER departure_event_holds_namesakes ON departure_event;
 ${CHANGES.map(([name, before, now]) => inFunction(name, now, before)).join('')}
-DROP FUNCTION is_admission_disproved, unanswered_refusals, place_at;`);
+DROP FUNCTION follow_refusals, is_admission_disproved, unanswered_refusals, place_at;`);
   }
 }
