@@ -205,6 +205,40 @@ async function answeredAndGivenUp(): Promise<number> {
   return token;
 }
 
+async function inTheSouth(token: number): Promise<CaseFile> {
+  const south = await intake.connectionsOf('authority-south');
+  const file = await intake.givenBy(south, 'authority-south');
+  await addPerson(south, file, token);
+  return file;
+}
+
+test('another authority is halted for a look, and learns neither of the refusal nor of the country', async () => {
+  const token = randomInt(2 ** 47);
+  await refusedEntry(await approved(token));
+  const file = await inTheSouth(token);
+  const { body } = await intake.get('oskar.officer', `/api/returns/${file.caseRef}`);
+  expect(body.turn).toMatchObject({ about: 'earlier-file' });
+  expect(JSON.stringify(body)).not.toContain('admission-anew');
+  expect(await guarded(file)).toEqual(expect.arrayContaining(['G-08']));
+  expect(await guarded(file)).not.toContain('admission-anew');
+
+  expect(await guarded(await inTheSouth(await answeredAndGivenUp()))).toEqual([]);
+});
+
+test('handing the refused file over frees no file of who recorded the refusal, and binds those of who gets it', async () => {
+  const token = randomInt(2 ** 47);
+  const refused = await refusedEntry(await approved(token));
+  const [north, south] = [await intake.given(), await inTheSouth(token)];
+  await addPerson(intake.acts, north, token);
+  const isStored = async () => (await intake.count('planned_return', south, "'admission-anew' = ANY (state_reasons)")) === 1;
+  await until(async () => (await intake.count('planned_return', south, 'next_change_at <= guard_now()')) === 0);
+  expect(await isStored()).toBe(false);
+
+  expect((await intake.act('sara.senior', refused, 'hand-over', { to: 'authority-south', ...REASONS })).status).toBe(200);
+  for (const file of [north, south]) expect(await guarded(file)).toContain('admission-anew');
+  await until(isStored);
+});
+
 test('a new file on which nobody has acted says what it waits for, in the case and in the lists', async () => {
   const token = await answeredAndGivenUp();
   const file = await intake.given();

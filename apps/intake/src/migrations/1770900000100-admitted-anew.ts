@@ -29,11 +29,14 @@ BEGIN
                         WHERE x.return_id = of_file AND x.departure_id = r.departure_id AND x.kind <> 'diverted'
                           AND NOT public.is_retracted(of_file, x.act_id)) ended
     JOIN public.planned_return p ON p.return_id = of_return
+    JOIN public.planned_return o ON o.return_id = of_file
     LEFT JOIN public.return_revision v ON v.return_id = of_return AND v.revision = p.revision
     LEFT JOIN public.return_revision led ON led.return_id = of_file
      AND (led.revision = d.revision OR led.revision > d.revision AND led.recorded_at < ended.at)
     LEFT JOIN public.person n ON n.return_id = of_return AND n.left_at IS NULL
    WHERE r.return_id = of_file AND r.kind = 'entry-refused' AND NOT public.is_retracted(of_file, r.act_id)
+     -- Being asked for the check tells that she was refused and by whom: only an authority is asked that has the file or recorded it.
+     AND p.organisation IN (o.organisation, a.organisation)
      AND (of_file = of_return OR EXISTS (
        SELECT FROM public.person_token x JOIN public.person_token y ON y.token = x.token AND y.return_id = of_file AND y.identifying
          JOIN public.person b ON b.person_ref = y.person_ref AND coalesce(b.left_at > d.departed_at, true)
@@ -67,7 +70,7 @@ BEGIN
                   WHERE p.return_id = of_return AND coalesce(r.country = v.destination_country, true));
 END $$;
 
--- A refusal that is answered on its own file halts no other, so nothing else tells that one when they are linked.
+-- A refusal that is answered on its own file halts no other, so nothing else tells that one when they are linked or one is handed over.
 CREATE FUNCTION follow_refusals(ids uuid[]) RETURNS void LANGUAGE plpgsql ${SETTINGS} AS $$
 DECLARE
   files uuid[] := ARRAY(
@@ -81,7 +84,12 @@ BEGIN
   UPDATE public.planned_return p SET next_change_at = public.guard_now() WHERE p.return_id = ANY (files);
 END $$;
 
-REVOKE ALL ON FUNCTION place_at, unanswered_refusals, is_admission_disproved, follow_refusals FROM PUBLIC;
+CREATE FUNCTION follow_handed_refusals() RETURNS trigger ${OWN} AS $$
+BEGIN
+  PERFORM public.follow_refusals(ARRAY[NEW.return_id]);
+  RETURN NULL;
+END $$;
+REVOKE ALL ON FUNCTION place_at, unanswered_refusals, is_admission_disproved, follow_refusals, follow_handed_refusals FROM PUBLIC;
 GRANT EXECUTE ON FUNCTION is_admission_disproved TO intake_acts, intake_projections, intake_worker;`;
 
 const OBJECTED = '  IF EXISTS (SELECT FROM public.objection o WHERE';
@@ -122,6 +130,8 @@ ${CHANGES.map(([name, before, now]) => inFunction(name, before, now)).join('')}
 -- Another file of hers may be approved already.
 CREATE TRIGGER departure_event_holds_namesakes AFTER INSERT ON departure_event FOR EACH ROW WHEN (NEW.kind = 'entry-refused')
   EXECUTE FUNCTION hold_namesakes();
+CREATE TRIGGER planned_return_follows_refusals AFTER UPDATE OF organisation ON planned_return FOR EACH ROW
+  WHEN (OLD.organisation <> NEW.organisation) EXECUTE FUNCTION follow_handed_refusals();
 
 -- What was let through before is looked at now.
 DO $$
@@ -137,7 +147,8 @@ END $$;`);
 
   async down(db: QueryRunner): Promise<void> {
     await db.query(`DROP TRIGGER departure_event_holds_namesakes ON departure_event;
+DROP TRIGGER planned_return_follows_refusals ON planned_return;
 ${CHANGES.map(([name, before, now]) => inFunction(name, now, before)).join('')}
-DROP FUNCTION follow_refusals, is_admission_disproved, unanswered_refusals, place_at;`);
+DROP FUNCTION follow_handed_refusals, follow_refusals, is_admission_disproved, unanswered_refusals, place_at;`);
   }
 }
