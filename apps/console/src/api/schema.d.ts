@@ -16226,6 +16226,7 @@ export interface components {
             objections: components["schemas"]["ObjectionView"][];
             externalReferences: components["schemas"]["FileNumberView"][];
             party: components["schemas"]["PartyView"] | null;
+            lateRefusalPossible: boolean;
             relatedFiles: components["schemas"]["RelatedFileView"][];
             responsible: components["schemas"]["ResponsibleView"] | null;
             review: components["schemas"]["CaseReviewView"] | null;

@@ -12,8 +12,10 @@ import { useKept } from '../ui/kept.js';
 import { TextForm } from '../ui/text-form.js';
 import { zoneOf, zonesWith } from '../ui/time-zones.js';
 import type { PlannedReturn } from './planned-return.js';
-import { NO_DETAILS, possibleActs, useRareActs } from './rare-acts.js';
-import type { Act, Details } from './rare-acts.js';
+import { possibleActs } from './possible-acts.js';
+import type { Act } from './possible-acts.js';
+import { NO_DETAILS, useRareActs } from './rare-acts.js';
+import type { Details } from './rare-acts.js';
 
 const LEFT_BY = ['unknown', 'person', 'authority', 'police', 'other-authority'] as const;
 const KNOWN_THROUGH = ['other', 'own-record', 'carrier', 'border', 'representative', 'partner', 'person', 'press'] as const;

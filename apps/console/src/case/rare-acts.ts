@@ -2,52 +2,7 @@ import { instantOf } from '@safeguard/vocabulary/zone-time';
 import { api } from '../api/client.js';
 import type { components } from '../api/schema.js';
 import type { PlannedReturn } from './planned-return.js';
-
-type State = PlannedReturn['state'];
-
-const BEFORE: readonly State[] = ['under-review', 'awaiting-support', 'blocked', 'ready-for-decision', 'approved', 'suspended'];
-const ON_THE_WAY: readonly State[] = ['departed', 'departed-outside'];
-const ARRIVED: readonly State[] = ['arrived', 'in-follow-up'];
-const ENDED: readonly State[] = ['refused', 'withdrawn'];
-
-/** What happens more rarely, and while a case is in which state; the server has the last word. */
-const ACTS = {
-  'withdraw-person': [...BEFORE, 'refused'],
-  'withdraw-authority': [...BEFORE, 'refused'],
-  missing: BEFORE,
-  family: [...BEFORE, ...ENDED],
-  'name-parent': BEFORE,
-  separation: BEFORE,
-  outside: [...BEFORE, ...ENDED, 'closed'],
-  diverted: ON_THE_WAY,
-  aborted: ON_THE_WAY,
-  'turned-back': ON_THE_WAY,
-  'entry-refused': ON_THE_WAY,
-  'follow-up-complete': ARRIVED,
-  'monitoring-declined': ARRIVED,
-  death: [...BEFORE, ...ON_THE_WAY, ...ARRIVED, ...ENDED],
-  'refusal-final': ['refused'],
-  withdrawn: ['withdrawn'],
-  mistake: [...BEFORE, ...ON_THE_WAY, ...ARRIVED, ...ENDED, 'closed'],
-  duplicate: [...BEFORE, ...ENDED],
-  'registered-in-error': [...BEFORE, ...ENDED],
-} as const satisfies Record<string, readonly State[]>;
-export type Act = keyof typeof ACTS;
-
-/** These make a case vanish from the work of others, or decide who leaves with whom. */
-const OF_SENIORS: readonly Act[] = ['duplicate', 'registered-in-error', 'name-parent', 'separation'];
-
-export function possibleActs({ state, reasons, party, facts }: PlannedReturn, isSenior: boolean): readonly Act[] {
-  // That it was a refused entry is often learnt when she is back.
-  const cameBack = state === 'suspended' && reasons.some((reason) => reason === 'turned-back' || reason === 'aborted');
-  return (Object.keys(ACTS) as Act[]).filter(
-    (act) =>
-      ((ACTS[act] as readonly State[]).includes(state) || (act === 'entry-refused' && cameBack)) &&
-      (isSenior || !OF_SENIORS.includes(act)) &&
-      (act !== 'separation' || party?.kind === 'family') &&
-      (act !== 'name-parent' || (party?.kind === 'family' && facts['childSituation'] === 'with-parent')),
-  );
-}
+import type { Act } from './possible-acts.js';
 
 /** What some of them ask for besides words. */
 export const NO_DETAILS = {

@@ -1,6 +1,7 @@
 import type { OrganisationCalendar } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
 import type { LiveDeparture } from '../planned-return/case-standing.js';
+import { CUT_SHORT } from './cut-short.js';
 import type { Notification, Recheck } from './departure-obstacles.js';
 import type { LetGo } from './family.js';
 
@@ -107,14 +108,7 @@ export async function joinFamily(tx: Tx, partyId: string, organisation: string, 
   await tx.query('UPDATE planned_return SET party_id = $1 WHERE return_id = ANY ($2)', [partyId, returnIds]);
 }
 
-/** The newest departure, where it is on record as aborted or turned back and not as a refused entry. */
 export async function departureCutShort(tx: Tx, returnId: string): Promise<Pick<LiveDeparture, 'departureId' | 'departedAt'> | undefined> {
-  const rows = await tx.query<{ departureId: string; departedAt: Date }[]>(
-    `SELECT d.departure_id AS "departureId", d.departed_at AS "departedAt"
-       FROM (SELECT x.* FROM departure x WHERE x.return_id = $1 AND ${KEPT} ORDER BY x.recorded_at DESC, x.departure_id DESC LIMIT 1) d
-       JOIN departure_event e USING (return_id, departure_id)
-      WHERE e.kind <> 'diverted' GROUP BY 1, 2 HAVING bool_and(e.kind <> 'entry-refused')`,
-    [returnId],
-  );
+  const rows = await tx.query<{ departureId: string; departedAt: Date }[]>(CUT_SHORT, [returnId]);
   return rows[0];
 }

@@ -148,6 +148,23 @@ test.each(['turned-back', 'departure-aborted'])('a refusal that was entered as %
   expect(await refuse()).toMatchObject({ type: '/problems/not-travelling' });
 });
 
+test.each(['suspended', 'approved', 'withdrawn'])('the case offers a late refusal exactly while it is taken: %s', async (state) => {
+  const file = await approved();
+  const offeredAndTaken = async () => [
+    (await view(file)).lateRefusalPossible,
+    (await intake.act('olga.officer', file, 'entry-refused', REASONS, {})).status,
+  ];
+  expect(await offeredAndTaken()).toEqual([false, 409]);
+  await intake.act('olga.officer', file, 'departure-outside', LEFT, {});
+  await intake.clock.advance({ minutes: 1 });
+  await intake.act('olga.officer', file, 'turned-back', REASONS, {});
+  if (state === 'approved') await reconfirm(file);
+  if (state === 'withdrawn') await intake.act('olga.officer', file, 'withdrawal', { by: 'authority', ...REASONS });
+  expect(await intake.stateOf(file)).toBe(state);
+  expect(await offeredAndTaken()).toEqual([true, 200]);
+  expect(await offeredAndTaken()).toEqual([false, 409]);
+});
+
 test('her other file is halted, also one that is approved already; so is a new one after the plan was given up', async () => {
   const token = randomInt(2 ** 47);
   const older = await approved(token);

@@ -271,6 +271,8 @@ export class ReturnView {
   @ApiProperty({ type: [ObjectionView] }) objections!: readonly ObjectionView[];
   @ApiProperty({ type: [FileNumberView] }) externalReferences!: readonly FileNumberView[];
   @ApiProperty({ type: PartyView, nullable: true }) party!: PartyView | null;
+  /** The newest departure is on record as aborted or turned back, and `…/entry-refused` can still follow. False outside the authority. */
+  @ApiProperty() lateRefusalPossible!: boolean;
   @ApiProperty({ type: [RelatedFileView] }) relatedFiles!: readonly RelatedFileView[];
   @ApiProperty({ type: ResponsibleView, nullable: true }) responsible!: ResponsibleView | null;
   @ApiProperty({ type: CaseReviewView, nullable: true }) review!: CaseReviewView | null;

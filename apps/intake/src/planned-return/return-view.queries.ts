@@ -1,5 +1,6 @@
 import type { CodedPerson, Facts, ServiceCode } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
+import { CUT_SHORT } from '../departure/cut-short.js';
 import type { RelatedFile } from '../same-person/earlier-file.js';
 import { isUuid } from './field-reading.js';
 import { ACTS_TODAY } from './narrowing.js';
@@ -120,6 +121,7 @@ export interface DetailRow {
     readonly kind: string;
     readonly members: readonly { caseRef: string; state: string }[];
   } | null;
+  readonly cutShort: boolean;
   readonly relatedFiles: readonly RelatedFile[] | null;
   readonly objections: readonly StoredObjection[] | null;
   readonly asked: readonly { readonly fact: string; readonly at: string; readonly whose: string; readonly by: string | null }[] | null;
@@ -151,7 +153,7 @@ export async function loadDetail(tx: Tx, returnId: string): Promise<DetailRow | 
     `SELECT v.facts, v.persons, v.added_services AS "addedServices", v.excluded_places AS "excludedPlaces",
             v.window_earliest::text AS "windowEarliest", v.window_latest::text AS "windowLatest", v.additive, v.recorded_at AS "recordedAt",
             p.registered_at AS "registeredAt", p.responsible_officer AS "responsibleOfficer", p.deputy, p.deputy_from::text AS "deputyFrom",
-            p.deputy_until::text AS "deputyUntil", p.team,
+            p.deputy_until::text AS "deputyUntil", p.team, EXISTS (${CUT_SHORT}) AS "cutShort",
             (SELECT json_agg(json_build_object('evidenceId', e.evidence_id, 'revision', e.revision, 'kind', e.kind, 'outcome', e.outcome,
                       'basis', e.basis, 'issuerRole', e.issuer_role, 'validFrom', e.valid_from, 'validUntil', e.valid_until,
                       'safeguards', e.safeguards, 'persons', e.persons, 'document', e.document, 'issuer', e.issuer,

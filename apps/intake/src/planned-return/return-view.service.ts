@@ -155,6 +155,7 @@ function view(
       stands: standingObjections(standing).some((objection) => objection.objectionId === objectionId),
     })),
     externalReferences: own ? (detail?.references ?? []) : [],
+    lateRefusalPossible: own && detail?.cutShort === true,
     relatedFiles: detail?.relatedFiles ?? [],
     responsible: own && detail !== undefined ? responsibleOf(detail) : null,
     review: review === null || !isShown('return.review', roles) ? null : reviewView(review),

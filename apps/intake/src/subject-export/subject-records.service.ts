@@ -115,7 +115,7 @@ function requestOf({ requestId, sealed: text, ...request }: KeptRow['requests'][
   return [{ ...request, sentTo: asked?.email ?? null, about }];
 }
 
-type ExportedCase = Omit<ReturnView, 'yourTurn'>;
+type ExportedCase = Omit<ReturnView, 'yourTurn' | 'lateRefusalPossible'>;
 
 /** What the view of a case says of one person. */
 export function caseOf(subject: Subject, view: ExportedCase): Partial<ExportedCase> & Pick<ExportedCase, 'facts' | 'evidence'> {
