@@ -997,7 +997,7 @@ describe('an officer in the console', () => {
     await until(async () => (await keptBy(phone)) === '[]');
   }
 
-  test('reads which paper speaks against a return, and is not asked for papers that are there', async () => {
+  inFullRun('reads which paper speaks against a return, and is not asked for papers that are there', async () => {
     const { mesh } = consoles;
     const caseRef = await registered(mesh, baselineCase(mesh));
     const evidence = [{ kind: 'EV-02', issuerRole: 'counsellor', outcome: 'adverse', basis: 'shown', validFrom: dayFrom(mesh, 0) }];
