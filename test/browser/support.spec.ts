@@ -135,13 +135,14 @@ describe('what decides who helps at the destination, in the console', () => {
     },
   );
 
-  each('an officer says which child travels along, and corrects a date of birth that was not known', async () => {
+  each('a senior officer says which child travels along, and corrects a date of birth that was not known', async () => {
     const { mesh } = consoles;
     const persons = [{ role: 'principal', identity: { names: [{ given: 'Ada', family: 'Example' }] } }];
     const caseRef = await registered(mesh, { ...baselineCase(mesh), persons, companionsKnown: false });
     const caseNow = async () => (await mesh.get('olga.officer', `/api/returns/${caseRef}`)).body;
     expect((await caseNow()).facts.dependentChildren).toBeUndefined();
-    const page = await consoles.at('olga.officer', `/returns/${caseRef}`);
+    // Only a senior officer makes a child of somebody who is on file as a brother.
+    const page = await consoles.at('sara.senior', `/returns/${caseRef}`);
     const along = page.getByRole('region', { name: 'Who travels along?' });
     await along.getByText('Nobody has said yet who travels along.').waitFor();
     await along.getByRole('button', { name: 'Add somebody who travels along' }).click();
