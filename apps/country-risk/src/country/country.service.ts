@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { COUNTRIES, isCountryCode, whyNoRegionOf } from '@safeguard/contracts';
+import { COUNTRIES, isCountryCode, whyNotReviewed } from '@safeguard/contracts';
 import { SYSTEM, Transactions } from '@safeguard/persistence';
 import { Clock, dayOf, FieldProblems, Problem } from '@safeguard/platform';
 import { RulebookService } from '../rulebook/rulebook.service.js';
@@ -52,8 +52,7 @@ export class CountryService {
   async read(code: string, query: CountryQuery): Promise<CountryView> {
     const country = countryCode(code);
     const region = query.region ?? null;
-    // Kosovo under the code of Serbia would be read with Serbia's profile.
-    const detail = region === null ? null : whyNoRegionOf(region.slice(0, 2), region);
+    const detail = whyNotReviewed(region);
     if (detail !== null) throw new FieldProblems([{ pointer: '?region', rule: 'region', detail }]);
     if (region !== null && !region.startsWith(`${country}-`)) {
       throw new Problem('not-found', 404, 'The region is none of this country.');

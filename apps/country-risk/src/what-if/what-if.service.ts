@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { isRegionCode, whyNoRegionOf, withFindings } from '@safeguard/contracts';
+import { whyNotReviewed, withFindings } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
 import { recordAudit, Transactions } from '@safeguard/persistence';
 import { Clock, dayOf, FieldProblems } from '@safeguard/platform';
@@ -22,9 +22,6 @@ export interface Supposed extends Supposition {
   readonly judgement: Judgement;
   readonly verdict: Verdict;
 }
-
-/** Kosovo under the code of Serbia would be judged by Serbia's profile. */
-const whyNotReviewed = (region: unknown): string | null => (isRegionCode(region) ? whyNoRegionOf(region.slice(0, 2), region) : null);
 
 /** What no field rule sees: how parts of the case belong together. */
 function problemsOf({ reviewCase, country, region }: Supposition): FieldError[] {

@@ -1,4 +1,4 @@
-import { deniedByFindings, FACTS_KEPT_IN_INTAKE, travellingFacts, whyNoRegionOf, withFindings } from '@safeguard/contracts';
+import { deniedByFindings, FACTS_KEPT_IN_INTAKE, travellingFacts, whyNotReviewed, withFindings } from '@safeguard/contracts';
 import type { CodedPerson, EvidenceRecord, Facts, FieldProblem, TravelWindow } from '@safeguard/contracts';
 import { contradictingPairs, contradictionsIn, deniesPlaceOfRisk, transferToOwnCountry } from '../facts/contradictions.js';
 import { deriveFacts } from '../facts/derived-facts.js';
@@ -68,9 +68,9 @@ const BESIDE_DANGER: FieldProblem = {
   detail: 'no contradicts placesOfRisk: the return leads to one of them, and no fact says who is a danger there',
 };
 
-/** Kosovo under the code of Serbia would be judged by Serbia's profile. A region of another country is a contradiction, and told as that. */
+/** A region of another country is a contradiction, and told as that. */
 function regionNotReviewed({ destinationRegion: region }: Facts): FieldProblem[] {
-  const detail = typeof region === 'string' && region !== 'unknown' ? whyNoRegionOf(region.slice(0, 2), region) : null;
+  const detail = whyNotReviewed(region);
   return detail === null ? [] : [{ pointer: '/facts/destinationRegion', rule: 'region', detail }];
 }
 

@@ -1,3 +1,5 @@
+import { isRegionCode } from './places.js';
+
 /**
  * ISO 3166-2 subdivisions that contain other subdivisions: the parts after the hyphen of what lies inside.
  * From the npm package iso-3166 4.4.0 (MIT); Belgium added. Codes of one country that are not listed lie beside each other.
@@ -227,3 +229,6 @@ export function whyNoRegionOf(country: string, region: string): string | null {
   if (countryOfRegion(region) === 'XK') return 'is in Kosovo, which is entered as the country XK, without a region';
   return region.startsWith(`${country}-`) ? null : 'is no region of that country';
 }
+
+/** The same in whatever country: Kosovo under the code of Serbia would be judged by Serbia's profile. null also of what is no region. */
+export const whyNotReviewed = (region: unknown): string | null => (isRegionCode(region) ? whyNoRegionOf(region.slice(0, 2), region) : null);

@@ -1,4 +1,4 @@
-import { isRegionCode, whyNoRegionOf } from '@safeguard/contracts';
+import { whyNotReviewed } from '@safeguard/contracts';
 import { numberOf, shown, tidy } from './cell.js';
 import type { CheckRule } from './source-description.js';
 import type { SourceRow } from './source-row.js';
@@ -122,7 +122,7 @@ function noRegion({ column }: Extract<CheckRule, { kind: 'no-region' }>): RowChe
       const region = row.text(column) ?? '';
       if (region === '') return [];
       // Who only emptied the cell would give a figure of Kosovo to Serbia.
-      const elsewhere = isRegionCode(region) ? whyNoRegionOf(region.slice(0, 2), region) : null;
+      const elsewhere = whyNotReviewed(region);
       return [problem(row, column, elsewhere ?? 'must be empty: a region is raised or lowered by an override', 'region')];
     },
     end: () => [],
