@@ -72,13 +72,12 @@ const CURRENT = `
          (SELECT json_agg(json_build_object('evidenceId', e.evidence_id, 'kind', e.kind, 'outcome', e.outcome, 'basis', e.basis,
                    'issuerRole', e.issuer_role, 'validFrom', e.valid_from, 'validUntil', e.valid_until,
                    'safeguards', e.safeguards, 'persons', e.persons, 'about', persons_concerned(e), ${MADE_FOR},
-                   'writtenAt', (SELECT to_char(w.recorded_at AT TIME ZONE 'UTC', 'YYYY-MM-DD"T"HH24:MI:SS.MS"Z"') FROM return_revision w
-                     WHERE e.kind = 'EV-34' AND w.return_id = e.return_id AND w.revision = e.revision),
-                   'filed', (SELECT json_build_object('revision', w.revision, 'on', (w.recorded_at AT TIME ZONE 'UTC')::date)
-                     FROM return_revision w WHERE w.return_id = e.return_id AND w.revision = e.revision),
-                   'foundAmong', (SELECT w.persons FROM return_revision w WHERE e.outcome = 'adverse' AND w.return_id = e.return_id AND w.revision = e.revision))
+                   'writtenAt', CASE WHEN e.kind = 'EV-34' THEN to_char(filed.recorded_at AT TIME ZONE 'UTC', 'YYYY-MM-DD"T"HH24:MI:SS.MS"Z"') END,
+                   'filed', json_build_object('revision', e.revision, 'on', (filed.recorded_at AT TIME ZONE 'UTC')::date),
+                   'foundAmong', CASE WHEN e.outcome = 'adverse' THEN filed.persons END)
                  ORDER BY e.revision, e.evidence_id)
-            FROM evidence e WHERE e.return_id = p.return_id
+            FROM evidence e LEFT JOIN return_revision filed ON filed.return_id = e.return_id AND filed.revision = e.revision
+           WHERE e.return_id = p.return_id
              AND NOT EXISTS (SELECT FROM evidence_retraction x WHERE x.return_id = e.return_id AND x.evidence_id = e.evidence_id)) AS evidence,
          disclosed_before(p.return_id), k.return_id IS NOT NULL AS is_sealed,
          (SELECT json_agg(json_build_object('personRef', i.person_ref, 'sealed', encode(i.sealed, 'base64')))
