@@ -124,7 +124,9 @@ export class AdmittedAnew1770900000100 implements MigrationInterface {
   readonly name = 'AdmittedAnew1770900000100';
 
   async up(db: QueryRunner): Promise<void> {
-    await db.query(`${FUNCTIONS}
+    // First: an intake that still runs holds a case and then writes it, while the trigger would hold the table and then wait for that case.
+    await db.query(`LOCK TABLE planned_return IN EXCLUSIVE MODE;
+${FUNCTIONS}
 ${CHANGES.map(([name, before, now]) => inFunction(name, before, now)).join('')}
 
 -- Another file of hers may be approved already.
