@@ -74,6 +74,8 @@ test('a case conference that nobody had to hold is against the return: the appro
     const evidence = [{ kind: 'EV-31', issuerRole: 'nrm-lead', outcome, basis, validFrom: dayFrom(mesh, day) }];
     expect((await mesh.send('olga.officer', 'post', `${at}/evidence`, { evidence }, revision)).status).toBeLessThan(300);
     await until(async () => (await reviewsAt(caseRef)) === revision + 1);
+    // Support is asked for each revision too, and stands open until that has arrived.
+    await until(async () => !openOf((await caseOf(mesh, caseRef)).body).includes('SG-34'));
   };
   await file('adverse', 'shown', -2, 1);
   expect(openOf(await inState(mesh, caseRef, 'suspended'))).toEqual(['SG-44']);
