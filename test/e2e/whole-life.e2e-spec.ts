@@ -186,6 +186,9 @@ test('alerts go from their cause to the list of somebody they are for', async ()
   const word = { personRef, code: 'CN-06' };
   await post('olga.officer', at(again, 'consents'), { ...word, given: false });
   await post('sara.senior', at(again, 'consents'), { ...word, given: true, ...SIGNED });
+  const examined = { kind: 'EV-17', basis: 'shown', issuerRole: 'physician' };
+  await post('olga.officer', at(again, 'evidence'), { ...examined, outcome: 'adverse', validFrom: dayFrom(mesh, -1) });
+  await post('olga.officer', at(again, 'evidence'), { ...examined, outcome: 'favourable', validFrom: dayFrom(mesh, 0) });
   const { caseRef: high, factors } = await readyHigh(mesh);
   const answers = factors.map((code) => ({ code, text: 'Answered by the safety plan agreed with the person.' }));
   await post('olga.officer', at(high, 'decision'), { ...approve, answers }, 2);
@@ -206,6 +209,7 @@ test('alerts go from their cause to the list of somebody they are for', async ()
     ['AL-31', 'mona.monitor', doubted],
     ['AL-35', 'mona.monitor', again],
     ['AL-36', 'sara.senior', outside],
+    ['AL-37', 'mona.monitor', again],
   ];
   for (const alert of acts) await told(alert[1], alert[0], alert[2]);
 

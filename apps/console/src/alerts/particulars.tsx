@@ -15,10 +15,17 @@ function LostMessage({ reason }: { readonly reason: string }) {
   return t('about.message', { what: type === undefined ? reason : t(`messages:${type as 'return.submitted'}`) });
 }
 
+/** Likewise the names of papers. */
+function Finding({ kind }: { readonly kind: string }) {
+  const { t } = useTranslation(['alerts', 'facts']);
+  return t('about.finding', { what: t(`facts:${kind as 'EV-01'}`, { defaultValue: kind }) });
+}
+
 function InWords({ about, what }: Particular) {
   const { t } = useTranslation(['alerts', 'terms']);
   const called = useOrganisations();
   if (about === 'message') return <LostMessage reason={what} />;
+  if (about === 'finding') return <Finding kind={what} />;
   const term = (about === 'consent' ? what : `${about}.${what}`) as 'CN-01';
   return t(`about.${about}`, { what: about === 'organisation' ? called(what) : t(`terms:${term}`, { defaultValue: what }) });
 }
@@ -32,7 +39,7 @@ export function Particulars({ alert }: { readonly alert: components['schemas']['
   return (
     <>
       {particularsOf(alert).map((particular) => (
-        <Text key={particular.about} size="sm">
+        <Text key={`${particular.about} ${particular.what}`} size="sm">
           <Suspense>
             <InWords {...particular} />
           </Suspense>

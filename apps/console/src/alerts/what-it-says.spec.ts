@@ -28,6 +28,8 @@ test.each([
   ['AL-28', ['nobody-told'], {}],
   ['AL-33', ['intake', 'follow-up-recorded'], { service: 'intake', message: 'follow-up-recorded' }],
   ['AL-33', [], {}],
+  ['AL-37', ['finding-answered', 'EV-03'], { finding: 'EV-03' }],
+  ['AL-37', ['finding-retracted', 'place-removed', 'EV-17'], { finding: 'EV-17', place: 'removed' }],
 ] as const)('%s with %j names %j', (code, reasons, named) => {
   expect(Object.fromEntries(particularsOf({ code, reasons: [...reasons] }).map(({ about, what }) => [about, what]))).toEqual(named);
 });

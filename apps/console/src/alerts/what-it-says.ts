@@ -26,9 +26,9 @@ export function titleOf({ code, reasons }: Cause): Title {
   return titled[code]?.find((reason) => reasons.includes(reason)) ?? code;
 }
 
-/** Which consent, service, message or organisation: by its code. */
+/** Which consent, service, message, organisation or kind of paper: by its code. */
 export interface Particular {
-  readonly about: 'consent' | 'service' | 'message' | 'organisation';
+  readonly about: 'consent' | 'service' | 'message' | 'organisation' | 'finding' | 'place';
   readonly what: string;
 }
 
@@ -41,6 +41,10 @@ export function particularsOf({ code, reasons }: Cause): Particular[] {
   if (code === 'AL-23' && rest.includes('audit-log')) return of('service', first);
   // An organisation's id may be longer than a reason, and comes in pieces.
   if (code === 'AL-28' && first === 'nobody-told') return of('organisation', rest.join(''));
+  if (code === 'AL-37') {
+    const findings = reasons.filter((reason) => reason.startsWith('EV-')).flatMap((kind) => of('finding', kind));
+    return reasons.includes('place-removed') ? [...findings, ...of('place', 'removed')] : findings;
+  }
   return code === 'AL-33' ? [...of('service', first), ...of('message', rest[0])] : [];
 }
 

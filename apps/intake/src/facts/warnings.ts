@@ -49,8 +49,12 @@ export function unsaidBy(before: readonly Statement[], stated: readonly Statemen
   });
 }
 
+/** Warnings that whoever gave them has not corrected. @param said newest first */
+export const standingWarnings = (said: readonly SaidByOthers[]): SaidByOthers[] =>
+  said.filter((one) => isWarning(one) && said.find((other) => isAboutSame(other, one) && other.by === one.by) === one);
+
 /**
- * What a lawyer, counsellor or guardian has warned of, and not corrected, the authority does not unsay on the strength of a paper that knew
+ * What a lawyer, counsellor or guardian has warned of, and not corrected, nobody else unsays on the strength of a paper that knew
  * nothing of it. Answers the newest such warning of each fact.
  * @param said newest first
  * @param papersOf favourable records that count for a person; those that a change brings have no id yet
@@ -59,8 +63,7 @@ export function unansweredWarnings(
   said: readonly SaidByOthers[],
   papersOf: (companion: string | null) => readonly (EvidenceRecord & { readonly evidenceId?: string })[],
 ): SaidByOthers[] {
-  const lastWords = said.filter((one) => said.find((other) => isAboutSame(other, one) && other.by === one.by) === one);
-  const warnings = lastWords.filter(isWarning);
+  const warnings = standingWarnings(said);
   const isAnswered = ({ name, companion, saidOn, filedSince }: SaidByOthers): boolean =>
     papersOf(companion).some(
       ({ kind, basis, validFrom, evidenceId }) =>

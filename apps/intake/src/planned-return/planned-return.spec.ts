@@ -985,6 +985,18 @@ describe('evidence', () => {
       expect(await says(caseRef, lifted)).toMatchObject({ changed: true });
     });
 
+    test('nor does the authority’s own identifier, or anybody else who was let in', async () => {
+      const { caseRef } = await toldBy('rita.representative', { realRiskOfHarm: 'yes' });
+      const safe = { facts: { realRiskOfHarm: 'no' } };
+      const harm = warnedOf('#/facts/realRiskOfHarm');
+      expect(await says(caseRef, safe, 'ida.identifier')).toMatchObject(harm);
+      // To repeat it does not make it hers alone.
+      await says(caseRef, { facts: { realRiskOfHarm: 'yes' } }, 'ida.identifier');
+      expect(await says(caseRef, safe, 'ida.identifier')).toMatchObject(harm);
+      await add(caseRef, record({ kind: 'EV-01', issuerRole: 'assessor' }));
+      expect(await says(caseRef, safe, 'ida.identifier')).toMatchObject({ changed: true });
+    });
+
     test('is hers also where the officer had written it down first', async () => {
       const said = { interimMeasure: 'yes' };
       const { caseRef } = await toldBy('rita.representative', said, baseline({ facts: baselineFacts(said) }));
@@ -1123,6 +1135,55 @@ describe('evidence', () => {
       expect((await viewOf(caseRef)).facts.bestInterestsOutcome).toBe('for-return');
       await says(caseRef, { facts: { destinationCountry: 'GE', bestInterestsOutcome: 'against-return' } });
       expect((await viewOf(caseRef)).facts.bestInterestsOutcome).toBe('against-return');
+    });
+
+    describe('AL-37: monitors and her lawyer are told when it counts no more', () => {
+      const alerts = async () => (await intake.said('attention.raised')).map(({ body }) => body).filter(({ code }) => code === 'AL-37');
+      const told = async () => (await alerts()).map(({ reasons }) => reasons);
+
+      test('a warning that the authority answers by a paper; not one that its giver corrects', async () => {
+        const corrected = await toldBy('rita.representative', { interimMeasure: 'yes' });
+        await says(corrected.caseRef, lifted, 'rita.representative');
+        const { caseRef } = await toldBy('rita.representative', { interimMeasure: 'yes' });
+        await add(caseRef, lawyers('EV-10'));
+        expect(await told()).toEqual([]);
+        await says(caseRef, lifted);
+        expect(await alerts()).toMatchObject([
+          { caseRef, reasons: ['warning-unsaid', 'EV-10'], audience: [{ role: 'monitor' }, { role: 'representative' }] },
+        ]);
+      });
+
+      test('a warning that an officer wrote down for its giver, and then answers herself', async () => {
+        const { caseRef } = await registered();
+        await says(caseRef, { facts: { interimMeasure: 'yes' }, act: { whose: 'representative' } });
+        await says(caseRef, { ...lifted, evidence: [lawyers('EV-10')] });
+        expect(await told()).toEqual([['warning-unsaid', 'EV-10']]);
+      });
+
+      test('a finding that is answered, once and not at every renewal; one that is taken back', async () => {
+        const { caseRef } = await registered(baseline({ evidence: [] }));
+        const { body } = await add(caseRef, record({ outcome: 'adverse', validFrom: dayFromNow(-9) }));
+        expect(await told()).toEqual([]);
+        for (const days of [-2, -1])
+          await add(caseRef, record({ validFrom: dayFromNow(days) })).then(({ status }) => expect(status).toBe(201));
+        await http
+          .post(`/api/returns/${caseRef}/evidence/${body.evidenceIds[0] as string}/retraction`)
+          .set({ ...(await as('sara.senior')), 'if-match': '4' })
+          .send({ reasons: 'It was filed on the wrong case.' })
+          .expect(201);
+        expect(await told()).toEqual([
+          ['finding-answered', 'EV-17'],
+          ['finding-retracted', 'EV-17'],
+        ]);
+        expect(new Set((await alerts()).map(({ dedupeKey }) => dedupeKey)).size).toBe(2);
+      });
+
+      test('a place of risk that is taken off, without saying which', async () => {
+        const { caseRef } = await registered(baseline({ placesOfRisk: [{ place: 'AL-01' }] }));
+        await says(caseRef, { placesOfRisk: [{ place: 'AL-01' }, { place: 'AL-02' }] });
+        await says(caseRef, { placesOfRisk: [{ place: 'AL-02' }] });
+        expect(await told()).toEqual([['place-removed']]);
+      });
     });
   });
 });

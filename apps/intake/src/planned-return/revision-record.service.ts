@@ -6,7 +6,9 @@ import { dayOf, newId } from '@safeguard/platform';
 import type { ActKind } from '../act/act-kind.js';
 import { ActService } from '../act/act.service.js';
 import type { Performed } from '../act/case-act.service.js';
+import { raised } from '../act/raised.js';
 import { isAdditive } from '../facts/additive-revision.js';
+import type { Statement } from '../facts/warnings.js';
 import { IdentityVault } from '../identity-vault/identity-vault.service.js';
 import type { CaseVault } from '../identity-vault/identity-vault.service.js';
 import { RelatedCasesService } from '../same-person/related-cases.service.js';
@@ -20,6 +22,7 @@ import { personAnswers } from './new-registration.js';
 import type { PersonAnswer } from './new-registration.js';
 import { changedNames, identitiesKept, personsLeftOut } from './next-revision.js';
 import type { NextRevision } from './next-revision.js';
+import { overturned } from './overturned.js';
 import type { ReturnPatch } from './read-patch.js';
 import { loggedRecord } from './recorded-digest.js';
 import { placeRows } from './registration-rows.js';
@@ -56,10 +59,18 @@ export interface AllowedRevision {
   readonly next: NextRevision;
   /** Facts that somebody outside the authority warns of as they stand already. */
   readonly repeated: readonly string[];
+  /** Warnings of others that it unsays. */
+  readonly unsaid: readonly Statement[];
 }
 
 type SealedCase = OpenedCase & { readonly vault: CaseVault };
 type Recorded = Pick<RegistrationRows, 'revisions' | 'evidence'>;
+
+function overturnedAlerts({ standing, revising, opened, next, unsaid }: AllowedRevision, revision: number, at: Date): object[] {
+  const retracted = opened.file.evidence.filter(({ evidenceId }) => revising.retracts?.includes(evidenceId));
+  const reasons = overturned({ before: next.before, after: next.after, retracted, unsaid });
+  return reasons.length === 0 ? [] : [raised('AL-37', standing, { at, subject: String(revision), reasons })];
+}
 
 /** Puts a revision on record: its act, its rows, what is sealed of it, and what others are told. */
 @Injectable()
@@ -112,7 +123,7 @@ export class RevisionRecordService {
     const evidenceIds = rows.evidence.map((row) => row['evidence_id'] as string);
     return {
       result: { persons: personAnswers(next.persons), evidenceIds, changed: true },
-      alerts: [facts, ...factAlerts(standing, before.facts, after.facts, now)],
+      alerts: [facts, ...factAlerts(standing, before.facts, after.facts, now), ...overturnedAlerts(allowed, revision, now)],
     };
   }
 

@@ -24,7 +24,7 @@ import { endOf } from './return-state.js';
 import { RevisionRecordService } from './revision-record.service.js';
 import type { Revised, Revising } from './revision-record.service.js';
 import { AUTHORITY, refuseLeavingSomebodyOut, refuseTakingBack } from './taking-back.service.js';
-import { meantForChildren, overruledWarnings, repeatedWarnings, warnedOfAgain, withStatements } from './warning.service.js';
+import { meantForChildren, overruledWarnings, repeatedWarnings, warnedOfAgain, warningsUnsaid, withStatements } from './warning.service.js';
 import type { Change } from './warning.service.js';
 
 const MAX_RECORDS = 400;
@@ -88,7 +88,8 @@ export class RevisionService {
     const today = dayOf(now);
     const asked = { returnId: standing.returnId, file: opened.file, patch: stated, retracts, today };
     const isOfAuthority = caller.roles.some((role) => AUTHORITY.includes(role));
-    const ofChildren = await meantForChildren(tx, asked, isOfAuthority ? null : caller.userId);
+    const outsider = isOfAuthority ? null : caller.userId;
+    const ofChildren = await meantForChildren(tx, asked, outsider);
     const { patch, problems, next } = revised(asked, [...(await warnedOfAgain(tx, asked)), ...ofChildren], refAt);
     if (problems.length > 0) throw fieldProblems(problems);
     // Whoever says no is always heard.
@@ -100,15 +101,18 @@ export class RevisionService {
       refuseMakingAdult(caller, opened.file, next, today);
       refuseMakingParent(caller, opened.file, next);
       await refuseYesAfterNo(tx, standing.returnId, opened.file, stated.facts);
-      const overruled = await overruledWarnings(tx, asked, next);
-      if (overruled.length > 0) throw fieldProblems(overruled);
     }
+    // Whoever speaks for the person records her word as she gives it; a yes after a no has rules and an alert of its own.
+    const isHerWord = revising.isAfterNo === true || (revising.right === 'return.consent' && !isOfAuthority);
+    const unsaid = isHerWord ? [] : await warningsUnsaid(tx, asked, next, outsider);
+    const overruled = overruledWarnings(unsaid, asked, next);
+    if (overruled.length > 0) throw fieldProblems(overruled);
     const repeated =
       isOfAuthority || revising.right === 'return.consent' ? [] : await repeatedWarnings(tx, asked, caller.userId, ofChildren);
     const isSame = next.identified.length === 0 && repeated.length === 0 && !next.overcounted && isSameRecord(before, after);
     const recorded = isSame
       ? { result: { persons: personAnswers(next.persons), evidenceIds: [], changed: false } }
-      : await this.records.record(tx, { caller, standing, revising, patch, opened, next, repeated }, now);
+      : await this.records.record(tx, { caller, standing, revising, patch, opened, next, repeated, unsaid }, now);
     if (patch.asked.length > 0) await this.records.recordUnknown(tx, { caller, standing, revising, patch }, isSame);
     return recorded;
   }

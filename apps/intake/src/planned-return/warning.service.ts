@@ -3,7 +3,16 @@ import type { EvidenceRecord, FactName, Facts, FieldProblem } from '@safeguard/c
 import type { Tx } from '@safeguard/persistence';
 import { UNDER_18 } from '../facts/age.js';
 import { isInForce } from '../facts/evidence-in-force.js';
-import { isAboutSame, isWarning, paperFor, statementsIn, unansweredWarnings, unsaidBy, warnedOf } from '../facts/warnings.js';
+import {
+  isAboutSame,
+  isWarning,
+  paperFor,
+  standingWarnings,
+  statementsIn,
+  unansweredWarnings,
+  unsaidBy,
+  warnedOf,
+} from '../facts/warnings.js';
 import type { SaidByOthers, Statement } from '../facts/warnings.js';
 import type { PersonInput } from '../person/read-persons.js';
 import { saidByOthers } from './current-case.queries.js';
@@ -54,10 +63,18 @@ function statedIn({ facts, unknown, persons }: ReturnPatch, { after }: NextRevis
   );
 }
 
-/** What the authority states against what others have warned of, without a newer paper. */
-export async function overruledWarnings(tx: Tx, change: Change, next: NextRevision): Promise<FieldProblem[]> {
+/**
+ * Warnings of others that a change unsays. Not only the authority's change: it has identifiers of its own, and chooses whom it lets in.
+ * @param outsider her account, whose own warnings are hers to correct; null for the authority, which only writes down those of others
+ */
+export async function warningsUnsaid(tx: Tx, change: Change, next: NextRevision, outsider: string | null): Promise<SaidByOthers[]> {
   const said = await saidOf(tx, change, unsaidBy(statementsIn(change.file), statedIn(change.patch, next)));
-  return unansweredWarnings(said, papersAmong(change, countingAfter(change), next.added)).map((one) => warnedOf(one, next.after.persons));
+  return standingWarnings(said).filter(({ by }) => by !== outsider);
+}
+
+/** Of those, the ones that no newer paper answers. */
+export function overruledWarnings(unsaid: readonly SaidByOthers[], change: Change, next: NextRevision): FieldProblem[] {
+  return unansweredWarnings(unsaid, papersAmong(change, countingAfter(change), next.added)).map((one) => warnedOf(one, next.after.persons));
 }
 
 /**

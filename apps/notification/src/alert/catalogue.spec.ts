@@ -50,6 +50,7 @@ const TABLE: readonly (readonly [code: AlertCode, severity: Severity, audience: 
   ['AL-34', 'warning', 'operator senior-officer partner-coordinator monitor', '1w', 'senior-officer'], // ours
   ['AL-35', 'high', 'monitor', '1w', 'oversight-body'], // ours
   ['AL-36', 'critical', 'officer senior-officer monitor', '1', 'authority-head'], // ours
+  ['AL-37', 'high', 'monitor representative', '1w', 'oversight-body'], // ours
 ];
 
 test.each(TABLE)('%s (%s) is for %s, to be acknowledged within %s, and goes up to %s', (code, severity, audience, within, to) => {

@@ -275,6 +275,13 @@ export const ALERTS = {
     acknowledgeWithin: { hours: 1 },
     escalatesTo: 'authority-head',
   },
+  'AL-37': {
+    trigger: 'a finding, a warning or a place of risk stands against the return no more',
+    severity: 'high',
+    audience: ['monitor', 'representative'],
+    acknowledgeWithin: { workingDays: 1 },
+    escalatesTo: 'oversight-body',
+  },
 } as const satisfies Record<`AL-${string}`, AlertDeclaration>;
 
 export type AlertCode = keyof typeof ALERTS;
