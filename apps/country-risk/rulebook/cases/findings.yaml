@@ -96,6 +96,34 @@
   with: [{ kind: EV-32, outcome: adverse }]
   without: [EV-24]
   expect: { individual: low, overall: standard, open: { SG-37: unanswered } }
+- id: finding-capacity-old-plan
+  title: The plan for her needs is from before she was found unable to decide
+  why: It was agreed with somebody who could speak for herself, and provides nobody to do it for her.
+  asOf: 2026-03-10
+  facts: { returnBasis: forced, returnDecision: enforceable, appealStatus: exhausted }
+  with: [{ kind: EV-24, validFrom: 2026-03-01 }, { kind: EV-32, outcome: adverse, validFrom: 2026-03-02 }]
+  expect: { individual: low, overall: standard, open: { SG-37: unanswered } }
+- id: finding-capacity-plan-by-word
+  title: Somebody says that a plan was made since
+  asOf: 2026-03-10
+  facts: { returnBasis: forced, returnDecision: enforceable, appealStatus: exhausted }
+  with: [{ kind: EV-32, outcome: adverse, validFrom: 2026-03-02 }, { kind: EV-24, basis: stated, validFrom: 2026-03-03 }]
+  expect: { individual: low, overall: standard, open: { SG-37: unanswered } }
+- id: finding-capacity-new-plan
+  title: The plan was made with the finding in hand
+  asOf: 2026-03-10
+  facts: { returnBasis: forced, returnDecision: enforceable, appealStatus: exhausted }
+  with: [{ kind: EV-32, outcome: adverse, validFrom: 2026-03-02 }, { kind: EV-24, validFrom: 2026-03-02 }]
+  expect: { individual: low, overall: standard, also: [SG-37] }
+- id: finding-capacity-regained
+  title: She has since been found able to decide again, and the plan for her needs is the earlier one
+  asOf: 2026-03-10
+  facts: { returnBasis: forced, returnDecision: enforceable, appealStatus: exhausted, exposedGroup: yes }
+  with:
+    - { kind: EV-24, validFrom: 2026-03-01 }
+    - { kind: EV-32, outcome: adverse, validFrom: 2026-03-02 }
+    - { kind: EV-32, validFrom: 2026-03-03 }
+  expect: { individual: moderate, overall: elevated, also: [SG-37], factors: [RF-17], services: [SV-25] }
 - id: finding-specialist
   title: The specialist's no was entered as good for one day; a physician has since found her fit
   asOf: 2026-03-10

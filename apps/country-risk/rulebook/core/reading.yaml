@@ -58,6 +58,9 @@ evidence:
   againstAtOnce: true
   # Not by somebody's word, nor by taking the child off the list whom it is about, nor by an analyst's note that knows nothing of the file.
   answeredByPaperOnly: true
+  # While a finding of the second kind stands, only a paper of the first kind that was made in knowledge of it counts.
+  saysNothingOfLaterFinding:
+    EV-24: EV-32
   # Falls with a later crisis event once the region is affected, or with one in a transit country.
   fallsWithCrisis: [EV-01]
   # Dated before a crisis in force at the place, it does not count while that crisis lasts.

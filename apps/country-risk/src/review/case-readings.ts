@@ -17,21 +17,20 @@ export function evidenceOf(review: ReviewCase, destination: DestinationReading, 
   const { content, evidence } = rulebookFor(rulebook, review.state);
   const rules = content.reading.evidence;
   const overtakenBy = overtaking(destination, rules);
-  const onFile = withoutEarlierAnswers(withDeterminations(recordsGiven(review, rules), review, today), destination, rules);
-  // A note on the file does not say of which place it speaks: it may be the routine one on the country.
-  const records =
-    destination.warnings === undefined ? onFile : onFile.filter(({ kind, outcome }) => kind !== NOTED_KIND || outcome === 'adverse');
   const asked = {
     today,
     lastDay: review.travelWindow?.latest ?? null,
     personsFor: personsConcerned(review.persons, review.facts, rules),
     ...(overtakenBy === null ? {} : { overtakenBy }),
   };
+  const given = withoutEarlierAnswers(withDeterminations(recordsGiven(review, rules), review, today), destination, rules);
+  const isAgainst = (kind: string): boolean => new DatedEvidence({ ...asked, records: given }, evidence).isAgainst(kind);
+  const onFile = withoutUnknowing(given, rules, isAgainst);
+  // A note on the file does not say of which place it speaks: it may be the routine one on the country.
+  const records =
+    destination.warnings === undefined ? onFile : onFile.filter(({ kind, outcome }) => kind !== NOTED_KIND || outcome === 'adverse');
   // Nor does the routine note know what was found for this person.
-  const isFoundForHer =
-    rules.answeredByPaperOnly === true &&
-    destination.notes.length > 0 &&
-    new DatedEvidence({ ...asked, records: onFile }, evidence).isAgainst(NOTED_KIND);
+  const isFoundForHer = rules.answeredByPaperOnly === true && destination.notes.length > 0 && isAgainst(NOTED_KIND);
   const notes = isFoundForHer ? destination.notes.filter(({ outcome }) => outcome === 'adverse') : destination.notes;
   return new DatedEvidence({ ...asked, records, notes }, evidence);
 }
@@ -76,6 +75,22 @@ function withoutEarlierAnswers(
     const { kind, outcome, safeguards, validFrom, writtenAt = `${validFrom}T00:00:00.000Z` } = record;
     if (safeguards === undefined || outcome === 'adverse' || writtenAt >= worseAt) return record;
     return { ...record, safeguards: safeguards.filter((code) => saysNothingOfLaterWorsening[kind]?.includes(code) !== true) };
+  });
+}
+
+/** A plan for her needs from before she was found unable to decide makes no provision for that, and neither does somebody's word. */
+function withoutUnknowing(
+  records: readonly EvidenceRecord[],
+  { saysNothingOfLaterFinding = {} }: ReadingRules['evidence'],
+  isAgainst: (kind: string) => boolean,
+): readonly EvidenceRecord[] {
+  const findings = records.filter(({ outcome }) => outcome === 'adverse');
+  if (findings.length === 0) return records;
+  return records.filter(({ kind, outcome, basis, validFrom }) => {
+    const found = saysNothingOfLaterFinding[kind];
+    if (found === undefined || outcome === 'adverse') return true;
+    const isUnknowing = findings.some((finding) => finding.kind === found && (basis === 'stated' || validFrom < finding.validFrom));
+    return !isUnknowing || !isAgainst(found);
   });
 }
 

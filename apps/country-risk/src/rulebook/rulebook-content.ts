@@ -49,6 +49,8 @@ export interface ReadingRules {
     readonly againstAtOnce?: boolean;
     /** Absent in rulebooks in which a word, a region note or a shorter list of children answered an adverse finding. */
     readonly answeredByPaperOnly?: boolean;
+    /** Kind of finding by kind. Absent in rulebooks that let a plan from before a lack of capacity provide for it. */
+    readonly saysNothingOfLaterFinding?: Readonly<Record<string, string>>;
     readonly fallsWithCrisis: readonly string[];
     /** Absent in rulebooks that let a note from before a crisis speak of it. */
     readonly saysNothingOfLaterCrisis?: readonly string[];

@@ -85,6 +85,13 @@ const ANY_SAFEGUARD = 'any';
 const speaksOf = (safeguard: string, { kind, safeguards = [] }: EvidenceRecord): boolean =>
   kind !== 'EV-34' || safeguard === ANY_SAFEGUARD || safeguards.includes(safeguard);
 
+/** ADR 0011: while she is found unable to decide, a plan for her needs is a paper no older than any such finding. */
+function providesForIncapacity({ basis, validFrom }: Pick<EvidenceRecord, 'basis' | 'validFrom'>, of: NaiveCase): boolean {
+  if (!isFoundAgainst(of, 'EV-32')) return true;
+  const days = of.evidence.filter(({ kind, outcome }) => kind === 'EV-32' && outcome === 'adverse').map((finding) => finding.validFrom);
+  return basis !== 'stated' && days.every((day) => day <= validFrom);
+}
+
 /** What is on file for one person (null: whoever it is). The newest finding counts; on one day the adverse one. */
 function foundFor(person: string | null, of: NaiveCase, kind: string, safeguard: string): Found {
   const records = of.evidence.filter(
@@ -95,6 +102,7 @@ function foundFor(person: string | null, of: NaiveCase, kind: string, safeguard:
         record.outcome === 'adverse' ||
         record.issuerRole === 'guardian' ||
         of.facts['isChild'] === 'no') &&
+      (kind !== 'EV-24' || record.outcome === 'adverse' || providesForIncapacity(record, of)) &&
       speaksOf(safeguard, record) &&
       isAbout(person, record, of),
   );
@@ -175,7 +183,8 @@ function isToldAgainst(person: CodedPerson, of: NaiveCase): boolean {
 /** Least favourable over the persons it must concern. A determination against the return of a child is one, paper or not. */
 function lookUp(of: NaiveCase, kind: string, safeguard: string): Found {
   if (kind === 'EV-18' && of.persons.some((person) => isToldAgainst(person, of))) return 'adverse';
-  if (of.listed.includes(kind)) return kind === 'EV-22' && of.window === null ? 'missing' : 'valid';
+  const isOutdated = kind === 'EV-24' && !providesForIncapacity({ basis: 'issued', validFrom: of.today }, of);
+  if (of.listed.includes(kind) && !isOutdated) return kind === 'EV-22' && of.window === null ? 'missing' : 'valid';
   const persons = concerned(kind, of, safeguard);
   const each = (persons.length === 0 ? [null] : persons).map((person) => foundFor(person, of, kind, safeguard));
   return each.reduce((worst, one) => (WORST_LAST.indexOf(one) > WORST_LAST.indexOf(worst) ? one : worst));

@@ -237,7 +237,7 @@ export const SAFEGUARD_GUIDANCE: Readonly<Record<SafeguardCode, SafeguardGuidanc
     'Special needs: disability, age, pregnancy, LGBTI, minority',
     'CRPD 16; EU 11(7); CETS 12(7); Yogyakarta 23',
     'counsellor',
-    'Agree a special-needs plan with the person and the partner (EV-24).',
+    'Agree a special-needs plan with the person and the partner (EV-24). After a finding that she cannot decide (EV-32), a new one.',
   ),
   'SG-38': guidance(
     'Proceedings. Is presence needed here?',
