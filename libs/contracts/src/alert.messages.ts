@@ -17,7 +17,7 @@ import { IsCountryCode } from './validators.js';
 import { ALERT_CODES, SEVERITIES } from './vocabulary/alerts.js';
 import type { AlertCode, Severity } from './vocabulary/alerts.js';
 
-/** Who is to be told: a role, everywhere or in one organisation; of those of `TOLD_BY_INVITATION` one account, by its mark (`accountMark`). */
+/** Who is to be told: a role, everywhere or in one organisation; of those of `INVITED_AS` one account, by its mark (`accountMark`). */
 export class Audience {
   @IsString() @Length(1, 40) role!: string;
   @IsOptional() @IsString() @Length(1, 64) organisation?: string;

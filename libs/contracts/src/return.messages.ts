@@ -17,7 +17,7 @@ import {
   ValidateNested,
 } from 'class-validator';
 import { AreCodedEvidence, AreCodedFacts, IsCountryCode, IsDay, IsRegionCode } from './validators.js';
-import { TOLD_BY_INVITATION } from './vocabulary/alerts.js';
+import { INVITED_AS } from './vocabulary/alerts.js';
 import type { EvidenceRecord } from './vocabulary/evidence.js';
 import { FACTS } from './vocabulary/facts.js';
 import type { Facts } from './vocabulary/facts.js';
@@ -30,8 +30,6 @@ import type { ServiceCode } from './vocabulary/services.js';
 export const MOST_INVITED = 100;
 /** Cases that one message names as related to another at most. */
 export const MOST_RELATED = 1_000;
-/** As what somebody is let into one case (domain reference 2). */
-const INVITED_AS = [...TOLD_BY_INVITATION, 'identifier'];
 
 /** Earliest and latest day of travel; "planned date" means every day of it (domain reference F-DT-04). */
 export class TravelWindow {

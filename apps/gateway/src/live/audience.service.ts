@@ -11,7 +11,7 @@ export function mayHearOfAlert(reader: Reader, alert: AboutAlert): boolean {
   return alert.audience.some(
     ({ role, organisation = reader.organisation, account }) =>
       (reader.roles as readonly string[]).includes(role) &&
-      (TOLD_BY_INVITATION.includes(role) ? account === accountMark(reader) : organisation === reader.organisation),
+      (account !== undefined || TOLD_BY_INVITATION.includes(role) ? account === accountMark(reader) : organisation === reader.organisation),
   );
 }
 

@@ -26,6 +26,13 @@ test('an alert for lawyers reaches those who were invited to the case, by accoun
   expect(mayHearOfAlert(lawyer, { audience: [{ role: 'representative', account }] })).toBe(true);
 });
 
+test('an alert for an identifier who was let in reaches no other identifier', () => {
+  const identifier = reader('authority-south', 'identifier');
+  const alert = { audience: [{ role: 'identifier', account: accountMark(identifier) }] };
+  expect(mayHearOfAlert(identifier, alert)).toBe(true);
+  expect(mayHearOfAlert({ ...identifier, userId: 'issuer|colleague' }, alert)).toBe(false);
+});
+
 test('an alert for nobody reaches nobody', () => {
   expect(mayHearOfAlert(reader('monitor-rapporteur', 'monitor'), { audience: [] })).toBe(false);
 });

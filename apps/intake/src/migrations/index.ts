@@ -162,6 +162,7 @@ import { JourneyToKosovo1770800000300 } from './1770800000300-journey-to-kosovo.
 import { AdmittedAnew1770900000100 } from './1770900000100-admitted-anew.js';
 import { FindingTakenBack1770900000200 } from './1770900000200-finding-taken-back.js';
 import { AnsweredForWhat1770900000300 } from './1770900000300-answered-for-what.js';
+import { IdentifiersLetIn1771000000100 } from './1771000000100-identifiers-let-in.js';
 
 /** Intake's schema, oldest first. */
 
@@ -327,6 +328,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   AdmittedAnew1770900000100,
   FindingTakenBack1770900000200,
   AnsweredForWhat1770900000300,
+  IdentifiersLetIn1771000000100,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

@@ -23,7 +23,7 @@ const invitedTo = (tx: Tx, caseRefs: readonly string[]): Promise<InvitedRow[]> =
  * Who looks after the persons of these cases now, of each case, also where nobody does: alerts that were raised before are theirs alone.
  */
 export async function whoIsInvited(tx: Tx, caseRefs: readonly string[], at: Date): Promise<ReturnInvited[]> {
-  const known = (await invitedTo(tx, caseRefs)).filter(({ role }) => TOLD_BY_INVITATION.includes(role));
+  const known = await invitedTo(tx, caseRefs);
   return caseRefs.map((caseRef) => {
     const invited = known.filter((each) => each.caseRef === caseRef).map(({ role, account }) => ({ role, account }));
     return messageOf(ReturnInvited, { caseRef, invited: invited.slice(0, MOST_INVITED), at: at.toISOString() });

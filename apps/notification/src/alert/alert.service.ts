@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { SEVERITIES, TOLD_BY_INVITATION } from '@safeguard/contracts';
+import { SEVERITIES, INVITED_AS } from '@safeguard/contracts';
 import type { AttentionRaised, OrganisationCalendar, Severity } from '@safeguard/contracts';
 import { SIDES } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
@@ -97,7 +97,7 @@ export class AlertService {
       codes: page.code ?? null,
       country: page.country ?? null,
       caseRef: page.caseRef ?? null,
-      byInvitation: caller.roles.some((role) => TOLD_BY_INVITATION.includes(role)),
+      byInvitation: caller.roles.some((role) => INVITED_AS.includes(role)),
     };
     const rows = await this.transactions.run(caller, (tx) => listAlerts(tx, filter, before, limit));
     const chosen = page.subscribed === true ? await this.own.choose(caller, rows) : rows;

@@ -14,6 +14,7 @@ import { untilWaitingForLock } from '@safeguard/testing';
 import { attention, cleared, NotificationHarness } from '../../test/harness.js';
 import { answers, Receiver } from '../../test/receiver.js';
 import { DigestService } from '../delivery/digest.service.js';
+import { OwnIdentifiers1771000000100 } from '../migrations/1771000000100-own-identifiers.js';
 import { AlertService } from './alert.service.js';
 import { NewcomerService } from './newcomer.service.js';
 
@@ -385,6 +386,56 @@ test('a late alert that was for nobody but somebody who is shown out is for the 
   expect(await service.rows('SELECT tag FROM alert_audience')).toEqual([{ tag: 'monitor' }]);
 });
 
+describe('that somebody was harmed after her return', () => {
+  const identifier = (sub: string, organisation: string) => ({ sub, organisation, roles: ['identifier'] });
+  const [own, guest, foreign] = [identifier('ida', 'authority-north'), identifier('ines', 'nrm-office'), identifier('ivo', 'nrm-office')];
+  const harm = (caseRef: string) =>
+    attention({ caseRef, code: 'AL-19', severity: 'critical', authority: 'authority-north', audience: [{ role: 'identifier' }] });
+  // Before the alert was raised: the partner, who raises it, does not know who was let in.
+  const letIn = (caseRef: string, subs: readonly string[], minute = 0) =>
+    messageOf(ReturnInvited, {
+      caseRef,
+      invited: subs.map((sub) => ({ role: 'identifier', account: service.markOf(sub) })),
+      at: `2027-02-01T10:0${minute}:00.000Z`,
+    });
+  const seen = (...who: (typeof own)[]) => Promise.all(who.map(async (each) => (await alerts(each, '?code=AL-19')).length));
+
+  test.each(['before', 'after'])('is for identifiers of her authority and those let in, heard of %s it, and no others', async (order) => {
+    const caseRef = newId();
+    for (const who of [own, guest, foreign])
+      await service.call(who, 'post', '/api/subscriptions', { channel: 'email', address: `${who.sub}@identifiers.example` });
+    const messages = [letIn(caseRef, ['ines']), harm(caseRef)];
+    await service.sendInOrder(...(order === 'before' ? messages : messages.toReversed()));
+    await service.due();
+    expect(await seen(own, guest, foreign)).toEqual([1, 1, 0]);
+    const told = service.mail.mails.map(({ to }) => [to].flat()[0]?.text);
+    expect(told.sort()).toEqual(['ida@identifiers.example', 'ines@identifiers.example']);
+    await service.send(letIn(caseRef, [], 1));
+    expect(await seen(own, guest)).toEqual([1, 0]);
+  });
+
+  test('goes with the case to the identifiers of another authority, and stays with whoever was let in', async () => {
+    const caseRef = newId();
+    const handed = { caseRef, former: 'authority-north', authority: 'authority-south', at: '2027-03-01T11:00:00.000Z' };
+    await service.sendInOrder(letIn(caseRef, ['ines']), harm(caseRef), messageOf(ReturnHandedOver, handed));
+    expect(await seen(own, identifier('ilse', 'authority-south'), guest, foreign)).toEqual([0, 1, 1, 0]);
+  });
+
+  test('is taken from all others by the upgrade', async () => {
+    await service.send(harm(newId()));
+    const migration = new OwnIdentifiers1771000000100();
+    await service.rows(`UPDATE alert SET audience = '[{"role":"identifier"}]'`);
+    await service.rows(`UPDATE alert_audience SET tag = 'identifier'`);
+    expect(await seen(foreign)).toEqual([1]);
+    await migration.down(service.db);
+    await migration.up(service.db);
+    expect(await seen(own, foreign)).toEqual([1, 0]);
+    expect(await service.rows('SELECT audience FROM alert')).toEqual([
+      { audience: [{ role: 'identifier', organisation: 'authority-north' }] },
+    ]);
+  });
+});
+
 describe('a case that is handed over', () => {
   const audience = [{ role: 'officer', organisation: 'authority-north' }, { role: 'monitor' }];
   const alarm = (caseRef: string, code: 'AL-15' | 'AL-19') =>
@@ -496,11 +547,16 @@ test.each(['AL-17', 'AL-08', 'AL-07', 'AL-15'] as const)(
 
 test.each([
   ['a liaison, who speaks for a partner', { organisation: 'operations', roles: ['partner-liaison'] }, 'open'],
-  ['an identifier of another authority', { organisation: 'authority-south', roles: ['identifier'] }, 'open'],
+  ['an identifier of another authority who was let in', { organisation: 'authority-south', roles: ['identifier'] }, 'open'],
   ['an identifier of the case’s authority', { organisation: 'authority-north', roles: ['identifier'] }, 'acknowledged'],
 ])('danger that is taken on by %s goes up all the same, unless they can see to it', async (_, who, state) => {
   const audience = [{ role: 'partner-liaison' }, { role: 'identifier' }, { role: 'monitor' }];
-  await service.send(attention({ code: 'AL-19', severity: 'critical', authority: 'authority-north', audience }));
+  const caseRef = newId();
+  const invited = [{ role: 'identifier', account: service.markOf('somebody') }];
+  await service.sendInOrder(
+    messageOf(ReturnInvited, { caseRef, invited, at: '2027-03-01T08:00:00.000Z' }),
+    attention({ caseRef, code: 'AL-19', severity: 'critical', authority: 'authority-north', audience }),
+  );
   const user = { sub: 'somebody', ...who };
   const [alert] = await alerts(user);
   expect((await service.call(user, 'post', `/api/alerts/${alert?.alertId ?? ''}/acknowledgement`)).body.state).toBe(state);

@@ -1,4 +1,4 @@
-import { accountMark, TOLD_BY_INVITATION } from '@safeguard/contracts';
+import { accountMark, INVITED_AS, TOLD_BY_INVITATION } from '@safeguard/contracts';
 import type { AlertCode } from '@safeguard/contracts';
 
 /** Who is to be told: a role, everywhere or in one organisation, or one account in it. */
@@ -24,9 +24,10 @@ export function tagOf({ role, organisation, account = organisation }: AudienceEn
  * authority may invite anybody.
  */
 export function tagsOf(who: Addressee): string[] {
-  return who.roles.flatMap((role) =>
-    TOLD_BY_INVITATION.includes(role) ? [`${role}@${accountMark(who)}`] : [role, `${role}@${who.organisation}`],
-  );
+  return who.roles.flatMap((role) => [
+    ...(TOLD_BY_INVITATION.includes(role) ? [] : [role, `${role}@${who.organisation}`]),
+    ...(INVITED_AS.includes(role) ? [`${role}@${accountMark(who)}`] : []),
+  ]);
 }
 
 export function isAddressed(audience: readonly AudienceEntry[], who: Addressee): boolean {

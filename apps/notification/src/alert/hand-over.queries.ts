@@ -5,7 +5,7 @@ import type { AlertRow } from './alert.queries.js';
 import type { Course } from './gone-up.js';
 
 /** Roles that see to a case for as long as their authority has it. */
-export const OF_THE_CASE: readonly string[] = ['officer', 'senior-officer'];
+export const OF_THE_CASE: readonly string[] = ['officer', 'senior-officer', 'identifier'];
 
 /** A crisis on the way, support that is lost, somebody who did not arrive or is in danger, a message that lies unread: not over by being taken on. */
 export const LASTING: readonly AlertCode[] = ['AL-08', 'AL-10', 'AL-17', 'AL-19', 'AL-33'];

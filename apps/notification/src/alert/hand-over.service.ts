@@ -85,6 +85,8 @@ export const lastSaid = (alert: LeftAlert): AttentionRaised =>
 
 function forAuthority(said: AttentionRaised, { authority }: LeftAlert): AttentionRaised {
   if (authority === null) return said;
-  const audience = said.audience.map((entry) => (OF_THE_CASE.includes(entry.role) ? { role: entry.role, organisation: authority } : entry));
+  const audience = said.audience.map((entry) =>
+    OF_THE_CASE.includes(entry.role) && entry.account === undefined ? { role: entry.role, organisation: authority } : entry,
+  );
   return Object.assign(said, { authority, audience });
 }

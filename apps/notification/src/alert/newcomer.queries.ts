@@ -16,8 +16,11 @@ export async function noteInvited(tx: Tx, messages: readonly ReturnInvited[], no
   );
 }
 
-/** Roles that are told by invitation, with the alerts that are for them because of it. */
-export type ForInvited = readonly { readonly role: string; readonly code: AlertCode }[];
+/**
+ * Roles that are told by invitation, with the alerts that are for them because of it. `named`: whoever raises the alert says who is
+ * invited, so only a later word changes that.
+ */
+export type ForInvited = readonly { readonly role: string; readonly code: AlertCode; readonly named: boolean }[];
 
 /**
  * Takes what was raised while somebody was invited from them when they are no more, for cases of which that was said since then. A group
@@ -26,9 +29,9 @@ export type ForInvited = readonly { readonly role: string; readonly code: AlertC
 export async function narrowAlerts(tx: Tx, forInvited: ForInvited, since: Date): Promise<string[]> {
   const [narrowed] = await tx.query<[{ id: string }[], number]>(
     `WITH former AS MATERIALIZED (
-       SELECT a.alert_id, a.group_id, x.tag FROM invited_now n JOIN alert a ON a.case_ref = n.case_ref AND a.raised_at <= n.said_at
-       JOIN jsonb_to_recordset($1::jsonb) AS f (role text, code text) ON f.code = a.code
-       JOIN alert_audience x ON x.alert_id = a.alert_id AND x.tag LIKE f.role || '@%'
+       SELECT a.alert_id, a.group_id, x.tag FROM invited_now n JOIN alert a ON a.case_ref = n.case_ref
+       JOIN jsonb_to_recordset($1::jsonb) AS f (role text, code text, named boolean) ON f.code = a.code AND (a.raised_at <= n.said_at OR NOT f.named)
+       JOIN alert_audience x ON x.alert_id = a.alert_id AND x.tag LIKE f.role || '@%' AND (f.named OR x.tag ~ '@[0-9a-f]{16}$')
        WHERE n.recorded_at >= $2 AND NOT EXISTS (
          SELECT FROM jsonb_to_recordset(n.invited) AS i (role text, account text) WHERE x.tag = i.role || '@' || i.account)),
      theirs AS (SELECT alert_id, tag FROM former UNION SELECT group_id, tag FROM former WHERE group_id IS NOT NULL),
@@ -75,8 +78,8 @@ export async function widenAlerts(tx: Tx, forInvited: ForInvited, since: Date, m
     `WITH missing AS MATERIALIZED (
        SELECT a.alert_id, a.raised_at, a.severity, i.role, i.account, i.role || '@' || i.account AS tag
        FROM invited_now n CROSS JOIN LATERAL jsonb_to_recordset(n.invited) AS i (role text, account text)
-       JOIN jsonb_to_recordset($1::jsonb) AS f (role text, code text) ON f.role = i.role
-       JOIN alert a ON a.case_ref = n.case_ref AND a.code = f.code AND a.state <> 'closed' AND a.raised_at <= n.said_at
+       JOIN jsonb_to_recordset($1::jsonb) AS f (role text, code text, named boolean) ON f.role = i.role
+       JOIN alert a ON a.case_ref = n.case_ref AND a.code = f.code AND a.state <> 'closed' AND (a.raised_at <= n.said_at OR NOT f.named)
        WHERE n.recorded_at >= $2
          AND NOT EXISTS (SELECT FROM alert_audience x WHERE x.alert_id = a.alert_id AND x.tag = i.role || '@' || i.account)),
      -- In the order of everybody who closes alerts, and before a new row of their audience locks them in another.

@@ -23,6 +23,7 @@ import { BarredPartners1770600000510 } from './1770600000510-barred-partners.js'
 import { SecondAlarm1770700000200 } from './1770700000200-second-alarm.js';
 import { InvitedUntilErased1770700000201 } from './1770700000201-invited-until-erased.js';
 import { CalledAs1770700000203 } from './1770700000203-called-as.js';
+import { OwnIdentifiers1771000000100 } from './1771000000100-own-identifiers.js';
 
 export const MIGRATIONS: MigrationClass[] = [
   Alerts1764000000001,
@@ -53,4 +54,5 @@ export const MIGRATIONS: MigrationClass[] = [
   SecondAlarm1770700000200,
   InvitedUntilErased1770700000201,
   CalledAs1770700000203,
+  OwnIdentifiers1771000000100,
 ];

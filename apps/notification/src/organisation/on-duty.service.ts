@@ -50,8 +50,10 @@ export class DutyRoster {
   }
 
   private among(audience: readonly AudienceEntry[]): DutyContact[] {
+    // What is for one account is for no organisation's contact.
+    const ofRoles = audience.filter(({ account }) => account === undefined);
     return this.contacts.filter((contact) =>
-      audience.some(({ role, organisation }) => role === contact.role && (organisation ?? contact.organisation) === contact.organisation),
+      ofRoles.some(({ role, organisation }) => role === contact.role && (organisation ?? contact.organisation) === contact.organisation),
     );
   }
 }

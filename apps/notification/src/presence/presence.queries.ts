@@ -1,4 +1,4 @@
-import { TOLD_BY_INVITATION } from '@safeguard/contracts';
+import { INVITED_AS } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
 
 interface AccountPresence {
@@ -23,6 +23,6 @@ export function readersSince(tx: Tx, day: string): Promise<Reader[]> {
   return tx.query<Reader[]>(
     `SELECT DISTINCT ON (organisation, roles, CASE WHEN roles && $2 THEN user_id END) user_id AS "userId", organisation, roles
      FROM account_presence WHERE seen_on >= $1 AND isfinite(seen_on)`,
-    [day, TOLD_BY_INVITATION],
+    [day, INVITED_AS],
   );
 }

@@ -21,6 +21,9 @@ export interface AlertDeclaration {
  */
 export const TOLD_BY_INVITATION: readonly string[] = ['representative', 'guardian', 'counsellor'];
 
+/** As what somebody is let into one case (domain reference 2). An identifier has the cases of her own authority besides. */
+export const INVITED_AS: readonly string[] = [...TOLD_BY_INVITATION, 'identifier'];
+
 /** Alert catalogue (domain reference 9). Texts carry code, case reference, country, due time and link, never anything about the person. */
 export const ALERTS = {
   'AL-01': { trigger: 'return registered', severity: 'info', audience: ['monitor'], acknowledgeWithin: null, escalatesTo: null },
