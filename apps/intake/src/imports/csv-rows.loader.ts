@@ -6,9 +6,9 @@ import { parse as parseRecord } from 'csv-parse/sync';
 import { decodeText } from './decode-text.loader.js';
 import { RefusedFile } from './refused-file.js';
 
-const MAX_RECORD = 256 * 1024;
+export const MAX_RECORD = 256 * 1024;
 /** As wide as a spreadsheet gets. */
-const MAX_CELLS = 16_384;
+export const MAX_CELLS = 16_384;
 const DELIMITERS = [',', ';', '\t'];
 
 /** The cells of a row. `hasStrayQuote`: nobody knows where they were meant to begin and end. */

@@ -192,6 +192,24 @@ const workbook = (sheet: Buffer, declared?: number, properties = '', ...more: Pa
   ]);
 const CELL = (ref: string, text: string): string => `<c r="${ref}" t="inlineStr"><is><t>${text}</t></is></c>`;
 
+/** Every cell is the same text, as long as a cell may be; the workbook holds it once. */
+function repeating(rows: number, cells: number): Buffer {
+  const row = (at: number): string =>
+    Array.from({ length: cells }, (_, index) => {
+      const column = String.fromCharCode(...(index < 26 ? [] : [64 + Math.floor(index / 26)]), 65 + (index % 26));
+      return `<c r="${column}${String(at)}" t="s"><v>0</v></c>`;
+    }).join('');
+  const sheet = Array.from({ length: rows }, (_, index) => `<row r="${String(index + 1)}">${row(index + 1)}</row>`).join('');
+  const content = Buffer.from(
+    `<sst xmlns="http://schemas.openxmlformats.org/spreadsheetml/2006/main"><si><t>${'a'.repeat(32_767)}</t></si></sst>`,
+  );
+  return workbook(SHEET(sheet), undefined, '', { name: 'xl/sharedStrings.xml', content });
+}
+
+async function* unkept(rows: AsyncIterable<string[]>): AsyncGenerator<number> {
+  for await (const row of rows) yield row.length;
+}
+
 describe('XLSX', () => {
   test('a part whose size was not checked is not unpacked, also where two counts of the parts differ', async () => {
     const hidden = { name: 'xl/worksheets/sheet1.xml', content: SHEET(`<row r="1">${CELL('A1', 'hidden')}</row>`) };
@@ -242,13 +260,36 @@ describe('XLSX', () => {
       workbook(SHEET(`<row r="1">${CELL('A1', 'x')}</row><row r="1048576">${CELL('XFD1048576', 'y')}</row>`)),
       'xlsx-size',
     ],
+    ['a row that refers to one long text again and again', repeating(1, 100), 'xlsx-size'],
+    ['very many rows that do so a few times', repeating(800, 7), 'xlsx-size'],
+    ['a cell far beyond the last column', workbook(SHEET(`<row r="1">${CELL('ZZZZ1', 'x')}</row>`)), 'xlsx-size'],
+    [
+      'styles without end',
+      workbook(SHEET(''), undefined, '', { name: 'xl/styles.xml', content: Buffer.alloc(5_000_000, ' ') }),
+      'xlsx-size',
+    ],
     ['broken XML', workbook(Buffer.from('<worksheet><sheetData><row')), 'accepted or xlsx'],
   ])('%s is refused and only its own process suffers', async (_what, content, rule) => {
     const before = process.memoryUsage().rss;
-    const result = await refusal(xlsxRows(bytes(content)));
+    const result = await refusal(unkept(xlsxRows(bytes(content))));
     if (rule === 'accepted or xlsx') expect(['accepted', { rule: 'xlsx', row: undefined }]).toContainEqual(result);
     else expect(result).toEqual({ rule, row: undefined });
     expect((process.memoryUsage().rss - before) / 1024 / 1024).toBeLessThan(100);
+  });
+
+  test('one workbook is read at a time, a few wait, and further ones are asked to come again', async () => {
+    const content = repeating(20, 7);
+    const first = xlsxRows(bytes(content));
+    expect((await first.next()).value).toHaveLength(7);
+    const others = Array.from({ length: 4 }, () =>
+      all(unkept(xlsxRows(bytes(content)))).then(
+        (rows) => rows.length,
+        (error: unknown) => error,
+      ),
+    );
+    expect(await Promise.race(others)).toMatchObject({ slug: 'service-unavailable' });
+    await first.return(undefined);
+    expect((await Promise.all(others)).filter((rows) => rows === 20)).toHaveLength(3);
   });
 
   test('a workbook larger than 20 MB is refused while it arrives', async () => {

@@ -138,7 +138,12 @@ async function* tableRows(
 async function* sheetRows(bytes: AsyncIterable<Uint8Array>, context: ReadingContext): AsyncGenerator<ImportRow | ImportWarning> {
   let sheets = 1;
   const rows = xlsxRows(bytes, (count) => (sheets = count));
-  yield* tableRows(rows, true, context);
+  try {
+    yield* tableRows(rows, true, context);
+  } finally {
+    // Where the header is refused nobody asks for more rows, and the next workbook waits for this reader.
+    await rows.return(undefined);
+  }
   if (sheets > 1) yield { warning: `only the first of ${String(sheets)} sheets is read` };
 }
 

@@ -11,6 +11,8 @@ export interface ArchiveEntry {
 
 /** Unpacked size of everything that is read: about 25,000 rows of HTCDS; larger tables come as CSV. */
 export const MAX_UNPACKED = 40 * 1024 * 1024;
+/** Of styles and of the list of sheets, of which the reader makes an object for every few bytes. */
+const MAX_BESIDE_CELLS = 4 * 1024 * 1024;
 const MAX_ENTRIES = 500;
 const END_SIGNATURE = 0x06054b50;
 const ENTRY_SIGNATURE = 0x02014b50;
@@ -67,5 +69,7 @@ export function workbookEntries(bytes: Buffer): ArchiveEntry[] {
   if (read.reduce((sum, { size }) => sum + size, 0) > MAX_UNPACKED) {
     throw new RefusedFile('xlsx-size', `the workbook unpacks to more than ${String(MAX_UNPACKED / 1024 / 1024)} MB: send it as CSV`);
   }
+  if (read.some(({ name, size }) => size > MAX_BESIDE_CELLS && !/^xl\/(worksheets\/[^/]+|sharedStrings|calcChain)\.xml$/.test(name)))
+    throw new RefusedFile('xlsx-size', 'the workbook holds too much beside its cells: send it as CSV');
   return read;
 }

@@ -1,12 +1,17 @@
 import { spawn } from 'node:child_process';
 import { createRequire } from 'node:module';
-import { createInterface } from 'node:readline';
+import type { Readable } from 'node:stream';
+import { Problem } from '@safeguard/platform';
+import { MAX_CELLS, MAX_RECORD } from './csv-rows.loader.js';
 import { RefusedFile } from './refused-file.js';
-import { workbookEntries } from './xlsx-archive.js';
+import { MAX_UNPACKED, workbookEntries } from './xlsx-archive.js';
 
 const MAX_BYTES = 20 * 1024 * 1024;
-const HEAP_MB = 320;
+const HEAP_MB = 224;
+/** Any number of cells may refer to one long text: a few kilobytes then say gigabytes. */
+const MAX_CHARACTERS = 4 * MAX_UNPACKED;
 const TIMEOUT_MS = 120_000;
+const MAX_WAITING = 3;
 /** The reader knows days counted from 1904 by Excel's `1` alone; after LibreOffice's `true` everybody would be four years older. */
 const MISREAD_EPOCH = /date1904\s*=\s*["'](?!(0|1|false)["'])/;
 /** The type of a cell whose formula failed (`#N/A`), which the reader would give as empty. */
@@ -37,8 +42,14 @@ process.stdin.on('data', (chunk) => chunks.push(chunk)).on('end', async () => {
     // The reader unpacks whatever it finds in an archive, so it gets one of the checked parts alone.
     const book = zipSync(parts, { level: 0 });
     const rows = await readSheet(book.buffer.slice(book.byteOffset, book.byteOffset + book.length), 1);
+    let characters = 0;
     for (const row of rows) {
-      if (!process.stdout.write(JSON.stringify(row.map(cell)) + '\\n')) await new Promise((go) => process.stdout.once('drain', go));
+      if (row.length > ${String(MAX_CELLS)}) process.exit(5);
+      const cells = row.map(cell);
+      const size = cells.reduce((sum, text) => sum + text.length, 0);
+      characters += size + cells.length;
+      if (size > ${String(MAX_RECORD)} || characters > ${String(MAX_CHARACTERS)}) process.exit(5);
+      if (!process.stdout.write(JSON.stringify(cells) + '\\n')) await new Promise((go) => process.stdout.once('drain', go));
     }
   } catch { process.exitCode = 3; }
 });
@@ -55,6 +66,31 @@ async function gathered(bytes: AsyncIterable<Uint8Array>): Promise<Buffer> {
   return Buffer.concat(chunks);
 }
 
+/** No more is read than is asked for. A reader that is ended may leave half a line. */
+async function* wholeLines(output: Readable): AsyncGenerator<string> {
+  let rest = '';
+  for await (const text of output.setEncoding('utf8') as AsyncIterable<string>) {
+    const lines = (rest + text).split('\n');
+    rest = lines.pop() ?? '';
+    yield* lines;
+  }
+}
+
+let lastReader: Promise<void> = Promise.resolve();
+let waiting = 0;
+
+/** One reader at a time, since two have more memory than the service may. Answers how to say that this one has ended. */
+async function turn(): Promise<() => void> {
+  if (waiting >= MAX_WAITING) throw new Problem('service-unavailable', 503, 'Other workbooks are being read. Try again later.');
+  const before = lastReader;
+  let end!: () => void;
+  lastReader = new Promise((resolve) => (end = resolve));
+  waiting += 1;
+  await before;
+  waiting -= 1;
+  return end;
+}
+
 /** Rows of the first sheet of a workbook, every cell as text, dates as YYYY-MM-DD. `onSheets` hears how many sheets it has. */
 export async function* xlsxRows(file: AsyncIterable<Uint8Array>, onSheets?: (count: number) => void): AsyncGenerator<string[]> {
   const bytes = await gathered(file);
@@ -62,6 +98,7 @@ export async function* xlsxRows(file: AsyncIterable<Uint8Array>, onSheets?: (cou
   onSheets?.(parts.filter(({ name }) => /^xl\/worksheets\/[^/]+\.xml$/.test(name)).length);
   const require = createRequire(import.meta.url);
   const libraries = [require.resolve('read-excel-file/universal'), require.resolve('fflate')];
+  const end = await turn();
   const child = spawn(process.execPath, [`--max-old-space-size=${String(HEAP_MB)}`, '-e', READER, ...libraries], {
     stdio: ['pipe', 'pipe', 'ignore'],
     env: {},
@@ -74,13 +111,15 @@ export async function* xlsxRows(file: AsyncIterable<Uint8Array>, onSheets?: (cou
       resolve(null);
     });
   });
+  void ended.then(end);
   child.stdin.on('error', () => undefined).write(`${JSON.stringify(parts)}\n`);
   child.stdin.end(bytes);
   try {
-    for await (const line of createInterface({ input: child.stdout, crlfDelay: Infinity })) yield JSON.parse(line) as string[];
+    for await (const line of wholeLines(child.stdout)) yield JSON.parse(line) as string[];
     const code = await ended;
     if (code === 3) throw new RefusedFile('xlsx', 'the workbook cannot be read');
     if (code === 4) throw new RefusedFile('xlsx', 'the workbook counts days from 1904 in a way that is not read: send it as CSV');
+    if (code === 5) throw new RefusedFile('xlsx-size', 'a row, or the table, holds more cells or text than a register may');
     if (code !== 0) throw new RefusedFile('xlsx-size', 'the workbook needs more memory or time than a table may: send it as CSV');
   } finally {
     child.kill('SIGKILL');
