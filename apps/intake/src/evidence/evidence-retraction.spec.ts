@@ -6,13 +6,15 @@ const PAPER: RecordOrigin = {
   outcome: 'favourable',
   issuerUser: null,
   organisation: 'authority-north',
+  recordedBy: 'idp|olga',
   byAuthority: true,
 };
 const OFFICER: TakingBack = { userId: 'idp|olga', organisation: 'authority-north', isAuthority: true, isSenior: false };
 const SENIOR: TakingBack = { ...OFFICER, userId: 'idp|sara', isSenior: true };
 const LAWYER: TakingBack = { userId: 'idp|rita', organisation: 'legal-aid', isAuthority: false, isSenior: false };
 const BY_LINK = { issuerUser: 'link|request' };
-const OF_LAWYER = { ...PAPER, organisation: 'legal-aid', byAuthority: false };
+const OF_LAWYER = { ...PAPER, organisation: 'legal-aid', recordedBy: 'idp|rita', byAuthority: false };
+const COLLEAGUE: TakingBack = { ...LAWYER, userId: 'idp|somebody' };
 
 test.each<[string, Partial<RecordOrigin>, TakingBack, ReturnType<typeof evidenceRetractionRefusal>]>([
   ['own paper, an officer', {}, OFFICER, null],
@@ -22,6 +24,8 @@ test.each<[string, Partial<RecordOrigin>, TakingBack, ReturnType<typeof evidence
   ['an adverse finding on own paper, a senior officer', { outcome: 'adverse' }, SENIOR, null],
   ['an outsider’s paper, a senior officer', OF_LAWYER, SENIOR, 'not-own-side'],
   ['an outsider’s paper, the outsider', { ...OF_LAWYER, outcome: 'adverse' }, LAWYER, null],
+  ['an outsider’s finding, whoever is let in as her colleague', { ...OF_LAWYER, outcome: 'adverse' }, COLLEAGUE, 'not-own-side'],
+  ['an outsider’s favourable paper, her colleague', OF_LAWYER, COLLEAGUE, null],
   ['issued by somebody of the own organisation', { issuerUser: 'idp|ida', outcome: 'adverse' }, SENIOR, 'not-own-side'],
   ['issued by the caller', { issuerUser: 'idp|rita', organisation: 'legal-aid', byAuthority: false }, LAWYER, null],
   ['a favourable record that came by link, an officer', BY_LINK, OFFICER, 'senior-required'],

@@ -6,6 +6,7 @@ export interface RecordOrigin {
   readonly issuerUser: string | null;
   /** Organisation whose account recorded it. */
   readonly organisation: string;
+  readonly recordedBy: string;
   /** That organisation is, or was when it recorded it, the authority of the case. */
   readonly byAuthority: boolean;
 }
@@ -38,7 +39,9 @@ function linkedRefusal({ outcome }: RecordOrigin, by: TakingBack): EvidenceRetra
 export function evidenceRetractionRefusal(record: RecordOrigin, by: TakingBack): EvidenceRetractionRefusal | null {
   if (record.issuerUser?.startsWith('link|') === true) return linkedRefusal(record, by);
   if (record.issuerUser !== null) return record.issuerUser === by.userId ? null : 'not-own-side';
-  const isOwnSide = record.byAuthority ? by.isAuthority : record.organisation === by.organisation;
+  // The authority may let anybody in as a colleague of the lawyer.
+  const isHers = record.outcome === 'adverse' ? record.recordedBy === by.userId : record.organisation === by.organisation;
+  const isOwnSide = record.byAuthority ? by.isAuthority : isHers;
   if (!isOwnSide) return 'not-own-side';
   return record.outcome === 'adverse' && record.byAuthority && !by.isSenior ? 'senior-required' : null;
 }

@@ -1,4 +1,4 @@
-import { FACTS, WARNINGS } from '@safeguard/contracts';
+import { FACTS, MILD_WARNINGS, WARNINGS } from '@safeguard/contracts';
 import type { CodedPerson, EvidenceRecord, FactDeclaration, FactName, Facts, FieldProblem } from '@safeguard/contracts';
 import { FACTS_PER_PERSON, statedFacts } from './derived-facts.js';
 
@@ -14,6 +14,8 @@ export interface SaidByOthers extends Statement {
   readonly saidOn: string;
   /** What the file said before; the same where she only said it again. */
   readonly was: string | null;
+  /** Who travelled then. */
+  readonly among: readonly string[];
   /** Account that recorded it. */
   readonly by: string;
   /** Records that came onto the file after it. */
@@ -23,6 +25,7 @@ export interface SaidByOthers extends Statement {
 /** The kind of paper on which the reassuring value of a fact rests. */
 export const paperFor = (name: string): string => (FACTS[name as FactName] as FactDeclaration).evidence ?? '';
 export const isWarning = ({ name, value }: Statement): boolean => WARNINGS.get(name)?.includes(value) === true;
+export const isGrave = (one: Statement): boolean => isWarning(one) && MILD_WARNINGS[one.name] !== one.value;
 export const isAboutSame = (one: Statement, other: Statement): boolean => one.name === other.name && one.companion === other.companion;
 
 /** Everything on a file that could be warned of, each person's own value and not the least favourable of all. */
@@ -36,18 +39,35 @@ export function statementsIn({ facts, persons }: { readonly facts: Facts; readon
 }
 
 /**
- * What a change unsays: facts that get a known value that is no warning, and warnings that become unknown, which weighs less than a yes.
+ * What a change unsays: facts that get a known value that is no warning, and warnings that become unknown or mild, which weighs less.
  * That somebody has grown up is shown by her age; a transfer to another State ends the wait for an asylum claim (SG-20).
  */
 export function unsaidBy(before: readonly Statement[], stated: readonly Statement[]): Statement[] {
   return stated.flatMap((statement) => {
     const { name, value } = statement;
-    const was = before.find((one) => isAboutSame(one, statement));
-    if (was === undefined || was.value === value || value === 'not-a-child' || isWarning(statement)) return [];
-    if (value === 'unknown') return isWarning(was) ? [statement] : [];
+    const was = before.find((one) => isAboutSame(one, statement)) ?? { ...statement, value: 'unknown' };
+    if (was.value === value || value === 'not-a-child' || isGrave(statement)) return [];
+    if (value === 'unknown' || isWarning(statement)) return isWarning(was) ? [statement] : [];
     return name === 'responsibleStateTransfer' ? [statement, { ...statement, name: 'asylumStatus' }] : [statement];
   });
 }
+
+/**
+ * Of what was said, that which is about these statements. What was said of a companion who is gone is about whoever came since: it may be
+ * the same child, entered again.
+ */
+export function saidAbout(statements: readonly Statement[], said: readonly SaidByOthers[], travelling: readonly string[]): SaidByOthers[] {
+  return said.flatMap((word) => {
+    const isGone = word.companion !== null && !travelling.includes(word.companion);
+    const isAbout = ({ companion }: Statement): boolean =>
+      companion === word.companion || (isGone && companion !== null && !word.among.includes(companion));
+    const companions = statements.filter((one) => one.name === word.name && isAbout(one)).map(({ companion }) => companion);
+    return [...new Set(companions)].map((companion) => ({ ...word, companion }));
+  });
+}
+
+/** As `fact`, or `fact:companion`. */
+export const nameOf = ({ name, companion }: Statement): string => (companion === null ? name : `${name}:${companion}`);
 
 /** Warnings that whoever gave them has not corrected. @param said newest first */
 export const standingWarnings = (said: readonly SaidByOthers[]): SaidByOthers[] =>

@@ -163,6 +163,10 @@ import { AdmittedAnew1770900000100 } from './1770900000100-admitted-anew.js';
 import { FindingTakenBack1770900000200 } from './1770900000200-finding-taken-back.js';
 import { AnsweredForWhat1770900000300 } from './1770900000300-answered-for-what.js';
 import { IdentifiersLetIn1771000000100 } from './1771000000100-identifiers-let-in.js';
+import { NotBegunAnew1771000000200 } from './1771000000200-not-begun-anew.js';
+import { DisclosedToThem1771000000300 } from './1771000000300-disclosed-to-them.js';
+import { NamesakesAskedAgain1771000000400 } from './1771000000400-namesakes-asked-again.js';
+import { NoSignatureAfterFreeing1771000000500 } from './1771000000500-no-signature-after-freeing.js';
 
 /** Intake's schema, oldest first. */
 
@@ -329,6 +333,10 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   FindingTakenBack1770900000200,
   AnsweredForWhat1770900000300,
   IdentifiersLetIn1771000000100,
+  NotBegunAnew1771000000200,
+  DisclosedToThem1771000000300,
+  NamesakesAskedAgain1771000000400,
+  NoSignatureAfterFreeing1771000000500,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

@@ -173,6 +173,7 @@ const BY_AUTHORITY = `(a.organisation = p.organisation OR EXISTS (
 export function saidByOthers(tx: Tx, returnId: string, names: readonly string[]): Promise<SaidByOthers[]> {
   return tx.query<SaidByOthers[]>(
     `SELECT f.name, w.companion, w.value, w.was, to_char(v.recorded_at AT TIME ZONE 'UTC', 'YYYY-MM-DD') AS "saidOn", a.recorded_by AS by,
+            ARRAY(SELECT n ->> 'personRef' FROM jsonb_array_elements(v.persons) n) AS among,
             ARRAY(SELECT e.evidence_id FROM evidence e WHERE e.return_id = $1 AND e.revision > v.revision) AS "filedSince"
        FROM return_revision v JOIN act a USING (act_id) JOIN planned_return p ON p.return_id = v.return_id
        JOIN return_revision b ON b.return_id = v.return_id AND b.revision = v.revision - 1 CROSS JOIN unnest($2::text[]) f (name)
@@ -184,6 +185,8 @@ export function saidByOthers(tx: Tx, returnId: string, names: readonly string[])
       WHERE v.return_id = $1 AND (NOT ${BY_AUTHORITY} OR a.whose NOT IN ('officer', 'senior-officer', 'system'))
         AND (a.kind = 'revise' OR NOT EXISTS (SELECT FROM evidence e WHERE e.return_id = $1 AND e.revision = v.revision AND e.outcome = 'adverse'))
         AND w.value <> 'unknown' AND (w.value IS DISTINCT FROM w.was OR a.payload -> 'repeated' ? concat_ws(':', f.name, w.companion))
+        -- What took a paper to say is no correction by whoever warned, in whosever name it was written down.
+        AND NOT coalesce(a.payload -> 'unsaid' ? concat_ws(':', f.name, w.companion), false)
       ORDER BY v.revision DESC`,
     [returnId, names, FACTS_PER_PERSON],
   );
@@ -202,7 +205,7 @@ export async function consentsRefused(tx: Tx, returnId: string): Promise<Consent
 /** Where records come from; an authority is who submitted the case or took it over. */
 export function originsOf(tx: Tx, returnId: string, evidenceIds: readonly string[]): Promise<RecordOrigin[]> {
   return tx.query<RecordOrigin[]>(
-    `SELECT e.evidence_id AS "evidenceId", e.outcome, e.issuer_user AS "issuerUser", a.organisation,
+    `SELECT e.evidence_id AS "evidenceId", e.outcome, e.issuer_user AS "issuerUser", a.organisation, a.recorded_by AS "recordedBy",
             ${BY_AUTHORITY} AS "byAuthority"
        FROM evidence e JOIN act a ON a.act_id = e.act_id JOIN planned_return p ON p.return_id = e.return_id
       WHERE e.return_id = $1 AND e.evidence_id = ANY ($2)`,

@@ -14,7 +14,7 @@ const finding = (more: Partial<EvidenceRecord> = {}): EvidenceRecord => paper('2
 const LATER = '2027-03-11';
 
 function byFiling(onFile: readonly EvidenceRecord[], ...added: EvidenceRecord[]): string[] {
-  const before = { evidence: onFile, persons, excludedPlaces: [] };
+  const before = { facts: {}, evidence: onFile, persons, excludedPlaces: [] };
   return overturned({ before, after: { ...before, evidence: [...onFile, ...added] }, retracted: [], unsaid: [] });
 }
 
@@ -46,6 +46,30 @@ test('a finding that comes late is outweighed at once by a paper on file, which 
 });
 
 test('a favourable paper that is taken back overturns nothing', () => {
-  const file = { evidence: [], persons, excludedPlaces: [] };
+  const file = { facts: {}, evidence: [], persons, excludedPlaces: [] };
   expect(overturned({ before: file, after: file, retracted: [paper(LATER)], unsaid: [] })).toEqual([]);
+});
+
+test('a second finding of the same kind and day is overturned for itself', () => {
+  expect(byFiling([finding(), paper(LATER)], finding())).toEqual(['finding-answered', 'EV-17']);
+});
+
+const plain = { facts: {}, evidence: [], persons, excludedPlaces: [] };
+const byChanging = (before: object, after: object): string[] =>
+  overturned({ before: { ...plain, ...before }, after: { ...plain, ...after }, retracted: [], unsaid: [] });
+
+test.each([
+  [{ returnBasis: 'forced', interimMeasure: 'yes' }, { returnBasis: 'voluntary', interimMeasure: 'yes' }, ['made-voluntary', 'EV-10']],
+  [{ returnBasis: 'forced', interimMeasure: 'no' }, { returnBasis: 'voluntary', interimMeasure: 'no' }, []],
+  [{ returnBasis: 'assisted-voluntary', interimMeasure: 'yes' }, { returnBasis: 'voluntary', interimMeasure: 'yes' }, []],
+  [{ exposedGroup: 'yes' }, { exposedGroup: 'not-disclosed' }, ['disclosure-removed', 'EV-24']],
+])('from %j to %j overturns %j', (before, after, reasons) => {
+  expect(byChanging({ facts: before }, { facts: after })).toEqual(reasons);
+});
+
+test('a companion who is taken off overturns what was said against her journey, if anything was', () => {
+  const [mother, child] = persons;
+  const without = (travelFitness: string): string[] =>
+    byChanging({ persons: [mother, { ...child, travelFitness }] }, { persons: [mother] });
+  expect([without('unfit'), without('fit')]).toEqual([['person-taken-off', 'EV-17'], []]);
 });

@@ -1017,6 +1017,53 @@ describe('evidence', () => {
       expect(await says(caseRef, { facts })).toMatchObject(warnedOf(`#/facts/${name}`));
     });
 
+    test.each([
+      ['asylumStatus', 'pending', 'protected'],
+      ['pregnancy', 'late', 'early'],
+      ['pregnancy', 'early', 'no'],
+    ])('nor is it made milder: %s from %s to %s', async (name, said, milder) => {
+      const { caseRef } = await toldBy('rita.representative', { [name]: said });
+      expect(await says(caseRef, { facts: { [name]: milder } })).toMatchObject(warnedOf(`#/facts/${name}`));
+    });
+
+    test('stands again when its answer is taken back, also after that has run out, and in whosever name it was unsaid', async () => {
+      const { caseRef } = await registered();
+      const act = { whose: 'representative' };
+      await says(caseRef, { facts: { interimMeasure: 'yes' }, act });
+      const { evidenceIds } = await says(caseRef, { ...lifted, act, evidence: [lawyers('EV-10', { validUntil: today() })] });
+      const now = intake.clock.now();
+      intake.clock.set(new Date(now.getTime() + 86_400_000).toISOString());
+      await withdraws(caseRef, evidenceIds[0] as string).finally(() => intake.clock.set(now.toISOString()));
+      expect((await viewOf(caseRef)).facts.interimMeasure).toBe('yes');
+    });
+
+    test('a doubt about her age is ended by a senior officer, or by whoever alone had it', async () => {
+      const [doubt, none] = [{ ageInDoubt: 'yes' }, { facts: { ageInDoubt: 'no' } }];
+      const { caseRef } = await registered(baseline({ facts: { destinationCountry: 'AL', ...doubt } }));
+      await says(caseRef, { facts: doubt }, 'ida.identifier');
+      expect(await says(caseRef, none, 'ida.identifier')).toMatchObject({ type: '/problems/senior-required' });
+      const hers = await toldBy('gabor.guardian', doubt, baseline({ facts: { destinationCountry: 'AL', ageInDoubt: 'no' } }));
+      expect(await says(hers.caseRef, none, 'gabor.guardian')).toMatchObject({ changed: true });
+    });
+
+    test('a recorded no becomes a yes by no fact, whoever was let in to state it', async () => {
+      const { caseRef, persons } = await registered();
+      await invite(caseRef, 'konrad.counsellor', 'counsellor');
+      const no = { personRef: persons[0]?.personRef, code: 'CN-02', given: false };
+      await http
+        .post(`/api/returns/${caseRef}/consents`)
+        .set(await as('olga.officer'))
+        .send(no)
+        .expect(201);
+      const turned = await says(caseRef, { facts: { shareWithPartner: 'yes' } }, 'konrad.counsellor');
+      expect(turned).toMatchObject({ type: '/problems/word-of-the-person' });
+    });
+
+    test.each(['konrad.counsellor', 'rita.representative'] as const)('%s puts on file what she has disclosed of herself', async (user) => {
+      const { caseRef } = await toldBy(user, { lgbti: 'yes' });
+      expect((await viewOf(caseRef)).facts.exposedGroup).toBe('yes');
+    });
+
     test('is not answered by a paper about another country', async () => {
       const { caseRef } = await toldBy('konrad.counsellor', { threatsReceived: 'yes' });
       const facts = { destinationCountry: 'GE', destinationRegion: null, threatsReceived: 'no' };
@@ -1052,6 +1099,18 @@ describe('evidence', () => {
       expect((await viewOf(caseRef)).facts.travelFitness).toBe('fit');
       await withdraws(caseRef, evidenceIds[0] as string);
       expect((await viewOf(caseRef)).facts.travelFitness).toBe('unfit');
+    });
+
+    test.each(['at once', 'later'])('and for a child who is taken off the return and entered again %s', async (when) => {
+      const { caseRef } = await toldBy('gabor.guardian', { bestInterestsOutcome: 'against-return' }, withChild());
+      if (when === 'later') expect(await says(caseRef, { persons: [principal] }, 'sara.senior')).toMatchObject({ changed: true });
+      const persons = [principal, { key: 'child', role: 'accompanying', ageBand: '0-11', bestInterestsOutcome: 'for-return' }];
+      const determined = (validFrom: string) => ({
+        persons,
+        evidence: [record({ kind: 'EV-18', issuerRole: 'panel', persons: ['child'], validFrom })],
+      });
+      expect(await says(caseRef, determined(dayFromNow(-2)), 'sara.senior')).toMatchObject(warnedOf('#/persons/1/bestInterestsOutcome'));
+      expect(await says(caseRef, determined(today()), 'sara.senior')).toMatchObject({ changed: true });
     });
 
     test.each(['against-return', 'pending'])('a guardian’s “%s” on a mother’s return is about the child', async (bestInterestsOutcome) => {
@@ -1158,6 +1217,18 @@ describe('evidence', () => {
         await says(caseRef, { facts: { interimMeasure: 'yes' }, act: { whose: 'representative' } });
         await says(caseRef, { ...lifted, evidence: [lawyers('EV-10')] });
         expect(await told()).toEqual([['warning-unsaid', 'EV-10']]);
+      });
+
+      test('her no, told to her lawyer, for which somebody else records a yes', async () => {
+        const { caseRef, persons } = await toldBy('rita.representative', { shareWithPartner: 'no' });
+        await invite(caseRef, 'konrad.counsellor', 'counsellor');
+        const yes = { personRef: persons[0]?.personRef, code: 'CN-02', given: true };
+        await http
+          .post(`/api/returns/${caseRef}/consents`)
+          .set(await as('konrad.counsellor'))
+          .send(yes)
+          .expect(201);
+        expect(await told()).toEqual([['warning-unsaid', 'EV-30']]);
       });
 
       test('a finding that is answered, once and not at every renewal; one that is taken back', async () => {

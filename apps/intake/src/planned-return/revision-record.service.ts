@@ -8,6 +8,7 @@ import { ActService } from '../act/act.service.js';
 import type { Performed } from '../act/case-act.service.js';
 import { raised } from '../act/raised.js';
 import { isAdditive } from '../facts/additive-revision.js';
+import { nameOf } from '../facts/warnings.js';
 import type { Statement } from '../facts/warnings.js';
 import { IdentityVault } from '../identity-vault/identity-vault.service.js';
 import type { CaseVault } from '../identity-vault/identity-vault.service.js';
@@ -82,7 +83,7 @@ export class RevisionRecordService {
   ) {}
 
   async record(tx: Tx, allowed: AllowedRevision, now: Date): Promise<Performed<Revised>> {
-    const { caller, standing, revising, patch, next, repeated } = allowed;
+    const { caller, standing, revising, patch, next, repeated, unsaid } = allowed;
     const { before, after, prepared } = next;
     const { returnId, caseRef } = standing;
     const revision = standing.revision + 1;
@@ -103,7 +104,11 @@ export class RevisionRecordService {
         right: revising.right,
         details,
         vault,
-        payload: { revision, changed: changedNames(before, after), ...(repeated.length === 0 ? {} : { repeated }) },
+        payload: {
+          ...{ revision, changed: changedNames(before, after) },
+          ...(repeated.length === 0 ? {} : { repeated }),
+          ...(unsaid.length === 0 ? {} : { unsaid: [...new Set(unsaid.map(nameOf))] }),
+        },
         logged: {
           changes: changedValues(opened.file, next, (name, value) => vault.commitment(name, value)),
           ...loggedRecord(rows.revisions[0] ?? {}, rows.evidence),

@@ -17,6 +17,7 @@ import { loadCurrentCase, originsOf } from './current-case.queries.js';
 import { FieldReading } from './field-reading.js';
 import { personAnswers } from './new-registration.js';
 import { isSameRecord, nextRevision, personOnFile } from './next-revision.js';
+import type { NextRevision } from './next-revision.js';
 import { refuseMakingAdult, refuseMakingParent, refuseYesAfterNo } from './overruling.service.js';
 import { readPatch } from './read-patch.js';
 import type { ReturnPatch } from './read-patch.js';
@@ -97,16 +98,7 @@ export class RevisionService {
       throw new Problem('too-much-evidence', 409, 'Take back what no longer counts first.');
     const { before, after } = next;
     refuseLeavingSomebodyOut(caller, opened, next);
-    if (isOfAuthority && revising.isAfterNo !== true) {
-      refuseMakingAdult(caller, opened.file, next, today);
-      refuseMakingParent(caller, opened.file, next);
-      await refuseYesAfterNo(tx, standing.returnId, opened.file, stated.facts);
-    }
-    // Whoever speaks for the person records her word as she gives it; a yes after a no has rules and an alert of its own.
-    const isHerWord = revising.isAfterNo === true || (revising.right === 'return.consent' && !isOfAuthority);
-    const unsaid = isHerWord ? [] : await warningsUnsaid(tx, asked, next, outsider);
-    const overruled = overruledWarnings(unsaid, asked, next);
-    if (overruled.length > 0) throw fieldProblems(overruled);
+    const unsaid = revising.isAfterNo === true ? [] : await overruling(tx, { caller, revising, outsider }, asked, next);
     const repeated =
       isOfAuthority || revising.right === 'return.consent' ? [] : await repeatedWarnings(tx, asked, caller.userId, ofChildren);
     const isSame = next.identified.length === 0 && repeated.length === 0 && !next.overcounted && isSameRecord(before, after);
@@ -130,6 +122,29 @@ export class RevisionService {
       return null;
     }
   }
+}
+
+/**
+ * Refuses what overrules somebody without the paper or the rank for it, and answers the warnings of others that the change unsays.
+ * `outsider`: her account, whose own warnings are hers to correct; null for the authority, which only writes down those of others.
+ */
+async function overruling(
+  tx: Tx,
+  { caller, revising, outsider }: { readonly caller: Caller; readonly revising: Revising; readonly outsider: string | null },
+  change: Change,
+  next: NextRevision,
+): Promise<Statement[]> {
+  const { returnId, file, patch, today } = change;
+  const warnings = await warningsUnsaid(tx, change, next);
+  const isOwnDoubt = warnings.some(({ name, by, was }) => name === 'ageInDoubt' && by === outsider && was !== 'yes');
+  if (!isOwnDoubt) refuseMakingAdult(caller, file, next, today);
+  refuseMakingParent(caller, file, next);
+  await refuseYesAfterNo(tx, returnId, file, patch.facts);
+  const unsaid = warnings.filter(({ by }) => by !== outsider);
+  // Whoever speaks for the person records her word as she gives it.
+  const overruled = outsider !== null && revising.right === 'return.consent' ? [] : overruledWarnings(unsaid, change, next);
+  if (overruled.length > 0) throw fieldProblems(overruled);
+  return unsaid;
 }
 
 /** The change with the warnings that it brings along. Where the file has moved on and contradicts them they are unknown: no paper stays for that. */

@@ -5,8 +5,11 @@ import { UNDER_18 } from '../facts/age.js';
 import { isInForce } from '../facts/evidence-in-force.js';
 import {
   isAboutSame,
+  isGrave,
   isWarning,
+  nameOf,
   paperFor,
+  saidAbout,
   standingWarnings,
   statementsIn,
   unansweredWarnings,
@@ -50,10 +53,16 @@ const papersAmong =
     return hers.filter((record) => isInForce(record, today, null));
   };
 
-async function saidOf(tx: Tx, { returnId }: Change, statements: readonly Statement[]): Promise<SaidByOthers[]> {
+const refsOf = (persons: readonly { readonly personRef: string }[]): string[] => persons.map(({ personRef }) => personRef);
+
+async function saidOf(
+  tx: Tx,
+  { returnId, file }: Change,
+  statements: readonly Statement[],
+  travelling = refsOf(file.persons),
+): Promise<SaidByOthers[]> {
   if (statements.length === 0) return [];
-  const said = await saidByOthers(tx, returnId, [...new Set(statements.map(({ name }) => name))]);
-  return said.filter((one) => statements.some((statement) => isAboutSame(statement, one)));
+  return saidAbout(statements, await saidByOthers(tx, returnId, [...new Set(statements.map(({ name }) => name))]), travelling);
 }
 
 /** What the request itself says: what time or a finding changes has rules of its own. */
@@ -63,13 +72,11 @@ function statedIn({ facts, unknown, persons }: ReturnPatch, { after }: NextRevis
   );
 }
 
-/**
- * Warnings of others that a change unsays. Not only the authority's change: it has identifiers of its own, and chooses whom it lets in.
- * @param outsider her account, whose own warnings are hers to correct; null for the authority, which only writes down those of others
- */
-export async function warningsUnsaid(tx: Tx, change: Change, next: NextRevision, outsider: string | null): Promise<SaidByOthers[]> {
-  const said = await saidOf(tx, change, unsaidBy(statementsIn(change.file), statedIn(change.patch, next)));
-  return standingWarnings(said).filter(({ by }) => by !== outsider);
+/** Warnings from outside the authority that a change unsays, whoever makes it: it has identifiers of its own, and chooses whom it lets in. */
+export async function warningsUnsaid(tx: Tx, change: Change, next: NextRevision): Promise<SaidByOthers[]> {
+  const unsaid = unsaidBy(statementsIn(change.file), statedIn(change.patch, next));
+  const warnings = standingWarnings(await saidOf(tx, change, unsaid, refsOf(next.after.persons)));
+  return warnings.filter((warning) => !unsaid.some((one) => isAboutSame(one, warning) && one.value === warning.value));
 }
 
 /** Of those, the ones that no newer paper answers. */
@@ -79,7 +86,7 @@ export function overruledWarnings(unsaid: readonly SaidByOthers[], change: Chang
 
 /**
  * Warnings that somebody outside gives although the file says so already: from now on they are that person's, not the officer's to undo.
- * Each as `fact`, or `fact:companion`.
+ * Each by `nameOf`.
  */
 export async function repeatedWarnings(tx: Tx, change: Change, by: string, ofChildren: readonly Statement[]): Promise<string[]> {
   const valueFor = (one: Statement): string | undefined =>
@@ -87,9 +94,7 @@ export async function repeatedWarnings(tx: Tx, change: Change, by: string, ofChi
   const repeated = statementsIn(change.file).filter((one) => isWarning(one) && valueFor(one) === one.value);
   const said = (await saidOf(tx, change, repeated)).filter((one) => one.by === by);
   const hers = unansweredWarnings(said, papersAmong(change, countingNow(change.file), []));
-  return repeated
-    .filter((one) => hers.find((word) => isAboutSame(word, one))?.value !== one.value)
-    .map(({ name, companion }) => (companion === null ? name : `${name}:${companion}`));
+  return repeated.filter((one) => hers.find((word) => isAboutSame(word, one))?.value !== one.value).map(nameOf);
 }
 
 /** With the value that the request gives it; unknown where it gives none. */
@@ -135,13 +140,15 @@ export async function warnedOfAgain(tx: Tx, change: Change): Promise<Statement[]
   const [before, after] = [countingNow(change.file), countingAfter(change)];
   const fallen = before.filter((record) => record.outcome === 'favourable' && !after.includes(record)).map(({ kind }): string => kind);
   if (fallen.length === 0) return [];
-  const reassuring = statementsIn(change.file).filter((one) => !isWarning(one) && !isWarning(asAsked(one, change.patch)));
+  const reassuring = statementsIn(change.file).filter((one) => !isGrave(one) && !isGrave(asAsked(one, change.patch)));
   const said = await saidOf(
     tx,
     change,
     reassuring.filter(({ name }) => fallen.includes(paperFor(name))),
   );
-  const stood = unansweredWarnings(said, papersAmong(change, before, []));
+  // A paper that has run out since was the answer all the same.
+  const lasting = before.map((record) => ({ ...record, validUntil: null }));
+  const stood = unansweredWarnings(said, papersAmong(change, lasting, []));
   return unansweredWarnings(said, papersAmong(change, after, change.patch.evidence)).filter((one) => !stood.includes(one));
 }
 

@@ -51,11 +51,11 @@ export async function insertFileReviews(
   );
 }
 
-/** Looks again at returns made since `since`: two registered at the same moment did not see each other. Returns how many were halted. */
-export async function holdRecent(tx: Tx, firstId: string): Promise<number> {
+/** Looks again at the returns of the acts between these ids: two at the same moment did not see each other. Returns how many were halted. */
+export async function holdRecent(tx: Tx, firstId: string, lastId: string): Promise<number> {
   const rows = await tx.query<{ held: number }[]>(
-    `SELECT hold_for_earlier_files(ARRAY(SELECT p.return_id FROM planned_return p WHERE p.return_id >= $1::uuid ORDER BY p.return_id)) AS held`,
-    [firstId],
+    `SELECT hold_for_earlier_files(ARRAY(SELECT DISTINCT a.return_id FROM act a WHERE a.act_id BETWEEN $1 AND $2 ORDER BY 1)) AS held`,
+    [firstId, lastId],
   );
   return rows[0]?.held ?? 0;
 }

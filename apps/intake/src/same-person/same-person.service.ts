@@ -10,7 +10,7 @@ import { isAsShown, unnamedFiles } from './earlier-file.js';
 import type { EarlierFilesReviewDto } from './same-person.dto.js';
 import { holdRecent, insertFileReviews, isRegisteredBy, relatedFiles, standingHolds } from './same-person.queries.js';
 
-/** Longer than any registration takes to commit. */
+/** Longer than any act takes to commit. */
 const LOOK_BACK_MS = 120_000;
 
 /**
@@ -60,11 +60,15 @@ export class SamePersonService {
     });
   }
 
-  /** Links what was registered in the last minutes once more. */
+  /** Links once more what was registered or acted on in the last minutes; a draft is as old as it likes when it is submitted. */
   holdRecent(): Promise<number> {
-    const since = this.clock.now().getTime() - LOOK_BACK_MS;
-    // Ids begin with the time (RFC 9562, version 7).
-    const hex = since.toString(16).padStart(12, '0');
-    return this.worker.run(SYSTEM, (tx) => holdRecent(tx, `${hex.slice(0, 8)}-${hex.slice(8)}-7000-8000-000000000000`));
+    const now = this.clock.now().getTime();
+    return this.worker.run(SYSTEM, (tx) => holdRecent(tx, firstIdAt(now - LOOK_BACK_MS), firstIdAt(now + LOOK_BACK_MS)));
   }
+}
+
+/** Ids begin with the time (RFC 9562, version 7). */
+function firstIdAt(milliseconds: number): string {
+  const hex = milliseconds.toString(16).padStart(12, '0');
+  return `${hex.slice(0, 8)}-${hex.slice(8)}-7000-8000-000000000000`;
 }

@@ -229,7 +229,11 @@ test('two registered at the same moment do not see each other: whoever signs doe
   expect(await intake.count('stop', other)).toBe(0);
   await expect(approve(intake.acts, other)).rejects.toThrow(/not cleared: G-08/);
   expect(await intake.count('stop', other)).toBe(0);
-  await intake.outside.query('SELECT hold_for_earlier_files(ARRAY[$1::uuid])', [one.returnId]);
+  // By what was just done on it: the file itself may be an old draft.
+  expect(
+    (await intake.act('olga.officer', other, 'access', { userId: 'https://id.example|lawyer', role: 'representative' }, {})).status,
+  ).toBe(201);
+  expect(await intake.app.get(SamePersonService).holdRecent()).toBe(1);
   expect(await intake.count('stop', other)).toBe(1);
   expect(await intake.app.get(SamePersonService).holdRecent()).toBe(0);
 });
@@ -488,6 +492,53 @@ test.each([
   expect((await view(await register({ persons }))).halts).toEqual(halts);
 });
 
+test.each([
+  ['no', 'olga.officer', ['same-person']],
+  ['yes', 'olga.officer', []],
+  ['unknown', 'olga.officer', []],
+  // It would learn what is on the first file by trying.
+  ['no', 'oskar.officer', []],
+] as const)('threats on a plan that is ended: a next file that says %s, by %s, is halted by %j', async (threatsReceived, user, halts) => {
+  const persons = [{ identity: somebody() }];
+  await intake.act('olga.officer', await register({ persons, facts: { threatsReceived: 'yes' } }), 'withdrawal', GIVEN_UP);
+  const { caseRef } = (await intake.post(user, '/api/returns', { persons, facts: { threatsReceived } })).body;
+  expect((await intake.get(user, `/api/returns/${caseRef as string}`)).body.halts).toEqual(halts);
+});
+
+describe('a question that opens later on a file without a year of birth halts her other file', () => {
+  const paper = (outcome: string, days: number) => ({
+    kind: 'EV-17',
+    issuerRole: 'physician',
+    basis: 'shown',
+    outcome,
+    validFrom: dayFromNow(days),
+  });
+  async function pair(family: string): Promise<[unborn: CaseFile, other: CaseFile]> {
+    const names = [{ given: 'Iryna', family }];
+    const evidence = [
+      { ...paper('adverse', -2), kind: 'EV-16' },
+      { ...paper('favourable', -1), kind: 'EV-16' },
+    ];
+    const unborn = await register({ persons: [{ identity: { names } }], evidence });
+    const other = await register({ persons: [{ identity: { names, birthDate: '1999-03-04' } }] });
+    expect((await view(other)).halts).toEqual([]);
+    return [unborn, other];
+  }
+
+  test('by a fact', async () => {
+    const [unborn, other] = await pair('Melnyk');
+    await intake.send('patch', 'olga.officer', `/api/returns/${unborn.caseRef}`, { facts: { realRiskOfHarm: 'yes' } }, { revision: 1 });
+    expect((await view(other)).halts).toEqual(['same-person']);
+  });
+
+  test('because the answer to a finding is taken back', async () => {
+    const [unborn, other] = await pair('Kravets');
+    const { evidenceId } = (await view(unborn)).evidence.find(({ outcome }: { outcome: string }) => outcome === 'favourable');
+    await intake.act('olga.officer', unborn, `evidence/${evidenceId as string}/retraction`, { reasons: REASONS });
+    expect((await view(other)).halts).toEqual(['same-person']);
+  });
+});
+
 test('a child is not registered again as an adult without a look, and as a child with none', async () => {
   const numbers = [{ kind: 'passport', number: 'A12345678' }];
   const aged = (years: number) => [{ identity: { ...somebody(), numbers, birthDate: dayFromNow(-366 * years) } }];
@@ -569,6 +620,12 @@ test('an approval does not fall because its signer ends an old stop on the other
   expect((await intake.act('sara.senior', file, 'decision', APPROVE)).body.state).toBe('approved');
   expect((await intake.act('sara.senior', first, 'stop/end', { reasons: REASONS })).status).toBe(200);
   expect((await intake.outside.query('SELECT signature_obstacles($1, 1, 1) AS codes', [file.returnId])).rows).toEqual([{ codes: [] }]);
+  // But she confirms it no more, and signs nothing anew.
+  await intake.act('olga.officer', file, 'stop', { reasons: REASONS });
+  await intake.act('selim.senior', file, 'stop/end', { reasons: REASONS });
+  const confirms = async (user: User) => (await intake.act(user, file, 'reconfirmation', { reasons: REASONS })).body;
+  expect((await confirms('sara.senior')).type).toBe('/problems/separation-of-duties');
+  expect((await confirms('sonja.senior')).state).toBe('approved');
 });
 
 test('somebody’s word answers no finding for the next file either', async () => {
@@ -640,6 +697,18 @@ test('her no follows her onto a file on which she travels along, and only a cons
     [own.returnId],
   );
   expect([await agrees(approved), await agrees(approved, he), await agrees(approved, she)]).toEqual([['SG-23'], ['SG-23'], []]);
+});
+
+test('nor is the no of a companion lost by taking her off the return and entering her again', async () => {
+  const [token, file] = [newToken(), await intake.given()];
+  await addPerson(intake.acts, file);
+  const before = await addPerson(intake.acts, file, token);
+  await recordsWord(file, 'adverse', dayFromNow(-1), [before]);
+  await intake.acts.query('UPDATE person SET left_at = now() WHERE person_ref = $1', [before]);
+  await addPerson(intake.acts, file);
+  expect(await against(file)).toEqual([]);
+  const again = await addPerson(intake.acts, file, token);
+  expect([await against(file), await agrees(file, again)]).toEqual([['SG-23'], []]);
 });
 
 test('a consent that names nobody answers the no of the person who returns, not that of somebody who travels along', async () => {

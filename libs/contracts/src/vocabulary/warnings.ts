@@ -18,7 +18,7 @@ const AGAINST: Readonly<Partial<Record<string, readonly string[]>>> = {
   asylumStatus: ['protected'],
   returnDecision: ['annulled'],
   residenceOption: ['available'],
-  pregnancy: ['late', 'recent-birth'],
+  pregnancy: ['early', 'late', 'recent-birth'],
   familySupport: ['hostile'],
   familyAssessment: ['negative'],
   childSituation: ['separated', 'unaccompanied'],
@@ -35,3 +35,6 @@ export const WARNINGS: ReadonlyMap<string, readonly string[]> = new Map<string, 
     [...(AGAINST[name] ?? []), ...(AWAITED[name as keyof typeof AWAITED] ?? [])],
   ]),
 );
+
+/** Warnings that bar less than the others of their fact: nobody with protection is kept from going home, nor in an early pregnancy from flying. */
+export const MILD_WARNINGS: Readonly<Partial<Record<string, string>>> = { asylumStatus: 'protected', pregnancy: 'early' };
