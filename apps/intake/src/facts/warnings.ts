@@ -14,6 +14,8 @@ export interface SaidByOthers extends Statement {
   readonly saidOn: string;
   /** What the file said before; the same where she only said it again. */
   readonly was: string | null;
+  /** It unsaid a warning by a paper: no correction by whoever warned, in whosever name it was written down. */
+  readonly overrules: boolean;
   /** Who travelled then. */
   readonly among: readonly string[];
   /** Account that recorded it. */
@@ -71,11 +73,17 @@ export const nameOf = ({ name, companion }: Statement): string => (companion ===
 
 /** Warnings that whoever gave them has not corrected. @param said newest first */
 export const standingWarnings = (said: readonly SaidByOthers[]): SaidByOthers[] =>
-  said.filter((one) => isWarning(one) && said.find((other) => isAboutSame(other, one) && other.by === one.by) === one);
+  said.filter(
+    (one, at) => isWarning(one) && !said.slice(0, at).some((later) => isAboutSame(later, one) && later.by === one.by && !later.overrules),
+  );
+
+/** The first about each fact and person. */
+export const onePerFact = <S extends Statement>(all: readonly S[]): S[] =>
+  all.filter((one) => all.find((other) => isAboutSame(other, one)) === one);
 
 /**
  * What a lawyer, counsellor or guardian has warned of, and not corrected, nobody else unsays on the strength of a paper that knew
- * nothing of it. Answers the newest such warning of each fact.
+ * nothing of it. Answers those warnings, newest first.
  * @param said newest first
  * @param papersOf favourable records that count for a person; those that a change brings have no id yet
  */
@@ -92,7 +100,7 @@ export function unansweredWarnings(
         validFrom >= saidOn &&
         (evidenceId === undefined || filedSince.includes(evidenceId)),
     );
-  return warnings.filter((one) => warnings.find((other) => isAboutSame(other, one)) === one && !isAnswered(one));
+  return warnings.filter((one) => !isAnswered(one));
 }
 
 /** A warning as the refusal of the fact that would unsay it. */

@@ -3,6 +3,7 @@ import { deflateRawSync } from 'node:zlib';
 import writeXlsx from 'write-excel-file/node';
 import { csvRows } from './csv-rows.loader.js';
 import { charsetOf } from './decode-text.loader.js';
+import { importRows } from './import-file.loader.js';
 import { jsonLines } from './json-lines.loader.js';
 import { RefusedFile } from './refused-file.js';
 import { xlsxRows } from './xlsx-rows.loader.js';
@@ -291,6 +292,13 @@ describe('XLSX', () => {
     await first.return(undefined);
     expect((await Promise.all(others)).filter((rows) => rows === 20)).toHaveLength(3);
   });
+
+  test('one whose header is refused keeps no other waiting', async () => {
+    const type = 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet';
+    const rows = importRows(bytes(repeating(40, 7)), type, { today: '2026-06-15', roles: ['officer'] });
+    expect(await refusal(rows)).toEqual({ rule: 'header', row: 1 });
+    expect(await all(unkept(xlsxRows(bytes(repeating(1, 7)))))).toEqual([7]);
+  }, 20_000);
 
   test('a workbook larger than 20 MB is refused while it arrives', async () => {
     const endless = Readable.from(

@@ -1,6 +1,8 @@
 import { spawn } from 'node:child_process';
+import type { ChildProcessByStdio } from 'node:child_process';
 import { createRequire } from 'node:module';
-import type { Readable } from 'node:stream';
+import type { Readable, Writable } from 'node:stream';
+import { setTimeout } from 'node:timers/promises';
 import { Problem } from '@safeguard/platform';
 import { MAX_CELLS, MAX_RECORD } from './csv-rows.loader.js';
 import { RefusedFile } from './refused-file.js';
@@ -12,6 +14,8 @@ const HEAP_MB = 224;
 const MAX_CHARACTERS = 4 * MAX_UNPACKED;
 const TIMEOUT_MS = 120_000;
 const MAX_WAITING = 3;
+/** Well within the time for which the job of an upload is held, and the gateway waits. */
+const MAX_WAIT_MS = 15_000;
 /** The reader knows days counted from 1904 by Excel's `1` alone; after LibreOffice's `true` everybody would be four years older. */
 const MISREAD_EPOCH = /date1904\s*=\s*["'](?!(0|1|false)["'])/;
 /** The type of a cell whose formula failed (`#N/A`), which the reader would give as empty. */
@@ -78,17 +82,44 @@ async function* wholeLines(output: Readable): AsyncGenerator<string> {
 
 let lastReader: Promise<void> = Promise.resolve();
 let waiting = 0;
+const busy = (): Problem => new Problem('service-unavailable', 503, 'Other workbooks are being read. Try again later.');
 
 /** One reader at a time, since two have more memory than the service may. Answers how to say that this one has ended. */
 async function turn(): Promise<() => void> {
-  if (waiting >= MAX_WAITING) throw new Problem('service-unavailable', 503, 'Other workbooks are being read. Try again later.');
+  if (waiting >= MAX_WAITING) throw busy();
   const before = lastReader;
   let end!: () => void;
   lastReader = new Promise((resolve) => (end = resolve));
   waiting += 1;
-  await before;
+  const isFree = await Promise.race([before.then(() => true), setTimeout(MAX_WAIT_MS, false, { ref: false })]);
   waiting -= 1;
-  return end;
+  if (isFree) return end;
+  void before.then(end);
+  throw busy();
+}
+
+async function startReader(): Promise<{ child: ChildProcessByStdio<Writable, Readable, null>; ended: Promise<number | null> }> {
+  const require = createRequire(import.meta.url);
+  const libraries = [require.resolve('read-excel-file/universal'), require.resolve('fflate')];
+  const end = await turn();
+  try {
+    const child = spawn(process.execPath, [`--max-old-space-size=${String(HEAP_MB)}`, '-e', READER, ...libraries], {
+      stdio: ['pipe', 'pipe', 'ignore'],
+      env: {},
+      timeout: TIMEOUT_MS,
+      killSignal: 'SIGKILL',
+    });
+    const ended = new Promise<number | null>((resolve) => {
+      child.on('close', resolve);
+      child.on('error', () => {
+        resolve(null);
+      });
+    });
+    return { child, ended: ended.finally(end) };
+  } catch (error) {
+    end();
+    throw error;
+  }
 }
 
 /** Rows of the first sheet of a workbook, every cell as text, dates as YYYY-MM-DD. `onSheets` hears how many sheets it has. */
@@ -96,22 +127,7 @@ export async function* xlsxRows(file: AsyncIterable<Uint8Array>, onSheets?: (cou
   const bytes = await gathered(file);
   const parts = workbookEntries(bytes);
   onSheets?.(parts.filter(({ name }) => /^xl\/worksheets\/[^/]+\.xml$/.test(name)).length);
-  const require = createRequire(import.meta.url);
-  const libraries = [require.resolve('read-excel-file/universal'), require.resolve('fflate')];
-  const end = await turn();
-  const child = spawn(process.execPath, [`--max-old-space-size=${String(HEAP_MB)}`, '-e', READER, ...libraries], {
-    stdio: ['pipe', 'pipe', 'ignore'],
-    env: {},
-    timeout: TIMEOUT_MS,
-    killSignal: 'SIGKILL',
-  });
-  const ended = new Promise<number | null>((resolve) => {
-    child.on('close', resolve);
-    child.on('error', () => {
-      resolve(null);
-    });
-  });
-  void ended.then(end);
+  const { child, ended } = await startReader();
   child.stdin.on('error', () => undefined).write(`${JSON.stringify(parts)}\n`);
   child.stdin.end(bytes);
   try {

@@ -5,7 +5,7 @@ export const sayWhoIsInvited = (roles: string): string => `
 WITH said AS MATERIALIZED (
   SELECT gen_random_uuid() AS id, p.case_ref, to_char(clock_timestamp() AT TIME ZONE 'UTC', 'YYYY-MM-DD"T"HH24:MI:SS.MS"Z"') AS at,
          ARRAY(SELECT jsonb_build_object('role', i.role, 'account', i.account) FROM invited_accounts(ARRAY[p.case_ref]) i
-                WHERE i.role IN (${roles}) LIMIT 100) AS invited
+                WHERE i.role IN (${roles}) ORDER BY i.role = 'identifier', i.role, i.account LIMIT 100) AS invited
     FROM planned_return p WHERE EXISTS (SELECT FROM case_access a WHERE a.return_id = p.return_id))
 INSERT INTO outbox (outbox_id, exchange, routing_key, headers, body, leased_until)
 SELECT id, 'safeguard.events', 'return.invited',

@@ -3,13 +3,27 @@ import type { MigrationInterface, QueryRunner } from 'typeorm';
 import { LOOK_AGAIN } from './1768000001000-consent-taken-back.js';
 import { textIn } from './sql-text.js';
 
-/** Dangers and needs of the person herself, which a yes puts on file (domain reference 4.1). */
+const saying = (value: string, facts: readonly string[]) => facts.map((fact) => [fact, value] as const);
+
+/** Dangers, needs and refusals of the person, and what she waits for, beside those that close an absolute bar (domain reference 4.1). */
 const DANGERS = [
-  ...['organisedNetwork', 'traffickersAtDestination', 'traffickersCanLocate', 'debtOutstanding', 'threatsReceived', 'gaveInformation'],
-  ...['retrafficked', 'boundByOath', 'familyInvolved', 'honourViolenceRisk', 'partnerViolenceRisk', 'ostracismRisk', 'stateless'],
-  ...['familyInHostCountry', 'soleCarerInHost', 'seriousIllness', 'treatmentOngoing', 'mentalHealthCondition', 'selfHarmRisk'],
-  ...['substanceDependence', 'disability', 'presenceNeeded', 'criminalisationRisk', 'compelledOffences', 'coercionSigns'],
-];
+  ...saying('yes', ['organisedNetwork', 'traffickersAtDestination', 'traffickersCanLocate', 'debtOutstanding', 'threatsReceived']),
+  ...saying('yes', ['gaveInformation', 'retrafficked', 'boundByOath', 'familyInvolved', 'honourViolenceRisk', 'partnerViolenceRisk']),
+  ...saying('yes', ['ostracismRisk', 'stateless', 'familyInHostCountry', 'soleCarerInHost', 'seriousIllness', 'treatmentOngoing']),
+  ...saying('yes', ['mentalHealthCondition', 'selfHarmRisk', 'substanceDependence', 'disability', 'presenceNeeded', 'exposedGroup']),
+  ...saying('yes', ['criminalisationRisk', 'compelledOffences', 'coercionSigns', 'documentMarking', 'transitConcern']),
+  ...saying('no', ['canDecide', 'stateProtection', 'relocationViable', 'safeHousing', 'networkAtDestination']),
+  ...saying('no', ['shareWithPartner', 'shareWithOriginAuthorities']),
+  ...['early', 'late', 'recent-birth'].map((value) => ['pregnancy', value] as const),
+  ...['available', 'pending'].map((value) => ['residenceOption', value] as const),
+  ...['owed', 'investigation', 'trial'].map((value) => ['proceedings', value] as const),
+  ['witnessProtection', 'needed'],
+  ['remedyStatus', 'claim-pending'],
+  ['monitoringChoice', 'declined'],
+  ['familySupport', 'hostile'],
+  ['familyAssessment', 'negative'],
+] as const;
+const FACTS = [...new Set(DANGERS.map(([fact]) => fact))];
 
 const VALUES = 'JOIN (VALUES ';
 const CHILD = "(m.fact <> 'isChild' OR public.is_adult_elsewhere(of_return))";
@@ -17,8 +31,8 @@ const REFUSALS = 'SELECT FROM refusal r\n';
 
 /** Function, what stood in it, and what stands there now. */
 const CHANGES = [
-  ['open_questions', VALUES, `${VALUES}${DANGERS.map((fact) => `(${textIn([fact, 'yes'])}), `).join('')}`],
-  ['open_questions', CHILD, `${CHILD}\n AND (m.fact NOT IN (${textIn(DANGERS)}) OR public.is_denied_elsewhere(of_return, m.fact))`],
+  ['open_questions', VALUES, `${VALUES}${DANGERS.map((danger) => `(${textIn(danger)}), `).join('')}`],
+  ['open_questions', CHILD, `${CHILD}\n AND (m.fact NOT IN (${textIn(FACTS)}) OR public.is_denied_elsewhere(of_return, m.fact, m.value))`],
   [
     'is_consent_missing_within',
     REFUSALS,
@@ -39,11 +53,11 @@ export class NotBegunAnew1771000000200 implements MigrationInterface {
     await db.query(`
 LOCK TABLE planned_return IN EXCLUSIVE MODE;
 -- Within one authority: another could find out what is on this file by trying which of its own answers halts it.
-CREATE FUNCTION is_denied_elsewhere(of_return uuid, fact text) RETURNS boolean ${SETTINGS} AS $$
+CREATE FUNCTION is_denied_elsewhere(of_return uuid, fact text, value text) RETURNS boolean ${SETTINGS} AS $$
 BEGIN
   RETURN EXISTS (SELECT FROM public.own_files(of_return) f JOIN public.planned_return p ON p.return_id = f.file_id
                    JOIN public.return_revision v USING (return_id, revision)
-                  WHERE v.facts ->> fact = 'no' AND p.organisation = (SELECT o.organisation FROM public.planned_return o WHERE o.return_id = of_return));
+                  WHERE v.facts ->> fact NOT IN (value, 'unknown') AND p.organisation = (SELECT o.organisation FROM public.planned_return o WHERE o.return_id = of_return));
 END $$;
 
 -- As whom somebody who was taken off a return is on it again; null where she is not.

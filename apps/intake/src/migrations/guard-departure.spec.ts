@@ -684,3 +684,18 @@ describe('after the departure', () => {
     expect(await stateOf(file)).toBe('departed-outside');
   });
 });
+
+test('another file of hers that no signature could see is found at the departure', async () => {
+  const token = 2 ** 47;
+  const [earlier, file] = [await givenCase(acts, projections), await givenCase(acts, projections)];
+  const slow = await connections.open('intake_acts');
+  await slow.query('BEGIN');
+  await addPerson(slow, earlier, token);
+  await addPerson(acts, file, token);
+  const approvalId = await approve(acts, file);
+  await slow.query('COMMIT');
+  await told(file);
+  await boarding();
+  await recheck(file);
+  await expect(depart(file, approvalId)).rejects.toThrow(/G-08/);
+});

@@ -174,6 +174,7 @@ export function saidByOthers(tx: Tx, returnId: string, names: readonly string[])
   return tx.query<SaidByOthers[]>(
     `SELECT f.name, w.companion, w.value, w.was, to_char(v.recorded_at AT TIME ZONE 'UTC', 'YYYY-MM-DD') AS "saidOn", a.recorded_by AS by,
             ARRAY(SELECT n ->> 'personRef' FROM jsonb_array_elements(v.persons) n) AS among,
+            coalesce(a.payload -> 'unsaid' ? concat_ws(':', f.name, w.companion), false) AS overrules,
             ARRAY(SELECT e.evidence_id FROM evidence e WHERE e.return_id = $1 AND e.revision > v.revision) AS "filedSince"
        FROM return_revision v JOIN act a USING (act_id) JOIN planned_return p ON p.return_id = v.return_id
        JOIN return_revision b ON b.return_id = v.return_id AND b.revision = v.revision - 1 CROSS JOIN unnest($2::text[]) f (name)
@@ -185,8 +186,6 @@ export function saidByOthers(tx: Tx, returnId: string, names: readonly string[])
       WHERE v.return_id = $1 AND (NOT ${BY_AUTHORITY} OR a.whose NOT IN ('officer', 'senior-officer', 'system'))
         AND (a.kind = 'revise' OR NOT EXISTS (SELECT FROM evidence e WHERE e.return_id = $1 AND e.revision = v.revision AND e.outcome = 'adverse'))
         AND w.value <> 'unknown' AND (w.value IS DISTINCT FROM w.was OR a.payload -> 'repeated' ? concat_ws(':', f.name, w.companion))
-        -- What took a paper to say is no correction by whoever warned, in whosever name it was written down.
-        AND NOT coalesce(a.payload -> 'unsaid' ? concat_ws(':', f.name, w.companion), false)
       ORDER BY v.revision DESC`,
     [returnId, names, FACTS_PER_PERSON],
   );

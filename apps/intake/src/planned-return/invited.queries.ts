@@ -16,8 +16,11 @@ const isForInvited = (message: object): message is AttentionRaised =>
 
 type InvitedRow = InvitedAccount & { readonly caseRef: string };
 
+/** Identifiers last: however many are let in, they crowd nobody out of a message who speaks for the person. */
 const invitedTo = (tx: Tx, caseRefs: readonly string[]): Promise<InvitedRow[]> =>
-  tx.query<InvitedRow[]>('SELECT case_ref AS "caseRef", role, account FROM invited_accounts($1)', [caseRefs]);
+  tx.query<InvitedRow[]>(`SELECT case_ref AS "caseRef", role, account FROM invited_accounts($1) ORDER BY role = 'identifier', 1, 2, 3`, [
+    caseRefs,
+  ]);
 
 /**
  * Who looks after the persons of these cases now, of each case, also where nobody does: alerts that were raised before are theirs alone.

@@ -2,7 +2,7 @@ import type { CodedPerson, FactName, Facts } from '@safeguard/contracts';
 import { mayDoPart } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import type { Tx } from '@safeguard/persistence';
-import { newId, Problem } from '@safeguard/platform';
+import { FieldProblems, newId, Problem } from '@safeguard/platform';
 import { UNDER_18 } from '../facts/age.js';
 import { CONSENT_CODES, consentFacts } from '../person/consent-facts.js';
 import { consentsRefused } from './current-case.queries.js';
@@ -29,14 +29,27 @@ const childrenOf = ({ persons, facts }: Pick<CaseFile, 'persons' | 'facts'>): st
     )
     .map(({ personRef }) => personRef);
 
+const under18 = ({ persons }: Pick<CaseFile, 'persons'>): string[] =>
+  persons.filter(({ ageBand }) => UNDER_18.includes(ageBand)).map(({ personRef }) => personRef);
+
 /** `senior-required` 403: who is no child any more by anything but time loses a child's safeguards, as if taken off the return. */
 export function refuseMakingAdult({ roles }: Caller, file: CaseFile, next: NextRevision, today: string): void {
-  const still = childrenOf(next.after);
-  const grown = (before: Pick<CaseFile, 'persons' | 'facts'>): string[] =>
-    childrenOf(before).filter((personRef) => !still.includes(personRef));
+  // Her age by itself too: a doubt that is raised and dropped again would cover its change.
+  const grown = (before: Pick<CaseFile, 'persons' | 'facts'>): string[] => [
+    ...new Set([childrenOf, under18].flatMap((those) => those(before).filter((personRef) => !those(next.after).includes(personRef)))),
+  ];
   if (grown(file).length === 0 || mayDoPart('leave-somebody-out', roles)) return;
   const persons = grown(nextRevision(file, NO_PATCH, [], today, newId).next.after);
   if (persons.length > 0) throw new Problem('senior-required', 403, 'A senior officer says that a child on file is none.', { persons });
+}
+
+/** `invalid-fields` 422: whoever was let in adds to what the person has disclosed, and takes nothing off that she told another. */
+export function refuseUndisclosing({ before, after }: NextRevision): void {
+  const gone = Object.entries(before.keptFacts).filter(([name, value]) => value === 'yes' && after.keptFacts[name as FactName] !== 'yes');
+  if (gone.length > 0)
+    throw new FieldProblems(
+      gone.map(([name]) => ({ pointer: `#/facts/${name}`, rule: 'not-yours', detail: 'is taken off by the authority' })),
+    );
 }
 
 const CHILD = ['child', 'son', 'daughter'];

@@ -1046,6 +1046,26 @@ describe('evidence', () => {
       expect(await says(hers.caseRef, none, 'gabor.guardian')).toMatchObject({ changed: true });
     });
 
+    test('nor does a doubt that is raised for the purpose cover a change of her age', async () => {
+      const girl = baseline({ facts: { destinationCountry: 'AL' }, persons: [{ role: 'principal', ageBand: '16-17' }] });
+      const { caseRef } = await registered(girl);
+      expect(await says(caseRef, { facts: { ageInDoubt: 'yes' } }, 'ida.identifier')).toMatchObject({ changed: true });
+      expect(await says(caseRef, { persons: [{ role: 'principal', ageBand: '21-29' }] })).toMatchObject({
+        type: '/problems/senior-required',
+      });
+    });
+
+    test('a milder warning that took a paper is one itself, and the graver one stands again without that paper', async () => {
+      const { caseRef } = await registered();
+      await invite(caseRef, 'rita.representative', 'representative');
+      await says(caseRef, { facts: { asylumStatus: 'pending' }, act: { whose: 'representative' } });
+      const { body } = await add(caseRef, lawyers('EV-09'));
+      expect(await says(caseRef, { facts: { asylumStatus: 'protected' } }, 'rita.representative')).toMatchObject({ changed: true });
+      expect(await says(caseRef, { facts: { asylumStatus: 'none' } })).toMatchObject(warnedOf('#/facts/asylumStatus'));
+      await withdraws(caseRef, body.evidenceIds[0] as string);
+      expect((await viewOf(caseRef)).facts.asylumStatus).toBe('pending');
+    });
+
     test('a recorded no becomes a yes by no fact, whoever was let in to state it', async () => {
       const { caseRef, persons } = await registered();
       await invite(caseRef, 'konrad.counsellor', 'counsellor');
@@ -1062,6 +1082,9 @@ describe('evidence', () => {
     test.each(['konrad.counsellor', 'rita.representative'] as const)('%s puts on file what she has disclosed of herself', async (user) => {
       const { caseRef } = await toldBy(user, { lgbti: 'yes' });
       expect((await viewOf(caseRef)).facts.exposedGroup).toBe('yes');
+      expect(await says(caseRef, { facts: { lgbti: null } }, user)).toMatchObject({
+        errors: [{ pointer: '#/facts/lgbti', rule: 'not-yours' }],
+      });
     });
 
     test('is not answered by a paper about another country', async () => {
@@ -1111,6 +1134,20 @@ describe('evidence', () => {
       });
       expect(await says(caseRef, determined(dayFromNow(-2)), 'sara.senior')).toMatchObject(warnedOf('#/persons/1/bestInterestsOutcome'));
       expect(await says(caseRef, determined(today()), 'sara.senior')).toMatchObject({ changed: true });
+    });
+
+    test('or who is entered again first, and taken off then', async () => {
+      const { caseRef, persons } = await toldBy('gabor.guardian', { bestInterestsOutcome: 'against-return' }, withChild());
+      const along = (personRef: unknown) => ({ role: 'accompanying', personRef });
+      const twice = [
+        principal,
+        along(persons[1]?.personRef),
+        { role: 'accompanying', ageBand: '0-11', bestInterestsOutcome: 'for-return' },
+      ];
+      const again = (await says(caseRef, { persons: twice })).persons[2].personRef;
+      expect(await says(caseRef, { persons: [principal, along(again)] }, 'sara.senior')).toMatchObject(
+        warnedOf('#/persons/1/bestInterestsOutcome'),
+      );
     });
 
     test.each(['against-return', 'pending'])('a guardian’s “%s” on a mother’s return is about the child', async (bestInterestsOutcome) => {

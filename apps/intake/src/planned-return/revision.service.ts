@@ -18,7 +18,7 @@ import { FieldReading } from './field-reading.js';
 import { personAnswers } from './new-registration.js';
 import { isSameRecord, nextRevision, personOnFile } from './next-revision.js';
 import type { NextRevision } from './next-revision.js';
-import { refuseMakingAdult, refuseMakingParent, refuseYesAfterNo } from './overruling.service.js';
+import { refuseMakingAdult, refuseMakingParent, refuseUndisclosing, refuseYesAfterNo } from './overruling.service.js';
 import { readPatch } from './read-patch.js';
 import type { ReturnPatch } from './read-patch.js';
 import { endOf } from './return-state.js';
@@ -139,6 +139,7 @@ async function overruling(
   const isOwnDoubt = warnings.some(({ name, by, was }) => name === 'ageInDoubt' && by === outsider && was !== 'yes');
   if (!isOwnDoubt) refuseMakingAdult(caller, file, next, today);
   refuseMakingParent(caller, file, next);
+  if (outsider !== null) refuseUndisclosing(next);
   await refuseYesAfterNo(tx, returnId, file, patch.facts);
   const unsaid = warnings.filter(({ by }) => by !== outsider);
   // Whoever speaks for the person records her word as she gives it.

@@ -8,6 +8,7 @@ import {
   isGrave,
   isWarning,
   nameOf,
+  onePerFact,
   paperFor,
   saidAbout,
   standingWarnings,
@@ -20,6 +21,7 @@ import type { SaidByOthers, Statement } from '../facts/warnings.js';
 import type { PersonInput } from '../person/read-persons.js';
 import { saidByOthers } from './current-case.queries.js';
 import { isForPlan } from './made-for-place.js';
+import { personsLeftOut } from './next-revision.js';
 import type { CaseFile, KeptEvidence, NextRevision } from './next-revision.js';
 import type { ReturnPatch } from './read-patch.js';
 
@@ -74,14 +76,23 @@ function statedIn({ facts, unknown, persons }: ReturnPatch, { after }: NextRevis
 
 /** Warnings from outside the authority that a change unsays, whoever makes it: it has identifiers of its own, and chooses whom it lets in. */
 export async function warningsUnsaid(tx: Tx, change: Change, next: NextRevision): Promise<SaidByOthers[]> {
+  const travelling = refsOf(next.after.persons);
   const unsaid = unsaidBy(statementsIn(change.file), statedIn(change.patch, next));
-  const warnings = standingWarnings(await saidOf(tx, change, unsaid, refsOf(next.after.persons)));
-  return warnings.filter((warning) => !unsaid.some((one) => isAboutSame(one, warning) && one.value === warning.value));
+  const warnings = standingWarnings(await saidOf(tx, change, unsaid, travelling));
+  // Whoever is taken off may have been entered a second time before: what that entry says is said only now.
+  const isAnybodyGone = personsLeftOut(change.file, next).length > 0;
+  const ofOthers = isAnybodyGone ? unsaidBy([], statementsIn(next.after)).filter(({ companion }) => companion !== null) : [];
+  const passedOn = standingWarnings(await saidOf(tx, change, ofOthers, travelling)).filter(
+    ({ among, companion }) => !among.includes(companion ?? ''),
+  );
+  return [...warnings.filter((warning) => !unsaid.some((one) => isAboutSame(one, warning) && one.value === warning.value)), ...passedOn];
 }
 
 /** Of those, the ones that no newer paper answers. */
 export function overruledWarnings(unsaid: readonly SaidByOthers[], change: Change, next: NextRevision): FieldProblem[] {
-  return unansweredWarnings(unsaid, papersAmong(change, countingAfter(change), next.added)).map((one) => warnedOf(one, next.after.persons));
+  return onePerFact(unansweredWarnings(unsaid, papersAmong(change, countingAfter(change), next.added))).map((one) =>
+    warnedOf(one, next.after.persons),
+  );
 }
 
 /**
@@ -149,7 +160,7 @@ export async function warnedOfAgain(tx: Tx, change: Change): Promise<Statement[]
   // A paper that has run out since was the answer all the same.
   const lasting = before.map((record) => ({ ...record, validUntil: null }));
   const stood = unansweredWarnings(said, papersAmong(change, lasting, []));
-  return unansweredWarnings(said, papersAmong(change, after, change.patch.evidence)).filter((one) => !stood.includes(one));
+  return onePerFact(unansweredWarnings(said, papersAmong(change, after, change.patch.evidence)).filter((one) => !stood.includes(one)));
 }
 
 /** The change with these values set, whatever it says of them itself. */

@@ -15,6 +15,8 @@ import { act, addPerson, approve, becomes, dayFromNow, OLGA, OMAR, SARA } from '
 import type { CaseFile } from '../../test/case-file.js';
 import { HerOwnWord1770700000900 } from '../migrations/1770700000900-her-own-word.js';
 import { WhoCanBeTheParent1770700000901 } from '../migrations/1770700000901-who-can-be-the-parent.js';
+import { NotBegunAnew1771000000200 } from '../migrations/1771000000200-not-begun-anew.js';
+import { NamesakesAskedAgain1771000000400 } from '../migrations/1771000000400-namesakes-asked-again.js';
 import { SamePersonService } from './same-person.service.js';
 
 let intake: ActingIntake;
@@ -505,6 +507,27 @@ test.each([
   expect((await intake.get(user, `/api/returns/${caseRef as string}`)).body.halts).toEqual(halts);
 });
 
+test.each([
+  [{ pregnancy: 'late' }, { pregnancy: 'early' }],
+  [{ shareWithPartner: 'no' }, { shareWithPartner: 'yes' }],
+  [{ lgbti: 'yes' }, {}],
+])('%j on a plan that is ended halts a next file that says %j', async (before, facts) => {
+  const persons = [{ identity: somebody() }];
+  await intake.act('olga.officer', await register({ persons, facts: before }), 'withdrawal', GIVEN_UP);
+  expect((await view(await register({ persons, facts }))).halts).toEqual(['same-person']);
+});
+
+test('the upgrade halts a file that denies the threats of an earlier one', async () => {
+  const [owner, migration] = [await intake.connectionOfOwner(), new NotBegunAnew1771000000200()];
+  await migration.down(owner as never);
+  const persons = [{ identity: somebody() }];
+  await intake.act('olga.officer', await register({ persons, facts: { threatsReceived: 'yes' } }), 'withdrawal', GIVEN_UP);
+  const file = await register({ persons, facts: { threatsReceived: 'no' } });
+  const before = (await view(file)).halts;
+  await migration.up(owner as never);
+  expect([before, (await view(file)).halts]).toEqual([[], ['same-person']]);
+});
+
 describe('a question that opens later on a file without a year of birth halts her other file', () => {
   const paper = (outcome: string, days: number) => ({
     kind: 'EV-17',
@@ -529,6 +552,28 @@ describe('a question that opens later on a file without a year of birth halts he
     const [unborn, other] = await pair('Melnyk');
     await intake.send('patch', 'olga.officer', `/api/returns/${unborn.caseRef}`, { facts: { realRiskOfHarm: 'yes' } }, { revision: 1 });
     expect((await view(other)).halts).toEqual(['same-person']);
+  });
+
+  test('without waiting for an act on that one, after which the worker does it', async () => {
+    const [unborn, other] = await pair('Hnatiuk');
+    const busy = await intake.connectionsOf('authority-north');
+    await busy.query('BEGIN');
+    await busy.query('SELECT FROM planned_return WHERE return_id = $1 FOR UPDATE', [other.returnId]);
+    const facts = { realRiskOfHarm: 'yes' };
+    const { status } = await intake.send('patch', 'olga.officer', `/api/returns/${unborn.caseRef}`, { facts }, { revision: 1 });
+    await busy.query('COMMIT');
+    await intake.app.get(SamePersonService).holdRecent();
+    expect([status, (await view(other)).halts]).toEqual([200, ['same-person']]);
+  });
+
+  test('before the upgrade', async () => {
+    const [owner, migration] = [await intake.connectionOfOwner(), new NamesakesAskedAgain1771000000400()];
+    const [unborn, other] = await pair('Moroz');
+    await migration.down(owner as never);
+    await intake.send('patch', 'olga.officer', `/api/returns/${unborn.caseRef}`, { facts: { realRiskOfHarm: 'yes' } }, { revision: 1 });
+    const before = (await view(other)).halts;
+    await migration.up(owner as never);
+    expect([before, (await view(other)).halts]).toEqual([[], ['same-person']]);
   });
 
   test('because the answer to a finding is taken back', async () => {
@@ -624,6 +669,10 @@ test('an approval does not fall because its signer ends an old stop on the other
   await intake.act('olga.officer', file, 'stop', { reasons: REASONS });
   await intake.act('selim.senior', file, 'stop/end', { reasons: REASONS });
   const confirms = async (user: User) => (await intake.act(user, file, 'reconfirmation', { reasons: REASONS })).body;
+  const { rows: signers } = await intake.outside.query('SELECT decided_by FROM decision WHERE return_id = $1', [file.returnId]);
+  const sara = signers.map(({ decided_by }) => decided_by as string);
+  const barred = await intake.acts.query(`SELECT barred_from('reconfirmation', $1, $2) AS accounts`, [file.returnId, sara]);
+  expect(barred.rows).toEqual([{ accounts: sara }]);
   expect((await confirms('sara.senior')).type).toBe('/problems/separation-of-duties');
   expect((await confirms('sonja.senior')).state).toBe('approved');
 });
