@@ -25,6 +25,10 @@ const refusal = async (rows: AsyncIterable<unknown>): Promise<unknown> => {
 };
 
 describe('CSV', () => {
+  test('empty rows without end are refused, although none of them is a row to read', async () => {
+    expect(await refusal(csvRows(bytes(Buffer.from(`a,b${'\n'.repeat(20_010)}`)), 'utf-8'))).toEqual({ rule: 'rows', row: 20_002 });
+  });
+
   test('a byte order mark, CRLF, quotes and line breaks inside them', async () => {
     expect(await all(csvRows(bytes('\uFEFFa,b\r\n"x, ""y""","two\nlines"\r\n'), 'utf-8'))).toEqual([
       ['a', 'b'],

@@ -1,19 +1,18 @@
 import { COUNTRIES, isCountryCode } from '@safeguard/contracts';
 
+/** Also before they are taken apart: putting a long run of marks in order takes the square of its length. */
+const withoutAccents = (text: string): string => text.replace(/\p{M}/gu, '').normalize('NFKD').replace(/\p{M}/gu, '');
+
 /** Cells compare without case, accents, punctuation and non-breaking spaces: the publisher's labels end in U+00A0. */
 export function cellKey(text: string): string {
-  return text
-    .normalize('NFKD')
-    .replace(/\p{M}/gu, '')
+  return withoutAccents(text)
     .toLowerCase()
     .replace(/[^\p{L}\p{N}]+/gu, '');
 }
 
 /** Words in one order, so that `Bolivia (Plurinational State of)` is `Bolivia, Plurinational State of`. Equal words only, nothing like. */
 const wordsKey = (text: string): string =>
-  text
-    .normalize('NFKD')
-    .replace(/\p{M}/gu, '')
+  withoutAccents(text)
     .toLowerCase()
     .split(/[^\p{L}\p{N}]+/u)
     .filter((word) => word !== '' && word !== 'the')

@@ -9,6 +9,7 @@ import type { Constructor } from '../declared/declared-fields.js';
 import { instanceWhenValid } from '../declared/instance-when-valid.js';
 import { misplacedParts } from '../declared/misplaced-parts.js';
 import { whatIsGiven } from '../declared/what-is-given.js';
+import { oversizedPart } from './oversized-part.js';
 import { FieldProblems } from './problem.js';
 import type { FieldError } from './problem.js';
 
@@ -31,6 +32,8 @@ export function pointerSegment(property: string): string {
       .replaceAll('/', '~1'),
   );
 }
+
+const pointerOf = (path: readonly string[]): string => ['#', ...path.map(pointerSegment)].join('/');
 
 function ruleName(constraint: string): string {
   return constraint === 'whitelistValidation'
@@ -66,10 +69,15 @@ function misplacedErrors(declaring: Constructor, body: Readonly<Record<string, u
   return misplacedParts(declaring, body)
     .slice(0, MAX_ERRORS)
     .map(({ path, isList }) => ({
-      pointer: ['#', ...path.map(pointerSegment)].join('/'),
+      pointer: pointerOf(path),
       rule: isList ? 'is-array' : 'is-object',
       detail: isList ? 'must be a list' : 'must be an object',
     }));
+}
+
+function refuseOversized(body: unknown): void {
+  const part = oversizedPart(body);
+  if (part !== undefined) throw new FieldProblems([{ pointer: pointerOf(part.path), rule: 'too-large', detail: part.detail }]);
 }
 
 /** Of references in an address. The database finds a case by capitals too; the record of who read it would not be found by them. */
@@ -111,6 +119,7 @@ export class ProblemValidationPipe extends ValidationPipe {
     if (metadata.type !== 'body' || declaring === undefined) return this.validated(value, metadata, []);
     const sent = value === undefined ? {} : value; // absent counts as empty, so that the required fields are named
     if (!isRecord(sent)) throw new FieldProblems([{ pointer: '#', rule: 'is-object', detail: 'must be an object' }]);
+    refuseOversized(sent);
     const body = whatIsGiven(declaring, sent);
     return instanceWhenValid(declaring, body) ?? this.validated(body, metadata, misplacedErrors(declaring, body));
   }
