@@ -1,7 +1,12 @@
 import { isDay } from '@safeguard/contracts';
+import { refused } from '../import-format.js';
 import type { DayForm } from './source-description.js';
 
 const MONTHS = ['January', 'February', 'March', 'April', 'May', 'June', 'July', 'August', 'September', 'October', 'November', 'December'];
+
+/** Normalising sorts the marks of a letter in quadratic time. Unicode reckons with 30 at most (UAX 15). */
+const MOST_MARKS = 100;
+const TOO_MANY_MARKS = new RegExp(String.raw`(?<!\p{M})\p{M}{${String(MOST_MARKS + 1)}}`, 'u');
 
 /** Text of a cell as it is compared: without byte order mark, the blanks around it, and doubled or non-breaking blanks in it. */
 export function tidy(value: unknown): string {
@@ -9,6 +14,8 @@ export function tidy(value: unknown): string {
   if (typeof value !== 'string') return '';
   // Most cells are plain: nothing to tidy, and a table has millions of them.
   if (/^[!-~]*$/.test(value)) return value;
+  if (TOO_MANY_MARKS.test(value))
+    throw refused('file', 'text', `${shown(value)} has a letter with more than ${String(MOST_MARKS)} combining marks`);
   return value
     .replace(/[\u00a0\u2007\u202f\ufeff\s]+/g, ' ')
     .trim()

@@ -12,6 +12,25 @@ function checkParts(text: string, opening: string, format: 'json' | 'xml'): void
   if (parts > MOST_PARTS) throw refused('file', format, `consists of more than ${String(MOST_PARTS)} parts`);
 }
 
+/** A travel advisory in full has some thousand characters. */
+const LONGEST_PIECE = 128 * 1024;
+const IN_TAG = `(?:[^<>"']|"[^<"]*"|'[^<']*')*`;
+/** Text up to the next markup, and that markup: a comment, CDATA, an instruction or a tag. */
+const PIECE = new RegExp(String.raw`^[^<]*(?:(<!--.*?-->)|<!\[CDATA\[.*?\]\]>|<\?${IN_TAG}\?>|<(?![!?])${IN_TAG}>)`, 's');
+
+/** The parser builds each text and tag letter by letter, at some thirty bytes a letter. A comment does not end a text for it. */
+function checkPieces(text: string): void {
+  for (let start = 0, at = 0; text.length - start > LONGEST_PIECE;) {
+    const piece = PIECE.exec(text.slice(at, start + LONGEST_PIECE));
+    if (piece === null) {
+      const row = text.slice(0, start).split('\n').length;
+      throw refused(`row ${String(row)}`, 'xml', `a text or tag is broken, or has more than ${String(LONGEST_PIECE)} characters`);
+    }
+    at += piece[0].length;
+    if (piece[1] === undefined) start = at;
+  }
+}
+
 function checkDepth(text: string): void {
   let depth = 0;
   for (let at = 0; at < text.length; at += 1) {
@@ -52,8 +71,9 @@ export function readJson(bytes: Buffer): unknown {
 /** No document type, so no entities of its own: a few hundred bytes of them can hold gigabytes. Every value stays text. */
 export function readXml(bytes: Buffer): unknown {
   const text = decode(bytes);
-  checkParts(text, '<', 'xml');
+  checkParts(text, '<=', 'xml');
   if (/<!DOCTYPE|<!ENTITY/i.test(text)) throw refused('file', 'xml', 'a document type is not accepted');
+  checkPieces(text);
   // eslint-disable-next-line @typescript-eslint/no-deprecated -- the parser takes what is not well-formed; its successor is a package more
   const valid = XMLValidator.validate(text.replace(/^\ufeff/, ''));
   if (valid !== true)

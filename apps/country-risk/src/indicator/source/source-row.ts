@@ -162,7 +162,8 @@ function valuesAt(record: unknown, path: string): readonly unknown[] {
   return found;
 }
 
-const MOST_RECORDS = 100_000;
+/** ReliefWeb answers with 1 000 and has about 4 000 in all; as rows they are all held at once. */
+const MOST_RECORDS = 20_000;
 
 /** The records of a JSON or XML document, with where each stands. */
 export function recordsAt(document: unknown, path: string): { readonly at: string; readonly record: unknown }[] {
