@@ -9,6 +9,10 @@ const LONGEST_LINE = 256 * 1024;
 const MOST_COLUMNS = 5_000;
 /** UCDP GED has about 400 000. */
 const MOST_ROWS = 1_000_000;
+/** Beyond one for each other row, as doubled line ends make. The publishers' files at hand have two. */
+const MOST_BLANK_LINES = 1_000;
+/** The parser works through all it is given before a row can be refused. */
+const BYTES_AT_ONCE = 4_096;
 const DELIMITERS = [',', ';', '\t', '|'];
 const NEWLINE = 10;
 
@@ -89,12 +93,21 @@ async function headOf(text: AsyncGenerator<string>): Promise<{ head: string; res
   };
 }
 
+async function* inPortions(texts: AsyncIterable<string>): AsyncGenerator<Buffer> {
+  for await (const text of texts) {
+    const bytes = Buffer.from(text);
+    for (let at = 0; at < bytes.length; at += BYTES_AT_ONCE) yield bytes.subarray(at, at + BYTES_AT_ONCE);
+  }
+}
+
 const DETAILS: Readonly<Record<string, string>> = {
   CSV_QUOTE_NOT_CLOSED: 'a quotation mark is not closed',
   CSV_MAX_RECORD_SIZE: `a row is larger than ${String(LONGEST_LINE)} characters`,
   INVALID_OPENING_QUOTE: 'a quotation mark stands inside a value that is not quoted',
   CSV_INVALID_CLOSING_QUOTE: 'a quotation mark stands inside a value that is not quoted',
 };
+
+const tooWide = (row: number): Error => refused(`row ${String(row)}`, 'columns', `has more than ${String(MOST_COLUMNS)} columns`);
 
 /** Rows of a table in text, whatever separates its columns; one at a time, so that memory does not grow with the file. */
 export async function* csvGrid(bytes: AsyncIterable<Uint8Array>, charset: string): AsyncGenerator<GridRow> {
@@ -105,20 +118,30 @@ export async function* csvGrid(bytes: AsyncIterable<Uint8Array>, charset: string
     bom: true,
     relax_column_count: true,
     max_record_size: LONGEST_LINE,
+    // Empty cells have no size: beyond this many, delimiters are text, which has.
+    ignore_last_delimiters: MOST_COLUMNS + 1,
     skip_empty_lines: false,
   });
   let number = 0;
+  let width: number | undefined;
+  let blank = 0;
   try {
-    for await (const cells of through<string, string[]>(rest, parser)) {
+    for await (const cells of through<Buffer, string[]>(inPortions(rest), parser)) {
       number += 1;
-      if (cells.length > MOST_COLUMNS) throw refused(`row ${String(number)}`, 'columns', `has more than ${String(MOST_COLUMNS)} columns`);
+      if (cells.length > MOST_COLUMNS) throw tooWide(number);
       if (number > MOST_ROWS) throw refused(`row ${String(number)}`, 'rows', `a table has at most ${String(MOST_ROWS)} rows`);
+      // For each row that is not as wide as the first the parser builds an error, which costs more than reading a full row.
+      width ??= cells.length;
+      if (cells.length !== width && cells.every((cell) => cell.trim() === '')) blank += 1;
+      if (blank > MOST_BLANK_LINES + (number - blank))
+        throw refused(`row ${String(number)}`, 'rows', `blank lines outnumber the rows by more than ${String(MOST_BLANK_LINES)}`);
       yield { number, cells };
     }
   } catch (error) {
     if (error instanceof CsvError) {
-      const { records } = error as { records?: number };
-      throw refused(`row ${String((records ?? number) + 1)}`, 'csv', DETAILS[error.code] ?? 'the file is no CSV');
+      const { records = number, index = 0 } = error as { records?: number; index?: number };
+      if (index === MOST_COLUMNS) throw tooWide(records + 1);
+      throw refused(`row ${String(records + 1)}`, 'csv', DETAILS[error.code] ?? 'the file is no CSV');
     }
     throw error;
   }
