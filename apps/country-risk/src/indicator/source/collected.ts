@@ -1,3 +1,4 @@
+import { refused } from '../import-format.js';
 import type { ParsedValue } from '../import-format.js';
 
 export interface Observation {
@@ -10,24 +11,30 @@ export interface Observation {
   readonly at: string;
 }
 
-/** Values of a hostile table with a period for each of its rows. */
-const MOST_VALUES = 500_000;
+/** A hostile table has a period for each of its rows. All years of UNDP, the most at hand, make 17 000. */
+const MOST_VALUES = 60_000;
+/** Of what the values say of their origin, which a table may give anew in each row. Those of UNDP have 2 100 000. */
+const MOST_CHARACTERS = 10_000_000;
 export const SOMEWHERE = '?';
 
 /** The values of a file by place, indicator and period. */
 export class Collected {
   private readonly byKey = new Map<string, Observation>();
+  private characters = 0;
 
   get size(): number {
     return this.byKey.size;
   }
 
-  /** Adds a value; answers where the one already there stands if there may be only one, or that there are too many. */
-  add(next: Observation, combine: 'sum' | 'worst' | undefined): { before: string } | 'too many' | undefined {
+  /** Adds a value; answers where the one already there stands if there may be only one. Refuses a file with too many. */
+  add(next: Observation, combine: 'sum' | 'worst' | undefined): { before: string } | undefined {
     const key = [next.country, next.region ?? '', next.indicator, next.provenance.referenceEnd].join(' ');
     const known = this.byKey.get(key);
     if (known === undefined) {
-      if (this.byKey.size >= MOST_VALUES) return 'too many';
+      if (this.byKey.size >= MOST_VALUES) throw refused(next.at, 'rows', `the file holds more than ${String(MOST_VALUES)} values`);
+      this.characters += Object.values(next.provenance).join('').length;
+      if (this.characters > MOST_CHARACTERS)
+        throw refused(next.at, 'text', `the sources of the values have more than ${String(MOST_CHARACTERS)} characters in all`);
       this.byKey.set(key, next);
       return undefined;
     }

@@ -56,9 +56,11 @@ export function readFlag(
     if (length === 0 || length > 200) return problem(row, column, 'text', 'must have 1 to 200 characters');
   }
   const key = rule.key.map((column) => row.text(column) ?? '').join(' ');
-  const text = rule.text.map((column) => row.text(column) ?? '').join(' ');
-  if (outcome === 'ended') return { flag: rule.flag, country, key, value: null, text: text.slice(0, 200), from: null };
+  const whole = rule.text.map((column) => row.text(column) ?? '').join(' ');
+  // Copied: a slice keeps the whole of its text in memory.
+  const text = structuredClone(whole.slice(0, 200));
+  if (outcome === 'ended') return { flag: rule.flag, country, key, value: null, text, from: null };
   const from = dayOfFlag(rule, row, today, asOf);
   if (typeof from !== 'string') return from;
-  return { flag: rule.flag, country, key, value: outcome, text: text.slice(0, 200), from };
+  return { flag: rule.flag, country, key, value: outcome, text, from };
 }

@@ -1,4 +1,4 @@
-import { MOST_PROBLEMS, RefusedImport } from '../import-format.js';
+import { MOST_PROBLEMS, refused, RefusedImport } from '../import-format.js';
 import type { ImportProblem, ParsedEdition, ParsedFlag } from '../import-format.js';
 import { indicatorRules } from '../indicator-value.js';
 import type { IndicatorRules } from '../indicator-value.js';
@@ -17,6 +17,12 @@ import type { SourceRow } from './source-row.js';
 import { ValueReader } from './value-reader.js';
 
 const MOST_LEFT_OUT = 100;
+/** A thousand disasters make about as many; ReliefWeb has about 4 000 in all. */
+const MOST_FLAGS = 20_000;
+/** More than there are countries. */
+const MOST_NAMES = 300;
+/** Of all keys that may stand only once; those of the whole UCDP GED have about 2 400 000. */
+const MOST_KEY_CHARACTERS = 8_000_000;
 
 /** Reads the rows of a file by its description: everything it says, or every row and column that breaks a rule. */
 export class SourceReader {
@@ -28,6 +34,7 @@ export class SourceReader {
   private readonly checks;
   private readonly values: ValueReader;
   private readonly alive: Aliveness | null;
+  private keyCharacters = 0;
   private last: SourceRow | undefined;
   rowsRead = 0;
 
@@ -124,6 +131,8 @@ export class SourceReader {
       if (this.flags.has(key))
         this.problem({ pointer: row.at(rule.key[0] ?? ''), rule: 'duplicate', detail: `${shown(flag.key)} is there already` });
       this.flags.set(key, flag);
+      if (this.flags.size > MOST_FLAGS)
+        throw refused(this.firstPlace(row), 'rows', `the file holds more than ${String(MOST_FLAGS)} flags, one for each event and country`);
     }
   }
 
@@ -133,7 +142,9 @@ export class SourceReader {
     for (const { column, scheme, extract, upper } of from) {
       const whole = row.text(column) ?? '';
       const text = extract === undefined ? whole : (patternOf(extract).exec(whole)?.[1] ?? '');
-      const names = (many === undefined ? [text] : text.split(many)).map((name) => name.trim()).filter((name) => name !== '');
+      const listed = many === undefined ? [text] : text.split(many, MOST_NAMES + 1);
+      if (listed.length > MOST_NAMES) throw refused(row.at(column), 'country', `lists more than ${String(MOST_NAMES)} countries`);
+      const names = listed.map((name) => name.trim()).filter((name) => name !== '');
       if (names.length === 0) continue;
       const places = names.map((name) =>
         readPlace(upper === true ? name.toUpperCase() : name, scheme, this.source.country, this.context.codes),
@@ -154,6 +165,13 @@ export class SourceReader {
     const columns = this.source.once;
     if (columns === undefined) return;
     const key = columns.map((column) => row.text(column) ?? '').join('\n');
+    this.keyCharacters += key.length;
+    if (this.keyCharacters > MOST_KEY_CHARACTERS)
+      throw refused(
+        row.at(columns[0] ?? ''),
+        'text',
+        `the keys of the rows have more than ${String(MOST_KEY_CHARACTERS)} characters in all`,
+      );
     if (this.once.has(key)) {
       this.problem({
         pointer: row.at(columns[0] ?? ''),

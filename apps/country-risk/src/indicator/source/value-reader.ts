@@ -133,8 +133,7 @@ export class ValueReader {
       for (const region of this.regionsOf(rule, row, country)) {
         const next = { country, region, indicator: indicator.code, value, provenance, at: cell.at };
         const clash = this.collected.add(next, rule.combine);
-        if (clash === 'too many') this.told.problem({ pointer: cell.at, rule: 'rows', detail: 'the file holds too many values' });
-        else if (clash !== undefined)
+        if (clash !== undefined)
           this.told.problem({
             pointer: cell.at,
             rule: 'duplicate',
