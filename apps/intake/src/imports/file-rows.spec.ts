@@ -27,6 +27,7 @@ const refusal = async (rows: AsyncIterable<unknown>): Promise<unknown> => {
 describe('CSV', () => {
   test('empty rows without end are refused, although none of them is a row to read', async () => {
     expect(await refusal(csvRows(bytes(Buffer.from(`a,b${'\n'.repeat(20_010)}`)), 'utf-8'))).toEqual({ rule: 'rows', row: 20_002 });
+    expect(await refusal(csvRows(bytes(Buffer.from('a,b\n\n'.repeat(20_010))), 'utf-8'))).toBe('accepted');
   });
 
   test('a byte order mark, CRLF, quotes and line breaks inside them', async () => {
