@@ -1,3 +1,5 @@
+import { checkLimit } from './import-limits.js';
+
 /** Where a document breaks which rule: the pointer names the place as JSON does. */
 export interface DocumentProblem {
   readonly pointer: string;
@@ -8,6 +10,8 @@ export interface DocumentProblem {
 const UUID = /^[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}$/i;
 /** Nothing of a directory entry holds more members. */
 const MOST_ITEMS = 3_000;
+/** A text this many times too long is not tidied to see whether it fits then: that costs far more memory than the text. */
+const MOST_PADDING = 10;
 
 /** A record of the document, read member by member; what breaks a rule is noted and reads as absent. */
 export class Fields {
@@ -25,6 +29,7 @@ export class Fields {
 
   refuse(name: string, rule: string, detail: string): void {
     this.problems.push({ pointer: name === '' ? this.pointer : `${this.pointer}/${name}`, rule, detail });
+    checkLimit('entries that break a rule or are left out', this.problems.length);
   }
 
   id(): string {
@@ -38,7 +43,7 @@ export class Fields {
   text(name: string, most: number): string {
     const value = this.members[name];
     if (value === undefined || value === null) return '';
-    const text = typeof value === 'string' ? value.replace(/\s+/g, ' ').trim() : null;
+    const text = typeof value === 'string' && value.length <= most * MOST_PADDING ? value.replace(/\s+/g, ' ').trim() : null;
     if (text !== null && text.length <= most && !/\p{Cc}/u.test(text)) return text;
     this.refuse(name, 'text', `must be a text of at most ${String(most)} characters`);
     return '';
@@ -49,11 +54,11 @@ export class Fields {
     return value === undefined || value === null ? null : new Fields(value, `${this.pointer}/${name}`, this.problems);
   }
 
-  list(name: string): Fields[] {
+  list(name: string, most = MOST_ITEMS): Fields[] {
     const value = this.members[name];
     if (value === undefined || value === null) return [];
-    if (!Array.isArray(value) || value.length > MOST_ITEMS) {
-      this.refuse(name, 'list', `must be a list of at most ${String(MOST_ITEMS)}`);
+    if (!Array.isArray(value) || value.length > most) {
+      this.refuse(name, 'list', `must be a list of at most ${String(most)}`);
       return [];
     }
     return value.map((item, index) => new Fields(item, `${this.pointer}/${name}/${String(index)}`, this.problems));

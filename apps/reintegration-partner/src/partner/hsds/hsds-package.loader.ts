@@ -1,12 +1,14 @@
 import { LINE_ENDS, Problem } from '@safeguard/platform';
 import { CsvError, parse } from 'csv-parse/sync';
-import { strToU8, unzipSync, zipSync } from 'fflate';
+import { strToU8, zipSync } from 'fflate';
 import { HSDS } from './exchanged-partner.js';
+import { checkLimit, OversizedFile } from './import-limits.js';
 import { nestTables, READ_TABLES, tablesOf } from './package-tables.js';
 import type { Row } from './package-tables.js';
+import { zipFiles } from './zip-files.loader.js';
 
-/** Unpacked; a file that says it is larger is refused before it is unpacked. */
-const LARGEST_TABLE = 64 * 1024 * 1024;
+const [CR, LF, COMMA] = Buffer.from('\r\n,');
+const LARGEST_ROW = 1024 * 1024;
 const unreadable = (detail: string): Problem => new Problem('unreadable-body', 400, detail);
 
 /** Whether these are the first bytes of a ZIP file. */
@@ -15,36 +17,56 @@ export const isPackage = (bytes: Buffer): boolean => bytes.subarray(0, 4).equals
 /** Organisations of a tabular data package of HSDS 3.0, zipped; the files may lie in a folder. */
 export function readPackage(bytes: Buffer): object[] {
   const tables = new Map<string, readonly Row[]>();
-  for (const [path, content] of Object.entries(unzipped(bytes))) {
-    const name = tableOf(path);
-    if (tables.has(name)) throw unreadable(`The package holds ${name}.csv twice.`);
-    tables.set(name, rowsOf(name, content));
-  }
+  const contents = unzipped(bytes);
+  checkCells(contents.values());
+  for (const [name, content] of contents) tables.set(name, rowsOf(name, content));
   if (!tables.has('organizations')) throw unreadable('The package holds no organizations.csv.');
   return nestTables(tables);
 }
 
 const tableOf = (path: string): string => path.slice(path.lastIndexOf('/') + 1).replace(/\.csv$/i, '').toLowerCase(); // prettier-ignore
 
-function unzipped(bytes: Buffer): Record<string, Uint8Array> {
+function unzipped(bytes: Buffer): Map<string, Buffer> {
+  const contents = new Map<string, Buffer>();
+  let unpacked = 0;
   try {
-    return unzipSync(bytes, {
-      filter: ({ name, originalSize }) => {
-        if (!/\.csv$/i.test(name) || !READ_TABLES.includes(tableOf(name))) return false;
-        if (originalSize > LARGEST_TABLE) throw unreadable(`${tableOf(name)}.csv is too large.`);
-        return true;
-      },
-    });
+    for (const { path, size, unpack } of zipFiles(bytes)) {
+      const name = tableOf(path);
+      if (!/\.csv$/i.test(path) || !READ_TABLES.includes(name)) continue;
+      if (contents.has(name)) throw unreadable(`The package holds ${name}.csv twice.`);
+      checkLimit('bytes unpacked', (unpacked += size));
+      contents.set(name, unpack());
+    }
   } catch (error) {
-    throw error instanceof Problem ? error : unreadable('The file is no readable ZIP.');
+    throw error instanceof Problem || error instanceof OversizedFile ? error : unreadable('The file is no readable ZIP.');
   }
+  return contents;
 }
 
-function rowsOf(name: string, content: Uint8Array): Row[] {
+/** Counted on the bytes: the parser passes over blank lines, and commas do not count towards its size of a row. */
+function checkCells(contents: Iterable<Buffer>): void {
+  let [lines, commas] = [0, 0];
+  for (const content of contents) {
+    for (let at = 0; at < content.length; at += 1) {
+      if (content[at] === COMMA) commas += 1;
+      else if (content[at] === CR || (content[at] === LF && content[at - 1] !== CR)) lines += 1;
+    }
+  }
+  checkLimit('lines', lines);
+  checkLimit('cells', lines + commas);
+}
+
+function rowsOf(name: string, content: Buffer): Row[] {
+  const columns = (header: string[]): (string | false)[] => {
+    checkLimit('columns in a table', header.length);
+    // No other name is read, and a row with numbers for names is a sparse array, many times as large.
+    return header.map((column) => /^[a-z]/.test(column) && column);
+  };
   try {
-    return parse(Buffer.from(content), { bom: true, columns: true, record_delimiter: LINE_ENDS, skip_empty_lines: true });
+    return parse<Row>(content, { bom: true, columns, max_record_size: LARGEST_ROW, record_delimiter: LINE_ENDS, skip_empty_lines: true });
   } catch (error) {
     if (!(error instanceof CsvError)) throw error;
+    if (error.code === 'CSV_MAX_RECORD_SIZE') throw new OversizedFile(`${name}.csv holds a row of more than ${String(LARGEST_ROW)} bytes.`);
     throw unreadable(`${name}.csv is no readable CSV.`);
   }
 }

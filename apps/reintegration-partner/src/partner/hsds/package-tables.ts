@@ -1,3 +1,5 @@
+import { checkLimit } from './import-limits.js';
+
 /** Tables of an HSDS package by the name of their file without `.csv`, each row by its columns. */
 export type Tables = ReadonlyMap<string, readonly Row[]>;
 export type Row = Readonly<Record<string, string>>;
@@ -34,9 +36,10 @@ const NAMED: Readonly<Record<string, Relation>> = {
   service_at_location: { member: 'location', table: 'locations', by: 'location_id' },
   attributes: { member: 'taxonomy_term', table: 'taxonomy_terms', by: 'taxonomy_term_id' },
 };
+/** Service areas are only written: they repeat the regions of a place for every service, and would be most rows of an export. */
 export const READ_TABLES: readonly string[] = [
   ...new Set(['organizations', ...[...Object.values(OWNED).flat(), ...Object.values(NAMED)].map(({ table }) => table)]),
-];
+].filter((table) => table !== 'service_areas');
 
 /** The organisations of a package, nested as in the JSON form of the standard. */
 export function nestTables(tables: Tables): object[] {
@@ -47,21 +50,32 @@ export function nestTables(tables: Tables): object[] {
     indexes.set(key, index);
     return id === '' ? [] : (index.get(id) ?? []);
   };
+  const count = joinCounter();
   const nest = (table: string, row: Row): object => {
     const named = NAMED[table];
     const [other] = named === undefined ? [] : rowsOf(named.table, 'id', row[named.by] ?? '');
-    return {
-      ...Object.fromEntries(Object.entries(row).filter(([, value]) => value !== '')),
-      ...(named === undefined || other === undefined ? {} : { [named.member]: other }),
-      ...Object.fromEntries(
-        (OWNED[table] ?? []).map((each) => [
-          each.member,
-          rowsOf(each.table, each.by, row['id'] ?? '').map((owned) => nest(each.table, owned)),
-        ]),
-      ),
-    };
+    count(row, other);
+    const members = (OWNED[table] ?? []).map((each): [string, unknown] => [
+      each.member,
+      rowsOf(each.table, each.by, row['id'] ?? '').map((owned) => nest(each.table, owned)),
+    ]);
+    if (named !== undefined) members.push([named.member, other]);
+    // Not spread: that takes several times the memory for each row.
+    return members.length === 0 ? row : Object.assign({}, row, Object.fromEntries(members));
   };
   return (tables.get('organizations') ?? []).map((row) => nest('organizations', row));
+}
+
+/** Rows that share an id each get all rows that name it, and a named row is read for each that names it: a join multiplies. */
+function joinCounter(): (row: Row, named: Row | undefined) => void {
+  let [rows, cells, characters] = [0, 0, 0];
+  return (row, named = {}) => {
+    const values = Object.values(row);
+    for (const value of [...values, ...Object.values(named)]) characters += value.length + 1;
+    checkLimit('rows once its tables are joined', (rows += 1));
+    checkLimit('cells once its tables are joined', (cells += values.length));
+    checkLimit('characters once its tables are joined', characters);
+  };
 }
 
 function groupedBy(rows: readonly Row[], column: string): ReadonlyMap<string, readonly Row[]> {

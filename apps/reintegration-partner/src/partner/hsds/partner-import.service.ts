@@ -3,15 +3,16 @@ import { Injectable } from '@nestjs/common';
 import type { Caller } from '@safeguard/identity';
 import { decodeCursor, encodeCursor, recordAudit, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
-import { Clock, dayOf, newId, Problem, readJson } from '@safeguard/platform';
+import { Clock, dayOf, newId, Problem } from '@safeguard/platform';
 import { followPlaces } from '../partner.queries.js';
 import { diffPartners } from './diff-partners.js';
-import { isPackage, readPackage, writePackage } from './hsds-package.loader.js';
+import { readHsdsFile } from './hsds-file.loader.js';
+import { writePackage } from './hsds-package.loader.js';
 import type { Differences } from './diff-partners.js';
 import { HSDS } from './exchanged-partner.js';
 import { exchangedPartners, insertImport, markApplied, readImport, readKnown, writeDirectory } from './partner-import.queries.js';
 import type { StoredImport } from './partner-import.queries.js';
-import { MOST_ORGANIZATIONS, readOrganizations } from './read-organizations.js';
+import { MOST_ORGANIZATIONS } from './read-organizations.js';
 import { writeOrganization } from './write-organization.js';
 
 const EXPORT_PAGE = 100;
@@ -35,7 +36,7 @@ export class PartnerImportService {
     // The route holds the size within bounds.
     for await (const chunk of file) chunks.push(chunk);
     const bytes = Buffer.concat(chunks);
-    const content = readOrganizations(isPackage(bytes) ? readPackage(bytes) : readJson(bytes));
+    const content = readHsdsFile(bytes);
     const checksum = createHash('sha256').update(bytes).digest('hex');
     return this.transactions.run(caller, async (tx) => {
       const stored = { importId: newId(), checksum, content, previewedAt: this.clock.now(), appliedAt: null };

@@ -177,6 +177,7 @@ test.each([
   ['a field twice', Buffer.from('{"id":"a","id":"b"}'), 400],
   ['names of prototypes', Buffer.from('{"__proto__":{"vetted":true}}'), 400],
   ['more nesting than a directory has', Buffer.from('['.repeat(5_000) + ']'.repeat(5_000)), 400],
+  ['more members than a directory has', Buffer.from(`[${'{},'.repeat(60_000)}{}]`), 413],
   ['a NUL in a name', Buffer.from('{"id":"x","name":"a\\u0000"}'), 422],
 ])('%s is refused as a file', async (_, file, status) => {
   expect((await send(file)).status).toBe(status);

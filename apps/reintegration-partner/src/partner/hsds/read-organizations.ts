@@ -5,6 +5,7 @@ import { HSDS } from './exchanged-partner.js';
 import type { ExchangedPartner, ExchangedPlace, ExchangedService } from './exchanged-partner.js';
 import { Fields } from './fields.js';
 import type { DocumentProblem } from './fields.js';
+import { checkLimit } from './import-limits.js';
 
 export const MOST_ORGANIZATIONS = 10_000;
 const MOST_PLACES = 100;
@@ -33,6 +34,7 @@ export function readOrganizations(document: unknown): ReadOrganizations {
     return { partners: [], refused: [{ pointer: at ?? '#', rule: 'size', detail }], leftOut };
   }
   const seen = new Set<string>();
+  let regions = 0;
   const partners = (items as unknown[]).flatMap((item, index) => {
     const problems: DocumentProblem[] = [];
     const left: DocumentProblem[] = [];
@@ -46,7 +48,10 @@ export function readOrganizations(document: unknown): ReadOrganizations {
       if (seen.has(id) && id !== '') organization.refuse('', 'unique', `holds ${id}, which stands in the document twice`);
       seen.add(id);
     }
-    refused.push(...problems);
+    for (const place of partner.places) checkLimit('regions of places', (regions += place.regions.length));
+    checkLimit('entries that break a rule or are left out', refused.length + leftOut.length + problems.length + left.length);
+    // Not spread: so many arguments overflow the stack.
+    for (const problem of problems) refused.push(problem);
     if (problems.length > 0) return [];
     leftOut.push(...left);
     return [{ pointer: organization.pointer, partner }];
@@ -61,8 +66,7 @@ function readOrganization(organization: Fields, leftOut: DocumentProblem[]): Exc
   const own = organization.list('organization_identifiers').find((each) => each.text('identifier_scheme', 200) === HSDS.scheme);
   const organisation = own?.text('identifier', 200) ?? organisationOf(name, partnerId);
   if (!ORGANISATION.test(organisation)) organization.refuse('organization_identifiers', 'organisation', 'must be an organisation id');
-  const locations = organization.list('locations');
-  if (locations.length > MOST_PLACES) organization.refuse('locations', 'list', `must be at most ${String(MOST_PLACES)}`);
+  const locations = organization.list('locations', MOST_PLACES);
   const places = locations.flatMap((location) => readPlace(location, leftOut) ?? []);
   const services = organization.list('services');
   return {

@@ -1,0 +1,69 @@
+import { randomUUID } from 'node:crypto';
+import { strToU8, zipSync } from 'fflate';
+import { HSDS } from './exchanged-partner.js';
+import { readHsdsFile } from './hsds-file.loader.js';
+
+const id = randomUUID();
+const json = (document: unknown): Buffer => Buffer.from(JSON.stringify(document));
+const times = <T>(count: number, item: T): T[] => Array<T>(count).fill(item);
+const zip = (tables: Record<string, string>, level: 0 | 1 = 0): Buffer =>
+  Buffer.from(zipSync(Object.fromEntries(Object.entries(tables).map(([name, text]) => [`${name}.csv`, strToU8(text)])), { level }));
+
+/** The last file of the ZIP says that it has this size. */
+function stating(size: number, file: Buffer): Buffer {
+  file.writeUInt32LE(size, file.lastIndexOf('PK\u0001\u0002') + 24);
+  return file;
+}
+
+/** Every service has every language. */
+const joined = (services: number, languages: number, columns = ''): Buffer =>
+  zip({
+    organizations: 'id\na\n',
+    services: `id,organization_id\n${'b,a\n'.repeat(services)}`,
+    languages: `service_id${columns}\n${`b${columns}\n`.repeat(languages)}`,
+  });
+const columns = (count: number): string => Array.from({ length: count }, (_, at) => `,c${String(at)}`).join('');
+
+const oneTerm = (): Buffer =>
+  zip({
+    organizations: 'id\na\n',
+    services: 'id,organization_id\nb,a\n',
+    attributes: `link_id,taxonomy_term_id\n${'b,t\n'.repeat(3_000)}`,
+    taxonomy_terms: `id,description\nt,${'a'.repeat(40_000)}\n`,
+  });
+
+function manyRegions(): Buffer {
+  const regions = Array.from({ length: 150 }, (_, at) => `SI-${String(at + 1).padStart(3, '0')}`).filter((code) => code !== 'SI-145');
+  const place = { id, external_identifier_type: HSDS.regionScheme, external_identifier: regions.join(' ') };
+  return json(times(34, { locations: times(100, place) }));
+}
+
+test.each<[string, () => Buffer]>([
+  ['bytes unpacked', () => stating(40 * 1024 * 1024, zip({ organizations: 'id\n', phones: 'id\n' }))],
+  ['lines', () => zip({ organizations: `id${'\n'.repeat(160_000)}`, phones: `id${'\r'.repeat(160_000)}` })],
+  ['cells', () => zip({ organizations: `id\n${','.repeat(1_500_000)}` })],
+  ['columns in a table', () => zip({ organizations: `id${columns(200)}\n` })],
+  ['a row of more than', () => zip({ organizations: `id\n${'a'.repeat(1_100_000)}` })],
+  ['rows once its tables are joined', () => joined(550, 550)],
+  ['cells once its tables are joined', () => joined(130, 130, columns(99))],
+  ['characters once its tables are joined', oneTerm],
+  ['parts of JSON', () => json(times(900, times(900, 0)))],
+  ['members of a list or object', () => json([...times(30_000, 0), times(30_000, 0)])],
+  ['regions of places', manyRegions],
+  ['break a rule or are left out', () => json(times(34, { services: times(3_000, 0) }))],
+])('a file is too large: %s', (detail, file) => {
+  expect(() => readHsdsFile(file())).toThrow(expect.objectContaining({ status: 413, message: expect.stringContaining(detail) }));
+});
+
+test.each<[string, () => Buffer]>([
+  ['phones.csv twice', () => stating(2 ** 30, zip({ 'a/phones': 'id\n', 'b/phones': 'id\n' }))],
+  ['no readable ZIP', () => stating(5, zip({ organizations: `id\n${'a\n'.repeat(1_000)}` }, 1))],
+])('a package is not unpacked further: %s', (detail, file) => {
+  expect(() => readHsdsFile(file())).toThrow(expect.objectContaining({ status: 400, message: expect.stringContaining(detail) }));
+});
+
+test('a text is measured before it is tidied, with room for padding', () => {
+  const padded = (spaces: number): unknown => readHsdsFile(json({ id, name: `Casa${' '.repeat(spaces)}Mare` }));
+  expect(padded(500)).toMatchObject({ partners: [{ partner: { name: 'Casa Mare' } }] });
+  expect(padded(5_000)).toMatchObject({ partners: [], refused: [{ pointer: '#/name', rule: 'text' }, { rule: 'required' }] });
+});

@@ -1,0 +1,21 @@
+/** What a file may hold in all. A few hundred bytes of ZIP can ask for gigabytes, so each is counted before it is built. */
+export const MOST = {
+  'bytes unpacked': 40 * 1024 * 1024,
+  lines: 300_000,
+  cells: 1_500_000,
+  'columns in a table': 200,
+  'rows once its tables are joined': 300_000,
+  'cells once its tables are joined': 1_500_000,
+  'characters once its tables are joined': 96_000_000,
+  'parts of JSON': 800_000,
+  'members of a list or object and of those around it': 50_000,
+  'regions of places': 500_000,
+  'entries that break a rule or are left out': 100_000,
+} as const;
+
+/** Refuses the file as a whole. */
+export class OversizedFile extends Error {}
+
+export function checkLimit(what: keyof typeof MOST, count: number): void {
+  if (count > MOST[what]) throw new OversizedFile(`The file holds more than ${String(MOST[what])} ${what}.`);
+}
