@@ -2,6 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { strToU8, zipSync } from 'fflate';
 import { HSDS } from './exchanged-partner.js';
 import { readHsdsFile } from './hsds-file.loader.js';
+import { readPackage } from './hsds-package.loader.js';
 
 const id = randomUUID();
 const json = (document: unknown): Buffer => Buffer.from(JSON.stringify(document));
@@ -16,11 +17,11 @@ function stating(size: number, file: Buffer): Buffer {
 }
 
 /** Every service has every language. */
-const joined = (services: number, languages: number, columns = ''): Buffer =>
+const joined = (services: number, languages: number): Buffer =>
   zip({
     organizations: 'id\na\n',
     services: `id,organization_id\n${'b,a\n'.repeat(services)}`,
-    languages: `service_id${columns}\n${`b${columns}\n`.repeat(languages)}`,
+    languages: `service_id\n${'b\n'.repeat(languages)}`,
   });
 const columns = (count: number): string => Array.from({ length: count }, (_, at) => `,c${String(at)}`).join('');
 
@@ -29,7 +30,7 @@ const oneTerm = (): Buffer =>
     organizations: 'id\na\n',
     services: 'id,organization_id\nb,a\n',
     attributes: `link_id,taxonomy_term_id\n${'b,t\n'.repeat(3_000)}`,
-    taxonomy_terms: `id,description\nt,${'a'.repeat(40_000)}\n`,
+    taxonomy_terms: `id,taxonomy\nt,${'a'.repeat(40_000)}\n`,
   });
 
 function manyRegions(): Buffer {
@@ -41,11 +42,10 @@ function manyRegions(): Buffer {
 test.each<[string, () => Buffer]>([
   ['bytes unpacked', () => stating(40 * 1024 * 1024, zip({ organizations: 'id\n', phones: 'id\n' }))],
   ['lines', () => zip({ organizations: `id${'\n'.repeat(160_000)}`, phones: `id${'\r'.repeat(160_000)}` })],
-  ['cells', () => zip({ organizations: `id\n${','.repeat(1_500_000)}` })],
+  ['cells', () => zip({ organizations: `id\n${','.repeat(3_000_000)}` })],
   ['columns in a table', () => zip({ organizations: `id${columns(200)}\n` })],
   ['a row of more than', () => zip({ organizations: `id\n${'a'.repeat(1_100_000)}` })],
   ['rows once its tables are joined', () => joined(550, 550)],
-  ['cells once its tables are joined', () => joined(130, 130, columns(99))],
   ['characters once its tables are joined', oneTerm],
   ['parts of JSON', () => json(times(900, times(900, 0)))],
   ['members of a list or object', () => json([...times(30_000, 0), times(30_000, 0)])],
@@ -60,6 +60,10 @@ test.each<[string, () => Buffer]>([
   ['no readable ZIP', () => stating(5, zip({ organizations: `id\n${'a\n'.repeat(1_000)}` }, 1))],
 ])('a package is not unpacked further: %s', (detail, file) => {
   expect(() => readHsdsFile(file())).toThrow(expect.objectContaining({ status: 400, message: expect.stringContaining(detail) }));
+});
+
+test('columns that are not read are not kept', () => {
+  expect(readPackage(zip({ organizations: 'id,description\na,b\n' }))).toEqual([expect.not.objectContaining({ description: 'b' })]);
 });
 
 test('a text is measured before it is tidied, with room for padding', () => {

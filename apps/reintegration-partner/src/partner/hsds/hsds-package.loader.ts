@@ -3,7 +3,7 @@ import { CsvError, parse } from 'csv-parse/sync';
 import { strToU8, zipSync } from 'fflate';
 import { HSDS } from './exchanged-partner.js';
 import { checkLimit, OversizedFile } from './import-limits.js';
-import { nestTables, READ_TABLES, tablesOf } from './package-tables.js';
+import { nestTables, READ_COLUMNS, tablesOf } from './package-tables.js';
 import type { Row } from './package-tables.js';
 import { zipFiles } from './zip-files.loader.js';
 
@@ -32,7 +32,7 @@ function unzipped(bytes: Buffer): Map<string, Buffer> {
   try {
     for (const { path, size, unpack } of zipFiles(bytes)) {
       const name = tableOf(path);
-      if (!/\.csv$/i.test(path) || !READ_TABLES.includes(name)) continue;
+      if (!/\.csv$/i.test(path) || !READ_COLUMNS.has(name)) continue;
       if (contents.has(name)) throw unreadable(`The package holds ${name}.csv twice.`);
       checkLimit('bytes unpacked', (unpacked += size));
       contents.set(name, unpack());
@@ -59,8 +59,7 @@ function checkCells(contents: Iterable<Buffer>): void {
 function rowsOf(name: string, content: Buffer): Row[] {
   const columns = (header: string[]): (string | false)[] => {
     checkLimit('columns in a table', header.length);
-    // No other name is read, and a row with numbers for names is a sparse array, many times as large.
-    return header.map((column) => /^[a-z]/.test(column) && column);
+    return header.map((column) => READ_COLUMNS.get(name)?.includes(column) === true && column);
   };
   try {
     return parse<Row>(content, { bom: true, columns, max_record_size: LARGEST_ROW, record_delimiter: LINE_ENDS, skip_empty_lines: true });

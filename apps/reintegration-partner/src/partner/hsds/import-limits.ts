@@ -2,10 +2,9 @@
 export const MOST = {
   'bytes unpacked': 40 * 1024 * 1024,
   lines: 300_000,
-  cells: 1_500_000,
+  cells: 3_000_000,
   'columns in a table': 200,
   'rows once its tables are joined': 300_000,
-  'cells once its tables are joined': 1_500_000,
   'characters once its tables are joined': 96_000_000,
   'parts of JSON': 800_000,
   'members of a list or object and of those around it': 50_000,

@@ -36,10 +36,19 @@ const NAMED: Readonly<Record<string, Relation>> = {
   service_at_location: { member: 'location', table: 'locations', by: 'location_id' },
   attributes: { member: 'taxonomy_term', table: 'taxonomy_terms', by: 'taxonomy_term_id' },
 };
-/** Service areas are only written: they repeat the regions of a place for every service, and would be most rows of an export. */
-export const READ_TABLES: readonly string[] = [
-  ...new Set(['organizations', ...[...Object.values(OWNED).flat(), ...Object.values(NAMED)].map(({ table }) => table)]),
-].filter((table) => table !== 'service_areas');
+/** All that `readOrganizations` and the relations ask for. The rest is not kept: it is most of a real package, and of its memory. */
+export const READ_COLUMNS: ReadonlyMap<string, readonly string[]> = new Map([
+  ['organizations', ['id', 'name', 'email']],
+  ['organization_identifiers', ['organization_id', 'identifier_scheme', 'identifier_type', 'identifier']],
+  ['phones', ['organization_id', 'number']],
+  ['locations', ['id', 'organization_id', 'name', 'external_identifier', 'external_identifier_type']],
+  ['languages', ['location_id', 'service_id', 'code']],
+  ['addresses', ['location_id', 'state_province', 'country']],
+  ['services', ['id', 'organization_id', 'status']],
+  ['service_at_location', ['service_id', 'location_id']],
+  ['attributes', ['link_id', 'taxonomy_term_id', 'value']],
+  ['taxonomy_terms', ['id', 'taxonomy', 'code']],
+]);
 
 /** The organisations of a package, nested as in the JSON form of the standard. */
 export function nestTables(tables: Tables): object[] {
@@ -68,12 +77,10 @@ export function nestTables(tables: Tables): object[] {
 
 /** Rows that share an id each get all rows that name it, and a named row is read for each that names it: a join multiplies. */
 function joinCounter(): (row: Row, named: Row | undefined) => void {
-  let [rows, cells, characters] = [0, 0, 0];
+  let [rows, characters] = [0, 0];
   return (row, named = {}) => {
-    const values = Object.values(row);
-    for (const value of [...values, ...Object.values(named)]) characters += value.length + 1;
+    for (const value of [...Object.values(row), ...Object.values(named)]) characters += value.length + 1;
     checkLimit('rows once its tables are joined', (rows += 1));
-    checkLimit('cells once its tables are joined', (cells += values.length));
     checkLimit('characters once its tables are joined', characters);
   };
 }
