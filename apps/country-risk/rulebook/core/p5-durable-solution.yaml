@@ -72,7 +72,7 @@ safeguards:
     explanation: >-
       General services fail people with particular needs, and may expose them.
     remedy: >-
-      A special-needs plan agreed with the person (EV-24). Where she was found unable to decide (EV-32), one made since.
+      A special-needs plan agreed with the person (EV-24). After a finding that the person cannot decide (EV-32), a new one.
     effect: blocks
     lift: L1
     applies: >-
