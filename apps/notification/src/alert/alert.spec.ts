@@ -563,6 +563,15 @@ test.each([
   expect(await service.rows('SELECT state FROM alert')).toEqual([{ state }]);
 });
 
+test.each(['AL-13', 'AL-37'] as const)('%s stays with the monitor when the lawyer takes it on', async (code) => {
+  const lawyer = { sub: 'lawyer', organisation: 'legal-aid', roles: ['representative'] };
+  await service.send(attention({ code, audience: [{ role: 'monitor' }, { role: 'representative', account: service.markOf('lawyer') }] }));
+  const [alert] = await alerts(lawyer);
+  const path = `/api/alerts/${alert?.alertId ?? ''}/acknowledgement`;
+  expect((await service.call(lawyer, 'post', path)).body.state).toBe('open');
+  expect((await service.call('mona.monitor', 'post', path)).body.state).toBe('acknowledged');
+});
+
 test.each([
   ['?cursor=x', 400],
   ['?state=perhaps', 422],

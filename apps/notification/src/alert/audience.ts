@@ -46,8 +46,12 @@ const isBeyondPartners = (code: AlertCode): boolean => BEYOND_PARTNERS.includes(
 /** A liaison only passes on, and can do no more than the partner could. */
 const isOfPartner = (role: string): boolean => ['partner-coordinator', 'partner-caseworker', 'partner-liaison'].includes(role);
 
-/** Whether somebody is told of it and cannot see to it: a partner, or an identifier who is not of the case's authority. */
+/** By these a monitor learns what the authority has set aside. It chooses whom it lets in as the lawyer, who must not end them. */
+const FOR_OVERSIGHT: readonly AlertCode[] = ['AL-13', 'AL-37'];
+
+/** Whether somebody is told of it and cannot see to it: a partner, a lawyer, or an identifier who is not of the case's authority. */
 export function isOnlyTold(who: Addressee, { code, authority }: { readonly code: AlertCode; readonly authority: string | null }): boolean {
+  if (FOR_OVERSIGHT.includes(code)) return !who.roles.includes('monitor');
   const isOutside = authority !== null && authority !== who.organisation;
   return who.roles.every((role) => (isOfPartner(role) ? isBeyondPartners(code) : role === 'identifier' && isOutside));
 }
