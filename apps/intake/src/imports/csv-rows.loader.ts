@@ -10,7 +10,7 @@ export const MAX_RECORD = 256 * 1024;
 /** As wide as a spreadsheet gets. */
 export const MAX_CELLS = 16_384;
 /** As long as a spreadsheet gets, which some programs write out to its last empty row. */
-const MAX_RECORDS = 1_048_576;
+const MAX_LINES = 1_048_576;
 /** Beyond one for each other row, as doubled line ends make: the parser is slow for a row that is not as wide as the first. */
 const MAX_UNEVEN_BLANKS = 20_000;
 const DELIMITERS = [',', ';', '\t'];
@@ -75,7 +75,7 @@ export async function* csvRows(bytes: AsyncIterable<Uint8Array>, charset: string
       if (record.length > MAX_CELLS) throw new RefusedFile('csv', `a record has more than ${String(MAX_CELLS)} cells`, row + 1);
       width ??= record.length;
       if (record.length !== width && record.every((cell) => cell.trim() === '')) unevenBlanks += 1;
-      if (row >= MAX_RECORDS || unevenBlanks > MAX_UNEVEN_BLANKS + (row - unevenBlanks))
+      if (row >= MAX_LINES || unevenBlanks > MAX_UNEVEN_BLANKS + (row - unevenBlanks))
         throw new RefusedFile('rows', 'the file has too many empty rows', row + 1);
       const hasStrayQuote = record.some((cell) => cell.includes('"')) && !isWellQuoted(raw, options);
       if (hasStrayQuote && record.some((cell) => /[\r\n]/.test(cell)))

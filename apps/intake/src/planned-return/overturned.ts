@@ -28,7 +28,8 @@ function answeredOn({ evidence, persons }: OnFile): Map<string, string> {
     const later = evidence.filter((paper) => answers(paper, finding));
     for (const person of foundAgainst(persons, [finding])) {
       const hers = later.filter((paper) => concerns(paper, person));
-      const named = hers.flatMap(({ safeguards = [] }) => safeguards).filter((code) => finding.safeguards?.includes(code));
+      const spokenOf = new Set(hers.flatMap(({ safeguards = [] }) => safeguards));
+      const named = (finding.safeguards ?? []).filter((code) => spokenOf.has(code));
       for (const part of hers.length === 0 ? [] : ['', ...named]) answered.set(`${which} ${person} ${part}`, finding.kind);
     }
   }

@@ -554,6 +554,18 @@ describe('a question that opens later on a file without a year of birth halts he
     expect((await view(other)).halts).toEqual(['same-person']);
   });
 
+  test('because the end of a stop is taken back', async () => {
+    const names = [{ given: 'Iryna', family: 'Savchuk' }];
+    const unborn = await register({ persons: [{ identity: { names } }] });
+    await intake.act('olga.officer', unborn, 'stop', { reasons: REASONS });
+    const { actId } = (await intake.act('sara.senior', unborn, 'stop/end', { reasons: REASONS })).body;
+    const other = await register({ persons: [{ identity: { names, birthDate: '1999-03-04' } }] });
+    expect((await view(other)).halts).toEqual([]);
+    const back = { actId, reason: 'wrong-case', explanation: 'It was meant for another case of the day.' };
+    expect((await intake.act('sara.senior', unborn, 'retraction', back)).status).toBeLessThan(300);
+    expect((await view(other)).halts).toEqual(['same-person']);
+  });
+
   test('without waiting for an act on that one, after which the worker does it', async () => {
     const [unborn, other] = await pair('Hnatiuk');
     const busy = await intake.connectionsOf('authority-north');
