@@ -76,16 +76,16 @@ function statedIn({ facts, unknown, persons }: ReturnPatch, { after }: NextRevis
 
 /** Warnings from outside the authority that a change unsays, whoever makes it: it has identifiers of its own, and chooses whom it lets in. */
 export async function warningsUnsaid(tx: Tx, change: Change, next: NextRevision): Promise<SaidByOthers[]> {
-  const travelling = refsOf(next.after.persons);
   const unsaid = unsaidBy(statementsIn(change.file), statedIn(change.patch, next));
-  const warnings = standingWarnings(await saidOf(tx, change, unsaid, travelling));
   // Whoever is taken off may have been entered a second time before: what that entry says is said only now.
   const isAnybodyGone = personsLeftOut(change.file, next).length > 0;
   const ofOthers = isAnybodyGone ? unsaidBy([], statementsIn(next.after)).filter(({ companion }) => companion !== null) : [];
-  const passedOn = standingWarnings(await saidOf(tx, change, ofOthers, travelling)).filter(
-    ({ among, companion }) => !among.includes(companion ?? ''),
-  );
-  return [...warnings.filter((warning) => !unsaid.some((one) => isAboutSame(one, warning) && one.value === warning.value)), ...passedOn];
+  const warnings = standingWarnings(await saidOf(tx, change, [...unsaid, ...ofOthers], refsOf(next.after.persons)));
+  return warnings.filter((warning) => {
+    const stated = unsaid.filter((one) => isAboutSame(one, warning));
+    const isPassedOn = ofOthers.some((one) => isAboutSame(one, warning)) && !warning.among.includes(warning.companion ?? '');
+    return isPassedOn || (stated.length > 0 && stated.every(({ value }) => value !== warning.value));
+  });
 }
 
 /** Of those, the ones that no newer paper answers. */
