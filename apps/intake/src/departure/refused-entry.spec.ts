@@ -4,6 +4,7 @@ import { ActingIntake, APPROVE } from '../../test/acting-intake.js';
 import { act, addPaper, addPerson, becomes, insertApproval, OLGA, OMAR, revise } from '../../test/case-file.js';
 import type { CaseFile } from '../../test/case-file.js';
 import { AdmittedAnew1770900000100 } from '../migrations/1770900000100-admitted-anew.js';
+import { CheckedBeforeTheRefusal1772000000010 } from '../migrations/1772000000010-checked-before-the-refusal.js';
 import { AgeingWorker } from '../planned-return/ageing.worker.js';
 
 let intake: ActingIntake;
@@ -204,6 +205,36 @@ test('no look frees a new file from the refusal: it takes a new check of her, an
   await addPerson(intake.acts, other);
   const revision = await addPaper(intake, other, 'EV-28', { persons: [other.her] });
   expect((await intake.act('sara.senior', other, 'decision', APPROVE, { revision })).body).toMatchObject({ state: 'approved' });
+});
+
+/** A new file that is submitted now, with a check of today. */
+async function submittedWithCheck(daysLater: number): Promise<CaseFile> {
+  const file = await registeredAnew();
+  await intake.clock.advance({ days: daysLater });
+  await intake.outside.query('UPDATE return_revision SET recorded_at = guard_now() WHERE return_id = $1', [file.returnId]);
+  await intake.outside.query(
+    `INSERT INTO evidence (return_id, evidence_id, revision, kind, outcome, basis, issuer_role, valid_from, act_id)
+     VALUES ($1, gen_random_uuid(), 1, 'EV-28', 'favourable', 'issued', 'assessor', (guard_now() AT TIME ZONE 'UTC')::date, $2)`,
+    [file.returnId, await act(intake.acts, file.returnId, 'add-evidence')],
+  );
+  return file;
+}
+
+test('a check of the day of the refusal that came with the registration may have waited in a draft, and is filed again', async () => {
+  const file = await submittedWithCheck(0);
+  expect(await guarded(file)).toContain('admission-anew');
+  await addPaper(intake, file, 'EV-28');
+  expect(await guarded(file)).not.toContain('admission-anew');
+  expect(await guarded(await submittedWithCheck(1))).not.toContain('admission-anew');
+});
+
+test('an upgrade suspends what was approved on such a check', async () => {
+  const [owner, migration] = [await intake.connectionOfOwner(), new CheckedBeforeTheRefusal1772000000010()];
+  await migration.down(owner as never);
+  const file = await submittedWithCheck(0);
+  expect((await intake.act('sara.senior', file, 'decision', APPROVE)).body).toMatchObject({ state: 'approved' });
+  await migration.up(owner as never);
+  expect(await intake.stateOf(file)).toBe('suspended');
 });
 
 test('a new file to another country needs the look alone', async () => {

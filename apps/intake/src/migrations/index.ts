@@ -167,6 +167,7 @@ import { NotBegunAnew1771000000200 } from './1771000000200-not-begun-anew.js';
 import { DisclosedToThem1771000000300 } from './1771000000300-disclosed-to-them.js';
 import { NamesakesAskedAgain1771000000400 } from './1771000000400-namesakes-asked-again.js';
 import { NoSignatureAfterFreeing1771000000500 } from './1771000000500-no-signature-after-freeing.js';
+import { CheckedBeforeTheRefusal1772000000010 } from './1772000000010-checked-before-the-refusal.js';
 
 /** Intake's schema, oldest first. */
 
@@ -337,6 +338,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   DisclosedToThem1771000000300,
   NamesakesAskedAgain1771000000400,
   NoSignatureAfterFreeing1771000000500,
+  CheckedBeforeTheRefusal1772000000010,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),
