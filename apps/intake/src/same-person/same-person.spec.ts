@@ -17,6 +17,7 @@ import { HerOwnWord1770700000900 } from '../migrations/1770700000900-her-own-wor
 import { WhoCanBeTheParent1770700000901 } from '../migrations/1770700000901-who-can-be-the-parent.js';
 import { NotBegunAnew1771000000200 } from '../migrations/1771000000200-not-begun-anew.js';
 import { NamesakesAskedAgain1771000000400 } from '../migrations/1771000000400-namesakes-asked-again.js';
+import { NoSignatureAfterFreeing1771000000500 } from '../migrations/1771000000500-no-signature-after-freeing.js';
 import { SamePersonService } from './same-person.service.js';
 
 let intake: ActingIntake;
@@ -668,7 +669,7 @@ test('who took a colleague’s refusal back does not approve on a new file of th
   expect((await intake.act('selim.senior', file, 'decision', APPROVE)).body.state).toBe('approved');
 });
 
-test('an approval does not fall because its signer ends an old stop on the other file afterwards', async () => {
+async function approvedBeforeFreeing(): Promise<CaseFile> {
   const token = newToken();
   const first = await identify(intake.acts, await intake.given(), token);
   await intake.act('olga.officer', first, 'stop', { reasons: REASONS });
@@ -676,6 +677,11 @@ test('an approval does not fall because its signer ends an old stop on the other
   await review('selim.senior', file, (await view(file)).relatedFiles);
   expect((await intake.act('sara.senior', file, 'decision', APPROVE)).body.state).toBe('approved');
   expect((await intake.act('sara.senior', first, 'stop/end', { reasons: REASONS })).status).toBe(200);
+  return file;
+}
+
+test('an approval does not fall because its signer ends an old stop on the other file afterwards', async () => {
+  const file = await approvedBeforeFreeing();
   expect((await intake.outside.query('SELECT signature_obstacles($1, 1, 1) AS codes', [file.returnId])).rows).toEqual([{ codes: [] }]);
   // But she confirms it no more, and signs nothing anew.
   await intake.act('olga.officer', file, 'stop', { reasons: REASONS });
@@ -687,6 +693,17 @@ test('an approval does not fall because its signer ends an old stop on the other
   expect(barred.rows).toEqual([{ accounts: sara }]);
   expect((await confirms('sara.senior')).type).toBe('/problems/separation-of-duties');
   expect((await confirms('sonja.senior')).state).toBe('approved');
+});
+
+test('the upgrade suspends what she confirmed again after ending that stop, and not what she had only approved before', async () => {
+  const [owner, migration] = [await intake.connectionOfOwner(), new NoSignatureAfterFreeing1771000000500()];
+  await migration.down(owner as never);
+  const [once, twice] = [await approvedBeforeFreeing(), await approvedBeforeFreeing()];
+  await intake.act('olga.officer', twice, 'stop', { reasons: REASONS });
+  await intake.act('selim.senior', twice, 'stop/end', { reasons: REASONS });
+  expect((await intake.act('sara.senior', twice, 'reconfirmation', { reasons: REASONS })).body.state).toBe('approved');
+  await migration.up(owner as never);
+  expect([await intake.stateOf(once), await intake.stateOf(twice)]).toEqual(['approved', 'suspended']);
 });
 
 test('somebody’s word answers no finding for the next file either', async () => {
@@ -770,6 +787,20 @@ test('nor is the no of a companion lost by taking her off the return and enterin
   expect(await against(file)).toEqual([]);
   const again = await addPerson(intake.acts, file, token);
   expect([await against(file), await agrees(file, again)]).toEqual([['SG-23'], []]);
+});
+
+test('the upgrade suspends what was approved after such a companion was entered again', async () => {
+  const [owner, migration] = [await intake.connectionOfOwner(), new NotBegunAnew1771000000200()];
+  await migration.down(owner as never);
+  const [token, file] = [newToken(), await intake.given()];
+  await addPerson(intake.acts, file);
+  const before = await addPerson(intake.acts, file, token);
+  await recordsWord(file, 'adverse', dayFromNow(-1), [before]);
+  await intake.acts.query('UPDATE person SET left_at = now() WHERE person_ref = $1', [before]);
+  await addPerson(intake.acts, file, token);
+  await approve(intake.acts, file);
+  await migration.up(owner as never);
+  expect(await suspendedFor(file)).toEqual(['SG-23']);
 });
 
 test('a consent that names nobody answers the no of the person who returns, not that of somebody who travels along', async () => {

@@ -93,11 +93,14 @@ test('nobody counts what a group stands for who may not see it', async () => {
   expect(await counted).toEqual([{ count: 0 }]);
 });
 
-test('whoever is let into one of the cases sees that one, and nothing of the others', async () => {
-  const many = Array.from({ length: 30 }, () => attention({ code: 'AL-04', audience: [{ role: 'monitor' }] }));
+test.each([
+  ['guardian', 'AL-04'],
+  ['identifier', 'AL-20'],
+] as const)('the %s who is let into one of the cases sees that one, and nothing of the others', async (role, code) => {
+  const many = Array.from({ length: 30 }, () => attention({ code, audience: [{ role: 'monitor' }] }));
   await send(many);
-  const [greta, caseRef] = [{ sub: 'greta', organisation: 'guardians-east', roles: ['guardian'] }, many[7]!.caseRef!];
-  await send([messageOf(ReturnInvited, { caseRef, invited: [{ role: 'guardian', account: service.markOf('greta') }], at: many[7]!.at })]);
+  const [greta, caseRef] = [{ sub: 'greta', organisation: 'guardians-east', roles: [role] }, many[7]!.caseRef!];
+  await send([messageOf(ReturnInvited, { caseRef, invited: [{ role, account: service.markOf('greta') }], at: many[7]!.at })]);
   expect(await alerts(greta)).toMatchObject([{ caseRef, count: 1 }]);
   expect(await alerts('mona.monitor')).toMatchObject([{ caseRef: null, count: 30 }]);
 });

@@ -1,5 +1,7 @@
 import request from 'supertest';
+import { SYSTEM, Transactions } from '@safeguard/persistence';
 import { attention, NotificationHarness } from '../../test/harness.js';
+import { Presence } from './presence.service.js';
 
 let service: NotificationHarness;
 beforeAll(async () => {
@@ -113,4 +115,13 @@ test.each([
   expect(await told()).toBe(true);
   await service.call(now, 'get', '/api/alerts');
   expect(await told()).toBe(false);
+});
+
+test('of those who were here lately one officer stands for her colleagues, and no identifier for another: each is let into other cases', async () => {
+  for (const role of ['officer', 'identifier'])
+    for (const name of ['one', 'other'])
+      await service.call({ sub: `${name}-${role}`, organisation: 'nrm-office', roles: [role] }, 'get', '/api/alerts');
+  const lately = await service.app.get(Transactions).run(SYSTEM, (tx) => service.app.get(Presence).readers(tx));
+  const readers = lately.filter(({ organisation }) => organisation === 'nrm-office');
+  expect(readers.flatMap(({ roles }) => roles).sort()).toEqual(['identifier', 'identifier', 'officer']);
 });
