@@ -70,6 +70,9 @@ describe('an invitation', () => {
     ['with a field that is none', 'carla.coordinator', { ...COLLEAGUE, accountId: 'x' }, 422],
     ['to nobody’s address', 'carla.coordinator', { ...COLLEAGUE, email: undefined }, 422],
     ['to an address of an authority', 'olga.officer', { ...LAWYER, email: 'olga@mail.ministry.example' }, 422],
+    ['to the same in letters that mail reads alike', 'olga.officer', { ...LAWYER, email: 'olga@ⓜinistry.example' }, 422],
+    ['to the same with a sign that mail drops', 'olga.officer', { ...LAWYER, email: 'olga@minis\u00ADtry.example' }, 422],
+    ['to the same with another dot', 'olga.officer', { ...LAWYER, email: 'olga@mail。ministry.example' }, 422],
   ] as const)('refused: %s', async (_, by, dto, status) => {
     expect((await world.ask(by, 'POST', '/api/invitations', dto)).status).toBe(status);
     expect(world.asked).toEqual([]);
