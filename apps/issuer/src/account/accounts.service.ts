@@ -31,8 +31,12 @@ export class Accounts {
 
   /** The account behind a subject, unless it has ended. */
   async living(sub: string): Promise<Account | undefined> {
-    if (!ACCOUNT_ID.test(sub)) return undefined;
-    const row = await this.transactions.run(SYSTEM, (tx) => findAccount(tx, sub));
+    return ACCOUNT_ID.test(sub) ? this.transactions.run(SYSTEM, (tx) => this.livingIn(tx, sub)) : undefined;
+  }
+
+  /** The same inside a transaction: a few that each wait for a second connection would hold all there are. */
+  async livingIn(tx: Tx, accountId: string): Promise<Account | undefined> {
+    const row = await findAccount(tx, accountId);
     return row === undefined || row.endedAt !== null ? undefined : this.opened(row);
   }
 

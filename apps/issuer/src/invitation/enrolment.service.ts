@@ -90,7 +90,7 @@ export class Enrolment {
   recover(typed: string): Promise<string | undefined> {
     return this.transactions.run(SYSTEM, async (tx) => {
       const accountId = await this.credentials.takeRecoveryCode(tx, typed);
-      const account = accountId === undefined ? undefined : await this.accounts.living(accountId);
+      const account = accountId === undefined ? undefined : await this.accounts.livingIn(tx, accountId);
       if (account === undefined) return undefined;
       const secret = newSecret();
       const now = this.clock.now();
@@ -122,7 +122,7 @@ export class Enrolment {
       const row = await lockInvitation(tx, invitationId);
       if (row === undefined || stateOf(row, now) !== 'open') return undefined;
       if (!renews) await this.accounts.open(tx, { accountId, organisation, roles, invitedOrganisation, name, createdAt: now });
-      else if ((await this.accounts.living(accountId)) === undefined) return undefined;
+      else if ((await this.accounts.livingIn(tx, accountId)) === undefined) return undefined;
       // Whoever has the lost phone may be signed in with it.
       await this.credentials.forget(tx, accountId);
       await this.sessions.endAllOf(tx, accountId);

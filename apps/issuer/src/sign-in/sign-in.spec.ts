@@ -123,6 +123,12 @@ describe('signing in at our own issuer', () => {
     expect((await recover(recovery[1] ?? '')).status).toBe(403);
   });
 
+  test('all recovery codes of a sheet at once keep nobody waiting', async () => {
+    const { page } = await world.accept(await world.link());
+    const answers = await Promise.all(page.codes.map((recovery) => world.send(`${world.issuer.address}/recovery`, { recovery })));
+    expect(answers.map(({ status }) => status)).toEqual(page.codes.map(() => 303));
+  });
+
   test('replay: an answer of a passkey, a code and a refresh token serve once, also when sent together', async () => {
     const browser = new Browser();
     const { page, verifier } = await world.beginSignIn(browser);
