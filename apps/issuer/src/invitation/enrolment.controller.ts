@@ -44,7 +44,11 @@ export class EnrolmentController {
     const opened = await this.enrolment.look(secret);
     if (opened.state !== 'open') return showPage(reply, 410, deadLinkPage(readerOf(request), opened.state));
     const field = await readForm(request.body);
-    const name = field('name').trim().slice(0, 100);
+    // Without the half of a sign that the cut may leave.
+    const name = field('name')
+      .trim()
+      .slice(0, 100)
+      .replace(/\p{Surrogate}$/u, '');
     if (field('way') === 'code' && name !== '')
       return this.showApp(request, reply, await this.enrolment.prepareCodes(opened.invitation, name));
     const result =

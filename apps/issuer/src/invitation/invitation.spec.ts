@@ -112,6 +112,10 @@ describe('an invitation', () => {
     expect(await accounts()).toHaveLength(before.length + 1);
   });
 
+  test('a name that is cut in the middle of a sign sets up an app all the same', async () => {
+    expect((await world.send(await world.link(), { name: `${'a'.repeat(99)}😀`, way: 'code' })).status).toBe(200);
+  });
+
   test('a device that did not check its person, or answers another page’s question, registers nothing', async () => {
     const link = await world.link();
     const careless = new SoftwareAuthenticator();
