@@ -9,6 +9,7 @@ import {
   verifyRegistrationResponse,
 } from '@simplewebauthn/server';
 import type { AuthenticationResponseJSON, RegistrationResponseJSON, WebAuthnCredential } from '@simplewebauthn/server';
+import { decodeAttestationObject, isoBase64URL, isoCBOR } from '@simplewebauthn/server/helpers';
 import { isIP } from 'node:net';
 import { IssuerConfig } from '../issuer.config.js';
 import { Ceremonies } from './ceremonies.service.js';
@@ -64,7 +65,7 @@ export class Passkeys {
     if (question === undefined || response === undefined) return undefined;
     const verified = await this.attempt(() =>
       verifyRegistrationResponse({
-        response: response as RegistrationResponseJSON,
+        response: withoutAttestation(response as RegistrationResponseJSON),
         expectedChallenge: question.challenge,
         expectedOrigin: this.origin,
         expectedRPID: this.host,
@@ -117,6 +118,20 @@ export class Passkeys {
       return undefined;
     }
   }
+}
+
+/**
+ * We ask for no word of a device's maker, and drop one that comes, as browsers do. The library would check its certificates, and for that
+ * call whatever address they name and read all that it answers.
+ */
+function withoutAttestation(answer: RegistrationResponseJSON): RegistrationResponseJSON {
+  const authData = decodeAttestationObject(isoBase64URL.toBuffer(answer.response.attestationObject)).get('authData');
+  const none = new Map<string, string | Uint8Array | Map<string, string>>([
+    ['fmt', 'none'],
+    ['attStmt', new Map()],
+    ['authData', authData],
+  ]);
+  return { ...answer, response: { ...answer.response, attestationObject: isoBase64URL.fromBuffer(isoCBOR.encode(none)) } };
 }
 
 function parsed(answer: string): unknown {
