@@ -36,6 +36,19 @@ export async function noteSignIn(tx: Tx, accountId: string, at: Date): Promise<v
   await tx.query('UPDATE account SET signed_in_at = $2 WHERE account_id = $1', [accountId, at]);
 }
 
+export async function noteRenewal(tx: Tx, accountId: string, at: Date): Promise<void> {
+  await tx.query('UPDATE account SET renewed_at = $2 WHERE account_id = $1', [accountId, at]);
+}
+
+/** Proofs count whole seconds: one within the second of a renewal counts as earlier, and so does one of no known time. */
+export async function isEndedOrRenewedSince(tx: Tx, accountId: string, provedAt: number | undefined): Promise<boolean> {
+  const rows = await tx.query<object[]>(
+    'SELECT FROM account WHERE account_id = $1 AND (ended_at IS NOT NULL OR renewed_at >= coalesce(to_timestamp($2), renewed_at))',
+    [accountId, provedAt ?? null],
+  );
+  return rows.length > 0;
+}
+
 /** False when it had ended before. */
 export async function endAccount(tx: Tx, accountId: string, by: string, at: Date): Promise<boolean> {
   const [, count] = await tx.query<[object[], number]>(

@@ -3,14 +3,14 @@ import { purposeOf } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { asSystem, decodeCursor, encodeCursor, recordAudit, SYSTEM, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
-import { Clock, Problem, Seal } from '@safeguard/platform';
+import { Clock, Problem, Seal, SystemClock } from '@safeguard/platform';
 import type { OnBehalfOf } from '../invitation/case-access.client.js';
 import { Invitations } from '../invitation/invitation.service.js';
 import { looksAfter } from '../invitation/may-invite.js';
 import { OpenSessions } from '../oidc/open-sessions.service.js';
 import { ACCOUNT_ID } from './account.js';
 import type { Account } from './account.js';
-import { endAccount, findAccount, insertAccount, listAccounts, noteSignIn } from './account.queries.js';
+import { endAccount, findAccount, insertAccount, isEndedOrRenewedSince, listAccounts, noteRenewal, noteSignIn } from './account.queries.js';
 import type { AccountRow } from './account.queries.js';
 
 const PURPOSE = 'account';
@@ -21,6 +21,9 @@ export const noSuchAccount = (): Problem => new Problem('not-found', 404, 'There
 /** People who sign in here. Who they are stays here, sealed; everybody else knows an id, an organisation and roles. */
 @Injectable()
 export class Accounts {
+  // Real time, also in tests that move ours: it is compared with what sessions and tokens say.
+  private readonly providersClock = new SystemClock();
+
   constructor(
     private readonly transactions: Transactions,
     private readonly seal: Seal,
@@ -40,10 +43,14 @@ export class Accounts {
     return row === undefined || row.endedAt !== null ? undefined : this.opened(row);
   }
 
-  /** Whether that subject had an account here, and has it no more. */
-  async hasEnded(sub: string): Promise<boolean> {
-    const row = ACCOUNT_ID.test(sub) ? await this.transactions.run(SYSTEM, (tx) => findAccount(tx, sub)) : undefined;
-    return row !== undefined && row.endedAt !== null;
+  /** Whether a sign-in of that second (since 1970) counts no more: its account has ended, or was set up anew since. */
+  async isVoid(sub: string, provedAt: number | undefined): Promise<boolean> {
+    return ACCOUNT_ID.test(sub) && this.transactions.run(SYSTEM, (tx) => isEndedOrRenewedSince(tx, sub, provedAt));
+  }
+
+  /** After its credentials are deleted: a proof with them that succeeds has begun before. */
+  async renewed(tx: Tx, accountId: string): Promise<void> {
+    await noteRenewal(tx, accountId, this.providersClock.now());
   }
 
   async open(tx: Tx, account: Omit<Account, 'signedInAt' | 'endedAt'>): Promise<void> {

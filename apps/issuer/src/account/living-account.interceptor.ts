@@ -4,7 +4,7 @@ import type { Caller } from '@safeguard/identity';
 import { IssuerConfig } from '../issuer.config.js';
 import { Accounts } from './accounts.service.js';
 
-/** A token outlives its account by some minutes. Here, where that is known, it neither invites a successor nor ends a colleague. */
+/** A token outlives its account, or the loss of its device, by some minutes. Here, where that is known, it neither invites a successor nor ends a colleague. */
 @Injectable()
 export class LivingAccount extends CallerInterceptor {
   constructor(
@@ -14,7 +14,8 @@ export class LivingAccount extends CallerInterceptor {
     super();
   }
 
-  protected async meet({ issuer, userId }: Caller): Promise<void> {
-    if (issuer === this.config.ISSUER_URL && (await this.accounts.hasEnded(userId.slice(issuer.length + 1)))) throw invalidToken();
+  protected async meet({ issuer, userId, authenticatedAt }: Caller): Promise<void> {
+    if (issuer === this.config.ISSUER_URL && (await this.accounts.isVoid(userId.slice(issuer.length + 1), authenticatedAt)))
+      throw invalidToken();
   }
 }

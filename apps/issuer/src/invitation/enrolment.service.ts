@@ -126,6 +126,7 @@ export class Enrolment {
       // Whoever has the lost phone may be signed in with it.
       await this.credentials.forget(tx, accountId);
       await this.sessions.endAllOf(tx, accountId);
+      if (renews) await this.accounts.renewed(tx, accountId);
       await add(tx);
       await noteAccepted(tx, invitationId, now);
       // Whoever has the lost sheet of codes may hold a link made of one, or have invited himself.

@@ -6,6 +6,7 @@ import { OneInvitationAnAccount1764100001000 } from './1764100001000-one-invitat
 import { OwnAccounts1764900001000 } from './1764900001000-own-accounts.js';
 import { TwoLetIntoPartners1769300007000 } from './1769300007000-two-let-into-partners.js';
 import { GuestsOfTheirInviter1769300007100 } from './1769300007100-guests-of-their-inviter.js';
+import { RenewedAccounts1772000000300 } from './1772000000300-renewed-accounts.js';
 
 export const MIGRATIONS: MigrationClass[] = [
   Accounts1764100000000,
@@ -17,4 +18,5 @@ export const MIGRATIONS: MigrationClass[] = [
   auditReadersMigration({ sequencer: 'issuer_app', reader: 'issuer_app' }),
   TwoLetIntoPartners1769300007000,
   GuestsOfTheirInviter1769300007100,
+  RenewedAccounts1772000000300,
 ];

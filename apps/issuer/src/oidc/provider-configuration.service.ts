@@ -46,7 +46,7 @@ export class ProviderConfiguration {
   async build(keys: readonly JWK[]): Promise<Configuration> {
     const { ISSUER_TOKEN_SECONDS: tokenSeconds } = this.config;
     return {
-      adapter: (model: string) => new ProviderRecords(model, this.transactions, this.seal, this.clock),
+      adapter: (model: string) => new ProviderRecords(model, this.transactions, this.seal, this.clock, this.accounts),
       clients: [await this.gateway(), ...this.systems.clients(), ...(await this.demonstration.clients())],
       jwks: { keys: [...keys] },
       cookies: this.cookies(),

@@ -3,6 +3,7 @@ import type { Transactions, Tx } from '@safeguard/persistence';
 import type { Clock, Seal } from '@safeguard/platform';
 import { errors } from 'oidc-provider';
 import type { Adapter, AdapterPayload } from 'oidc-provider';
+import type { Accounts } from '../account/accounts.service.js';
 import { digestOf } from '../credential/secrets.js';
 import * as queries from './provider-record.queries.js';
 import type { ProviderRecord } from './provider-record.queries.js';
@@ -20,6 +21,7 @@ export class ProviderRecords implements Adapter {
     private readonly transactions: Transactions,
     private readonly seal: Seal,
     private readonly clock: Clock,
+    private readonly accounts: Pick<Accounts, 'isVoid'>,
   ) {}
 
   async upsert(id: string, payload: AdapterPayload): Promise<void> {
@@ -69,6 +71,10 @@ export class ProviderRecords implements Adapter {
   private async opened(record: ProviderRecord | undefined): Promise<AdapterPayload | undefined> {
     if (record === undefined) return undefined;
     const payload = (await this.seal.open(PURPOSE, '', record.sealed)) as AdapterPayload;
+    // Deleting them is not enough: a request under way writes its session back, and a sign-in that was held back begins a new one.
+    const { accountId, ts } =
+      this.model === 'Session' ? { accountId: payload.accountId, ts: payload.loginTs } : (payload.result?.login ?? {});
+    if (accountId !== undefined && (await this.accounts.isVoid(accountId, ts))) return undefined;
     return record.consumedAt === null ? payload : { ...payload, consumed: Math.floor(record.consumedAt.getTime() / 1_000) };
   }
 }

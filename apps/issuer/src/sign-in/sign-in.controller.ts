@@ -1,6 +1,7 @@
 import { Controller, Get, Param, Post, Req, Res } from '@nestjs/common';
 import { ApiExcludeController } from '@nestjs/swagger';
 import { Public } from '@safeguard/identity';
+import { SystemClock } from '@safeguard/platform';
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import { errors } from 'oidc-provider';
 import { Passkeys } from '../credential/passkeys.service.js';
@@ -17,6 +18,9 @@ import { SignInService } from './sign-in.service.js';
 @ApiExcludeController()
 @Controller('sign-in')
 export class SignInController {
+  // Real time, as the provider counts it.
+  private readonly clock = new SystemClock();
+
   constructor(
     private readonly provider: SignInProvider,
     private readonly signIn: SignInService,
@@ -35,12 +39,15 @@ export class SignInController {
   @Public()
   async answer(@Param('uid') uid: string, @Req() request: FastifyRequest, @Res() reply: FastifyReply): Promise<void> {
     if (!(await this.isUnderWay(uid, request, reply))) return showPage(reply, 400, signInOverPage(readerOf(request)));
-    const proven = await this.signIn.prove(await readForm(request.body));
+    const field = await readForm(request.body);
+    // When the proof began, not when its browser chooses to go on.
+    const ts = Math.floor(this.clock.now().getTime() / 1_000);
+    const proven = await this.signIn.prove(field);
     const { text } = readerOf(request);
     if (proven === 'wrong') return this.show(request, reply, 403, text.wrong);
     if (proven === 'locked') return this.show(request, reply, 429, text.locked);
     // The session of this browser ends with the browser: it may be a shared one.
-    const login = { ...proven, remember: false };
+    const login = { ...proven, ts, remember: false };
     const next = await this.provider.current.interactionResult(request.raw, reply.raw, { login }, { mergeWithLastSubmission: false });
     await reply.redirect(next, 303);
   }

@@ -1,5 +1,5 @@
 import { oidcIssuers, TokenVerifier } from '@safeguard/identity';
-import { AdjustableClock, Browser, SoftwareAuthenticator } from '@safeguard/testing';
+import { AdjustableClock, Browser, SoftwareAuthenticator, until } from '@safeguard/testing';
 import { exportJWK, generateKeyPair, SignJWT } from 'jose';
 import type { CryptoKey } from 'jose';
 import { randomUUID } from 'node:crypto';
@@ -115,6 +115,9 @@ describe('signing in at our own issuer', () => {
     const renewed = await world.accept(link);
     expect((await world.open(ofThief)).status).toBe(410);
     expect(renewed.page.codes).toHaveLength(8);
+    // A proof within the second of the recovery counts as earlier.
+    const second = Math.floor(Date.now() / 1_000);
+    await until(() => Math.floor(Date.now() / 1_000) > second);
     expect((await world.signInWith(renewed.device)).status).toBe(200);
     // Whoever holds the lost phone is signed out too.
     expect((await world.token({ grant_type: 'refresh_token', refresh_token: before.refresh_token })).status).toBe(400);

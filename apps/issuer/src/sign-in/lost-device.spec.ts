@@ -1,0 +1,63 @@
+import { AdjustableClock, Browser, until } from '@safeguard/testing';
+import type { SoftwareAuthenticator } from '@safeguard/testing';
+import { decodeJwt } from 'jose';
+import { IssuerWorld } from '../../test/issuer-world.js';
+import type { Tokens } from '../../test/issuer-world.js';
+
+describe('whoever has a lost device, once its person has set the account up anew', () => {
+  let world: IssuerWorld;
+  let lost: SoftwareAuthenticator;
+  let recovery: string;
+  beforeAll(async () => {
+    world = await IssuerWorld.start(new AdjustableClock());
+  });
+  afterAll(() => world.stop());
+  beforeEach(async () => {
+    const { device, page } = await world.accept(await world.link({ roles: ['partner-coordinator'], organisation: 'ngo-harbour' }));
+    [lost, recovery] = [device, page.codes[0] ?? ''];
+  });
+
+  async function setUpAnew(): Promise<SoftwareAuthenticator> {
+    const sent = await new Browser().open(`${world.issuer.address}/recovery`, { method: 'POST', body: new URLSearchParams({ recovery }) });
+    return (await world.accept(new URL(sent.headers.get('location') ?? '', world.issuer.address).href)).device;
+  }
+  const isAskedToSignIn = async (browser: Browser): Promise<boolean> => (await world.beginSignIn(browser)).page.status === 200;
+  const listStatusOf = async ({ access_token: token }: Tokens): Promise<number> =>
+    (await fetch(`${world.issuer.address}/api/accounts`, { headers: { authorization: `Bearer ${token}` } })).status;
+
+  test('finishes no sign-in that he had proved before and held back', async () => {
+    const browser = new Browser();
+    const { page } = await world.beginSignIn(browser);
+    const { options, ceremony } = page.question;
+    const body = new URLSearchParams({ ceremony, answer: lost.signIn(options, world.issuer.address) });
+    const next = (await browser.open(page.url, { method: 'POST', body })).headers.get('location') ?? '';
+    await setUpAnew();
+    expect((await browser.open(new URL(next, page.url).href)).status).toBe(400);
+    expect(await isAskedToSignIn(browser)).toBe(true);
+  });
+
+  test('keeps no session by a request that was under way, and wrote it back', async () => {
+    const browser = new Browser();
+    await world.signInWith(lost, browser);
+    const [kept] = await world.rows(`SELECT json_agg(r)::text AS sessions FROM provider_record r WHERE model = 'Session'`);
+    await setUpAnew();
+    await world.rows(
+      'INSERT INTO provider_record SELECT * FROM json_populate_recordset(NULL::provider_record, $1) ON CONFLICT DO NOTHING',
+      [kept?.['sessions']],
+    );
+    expect(await isAskedToSignIn(browser)).toBe(true);
+  });
+
+  test('does nothing here with the token that he still holds, while its person signs in and does', async () => {
+    const stolen = (await world.signInWith(lost)) as Tokens;
+    expect(await listStatusOf(stolen)).toBe(200);
+    const device = await setUpAnew();
+    expect(await listStatusOf(stolen)).toBe(401);
+    const second = Math.floor(Date.now() / 1_000);
+    await until(() => Math.floor(Date.now() / 1_000) > second);
+    const own = (await world.signInWith(device)) as Tokens;
+    expect(decodeJwt(own.access_token).sub).toBe(decodeJwt(stolen.access_token).sub);
+    expect(await listStatusOf(own)).toBe(200);
+    expect((await world.token({ grant_type: 'refresh_token', refresh_token: own.refresh_token })).status).toBe(200);
+  });
+});
