@@ -465,6 +465,32 @@ describe('the gateway', () => {
     await behindProxy.close();
   });
 
+  test('the addresses of one IPv6 connection are one address: whoever has it has them all', async () => {
+    const app = await startGateway({
+      GATEWAY_REFUSALS_PER_MINUTE: '2',
+      GATEWAY_OPEN_RATE_PER_MINUTE: '2',
+      GATEWAY_TRUSTED_PROXIES: '127.0.0.1,::1',
+    });
+    const statuses = async (path: string): Promise<number[]> => {
+      const seen: number[] = [];
+      for (const address of ['2001:db8::1', '2001:db8::2', '2001:db8::3', '2001:db8:0:1::1'])
+        seen.push(
+          (
+            await http(app)
+              .get(path)
+              .set({ ...bearer('forged'), 'x-forwarded-for': address })
+          ).status,
+        );
+      return seen;
+    };
+    const seen = [await statuses('/api/returns'), await statuses('/auth/issuers')];
+    await app.close();
+    expect(seen).toEqual([
+      [401, 401, 429, 401],
+      [200, 200, 429, 200],
+    ]);
+  });
+
   test('a token bound to a certificate passes with it alone, and only when a proxy that we trust has seen it', async () => {
     const certificate = Buffer.from('a certificate, as far as digests go');
     const thumbprint = createHash('sha256').update(certificate).digest('base64url');

@@ -38,15 +38,16 @@ export class Door {
 
   /** After `@fastify/rate-limit` is registered. */
   prepare(fastify: FastifyInstance): void {
-    const limiter = (max: number | ((request: FastifyRequest) => number), keyOf: (request: FastifyRequest) => string): Limiter =>
-      fastify.createRateLimit({ max, timeWindow: WINDOW_MS, keyGenerator: keyOf });
     const { GATEWAY_RATE_PER_MINUTE: people, GATEWAY_MACHINE_RATE_PER_MINUTE: machines } = this.config;
-    this.callers = limiter(
-      (request) => (request.caller?.machine === true ? machines : people),
-      (request) => request.caller?.userId ?? request.ip,
-    );
-    this.refusals = limiter(this.config.GATEWAY_REFUSALS_PER_MINUTE, (request) => request.ip);
-    this.visitors = limiter(this.config.GATEWAY_OPEN_RATE_PER_MINUTE, (request) => request.ip);
+    this.callers = fastify.createRateLimit({
+      max: (request) => (request.caller?.machine === true ? machines : people),
+      timeWindow: WINDOW_MS,
+      keyGenerator: (request) => request.caller?.userId ?? request.ip,
+    });
+    // By the library's own key: an address, and of IPv6 its /64, since whoever has one of those has them all.
+    const ofAddresses = (max: number): Limiter => fastify.createRateLimit({ max, timeWindow: WINDOW_MS });
+    this.refusals = ofAddresses(this.config.GATEWAY_REFUSALS_PER_MINUTE);
+    this.visitors = ofAddresses(this.config.GATEWAY_OPEN_RATE_PER_MINUTE);
   }
 
   /** Checks token or session before anything of the body is read; sets `request.caller`. */

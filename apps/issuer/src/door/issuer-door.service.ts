@@ -39,7 +39,8 @@ export class IssuerDoor {
 
   /** After `@fastify/rate-limit` is registered, before any route is. */
   register(fastify: FastifyInstance): void {
-    const limiter = (max: number): Limiter => fastify.createRateLimit({ max, timeWindow: WINDOW_MS, keyGenerator: ({ ip }) => ip });
+    // By the library's own key: an address, and of IPv6 its /64, since whoever has one of those has them all.
+    const limiter = (max: number): Limiter => fastify.createRateLimit({ max, timeWindow: WINDOW_MS });
     this.attempts = limiter(this.config.ISSUER_ATTEMPTS_PER_MINUTE);
     this.requests = limiter(this.config.ISSUER_RATE_PER_MINUTE);
     fastify.addHook('onRequest', (request, reply) => this.admit(request, reply));

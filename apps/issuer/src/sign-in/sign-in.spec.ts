@@ -312,6 +312,17 @@ describe('signing in at our own issuer', () => {
     await world.issuer.restart(world.settings);
   });
 
+  test('the addresses of one IPv6 connection are one address', async () => {
+    await world.issuer.restart({ ...world.settings, ISSUER_ATTEMPTS_PER_MINUTE: '2', ISSUER_TRUSTED_PROXIES: '127.0.0.1,::1' });
+    const statuses: number[] = [];
+    for (const address of ['2001:db8::1', '2001:db8::2', '2001:db8::3', '2001:db8:0:1::1'])
+      statuses.push(
+        (await world.send(`${world.issuer.address}/recovery`, { recovery: 'x' }, new Browser(), { 'x-forwarded-for': address })).status,
+      );
+    await world.issuer.restart(world.settings);
+    expect(statuses).toEqual([403, 403, 429, 403]);
+  });
+
   test('metrics, the raw API document and what the gateway calls are not for the public', async () => {
     for (const [path, inside] of [
       ['/metrics', 200],
