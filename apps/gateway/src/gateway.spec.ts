@@ -443,6 +443,28 @@ describe('the gateway', () => {
     await limited.close();
   });
 
+  test('a page elsewhere that a colleague has open shuts nobody of their address out', async () => {
+    const app = await startGateway({ GATEWAY_REFUSALS_PER_MINUTE: '2', GATEWAY_OPEN_RATE_PER_MINUTE: '2' });
+    const from = (site: string, mode: string, dest: string) => ({ 'sec-fetch-site': site, 'sec-fetch-mode': mode, 'sec-fetch-dest': dest });
+    const [picture, frame, link] = [
+      from('cross-site', 'no-cors', 'image'),
+      from('same-site', 'navigate', 'iframe'),
+      from('cross-site', 'navigate', 'document'),
+    ];
+    for (const headers of [picture, picture, frame, frame])
+      for (const path of ['/api/returns', '/auth/me', '/api/answers/x']) await http(app).get(path).set(headers);
+    for (const headers of [link, link]) await http(app).get('/api/returns').set(headers);
+    const answers = [
+      await http(app).get('/api/returns').set(bearer(officer)),
+      await http(app)
+        .get('/auth/issuers')
+        .set(from('same-origin', 'cors', 'empty')),
+      await http(app).get('/auth/issuers').set(link),
+    ];
+    await app.close();
+    expect(answers.map(({ status }) => status)).toEqual([200, 200, 200]);
+  });
+
   test('an address is what connected, unless a proxy that we trust says otherwise', async () => {
     const statuses = async (app: NestFastifyApplication): Promise<number[]> => {
       const seen: number[] = [];

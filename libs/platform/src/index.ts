@@ -7,6 +7,7 @@ export { declaredFields, isRecord } from './declared/declared-fields.js';
 export type { Constructor } from './declared/declared-fields.js';
 export * from './health/readiness-checks.js';
 export * from './http/api-problems.js';
+export { refuseEmbedded } from './http/embedded.js';
 export { isFromInside } from './http/from-inside.js';
 export * from './http/jobs-overview.js';
 export * from './http/open-api.js';

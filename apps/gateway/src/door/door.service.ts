@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { bearerToken, invalidToken, TokenVerifier } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
-import { networkOf, Problem } from '@safeguard/platform';
+import { networkOf, Problem, refuseEmbedded } from '@safeguard/platform';
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import type { GatewayConfig } from '../gateway.config.js';
 import { isStolen } from './client-certificate.guard.js';
@@ -52,12 +52,14 @@ export class Door {
 
   /** Checks token or session before anything of the body is read; sets `request.caller`. */
   async admit(request: FastifyRequest): Promise<void> {
+    refuseEmbedded(request.headers);
     await count(this.refusals, request, false);
     try {
       await this.sessions.present(request);
       request.caller = await this.callerOf(request);
     } catch (error) {
-      if (error instanceof Problem && error.status === 401) await count(this.refusals, request, true);
+      // Who shows nothing guesses nothing, and any page can send a browser here so.
+      if (error instanceof Problem && error.status === 401 && error.slug !== 'token-required') await count(this.refusals, request, true);
       throw error;
     }
     await count(this.callers, request, true);
@@ -79,6 +81,7 @@ export class Door {
 
   /** What is open to everybody is still not open without end. */
   async greet(request: FastifyRequest): Promise<void> {
+    refuseEmbedded(request.headers);
     await count(this.visitors, request, true);
   }
 

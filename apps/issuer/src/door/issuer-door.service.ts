@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { chosenNow, languageCookie } from '@safeguard/pages';
-import { isFromInside, Problem } from '@safeguard/platform';
+import { isFromInside, Problem, refuseEmbedded } from '@safeguard/platform';
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import { IssuerConfig } from '../issuer.config.js';
 import { SignInProvider } from '../oidc/sign-in-provider.service.js';
@@ -54,6 +54,7 @@ export class IssuerDoor {
     // As the router reads it: `/%6Detrics` is the same address.
     const route = request.routeOptions.url ?? '';
     if (INNER.test(route) && !isInside) throw new Problem('not-found', 404, 'There is nothing here that you may see.');
+    refuseEmbedded(request.headers);
     // The gateway renews everybody's tokens from one address, beside us.
     if (!isInside) await count(this.requests, request);
     this.asPublic(request);
@@ -69,10 +70,10 @@ export class IssuerDoor {
     delete (request.query as Record<string, unknown>)['lang'];
     if (language !== undefined) reply.raw.setHeader('set-cookie', languageCookie(language, this.public.protocol === 'https:'));
     if (request.method !== 'POST') return;
-    await count(this.attempts, request);
     const { origin, 'sec-fetch-site': site } = request.headers;
     if ((origin !== undefined && origin !== this.public.origin) || (site !== undefined && site !== 'same-origin'))
       throw new Problem('foreign-page', 403, 'This form was not sent by a page of ours.');
+    await count(this.attempts, request);
   }
 
   /** Whatever name or proxy a request came by, the provider knows itself by its public address: in links, cookies and tokens. */

@@ -302,6 +302,17 @@ describe('signing in at our own issuer', () => {
     expect(await statusOf(accessToken)).toBe(403);
   });
 
+  test('a page elsewhere uses up no tries of the address at which it is open', async () => {
+    await world.issuer.restart({ ...world.settings, ISSUER_ATTEMPTS_PER_MINUTE: '2', ISSUER_RATE_PER_MINUTE: '3' });
+    const [url, outside] = [`${world.issuer.address}/recovery`, { 'x-forwarded-for': '203.0.113.9' }];
+    const picture = { ...outside, 'sec-fetch-site': 'cross-site', 'sec-fetch-mode': 'no-cors', 'sec-fetch-dest': 'image' };
+    for (let tries = 0; tries < 3; tries += 1) await new Browser().open(url, { headers: picture });
+    for (let tries = 0; tries < 2; tries += 1) await world.send(url, {}, new Browser(), { ...outside, origin: 'http://evil.example' });
+    const own = await world.send(url, { recovery: 'x' }, new Browser(), outside);
+    await world.issuer.restart(world.settings);
+    expect(own).toMatchObject({ status: 403, text: expect.stringContaining('<form') });
+  });
+
   test('tries of one address are limited', async () => {
     await world.issuer.restart({ ...world.settings, ISSUER_ATTEMPTS_PER_MINUTE: '3' });
     const statuses: number[] = [];
