@@ -201,6 +201,12 @@ describe('live streams', () => {
     expect(late.text).toContain('{"kind":"resync","reason":"window-exceeded"}');
   });
 
+  test('a stream ends with the token that opened it', async () => {
+    const watcher = await watch('olga.officer', { authorization: `Bearer ${await issuer.forgedToken('olga.officer', { expiresIn: 2 })}` });
+    await until(() => watcher.ended);
+    expect(watcher.response.complete).toBe(true);
+  });
+
   test('many watch at once', async () => {
     const users = ['olga.officer', 'omar.officer', 'sonja.senior', 'oskar.officer'] as const;
     const many = await Promise.all(Array.from({ length: 100 }, (_, index) => watch(users[index % users.length] ?? 'olga.officer')));

@@ -14,11 +14,11 @@ import { RecentEvents } from './recent-events.js';
 const MAX_UNSENT_BYTES = 65_536;
 /** Whoever missed more than this fetches the list with less effort. */
 const MOST_MISSED = 500;
-/** A stream ends then, so that a token that ended does not listen on; clients come back by themselves. */
+/** A stream ends with its token, and then at the latest; clients come back by themselves. */
 const MAX_LIFE_MS = 600_000;
 
-/** Who watches, and of which event they last heard, if of any. */
-export type Watcher = Caller & { readonly lastEventId?: string | undefined };
+/** Who watches, of which event they last heard, if of any, and for how long their token still serves. */
+export type Watcher = Caller & { readonly lastEventId?: string | undefined; readonly tokenLeftMs?: number };
 
 interface Stream {
   readonly caller: Caller;
@@ -82,9 +82,12 @@ export class LiveStreams implements OnApplicationBootstrap, OnModuleDestroy, Bef
       caller,
       session,
       response,
-      end: setTimeout(() => {
-        this.drop(stream);
-      }, MAX_LIFE_MS),
+      end: setTimeout(
+        () => {
+          this.drop(stream);
+        },
+        Math.min(MAX_LIFE_MS, caller.tokenLeftMs ?? MAX_LIFE_MS),
+      ),
     };
     this.streams.add(stream);
     openStreams.set(this.streams.size);

@@ -1,13 +1,17 @@
 import { Controller, Get, Headers, Req, Res } from '@nestjs/common';
 import { ApiOkResponse, ApiProduces } from '@nestjs/swagger';
-import { Allows, CurrentCaller } from '@safeguard/identity';
+import { Allows, bearerToken, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
-import { ApiProblems } from '@safeguard/platform';
+import { ApiProblems, SystemClock } from '@safeguard/platform';
 import type { FastifyReply, FastifyRequest } from 'fastify';
+import { decodeJwt } from 'jose';
 import { LiveStreams } from './live-streams.service.js';
 
 @Controller('api/alerts/stream')
 export class LiveController {
+  // Real time, as for tokens.
+  private readonly clock = new SystemClock();
+
   constructor(private readonly streams: LiveStreams) {}
 
   /**
@@ -29,7 +33,10 @@ export class LiveController {
     @Req() request: FastifyRequest,
     @Res() reply: FastifyReply,
   ): void {
-    this.streams.open({ ...caller, lastEventId }, reply.raw, reply.getHeaders(), request.sessionHash);
+    // The guard has verified it.
+    const { exp = 0 } = decodeJwt(bearerToken(request.headers.authorization));
+    const tokenLeftMs = Math.max(0, exp * 1_000 - this.clock.now().getTime());
+    this.streams.open({ ...caller, lastEventId, tokenLeftMs }, reply.raw, reply.getHeaders(), request.sessionHash);
     reply.hijack();
   }
 }
