@@ -35,7 +35,7 @@ export class GatewayConfig extends AuditLogConfig {
   @Type(() => Number) @IsInt() @Min(1) readonly GATEWAY_REFUSALS_PER_MINUTE: number = 300;
   /** How long a service may think before it begins to answer. */
   @Type(() => Number) @IsInt() @Min(1) @Max(600) readonly GATEWAY_UPSTREAM_TIMEOUT_SECONDS: number = 30;
-  /** Connections kept to each service. */
+  /** Connections to each service that one organisation may have at once; strangers share as many. */
   @Type(() => Number) @IsInt() @Min(1) @Max(1_000) readonly GATEWAY_UPSTREAM_CONNECTIONS: number = 64;
   /** Live streams at once, of everybody and of one caller. */
   @Type(() => Number) @IsInt() @Min(1) readonly GATEWAY_STREAMS: number = 2_000;

@@ -109,6 +109,20 @@ describe('raw requests', () => {
     await until(async () => (await answered())[0] === 200);
   });
 
+  test('a guest who never finishes her bodies keeps no other organisation from its work', async () => {
+    const guest = `authorization: Bearer ${await issuer.token('rita.representative')}`;
+    let begun = 0;
+    upstream.on('request', () => (begun += 1));
+    const { port } = gateway.getHttpServer().address() as AddressInfo;
+    const stalled = Array.from({ length: 16 }, () => connect(port, '127.0.0.1').on('error', () => undefined));
+    for (const socket of stalled)
+      socket.write(`POST /api/returns HTTP/1.1\r\nhost: x\r\n${guest}\r\ncontent-type: application/json\r\ncontent-length: 1000\r\n\r\n{`);
+    await until(() => begun === 16);
+    const answer = await send(head('GET /api/returns', 'connection: close'), 5_000);
+    for (const socket of stalled) socket.destroy();
+    expect(statuses(answer)).toEqual([200]);
+  });
+
   test('requests that wait behind another give their places back when their connection is dropped', async () => {
     const link = 'GET /api/evidence-links/x HTTP/1.1\r\nhost: x\r\n';
     const { port } = gateway.getHttpServer().address() as AddressInfo;

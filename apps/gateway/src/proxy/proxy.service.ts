@@ -23,7 +23,7 @@ import { forwardedRequestHeaders, forwardedResponseHeaders } from './forwarded-h
 import { brokenLinkPage, laterPage, tooLargePage, withoutMarks } from './letter-links.js';
 import { BODY_LIMIT, METHODS, ROUTES } from './routes.js';
 import type { ProxyRoute } from './routes.js';
-import { Upstreams } from './upstreams.client.js';
+import { STRANGERS, Upstreams } from './upstreams.client.js';
 
 declare module 'fastify' {
   interface FastifyContextConfig {
@@ -66,7 +66,7 @@ export class Proxy {
 
   private async forward(route: ProxyRoute, request: FastifyRequest, reply: FastifyReply): Promise<FastifyReply> {
     const body = request.body instanceof Readable ? request.body : undefined;
-    const answer = await this.ask(route, {
+    const answer = await this.ask(route.to, request.caller?.organisation ?? STRANGERS, {
       path: route.isOpen === true ? withoutMarks(request.url) : request.url,
       method: request.method,
       headers: forwardedRequestHeaders(
@@ -91,9 +91,9 @@ export class Proxy {
     return reply.code(answer.statusCode).headers(headers).send(sent);
   }
 
-  private async ask({ to: service, isOpen }: ProxyRoute, options: Dispatcher.RequestOptions): Promise<Dispatcher.ResponseData> {
+  private async ask(service: AnsweringService, asker: string, options: Dispatcher.RequestOptions): Promise<Dispatcher.ResponseData> {
     try {
-      return await this.upstreams.request(service, options, isOpen === true ? 'stranger' : 'known');
+      return await this.upstreams.request(service, options, asker);
     } catch (error) {
       if (error instanceof Problem) throw error;
       this.logger.warn({ err: error, service }, 'a service did not answer');

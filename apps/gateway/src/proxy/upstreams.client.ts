@@ -14,7 +14,9 @@ const URLS = {
   issuer: 'ISSUER_API_URL',
 } as const satisfies Record<AnsweringService, keyof GatewayConfig>;
 
-type Asker = 'known' | 'stranger';
+/** Who asks, where that is no organisation; no id of one is written so. */
+export const STRANGERS = '(strangers)';
+const GATEWAY = '(gateway)';
 
 const CONNECT_TIMEOUT_MS = 2_000;
 /** An answer that began must go on: this long between two pieces of it. */
@@ -23,11 +25,16 @@ const BODY_TIMEOUT_MS = 60_000;
 /** Connections to the services, kept open. */
 @Injectable()
 export class Upstreams implements OnApplicationShutdown {
-  /** Strangers have connections of their own: a body that they never finish must keep no officer from stopping a return. */
-  private readonly pools: ReadonlyMap<AnsweringService, Readonly<Record<Asker, Pool>>>;
+  /**
+   * Each organisation has connections of its own, and so have strangers: a body that a guest never finishes, or an answer that she never
+   * reads, must keep no officer from stopping a return.
+   */
+  private readonly pools = new Map<string, Pool>();
+  private readonly origins: ReadonlyMap<AnsweringService, string>;
+  private readonly options: Pool.Options;
 
   constructor(config: GatewayConfig) {
-    const options = {
+    this.options = {
       connections: config.GATEWAY_UPSTREAM_CONNECTIONS,
       pipelining: 1,
       connect: { timeout: CONNECT_TIMEOUT_MS },
@@ -35,23 +42,25 @@ export class Upstreams implements OnApplicationShutdown {
       bodyTimeout: BODY_TIMEOUT_MS,
     };
     const addresses = (Object.keys(URLS) as AnsweringService[]).map((service) => [service, config[URLS[service]]] as const);
-    const poolsOf = ({ origin }: URL): Record<Asker, Pool> => ({ known: new Pool(origin, options), stranger: new Pool(origin, options) });
-    this.pools = new Map(addresses.flatMap(([service, url]) => (url === undefined ? [] : [[service, poolsOf(new URL(url))] as const])));
+    this.origins = new Map(addresses.flatMap(([service, url]) => (url === undefined ? [] : [[service, new URL(url).origin] as const])));
   }
 
   /** The services that this installation has. */
   get services(): AnsweringService[] {
-    return [...this.pools.keys()];
+    return [...this.origins.keys()];
   }
 
-  request(service: AnsweringService, options: Dispatcher.RequestOptions, asker: Asker = 'known'): Promise<Dispatcher.ResponseData> {
-    const pool = this.pools.get(service)?.[asker];
-    if (pool === undefined) throw new Problem('not-found', 404, 'This installation has no such service.');
+  request(service: AnsweringService, options: Dispatcher.RequestOptions, asker = GATEWAY): Promise<Dispatcher.ResponseData> {
+    const origin = this.origins.get(service);
+    if (origin === undefined) throw new Problem('not-found', 404, 'This installation has no such service.');
+    const name = `${service} ${asker}`;
+    const pool = this.pools.get(name) ?? new Pool(origin, this.options);
+    this.pools.set(name, pool);
     return pool.request(options);
   }
 
   /** The server has stopped and answered what it had in hand; what is still open here belongs to nobody. */
   async onApplicationShutdown(): Promise<void> {
-    await Promise.all([...this.pools.values()].flatMap(({ known, stranger }) => [known.destroy(), stranger.destroy()]));
+    await Promise.all([...this.pools.values()].map((pool) => pool.destroy()));
   }
 }
