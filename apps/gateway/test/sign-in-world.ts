@@ -62,7 +62,7 @@ export class SignInWorld {
       issuer: address,
       audience: 'safeguard',
       // The second speaks for the south alone.
-      ...(index === 1 ? { organisations: ['authority-south'] } : {}),
+      ...(index === 1 ? { organisations: ['authority-south'], claims: { roleNames: { officer: 'officer' } } } : {}),
       signIn: { id: ids[index], label: `Issuer ${String(index + 1)} <b>`, clientId: 'safeguard-gateway' },
     }));
     world.issuers = [...own, ...more];

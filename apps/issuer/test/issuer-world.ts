@@ -78,7 +78,13 @@ export class IssuerWorld {
     const trusted = [
       { ...world.directory.issuers[0] },
       { issuer: world.issuer.address, audience: 'safeguard' },
-      { issuer: 'https://sso.south.example', audience: 'safeguard', organisations: ['authority-south'], mailDomains: ['ministry.example'] },
+      {
+        issuer: 'https://sso.south.example',
+        audience: 'safeguard',
+        organisations: ['authority-south'],
+        claims: { roleNames: { officer: 'officer' } },
+        mailDomains: ['ministry.example'],
+      },
     ];
     world.settings = {
       OIDC_ISSUERS: JSON.stringify(trusted),

@@ -272,8 +272,18 @@ describe('who is calling', () => {
     expect(read({ ...one, signIn: { ...one.signIn, clientSecretFile: 'a', clientKeyFile: 'b' } })).toThrow('has a secret and a key');
   });
 
+  test.each([{ organisations: ['ngo-harbour'] }, { claims: { organisationNames: { tenant: 'ngo-harbour' } } }])(
+    'an issuer of one organisation is not left to give any role, a monitor’s too: %j',
+    (bound) => {
+      const issuers = JSON.stringify([{ issuer: 'https://a.example', audience: 'safeguard', ...bound }]);
+      expect(() => oidcIssuers(issuers)).toThrow('OIDC_ISSUERS[0].claims.roleNames must name the roles');
+    },
+  );
+
+  const OF_THE_NORTH = { organisations: ['authority-north'], claims: { roleNames: { officer: 'officer' } } };
+
   test('an issuer speaks only for its own organisations', async () => {
-    const bound = await start(issuer, { organisations: ['authority-north'] });
+    const bound = await start(issuer, OF_THE_NORTH);
     await get('/api/mine', await issuer.token('olga.officer'), bound).expect(200);
     expect((await get('/api/mine', await issuer.token('oskar.officer'), bound)).status).toBe(401);
     await bound.close();
@@ -283,7 +293,7 @@ describe('who is calling', () => {
     const [open, ministry] = oidcIssuers(
       JSON.stringify([
         { issuer: 'https://open.example', audience: 'safeguard' },
-        { issuer: 'https://ministry.example', audience: 'safeguard', organisations: ['authority-north'] },
+        { issuer: 'https://ministry.example', audience: 'safeguard', ...OF_THE_NORTH },
       ]),
     );
     expect([speaksFor(open!, 'authority-north'), speaksFor(open!, 'ngo-harbour')]).toEqual([false, true]);

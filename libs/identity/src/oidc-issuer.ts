@@ -40,7 +40,7 @@ export class OidcIssuer {
   @IsString() @Length(1, 200) readonly audience!: string;
   /** Taken from the issuer's discovery document when absent. */
   @IsOptional() @IsUrl(WEB) readonly jwksUri?: string;
-  /** The organisations it may speak for; absent = any that no other issuer is bound to. */
+  /** The organisations it may speak for; absent = any that no other issuer is bound to. With them it needs `claims.roleNames`. */
   @IsOptional() @IsArray() @ArrayMinSize(1) @ArrayUnique() @Matches(ORGANISATION_ID, { each: true }) readonly organisations?: string[];
   /** Domains of its people's mail: they sign in, and no link to sign or to join by is sent there. */
   @IsOptional() @IsArray() @ArrayMinSize(1) @ArrayUnique() @Matches(MAIL_DOMAIN, { each: true }) readonly mailDomains?: string[];
@@ -81,6 +81,9 @@ function readIssuer(each: unknown, index: number): OidcIssuer {
   const problems = validateSync(issuer, { whitelist: true, forbidNonWhitelisted: true });
   if (problems.length > 0) throw new ConfigError(problems.map((problem) => `${name}.${problem.property} is not usable`));
   if (!namesKnownRoles(issuer.claims.roleNames)) throw new ConfigError([`${name}.claims.roleNames names a role that does not exist`]);
+  // Some roles reach beyond their organisation: a partner's own directory could make a monitor of everybody's cases.
+  if (boundTo(issuer).length > 0 && issuer.claims.roleNames === undefined)
+    throw new ConfigError([`${name}.claims.roleNames must name the roles that an issuer of certain organisations may give`]);
   // Else an id token, which every page of the client's may see, would pass for an access token.
   if (issuer.signIn?.clientId === issuer.audience) throw new ConfigError([`${name}.audience must not be the client's own id`]);
   if (issuer.signIn?.clientSecretFile !== undefined && issuer.signIn.clientKeyFile !== undefined)

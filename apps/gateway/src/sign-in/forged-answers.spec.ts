@@ -14,14 +14,10 @@ describe('answers of an issuer that are not what they should be', () => {
     [hostile, entra] = await Promise.all([HostileIssuer.start(), HostileIssuer.start()]);
     const signIn = { id: 'hostile', label: 'Hostile', clientId: 'safeguard-gateway' };
     const stepUp = { acrValues: ['phr'] };
+    const north = { audience: 'safeguard', organisations: ['authority-north'], claims: { roleNames: { officer: 'officer' } } };
     world = await SignInWorld.start([
-      { issuer: hostile.address, audience: 'safeguard', organisations: ['authority-north'], signIn, stepUp },
-      {
-        issuer: entra.address,
-        audience: 'safeguard',
-        organisations: ['authority-north'],
-        signIn: { ...signIn, id: 'entra', personClaim: 'oid' },
-      },
+      { issuer: hostile.address, ...north, signIn, stepUp },
+      { issuer: entra.address, ...north, signIn: { ...signIn, id: 'entra', personClaim: 'oid' } },
     ]);
   });
   afterAll(async () => {

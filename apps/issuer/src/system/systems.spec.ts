@@ -13,7 +13,12 @@ function systems(ISSUER_SYSTEMS?: string): Systems {
   const ISSUER_URL = 'https://accounts.example';
   const OIDC_ISSUERS = JSON.stringify([
     { issuer: ISSUER_URL, audience: 'safeguard' },
-    { issuer: 'https://sso.example', audience: 'safeguard', organisations: ['authority-north'] },
+    {
+      issuer: 'https://sso.example',
+      audience: 'safeguard',
+      organisations: ['authority-north'],
+      claims: { roleNames: { officer: 'officer' } },
+    },
   ]);
   const config = Object.assign(new IssuerConfig(), { ISSUER_URL, OIDC_ISSUERS, ISSUER_SYSTEMS });
   return new Systems(config, new ClosedOrganisations(config, new Demonstration(config)));
