@@ -6,6 +6,7 @@ import {
   ArrayMinSize,
   ArrayUnique,
   IsArray,
+  IsDefined,
   IsOptional,
   IsString,
   IsUUID,
@@ -84,6 +85,7 @@ export class LegDto {
 
   /** Who receives the person at the end of this leg. */
   @ApiProperty({ type: LegContactDto })
+  @IsDefined()
   @ValidateNested()
   @Type(() => LegContactDto)
   contact!: LegContactDto;

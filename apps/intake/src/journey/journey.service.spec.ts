@@ -117,6 +117,11 @@ test('every impossible field is named; a time that has passed is none', async ()
   expect((await plan([], {})).status).toBe(422);
 });
 
+test('a leg says who receives the person at its end', async () => {
+  const { status, body } = await plan([await intake.given()], { legs: legs().map((leg) => ({ ...leg, contact: undefined })) });
+  expect([status, body.errors?.[0]]).toMatchObject([422, { pointer: '#/legs/0/contact' }]);
+});
+
 test('3.4, T-03: no date is set for somebody unfit to travel', async () => {
   const file = await intake.given();
   await intake.outside.query(`UPDATE return_revision SET facts = facts || '{"travelFitness": "unfit"}' WHERE return_id = $1`, [
