@@ -1020,6 +1020,17 @@ describe('what happens on the way', () => {
     expect((await intake.act('sara.senior', file, 'retraction', retraction, {})).body).toMatchObject({ state: 'suspended' });
     expect(codes((await depart(file)).body)).toContain('not-approved');
   });
+
+  test('AL-16: a departure that is taken back although the partner has met the person ends her visits, and never silently', async () => {
+    const file = await givenTraveller();
+    const { actId } = (await depart(file)).body;
+    await intake.clock.advance({ hours: 8 });
+    const met = { caseRef: file.caseRef, version: 1, partnerId: randomUUID(), at: intake.clock.now().toISOString() };
+    await intake.partner.say(messageOf(ArrivalConfirmed, { ...met, condition: 'concern', handoverAccepted: true }));
+    await until(async () => (await intake.stateOf(file)) === 'arrived');
+    await intake.act('sara.senior', file, 'retraction', { actId, reason: 'wrong-case', explanation: REASONS.reasons }, {});
+    expect(await intake.alert('AL-16', file)).toMatchObject({ severity: 'critical', reasons: ['arrived-without-departure'] });
+  });
 });
 
 describe('outside clearance', () => {

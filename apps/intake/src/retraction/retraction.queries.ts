@@ -9,6 +9,8 @@ export interface StoredAct {
   /** Of an authority that has handed the case over since; an objection stays its own. */
   readonly isInherited: boolean;
   readonly isDeath: boolean;
+  /** Of the departure that it records. */
+  readonly departureId: string | null;
   /** A closing after which the person was erased: nobody could go on with what is left. */
   readonly final: boolean;
 }
@@ -20,6 +22,7 @@ export async function findAct(tx: Tx, returnId: string, actId: string): Promise<
             x.kind <> 'object' AND EXISTS (SELECT FROM act b
               WHERE b.return_id = x.return_id AND b.kind = 'hand-over-case' AND b.organisation = x.organisation) AS "isInherited",
             x.kind = 'close' AND x.payload @> '{"reason": "death"}' AS "isDeath",
+            (SELECT d.departure_id FROM departure d WHERE d.return_id = x.return_id AND d.act_id = x.act_id) AS "departureId",
             x.kind = 'close' AND EXISTS (SELECT FROM erasure e LEFT JOIN person n USING (person_ref)
               WHERE e.return_id = x.return_id AND (e.part = 'file' OR e.part = 'person' AND n.left_at IS NULL)) AS final
        FROM act x WHERE x.return_id = $1 AND x.act_id = $2`,

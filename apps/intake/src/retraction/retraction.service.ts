@@ -5,8 +5,10 @@ import { Problem } from '@safeguard/platform';
 import { ActService } from '../act/act.service.js';
 import { CaseActService } from '../act/case-act.service.js';
 import type { CaseAnswer } from '../act/case-act.service.js';
+import { raised, thisTime } from '../act/raised.js';
 import { notFound } from '../act/roles-on-case.service.js';
 import { departedAnnouncement } from '../departure/departure.service.js';
+import { arrivalOf } from '../planned-return/return-state.js';
 import type { RetractionDto } from './retraction.dto.js';
 import { retractionRefusal } from './retraction-refusal.js';
 import type { RetractionRefusal } from './retraction-refusal.js';
@@ -59,7 +61,10 @@ export class RetractionService {
       // Whoever had let go of somebody abroad awaits or visits them again.
       const { departure } = standing;
       const announcements = act.isDeath && departure !== null ? [departedAnnouncement(standing, departure)] : [];
-      return { result: { actId: recorded.actId }, announcements };
+      // The partner has met the person, and visits her no more: she is there without a departure, as if none had been recorded.
+      const isThere = act.departureId === departure?.departureId && arrivalOf(standing) !== null;
+      const unrecorded = { at: now, subject: thisTime(now), reasons: ['arrived-without-departure'] };
+      return { result: { actId: recorded.actId }, announcements, alerts: isThere ? [raised('AL-16', standing, unrecorded)] : [] };
     });
   }
 }
