@@ -982,6 +982,14 @@ describe('what happens on the way', () => {
     );
   });
 
+  test('AL-36: a court order that is filed as a paper calls people as the fact does', async () => {
+    const file = await givenTraveller();
+    await depart(file);
+    const order = { kind: 'EV-10', issuerRole: 'lawyer', outcome: 'adverse', basis: 'shown', validFrom: travelDay };
+    expect((await intake.act('olga.officer', file, 'evidence', { evidence: [order] }, {})).status).toBe(201);
+    expect(await intake.alert('AL-36', file)).toMatchObject({ severity: 'critical', reasons: ['EV-10'] });
+  });
+
   test('after the arrival nothing turns back', async () => {
     const file = await givenTraveller();
     await depart(file);

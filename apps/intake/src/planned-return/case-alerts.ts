@@ -1,4 +1,4 @@
-import type { Facts } from '@safeguard/contracts';
+import type { EvidenceRecord, Facts } from '@safeguard/contracts';
 import { thisTime, raised } from '../act/raised.js';
 import type { CaseStanding } from './case-standing.js';
 import type { PreparedRevision } from './prepare-revision.js';
@@ -21,12 +21,22 @@ export function haltedOnTheWay(standing: CaseStanding, reasons: readonly string[
   return isOnTheWay && reasons.length > 0 ? [raised('AL-36', standing, { at, subject: thisTime(at), reasons })] : [];
 }
 
-/** Alerts that follow from what a fact became, not from a judgement: consent taken back (AL-15), disclosure without consent (AL-14). */
-export function factAlerts(standing: CaseStanding, before: Facts, after: Facts, at: Date): object[] {
+/**
+ * Alerts that follow from what a fact became, not from a judgement: consent taken back (AL-15), disclosure without consent (AL-14).
+ * `filed`: the papers that came with it. A court's order halts a return as a paper too, and changes no fact.
+ */
+export function factAlerts(
+  standing: CaseStanding,
+  before: Facts,
+  after: Facts,
+  at: Date,
+  filed: readonly Pick<EvidenceRecord, 'kind' | 'outcome'>[] = [],
+): object[] {
   const became = (name: keyof Facts, value: string): boolean => after[name] === value && before[name] !== value;
   const bars = BARRING.flatMap(([name, values, safeguard]) => (values.some((value) => became(name, value)) ? [safeguard] : []));
+  const findings = filed.flatMap(({ kind, outcome }) => (outcome === 'adverse' ? [kind] : []));
   return [
-    ...haltedOnTheWay(standing, [...new Set(bars)], at),
+    ...haltedOnTheWay(standing, [...new Set([...bars, ...findings])], at),
     ...(became('consentStatus', 'withdrawn') ? [raised('AL-15', standing, { at, subject: thisTime(at), reasons: ['SG-23'] })] : []),
     ...(became('disclosureToOrigin', 'without-consent')
       ? [raised('AL-14', standing, { at, subject: thisTime(at), reasons: ['SG-42'] })]

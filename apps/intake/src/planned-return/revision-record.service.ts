@@ -128,7 +128,7 @@ export class RevisionRecordService {
     const evidenceIds = rows.evidence.map((row) => row['evidence_id'] as string);
     return {
       result: { persons: personAnswers(next.persons), evidenceIds, changed: true },
-      alerts: [facts, ...factAlerts(standing, before.facts, after.facts, now), ...overturnedAlerts(allowed, revision, now)],
+      alerts: [facts, ...factAlerts(standing, before.facts, after.facts, now, next.added), ...overturnedAlerts(allowed, revision, now)],
     };
   }
 
