@@ -990,6 +990,21 @@ describe('what happens on the way', () => {
     expect(await intake.alert('AL-36', file)).toMatchObject({ severity: 'critical', reasons: ['EV-10'] });
   });
 
+  test('AL-16: whoever is put on a return that has left was never cleared', async () => {
+    const file = await givenTraveller();
+    await intake.outside.query(
+      `UPDATE return_revision SET persons = (SELECT jsonb_agg(jsonb_build_object('personRef', person_ref, 'role', role, 'ageBand', '30-59'))
+                                               FROM person WHERE return_id = $1) WHERE return_id = $1`,
+      [file.returnId],
+    );
+    await depart(file);
+    const identity = { names: [{ given: 'Ada', family: 'Okoro' }], birthDate: `${String(Number(travelDay.slice(0, 4)) - 8)}-03-04` };
+    const persons = [{ role: 'principal' }, { role: 'accompanying', relation: 'child', identity }];
+    const revised = await intake.send('patch', 'olga.officer', `/api/returns/${file.caseRef}`, { persons }, { revision: 1 });
+    expect(revised.body).toMatchObject({ state: 'departed' });
+    expect(await intake.alert('AL-16', file)).toMatchObject({ severity: 'critical', reasons: ['joined-after-departure'] });
+  });
+
   test('after the arrival nothing turns back', async () => {
     const file = await givenTraveller();
     await depart(file);

@@ -1,6 +1,6 @@
 import type { ReturnState } from '@safeguard/contracts';
 import { NOW, readyCase } from '../../test/standing.js';
-import { factAlerts } from './case-alerts.js';
+import { factAlerts, joinedAfterDeparture } from './case-alerts.js';
 
 const inState = (state: ReturnState) => readyCase({ stored: { ...readyCase().stored, state } });
 
@@ -14,4 +14,13 @@ test('what bars a return calls people at once while the person is on the way, an
   expect(factAlerts(inState('departed'), {}, annulled, NOW)).toMatchObject([{ code: 'AL-36', reasons: ['SG-21'] }]);
   expect(factAlerts(inState('departed'), ordered, ordered, NOW)).toEqual([]);
   for (const state of ['approved', 'arrived'] as const) expect(factAlerts(inState(state), {}, ordered, NOW)).toEqual([]);
+});
+
+test('who is put on a return after its cleared departure is an alarm, and a child that was born since is none', () => {
+  const departure = { departureId: 'd', outside: false, departedAt: NOW, scheduledArrivalAt: null, recordedAt: NOW };
+  for (const born of [undefined, '1990', NOW.toISOString().slice(0, 10)])
+    expect(joinedAfterDeparture(readyCase({ departure }), [born], NOW)).toMatchObject([{ code: 'AL-16' }]);
+  expect(joinedAfterDeparture(readyCase({ departure }), ['2099-01-01'], NOW)).toEqual([]);
+  expect(joinedAfterDeparture(readyCase({ departure }), [], NOW)).toEqual([]);
+  expect(joinedAfterDeparture(readyCase(), ['1990'], NOW)).toEqual([]);
 });

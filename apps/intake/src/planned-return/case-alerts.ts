@@ -1,5 +1,6 @@
 import type { EvidenceRecord, Facts } from '@safeguard/contracts';
 import { thisTime, raised } from '../act/raised.js';
+import { dayOf } from '../time/working-days.js';
 import type { CaseStanding } from './case-standing.js';
 import type { PreparedRevision } from './prepare-revision.js';
 
@@ -42,6 +43,14 @@ export function factAlerts(
       ? [raised('AL-14', standing, { at, subject: thisTime(at), reasons: ['SG-42'] })]
       : []),
   ];
+}
+
+/** AL-16: who is put on a return after its cleared departure has left with nothing reviewed or decided, unless born since. */
+export function joinedAfterDeparture(standing: CaseStanding, birthDates: readonly (string | undefined)[], at: Date): object[] {
+  const { departure } = standing;
+  if (departure === null || departure.outside) return [];
+  const hasLeft = birthDates.some((born) => born === undefined || born <= dayOf(departure.departedAt));
+  return hasLeft ? [raised('AL-16', standing, { at, subject: thisTime(at), reasons: ['joined-after-departure'] })] : [];
 }
 
 /** AL-15 of somebody who no longer agrees, once: what it changed on record may have raised it. */

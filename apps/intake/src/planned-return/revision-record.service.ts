@@ -13,7 +13,7 @@ import type { Statement } from '../facts/warnings.js';
 import { IdentityVault } from '../identity-vault/identity-vault.service.js';
 import type { CaseVault } from '../identity-vault/identity-vault.service.js';
 import { RelatedCasesService } from '../same-person/related-cases.service.js';
-import { factAlerts } from './case-alerts.js';
+import { factAlerts, joinedAfterDeparture } from './case-alerts.js';
 import type { OpenedCase } from './case-file.service.js';
 import type { CaseStanding } from './case-standing.js';
 import { changedValues } from './changed-values.js';
@@ -66,6 +66,9 @@ export interface AllowedRevision {
 
 type SealedCase = OpenedCase & { readonly vault: CaseVault };
 type Recorded = Pick<RegistrationRows, 'revisions' | 'evidence'>;
+
+const newcomers = ({ file }: OpenedCase, { persons }: NextRevision): NextRevision['persons'] =>
+  persons.filter(({ personRef }) => !file.persons.some((person) => person.personRef === personRef));
 
 function overturnedAlerts({ standing, revising, opened, next, unsaid }: AllowedRevision, revision: number, at: Date): object[] {
   const retracted = opened.file.evidence.filter(({ evidenceId }) => revising.retracts?.includes(evidenceId));
@@ -126,9 +129,15 @@ export class RevisionRecordService {
     const facts = factsOnRecord({ ...message, travelWindow, evidence, addedServices, excludedPlaces });
     await this.related.nameIn(tx, [{ returnId, facts }]);
     const evidenceIds = rows.evidence.map((row) => row['evidence_id'] as string);
+    const born = newcomers(opened, next).map(({ input }) => input.identity?.birthDate);
     return {
       result: { persons: personAnswers(next.persons), evidenceIds, changed: true },
-      alerts: [facts, ...factAlerts(standing, before.facts, after.facts, now, next.added), ...overturnedAlerts(allowed, revision, now)],
+      alerts: [
+        facts,
+        ...factAlerts(standing, before.facts, after.facts, now, next.added),
+        ...joinedAfterDeparture(standing, born, now),
+        ...overturnedAlerts(allowed, revision, now),
+      ],
     };
   }
 
@@ -184,7 +193,7 @@ export class RevisionRecordService {
   ): Promise<void> {
     const { before, after } = next;
     const { vault } = opened;
-    const fresh = next.persons.filter(({ personRef }) => !opened.file.persons.some((person) => person.personRef === personRef));
+    const fresh = newcomers(opened, next);
     const places = patch.placesOfRisk ?? [];
     // Who names a place again need not have read why it is one: the reason on record stays.
     const named = places.filter(({ place, reason }) => reason === undefined && opened.file.excludedPlaces.includes(place));
