@@ -57,7 +57,8 @@ export async function departureRecord(
                      WHERE p.return_id = $1 AND v.facts ->> 'shareWithPartner' = 'yes' AND n.role = 'principal' AND n.left_at IS NULL
                        AND NOT consent_stands($1, n.person_ref, 'CN-02')) AS "unnamedToPartner",
             (SELECT json_build_object('timeZone', c.time_zone, 'weekend', c.weekend, 'holidays', c.holidays) FROM calendar_of($1) c) AS calendar,
-            (SELECT max(x.at) FROM departure_event x WHERE x.return_id = $1 AND x.kind <> 'diverted' AND ${KEPT}) AS "cameBackAt",
+            (SELECT max(greatest(x.at, d.departed_at)) FROM departure_event x JOIN departure d USING (return_id, departure_id)
+              WHERE x.return_id = $1 AND x.kind <> 'diverted' AND ${KEPT}) AS "cameBackAt",
             ARRAY(SELECT DISTINCT j.arrives_at FROM journey j JOIN journey_return r USING (journey_id, version) WHERE r.return_id = $1) AS "plannedArrivals",
             (SELECT max(c.accepted_arrival_at) FROM support_confirmation c WHERE c.return_id = $1 AND c.status = 'standing' AND c.lead) AS "acceptedArrivalAt",
             EXISTS (SELECT FROM support_confirmation c WHERE c.return_id = $1 AND c.status = 'standing' AND c.lead AND c.conditional) AS "ledOnConditions",

@@ -947,6 +947,17 @@ describe('what happens on the way', () => {
     },
   );
 
+  test('G-11: who would not board is asked again, also where that is dated to the minute in which she was last asked', async () => {
+    const file = await givenTraveller({}, { rechecks: [] });
+    const happenedAt = new Date(intake.clock.now().getTime() - 1_000).toISOString();
+    for (const kind of KINDS) await intake.act('olga.officer', file, 'rechecks', { kind, outcome: 'holds' });
+    await depart(file);
+    await intake.act('olga.officer', file, 'departure-aborted', { reasons: 'She would not board.', happenedAt }, {});
+    expect((await intake.act('omar.officer', file, 'reconfirmation', REASONS)).body).toMatchObject({ state: 'approved' });
+    const { rows } = await intake.outside.query('SELECT recheck_obstacles($1, guard_now()) AS open', [file.returnId]);
+    expect([codes((await depart(file)).body), rows[0].open]).toEqual([[...KINDS], ['G-11']]);
+  });
+
   test('diverted: still on the way, T-10 starts again and the partner is told', async () => {
     const file = await givenTraveller();
     await depart(file);

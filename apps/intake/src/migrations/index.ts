@@ -168,6 +168,7 @@ import { DisclosedToThem1771000000300 } from './1771000000300-disclosed-to-them.
 import { NamesakesAskedAgain1771000000400 } from './1771000000400-namesakes-asked-again.js';
 import { NoSignatureAfterFreeing1771000000500 } from './1771000000500-no-signature-after-freeing.js';
 import { CheckedBeforeTheRefusal1772000000010 } from './1772000000010-checked-before-the-refusal.js';
+import { BackAfterLeaving1772000000100 } from './1772000000100-back-after-leaving.js';
 
 /** Intake's schema, oldest first. */
 
@@ -339,6 +340,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   NamesakesAskedAgain1771000000400,
   NoSignatureAfterFreeing1771000000500,
   CheckedBeforeTheRefusal1772000000010,
+  BackAfterLeaving1772000000100,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),
