@@ -8,7 +8,7 @@ import type { CaseAnswer } from '../act/case-act.service.js';
 import type { CaseStanding, LiveDeparture } from '../planned-return/case-standing.js';
 import { arrivalOf } from '../planned-return/return-state.js';
 import type { AfterDepartureDto, DiversionDto, SeparationDto } from './departure.dto.js';
-import { departureCutShort } from './departure.queries.js';
+import { departureCutShort, isDivertedSince } from './departure.queries.js';
 import { departedAnnouncement, refuseTooLong } from './departure.service.js';
 import { familyAdults } from './family.js';
 
@@ -81,10 +81,12 @@ export class AfterDepartureService {
         at: recorded.happenedAt,
         scheduled_arrival_at: scheduledArrivalAt,
       });
-      const { departedAt, outside } = departure;
+      const { departureId, departedAt, outside } = departure;
+      // The hour of the last diversion holds, not that of the last entry; the partner goes by what it heard last.
+      const isOvertaken = await isDivertedSince(tx, standing.returnId, departureId, recorded.happenedAt);
       return {
         result: { actId: recorded.actId },
-        announcements: [departedAnnouncement(standing, { departedAt, scheduledArrivalAt, outside })],
+        announcements: isOvertaken ? [] : [departedAnnouncement(standing, { departedAt, scheduledArrivalAt, outside })],
       };
     });
   }

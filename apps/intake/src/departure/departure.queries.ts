@@ -113,3 +113,11 @@ export async function departureCutShort(tx: Tx, returnId: string): Promise<Pick<
   const rows = await tx.query<{ departureId: string; departedAt: Date }[]>(CUT_SHORT, [returnId]);
   return rows[0];
 }
+
+export async function isDivertedSince(tx: Tx, returnId: string, departureId: string, since: Date): Promise<boolean> {
+  const rows = await tx.query<unknown[]>(
+    `SELECT FROM departure_event WHERE return_id = $1 AND departure_id = $2 AND kind = 'diverted' AND at > $3 LIMIT 1`,
+    [returnId, departureId, since],
+  );
+  return rows.length > 0;
+}

@@ -977,6 +977,21 @@ describe('what happens on the way', () => {
     expect(versions[1]).toBeGreaterThan(versions[0]!);
   });
 
+  test('T-10: a diversion that is entered after a later one does not make the partner wait for an hour that is void', async () => {
+    const file = await givenTraveller();
+    await depart(file);
+    await intake.clock.advance({ hours: 5 });
+    const at = (hour: string): string => `${travelDay}T${hour}:00:00.000Z`;
+    const diverted = (happenedAt: string, scheduledArrivalAt: string) =>
+      intake.act('olga.officer', file, 'diverted', { reasons: 'Weather.', place: 'ACC', happenedAt, scheduledArrivalAt }, {});
+    await diverted(at('14'), at('18'));
+    expect((await diverted(at('12'), at('23'))).status).toBe(200);
+    await diverted(at('15'), at('19'));
+    const awaited = () => intake.partner.neighbour.of(ReturnDeparted, file.caseRef).map((departed) => departed['scheduledArrivalAt']);
+    await until(() => awaited().includes(at('19')));
+    expect(awaited().sort()).toEqual(['17', '18', '19'].map(at));
+  });
+
   test('a departure that the partner never learned of: intake asks where the person is (AL-17) until somebody has met them', async () => {
     const file = await givenTraveller();
     await depart(file); // arrives after seven hours, and nobody answers: as if the message had been lost
