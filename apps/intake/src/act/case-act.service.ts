@@ -160,6 +160,11 @@ export class CaseActService {
     return this.states.load(tx, await partyOf(tx, returnId));
   }
 
+  /** For an act that changes how somebody travels, and derives no state. */
+  callForChildren(tx: Tx, changed: readonly CaseStanding[], at: Date): Promise<void> {
+    return this.states.callForChildren(tx, changed, at);
+  }
+
   /** A look at the case before a question to other services, with what is refused without asking; nothing stays locked. */
   look<Found>(
     caller: Caller,

@@ -522,6 +522,50 @@ describe('a family', () => {
     for (const file of await withMother()) expect((await depart(file)).body).toMatchObject({ state: 'departed' });
   });
 
+  const journeyOf = async ({ returnId }: CaseFile): Promise<string> => {
+    const { rows } = await intake.outside.query('SELECT journey_id FROM journey_return WHERE return_id = $1', [returnId]);
+    return `/api/journeys/${String(rows[0].journey_id)}`;
+  };
+
+  test.each([
+    ['is stopped', (mother: CaseFile) => intake.act('mona.monitor', mother, 'stop', { reasons: 'She is ill.' }, {})],
+    ['is stopped by the partner', (mother: CaseFile) => intake.act('carla.coordinator', mother, 'stop', { reasons: 'Not safe.' }, {})],
+    [
+      'is taken off the aircraft',
+      async (mother: CaseFile) => {
+        await depart(mother);
+        return intake.act('olga.officer', mother, 'departure-aborted', REASONS, {});
+      },
+    ],
+    [
+      'is booked for the next day',
+      async (mother: CaseFile) => {
+        const change = { legs: legs(shifted(travelDay, 1)), returns: [mother.caseRef] };
+        return intake.send('patch', 'olga.officer', await journeyOf(mother), change, { revision: 1 });
+      },
+    ],
+    [
+      'leaves on another journey',
+      async (mother: CaseFile) => {
+        const other = await intake.post('olga.officer', '/api/journeys', { legs: legs(travelDay, '11:00'), returns: [mother.caseRef] });
+        await intake.clock.advance({ minutes: 1 });
+        await intake.act('olga.officer', mother, 'rechecks', { kind: 'papers-and-plan', outcome: 'holds' });
+        return depart(mother, { journeyId: other.body.journeyId });
+      },
+    ],
+  ])('AL-36: people are called for a child that went through the gate first, when its mother %s', async (_, staysBehind) => {
+    const [mother, child] = await withMother();
+    expect((await depart(child)).body).toMatchObject({ state: 'departed' });
+    expect((await staysBehind(mother)).status).toBeLessThan(300);
+    expect(await intake.alert('AL-36', child)).toMatchObject({ severity: 'critical', reasons: ['without-parent'] });
+  });
+
+  test('AL-36: nobody is called for a child whose mother follows it on board', async () => {
+    const [mother, child] = await withMother();
+    const isAlone = async () => (await intake.outside.query('SELECT FROM children_gone_ahead($1)', [[mother.returnId]])).rowCount !== 0;
+    for (const file of [child, mother]) expect([(await depart(file)).body.state, await isAlone()]).toEqual(['departed', false]);
+  });
+
   test('a child that only travels along has no guardian: without a parent on that return, nothing is approved and nobody leaves', async () => {
     const along = (relation: string | undefined, ageBand: string, more = {}) => ({ role: 'accompanying', relation, ageBand, ...more });
     const familyInvolved = ({ returnId }: CaseFile, answer: string) =>

@@ -217,8 +217,10 @@ export class JourneyService {
       });
     }
     await this.askWhoWaits(tx, [...standings.values()], { journeyId, legs }, now);
-    if (before !== undefined)
+    if (before !== undefined) {
       await this.outbox.add(tx, alertsOf([...standings.values()], journeyId, version, [before.departsAt, hours.departsAt], now));
+      await this.cases.callForChildren(tx, [...standings.values()], now);
+    }
     return hoursOf({ ...row, returns });
   }
 

@@ -169,6 +169,7 @@ import { NamesakesAskedAgain1771000000400 } from './1771000000400-namesakes-aske
 import { NoSignatureAfterFreeing1771000000500 } from './1771000000500-no-signature-after-freeing.js';
 import { CheckedBeforeTheRefusal1772000000010 } from './1772000000010-checked-before-the-refusal.js';
 import { BackAfterLeaving1772000000100 } from './1772000000100-back-after-leaving.js';
+import { ChildGoneAhead1772000000110 } from './1772000000110-child-gone-ahead.js';
 
 /** Intake's schema, oldest first. */
 
@@ -341,6 +342,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   NoSignatureAfterFreeing1771000000500,
   CheckedBeforeTheRefusal1772000000010,
   BackAfterLeaving1772000000100,
+  ChildGoneAhead1772000000110,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

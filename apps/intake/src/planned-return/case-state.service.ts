@@ -3,12 +3,13 @@ import { Outbox } from '@safeguard/messaging';
 import type { Tx } from '@safeguard/persistence';
 import type { CaseStanding } from './case-standing.js';
 import { loadCaseStandings } from './case-standing.queries.js';
+import { mayBeCountedOn, withoutParent } from './child-gone-ahead.js';
 import { addressedToInvited, namingInvited, whoIsInvited } from './invited.queries.js';
 import { deriveState } from './return-state.js';
 import type { DerivedState } from './return-state.js';
 import { stateChange } from './state-change.js';
 import type { Announcement } from './state-change.js';
-import { storeDerivedStates } from './state-change.queries.js';
+import { childrenGoneAhead, storeDerivedStates } from './state-change.queries.js';
 
 /** A case and what was derived from it. */
 export interface DerivedCase {
@@ -39,7 +40,17 @@ export class CaseStateService {
       tx,
       changes.flatMap(({ messages }) => messages),
     );
+    const moved = cases.flatMap(({ standing, derived }) => (derived.state === standing.stored.announcedState ? [] : [standing]));
+    await this.callForChildren(tx, moved, at);
     return cases;
+  }
+
+  /** After the state or the journey of these has changed: a child whose departure was recorded first may now be on the way alone. */
+  async callForChildren(tx: Tx, changed: readonly CaseStanding[], at: Date): Promise<void> {
+    const parents = changed.filter(mayBeCountedOn).map(({ returnId }) => returnId);
+    if (parents.length === 0) return;
+    const alerts = (await childrenGoneAhead(tx, parents)).map((child) => withoutParent(child, at));
+    if (alerts.length > 0) await this.outbox.add(tx, alerts);
   }
 
   /** Somebody was let in or shown out: what is open of the case is theirs too, or no more. */

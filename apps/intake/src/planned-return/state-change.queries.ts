@@ -1,5 +1,6 @@
 import type { ReturnState } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
+import type { ChildOnTheWay } from './child-gone-ahead.js';
 import { listOfType, listParameter, millisecondsOf } from './list-parameter.js';
 import type { StateChange } from './state-change.js';
 
@@ -58,4 +59,9 @@ export async function storeDerivedStates(tx: Tx, changes: readonly StateChange[]
     listParameter(changed.map(({ turnOf }) => turnOf)),
     listParameter(changed.map(({ turnAbout }) => turnAbout)),
   ]);
+}
+
+/** The children on the way whose named parent is one of these, and does not travel with them. */
+export function childrenGoneAhead(tx: Tx, parents: readonly string[]): Promise<ChildOnTheWay[]> {
+  return tx.query('SELECT case_ref AS "caseRef", organisation, country FROM children_gone_ahead($1)', [parents]);
 }
