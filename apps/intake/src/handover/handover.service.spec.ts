@@ -171,6 +171,33 @@ test('a flight that the person was taken off is not told to the partner, who see
   expect((await read('carla.coordinator', file)).body.journeys).toEqual([]);
 });
 
+test('of two journeys with one hour of arrival the partner is told the one that was taken, and so where to wait', async () => {
+  const file = await registered({ returnBasis: 'forced', transitCountries: [] });
+  const day = dayFromNow(21);
+  const plan = async (to: string): Promise<string> => {
+    const leg = {
+      ...{ from: 'VIE', fromCountry: 'AT', to, toCountry: 'NG', carrier: 'XX 1' },
+      ...{ departsLocal: `${day}T10:00`, departsZone: 'UTC', arrivesLocal: `${day}T17:00`, arrivesZone: 'UTC' },
+      contact: { name: 'Duty desk', organisation: 'ngo-harbour', phone: '+1 555 0100' },
+    };
+    return (await intake.post('olga.officer', '/api/journeys', { legs: [leg], returns: [file.caseRef] })).body.journeyId as string;
+  };
+  const told = async () => (await read('carla.coordinator', file)).body.journeys.map(({ journeyId }: { journeyId: string }) => journeyId);
+  const [other, taken] = [await plan('LOS'), await plan('KAN')];
+  await intake.act('omar.officer', file, 'decision', APPROVE);
+  await intake.act('olga.officer', file, 'notified', { told: ['person'], language: 'fr', understood: true, copyHandedOver: true });
+  expect(await told()).toEqual([other, taken]);
+  try {
+    await intake.clock.moveTo(new Date(`${day}T10:00:00Z`));
+    for (const kind of ['fitness', 'litigation', 'papers-and-plan'])
+      await intake.act('olga.officer', file, 'rechecks', { kind, outcome: 'holds' });
+    expect((await intake.act('olga.officer', file, 'departure', { journeyId: taken })).body).toMatchObject({ state: 'departed' });
+    expect(await told()).toEqual([taken]);
+  } finally {
+    await intake.clock.moveTo(new Date());
+  }
+});
+
 test('CN-02: without agreement, or with one that was taken back, name and contact stay closed', async () => {
   // What an officer typed is not the person's word.
   for (const shareWithPartner of ['no', 'yes']) {

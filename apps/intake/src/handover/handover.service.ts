@@ -40,6 +40,8 @@ export interface Handover {
 interface Handed {
   readonly file: HandoverFile;
   readonly journeys: Awaited<ReturnType<JourneyService['serving']>>;
+  /** The journey the person has left on: at the end of another nobody need wait. */
+  readonly taken: string | null;
 }
 
 /** Facts of the trafficking experience (F-TX). */
@@ -63,7 +65,7 @@ export class HandoverService {
   async read(caller: Caller, caseRef: string): Promise<Handover> {
     const outcome = await this.transactions.run(caller, (tx) => this.readIn(tx, caller, caseRef));
     if (outcome instanceof Problem) throw outcome; // after the commit: the refused access stays recorded
-    const { file, journeys } = outcome;
+    const { file, journeys, taken } = outcome;
     // After it, too: the case is not locked while a key service thinks.
     return {
       caseRef,
@@ -71,7 +73,9 @@ export class HandoverService {
       languages: file.languages,
       history: historyOf(file),
       services: file.services,
-      journeys: (await journeys()).map((journey) => ({ ...journey, returns: [caseRef] })),
+      journeys: (await journeys())
+        .filter(({ journeyId }) => taken === null || journeyId === taken)
+        .map((journey) => ({ ...journey, returns: [caseRef] })),
     };
   }
 
@@ -90,7 +94,8 @@ export class HandoverService {
       },
       now,
     );
-    return refusal ?? { file, journeys: await this.journeys.serving(tx, standing.returnId) };
+    const taken = standing.departure?.journeyId ?? null;
+    return refusal ?? { file, taken, journeys: await this.journeys.serving(tx, standing.returnId) };
   }
 
   private refusal(file: HandoverFile, state: Parameters<typeof handoverRefusals>[0]): Problem | null {

@@ -170,6 +170,7 @@ import { NoSignatureAfterFreeing1771000000500 } from './1771000000500-no-signatu
 import { CheckedBeforeTheRefusal1772000000010 } from './1772000000010-checked-before-the-refusal.js';
 import { BackAfterLeaving1772000000100 } from './1772000000100-back-after-leaving.js';
 import { ChildGoneAhead1772000000110 } from './1772000000110-child-gone-ahead.js';
+import { JourneyTaken1772000000120 } from './1772000000120-journey-taken.js';
 
 /** Intake's schema, oldest first. */
 
@@ -343,6 +344,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   CheckedBeforeTheRefusal1772000000010,
   BackAfterLeaving1772000000100,
   ChildGoneAhead1772000000110,
+  JourneyTaken1772000000120,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

@@ -121,6 +121,8 @@ export interface Objection {
 
 export interface LiveDeparture {
   readonly departureId: string;
+  /** On which; none outside clearance. */
+  readonly journeyId?: string | null;
   readonly outside: boolean;
   readonly departedAt: Date;
   readonly scheduledArrivalAt: Date | null;
