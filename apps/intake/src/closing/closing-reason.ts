@@ -6,12 +6,13 @@ export const CLOSING_REASONS = {
   'monitoring-declined': { from: ['arrived', 'in-follow-up'] },
   untraceable: { from: ['departed', 'departed-outside', 'arrived', 'in-follow-up'] },
   death: { from: 'any' },
-  transferred: { from: 'any' },
+  // On a closed case nobody stops a boarding, and a court's order calls nobody.
+  transferred: { from: 'not-on-the-way' },
   duplicate: { from: 'before-departure' },
   'registered-in-error': { from: 'before-departure' },
   'refusal-final': { from: ['refused'] },
   withdrawn: { from: ['withdrawn'] },
-} as const satisfies Record<string, { readonly from: readonly ReturnState[] | 'any' | 'before-departure' }>;
+} as const satisfies Record<string, { readonly from: readonly ReturnState[] | 'any' | 'not-on-the-way' | 'before-departure' }>;
 
 /** Reasons that make a case vanish from the work of others: a senior officer answers for them (G-14 no longer waits for a closed case). */
 export const SENIOR_REASONS: readonly string[] = ['duplicate', 'registered-in-error', 'transferred'];
@@ -55,6 +56,7 @@ export type ClosingRefusal =
 function stateAllows(reason: ClosingReason, state: ReturnState): boolean {
   const { from } = CLOSING_REASONS[reason];
   if (from === 'any') return state !== 'draft';
+  if (from === 'not-on-the-way') return state !== 'draft' && state !== 'departed';
   if (from === 'before-departure') return !TRAVELLED.includes(state) && state !== 'draft';
   return (from as readonly ReturnState[]).includes(state);
 }

@@ -1060,6 +1060,16 @@ describe('what happens on the way', () => {
     expect(await intake.alert('AL-36', file)).toMatchObject({ severity: 'critical', reasons: ['EV-10'] });
   });
 
+  test('AL-36: the file is moved to another country while she is on the way, and nobody closes it as transferred meanwhile', async () => {
+    const file = await givenTraveller();
+    await depart(file);
+    const closing = await intake.act('selim.senior', file, 'closing', { reason: 'transferred', explanation: REASONS.reasons });
+    expect(closing.body).toMatchObject({ type: '/problems/not-closable', refusals: ['not-from-this-state'] });
+    const facts = { destinationCountry: 'GH', destinationRegion: 'GH-AA' };
+    expect((await intake.send('patch', 'olga.officer', `/api/returns/${file.caseRef}`, { facts }, { revision: 1 })).status).toBe(200);
+    expect(await intake.alert('AL-36', file)).toMatchObject({ reasons: ['another-destination'] });
+  });
+
   test('AL-16: whoever is put on a return that has left was never cleared', async () => {
     const file = await givenTraveller();
     await intake.outside.query(

@@ -16,6 +16,14 @@ test('what bars a return calls people at once while the person is on the way, an
   for (const state of ['approved', 'arrived'] as const) expect(factAlerts(inState(state), {}, ordered, NOW)).toEqual([]);
 });
 
+test('so does another destination on the way, and not the first that becomes known', () => {
+  const lagos = { destinationCountry: 'NG', destinationRegion: 'NG-LA' };
+  for (const moved of [{ ...lagos, destinationRegion: 'NG-ED' }, { destinationCountry: 'NG' }, { destinationCountry: 'GH' }])
+    expect(factAlerts(inState('departed'), lagos, moved, NOW)).toMatchObject([{ code: 'AL-36', reasons: ['another-destination'] }]);
+  for (const before of [{}, { destinationCountry: 'NG' }, { destinationCountry: 'unknown' }, lagos])
+    expect(factAlerts(inState('departed-outside'), before, lagos, NOW)).toEqual([]);
+});
+
 test('who is put on a return after its cleared departure is an alarm, and a child that was born since is none', () => {
   const departure = { departureId: 'd', outside: false, departedAt: NOW, scheduledArrivalAt: null, recordedAt: NOW };
   for (const born of [undefined, '1990', NOW.toISOString().slice(0, 10)])

@@ -16,6 +16,9 @@ const BARRING = [
   ['bestInterestsOutcome', ['against-return'], 'SG-30'],
 ] as const;
 
+/** Review and support were for that place, and the partner waits there. */
+const DESTINATION = ['destinationCountry', 'destinationRegion'] as const;
+
 /** AL-36. After a departure no state changes by it, and the person may still be at the gate or in transit: only people can act. */
 export function haltedOnTheWay(standing: CaseStanding, reasons: readonly string[], at: Date): object[] {
   const isOnTheWay = standing.stored.state === 'departed' || standing.stored.state === 'departed-outside';
@@ -36,8 +39,9 @@ export function factAlerts(
   const became = (name: keyof Facts, value: string): boolean => after[name] === value && before[name] !== value;
   const bars = BARRING.flatMap(([name, values, safeguard]) => (values.some((value) => became(name, value)) ? [safeguard] : []));
   const findings = filed.flatMap(({ kind, outcome }) => (outcome === 'adverse' ? [kind] : []));
+  const isMoved = DESTINATION.some((name) => (before[name] ?? 'unknown') !== 'unknown' && after[name] !== before[name]);
   return [
-    ...haltedOnTheWay(standing, [...new Set([...bars, ...findings])], at),
+    ...haltedOnTheWay(standing, [...new Set([...bars, ...findings, ...(isMoved ? ['another-destination'] : [])])], at),
     ...(became('consentStatus', 'withdrawn') ? [raised('AL-15', standing, { at, subject: thisTime(at), reasons: ['SG-23'] })] : []),
     ...(became('disclosureToOrigin', 'without-consent')
       ? [raised('AL-14', standing, { at, subject: thisTime(at), reasons: ['SG-42'] })]
