@@ -12146,7 +12146,7 @@ export interface paths {
                         "application/json": components["schemas"]["NoteView"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/already-covered`, `/problems/too-many-open` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/already-covered`, `/problems/too-many-open`, `/problems/request-superseded` */
                 default: {
                     headers: {
                         [name: string]: unknown;

@@ -29,6 +29,7 @@ beforeEach(async () => {
   await service.emptyDirectory();
 });
 
+const OTHER_DATES = { coversFrom: '2027-04-05', coversTo: '2027-04-11', persons: 1 };
 const written = (language = 'ro') => ({ partner: { contactEmail: 'desk@harbour.example', languages: [language], interpreterPaid: true } });
 
 /** The letters of a case as they would be sent now; newest last. */
@@ -273,6 +274,19 @@ test('other dates that were accepted promise no service that the partner was ask
   expect(await service.rows('SELECT n.state, (SELECT count(*)::int FROM confirmation) AS promises FROM offer_note n')).toEqual([
     { state: 'lapsed', promises: 0 },
   ]);
+});
+
+test('other dates are not proposed for a request that was superseded: they would promise what the partner has not seen', async () => {
+  await service.partner('ngo-harbour', { services: [...EIGHT, 'SV-09'] });
+  const message = facts();
+  const propose = ({ requestId }: { requestId: string }) =>
+    service.call(COORDINATOR, 'post', `/api/support-requests/${requestId}/counter-offers`, OTHER_DATES);
+  const first = await service.requested(message);
+  await service.requested(messageOf(ReturnRevised, { ...message, revision: 2 }));
+  expect((await propose(first)).status).toBe(201);
+  const more = await service.requested(messageOf(ReturnRevised, { ...message, revision: 3, addedServices: ['SV-09'] }));
+  expect((await propose(first)).body).toMatchObject({ type: '/problems/request-superseded', current: more.requestId });
+  expect((await propose(more)).status).toBe(201);
 });
 
 test('nobody stands by days that they have not seen, on an old page or by an old request', async () => {

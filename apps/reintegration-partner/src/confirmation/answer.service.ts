@@ -3,20 +3,19 @@ import { messageOf, SupportDeclined } from '@safeguard/contracts';
 import type { DeclineReason } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
 import { OtherEyes, Outbox } from '@safeguard/messaging';
-import { asSystem, recordAudit, Transactions } from '@safeguard/persistence';
+import { recordAudit, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { Clock, dayOf, Problem } from '@safeguard/platform';
 import type { ToldDto } from '../arrival/arrival.dto.js';
 import { CatalogueService } from '../catalogue/catalogue.service.js';
 import { ArrivalHourService } from '../hour/arrival-hour.service.js';
-import { isSameNeed } from '../need/support-need.js';
 import { SupportCaseService } from '../support-request/support-case.service.js';
 import type { Ending } from '../support-request/support-case.service.js';
 import type { ConfirmationRow, OfferRow, SupportCase } from '../support-request/support-case.js';
 import { attentionCleared, callBackAwaited, callBackKey, reaffirmKey, supportConfirmed } from '../support-request/support-messages.js';
 import { validityOf } from '../support-request/validity.js';
 import type { Validity } from '../support-request/validity.js';
-import { askedCase, caseOfRequest, neverAsked } from './asked-case.service.js';
+import { askedCase, caseOfRequest, neverAsked, refuseSuperseded } from './asked-case.service.js';
 import type { Asked } from './asked-case.service.js';
 import type { ConfirmationView, DeclineDto, WithdrawalDto } from './confirmation.dto.js';
 import { markAffirmed, markTold, recorderOf } from './confirmation.queries.js';
@@ -54,7 +53,7 @@ export class AnswerService {
     return this.transactions.answer(caller, async (tx) => {
       const at = this.clock.now();
       const { each, offer } = await askedCase(tx, this.cases, requestId, answering(caller, dto.onBehalf));
-      await this.refuseSuperseded(tx, each, requestId);
+      await refuseSuperseded(tx, this.cases, each, requestId);
       const declined = dto.services ?? offer.services;
       const notOffered = declined.filter((code) => !offer.services.includes(code));
       if (notOffered.length > 0) {
@@ -108,7 +107,7 @@ export class AnswerService {
     if (!caller.roles.includes('partner-coordinator')) throw neverAsked();
     return this.transactions.answer(caller, async (tx) => {
       const { each, offer } = await askedCase(tx, this.cases, requestId, { organisation: caller.organisation, onBehalfOf: null });
-      await this.refuseSuperseded(tx, each, requestId);
+      await refuseSuperseded(tx, this.cases, each, requestId);
       return this.affirm(tx, caller, { each, offer }, ownConfirmations(each, offer), {});
     });
   }
@@ -123,7 +122,7 @@ export class AnswerService {
       const confirmation = each?.confirmations.find((live) => live.confirmationId === confirmationId.toLowerCase());
       const offer = each?.offers.find((asked) => asked.partnerId === confirmation?.partnerId);
       if (each === undefined || confirmation === undefined || offer?.byLiaison !== true) throw neverAsked();
-      await this.refuseSuperseded(tx, each, requestId);
+      await refuseSuperseded(tx, this.cases, each, requestId);
       return confirmation.state === 'standing'
         ? this.affirm(tx, caller, { each, offer }, [confirmation], { told })
         : this.awaitCallBack(tx, caller, each, confirmation, told);
@@ -199,13 +198,6 @@ export class AnswerService {
       await this.audit(tx, caller, 'support-request.call-back', each, { confirmationId: confirmation.confirmationId }, at);
       return { confirmationId: confirmation.confirmationId, state: 'standing' };
     });
-  }
-
-  private async refuseSuperseded(tx: Tx, each: SupportCase, requestId: string): Promise<void> {
-    if (each.requestId === requestId.toLowerCase()) return;
-    const asked = await asSystem(tx, () => this.cases.needOf(tx, requestId));
-    if (asked !== null && isSameNeed(asked, each.need)) return;
-    throw new Problem('request-superseded', 412, 'A newer request takes its place.', { current: each.requestId });
   }
 
   /** A promise that counts from now on may end the alarm of lost support, and its partner may be the one who leads somebody that has left. */

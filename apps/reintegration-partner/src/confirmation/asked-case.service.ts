@@ -1,6 +1,7 @@
 import { asSystem } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
-import { NotYours } from '@safeguard/platform';
+import { NotYours, Problem } from '@safeguard/platform';
+import { isSameNeed } from '../need/support-need.js';
 import type { SupportCaseService } from '../support-request/support-case.service.js';
 import type { OfferRow, SupportCase } from '../support-request/support-case.js';
 import { answerableOffer } from './answer-access.js';
@@ -27,4 +28,12 @@ export async function askedCase(tx: Tx, cases: SupportCaseService, requestId: st
   const offer = each === undefined ? null : answerableOffer(each.offers, who);
   if (each === undefined || offer === null || !(await claimOffer(tx, offer.offerId))) throw neverAsked();
   return { each, offer };
+}
+
+/** `request-superseded` 412 where the case needs something else now than this request of it said. */
+export async function refuseSuperseded(tx: Tx, cases: SupportCaseService, each: SupportCase, requestId: string): Promise<void> {
+  if (each.requestId === requestId.toLowerCase()) return;
+  const asked = await asSystem(tx, () => cases.needOf(tx, requestId));
+  if (asked !== null && isSameNeed(asked, each.need)) return;
+  throw new Problem('request-superseded', 412, 'A newer request takes its place.', { current: each.requestId });
 }

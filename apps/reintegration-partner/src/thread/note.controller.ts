@@ -27,7 +27,7 @@ export class NoteController {
   @Allows('support-request.answer')
   @Idempotent()
   @ApiCreatedResponse({ type: NoteView })
-  @ApiProblems('not-found', 'already-covered', 'too-many-open')
+  @ApiProblems('not-found', 'already-covered', 'too-many-open', 'request-superseded')
   propose(@CurrentCaller() caller: Caller, @Param('id', ParseUUIDPipe) id: string, @Body() dto: CounterOfferDto): Promise<NoteView> {
     return this.notes.propose(caller, id, dto);
   }

@@ -6,6 +6,7 @@ import { asSystem, recordAudit, SYSTEM, Transactions } from '@safeguard/persiste
 import type { Tx } from '@safeguard/persistence';
 import { Clock, dayOf, newId, NotYours, Problem } from '@safeguard/platform';
 import { answerableOffer } from '../confirmation/answer-access.js';
+import { refuseSuperseded } from '../confirmation/asked-case.service.js';
 import { ConfirmationService } from '../confirmation/confirmation.service.js';
 import { answering, checkDays } from '../confirmation/on-behalf.service.js';
 import { isAnswerable } from '../support-request/plan-request.js';
@@ -60,6 +61,8 @@ export class NoteService {
       const offer = each === undefined ? null : answerableOffer(each.offers, whose);
       if (each === undefined || offer === null) throw notFound();
       if (!isAnswerable(offer)) throw new Problem('already-covered', 409, 'This partner has answered already.');
+      // It may become a promise of all that is asked now.
+      if (said.kind === 'counter-offer') await refuseSuperseded(tx, this.cases, each, requestId);
       if ((await openNotes(tx, offer.offerId)) >= MOST_OPEN)
         throw new Problem('too-many-open', 409, 'Earlier questions wait for an answer.');
       const noteId = newId();
