@@ -289,6 +289,25 @@ test('other dates are not proposed for a request that was superseded: they would
   expect((await propose(more)).status).toBe(201);
 });
 
+test.each([
+  ['a part', { services: ['SV-16'] }],
+  ['everything', {}],
+])('other dates that were accepted promise nothing once the partner has declined %s: it is asked anew', async (_, which) => {
+  await service.partner('ngo-harbour');
+  const message = facts();
+  const path = `/api/support-requests/${(await service.requested(message)).requestId}`;
+  const { noteId } = (await service.call(COORDINATOR, 'post', `${path}/counter-offers`, OTHER_DATES)).body;
+  await service.call('olga.officer', 'post', `${path}/notes/${noteId as string}/answer`, { answer: 'accepted' });
+  expect((await service.call(COORDINATOR, 'post', `${path}/decline`, { reason: 'competence', ...which })).status).toBe(200);
+  const travelWindow = { earliest: '2027-04-06', latest: '2027-04-08' };
+  await service.requested(messageOf(ReturnRevised, { ...message, revision: 2, travelWindow }));
+  await service.due();
+  expect(await service.rows('SELECT FROM confirmation')).toHaveLength(0);
+  expect(await service.rows('SELECT n.state AS note, o.state FROM offer_note n JOIN offer o USING (offer_id)')).toEqual([
+    { note: 'lapsed', state: 'open' },
+  ]);
+});
+
 test('nobody stands by days that they have not seen, on an old page or by an old request', async () => {
   await service.partner('ngo-harbour', written('en'));
   const message = facts();

@@ -54,7 +54,7 @@ export async function moveOffers(tx: Tx, moves: readonly { readonly caseRef: str
 
 /**
  * Settles offers; an answer of the partner raises the version of its offer. What it proposed instead is over with it, and nobody moves a
- * return for that: gives the notes that ended so.
+ * return for that; after a no, also to a part, so is what the authority has accepted. Gives the notes that ended so.
  */
 export async function settleOffers(tx: Tx, rows: readonly OfferSettled[]): Promise<{ noteId: string }[]> {
   if (rows.length === 0) return [];
@@ -66,10 +66,11 @@ export async function settleOffers(tx: Tx, rows: readonly OfferSettled[]): Promi
        due_at = CASE WHEN r.state = 'open' THEN o.due_at END,
        reminded_at = CASE WHEN r.state IN ('open', 'silent') THEN o.reminded_at END
      FROM jsonb_to_recordset($1::jsonb) AS r ("offerId" uuid, state text, services text[], "declineReason" text)
-     WHERE o.offer_id = r."offerId" RETURNING o.offer_id, o.state
+     WHERE o.offer_id = r."offerId" RETURNING o.offer_id, o.state, r."declineReason" IS NOT NULL AS is_no
      ), over AS (
      UPDATE offer_note n SET state = 'lapsed' FROM settled s
-     WHERE n.offer_id = s.offer_id AND s.state NOT IN ('open', 'silent') AND n.kind = 'counter-offer' AND n.state = 'open'
+     WHERE n.offer_id = s.offer_id AND n.kind = 'counter-offer'
+       AND CASE WHEN s.is_no THEN n.state IN ('open', 'accepted') ELSE n.state = 'open' AND s.state NOT IN ('open', 'silent') END
      RETURNING n.offer_note_id
      ) SELECT offer_note_id AS "noteId" FROM over`,
     [JSON.stringify(rows)],
