@@ -342,6 +342,18 @@ test.each(['decline', 'withdrawal'])(
   },
 );
 
+test('who withdraws for a conflict of interest is not asked again, also where its last offer was for something that is needed no more', async () => {
+  await service.partner('ngo-harbour', { services: [...EIGHT, 'SV-09'] });
+  const message = facts();
+  await service.confirm(COORDINATOR, (await service.requested(message)).requestId);
+  const more = await service.requested(messageOf(ReturnRevised, { ...message, revision: 2, addedServices: ['SV-09'] }));
+  await service.confirm(COORDINATOR, more.requestId, { services: ['SV-09'] });
+  const { requestId } = await service.requested(messageOf(ReturnRevised, { ...message, revision: 3 }));
+  await service.call(COORDINATOR, 'post', `/api/support-requests/${requestId}/withdrawal`, { reason: 'conflict-of-interest' });
+  expect((await service.confirm(COORDINATOR, requestId)).status).toBe(404);
+  expect(await service.rows('SELECT decline_reason FROM offer')).toEqual([{ decline_reason: 'conflict-of-interest' }]);
+});
+
 test('links end with the address they were sent to, and the new one is written to; a partner without accounts gets its liaison', async () => {
   const { partnerId } = await service.partner('ngo-harbour', written('en'));
   const message = facts();

@@ -91,7 +91,8 @@ export class AnswerService {
       const at = this.clock.now();
       const { each, offer } = await askedCase(tx, this.cases, requestId, answering(caller, dto.onBehalf));
       const own = ownConfirmations(each, offer);
-      if (dto.reason === EXCLUDING && offer.state !== 'confirmed') {
+      // Before others are sought: its last offer may name none of what it gives up, and would let it be asked for that.
+      if (dto.reason === EXCLUDING) {
         await this.cases.settle(tx, [{ offerId: offer.offerId, state: 'withdrawn', declineReason: dto.reason }], at);
         await this.outbox.add(tx, this.cases.cleared([offer], at));
       }
