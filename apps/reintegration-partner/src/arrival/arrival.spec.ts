@@ -866,6 +866,19 @@ describe('follow-ups', () => {
     await service.emptyDirectory();
   });
 
+  test('whoever only stays until another leads, is asked anew and declines for a conflict of interest, lets go at once', async () => {
+    const caseRef = await arrived();
+    const [{ supportRequestId }] = (await service.call(COORDINATOR, 'get', '/api/support-requests')).body.items;
+    await service.call(COORDINATOR, 'post', `/api/support-requests/${supportRequestId as string}/withdrawal`, { reason: 'funding' });
+    const { requestId } = await service.requested(messageOf(ReturnRevised, { ...facts(), caseRef, revision: 2, addedServices: ['SV-22'] }));
+    const path = `/api/support-requests/${requestId}`;
+    expect((await service.call(CASEWORKER, 'get', '/api/follow-ups')).body.items).not.toEqual([]);
+    expect((await service.call(COORDINATOR, 'post', `${path}/decline`, { reason: 'conflict-of-interest' })).status).toBe(200);
+    expect((await service.call(CASEWORKER, 'get', '/api/follow-ups')).body.items).toEqual([]);
+    expect((await service.call(COORDINATOR, 'get', path)).status).toBe(404);
+    await service.expectLeft(AttentionRaised, ({ dedupeKey }) => dedupeKey === `AL-10:alone:${caseRef}`);
+  });
+
   test('T-12: overdue after ten days (AL-18), two in a row are AL-19; a late report closes the alerts', async () => {
     const caseRef = await arrived();
     const plan = await followUps(caseRef);

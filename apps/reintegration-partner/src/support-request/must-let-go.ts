@@ -4,6 +4,7 @@
  */
 export const MUST_LET_GO = `(EXISTS (SELECT FROM partner p WHERE p.partner_id = a.partner_id AND (p.status = 'suspended' OR p.conflicts <> '{}'))
   OR EXISTS (SELECT FROM support_case barring WHERE barring.case_ref = a.case_ref AND a.partner_id = ANY (barring.barred_partners))
+  OR EXISTS (SELECT FROM offer asked WHERE asked.case_ref = a.case_ref AND asked.partner_id = a.partner_id AND asked.decline_reason = 'conflict-of-interest')
   OR EXISTS (SELECT FROM confirmation k WHERE k.case_ref = a.case_ref AND k.partner_id = a.partner_id AND k.end_reason = 'conflict-of-interest'))`;
 
 /** Nobody takes over an arrival (`a`) that was called off: it goes on naming a partner that has had to let go since. */
