@@ -13,7 +13,7 @@ import { SupportCaseService } from '../support-request/support-case.service.js';
 import type { Ending } from '../support-request/support-case.service.js';
 import type { ConfirmationRow, OfferRow, SupportCase } from '../support-request/support-case.js';
 import { attentionCleared, callBackAwaited, callBackKey, reaffirmKey, supportConfirmed } from '../support-request/support-messages.js';
-import { validityOf } from '../support-request/validity.js';
+import { reaffirmed, validityOf } from '../support-request/validity.js';
 import type { Validity } from '../support-request/validity.js';
 import { askedCase, caseOfRequest, neverAsked, refuseSuperseded } from './asked-case.service.js';
 import type { Asked } from './asked-case.service.js';
@@ -155,7 +155,10 @@ export class AnswerService {
         await markAffirmed(tx, standing, validity, at, caller.userId);
         const heard = attentionCleared(callBackKey(confirmation.confirmationId), at);
         await this.outbox.add(tx, [supportConfirmed({ ...standing, caseRef: each.caseRef, validUntil }), heard]);
-      } else await markAffirmed(tx, confirmation, { validUntil, reaffirmBy: null, dueAt: validUntil }, at, caller.userId);
+      } else {
+        const next = reaffirmed(validity, confirmation.reaffirmBy, at, this.catalogues.catalogue.confirmation);
+        await markAffirmed(tx, confirmation, next, at, caller.userId);
+      }
     }
     const ids = confirmations.map(({ confirmationId }) => confirmationId);
     await this.outbox.add(

@@ -575,6 +575,21 @@ test('8.2: given far ahead, it lapses on day 30 unless re-affirmed', async () =>
   expect(service.left(SupportLapsed, about(kept.caseRef))).toEqual([]);
 });
 
+test('8.2: "it still stands", said before the partner is reminded, counts like a new yes and not as the word of day 30', async () => {
+  await service.partner('ngo-harbour');
+  const message = facts({ travelWindow: { earliest: '2027-05-20', latest: '2027-05-22' } });
+  const { requestId } = await service.requested(message);
+  const path = `/api/support-requests/${requestId}`;
+  await service.confirm(COORDINATOR, requestId, { coversFrom: '2027-05-17', coversTo: '2027-05-23' });
+  const reaffirmedOn = async (day: string): Promise<unknown> => {
+    service.clock.set(`${day}T09:00:00Z`);
+    expect((await service.call(COORDINATOR, 'post', `${path}/reaffirmation`, {})).status).toBe(200);
+    return (await service.rows<{ by: Date | null }>('SELECT reaffirm_by AS by FROM confirmation'))[0]?.by;
+  };
+  expect(await reaffirmedOn('2027-03-02')).toEqual(new Date('2027-04-01T23:59:59Z'));
+  expect(await reaffirmedOn('2027-03-30')).toBeNull();
+});
+
 test('8.2: the partner is reminded three days before it has to re-affirm', async () => {
   await service.partner('ngo-harbour');
   const message = facts({ travelWindow: { earliest: '2027-04-20', latest: '2027-04-22' } });

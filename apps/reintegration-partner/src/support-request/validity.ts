@@ -19,3 +19,11 @@ export function validityOf(window: Window, confirmedAt: Date, rules: Confirmatio
   const remindAt = reaffirmBy === null ? null : endOfDay(addDays(confirmedOn, rules.reaffirmAfterDays - rules.remindDaysBefore));
   return { validUntil, reaffirmBy, dueAt: remindAt ?? validUntil };
 }
+
+/** After "it still stands". Once the reminder is due that is the word that was awaited; before, it counts like a new yes. */
+export function reaffirmed(anew: Validity, reaffirmBy: string | null, at: Date, rules: ConfirmationRules): Validity {
+  const isEarly =
+    reaffirmBy !== null &&
+    daysBetween(at.toISOString().slice(0, 10), new Date(reaffirmBy).toISOString().slice(0, 10)) >= rules.remindDaysBefore;
+  return isEarly ? anew : { validUntil: anew.validUntil, reaffirmBy: null, dueAt: anew.validUntil };
+}
