@@ -805,6 +805,17 @@ describe('does this confirmation still stand', () => {
     expect(await ask(newId(), 1, [id])).toEqual({ stands: false, reasons: ['no-support-request'] });
   });
 
+  test('no, once the day to re-affirm it is past, also while due work is behind', async () => {
+    await service.partner('ngo-harbour');
+    const message = facts({ travelWindow: { earliest: '2027-04-20', latest: '2027-04-22' } });
+    const { requestId } = await service.requested(message);
+    const { body } = await service.confirm(COORDINATOR, requestId, { coversFrom: '2027-04-19', coversTo: '2027-04-25' });
+    service.clock.set('2027-03-31T23:00:00Z');
+    expect((await ask(message.caseRef, 1, [body.confirmationId])).stands).toBe(true);
+    service.clock.set('2027-04-01T09:00:00Z');
+    expect((await ask(message.caseRef, 1, [body.confirmationId])).reasons).toContain('confirmation-lapsed');
+  });
+
   test('no, once the partner withdrew, was suspended, or the time is over', async () => {
     const { message, id, requestId, partnerId } = await confirmed();
     service.clock.set('2027-03-28T01:00:00Z');

@@ -17,12 +17,14 @@ export function standingReasons(
   if (each === undefined) return ['no-support-request'];
   if (each.revision !== question.revision) return ['revision-not-current'];
   if (isClosed(each.phase)) return ['request-closed'];
+  // By the clock: due work, which ends it, may be behind.
+  const isPast = (end: string | null): boolean => end !== null && new Date(end) < at;
   const reasons = new Set<string>();
   const standing: ConfirmationRow[] = [];
   for (const id of new Set(question.confirmationIds.map((asked) => asked.toLowerCase()))) {
     const confirmation = each.confirmations.find((live) => live.confirmationId === id);
     if (confirmation === undefined || confirmation.state !== 'standing') reasons.add('confirmation-ended');
-    else if (new Date(confirmation.validUntil) < at) reasons.add('confirmation-lapsed');
+    else if (isPast(confirmation.validUntil) || isPast(confirmation.reaffirmBy)) reasons.add('confirmation-lapsed');
     else {
       const against = [...coverageGaps(confirmation, each.need), ...obstaclesOf(confirmation)];
       for (const reason of against) reasons.add(reason);
