@@ -531,6 +531,24 @@ test('one place fewer today opens no night that is promised already', async () =
   expect(await service.rows(sql, [serviceIds['SV-05']])).toEqual([{ before: 1, promised: 0 }]);
 });
 
+test('a number that was left alone on an old page sells no place again that has been taken since', async () => {
+  await service.partner('ngo-harbour', { ...written('en'), places: 1 });
+  await service.confirm(COORDINATOR, (await service.requested(facts())).requestId);
+  service.clock.set('2027-03-21T18:00:00.000Z');
+  await service.due();
+  const [row] = await service.rows<{ id: string }>('SELECT letter_id AS id FROM capacity_question');
+  const link = /\{application\}(\S+)/.exec((await service.app.get(LetterService).text(row!.id)).text ?? '')![1]!;
+  const untouched = (page: string) =>
+    Object.fromEntries([...page.matchAll(/<input[^>]* name="([^"]+)"[^>]* value="([^"]*)"/g)].map(([, name, value]) => [name!, value!]));
+  const evening = untouched((await look(link)).text);
+  service.clock.set('2027-03-22T08:00:00.000Z');
+  const anew = await answer(link, evening);
+  expect(await service.rows('SELECT DISTINCT places FROM partner_service')).toEqual([{ places: 1 }]);
+  expect(anew.status).toBe(409);
+  expect((await answer(link, untouched(anew.text))).status).toBe(200);
+  expect(await service.rows('SELECT DISTINCT places FROM partner_service')).toEqual([{ places: 1 }]);
+});
+
 test('a house that was closed by hand and has its places again has no more than before', async () => {
   const { partnerId, serviceIds } = await service.partner('ngo-harbour', { ...written('en'), services: ['SV-03'], places: 5 });
   const closed = { free: 0, from: '2027-03-02', to: '2027-03-31' };

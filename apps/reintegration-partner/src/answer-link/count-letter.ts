@@ -24,6 +24,9 @@ export function countLetter(language: Language, token: string): { readonly subje
   return { subject: `[safeguard] ${count.title}`, text, html: mailed({ language, title: count.title }, content) };
 }
 
+/** The numbers that a page shows, as its form sends them back. */
+export const shownOf = (services: readonly Counted[]): string => services.map(({ free }) => free).join();
+
 /** One press says that everything is right; the numbers can be changed first. Needs no script. */
 export function countPage(services: readonly Counted[], language: Language): string {
   const { count, serviceNames } = TEXTS[language];
@@ -34,6 +37,8 @@ export function countPage(services: readonly Counted[], language: Language): str
   });
   return framed(
     { language, title: count.title, heading: count.asked, head: STYLE_WITHIN, again: {} },
-    html`<form method="post">${inputs}<button class="wide">${count.still}</button></form>`,
+    html`<form method="post">
+      <input type="hidden" name="seen" value="${shownOf(services)}" />${inputs}<button class="wide">${count.still}</button>
+    </form>`,
   );
 }

@@ -14,7 +14,7 @@ export async function readCountQuestion(tx: Tx, letterId: string, today: string)
   const rows = await tx.query<CountQuestion[]>(
     `SELECT p.partner_id AS "partnerId", p.organisation, p.contact_email AS address, p.languages,
        (SELECT coalesce(jsonb_agg(jsonb_build_object('serviceId', s.partner_service_id, 'code', s.code, 'label', pl.label,
-           'free', coalesce(c.free[extract(day FROM $2::date)::integer], s.places)) ORDER BY pl.label, s.code), '[]')
+           'free', coalesce(c.free[extract(day FROM $2::date)::integer], s.places)) ORDER BY pl.label, s.code, s.partner_service_id), '[]')
         FROM partner_service s JOIN partner_place pl USING (partner_place_id)
           LEFT JOIN capacity_month c ON c.partner_service_id = s.partner_service_id AND c.month = date_trunc('month', $2::timestamp)
         WHERE s.partner_id = p.partner_id AND s.active) AS services

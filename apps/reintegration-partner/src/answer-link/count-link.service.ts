@@ -11,7 +11,7 @@ import { TEXTS } from './all-texts.js';
 import { AnswerLinks } from './answer-links.service.js';
 import { saidPage } from './answer-page.js';
 import type { Page } from './answer-page.js';
-import { countLetter, countPage } from './count-letter.js';
+import { countLetter, countPage, shownOf } from './count-letter.js';
 import { readCountQuestion } from './count-link.queries.js';
 import type { CountQuestion } from './count-link.queries.js';
 
@@ -48,6 +48,9 @@ export class CountLinkService {
     const said = TEXTS[language];
     const counts = question.services.map((service) => ({ ...service, now: form.get(service.serviceId) ?? '' }));
     if (counts.some(({ now }) => !/^\d{1,6}$/.test(now))) return { status: 422, html: saidPage(language, said.unclear) };
+    // A place that was taken since the page was shown would be read as one more.
+    if (form.has('seen') && form.get('seen') !== shownOf(question.services))
+      return { status: 409, html: countPage(question.services, language) };
     const { organisation, partnerId } = question;
     const caller: Caller = { issuer: '', userId: `link:${letterId}`, name: '', organisation, roles: ['partner-coordinator'] };
     for (const { serviceId, free, now } of counts) {
