@@ -171,6 +171,18 @@ test('a part, a no, and an answer that says nothing', async () => {
   ]);
 });
 
+test('a plain yes takes what is left where another partner has said yes to a part', async () => {
+  await service.partner('ngo-harbour');
+  await service.partner('ngo-lighthouse', written('en'));
+  const message = facts();
+  await service.confirm(COORDINATOR, (await service.requested(message)).requestId, { services: ['SV-01'] });
+  expect((await answer(await linkOf(message.caseRef), { act: 'confirm' })).status).toBe(200);
+  expect(await service.rows('SELECT organisation, services FROM confirmation ORDER BY 1')).toEqual([
+    { organisation: 'ngo-harbour', services: ['SV-01'] },
+    { organisation: 'ngo-lighthouse', services: EIGHT.slice(1) },
+  ]);
+});
+
 test('no places left: nothing is reserved, and the link still answers', async () => {
   const { partnerId, serviceIds } = await service.partner('ngo-harbour', { ...written('en'), places: 1 });
   const message = facts();
