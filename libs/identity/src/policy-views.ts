@@ -79,8 +79,8 @@ export function purposeOf(rolesOnCase: readonly Role[]): Purpose | undefined {
 }
 
 const OFFER = [
-  ...['supportRequestId', 'number', 'version', 'state', 'offeredAt', 'answerBy', 'partnerId', 'country', 'region', 'plannedWeeks'],
-  ...['ageBand', 'gender', 'languages', 'services', 'accessibility', 'excludedPlaces', 'funding', 'notes', 'confirmation'],
+  ...['supportRequestId', 'number', 'version', 'state', 'offeredAt', 'answerBy', 'partnerId', 'partnerName', 'country', 'region'],
+  ...['plannedWeeks', 'ageBand', 'gender', 'languages', 'services', 'accessibility', 'excludedPlaces', 'funding', 'notes', 'confirmation'],
 ] as const;
 
 /**

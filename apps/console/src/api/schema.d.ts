@@ -15294,6 +15294,7 @@ export interface components {
             answerBy: string;
             /** Format: uuid */
             partnerId: string;
+            partnerName: string;
             country: string | null;
             region: string | null;
             plannedWeeks: components["schemas"]["SpanDto"] | null;

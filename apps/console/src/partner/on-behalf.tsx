@@ -30,7 +30,7 @@ export function useOnBehalf(partnerId: string): { readonly onBehalf?: components
 export const useIsLiaison = (): boolean => useMe().roles.includes('partner-liaison');
 
 /** For whom a liaison speaks here; nothing for partners, who know who they are. */
-export function useSpokenFor(partnerId?: string) {
+function useSpokenFor(partnerId?: string) {
   const enabled = useIsLiaison() && partnerId !== undefined;
   return api.useQuery('get', '/api/partners/{id}', { params: { path: { id: partnerId ?? '' } } }, { enabled }).data;
 }

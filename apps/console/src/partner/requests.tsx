@@ -9,7 +9,7 @@ import { Loaded, Loading } from '../ui/loading.js';
 import { LongList } from '../ui/long-list.js';
 import { Page } from '../ui/page.js';
 import { ProblemNotice } from '../ui/problem-notice.js';
-import { useAddressOfRequest, useIsLiaison, useSpokenFor } from './on-behalf.js';
+import { useAddressOfRequest, useIsLiaison } from './on-behalf.js';
 import type { SupportRequest } from './support-request.js';
 
 /** What a list says of a promise that does not simply stand. */
@@ -28,7 +28,7 @@ function Row({ request }: { readonly request: SupportRequest }) {
   const format = useFormat();
   const { supportRequestId, partnerId, number, caseRef, state, country, plannedWeeks, ageBand, services, answerBy, confirmation } = request;
   const href = useAddressOfRequest()(supportRequestId, partnerId);
-  const partner = useSpokenFor(partnerId);
+  const isLiaison = useIsLiaison();
   const hasArrived = request.hasLeft === true && typeof request.scheduledArrivalAt !== 'string';
   const hour = hasArrived ? undefined : request.arrivalHour;
   const unsettled = UNSETTLED[confirmation?.state ?? ''] ?? HOUR_UNSETTLED[hour?.state ?? ''];
@@ -50,9 +50,9 @@ function Row({ request }: { readonly request: SupportRequest }) {
           )}
         </Group>
         <Text size="sm">
-          {partner !== undefined && (
+          {isLiaison && (
             <>
-              <bdi>{partner.name}</bdi>
+              <bdi>{request.partnerName}</bdi>
               {' · '}
             </>
           )}

@@ -955,6 +955,8 @@ describe('on behalf of a partner without an account (8.2)', () => {
     const { partnerId: other } = await service.partner('ngo-hamlet', { partner: { hasAccount: false } });
     const { requestId, onBehalf } = await asked();
     const path = `/api/support-requests/${requestId}`;
+    const { items } = (await service.call(LIAISON, 'get', '/api/support-requests')).body as { items: { partnerName: string }[] };
+    expect(items.map(({ partnerName }) => partnerName).sort()).toEqual(['Partner ngo-hamlet', 'Partner ngo-village']);
     const opened = async (query = ''): Promise<unknown> => (await service.call(LIAISON, 'get', `${path}${query}`)).body.partnerId;
     for (const partnerId of [other, onBehalf.partnerId]) expect(await opened(`?partnerId=${partnerId.toUpperCase()}`)).toBe(partnerId);
     expect((await service.call(LIAISON, 'get', `${path}?partnerId=${requestId}`)).status).toBe(404);

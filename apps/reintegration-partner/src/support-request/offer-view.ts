@@ -44,6 +44,7 @@ export interface OfferedRequest {
   readonly offeredAt: string;
   readonly answerDueAt: string;
   readonly partnerId: string;
+  readonly partnerName: string;
   /** Services this partner was asked for. */
   readonly asked: readonly ServiceCode[];
   readonly need: SupportNeed;
@@ -84,6 +85,7 @@ export interface PartnerView {
   readonly answerBy: string;
   /** For whom a liaison answers. */
   readonly partnerId: string;
+  readonly partnerName: string;
   readonly country: string | null;
   readonly region: string | null;
   readonly plannedWeeks: { readonly from: string; readonly to: string } | null;
@@ -134,6 +136,7 @@ export function partnerView(request: OfferedRequest, label: (code: ServiceCode) 
     offeredAt: request.offeredAt,
     answerBy: request.answerDueAt,
     partnerId: request.partnerId,
+    partnerName: request.partnerName,
     country: need.country,
     region: need.region,
     plannedWeeks: window === null ? null : weeksAround(window),

@@ -87,6 +87,8 @@ export class OfferedRequestDto {
   @ApiProperty({ format: 'date-time' }) offeredAt!: string;
   @ApiProperty({ format: 'date-time' }) answerBy!: string;
   @ApiProperty({ format: 'uuid' }) partnerId!: string;
+  /** Of the partner that is asked: a liaison speaks for several. */
+  @ApiProperty() partnerName!: string;
   @ApiProperty({ nullable: true, type: String }) country!: string | null;
   @ApiProperty({ nullable: true, type: String }) region!: string | null;
   @ApiProperty({ nullable: true, type: SpanDto }) plannedWeeks!: SpanDto | null;

@@ -228,6 +228,7 @@ test('8.5: what a partner sees holds no fact, no reason and no case reference be
         'number',
         'offeredAt',
         'partnerId',
+        'partnerName',
         'plannedWeeks',
         'region',
         'services',
