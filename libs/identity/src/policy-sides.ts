@@ -1,3 +1,4 @@
+import { PARTNER_ROLES } from '@safeguard/contracts';
 import type { Role } from '@safeguard/contracts';
 import { relationsOf } from './policy.js';
 import type { Act, Relation } from './policy.js';
@@ -9,7 +10,7 @@ import type { Act, Relation } from './policy.js';
 export const SIDES = {
   authority: ['officer', 'senior-officer'],
   identification: ['identifier'],
-  support: ['partner-coordinator', 'partner-caseworker', 'partner-liaison'],
+  support: PARTNER_ROLES,
   person: ['representative', 'guardian', 'counsellor'],
   oversight: ['monitor', 'auditor', 'dpo'],
   analysis: ['analyst'],

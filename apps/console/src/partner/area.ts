@@ -1,9 +1,10 @@
+import { PARTNER_ROLES } from '@safeguard/vocabulary/process';
 import type { Area } from '../app/area.js';
 
 /** Destination partners: what they are asked for, who arrives, how people fare. */
 export const PARTNER: Area = {
   folder: 'partner',
-  roles: ['partner-coordinator', 'partner-caseworker', 'partner-liaison'],
+  roles: PARTNER_ROLES,
   guide: true,
   guideFor: { 'guide.answer': ['partner-coordinator', 'partner-liaison'] },
   worksOffline: true,

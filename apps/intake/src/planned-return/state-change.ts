@@ -4,6 +4,7 @@ import {
   AttentionRaised,
   BEFORE_DEPARTURE,
   messageOf,
+  PARTNER_DUTIES,
   ReturnClosed,
   ReturnRefused,
   ReturnReopened,
@@ -57,7 +58,6 @@ export interface StateChange {
 
 /** Roles that belong to the authority of the case; all others are told wherever they are. */
 const OF_THE_AUTHORITY: readonly string[] = ['officer', 'senior-officer', 'authority-head', 'dpo'];
-const OF_THE_PARTNERS: readonly string[] = ['partner-coordinator', 'partner-caseworker', 'leg-contact'];
 
 export function audienceOf(
   code: keyof typeof ALERTS,
@@ -65,7 +65,7 @@ export function audienceOf(
 ): AttentionRaised['audience'] {
   return ALERTS[code].audience.flatMap((role): AttentionRaised['audience'] => {
     if (OF_THE_AUTHORITY.includes(role)) return [{ role, organisation: standing.organisation }];
-    if (!OF_THE_PARTNERS.includes(role)) return [{ role }];
+    if (!PARTNER_DUTIES.includes(role)) return [{ role }];
     const partners = standing.partnerOrganisations.slice(0, 15);
     const isPassedOn = role === 'partner-coordinator' && partners.some((each) => standing.partnersByLiaison.includes(each));
     return [...partners.map((organisation) => ({ role, organisation })), ...(isPassedOn ? [{ role: 'partner-liaison' }] : [])];

@@ -1,4 +1,4 @@
-import { accountMark, INVITED_AS, TOLD_BY_INVITATION } from '@safeguard/contracts';
+import { accountMark, INVITED_AS, PARTNER_ROLES, TOLD_BY_INVITATION } from '@safeguard/contracts';
 import type { AlertCode } from '@safeguard/contracts';
 
 /** Who is to be told: a role, everywhere or in one organisation, or one account in it. */
@@ -44,7 +44,7 @@ const BEYOND_PARTNERS: readonly AlertCode[] = ['AL-07', 'AL-08', 'AL-10', 'AL-15
 const isBeyondPartners = (code: AlertCode): boolean => BEYOND_PARTNERS.includes(code);
 
 /** A liaison only passes on, and can do no more than the partner could. */
-const isOfPartner = (role: string): boolean => ['partner-coordinator', 'partner-caseworker', 'partner-liaison'].includes(role);
+const isOfPartner = (role: string): boolean => PARTNER_ROLES.some((each) => each === role);
 
 /** By these a monitor learns what the authority has set aside. It chooses whom it lets in as the lawyer, who must not end them. */
 const FOR_OVERSIGHT: readonly AlertCode[] = ['AL-13', 'AL-37'];

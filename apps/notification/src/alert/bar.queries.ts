@@ -1,4 +1,4 @@
-import { AttentionRaised } from '@safeguard/contracts';
+import { AttentionRaised, PARTNER_DUTIES } from '@safeguard/contracts';
 import type { BarsChanged } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
 import { COLUMNS, COURSE } from './alert.queries.js';
@@ -6,7 +6,6 @@ import { LASTING } from './hand-over.queries.js';
 import type { LeftAlert } from './hand-over.queries.js';
 import { dropUnsent } from './newcomer.queries.js';
 
-const OF_A_PARTNER: readonly string[] = ['partner-coordinator', 'partner-caseworker', 'leg-contact'];
 /** Named beside a partner without accounts, and only to speak for it. */
 const LIAISON = 'partner-liaison';
 /** An alert and a bar that were handled at the same moment would not see each other. Bars are rare: one lock does for all cases. */
@@ -33,7 +32,7 @@ const inTheirPlace = ({ authority = null }: AttentionRaised) => [
 /** Without the partners that are kept from their cases, and liaisons who have none left to speak for; what was for those alone is for the officers of the case and the monitor. */
 export async function withoutBarred(tx: Tx, raised: readonly AttentionRaised[]): Promise<readonly AttentionRaised[]> {
   const caseRefs = raised.flatMap(({ caseRef, audience }) =>
-    audience.some(({ role }) => OF_A_PARTNER.includes(role)) ? (caseRef ?? []) : [],
+    audience.some(({ role }) => PARTNER_DUTIES.includes(role)) ? (caseRef ?? []) : [],
   );
   if (caseRefs.length === 0) return raised;
   await tx.query(`SELECT pg_advisory_xact_lock_shared(${LOCK})`);
@@ -44,9 +43,9 @@ export async function withoutBarred(tx: Tx, raised: readonly AttentionRaised[]):
   return raised.map((each) => {
     const barred = bars.find(({ caseRef }) => caseRef === each.caseRef?.toLowerCase())?.organisations;
     if (barred === undefined) return each;
-    const others = each.audience.filter(({ role, organisation = '' }) => !(OF_A_PARTNER.includes(role) && barred.includes(organisation)));
+    const others = each.audience.filter(({ role, organisation = '' }) => !(PARTNER_DUTIES.includes(role) && barred.includes(organisation)));
     if (others.length === each.audience.length) return each;
-    const audience = others.some(({ role }) => OF_A_PARTNER.includes(role)) ? others : others.filter(({ role }) => role !== LIAISON);
+    const audience = others.some(({ role }) => PARTNER_DUTIES.includes(role)) ? others : others.filter(({ role }) => role !== LIAISON);
     return Object.assign(new AttentionRaised(), each, { audience: audience.length === 0 ? inTheirPlace(each) : audience });
   });
 }
@@ -73,7 +72,7 @@ export async function closeOfBarred(tx: Tx, caseRefs: readonly string[], now: Da
      UPDATE alert a SET state = 'closed', closed_at = $4, version = a.version + 1 FROM locked l WHERE a.alert_id = l.alert_id
      RETURNING ${COLUMNS}, a.dedupe_key AS "dedupeKey", a.authority, coalesce(a.still_at, a.raised_at) AS "stillAt", l.is_seen_to AS "isSeenTo",
        a.said_again AS "saidAgain", ${COURSE}`,
-    [caseRefs, OF_A_PARTNER, LASTING, now, JSON.stringify([{ role: LIAISON }])],
+    [caseRefs, PARTNER_DUTIES, LASTING, now, JSON.stringify([{ role: LIAISON }])],
   );
   return closed;
 }
@@ -91,7 +90,7 @@ export async function dropFromDigests(tx: Tx, caseRefs: readonly string[]): Prom
                 LATERAL (SELECT coalesce(lower(item ->> 'caseRef'), '') <> ALL (b.refs) AS stays) s)
        FROM barred b WHERE d.subscription_id = b.subscription_id AND d.state = 'pending' AND d.content ->> 'kind' = 'digest'
      RETURNING d.delivery_id AS id, (d.content ->> 'total')::int AS total`,
-    [caseRefs, OF_A_PARTNER],
+    [caseRefs, PARTNER_DUTIES],
   );
   const empty = left.filter(({ total }) => total === 0).map(({ id }) => id);
   if (empty.length > 0) await dropUnsent(tx, empty);
@@ -107,6 +106,6 @@ export async function dropWaiting(tx: Tx, caseRefs: readonly string[]): Promise<
             SELECT FROM (SELECT role, organisation FROM duty_contact WHERE address = d.address
                          UNION ALL SELECT * FROM jsonb_to_recordset(d.called_as) AS n (role text, organisation text)) c
              WHERE c.organisation = ANY (b.organisations) AND c.role = ANY ($2)))`,
-    [caseRefs, OF_A_PARTNER],
+    [caseRefs, PARTNER_DUTIES],
   );
 }

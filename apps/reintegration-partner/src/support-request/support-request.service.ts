@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { SERVICES } from '@safeguard/contracts';
+import { PARTNER_ROLES, SERVICES } from '@safeguard/contracts';
 import type { ServiceCode } from '@safeguard/contracts';
 import { isAllowedIn, purposeOf, toldToPartner } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
@@ -15,7 +15,6 @@ import { offeredRequest, offeredRequests, requestOfAuthority, requestOfOffer, re
 import type { Position } from './support-request.queries.js';
 
 const PAGE = 50;
-const PARTNER_ROLES = ['partner-coordinator', 'partner-caseworker', 'partner-liaison'] as const;
 
 /** Reads in the caller's own context: row-level security decides what there is to see, the view decides what of it is told. */
 @Injectable()

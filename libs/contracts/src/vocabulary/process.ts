@@ -45,6 +45,11 @@ export const ROLES = [
 /** Roles of domain reference 2. */
 export type Role = (typeof ROLES)[number];
 
+/** Who works on support at the destination: a partner's own people, and liaisons, who speak for partners without an account. */
+export const PARTNER_ROLES = ['partner-coordinator', 'partner-caseworker', 'partner-liaison'] as const satisfies readonly Role[];
+/** Whom an alert calls inside one partner's organisation; a liaison is of none. */
+export const PARTNER_DUTIES: readonly string[] = ['partner-coordinator', 'partner-caseworker', 'leg-contact'];
+
 export const INDIVIDUAL_LEVELS = ['low', 'moderate', 'high', 'extreme'] as const;
 export type IndividualLevel = (typeof INDIVIDUAL_LEVELS)[number];
 
