@@ -8,11 +8,13 @@ type Cause = Pick<Alert, 'code' | 'reasons'>;
 /** Reasons that say more than their code. With another code the same reason means something else. */
 const TITLED = {
   'AL-10': ['site-changed'],
+  'AL-16': ['joined-after-departure'],
   'AL-17': ['not-met', 'handover-refused', 'no-lead-partner', 'T-10'],
   'AL-19': ['not-safe', 'arrival-concern', 'adverse-follow-up', 'two-missed'],
   'AL-23': ['audit-log'],
   'AL-27': ['hour-refused'],
   'AL-28': ['nobody-told'],
+  'AL-36': ['without-parent', 'another-destination'],
 } as const;
 type Title = Alert['code'] | (typeof TITLED)[keyof typeof TITLED][number];
 
