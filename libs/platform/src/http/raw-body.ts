@@ -23,6 +23,8 @@ export function limited(body: Readable, limitBytes: number, declaredBytes?: numb
       else done(null, chunk);
     },
   });
+  // It may fail before anybody reads it, which would end the process. Who reads it later still hears why.
+  counter.on('error', () => undefined);
   body.on('error', (error) => counter.destroy(error));
   body.on('aborted', () => counter.destroy(new Problem('unreadable-body', 400, 'The body ended before it was complete.')));
   return body.pipe(counter);
