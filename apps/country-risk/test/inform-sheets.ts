@@ -1,8 +1,8 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { COUNTRIES } from '@safeguard/contracts';
-import { archiveEntries } from '../src/indicator/source/archive.js';
-import { readSheets, WORKBOOK_UNPACKED } from '../src/indicator/source/workbook.loader.js';
+import { zipEntries } from '@safeguard/uploads';
+import { readSheets } from '../src/indicator/source/workbook.loader.js';
 import type { Cell, Sheets } from '../src/indicator/source/workbook.loader.js';
 import { shippedRulebook } from '../src/rulebook/load-rulebook.js';
 import { SHARED_DATA } from './read-source.js';
@@ -49,5 +49,4 @@ for (const [alpha2, alpha3] of COUNTRIES) ALPHA3[alpha2] = alpha3;
 
 /** The publisher's workbook, where it lies beside the project. */
 export const workbook = existsSync(shared) ? readFileSync(shared) : undefined;
-export const sheets: Sheets =
-  workbook === undefined ? inventedSheets() : await readSheets(workbook, archiveEntries(workbook, WORKBOOK_UNPACKED));
+export const sheets: Sheets = workbook === undefined ? inventedSheets() : await readSheets(workbook, [...zipEntries(workbook, Error)]);

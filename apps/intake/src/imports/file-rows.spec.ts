@@ -254,6 +254,11 @@ describe('XLSX', () => {
     expect(await all(xlsxRows(bytes(workbook(SHEET(`<row r="1">${CELL('A1', 'x')}${CELL('B1', 'y')}</row>`)))))).toEqual([['x', 'y']]);
   });
 
+  test('a tag of thirty million spaces is read to its end, not begun again and again', async () => {
+    const padded = CELL('A1', 'x').replace(' ', ' '.repeat(30_000_000));
+    expect(await all(xlsxRows(bytes(workbook(SHEET(`<row r="1">${padded}</row>`)))))).toEqual([['x']]);
+  });
+
   test.each([
     ['no archive at all', Buffer.from('PK but no'), 'xlsx'],
     ['an empty file', Buffer.alloc(0), 'xlsx'],
@@ -273,6 +278,14 @@ describe('XLSX', () => {
       'styles without end',
       workbook(SHEET(''), undefined, '', { name: 'xl/styles.xml', content: Buffer.alloc(5_000_000, ' ') }),
       'xlsx-size',
+    ],
+    [
+      'a number format without end',
+      workbook(SHEET(''), undefined, '', {
+        name: 'xl/styles.xml',
+        content: Buffer.from(`<styleSheet><numFmts><numFmt numFmtId="200" formatCode="${'['.repeat(2_000)}"/></numFmts></styleSheet>`),
+      }),
+      'xlsx',
     ],
     ['broken XML', workbook(Buffer.from('<worksheet><sheetData><row')), 'accepted or xlsx'],
   ])('%s is refused and only its own process suffers', async (_what, content, rule) => {

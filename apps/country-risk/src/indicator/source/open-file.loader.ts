@@ -1,10 +1,10 @@
 import { createGunzip, createInflateRaw } from 'node:zlib';
 import { Readable } from 'node:stream';
+import { unpackedSize, zipEntries } from '@safeguard/uploads';
+import type { ZipEntry } from '@safeguard/uploads';
 import { refused, RefusedImport } from '../import-format.js';
-import { archiveEntries, isWorkbook, STORED } from './archive.js';
-import type { ArchiveEntry } from './archive.js';
 import { readJson, readXml } from './document.loader.js';
-import { readSheets, WORKBOOK_UNPACKED } from './workbook.loader.js';
+import { readSheets } from './workbook.loader.js';
 import { through } from './through.js';
 import type { Sheets } from './workbook.loader.js';
 
@@ -20,6 +20,9 @@ const MEGABYTE = 1024 * 1024;
 const MOST_ARCHIVE = 64 * MEGABYTE;
 const MOST_WORKBOOK = 20 * MEGABYTE;
 const MOST_DOCUMENT = 8 * MEGABYTE;
+const MOST_ENTRIES = 1_000;
+/** The workbook of all Worldwide Governance Indicators unpacks to 17 MB; text is held several times over while it is read. */
+const WORKBOOK_UNPACKED = 24 * MEGABYTE;
 /** Read as a stream: the whole of UCDP GED has about 250 MB. */
 const MOST_STREAMED = 1024 * MEGABYTE;
 
@@ -72,17 +75,21 @@ function* slicesOf(bytes: Buffer): Generator<Uint8Array> {
   for (let at = 0; at < bytes.length; at += 65_536) yield bytes.subarray(at, at + 65_536);
 }
 
-function unpacked(archive: Buffer, { at, compressed, size, method }: ArchiveEntry): AsyncIterable<Uint8Array> {
+function unpacked(archive: Buffer, { at, compressed, size, isDeflated }: ZipEntry): AsyncIterable<Uint8Array> {
   const packed = slicesOf(archive.subarray(at, at + compressed));
-  const plain = method === STORED ? Readable.from(packed) : through<Uint8Array, Uint8Array>(packed, createInflateRaw());
+  const plain = isDeflated ? through<Uint8Array, Uint8Array>(packed, createInflateRaw()) : Readable.from(packed);
   return atMost(plain, size, 'a file of the archive is larger than its directory says');
 }
 
 async function openArchive(archive: Buffer): Promise<OpenedFile> {
-  const entries = archiveEntries(archive, MOST_STREAMED);
-  if (isWorkbook(entries) && archive.length > MOST_WORKBOOK)
+  const entries = [...zipEntries(archive, (detail) => refused('file', 'archive', detail), MOST_ENTRIES)];
+  const isWorkbook = entries.some(({ name }) => name === 'xl/workbook.xml');
+  if (isWorkbook && archive.length > MOST_WORKBOOK)
     throw refused('file', 'size', `a workbook has at most ${String(MOST_WORKBOOK / MEGABYTE)} MB`);
-  if (isWorkbook(entries)) return { format: 'xlsx', sheets: await readSheets(archive, archiveEntries(archive, WORKBOOK_UNPACKED)) };
+  const most = isWorkbook ? WORKBOOK_UNPACKED : MOST_STREAMED;
+  if (unpackedSize(entries) > most)
+    throw refused('file', 'unpacked-size', `the archive unpacks to more than ${String(most / MEGABYTE)} MB`);
+  if (isWorkbook) return { format: 'xlsx', sheets: await readSheets(archive, entries) };
   const files = entries.filter(({ name }) => !name.endsWith('/') && !name.startsWith('__MACOSX/'));
   return { format: 'files', files: files.map((entry) => ({ name: entry.name, bytes: () => unpacked(archive, entry) })) };
 }

@@ -1,11 +1,11 @@
 import { LINE_ENDS, Problem } from '@safeguard/platform';
+import { unpackEntry, zipEntries } from '@safeguard/uploads';
 import { CsvError, parse } from 'csv-parse/sync';
 import { strToU8, zipSync } from 'fflate';
 import { HSDS } from './exchanged-partner.js';
 import { checkLimit, OversizedFile } from './import-limits.js';
 import { nestTables, READ_COLUMNS, tablesOf } from './package-tables.js';
 import type { Row } from './package-tables.js';
-import { zipFiles } from './zip-files.loader.js';
 
 const [CR, LF, COMMA] = Buffer.from('\r\n,');
 const LARGEST_ROW = 1024 * 1024;
@@ -30,12 +30,12 @@ function unzipped(bytes: Buffer): Map<string, Buffer> {
   const contents = new Map<string, Buffer>();
   let unpacked = 0;
   try {
-    for (const { path, size, unpack } of zipFiles(bytes)) {
-      const name = tableOf(path);
-      if (!/\.csv$/i.test(path) || !READ_COLUMNS.has(name)) continue;
+    for (const entry of zipEntries(bytes, Error)) {
+      const name = tableOf(entry.name);
+      if (!/\.csv$/i.test(entry.name) || !READ_COLUMNS.has(name)) continue;
       if (contents.has(name)) throw unreadable(`The package holds ${name}.csv twice.`);
-      checkLimit('bytes unpacked', (unpacked += size));
-      contents.set(name, unpack());
+      checkLimit('bytes unpacked', (unpacked += entry.size));
+      contents.set(name, unpackEntry(bytes, entry));
     }
   } catch (error) {
     throw error instanceof Problem || error instanceof OversizedFile ? error : unreadable('The file is no readable ZIP.');

@@ -1,0 +1,3 @@
+export * from './read-workbook.js';
+export * from './turns.js';
+export * from './zip-entries.js';
