@@ -48,6 +48,7 @@ test.each<[string, () => Buffer]>([
   ['rows once its tables are joined', () => joined(550, 550)],
   ['characters once its tables are joined', oneTerm],
   ['parts of JSON', () => json(times(900, times(900, 0)))],
+  ['different names of members', () => json(Array.from({ length: 10_001 }, (_, at) => ({ [at]: 0 })))],
   ['members of a list or object', () => json([...times(30_000, 0), times(30_000, 0)])],
   ['regions of places', manyRegions],
   ['break a rule or are left out', () => json(times(34, { services: times(3_000, 0) }))],

@@ -7,6 +7,7 @@ export const MOST = {
   'rows once its tables are joined': 300_000,
   'characters once its tables are joined': 96_000_000,
   'parts of JSON': 800_000,
+  'different names of members': 10_000,
   'members of a list or object and of those around it': 50_000,
   'regions of places': 500_000,
   'entries that break a rule or are left out': 100_000,
