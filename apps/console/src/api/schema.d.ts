@@ -4919,7 +4919,7 @@ export interface paths {
                         "application/json": components["schemas"]["ImportView"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/import-refused`, `/problems/import-outdated`, `/problems/invalid-fields`, `/problems/too-large`, `/problems/unsupported-media-type` */
+                /** @description Problem (RFC 9457): `/problems/import-refused`, `/problems/import-outdated`, `/problems/invalid-fields`, `/problems/too-large`, `/problems/unsupported-media-type`, `/problems/service-unavailable` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -6151,7 +6151,7 @@ export interface paths {
                         "application/json": components["schemas"]["PartnerImportDto"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/unreadable-body`, `/problems/invalid-fields`, `/problems/too-large`, `/problems/unsupported-media-type` */
+                /** @description Problem (RFC 9457): `/problems/unreadable-body`, `/problems/invalid-fields`, `/problems/too-large`, `/problems/unsupported-media-type`, `/problems/service-unavailable` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -7126,7 +7126,7 @@ export interface paths {
                         "application/json": components["schemas"]["JobDto"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/file-refused`, `/problems/too-large`, `/problems/unsupported-media-type`, `/problems/idempotency-key-reused`, `/problems/unreadable-body` */
+                /** @description Problem (RFC 9457): `/problems/file-refused`, `/problems/too-large`, `/problems/unsupported-media-type`, `/problems/idempotency-key-reused`, `/problems/unreadable-body`, `/problems/service-unavailable` */
                 default: {
                     headers: {
                         [name: string]: unknown;

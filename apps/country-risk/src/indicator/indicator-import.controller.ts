@@ -28,7 +28,7 @@ export class IndicatorImportController {
   @ApiConsumes(...IMPORT_TYPES)
   @ApiBody({ schema: { type: 'string', format: 'binary' } })
   @ApiCreatedResponse({ type: ImportView })
-  @ApiProblems('import-refused', 'import-outdated', 'invalid-fields', 'too-large', 'unsupported-media-type')
+  @ApiProblems('import-refused', 'import-outdated', 'invalid-fields', 'too-large', 'unsupported-media-type', 'service-unavailable')
   async preview(@CurrentCaller() caller: Caller, @Query() query: ImportQuery, @Body() file: unknown): Promise<ImportView> {
     if (!(file instanceof Readable))
       throw new Problem('unsupported-media-type', 415, 'Send the file itself; JSON as application/octet-stream.');

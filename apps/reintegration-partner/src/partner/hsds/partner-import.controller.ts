@@ -46,7 +46,7 @@ export class PartnerImportController {
   @ApiConsumes(...PARTNER_FILE.contentTypes)
   @ApiBody({ schema: { type: 'string', format: 'binary' } })
   @ApiCreatedResponse({ type: PartnerImportDto })
-  @ApiProblems('unreadable-body', 'invalid-fields', 'too-large', 'unsupported-media-type')
+  @ApiProblems('unreadable-body', 'invalid-fields', 'too-large', 'unsupported-media-type', 'service-unavailable')
   async preview(@CurrentCaller() caller: Caller, @Body() file: unknown): Promise<PartnerImportDto> {
     if (!(file instanceof Readable)) throw new Problem('unsupported-media-type', 415, 'Send the file as application/octet-stream.');
     return partnerImportView(await this.imports.preview(caller, file as AsyncIterable<Uint8Array>));

@@ -4,6 +4,7 @@ import type { Caller } from '@safeguard/identity';
 import { decodeCursor, encodeCursor, recordAudit, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { Clock, dayOf, newId, Problem } from '@safeguard/platform';
+import { Turns } from '@safeguard/uploads';
 import { followPlaces } from '../partner.queries.js';
 import { diffPartners } from './diff-partners.js';
 import { readHsdsFile } from './hsds-file.loader.js';
@@ -26,18 +27,21 @@ export interface ImportPreview {
 /** Partners in and out in the form other directories speak. Previewed first, then applied as a whole or not at all. */
 @Injectable()
 export class PartnerImportService {
+  private readonly uploads = new Turns('Other directories are being read. Try again later.');
+
   constructor(
     private readonly transactions: Transactions,
     private readonly clock: Clock,
   ) {}
 
+  /** One file at a time, from its first byte until it is stored: those that wait hold no memory. `service-unavailable` 503 for too many. */
   async preview(caller: Caller, file: AsyncIterable<Uint8Array>): Promise<ImportPreview> {
-    const chunks: Uint8Array[] = [];
-    // The route holds the size within bounds.
-    for await (const chunk of file) chunks.push(chunk);
-    const bytes = Buffer.concat(chunks);
-    const content = readHsdsFile(bytes);
-    const checksum = createHash('sha256').update(bytes).digest('hex');
+    const end = await this.uploads.take();
+    return this.previewInTurn(caller, file).finally(end);
+  }
+
+  private async previewInTurn(caller: Caller, file: AsyncIterable<Uint8Array>): Promise<ImportPreview> {
+    const { content, checksum } = await readUpload(file);
     return this.transactions.run(caller, async (tx) => {
       const stored = { importId: newId(), checksum, content, previewedAt: this.clock.now(), appliedAt: null };
       await insertImport(tx, stored, caller.userId);
@@ -102,6 +106,15 @@ export class PartnerImportService {
     const read = content.partners.map(({ partner }) => partner);
     return diffPartners(content.partners, await readKnown(tx, read, dayOf(this.clock.now()), lock));
   }
+}
+
+/** Neither the pieces nor the bytes are held while the content is stored. */
+async function readUpload(file: AsyncIterable<Uint8Array>): Promise<Pick<StoredImport, 'content' | 'checksum'>> {
+  const chunks: Uint8Array[] = [];
+  // The route holds the size within bounds.
+  for await (const chunk of file) chunks.push(chunk);
+  const bytes = Buffer.concat(chunks.splice(0));
+  return { content: readHsdsFile(bytes), checksum: createHash('sha256').update(bytes).digest('hex') };
 }
 
 function found(stored: StoredImport | undefined): StoredImport {

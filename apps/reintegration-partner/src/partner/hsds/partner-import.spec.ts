@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { PassThrough } from 'node:stream';
 import { newId } from '@safeguard/platform';
 import { strToU8, zipSync } from 'fflate';
 import type request from 'supertest';
@@ -17,6 +18,7 @@ beforeAll(async () => {
 afterAll(() => service.stop());
 beforeEach(() => service.emptyDirectory());
 
+const operator = { issuer: 'test', userId: 'otto', name: 'Otto', organisation: 'operations', roles: ['operator' as const] };
 const send = (file: unknown): Promise<request.Response> =>
   service.call(OPERATOR, 'post', '/api/partners/imports', Buffer.isBuffer(file) ? file : Buffer.from(JSON.stringify(file)), {
     'content-type': 'application/octet-stream',
@@ -77,7 +79,6 @@ test('the same as a package of tables: out, back in, and unreadable ones are ref
   await service.partner('ngo-harbour', { partner: { contactEmail: 'a@example.org' }, services: ['SV-01', 'SV-03'] });
   const answer = await service.call(OPERATOR, 'get', '/api/partners/export/package?country=MD');
   expect([answer.status, answer.headers['content-type']]).toEqual([200, 'application/zip']);
-  const operator = { issuer: 'test', userId: 'otto', name: 'Otto', organisation: 'operations', roles: ['operator' as const] };
   const bytes = await service.app.get(PartnerImportService).exportPackage(operator, 'MD');
   expect((await send(bytes)).body).toMatchObject({ created: 0, changed: 0, unchanged: 1, refused: 0, leftOut: [] });
   const before = await exported();
@@ -92,6 +93,17 @@ test('the same as a package of tables: out, back in, and unreadable ones are ref
     [Buffer.from(zipSync({ 'organizations.csv': strToU8('id,name\n"1,x\n') })), 'organizations.csv is no readable CSV'],
   ] as const)
     expect((await send(file)).body).toMatchObject({ status: 400, detail: expect.stringContaining(detail) });
+});
+
+test('one file is taken at a time, a few wait, also for one that breaks off, and further ones are asked to come again', async () => {
+  const arriving = new PassThrough();
+  const first = service.app.get(PartnerImportService).preview(operator, arriving);
+  const others = Array.from({ length: 4 }, async () => (await send([foreign()])).status);
+  expect(await Promise.race(others)).toBe(503);
+  expect(await service.rows('SELECT FROM partner_import')).toEqual([]);
+  arriving.destroy(new Error('broken off'));
+  await expect(first).rejects.toThrow('broken off');
+  expect((await Promise.all(others)).filter((status) => status === 201)).toHaveLength(3);
 });
 
 test('a foreign directory: its organisations become candidates, without address; what has no word here is said', async () => {
