@@ -97,9 +97,10 @@ export function confirmationOf(
 }
 
 /** The same as the case sees it. */
-export function liveOf(write: ConfirmationWrite, premises: readonly string[], at: Date): ConfirmationRow {
+export function liveOf(write: ConfirmationWrite, adults: number, premises: readonly string[], at: Date): ConfirmationRow {
   return {
     ...write,
+    adults,
     version: 1,
     premises,
     siteChanged: false,

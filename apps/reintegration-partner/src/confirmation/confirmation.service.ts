@@ -174,7 +174,7 @@ export class ConfirmationService {
       channel: entry.channel,
       confirmationId: newId(),
     });
-    desk.confirmations.push(liveOf(write, place?.premises ?? [], at));
+    desk.confirmations.push(liveOf(write, need.heads.adults, place?.premises ?? [], at));
     // By id: another answer of this batch may have replaced the row that was found.
     const index = desk.offers.findIndex((each) => each.offerId === offer.offerId);
     desk.offers.splice(index, 1, { ...offer, state: 'confirmed' });

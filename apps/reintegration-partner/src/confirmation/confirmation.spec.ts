@@ -736,6 +736,23 @@ describe('does this confirmation still stand', () => {
     expect(await ask(message.caseRef, 1, [id])).toEqual({ stands: true, reasons: [] });
   });
 
+  test.each([
+    ['no, where it keeps a place for each adult', ['SV-21' as const], false],
+    ['yes, where nothing of it is counted by adults', [], true],
+  ])('once a companion has turned 18: %s', async (_, addedServices, stands) => {
+    const services = [...EIGHT, 'SV-14', ...addedServices];
+    await service.partner('ngo-harbour', { services, partner: { childLicensed: true, childPolicy: true, childStaffVetted: true } });
+    const [mother, daughter] = [person(), person({ role: 'accompanying', ageBand: '16-17' })];
+    const message = facts({ persons: [mother, daughter], facts: { ...facts().facts, dependentChildren: 'yes' }, addedServices });
+    const { body } = await service.confirm(COORDINATOR, (await service.requested(message)).requestId, { services });
+    const persons = [mother, { ...daughter, ageBand: '18-20' as const }];
+    const { requestId } = await service.requested(messageOf(ReturnRevised, { ...message, revision: 2, persons }));
+    expect((await ask(message.caseRef, 2, [body.confirmationId])).stands).toBe(stands);
+    if (stands) return;
+    expect((await service.confirm(COORDINATOR, requestId, { services })).status).toBe(201);
+    expect(await held('SV-21')).toBe(2);
+  });
+
   const barredIn = async () =>
     new Set(
       (await service.rows<{ ref: string }>(`SELECT case_ref AS ref FROM support_case WHERE barred_partners <> '{}'`)).map(({ ref }) => ref),

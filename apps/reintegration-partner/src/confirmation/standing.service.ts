@@ -62,6 +62,7 @@ export class StandingService {
         const hasLeft = each.phase === 'departed';
         const against = promiseObstacles(place, { need: each.need, hasLeft }, services, dayOf(at));
         if (housesElsewhere(promise, each)) against.push('place');
+        if (this.cases.keepsTooFew(promise, each.need)) against.push('units');
         // Before the journey the partner's papers are among these.
         return hasLeft ? [...partnerObstacles(place, dayOf(at)), ...against] : against;
       });

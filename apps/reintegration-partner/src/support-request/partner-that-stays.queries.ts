@@ -10,7 +10,17 @@ import type { ConfirmationRow } from './support-case.js';
 
 type GoingOn = Omit<
   ConfirmationRow,
-  'validUntil' | 'reaffirmBy' | 'affirmedAt' | 'recordedBy' | 'state' | 'premises' | 'persons' | 'children' | 'placeId' | 'siteChanged'
+  | 'validUntil'
+  | 'reaffirmBy'
+  | 'affirmedAt'
+  | 'recordedBy'
+  | 'state'
+  | 'premises'
+  | 'persons'
+  | 'children'
+  | 'adults'
+  | 'placeId'
+  | 'siteChanged'
 > & { readonly caseRef: string };
 
 /** Of promises that ended at this moment, those whose partner stays; their validity ends now. */

@@ -123,6 +123,7 @@ export async function readCases(tx: Tx, caseRefs: readonly string[], beforeRevis
        (SELECT coalesce(jsonb_agg(jsonb_build_object('confirmationId', k.confirmation_id, 'partnerId', k.partner_id,
            'services', k.services, 'coversFrom', k.covers_from, 'coversTo', k.covers_to, 'country', k.country, 'region', k.region,
            'persons', k.persons, 'children', k.children, 'premises', pl.premises, 'version', k.version,
+           'adults', (SELECT answered.adults FROM support_request answered WHERE answered.support_request_id = k.support_request_id),
            'requestId', k.support_request_id, 'revision', k.revision, 'organisation', k.organisation, 'placeId', k.partner_place_id,
            'lead', k.lead, 'state', k.state, 'validUntil', k.valid_until, 'reaffirmBy', k.reaffirm_by, 'affirmedAt', k.affirmed_at, 'recordedBy', k.recorded_by,
            'conditions', k.conditions, 'othersConditions', k.others_conditions,

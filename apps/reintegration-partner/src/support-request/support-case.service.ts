@@ -140,9 +140,15 @@ export class SupportCaseService {
   /** Whether the partner, as the directory has it now, can still do what it promised. */
   canKeep(promise: ConfirmationRow, { need, phase, barred }: Pick<SupportCase, 'need' | 'phase' | 'barred'>, today: string): boolean {
     const { placeId, partnerId, services } = promise;
-    if (barred.includes(partnerId) || housesElsewhere(promise, { need, phase })) return false;
+    if (barred.includes(partnerId) || housesElsewhere(promise, { need, phase }) || this.keepsTooFew(promise, need)) return false;
     const [place, hasLeft] = [this.directory.place(placeId), phase === 'departed'];
     return place === undefined ? hasLeft : promiseObstacles(place, { need, hasLeft }, services, today).length === 0;
+  }
+
+  /** Service by service: an eighteenth birthday outgrows what is counted by adults, and must end no other promise. */
+  keepsTooFew(promise: ConfirmationRow, { services, heads }: SupportNeed): boolean {
+    const promised = services.filter(({ code }) => promise.services.includes(code));
+    return promised.some(({ code }) => this.catalogues.terms(code, heads).units > this.catalogues.terms(code, promise).units);
   }
 
   /** Plans anew after an answer, a loss, a silence or a change of the directory, and says so where who is asked has changed. */

@@ -43,6 +43,8 @@ export interface ConfirmationRow extends LiveConfirmation {
   readonly organisation: string;
   readonly byLiaison: boolean;
   readonly placeId: string;
+  /** Of the request that it answered. */
+  readonly adults: number;
   /** Of its place when it was given. */
   readonly siteId: string | null;
   /** Its place has another site now. Read with the promise: the directory in memory may be older than that. */

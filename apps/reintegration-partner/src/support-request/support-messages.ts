@@ -48,6 +48,7 @@ type Confirmed = Omit<
   | 'premises'
   | 'persons'
   | 'children'
+  | 'adults'
   | 'placeId'
   | 'siteChanged'
   | 'acceptedArrivalAt'
