@@ -335,7 +335,7 @@ describe('what decides who helps at the destination, in the console', () => {
       await danger.getByText('It is on record, and help is called.').waitFor();
       expect(await mesh.rows('reintegration-partner', 'SELECT FROM concern WHERE case_ref = $1', [caseRef])).toHaveLength(3);
 
-      // Whose promise is over stays until another partner leads, and has nothing that could stand or be taken back.
+      // Whose promise is over stays until another partner leads, unless it has a conflict of interest; nothing is left that could stand.
       await page.getByText('We cannot keep it any more').waitFor();
       await mesh.rows(
         'reintegration-partner',
@@ -344,7 +344,9 @@ describe('what decides who helps at the destination, in the console', () => {
       );
       await page.reload();
       await page.getByText(/^Your promise has ended, and another partner is being looked for/).waitFor();
-      expect(await page.getByText(/We cannot keep it any more|Yes, it still stands/).count()).toBe(0);
+      expect(await page.getByText('Yes, it still stands').count()).toBe(0);
+      const reasons = page.getByLabel('We cannot keep it any more').locator('option:not([value=""])');
+      expect(await reasons.getAttribute('value')).toBe('conflict-of-interest');
       expect(await barriers(page)).toEqual([]);
     },
   );

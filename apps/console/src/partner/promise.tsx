@@ -29,7 +29,9 @@ function Stands({ request, givingUp, onDone }: Props) {
   const calledBack = api.useMutation('post', '/api/support-requests/{id}/confirmations/{confirmationId}/call-back', { onSuccess: onDone });
   const error = stands.error ?? gone.error ?? toldToStand.error ?? calledBack.error;
   const ofOne = { path: { ...params.path, confirmationId: confirmation?.confirmationId ?? '' } };
-  const by = confirmation?.reaffirmBy ?? null;
+  // What is over stands no more, and only a conflict of interest lets the partner go before another takes over.
+  const isOver = confirmation?.state === 'staying';
+  const by = isOver ? null : (confirmation?.reaffirmBy ?? null);
   return (
     <>
       {confirmation?.state === 'awaiting-call-back' && told !== undefined && (
@@ -57,7 +59,7 @@ function Stands({ request, givingUp, onDone }: Props) {
       )}
       <Choice
         label={t('keep.gone')}
-        values={REASONS}
+        values={isOver ? (['conflict-of-interest'] as const) : REASONS}
         nameOf={(reason) => t(`terms:reason.${reason}`)}
         isSending={gone.isPending}
         send={(reason) => gone.mutate({ params, body: { reason, ...(onBehalf === undefined ? {} : { onBehalf }) } })}
@@ -96,8 +98,7 @@ export function Promised({ mayAnswer, ...props }: Props & { readonly mayAnswer: 
           ))}
         </List>
       )}
-      {/* What is over can neither stand nor be taken back. */}
-      {mayAnswer && confirmation.state !== 'staying' && <Stands {...props} />}
+      {mayAnswer && <Stands {...props} />}
     </Stack>
   );
 }

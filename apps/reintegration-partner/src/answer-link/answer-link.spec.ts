@@ -486,13 +486,37 @@ test('whoever promised by letter reads that the person is on the way, and can ra
   expect(page).toContain('Nobody has come');
   expect(page).toContain('Your promise has ended');
   expect(page).not.toContain('Planned arrival');
-  expect(page).not.toContain('value="withdraw"');
+  expect(page.match(/name="reason" value="[^"]+"/g)).toEqual(['name="reason" value="conflict-of-interest"']);
   expect((await answer(link, { act: 'arrived', condition: 'safe' })).status).toBe(422);
   expect((await answer(link, { act: 'arrived', condition: 'not-met' })).status).toBe(200);
   await service.expectLeft(AttentionRaised, (alert) => alert.code === 'AL-17' && alert.caseRef === caseRef);
   expect((await answer(link, { act: 'arrived', condition: 'concern' })).status).toBe(200);
   await service.expectLeft(AttentionRaised, (alert) => alert.code === 'AL-19' && alert.caseRef === caseRef);
   expect((await answer(link, { act: 'arrived', condition: 'not-met' })).text).toContain('What you sent has reached us.');
+});
+
+/** A promise by link to somebody who has left since; with the link of its last letter. */
+async function promisedAbroad() {
+  await service.partner('ngo-harbour', { ...written('en'), services: [...EIGHT, 'SV-09'] });
+  const message = facts();
+  await service.requested(message);
+  await answer(await linkOf(message.caseRef), { act: 'confirm' });
+  service.clock.set('2027-03-23T08:00:00.000Z');
+  const at = service.clock.now().toISOString();
+  const { caseRef, authority } = message;
+  const event = { caseRef, revision: 1, version: 7, authority, destinationCountry: 'MD', at, departedAt: at, scheduledArrivalAt: null };
+  await service.send(messageOf(ReturnDeparted, { ...event, outside: false, child: false, level: 'standard' }));
+  await until(async () => (await service.rows('SELECT FROM arrival')).length === 1);
+  return { message, link: await linkOf(caseRef) };
+}
+
+test.each(['nothing', 'anew'])('whoever only stays, and is asked %s, declares a conflict of interest by its link', async (asked) => {
+  const { message, link } = await promisedAbroad();
+  expect((await answer(link, { act: 'withdraw', reason: 'funding' })).status).toBe(200);
+  if (asked === 'anew') await service.requested(messageOf(ReturnRevised, { ...message, revision: 2, addedServices: ['SV-09'] }));
+  expect((await answer(link, { act: 'withdraw', reason: 'conflict-of-interest' })).status).toBe(200);
+  expect(await service.rows('SELECT partner_id FROM arrival')).toEqual([{ partner_id: null }]);
+  expect((await look(link)).status).toBe(410);
 });
 
 test('a silent partner is reminded by letter as well', async () => {

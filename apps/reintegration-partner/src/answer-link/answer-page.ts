@@ -61,8 +61,9 @@ export function answerPage(view: PartnerView, language: Language): string {
 /** What this partner has confirmed: it says that it stands, or takes it back; of somebody on the way, that something is wrong. */
 export function promisePage(view: PartnerView, language: Language): string {
   const said = TEXTS[language];
-  // It stays until another partner leads: nothing is left that could stand or be taken back.
+  // It stays until another partner leads: nothing is left that could stand, and only a conflict of interest lets it go sooner.
   const isOver = view.confirmation?.state === 'staying';
+  const reasons = isOver ? { 'conflict-of-interest': said.reasons['conflict-of-interest'] } : said.reasons;
   const heading = meets(view) ? said.onTheWay : isOver ? said.staying : said.promised;
   const arrivals = ALARMING.map((condition) =>
     form('arrived', said.arrivals[condition], html`<input type="hidden" name="condition" value="${condition}" />`),
@@ -80,7 +81,7 @@ export function promisePage(view: PartnerView, language: Language): string {
         : undefined
     }
     ${meets(view) || isOver ? undefined : form('reaffirm', said.still, html`<input type="hidden" name="seen" value="${String(view.version)}" />`)}
-    ${isOver ? undefined : folded(said.gone, form('withdraw', said.send, choices('reason', 'radio', said.reasons)))}`,
+    ${folded(said.gone, form('withdraw', said.send, choices('reason', 'radio', reasons)))}`,
   );
 }
 

@@ -879,6 +879,19 @@ describe('follow-ups', () => {
     await service.expectLeft(AttentionRaised, ({ dedupeKey }) => dedupeKey === `AL-10:alone:${caseRef}`);
   });
 
+  test('whoever only stays until another leads, and is asked nothing, can declare a conflict of interest and nothing else', async () => {
+    const caseRef = await arrived();
+    const [{ supportRequestId }] = (await service.call(COORDINATOR, 'get', '/api/support-requests')).body.items;
+    const path = `/api/support-requests/${supportRequestId as string}`;
+    const withdraw = async (reason: string) => (await service.call(COORDINATOR, 'post', `${path}/withdrawal`, { reason })).status;
+    expect([await withdraw('funding'), await withdraw('capacity')]).toEqual([200, 404]);
+    expect((await service.call(CASEWORKER, 'get', '/api/follow-ups')).body.items).not.toEqual([]);
+    expect(await withdraw('conflict-of-interest')).toBe(200);
+    expect((await service.call(CASEWORKER, 'get', '/api/follow-ups')).body.items).toEqual([]);
+    expect([(await service.call(COORDINATOR, 'get', path)).status, await withdraw('conflict-of-interest')]).toEqual([404, 404]);
+    await service.expectLeft(AttentionRaised, ({ dedupeKey }) => dedupeKey === `AL-10:alone:${caseRef}`);
+  });
+
   test('T-12: overdue after ten days (AL-18), two in a row are AL-19; a late report closes the alerts', async () => {
     const caseRef = await arrived();
     const plan = await followUps(caseRef);

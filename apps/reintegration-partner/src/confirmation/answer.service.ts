@@ -85,14 +85,18 @@ export class AnswerService {
     });
   }
 
-  /** Takes back what this partner has confirmed, at any time; what it held is free, and others are asked at once (T-05). */
+  /**
+   * Takes back what this partner has confirmed, at any time; what it held is free, and others are asked at once (T-05). A conflict of
+   * interest needs no promise: whoever only stays with somebody abroad has none, and must be able to let go.
+   */
   withdraw(caller: Caller, requestId: string, dto: WithdrawalDto): Promise<{ supportRequestId: string; withdrawn: readonly string[] }> {
     return this.transactions.answer(caller, async (tx) => {
       const at = this.clock.now();
-      const { each, offer } = await askedCase(tx, this.cases, requestId, answering(caller, dto.onBehalf));
-      const own = ownConfirmations(each, offer);
+      const isExcluded = dto.reason === EXCLUDING;
+      const { each, offer } = await askedCase(tx, this.cases, requestId, { ...answering(caller, dto.onBehalf), alsoStaying: isExcluded });
+      const own = isExcluded ? each.confirmations.filter(({ partnerId }) => partnerId === offer.partnerId) : ownConfirmations(each, offer);
       // Before others are sought: its last offer may name none of what it gives up, and would let it be asked for that.
-      if (dto.reason === EXCLUDING) {
+      if (isExcluded) {
         await this.cases.settle(tx, [{ offerId: offer.offerId, state: 'withdrawn', declineReason: dto.reason }], at);
         await this.outbox.add(tx, this.cases.cleared([offer], at));
       }

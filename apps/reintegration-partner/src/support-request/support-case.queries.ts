@@ -154,7 +154,7 @@ const completed = (row: SupportCase): SupportCase => ({
 /** Of a partner that only stays until another one leads (`showToWhoStays`) nothing is kept: it may be asked anew, unless it has said no. */
 function withoutPromise(offer: OfferRow, { confirmations }: SupportCase): OfferRow {
   if (offer.state !== 'confirmed' || confirmations.some(({ partnerId }) => partnerId === offer.partnerId)) return offer;
-  return { ...offer, state: offer.declineReason === null ? 'released' : 'withdrawn' };
+  return { ...offer, state: offer.declineReason === null ? 'released' : 'withdrawn', onlyStays: true };
 }
 
 export async function readNeed(tx: Tx, requestId: string): Promise<SupportNeed | null> {
