@@ -6,7 +6,6 @@ import { asSystem, SYSTEM, Transactions } from '@safeguard/persistence';
 import { Clock, Problem } from '@safeguard/platform';
 import { ArrivalService } from '../arrival/arrival.service.js';
 import { AnswerService } from '../confirmation/answer.service.js';
-import type { ConfirmationDto } from '../confirmation/confirmation.dto.js';
 import { ConfirmationService } from '../confirmation/confirmation.service.js';
 import type { PartnerView } from '../support-request/offer-view.js';
 import { SupportRequestService } from '../support-request/support-request.service.js';
@@ -125,7 +124,8 @@ export class AnswerLinkService {
       case 'confirm': {
         if (plannedWeeks === null) throw new Problem('window-passed', 409, 'The planned week was taken back.');
         const services = [...(answer.services ?? view.services.map(({ code }) => code))];
-        await this.confirmWhatIsLeft(caller, supportRequestId, { services, coversFrom: plannedWeeks.from, coversTo: plannedWeeks.to });
+        const dto = { services, coversFrom: plannedWeeks.from, coversTo: plannedWeeks.to };
+        await this.confirmations.confirm(caller, supportRequestId, dto, CHANNEL);
         return;
       }
       case 'reaffirm':
@@ -153,23 +153,6 @@ export class AnswerLinkService {
         return;
       default:
         return answer satisfies never;
-    }
-  }
-
-  /** The page shows all that was asked, also what another partner has promised since: a yes is one to the rest. */
-  private async confirmWhatIsLeft(
-    caller: Caller,
-    requestId: string,
-    dto: Pick<ConfirmationDto, 'services' | 'coversFrom' | 'coversTo'>,
-  ): Promise<void> {
-    try {
-      await this.confirmations.confirm(caller, requestId, dto, CHANNEL);
-    } catch (error) {
-      if (!(error instanceof Problem) || error.slug !== 'already-covered') throw error;
-      const covered = error.members['services'] as readonly string[];
-      const services = dto.services.filter((code) => !covered.includes(code));
-      if (services.length === 0) throw error;
-      await this.confirmations.confirm(caller, requestId, { ...dto, services }, CHANNEL);
     }
   }
 }

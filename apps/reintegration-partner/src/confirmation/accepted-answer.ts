@@ -72,7 +72,7 @@ export function confirmationOf(
     byLiaison: offer.byLiaison,
     placeId: offer.placeId,
     siteId: offer.siteId,
-    services: answer.services,
+    services: taken.services,
     coversFrom: answer.coversFrom,
     coversTo: answer.coversTo,
     country: country ?? '',

@@ -50,9 +50,13 @@ export function confirmationRefusal(answer: Answer, context: AnswerContext): Ref
     const members = { services: notOffered };
     return { slug: 'not-offered', status: 409, detail: 'This partner was not asked for these services.', members };
   }
-  const already = answer.services.filter((code) => taken.has(code));
-  if (already.length > 0) {
-    return { slug: 'already-covered', status: 409, detail: 'These services are confirmed already.', members: { services: already } };
+  if (answer.services.every((code) => taken.has(code))) {
+    return {
+      slug: 'already-covered',
+      status: 409,
+      detail: 'These services are confirmed already.',
+      members: { services: answer.services },
+    };
   }
   if (answer.coversFrom > need.window.earliest || answer.coversTo < need.window.latest) {
     const members = { plannedWeeks: weeksAround(need.window) };

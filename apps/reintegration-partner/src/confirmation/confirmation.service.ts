@@ -177,10 +177,13 @@ export class ConfirmationService {
     desk.confirmations.push(liveOf(write, need.heads.adults, place?.premises ?? [], at));
     // By id: another answer of this batch may have replaced the row that was found.
     const index = desk.offers.findIndex((each) => each.offerId === offer.offerId);
-    desk.offers.splice(index, 1, { ...offer, state: 'confirmed' });
+    // Its partner reads its offer from now on as what it has to give.
+    const others = desk.confirmations.filter(({ partnerId }) => partnerId !== offer.partnerId).flatMap(({ services }) => services);
+    const answered = { ...offer, services: offer.services.filter((code) => !others.includes(code)) };
+    desk.offers.splice(index, 1, { ...answered, state: 'confirmed' });
     const { confirmationId, caseRef } = write;
     const reservations = taken.reserved.map((each) => ({ ...each, reservationId: newId(), confirmationId, caseRef }));
-    return { entry, desk, offer, write, reservations, capacities: there, view: viewOf(write) };
+    return { entry, desk, offer: answered, write, reservations, capacities: there, view: viewOf(write) };
   }
 
   private async write(tx: Tx, accepted: readonly Accepted[], cases: ReadonlyMap<string, SupportCase>, at: Date): Promise<void> {

@@ -252,11 +252,14 @@ test('a partial yes leaves the rest to others; what is confirmed is not confirme
   await service.partner('ngo-lighthouse');
   const { requestId } = await service.requested(facts());
   expect((await service.confirm(COORDINATOR, requestId, { services: ['SV-01', 'SV-23'] })).status).toBe(201);
-  const again = await service.confirm(OTHER, requestId);
+  const again = await service.confirm(OTHER, requestId, { services: ['SV-01', 'SV-23'] });
   expect([again.status, again.body.type, again.body.services]).toEqual([409, '/problems/already-covered', ['SV-01', 'SV-23']]);
   const rest = EIGHT.filter((code) => code !== 'SV-01' && code !== 'SV-23');
-  const answer = await service.confirm(OTHER, requestId, { services: rest });
-  expect([answer.status, answer.body.lead]).toEqual([201, false]);
+  // One tap says yes to all that was asked.
+  const answer = await service.confirm(OTHER, requestId);
+  expect([answer.status, answer.body.lead, answer.body.services, await held('SV-01')]).toEqual([201, false, rest, 1]);
+  const { body } = await service.call(OTHER, 'get', `/api/support-requests/${requestId}`);
+  expect(body.services.map(({ code }: { code: string }) => code).sort()).toEqual(rest);
 });
 
 test.each([

@@ -31,23 +31,30 @@ export interface AnswerTerms {
 }
 
 export interface Taken {
+  /** Of those it said yes to, what nobody had promised yet. */
+  readonly services: readonly ServiceCode[];
   readonly reserved: readonly Reserved[];
   readonly lead: boolean;
   readonly validity: Validity;
 }
 
-/** Takes a yes: every rule first, then the units of all its services or of none. Moves the counters when it succeeds. */
+/**
+ * Takes a yes: every rule first, then the units of all its services or of none. A partner is not told what others have promised since it
+ * was asked, so its yes is one to the rest. Moves the counters when it succeeds.
+ */
 export function takeAnswer(answer: Answer, offer: OfferRow, desk: Desk, terms: AnswerTerms): Taken | Refusal {
+  const taken = new Set(desk.confirmations.flatMap((confirmation) => confirmation.services));
   const refusal = confirmationRefusal(answer, {
     closed: isClosed(desk.phase),
     need: desk.need,
     today: terms.today,
     offered: offer.services,
-    taken: new Set(desk.confirmations.flatMap((confirmation) => confirmation.services)),
+    taken,
     partnerObstacles: terms.partnerObstacles,
   });
   if (refusal !== null) return refusal;
-  const wanted = answer.services.map((code) => {
+  const services = answer.services.filter((code) => !taken.has(code));
+  const wanted = services.map((code) => {
     const { units, keptDays } = terms.terms(code);
     return { code, units, from: answer.coversFrom, until: addDays(answer.coversTo, keptDays - 1) };
   });
@@ -55,5 +62,5 @@ export function takeAnswer(answer: Answer, offer: OfferRow, desk: Desk, terms: A
   if ('left' in result) {
     return { slug: 'capacity-exhausted', status: 409, detail: 'The places are taken; see what is left.', members: { left: result.left } };
   }
-  return { reserved: result.reserved, lead: answer.services.includes(LEAD_SERVICE), validity: terms.validity() };
+  return { services, reserved: result.reserved, lead: services.includes(LEAD_SERVICE), validity: terms.validity() };
 }

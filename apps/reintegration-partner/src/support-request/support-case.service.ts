@@ -184,7 +184,7 @@ export class SupportCaseService {
       const plan = this.plan({ need: before.need, confirmations, offers: now }, before, at);
       return { of: { ...before, offers: now }, plan, lossIsNews: true, endedBy: 'time' };
     });
-    const settled = offers.map(({ offerId }): OfferSettled => ({ offerId, state: 'confirmed' }));
+    const settled = offers.map(({ offerId, services }): OfferSettled => ({ offerId, state: 'confirmed', services }));
     const before = answered.map((each) => each.before);
     await asSystem(tx, async () => {
       await this.carryOut(tx, steps, at, [...messages, ...this.cleared(offers, at)], settled);
