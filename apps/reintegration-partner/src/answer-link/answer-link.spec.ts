@@ -581,6 +581,8 @@ test('a number that was left alone on an old page sells no place again that has 
   const anew = await answer(link, evening);
   expect(await service.rows('SELECT DISTINCT places FROM partner_service')).toEqual([{ places: 1 }]);
   expect(anew.status).toBe(409);
+  expect(anew.text).toContain('Yours were not saved');
+  expect((await look(link)).text).not.toContain('Yours were not saved');
   expect((await answer(link, untouched(anew.text))).status).toBe(200);
   expect(await service.rows('SELECT DISTINCT places FROM partner_service')).toEqual([{ places: 1 }]);
 });

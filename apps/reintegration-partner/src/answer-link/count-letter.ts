@@ -28,7 +28,7 @@ export function countLetter(language: Language, token: string): { readonly subje
 export const shownOf = (services: readonly Counted[]): string => services.map(({ free }) => free).join();
 
 /** One press says that everything is right; the numbers can be changed first. Needs no script. */
-export function countPage(services: readonly Counted[], language: Language): string {
+export function countPage(services: readonly Counted[], language: Language, hasChanged = false): string {
   const { count, serviceNames } = TEXTS[language];
   const several = new Set(services.map(({ label }) => label)).size > 1;
   const inputs = services.map(({ serviceId, code, label, free }) => {
@@ -37,8 +37,9 @@ export function countPage(services: readonly Counted[], language: Language): str
   });
   return framed(
     { language, title: count.title, heading: count.asked, head: STYLE_WITHIN, again: {} },
-    html`<form method="post">
-      <input type="hidden" name="seen" value="${shownOf(services)}" />${inputs}<button class="wide">${count.still}</button>
-    </form>`,
+    html`${hasChanged ? html`<p role="alert" class="alert">${count.changed}</p>` : undefined}
+      <form method="post">
+        <input type="hidden" name="seen" value="${shownOf(services)}" />${inputs}<button class="wide">${count.still}</button>
+      </form>`,
   );
 }

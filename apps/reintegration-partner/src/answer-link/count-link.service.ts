@@ -50,7 +50,7 @@ export class CountLinkService {
     if (counts.some(({ now }) => !/^\d{1,6}$/.test(now))) return { status: 422, html: saidPage(language, said.unclear) };
     // A place that was taken since the page was shown would be read as one more.
     if (form.has('seen') && form.get('seen') !== shownOf(question.services))
-      return { status: 409, html: countPage(question.services, language) };
+      return { status: 409, html: countPage(question.services, language, true) };
     const { organisation, partnerId } = question;
     const caller: Caller = { issuer: '', userId: `link:${letterId}`, name: '', organisation, roles: ['partner-coordinator'] };
     for (const { serviceId, free, now } of counts) {

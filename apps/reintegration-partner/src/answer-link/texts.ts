@@ -50,7 +50,7 @@ export interface Texts {
   readonly answers: Readonly<Record<NoteAnswer, string>>;
   readonly done: Readonly<Record<'confirm' | 'decline' | 'counter-offer' | 'question' | 'reaffirm' | 'withdraw' | 'arrived', string>>;
   /** The question after free places. */
-  readonly count: Readonly<Record<'title' | 'asked' | 'open' | 'still' | 'done', string>>;
+  readonly count: Readonly<Record<'title' | 'asked' | 'open' | 'still' | 'changed' | 'done', string>>;
   /** To whoever sends again, or follows the link afterwards: the first time was heard. */
   readonly answered: string;
   readonly over: string;

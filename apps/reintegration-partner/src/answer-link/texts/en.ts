@@ -79,6 +79,7 @@ export const en: Texts = {
     asked: 'Are your free places still as shown? Please correct the numbers if not.',
     open: 'See the numbers and answer',
     still: 'The numbers are right',
+    changed: 'The numbers have changed since you opened this page. Yours were not saved: please check these and send them again.',
     done: 'Thank you. Your numbers are up to date.',
   },
   answered: 'What you sent has reached us. Nothing was changed this time.',

@@ -82,6 +82,7 @@ export const es: Texts = {
     asked: '¿Sus plazas libres siguen siendo las indicadas? Si no, corrija los números.',
     open: 'Ver los números y responder',
     still: 'Los números son correctos',
+    changed: 'Los números han cambiado desde que abrió esta página. Los suyos no se han guardado: revise estos y envíelos de nuevo.',
     done: 'Gracias. Sus números están al día.',
   },
   answered: 'Lo que envió nos ha llegado. Esta vez no se ha cambiado nada.',

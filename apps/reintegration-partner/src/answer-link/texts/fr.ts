@@ -83,6 +83,8 @@ export const fr: Texts = {
     asked: 'Vos places libres sont-elles toujours celles indiquées ? Sinon, corrigez les chiffres.',
     open: 'Voir les chiffres et répondre',
     still: 'Les chiffres sont exacts',
+    changed:
+      'Les chiffres ont changé depuis que vous avez ouvert cette page. Les vôtres n’ont pas été enregistrés. Vérifiez ceux-ci et envoyez-les de nouveau.',
     done: 'Merci. Vos chiffres sont à jour.',
   },
   answered: 'Ce que vous avez envoyé nous est parvenu. Rien n’a été modifié cette fois.',

@@ -84,6 +84,8 @@ export const ro: Texts = {
     asked: 'Locurile dumneavoastră libere sunt încă cele indicate? Dacă nu, corectați numerele.',
     open: 'Vedeți numerele și răspundeți',
     still: 'Numerele sunt corecte',
+    changed:
+      'Numerele s-au schimbat de când ați deschis această pagină. Ale dumneavoastră nu au fost salvate: verificați-le pe acestea și trimiteți-le din nou.',
     done: 'Mulțumim. Numerele dumneavoastră sunt la zi.',
   },
   answered: 'Am primit ce ne-ați trimis. De data aceasta nu s-a schimbat nimic.',

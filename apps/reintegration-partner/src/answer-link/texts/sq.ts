@@ -79,6 +79,7 @@ export const sq: Texts = {
     asked: 'A janë vendet tuaja të lira ende siç tregohen? Nëse jo, ju lutemi korrigjoni numrat.',
     open: 'Shihni numrat dhe përgjigjuni',
     still: 'Numrat janë të saktë',
+    changed: 'Numrat kanë ndryshuar që kur e hapët këtë faqe. Numrat tuaj nuk u ruajtën: ju lutemi kontrolloni këta dhe dërgojini përsëri.',
     done: 'Faleminderit. Numrat tuaj janë të përditësuar.',
   },
   answered: 'Ajo që dërguat na ka mbërritur. Kësaj here nuk u ndryshua asgjë.',

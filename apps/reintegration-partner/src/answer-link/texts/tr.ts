@@ -79,6 +79,7 @@ export const tr: Texts = {
     asked: 'Boş yerleriniz hâlâ gösterildiği gibi mi? Değilse lütfen sayıları düzeltin.',
     open: 'Sayıları görün ve yanıtlayın',
     still: 'Sayılar doğru',
+    changed: 'Bu sayfayı açtığınızdan beri sayılar değişti. Sizin sayılarınız kaydedilmedi: lütfen bunları kontrol edip yeniden gönderin.',
     done: 'Teşekkürler. Sayılarınız güncel.',
   },
   answered: 'Gönderdiğiniz bize ulaştı. Bu kez hiçbir şey değişmedi.',
