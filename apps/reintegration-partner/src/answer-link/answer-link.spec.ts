@@ -519,6 +519,29 @@ test.each(['nothing', 'anew'])('whoever only stays, and is asked %s, declares a 
   expect((await look(link)).status).toBe(410);
 });
 
+test('the link of a promise that was taken back does nothing to a later promise', async () => {
+  await service.partner('ngo-harbour', { ...written('en'), services: [...EIGHT, 'SV-09'] });
+  const message = facts();
+  await service.requested(message);
+  await answer(await linkOf(message.caseRef), { act: 'confirm' });
+  const old = await linkOf(message.caseRef);
+  expect((await answer(old, { act: 'withdraw', reason: 'funding' })).status).toBe(200);
+  await service.requested(messageOf(ReturnRevised, { ...message, revision: 2, addedServices: ['SV-09'] }));
+  expect((await answer(await linkOf(message.caseRef), { act: 'confirm' })).status).toBe(200);
+  expect((await answer(old, { act: 'withdraw', reason: 'funding' })).status).toBe(410);
+  expect((await answer(await linkOf(message.caseRef), { act: 'withdraw', reason: 'funding' })).status).toBe(200);
+});
+
+test('whoever withdraws and stays keeps the alarm of its link, and with a later promise gets a new link in its place', async () => {
+  const { message, link } = await promisedAbroad();
+  expect((await answer(link, { act: 'withdraw', reason: 'funding' })).status).toBe(200);
+  expect((await answer(link, { act: 'arrived', condition: 'not-met' })).status).toBe(200);
+  const { requestId } = await service.requested(messageOf(ReturnRevised, { ...message, revision: 2, addedServices: ['SV-09'] }));
+  expect((await service.confirm(COORDINATOR, requestId)).status).toBe(201);
+  expect((await answer(link, { act: 'withdraw', reason: 'funding' })).status).toBe(410);
+  expect((await answer(await linkOf(message.caseRef), { act: 'arrived', condition: 'concern' })).status).toBe(200);
+});
+
 test('a silent partner is reminded by letter as well', async () => {
   await service.partner('ngo-harbour', written('en'));
   const message = facts();

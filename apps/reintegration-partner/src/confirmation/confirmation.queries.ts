@@ -99,6 +99,17 @@ export async function reserveFor(tx: Tx, reservations: readonly ReservationWrite
   );
 }
 
+/** Ends the links of letters about promises; answers the offers that had one which was still good. */
+export async function endPromiseLinks(tx: Tx, offerIds: readonly string[], at: Date): Promise<string[]> {
+  if (offerIds.length === 0) return [];
+  const [rows] = await tx.query<[{ offerId: string }[], number]>(
+    `UPDATE letter SET expires_at = $2 WHERE offer_id = ANY ($1) AND kind = 'kept' AND used_at IS NULL AND expires_at > $2
+     RETURNING offer_id AS "offerId"`,
+    [offerIds, at],
+  );
+  return rows.map(({ offerId }) => offerId);
+}
+
 /** Who recorded it, as an account and as the person behind it. */
 export async function recorderOf(
   tx: Tx,

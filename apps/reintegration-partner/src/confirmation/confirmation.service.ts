@@ -23,7 +23,7 @@ import { confirmationOf, liveOf } from './accepted-answer.js';
 import type { ConfirmationWrite, ReservationWrite } from './accepted-answer.js';
 import { answerableOffer } from './answer-access.js';
 import type { ConfirmationDto, ConfirmationView } from './confirmation.dto.js';
-import { caseOfRequests, insertConfirmations, lockCapacities, reserveFor } from './confirmation.queries.js';
+import { caseOfRequests, endPromiseLinks, insertConfirmations, lockCapacities, reserveFor } from './confirmation.queries.js';
 import { answering, answerOf, checkDays } from './on-behalf.service.js';
 import type { CapacityOnRecord } from './reserve.js';
 import { takeAnswer } from './take-answer.js';
@@ -237,14 +237,23 @@ export class ConfirmationService {
     );
     const counting = accepted.filter(({ write }) => write.state === 'standing').map(({ write }) => write.caseRef);
     if (counting.length > 0) await this.hours.askLeads(tx, counting, at);
-    // Who answers without an account changes its mind without one, and sees what was recorded for it.
-    const byOtherWays = accepted.filter(({ write }) => write.channel !== 'account');
-    await this.cases.write(
+    await this.writeLetters(tx, accepted, cases, at);
+  }
+
+  private async writeLetters(tx: Tx, accepted: readonly Accepted[], cases: ReadonlyMap<string, SupportCase>, at: Date): Promise<void> {
+    // Links of promises that are over would come to life with this one. New ones replace them: abroad they carry the alarm.
+    const anew = accepted.filter(
+      ({ offer, desk }) =>
+        offer.version > 0 && cases.get(desk.caseRef)?.confirmations.every(({ partnerId }) => partnerId !== offer.partnerId),
+    );
+    const replaced = await endPromiseLinks(
       tx,
-      byOtherWays.map(({ offer }) => offer.offerId),
-      'kept',
+      anew.map(({ offer }) => offer.offerId),
       at,
     );
+    // Who answers without an account changes its mind without one, and sees what was recorded for it.
+    const byOtherWays = accepted.filter(({ write }) => write.channel !== 'account').map(({ offer }) => offer.offerId);
+    await this.cases.write(tx, [...replaced, ...byOtherWays], 'kept', at);
   }
 }
 
