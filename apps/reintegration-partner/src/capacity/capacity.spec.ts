@@ -27,7 +27,7 @@ test('a coordinator says in one call how many beds of a night are free; what is 
   expect(counted.status).toBe(200);
   expect(counted.body.days).toEqual([{ day: '2027-03-30', places: 1, held: 1, free: 0 }]);
   const refused = await service.confirm(COORDINATOR, second.requestId, { services: SHELTER });
-  expect(refused.body).toMatchObject({ status: 409, left: [{ service: 'SV-03', free: 0, needed: 1 }] });
+  expect(refused.body).toMatchObject({ status: 409, left: expect.arrayContaining([{ service: 'SV-03', free: 0 }]) });
 
   // More beds in general do not undo what was counted for that night.
   const [{ version }] = (await service.rows<{ version: number }>('SELECT version FROM partner_service WHERE partner_service_id = $1', [

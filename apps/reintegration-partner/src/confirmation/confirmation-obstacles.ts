@@ -1,6 +1,7 @@
 import type { ServiceCode } from '@safeguard/contracts';
 import type { SupportNeed } from '../need/support-need.js';
 import { weeksAround } from '../calendar/days.js';
+import type { Left } from './reserve.js';
 
 /** A yes, or a part of one, as a partner gives it. */
 export interface Answer {
@@ -21,6 +22,8 @@ export interface AnswerContext {
   readonly taken: ReadonlySet<ServiceCode>;
   /** Why the partner may not be offered anything today. */
   readonly partnerObstacles: readonly string[];
+  /** null: it has enough places on the days that it names. */
+  readonly left: readonly Left[] | null;
 }
 
 /** A refusal of the domain: what the caller is told, never more than a partner may know at an offer (domain reference 8.5). */
@@ -31,7 +34,7 @@ export interface Refusal {
   readonly members?: Readonly<Record<string, unknown>>;
 }
 
-/** The first reason why this answer cannot be taken; null = it can, if the capacity is there. */
+/** The first reason why this answer cannot be taken; null = it can. */
 export function confirmationRefusal(answer: Answer, context: AnswerContext): Refusal | null {
   const { need, today, offered, taken } = context;
   if (context.closed) return { slug: 'request-closed', status: 409, detail: 'The return is not planned any more.' };
@@ -57,6 +60,10 @@ export function confirmationRefusal(answer: Answer, context: AnswerContext): Ref
       detail: 'These services are confirmed already.',
       members: { services: answer.services },
     };
+  }
+  // Before the days: else a partner that says it is full could try days one by one, at no risk of a promise.
+  if (context.left !== null) {
+    return { slug: 'capacity-exhausted', status: 409, detail: 'The places are taken; see what is left.', members: { left: context.left } };
   }
   if (answer.coversFrom > need.window.earliest || answer.coversTo < need.window.latest) {
     const members = { plannedWeeks: weeksAround(need.window) };

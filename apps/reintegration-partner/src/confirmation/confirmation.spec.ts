@@ -110,7 +110,7 @@ test('200 answers at once against 50 places: exactly 50 are taken, the others le
   for (const { body } of refused) {
     expect(body).toMatchObject({
       type: '/problems/capacity-exhausted',
-      left: expect.arrayContaining([{ service: 'SV-23', free: 0, needed: 1 }]),
+      left: expect.arrayContaining([{ service: 'SV-23', free: 0 }]),
     });
   }
   expect(await Promise.all(EIGHT.map(held))).toEqual(EIGHT.map(() => 50));
@@ -210,6 +210,25 @@ test('units count heads: a mother with three children takes four places at arriv
   );
   expect((await service.confirm(COORDINATOR, requestId, { services: [...EIGHT, 'SV-14'] })).status).toBe(201);
   expect([await held('SV-01'), await held('SV-14'), await held('SV-24')]).toEqual([4, 3, 1]);
+});
+
+test('8.5: a yes that cannot be taken for want of places tells nothing of the days or of how many travel', async () => {
+  const { partnerId, serviceIds } = await service.partner('ngo-harbour');
+  const alone = await service.requested(facts());
+  const persons = [person(), person({ role: 'accompanying' })];
+  const two = await service.requested(facts({ persons, travelWindow: { earliest: '2027-03-25', latest: '2027-03-26' } }));
+  for (const [code, free] of Object.entries({ 'SV-01': 1, 'SV-24': 0 })) {
+    const path = `/api/partners/${partnerId}/services/${serviceIds[code]!}/free-places`;
+    expect((await service.call(COORDINATOR, 'post', path, { free })).status).toBe(200);
+  }
+  const left = [
+    { service: 'SV-01', free: 1 },
+    { service: 'SV-24', free: 0 },
+  ];
+  for (const { requestId } of [alone, two]) {
+    const { body } = await service.confirm(COORDINATOR, requestId, { services: ['SV-01', 'SV-24'], coversTo: '2027-03-24' });
+    expect([body.type, body.left]).toEqual(['/problems/capacity-exhausted', left]);
+  }
 });
 
 test('the same Idempotency-Key gives the same answer and takes nothing twice; with another body it is refused', async () => {

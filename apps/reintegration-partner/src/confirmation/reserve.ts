@@ -26,26 +26,28 @@ export interface Reserved extends WantedUnits {
 export interface Left {
   readonly service: ServiceCode;
   readonly free: number;
-  readonly needed: number;
 }
 
 /**
- * Takes the units of all wanted services from the counters, or of none: answers what is left where it is too little. The counters
- * are moved in place, so that the next answer of the same batch sees what this one took.
+ * What is left of every wanted service where one of them has too little; null: there is enough. Which one it is, and by how much, would
+ * tell how many travel (domain reference 8.5).
  */
-export function reserve(
-  capacities: ReadonlyMap<ServiceCode, CapacityOnRecord>,
-  wanted: readonly WantedUnits[],
-): { readonly reserved: readonly Reserved[] } | { readonly left: readonly Left[] } {
-  const left: Left[] = [];
-  const found = wanted.flatMap((each) => {
-    const capacity = capacities.get(each.code);
-    const days = monthsOf(each.from, each.until);
-    const free = capacity?.active === true ? leastFree(capacity.free, capacity.places, days) : 0;
-    if (free < each.units) left.push({ service: each.code, free: Math.max(0, free), needed: each.units });
-    return capacity === undefined ? [] : [{ each, capacity, days }];
+export function tooLittle(capacities: ReadonlyMap<ServiceCode, CapacityOnRecord>, wanted: readonly WantedUnits[]): Left[] | null {
+  const counted = wanted.map(({ code, units, from, until }) => {
+    const capacity = capacities.get(code);
+    return { code, units, free: capacity?.active === true ? leastFree(capacity.free, capacity.places, monthsOf(from, until)) : 0 };
   });
-  if (left.length > 0) return { left };
-  for (const { each, capacity, days } of found) capacity.free = withHeld(capacity.free, capacity.places, days, each.units);
-  return { reserved: found.map(({ each, capacity }) => ({ ...each, serviceId: capacity.serviceId })) };
+  return counted.some(({ free, units }) => free < units)
+    ? counted.map(({ code, free }) => ({ service: code, free: Math.max(0, free) }))
+    : null;
+}
+
+/** Takes units of which there are enough. The counters are moved in place, so that the next answer of the same batch sees what this one took. */
+export function reserve(capacities: ReadonlyMap<ServiceCode, CapacityOnRecord>, wanted: readonly WantedUnits[]): Reserved[] {
+  return wanted.map((each) => {
+    const capacity = capacities.get(each.code);
+    if (capacity === undefined) throw new Error(`${each.code} was not counted`);
+    capacity.free = withHeld(capacity.free, capacity.places, monthsOf(each.from, each.until), each.units);
+    return { ...each, serviceId: capacity.serviceId };
+  });
 }

@@ -8,7 +8,7 @@ import type { CasePhase, ConfirmationRow, OfferRow } from '../support-request/su
 import type { Validity } from '../support-request/validity.js';
 import { confirmationRefusal } from './confirmation-obstacles.js';
 import type { Answer, Refusal } from './confirmation-obstacles.js';
-import { reserve } from './reserve.js';
+import { reserve, tooLittle } from './reserve.js';
 import type { CapacityOnRecord, Reserved } from './reserve.js';
 
 /** A case as the answers of a batch see it: what one of them confirms is taken for the next. */
@@ -44,6 +44,11 @@ export interface Taken {
  */
 export function takeAnswer(answer: Answer, offer: OfferRow, desk: Desk, terms: AnswerTerms): Taken | Refusal {
   const taken = new Set(desk.confirmations.flatMap((confirmation) => confirmation.services));
+  const services = answer.services.filter((code) => !taken.has(code));
+  const wanted = services.map((code) => {
+    const { units, keptDays } = terms.terms(code);
+    return { code, units, from: answer.coversFrom, until: addDays(answer.coversTo, keptDays - 1) };
+  });
   const refusal = confirmationRefusal(answer, {
     closed: isClosed(desk.phase),
     need: desk.need,
@@ -51,16 +56,8 @@ export function takeAnswer(answer: Answer, offer: OfferRow, desk: Desk, terms: A
     offered: offer.services,
     taken,
     partnerObstacles: terms.partnerObstacles,
+    left: tooLittle(terms.capacities, wanted),
   });
   if (refusal !== null) return refusal;
-  const services = answer.services.filter((code) => !taken.has(code));
-  const wanted = services.map((code) => {
-    const { units, keptDays } = terms.terms(code);
-    return { code, units, from: answer.coversFrom, until: addDays(answer.coversTo, keptDays - 1) };
-  });
-  const result = reserve(terms.capacities, wanted);
-  if ('left' in result) {
-    return { slug: 'capacity-exhausted', status: 409, detail: 'The places are taken; see what is left.', members: { left: result.left } };
-  }
-  return { services, reserved: result.reserved, lead: services.includes(LEAD_SERVICE), validity: terms.validity() };
+  return { services, reserved: reserve(terms.capacities, wanted), lead: services.includes(LEAD_SERVICE), validity: terms.validity() };
 }
