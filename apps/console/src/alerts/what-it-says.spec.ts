@@ -15,6 +15,7 @@ test.each([
   ['AL-28', ['nobody-told', 'site-changed'], 'nobody-told'],
   ['AL-16', ['joined-after-departure'], 'joined-after-departure'],
   ['AL-36', ['without-parent'], 'without-parent'],
+  ['AL-36', ['child-stays'], 'child-stays'],
   ['AL-36', ['SG-21', 'another-destination'], 'another-destination'],
 ] as const)('%s with %j has the title %s', (code, reasons, title) => {
   expect(titleOf({ code, reasons: [...reasons] })).toBe(title);

@@ -14,7 +14,7 @@ const TITLED = {
   'AL-23': ['audit-log'],
   'AL-27': ['hour-refused'],
   'AL-28': ['nobody-told'],
-  'AL-36': ['without-parent', 'another-destination'],
+  'AL-36': ['without-parent', 'child-stays', 'another-destination'],
 } as const;
 type Title = Alert['code'] | (typeof TITLED)[keyof typeof TITLED][number];
 

@@ -161,8 +161,8 @@ export class CaseActService {
   }
 
   /** For an act that changes how somebody travels, and derives no state. */
-  callForChildren(tx: Tx, changed: readonly CaseStanding[], at: Date): Promise<void> {
-    return this.states.callForChildren(tx, changed, at);
+  wakeFamily(tx: Tx, changed: readonly CaseStanding[]): Promise<void> {
+    return this.states.wakeFamily(tx, changed);
   }
 
   /** A look at the case before a question to other services, with what is refused without asking; nothing stays locked. */

@@ -2,6 +2,7 @@ import { randomUUID } from 'node:crypto';
 import {
   ArrivalConfirmed,
   AttentionCleared,
+  AttentionRaised,
   messageOf,
   OrganisationCalendarArranged,
   ReturnDeparted,
@@ -17,6 +18,7 @@ import { addPaper, addPerson, addRequest, addReview, agreedElsewhere, becomes, O
 import type { CaseFile, Given } from '../../test/case-file.js';
 import { confirmationMessage } from '../../test/running-intake.js';
 import { EIGHT, safeguards } from '../../test/standing.js';
+import { DueService } from '../due/due.service.js';
 import { daysToObject } from '../notified/objection-window.js';
 import { AgeingWorker } from '../planned-return/ageing.worker.js';
 import { dayOf } from '../time/working-days.js';
@@ -534,7 +536,9 @@ describe('a family', () => {
       'is taken off the aircraft',
       async (mother: CaseFile) => {
         await depart(mother);
-        return intake.act('olga.officer', mother, 'departure-aborted', REASONS, {});
+        const aborted = await intake.act('olga.officer', mother, 'departure-aborted', REASONS, {});
+        await intake.clock.advance({ minutes: 11 });
+        return aborted;
       },
     ],
     [
@@ -560,10 +564,107 @@ describe('a family', () => {
     expect(await intake.alert('AL-36', child)).toMatchObject({ severity: 'critical', reasons: ['without-parent'] });
   });
 
-  test('AL-36: nobody is called for a child whose mother follows it on board', async () => {
+  /** Why people are called for each of them, once the work that is due after so many minutes is done. */
+  const calledFor = async (minutes: number, ...files: CaseFile[]): Promise<string[][]> => {
+    await intake.clock.advance({ minutes });
+    const ids = files.map(({ returnId }) => returnId);
+    const read =
+      'SELECT attention, next_change_at <= guard_now() AS due FROM planned_return WHERE return_id = ANY ($1) ORDER BY array_position($1, return_id)';
+    const settled = await until(async () => {
+      await intake.app.get(DueService).deriveDue();
+      const { rows } = await intake.outside.query<{ attention: string[]; due: boolean | null }>(read, [ids]);
+      return rows.every(({ due }) => due !== true) && rows;
+    });
+    return settled.map(({ attention }) => attention.filter((key) => key.startsWith('AL-36')));
+  };
+  const inOrder = async (first: string): Promise<[CaseFile, CaseFile]> => {
     const [mother, child] = await withMother();
-    const isAlone = async () => (await intake.outside.query('SELECT FROM children_gone_ahead($1)', [[mother.returnId]])).rowCount !== 0;
-    for (const file of [child, mother]) expect([(await depart(file)).body.state, await isAlone()]).toEqual(['departed', false]);
+    return first === 'mother' ? [mother, child] : [child, mother];
+  };
+
+  test.each([
+    ['child', 'without-parent'],
+    ['mother', 'child-stays'],
+  ])(
+    'AL-36: where the %s alone is recorded as departed, people are called once the flight has left, until the other is too',
+    async (first, reason) => {
+      const [gone, other] = await inOrder(first);
+      await intake.clock.moveTo(new Date(`${travelDay}T08:00:00Z`));
+      expect((await depart(gone)).body).toMatchObject({ state: 'departed' });
+      expect(await calledFor(125, gone, other)).toEqual([[], []]);
+      await calledFor(10, gone);
+      const raised = await intake.alert('AL-36', gone);
+      expect(raised).toMatchObject({ severity: 'critical', reasons: [reason] });
+      expect((await depart(other)).body).toMatchObject({ state: 'departed' });
+      expect(await calledFor(0, gone, other)).toEqual([[], []]);
+      await until(() =>
+        intake.notification.neighbour.events.some(
+          ({ type, data }) => type === AttentionCleared.type && data['dedupeKey'] === raised['dedupeKey'],
+        ),
+      );
+    },
+  );
+
+  test('AL-36: people are called for a mother who went through the gate first, when her child is stopped', async () => {
+    const [mother, child] = await withMother();
+    await depart(mother);
+    await intake.act('mona.monitor', child, 'stop', { reasons: 'It is ill.' }, {});
+    expect(await intake.alert('AL-36', mother)).toMatchObject({ severity: 'critical', reasons: ['child-stays'] });
+  });
+
+  test.each(['mother', 'child'])(
+    'AL-36: nobody is called for a mother and her child who are turned back together, the %s first',
+    async (first) => {
+      const files = await inOrder(first);
+      for (const file of files) await depart(file);
+      await intake.clock.advance({ hours: 2 });
+      for (const file of files) {
+        expect((await intake.act('olga.officer', file, 'turned-back', REASONS, {})).body).toMatchObject({ state: 'suspended' });
+        expect(await calledFor(6, ...files)).toEqual([[], []]);
+      }
+      for (const file of files) await intake.alert('AL-07', file);
+      expect(
+        files.flatMap(({ caseRef }) => intake.notification.neighbour.of(AttentionRaised, caseRef)).map(({ code }) => code),
+      ).not.toContain('AL-36');
+    },
+  );
+
+  const arrives = async (file: CaseFile) => {
+    const met = { caseRef: file.caseRef, version: 1, partnerId: randomUUID(), at: intake.clock.now().toISOString() };
+    await intake.partner.say(messageOf(ArrivalConfirmed, { ...met, condition: 'concern', handoverAccepted: true }));
+    await until(async () => (await intake.stateOf(file)) === 'arrived');
+  };
+
+  test.each(['mother', 'child'])('AL-36: nor when they leave, are diverted and arrive together, the %s first', async (first) => {
+    const files = await inOrder(first);
+    const diversion = { reasons: 'Weather.', place: 'ACC', scheduledArrivalAt: `${travelDay}T19:00:00.000Z` };
+    for (const file of files) expect((await depart(file)).body).toMatchObject({ state: 'departed' });
+    for (const step of [(file: CaseFile) => intake.act('olga.officer', file, 'diverted', diversion, {}), arrives])
+      for (const file of files) {
+        await step(file);
+        expect(await calledFor(60, ...files)).toEqual([[], []]);
+      }
+  });
+
+  test('AL-36: the call for a child does not end by its arriving alone', async () => {
+    const [, child] = await withMother();
+    await depart(child);
+    await calledFor(420, child);
+    await arrives(child);
+    expect(await calledFor(1, child)).toEqual([['AL-36:without-parent']]);
+  });
+
+  test('AL-36: nobody is called for a mother whose child was meant to stay, and taken off the journey before she left', async () => {
+    const [mother, child] = await withMother();
+    await intake.clock.moveTo(new Date(`${travelDay}T08:00:00Z`));
+    await intake.send('patch', 'olga.officer', await journeyOf(mother), { returns: [mother.caseRef] }, { revision: 1 });
+    await isAssessed(mother);
+    await intake.act('sara.senior', mother, 'separation', REASONS);
+    await intake.clock.advance({ minutes: 1 });
+    await intake.act('olga.officer', mother, 'rechecks', { kind: 'papers-and-plan', outcome: 'holds' });
+    expect((await depart(mother)).body).toMatchObject({ state: 'departed' });
+    await intake.act('mona.monitor', child, 'stop', { reasons: 'It is ill.' }, {});
+    expect(await calledFor(180, mother)).toEqual([[]]);
   });
 
   test('a child that only travels along has no guardian: without a parent on that return, nothing is approved and nobody leaves', async () => {

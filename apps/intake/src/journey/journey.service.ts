@@ -219,7 +219,7 @@ export class JourneyService {
     await this.askWhoWaits(tx, [...standings.values()], { journeyId, legs }, now);
     if (before !== undefined) {
       await this.outbox.add(tx, alertsOf([...standings.values()], journeyId, version, [before.departsAt, hours.departsAt], now));
-      await this.cases.callForChildren(tx, [...standings.values()], now);
+      await this.cases.wakeFamily(tx, [...standings.values()]);
     }
     return hoursOf({ ...row, returns });
   }

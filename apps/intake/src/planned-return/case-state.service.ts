@@ -3,13 +3,13 @@ import { Outbox } from '@safeguard/messaging';
 import type { Tx } from '@safeguard/persistence';
 import type { CaseStanding } from './case-standing.js';
 import { loadCaseStandings } from './case-standing.queries.js';
-import { mayBeCountedOn, withoutParent } from './child-gone-ahead.js';
 import { addressedToInvited, namingInvited, whoIsInvited } from './invited.queries.js';
+import { mayBeCountedOn, mayBeParted, withPartings } from './parted-on-the-way.js';
 import { deriveState } from './return-state.js';
 import type { DerivedState } from './return-state.js';
 import { stateChange } from './state-change.js';
 import type { Announcement } from './state-change.js';
-import { childrenGoneAhead, storeDerivedStates } from './state-change.queries.js';
+import { partingsOf, storeDerivedStates, wakeGoneAhead } from './state-change.queries.js';
 
 /** A case and what was derived from it. */
 export interface DerivedCase {
@@ -32,8 +32,7 @@ export class CaseStateService {
    * announcements first, then `return.status-changed`, `return.suspended` or `return.updated`, and the alerts that rise or clear.
    */
   async rederive(tx: Tx, returnIds: readonly string[], at: Date, announcements?: readonly Announcement[]): Promise<DerivedCase[]> {
-    const standings = await loadCaseStandings(tx, returnIds);
-    const cases = standings.map((standing) => ({ standing, derived: deriveState(standing, at) }));
+    const cases = await this.derive(tx, returnIds, at);
     const changes = cases.map(({ standing, derived }) => stateChange(standing, derived, at, announcements));
     await storeDerivedStates(tx, changes, at);
     await this.announce(
@@ -41,16 +40,27 @@ export class CaseStateService {
       changes.flatMap(({ messages }) => messages),
     );
     const moved = cases.flatMap(({ standing, derived }) => (derived.state === standing.stored.announcedState ? [] : [standing]));
-    await this.callForChildren(tx, moved, at);
+    await this.wakeFamily(tx, moved);
     return cases;
   }
 
-  /** After the state or the journey of these has changed: a child whose departure was recorded first may now be on the way alone. */
-  async callForChildren(tx: Tx, changed: readonly CaseStanding[], at: Date): Promise<void> {
-    const parents = changed.filter(mayBeCountedOn).map(({ returnId }) => returnId);
-    if (parents.length === 0) return;
-    const alerts = (await childrenGoneAhead(tx, parents)).map((child) => withoutParent(child, at));
-    if (alerts.length > 0) await this.outbox.add(tx, alerts);
+  private async derive(tx: Tx, returnIds: readonly string[], at: Date): Promise<DerivedCase[]> {
+    const cases = (await loadCaseStandings(tx, returnIds)).map((standing) => ({ standing, derived: deriveState(standing, at) }));
+    const away = cases.flatMap(({ standing, derived }) => (mayBeParted(standing, derived) ? [standing.returnId] : []));
+    const partings = await partingsOf(tx, away);
+    if (partings.length === 0) return cases;
+    return cases.map(({ standing, derived }) => {
+      const own = partings.filter(({ returnId }) => returnId === standing.returnId);
+      return { standing, derived: withPartings(derived, own, at) };
+    });
+  }
+
+  /** After the state or the journey of these has changed: a parent or child who left first may be on the way alone now, or no more. */
+  wakeFamily(tx: Tx, changed: readonly CaseStanding[]): Promise<void> {
+    return wakeGoneAhead(
+      tx,
+      changed.filter(mayBeCountedOn).map(({ returnId }) => returnId),
+    );
   }
 
   /** Somebody was let in or shown out: what is open of the case is theirs too, or no more. */

@@ -1,7 +1,7 @@
 import type { ReturnState } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
-import type { ChildOnTheWay } from './child-gone-ahead.js';
 import { listOfType, listParameter, millisecondsOf } from './list-parameter.js';
+import type { Parting } from './parted-on-the-way.js';
 import type { StateChange } from './state-change.js';
 
 const SUSPEND = `
@@ -61,7 +61,12 @@ export async function storeDerivedStates(tx: Tx, changes: readonly StateChange[]
   ]);
 }
 
-/** The children on the way whose named parent is one of these, and does not travel with them. */
-export function childrenGoneAhead(tx: Tx, parents: readonly string[]): Promise<ChildOnTheWay[]> {
-  return tx.query('SELECT case_ref AS "caseRef", organisation, country FROM children_gone_ahead($1)', [parents]);
+export async function partingsOf(tx: Tx, returnIds: readonly string[]): Promise<Parting[]> {
+  if (returnIds.length === 0) return [];
+  return tx.query('SELECT return_id AS "returnId", reason, unrecorded_since AS "unrecordedSince" FROM partings_of($1)', [returnIds]);
+}
+
+/** Parents and children of these who have left become due: whoever acts here may not see their cases. */
+export async function wakeGoneAhead(tx: Tx, returnIds: readonly string[]): Promise<void> {
+  if (returnIds.length > 0) await tx.query('SELECT wake_gone_ahead($1)', [returnIds]);
 }
