@@ -244,7 +244,9 @@ export function departureObstacles(
   // A separation that was meant for a brother frees the mother from everybody: to leave her child, it is taken off the journey.
   const childStays = alone.length === 0 && record.family.some(({ stranded }) => stranded === true);
   const childLeft = alone.length === 0 && !childStays && leavesChildUnassessed(standing, record);
-  const expired = standing.approval !== null && dueAt('T-16', standing.approval.grantedAt) < now;
+  // A departure is recorded up to half a day before the journey leaves, which lengthens no approval.
+  const leavesAt = record.departsAt !== null && record.departsAt > now ? record.departsAt : now;
+  const expired = standing.approval !== null && dueAt('T-16', standing.approval.grantedAt) < leavesAt;
   const time = timeObstacles(standing, departedAt, now);
   return [
     ...(judged.approval.is === 'stands' && standing.departure === null ? [] : [{ guard: 'case', about: ['not-approved'] } as const]),

@@ -245,6 +245,19 @@ describe('a departure is refused, and says why', () => {
     expect(codes(body)).toEqual(expect.arrayContaining(['not-approved', 'G-02', 'T-16']));
   });
 
+  test('T-16: an approval that ends before the flight leaves carries nobody who is recorded early', async () => {
+    const file = await givenTraveller();
+    await intake.clock.moveTo(new Date(`${travelDay}T02:00:00Z`));
+    const endsAt = async (hour: string) => {
+      const aged = `UPDATE approval SET granted_at = $2::timestamptz - interval '30 days' WHERE return_id = $1`;
+      await intake.outside.query(aged, [file.returnId, `${travelDay}T${hour}:00Z`]);
+      const guard = 'SELECT hour_obstacles($1, journey_id) AS open FROM journey_return WHERE return_id = $1';
+      return [(await intake.outside.query(guard, [file.returnId])).rows[0].open, codes((await depart(file)).body)];
+    };
+    expect(await endsAt('09:00')).toEqual([['G-13'], ['T-16']]);
+    expect(await endsAt('10:01')).toEqual([[], []]);
+  });
+
   test('G-11: the latest answer counts; a consent that is taken back suspends at once and tells the counsellor (AL-15)', async () => {
     const file = await givenTraveller();
     const failed = await intake.act('olga.officer', file, 'rechecks', {

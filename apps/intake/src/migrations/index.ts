@@ -171,6 +171,7 @@ import { CheckedBeforeTheRefusal1772000000010 } from './1772000000010-checked-be
 import { BackAfterLeaving1772000000100 } from './1772000000100-back-after-leaving.js';
 import { ChildGoneAhead1772000000110 } from './1772000000110-child-gone-ahead.js';
 import { JourneyTaken1772000000120 } from './1772000000120-journey-taken.js';
+import { ApprovedUntilTheFlight1772000000400 } from './1772000000400-approved-until-the-flight.js';
 
 /** Intake's schema, oldest first. */
 
@@ -345,6 +346,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   BackAfterLeaving1772000000100,
   ChildGoneAhead1772000000110,
   JourneyTaken1772000000120,
+  ApprovedUntilTheFlight1772000000400,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),
