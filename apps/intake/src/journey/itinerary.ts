@@ -29,10 +29,15 @@ export interface ToldLeg extends Omit<Leg, 'contact'> {
   readonly contact: { readonly organisation: string; readonly name: string | null; readonly phone: string | null };
 }
 
-export const withoutReceiver = ({ contact: { organisation }, ...leg }: Leg): ToldLeg => ({
+export const withoutReceiver = ({ contact: { organisation }, ...leg }: ToldLeg): ToldLeg => ({
   ...leg,
   contact: { organisation, name: null, phone: null },
 });
+
+/** Legs were once taken without a contact. */
+export type StoredLeg = Omit<ToldLeg, 'contact'> & { readonly contact?: ToldLeg['contact'] | null };
+
+export const storedLeg = (leg: StoredLeg): ToldLeg => ({ ...leg, contact: leg.contact ?? { organisation: '', name: null, phone: null } });
 
 export interface ItineraryProblem {
   readonly pointer: string;
@@ -40,13 +45,13 @@ export interface ItineraryProblem {
   readonly detail: string;
 }
 
-const hour = (leg: Leg, end: 'departs' | 'arrives'): Date | null => {
+const hour = (leg: ToldLeg, end: 'departs' | 'arrives'): Date | null => {
   const zone = end === 'departs' ? leg.departsZone : leg.arrivesZone;
   return isZone(zone) ? instantOf({ local: end === 'departs' ? leg.departsLocal : leg.arrivesLocal, zone }) : null;
 };
 
 /** Every field of the legs that cannot be travelled: no such zone or hour, arrival before departure, a gap between legs. */
-export function itineraryProblems(legs: readonly Leg[]): ItineraryProblem[] {
+export function itineraryProblems(legs: readonly ToldLeg[]): ItineraryProblem[] {
   const problems: ItineraryProblem[] = [];
   let arrivedAt: Date | null = null;
   for (const [index, leg] of legs.entries()) {
@@ -82,7 +87,7 @@ export function itineraryProblems(legs: readonly Leg[]): ItineraryProblem[] {
 }
 
 /** First departure and last arrival of legs that have no problems. */
-export function itineraryHours(legs: readonly Leg[]): { readonly departsAt: Date; readonly arrivesAt: Date } | null {
+export function itineraryHours(legs: readonly ToldLeg[]): { readonly departsAt: Date; readonly arrivesAt: Date } | null {
   const [first, last] = [legs.at(0), legs.at(-1)];
   if (first === undefined || last === undefined) return null;
   const [departsAt, arrivesAt] = [hour(first, 'departs'), hour(last, 'arrives')];

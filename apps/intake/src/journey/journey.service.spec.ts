@@ -5,6 +5,7 @@ import { ActingIntake, APPROVE } from '../../test/acting-intake.js';
 import { becomes, dayFromNow, OLGA } from '../../test/case-file.js';
 import type { CaseFile } from '../../test/case-file.js';
 import { confirmationMessage } from '../../test/running-intake.js';
+import { JourneyService } from './journey.service.js';
 
 let intake: ActingIntake;
 beforeAll(async () => {
@@ -120,6 +121,21 @@ test('every impossible field is named; a time that has passed is none', async ()
 test('a leg says who receives the person at its end', async () => {
   const { status, body } = await plan([await intake.given()], { legs: legs().map((leg) => ({ ...leg, contact: undefined })) });
   expect([status, body.errors?.[0]]).toMatchObject([422, { pointer: '#/legs/0/contact' }]);
+});
+
+test('a leg that was stored without saying so is read as naming nobody', async () => {
+  const file = await intake.given();
+  const journeys = intake.app.get(JourneyService);
+  const asBefore = journeys.plan.bind(journeys);
+  journeys.plan = (caller, { returns }) => {
+    journeys.plan = asBefore;
+    return asBefore(caller, { returns, legs: legs().map((leg) => ({ ...leg, contact: undefined as never })) });
+  };
+  const { journeyId } = (await plan([file])).body;
+  const nobody = legs().map(() => ({ contact: { organisation: '', name: null, phone: null } }));
+  expect((await intake.get('olga.officer', `/api/returns/${file.caseRef}/departure`)).body).toMatchObject({ journeys: [{ legs: nobody }] });
+  for (const user of ['olga.officer', 'mona.monitor'] as const)
+    expect((await intake.get(user, `/api/journeys/${journeyId}?purpose=oversight`)).body).toMatchObject({ legs: nobody });
 });
 
 test('3.4, T-03: no date is set for somebody unfit to travel', async () => {

@@ -19,8 +19,8 @@ import type { CaseStanding } from '../planned-return/case-standing.js';
 import { deriveState } from '../planned-return/return-state.js';
 import { CRITICAL_BEFORE_TRAVEL_HOURS } from '../time/timers.js';
 import { HOUR_MS } from '../time/working-days.js';
-import { itineraryHours, itineraryProblems, withoutReceiver } from './itinerary.js';
-import type { Leg, ToldLeg } from './itinerary.js';
+import { itineraryHours, itineraryProblems, storedLeg, withoutReceiver } from './itinerary.js';
+import type { StoredLeg, ToldLeg } from './itinerary.js';
 import type { JourneyCancellationDto, JourneyChangeDto, JourneyDto } from './journey.dto.js';
 import { journeyRefusal, REFUSALS } from './journey-refusal.js';
 import type { JourneyRefusal } from './journey-refusal.js';
@@ -31,7 +31,7 @@ import type { ReviewedPlan, Route } from './route.js';
 
 interface SavedLegs {
   readonly journeyId: string;
-  readonly legs: readonly Leg[];
+  readonly legs: readonly ToldLeg[];
 }
 
 /** Without its legs: they name who waits where, and answers to writes are remembered. */
@@ -42,10 +42,6 @@ export interface JourneyHours {
   readonly arrivesAt: string;
   readonly cancelled: boolean;
   readonly returns: readonly string[];
-}
-
-export interface JourneyAnswer extends JourneyHours {
-  readonly legs: readonly Leg[];
 }
 
 /** With names and numbers for those alone who need them. */
@@ -63,7 +59,7 @@ export interface TakenJourney extends JourneyHours {
 interface Planned {
   readonly kind: Extract<ActKind, 'plan-journey' | 'change-journey' | 'cancel-journey'>;
   readonly before: StoredJourney | undefined;
-  readonly legs: readonly Leg[];
+  readonly legs: readonly ToldLeg[];
   /** Case references. */
   readonly returns: readonly string[];
   readonly reason: string | undefined;
@@ -120,7 +116,7 @@ export class JourneyService {
   }
 
   /** The same with their legs, and who receives the person at the end of each: opened when it is called, after the transaction. */
-  async serving(tx: Tx, returnId: string): Promise<() => Promise<JourneyAnswer[]>> {
+  async serving(tx: Tx, returnId: string): Promise<() => Promise<ToldJourney[]>> {
     const journeys = await journeysOf(tx, returnId);
     return async () => {
       if (journeys.length === 0) return [];
@@ -258,15 +254,15 @@ export class JourneyService {
   }
 
   /** Opened by the key of any return it serves: the last of them takes the legs along when its person is erased. */
-  private async legsOf(journey: StoredJourney): Promise<readonly Leg[]> {
+  private async legsOf(journey: StoredJourney): Promise<readonly ToldLeg[]> {
     return journey.key === null ? [] : this.legsIn(await this.vault.openCase(journey.key.returnId), journey);
   }
 
-  private legsIn(vault: CaseVault, { journeyId, version, sealed, key }: StoredJourney): readonly Leg[] {
+  private legsIn(vault: CaseVault, { journeyId, version, sealed, key }: StoredJourney): readonly ToldLeg[] {
     if (key === null) return [];
     const place = placeOf({ journeyId, version });
     const own = vault.open(place, Buffer.from(key.sealed, 'base64'));
-    return this.vault.openRow(Buffer.from(own.key, 'base64'), place, sealed) as readonly Leg[];
+    return (this.vault.openRow(Buffer.from(own.key, 'base64'), place, sealed) as readonly StoredLeg[]).map(storedLeg);
   }
 
   private plannedHours({ kind, legs, before }: Planned, now: Date): { readonly departsAt: Date; readonly arrivesAt: Date } {

@@ -1,6 +1,6 @@
 import { countryOfRegion } from '@safeguard/contracts';
 import { dayOf } from '../time/working-days.js';
-import type { Leg } from './itinerary.js';
+import type { ToldLeg } from './itinerary.js';
 
 /** Where a journey begins, passes and ends, and when: what is on record of its legs in the clear, for the guard that comes last. */
 export interface Route {
@@ -21,7 +21,7 @@ export interface ReviewedPlan {
   readonly transitCountries: readonly string[];
 }
 
-export function routeOf(legs: readonly Leg[]): Route | null {
+export function routeOf(legs: readonly ToldLeg[]): Route | null {
   const [first, last] = [legs.at(0), legs.at(-1)];
   if (first === undefined || last === undefined) return null;
   return {
