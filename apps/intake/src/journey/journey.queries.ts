@@ -47,6 +47,19 @@ export function journeysOf(tx: Tx, returnId: string): Promise<StoredJourney[]> {
   );
 }
 
+/** When the other journeys leave that serve these returns now. */
+export function departuresBeside(
+  tx: Tx,
+  returnIds: readonly string[],
+  journeyId: string,
+): Promise<{ returnId: string; departsAt: Date }[]> {
+  return tx.query(
+    `SELECT r.return_id AS "returnId", j.departs_at AS "departsAt" FROM journey_return r JOIN journey j USING (journey_id, version)
+      WHERE r.return_id = ANY ($1) AND j.journey_id <> $2 AND NOT j.cancelled AND ${NEWEST}`,
+    [returnIds, journeyId],
+  );
+}
+
 export interface NewJourneyVersion {
   readonly journeyId: string;
   readonly version: number;

@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import { ReturnHourChanged } from '@safeguard/contracts';
+import { AttentionRaised, ReturnHourChanged } from '@safeguard/contracts';
 import { until } from '@safeguard/testing';
 import { ActingIntake, APPROVE } from '../../test/acting-intake.js';
 import { becomes, dayFromNow, OLGA } from '../../test/case-file.js';
@@ -60,6 +60,17 @@ test('serves many returns, moves freely inside the window without a revision, an
   expect(rows.map(({ said: each, subject }) => `${each} ${subject}`).sort()).toEqual(entries.sort());
   // Answers to writes are remembered: they name nobody.
   expect([planned.body.legs, moved.body.legs]).toEqual([undefined, undefined]);
+});
+
+test('AL-27: another airport at the same hour is told, by a change and by a second journey alike', async () => {
+  const [changed, doubled, fresh] = [await intake.given(), await intake.given(), await intake.given()];
+  const toAbuja = legs().map((leg) => (leg.to === 'LOS' ? { ...leg, to: 'ABV' } : leg));
+  await change((await plan([changed])).body.journeyId, { legs: toAbuja }, 1);
+  await plan([doubled]);
+  expect((await plan([fresh, doubled], { legs: toAbuja })).status).toBe(201);
+  for (const file of [changed, doubled])
+    expect((await intake.alert('AL-27', file))['audience']).toContainEqual(expect.objectContaining({ role: 'partner-coordinator' }));
+  expect(intake.notification.neighbour.of(AttentionRaised, fresh.caseRef).map(({ code }) => code)).not.toContain('AL-27');
 });
 
 test('outside the window of one of them it is refused: revise first', async () => {

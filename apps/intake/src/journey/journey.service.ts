@@ -24,7 +24,7 @@ import type { StoredLeg, ToldLeg } from './itinerary.js';
 import type { JourneyCancellationDto, JourneyChangeDto, JourneyDto } from './journey.dto.js';
 import { journeyRefusal, REFUSALS } from './journey-refusal.js';
 import type { JourneyRefusal } from './journey-refusal.js';
-import { findJourney, hoursOfArrival, insertJourneyVersion, journeysOf, travelFactsOf } from './journey.queries.js';
+import { departuresBeside, findJourney, hoursOfArrival, insertJourneyVersion, journeysOf, travelFactsOf } from './journey.queries.js';
 import type { HourOfArrival, StoredJourney } from './journey.queries.js';
 import { lastDayOf, routeOf } from './route.js';
 import type { ReviewedPlan, Route } from './route.js';
@@ -213,11 +213,32 @@ export class JourneyService {
       });
     }
     await this.askWhoWaits(tx, [...standings.values()], { journeyId, legs }, now);
-    if (before !== undefined) {
+    if (before === undefined) await this.tellOfSecond(tx, served, row, now);
+    else {
       await this.outbox.add(tx, alertsOf([...standings.values()], journeyId, version, [before.departsAt, hours.departsAt], now));
       await this.cases.wakeFamily(tx, [...standings.values()]);
     }
     return hoursOf({ ...row, returns });
+  }
+
+  /** A second journey can be taken in the place of the first, and may end at another airport at the same hour: it is a change too. */
+  private async tellOfSecond(
+    tx: Tx,
+    served: readonly CaseStanding[],
+    planned: Pick<StoredJourney, 'journeyId' | 'version' | 'departsAt'>,
+    now: Date,
+  ): Promise<void> {
+    const { journeyId, version, departsAt } = planned;
+    const others = await departuresBeside(
+      tx,
+      served.map(({ returnId }) => returnId),
+      journeyId,
+    );
+    const alerts = served.flatMap((standing) => {
+      const departures = others.filter(({ returnId }) => returnId === standing.returnId).map((other) => other.departsAt);
+      return departures.length === 0 ? [] : alertsOf([standing], journeyId, version, [...departures, departsAt], now);
+    });
+    await this.outbox.add(tx, alerts);
   }
 
   /**
