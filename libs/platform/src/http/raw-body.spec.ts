@@ -8,3 +8,7 @@ test('a body that breaks off before anybody reads it ends no process, and says s
   await new Promise((resolve) => file.on('close', resolve));
   await expect(file.toArray()).rejects.toMatchObject({ slug: 'unreadable-body' });
 });
+
+test('a body whose sender left while their token was checked is refused, and nobody waits for it', () => {
+  expect(() => limited(new PassThrough().destroy(), 10)).toThrow('The body ended before it was complete.');
+});

@@ -11,10 +11,13 @@ export interface StreamedRoute {
 }
 
 const tooLarge = (limitBytes: number): Problem => new Problem('too-large', 413, 'The request is larger than accepted.', { limitBytes });
+const brokenOff = (): Problem => new Problem('unreadable-body', 400, 'The body ended before it was complete.');
 
 /** Passes a body on and fails with `too-large` as soon as it exceeds its limit, whatever its Content-Length said. */
 export function limited(body: Readable, limitBytes: number, declaredBytes?: number): Readable {
   if (declaredBytes !== undefined && declaredBytes > limitBytes) throw tooLarge(limitBytes);
+  // Its sender left while their token was checked: it will say nothing more, not even that.
+  if (body.destroyed) throw brokenOff();
   let seen = 0;
   const counter = new Transform({
     transform(chunk: Buffer, _encoding, done): void {
@@ -26,6 +29,6 @@ export function limited(body: Readable, limitBytes: number, declaredBytes?: numb
   // It may fail before anybody reads it, which would end the process. Who reads it later still hears why.
   counter.on('error', () => undefined);
   body.on('error', (error) => counter.destroy(error));
-  body.on('aborted', () => counter.destroy(new Problem('unreadable-body', 400, 'The body ended before it was complete.')));
+  body.on('aborted', () => counter.destroy(brokenOff()));
   return body.pipe(counter);
 }
