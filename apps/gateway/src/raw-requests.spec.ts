@@ -3,7 +3,7 @@ import { createService, loadConfig } from '@safeguard/platform';
 import { testIssuer, until } from '@safeguard/testing';
 import type { TestIssuer } from '@safeguard/testing';
 import { createServer } from 'node:http';
-import type { IncomingMessage, Server } from 'node:http';
+import type { IncomingMessage, Server, ServerResponse } from 'node:http';
 import { connect } from 'node:net';
 import type { AddressInfo } from 'node:net';
 import { GatewayConfig } from './gateway.config.js';
@@ -19,6 +19,7 @@ describe('raw requests', () => {
   let gateway: NestFastifyApplication;
   let token: string;
   const reached: { line: string; body: string; headers: IncomingMessage['headers'] }[] = [];
+  const endless = new Set<ServerResponse>();
 
   /** What is answered until the gateway ends the connection or, where it keeps it, until it has said no more for a while. */
   const send = (bytes: string, patienceMs = 60_000): Promise<string> =>
@@ -49,6 +50,11 @@ describe('raw requests', () => {
       request.on('end', () => {
         reached.push({ line: `${String(request.method)} ${String(request.url)}`, body, headers: request.headers });
         if (request.url?.endsWith('/never') === true) return;
+        if (request.url?.endsWith('/endless') === true) {
+          endless.add(response.on('close', () => endless.delete(response)));
+          response.write('{');
+          return;
+        }
         response
           .setHeader('set-cookie', 'inner=1')
           .setHeader('server', 'inner')
@@ -128,9 +134,26 @@ describe('raw requests', () => {
     const { port } = gateway.getHttpServer().address() as AddressInfo;
     const socket = connect(port, '127.0.0.1').on('error', () => undefined);
     socket.write(head('GET /api/returns/never') + `${link}\r\n`.repeat(16));
-    await until(() => reached.length === 17);
+    await until(() => reached.length > 0);
     socket.destroy();
     await until(async () => statuses(await send(`${link}connection: close\r\n\r\n`))[0] === 200);
+  });
+
+  test('downloads that wait behind another hold no connection to a service once theirs is dropped', async () => {
+    const { port } = gateway.getHttpServer().address() as AddressInfo;
+    const socket = connect(port, '127.0.0.1').on('error', () => undefined);
+    socket.write(head('GET /api/returns/endless').repeat(3));
+    await new Promise((resolve) => socket.once('data', resolve));
+    socket.destroy();
+    expect(statuses(await send(head('GET /api/returns', 'connection: close')))).toEqual([200]);
+    await until(() => endless.size === 0);
+  });
+
+  test('requests do not pile up without end behind one that is not answered', async () => {
+    const { port } = gateway.getHttpServer().address() as AddressInfo;
+    const socket = connect(port, '127.0.0.1').on('error', () => undefined);
+    socket.resume().write(head('GET /api/returns/never') + 'GET /health/live HTTP/1.1\r\nhost: x\r\n\r\n'.repeat(100));
+    await until(() => socket.destroyed).finally(() => socket.destroy());
   });
 
   test('a body on a GET stays here, and the next request of the connection is read from its own beginning', async () => {
@@ -140,8 +163,7 @@ describe('raw requests', () => {
         head('GET /api/returns/next', 'connection: close'),
     );
     expect(statuses(answer)).toEqual([200, 200]);
-    // Either may reach the service first: each goes its own way there.
-    expect(reached.map(({ line, body }) => `${line} ${body}`).sort()).toEqual(['GET /api/returns ', 'GET /api/returns/next ']);
+    expect(reached.map(({ line, body }) => `${line} ${body}`)).toEqual(['GET /api/returns ', 'GET /api/returns/next ']);
     for (const { headers } of reached) expect(headers['content-length']).toBeUndefined();
   });
 

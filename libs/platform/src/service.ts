@@ -12,6 +12,7 @@ import { answerClientError } from './http/client-error.js';
 import { registerBodyParsers } from './http/body-parsers.js';
 import { refuseUnknownMethods } from './http/known-methods.js';
 import { observeRequests } from './http/observe-requests.js';
+import { answerOneAfterAnother } from './http/one-after-another.js';
 import { readOnBeforeAnswers } from './http/read-on.js';
 import type { StreamedRoute } from './http/raw-body.js';
 import { RefuseUndeclaredQuery } from './http/undeclared-query.js';
@@ -92,6 +93,7 @@ export async function createService(options: ServiceOptions, overrides: readonly
   app.useGlobalInterceptors(new RefuseUndeclaredQuery());
   app.useGlobalPipes(problemValidationPipe());
   const fastify = app.getHttpAdapter().getInstance();
+  answerOneAfterAnother(fastify);
   observeRequests(fastify, options.traceContext ?? true);
   registerBodyParsers(fastify, options.streamedRoutes ?? []);
   readOnBeforeAnswers(fastify, options.streamedRoutes ?? []);

@@ -91,19 +91,11 @@ export class Door {
     const taken = this.seated.get(network) ?? 0;
     if (taken >= SEATS) throw tooMany(1);
     this.seated.set(network, taken + 1);
-    const { socket } = request.raw;
-    let isSeated = true;
-    const leave = (): void => {
-      if (!isSeated) return;
-      isSeated = false;
-      socket.off('close', leave);
+    reply.raw.once('close', () => {
       const left = (this.seated.get(network) ?? 1) - 1;
       if (left === 0) this.seated.delete(network);
       else this.seated.set(network, left);
-    };
-    reply.raw.on('close', leave);
-    // An answer that waits behind another on its connection never closes when that is dropped.
-    socket.setMaxListeners(SEATS * 2).on('close', leave);
+    });
     await this.greet(request);
   }
 }
