@@ -1,10 +1,11 @@
 import { Body, Controller, Get, HttpCode, Module, Param, ParseUUIDPipe, Post, Query } from '@nestjs/common';
 import type { NestFastifyApplication } from '@nestjs/platform-fastify';
 import { AreCodedFacts } from '@safeguard/contracts';
+import { until } from '@safeguard/testing';
 import { Type } from 'class-transformer';
 import { IsArray, IsInt, IsObject, IsOptional, IsString, Length, Max, Min, ValidateNested } from 'class-validator';
 import { connect } from 'node:net';
-import type { AddressInfo } from 'node:net';
+import type { AddressInfo, Socket } from 'node:net';
 import { Readable } from 'node:stream';
 import request from 'supertest';
 import { Clock } from './clock.js';
@@ -279,6 +280,20 @@ describe('a service', () => {
     });
     expect(answer).toMatch(/^HTTP\/1\.1 400/);
     await http().get('/health/live').expect(200);
+  });
+
+  test('ends the connection of a broken upload, though its sender keeps it open', async () => {
+    const { port } = app.getHttpServer().address() as AddressInfo;
+    const accepted = new Promise<Socket>((resolve) => app.getHttpServer().once('connection', resolve));
+    const sender = connect({ port, host: '127.0.0.1', allowHalfOpen: true });
+    sender.write('POST /api/cases/imports HTTP/1.1\r\nhost: x\r\ncontent-type: text/csv\r\ntransfer-encoding: chunked\r\n\r\nzz\r\n');
+    try {
+      expect(String(await new Promise((resolve) => sender.once('data', resolve)))).toMatch(/^HTTP\/1\.1 400/);
+      const ours = await accepted;
+      await until(() => ours.destroyed);
+    } finally {
+      sender.destroy();
+    }
   });
 
   test('If-Match: 428 when absent, 400 when it is no revision', async () => {

@@ -14,8 +14,10 @@ export function answerClientError(error: Error & { readonly code?: string }, soc
   }
   const [status, phrase] = STATUS[error.code ?? ''] ?? [400, 'Bad Request'];
   const body = JSON.stringify(problemOfStatus(status).toBody(undefined));
-  socket.end(
+  socket.write(
     `HTTP/1.1 ${String(status)} ${phrase}\r\ncontent-type: application/problem+json; charset=utf-8\r\n` +
       `content-length: ${String(Buffer.byteLength(body))}\r\nconnection: close\r\n\r\n${body}`,
   );
+  // Closed only on our side it would stay, with whatever waits for its body, for as long as the sender likes.
+  socket.destroy();
 }
