@@ -71,6 +71,8 @@ export class LiveStreams implements OnApplicationBootstrap, OnModuleDestroy, Bef
     headers: Readonly<Record<string, number | string | string[] | undefined>>,
     session?: string,
   ): void {
+    // Who left while their token was checked is not heard leaving again.
+    if (response.destroyed) return;
     this.refuseTooMany(caller);
     response.writeHead(200, {
       ...headers,

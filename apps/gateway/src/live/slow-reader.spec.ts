@@ -43,3 +43,14 @@ test('who reads too slowly is let go and holds nobody else up', () => {
   expect(reading.writableEnded).toBe(true);
   expect(read).toBeGreaterThan(0);
 });
+
+test('who left while their token was checked takes no place', async () => {
+  const streams = new LiveStreams(new FeedByHand(), new GatewayConfig());
+  const caller: Caller = { issuer: 'i', userId: 'i|a', organisation: 'authority-north', roles: ['officer'], name: 'a' };
+  const gone = client().destroy();
+  await new Promise((resolve) => gone.on('close', resolve));
+  streams.open(caller, gone as never, {}, 'session');
+  const listening = streams.sessions();
+  streams.onModuleDestroy();
+  expect(listening).toEqual([]);
+});
