@@ -194,7 +194,8 @@ export class EvidenceFileService {
     const parts = openFile(key, sealed);
     try {
       const first = await parts.next();
-      return Readable.from(resumed(first, parts), { objectMode: false });
+      // Ended before its second part is asked for, it would never reach what reads the store.
+      return Readable.from(resumed(first, parts), { objectMode: false }).once('close', () => sealed.destroy());
     } catch (error) {
       sealed.destroy();
       throw error instanceof FileDamaged ? damaged(error) : error;

@@ -4,6 +4,7 @@ import { request as httpRequest } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { Readable } from 'node:stream';
 import { crc32 } from 'node:zlib';
 import type { DemoUserName } from '@safeguard/identity';
 import { until } from '@safeguard/testing';
@@ -15,6 +16,9 @@ import { EICAR, pdf, testClamd } from '../../test/file-services.js';
 import type { TestClamd } from '../../test/file-services.js';
 import { ErasureService } from '../erasure/erasure.service.js';
 import { IdentityVault } from '../identity-vault/identity-vault.service.js';
+import { EvidenceFileService } from './evidence-file.service.js';
+import { newFileKey, sealFile } from './file-seal.js';
+import { FileStore } from './file-store.js';
 import { FileUpkeep } from './file-upkeep.service.js';
 
 let intake: ActingIntake;
@@ -500,6 +504,18 @@ test('a file that the store lost or changed is said to be damaged, before anythi
   expect((await read('olga.officer', file, fileId)).status).toBe(503);
   rmSync(path);
   expect((await read('olga.officer', file, fileId)).status).toBe(503);
+});
+
+test('a file is closed when whoever asked for it leaves before its first byte', async () => {
+  const key = newFileKey();
+  const sealed = Readable.from(sealFile(key, Readable.from([Buffer.alloc(8_000_000)])), { objectMode: false });
+  const store = Object.assign(intake.app.get(FileStore), { open: () => Promise.resolve(sealed) });
+  const content = await intake.app
+    .get(EvidenceFileService)
+    .contentOf(randomUUID(), key)
+    .finally(() => Reflect.deleteProperty(store, 'open'));
+  content.destroy();
+  await until(() => sealed.destroyed);
 });
 
 test('a damaged document keeps nobody from the others on record about them: the record says which it is', async () => {
