@@ -5,7 +5,7 @@ import type { TestIssuer } from '@safeguard/testing';
 import { createServer } from 'node:http';
 import type { IncomingMessage, Server, ServerResponse } from 'node:http';
 import { connect } from 'node:net';
-import type { AddressInfo } from 'node:net';
+import type { AddressInfo, Socket } from 'node:net';
 import { GatewayConfig } from './gateway.config.js';
 import { gatewayOptions } from './gateway.service-options.js';
 import { sessionStore } from '../test/session-store.js';
@@ -199,6 +199,28 @@ describe('raw requests', () => {
     await send(head('POST /api/returns', 'content-type: application/json', 'content-length: 1000') + 'half', 200);
     expect(reached).toEqual([]);
     expect(statuses(await send(head('GET /api/returns', 'connection: close')))).toEqual([200]);
+  });
+
+  test('a client that leaves wakes no operator: neither at once, nor before its answer has begun', async () => {
+    const errors: unknown[] = [];
+    gateway.useLogger({ log: () => undefined, warn: () => undefined, error: (said: unknown) => errors.push(said) });
+    const { port } = gateway.getHttpServer().address() as AddressInfo;
+    const hasty = connect(port, '127.0.0.1', () => hasty.write(head('GET /api/returns'), () => hasty.resetAndDestroy()));
+    await new Promise((resolve) => hasty.on('close', resolve));
+    await send(head('GET /api/returns', 'connection: close'));
+
+    const asked = new Promise<ServerResponse>((resolve) => upstream.once('request', (_request, response) => resolve(response)));
+    const accepted = new Promise<Socket>((resolve) => gateway.getHttpServer().once('connection', resolve));
+    const impatient = connect(port, '127.0.0.1');
+    impatient.write(head('POST /api/returns/never', 'content-type: application/json', 'content-length: 2') + '{}');
+    const [late, ours] = await Promise.all([asked, accepted]);
+    await until(() => late.req.complete);
+    impatient.destroy();
+    await until(() => ours.closed);
+    late.flushHeaders();
+    await until(() => late.closed);
+    await send(head('GET /api/returns', 'connection: close'));
+    expect(errors).toEqual([]);
   });
 
   test('what a service says about itself stays inside', async () => {

@@ -1,6 +1,7 @@
 import type { IncomingMessage } from 'node:http';
 import type { FastifyInstance } from 'fastify';
 import { httpDuration } from '../metrics.js';
+import { problemOfStatus } from '../problem/problem-of.js';
 import { runInTrace, traceFrom } from '../trace.js';
 import type { Trace } from '../trace.js';
 import { CLIENT_NETWORK_HEADER, clientNetwork } from './client-network.js';
@@ -26,7 +27,9 @@ export function observeRequests(fastify: FastifyInstance, inContext: boolean): v
     const client = clientNetwork(request.headers[CLIENT_NETWORK_HEADER], request.ip);
     request.trace = { ...traceFrom(request.headers['traceparent']), client };
     reply.header('x-request-id', request.trace.traceId);
-    if (inContext) runInTrace(request.trace, done);
+    // A connection that was reset has no address any more, by which it could be counted or recorded.
+    if (request.socket.remoteAddress === undefined) done(problemOfStatus(400));
+    else if (inContext) runInTrace(request.trace, done);
     else done();
   });
   // Events of the body's stream come outside: the trace is entered again once it is read.

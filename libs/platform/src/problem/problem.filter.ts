@@ -16,8 +16,9 @@ export class ProblemFilter implements ExceptionFilter {
   catch(error: unknown, host: ArgumentsHost): Observable<never> | undefined {
     if (host.getType() !== 'http') return throwError(() => error);
     const problem = problemOf(error);
-    this.log(problem, error);
-    this.answer(host.switchToHttp().getResponse<FastifyReply>(), problem);
+    const reply = host.switchToHttp().getResponse<FastifyReply>();
+    if (!isLeftUnread(reply, error)) this.log(problem, error);
+    this.answer(reply, problem);
     return undefined;
   }
 
@@ -34,6 +35,12 @@ export class ProblemFilter implements ExceptionFilter {
       this.logger.warn({ err: error, problem: problem.slug }, 'request could not be served');
     }
   }
+}
+
+/** The stream of an answer is ended when whoever asked has left, and reports that as its failure. */
+function isLeftUnread(reply: FastifyReply, error: unknown): boolean {
+  const { code } = (error ?? {}) as { readonly code?: unknown };
+  return (code === 'UND_ERR_ABORTED' || code === 'ERR_STREAM_PREMATURE_CLOSE') && reply.raw.destroyed;
 }
 
 /** Absent only when the address was so malformed that no hook ran. */
