@@ -193,26 +193,33 @@ async function write(w: World): Promise<string> {
 /** Guards, and the safeguards and services they are about; kinds of evidence and causes of a stop are named by one side only. */
 const comparable = (codes: readonly string[]): string[] => codes.filter((code) => /^(G|SG|SV)-|^review-incomplete$/.test(code)).sort();
 
-test('the database judges every case like the pure function does', async () => {
-  let cleared = 0;
-  // Later than anything written here: within one millisecond the two may differ, the database knows parts of it.
-  const at = new Date(Date.now() + 900_000);
-  await fc.assert(
-    fc.asyncProperty(world, async (w) => {
-      const returnId = await write(w);
-      const [standing] = await source.transaction((tx) => loadCaseStandings(tx, [returnId]));
-      const mine = codesOf(clearance(standing!, at).obstacles);
-      const { rows } = await projections.query<{ clearance: string[] }>('SELECT clearance($1, $2)', [returnId, at]);
-      const theirs = rows[0]!.clearance;
-      if (theirs.length === 0) cleared += 1;
-      expect(comparable(mine)).toEqual(comparable(theirs));
-      expect(mine.length === 0).toBe(theirs.length === 0);
-    }),
-    { numRuns: process.env['TEST_FULL'] === '1' ? 4_000 : 200 },
-  );
-  // Random cases are mostly refused: the comparison is worth little unless some pass.
-  expect(cleared).toBeGreaterThan(3);
-});
+/** The full count takes more than the usual three minutes beside other tests. */
+const WITHIN_MS = 900_000;
+
+test(
+  'the database judges every case like the pure function does',
+  async () => {
+    let cleared = 0;
+    // Later than anything written here: within one millisecond the two may differ, the database knows parts of it.
+    const at = new Date(Date.now() + WITHIN_MS);
+    await fc.assert(
+      fc.asyncProperty(world, async (w) => {
+        const returnId = await write(w);
+        const [standing] = await source.transaction((tx) => loadCaseStandings(tx, [returnId]));
+        const mine = codesOf(clearance(standing!, at).obstacles);
+        const { rows } = await projections.query<{ clearance: string[] }>('SELECT clearance($1, $2)', [returnId, at]);
+        const theirs = rows[0]!.clearance;
+        if (theirs.length === 0) cleared += 1;
+        expect(comparable(mine)).toEqual(comparable(theirs));
+        expect(mine.length === 0).toBe(theirs.length === 0);
+      }),
+      { numRuns: process.env['TEST_FULL'] === '1' ? 4_000 : 200 },
+    );
+    // Random cases are mostly refused: the comparison is worth little unless some pass.
+    expect(cleared).toBeGreaterThan(3);
+  },
+  WITHIN_MS,
+);
 
 test('a revision that follows takes everything judged for the earlier one with it', async () => {
   const file = await givenCase(acts, projections);
