@@ -1,32 +1,17 @@
 import type { DeclineReason } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
 import { IS_LIVE } from './support-case.js';
-import type { ConfirmationRow } from './support-case.js';
+import type { ConfirmationRow, ToldPromise } from './support-case.js';
 
 /*
  * Somebody abroad keeps the partner they have until another one leads, also when its promise counts no more. Meanwhile that partner sees the
  * case. Its promise is over, holds nothing and covers nothing: its validity ended with it (`valid_until = ended_at`) until it is let go.
  */
 
-type GoingOn = Omit<
-  ConfirmationRow,
-  | 'validUntil'
-  | 'reaffirmBy'
-  | 'affirmedAt'
-  | 'recordedBy'
-  | 'state'
-  | 'premises'
-  | 'persons'
-  | 'children'
-  | 'adults'
-  | 'placeId'
-  | 'siteChanged'
-> & { readonly caseRef: string };
-
 /** Of promises that ended at this moment, those whose partner stays; their validity ends now. */
-export async function goOnWithout(tx: Tx, ended: readonly string[], abroad: readonly string[], at: Date): Promise<GoingOn[]> {
+export async function goOnWithout(tx: Tx, ended: readonly string[], abroad: readonly string[], at: Date): Promise<ToldPromise[]> {
   if (ended.length === 0 || abroad.length === 0) return [];
-  const [rows] = await tx.query<[GoingOn[], number]>(
+  const [rows] = await tx.query<[ToldPromise[], number]>(
     `UPDATE confirmation k SET version = k.version + 1, valid_until = k.ended_at FROM arrival a
      WHERE k.confirmation_id = ANY ($1) AND k.case_ref = ANY ($2) AND k.ended_at = $3
        AND a.case_ref = k.case_ref AND a.partner_id = k.partner_id AND a.state <> 'called-off'

@@ -96,3 +96,19 @@ export interface SupportCase {
   readonly confirmations: readonly ConfirmationRow[];
   readonly offers: readonly OfferRow[];
 }
+
+/** What other services are told of a promise, but for its validity. */
+export type ToldPromise = Omit<
+  ConfirmationRow,
+  | 'validUntil'
+  | 'reaffirmBy'
+  | 'affirmedAt'
+  | 'recordedBy'
+  | 'state'
+  | 'premises'
+  | 'persons'
+  | 'children'
+  | 'adults'
+  | 'placeId'
+  | 'siteChanged'
+> & { readonly caseRef: string };

@@ -12,7 +12,7 @@ import {
 import type { Audience, DeclineReason, ServiceCode, Severity } from '@safeguard/contracts';
 import type { SupportNeed } from '../need/support-need.js';
 import { isConditional } from '../hour/arrival-hour.js';
-import type { ConfirmationRow, OfferRow, SupportCase } from './support-case.js';
+import type { ConfirmationRow, OfferRow, SupportCase, ToldPromise } from './support-case.js';
 
 export interface RequestHead {
   readonly requestId: string;
@@ -38,22 +38,7 @@ export function supportRequested(head: RequestHead): SupportRequested {
   });
 }
 
-type Confirmed = Omit<
-  ConfirmationRow,
-  | 'validUntil'
-  | 'reaffirmBy'
-  | 'affirmedAt'
-  | 'recordedBy'
-  | 'state'
-  | 'premises'
-  | 'persons'
-  | 'children'
-  | 'adults'
-  | 'placeId'
-  | 'siteChanged'
-  | 'acceptedArrivalAt'
-> & {
-  readonly caseRef: string;
+type Confirmed = Omit<ToldPromise, 'acceptedArrivalAt'> & {
   readonly validUntil: Date;
   /** None yet for one that was just given. */
   readonly acceptedArrivalAt?: string | null;
