@@ -36,5 +36,6 @@ export * from './service.config.js';
 export * from './start-service.js';
 export { charsetAt, LINE_ENDS } from './table-text.js';
 export * from './trace.js';
+export * from './turns.js';
 export * from './problem/is-instant.js';
 export * from './problem/is-reasons.js';

@@ -3,8 +3,7 @@ import type { ChildProcessByStdio } from 'node:child_process';
 import { once } from 'node:events';
 import { createRequire } from 'node:module';
 import type { Readable, Writable } from 'node:stream';
-import { Problem } from '@safeguard/platform';
-import { Turns } from './turns.js';
+import { Problem, Turns } from '@safeguard/platform';
 import type { ZipEntry } from './zip-entries.js';
 
 export interface WorkbookReader {

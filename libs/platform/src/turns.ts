@@ -1,11 +1,11 @@
 import { setTimeout } from 'node:timers/promises';
-import { Problem } from '@safeguard/platform';
+import { Problem } from './problem/problem.js';
 
 const MOST_WAITING = 3;
 /** Well within the time for which the job of an upload is held, and the gateway waits. */
 const WAIT_MS = 15_000;
 
-/** One at a time, for work of which two need more memory than a service may have. */
+/** One at a time, for work of which several would take more memory or connections than a service can spare. */
 export class Turns {
   private last: Promise<void> = Promise.resolve();
   private waiting = 0;
