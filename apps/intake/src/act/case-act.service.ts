@@ -160,7 +160,7 @@ export class CaseActService {
     return this.states.load(tx, await partyOf(tx, returnId));
   }
 
-  /** For an act that changes how somebody travels, and derives no state. */
+  /** For an act that changes how somebody travels, and not the state. */
   wakeFamily(tx: Tx, changed: readonly CaseStanding[]): Promise<void> {
     return this.states.wakeFamily(tx, changed);
   }

@@ -81,6 +81,7 @@ export class AfterDepartureService {
         at: recorded.happenedAt,
         scheduled_arrival_at: scheduledArrivalAt,
       });
+      await this.cases.wakeFamily(tx, [standing]);
       const { departureId, departedAt, outside } = departure;
       // The hour of the last diversion holds, not that of the last entry; the partner goes by what it heard last.
       const isOvertaken = await isDivertedSince(tx, standing.returnId, departureId, recorded.happenedAt);

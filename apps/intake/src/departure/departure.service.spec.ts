@@ -655,8 +655,23 @@ describe('a family', () => {
     for (const step of [(file: CaseFile) => intake.act('olga.officer', file, 'diverted', diversion, {}), arrives])
       for (const file of files) {
         await step(file);
-        expect(await calledFor(60, ...files)).toEqual([[], []]);
+        expect(await calledFor(step === arrives ? 60 : 6, ...files)).toEqual([[], []]);
       }
+  });
+
+  test.each(['mother', 'child'])('AL-36: people are called for the child where the %s alone is diverted, until both are', async (first) => {
+    const [mother, child] = await withMother();
+    const [one, other] = first === 'mother' ? [mother, child] : [child, mother];
+    const divert = (file: CaseFile, hour: string) =>
+      intake.act('olga.officer', file, 'diverted', { reasons: 'Weather.', place: 'ACC', scheduledArrivalAt: `${travelDay}T${hour}Z` }, {});
+    for (const file of [mother, child]) await depart(file);
+    await calledFor(1, mother, child);
+    await divert(one, '19:00:00');
+    expect(await calledFor(11, mother, child)).toEqual([[], ['AL-36:without-parent']]);
+    await divert(other, '21:00:00');
+    expect(await calledFor(11, mother, child)).toEqual([[], ['AL-36:without-parent']]);
+    await divert(other, '19:00:00');
+    expect(await calledFor(11, mother, child)).toEqual([[], []]);
   });
 
   test('AL-36: the call for a child does not end by its arriving alone', async () => {
