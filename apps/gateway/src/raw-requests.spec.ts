@@ -149,6 +149,23 @@ describe('raw requests', () => {
     await until(() => endless.size === 0);
   });
 
+  test('a download that nobody reads is ended after a minute, and gives its connection back', async () => {
+    const accepted = new Promise<Socket>((resolve) => gateway.getHttpServer().once('connection', resolve));
+    const socket = connect((gateway.getHttpServer().address() as AddressInfo).port, '127.0.0.1').on('error', () => undefined);
+    socket.write(head('GET /api/returns/endless'));
+    const ours = await accepted;
+    try {
+      await until(() => ours.bytesWritten > 0);
+      for (const response of endless) response.write(Buffer.alloc(32 * 1_048_576));
+      await until(() => ours.writableNeedDrain);
+      expect(ours.timeout).toBe(60_000);
+      ours.setTimeout(50);
+      await until(() => endless.size === 0);
+    } finally {
+      socket.destroy();
+    }
+  });
+
   test('requests do not pile up without end behind one that is not answered', async () => {
     const { port } = gateway.getHttpServer().address() as AddressInfo;
     const socket = connect(port, '127.0.0.1').on('error', () => undefined);

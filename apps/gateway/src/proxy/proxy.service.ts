@@ -23,7 +23,7 @@ import { forwardedRequestHeaders, forwardedResponseHeaders } from './forwarded-h
 import { brokenLinkPage, laterPage, tooLargePage, withoutMarks } from './letter-links.js';
 import { BODY_LIMIT, METHODS, ROUTES } from './routes.js';
 import type { ProxyRoute } from './routes.js';
-import { STRANGERS, Upstreams } from './upstreams.client.js';
+import { BODY_TIMEOUT_MS, STRANGERS, Upstreams } from './upstreams.client.js';
 
 declare module 'fastify' {
   interface FastifyContextConfig {
@@ -88,6 +88,7 @@ export class Proxy {
       { headers: forwardedResponseHeaders(answer.headers), body: answer.body },
       request.headers['accept-encoding'],
     );
+    endWhenUnread(reply);
     return reply.code(answer.statusCode).headers(headers).send(sent);
   }
 
@@ -100,6 +101,14 @@ export class Proxy {
       throw problemOfUpstream(error, service);
     }
   }
+}
+
+/** The service's connection has no time limit while it waits for the reader: it would be held, with its file, for as long as she stays. */
+function endWhenUnread({ raw }: FastifyReply): void {
+  const { socket } = raw;
+  socket?.setTimeout(BODY_TIMEOUT_MS);
+  // Before Node sets its own limit, or hands the connection to a request that may take longer.
+  raw.prependOnceListener('finish', () => socket?.setTimeout(0));
 }
 
 /** The gateway reads no body: it counts one whose length nobody declared, and passes it on. */

@@ -20,7 +20,7 @@ const GATEWAY = '(gateway)';
 
 const CONNECT_TIMEOUT_MS = 2_000;
 /** An answer that began must go on: this long between two pieces of it. */
-const BODY_TIMEOUT_MS = 60_000;
+export const BODY_TIMEOUT_MS = 60_000;
 
 /** Connections to the services, kept open. */
 @Injectable()
