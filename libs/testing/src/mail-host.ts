@@ -10,6 +10,9 @@ export class MailHost {
   readonly mails: ParsedMail[] = [];
   /** Answers every mail with this SMTP reply code; null = takes it. That there is no such mailbox (550) it says of the address. */
   refusing: number | null = null;
+  /** Greets nobody until this is settled. */
+  hanging: Promise<void> | null = null;
+  connections = 0;
   private constructor(
     private readonly server: SMTPServer,
     readonly url: string,
@@ -22,6 +25,12 @@ export class MailHost {
     const server = new Server({
       authOptional: true,
       disabledCommands: ['STARTTLS'],
+      onConnect: (_session, callback) => {
+        if (box.host !== undefined) box.host.connections += 1;
+        void Promise.resolve(box.host?.hanging).then(() => {
+          callback();
+        });
+      },
       onRcptTo: (_address, _session, callback) => {
         callback(box.host?.refusing === NO_MAILBOX ? Object.assign(new Error('no such mailbox'), { responseCode: NO_MAILBOX }) : null);
       },

@@ -3,7 +3,7 @@ import { Directories, purposeOf } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { decodeCursor, encodeCursor, recordAudit, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
-import { Clock, FieldProblems, newId, Problem, Seal } from '@safeguard/platform';
+import { Clock, FieldProblems, newId, Problem, Seal, Turns } from '@safeguard/platform';
 import { createHash } from 'node:crypto';
 import { ACCOUNT_ID } from '../account/account.js';
 import { digestOf, newSecret } from '../credential/secrets.js';
@@ -34,6 +34,9 @@ const HOUR_MS = 3_600_000;
 /** Lets people in whom no directory knows: by a link, for what the inviter may give, until it is used, ended or over. */
 @Injectable()
 export class Invitations {
+  /** Each holds a database connection until its mail is taken: a mail host that hangs would leave none for signing in. */
+  private readonly sending = new Turns('Other invitations are being sent; nobody was invited. Try again later.');
+
   constructor(
     private readonly transactions: Transactions,
     private readonly seal: Seal,
@@ -57,7 +60,8 @@ export class Invitations {
     const accountId = accountIdOf(caller, who.idempotencyKey);
     const access = this.accessOf({ accountId, roles: dto.roles, caseRef: dto.caseRef ?? null });
     if (access !== undefined) await this.cases.look(access, who);
-    return this.transactions.answer(caller, async (tx) => {
+    const end = await this.sending.take();
+    const answer = this.transactions.answer(caller, async (tx) => {
       // The same request, repeated: it is answered as before, and nobody is written to twice.
       const before = await findOfAccount(tx, accountId);
       if (before !== undefined) return this.view(caller, before);
@@ -66,6 +70,7 @@ export class Invitations {
       if (access !== undefined) await this.cases.grant(access, who);
       return invited;
     });
+    return answer.finally(end);
   }
 
   /**

@@ -1,5 +1,5 @@
 import { oidcIssuers, TokenVerifier } from '@safeguard/identity';
-import { AdjustableClock, Browser, SoftwareAuthenticator } from '@safeguard/testing';
+import { AdjustableClock, Browser, SoftwareAuthenticator, until } from '@safeguard/testing';
 import { IssuerWorld } from '../../test/issuer-world.js';
 import type { Tokens } from '../../test/issuer-world.js';
 
@@ -185,6 +185,25 @@ describe('an invitation', () => {
     world.mail.refusing = null;
     expect(await world.rows('SELECT invitation_id FROM invitation')).toEqual(before);
     expect((await world.ask('carla.coordinator', 'POST', '/api/invitations', COLLEAGUE, 'later')).status).toBe(201);
+  });
+
+  test('a mail host that hangs keeps nobody from signing in', async () => {
+    const { device } = await world.accept(await world.link());
+    const [before, answered] = [world.mail.connections, [] as number[]];
+    let greet = (): void => undefined;
+    world.mail.hanging = new Promise((resolve) => (greet = resolve));
+    const invitations = Array.from({ length: 5 }, async () => {
+      answered.push((await world.ask('carla.coordinator', 'POST', '/api/invitations', COLLEAGUE)).status);
+    });
+    try {
+      await until(() => answered.length > 0 && world.mail.connections > before, 5_000);
+      expect(await world.signInWith(device)).toHaveProperty('access_token');
+      expect(answered).toEqual([503]);
+    } finally {
+      greet();
+      await Promise.all(invitations);
+    }
+    expect(answered).toEqual([503, 201, 201, 201, 201]);
   });
 
   test('an account that ends gets no new token, and its person is not let in again', async () => {
