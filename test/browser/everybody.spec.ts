@@ -125,6 +125,8 @@ describe('everybody around an officer, in the console', () => {
     expect(await barriers(page)).toEqual([]);
     await page.getByRole('button', { name: 'Yes, we can do all of this' }).click();
     await page.getByText('Promised').waitFor();
+    // What they promised, and below it what is needed.
+    expect(await page.getByText(/Psycho-social counselling/).count()).toBe(2);
     await caseworker.reload();
     for (const said of ['Promised', 'Caseworker: Cora Worker', 'On condition that the person arrives by day']) {
       await page.getByText(said).waitFor();

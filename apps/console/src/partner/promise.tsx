@@ -72,10 +72,9 @@ function Stands({ request, givingUp, onDone }: Props) {
 /** What was promised, by whom it is kept, and on what it depends. */
 export function Promised({ mayAnswer, ...props }: Props & { readonly mayAnswer: boolean }) {
   const { t } = useTranslation(['partner', 'terms']);
-  const { confirmation, state } = props.request;
+  const { confirmation } = props.request;
   if (confirmation === undefined) return null;
   const { services, caseworker, alternate, conditions } = confirmation;
-  const isPart = state !== 'confirmed';
   const named = [
     ...(caseworker === null ? [] : [`${t('details.caseworker')}: ${caseworker}`]),
     ...(alternate === null ? [] : [`${t('details.alternate')}: ${alternate}`]),
@@ -87,8 +86,8 @@ export function Promised({ mayAnswer, ...props }: Props & { readonly mayAnswer: 
       {confirmation.state === 'moved' && <Alert color="orange">{t('keep.moved')}</Alert>}
       {confirmation.state === 'awaiting-call-back' && <Alert color="orange">{t('behalf.awaited')}</Alert>}
       {confirmation.state === 'standing' && <Alert color="green">{t('promised')}</Alert>}
-      {/* Below, it is asked for others. */}
-      {isPart && <Text size="sm">{services.map((code) => t(`terms:${code}`)).join(comma())}</Text>}
+      {/* What is needed stands below, and may be more: other partners give the rest. */}
+      <Text size="sm">{services.map((code) => t(`terms:${code}`)).join(comma())}</Text>
       {named.length > 0 && (
         <List size="sm">
           {named.map((line) => (

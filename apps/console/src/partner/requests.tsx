@@ -33,6 +33,7 @@ function Row({ request }: { readonly request: SupportRequest }) {
   const hour = hasArrived ? undefined : request.arrivalHour;
   const unsettled = UNSETTLED[confirmation?.state ?? ''] ?? HOUR_UNSETTLED[hour?.state ?? ''];
   const due = state !== 'confirmed' ? answerBy : confirmation?.state === 'moved' ? confirmation.reaffirmBy : null;
+  const named = state === 'confirmed' && confirmation !== undefined ? confirmation.services : services.map(({ code }) => code);
   return (
     <Paper component={Link} href={href} withBorder p="sm" mb="xs" display="block" c="inherit" td="none">
       <Stack gap={2}>
@@ -61,7 +62,7 @@ function Row({ request }: { readonly request: SupportRequest }) {
           {plannedWeeks !== null && ` · ${t('request.weeks')}: ${format.days(plannedWeeks.from, plannedWeeks.to)}`}
         </Text>
         <Text size="sm" c="dimmed" lineClamp={2}>
-          {services.map(({ code }) => t(`terms:${code}`)).join(' · ')}
+          {named.map((code) => t(`terms:${code}`)).join(' · ')}
         </Text>
       </Stack>
     </Paper>
