@@ -221,6 +221,9 @@ describe('an objection', () => {
     const said = () => intake.notification.neighbour.of(ReturnInvited, file.caseRef);
     await until(() => said()[1]);
     expect(said()).toMatchObject([{ invited: [{ role: 'identifier' }] }, { invited: [{ role: 'identifier' }] }]);
+    // Last, though she came first and sorts first: a list that is too long is cut at its end.
+    await intake.act('olga.officer', file, 'access', { userId: 'https://id.example|rita', role: 'representative' }, {});
+    expect((await until(() => said()[2]))['invited']).toMatchObject([{ role: 'representative' }, { role: 'identifier' }]);
   });
 
   test('is not lodged twice by a double click, and never needs a revision', async () => {

@@ -563,6 +563,20 @@ test.each([
   expect(await service.rows('SELECT state FROM alert')).toEqual([{ state }]);
 });
 
+test('identifiers come last in an audience: however many are let in, they crowd out neither monitor nor counsellor', async () => {
+  const counsellor = { role: 'counsellor', account: service.markOf('clara') };
+  const identifiers = Array.from({ length: 25 }, (_, index) => ({ role: 'identifier', account: service.markOf(`ines-${index}`) }));
+  const [caseRef, audience] = [newId(), [counsellor, { role: 'identifier' }, { role: 'monitor' }]];
+  await service.sendInOrder(
+    messageOf(ReturnInvited, { caseRef, invited: [counsellor, ...identifiers], at: '2027-03-01T09:00:00.000Z' }),
+    attention({ caseRef, code: 'AL-20', severity: 'critical', authority: 'authority-north', audience }),
+  );
+  const ofAuthority = { role: 'identifier', organisation: 'authority-north' };
+  expect(await service.rows('SELECT audience FROM alert')).toEqual([
+    { audience: [ofAuthority, { role: 'monitor' }, counsellor, ...identifiers.slice(0, 17)] },
+  ]);
+});
+
 test.each(['AL-13', 'AL-37'] as const)('%s stays with the monitor when the lawyer takes it on', async (code) => {
   const lawyer = { sub: 'lawyer', organisation: 'legal-aid', roles: ['representative'] };
   await service.send(attention({ code, audience: [{ role: 'monitor' }, { role: 'representative', account: service.markOf('lawyer') }] }));
