@@ -31,7 +31,7 @@ test('what goes up inside an authority stays inside it; contacts without an acco
     { role: 'senior-officer', organisation: 'north' },
   ]);
   expect(escalationOf({ code: 'AL-14', audience, authority: null })?.audience).toEqual([
-    { role: 'supervisory-authority' },
+    { role: 'supervisory-authority', organisation: 'north' },
     { role: 'dpo', organisation: 'north' },
   ]);
   expect(escalationOf({ code: 'AL-19', audience, authority: null })?.audience).toEqual([{ role: 'oversight-body' }, { role: 'monitor' }]);

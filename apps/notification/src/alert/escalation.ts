@@ -49,8 +49,8 @@ const ABOVE: Readonly<Record<string, string>> = {
   'monitor-lead': 'oversight-body',
 };
 
-/** Contacts inside an authority: they are asked in the authority of the case, not everywhere. */
-const OF_AUTHORITY = ['officer', 'senior-officer', 'authority-head', 'dpo'];
+/** Contacts inside an authority, or whom each names for itself: they are asked in the authority of the case, not everywhere. */
+const OF_AUTHORITY = ['officer', 'senior-officer', 'authority-head', 'dpo', 'supervisory-authority'];
 
 export interface Escalation {
   /** As the catalogue names it. */

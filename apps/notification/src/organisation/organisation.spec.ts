@@ -60,6 +60,16 @@ test('an alarm that has gone up and is handed over calls everybody on duty there
   expect(told().sort()).toEqual(['deputy', 'first', 'lead', 'second'].map((name) => [`${name}@example.org`, 'AL-07']));
 });
 
+test('a disclosure goes up to the supervisory authority of the case’s authority, not to whomever another has named', async () => {
+  for (const name of ['north', 'south'])
+    await named({ sub: `dpo-${name}`, organisation: `authority-${name}`, roles: ['dpo'] }, 'supervisory-authority', `${name}@example.org`);
+  const audience = [{ role: 'dpo', organisation: 'authority-north' }, { role: 'monitor' }];
+  await service.send(attention({ code: 'AL-14', severity: 'critical', authority: 'authority-north', audience }));
+  service.clock.advance({ hours: 5 });
+  await service.due();
+  expect(told()).toEqual([['north@example.org', 'Escalated: AL-14']]);
+});
+
 test('working days are those of the organisation: its weekend, its holidays, its clock', async () => {
   const calendar = { timeZone: 'Europe/Berlin', weekend: [6, 7], holidays: ['2027-03-02', '2027-03-03'] };
   expect((await service.call('sara.senior', 'post', '/api/subscriptions/working-days', calendar)).status).toBe(200);
