@@ -9,7 +9,8 @@ import { laneOf } from './delivery.service.js';
 import type { DeliveryOverview } from './delivery-overview.dto.js';
 import { channelCounts, deliveryLog } from './delivery.queries.js';
 import type { LoggedDelivery } from './delivery.queries.js';
-import { endFailure, failingReceivers } from './receiver.queries.js';
+import { failingReceivers } from './receiver.queries.js';
+import { Receivers } from './receivers.service.js';
 
 const PAGE = 50;
 
@@ -27,6 +28,7 @@ const withReason = <T extends { readonly lastFailure: string | null }>(of: T): R
 export class DeliveryLog {
   constructor(
     private readonly transactions: Transactions,
+    private readonly receivers: Receivers,
     private readonly clock: Clock,
   ) {}
 
@@ -46,9 +48,9 @@ export class DeliveryLog {
     return last === undefined ? { items } : { items, nextCursor: encodeCursor([last.createdAt.toISOString(), last.deliveryId]) };
   }
 
-  /** Its owner says that it works again: what waited is sent now. */
-  async resume(tx: Tx, webhookId: string): Promise<void> {
-    await endFailure(tx, laneOf('webhook', webhookId));
+  /** Its owner says that it works again, or ends it. Its alerts end too: one that stayed would keep the next failure from being told. */
+  async endFailure(tx: Tx, webhookId: string): Promise<void> {
+    await this.receivers.succeeded(tx, laneOf('webhook', webhookId));
   }
 }
 

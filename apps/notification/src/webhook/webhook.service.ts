@@ -55,6 +55,7 @@ export class WebhookService {
 
   remove(caller: Caller, webhookId: string): Promise<void> {
     return this.onOwn(caller, webhookId, async (tx, row) => {
+      await this.log.endFailure(tx, webhookId);
       await this.record(tx, caller, 'webhook.remove', row, { subscriptions: await deleteWebhook(tx, webhookId) });
     });
   }
@@ -79,7 +80,7 @@ export class WebhookService {
     return this.onOwn(caller, webhookId, async (tx, row) => {
       const active = { state: 'active', disabledAt: null, disabledReason: null } as const;
       await activateWebhook(tx, webhookId);
-      await this.log.resume(tx, webhookId);
+      await this.log.endFailure(tx, webhookId);
       await this.record(tx, caller, 'webhook.activate', row, { changes: changesBetween(row, active) });
       return viewOf({ ...row, ...active });
     });

@@ -233,6 +233,27 @@ test('a receiver that says that it is gone is believed', async () => {
   expect(hook).toMatchObject({ state: 'disabled', disabledReason: 'gone' });
 });
 
+test('its alert ends when it is switched on again or removed, so that the next time is told though the first was taken on', async () => {
+  const { receiver, path } = await receiving('mona.monitor', { topics: ['AL-02'] });
+  const listed = async () => {
+    await service.settled();
+    return (await service.call('otto.operator', 'get', '/api/alerts?code=AL-28')).body.items as { alertId: string }[];
+  };
+  receiver.behaviour = answers(410);
+  await service.send(attention());
+  await service.due();
+  const [first] = await listed();
+  await service.call('otto.operator', 'post', `/api/alerts/${first?.alertId ?? ''}/acknowledgement`);
+  await service.call('mona.monitor', 'post', `${path}/activation`);
+  expect(await listed()).toEqual([]);
+  service.clock.advance({ minutes: 1 });
+  await service.due();
+  expect(await listed()).toMatchObject([{ state: 'open', reasons: ['webhook-disabled'] }]);
+  await service.call('mona.monitor', 'delete', path);
+  expect(await listed()).toEqual([]);
+  expect((await service.call('otto.operator', 'get', '/api/deliveries')).body.failing).toEqual([]);
+});
+
 test('a test event, the log in pages, and nothing of it for others', async () => {
   const { receiver, path } = await receiving('mona.monitor', { topics: ['AL-03'] });
   for (let index = 0; index < 3; index += 1) {
