@@ -155,13 +155,14 @@ export function listAlerts(
   );
 }
 
-/** Open alerts with a time by which something must be done. */
-export function listDeadlines(tx: Tx, tags: readonly string[], limit: number): Promise<AlertRow[]> {
+/** Alerts with a time by which something must be done. Those that were taken on and are past it come last: many are never closed. */
+export function listDeadlines(tx: Tx, tags: readonly string[], now: Date, limit: number): Promise<AlertRow[]> {
   return tx.query<AlertRow[]>(
     `SELECT ${COLUMNS} FROM alert a WHERE a.state <> 'closed' AND a.group_id IS NULL AND coalesce(a.due_at, a.acknowledge_by) IS NOT NULL
+       AND (a.state = 'open' OR a.due_at IS NOT NULL)
        AND EXISTS (SELECT FROM alert_audience x WHERE x.alert_id = a.alert_id AND x.tag = ANY ($1))
-     ORDER BY coalesce(a.due_at, a.acknowledge_by), a.alert_id LIMIT $2`,
-    [tags, limit],
+     ORDER BY a.state <> 'open' AND a.due_at < $3, coalesce(a.due_at, a.acknowledge_by), a.alert_id LIMIT $2`,
+    [tags, limit, now],
   );
 }
 

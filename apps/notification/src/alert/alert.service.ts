@@ -117,7 +117,7 @@ export class AlertService {
 
   /** What these people must have done by when: the next deadlines, the most urgent first. */
   async deadlines(who: Addressee): Promise<(AlertRow & { at: Date })[]> {
-    const rows = await this.transactions.run(SYSTEM, (tx) => listDeadlines(tx, tagsOf(who), MOST_DEADLINES));
+    const rows = await this.transactions.run(SYSTEM, (tx) => listDeadlines(tx, tagsOf(who), this.clock.now(), MOST_DEADLINES));
     return rows.flatMap((alert) => {
       const at = alert.dueAt ?? alert.acknowledgeBy;
       return at === null ? [] : [{ ...alert, at }];

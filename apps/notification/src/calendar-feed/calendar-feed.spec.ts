@@ -27,6 +27,21 @@ test('deadlines of the caller, with codes and references only, until they are me
   expect(unfolded).not.toMatch(/SG-|olga/);
 });
 
+test('what was taken on long ago crowds out no deadline; a time to take it on is met by that', async () => {
+  const path = await feed();
+  const [taken, ahead] = [attention(), attention({ dueAt: '2027-03-05T12:00:00.000Z' })];
+  await service.send(taken, ahead);
+  await service.db.query(`UPDATE alert SET state = 'acknowledged', acknowledged_by = 'olga'`);
+  const unfolded = async () => (await read(path)).text.replaceAll('\r\n ', '');
+  expect(await unfolded()).not.toContain(taken.caseRef);
+  await service.db.query(
+    `WITH old AS (INSERT INTO alert (alert_id, dedupe_key, code, severity, reasons, audience, state, acknowledged_by, raised_at, due_at)
+       SELECT gen_random_uuid(), n, 'AL-08', 'high', '{}', '[]', 'acknowledged', 'olga', '2026-01-01', '2026-01-02' FROM generate_series(1, 500) n RETURNING *)
+     INSERT INTO alert_audience (tag, raised_at, alert_id, severity) SELECT 'officer', raised_at, alert_id, severity FROM old`,
+  );
+  expect(await unfolded()).toContain(ahead.caseRef);
+});
+
 test('a new address ends the one before; ended, it is gone; a forged one never was', async () => {
   const first = await feed();
   const second = await feed();
