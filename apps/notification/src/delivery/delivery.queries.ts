@@ -58,18 +58,18 @@ export async function giveBack(tx: Tx, deliveryIds: readonly string[], at: Date)
   ]);
 }
 
-/** Receivers that something is due for and that are not left alone now. Jumps from lane to lane along the index. */
+/** Receivers that something is due for and that are not left alone now, of webhooks `limit` at most. Jumps from lane to lane along the index. */
 export async function dueLanes(tx: Tx, at: Date, except: readonly string[], limit: number): Promise<string[]> {
   const rows = await tx.query<{ lane: string }[]>(
     `WITH RECURSIVE each AS (
        (SELECT lane FROM delivery WHERE state = 'pending' ORDER BY lane LIMIT 1)
        UNION ALL
        SELECT (SELECT d.lane FROM delivery d WHERE d.state = 'pending' AND d.lane > each.lane ORDER BY d.lane LIMIT 1)
-       FROM each WHERE each.lane IS NOT NULL)
-     SELECT lane FROM each LEFT JOIN receiver r USING (lane)
-     WHERE lane IS NOT NULL AND lane <> ALL ($2) AND (r.blocked_until IS NULL OR r.blocked_until <= $1)
-       AND EXISTS (SELECT FROM delivery d WHERE d.lane = each.lane AND d.state = 'pending' AND d.attempt_at <= $1)
-     LIMIT $3`,
+       FROM each WHERE each.lane IS NOT NULL),
+     due AS (SELECT lane FROM each LEFT JOIN receiver r USING (lane)
+       WHERE lane IS NOT NULL AND lane <> ALL ($2) AND (r.blocked_until IS NULL OR r.blocked_until <= $1)
+         AND EXISTS (SELECT FROM delivery d WHERE d.lane = each.lane AND d.state = 'pending' AND d.attempt_at <= $1))
+     SELECT lane FROM due WHERE lane NOT LIKE 'webhook:%' UNION ALL (SELECT lane FROM due WHERE lane LIKE 'webhook:%' LIMIT $3)`,
     [at, except, limit],
   );
   return rows.map((row) => row.lane);

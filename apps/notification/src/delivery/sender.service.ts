@@ -19,7 +19,7 @@ import { NotificationConfig } from '../notification.config.js';
 const AT_ONCE = 20;
 /** Handed over for one receiver and not sent yet; what comes on top waits in the database. */
 const MOST_LENT = 64;
-/** Receivers served at the same time; each holds a few connections at most. */
+/** Receivers served at the same time; each holds a few connections at most. Mail, messages and letters come on top: anybody may keep webhooks busy. */
 const MOST_LANES = 200;
 
 /**
@@ -54,8 +54,8 @@ export class Sender implements BeforeApplicationShutdown, Sending {
 
   /** Begins with every receiver that something is due for; waits for none. Returns 0: one round begins all. */
   async begin(): Promise<number> {
-    const free = MOST_LANES - this.serving.size;
-    if (this.isStopping || free <= 0) return 0;
+    if (this.isStopping) return 0;
+    const free = Math.max(0, MOST_LANES - this.serving.size);
     const serving = [...this.serving.keys()];
     const lanes = await this.transactions.run(SYSTEM, (tx) => dueLanes(tx, this.clock.now(), serving, free));
     for (const lane of lanes) this.beginWith(lane);

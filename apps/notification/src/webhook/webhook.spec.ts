@@ -4,6 +4,7 @@ import { until } from '@safeguard/testing';
 import { Webhook } from 'standardwebhooks';
 import { attention, NotificationHarness } from '../../test/harness.js';
 import { answers, closesMidResponse, floods, hangs, Receiver, takes } from '../../test/receiver.js';
+import { Sender } from '../delivery/sender.service.js';
 
 let service: NotificationHarness;
 const receivers: Receiver[] = [];
@@ -252,6 +253,28 @@ test('its alert ends when it is switched on again or removed, so that the next t
   await service.call('mona.monitor', 'delete', path);
   expect(await listed()).toEqual([]);
   expect((await service.call('otto.operator', 'get', '/api/deliveries')).body.failing).toEqual([]);
+});
+
+test('mail does not wait while as many webhooks are served as there is room for', async () => {
+  const { receiver } = await receiving('milan.monitor', { topics: ['AL-03'] });
+  await service.call('mona.monitor', 'post', '/api/subscriptions', { channel: 'email', address: 'm@example.org', topics: ['AL-02'] });
+  receiver.behaviour = hangs;
+  await service.db.query(
+    `WITH many AS (INSERT INTO webhook (webhook_id, user_id, organisation, roles, url, created_at)
+       SELECT gen_random_uuid(), user_id, organisation, roles, url, created_at FROM webhook, generate_series(1, 200) RETURNING *)
+     INSERT INTO delivery (delivery_id, webhook_id, recipient, occasion, channel, lane, address, language, time_zone, content, created_at, attempt_at)
+     SELECT webhook_id, webhook_id, webhook_id, 'test', 'webhook', 'webhook:' || webhook_id, url, 'en', 'UTC', '{"kind":"test"}', created_at, created_at FROM many`,
+  );
+  const sender = service.app.get(Sender);
+  await sender.begin();
+  await service.send(attention());
+  await sender.begin();
+  try {
+    await until(() => service.mail.mails[0], 10_000, 'the mail');
+  } finally {
+    await receiver.stop();
+    await sender.idle();
+  }
 });
 
 test('a test event, the log in pages, and nothing of it for others', async () => {
