@@ -5,7 +5,7 @@ import { until } from './until.js';
 
 const NO_MAILBOX = 550;
 
-/** A mail host of the test's own, that can refuse. */
+/** A mail host of the test's own, that can refuse, and relays nothing to `barred.example`. */
 export class MailHost {
   readonly mails: ParsedMail[] = [];
   /** Answers every mail with this SMTP reply code; null = takes it. That there is no such mailbox (550) it says of the address. */
@@ -31,7 +31,11 @@ export class MailHost {
           callback();
         });
       },
-      onRcptTo: (_address, _session, callback) => {
+      onRcptTo: ({ address }, _session, callback) => {
+        if (address.endsWith('@barred.example')) {
+          callback(Object.assign(new Error('5.7.1 Relay access denied'), { responseCode: 554 }));
+          return;
+        }
         callback(box.host?.refusing === NO_MAILBOX ? Object.assign(new Error('no such mailbox'), { responseCode: NO_MAILBOX }) : null);
       },
       onData: (stream, _session, callback) => {

@@ -91,8 +91,8 @@ function failureOf(error: unknown): SendFailure {
   const { code, responseCode, command, response } = error as Readonly<Partial<Record<string, string>>> & { responseCode?: number };
   const failure = `${code ?? 'failed'}${responseCode === undefined ? '' : ` ${responseCode}`}`;
   if (command === 'API') return new SendFailure(failure, { isFinal: true }); // no address at all
-  const isOfMailbox =
-    command === 'RCPT TO' && responseCode !== undefined && responseCode !== 554 && !/^5\d\d[ -]5\.7\./.test(response ?? '');
+  const isOfAddress = command === 'RCPT TO' && responseCode !== undefined;
+  const isOfMailbox = isOfAddress && responseCode !== 554 && !/^5\d\d[ -]5\.7\./.test(response ?? '');
   const answers = responseCode !== undefined;
-  return new SendFailure(failure, { isFinal: isOfMailbox && responseCode >= 550, isOfReceiver: !isOfMailbox, answers });
+  return new SendFailure(failure, { isFinal: isOfMailbox && responseCode >= 550, isOfReceiver: !isOfMailbox, answers, isOfAddress });
 }

@@ -10,6 +10,8 @@ export class SendFailure extends Error {
       readonly isOfReceiver?: boolean;
       /** It says no, but it answers: the next may be taken, so nothing waits for long. */
       readonly answers?: boolean;
+      /** It was said of one address, and may be true of that alone: the others are tried without a pause. */
+      readonly isOfAddress?: boolean;
       /** The receiver said that it is gone for good. */
       readonly isGone?: boolean;
     },

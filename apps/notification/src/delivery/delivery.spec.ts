@@ -153,6 +153,28 @@ test('what reached nobody because the only mailbox is gone goes up at once, not 
   await service.due();
   await service.due();
   expect(await service.rows(`SELECT escalations FROM alert WHERE code = 'AL-02'`)).toEqual([{ escalations: 1 }]);
+test('an address that the host refuses as it would refuse a sender holds up no other', async () => {
+  await subscribe('mona.monitor', { address: 'm@barred.example', topics: ['AL-02'] });
+  await subscribe('olga.officer', { topics: ['AL-17'] });
+  await service.send(attention(), attention(), attention());
+  await service.due();
+  service.clock.advance({ minutes: 1 });
+  await service.send(attention({ code: 'AL-17', severity: 'critical' }));
+  await service.due();
+  expect(service.mail.mails.map((mail) => mail.subject)).toEqual(['[safeguard] AL-17']);
+  expect(await service.rows(`SELECT FROM delivery WHERE state = 'pending' AND last_failure LIKE '% 554'`)).toHaveLength(3);
+});
+
+test('a host that refuses every address so is told of all the same', async () => {
+  await subscribe('mona.monitor', { address: 'm@barred.example' });
+  await service.send(attention());
+  await service.due();
+  service.clock.advance({ hours: 1 });
+  await service.due();
+  await service.settled();
+  expect(await service.rows(`SELECT reasons FROM alert WHERE code = 'AL-28'`)).toEqual([{ reasons: ['not-delivering'] }]);
+});
+
 });
 
 test('whom an alert reached is found by the alert, not by reading every delivery', async () => {

@@ -25,7 +25,7 @@ export class Receivers {
   async failed(
     tx: Tx,
     { lane, webhookId }: { readonly lane: string; readonly webhookId: string | null },
-    { isGone = false, answers = false }: SendFailure['meaning'],
+    { isGone = false, answers = false, isOfAddress = false }: SendFailure['meaning'],
     begunAt: Date,
   ): Promise<void> {
     const at = this.clock.now();
@@ -38,7 +38,7 @@ export class Receivers {
       await this.raise(tx, lane, webhookId, 'webhook-disabled', at);
       return;
     }
-    await blockReceiver(tx, lane, new Date(at.getTime() + blockMs(failing.failures, answers)));
+    await blockReceiver(tx, lane, new Date(at.getTime() + (isOfAddress ? 0 : blockMs(failing.failures, answers))));
     if (failingMs >= DEAD_AFTER_MS) await this.raise(tx, lane, webhookId, 'not-delivering', at);
   }
 
