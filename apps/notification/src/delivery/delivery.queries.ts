@@ -1,4 +1,5 @@
 import type { Tx } from '@safeguard/persistence';
+import type { AlertHead } from '../alert/alert-messages.js';
 import type { Outgoing, PushChannel } from '../channel/outgoing.js';
 import type { Language } from '../text/catalogue.js';
 import type { Content, Notice } from '../text/notice.js';
@@ -121,6 +122,17 @@ export async function passOnUntold(tx: Tx, alertId: string, at: Date): Promise<v
     `UPDATE alert SET acknowledge_by = $2 WHERE alert_id = $1 AND state = 'open' AND acknowledge_by > $2
        AND NOT EXISTS (SELECT FROM delivery d WHERE d.occasion = 'raised:' || $1::text AND d.state <> 'failed')`,
     [alertId, at],
+  );
+}
+
+/** The alert, if it is open and nothing that was written when it was raised or went up has arrived or still may. */
+export function readUntold(tx: Tx, alertId: string): Promise<AlertHead[]> {
+  return tx.query<AlertHead[]>(
+    `SELECT alert_id AS "alertId", version, code, severity, case_ref AS "caseRef", country, audience FROM alert a
+     WHERE alert_id = $1 AND state = 'open' AND NOT EXISTS (SELECT FROM delivery d WHERE d.state NOT IN ('failed', 'cancelled')
+       AND d.occasion = ANY (ARRAY(SELECT concat_ws(':', 'escalated', a.alert_id, step) FROM generate_series(1, a.escalations) step
+                                   UNION ALL SELECT 'raised:' || a.alert_id)))`,
+    [alertId],
   );
 }
 

@@ -153,6 +153,8 @@ test('what reached nobody because the only mailbox is gone goes up at once, not 
   await service.due();
   await service.due();
   expect(await service.rows(`SELECT escalations FROM alert WHERE code = 'AL-02'`)).toEqual([{ escalations: 1 }]);
+});
+
 test('an address that the host refuses as it would refuse a sender holds up no other', async () => {
   await subscribe('mona.monitor', { address: 'm@barred.example', topics: ['AL-02'] });
   await subscribe('olga.officer', { topics: ['AL-17'] });
@@ -175,6 +177,19 @@ test('a host that refuses every address so is told of all the same', async () =>
   expect(await service.rows(`SELECT reasons FROM alert WHERE code = 'AL-28'`)).toEqual([{ reasons: ['not-delivering'] }]);
 });
 
+test.each([
+  ['never arrived', 550, 1],
+  ['arrived the first time', null, 0],
+])('a mailbox that is gone is nobody who was told: of an alert that %s', async (_, refusing, count) => {
+  await subscribe('olga.officer', {});
+  service.mail.refusing = refusing;
+  await service.send(attention({ code: 'AL-07' }));
+  await service.due();
+  service.mail.refusing = 550;
+  service.clock.advance({ hours: 5 });
+  await service.due();
+  await service.settled();
+  expect(await service.rows(`SELECT FROM alert WHERE dedupe_key LIKE 'AL-28:nobody-told:authority-north:%'`)).toHaveLength(count);
 });
 
 test('whom an alert reached is found by the alert, not by reading every delivery', async () => {

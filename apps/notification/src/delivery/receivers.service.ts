@@ -3,9 +3,12 @@ import { ALERTS, AttentionCleared, AttentionRaised, messageOf } from '@safeguard
 import { Outbox } from '@safeguard/messaging';
 import type { Tx } from '@safeguard/persistence';
 import { Clock } from '@safeguard/platform';
+import { nobodyTold } from '../alert/alert-messages.js';
 import type { SendFailure } from '../channel/send-failure.js';
+import type { Content } from '../text/notice.js';
 import { WebhookState } from '../webhook/webhook-state.service.js';
 import { blockMs, DEAD_AFTER_MS, DISABLED_AFTER_MS } from './back-off.js';
+import { passOnUntold, readUntold } from './delivery.queries.js';
 import { blockReceiver, countFailure, endFailure } from './receiver.queries.js';
 
 const CODE = 'AL-28' as const;
@@ -40,6 +43,13 @@ export class Receivers {
     }
     await blockReceiver(tx, lane, new Date(at.getTime() + (isOfAddress ? 0 : blockMs(failing.failures, answers))));
     if (failingMs >= DEAD_AFTER_MS) await this.raise(tx, lane, webhookId, 'not-delivering', at);
+  }
+
+  /** An address counted as somebody who is told, and was none. Where there was no other the alert goes up; where it has, operators hear. */
+  async givenUp(tx: Tx, content: Content, at: Date): Promise<void> {
+    if (content.kind === 'digest' || content.alertId === null) return;
+    if (content.kind === 'raised') await passOnUntold(tx, content.alertId, at);
+    else await this.outbox.add(tx, nobodyTold(await readUntold(tx, content.alertId), at));
   }
 
   async succeeded(tx: Tx, lane: string): Promise<void> {

@@ -8,7 +8,7 @@ import { SendFailure } from '../channel/send-failure.js';
 import { SmsClient } from '../channel/sms.client.js';
 import { WebhookClient } from '../channel/webhook.client.js';
 import { LEASE_MS, MOST_ATTEMPTS, nextAttempt } from './back-off.js';
-import { dueLanes, giveBack, markFailed, markSent, passOnUntold, takeDeliveries } from './delivery.queries.js';
+import { dueLanes, giveBack, markFailed, markSent, takeDeliveries } from './delivery.queries.js';
 import type { TakenDelivery } from './delivery.queries.js';
 import { Receivers } from './receivers.service.js';
 import { Wake } from './wake.service.js';
@@ -194,8 +194,7 @@ export class Sender implements BeforeApplicationShutdown, Sending {
     if (isOver) this.logger.error({ deliveryId, failure, attempts }, 'a delivery is given up');
     await this.transactions.run(SYSTEM, async (tx) => {
       await markFailed(tx, deliveryId, failure, isOver ? null : nextAttempt(attempts, at));
-      if (isOver && delivery.content.kind === 'raised' && delivery.content.alertId !== null)
-        await passOnUntold(tx, delivery.content.alertId, at);
+      if (isOver) await this.receivers.givenUp(tx, delivery.content, at);
       if (meaning.isOfReceiver === true) await this.receivers.failed(tx, delivery, meaning, begunAt);
     });
   }
