@@ -57,6 +57,8 @@ const LONGER_THAN_ANYBODY_WAITS_MS = 5_500;
 @Injectable()
 export class Neighbour {
   answer: Answer = { stands: true, reasons: [] };
+  /** By case, where it is another. */
+  readonly answerAbout = new Map<string, Answer>();
   /** Runs while intake waits for the answer: what commits in between. */
   meanwhile: () => Promise<void> = () => Promise.resolve();
   /** What partners say they found after a return. */
@@ -69,12 +71,13 @@ export class Neighbour {
   readonly questions: object[] = [];
   readonly events: { readonly type: string; readonly data: Record<string, unknown> }[] = [];
 
-  async asked(question: object): Promise<object> {
+  async asked(question: { readonly caseRef: string }): Promise<object> {
     this.questions.push(question);
     await this.meanwhile();
-    if (this.answer === 'fails') throw new Error('out of order');
-    if (this.answer === 'silence') await new Promise((resolve) => setTimeout(resolve, LONGER_THAN_ANYBODY_WAITS_MS));
-    return typeof this.answer === 'string' ? {} : this.answer;
+    const answer = this.answerAbout.get(question.caseRef) ?? this.answer;
+    if (answer === 'fails') throw new Error('out of order');
+    if (answer === 'silence') await new Promise((resolve) => setTimeout(resolve, LONGER_THAN_ANYBODY_WAITS_MS));
+    return typeof answer === 'string' ? {} : answer;
   }
 
   heard(batch: readonly Received<object>[]): void {

@@ -21,6 +21,19 @@ import type { StandingQuestion } from './standing-question.js';
 /** Somebody waits at a screen; country-risk and reintegration-partner answer from one indexed read. */
 const ANSWER_WITHIN_MS = 5_000;
 
+type Refuse<Found> = (tx: Tx, standing: CaseStanding, now: Date) => Promise<Found>;
+
+/** A case as it was read, and what reintegration-partner is told with the question. */
+interface Asked {
+  readonly standing: CaseStanding;
+  readonly found: Pick<SupportStandingQuestion, 'related' | 'heardConditions' | 'departing'>;
+}
+
+function required(heard: Standing | Problem): Standing {
+  if (heard instanceof Problem) throw heard;
+  return heard;
+}
+
 /** The freshness handshake (design 3, G-10): before the transaction, so that no row stays locked while others think. */
 @Injectable()
 export class StandingService {
@@ -37,22 +50,53 @@ export class StandingService {
    * Live answers about the case as the caller read it, both yes. Refuses what `refuse` refuses without asking anybody;
    * `standing-unknown` 503 names who did not answer, `not-cleared` 409 who said no.
    */
-  async ask(caller: Caller, of: OfCase, refuse: (tx: Tx, standing: CaseStanding, now: Date) => Promise<unknown>): Promise<Standing> {
+  async ask(caller: Caller, of: OfCase, refuse: Refuse<unknown>): Promise<Standing> {
     const { standing, now, found } = await this.cases.look(caller, of, async (tx, read, at) => {
       await refuse(tx, read, at);
-      const departing = of.right === 'return.depart';
-      const heard = departing ? await heardConditions(tx, read.returnId, read.partyId) : [];
-      return { related: await this.related.of(tx, read.caseRef), heardConditions: heard, departing };
+      return { related: await this.related.of(tx, read.caseRef), heardConditions: [], departing: false };
     });
+    return required(await this.hear(caller, { standing, found }, now));
+  }
+
+  /**
+   * As `ask`, and about those of the family whom `refuse` names as leaving along (G-14): word that the review or support of one of them has
+   * fallen may be on its way, or a dead letter, and that one would be refused when the first is through the gate. `along`: who got both yes.
+   */
+  async askAtDeparture(
+    caller: Caller,
+    of: OfCase,
+    refuse: Refuse<readonly CaseStanding[]>,
+  ): Promise<{ readonly own: Standing; readonly along: readonly Standing[] }> {
+    const { now, found } = await this.cases.look(caller, of, async (tx, read, at) => {
+      const others: Asked[] = [];
+      for (const other of await refuse(tx, read, at)) others.push(await this.leaving(tx, other, null));
+      return { others, own: await this.leaving(tx, read, read.partyId) };
+    });
+    const along: Standing[] = [];
+    // The others first: a question about one of them can pass on a bar, which ends a promise for this return too.
+    for (const other of found.others) {
+      const heard = await this.hear(caller, other, now);
+      if (!(heard instanceof Problem)) along.push(heard);
+    }
+    return { own: required(await this.hear(caller, found.own, now)), along };
+  }
+
+  private async leaving(tx: Tx, standing: CaseStanding, partyId: string | null): Promise<Asked> {
+    const heard = await heardConditions(tx, standing.returnId, partyId);
+    return { standing, found: { related: await this.related.of(tx, standing.caseRef), heardConditions: heard, departing: true } };
+  }
+
+  /** Both yes, or the refusal that a no is. Silence is neither, and is thrown. */
+  private async hear(caller: Caller, { standing, found }: Asked, now: Date): Promise<Standing | Problem> {
     const about = standingQuestion(standing);
-    if (about === null || !(await this.ageing.isUpToDate(standing))) throw notCleared([{ code: 'G-02', guard: 'G-02' }]);
+    if (about === null || !(await this.ageing.isUpToDate(standing))) return notCleared([{ code: 'G-02', guard: 'G-02' }]);
     const answers = await this.answers(about, found);
     const silent = silentServices(answers);
     const obstacles = standingObstacles(answers);
     if (silent.length + obstacles.length === 0) return { about, ...answers };
     const said = obstacles.length > 0 ? 'no' : 'silent';
     await this.tell(caller, standing, now, said, [...silent, ...obstacles.map(({ service }) => service)]);
-    if (obstacles.length > 0) throw notCleared(obstacles);
+    if (obstacles.length > 0) return notCleared(obstacles);
     throw new Problem('standing-unknown', 503, 'Nobody could say now whether review and support still stand. Try again later.', {
       services: silent,
     });
@@ -65,7 +109,7 @@ export class StandingService {
 
   private async answers(
     { caseRef, revision, reviewId, confirmationIds, declined }: StandingQuestion,
-    found: Pick<SupportStandingQuestion, 'related' | 'heardConditions' | 'departing'>,
+    found: Asked['found'],
   ): Promise<Pick<Standing, 'riskReview' | 'support'>> {
     const [riskReview, support] = await Promise.all([
       this.answer(messageOf(RiskReviewStandingQuestion, { caseRef, revision, reviewId })),

@@ -55,7 +55,7 @@ export class DepartureProspectService {
       const openJourneys = await this.journeys.serving(tx, returnId);
       if (!isBeforeDeparture(derived.state)) return { earliest: null, obstacles: [], lastLooks: [], openJourneys };
       const taken = await this.journeys.takenBy(tx, returnId);
-      const record = await this.departures.recordOf(tx, standing, taken[0], now);
+      const record = await this.departures.recordOf(tx, standing, taken[0], { now });
       const times = {
         cover: derived.clearance.cover,
         toObject: timeToObject(standing, record),

@@ -451,6 +451,21 @@ describe('a family', () => {
     expect((await depart(mother)).body).toMatchObject({ state: 'departed' });
   });
 
+  test('G-10, G-14: nobody leaves ahead of a member whose review or support has fallen, although intake has not heard of it', async () => {
+    const [mother, child] = (await givenTravellers(2, { partyId: await family() })) as [CaseFile, CaseFile];
+    const [risk, support] = [intake.countryRisk.neighbour.answerAbout, intake.partner.neighbour.answerAbout];
+    risk.set(child.caseRef, { stands: false, reasons: ['review-superseded'] });
+    expect((await depart(mother)).body).toMatchObject({ obstacles: [{ code: child.caseRef, guard: 'G-14' }] });
+    expect(await intake.alert('AL-06', child)).toMatchObject({ reasons: ['G-10', 'country-risk'] });
+    risk.clear();
+    support.set(child.caseRef, 'fails');
+    expect((await depart(mother)).body).toMatchObject({ type: '/problems/standing-unknown', services: ['reintegration-partner'] });
+    support.set(child.caseRef, { stands: false, reasons: ['confirmation-ended'] });
+    expect(codes((await depart(mother)).body)).toEqual([child.caseRef]);
+    await intake.act('sara.senior', mother, 'separation', REASONS);
+    expect((await depart(mother)).body).toMatchObject({ state: 'departed' });
+  });
+
   test('G-14: nobody leaves on a journey on which another member is not', async () => {
     const [mother, child] = (await givenTravellers(2, { partyId: await family() }, { aboard: 1 })) as [CaseFile, CaseFile];
     expect(codes((await depart(mother)).body)).toEqual([child.caseRef]);

@@ -9,6 +9,8 @@ import type { CaseAnswer } from '../act/case-act.service.js';
 import { raised } from '../act/raised.js';
 import { refuseObstacles } from '../decision/not-cleared.service.js';
 import { consentObstacles } from '../decision/signing.service.js';
+import { standingQuestion } from '../decision/standing-question.js';
+import { isAbout } from '../decision/standing.js';
 import { StandingService } from '../decision/standing.service.js';
 import { JourneyService } from '../journey/journey.service.js';
 import type { TakenJourney } from '../journey/journey.service.js';
@@ -34,6 +36,17 @@ interface DepartedFields {
   readonly departedAt: Date;
   readonly scheduledArrivalAt: Date | null;
   readonly outside: boolean;
+}
+
+/** Whether review and support of another of the family stand by live answers (G-10). */
+type StillStands = (other: CaseStanding) => boolean;
+/** Before anybody is asked, what is on record is taken to stand. */
+const UNASKED: StillStands = () => true;
+
+interface Moment {
+  readonly now: Date;
+  readonly departedAt?: Date;
+  readonly stillStands?: StillStands;
 }
 
 /** Starts T-10 and the arrival side, for cleared departures and for others alike (domain reference 3.1 rows 5 and 5a). */
@@ -67,14 +80,17 @@ export class DepartureService {
   /** G-02 to G-14 with live answers. `already-departed`, `not-cleared` 409 with every obstacle, `standing-unknown` 503, `revision-changed` 412. */
   async depart(caller: Caller, caseRef: string, revision: number, dto: DepartureDto): Promise<Departed & CaseAnswer> {
     const of = { caseRef, revision, right: 'return.depart', wholeParty: true } as const;
-    const live = await this.standings.ask(caller, of, async (tx, standing, now) => {
+    const { own, along } = await this.standings.askAtDeparture(caller, of, async (tx, standing, now) => {
       refuseDeparted(standing);
-      await this.refuseUncleared(tx, standing, dto, now);
+      const { family } = await this.refuseUncleared(tx, standing, dto, now);
+      const leaving = family.filter(({ cleared, travelsAlong }) => cleared && travelsAlong).map(({ returnId }) => returnId);
+      return leaving.length === 0 ? [] : (await this.cases.party(tx, standing)).filter((other) => leaving.includes(other.caseRef));
     });
+    const stillStands = (other: CaseStanding): boolean => along.some((live) => isAbout(live, standingQuestion(other)));
     return this.cases.perform(caller, of, async (tx, standing, now) => {
       refuseDeparted(standing);
-      const { departedAt, journey } = await this.refuseUncleared(tx, standing, dto, now);
-      this.standings.requireAbout(live, standing);
+      const { departedAt, journey } = await this.refuseUncleared(tx, standing, dto, now, stillStands);
+      this.standings.requireAbout(own, standing);
       const recorded = await this.acts.record(tx, standing, {
         kind: 'depart',
         caller,
@@ -146,13 +162,15 @@ export class DepartureService {
     standing: CaseStanding,
     dto: DepartureDto,
     now: Date,
-  ): Promise<{ readonly departedAt: Date; readonly journey: TakenJourney }> {
+    stillStands = UNASKED,
+  ): Promise<{ readonly departedAt: Date; readonly journey: TakenJourney; readonly family: readonly FamilyMember[] }> {
     const derived = deriveState(standing, now);
     const departedAt = dto.happenedAt === undefined ? now : new Date(dto.happenedAt);
     const journeys = await this.journeys.takenBy(tx, standing.returnId);
     const journey = journeys.find(({ journeyId }) => dto.journeyId === undefined || journeyId === dto.journeyId);
+    const record = await this.recordOf(tx, standing, journey, { now, departedAt, stillStands });
     const obstacles = [
-      ...departureObstacles(standing, derived, await this.recordOf(tx, standing, journey, now, departedAt), departedAt, now),
+      ...departureObstacles(standing, derived, record, departedAt, now),
       ...journeyObstacles(
         dto.journeyId === undefined ? journeys : journeys.filter((each) => each === journey),
         await this.journeys.reviewedPlan(tx, standing),
@@ -162,11 +180,16 @@ export class DepartureService {
     ];
     refuseObstacles(obstacles, derived.clearance);
     if (journey === undefined) throw new Error('a departure without a journey was not refused');
-    return { departedAt, journey };
+    return { departedAt, journey, family: record.family };
   }
 
   /** What departure on this journey asks besides the standing of the case. */
-  async recordOf(tx: Tx, standing: CaseStanding, journey: TakenJourney | undefined, now: Date, departedAt = now): Promise<DepartureRecord> {
+  async recordOf(
+    tx: Tx,
+    standing: CaseStanding,
+    journey: TakenJourney | undefined,
+    { now, departedAt = now, stillStands = UNASKED }: Moment,
+  ): Promise<DepartureRecord> {
     const own = await this.recordAlone(tx, standing, journey);
     const { partyId } = standing;
     if (partyId === null || (await partyKind(tx, partyId)) !== 'family') return own;
@@ -174,7 +197,8 @@ export class DepartureService {
     // To the others this return counts as cleared: where it is not, its own obstacles say so.
     const cleared = [standing.caseRef];
     for (const other of party) {
-      if (other.returnId !== standing.returnId && (await this.mayBoard(tx, other, journey, departedAt, now))) cleared.push(other.caseRef);
+      if (other.returnId === standing.returnId || !stillStands(other)) continue;
+      if (await this.mayBoard(tx, other, journey, departedAt, now)) cleared.push(other.caseRef);
     }
     const seenBy = async (one: CaseStanding) =>
       familyOf(one, party, journey?.returns, await letGo(tx, one.returnId, journey?.journeyId ?? null), cleared);
