@@ -190,6 +190,12 @@ test.each([
   ['broken UTF-8', { content: Buffer.from([0x7b, 0x22, 0xff, 0x22, 0x7d]) }, 'unreadable', 'not UTF-8'],
   ['an invalid payload', { content: Buffer.from('{"caseRef":"x"}') }, 'invalid', 'caseRef must be a UUID'],
   [
+    'a payload on which the check itself fails',
+    { content: Buffer.from('{"evidence":[{"validFrom":{"toString":1},"validUntil":"2026-03-01"}]}') },
+    'invalid',
+    'cannot be checked',
+  ],
+  [
     'an unknown version',
     { headers: { 'cloudEvents:dataschema': 'urn:safeguard:message:return.submitted:2' } },
     'unknown-version',

@@ -60,8 +60,13 @@ export function readMessage<T extends object>(messageClass: new () => T, content
   }
   if (!isRecord(plain)) return { unreadable: 'the body is not a JSON object' };
   const data = instantiate(messageClass, plain);
-  const breaches = breachesOf(messageClass, data);
-  return breaches.length === 0 ? { data } : { invalid: breaches.slice(0, 10).join('; ') };
+  try {
+    const breaches = breachesOf(messageClass, data);
+    return breaches.length === 0 ? { data } : { invalid: breaches.slice(0, 10).join('; ') };
+  } catch {
+    // Thrown, it would leave the whole batch in hand, neither handled nor told of.
+    return { invalid: 'the body cannot be checked' };
+  }
 }
 
 /** The bytes of a message that its class allows. Anything else is a fault of the sender and stops its transaction. */
