@@ -21,7 +21,7 @@ export interface LostMatter {
   readonly isCritical: boolean;
 }
 
-const OF_AUTHORITY = ['officer', 'senior-officer', 'authority-head'];
+const OF_AUTHORITY: readonly unknown[] = ['officer', 'senior-officer', 'authority-head'];
 
 export function fieldsOf(body: Buffer): Readonly<Record<string, unknown>> {
   if (!isUtf8(body)) return {};
@@ -39,9 +39,7 @@ export const caseOf = (value: unknown): string | null => (isUUID(value) ? String
 /** An alert names its authority among those whom it was for. */
 function addressedAuthority(audience: unknown): string | null {
   const entries = Array.isArray(audience) ? audience.filter(isRecord) : [];
-  return nameOf(
-    entries.find(({ role, organisation }) => OF_AUTHORITY.includes(String(role)) && organisation !== undefined)?.['organisation'],
-  );
+  return nameOf(entries.find(({ role, organisation }) => OF_AUTHORITY.includes(role) && organisation !== undefined)?.['organisation']);
 }
 
 /** Nothing here relies on the message being what it should: it may lie here because it is not. */

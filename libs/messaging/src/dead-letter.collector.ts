@@ -127,7 +127,7 @@ export class DeadLetterCollector {
       attempts: countOf(headers[DEATH.attempts]) ?? countOf(failuresOf(headers)) ?? 0,
       headers: storable(headers),
       body: message.content,
-      diedAt: Number.isNaN(diedAt.getTime()) ? now : diedAt,
+      diedAt: diedAt.getTime() > 0 ? diedAt : now, // JavaScript knows earlier times than PostgreSQL stores
       collectedAt: now,
     };
   }

@@ -381,13 +381,15 @@ test('what does not exist is not found, what is no id is named', async () => {
   expect([400, 404, 422]).toContain(status);
 });
 
-test('a dead letter with headers nobody can store is stored, and holds up no other', async () => {
+test('a dead letter with headers nobody can store, or a body that names nobody, is stored and told of, and holds up no other', async () => {
   const [odd, usual] = [newId(), newId()];
   await probe.sendEvent(submitted(), {
     id: odd,
     exchange: '',
     key: 'country-risk.dead',
+    content: Buffer.from('{"audience":[{"role":{"toString":1}}]}'),
     headers: {
+      'x-safeguard-died-at': '-100000-01-01T00:00:00.000Z',
       'a\u0000b': 'c\u0000d',
       'x-safeguard-attempts': 1e18,
       'x-safeguard-queue': 'q\u0000',
@@ -402,6 +404,7 @@ test('a dead letter with headers nobody can store is stored, and holds up no oth
     { message_id: odd, attempts: 0, queue: 'q\uFFFD' },
     { message_id: usual, attempts: 0, queue: 'unknown' },
   ]);
+  await until(async () => (await db.query('SELECT FROM dead_letter WHERE alert_key IS NOT NULL')).rowCount === 2);
 });
 
 test('a dead letter waits in its queue while the database is away, and is stored once', async () => {
