@@ -53,6 +53,7 @@ import { ReturnEventService } from './return-event/return-event.service.js';
 import { QualityService } from './statistics/quality.service.js';
 import { StatisticsController } from './statistics/statistics.controller.js';
 import { StatisticsService } from './statistics/statistics.service.js';
+import { authoritiesOf } from './support-request/authorities.queries.js';
 import { DirectoryChangeService } from './support-request/directory-change.service.js';
 import { DueSupportService } from './support-request/due-support.service.js';
 import { IntakeFactsService } from './support-request/intake-facts.service.js';
@@ -76,7 +77,13 @@ export class ReintegrationPartnerModule {
       imports: [
         PersistenceModule.forRoot({ url: config.DATABASE_URL, entities: [] }),
         // One batch after the other: two at a time are two of half the size, which cost nearly as much each.
-        MessagingModule.forRoot({ service: 'reintegration-partner', url: config.AMQP_URL, erasedAmong, tuning: { parallelBatches: 1 } }),
+        MessagingModule.forRoot({
+          service: 'reintegration-partner',
+          url: config.AMQP_URL,
+          authoritiesOf,
+          erasedAmong,
+          tuning: { parallelBatches: 1 },
+        }),
         AuditLogModule.forRoot({ service: 'reintegration-partner', config }),
         IdentityModule.forRoot(oidcIssuers(config.OIDC_ISSUERS)),
       ],

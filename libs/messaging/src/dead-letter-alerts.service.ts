@@ -121,8 +121,9 @@ export class DeadLetterAlerts {
       [...news.values()].flatMap(({ matter }) => matter.caseRef ?? []),
     );
     const at = this.clock.now();
+    // The message's word first: it may be the very one that says that another authority has the case.
     const alerts = [...news.values()].map(({ type, matter }) =>
-      lostMessageAlert(service, type, { ...matter, authority: known.get(matter.caseRef ?? '') ?? matter.authority }, at),
+      lostMessageAlert(service, type, { ...matter, authority: matter.authority ?? known.get(matter.caseRef ?? '') ?? null }, at),
     );
     await this.outbox.add(tx, alerts);
     return untold.length;

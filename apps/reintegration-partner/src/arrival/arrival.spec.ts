@@ -10,6 +10,7 @@ import {
   ReturnClosed,
   ReturnDeparted,
   ReturnRefused,
+  ReturnRelated,
   ReturnReopened,
   ReturnRevised,
   ReturnSuspended,
@@ -256,6 +257,16 @@ test('AL-33: a departure that cannot be read here is a critical alert for the au
     why: 'The authority has told the partner by telephone.',
   });
   await service.expectLeft(AttentionCleared, ({ dedupeKey }) => dedupeKey.startsWith('AL-33:') && dedupeKey.includes(message.caseRef));
+});
+
+test('AL-33: a bar that did not reach her family is told to the authority, although the message names none', async () => {
+  const caseRef = await onTheWay();
+  const lost = (message: object) => service.probe.sendEvent(message, { exchange: '', key: 'reintegration-partner.dead' });
+  await lost(messageOf(ReturnRelated, { caseRef, partnerId: newId(), related: [newId()] }));
+  expect((await alarm(caseRef, 'AL-33')).audience).toEqual([{ role: 'operator' }, { role: 'officer', organisation: 'authority-north' }]);
+  // What is lost may be the very word that another authority has the case.
+  await lost(departed(caseRef, { authority: 'authority-south' }));
+  expect((await alarm(caseRef, 'AL-33', 'critical')).audience).toContainEqual({ role: 'officer', organisation: 'authority-south' });
 });
 
 test('T-10: silence is high after 12 hours, critical after 24; a late word closes both', async () => {
