@@ -19,6 +19,8 @@ dimensions:
         decidesRegion: true
         # Extreme only if also at least 10 per million inhabitants, else high.
         confirm: { level: extreme, indicator: ucdp-deaths-per-million, atLeast: 10, otherwise: high }
+        # Neither a region's figure nor a rate of an earlier year speaks against the deaths of a later one.
+        outranksOlder: true
         staleAfterMonths: 24
       - code: ucdp-deaths-per-million
         title: Deaths in organised violence per million inhabitants, last full year

@@ -56,15 +56,20 @@ export function isOutOfRange(rule: IndicatorRule, value: number): boolean {
   return !Number.isFinite(value) || (rule.range !== undefined && (value < rule.range[0] || value > rule.range[1]));
 }
 
+/** Whether a figure is too old to speak against another: both may be fresh, and a war may have begun between them. */
+export const outranks = (later: ReadIndicator, earlier: ReadIndicator): boolean =>
+  later.rule.outranksOlder === true && later.value.referenceEnd > earlier.value.referenceEnd;
+
 /** A level that needs a second indicator to stand, such as deaths per inhabitant; without it the milder one, never none. */
-function confirmed({ rule, level, value }: ReadIndicator, others: readonly ReadIndicator[]): KnownLevel | null {
+function confirmed(first: ReadIndicator, others: readonly ReadIndicator[]): KnownLevel | null {
+  const { rule, level, value } = first;
   if (rule.confirm === undefined || level !== rule.confirm.level) return level;
   const { indicator, atLeast, otherwise } = rule.confirm;
   const second = others.find((other) => other.rule.code === indicator && other.value.region === value.region && other.fresh);
   const known = second?.value.value;
   // Nothing known of the second, or no value of its scale: the worse level stands.
   if (second === undefined || typeof known !== 'number' || isOutOfRange(second.rule, known)) return level;
-  return known >= atLeast ? level : otherwise;
+  return known >= atLeast || outranks(first, second) ? level : otherwise;
 }
 
 /** A dimension takes the worst level of its fresh indicators; without one it is unknown. */

@@ -61,6 +61,14 @@ describe('domain reference 6, region overrides', () => {
     expect(d1([...MEXICO, value('ucdp-deaths', 12, 'MX-YUC', '2022-12-31')], [], 'MX-YUC')).toBe('extreme');
   });
 
+  test('a figure of the year before does not make a war milder, and a region that was worse then stays so', () => {
+    const before = (indicator: string, amount: number, region: string | null = null) => value(indicator, amount, region, '2024-12-31');
+    const war = value('ucdp-deaths', 13_877);
+    expect(d1([war, before('ucdp-deaths', 0, 'MX-YUC')], [], 'MX-YUC')).toBe('extreme');
+    expect(d1([war, before('ucdp-deaths-per-million', 0.2)], [], null)).toBe('extreme');
+    expect(d1([value('ucdp-deaths', 3), before('ucdp-deaths', 300, 'MX-GUA')], [], 'MX-GUA')).toBe('high');
+  });
+
   test('a region of an otherwise quiet country that has more than the country says counts for the country when the region is unknown', () => {
     const quiet = [value('ucdp-deaths', 3), value('ucdp-deaths', 300, 'MX-GUA')];
     expect([d1(quiet, [], 'MX-GUA'), d1(quiet, [], null), d1(quiet, [], 'MX-YUC')]).toEqual(['high', 'high', 'low']);

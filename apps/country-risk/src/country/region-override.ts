@@ -1,7 +1,7 @@
 import { regionContains } from '@safeguard/contracts';
 import type { DestinationLevel } from '@safeguard/contracts';
 import type { DestinationRules, KnownLevel } from '../rulebook/rulebook-content.js';
-import { readDimensions, worst } from './dimension-level.js';
+import { outranks, readDimensions, worst } from './dimension-level.js';
 import type { IndicatorValue, ReadDimension } from './dimension-level.js';
 
 /** An analyst's judgement of a region: any dimension raised at once; D1 lowered by two analysts with evidence (domain reference 6). */
@@ -22,7 +22,7 @@ const MILDEST_FIRST: readonly KnownLevel[] = ['low', 'moderate', 'high', 'extrem
 /**
  * The dimensions of a region (null = unknown: the worst of country and regions). What is said of a region counts in all that lies in it or
  * may lie in it. Where a region has a fresh figure of its own of an indicator that decides regions, the values of that dimension for the
- * country, and for what else it lies in, do not count there.
+ * country, and for what else it lies in, do not count there, unless one of that indicator is of a later period.
  */
 export function readRegion(
   values: readonly IndicatorValue[],
@@ -43,8 +43,8 @@ export function readRegion(
 const mayConcern = (said: string, region: string | null): boolean => region === null || regionContains(said, region) !== 'no';
 
 function ownFigure(read: ReadDimension, region: string): ReadDimension {
-  const decides = read.indicators.some(({ value, rule, fresh }) => rule.decidesRegion === true && value.region === region && fresh);
-  if (!decides) return read;
+  const own = read.indicators.find(({ value, rule, fresh }) => rule.decidesRegion === true && value.region === region && fresh);
+  if (own === undefined || read.indicators.some((other) => other.rule === own.rule && outranks(other, own))) return read;
   const levels = read.indicators.flatMap(({ value, level }) => (isWithin(value.region, region) && level !== null ? [level] : []));
   return { ...read, level: worst(levels) ?? 'unknown' };
 }

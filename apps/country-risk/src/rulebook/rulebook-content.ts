@@ -129,6 +129,8 @@ export interface IndicatorRule {
   readonly shownOnly?: boolean;
   /** A region's own fresh figure decides the dimension there, whatever the values of its country (domain reference 6, Region overrides). */
   readonly decidesRegion?: boolean;
+  /** Absent in rulebooks in which a region's figure, or the one that confirms, made a figure of a later period milder. */
+  readonly outranksOlder?: boolean;
   readonly staleAfterMonths: number;
 }
 export interface DimensionRule {

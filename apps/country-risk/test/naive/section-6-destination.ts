@@ -77,14 +77,14 @@ function isFresh({ indicator, referenceEnd }: Measured, months: number, today: s
   return today <= new Date(Date.UTC(thenYear, thenMonth, last)).toISOString().slice(0, 10);
 }
 
-/** Worst of the fresh indicators. Extreme by deaths needs ten of a million inhabitants; not knowing how many, the worse stands. */
+/** Worst of the fresh indicators. Extreme by deaths needs ten of a million inhabitants; not knowing how many it was then, the worse stands. */
 function dimensionLevel(dimension: string, measured: readonly Measured[], today: string): string {
   const rates = measured.filter((one) => one.indicator === 'ucdp-deaths-per-million' && isFresh(one, 24, today));
   const levels = measured.flatMap((one) => {
     const rule = INDICATORS[one.indicator];
     if (rule?.dimension !== dimension || !isFresh(one, rule.months, today)) return [];
     const level = rule.level(one.value);
-    const [rate] = rates;
+    const rate = rates.find(({ referenceEnd }) => referenceEnd >= one.referenceEnd);
     const isRare =
       one.indicator === 'ucdp-deaths' && level === 'extreme' && typeof rate?.value === 'number' && rate.value >= 0 && rate.value < 10;
     return [isRare ? 'high' : level];
