@@ -266,12 +266,14 @@ level:
   - { level: low, otherwise: true }
 # A region note says nothing of a non-return advisory that was entered after it, nor of a smaller place that an analyst has warned of.
 notesSpeakNarrowly: true
-# Where nothing is said of a flag it is no while all of `watchedBy` are current, and unknown otherwise.
+# Where nothing is said of a flag it is no while all of `watchedBy` are current, and unknown otherwise. An entered no is a look of its
+# day, and lasts as long as one (`noLastsMonths`).
 flags:
   - code: crisisEvent
     title: Conflict flare-up or disaster in progress
     source: GDACS Red (Orange = maybe), ReliefWeb status alert or ongoing, analyst event
     watchedBy: [conflicts-looked-up, disasters-looked-up]
+    noLastsMonths: 2
   - code: regionAffected
     title: Region or route affected by it
     source: Event geometry or analyst; unknown while crisisEvent is maybe
@@ -280,10 +282,12 @@ flags:
     title: Non-return advisory in force
     source: UNHCR position on returns; an unverified entry is unknown
     watchedBy: [advisories-looked-up]
+    noLastsMonths: 3
   - code: returnsSuspended
     title: Returns suspended
     source: Order of authority, court, monitor or government
     watchedBy: [suspensions-looked-up]
+    noLastsMonths: 3
   - code: profileIncomplete
     title: Profile incomplete
     source: Derived; yes if any dimension is unknown

@@ -226,6 +226,15 @@ describe('flags of a profile', () => {
     expect(flags([], '2026-04-02').flags).toMatchObject({ crisisEvent: 'unknown', nonReturnAdvisory: 'no' });
     expect(flags([]).changesOn).toBe('2026-04-02');
   });
+  test('an entered no is a look of its day, and lasts no longer than one', () => {
+    const calm = ['crisisEvent', 'nonReturnAdvisory', 'returnsSuspended'].map((flag) => entry({ flag, value: 'no' }));
+    const unwatched = (today: string, entries = calm) => flags(entries, today, 'GE-TB', [fresh]);
+    expect(unwatched('2026-04-01')).toMatchObject({ flags: { crisisEvent: 'no', regionAffected: 'no' }, changesOn: '2026-04-02' });
+    expect(unwatched('2026-04-02').flags).toMatchObject({ crisisEvent: 'unknown', nonReturnAdvisory: 'no', returnsSuspended: 'no' });
+    expect(unwatched('2026-05-02').flags).toMatchObject({ nonReturnAdvisory: 'unknown', returnsSuspended: 'unknown' });
+    const ahead = entry({ value: 'no', from: '2026-06-01', until: '2030-01-01', recordedAt: '2026-02-01T08:00:00.000Z' });
+    expect(unwatched('2026-06-01', [ahead]).flags['crisisEvent']).toBe('unknown');
+  });
   test('a look is told two weeks before it ends for one destination of open returns, however many others are looked at', () => {
     const lookedAtOn = (country: string, day: string): [string, ProfileSnapshot] => [
       country,

@@ -7,6 +7,7 @@ import type { Dimensions } from './destination-level.js';
 import type { IndicatorValue, ReadDimension, ReadIndicator } from './dimension-level.js';
 import { readRegion } from './region-override.js';
 import type { RegionOverride } from './region-override.js';
+import { staleOn } from './staleness.js';
 
 /** A flag as it was entered: dated, sourced, ended by an act or on its last day. */
 export interface FlagEntry {
@@ -99,6 +100,15 @@ const latest = (days: readonly (string | null)[]): string | null =>
     .sort()
     .at(-1) ?? null;
 const turnsOf = ({ from, until }: Pick<FlagEntry, 'from' | 'until'>): string[] => (until === null ? [from] : [from, daysAfter(until, 1)]);
+
+/** Who enters a no has looked on that day, at the latest when entering it, and not since: it ages as a look does. */
+function aged(entry: FlagEntry, rules: DestinationRules): FlagEntry {
+  const months = rules.flags.find(({ code }) => code === entry.flag)?.noLastsMonths;
+  if (entry.value !== 'no' || months === undefined) return entry;
+  const entered = entry.recordedAt?.slice(0, 10) ?? entry.from;
+  const last = daysAfter(staleOn(entered < entry.from ? entered : entry.from, months), -1);
+  return entry.until !== null && entry.until < last ? entry : { ...entry, until: last };
+}
 
 /** Of several entries the worst counts. */
 function readFlag(entries: readonly FlagEntry[], silent: Tri): Tri {
@@ -241,7 +251,9 @@ export function readProfile(snapshot: ProfileSnapshot, rules: DestinationRules, 
   const readOn = (day: string, at: string | null): ReadDimension[] => readRegion(snapshot.indicators, overrides, rules, day, at);
   const read = readOn(today, region);
   const dimensions = Object.fromEntries(read.map(({ code, level }) => [code, level]));
-  const said = snapshot.flags.filter((entry) => concerns({ region: entry.region, isWorrying: entry.value !== 'no' }, region));
+  const said = snapshot.flags
+    .map((entry) => aged(entry, rules))
+    .filter((entry) => concerns({ region: entry.region, isWorrying: entry.value !== 'no' }, region));
   const entries = said.filter((entry) => isInForce(entry, today));
   const indicators = read.flatMap((dimension) => dimension.indicators);
   const flags = readFlags(entries, rules, indicators);

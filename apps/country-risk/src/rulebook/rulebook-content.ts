@@ -153,6 +153,8 @@ interface FlagRule {
   readonly unknownWhileMaybe?: string;
   /** Indicators that show that somebody looked: all of them have to be current. Absent in rulebooks that took any current indicator for that. */
   readonly watchedBy?: readonly string[];
+  /** Age after which an entered no counts as silence. Absent in rulebooks in which it held until it was ended. */
+  readonly noLastsMonths?: number;
 }
 export interface DestinationRules {
   readonly dimensions: readonly DimensionRule[];
