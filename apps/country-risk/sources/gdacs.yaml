@@ -8,6 +8,8 @@ address: https://www.gdacs.org/xml/rss.xml
 edition: given
 looksUp: disasters-looked-up
 period: { given: true }
+# Something happens every day. A copy that stands still would count as a look at every country.
+alive: { column: updated, withinDays: 14 }
 layouts:
   - format: xml
     records: rss.channel.item
@@ -19,6 +21,7 @@ layouts:
       level: { from: 'gdacs:alertlevel', optional: true }
       current: { from: 'gdacs:iscurrent', optional: true }
       from: { from: 'gdacs:fromdate', optional: true }
+      updated: { from: [pubDate, 'gdacs:fromdate'], optional: true }
       title: title
 country:
   from: [{ column: country, scheme: name }, { column: iso3, scheme: alpha3 }]

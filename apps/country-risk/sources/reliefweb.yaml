@@ -8,6 +8,8 @@ address: https://api.reliefweb.int/v2/disasters
 edition: given
 looksUp: disasters-looked-up
 period: { given: true }
+# Every month has disasters, and every form of the list has it in their names. An old list would count as a look at every country.
+alive: { column: month, withinDays: 75 }
 layouts:
   - format: json
     records: data.*

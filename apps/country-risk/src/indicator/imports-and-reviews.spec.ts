@@ -24,6 +24,14 @@ describe('imports and the returns they touch', () => {
     const worse = await service.reviewOf(georgia.caseRef, ({ version }) => version > 1);
     expect(worse.destinationLevel).toBe('extreme');
 
+    // A copy that stands still shows nobody what has happened since.
+    const old = { data: [{ id: '1', fields: { name: 'Chad: Floods - Aug 2015', status: 'past', country: [{ iso3: 'tcd' }] } }] };
+    const frozen = [
+      await service.sendFile('source=gdacs&edition=feed&asOf=2026-11-20', feed('Chad', 'Green').replaceAll('2026', '2019'), 'text/xml'),
+      await service.sendFile('source=reliefweb&edition=feed&asOf=2026-11-20', Buffer.from(JSON.stringify(old)), 'application/octet-stream'),
+    ];
+    expect(frozen.map(({ body }) => body as unknown)).toMatchObject(Array(2).fill({ status: 422, errors: [{ rule: 'alive' }] }));
+
     const crisis = await service.sendFile('source=gdacs&edition=feed&asOf=2026-11-20', feed('Albania', 'Red'), 'application/rss+xml');
     expect(crisis.body).toMatchObject({ affectedReturns: 1, affectedCountries: [{ country: 'AL', returns: 1 }] });
     // Who looks up a feed of the world has looked for every country: where it is silent, that is a no from now on.

@@ -16,11 +16,11 @@ export class Aliveness {
     this.column = rule.column;
   }
 
-  /** @returns what is wrong with the day that a row names; null = nothing. */
+  /** @returns what is wrong with the day that a row names, of a month its first; null = nothing. */
   see(row: SourceRow): ImportProblem | null {
     const text = row.text(this.column) ?? '';
     if (text === '') return null;
-    const day = dayFrom(text, 'day') ?? dayFrom(text, 'http-date');
+    const day = dayFrom(text, 'day') ?? dayFrom(text, 'http-date') ?? dayFrom(text, 'month-name')?.replace(/\d\d$/, '01') ?? null;
     if (day === null) return { pointer: row.at(this.column), rule: 'day', detail: `${shown(text)} is no day` };
     if (day > this.newest) this.newest = day;
     return null;

@@ -10,7 +10,7 @@ const saying = (detail: string): { detail: unknown } => ({ detail: expect.string
 const feed = (items: string): string => `<rss>\n<channel>${items}</channel></rss>`;
 const titled = (title: string): string => `<item><title>${title}</title></item>`;
 const DISASTERS = 'id,name,status,glide,country-iso3,date-event\n';
-const disaster = (id: number, countries: string): string => `${String(id)},Flood,ongoing,,"${countries}",2026-01-01\n`;
+const disaster = (id: number, countries: string): string => `${String(id)},Flood - Sep 2026,ongoing,,"${countries}",2026-01-01\n`;
 
 test.each([
   ['text', titled('x'.repeat(140_000))],
@@ -22,7 +22,7 @@ test.each([
 });
 
 test('a long feed of short pieces is read, whatever markup it has', async () => {
-  const item = `<!-- it's <b> --><item a='">' b="'"><title><![CDATA[<p a=">${'x'.repeat(9_000)}]]></title><?print all?></item>`;
+  const item = `<!-- it's <b> --><item a='">' b="'"><title><![CDATA[<p a=">${'x'.repeat(9_000)}]]></title><?print all?><pubDate>Thu, 01 Oct 2026</pubDate></item>`;
   expect(await readAs('gdacs', Buffer.from(feed(item.repeat(40))), given)).toMatchObject({ rowsRead: 40 });
 });
 

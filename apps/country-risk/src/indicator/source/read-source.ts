@@ -66,10 +66,11 @@ export class SourceReader {
     }
     this.checkOnce(row);
     const countries = this.countriesOf(row);
-    if (countries === null) return;
-    for (const check of this.checks) for (const found of check.row(row, this.codeOf(row))) this.problem(found);
+    // A storm at sea is of no country, and shows that the source lives all the same.
     const undated = this.alive?.see(row) ?? null;
     if (undated !== null) this.problem(undated);
+    if (countries === null) return;
+    for (const check of this.checks) for (const found of check.row(row, this.codeOf(row))) this.problem(found);
     this.values.read(row, countries);
     for (const country of countries) this.readFlags(row, country);
   }

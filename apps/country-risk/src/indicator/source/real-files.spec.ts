@@ -166,10 +166,11 @@ realFile('ReliefWeb: 1 000 disasters, 80 in progress, 3 reported by others, 917 
   expect(countBy(list.flags, ({ value }) => value)).toEqual({ yes: 73 + 7, unknown: 3 - 1, null: 813 + 104 });
   expect(list.flags.find(({ key }) => key === '52108')).toMatchObject({ country: 'TD', value: 'yes', from: '2024-08-31' });
   expect(list.flags.find(({ key }) => key === '51808')).toMatchObject({ country: 'TL', value: 'yes', from: '2024-08-20' });
+  const then = { edition: 'answer of 2015', asOf: '2015-09-01' };
   for (const file of ['disasters-25466.json', 'disasters-25846.json']) {
-    expect((await readAs('reliefweb', `reliefweb/${file}`, given)).flags).toHaveLength(1);
+    expect((await readAs('reliefweb', `reliefweb/${file}`, then)).flags).toHaveLength(1);
   }
-  const tagged = await readAs('reliefweb', 'reliefweb/reliefweb-disasters-list.csv', given);
+  const tagged = await readAs('reliefweb', 'reliefweb/reliefweb-disasters-list.csv', then);
   expect(tagged.flags.map(({ country, key }) => `${country} ${key}`)).toEqual(['BF 25466', 'MK 25846']);
 });
 
