@@ -9,7 +9,7 @@ export { DatedEvidence, daysAfter } from './evidence-on-file.js';
 export type { EvidenceQuestion, EvidenceRules } from './evidence-on-file.js';
 export { NO, UNKNOWN, YES } from './reading.js';
 export type { Count, EvidenceOnFile, EvidenceState, Mode, Reading } from './reading.js';
-export { resolve } from './resolve-condition.js';
+export { mostAlternatives, resolve } from './resolve-condition.js';
 export type { Alternatives, Need, Resolution } from './resolve-condition.js';
 export { RuleError } from './rule-error.js';
 export type { RulePlace } from './rule-error.js';

@@ -64,3 +64,13 @@ export function resolve(condition: Condition, reading: Reading): Resolution {
   const result = resolveNode(condition.root, reading);
   return typeof result === 'boolean' ? { holds: result } : { needs: minimal(result) };
 }
+
+function alternativesOf(node: Node): number {
+  if (node.op === 'constant') return 0;
+  if (node.op === 'atom') return node.kind === 'service' || node.kind === 'deferred' ? 1 : 0;
+  const counts = node.operands.map(alternativesOf).filter((count) => count > 0);
+  return counts.length === 0 ? 0 : counts.reduce((all, count) => (node.op === 'and' ? all * count : all + count));
+}
+
+/** How many alternatives `resolve` works out at most: every further "or" of services within an "and" multiplies them. */
+export const mostAlternatives = (condition: Condition): number => alternativesOf(condition.root);

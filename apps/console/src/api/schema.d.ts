@@ -10984,7 +10984,7 @@ export interface paths {
                         "application/json": components["schemas"]["ImpactView"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/invalid-fields` */
+                /** @description Problem (RFC 9457): `/problems/bad-cursor`, `/problems/not-found`, `/problems/invalid-fields` */
                 default: {
                     headers: {
                         [name: string]: unknown;

@@ -18,7 +18,7 @@ export class ImpactController {
   @HttpCode(200)
   @Allows('rulebook.impact')
   @ApiOkResponse({ type: ImpactView })
-  @ApiProblems('not-found', 'invalid-fields')
+  @ApiProblems('bad-cursor', 'not-found', 'invalid-fields')
   of(@Body() { after, ...change }: RuleChangeDto): Promise<ImpactView> {
     return this.impact.ofChange(change, after ?? null);
   }

@@ -3,6 +3,7 @@ import type { Tx } from '@safeguard/persistence';
 /** An open return as its newest review read it. */
 export interface OpenReturn {
   readonly caseRef: string;
+  readonly reviewId: string;
   readonly country: string | null;
   readonly region: string | null;
   /** Day of the latest crisis on its way that its newest review knows of. */
@@ -18,9 +19,13 @@ export async function readOnly(tx: Tx): Promise<void> {
 /** Open returns in the order of their references, after one of them. */
 export async function openReturnsAfter(tx: Tx, after: string, limit: number): Promise<OpenReturn[]> {
   return tx.query(
-    `SELECT r.case_ref AS "caseRef", r.country, r.region, r.route_crisis::text AS "routeCrisis", i.input
+    `SELECT r.case_ref AS "caseRef", r.review_id AS "reviewId", r.country, r.region, r.route_crisis::text AS "routeCrisis", i.input
      FROM reviewed_return r JOIN review_input i ON i.case_ref = r.case_ref AND i.revision = r.revision
      WHERE r.is_open AND r.review_id IS NOT NULL AND r.case_ref > $1 ORDER BY r.case_ref LIMIT $2`,
     [after, limit],
   );
+}
+
+export async function caseOfReview(tx: Tx, reviewId: string): Promise<string | undefined> {
+  return (await tx.query<{ case_ref: string }[]>('SELECT case_ref FROM risk_review WHERE review_id = $1', [reviewId]))[0]?.case_ref;
 }

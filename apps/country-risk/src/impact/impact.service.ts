@@ -2,7 +2,7 @@ import { Injectable } from '@nestjs/common';
 import { SYSTEM, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { Clock, dayOf, FieldProblems, Problem } from '@safeguard/platform';
-import { RuleError } from '@safeguard/rules';
+import { mostAlternatives, RuleError } from '@safeguard/rules';
 import { LRUCache } from 'lru-cache';
 import { ProfileService } from '../country/profile.service.js';
 import { reachedPast, UNKNOWN_DESTINATION } from '../country/profile.js';
@@ -19,12 +19,14 @@ import type { RuleChange } from './change-rule.js';
 import { compareOutcomes, isSame } from './compare-outcomes.js';
 import type { OutcomeDifference } from './compare-outcomes.js';
 import type { Impact, ImpactPortion } from './impact.js';
-import { openReturnsAfter, readOnly } from './impact.queries.js';
+import { caseOfReview, openReturnsAfter, readOnly } from './impact.queries.js';
 import type { OpenReturn } from './impact.queries.js';
 
 /** Cases of one transaction, and differences remembered of cases that read alike. */
 const PAGE = 1_000;
 const MOST_KEPT = 10_000;
+/** Ways in which services may meet a rule that is tried: they are compared in pairs, for every case, while nobody else is answered. */
+const MOST_ALTERNATIVES = 16;
 const BEFORE_ALL = '00000000-0000-0000-0000-000000000000';
 
 /** Says what a rulebook would do, before it is put in force. Writes nothing: every transaction is read-only. */
@@ -43,31 +45,41 @@ export class ImpactService {
     const inForce = await this.reading((tx) => this.rulebooks.inForce(tx));
     const compared = new Comparison(inForce, candidate, today, this.profiles);
     const counts = new Counts(page);
-    for (let last: string | null = BEFORE_ALL; last !== null;) last = await this.count(compared, counts, last);
+    for (let last: string | null = BEFORE_ALL; last !== null;) last = (await this.count(compared, counts, last, PAGE))?.caseRef ?? null;
     return { inForce: inForce.digest, candidate: candidate.digest, judged: compared.judged, ...counts.total() };
   }
 
-  /** What one changed rule of the core does to a portion of the open returns. */
-  async ofChange(change: RuleChange, after: string | null): Promise<ImpactPortion> {
+  /**
+   * What one changed rule of the core does to a portion of the open returns. Its end is named by a review, which an analyst can neither
+   * read nor guess: two portions that began at places of her choice would differ by one case, and tell any fact of it.
+   */
+  async ofChange(change: RuleChange, after: string | null, size = PAGE): Promise<ImpactPortion> {
     const inForce = await this.reading((tx) => this.rulebooks.inForce(tx));
     const content = changeRule(inForce.content, change);
     if (content === undefined) throw new Problem('not-found', 404, 'The core of the rulebook has no such rule.');
-    const compared = new Comparison(inForce, compiled(content), dayOf(this.clock.now()), this.profiles);
+    const candidate = compiled(content);
+    if (candidate.safeguards.some(({ code, met }) => code === change.code && mostAlternatives(met) > MOST_ALTERNATIVES)) {
+      const detail = `names more than ${String(MOST_ALTERNATIVES)} combinations of services; svcAny says "one of these" as one`;
+      throw new FieldProblems([{ pointer: '#/met', rule: 'rulebook', detail }]);
+    }
+    const compared = new Comparison(inForce, candidate, dayOf(this.clock.now()), this.profiles);
     const counts = new Counts({ after: null, limit: 0 });
-    const next = await this.count(compared, counts, after ?? BEFORE_ALL);
+    const last = after === null ? BEFORE_ALL : await this.reading((tx) => caseOfReview(tx, after));
+    if (last === undefined) throw new Problem('bad-cursor', 400, 'No portion ends there: begin again.');
+    const next = (await this.count(compared, counts, last, size))?.reviewId ?? null;
     const { open, affected, safeguards, levels } = counts.total();
     return { open, affected, safeguards, levels, next };
   }
 
   /** Counts the page of returns after `last`; gives its end, or null when nothing follows. */
-  private async count(compared: Comparison, counts: Counts, last: string): Promise<string | null> {
+  private async count(compared: Comparison, counts: Counts, last: string, size: number): Promise<OpenReturn | null> {
     const returns = await this.reading(async (tx) => {
-      const found = await openReturnsAfter(tx, last, PAGE);
+      const found = await openReturnsAfter(tx, last, size);
       await compared.load(tx, found);
       return found;
     });
     for (const one of returns) counts.add(one.caseRef, compared.of(one));
-    return returns.length < PAGE ? null : (returns.at(-1)?.caseRef ?? null);
+    return returns.length < size ? null : (returns.at(-1) ?? null);
   }
 
   private reading<T>(work: (tx: Tx) => Promise<T>): Promise<T> {

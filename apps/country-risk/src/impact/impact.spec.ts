@@ -179,8 +179,22 @@ describe('impact', () => {
     expect(JSON.stringify(body)).not.toContain(refs[0]);
     const wrong = await ask('ana.analyst', { code: 'SG-22', met: 'ev(' });
     expect(wrong).toMatchObject({ status: 422, body: { errors: [{ pointer: '#/met', rule: 'rulebook' }] } });
+    // Each further pair doubles what is worked out: twenty of them held the service for good.
+    const pairs = ['1', '2', '3', '4', '5'].map((last) => `(svc('SV-0${last}') || svc('SV-1${last}'))`);
+    expect((await ask('ana.analyst', { code: 'SG-22', met: pairs.slice(1).join(' && ') })).status).toBe(200);
+    const endless = await ask('ana.analyst', { code: 'SG-22', met: pairs.join(' && ') });
+    expect(endless).toMatchObject({ status: 422, body: { errors: [{ pointer: '#/met', rule: 'rulebook' }] } });
     expect((await ask('ana.analyst', { code: 'SG-99', met: 'true' })).status).toBe(404);
     expect((await ask('mona.monitor', { code: 'SG-22', effect: 'advisory' })).status).toBe(403);
+  });
+
+  test('no portion begins at a case that the analyst names: two that differ by one case would tell any fact of it', async () => {
+    const change = { code: 'SG-22', effect: 'advisory' } as const;
+    await expect(impact.ofChange(change, refs[58]!)).rejects.toMatchObject({ slug: 'bad-cursor' });
+    const first = await impact.ofChange(change, null, 40);
+    expect(refs).not.toContain(first.next);
+    const rest = await impact.ofChange(change, first.next, 40);
+    expect([first.open, rest.open, first.affected + rest.affected, rest.next]).toEqual([40, 20, 20, null]);
   });
 
   test('the rulebook in force changes nothing', async () => {
