@@ -173,6 +173,7 @@ import { ChildGoneAhead1772000000110 } from './1772000000110-child-gone-ahead.js
 import { JourneyTaken1772000000120 } from './1772000000120-journey-taken.js';
 import { ApprovedUntilTheFlight1772000000400 } from './1772000000400-approved-until-the-flight.js';
 import { DivertedApart1773000000010 } from './1773000000010-diverted-apart.js';
+import { NoOutlastsErasure1773000000400 } from './1773000000400-no-outlasts-erasure.js';
 
 /** Intake's schema, oldest first. */
 
@@ -349,6 +350,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   JourneyTaken1772000000120,
   ApprovedUntilTheFlight1772000000400,
   DivertedApart1773000000010,
+  NoOutlastsErasure1773000000400,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

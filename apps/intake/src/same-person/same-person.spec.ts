@@ -13,11 +13,13 @@ import type pg from 'pg';
 import { ActingIntake, APPROVE, REFUSE } from '../../test/acting-intake.js';
 import { act, addPerson, approve, becomes, dayFromNow, OLGA, OMAR, SARA } from '../../test/case-file.js';
 import type { CaseFile } from '../../test/case-file.js';
+import { ErasureService } from '../erasure/erasure.service.js';
 import { HerOwnWord1770700000900 } from '../migrations/1770700000900-her-own-word.js';
 import { WhoCanBeTheParent1770700000901 } from '../migrations/1770700000901-who-can-be-the-parent.js';
 import { NotBegunAnew1771000000200 } from '../migrations/1771000000200-not-begun-anew.js';
 import { NamesakesAskedAgain1771000000400 } from '../migrations/1771000000400-namesakes-asked-again.js';
 import { NoSignatureAfterFreeing1771000000500 } from '../migrations/1771000000500-no-signature-after-freeing.js';
+import { NoOutlastsErasure1773000000400 } from '../migrations/1773000000400-no-outlasts-erasure.js';
 import { SamePersonService } from './same-person.service.js';
 
 let intake: ActingIntake;
@@ -518,14 +520,19 @@ test.each([
   expect((await view(await register({ persons, facts }))).halts).toEqual(['same-person']);
 });
 
+/** Changes a function that `NotBegunAnew` makes anew. */
+const buildingOnIt = new NoOutlastsErasure1773000000400();
+
 test('the upgrade halts a file that denies the threats of an earlier one', async () => {
   const [owner, migration] = [await intake.connectionOfOwner(), new NotBegunAnew1771000000200()];
+  await buildingOnIt.down(owner as never);
   await migration.down(owner as never);
   const persons = [{ identity: somebody() }];
   await intake.act('olga.officer', await register({ persons, facts: { threatsReceived: 'yes' } }), 'withdrawal', GIVEN_UP);
   const file = await register({ persons, facts: { threatsReceived: 'no' } });
   const before = (await view(file)).halts;
   await migration.up(owner as never);
+  await buildingOnIt.up(owner as never);
   expect([before, (await view(file)).halts]).toEqual([[], ['same-person']]);
 });
 
@@ -789,8 +796,25 @@ test('nor is the no of a companion lost by taking her off the return and enterin
   expect([await against(file), await agrees(file, again)]).toEqual([['SG-23'], []]);
 });
 
+test('nor by erasing who was taken off, however often she is entered again', async () => {
+  const [token, file] = [newToken(), await intake.given()];
+  await addPerson(intake.acts, file);
+  let companion = await addPerson(intake.acts, file, token);
+  await recordsWord(file, 'adverse', dayFromNow(-1), [companion]);
+  for (let times = 0; times < 2; times += 1) {
+    const personRef = companion;
+    await intake.acts.query('UPDATE person SET left_at = now() WHERE person_ref = $1', [personRef]);
+    companion = await addPerson(intake.acts, file, token);
+    await intake.post('dina.dpo', `/api/returns/${file.caseRef}/erasure`, { reasons: 'She was entered twice.', personRef });
+    await intake.app.get(ErasureService).eraseDue();
+    expect([await intake.count('person_token', file, `person_ref = '${personRef}'`), await against(file)]).toEqual([0, ['SG-23']]);
+  }
+  expect(await agrees(file, companion)).toEqual([]);
+});
+
 test('the upgrade suspends what was approved after such a companion was entered again', async () => {
   const [owner, migration] = [await intake.connectionOfOwner(), new NotBegunAnew1771000000200()];
+  await buildingOnIt.down(owner as never);
   await migration.down(owner as never);
   const [token, file] = [newToken(), await intake.given()];
   await addPerson(intake.acts, file);
@@ -800,6 +824,7 @@ test('the upgrade suspends what was approved after such a companion was entered 
   await addPerson(intake.acts, file, token);
   await approve(intake.acts, file);
   await migration.up(owner as never);
+  await buildingOnIt.up(owner as never);
   expect(await suspendedFor(file)).toEqual(['SG-23']);
 });
 
