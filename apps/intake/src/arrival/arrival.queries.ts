@@ -1,5 +1,6 @@
 import type { Tx } from '@safeguard/persistence';
 import { listOfType, listParameter } from '../planned-return/list-parameter.js';
+import { LOCKED } from '../planned-return/answered-cases.queries.js';
 import type { AnsweredCase } from '../planned-return/answered-cases.js';
 
 export interface ArrivalRow {
@@ -11,14 +12,14 @@ export interface ArrivalRow {
   readonly detail: Readonly<Record<string, unknown>>;
 }
 
+/** Of an erased person it is kept that something was reported, which may hold another file of hers, and not by whom. */
 const STORE = `
-  WITH locked AS MATERIALIZED (
-    SELECT return_id, case_ref FROM planned_return WHERE case_ref = ANY (${listOfType(1, 'uuid')}) ORDER BY return_id FOR UPDATE
-  ), stored AS (
+  WITH ${LOCKED}, stored AS (
     INSERT INTO arrival_event (return_id, version, kind, partner_id, at, detail, received_at)
-    SELECT l.return_id, d.version, d.kind, d.partner_id, d.at, d.detail, $7
+    SELECT l.return_id, d.version, d.kind, CASE WHEN k.return_id IS NOT NULL THEN d.partner_id END, d.at,
+           CASE WHEN k.return_id IS NOT NULL THEN d.detail ELSE d.detail - '{organisation,safety}'::text[] END, $7
       FROM unnest(${listOfType(1, 'uuid')}, ${listOfType(2, 'int')}, ${listOfType(3, 'text')}, ${listOfType(4, 'uuid')}, ${listOfType(5, 'timestamptz')}, ${listOfType(6, 'jsonb')}) AS d (case_ref, version, kind, partner_id, at, detail)
-      JOIN locked l ON l.case_ref = d.case_ref
+      JOIN locked l ON l.case_ref = d.case_ref LEFT JOIN kept k USING (return_id)
     ON CONFLICT DO NOTHING
   )
   SELECT return_id, case_ref FROM locked`;

@@ -1,12 +1,15 @@
 import { randomUUID } from 'node:crypto';
-import { ReturnErased } from '@safeguard/contracts';
+import { ConcernRaised, messageOf, ReturnErased } from '@safeguard/contracts';
 import type { DemoUserName } from '@safeguard/identity';
 import { DeadLetterAlerts } from '@safeguard/messaging';
 import { until } from '@safeguard/testing';
 import { ActingIntake } from '../../test/acting-intake.js';
 import { act, becomes, dayFromNow, OLGA, SARA } from '../../test/case-file.js';
 import type { CaseFile } from '../../test/case-file.js';
-import { confirmationMessage, lapseMessage, received, renewalMessage, requestMessage } from '../../test/running-intake.js';
+import { confirmationMessage, lapseMessage, received, renewalMessage, requestMessage, reviewMessage } from '../../test/running-intake.js';
+import { ArrivalService } from '../arrival/arrival.service.js';
+import { NoWayToTheErased1773000000401 } from '../migrations/1773000000401-no-way-to-the-erased.js';
+import { RiskReviewService } from '../risk-review/risk-review.service.js';
 import { SupportService } from '../support/support.service.js';
 import { ErasureService } from './erasure.service.js';
 import { ErasureWorker } from './erasure.worker.js';
@@ -138,6 +141,49 @@ test('what partners say late does not bring back where an erased person was to g
   await support.confirmed([received(confirmation)]);
   await support.ended([received(lapseMessage(confirmation))]);
   expect((await tablesNaming(file)).filter((name) => name.startsWith('support_'))).toEqual([]);
+});
+
+test('nor does it stay who looked after her, what they found, when she was to land and which profile judged her; that harm was reported does', async () => {
+  const [owner, migration] = [await intake.connectionOfOwner(), new NoWayToTheErased1773000000401()];
+  const partnerId = randomUUID();
+  const said = async ({ caseRef }: CaseFile, version: number): Promise<void> => {
+    const at = intake.clock.now();
+    const concern = { caseRef, version, partnerId, at: at.toISOString(), organisation: 'ngo-harbour', safety: 'harmed' } as const;
+    await intake.app.get(ArrivalService).other('concern', [received(messageOf(ConcernRaised, concern))]);
+    await intake.app.get(RiskReviewService).record([received(reviewMessage(caseRef, at, { version, profileVersion: 4711 }))]);
+  };
+  const gone = async (): Promise<CaseFile> => {
+    const file = await registered('60-plus');
+    const scheduledArrivalAt = `${dayFromNow(1)}T07:45:00Z`;
+    const outside = { by: 'police', knownThrough: 'partner', account: 'Put on a plane in the night.', scheduledArrivalAt };
+    await intake.act('olga.officer', file, 'departure-outside', outside, {});
+    await intake.act('olga.officer', file, 'diverted', { reasons: 'Weather.', place: 'ACC', scheduledArrivalAt }, {});
+    await said(file, 1);
+    await intake.act('sara.senior', file, 'closing', { reason: 'death', explanation: 'The partner has told of her death.' });
+    await erased(file);
+    return file;
+  };
+  await migration.down(owner as never);
+  const before = await gone();
+  await migration.up(owner as never);
+  const since = await gone();
+  await said(since, 2);
+  for (const [file, harms] of [
+    [before, 1],
+    [since, 2],
+  ] as const) {
+    const { body } = await intake.get('mona.monitor', `/api/returns/${file.caseRef}/timeline`);
+    expect(JSON.stringify(body.entries)).not.toMatch(/ngo-harbour|harmed/);
+    const { rows } = await intake.outside.query(
+      `SELECT ARRAY(SELECT DISTINCT partner_id FROM arrival_event WHERE return_id = $1) AS partners,
+              ARRAY(SELECT profile_version::int FROM risk_review WHERE return_id = $1) AS profiles,
+              ARRAY(SELECT scheduled_arrival_at FROM departure WHERE return_id = $1
+                    UNION ALL SELECT scheduled_arrival_at FROM departure_event WHERE return_id = $1) AS landings,
+              cardinality(harm_reported($1)) AS harms`,
+      [file.returnId],
+    );
+    expect(rows).toEqual([{ partners: [null], profiles: [0], landings: [null, null], harms }]);
+  }
 });
 
 test('where five went to one place in one month and look alike, their facts stay', async () => {

@@ -174,6 +174,7 @@ import { JourneyTaken1772000000120 } from './1772000000120-journey-taken.js';
 import { ApprovedUntilTheFlight1772000000400 } from './1772000000400-approved-until-the-flight.js';
 import { DivertedApart1773000000010 } from './1773000000010-diverted-apart.js';
 import { NoOutlastsErasure1773000000400 } from './1773000000400-no-outlasts-erasure.js';
+import { NoWayToTheErased1773000000401 } from './1773000000401-no-way-to-the-erased.js';
 
 /** Intake's schema, oldest first. */
 
@@ -351,6 +352,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   ApprovedUntilTheFlight1772000000400,
   DivertedApart1773000000010,
   NoOutlastsErasure1773000000400,
+  NoWayToTheErased1773000000401,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

@@ -1,14 +1,13 @@
 import type { RiskReviewCompleted } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
 import { listOfType, listParameter } from '../planned-return/list-parameter.js';
+import { LOCKED } from '../planned-return/answered-cases.queries.js';
 import type { AnsweredCase } from '../planned-return/answered-cases.js';
 import { compactSafeguards } from './reviewed-safeguards.js';
 
 /** Every review stays on record, stale ones too; the highest version of the current revision counts. */
 const STORE = `
-  WITH locked AS MATERIALIZED (
-    SELECT return_id, case_ref FROM planned_return WHERE case_ref = ANY (${listOfType(1, 'uuid')}) ORDER BY return_id FOR UPDATE
-  ), stored AS (
+  WITH ${LOCKED}, stored AS (
     INSERT INTO risk_review (review_id, return_id, version, revision, as_of, valid_until, profile_version, rulebook_digest, outcome_digest,
                              destination_level, individual_level, overall_level, factors, child, safeguards, received_at)
     SELECT d.review_id, l.return_id, d.version, d.revision, d.as_of, d.valid_until, d.profile_version, d.rulebook_digest, d.outcome_digest,
@@ -17,7 +16,7 @@ const STORE = `
                   ${listOfType(10, 'text')}, ${listOfType(11, 'text')}, ${listOfType(12, 'text')}, ${listOfType(13, 'text')}, ${listOfType(14, 'boolean')}, ${listOfType(15, 'jsonb')})
         AS d (case_ref, review_id, version, revision, as_of, valid_until, profile_version, rulebook_digest, outcome_digest,
               destination_level, individual_level, overall_level, factors, child, safeguards)
-      JOIN locked l ON l.case_ref = d.case_ref
+      JOIN kept l ON l.case_ref = d.case_ref
     ON CONFLICT DO NOTHING
   )
   SELECT return_id, case_ref FROM locked`;

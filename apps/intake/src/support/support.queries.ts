@@ -2,16 +2,10 @@ import type { SupportConfirmed, SupportDeclined, SupportLapsed, SupportRequested
 import { SupportWithdrawn as Withdrawn } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
 import { listOfType, listParameter } from '../planned-return/list-parameter.js';
+import { LOCKED } from '../planned-return/answered-cases.queries.js';
 import type { AnsweredCase } from '../planned-return/answered-cases.js';
 import { highestVersions } from '../planned-return/highest-version.js';
 
-/** The lock comes with the write, in order of id; the database settles approvals that fall after the statement. */
-const LOCKED = `locked AS MATERIALIZED (
-    SELECT return_id, case_ref, state FROM planned_return WHERE case_ref = ANY (${listOfType(1, 'uuid')}) ORDER BY return_id FOR UPDATE
-  ), kept AS (
-    -- Who promised what, where and when, went with an erased person; what comes late does not bring it back.
-    SELECT * FROM locked l WHERE l.state <> 'closed' OR (SELECT true FROM erasure e WHERE e.return_id = l.return_id AND e.part = 'file') IS NULL
-  )`;
 const FOUND = 'SELECT return_id, case_ref FROM locked';
 
 const REQUESTED = `
