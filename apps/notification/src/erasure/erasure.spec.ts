@@ -54,13 +54,30 @@ test('alerts lose where the case led with its person, and go with its record', a
   await until(async () => (await alerts(caseRef))[0]);
   await harness.send(attention({ ...raised, at: '2027-03-01T09:10:00.000Z' }));
   await told(caseRef, 'codes');
-  expect(JSON.stringify(await harness.rows('SELECT * FROM alert WHERE case_ref = $1', [caseRef]))).not.toContain('SG-01');
+  const left = JSON.stringify(await harness.rows('SELECT * FROM alert WHERE case_ref = $1', [caseRef]));
+  expect(left).not.toMatch(new RegExp(`SG-01|${raised.country!}`));
   expect(await alerts(caseRef)).toEqual([{ code: 'AL-02', country: null, reasons: [] }]);
   await told(caseRef, 'nothing');
   expect(await alerts(caseRef)).toEqual([]);
   expect(
     await harness.rows(`SELECT detail FROM audit_entry WHERE action = 'case.reduce' AND subject = $1 ORDER BY audit_entry_id`, [caseRef]),
   ).toEqual([{ detail: { left: 'codes' } }, { detail: { left: 'nothing' } }]);
+});
+
+test('nor does the group that they were in say where; an upgrade takes both from those erased before', async () => {
+  const [before, since, group] = [attention(), attention(), attention()];
+  await harness.sendInOrder(before, since, group);
+  await told(before.caseRef!, 'codes');
+  const both = [[before.caseRef, since.caseRef]];
+  await harness.rows(
+    `UPDATE alert a SET state = 'closed', closed_at = now(), group_id = g.alert_id, storm_key = g.storm_key FROM alert g
+      WHERE a.case_ref = ANY ($1) AND g.case_ref = $2`,
+    [...both, group.caseRef],
+  );
+  await harness.upgrade('NoCountryInKeys');
+  await told(since.caseRef!, 'codes');
+  const left = await harness.rows('SELECT storm_key, group_id FROM alert WHERE case_ref = ANY ($1)', both);
+  expect(left).toEqual(Array(2).fill({ storm_key: null, group_id: null }));
 });
 
 test('who is invited is known until the person is erased, and not again; an upgrade forgets it of those erased before', async () => {

@@ -24,6 +24,7 @@ import { SecondAlarm1770700000200 } from './1770700000200-second-alarm.js';
 import { InvitedUntilErased1770700000201 } from './1770700000201-invited-until-erased.js';
 import { CalledAs1770700000203 } from './1770700000203-called-as.js';
 import { OwnIdentifiers1771000000100 } from './1771000000100-own-identifiers.js';
+import { NoCountryInKeys1773000000402 } from './1773000000402-no-country-in-keys.js';
 
 export const MIGRATIONS: MigrationClass[] = [
   Alerts1764000000001,
@@ -55,4 +56,5 @@ export const MIGRATIONS: MigrationClass[] = [
   InvitedUntilErased1770700000201,
   CalledAs1770700000203,
   OwnIdentifiers1771000000100,
+  NoCountryInKeys1773000000402,
 ];
