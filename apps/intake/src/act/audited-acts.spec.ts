@@ -105,6 +105,7 @@ test('whoever changes the record of a case behind the log is found by the verifi
   expect(await change(`UPDATE assignment SET assignee = 'somebody' WHERE return_id = $1 AND kind = 'team'`)).toEqual([
     expect.stringMatching(/^act .* gives the case to somebody now, the log holds returns-2$/),
   ]);
+  expect(await change(`UPDATE return_revision SET destination_country = 'GE' WHERE return_id = $1`)).toEqual([entry]);
   expect(await change(`UPDATE evidence SET valid_from = valid_from + 1 WHERE return_id = $1`)).toEqual([entry]);
   expect(await change(`UPDATE return_revision SET facts = facts || '{"lgbti": "no"}' WHERE return_id = $1`)).toEqual([entry]);
   expect(
@@ -237,6 +238,7 @@ test('a halt, an objection, a lift, or what set one aside, is named when somebod
          FROM planned_return p JOIN act a USING (return_id) WHERE a.kind = 'submit' AND case_ref = '${said['revise'].caseRef}'`,
     /^act .* is retract, of which the log holds nothing$/,
   ];
+  const ofRevised = `return_id = (SELECT return_id FROM planned_return WHERE case_ref = '${said['revise'].caseRef}')`;
   const tampering: readonly (readonly [sql: string, named: RegExp])[] = [
     removed(`stop WHERE cause = 'stop'`, /^act .* its stop was removed$/),
     removed(`stop WHERE cause = 'same-person'`, /^case .* was halted 0 times for an earlier file, the log holds 1$/),
@@ -270,6 +272,32 @@ test('a halt, an objection, a lift, or what set one aside, is named when somebod
     slippedIn('lift', `, 'safeguard', 'SG-05'`),
     slippedIn('objection'),
     slippedIn('objection_resolution'),
+    removed('evidence_retraction', /^act .* took back evidence .*, which counts again$/),
+    [
+      `INSERT INTO evidence_retraction SELECT e.return_id, e.evidence_id, r.revision, r.act_id FROM evidence e JOIN evidence_retraction r USING (return_id)
+       ON CONFLICT DO NOTHING`,
+      /^evidence .* is taken back by no act that the log holds$/,
+    ],
+    [
+      `UPDATE evidence SET return_id = (SELECT return_id FROM lift LIMIT 1) WHERE ${ofRevised}`,
+      /^evidence .* of which the log holds nothing$/,
+    ],
+    [
+      `INSERT INTO return_revision (return_id, revision, facts, persons, added_services, excluded_places, additive, evidence_ends, recorded_at, act_id, salt, destination_country)
+         SELECT return_id, 7, facts, persons, added_services, excluded_places, additive, evidence_ends, recorded_at, act_id, salt, destination_country
+           FROM return_revision WHERE ${ofRevised} AND revision = 1;
+       UPDATE planned_return SET revision = 7 WHERE ${ofRevised}`,
+      /^revision 7 of case .* comes of no act that the log holds$/,
+    ],
+    [`UPDATE planned_return SET revision = 1 WHERE ${ofRevised}`, /^case .* stands on revision 1, its newest is 6$/],
+    [
+      `UPDATE act SET recorded_by = 'somebody' WHERE ${ofRevised} AND kind = 'retract-evidence'`,
+      /^act .* is by somebody now, the log holds .*olga/,
+    ],
+    [
+      `UPDATE act SET return_id = (SELECT return_id FROM lift LIMIT 1) WHERE kind = 'retract' AND retracts IS NOT NULL`,
+      /^act .* was moved to another case$/,
+    ],
     retraction('now()'),
     retraction(`'2020-01-01'`),
   ];

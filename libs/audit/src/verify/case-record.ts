@@ -19,11 +19,14 @@ const CHANGED_ACTS = `WITH ${LOGGED}
   SELECT ${PLACE}, CASE
       WHEN a.act_id IS NULL THEN 'was removed'
       WHEN a.kind <> l.detail ->> 'act' THEN concat('is ', a.kind, ' now, the log holds ', l.detail ->> 'act')
+      WHEN a.recorded_by <> l.actor THEN concat('is by ', a.recorded_by, ' now, the log holds ', l.actor)
+      WHEN p.case_ref::text IS DISTINCT FROM lower(l.subject) THEN 'was moved to another case'
       WHEN NOT a.payload @> coalesce(l.detail -> 'payload', '{}') THEN concat('says ', a.payload, ' now, the log holds ', l.detail -> 'payload')
       WHEN a.retracts::text IS DISTINCT FROM l.detail ->> 'retracts' THEN 'takes back another act than the log holds'
       ELSE 'its words were changed' END AS fault
-    FROM logged l LEFT JOIN act a USING (act_id)
+    FROM logged l LEFT JOIN act a USING (act_id) LEFT JOIN planned_return p USING (return_id)
    WHERE NOT l.is_ended AND (a.act_id IS NULL OR a.kind <> l.detail ->> 'act' OR NOT a.payload @> coalesce(l.detail -> 'payload', '{}')
+      OR a.recorded_by <> l.actor OR p.case_ref::text IS DISTINCT FROM lower(l.subject)
       OR a.retracts::text IS DISTINCT FROM l.detail ->> 'retracts'
       OR (NOT l.is_erased AND l.detail ->> 'words' IS DISTINCT FROM CASE WHEN l.detail ? 'words' THEN coalesce(encode(sha256(a.sealed), 'hex'), '') END))`;
 
@@ -31,6 +34,12 @@ const UNLOGGED_ACTS = `WITH ${LOGGED}
   SELECT concat('act ', a.act_id) AS place, concat('is ', a.kind, ', of which the log holds nothing') AS fault
     FROM act a CROSS JOIN since LEFT JOIN logged l USING (act_id)
    WHERE l.act_id IS NULL AND ${isKnown('a', 'recorded_at')} AND a.kind <> 'file-document' AND NOT ${isHold('a')}`;
+
+/** Rows `x` that name no act of their own case, or one whose entry `l` does not say so. */
+const unlogged = (says: string): string => `LEFT JOIN act a ON a.act_id = x.act_id AND a.return_id = x.return_id CROSS JOIN since
+    LEFT JOIN logged l ON l.act_id = a.act_id AND ${says}
+   WHERE l.act_id IS NULL AND (a.act_id IS NULL OR ${isKnown('a', 'recorded_at')})`;
+const IS_RECORDED = `l.detail ? 'recorded' AND l.detail -> 'revision' = to_jsonb(x.revision)`;
 
 /** The same text as `recordedDigest` of intake hashes. */
 const CHANGED_RECORDS = `WITH ${LOGGED},
@@ -45,13 +54,32 @@ const CHANGED_RECORDS = `WITH ${LOGGED},
       ELSE 'facts, persons or travel window, or dates, persons or issuers of its evidence were changed' END AS fault
     FROM logged l LEFT JOIN return_revision v USING (act_id) LEFT JOIN held h USING (act_id)
    WHERE l.detail ? 'recorded' AND NOT l.is_ended AND (coalesce(h.kinds, '[]') <> coalesce(l.detail -> 'evidence', '[]')
+      -- Guard and suspensions read the place from these columns.
+      OR (v.destination_country, v.destination_region) IS DISTINCT FROM
+         (nullif(v.facts ->> 'destinationCountry', 'unknown'), nullif(v.facts ->> 'destinationRegion', 'unknown'))
       OR (v.salt IS NOT NULL OR NOT l.is_erased) AND l.detail ->> 'recorded' IS DISTINCT FROM encode(sha256(convert_to(concat_ws(E'\\n',
            coalesce(v.salt, ''), v.facts::text, v.persons::text, concat(to_char(v.window_earliest, 'YYYY-MM-DD'), '/', to_char(v.window_latest, 'YYYY-MM-DD')),
            h.lines), 'UTF8')), 'hex'))
   UNION ALL
   SELECT concat('evidence ', x.evidence_id), concat('is ', x.kind, ' ', x.outcome, ', of which the log holds nothing')
-    FROM evidence x JOIN act a USING (act_id) CROSS JOIN since LEFT JOIN logged l ON l.act_id = x.act_id AND l.detail ? 'recorded'
-   WHERE l.act_id IS NULL AND ${isKnown('a', 'recorded_at')}`;
+    FROM evidence x ${unlogged(IS_RECORDED)}
+  UNION ALL
+  SELECT concat('revision ', x.revision, ' of case ', (SELECT p.case_ref FROM planned_return p WHERE p.return_id = x.return_id)),
+         'comes of no act that the log holds'
+    FROM return_revision x ${unlogged(IS_RECORDED)}
+  UNION ALL
+  SELECT concat('case ', p.case_ref), concat('stands on revision ', p.revision, ', its newest is ', v.newest)
+    FROM planned_return p JOIN (SELECT return_id, max(revision) AS newest FROM return_revision GROUP BY 1) v USING (return_id)
+   WHERE p.revision < v.newest`;
+
+/** Evidence that is taken back counts as little as if it were removed. The first entries did not say which record it was. */
+const CHANGED_RETRACTIONS = `WITH ${LOGGED}
+  SELECT ${PLACE}, concat('took back evidence ', t.id, ', which counts again') AS fault
+    FROM logged l JOIN act a USING (act_id) CROSS JOIN LATERAL jsonb_array_elements_text(l.detail -> 'takenBack') t (id)
+   WHERE NOT EXISTS (SELECT FROM evidence_retraction x WHERE x.return_id = a.return_id AND x.evidence_id = t.id::uuid)
+  UNION ALL
+  SELECT concat('evidence ', x.evidence_id), 'is taken back by no act that the log holds'
+    FROM evidence_retraction x ${unlogged(`coalesce(l.detail -> 'takenBack' ? x.evidence_id::text, l.detail ->> 'act' = 'retract-evidence')`)}`;
 
 const changedEffects = ([table, acts]: [string, (typeof EFFECTS)[string]]): string => `WITH ${LOGGED}
   SELECT ${PLACE}, concat('${table} says ', p.key, ' ', to_jsonb(t) -> p.key, ' now, the log holds ', p.value) AS fault
@@ -77,6 +105,7 @@ export async function* changedRecords(client: pg.ClientBase): AsyncIterable<Find
     CHANGED_ACTS,
     UNLOGGED_ACTS,
     CHANGED_RECORDS,
+    CHANGED_RETRACTIONS,
     ...Object.entries(EFFECTS).map(changedEffects),
     ...DECIDED,
     ...HALTS,
