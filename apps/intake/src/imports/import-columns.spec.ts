@@ -326,6 +326,22 @@ describe('values', () => {
     expect(asked).toBeLessThan(1_000);
   });
 
+  test('combining marks are dropped before a cell is normalised: putting them in order takes the square of their number', () => {
+    const marks = '\u0301\u0323'.repeat(1_000);
+    const normalize = Reflect.get(String.prototype, 'normalize');
+    let longest = 0;
+    String.prototype.normalize = function (this: string, form?: string) {
+      longest = Math.max(longest, this.length);
+      return normalize.call(this, form);
+    };
+    try {
+      expect([countryOf(`Ni${marks}ger`), codesIn(`Ot${marks}her`, CONTROL_METHODS)]).toEqual(['NE', ['Other']]);
+    } finally {
+      String.prototype.normalize = normalize;
+    }
+    expect(longest).toBe(5);
+  });
+
   test('a label with a semicolon is one value', () => {
     expect(codesIn('Wholesale and retail trade; repair of motor vehicles and motorcycles; Construction', LABOUR_INDUSTRIES)).toEqual([
       'G_WholesaleAndRetailTradeRepairOfMotorVehicles',
