@@ -212,10 +212,13 @@ describe('raw requests', () => {
     expect(statuses(await send(head('GET /api/returns', 'connection: close')))).toEqual([200]);
   });
 
-  test('a client that goes away in the middle of its body leaves no request behind', async () => {
+  test('a client that goes away in the middle of its body leaves no request behind, and no service is blamed', async () => {
+    const warnings: unknown[] = [];
+    gateway.useLogger({ log: () => undefined, warn: (said: unknown) => warnings.push(said), error: () => undefined });
     await send(head('POST /api/returns', 'content-type: application/json', 'content-length: 1000') + 'half', 200);
     expect(reached).toEqual([]);
     expect(statuses(await send(head('GET /api/returns', 'connection: close')))).toEqual([200]);
+    expect(warnings).not.toContainEqual(expect.objectContaining({ service: 'intake' }));
   });
 
   test('a client that leaves wakes no operator: neither at once, nor before its answer has begun', async () => {

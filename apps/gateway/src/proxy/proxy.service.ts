@@ -66,7 +66,7 @@ export class Proxy {
 
   private async forward(route: ProxyRoute, request: FastifyRequest, reply: FastifyReply): Promise<FastifyReply> {
     const body = request.body instanceof Readable ? request.body : undefined;
-    const answer = await this.ask(route.to, request.caller?.organisation ?? STRANGERS, {
+    const answer = await this.ask(route.to, request, {
       path: route.isOpen === true ? withoutMarks(request.url) : request.url,
       method: request.method,
       headers: forwardedRequestHeaders(
@@ -92,12 +92,18 @@ export class Proxy {
     return reply.code(answer.statusCode).headers(headers).send(sent);
   }
 
-  private async ask(service: AnsweringService, asker: string, options: Dispatcher.RequestOptions): Promise<Dispatcher.ResponseData> {
+  private async ask(
+    service: AnsweringService,
+    asker: FastifyRequest,
+    options: Dispatcher.RequestOptions,
+  ): Promise<Dispatcher.ResponseData> {
+    const { socket, raw, caller } = asker;
     try {
-      return await this.upstreams.request(service, options, asker);
+      return await this.upstreams.request(service, options, caller?.organisation ?? STRANGERS);
     } catch (error) {
       if (error instanceof Problem) throw error;
-      this.logger.warn({ err: error, service }, 'a service did not answer');
+      const isBrokenOff = socket.destroyed && !raw.complete;
+      if (!isBrokenOff) this.logger.warn({ err: error, service }, 'a service did not answer');
       throw problemOfUpstream(error, service);
     }
   }

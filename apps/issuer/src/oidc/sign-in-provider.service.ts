@@ -44,6 +44,10 @@ export class SignInProvider implements OnModuleInit {
     provider.on('server_error', (_ctx, error) => {
       this.logger.error({ err: error }, 'a sign-in request failed');
     });
+    // Koa's own prints past the log, whenever a stranger drops a connection.
+    provider.onerror = (error) => {
+      this.logger.warn({ err: error }, 'a sign-in request was not answered');
+    };
     this.demonstration.registerGrant(provider, { resource: RESOURCE, scope: SCOPE, server: this.configuration.api });
     this.built = { provider, handle: provider.callback(), keys };
   }

@@ -3,6 +3,8 @@ import { AdjustableClock, Browser, SoftwareAuthenticator, until } from '@safegua
 import { exportJWK, generateKeyPair, SignJWT } from 'jose';
 import type { CryptoKey } from 'jose';
 import { randomUUID } from 'node:crypto';
+import { once } from 'node:events';
+import { connect } from 'node:net';
 import { Secret, TOTP } from 'otpauth';
 import { IssuerWorld, Page } from '../../test/issuer-world.js';
 import type { Tokens } from '../../test/issuer-world.js';
@@ -300,6 +302,21 @@ describe('signing in at our own issuer', () => {
       (await fetch(`${world.issuer.address}/api/accounts`, { headers: { authorization: `Bearer ${token}` } })).status;
     expect(await statusOf(idToken)).toBe(401);
     expect(await statusOf(accessToken)).toBe(403);
+  });
+
+  test('a sender who leaves in the middle writes nothing past the log', async () => {
+    const [{ error }, printed] = [console, [] as unknown[]];
+    console.error = (said: unknown) => printed.push(said);
+    const { hostname, port } = new URL(world.issuer.address);
+    const socket = connect(Number(port), hostname);
+    const form = 'content-type: application/x-www-form-urlencoded\r\ncontent-length: 100';
+    socket.write(`POST /token HTTP/1.1\r\nhost: x\r\nexpect: 100-continue\r\n${form}\r\n\r\n`);
+    await once(socket, 'data');
+    await fetch(`${world.issuer.address}/jwks`);
+    socket.resetAndDestroy();
+    await fetch(`${world.issuer.address}/jwks`);
+    console.error = error;
+    expect(printed).toEqual([]);
   });
 
   test('a page elsewhere uses up no tries of the address at which it is open', async () => {
