@@ -39,7 +39,7 @@ export function isAddressed(audience: readonly AudienceEntry[], who: Addressee):
  * A suspended approval, an event in a country, a consent taken back: no partner can hold anybody back. Support that fell away, somebody who
  * did not arrive, danger or silence afterwards: these are about the partner.
  */
-const BEYOND_PARTNERS: readonly AlertCode[] = ['AL-07', 'AL-08', 'AL-10', 'AL-15', 'AL-17', 'AL-19'];
+export const BEYOND_PARTNERS: readonly AlertCode[] = ['AL-07', 'AL-08', 'AL-10', 'AL-15', 'AL-17', 'AL-19'];
 
 const isBeyondPartners = (code: AlertCode): boolean => BEYOND_PARTNERS.includes(code);
 

@@ -1,5 +1,7 @@
+import { PARTNER_DUTIES, PARTNER_ROLES } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
 import type { AlertHead } from '../alert/alert-messages.js';
+import { BEYOND_PARTNERS } from '../alert/audience.js';
 import type { Outgoing, PushChannel } from '../channel/outgoing.js';
 import type { Language } from '../text/catalogue.js';
 import type { Content, Notice } from '../text/notice.js';
@@ -116,12 +118,19 @@ export async function markFailed(tx: Tx, deliveryId: string, failure: string, ne
   );
 }
 
+const OF_PARTNERS = [...PARTNER_ROLES, ...PARTNER_DUTIES];
+
+/** SQL: delivery `d` has arrived or still may, and is not for a partner alone ($3) whom alert `a` is beyond ($2): that it knows helps nobody. */
+const TELLS = `d.state NOT IN ('failed', 'cancelled') AND NOT (a.code = ANY ($2) AND coalesce(
+  (SELECT s.roles <@ $3::text[] FROM subscription s WHERE s.subscription_id = d.subscription_id),
+  (SELECT bool_and(c.role = ANY ($3)) FROM jsonb_to_recordset(d.called_as) AS c (role text)), false))`;
+
 /** An alert that reached none of those who were to be told goes up at once, not when its time is over. */
 export async function passOnUntold(tx: Tx, alertId: string, at: Date): Promise<void> {
   await tx.query(
-    `UPDATE alert SET acknowledge_by = $2 WHERE alert_id = $1 AND state = 'open' AND acknowledge_by > $2
-       AND NOT EXISTS (SELECT FROM delivery d WHERE d.occasion = 'raised:' || $1::text AND d.state <> 'failed')`,
-    [alertId, at],
+    `UPDATE alert a SET acknowledge_by = $4 WHERE alert_id = $1 AND state = 'open' AND acknowledge_by > $4
+       AND NOT EXISTS (SELECT FROM delivery d WHERE d.occasion = 'raised:' || $1::text AND ${TELLS})`,
+    [alertId, BEYOND_PARTNERS, OF_PARTNERS, at],
   );
 }
 
@@ -129,10 +138,10 @@ export async function passOnUntold(tx: Tx, alertId: string, at: Date): Promise<v
 export function readUntold(tx: Tx, alertId: string): Promise<AlertHead[]> {
   return tx.query<AlertHead[]>(
     `SELECT alert_id AS "alertId", version, code, severity, case_ref AS "caseRef", country, audience FROM alert a
-     WHERE alert_id = $1 AND state = 'open' AND NOT EXISTS (SELECT FROM delivery d WHERE d.state NOT IN ('failed', 'cancelled')
+     WHERE alert_id = $1 AND state = 'open' AND NOT EXISTS (SELECT FROM delivery d WHERE ${TELLS}
        AND d.occasion = ANY (ARRAY(SELECT concat_ws(':', 'escalated', a.alert_id, step) FROM generate_series(1, a.escalations) step
                                    UNION ALL SELECT 'raised:' || a.alert_id)))`,
-    [alertId],
+    [alertId, BEYOND_PARTNERS, OF_PARTNERS],
   );
 }
 

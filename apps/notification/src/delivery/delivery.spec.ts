@@ -192,6 +192,30 @@ test.each([
   expect(await service.rows(`SELECT FROM alert WHERE dedupe_key LIKE 'AL-28:nobody-told:authority-north:%'`)).toHaveLength(count);
 });
 
+test.each([
+  ['is nobody who was told of what is about it', 'AL-19', 1],
+  ['is somebody who was told of what it can see to', 'AL-27', 0],
+] as const)('where every other address is given up, the partner %s', async (_, code, count) => {
+  await subscribe('mona.monitor', {});
+  await subscribe('carla.coordinator', { address: 'carla@harbour.example' });
+  const contacts = [{ channel: 'email', address: 'night@harbour.example' }];
+  for (const role of ['partner-coordinator', 'leg-contact'])
+    await service.call('carla.coordinator', 'post', '/api/subscriptions/duty', { role, contacts });
+  const audience = [{ role: 'monitor' }, { role: 'partner-coordinator', organisation: 'ngo-harbour' }];
+  await service.send(attention({ code, severity: 'critical', audience }));
+  expect(
+    await service.rows(
+      `UPDATE delivery SET state = 'sent', sent_at = created_at, attempt_at = NULL WHERE address LIKE '%@harbour.example' RETURNING 1`,
+    ),
+  ).toHaveLength(2);
+  service.mail.refusing = 550;
+  await service.due();
+  await service.due();
+  await service.settled();
+  expect(await service.rows('SELECT escalations FROM alert WHERE code = $1', [code])).toEqual([{ escalations: count }]);
+  expect(await service.rows(`SELECT FROM alert WHERE dedupe_key LIKE 'AL-28:nobody-told:everywhere:%'`)).toHaveLength(count);
+});
+
 test('whom an alert reached is found by the alert, not by reading every delivery', async () => {
   const client = await service.db.connect();
   try {
