@@ -1,4 +1,5 @@
 import { Injectable } from '@nestjs/common';
+import { USUAL_CALENDAR } from '@safeguard/contracts';
 import type { OrganisationCalendar } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
 import type { AudienceEntry } from '../alert/audience.js';
@@ -25,9 +26,9 @@ export class OnDuty {
     this.version = version;
   }
 
-  /** Calendars of those of the audience's organisations that have one. */
+  /** Whoever has arranged none, or is of no one organisation, has the usual: else another's days off would put off their deadline too. */
   calendarsOf(audience: readonly AudienceEntry[]): OrganisationCalendar[] {
-    return audience.flatMap((entry) => this.calendars.get(entry.organisation ?? '') ?? []);
+    return [...new Set(audience.map((entry) => this.calendars.get(entry.organisation ?? '') ?? USUAL_CALENDAR))];
   }
 
   get roster(): DutyRoster {

@@ -85,6 +85,19 @@ test('working days are those of the organisation: its weekend, its holidays, its
   ]);
 });
 
+test('the days off of one organisation do not put off what is for others too', async () => {
+  const calendar = { timeZone: 'UTC', weekend: [6, 7], holidays: ['2027-03-02', '2027-03-03'] };
+  for (const user of ['sara.senior', 'carla.coordinator'] as const)
+    await service.call(user, 'post', '/api/subscriptions/working-days', calendar);
+  const audience = [
+    { role: 'partner-coordinator', organisation: 'ngo-harbour' },
+    { role: 'officer', organisation: 'authority-south' },
+  ];
+  await service.send(attention(), attention({ code: 'AL-09', audience }));
+  const by = new Date('2027-03-02T09:00:00.000Z');
+  expect(await service.rows('SELECT acknowledge_by AS by FROM alert')).toEqual([{ by }, { by }]);
+});
+
 test('other services are told when an organisation works, at once and again for those who missed it', async () => {
   const seen = await service.probe.tap('safeguard.events', OrganisationCalendarArranged.type);
   const said = () => seen.map((message) => JSON.parse(message.content.toString()) as OrganisationCalendarArranged);
