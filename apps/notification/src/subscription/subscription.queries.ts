@@ -33,6 +33,11 @@ export function ownSubscriptions(tx: Tx, userId: string, organisation: string): 
   ]);
 }
 
+/** Requests side by side would each count without the others. */
+export async function lockSubscriptionsOf(tx: Tx, userId: string): Promise<void> {
+  await tx.query('SELECT pg_advisory_xact_lock(hashtextextended($1, 0))', [`subscriptions:${userId}`]);
+}
+
 export type SubscriptionWrite = Omit<Subscription, 'language' | 'timeZone' | 'quiet'>;
 
 export async function insertSubscription(tx: Tx, row: SubscriptionWrite, at: Date): Promise<void> {

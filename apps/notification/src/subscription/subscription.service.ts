@@ -7,7 +7,14 @@ import { NotificationConfig } from '../notification.config.js';
 import type { Language } from '../text/catalogue.js';
 import { objections } from './check-subscription.js';
 import type { SubscriptionDto, SubscriptionList, SubscriptionView } from './subscription.dto.js';
-import { deleteSubscription, insertSubscription, ownSubscriptions, subscriber, webhookUrl } from './subscription.queries.js';
+import {
+  deleteSubscription,
+  insertSubscription,
+  lockSubscriptionsOf,
+  ownSubscriptions,
+  subscriber,
+  webhookUrl,
+} from './subscription.queries.js';
 import type { Chosen, SubscriptionWrite } from './subscription.queries.js';
 
 /** Enough for everybody, and too few to make a flood. */
@@ -33,6 +40,7 @@ export class SubscriptionService {
     if (found.length > 0) throw new FieldProblems(found);
     return this.transactions.answer(caller, async (tx) => {
       const at = this.clock.now();
+      await lockSubscriptionsOf(tx, caller.userId);
       const own = await ownSubscriptions(tx, caller.userId, caller.organisation);
       if (own.length >= MOST) throw new Problem('too-many-subscriptions', 409, `Nobody keeps more than ${MOST} subscriptions.`);
       const url = dto.webhookId === undefined ? null : await webhookUrl(tx, dto.webhookId, caller.userId, caller.organisation);

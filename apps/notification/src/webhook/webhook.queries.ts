@@ -22,6 +22,11 @@ export function webhooksOf(tx: Tx, organisation: string, userId: string): Promis
   ]);
 }
 
+/** Requests side by side would each count without the others. */
+export async function lockWebhooksOf(tx: Tx, userId: string): Promise<void> {
+  await tx.query('SELECT pg_advisory_xact_lock(hashtextextended($1, 0))', [`webhooks:${userId}`]);
+}
+
 export async function lockWebhook(tx: Tx, webhookId: string, organisation: string, userId: string): Promise<WebhookRow | undefined> {
   const [row] = await tx.query<WebhookRow[]>(
     `SELECT ${COLUMNS} FROM webhook WHERE webhook_id = $1 AND organisation = $2 AND user_id = $3 FOR UPDATE`,

@@ -9,7 +9,7 @@ import { WebhookClient } from '../channel/webhook.client.js';
 import { DeliveryLog } from '../delivery/delivery-log.service.js';
 import { DeliveryService } from '../delivery/delivery.service.js';
 import type { DeliveryPage, TestView, WebhookDto, WebhookList, WebhookSecretView, WebhookView } from './webhook.dto.js';
-import { activateWebhook, deleteWebhook, insertWebhook, lockWebhook, webhooksOf } from './webhook.queries.js';
+import { activateWebhook, deleteWebhook, insertWebhook, lockWebhook, lockWebhooksOf, webhooksOf } from './webhook.queries.js';
 import type { WebhookRow } from './webhook.queries.js';
 import { WebhookSecrets } from './webhook-secrets.service.js';
 
@@ -40,6 +40,7 @@ export class WebhookService {
     const objection = this.client.objectionTo(url);
     if (objection !== null) throw new FieldProblems([{ pointer: '#/url', rule: 'webhook-address', detail: objection }]);
     return this.transactions.answer(caller, async (tx) => {
+      await lockWebhooksOf(tx, caller.userId);
       if ((await webhooksOf(tx, caller.organisation, caller.userId)).length >= MOST) {
         throw new Problem('too-many-webhooks', 409, `Nobody keeps more than ${MOST} webhooks.`);
       }

@@ -331,8 +331,13 @@ test('bad input is answered, never a 500', async () => {
   expect((await service.call('mona.monitor', 'post', '/api/webhooks', { url: 3 })).status).toBe(422);
   expect((await service.call('mona.monitor', 'get', `/api/webhooks/${newId()}/deliveries`)).status).toBe(404);
   expect((await service.call('mona.monitor', 'post', '/api/webhooks/none/test')).status).toBe(400);
-  for (let index = 0; index < 10; index += 1) {
-    expect((await service.call('mona.monitor', 'post', '/api/webhooks', { url: `https://example.org/${index}` })).status).toBe(201);
-  }
-  expect((await service.call('mona.monitor', 'post', '/api/webhooks', { url: 'https://example.org/x' })).status).toBe(409);
+});
+
+test.each([
+  ['webhooks', 10, { url: 'https://example.org/hook' }],
+  ['subscriptions', 50, { channel: 'in-app' }],
+])('nobody keeps more %s than %i, however many are asked for at once', async (path, most, body) => {
+  const ask = async () => (await service.call('mona.monitor', 'post', `/api/${path}`, body)).status;
+  for (let kept = 0; kept < most - 1; kept += 1) expect(await ask()).toBe(201);
+  expect((await Promise.all(Array.from({ length: 6 }, ask))).sort()).toEqual([201, 409, 409, 409, 409, 409]);
 });
