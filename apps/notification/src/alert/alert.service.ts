@@ -142,7 +142,7 @@ export class AlertService {
       const staysOpen = isOnlyTold(caller, alert);
       await acknowledge(tx, alert.alertId, { ...caller, staysOpen }, at);
       if (alert.isGroup && !staysOpen) await asSystem(tx, () => acknowledgeMembers(tx, alert.alertId));
-      await this.outbox.add(tx, [alertSettled({ ...alert, version: alert.version + 1 }, at)]);
+      await this.outbox.add(tx, [alertSettled(withThoseAbove({ ...alert, version: alert.version + 1 }), at)]);
       const subject = alert.caseRef ?? alert.alertId;
       await recordAudit(tx, { action: 'alert.acknowledge', caller, subject, detail: { alertId: alert.alertId, code: alert.code } }, at);
       const acknowledgedOrganisation = caller.organisation;

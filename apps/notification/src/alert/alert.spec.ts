@@ -190,6 +190,19 @@ test('what nobody acknowledges in time goes up the chain, until somebody has', a
   expect(await alerts('mona.monitor', '?code=AL-02')).toMatchObject([{ escalatedTo: 'oversight-body' }]);
 });
 
+test('those whom it went up to get the hint that it was taken on, and that its cause is gone', async () => {
+  const raised = attention({ audience: [{ role: 'monitor' }], authority: 'authority-north' });
+  await service.send(raised);
+  service.clock.advance({ hours: 25 });
+  await service.due();
+  const [alert] = await alerts('sara.senior', '?code=AL-02');
+  await service.call('mona.monitor', 'post', `/api/alerts/${alert?.alertId ?? ''}/acknowledgement`);
+  await service.send(cleared(raised.dedupeKey));
+  const hints = service.left(AlertAcknowledged).filter((each) => each.caseRef === raised.caseRef);
+  const audience = [{ role: 'monitor' }, { role: 'senior-officer', organisation: 'authority-north' }];
+  expect(hints).toMatchObject([{ audience }, { audience }]);
+});
+
 test('nobody need acknowledge AL-01', async () => {
   await service.send(attention({ code: 'AL-01', severity: 'info' }));
   service.clock.advance({ days: 60 });

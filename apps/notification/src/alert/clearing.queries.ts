@@ -5,6 +5,7 @@ import type { LeftAlert } from './hand-over.queries.js';
 export type ClearedAlert = LeftAlert & {
   /** Its cause came back after the clearing, and that was heard first. */
   readonly isBack: boolean;
+  readonly escalations: number;
 };
 
 /** SQL: closes those of the keys that were raised before their clearing. */
@@ -12,7 +13,7 @@ const closing = (keys: string): string => `
   WITH locked AS (SELECT a.alert_id, c.cleared_at FROM alert a JOIN attention_cleared c USING (dedupe_key)
     WHERE a.dedupe_key = ANY (${keys}) AND a.state <> 'closed' AND a.raised_at <= c.cleared_at ORDER BY a.dedupe_key FOR UPDATE OF a)
   UPDATE alert a SET state = 'closed', closed_at = $2, version = a.version + 1 FROM locked l WHERE a.alert_id = l.alert_id
-  RETURNING ${COLUMNS}, a.dedupe_key AS "dedupeKey", a.authority, coalesce(a.still_at, a.raised_at) AS "stillAt",
+  RETURNING ${COLUMNS}, a.dedupe_key AS "dedupeKey", a.authority, a.escalations, coalesce(a.still_at, a.raised_at) AS "stillAt",
     coalesce(a.still_at > l.cleared_at, false) AS "isBack", a.said_again AS "saidAgain"`;
 
 /** Closes what these clearings end, and remembers them for raises that come later. */

@@ -8,6 +8,7 @@ import { closeEmptyGroups } from './alert.queries.js';
 import { AlertService } from './alert.service.js';
 import { clearAlerts, closeMissed } from './clearing.queries.js';
 import type { ClearedAlert } from './clearing.queries.js';
+import { withThoseAbove } from './gone-up.js';
 import { lastSaid } from './hand-over.service.js';
 
 /**
@@ -34,7 +35,7 @@ export class ClearingService {
   private async settle(tx: Tx, closed: readonly ClearedAlert[], at: Date): Promise<void> {
     await this.outbox.add(
       tx,
-      [...closed, ...(await closeEmptyGroups(tx, at))].map((alert) => alertSettled(alert, at)),
+      [...closed, ...(await closeEmptyGroups(tx, at))].map((alert) => alertSettled(withThoseAbove(alert), at)),
     );
     const back = closed.filter(({ isBack }) => isBack).map(lastSaid);
     await this.alerts.raise(tx, back);

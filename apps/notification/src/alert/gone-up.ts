@@ -28,8 +28,8 @@ export function goneUp(row: AlertWrite, course: Course | undefined): AlertWrite 
   return { ...row, acknowledgeBy, escalations, escalatedTo: last.to, tags, stormKey: `${row.stormKey}|${last.to}` };
 }
 
-/** For telling: those above knew it under another id. */
-export function withThoseAbove<A extends AlertWrite>(alert: A): A {
+/** For telling and hints: the audience that is stored names none of those whom it went up to. */
+export function withThoseAbove<A extends Unacknowledged & { readonly escalations?: number }>(alert: A): A {
   if (alert.escalations === undefined) return alert;
   const all = [...alert.audience, ...stepsOf(alert, alert.escalations).flatMap(({ audience }) => audience)];
   return { ...alert, audience: [...new Map(all.map((entry) => [tagOf(entry), entry])).values()].slice(0, MOST_AUDIENCE) };
