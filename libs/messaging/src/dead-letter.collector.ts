@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { Logger } from '@nestjs/common';
 import type { Channel, ConfirmChannel, ConsumeMessage } from 'amqplib';
-import { databaseErrorOf, newId } from '@safeguard/platform';
+import { databaseErrorOf, isRecord, newId } from '@safeguard/platform';
 import type { Clock } from '@safeguard/platform';
 import type { DataSource } from 'typeorm';
 import type { DeadLetterAlerts } from './dead-letter-alerts.service.js';
@@ -116,13 +116,14 @@ export class DeadLetterCollector {
     const text = (name: string): string | undefined => (typeof headers[name] === 'string' ? headers[name] : undefined);
     const diedAt = new Date(text(DEATH.at) ?? '');
     const reason = text(DEATH.reason);
+    const ofBroker = lastDeathOf(headers);
     return {
       deadLetterId: newId(),
       deathKey: keyOf(message, text(DEATH.id)),
-      queue: printable(text(DEATH.queue) ?? text('x-first-death-queue') ?? 'unknown').slice(0, 200),
+      queue: printable(text(DEATH.queue) ?? ofBroker.queue ?? 'unknown').slice(0, 200),
       messageId: claimedId(headers) ?? null,
       type: type !== undefined && eventClass(type) !== undefined ? type : 'unknown',
-      reason: isDeathReason(reason) ? reason : reasonOfBroker(text('x-first-death-reason')),
+      reason: isDeathReason(reason) ? reason : ofBroker.reason,
       error: printable(text(DEATH.error) ?? 'set aside by the broker: its consumer went away on it too often').slice(0, 1_000),
       attempts: countOf(headers[DEATH.attempts]) ?? countOf(failuresOf(headers)) ?? 0,
       headers: storable(headers),
@@ -137,7 +138,12 @@ function isDeathReason(reason: string | undefined): reason is DeathReason {
   return (DEATH_REASONS as readonly (string | undefined)[]).includes(reason);
 }
 
-const reasonOfBroker = (reason: string | undefined): DeathReason => (reason === 'delivery_limit' ? 'delivery-limit' : 'broker');
+/** The broker lists the latest first. The end of a wait for a retry is a death to it too, so the first says nothing. */
+function lastDeathOf(headers: Record<string, unknown>): { readonly reason: DeathReason; readonly queue: string | undefined } {
+  const last: unknown = Array.isArray(headers['x-death']) ? headers['x-death'][0] : undefined;
+  const { reason, queue } = isRecord(last) ? last : {};
+  return { reason: reason === 'delivery_limit' ? 'delivery-limit' : 'broker', queue: typeof queue === 'string' ? queue : undefined };
+}
 
 const UUID = /^[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}$/i;
 const MOST_ATTEMPTS = 1_000_000;

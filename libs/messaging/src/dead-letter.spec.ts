@@ -310,9 +310,11 @@ test('a message set aside by the broker (delivery limit) can be replayed too', a
           exchange: 'safeguard.events',
           'routing-keys': ['return.submitted'],
         },
+        { count: 1, reason: 'expired', queue: 'country-risk.retry.60ms' },
       ],
-      'x-first-death-reason': 'delivery_limit',
-      'x-first-death-queue': 'country-risk.events',
+      // It had failed once before, and waited.
+      'x-first-death-reason': 'expired',
+      'x-first-death-queue': 'country-risk.retry.60ms',
     },
   });
   const [letter] = await open(1);

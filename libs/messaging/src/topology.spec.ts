@@ -76,7 +76,7 @@ test('a queue that exists with other arguments is a refusal, not a silent differ
 });
 
 test("a message put back more often than the limit goes to the dead letters with the broker's reason", async () => {
-  await probe.send('', 'intake.events', Buffer.from('poison'), { messageId: 'm1' });
+  await probe.send('', 'intake.retry.200ms', Buffer.from('poison'), { messageId: 'm1' });
   const counts: unknown[] = [];
   await until(async () => {
     const message = await probe.channel.get('intake.events');
@@ -88,8 +88,10 @@ test("a message put back more often than the limit goes to the dead letters with
   expect(counts).toEqual([0, 1, 2]); // limit + 1 deliveries, put back by nack: it counts
   const dead = await probe.get('intake.dead');
   expect(dead && dead.properties.headers).toMatchObject({
-    'x-first-death-reason': 'delivery_limit',
-    'x-first-death-queue': 'intake.events',
+    'x-death': [
+      { reason: 'delivery_limit', queue: 'intake.events' },
+      { reason: 'expired', queue: 'intake.retry.200ms' },
+    ],
   });
 });
 
