@@ -20,7 +20,7 @@ layouts:
       glide: { from: fields.glide, optional: true }
       iso3: { from: [fields.country.*.iso3, fields.primary_country.iso3], optional: true }
       date: { from: [fields.date.event, fields.date.created], optional: true }
-      month: { from: fields.name, extract: '([A-Z][a-z]{2} \d{4})$', optional: true }
+      month: { from: fields.name, extract: &month '((?:Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec) \d{4})$', optional: true }
   - format: csv
     columns:
       id: ['#meta+id', id]
@@ -29,7 +29,7 @@ layouts:
       glide: ['#crisis+code', glide]
       iso3: ['#country+code', country-iso3, '#country+primary+code', primary_country-iso3]
       date: ['#date+event', date-event]
-      month: { from: ['#crisis+name', name], extract: '([A-Z][a-z]{2} \d{4})$', optional: true }
+      month: { from: ['#crisis+name', name], extract: *month, optional: true }
 country:
   from:
     - { column: iso3, scheme: alpha3, upper: true }

@@ -63,3 +63,14 @@ test('the governance indicators as a workbook: what is damaged is refused, with 
   }
   expect(wrong).toEqual([]);
 });
+
+test('a hidden small number takes no refugees of its row out of the sum of their country', async () => {
+  const rows = ['Year,Country of Origin ISO,Refugees,Asylum-seekers', '2025,SDN,900000,-', '2025,SDN,40,10', '2025,MLI,-,-'];
+  const read = await readAs('unhcr-figures', Buffer.from(rows.join('\n')), { edition: 'by country of asylum' });
+  expect(read).toMatchObject({ missing: 1, values: [{ country: 'SD', value: 90.005 }] });
+});
+
+test('a disaster whose name ends in a word and a year refuses no list', async () => {
+  const rows = ['id,name,status,glide,country-iso3,date-event', '1,Floods - Sep 2026,alert,,mli,', '2,Bird Flu 2026,alert,,ner,2026-03-01'];
+  expect((await readAs('reliefweb', Buffer.from(rows.join('\n')), { edition: 'list', asOf: '2026-10-01' })).flags).toHaveLength(2);
+});

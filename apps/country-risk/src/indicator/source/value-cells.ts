@@ -16,9 +16,10 @@ export function valueCells(source: SourceDescription, rule: ValueRule, row: Sour
   if (rule.columns !== undefined) {
     const texts = rule.columns.map((column) => row.text(column));
     const first = rule.columns[0] ?? '';
-    if (texts.some((text) => text !== undefined && isMissing(source, text)))
-      return [{ text: source.missing?.[0] ?? '', at: row.at(first), heading: '' }];
-    const numbers = texts.map((text) => numberOf(text ?? ''));
+    const isHidden = (text: string | undefined): boolean => text !== undefined && isMissing(source, text);
+    if (texts.every(isHidden)) return [{ text: source.missing?.[0] ?? '', at: row.at(first), heading: '' }];
+    // What is known of a row counts: left out for one hidden cell, all of it would be missing from the sum of its country.
+    const numbers = texts.map((text) => (isHidden(text) ? 0 : numberOf(text ?? '')));
     const broken = numbers.findIndex((value) => value === null || value < 0);
     if (broken >= 0) return [{ text: texts[broken], at: row.at(rule.columns[broken] ?? first), heading: '' }];
     const at = rule.columns.map((column) => row.at(column)).join(' + ');
