@@ -1,6 +1,7 @@
 import { Module } from '@nestjs/common';
 import { CountryModule } from '../country/country.module.js';
 import { ReviewModule } from '../review/review.module.js';
+import { RulebookModule } from '../rulebook/rulebook.module.js';
 import { CountryEventController } from './country-event.controller.js';
 import { CountryEventService } from './country-event.service.js';
 import { DepartureConsumer } from './departure.consumer.js';
@@ -11,7 +12,7 @@ import { RegionNoteService } from './region-note.service.js';
 import { ReportedEventService } from './reported-event.service.js';
 
 @Module({
-  imports: [CountryModule, EventAlertsModule, ReviewModule],
+  imports: [CountryModule, EventAlertsModule, ReviewModule, RulebookModule],
   controllers: [CountryEventController, RegionNoteController, DepartureConsumer],
   providers: [CountryEventService, EndedEventsWorker, RegionNoteService, ReportedEventService],
   exports: [EventAlertsModule, ReportedEventService],

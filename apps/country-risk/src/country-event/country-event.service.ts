@@ -4,7 +4,9 @@ import { recordAudit, SYSTEM, Transactions } from '@safeguard/persistence';
 import type { AccessContext } from '@safeguard/persistence';
 import { Clock, FieldProblems, newId, Problem } from '@safeguard/platform';
 import { ProfileChangeService } from '../country/profile-change.service.js';
+import { aged } from '../country/profile.js';
 import { ReviewService } from '../review/review.service.js';
+import { RulebookService } from '../rulebook/rulebook.service.js';
 import type { CountryEventDto, CountryEventView } from './country-event.dto.js';
 import { endFlag, flagById, flagsOf, insertFlag } from './country-event.queries.js';
 import type { StoredFlag } from './country-event.queries.js';
@@ -15,14 +17,22 @@ import { EventAlerts } from './event-alerts.service.js';
 export class CountryEventService {
   constructor(
     private readonly transactions: Transactions,
+    private readonly rulebooks: RulebookService,
     private readonly profiles: ProfileChangeService,
     private readonly reviews: ReviewService,
     private readonly alerts: EventAlerts,
     private readonly clock: Clock,
   ) {}
 
+  /** Each with the last day on which it counts: that of a no may come before the one that was entered. */
   async list(country: string | null, openOnly: boolean): Promise<StoredFlag[]> {
-    return this.transactions.run(SYSTEM, (tx) => flagsOf(tx, country, openOnly));
+    return this.transactions.run(SYSTEM, async (tx) => {
+      const { destination } = (await this.rulebooks.inForce(tx)).content;
+      return (await flagsOf(tx, country, openOnly)).map((entry) => {
+        const { until } = aged({ ...entry, recordedAt: entry.recordedAt.toISOString() }, destination);
+        return { ...entry, until };
+      });
+    });
   }
 
   /** Enters a flag; the open returns it touches are reviewed again, and whoever must know is told (AL-08). */

@@ -5,6 +5,7 @@ import { IsOptional } from 'class-validator';
 import type { DestinationRules, KnownLevel } from '../rulebook/rulebook-content.js';
 import type { IndicatorValue } from './dimension-level.js';
 import type { LevelChange } from './level-history.js';
+import { aged } from './profile.js';
 import type { DestinationReading, FlagEntry, ProfileSnapshot } from './profile.js';
 import type { RegionOverride } from './region-override.js';
 
@@ -155,7 +156,7 @@ export function countryView(
       };
     }),
     flagValues: reading.flags,
-    flagEntries: snapshot.flags.map(({ recordedAt: _recordedAt, ...entry }) => entry),
+    flagEntries: snapshot.flags.map((entry) => aged(entry, rules)).map(({ recordedAt: _recordedAt, ...entry }) => entry),
     regionOverrides: (snapshot.overrides ?? []).map((override) => ({ ...override })),
     regionWarnings: [...(reading.warnings ?? [])],
   };

@@ -102,7 +102,7 @@ const latest = (days: readonly (string | null)[]): string | null =>
 const turnsOf = ({ from, until }: Pick<FlagEntry, 'from' | 'until'>): string[] => (until === null ? [from] : [from, daysAfter(until, 1)]);
 
 /** Who enters a no has looked on that day, at the latest when entering it, and not since: it ages as a look does. */
-function aged(entry: FlagEntry, rules: DestinationRules): FlagEntry {
+export function aged(entry: FlagEntry, rules: DestinationRules): FlagEntry {
   const months = rules.flags.find(({ code }) => code === entry.flag)?.noLastsMonths;
   if (entry.value !== 'no' || months === undefined) return entry;
   const entered = entry.recordedAt?.slice(0, 10) ?? entry.from;

@@ -54,7 +54,9 @@ function Dimensions({ dimensions }: { readonly dimensions: Profile['dimensions']
 }
 
 /** What happens there now: conflict, disaster, advice against returns. */
-function Events({ entries }: { readonly entries: Profile['flagEntries'] }) {
+function Events({ entries: all }: { readonly entries: Profile['flagEntries'] }) {
+  // A no says that nothing happens.
+  const entries = all.filter(({ value }) => value !== 'no');
   const { t } = useTranslation(['world', 'terms']);
   const format = useFormat();
   const regionName = useRegionName();
