@@ -1,5 +1,6 @@
 import type { Tri } from '@safeguard/contracts';
 import type { IndicatorValue } from '../country/dimension-level.js';
+import { printable } from './storable-text.js';
 
 /** Media types an analyst may send; what a file is, its first bytes say. */
 export const IMPORT_TYPES: readonly string[] = [
@@ -64,7 +65,9 @@ export class RefusedImport extends Error {
   constructor(problems: readonly ImportProblem[]) {
     super(problems[0]?.detail ?? 'the file is not taken');
     this.name = 'RefusedImport';
-    this.problems = problems.slice(0, MOST_PROBLEMS);
+    this.problems = problems
+      .slice(0, MOST_PROBLEMS)
+      .map(({ pointer, rule, detail }) => ({ pointer: printable(pointer), rule, detail: printable(detail) }));
   }
 }
 

@@ -148,6 +148,32 @@ describe('imports of publishers', () => {
     expect(await crisisOf(country)).toBe('yes');
   });
 
+  test('no text fails in the database: an emoji is taken wherever it is cut, a NUL is refused by its row', async () => {
+    const named = (name: string, status = 'ongoing') => {
+      const data = [{ id: '1', fields: { name: `${name} - Jan 2026`, status, country: [{ iso3: 'mli' }] } }];
+      return send('source=reliefweb&edition=x&asOf=2026-02-01', Buffer.from(JSON.stringify({ data })), 'application/octet-stream');
+    };
+    expect((await named(`${'x'.repeat(199)}🌊`)).body.eventDifferences).toMatchObject([{ text: 'x'.repeat(199) }]);
+    expect((await named('Floods \ud83c')).body.eventDifferences).toMatchObject([{ text: 'Floods \ufffd - Jan 2026' }]);
+    expect((await named('Floods\0')).body.errors).toMatchObject([{ pointer: 'data[0], fields.name', rule: 'text' }]);
+    for (const status of [`${'x'.repeat(39)}🌊`, 'past\0'])
+      expect((await named('Floods', status)).body.errors).toMatchObject([{ pointer: 'data[0], fields.status', rule: 'class' }]);
+    const table = `${sampleOf('analyst-table').split('\n', 1).join()}\nML,,tip-tier,2,none,a\0,2025,2025-03-31,none,none\n`;
+    expect((await send('source=analyst-table', table)).body.errors).toMatchObject([{ pointer: expect.stringContaining('row 2') }]);
+    expect((await send('source=us-tip&edition=a%00', sampleOf('us-tip'))).body.errors).toMatchObject([{ pointer: 'edition' }]);
+  });
+
+  test('an entered no is shown with the day on which it stops counting', async () => {
+    const calm = { country: 'NE', flag: 'crisisEvent', value: 'no', source: 'invented', from: '2026-01-10' };
+    await request(app.getHttpServer())
+      .post('/api/country-events')
+      .set({ ...(await analyst()), 'idempotency-key': randomUUID() })
+      .send(calm)
+      .expect(201);
+    expect((await get('/api/countries/NE')).body.flagEntries).toMatchObject([{ until: '2026-03-10' }]);
+    expect((await get('/api/country-events?country=NE')).body.items).toMatchObject([{ until: '2026-03-10' }]);
+  });
+
   test('the same file is the same import; an unchanged one fetched later is a new one, and a newer age', async () => {
     const ask = async (day: string) =>
       send(`source=travel-au&edition=site&asOf=${day}`, sampleOf('travel-au').replaceAll('2026-09-20', '2026-01-10'));

@@ -1,5 +1,6 @@
 import { isDay } from '@safeguard/contracts';
 import { refused } from '../import-format.js';
+import { beginning } from '../storable-text.js';
 import type { DayForm } from './source-description.js';
 
 const MONTHS = ['January', 'February', 'March', 'April', 'May', 'June', 'July', 'August', 'September', 'October', 'November', 'December'];
@@ -16,7 +17,9 @@ export function tidy(value: unknown): string {
   if (/^[!-~]*$/.test(value)) return value;
   if (TOO_MANY_MARKS.test(value))
     throw refused('file', 'text', `${shown(value)} has a letter with more than ${String(MOST_MARKS)} combining marks`);
+  // Half an emoji is left where a publisher cuts a title short.
   return value
+    .replace(/\p{Surrogate}/gu, '\ufffd')
     .replace(/[\u00a0\u2007\u202f\ufeff\s]+/g, ' ')
     .trim()
     .normalize('NFC');
@@ -70,4 +73,4 @@ export function columnLetter(index: number): string {
 }
 
 /** What a problem shows of a cell: enough to find it, never a whole text. */
-export const shown = (text: string): string => (text === '' ? 'nothing' : `"${text.slice(0, 40)}"`);
+export const shown = (text: string): string => (text === '' ? 'nothing' : `"${beginning(text, 40)}"`);

@@ -1,4 +1,5 @@
 import type { ImportProblem, ParsedFlag } from '../import-format.js';
+import { beginning, HOLDS_NUL } from '../storable-text.js';
 import { dayFrom, shown } from './cell.js';
 import type { FlagOutcome, FlagRule } from './source-description.js';
 import type { SourceRow } from './source-row.js';
@@ -55,10 +56,12 @@ export function readFlag(
     const length = (row.text(column) ?? '').length;
     if (length === 0 || length > 200) return problem(row, column, 'text', 'must have 1 to 200 characters');
   }
+  const damaged = [...rule.key, ...rule.text].find((column) => row.text(column)?.includes('\0') === true);
+  if (damaged !== undefined) return problem(row, damaged, 'text', HOLDS_NUL);
   const key = rule.key.map((column) => row.text(column) ?? '').join(' ');
   const whole = rule.text.map((column) => row.text(column) ?? '').join(' ');
   // Copied: a slice keeps the whole of its text in memory.
-  const text = structuredClone(whole.slice(0, 200));
+  const text = structuredClone(beginning(whole, 200));
   if (outcome === 'ended') return { flag: rule.flag, country, key, value: null, text, from: null };
   const from = dayOfFlag(rule, row, today, asOf);
   if (typeof from !== 'string') return from;

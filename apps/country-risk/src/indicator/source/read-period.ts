@@ -1,5 +1,6 @@
 import { refused } from '../import-format.js';
 import type { RefusedImport } from '../import-format.js';
+import { HOLDS_NUL } from '../storable-text.js';
 import { dayFrom, monthNumber, shown, tidy } from './cell.js';
 import type { OtherSheets } from './checks.js';
 import { patternOf } from './pattern.js';
@@ -33,6 +34,7 @@ export function readRelease(source: SourceDescription, sheets: OtherSheets, give
   } else if (given.asOf !== undefined) throw missingGiven('asOf', 'the file says its period itself');
   if (source.edition === 'given') {
     if (given.edition === undefined) throw missingGiven('edition', 'say which edition this is: the file does not');
+    if (given.edition.includes('\0')) throw missingGiven('edition', HOLDS_NUL);
     return { edition: given.edition, releasedOn: null };
   }
   if (given.edition !== undefined) throw missingGiven('edition', 'the file says its edition itself');

@@ -2,6 +2,7 @@ import { MOST_PROBLEMS, refused, RefusedImport } from '../import-format.js';
 import type { ImportProblem, ParsedEdition, ParsedFlag } from '../import-format.js';
 import { indicatorRules } from '../indicator-value.js';
 import type { IndicatorRules } from '../indicator-value.js';
+import { beginning, printable } from '../storable-text.js';
 import { Aliveness } from './aliveness.js';
 import { shown } from './cell.js';
 import { checksOf } from './checks.js';
@@ -100,7 +101,7 @@ export class SourceReader {
     const said = (pick: 'publisher' | 'edition' | 'licence', constant: unknown): string =>
       typeof constant === 'string' && constant !== 'given'
         ? constant
-        : [...new Set(read.values.map((value) => value[pick]))].join('; ').slice(0, 300);
+        : beginning([...new Set(read.values.map((value) => value[pick]))].join('; '), 300);
     return {
       publisher: said('publisher', this.source.publisher),
       edition: this.release.edition === '' ? said('edition', undefined) : this.release.edition,
@@ -192,7 +193,7 @@ export class SourceReader {
   }
 
   private leaveOut(what: string): void {
-    const name = this.leftOut.has(what) || this.leftOut.size < MOST_LEFT_OUT ? what.slice(0, 80) : 'others';
+    const name = this.leftOut.has(what) || this.leftOut.size < MOST_LEFT_OUT ? printable(beginning(what, 80)) : 'others';
     this.leftOut.set(name, (this.leftOut.get(name) ?? 0) + 1);
   }
 

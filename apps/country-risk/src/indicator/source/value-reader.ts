@@ -3,6 +3,7 @@ import type { IndicatorRule } from '../../rulebook/rulebook-content.js';
 import type { ImportProblem, ParsedValue } from '../import-format.js';
 import { expectedOf, readValue } from '../indicator-value.js';
 import type { IndicatorRules } from '../indicator-value.js';
+import { HOLDS_NUL } from '../storable-text.js';
 import { numberOf, shown } from './cell.js';
 import { Collected, SOMEWHERE } from './collected.js';
 import type { Observation } from './collected.js';
@@ -221,6 +222,8 @@ export class ValueReader {
         rule,
         detail: `must have 1 to ${String(LONGEST_TEXT)} characters`,
       });
+    } else if (rule === 'text' && text.includes('\0')) {
+      this.told.problem({ pointer: row?.at(what.column) ?? what.column, rule, detail: HOLDS_NUL });
     }
     return text;
   }
