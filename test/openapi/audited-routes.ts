@@ -96,6 +96,7 @@ export const AUDITED: Readonly<Record<string, readonly string[]>> = {
   'GET /api/risk-reviews/{reviewId}/ways': ['risk-review.read'],
   'POST /api/risk-reviews/{reviewId}/replay': ['risk-review.replay'],
   'POST /api/risk-reviews/what-if': ['risk-review.what-if'],
+  'POST /api/rulebook/impact': ['rulebook.impact'],
   'POST /api/countries/{code}/indicators': ['indicator.enter'],
   'POST /api/countries/{code}/region-notes': ['region-note.record'],
   'POST /api/countries/{code}/region-notes/{noteId}/retraction': ['region-note.retract'],
@@ -196,7 +197,6 @@ export const NOT_AUDITED: Readonly<Record<string, string>> = {
   'DELETE /api/returns/saved-filters/{savedFilterId}': 'how the caller likes to see a list; says nothing about a case',
   'GET /api/returns/{caseRef}/access/elsewhere': 'whether an account looks after somebody else too, and not whom',
   'GET /api/returns/{caseRef}/access': 'who has access, by account; says nothing about the person',
-  'POST /api/rulebook/impact': 'says only how many open returns would come out otherwise, and changes nothing',
 };
 
 /** Each service's own: what it does to its dead letters, and what witnesses say under its checkpoints, which is kept as they said it. */

@@ -1,6 +1,7 @@
 import { Body, Controller, HttpCode, Post } from '@nestjs/common';
 import { ApiOkResponse, ApiTags } from '@nestjs/swagger';
-import { Allows } from '@safeguard/identity';
+import { Allows, CurrentCaller } from '@safeguard/identity';
+import type { Caller } from '@safeguard/identity';
 import { ApiProblems } from '@safeguard/platform';
 import { ImpactView, RuleChangeDto } from './impact.dto.js';
 import { ImpactService } from './impact.service.js';
@@ -11,15 +12,15 @@ export class ImpactController {
   constructor(private readonly impact: ImpactService) {}
 
   /**
-   * What a changed rule would do to the open returns, a thousand at a time: repeat with `after` and add up. Nothing is changed and
-   * nothing kept; a rulebook is put in force by deploying it.
+   * What a changed rule would do to the open returns, a thousand at a time: repeat with `after` and add up. Nothing is changed, and
+   * only who tried which rule is kept; a rulebook is put in force by deploying it.
    */
   @Post()
   @HttpCode(200)
   @Allows('rulebook.impact')
   @ApiOkResponse({ type: ImpactView })
   @ApiProblems('bad-cursor', 'not-found', 'invalid-fields')
-  of(@Body() { after, ...change }: RuleChangeDto): Promise<ImpactView> {
-    return this.impact.ofChange(change, after ?? null);
+  of(@CurrentCaller() caller: Caller, @Body() { after, ...change }: RuleChangeDto): Promise<ImpactView> {
+    return this.impact.ofChange(caller, change, after ?? null);
   }
 }

@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
-import { SYSTEM, Transactions } from '@safeguard/persistence';
-import type { Tx } from '@safeguard/persistence';
+import { recordAudit, SYSTEM, Transactions } from '@safeguard/persistence';
+import type { AccessContext, Tx } from '@safeguard/persistence';
 import { Clock, dayOf, FieldProblems, Problem } from '@safeguard/platform';
 import { mostAlternatives, RuleError } from '@safeguard/rules';
 import { LRUCache } from 'lru-cache';
@@ -29,7 +29,7 @@ const MOST_KEPT = 10_000;
 const MOST_ALTERNATIVES = 16;
 const BEFORE_ALL = '00000000-0000-0000-0000-000000000000';
 
-/** Says what a rulebook would do, before it is put in force. Writes nothing: every transaction is read-only. */
+/** Says what a rulebook would do, before it is put in force. Returns are read in transactions that cannot write. */
 @Injectable()
 export class ImpactService {
   constructor(
@@ -53,7 +53,7 @@ export class ImpactService {
    * What one changed rule of the core does to a portion of the open returns. Its end is named by a review, which an analyst can neither
    * read nor guess: two portions that began at places of her choice would differ by one case, and tell any fact of it.
    */
-  async ofChange(change: RuleChange, after: string | null, size = PAGE): Promise<ImpactPortion> {
+  async ofChange(caller: AccessContext, change: RuleChange, after: string | null, size = PAGE): Promise<ImpactPortion> {
     const inForce = await this.reading((tx) => this.rulebooks.inForce(tx));
     const content = changeRule(inForce.content, change);
     if (content === undefined) throw new Problem('not-found', 404, 'The core of the rulebook has no such rule.');
@@ -66,6 +66,10 @@ export class ImpactService {
     const counts = new Counts({ after: null, limit: 0 });
     const last = after === null ? BEFORE_ALL : await this.reading((tx) => caseOfReview(tx, after));
     if (last === undefined) throw new Problem('bad-cursor', 400, 'No portion ends there: begin again.');
+    // A rule is a question about the facts of open returns: who asked which is on record before it is answered.
+    const { code, ...said } = change;
+    const entry = { action: 'rulebook.impact', caller, subject: code, detail: { ...said, rulebookDigest: inForce.digest } };
+    await this.transactions.run(caller, (tx) => recordAudit(tx, entry, this.clock.now()));
     const next = (await this.count(compared, counts, last, size))?.reviewId ?? null;
     const { open, affected, safeguards, levels } = counts.total();
     return { open, affected, safeguards, levels, next };

@@ -177,6 +177,8 @@ describe('impact', () => {
     const { body } = await ask('ana.analyst', { code: 'SG-22', effect: 'advisory' });
     expect(body).toMatchObject({ open: 60, affected: 20, safeguards: [{ code: 'SG-22', changed: 20 }], next: null });
     expect(JSON.stringify(body)).not.toContain(refs[0]);
+    const { rows } = await db.query(`SELECT subject, roles, detail FROM audit_entry WHERE action = 'rulebook.impact'`);
+    expect(rows).toMatchObject([{ subject: 'SG-22', roles: ['analyst'], detail: { effect: 'advisory', rulebookDigest: shipped.digest } }]);
     const wrong = await ask('ana.analyst', { code: 'SG-22', met: 'ev(' });
     expect(wrong).toMatchObject({ status: 422, body: { errors: [{ pointer: '#/met', rule: 'rulebook' }] } });
     // Each further pair doubles what is worked out: twenty of them held the service for good.
@@ -190,10 +192,10 @@ describe('impact', () => {
 
   test('no portion begins at a case that the analyst names: two that differ by one case would tell any fact of it', async () => {
     const change = { code: 'SG-22', effect: 'advisory' } as const;
-    await expect(impact.ofChange(change, refs[58]!)).rejects.toMatchObject({ slug: 'bad-cursor' });
-    const first = await impact.ofChange(change, null, 40);
+    await expect(impact.ofChange(SYSTEM, change, refs[58]!)).rejects.toMatchObject({ slug: 'bad-cursor' });
+    const first = await impact.ofChange(SYSTEM, change, null, 40);
     expect(refs).not.toContain(first.next);
-    const rest = await impact.ofChange(change, first.next, 40);
+    const rest = await impact.ofChange(SYSTEM, change, first.next, 40);
     expect([first.open, rest.open, first.affected + rest.affected, rest.next]).toEqual([40, 20, 20, null]);
   });
 
