@@ -3,10 +3,12 @@ import { useTranslation } from 'react-i18next';
 import { useParams } from 'wouter';
 import { api } from '../api/client.js';
 import type { components } from '../api/schema.js';
-import { comma, useFormat } from '../ui/format.js';
+import { useFacts } from '../facts/facts.js';
+import { arrow, comma, useFormat } from '../ui/format.js';
 import { Loaded } from '../ui/loading.js';
 import { Page } from '../ui/page.js';
 import { ProblemNotice } from '../ui/problem-notice.js';
+import { useRegionName } from '../ui/region-names.js';
 import { Differences, EventDifferences } from './differences.js';
 
 type Import = components['schemas']['ImportView'];
@@ -30,6 +32,29 @@ function Touched({ found: { affectedReturns, affectedCountries } }: { readonly f
           ))}
       </List>
     </section>
+  );
+}
+
+/** A file that ends early only counts less: what it would make look safer stands above the button that applies it. */
+function Lowered({ lowered }: { readonly lowered: Import['lowered'] }) {
+  const { t } = useTranslation(['analyst', 'terms']);
+  const format = useFormat();
+  const regionName = useRegionName();
+  const { nameOf } = useFacts();
+  if (lowered.length === 0) return null;
+  return (
+    <Alert color="yellow" role="note">
+      <Text fw={600}>{t('import.lowered')}</Text>
+      <List size="sm">
+        {lowered.map(({ country, region, dimension, from, to }) => (
+          <List.Item key={`${country} ${region ?? ''} ${dimension}`}>
+            {format.country(country)}
+            {region !== null && ` (${regionName(region)})`} · {nameOf(dimension)} ·{' '}
+            {arrow(t(`terms:level.${from}`), t(`terms:level.${to}`))}
+          </List.Item>
+        ))}
+      </List>
+    </Alert>
   );
 }
 
@@ -82,6 +107,7 @@ export function Screen() {
             {file.status === 'previewed' && (
               <>
                 <Touched found={file} />
+                <Lowered lowered={file.lowered} />
                 {apply.error !== null && <ProblemNotice error={apply.error} isWrite />}
                 <Button w="fit-content" loading={apply.isPending} onClick={() => apply.mutate({ params })}>
                   {t('import.apply')}

@@ -14845,6 +14845,8 @@ export interface components {
             differences: components["schemas"]["ValueDifferenceView"][];
             /** @description The first 1000 events that begin, change or end */
             eventDifferences: components["schemas"]["EventDifferenceView"][];
+            /** @description Where a dimension would read safer: so it does after a file that ends early */
+            lowered: components["schemas"]["LoweredLevelView"][];
         };
         IndicatorEntryDto: {
             /** @example tip-tier */
@@ -15154,6 +15156,17 @@ export interface components {
             createdAt: string;
             /** Format: date-time */
             sentAt: string | null;
+        };
+        LoweredLevelView: {
+            country: string;
+            /** @description null: the country */
+            region: string | null;
+            /** @example D1 */
+            dimension: string;
+            /** @enum {string} */
+            from: "low" | "moderate" | "high" | "extreme" | "unknown";
+            /** @enum {string} */
+            to: "low" | "moderate" | "high" | "extreme" | "unknown";
         };
         MatchingView: {
             /** Format: uuid */

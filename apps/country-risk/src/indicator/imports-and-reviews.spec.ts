@@ -24,6 +24,20 @@ describe('imports and the returns they touch', () => {
     const worse = await service.reviewOf(georgia.caseRef, ({ version }) => version > 1);
     expect(worse.destinationLevel).toBe('extreme');
 
+    // A file that ends after the first kind of violence breaks no rule.
+    const deaths = (...rows: string[]) =>
+      service.sendFile(
+        'source=ucdp-country-years&edition=x',
+        ['country_id,year,type_of_violence,best_deaths', ...rows].join('\n'),
+        'text/csv',
+      );
+    expect(file.body.lowered).toEqual([]);
+    expect((await deaths('372,2025,1,120')).body.lowered).toEqual([
+      { country: 'GE', region: null, dimension: 'D1', from: 'extreme', to: 'high' },
+    ]);
+    expect((await deaths('372,2025,1,120', '372,2025,3,4880')).body.lowered).toEqual([]);
+    expect((await deaths('372,2024,1,120')).body.lowered).toEqual([]);
+
     // A copy that stands still shows nobody what has happened since.
     const old = { data: [{ id: '1', fields: { name: 'Chad: Floods - Aug 2015', status: 'past', country: [{ iso3: 'tcd' }] } }] };
     const frozen = [

@@ -1,10 +1,12 @@
 import { ApiProperty } from '@nestjs/swagger';
-import { IsDay } from '@safeguard/contracts';
+import { DESTINATION_LEVELS, IsDay } from '@safeguard/contracts';
 import type { Tri } from '@safeguard/contracts';
 import { IsOptional, IsString, Length, Matches } from 'class-validator';
 import type { EventDifference } from '../country-event/diff-events.js';
+import type { KnownLevel } from '../rulebook/rulebook-content.js';
 import type { ValueDifference } from './diff-editions.js';
 import type { ImportPreview } from './indicator-import.service.js';
+import type { LoweredLevel } from './lowered-levels.js';
 import type { SourceDescription } from './source/source-description.js';
 
 const MOST_SHOWN = 1_000;
@@ -58,6 +60,13 @@ class EventDifferenceView implements EventDifference {
   @ApiProperty({ type: String, format: 'date', nullable: true }) since!: string | null;
   @ApiProperty({ type: String, nullable: true, description: 'Entry that ends with it' }) ends!: string | null;
 }
+class LoweredLevelView implements LoweredLevel {
+  @ApiProperty() country!: string;
+  @ApiProperty({ type: String, nullable: true, description: 'null: the country' }) region!: string | null;
+  @ApiProperty({ example: 'D1' }) dimension!: string;
+  @ApiProperty({ enum: DESTINATION_LEVELS }) from!: KnownLevel;
+  @ApiProperty({ enum: DESTINATION_LEVELS }) to!: KnownLevel;
+}
 class AffectedCountryView {
   @ApiProperty() country!: string;
   @ApiProperty() returns!: number;
@@ -81,6 +90,8 @@ export class ImportView extends ImportSummaryView {
   differences!: ValueDifferenceView[];
   @ApiProperty({ type: [EventDifferenceView], description: `The first ${String(MOST_SHOWN)} events that begin, change or end` })
   eventDifferences!: EventDifferenceView[];
+  @ApiProperty({ type: [LoweredLevelView], description: 'Where a dimension would read safer: so it does after a file that ends early' })
+  lowered!: readonly LoweredLevelView[];
 }
 export class AppliedView {
   @ApiProperty() importId!: string;
@@ -120,7 +131,7 @@ export function sourceView(source: SourceDescription): PublisherView {
   };
 }
 
-export function importView({ stored, differences, events, affected }: ImportPreview): ImportView {
+export function importView({ stored, differences, events, lowered, affected }: ImportPreview): ImportView {
   const { importId, status, source, checksum, parsed, previewedAt, appliedAt } = stored;
   const { publisher, edition, licence, rowsRead, missing, leftOut, notes, values, flags } = parsed;
   return {
@@ -144,5 +155,6 @@ export function importView({ stored, differences, events, affected }: ImportPrev
     affectedCountries: [...affected].map(([country, returns]) => ({ country, returns })),
     differences: differences.slice(0, MOST_SHOWN),
     eventDifferences: events.slice(0, MOST_SHOWN),
+    lowered,
   };
 }

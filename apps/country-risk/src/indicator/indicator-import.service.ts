@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { recordAudit, SYSTEM, Transactions } from '@safeguard/persistence';
 import type { AccessContext, Tx } from '@safeguard/persistence';
-import { Clock, newId, Problem } from '@safeguard/platform';
+import { Clock, dayOf, newId, Problem } from '@safeguard/platform';
 import { ProfileChangeService } from '../country/profile-change.service.js';
 import { ProfileService } from '../country/profile.service.js';
 import { ReportedEventService } from '../country-event/reported-event.service.js';
@@ -17,6 +17,8 @@ import { isOvertaken, lockImport, markApplied, newestImports, readImport, storeP
 import type { ImportSummary, StoredImport } from './indicator-import.queries.js';
 import { indicatorRules, readValue } from './indicator-value.js';
 import { lookUps } from './look-ups.js';
+import { loweredLevels } from './lowered-levels.js';
+import type { LoweredLevel } from './lowered-levels.js';
 import { ReadingService } from './reading.service.js';
 import type { ReadEdition } from './reading.service.js';
 import type { Given } from './source/read-period.js';
@@ -25,6 +27,7 @@ export interface ImportPreview {
   readonly stored: StoredImport;
   readonly differences: readonly ValueDifference[];
   readonly events: readonly EventDifference[];
+  readonly lowered: readonly LoweredLevel[];
   /** Open returns to each country whose profile would change. */
   readonly affected: ReadonlyMap<string, number>;
 }
@@ -130,7 +133,13 @@ export class IndicatorImportService {
     const differences = diffEditions(values, stored.parsed.values);
     const events = await this.events.differences(tx, await reportsOf(tx, stored));
     const touched = new Set([...differences.filter(({ older }) => !older), ...events].map(({ country }) => country));
-    return { stored, differences, events, affected: await openReturnsByCountry(tx, [...touched]) };
+    const { destination } = (await this.rulebooks.inForce(tx)).content;
+    const { importId, checksum, parsed } = stored;
+    const lowered = current.flatMap((profile) => {
+      const own = parsed.values.filter(({ country }) => country === profile.country).map((value) => ({ ...value, importId, checksum }));
+      return loweredLevels(profile, own, destination, dayOf(this.clock.now()));
+    });
+    return { stored, differences, events, lowered, affected: await openReturnsByCountry(tx, [...touched]) };
   }
 
   private async record(

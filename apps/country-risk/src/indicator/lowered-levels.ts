@@ -1,0 +1,46 @@
+import type { IndicatorValue } from '../country/dimension-level.js';
+import { worst } from '../country/dimension-level.js';
+import { ELSEWHERE } from '../country/profile.js';
+import type { ProfileSnapshot } from '../country/profile.js';
+import { readRegion } from '../country/region-override.js';
+import type { DestinationRules, KnownLevel } from '../rulebook/rulebook-content.js';
+
+export interface LoweredLevel {
+  readonly country: string;
+  /** null: the country; its regions are named only where it stays as it is. */
+  readonly region: string | null;
+  readonly dimension: string;
+  readonly from: KnownLevel;
+  readonly to: KnownLevel;
+}
+
+const keyOf = ({ indicator, region }: IndicatorValue): string => `${indicator} ${region ?? ''}`;
+
+/**
+ * Where a country would read safer with these values in place of those in use. A table that ends early breaks no rule and only counts
+ * less: no check can tell that from peace, so whoever applies it has to see it.
+ */
+export function loweredLevels(
+  { country, indicators, overrides = [] }: ProfileSnapshot,
+  values: readonly IndicatorValue[],
+  rules: DestinationRules,
+  today: string,
+): LoweredLevel[] {
+  const newest = new Map<string, IndicatorValue>();
+  for (const value of [...indicators, ...values]) {
+    if (value.referenceEnd >= (newest.get(keyOf(value))?.referenceEnd ?? '')) newest.set(keyOf(value), value);
+  }
+  const next = [...newest.values()];
+  const loweredIn = (region: string | null): LoweredLevel[] => {
+    const read = (all: readonly IndicatorValue[]) => readRegion(all, overrides, rules, today, region ?? ELSEWHERE);
+    const after = read(next);
+    return read(indicators).flatMap(({ code, level: from }, index) => {
+      const to = after[index]?.level ?? 'unknown';
+      if (from === 'unknown' || to === 'unknown' || worst([from, to]) === to) return [];
+      return [{ country: country ?? '', region, dimension: code, from, to }];
+    });
+  };
+  const whole = loweredIn(null);
+  const regions = [...new Set(next.flatMap(({ region }) => region ?? []))];
+  return [...whole, ...regions.flatMap(loweredIn).filter(({ dimension }) => !whole.some((one) => one.dimension === dimension))];
+}
