@@ -599,6 +599,14 @@ test.each(['AL-13', 'AL-37'] as const)('%s stays with the monitor when the lawye
   expect((await service.call('mona.monitor', 'post', path)).body.state).toBe('acknowledged');
 });
 
+test('AL-30 goes up although a monitor takes it on: she may be the one who opened the name', async () => {
+  await service.send(attention({ code: 'AL-30', audience: [{ role: 'monitor' }, { role: 'dpo', organisation: 'authority-north' }] }));
+  const [alert] = await alerts('mona.monitor');
+  const path = `/api/alerts/${alert?.alertId ?? ''}/acknowledgement`;
+  expect((await service.call('mona.monitor', 'post', path)).body.state).toBe('open');
+  expect((await service.call('dina.dpo', 'post', path)).body.state).toBe('acknowledged');
+});
+
 test.each([
   ['?cursor=x', 400],
   ['?state=perhaps', 422],
