@@ -115,6 +115,34 @@ test('whoever changes the record of a case behind the log is found by the verifi
   await until(async () => (await findings()).length === 0);
 });
 
+test('an erasure that waits for the key store is no change behind the log; other words in the place of the erased are', async () => {
+  const file = await registered([EVIDENCE]);
+  await intake.act('olga.officer', file, 'departure-outside', { by: 'police', knownThrough: 'partner', account: REASONS }, {});
+  await intake.act('sara.senior', file, 'closing', { reason: 'death', explanation: REASONS });
+  const before = await findings();
+  const erasureId = randomUUID();
+  await intake.outside.query('BEGIN');
+  try {
+    await intake.outside.query(
+      `INSERT INTO erasure (erasure_id, return_id, part, cause, asked_by, asked_at) VALUES ($1, $2, 'file', 'retention', 'system', now())`,
+      [erasureId, file.returnId],
+    );
+    await intake.outside.query('SELECT erase_contents($1, NULL, now())', [erasureId]);
+    expect(await findings()).toEqual(before);
+    for (const sql of [
+      `UPDATE act SET sealed = '\\x01'::bytea || sha256('') WHERE return_id = $1 AND kind = 'close'`,
+      'UPDATE erasure SET key_destroyed_at = now() WHERE return_id = $1',
+    ]) {
+      await intake.outside.query('SAVEPOINT honest');
+      await intake.outside.query(sql, [file.returnId]);
+      expect(await findings()).toContainEqual(expect.stringMatching(/its words were changed$/));
+      await intake.outside.query('ROLLBACK TO honest');
+    }
+  } finally {
+    await intake.outside.query('ROLLBACK');
+  }
+});
+
 test('a decision, an approval, an assignment or a departure that was changed, removed or slipped in is named', async () => {
   const file = await intake.given();
   const before = new Set(await findings());

@@ -51,7 +51,7 @@ const EFFECTS: readonly Effect[] = [
     row: `jsonb_build_object('outside', t.outside, 'revision', t.revision, 'by', t.left_by, 'approvalId', t.approval_id,
       'departedAt', to_char(t.departed_at AT TIME ZONE 'UTC', 'YYYY-MM-DD"T"HH24:MI:SS.MS"Z"'))`,
     said: `jsonb_build_object('outside', ${ACT} = 'depart-outside', 'revision', l.detail -> 'revision') || coalesce(l.detail -> 'left', '{}')
-      || CASE WHEN l.is_erased OR l.detail -> 'payload' -> 'by' IS NULL THEN '{}' ELSE jsonb_build_object('by', l.detail -> 'payload' -> 'by') END`,
+      || CASE WHEN l.is_erased OR l.is_being_erased OR l.detail -> 'payload' -> 'by' IS NULL THEN '{}' ELSE jsonb_build_object('by', l.detail -> 'payload' -> 'by') END`,
   },
 ];
 

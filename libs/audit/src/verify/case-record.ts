@@ -28,7 +28,8 @@ const CHANGED_ACTS = `WITH ${LOGGED}
    WHERE NOT l.is_ended AND (a.act_id IS NULL OR a.kind <> l.detail ->> 'act' OR NOT a.payload @> coalesce(l.detail -> 'payload', '{}')
       OR a.recorded_by <> l.actor OR p.case_ref::text IS DISTINCT FROM lower(l.subject)
       OR a.retracts::text IS DISTINCT FROM l.detail ->> 'retracts'
-      OR (NOT l.is_erased AND l.detail ->> 'words' IS DISTINCT FROM CASE WHEN l.detail ? 'words' THEN coalesce(encode(sha256(a.sealed), 'hex'), '') END))`;
+      OR (NOT l.is_erased AND NOT (l.is_being_erased IS TRUE AND a.sealed IS NULL)
+          AND l.detail ->> 'words' IS DISTINCT FROM CASE WHEN l.detail ? 'words' THEN coalesce(encode(sha256(a.sealed), 'hex'), '') END))`;
 
 const UNLOGGED_ACTS = `WITH ${LOGGED}
   SELECT concat('act ', a.act_id) AS place, concat('is ', a.kind, ', of which the log holds nothing') AS fault

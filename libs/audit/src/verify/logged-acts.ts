@@ -6,6 +6,9 @@ export const LOGGED = `
   logged AS MATERIALIZED (
     SELECT e.audit_entry_id AS entry, e.subject, e.actor, (e.detail ->> 'actId')::uuid AS act_id, e.detail,
            EXISTS (SELECT FROM audit_entry x WHERE x.subject = e.subject AND x.action = 'person.erase' AND x.detail ->> 'part' = 'file') AS is_erased,
+           -- Words go first and the entry comes last, after the key store has answered.
+           e.subject IN (SELECT p.case_ref::text FROM erasure x JOIN planned_return p USING (return_id)
+                          WHERE x.part = 'file' AND x.contents_erased_at IS NOT NULL AND x.key_destroyed_at IS NULL) AS is_being_erased,
            EXISTS (SELECT FROM audit_entry x WHERE x.subject = e.subject AND x.action = 'record.end') AS is_ended
       FROM audit_entry e WHERE e.detail ? 'act' AND e.detail ? 'actId'),
   since AS (SELECT min(recorded_at) AS at FROM audit_entry WHERE detail ? 'recorded'),
