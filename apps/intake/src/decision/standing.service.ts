@@ -72,12 +72,10 @@ export class StandingService {
       for (const other of await refuse(tx, read, at)) others.push(await this.leaving(tx, other, null));
       return { others, own: await this.leaving(tx, read, read.partyId) };
     });
-    const along: Standing[] = [];
     // The others first: a question about one of them can pass on a bar, which ends a promise for this return too.
-    for (const other of found.others) {
-      const heard = await this.hear(caller, other, now);
-      if (!(heard instanceof Problem)) along.push(heard);
-    }
+    // All at once: a family has no largest size, and the gateway does not wait for slow answers one after the other.
+    const heard = await Promise.all(found.others.map((other) => this.hear(caller, other, now)));
+    const along = heard.flatMap((each) => (each instanceof Problem ? [] : [each]));
     return { own: required(await this.hear(caller, found.own, now)), along };
   }
 

@@ -466,6 +466,16 @@ describe('a family', () => {
     expect((await depart(mother)).body).toMatchObject({ state: 'departed' });
   });
 
+  test('G-10: the others are asked about at once, so that a large family waits no longer than a small one', async () => {
+    const [first] = (await givenTravellers(3, { partyId: await family() })) as [CaseFile];
+    const { neighbour } = intake.countryRisk;
+    const before = neighbour.questions.length;
+    neighbour.meanwhile = async () => {
+      await until(() => neighbour.questions.length >= before + 2);
+    };
+    expect((await depart(first)).body).toMatchObject({ state: 'departed' });
+  });
+
   test('G-14: nobody leaves on a journey on which another member is not', async () => {
     const [mother, child] = (await givenTravellers(2, { partyId: await family() }, { aboard: 1 })) as [CaseFile, CaseFile];
     expect(codes((await depart(mother)).body)).toEqual([child.caseRef]);
