@@ -4,9 +4,11 @@ import type { MigrationInterface, QueryRunner } from 'typeorm';
 const BEFORE = `     END;
 END `;
 const NOW = `     END;
-  -- Where to is sealed: the hours at which the two are awaited tell that they go different ways.
+  -- Where to is sealed: a diversion of one only, or the hours at which the two are awaited, tell that they go different ways.
   RETURN QUERY
-  SELECT p.return_id, 'without-parent', max(last.recorded_at)
+  SELECT p.return_id, 'without-parent',
+         -- A call that stands does not pause for another diversion: for a child that has arrived it would not begin again.
+         CASE WHEN 'AL-36:without-parent' <> ALL (p.attention) THEN max(last.recorded_at) END
     FROM public.planned_return p
     JOIN public.planned_return o ON o.party_id = p.party_id AND o.case_ref = public.named_parent(p.return_id)
    CROSS JOIN LATERAL (VALUES (p.return_id), (o.return_id)) two (return_id)
@@ -18,7 +20,7 @@ const NOW = `     END;
        ORDER BY e.at DESC, a.recorded_at DESC LIMIT 1) last ON true
    WHERE p.return_id = ANY (returns) AND public.has_parent_elsewhere(p.return_id)
    GROUP BY p.return_id
-  HAVING count(DISTINCT coalesce(last.scheduled_arrival_at, d.scheduled_arrival_at)) > 1 AND count(last.recorded_at) > 0;
+  HAVING count(d.departure_id) = 2 AND (count(last.recorded_at) = 1 OR count(DISTINCT last.scheduled_arrival_at) > 1);
 END `;
 
 /** A child and its parent left together, and only one of them was diverted: nobody was told that the child travels on alone. */
