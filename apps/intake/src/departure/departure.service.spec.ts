@@ -19,6 +19,7 @@ import type { CaseFile, Given } from '../../test/case-file.js';
 import { confirmationMessage } from '../../test/running-intake.js';
 import { EIGHT, safeguards } from '../../test/standing.js';
 import { DueService } from '../due/due.service.js';
+import { ErasureService } from '../erasure/erasure.service.js';
 import { daysToObject } from '../notified/objection-window.js';
 import { AgeingWorker } from '../planned-return/ageing.worker.js';
 import { dayOf } from '../time/working-days.js';
@@ -684,19 +685,82 @@ describe('a family', () => {
       }
   });
 
+  const divert = (file: CaseFile, hour: string, more = {}) => {
+    const diversion = { reasons: 'Weather.', place: 'ACC', scheduledArrivalAt: `${travelDay}T${hour}Z`, ...more };
+    return intake.act('olga.officer', file, 'diverted', diversion, {});
+  };
+
   test.each(['mother', 'child'])('AL-36: people are called for the child where the %s alone is diverted, until both are', async (first) => {
     const [mother, child] = await withMother();
     const [one, other] = first === 'mother' ? [mother, child] : [child, mother];
-    const divert = (file: CaseFile, hour: string) =>
-      intake.act('olga.officer', file, 'diverted', { reasons: 'Weather.', place: 'ACC', scheduledArrivalAt: `${travelDay}T${hour}Z` }, {});
     for (const file of [mother, child]) await depart(file);
     await calledFor(1, mother, child);
-    await divert(one, '19:00:00');
+    // Elsewhere, at the hour that was planned.
+    await divert(one, '17:00:00');
     expect(await calledFor(11, mother, child)).toEqual([[], ['AL-36:without-parent']]);
     await divert(other, '21:00:00');
     expect(await calledFor(11, mother, child)).toEqual([[], ['AL-36:without-parent']]);
-    await divert(other, '19:00:00');
+    await divert(other, '17:00:00');
     expect(await calledFor(11, mother, child)).toEqual([[], []]);
+    await intake.act('olga.officer', mother, 'turned-back', REASONS, {});
+    expect(await calledFor(6, mother, child)).toEqual([[], []]);
+  });
+
+  test('AL-36: the call for a child that arrived alone does not end when its mother is diverted once more', async () => {
+    const [mother, child] = await withMother();
+    for (const file of [mother, child]) await depart(file);
+    await divert(mother, '19:00:00');
+    await calledFor(11, child);
+    await arrives(child);
+    await divert(mother, '21:00:00');
+    for (const minutes of [1, 11]) expect(await calledFor(minutes, child)).toEqual([['AL-36:without-parent']]);
+  });
+
+  test('of two diversions that are said to have happened at the same time, the correction holds', async () => {
+    const file = await givenTraveller();
+    await depart(file);
+    await intake.clock.advance({ minutes: 5 });
+    const happenedAt = intake.clock.now().toISOString();
+    for (const hour of ['23:00:00', '19:00:00']) {
+      await intake.clock.advance({ minutes: 1 });
+      await divert(file, hour, { happenedAt });
+    }
+    const awaited = `SELECT jsonb_path_query_first(to_jsonb(s), '$.**.scheduledArrivalAt') AS at FROM case_standing($1) s`;
+    expect((await intake.outside.query(awaited, [[file.returnId]])).rows).toEqual([{ at: Date.parse(`${travelDay}T19:00:00Z`) }]);
+  });
+
+  const isErased = async (file: CaseFile, reason: string): Promise<void> => {
+    expect((await intake.act('sara.senior', file, 'closing', { reason, explanation: REASONS.reasons })).body.state).toBe('closed');
+    expect((await intake.post('dina.dpo', `/api/returns/${file.caseRef}/erasure`, REASONS)).status).toBe(202);
+    await until(async () => {
+      await intake.app.get(ErasureService).eraseDue();
+      return (await intake.count('erasure', file, `part = 'file' AND key_destroyed_at IS NOT NULL`)) === 1;
+    });
+  };
+  const judgedAnew = async ({ returnId }: CaseFile) =>
+    intake.outside.query('UPDATE planned_return SET next_change_at = guard_now() WHERE return_id = $1', [returnId]);
+
+  test.each([
+    ['with it', []],
+    ['another way', ['AL-36:without-parent']],
+  ])('AL-36: erasing a mother who went %s changes nothing for her child on the way', async (way, called) => {
+    const [mother, child] = await withMother();
+    for (const file of [mother, child]) await depart(file);
+    if (way === 'another way') await divert(mother, '19:00:00');
+    await calledFor(11, child);
+    await arrives(mother);
+    await isErased(mother, 'transferred');
+    await judgedAnew(child);
+    expect(await calledFor(1, child)).toEqual([called]);
+  });
+
+  test('AL-36: nor does erasing a child who stayed end the call for its mother', async () => {
+    const [mother, child] = await withMother();
+    await depart(mother);
+    await calledFor(11, mother);
+    await isErased(child, 'transferred');
+    await judgedAnew(mother);
+    expect(await calledFor(1, mother)).toEqual([['AL-36:child-stays']]);
   });
 
   test('AL-36: the call for a child does not end by its arriving alone', async () => {

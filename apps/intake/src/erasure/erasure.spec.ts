@@ -8,6 +8,7 @@ import type { CaseFile } from '../../test/case-file.js';
 import { keyCommitment } from '../identity-vault/case-keys.js';
 import { IdentityVault } from '../identity-vault/identity-vault.service.js';
 import { KeyStore } from '../key-store/key-store.service.js';
+import { ErasedOneOfAFamily1773100000300 } from '../migrations/1773100000300-erased-one-of-a-family.js';
 import { ErasureService } from './erasure.service.js';
 import { ErasureWorker } from './erasure.worker.js';
 
@@ -291,8 +292,8 @@ test('who somebody is whose key was lost is put on record anew, and the case goe
   expect((await identity()).body.persons[0].identity).toEqual(persons[0]!.identity);
 });
 
-test('who waits on a journey is erased with the last person who travels on it', async () => {
-  const files = [await intake.given(), await intake.given()];
+async function onOneJourney() {
+  const files = [await intake.given(), await intake.given()] as const;
   const day = dayFromNow(21);
   const contact = { name: 'Canary Voltolini', organisation: 'ngo-harbour', phone: '+1 555 0100' };
   const flight = {
@@ -306,9 +307,38 @@ test('who waits on a journey is erased with the last person who travels on it', 
   };
   const legs = [{ ...flight, arrivesLocal: `${day}T12:00`, arrivesZone: 'Africa/Lagos', contact }];
   const planned = await intake.post('olga.officer', '/api/journeys', { legs, returns: files.map(({ caseRef }) => caseRef) });
-  const { journeyId } = planned.body;
+  expect(planned.status).toBe(201);
+  return { files, legs, journeyId: planned.body.journeyId as string };
+}
+
+test('who was taken off a journey is not on it again when the one who stayed on it is erased', async () => {
+  const [owner, migration] = [await intake.connectionOfOwner(), new ErasedOneOfAFamily1773100000300()];
+  const erase = async (file: CaseFile): Promise<void> => {
+    await closed(file);
+    await intake.post(DPO, `/api/returns/${file.caseRef}/erasure`, { reasons: REASONS });
+    while ((await erasures.eraseDue()) > 0);
+  };
+  const takenOff = async () => {
+    const { files, journeyId } = await onOneJourney();
+    const change = { returns: [files[0].caseRef] };
+    expect((await intake.send('patch', 'olga.officer', `/api/journeys/${journeyId}`, change, { revision: 1 })).status).toBe(200);
+    await erase(files[0]);
+    return { file: files[1], journeyId };
+  };
+  await migration.down(owner as never);
+  const before = await takenOff();
+  await migration.up(owner as never);
+  for (const { file, journeyId } of [before, await takenOff()]) {
+    expect((await intake.get('olga.officer', `/api/journeys/${journeyId}?purpose=support`)).status).toBe(404);
+    await erase(file);
+    expect((await intake.outside.query('SELECT FROM journey WHERE journey_id = $1', [journeyId])).rowCount).toBe(0);
+  }
+});
+
+test('who waits on a journey is erased with the last person who travels on it', async () => {
+  const { files, legs, journeyId } = await onOneJourney();
   const dump = await dumpOf(intake.database.superUrl);
-  expect([planned.status, dump.includes('Voltolini')]).toEqual([201, false]);
+  expect(dump.includes('Voltolini')).toBe(false);
   const keysFound = async () => opened(dump, await keysOf(...files), [`journey:${journeyId}:1`]).length;
   const found = [await keysFound()];
   for (const file of files) {

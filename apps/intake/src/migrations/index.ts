@@ -175,6 +175,8 @@ import { ApprovedUntilTheFlight1772000000400 } from './1772000000400-approved-un
 import { DivertedApart1773000000010 } from './1773000000010-diverted-apart.js';
 import { NoOutlastsErasure1773000000400 } from './1773000000400-no-outlasts-erasure.js';
 import { NoWayToTheErased1773000000401 } from './1773000000401-no-way-to-the-erased.js';
+import { ErasedOneOfAFamily1773100000300 } from './1773100000300-erased-one-of-a-family.js';
+import { CorrectedDiversion1773100000301 } from './1773100000301-corrected-diversion.js';
 
 /** Intake's schema, oldest first. */
 
@@ -353,6 +355,8 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   DivertedApart1773000000010,
   NoOutlastsErasure1773000000400,
   NoWayToTheErased1773000000401,
+  ErasedOneOfAFamily1773100000300,
+  CorrectedDiversion1773100000301,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),
