@@ -12,9 +12,9 @@ const unlinks = (cases: string): string => `
 const BEFORE = `RETURN 'codes';`;
 const NOW = `${unlinks('of_return').trimStart()}
   ${BEFORE}`;
-/** Facts stay only of who is among enough others with the same destination. */
+/** Facts stay only of who is among enough others with the same destination. A case that is open again needs its hours. */
 const RARE = `SELECT p.return_id FROM erasure e JOIN planned_return p USING (return_id) JOIN return_revision v USING (return_id, revision)
-  WHERE e.part = 'file' AND e.key_destroyed_at IS NOT NULL AND v.destination_country IS NULL`;
+  WHERE e.part = 'file' AND e.key_destroyed_at IS NOT NULL AND v.destination_country IS NULL AND p.state = 'closed'`;
 
 /** Of a rare erased case intake kept what the other services give up, since it leads to the person (ADR 0038). */
 export class NoWayToTheErased1773000000401 implements MigrationInterface {
