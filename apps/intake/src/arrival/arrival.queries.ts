@@ -1,6 +1,6 @@
 import type { Tx } from '@safeguard/persistence';
 import { listOfType, listParameter } from '../planned-return/list-parameter.js';
-import { LOCKED } from '../planned-return/answered-cases.queries.js';
+import { LOCKED } from '../planned-return/locked-cases.js';
 import type { AnsweredCase } from '../planned-return/answered-cases.js';
 
 export interface ArrivalRow {

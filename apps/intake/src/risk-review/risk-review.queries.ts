@@ -1,7 +1,7 @@
 import type { RiskReviewCompleted } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
 import { listOfType, listParameter } from '../planned-return/list-parameter.js';
-import { LOCKED } from '../planned-return/answered-cases.queries.js';
+import { LOCKED } from '../planned-return/locked-cases.js';
 import type { AnsweredCase } from '../planned-return/answered-cases.js';
 import { compactSafeguards } from './reviewed-safeguards.js';
 

@@ -2,7 +2,7 @@ import type { SupportConfirmed, SupportDeclined, SupportLapsed, SupportRequested
 import { SupportWithdrawn as Withdrawn } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
 import { listOfType, listParameter } from '../planned-return/list-parameter.js';
-import { LOCKED } from '../planned-return/answered-cases.queries.js';
+import { LOCKED } from '../planned-return/locked-cases.js';
 import type { AnsweredCase } from '../planned-return/answered-cases.js';
 import { highestVersions } from '../planned-return/highest-version.js';
 
