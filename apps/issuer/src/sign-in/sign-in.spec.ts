@@ -305,7 +305,7 @@ describe('signing in at our own issuer', () => {
   });
 
   test('a sender who leaves in the middle writes nothing past the log', async () => {
-    const [{ error }, printed] = [console, [] as unknown[]];
+    const [error, printed] = [console.error.bind(console), [] as unknown[]];
     console.error = (said: unknown) => printed.push(said);
     const { hostname, port } = new URL(world.issuer.address);
     const socket = connect(Number(port), hostname);
