@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import { Logger } from '@nestjs/common';
 import type { Channel, ConfirmChannel, ConsumeMessage } from 'amqplib';
+import { printable } from '@safeguard/contracts';
 import { databaseErrorOf, isRecord, newId } from '@safeguard/platform';
 import type { Clock } from '@safeguard/platform';
 import type { DataSource } from 'typeorm';
@@ -157,9 +158,6 @@ function keyOf(message: ConsumeMessage, deathId: string | undefined): string {
   const deaths = JSON.stringify(message.properties.headers?.['x-death'] ?? null);
   return createHash('sha256').update(String(message.properties.messageId)).update(deaths).update(message.content).digest('hex');
 }
-
-/** PostgreSQL stores neither NUL nor half a surrogate pair in text. */
-const printable = (text: string): string => text.replace(/\p{Surrogate}|\u0000/gu, '\uFFFD');
 
 function storable(headers: Record<string, unknown>): string {
   // JSON writes both as escapes, in names as well as in values.

@@ -1,6 +1,6 @@
+import { printable } from '@safeguard/contracts';
 import type { Tri } from '@safeguard/contracts';
 import type { IndicatorValue } from '../country/dimension-level.js';
-import { printable } from './storable-text.js';
 
 /** Media types an analyst may send; what a file is, its first bytes say. */
 export const IMPORT_TYPES: readonly string[] = [

@@ -1,8 +1,5 @@
 /** The beginning of a text, without half an emoji at its end: PostgreSQL takes no JSON with one. */
 export const beginning = (text: string, length: number): string => text.slice(0, length).replace(/\p{Surrogate}$/u, '');
 
-/** What is told of a file is kept, so it has to be what PostgreSQL takes, whatever the file holds. */
-export const printable = (text: string): string => text.replace(/\p{Surrogate}/gu, '\ufffd').replaceAll('\0', '\ufffd');
-
 /** No publisher writes one: it stands where a file was damaged. */
 export const HOLDS_NUL = 'must not hold the character NUL';

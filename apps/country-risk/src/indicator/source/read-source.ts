@@ -1,8 +1,9 @@
+import { printable } from '@safeguard/contracts';
 import { MOST_PROBLEMS, refused, RefusedImport } from '../import-format.js';
 import type { ImportProblem, ParsedEdition, ParsedFlag } from '../import-format.js';
 import { indicatorRules } from '../indicator-value.js';
 import type { IndicatorRules } from '../indicator-value.js';
-import { beginning, printable } from '../storable-text.js';
+import { beginning } from '../storable-text.js';
 import { Aliveness } from './aliveness.js';
 import { shown } from './cell.js';
 import { checksOf } from './checks.js';
