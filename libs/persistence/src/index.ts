@@ -11,6 +11,7 @@ export * from './idempotency.interceptor.js';
 export { forgetAnswers } from './idempotency-purge.js';
 export * from './idempotency-rows.js';
 export * from './migrations.js';
+export * from './named-lock.js';
 export * from './persistence.module.js';
 export * from './row-level-security.js';
 export * from './transactions.js';

@@ -1,3 +1,4 @@
+import { lockName } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 
 /** Database time is not used: what counts is the service's clock. */
@@ -61,7 +62,7 @@ export async function insertSession(tx: Tx, row: NewSession): Promise<void> {
 
 /** One after the other, so that no sign-in that is being finished slips past a sign-out everywhere. */
 export async function lockAccount(tx: Tx, userId: string): Promise<void> {
-  await tx.query('SELECT pg_advisory_xact_lock(hashtextextended($1, 0))', [userId]);
+  await lockName(tx, userId);
 }
 
 /** When this person signed out everywhere, the last time. */

@@ -1,4 +1,5 @@
 import { EVIDENCE_ISSUERS, EVIDENCE_KIND_CODES } from '@safeguard/contracts';
+import { lockName } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { presentSince } from '../planned-return/present-since.js';
 import type { FileKind } from './file-kind.js';
@@ -67,7 +68,7 @@ export async function healthReports(
  * stays until the caller is done; whoever brings the same at the same moment waits for the answer.
  */
 export async function sameOnCase(tx: Tx, returnId: string, mark: string): Promise<KeyedFile | undefined> {
-  await tx.query('SELECT pg_advisory_xact_lock(hashtextextended($1, 0))', [`file:${returnId}:${mark}`]);
+  await lockName(tx, `file:${returnId}:${mark}`);
   const rows = await tx.query<KeyedFile[]>(
     `SELECT k.file_id AS "fileId", k.sealed, k.is_apart AS "isApart" FROM evidence_file_key k JOIN stored_file s USING (file_id)
       WHERE k.return_id = $1 AND s.content_mark = $2 LIMIT 1 FOR KEY SHARE OF k`,

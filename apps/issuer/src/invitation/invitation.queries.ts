@@ -1,3 +1,4 @@
+import { lockName } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import type { Invitation } from './invitation.js';
 
@@ -85,7 +86,7 @@ export async function revokeUnused(
 
 /** Before any of its links: of two that are used at once, one ends the other. */
 export async function lockLinksOf(tx: Tx, accountId: string): Promise<void> {
-  await tx.query('SELECT pg_advisory_xact_lock(hashtextextended($1, 0))', [accountId]);
+  await lockName(tx, accountId);
 }
 
 export async function noteReleased(tx: Tx, invitationId: string, by: string): Promise<void> {

@@ -1,3 +1,4 @@
+import { lockName } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import type { Language } from '../text/catalogue.js';
 import type { Subscription } from './match-subscriptions.js';
@@ -35,7 +36,7 @@ export function ownSubscriptions(tx: Tx, userId: string, organisation: string): 
 
 /** Requests side by side would each count without the others. */
 export async function lockSubscriptionsOf(tx: Tx, userId: string): Promise<void> {
-  await tx.query('SELECT pg_advisory_xact_lock(hashtextextended($1, 0))', [`subscriptions:${userId}`]);
+  await lockName(tx, `subscriptions:${userId}`);
 }
 
 export type SubscriptionWrite = Omit<Subscription, 'language' | 'timeZone' | 'quiet'>;

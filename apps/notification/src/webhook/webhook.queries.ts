@@ -1,3 +1,4 @@
+import { lockName } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 
 export interface WebhookRow {
@@ -24,7 +25,7 @@ export function webhooksOf(tx: Tx, organisation: string, userId: string): Promis
 
 /** Requests side by side would each count without the others. */
 export async function lockWebhooksOf(tx: Tx, userId: string): Promise<void> {
-  await tx.query('SELECT pg_advisory_xact_lock(hashtextextended($1, 0))', [`webhooks:${userId}`]);
+  await lockName(tx, `webhooks:${userId}`);
 }
 
 export async function lockWebhook(tx: Tx, webhookId: string, organisation: string, userId: string): Promise<WebhookRow | undefined> {
