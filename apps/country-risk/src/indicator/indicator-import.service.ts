@@ -2,6 +2,7 @@ import { Injectable } from '@nestjs/common';
 import { recordAudit, SYSTEM, Transactions } from '@safeguard/persistence';
 import type { AccessContext, Tx } from '@safeguard/persistence';
 import { Clock, dayOf, newId, Problem } from '@safeguard/platform';
+import type { IndicatorValue } from '../country/dimension-level.js';
 import { ProfileChangeService } from '../country/profile-change.service.js';
 import { ProfileService } from '../country/profile.service.js';
 import { ReportedEventService } from '../country-event/reported-event.service.js';
@@ -135,10 +136,10 @@ export class IndicatorImportService {
     const touched = new Set([...differences.filter(({ older }) => !older), ...events].map(({ country }) => country));
     const { destination } = (await this.rulebooks.inForce(tx)).content;
     const { importId, checksum, parsed } = stored;
-    const lowered = current.flatMap((profile) => {
-      const own = parsed.values.filter(({ country }) => country === profile.country).map((value) => ({ ...value, importId, checksum }));
-      return loweredLevels(profile, own, destination, dayOf(this.clock.now()));
-    });
+    const ofCountry = new Map(countries.map((country) => [country, [] as IndicatorValue[]]));
+    for (const value of parsed.values) ofCountry.get(value.country)?.push({ ...value, importId, checksum });
+    const today = dayOf(this.clock.now());
+    const lowered = current.flatMap((profile) => loweredLevels(profile, ofCountry.get(profile.country ?? '') ?? [], destination, today));
     return { stored, differences, events, lowered, affected: await openReturnsByCountry(tx, [...touched]) };
   }
 
