@@ -11,9 +11,9 @@ export function dayFrom(mesh: Mesh, days: number): string {
 
 const CONSONANTS = 'bdfgklmnprstvz';
 /** Somebody nobody else is: files of one person are found, and wait for each other. */
-function somebody(): object {
+export function somebody(birthDate = '2001-05-06'): object {
   const family = Array.from({ length: 9 }, () => `${CONSONANTS.charAt(randomInt(CONSONANTS.length))}a`).join('');
-  return { names: [{ given: 'Invented', family }], birthDate: '2001-05-06' };
+  return { names: [{ given: 'Invented', family }], birthDate };
 }
 
 /** V-0 of domain reference 12, to a demonstration destination, as an officer registers it. */
@@ -29,6 +29,17 @@ export function baselineCase(mesh: Mesh, overrides: { facts?: Facts; without?: r
     persons: [{ role: 'principal', ageBand: '21-29', identity: somebody() }],
     evidence: baselineEvidence(dayFrom(mesh, 0), overrides.without),
     travelWindow: { earliest: dayFrom(mesh, 21), latest: dayFrom(mesh, 23) },
+  };
+}
+
+/** The one leg of a journey to the destination of the baseline; `hour` is local. */
+export function flightToTirana(day: string, hour: number): object {
+  const at = (hours: number): string => `${day}T${String(hours).padStart(2, '0')}:00`;
+  return {
+    ...{ from: 'VIE', fromCountry: 'AT', to: 'TIA', toCountry: 'AL', toRegion: 'AL-11' },
+    ...{ departsLocal: at(hour), departsZone: 'Europe/Vienna', arrivesLocal: at(hour + 2), arrivesZone: 'Europe/Tirane' },
+    carrier: 'XX 123',
+    contact: { name: 'Duty desk', organisation: 'ngo-harbour', phone: '+1 555 0100' },
   };
 }
 

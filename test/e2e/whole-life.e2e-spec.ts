@@ -3,7 +3,7 @@ import type { DemoUserName } from '@safeguard/identity';
 import { SIGNED, until } from '@safeguard/testing';
 import { Probe } from '../../libs/messaging/test/harness.js';
 import { AbsenceService } from '../../apps/notification/src/presence/absence.service.js';
-import { baselineCase, caseOf, confirmed, dayFrom, inState, ready, readyHigh, registered, requestFor } from './cases.js';
+import { baselineCase, caseOf, confirmed, dayFrom, flightToTirana, inState, ready, readyHigh, registered, requestFor } from './cases.js';
 import { Mesh } from './mesh.js';
 
 let mesh: Mesh;
@@ -11,24 +11,6 @@ beforeAll(async () => {
   mesh = await Mesh.start();
 });
 afterAll(() => mesh.stop());
-
-const contact = { name: 'Duty desk', organisation: 'ngo-harbour', phone: '+1 555 0100' };
-const leg = (day: string, hour: number) => {
-  const at = (hours: number): string => `${day}T${String(hours).padStart(2, '0')}:00`;
-  return {
-    from: 'VIE',
-    fromCountry: 'AT',
-    to: 'TIA',
-    toCountry: 'AL',
-    toRegion: 'AL-11',
-    departsLocal: at(hour),
-    departsZone: 'Europe/Vienna',
-    arrivesLocal: at(hour + 2),
-    arrivesZone: 'Europe/Tirane',
-    carrier: 'XX 123',
-    contact,
-  };
-};
 
 /** Moves the mesh to an instant of the future, days first so that timers run in their order. */
 async function moveTo(instant: string): Promise<void> {
@@ -287,7 +269,7 @@ test('V-0 from registration to closing: approved, told, waited for, checked, reb
   await mesh.advance({ days: 1 });
   await act('olga.officer', 'departure', {}, { status: 409 });
 
-  const journey = await mesh.send('olga.officer', 'post', '/api/journeys', { legs: [leg(earliest, 18)], returns: [caseRef] });
+  const journey = await mesh.send('olga.officer', 'post', '/api/journeys', { legs: [flightToTirana(earliest, 18)], returns: [caseRef] });
   expect(journey.status).toBe(201);
 
   // The day before the window: T-08 has passed, the four re-checks are recorded.
@@ -300,7 +282,7 @@ test('V-0 from registration to closing: approved, told, waited for, checked, reb
     'olga.officer',
     'patch',
     `/api/journeys/${journey.body.journeyId}`,
-    { legs: [leg(dayAfter, 9)], reason: 'Flight cancelled by the carrier.' },
+    { legs: [flightToTirana(dayAfter, 9)], reason: 'Flight cancelled by the carrier.' },
     1,
   );
   expect(rebooked.status).toBe(200);
