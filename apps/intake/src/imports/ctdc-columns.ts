@@ -1,3 +1,4 @@
+import { FACTS } from '@safeguard/contracts';
 import type { FactName } from '@safeguard/contracts';
 import { ageBandOf } from '../facts/age.js';
 import { codeTable, countryOf } from './import-codes.js';
@@ -22,8 +23,14 @@ const ageBroad: ReadCell = (row, cell, column) => {
 
 const GENDERS = codeTable({ Woman: 'Female', Man: 'Male', 'Trans/Transgender/NonConforming': 'Transgender/NonConforming' });
 
+const OWN_GENDERS: readonly string[] = [...FACTS.gender.values, 'unknown'];
+
 /** One of its values covers three genders: that somebody is one of them is no disclosure and no answer. */
 const gender: ReadCell = (row, cell, column) => {
+  if (OWN_GENDERS.includes(cell)) {
+    row.fact('gender', cell, column);
+    return;
+  }
   const code = row.code(cell, GENDERS, column);
   if (code === 'Woman') row.fact('gender', 'feminine', column);
   else if (code === 'Man') row.fact('gender', 'masculine', column);

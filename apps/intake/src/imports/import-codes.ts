@@ -35,6 +35,8 @@ const ALPHA2_BY_NAME = new Map<string, string>([
 
 /** ISO 3166-1 by code, by its own name or the usual English one; undefined for everything else, however similar. */
 export function countryOf(cell: string): string | undefined {
+  // The word, as an answer to "citizenship?" or "transit?": Norway is `NO`.
+  if (/^[Nn]o$/.test(cell.trim())) return undefined;
   const upper = cell.trim().toUpperCase();
   if (isCountryCode(upper)) return upper;
   return ALPHA2_BY_ALPHA3.get(upper) ?? ALPHA2_BY_NAME.get(wordsKey(cell));

@@ -175,6 +175,10 @@ describe('HTCDS 2.0', () => {
 
   test.each([
     [{ prs_Birthdate: '05/06/1999' }, [['prs_Birthdate', 'date']]],
+    [{ prs_Birthdate: '2005-01-01 or 2010-01-01' }, [['prs_Birthdate', 'date']]],
+    [{ prs_Birthdate: '2005-01-01 (forged passport, says she is 15)' }, [['prs_Birthdate', 'date']]],
+    [{ prs_Citizenship: 'No' }, [['prs_Citizenship', 'unknown-value']]],
+    [{ transitCountries: 'No' }, [['transitCountries', 'fact-value']]],
     [{ prs_Birthdate: '2026-02-30' }, [['prs_Birthdate', 'is-partial-day']]],
     [{ prs_Birthdate: '2031-01-01' }, [['prs_Birthdate', 'birth-date-future']]],
     [{ prs_Citizenship: 'Atlantis' }, [['prs_Citizenship', 'unknown-value']]],
@@ -316,6 +320,17 @@ describe('values', () => {
 
   test('a child whose year of birth was typed into a cell for dates is not 121 years old', () => {
     expect(refused(row({ prs_Birthdate: '1905-07-02' }))).toEqual([['prs_Birthdate', 'date']]);
+  });
+
+  test.each(['T00:00:00.000Z', ' 00:00', 'T13:05:00+02:00', ' 12:00:00 AM', ' 00:00:00.0000000 +0100', ' 0:00:00 UTC'])(
+    'a day may have a time: %s',
+    (time) => {
+      expect(accepted(row({ prs_Birthdate: `1999-04-05${time}` }))).toHaveProperty('input.persons.0.identity.birthDate', '1999-04-05');
+    },
+  );
+
+  test.each(FACTS.gender.values)('gender takes the vocabulary’s %s beside the values of CTDC', (gender) => {
+    expect(accepted(row({ gender }))).toHaveProperty('input.facts', { gender });
   });
 
   test('a cell of many parts is looked up a few times a part', () => {

@@ -20,6 +20,9 @@ export interface CellProblem {
 const YES = new Set(['1', 'true', 'yes', 'y', 'x', 'checked']);
 const NO = new Set(['0', 'false', 'no', 'n', 'unchecked']);
 
+/** A time may follow the day, and nothing else: behind it may stand another day, or that this one is not believed. */
+const DAY = /^(\d{4})[-/](\d{2})[-/](\d{2})([T ]\d\d?(:\d\d){1,2}([.,]\d+)?( ?[AP]M)?( ?(Z|UTC|GMT|[+-]\d\d(:?\d\d)?))?)?$/;
+
 interface Place {
   country?: string;
   region?: string;
@@ -100,7 +103,7 @@ export class RowDraft {
 
   /** A day as `YYYY-MM-DD`; other orders of day and month are guesses and are refused. */
   day(cell: string, column: string): string | undefined {
-    const match = /^(\d{4})[-/](\d{2})[-/](\d{2})([T ].*)?$/.exec(cell);
+    const match = DAY.exec(cell);
     if (match !== null) return `${match[1] ?? ''}-${match[2] ?? ''}-${match[3] ?? ''}`;
     this.refuse(column, 'date', 'must be a day as YYYY-MM-DD');
     return undefined;
