@@ -396,7 +396,15 @@ describe('JSON lines', () => {
     [[], [['', 'is-object']]],
     ['text', [['', 'is-object']]],
     [{}, [['', 'empty']]],
-    [{ nonsense: 1 }, [['nonsense', 'unknown-column']]],
+    [{ prs_Gender: 'Feminine', fileNumber: 'F-1', nonsense: 1 }, [['nonsense', 'unknown-column']]],
+    // What a converter makes of a table without a header: the first person names the members of every line.
+    [
+      { 'Ada Example': 'Bo Example', '1999-04-05': '2001-01-01' },
+      [
+        ['#1', 'unknown-column'],
+        ['#2', 'unknown-column'],
+      ],
+    ],
     [{ facts: { detained: 'perhaps' } }, [['facts/detained', 'fact-value']]],
     [{ prs_Gender: { a: 1 } }, [['prs_Gender', 'value']]],
     [{ prs_Birthdate: '2012-04-05', prs_BirthDate: '1999-04-05' }, [['prs_BirthDate', 'duplicate-column']]],

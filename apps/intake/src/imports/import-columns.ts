@@ -25,7 +25,7 @@ export interface Header {
 const filled = (row: readonly string[]): string[] => row.filter((cell) => cell.trim() !== '');
 
 /** "Stateless" and "Threats received" name columns, and may be said of a person too; `prs_Gender` and `fileNumber` are not. */
-const isSurelyHeader = (row: readonly string[]): boolean =>
+export const isSurelyHeader = (row: readonly string[]): boolean =>
   row.filter((cell) => /_|[a-z][A-Z]/.test(cell) && columnNamed(cell) !== undefined).length > 1 &&
   !row.some((cell) => /\d{4}|@/.test(cell));
 

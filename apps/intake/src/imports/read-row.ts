@@ -7,7 +7,7 @@ import { readReturn, RETURN_FIELDS } from '../planned-return/read-return.js';
 import type { ReadingContext, ReturnInput } from '../planned-return/read-return.js';
 import { finishEvent, unkept } from './htcds-columns.js';
 import type { Header } from './import-columns.js';
-import { columnNamed } from './import-columns.js';
+import { columnNamed, isSurelyHeader } from './import-columns.js';
 import { RowDraft } from './row-draft.js';
 import type { CellProblem, Column, Hint, ReadCell } from './row-draft.js';
 
@@ -120,11 +120,14 @@ export function readJsonRow(value: unknown, context: ReadingContext): RowResult 
   if (names.some((name) => (RETURN_FIELDS as readonly string[]).includes(name))) return readBody(value, context);
   const draft = new RowDraft();
   const named = new Set<Column | undefined>();
-  for (const name of names) {
+  // Refusals are kept unsealed, and a table without a header becomes lines whose members are named by its first person.
+  const isQuoted = isSurelyHeader(names);
+  for (const [index, name] of names.entries()) {
     const column = columnNamed(name);
     const raw = (value as Record<string, unknown>)[name];
     const cell = raw === null ? '' : cellOf(raw)?.trim();
-    if (column === undefined) draft.refuse(name.slice(0, 80), 'unknown-column', 'is no column that is understood');
+    if (column === undefined)
+      draft.refuse(isQuoted ? name.slice(0, 80) : `#${String(index + 1)}`, 'unknown-column', 'is no column that is understood');
     else if (named.has(column)) draft.refuse(name.slice(0, 80), 'duplicate-column', 'is there twice, under two names');
     else if (cell === undefined) draft.refuse(name.slice(0, 80), 'value', 'must be text, a number, true, false or a list of texts');
     else if (cell !== '') readCell(draft, cell, name, column.read);
