@@ -86,14 +86,17 @@ export class ImportApplicationService {
   }
 
   private async applyOne(caller: Caller, jobId: string): Promise<Step> {
+    const [tried] = await this.transactions.run(caller, (tx) => waitingRows(tx, jobId, 1));
     try {
       return await this.applyBatch(caller, jobId, 1);
     } catch (error) {
       if (isPassing(error)) throw error;
       return this.transactions.run(caller, async (tx) => {
+        await this.jobs.lockIn(tx, jobId);
         const [row] = await waitingRows(tx, jobId, 1);
-        if (row === undefined) return { more: false, wait: false };
-        await this.refuse(tx, jobId, row, error);
+        if (row === undefined) return { more: tried !== undefined, wait: false };
+        // A replica that took over a lapsed lease may have refused it meanwhile: the next row has done nothing wrong.
+        if (row.row === tried?.row) await this.refuse(tx, jobId, row, error);
         return { more: true, wait: false };
       });
     }

@@ -477,6 +477,18 @@ test('a row that cannot be registered after all is refused alone', async () => {
   await intake.outside.query('DROP TRIGGER refuse_one ON external_reference; DROP FUNCTION refuse_one');
 });
 
+test('two replicas on one job refuse the rows that fail, once, and not their neighbours', async () => {
+  const lines = Array.from({ length: 12 }, (_, index) =>
+    JSON.stringify(index % 2 === 0 ? { party: { partyId: randomUUID() } } : { facts: {} }),
+  );
+  const { body: job } = await upload(lines.join('\n'), 'application/x-ndjson', { source: 'replicas' });
+  await apply(job.jobId);
+  const { rows } = await intake.outside.query('SELECT options FROM job WHERE job_id = $1', [job.jobId]);
+  await intake.app.get(ImportApplicationService).run(rows[0].options.caller, job.jobId);
+  expect((await ended(job.jobId)).rows).toMatchObject({ accepted: 6, refused: 6, applied: 6 });
+  expect((await refusals(job.jobId)).map(([row]) => row)).toEqual([1, 3, 5, 7, 9, 11]);
+});
+
 test('previews that nobody applies are erased after a week with what they hold', async () => {
   const { body: job } = await upload('prs_FirstName\nForgotten', 'text/csv');
   await intake.outside.query(`UPDATE job SET changed_at = now() - interval '8 days' WHERE job_id = $1`, [job.jobId]);
