@@ -1510,11 +1510,18 @@ describe('drafts', () => {
     ).toEqual([{ actor: expect.stringContaining('omar.officer'), purpose: 'safeguard-review' }]);
     const contradictory = await http.post(`/api/returns/${caseRef}/submission`).set(await as('olga.officer'));
     expect(contradictory.status).toBe(422);
+    const reference = { system: 'drafted', number: 'D-1' };
     const replaced = await http
       .put(`/api/returns/${caseRef}/draft`)
       .set(await as('omar.officer'))
-      .send(baseline());
+      .send({ ...baseline(), externalReferences: [reference] });
     expect(replaced.status).toBe(200);
+    // The number that it holds already is not another case's.
+    await http
+      .put(`/api/returns/${caseRef}/external-references`)
+      .set(await as('olga.officer'))
+      .send(reference)
+      .expect(200);
     const submitted = await http.post(`/api/returns/${caseRef}/submission`).set(await as('olga.officer'));
     expect([submitted.status, submitted.body]).toEqual([201, expect.objectContaining({ caseRef, revision: 1, state: 'under-review' })]);
     expect((await intake.said()).map(({ type }) => type)).toContain('return.submitted');

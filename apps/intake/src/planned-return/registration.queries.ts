@@ -225,6 +225,12 @@ export async function submitDraftRows(tx: Tx, rows: RegistrationRows): Promise<v
       WHERE p.return_id = d.return_id AND p.submitted_at IS NULL`,
     [JSON.stringify(rows.returns)],
   );
+  // A number may have been put on the draft as well as written into it.
+  await tx.query(
+    `DELETE FROM external_reference e USING json_to_recordset($1::json) AS r (return_id uuid, system text, number text)
+      WHERE (e.return_id, e.system, e.number) = (r.return_id, r.system, r.number)`,
+    [JSON.stringify(rows.references)],
+  );
   await insertCaseRows(tx, rows);
   await tx.query('DELETE FROM draft WHERE return_id = ANY ($1::uuid[])', [rows.returns.map((row) => row['return_id'])]);
 }
