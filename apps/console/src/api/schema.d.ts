@@ -7126,7 +7126,7 @@ export interface paths {
                         "application/json": components["schemas"]["JobDto"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/file-refused`, `/problems/too-large`, `/problems/unsupported-media-type`, `/problems/idempotency-key-reused`, `/problems/unreadable-body`, `/problems/service-unavailable` */
+                /** @description Problem (RFC 9457): `/problems/file-refused`, `/problems/too-large`, `/problems/unsupported-media-type`, `/problems/idempotency-key-reused`, `/problems/job-ended`, `/problems/unreadable-body`, `/problems/service-unavailable` */
                 default: {
                     headers: {
                         [name: string]: unknown;

@@ -38,8 +38,17 @@ const NOT_IMPORTED = {
   detail: 'is the number of a case that no import made: compare the row with that case',
 };
 
+const TAKEN = { column: 'externalReferences', rule: 'reference-taken', detail: 'holds a file number of another case of your organisation' };
+
 /** Why a row with a known number is refused; `rowDigest` null: there is no row to compare it with. */
 export const differingFrom = (rowDigest: string | null | undefined): typeof CHANGED => (rowDigest === null ? NOT_IMPORTED : CHANGED);
+
+interface ReadRow extends StagedRow {
+  readonly rowDigest: string;
+  readonly officer: string | undefined;
+  /** Its numbers besides the one under which it is known. */
+  readonly further: readonly RowKey[];
+}
 
 /** Rows read and not written yet, with the numbers already given in this file. */
 interface Reading {
@@ -71,7 +80,7 @@ export class ImportPreviewService {
       const reading: Reading = { batch: [], seen: new Map(), warnings: [], rows: 0 };
       await this.read(caller, jobId, upload, reading, hashed(upload.file, digest));
       const options = { source, contentType, idempotencyKey, warnings: reading.warnings };
-      return await this.jobs.change(caller, jobId, { status: 'previewed', leasedUntil: null, fileDigest: digest.digest('hex'), options });
+      return await this.jobs.endReading(caller, jobId, { fileDigest: digest.digest('hex'), options });
     } catch (error) {
       await this.jobs.discard(caller, jobId);
       await this.vault.forget([jobId]);
@@ -84,7 +93,8 @@ export class ImportPreviewService {
     const digest = createHash('sha256');
     const rest = hashed(upload.file, digest);
     while ((await rest.next()).done !== true);
-    if (earlier.fileDigest === digest.digest('hex')) return earlier;
+    if (earlier.status === 'reading') throw new Problem('service-unavailable', 503, 'This file is still being read. Try again later.');
+    if (earlier.fileDigest === digest.digest('hex') && earlier.options.source === upload.source) return earlier;
     throw new Problem('idempotency-key-reused', 409, 'This Idempotency-Key was used for another file.');
   }
 
@@ -115,7 +125,7 @@ export class ImportPreviewService {
     return async () => {
       const rows = reading.batch.splice(0);
       if (rows.length === 0) return;
-      const read: (StagedRow & { readonly rowDigest: string; readonly officer: string | undefined })[] = [];
+      const read: ReadRow[] = [];
       const refused: RefusedCell[] = [];
       const refusedRows = new Set<number>();
       const refuse = (row: number, cells: readonly Omit<RefusedCell, 'row' | 'ordinal'>[]): void => {
@@ -136,15 +146,19 @@ export class ImportPreviewService {
           refuse(row, [{ column: 'fileNumber', rule: 'duplicate-number', detail: 'another row of this file has the same number' }]);
           continue;
         }
-        const externalReferences = [{ ...key, rowDigest }, ...input.externalReferences.slice(1)];
+        const further = input.externalReferences.slice(1);
+        const externalReferences = [{ ...key, rowDigest }, ...further];
         const sealed = this.vault.sealRow(jobKey, `job-row:${jobId}:${String(row)}`, { input: { ...input, externalReferences }, hints });
-        read.push({ row, ...key, sealed, rowDigest, officer: input.responsible.officer });
+        read.push({ row, ...key, sealed, rowDigest, further, officer: input.responsible.officer });
       }
       await this.transactions.run(caller, async (tx) => {
-        const known = await knownKeys(tx, caller.organisation, read);
+        await this.jobs.readOnIn(tx, jobId);
+        const known = await knownKeys(tx, caller.organisation, [...read, ...read.flatMap(({ further }) => further)]);
         // An import changes no case: passed as "on file already", an asylum claim made since, or another person, would be lost unseen.
         const changed = read.filter((row) => known.has(keyText(row)) && known.get(keyText(row)) !== row.rowDigest);
         for (const row of changed) refuse(row.row, [differingFrom(known.get(keyText(row)))]);
+        const taken = read.filter((row) => !known.has(keyText(row)) && row.further.some((key) => known.has(keyText(key))));
+        for (const { row } of taken) refuse(row, [TAKEN]);
         const officers = read.flatMap(({ officer }) => officer ?? []);
         const unknown = await unknownOfficers(tx, caller.organisation, officers);
         const forNobody = read.filter((row) => !known.has(keyText(row)) && row.officer !== undefined && unknown.includes(row.officer));
@@ -159,7 +173,6 @@ export class ImportPreviewService {
           accepted: accepted.length,
           refused: refusedRows.size,
           known: accepted.length - staged.length,
-          leasedUntil: this.jobs.leaseEnd(),
         });
       });
     };
@@ -171,11 +184,12 @@ export class ImportPreviewService {
  * of their kind. undefined: the file gives the same number twice.
  */
 function keyOf(references: readonly RowKey[], source: string, digest: string, seen: Map<string, number>): RowKey | undefined {
-  const [first] = references;
+  const [first, ...further] = references;
   if (first !== undefined) {
     const key = { system: first.system === 'file' ? source : first.system, number: first.number };
-    if (seen.has(keyText(key))) return undefined;
-    seen.set(keyText(key), 1);
+    const numbers = [key, ...further].map(keyText);
+    if (numbers.some((number) => seen.has(number))) return undefined;
+    for (const number of numbers) seen.set(number, 1);
     return key;
   }
   const nth = (seen.get(digest) ?? 0) + 1;

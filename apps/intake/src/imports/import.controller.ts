@@ -32,7 +32,15 @@ export class ImportController {
   @ApiConsumes(...IMPORT_CONTENT_TYPES)
   @ApiBody({ schema: { type: 'string', format: 'binary' } })
   @ApiAcceptedResponse({ type: JobDto, description: 'The previewed job' })
-  @ApiProblems('file-refused', 'too-large', 'unsupported-media-type', 'idempotency-key-reused', 'unreadable-body', 'service-unavailable')
+  @ApiProblems(
+    'file-refused',
+    'too-large',
+    'unsupported-media-type',
+    'idempotency-key-reused',
+    'job-ended',
+    'unreadable-body',
+    'service-unavailable',
+  )
   async upload(
     @CurrentCaller() caller: Caller,
     @Headers('content-type') contentType: string,

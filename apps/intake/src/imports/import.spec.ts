@@ -254,6 +254,22 @@ test('a row that is given to nobody is refused in the preview, so that all or no
   expect((await apply(job.jobId, { allOrNothing: 'true' })).status).toBe(409);
 });
 
+test('so is one whose further number is another case’s, or another row’s', async () => {
+  const numbered = (...numbers: string[]) => ({ externalReferences: numbers.map((number) => ({ system: 'further', number })) });
+  await http
+    .post('/api/returns')
+    .set(await as())
+    .send(numbered('1'))
+    .expect(201);
+  const rows = [numbered('2', '1'), numbered('3', '4'), numbered('5', '4'), numbered('4')];
+  const { body: job } = await upload(rows.map((row) => JSON.stringify(row)).join('\n'), 'application/x-ndjson');
+  expect(await refusals(job.jobId)).toEqual([
+    [1, 'externalReferences', 'reference-taken'],
+    [3, 'fileNumber', 'duplicate-number'],
+    [4, 'fileNumber', 'duplicate-number'],
+  ]);
+});
+
 test('CTDC rows: every one a return, nothing invented, enforced where nobody said otherwise', async () => {
   const all = process.env['TEST_FULL'] === '1' ? 3_000 : 600;
   const { body: job } = await upload(
@@ -361,6 +377,42 @@ test('the same key with the same file is the same job, with another file it is r
   expect((await upload('prs_FirstName\nKeyed', 'text/csv', {}, headers)).body.jobId).toBe(first.body.jobId);
   const other = await upload('prs_FirstName\nOther', 'text/csv', {}, headers);
   expect([other.status, other.body.type]).toEqual([409, '/problems/idempotency-key-reused']);
+});
+
+/** An upload of which the header has arrived; `finish` sends a row and ends it. */
+async function begun(source: string, headers: Record<string, string>) {
+  const request = http
+    .post('/api/returns/imports')
+    .query({ source })
+    .set({ ...headers, 'content-type': 'text/csv' });
+  request.write('prs_FirstName\n');
+  const jobId = await until<string>(
+    async () => (await intake.outside.query(`SELECT job_id FROM job WHERE options ->> 'source' = $1`, [source])).rows[0]?.job_id,
+  );
+  const finish = async (): Promise<supertest.Response> => {
+    request.write('Slowia');
+    return request;
+  };
+  return { jobId, finish };
+}
+
+test('a file on a slow line keeps its job, and who repeats it meanwhile is asked to wait, not told that it is another', async () => {
+  const headers = await as();
+  const { jobId, finish } = await begun('slow', headers);
+  const repeated = await upload('prs_FirstName\nSlowia', 'text/csv', { source: 'slow' }, headers);
+  await intake.outside.query(`UPDATE job SET leased_until = leased_until - interval '7 minutes' WHERE job_id = $1`, [jobId]);
+  await intake.app.get(ImportWorker).look();
+  expect([repeated.status, (await finish()).status]).toEqual([503, 202]);
+  expect((await upload('prs_FirstName\nSlowia', 'text/csv', { source: 'slow' }, headers)).body.jobId).toBe(jobId);
+  expect((await upload('prs_FirstName\nSlowia', 'text/csv', { source: 'other' }, headers)).status).toBe(409);
+});
+
+test('a file that is cancelled while it is read does not come back as a preview without its rows', async () => {
+  const { jobId, finish } = await begun('halted', await as());
+  await http.post(`/api/jobs/intake/${jobId}/cancellation`).set(await as());
+  const { status, body } = await finish();
+  expect([status, body.type]).toEqual([409, '/problems/job-ended']);
+  expect((await intake.outside.query('SELECT FROM job_row WHERE job_id = $1', [jobId])).rowCount).toBe(0);
 });
 
 test('what a dump holds of a waiting file opens with a key that goes when the file is applied', async () => {

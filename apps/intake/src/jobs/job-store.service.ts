@@ -22,12 +22,16 @@ import {
 import type { JobChange, Refusal } from './job.queries.js';
 
 const LEASE_MS = 60_000;
+/** Nothing is written while a workbook arrives (up to five minutes), waits for its turn and is read (up to two). */
+const READING_LEASE_MS = 10 * 60_000;
 const IDLE_MS = 7 * 86_400_000;
 /** How long one can look at what became of a file. */
 const KEPT_MS = 90 * 86_400_000;
 const ENDED = ['done', 'failed', 'cancelled'];
 
 export const jobNotFound = (): Problem => new Problem('not-found', 404, 'There is no such job, or it is not one of your organisation.');
+
+const jobEnded = ({ status }: Job): Problem => new Problem('job-ended', 409, 'This job has ended already.', { status });
 
 /** Long work of an organisation: asked for, looked at, carried on by whoever holds its lease. */
 @Injectable()
@@ -45,6 +49,10 @@ export class JobStore {
     return new Date(this.clock.now().getTime() + LEASE_MS);
   }
 
+  private readingEnd(): Date {
+    return new Date(this.clock.now().getTime() + READING_LEASE_MS);
+  }
+
   byKey(caller: AccessContext, key: string): Promise<Job | undefined> {
     return this.transactions.run(caller, (tx) => findJobByKey(tx, caller.userId, key));
   }
@@ -52,7 +60,7 @@ export class JobStore {
   async open(caller: AccessContext, job: { jobId: string; kind: string; options: JobOptions }): Promise<void> {
     const { organisation, userId } = caller;
     await this.transactions.run(caller, (tx) =>
-      insertJob(tx, { ...job, organisation, userId, at: this.clock.now(), leasedUntil: this.leaseEnd() }),
+      insertJob(tx, { ...job, organisation, userId, at: this.clock.now(), leasedUntil: this.readingEnd() }),
     );
   }
 
@@ -61,9 +69,18 @@ export class JobStore {
     await this.transactions.run(caller, (tx) => deleteJob(tx, jobId));
   }
 
-  change(caller: AccessContext, jobId: string, change: JobChange): Promise<Job> {
+  /** Locks a job whose file is being read, and renews its lease. `job-ended` 409 where it was cancelled; 503 where it was given up. */
+  async readOnIn(tx: Tx, jobId: string): Promise<void> {
+    const job = await lockJob(tx, jobId);
+    if (job === undefined) throw new Problem('service-unavailable', 503, 'Reading the file took too long. Send it again.');
+    if (job.status !== 'reading') throw jobEnded(job);
+    await this.changeIn(tx, jobId, { leasedUntil: this.readingEnd() });
+  }
+
+  endReading(caller: AccessContext, jobId: string, read: Pick<JobChange, 'fileDigest' | 'options'>): Promise<Job> {
     return this.transactions.run(caller, async (tx) => {
-      await this.changeIn(tx, jobId, change);
+      await this.readOnIn(tx, jobId);
+      await this.changeIn(tx, jobId, { ...read, status: 'previewed', leasedUntil: null });
       return this.required(tx, jobId);
     });
   }
@@ -96,7 +113,7 @@ export class JobStore {
     const cancelled = await this.transactions.answer(caller, async (tx) => {
       const job = await lockJob(tx, jobId);
       if (job === undefined) throw jobNotFound();
-      if (ENDED.includes(job.status)) throw new Problem('job-ended', 409, 'This job has ended already.', { status: job.status });
+      if (ENDED.includes(job.status)) throw jobEnded(job);
       await dropRows(tx, jobId);
       await this.changeIn(tx, jobId, { status: 'cancelled', leasedUntil: null });
       return this.required(tx, jobId);
