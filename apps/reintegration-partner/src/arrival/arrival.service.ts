@@ -53,11 +53,16 @@ export class ArrivalService {
     const notMet = before.flatMap(({ caseRef, state, reportedAt }) =>
       state === 'not-met' && (reportedAt === null || reportedAt >= (said.get(caseRef) ?? reportedAt)) ? [caseRef] : [],
     );
+    const awaited = new Map(
+      before.filter(({ state }) => state !== 'confirmed' && state !== 'called-off').map((each) => [each.caseRef, each]),
+    );
     const rows = departures.map((departure) => {
       const caseRef = departure.caseRef.toLowerCase();
       const each = cases.get(caseRef);
       const lead = each?.confirmations.find(isLeading);
       const offer = each?.offers.find((asked) => asked.partnerId === lead?.partnerId);
+      // Whoever stays until another leads does so after a diversion too: somebody must be there.
+      const staying = lead === undefined ? awaited.get(caseRef) : undefined;
       const departedAt = new Date(departure.departedAt);
       const scheduled = departure.scheduledArrivalAt;
       return {
@@ -65,9 +70,9 @@ export class ArrivalService {
         // A hand-over is a revision, and may have overtaken this message.
         authority: each !== undefined && each.revision > departure.revision ? each.authority : departure.authority,
         country: departure.destinationCountry ?? each?.need.country ?? null,
-        partnerId: lead?.partnerId ?? null,
-        organisation: lead?.organisation ?? null,
-        byLiaison: offer?.byLiaison ?? false,
+        partnerId: lead?.partnerId ?? staying?.partnerId ?? null,
+        organisation: lead?.organisation ?? staying?.organisation ?? null,
+        byLiaison: offer?.byLiaison ?? staying?.byLiaison ?? false,
         departedAt: departure.departedAt,
         scheduledArrivalAt: scheduled ?? null,
         outside: departure.outside,

@@ -983,6 +983,9 @@ test('a place of risk named on the way: others are asked and people told, and th
   expect((await alarm(caseRef, 'AL-10', 'critical')).audience).toContainEqual({ role: 'monitor' });
   const ended = await service.rows('SELECT end_reason AS reason FROM confirmation WHERE case_ref = $1', [caseRef]);
   expect(ended).toEqual([{ reason: 'revised' }]);
+  // Also when the flight is diverted meanwhile.
+  await service.send(departed(caseRef, { version: 8, revision: 2, scheduledArrivalAt: '2027-03-23T13:00:00.000Z' }));
+  await service.settled();
   expect((await arrive(caseRef, { condition: 'safe', at: LANDS })).status).toBe(201);
   const [asked] = (await service.call(OTHER, 'get', '/api/support-requests?open=true')).body.items as PartnerView[];
   expect(asked?.supportRequestId).toBe(requestId);
