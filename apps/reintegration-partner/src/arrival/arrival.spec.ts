@@ -718,6 +718,20 @@ describe('follow-ups', () => {
     await alarm(caseRef, 'AL-19');
   });
 
+  test('danger that is told before its time uses up no visit: she is still seen, and missed', async () => {
+    const caseRef = await arrived();
+    const plan = await followUps(caseRef);
+    service.clock.set('2027-03-25T09:00:00.000Z');
+    for (const safety of ['threatened', 'harmed'])
+      expect((await report(plan[0]?.id ?? '', { safety })).body).toMatchObject({ adverse: true, last: false });
+    expect((await followUps(caseRef)).filter(({ state }) => state === 'planned')).toEqual(plan);
+    service.clock.set('2027-05-03T14:00:00.000Z');
+    await service.due();
+    await alarm(caseRef, 'AL-18');
+    const alarms = service.left<AttentionRaised>(AttentionRaised, (each) => each.caseRef === caseRef && each.code === 'AL-19');
+    expect(new Set(alarms.map(({ dedupeKey }) => dedupeKey)).size).toBe(2);
+  });
+
   test('the person who wants no more visits gets none (CN-05)', async () => {
     const caseRef = await arrived();
     const plan = await followUps(caseRef);

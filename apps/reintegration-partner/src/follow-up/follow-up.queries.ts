@@ -169,6 +169,14 @@ export async function setPlansAside(tx: Tx, caseRefs: readonly string[]): Promis
   );
 }
 
+/** A position that no plan has or will have: before all that there are. */
+export async function positionBesidePlan(tx: Tx, caseRef: string): Promise<number> {
+  const rows = await tx.query<{ position: number }[]>('SELECT least(min(position), 1) - 1 AS position FROM follow_up WHERE case_ref = $1', [
+    caseRef,
+  ]);
+  return rows[0]?.position ?? 0;
+}
+
 export async function remaining(tx: Tx, caseRef: string): Promise<number> {
   const rows = await tx.query<{ count: number }[]>(
     `SELECT count(*)::integer AS count FROM follow_up WHERE case_ref = $1 AND state IN ('planned', 'overdue')`,

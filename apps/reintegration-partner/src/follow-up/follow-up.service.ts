@@ -3,7 +3,7 @@ import { FollowUpOverdue, FollowUpRecorded, messageOf } from '@safeguard/contrac
 import type { Audience } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
 import { Outbox } from '@safeguard/messaging';
-import { decodeCursor, encodeCursor, recordAudit, recordList, SYSTEM, Transactions } from '@safeguard/persistence';
+import { asSystem, decodeCursor, encodeCursor, recordAudit, recordList, SYSTEM, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { Clock, FieldProblems, newId, NotYours, Problem } from '@safeguard/platform';
 import type { PageQuery } from '@safeguard/platform';
@@ -27,6 +27,7 @@ import {
   moveToAuthority,
   nextEventVersion,
   openFollowUps,
+  positionBesidePlan,
   readFollowUp,
   recordReport,
   remaining,
@@ -170,10 +171,11 @@ export class FollowUpService {
       const notFound = new NotYours('There is no such follow-up of yours.');
       if (caseRef === undefined) throw notFound;
       const version = await nextEventVersion(tx, caseRef);
-      const followUp = await readFollowUp(tx, followUpId);
-      const partnerId = followUp?.partnerId ?? null;
-      if (followUp === undefined || partnerId === null || !looksAfter(caller, followUp)) throw notFound;
-      this.check(followUp, caller, dto, at);
+      const planned = await readFollowUp(tx, followUpId);
+      const partnerId = planned?.partnerId ?? null;
+      if (planned === undefined || partnerId === null || !looksAfter(caller, planned)) throw notFound;
+      this.check(planned, caller, dto, at);
+      const followUp = at < reportableFrom(planned) ? await asSystem(tx, () => extraBeside(tx, planned, at)) : planned;
       const { told, ...report } = dto;
       const adverse = isAdverse(dto);
       const notReached = wasNotReached(dto);
@@ -253,6 +255,13 @@ export class FollowUpService {
       return due.length;
     });
   }
+}
+
+/** What is told before its time is an extra visit: else whoever is in danger would lose the one that was planned, and nobody would miss her. */
+async function extraBeside(tx: Tx, planned: FollowUpRow, at: Date): Promise<FollowUpRow> {
+  const extra = { followUpId: newId(), position: await positionBesidePlan(tx, planned.caseRef), month: 0, dueAt: at };
+  await insertPlan(tx, planned, [{ ...extra, overdueAt: at }]);
+  return { ...planned, ...extra, state: 'planned' };
 }
 
 function overdueMessages(overdue: FollowUpRow & { readonly missedBefore: boolean }, version: number, at: Date): object[] {
