@@ -91,7 +91,11 @@ export class ArrivalService {
     const there = arrived.flatMap(({ caseRef, arrivedAt }) =>
       arrivedAt !== null && arrivedAt >= (left.get(caseRef) ?? arrivedAt) ? [caseRef] : [],
     );
+    // What she said of visits while no departure stood reached no plan.
+    const whoSays = (isNo: boolean): string[] => there.filter((caseRef) => cases.get(caseRef)?.need.monitoringDeclined === isNo);
+    await this.followUps.decline(tx, whoSays(true));
     await this.followUps.goOn(tx, there);
+    await this.followUps.resume(tx, whoSays(false));
     await this.followUps.setAside(
       tx,
       arrived.map(({ caseRef }) => caseRef).filter((caseRef) => !there.includes(caseRef)),

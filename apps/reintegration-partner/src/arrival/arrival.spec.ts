@@ -828,6 +828,23 @@ describe('follow-ups', () => {
   });
 
   test.each([
+    ['declined', 'accepted', 'planned,planned,planned'],
+    ['accepted', 'declined', 'stopped,stopped,stopped,stopped'],
+  ] as const)('visits were %s, and are %s while the departure is being corrected: her last word counts', async (first, last, expected) => {
+    const caseRef = await onTheWay({}, { facts: { ...facts().facts, monitoringChoice: first } });
+    service.clock.set('2027-04-24T09:00:00.000Z');
+    await arrive(caseRef, { condition: 'safe', at: LANDS });
+    await service.send(messageOf(ReturnReopened, said(caseRef, 8)));
+    await service.settled();
+    await service.send(
+      messageOf(ReturnRevised, { ...facts({ facts: { ...facts().facts, monitoringChoice: last } }), caseRef, revision: 2 }),
+    );
+    await service.settled();
+    await service.send(departed(caseRef, { version: 9, revision: 2 }));
+    expect(await states(caseRef)).toBe(expected);
+  });
+
+  test.each([
     ['in order', true],
     ['with the retraction still on its way', false],
   ])('who leaves again after an arrival that was confirmed is awaited and visited anew: %s', async (_, isInOrder) => {
