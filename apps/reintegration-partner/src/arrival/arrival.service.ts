@@ -186,7 +186,7 @@ export class ArrivalService {
       messageOf(ArrivalConfirmed, { caseRef, version, partnerId, at: new Date(dto.at).toISOString(), condition, handoverAccepted: true }),
       ...(arrival.warned > 0 || arrival.state === 'not-met' ? this.cleared(caseRef, now) : []),
     ];
-    if (condition === 'concern') messages.push(this.concern(arrival, now));
+    if (condition === 'concern') messages.push(this.concern(arrival, version, now));
     await this.outbox.add(tx, messages);
     await this.audit(tx, caller, caseRef, dto, now);
     return {
@@ -218,6 +218,7 @@ export class ArrivalService {
     await this.outbox.add(tx, [
       messageOf(ArrivalMissed, { caseRef, version, partnerId, at: new Date(dto.at).toISOString(), cause: 'not-met' }),
       this.alarm(arrival, 'notMet', [dto.condition === 'not-met' ? 'not-met' : 'handover-refused'], now),
+      ...(dto.condition === 'concern' ? [this.concern(arrival, version, now)] : []),
     ]);
     await this.audit(tx, caller, caseRef, dto, now);
     return { caseRef, state: 'not-met', condition: 'not-met', at: dto.at, followUps: [] };
@@ -266,14 +267,15 @@ export class ArrivalService {
     );
   }
 
-  private concern(arrival: ArrivalRow, at: Date): object {
+  /** Of each report by itself: whoever took on the first has not heard of the next. */
+  private concern(arrival: ArrivalRow, version: number, at: Date): object {
     const { caseRef, country } = arrival;
     const audience = audienceOf(arrival, 'identifier');
     return attentionRaised(
       {
         code: 'AL-19',
         severity: 'critical',
-        dedupeKey: `AL-19:${caseRef}:arrival`,
+        dedupeKey: `AL-19:${caseRef}:arrival:${String(version)}`,
         caseRef,
         authority: arrival.authority,
         country,

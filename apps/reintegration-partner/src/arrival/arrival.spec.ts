@@ -377,6 +377,18 @@ test('after silence that somebody took on, “she did not come” is an alert of
   expect(service.left(AttentionRaised, about(refused)).at(-1)).toMatchObject({ severity: 'critical', reasons: ['handover-refused'] });
 });
 
+test('trouble at the arrival is told also where nobody took the person over, and each time as news', async () => {
+  const caseRef = await onTheWay();
+  service.clock.set('2027-03-23T16:00:00.000Z');
+  await arrive(caseRef, { condition: 'concern', at: LANDS, handoverAccepted: false });
+  const first = await alarm(caseRef, 'AL-19');
+  await arrive(caseRef, { condition: 'concern', at: '2027-03-23T15:30:00Z' });
+  await service.expectLeft(
+    AttentionRaised,
+    (each) => each.caseRef === caseRef && each.code === 'AL-19' && each.dedupeKey !== first.dedupeKey,
+  );
+});
+
 test('an arrival that is scheduled years ahead by mistake is awaited as if it were three days', async () => {
   const caseRef = await onTheWay({ scheduledArrivalAt: '2036-03-23T14:00:00.000Z' });
   service.clock.set('2027-03-27T08:00:00.000Z');
