@@ -11,6 +11,9 @@ export interface HeardOf {
 const WAS_HEARD = `NOT e.detail @> '{"notReached": true}'`;
 /** T-11. Whoever ends the visits in the first week has had her last one too; that of the twelfth month may be made a month early. */
 const AFTER_A_YEAR = `(e.detail ->> 'month')::int >= 12 AND e.at >= coalesce($2::timestamptz, '-infinity') + interval '330 days'`;
+/** CN-05 was given anew since she ended the visits. */
+const WANTED_AGAIN = `EXISTS (SELECT FROM consent c JOIN person n USING (return_id, person_ref)
+  WHERE c.return_id = e.return_id AND n.role = 'principal' AND c.code = 'CN-05' AND c.given AND c.at >= e.at)`;
 
 /**
  * What arrival and follow-ups say since the live departure; what was said of an earlier journey is not about this one. Fields of
@@ -20,7 +23,7 @@ export async function heardOf(tx: Tx, returnId: string, departedAt: Date | null)
   const [row] = await tx.query<HeardOf[]>(
     `SELECT coalesce(bool_or(e.kind = 'follow-up' AND (e.detail ->> 'last')::boolean)
                 AND bool_or(e.kind = 'follow-up' AND ${AFTER_A_YEAR} AND ${WAS_HEARD}), false) AS "followUpComplete",
-            coalesce(bool_or(e.kind = 'follow-up' AND (e.detail ->> 'stopped')::boolean), false)
+            coalesce(bool_or(e.kind = 'follow-up' AND (e.detail ->> 'stopped')::boolean AND NOT ${WANTED_AGAIN}), false)
               OR EXISTS (SELECT FROM planned_return p JOIN return_revision v ON v.return_id = p.return_id AND v.revision = p.revision
                           WHERE p.return_id = $1 AND v.facts ->> 'monitoringChoice' = 'declined') AS "monitoringDeclined",
             bool_and(e.detail ->> 'condition' = 'safe') FILTER (WHERE e.kind = 'confirmed') AS "arrivalSafe",

@@ -42,6 +42,10 @@ test('who tells the partner to end the visits takes CN-05 back, so that the word
   expect(again.status).toBe(201);
   await until(() => told().at(-1) === 'accepted');
   expect(await visits.record()).toBe(0);
+  const { body } = await intake.get('olga.officer', `/api/returns/${file.caseRef}`);
+  const closing = { reason: 'monitoring-declined', explanation: 'She once told the partner to stay away.' };
+  const closed = await intake.act('olga.officer', file, 'closing', closing, { revision: body.revision });
+  expect(closed.body).toMatchObject({ refusals: ['monitoring-not-declined'] });
 });
 
 test('CN-05 given anew before the end of the visits is on record here is told all the same, and stands', async () => {
