@@ -20,8 +20,9 @@ export async function letTimePass(mesh: Mesh): Promise<void> {
     `INSERT INTO quarter_figures (quarter, figures, closed_at) VALUES ('2026-Q1', $1, now()) ON CONFLICT DO NOTHING`,
     [JSON.stringify(figures)],
   );
+  const people = { all: 60, inTime: 52, late: 12, adverse: 8, notAdverse: 55 };
   const destinations = [
-    { country: 'AL', requests: 84, served: 71, arrivals: 60, metInTime: 52, followUps: 90, followedInTime: 75, adverse: 9 },
+    { country: 'AL', requests: 84, served: 71, arrivals: 60, metInTime: 52, followUps: 90, followedInTime: 75, adverse: 9, people },
     { country: 'GE', requests: 31, served: 24, arrivals: 22, metInTime: 15, followUps: 3, followedInTime: 2, adverse: 1 },
   ];
   await mesh.rows(

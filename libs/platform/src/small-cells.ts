@@ -10,7 +10,7 @@ export interface Share {
   readonly rate: number | null;
 }
 
-const isSmall = (count: number): boolean => count > 0 && count < SMALLEST;
+export const isSmall = (count: number): boolean => count > 0 && count < SMALLEST;
 
 /**
  * A part of a whole without small cells: neither the part nor what remains may be read, or computed from the two. No sums over

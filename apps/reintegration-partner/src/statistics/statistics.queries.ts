@@ -10,7 +10,15 @@ export interface DestinationCounts {
   readonly followUps: number;
   readonly followedInTime: number;
   readonly adverse: number;
+  /** Whose follow-ups these are; not known of quarters that an earlier version kept. */
+  readonly people?: Readonly<Record<'all' | 'inTime' | 'late' | 'adverse' | 'notAdverse', number>> | null;
 }
+
+const IN_TIME = '(f.reported_at <= f.overdue_at) IS TRUE';
+/** That nobody answered is no finding; what others say of somebody who cannot be reached is. */
+const ADVERSE = `(f.adverse AND (NOT f.not_reached OR f.report ->> 'safety' <> 'unknown'
+  OR f.report ->> 'retrafficking' IN ('suspected', 'confirmed'))) IS TRUE`;
+const peopleWith = (condition: string): string => `count(DISTINCT f.case_ref) FILTER (WHERE ${condition})`;
 
 /** What became of support, arrivals and follow-ups of a period, by destination (M-10 to M-13). */
 export function destinationCounts(tx: Tx, from: string, before: string): Promise<DestinationCounts[]> {
@@ -18,18 +26,19 @@ export function destinationCounts(tx: Tx, from: string, before: string): Promise
     tx,
     `WITH requests AS (
        SELECT r.country, count(*) AS total, count(*) FILTER (WHERE EXISTS (SELECT FROM confirmation k WHERE k.case_ref = r.case_ref)) AS served
-       FROM support_request r WHERE r.revision = 1 AND r.created_at >= $1 AND r.created_at < $2 AND r.country IS NOT NULL GROUP BY 1),
+       FROM support_request r WHERE r.version = 1 AND r.created_at >= $1 AND r.created_at < $2 AND r.country IS NOT NULL GROUP BY 1),
      arrivals AS (
        SELECT a.country, count(*) AS total, count(*) FILTER (WHERE a.state = 'confirmed' AND a.warned = 0) AS in_time
        FROM arrival a WHERE a.departed_at >= $1 AND a.departed_at < $2 AND a.state <> 'called-off' AND a.country IS NOT NULL GROUP BY 1),
      follow_ups AS (
-       SELECT f.country, count(*) AS total, count(*) FILTER (WHERE f.reported_at <= f.overdue_at) AS in_time,
-         count(*) FILTER (WHERE f.adverse AND NOT f.not_reached) AS adverse
+       SELECT f.country, count(*) AS total, count(*) FILTER (WHERE ${IN_TIME}) AS in_time, count(*) FILTER (WHERE ${ADVERSE}) AS adverse,
+         jsonb_build_object('all', count(DISTINCT f.case_ref), 'inTime', ${peopleWith(IN_TIME)}, 'late', ${peopleWith(`NOT ${IN_TIME}`)},
+           'adverse', ${peopleWith(ADVERSE)}, 'notAdverse', ${peopleWith(`NOT ${ADVERSE}`)}) AS people
        FROM follow_up f WHERE f.overdue_at >= $1 AND f.overdue_at < $2 AND f.state <> 'stopped' AND f.country IS NOT NULL GROUP BY 1)
      SELECT country, coalesce(r.total, 0)::integer AS requests, coalesce(r.served, 0)::integer AS served,
        coalesce(a.total, 0)::integer AS arrivals, coalesce(a.in_time, 0)::integer AS "metInTime",
        coalesce(f.total, 0)::integer AS "followUps", coalesce(f.in_time, 0)::integer AS "followedInTime",
-       coalesce(f.adverse, 0)::integer AS adverse
+       coalesce(f.adverse, 0)::integer AS adverse, f.people
      FROM requests r FULL JOIN arrivals a USING (country) FULL JOIN follow_ups f USING (country) ORDER BY country`,
     [from, before],
   );
@@ -45,7 +54,7 @@ export async function keptCounts(tx: Tx, from: Date): Promise<DestinationCounts[
 export async function quartersOf(tx: Tx, caseRefs: readonly string[], now: Date): Promise<Date[]> {
   const rows = await tx.query<{ from: Date }[]>(
     `SELECT DISTINCT date_trunc('quarter', at, 'UTC') AS "from" FROM (
-       SELECT created_at AS at FROM support_request WHERE case_ref = ANY ($1::uuid[]) AND revision = 1
+       SELECT created_at AS at FROM support_request WHERE case_ref = ANY ($1::uuid[]) AND version = 1
        UNION ALL SELECT departed_at FROM arrival WHERE case_ref = ANY ($1::uuid[])
        UNION ALL SELECT overdue_at FROM follow_up WHERE case_ref = ANY ($1::uuid[])) c
      WHERE date_trunc('quarter', at, 'UTC') + interval '3 months' <= $2

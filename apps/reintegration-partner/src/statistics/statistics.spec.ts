@@ -1,3 +1,4 @@
+import { messageOf, ReturnRevised } from '@safeguard/contracts';
 import { newId } from '@safeguard/platform';
 import { COORDINATOR, facts, PartnerHarness } from '../../test/harness.js';
 import { QualityService } from './quality.service.js';
@@ -67,6 +68,34 @@ test('destinations are counted by quarters that are over, and nobody can be foun
   expect((await quarter('2027-Q2')).body.errors).toMatchObject([{ pointer: '?quarter', rule: 'is-over' }]);
   expect((await quarter('2027')).status).toBe(422);
   expect((await service.call(COORDINATOR, 'get', '/api/statistics/reintegration-partner?quarter=2027-Q1')).status).toBe(403);
+});
+
+test('two people who were visited often are not told of, and harm counts whoever told of it', async () => {
+  service.clock.set('2027-05-01T09:00:00.000Z');
+  const { partnerId } = await service.partner('ngo-harbour');
+  // Of messages that come together only the newest is read.
+  for (let each = 0; each < 5; each += 1) await service.requested(messageOf(ReturnRevised, { ...facts(), revision: 2 }));
+  await outcomes(partnerId, 'UA', 2, 0, 2);
+  await outcomes(partnerId, 'RO', 12, 0, 2);
+  await outcomes(partnerId, 'NG', 12, 0, 6);
+  await service.db.query(`UPDATE follow_up SET overdue_at = '2027-05-15T12:00Z' WHERE country IN ('UA', 'RO', 'NG')`);
+  await service.db.query(
+    `INSERT INTO follow_up (follow_up_id, case_ref, authority, country, by_liaison, position, month, due_at, overdue_at, state, report, adverse,
+       not_reached, reported_at)
+     SELECT gen_random_uuid(), case_ref, authority, country, false, more, 0, due_at, overdue_at, state, report, adverse, false, reported_at
+     FROM follow_up, generate_series(2, 3) more WHERE country IN ('UA', 'RO')`,
+  );
+  await service.db.query(
+    `UPDATE follow_up SET not_reached = true, report = '{"safety": "unknown", "retrafficking": "confirmed"}' WHERE country = 'NG' AND adverse`,
+  );
+  service.clock.set('2027-07-02T09:00:00.000Z');
+  const hidden = { total: null, count: null, rate: null };
+  expect((await quarter('2027-Q2')).body.items).toMatchObject([
+    { country: 'MD', served: { total: 5 } },
+    { country: 'NG', adverse: { total: 12, count: 6 } },
+    { country: 'RO', followedInTime: { total: 36, count: 36 }, adverse: { total: 36, count: null, rate: null } },
+    { country: 'UA', followedInTime: hidden, adverse: hidden },
+  ]);
 });
 
 test('promises kept move a partner in the ranking, once there are enough of them', async () => {
