@@ -6,7 +6,7 @@ import type { DemoUserName } from '@safeguard/identity';
 import { SIGNED } from '@safeguard/testing';
 import request from 'supertest';
 import type { Response } from 'supertest';
-import { ActingIntake } from '../../test/acting-intake.js';
+import { ActingIntake, REFUSE } from '../../test/acting-intake.js';
 import { addPerson } from '../../test/case-file.js';
 import type { CaseFile } from '../../test/case-file.js';
 import { pdf } from '../../test/file-services.js';
@@ -214,14 +214,26 @@ test('figures of a quarter are counted once when it is over, and small ones are 
   const [over] = quartersOver(intake.clock.now(), 1);
   const ids: string[] = [];
   for (let index = 0; index < 6; index += 1) ids.push((await intake.given()).returnId);
+  // A fifth decision that was taken back is none.
+  const mistaken = await intake.given();
+  const { actId } = (await intake.act('olga.officer', mistaken, 'decision', REFUSE)).body;
+  const retraction = { actId, reason: 'wrong-case', explanation: 'Another case was to be refused.' };
+  expect((await intake.act('sara.senior', mistaken, 'retraction', retraction, {})).status).toBeLessThan(300);
   await intake.outside.query('ALTER TABLE planned_return DISABLE TRIGGER ALL; ALTER TABLE decision DISABLE TRIGGER ALL');
+  await intake.outside.query('UPDATE decision SET decided_at = $2 WHERE act_id = $1', [actId, over!.from]);
   await intake.outside.query('UPDATE planned_return SET submitted_at = $2 WHERE return_id = ANY($1)', [ids, over!.from]);
   await intake.outside.query(
     `INSERT INTO decision (decision_id, return_id, revision, attempt, step, outcome, decided_by, decided_role, decided_at, act_id)
      SELECT gen_random_uuid(), v.return_id, 1, 1, 'first', 'refuse', 'somebody', 'officer', $2, v.act_id
        FROM return_revision v WHERE v.return_id = ANY($1) AND v.revision = 1`,
-    [ids.slice(0, 2), over!.from],
+    [ids.slice(0, 4), over!.from],
   );
+  await intake.outside.query('ALTER TABLE risk_review DISABLE TRIGGER ALL');
+  await intake.outside.query(
+    `UPDATE risk_review SET received_at = $2, safeguards = jsonb_set(safeguards, '{open}', '[{"code": "SG-29"}]') WHERE return_id = $1`,
+    [ids[0], over!.from],
+  );
+  await intake.outside.query('ALTER TABLE risk_review ENABLE TRIGGER ALL');
   await intake.outside.query(
     'ALTER TABLE planned_return ENABLE TRIGGER ALL; ALTER TABLE decision ENABLE TRIGGER ALL; DELETE FROM quarter_figures',
   );
@@ -231,6 +243,8 @@ test('figures of a quarter are counted once when it is over, and small ones are 
   const { body } = await intake.get('mona.monitor', '/api/statistics/intake');
   expect(body.items).toEqual([expect.objectContaining({ quarter: over!.name, registered: 6 })]);
   expect(body.items[0].outcomes.total).toBeNull();
+  // That a safeguard is named at all would say it of the one person who was reviewed.
+  expect(body.items[0]).toMatchObject({ reviewed: null, safeguards: [], decided: { total: null } });
   expect(body.items[0].decided.parts).toContainEqual({ code: 'week', count: null });
   expect((await intake.get('olga.officer', '/api/statistics/intake')).status).toBe(403);
 });

@@ -177,6 +177,7 @@ import { NoOutlastsErasure1773000000400 } from './1773000000400-no-outlasts-eras
 import { NoWayToTheErased1773000000401 } from './1773000000401-no-way-to-the-erased.js';
 import { ErasedOneOfAFamily1773100000300 } from './1773100000300-erased-one-of-a-family.js';
 import { CorrectedDiversion1773100000301 } from './1773100000301-corrected-diversion.js';
+import { SafeguardsOfAFew1774000000200 } from './1774000000200-safeguards-of-a-few.js';
 
 /** Intake's schema, oldest first. */
 
@@ -357,6 +358,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   NoWayToTheErased1773000000401,
   ErasedOneOfAFamily1773100000300,
   CorrectedDiversion1773100000301,
+  SafeguardsOfAFew1774000000200,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

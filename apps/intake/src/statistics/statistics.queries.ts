@@ -21,6 +21,7 @@ const inQuarter = (column: string): string => `${column} >= $1 AND ${column} < $
 const WITHIN = (from: string, to: string): string =>
   `CASE WHEN ${to} - ${from} <= interval '7 days' THEN 'week' WHEN ${to} - ${from} <= interval '30 days' THEN 'month'
         WHEN ${to} - ${from} <= interval '90 days' THEN 'quarter' ELSE 'longer' END`;
+const stands = (row: string): string => `NOT EXISTS (SELECT FROM act a WHERE a.retracts = ${row}.act_id)`;
 const byCode = (rows: string): string => `(SELECT coalesce(json_object_agg(code, count), '{}') FROM (${rows}) c)`;
 
 /** M-01 to M-04 and M-14 (domain reference 11). What was retracted before the quarter is closed does not count. */
@@ -33,10 +34,10 @@ export async function countQuarter(tx: Tx, { from, before }: Quarter): Promise<Q
        UNION ALL SELECT return_id, act_id, 'withdrawn', recorded_at FROM withdrawal WHERE ${inQuarter('recorded_at')}
        UNION ALL SELECT return_id, act_id, CASE WHEN outside THEN 'departed-outside' ELSE 'departed' END, recorded_at
                    FROM departure WHERE ${inQuarter('recorded_at')}),
-     last AS (SELECT DISTINCT ON (return_id) code FROM reached r WHERE NOT EXISTS (SELECT FROM act a WHERE a.retracts = r.act_id)
-              ORDER BY return_id, at DESC),
+     last AS (SELECT DISTINCT ON (return_id) code FROM reached r WHERE ${stands('r')} ORDER BY return_id, at DESC),
      reviewed AS MATERIALIZED (SELECT return_id, safeguards -> 'open' AS open FROM risk_review WHERE ${inQuarter('received_at')}),
-     first AS (SELECT return_id, min(decided_at) AS at FROM decision GROUP BY return_id HAVING ${inQuarter('min(decided_at)')})
+     first AS (SELECT return_id, min(decided_at) AS at FROM decision d WHERE ${stands('d')}
+               GROUP BY return_id HAVING ${inQuarter('min(decided_at)')})
      SELECT (SELECT count(*)::int FROM planned_return WHERE ${inQuarter('submitted_at')}) AS registered,
        ${byCode('SELECT code, count(*)::int AS count FROM last GROUP BY code')} AS outcomes,
        (SELECT count(DISTINCT return_id)::int FROM reviewed) AS reviewed,
@@ -45,7 +46,8 @@ export async function countQuarter(tx: Tx, { from, before }: Quarter): Promise<Q
        ${byCode(`SELECT ${WITHIN('p.submitted_at', 'f.at')} AS code, count(*)::int AS count
                    FROM first f JOIN planned_return p USING (return_id) GROUP BY 1`)} AS decided,
        ${byCode(`SELECT ${WITHIN('o.lodged_at', 'r.resolved_at')} AS code, count(*)::int AS count
-                   FROM objection_resolution r JOIN objection o USING (objection_id) WHERE ${inQuarter('r.resolved_at')} GROUP BY 1`)} AS answered`,
+                   FROM objection_resolution r JOIN objection o USING (objection_id)
+                  WHERE ${inQuarter('r.resolved_at')} AND ${stands('r')} GROUP BY 1`)} AS answered`,
     [from, before],
   );
   if (counts === undefined) throw new Error('counting answers with one row');

@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import type { Caller } from '@safeguard/identity';
 import { InjectTransactions, SYSTEM, Transactions } from '@safeguard/persistence';
-import { Clock, partsOf, shareOf } from '@safeguard/platform';
+import { Clock, isSmall, partsOf, shareOf } from '@safeguard/platform';
 import type { Figures, Parts } from './figures.js';
 import { quartersOver } from './quarter.js';
 import { closedQuarters, countQuarter, figuresOnRecord, insertFigures } from './statistics.queries.js';
@@ -20,7 +20,8 @@ function parts(codes: readonly string[], counted: Readonly<Record<string, number
 
 /** What may be published of the counts (domain reference 10, Small cells). */
 function figuresOf({ registered, outcomes, reviewed, safeguards, decided, answered }: QuarterCounts): Figures {
-  const standing = Object.entries(safeguards).map(([code, count]) => ({ code, ...shareOf(count, reviewed) }));
+  // Of a few, that a safeguard is named at all says what was found about them.
+  const standing = Object.entries(isSmall(reviewed) ? {} : safeguards).map(([code, count]) => ({ code, ...shareOf(count, reviewed) }));
   return {
     registered: shareOf(registered, registered).total,
     outcomes: parts(OUTCOMES, outcomes),
