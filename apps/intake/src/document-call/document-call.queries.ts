@@ -12,7 +12,10 @@ export interface DocumentCall {
   readonly suppliedAt: Date | null;
   readonly redacted: boolean | null;
   readonly fileId: string | null;
+  /** null also where the copy went with the health reports. */
   readonly sealed: Buffer | null;
+  /** Sealed with the key of health reports. */
+  readonly isApart: boolean;
   readonly kind: FileKind | null;
   readonly bytes: number | null;
 }
@@ -20,7 +23,7 @@ export interface DocumentCall {
 const CALL = `
   SELECT c.document_call_id AS "callId", c.return_id AS "returnId", p.case_ref AS "caseRef", c.evidence_id AS "evidenceId", c.organisation,
          c.called_at AS "calledAt", c.due_at AS "dueAt", c.supplied_at AS "suppliedAt", c.redacted, c.file_id AS "fileId", c.sealed,
-         s.media_type AS kind, s.bytes
+         c.is_apart AS "isApart", s.media_type AS kind, s.bytes
     FROM document_call c JOIN planned_return p USING (return_id) LEFT JOIN stored_file s ON s.file_id = c.file_id`;
 
 export async function insertCall(
@@ -58,11 +61,15 @@ export async function isRecordOf(tx: Tx, returnId: string, evidenceId: string): 
   return rows.length > 0;
 }
 
-/** CN-06, as they said last: identity may be shown to the monitor, by everybody whom the record is about; where that is not known, who is there now. */
+/**
+ * CN-06, as they said last: identity may be shown to the monitor, by everybody whom the record is about; where that is not known, who is
+ * there now. A record that was taken back may be about somebody whom nobody asked.
+ */
 export async function mayShowIdentity(tx: Tx, { returnId, evidenceId }: Pick<DocumentCall, 'returnId' | 'evidenceId'>): Promise<boolean> {
   const rows = await tx.query<{ stands: boolean }[]>(
     `SELECT bool_and(consent_stands(n.return_id, n.person_ref, 'CN-06') IS TRUE) AS stands FROM evidence e JOIN person n USING (return_id)
-      WHERE e.return_id = $1 AND e.evidence_id = $2 AND coalesce(n.person_ref = ANY (persons_concerned(e)), n.left_at IS NULL)`,
+      WHERE e.return_id = $1 AND e.evidence_id = $2 AND coalesce(n.person_ref = ANY (persons_concerned(e)), n.left_at IS NULL)
+        AND NOT EXISTS (SELECT FROM evidence_retraction x WHERE x.return_id = e.return_id AND x.evidence_id = e.evidence_id)`,
     [returnId, evidenceId],
   );
   return rows[0]?.stands === true;
@@ -71,11 +78,12 @@ export async function mayShowIdentity(tx: Tx, { returnId, evidenceId }: Pick<Doc
 export async function noteSupplied(
   tx: Tx,
   callId: string,
-  copy: { readonly fileId: string; readonly sealed: Buffer; readonly redacted: boolean; readonly at: Date },
+  copy: { readonly fileId: string; readonly sealed: Buffer; readonly isReport: boolean; readonly redacted: boolean; readonly at: Date },
 ): Promise<boolean> {
   const updated = await tx.query<[unknown, number]>(
-    'UPDATE document_call SET supplied_at = $2, file_id = $3, sealed = $4, redacted = $5 WHERE document_call_id = $1 AND supplied_at IS NULL',
-    [callId, copy.at, copy.fileId, copy.sealed, copy.redacted],
+    `UPDATE document_call SET supplied_at = $2, file_id = $3, sealed = $4, redacted = $5, is_report = $6, is_apart = $6
+      WHERE document_call_id = $1 AND supplied_at IS NULL`,
+    [callId, copy.at, copy.fileId, copy.sealed, copy.redacted, copy.isReport],
   );
   return updated[1] > 0;
 }

@@ -22,7 +22,7 @@ import type { DocumentCall } from './document-call.queries.js';
 const ANSWER_WORKING_DAYS = 10;
 const MAX_SHOWN = 100;
 
-const noCall = (): Problem => new Problem('not-found', 404, 'There is no such call for a document, or it has no copy yet.');
+const noCall = (): Problem => new Problem('not-found', 404, 'There is no such call for a document, or it has no copy.');
 
 /** A monitor sees the document behind a record as a copy that the authority redacts; identity only with the person's consent (CN-06). */
 @Injectable()
@@ -60,18 +60,21 @@ export class DocumentCallService {
     redacted: boolean,
     content: AsyncIterable<Uint8Array>,
   ): Promise<DocumentCallView> {
-    const refuse = async (tx: Tx, { returnId }: { readonly returnId: string }): Promise<void> => {
+    const refuse = async (tx: Tx, { returnId }: { readonly returnId: string }): Promise<DocumentCall> => {
       const call = await findCall(tx, returnId, callId);
       if (call === undefined) throw noCall();
       if (!redacted && !(await mayShowIdentity(tx, call))) throw notConsented();
+      return call;
     };
     await this.cases.look(caller, { caseRef, right: 'document.supply' }, refuse);
     const file = await this.received.receive(caller, caseRef, content);
     try {
       return await this.cases.perform(caller, { caseRef, right: 'document.supply' }, async (tx, standing, at) => {
-        await refuse(tx, standing);
+        const isReport = await this.files.isHealthReport(tx, await refuse(tx, standing));
         await this.files.finish(tx, file);
-        const copy = { fileId: file.fileId, sealed: await this.sealed(tx, standing.returnId, callId, file.key), redacted, at };
+        const vault = await this.vaults.withPersons(tx, standing.returnId, []);
+        const sealed = vault.seal(placeOf(callId, isReport), { key: file.key.toString('base64') });
+        const copy = { fileId: file.fileId, sealed, isReport, redacted, at };
         if (!(await noteSupplied(tx, callId, copy))) throw new Problem('already-supplied', 409, 'A copy was supplied for this call.');
         const payload = { callId, fileId: file.fileId, redacted };
         await this.acts.record(tx, standing, { kind: 'supply-document', caller, right: 'document.supply', payload });
@@ -90,10 +93,10 @@ export class DocumentCallService {
    * that shows who it is once the person has taken that word back.
    */
   async read(caller: Caller, caseRef: string, callId: string, purpose: string): Promise<OpenedFile> {
-    const { returnId, fileId, sealed, kind, bytes } = await this.transactions.run(caller, async (tx) => {
+    const { returnId, fileId, sealed, isApart, kind, bytes } = await this.transactions.run(caller, async (tx) => {
       const { returnId } = await seenCase(tx, caller, caseRef, 'document.read-copy');
       const call = await findCall(tx, returnId, callId);
-      if (call?.fileId == null) throw noCall();
+      if (call?.sealed == null) throw noCall();
       const isOpen = call.redacted === true || !caller.roles.includes('monitor') || (await mayShowIdentity(tx, call));
       if (!isOpen) throw notConsented();
       const detail = { purpose, callId, fileId: call.fileId };
@@ -101,7 +104,7 @@ export class DocumentCallService {
       return call;
     });
     if (fileId === null || sealed === null || kind === null || bytes === null) throw noCall();
-    const { key } = (await this.vault.openCase(returnId)).open(`copy:${callId}`, sealed);
+    const { key } = (await this.vault.openCase(returnId)).open(placeOf(callId, isApart), sealed);
     const content = await this.files.contentOf(fileId, Buffer.from(key, 'base64'));
     return { kind, bytes, name: fileName(`copy ${callId.slice(0, 8)}`, kind) ?? callId, content };
   }
@@ -121,14 +124,11 @@ export class DocumentCallService {
       (await waitingCalls(tx, after ?? null, MAX_SHOWN)).map((call) => viewOf(call, this.clock.now())),
     );
   }
-
-  /** With the key of the case, so that a copy is erased with the person. */
-  private async sealed(tx: Tx, returnId: string, callId: string, key: Buffer): Promise<Buffer> {
-    const vault = (await this.vaults.openOrCreate(tx, [returnId])).get(returnId);
-    if (vault === undefined) throw new Error('a case without a vault');
-    return vault.seal(`copy:${callId}`, { key: key.toString('base64') });
-  }
 }
+
+/** With a key of the case, so that a copy is erased with the person, and that of a health report with those. */
+const placeOf = (callId: string, isApart: boolean): `copy:${string}` | `report:${string}` =>
+  isApart ? `report:${callId}` : `copy:${callId}`;
 
 const notConsented = (): Problem =>
   new Problem(

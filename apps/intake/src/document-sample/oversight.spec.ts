@@ -103,6 +103,21 @@ test('a copy that shows who it is closes when the person takes that word back (C
   expect(await read('olga.officer')).toEqual([503, '/problems/identity-unreadable']);
 });
 
+test('her yes opens no paper that was taken back: it may be about somebody else', async () => {
+  const file = await intake.given();
+  const personRef = await addPerson(intake.acts, file);
+  await intake.act('olga.officer', file, 'consents', { personRef, code: 'CN-06', given: true, ...SIGNED }, {});
+  const evidenceId = await recorded(file);
+  const { body } = await intake.act('mona.monitor', file, 'document-calls', { evidenceId, reasons: 'Drawn in the sample.' }, {});
+  const copy = `/api/returns/${file.caseRef}/document-calls/${body.callId}/copy`;
+  expect((await upload('olga.officer', `${copy}?redacted=false`, pdf('with name'))).status).toBe(201);
+  const taking = { reasons: 'It was filed on the wrong case.' };
+  expect((await intake.act('olga.officer', file, `evidence/${evidenceId}/retraction`, taking, { revision: body.revision })).status).toBe(
+    201,
+  );
+  expect((await intake.get('mona.monitor', `${copy}?purpose=oversight`)).status).toBe(409);
+});
+
 test('her yes opens no paper about her husband', async () => {
   const both = [
     { role: 'principal', ageBand: '30-59' },

@@ -19,6 +19,11 @@ export async function noteRefused(tx: Tx, fileId: string): Promise<void> {
   await tx.query(`UPDATE stored_file SET state = 'refused' WHERE file_id = $1`, [fileId]);
 }
 
+/** Waits for whoever is filing it at this moment. */
+export async function isUnfiled(tx: Tx, fileId: string): Promise<boolean> {
+  return (await tx.query<unknown[]>(`SELECT FROM stored_file WHERE file_id = $1 AND state = 'receiving' FOR UPDATE`, [fileId])).length > 0;
+}
+
 export async function forgetReceived(tx: Tx, fileId: string): Promise<void> {
   await tx.query(`DELETE FROM stored_file WHERE file_id = $1 AND state = 'receiving'`, [fileId]);
 }
@@ -120,9 +125,14 @@ const OF_CASE = `
 const STANDS = `(NOT EXISTS (SELECT FROM evidence_document d WHERE d.return_id = f.return_id AND d.file_id = f.file_id)
   OR EXISTS (SELECT FROM evidence_document d WHERE d.return_id = f.return_id AND d.file_id = f.file_id
                 AND NOT EXISTS (SELECT FROM evidence_retraction x WHERE x.return_id = d.return_id AND x.evidence_id = d.evidence_id)))`;
-/** Filed while somebody else was the one who returns, and behind no record about others alone. */
-const OF_SOMEBODY_ELSE = `(f.filed_at < ${presentSince('f.return_id')} AND NOT EXISTS (
-  SELECT FROM evidence_document d JOIN evidence e USING (return_id, evidence_id) WHERE d.return_id = f.return_id AND d.file_id = f.file_id
+const ITS_RECORDS = `SELECT FROM evidence_document d JOIN evidence e USING (return_id, evidence_id) WHERE d.return_id = f.return_id AND d.file_id = f.file_id`;
+/** A finding that came by link and counts for whoever returns now, although its issuer was asked about the one before. */
+const PASSED_ON = `EXISTS (
+  SELECT FROM evidence_request q JOIN person w USING (return_id) WHERE q.return_id = f.return_id AND e.evidence_id = ANY (q.evidence_ids)
+     AND q.asked_at < ${presentSince('q.return_id')} AND w.role = 'principal' AND w.left_at IS NULL AND w.person_ref = ANY (persons_concerned(e)))`;
+/** Filed or asked for while somebody else was the one who returns, and behind no record about others alone. */
+const OF_SOMEBODY_ELSE = `((f.filed_at < ${presentSince('f.return_id')} OR EXISTS (${ITS_RECORDS} AND ${PASSED_ON})) AND NOT EXISTS (
+  ${ITS_RECORDS} AND NOT ${PASSED_ON}
      AND NOT EXISTS (SELECT FROM person n WHERE n.return_id = f.return_id AND n.role = 'principal' AND n.left_at IS NOT NULL
                         AND coalesce(n.person_ref = ANY (persons_concerned(e)), true))))`;
 /** $2: the others too. */
@@ -176,7 +186,7 @@ export async function erasedFiles(tx: Tx, limit: number): Promise<string[]> {
       WHERE s.state IN ('clean', 'not-scanned')
         AND (EXISTS (SELECT FROM evidence_file f WHERE f.file_id = s.file_id) OR EXISTS (SELECT FROM document_call d WHERE d.file_id = s.file_id))
         AND NOT EXISTS (SELECT FROM evidence_file_key k JOIN case_key c USING (return_id) WHERE k.file_id = s.file_id)
-        AND NOT EXISTS (SELECT FROM document_call d JOIN case_key c USING (return_id) WHERE d.file_id = s.file_id)
+        AND NOT EXISTS (SELECT FROM document_call d JOIN case_key c USING (return_id) WHERE d.file_id = s.file_id AND d.sealed IS NOT NULL)
       LIMIT $1 FOR UPDATE OF s SKIP LOCKED`,
     [limit],
   );

@@ -126,6 +126,7 @@ export class EvidenceFileService {
       const withRecords = targets.map((target) => ({
         ...target,
         evidenceIds: to.find((each) => each.caseRef === target.caseRef)?.evidenceIds ?? [],
+        isReport: file.isApart,
       }));
       await this.put(tx, byCaller(caller), fileId, withRecords, secret);
       const detail = { act: 'attach-elsewhere', fileId, cases: involved.length - 1 };
@@ -180,6 +181,10 @@ export class EvidenceFileService {
     });
     const content = await this.contentOf(fileId, Buffer.from(secret.key, 'base64'));
     return { kind: file.kind, bytes: file.bytes, name: secret.name ?? fileName(fileId, file.kind) ?? fileId, content };
+  }
+
+  async isHealthReport(tx: Tx, { returnId, evidenceId }: { readonly returnId: string; readonly evidenceId: string }): Promise<boolean> {
+    return (await healthReports(tx, [{ returnId, evidenceIds: [evidenceId] }])).size > 0;
   }
 
   /** A file that came in and now belongs to something, in the transaction of what it belongs to. */
@@ -251,7 +256,7 @@ export class EvidenceFileService {
     tx: Tx,
     by: FiledBy & AccessContext,
     fileId: string,
-    to: readonly (Pick<FileTarget, 'returnId' | 'caseRef'> & { readonly evidenceIds: readonly string[] })[],
+    to: readonly (Pick<FileTarget, 'returnId' | 'caseRef'> & { readonly evidenceIds: readonly string[]; readonly isReport?: boolean })[],
     secret: FileSecret,
   ): Promise<void> {
     const vaults = await this.vaults.openOrCreate(
@@ -260,10 +265,10 @@ export class EvidenceFileService {
     );
     const at = this.clock.now();
     const reports = await healthReports(tx, to);
-    const filings = to.map(({ returnId, evidenceIds }) => {
+    const filings = to.map(({ returnId, evidenceIds, isReport: wasReport = false }) => {
       const vault = vaults.get(returnId);
       if (vault === undefined) throw new Error('a case without a vault');
-      const isReport = evidenceIds.some((id) => reports.has(id));
+      const isReport = wasReport || evidenceIds.some((id) => reports.has(id));
       return { returnId, actId: newId(), sealed: vault.seal(placeOf(fileId, isReport), secret).toString('base64'), isReport, evidenceIds };
     });
     await insertFilings(tx, fileId, by, filings, at);

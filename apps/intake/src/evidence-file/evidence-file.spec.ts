@@ -20,6 +20,7 @@ import { EvidenceFileService } from './evidence-file.service.js';
 import { newFileKey, sealFile } from './file-seal.js';
 import { FileStore } from './file-store.js';
 import { FileUpkeep } from './file-upkeep.service.js';
+import { ReceivedFiles } from './received-files.service.js';
 
 let intake: ActingIntake;
 let clamd: TestClamd;
@@ -302,6 +303,9 @@ test('nor the passport of somebody in whose place their client is on the file no
   });
   const file: CaseFile = (await intake.post('olga.officer', '/api/returns', named('Berta'))).body;
   const hers: string = (await upload('olga.officer', file, pdf(randomUUID()))).body.fileId;
+  const unrelated = await intake.given();
+  await upload('olga.officer', unrelated, pdf(randomUUID()));
+  await letIn(unrelated, 'rita.representative');
   await intake.clock.advance({ minutes: 1 });
   expect((await intake.send('patch', 'sara.senior', `/api/returns/${file.caseRef}`, named('Anna'), { revision: 1 })).status).toBe(200);
   await intake.clock.advance({ minutes: 1 });
@@ -309,6 +313,11 @@ test('nor the passport of somebody in whose place their client is on the file no
   await letIn(file, 'rita.representative');
   expect((await intake.get('rita.representative', `/api/returns/${file.caseRef}/files`)).body.items).toMatchObject([{ fileId: own }]);
   expect([(await read('rita.representative', file, hers)).status, (await read('olga.officer', file, hers)).status]).toEqual([404, 200]);
+  // That hides nothing on another case, from her lawyer or from the person herself.
+  const ofOther = `/api/returns/${unrelated.caseRef}`;
+  const listed = (await intake.get('rita.representative', `${ofOther}/files`)).body.items;
+  const exported = (await intake.get('dina.dpo', `${ofOther}/subject-export`)).body.files[0].documents;
+  expect([listed.length, exported.length]).toEqual([1, 1]);
 });
 
 test('who may not open a paper does not put it on another case, where others would', async () => {
@@ -364,6 +373,25 @@ test('a health report goes half a year after arrival, beyond any backup; the res
   const vault = () => intake.app.get(IdentityVault).openCase(file.returnId);
   expect((await vault()).open(`report:${report}`, key?.['sealed'] as Buffer)).toMatchObject({ key: expect.any(String) });
 
+  const supplied = async (evidenceId: string): Promise<string> => {
+    const calls = `/api/returns/${file.caseRef}/document-calls`;
+    const { callId } = (await intake.post('mona.monitor', calls, { evidenceId, reasons: 'Drawn in the sample of the month.' })).body;
+    await request(intake.app.getHttpServer())
+      .post(`${calls}/${callId}/copy?redacted=true`)
+      .set({ authorization: `Bearer ${await intake.issuer.token('olga.officer')}`, 'content-type': 'application/pdf' })
+      .send(pdf(randomUUID()))
+      .expect(201);
+    return callId;
+  };
+  const copyOf = async (callId: string): Promise<number> =>
+    (await bytesAt('mona.monitor', `/api/returns/${file.caseRef}/document-calls/${callId}/copy?purpose=oversight`)).status;
+  const suppliedAgo = (callId: string, ago: string): Promise<unknown> =>
+    rows('UPDATE document_call SET supplied_at = guard_now() - $2::interval WHERE document_call_id = $1', [callId, ago]);
+  const [copy, otherCopy] = [await supplied(evidence), await supplied((await records(file))[0] ?? '')];
+  await suppliedAgo(copy, '2 months');
+  const [copied] = await rows('SELECT file_id, sealed FROM document_call WHERE document_call_id = $1', [copy]);
+  expect(await copyOf(copy)).toBe(200);
+
   const arrived = (ago: string): Promise<unknown> =>
     intake.outside.query(
       `INSERT INTO arrival_event (return_id, version, kind, partner_id, at, detail, received_at)
@@ -399,6 +427,10 @@ test('a health report goes half a year after arrival, beyond any backup; the res
   expect(() => left.open(`report:${report}`, key?.['sealed'] as Buffer)).toThrow();
   await intake.app.get(FileUpkeep).removeErased();
   expect(onDisk().some((each) => each.endsWith(report))).toBe(false);
+  // With it goes the copy that a monitor was given.
+  expect([await copyOf(copy), await copyOf(otherCopy)]).toEqual([404, 200]);
+  expect(() => left.open(`copy:${copy}`, copied?.['sealed'] as Buffer)).toThrow();
+  expect(onDisk().some((each) => each.endsWith(copied?.['file_id'] as string))).toBe(false);
   expect((await intake.get('dina.dpo', '/api/erasures')).body.items).toContainEqual(
     expect.objectContaining({ caseRef: file.caseRef, part: 'reports', commitment: expect.any(String) }),
   );
@@ -419,6 +451,34 @@ test('a health report goes half a year after arrival, beyond any backup; the res
     await erasures.eraseDue();
     expect([ago, (await read('olga.officer', file, again.body.fileId)).status]).toEqual([ago, status]);
   }
+  // So has a copy, also where no report is on the case.
+  const late = await supplied(evidence);
+  for (const [ago, status] of [
+    ['0 months', 200],
+    ['7 months', 404],
+  ] as const) {
+    await suppliedAgo(late, ago);
+    await erasures.planRetention();
+    await erasures.eraseDue();
+    expect([ago, await copyOf(late)]).toEqual([ago, status]);
+  }
+});
+
+test('a health report is one on every case that it is put on', async () => {
+  const [file, other] = [await intake.given(), await intake.given()];
+  const evidence = await recorded(file, { kind: 'EV-16', issuerRole: 'physician' });
+  const { fileId } = (await upload('olga.officer', file, pdf(randomUUID()), { query: `?evidence=${evidence}` })).body as { fileId: string };
+  await intake.act('olga.officer', file, `files/${fileId}/attachments`, { cases: [{ caseRef: other.caseRef }] }, {});
+  expect(await intake.count('evidence_file_key', other, 'is_report AND is_apart')).toBe(1);
+  expect((await read('olga.officer', other, fileId)).status).toBe(200);
+});
+
+test('a file that is on a case stays when its sender, who never heard of the commit, gives it up', async () => {
+  const file = await intake.given();
+  const { fileId } = (await upload('olga.officer', file, pdf(randomUUID()))).body as { fileId: string };
+  const userId = `${intake.issuer.issuers[0]?.issuer ?? ''}|olga.officer`;
+  await intake.app.get(ReceivedFiles).discard({ organisation: 'authority-north', userId, roles: ['officer'] }, fileId);
+  expect((await read('olga.officer', file, fileId)).status).toBe(200);
 });
 
 test('a paper that turns out to be a health report moves under the key of those', async () => {

@@ -6,7 +6,7 @@ import type { AccessContext } from '@safeguard/persistence';
 import { Clock, newId, Problem } from '@safeguard/platform';
 import { IdentityVault } from '../identity-vault/identity-vault.service.js';
 import { FileStore } from './file-store.js';
-import { forgetReceived, noteReceiving, noteRefused } from './evidence-file.queries.js';
+import { forgetReceived, isUnfiled, noteReceiving, noteRefused } from './evidence-file.queries.js';
 import { loadFile, refusedFile } from './file-content.loader.js';
 import type { FileKind } from './file-kind.js';
 import { newFileKey } from './file-seal.js';
@@ -56,8 +56,9 @@ export class ReceivedFiles {
     }
   }
 
-  /** For a file that came in and is not needed. */
+  /** For a file that came in and is not needed. A commit may have succeeded although its answer was lost: what is filed stays. */
   async discard(context: AccessContext, fileId: string): Promise<void> {
+    if (!(await this.transactions.run(context, (tx) => isUnfiled(tx, fileId)))) return;
     await this.store.remove(fileId);
     await this.transactions.run(context, (tx) => forgetReceived(tx, fileId));
   }

@@ -178,6 +178,7 @@ import { NoWayToTheErased1773000000401 } from './1773000000401-no-way-to-the-era
 import { ErasedOneOfAFamily1773100000300 } from './1773100000300-erased-one-of-a-family.js';
 import { CorrectedDiversion1773100000301 } from './1773100000301-corrected-diversion.js';
 import { SafeguardsOfAFew1774000000200 } from './1774000000200-safeguards-of-a-few.js';
+import { CopiesOfReports1774000000300 } from './1774000000300-copies-of-reports.js';
 
 /** Intake's schema, oldest first. */
 
@@ -359,6 +360,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   ErasedOneOfAFamily1773100000300,
   CorrectedDiversion1773100000301,
   SafeguardsOfAFew1774000000200,
+  CopiesOfReports1774000000300,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),
