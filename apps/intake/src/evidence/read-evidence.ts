@@ -100,7 +100,8 @@ function endOf(
   const usual = kind === 'EV-22' ? context.latestTravel : usualEnd(kind, validFrom);
   const { validDays } = EVIDENCE_KINDS[kind];
   if (given === undefined) {
-    return usual === null && SAYS_UNTIL_WHEN.includes(kind)
+    // The last day of travel may have passed before a plan was made.
+    return (usual === null || usual < validFrom) && SAYS_UNTIL_WHEN.includes(kind)
       ? reading.refuse(`${at}/validUntil`, 'evidence-validUntil', `must be given for ${kind}: ${EVIDENCE_KINDS[kind].validity}`)
       : usual;
   }

@@ -32,6 +32,8 @@ export interface ReturnPatch {
 const FIELDS = ['facts', 'asked', 'travelWindow', 'persons', 'companionsKnown', 'addedServices', 'placesOfRisk', 'evidence', 'act'];
 /** What those who look after one person may change: what they establish, with its evidence. */
 const OUTSIDERS_FIELDS = ['facts', 'asked', 'evidence', 'act'];
+/** Records are added without a revision read, and what changes beside a finding is taken for its effect and for nobody's warning. */
+export const EVIDENCE_FIELDS = ['evidence', 'act'];
 
 export const NO_PATCH: ReturnPatch = { facts: {}, unknown: [], asked: [], evidence: [], act: {} };
 
@@ -67,10 +69,11 @@ export function readPatch(
   reading: FieldReading,
   body: unknown,
   context: ReadingContext & { readonly latestTravel: string | null; readonly outsider: boolean },
+  known: readonly string[] = FIELDS,
 ): ReturnPatch {
-  const fields = reading.object(body, '', FIELDS) ?? {};
+  const fields = reading.object(body, '', known) ?? {};
   if (context.outsider) {
-    for (const name of Object.keys(fields).filter((each) => FIELDS.includes(each) && !OUTSIDERS_FIELDS.includes(each))) {
+    for (const name of Object.keys(fields).filter((each) => known.includes(each) && !OUTSIDERS_FIELDS.includes(each))) {
       reading.refuse(`/${name}`, 'not-yours', 'is changed by the authority');
     }
   }

@@ -19,7 +19,7 @@ import { personAnswers } from './new-registration.js';
 import { isSameRecord, nextRevision, personOnFile } from './next-revision.js';
 import type { NextRevision } from './next-revision.js';
 import { refuseMakingAdult, refuseMakingParent, refuseUndisclosing, refuseYesAfterNo } from './overruling.service.js';
-import { readPatch } from './read-patch.js';
+import { EVIDENCE_FIELDS, readPatch } from './read-patch.js';
 import type { ReturnPatch } from './read-patch.js';
 import { endOf } from './return-state.js';
 import { RevisionRecordService } from './revision-record.service.js';
@@ -51,7 +51,8 @@ export class RevisionService {
       const outsider = standing.organisation !== caller.organisation || !caller.roles.some((role) => AUTHORITY.includes(role));
       const reading = new FieldReading();
       const latestTravel = standing.current?.window?.latest ?? null;
-      const patch = readPatch(reading, body, { today: dayOf(now), roles: caller.roles, latestTravel, outsider });
+      const context = { today: dayOf(now), roles: caller.roles, latestTravel, outsider };
+      const patch = readPatch(reading, body, context, revising.kind === 'add-evidence' ? EVIDENCE_FIELDS : undefined);
       if (reading.problems.length > 0) throw fieldProblems(reading.problems);
       return patch;
     };
