@@ -15,6 +15,8 @@ export function isForAnotherPlace(
   const leadsTo = {
     destinationCountry: current?.destinationCountry ?? NOWHERE,
     destinationRegion: current?.destinationRegion ?? `${NOWHERE}-0`,
-  };
+    // It may be said after the answer too, and would rest on this asylum record.
+    responsibleStateTransfer: 'yes',
+  } as const;
   return madeFor !== undefined && !records.every((record) => isForPlace({ ...record, madeFor }, leadsTo));
 }

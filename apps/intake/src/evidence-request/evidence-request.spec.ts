@@ -83,6 +83,22 @@ const evidenceOf = async ({ caseRef }: Registered, kind = 'EV-17'): Promise<Reco
     )
   ).rows;
 
+test('facts do not come along with a record: they would change without a revision read, and as nobody’s warning', async () => {
+  const of = await registered();
+  const { body } = await intake.act('olga.officer', of, 'evidence', { evidence: [], facts: { debtOutstanding: 'yes' } }, {});
+  expect(body.errors).toMatchObject([{ pointer: '#/facts', rule: 'unknown-field' }]);
+});
+
+test('a travel plan of a day after the travel window is told to say until when it holds', async () => {
+  const of = await registered();
+  const now = intake.clock.now();
+  await intake.clock.advance({ days: 100 });
+  const plan = { kind: 'EV-22', outcome: 'adverse', basis: 'shown', issuerRole: 'partner', validFrom: today() };
+  const { body } = await intake.act('olga.officer', of, 'evidence', plan, {});
+  await intake.clock.moveTo(now);
+  expect(body.errors).toMatchObject([{ pointer: '#/evidence/0/validUntil' }]);
+});
+
 test('nobody need be named: left out, or null as a form sends it', async () => {
   const of = await registered();
   for (const persons of [undefined, null]) await ask(of, { persons });
@@ -104,12 +120,57 @@ test('an answer is about who was on the return when it was asked: not about a ch
   expect(await evidenceOf(of)).toHaveLength(1);
 });
 
+test('a no about a mother and her child is about the child also where it was entered anew meanwhile', async () => {
+  const family = [{ role: 'principal' }, { role: 'accompanying', relation: 'child', ageBand: '0-11' }];
+  const revise = async (revision: number): Promise<string> =>
+    (await intake.send('patch', 'sara.senior', `/api/returns/${of.caseRef}`, { persons: family }, { revision })).body.persons[1].personRef;
+  const of = await registered();
+  await revise(1);
+  const { link } = await ask(of, { persons: undefined });
+  const child = await revise(2);
+  expect((await fill(link, { ...signed(of), outcome: 'adverse' })).status).toBe(200);
+  expect(await evidenceOf(of)).toMatchObject([{ persons: [of.personRef, child] }]);
+});
+
+test('a no that comes when somebody else is in her place counts, and its report is shown to the authority alone', async () => {
+  const of = await registered();
+  const { link } = await ask(of);
+  await intake.clock.advance({ minutes: 1 });
+  const persons = [{ role: 'principal', identity: { names: [{ given: 'Another', family: 'Woman' }], birthDate: '1991-07-08' } }];
+  expect((await intake.send('patch', 'sara.senior', `/api/returns/${of.caseRef}`, { persons }, { revision: 1 })).status).toBe(200);
+  const access = { userId: `${intake.issuer.issuers[0]?.issuer ?? ''}|rita.representative`, role: 'representative' };
+  expect((await intake.act('olga.officer', of, 'access', access, {})).status).toBe(201);
+  expect((await fill(link, { ...signed(of), outcome: 'adverse' }, pdf('about the first'))).status).toBe(200);
+  const seenBy = async (user: 'olga.officer' | 'rita.representative'): Promise<{ fileId: string }[]> =>
+    (await intake.get(user, `/api/returns/${of.caseRef}/files`)).body.items;
+  const [report] = await seenBy('olga.officer');
+  expect(await seenBy('rita.representative')).toEqual([]);
+
+  // It is the same woman after all: the authority says so by putting the report behind a record of hers.
+  const hers = { kind: 'EV-17', outcome: 'adverse', basis: 'shown', issuerRole: 'physician', validFrom: today() };
+  const { evidenceIds } = (await intake.act('olga.officer', of, 'evidence', hers, {})).body;
+  await intake.act('olga.officer', of, `files/${report?.fileId ?? ''}/attachments`, { cases: [{ caseRef: of.caseRef, evidenceIds }] }, {});
+  expect(await seenBy('rita.representative')).toHaveLength(1);
+});
+
+test('a link shows nothing of a return that was withdrawn: nobody could end its request any more', async () => {
+  const of = await registered();
+  const { link } = await ask(of);
+  const withdrawal = { by: 'authority', reasons: 'The return is not planned any more.' };
+  expect((await intake.act('olga.officer', of, 'withdrawal', withdrawal)).body.state).toBe('withdrawn');
+  const { status, text } = await show(link);
+  expect([status, text.includes('4711')]).toEqual([410, false]);
+});
+
 test('after a change of destination a link brings no paper for the place, but a danger, and what holds anywhere', async () => {
   const of = await registered();
   const [treatment, fitness] = [await ask(of, { kinds: ['EV-23'] }), await ask(of)];
+  const asylum = await ask(of, { kinds: ['EV-09'], issuerRole: 'lawyer' });
   const facts = { destinationCountry: 'NG', destinationRegion: 'NG-LA' };
   expect((await intake.send('patch', 'olga.officer', `/api/returns/${of.caseRef}`, { facts }, { revision: 1 })).status).toBe(200);
   expect((await fill(treatment.link, signed(of))).status).toBe(410);
+  // It would show that the new country takes her claim over, as soon as somebody says so.
+  expect((await fill(asylum.link, signed(of))).status).toBe(410);
   const again = await intake.post('olga.officer', `/api/returns/${of.caseRef}/evidence-requests/${treatment.requestId}/reminder`, {});
   expect(again.body.type).toBe('/problems/request-outdated');
   expect((await fill(treatment.link, { ...signed(of), outcome: 'adverse' })).status).toBe(200);

@@ -117,7 +117,7 @@ export class LinkedAnswerService {
     const authority = await this.authorityBehind(link);
     return this.transactions.run(linked(link, authority), async (tx) => {
       const request = await findRequest(tx, link.requestId);
-      if (request === undefined) throw new LinkOver('revoked');
+      if (request === undefined || request.isCaseOver) throw new LinkOver('revoked');
       const now = this.clock.now();
       const caller = linked(link, authority, request.issuerRole);
       const vault = (await this.vaults.open(tx, [request.returnId])).get(request.returnId);
@@ -198,8 +198,12 @@ export class LinkedAnswerService {
 function aboutWhoWasAsked(record: EvidenceInput, onFile: readonly string[], travelling: readonly string[]): EvidenceInput {
   const { persons = [], ...ofEverybody } = record;
   if (persons.length === 0 && (onFile.length === 0 || travelling.every((personRef) => onFile.includes(personRef)))) return record;
-  const still = (persons.length === 0 ? onFile : persons).filter((personRef) => travelling.includes(personRef));
-  if (still.length > 0) return { ...record, persons: still };
+  const asked = persons.length === 0 ? onFile : persons;
+  const still = asked.filter((personRef) => travelling.includes(personRef));
+  // Whoever came since may be the one who is gone, with another birth date.
+  const isPassedOn = record.outcome === 'adverse' && still.length < asked.length;
+  const since = isPassedOn ? travelling.filter((personRef) => !onFile.includes(personRef) && !still.includes(personRef)) : [];
+  if (still.length > 0) return { ...record, persons: [...still, ...since] };
   if (record.outcome === 'adverse') return ofEverybody;
   throw new LinkOver('revoked');
 }

@@ -38,6 +38,8 @@ export interface EvidenceRequest {
   readonly answeredAt: Date | null;
   readonly evidenceIds: readonly string[] | null;
   readonly endedAt: Date | null;
+  /** The return is closed or withdrawn. */
+  readonly isCaseOver: boolean;
 }
 
 type Times = Pick<EvidenceRequest, 'answeredAt' | 'endedAt' | 'dueOn' | 'linkExpiresAt'>;
