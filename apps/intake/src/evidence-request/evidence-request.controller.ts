@@ -22,7 +22,7 @@ export class EvidenceRequestController {
   @Allows('return.ask-evidence')
   @Idempotent()
   @ApiCreatedResponse({ type: AskedEvidenceDto })
-  @ApiProblems('not-found', 'not-submitted', 'case-ended', 'invalid-fields')
+  @ApiProblems('not-found', 'not-submitted', 'case-ended', 'origin-not-consented', 'invalid-fields')
   ask(
     @CurrentCaller() caller: Caller,
     @Param('caseRef', ParseUUIDPipe) caseRef: string,
@@ -46,7 +46,7 @@ export class EvidenceRequestController {
   @Allows('return.ask-evidence')
   @Idempotent()
   @ApiOkResponse({ type: AskedEvidenceDto })
-  @ApiProblems('not-found', 'request-over', 'request-outdated')
+  @ApiProblems('not-found', 'request-over', 'request-outdated', 'origin-not-consented')
   remind(
     @CurrentCaller() caller: Caller,
     @Param('caseRef', ParseUUIDPipe) caseRef: string,

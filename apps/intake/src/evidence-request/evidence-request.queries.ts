@@ -1,4 +1,6 @@
 import type { Tx } from '@safeguard/persistence';
+import { consentFacts } from '../person/consent-facts.js';
+import { consentToAsk } from './linked-kind.js';
 import type { EvidenceRequest, LinkedRequest, LinkTimes } from './request-status.js';
 
 const REQUEST = `
@@ -50,6 +52,23 @@ export async function countPersons(tx: Tx, returnId: string, personRefs: readonl
     [returnId, personRefs],
   );
   return rows[0]?.count ?? 0;
+}
+
+/** The consent that this request needs and that the person who returns, or somebody who is named, has not given, or that the facts deny; null: none is missing. */
+export async function missingConsent(
+  tx: Tx,
+  { returnId, issuerRole, kinds }: Pick<EvidenceRequest, 'returnId' | 'issuerRole' | 'kinds'>,
+  named: readonly { readonly personRef: string }[],
+): Promise<string | null> {
+  const code = consentToAsk(issuerRole, kinds, named.length > 0);
+  if (code === null) return null;
+  const rows = await tx.query<{ stands: boolean | null }[]>(
+    `SELECT bool_and(consent_stands(n.return_id, n.person_ref, $2) AND NOT v.facts @> $4) AS stands
+       FROM person n JOIN planned_return p USING (return_id) JOIN return_revision v USING (return_id, revision)
+      WHERE n.return_id = $1 AND (n.role = 'principal' AND n.left_at IS NULL OR n.person_ref = ANY ($3))`,
+    [returnId, code, named.map(({ personRef }) => personRef), JSON.stringify(consentFacts(code, false))],
+  );
+  return rows[0]?.stands === true ? null : code;
 }
 
 /** The next link, in the next letter. */

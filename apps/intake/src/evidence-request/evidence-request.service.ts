@@ -13,7 +13,7 @@ import { base64 } from '../identity-vault/case-seal.js';
 import { addDays } from '../facts/evidence-in-force.js';
 import type { CaseStanding } from '../planned-return/case-standing.js';
 import type { AskedEvidenceDto, AskEvidenceDto, ConcernedPersonDto } from './evidence-request.dto.js';
-import { countPersons, endRequest, findRequest, insertRequest, renewLink } from './evidence-request.queries.js';
+import { countPersons, endRequest, findRequest, insertRequest, missingConsent, renewLink } from './evidence-request.queries.js';
 import { notIssuedBy } from './linked-kind.js';
 import { linkEnd, statusOf } from './request-status.js';
 import type { EvidenceRequest } from './request-status.js';
@@ -33,7 +33,7 @@ export class EvidenceRequestService {
     private readonly directories: Directories,
   ) {}
 
-  /** Whoever asks never has the link: it would let them sign what they want to read. It goes to the issuer by letter. */
+  /** Whoever asks never has the link: it would let them sign what they want to read. It goes to the issuer by letter. `origin-not-consented` 409. */
   ask(caller: Caller, caseRef: string, dto: AskEvidenceDto): Promise<AskedEvidenceDto> {
     const persons = dto.persons ?? []; // null where a form left it out
     const refs = persons.map(({ personRef }) => personRef);
@@ -41,6 +41,7 @@ export class EvidenceRequestService {
       refuseImpossible(dto, dayOf(now));
       this.refuseColleagues(dto.email);
       await refuseStrangers(tx, returnId, persons);
+      await refuseUnconsented(tx, { ...dto, returnId }, persons);
       return refs;
     };
     const ask = async (tx: Tx, standing: CaseStanding, now: Date): Promise<Performed<AskedEvidenceDto>> => {
@@ -65,13 +66,15 @@ export class EvidenceRequestService {
     return this.cases.perform(caller, { caseRef, right: RIGHT }, ask, refuse);
   }
 
-  /** Sends the issuer a new link; the one before does nothing any more. `request-outdated` 409. */
+  /** Sends the issuer a new link; the one before does nothing any more. `request-outdated`, `origin-not-consented` 409. */
   remind(caller: Caller, caseRef: string, requestId: string): Promise<AskedEvidenceDto> {
     return this.onOpen<AskedEvidenceDto>(caller, caseRef, requestId, async (tx, request, now, standing) => {
       const vault = (await this.vaults.open(tx, [request.returnId])).get(request.returnId);
+      const asked = vault?.open(`request:${requestId}`, request.sealed);
       const hoped = request.kinds.map((kind) => ({ kind, outcome: 'favourable' }));
-      if (vault !== undefined && isForAnotherPlace(hoped, vault.open(`request:${requestId}`, request.sealed), standing))
+      if (asked !== undefined && isForAnotherPlace(hoped, asked, standing))
         throw new Problem('request-outdated', 409, 'This was asked for another place than the return leads to now.');
+      await refuseUnconsented(tx, request, asked?.persons ?? []);
       const expiresAt = linkEnd(request.dueOn, now);
       const letterId = newId();
       await renewLink(tx, requestId, letterId, expiresAt);
@@ -141,4 +144,12 @@ async function refuseStrangers(tx: Tx, returnId: string, persons: readonly Conce
   const refs = persons.map(({ personRef }) => personRef);
   if (refs.length === 0 || (await countPersons(tx, returnId, refs)) === refs.length) return;
   throw new FieldProblems([{ pointer: '#/persons', rule: 'person-known', detail: 'must be persons of this return' }]);
+}
+
+async function refuseUnconsented(...asking: Parameters<typeof missingConsent>): Promise<void> {
+  const consent = await missingConsent(...asking);
+  if (consent === null) return;
+  throw new Problem('origin-not-consented', 409, 'Nobody in the country of origin is asked about a person without their consent.', {
+    consent,
+  });
 }

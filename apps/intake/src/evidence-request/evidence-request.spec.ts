@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { EvidenceLetterDue, EvidenceLetterQuestion, LetterText, messageOf } from '@safeguard/contracts';
 import { LANGUAGES } from '@safeguard/pages';
-import { baselineEvidence, baselineFacts, baselineWindow, until } from '@safeguard/testing';
+import { baselineEvidence, baselineFacts, baselineWindow, SIGNED, until } from '@safeguard/testing';
 import request from 'supertest';
 import type { Response, Test } from 'supertest';
 import { ActingIntake } from '../../test/acting-intake.js';
@@ -82,6 +82,41 @@ const evidenceOf = async ({ caseRef }: Registered, kind = 'EV-17'): Promise<Reco
       [caseRef, kind],
     )
   ).rows;
+
+test.each([
+  ['partner', 'CN-02', 'shareWithPartner'],
+  ['child-protection-authority', 'CN-03', 'shareWithOriginAuthorities'],
+] as const)('a %s in the country of origin is asked about somebody only while %s stands', async (issuerRole, code, fact) => {
+  const of = await registered();
+  const asked = { kinds: ['EV-04'], issuerRole };
+  const says = (given: boolean) =>
+    intake.post('olga.officer', `/api/returns/${of.caseRef}/consents`, { personRef: of.personRef, code, given, ...SIGNED });
+  const refusal = { status: 409, type: '/problems/origin-not-consented', consent: code };
+  const unasked = await intake.act('olga.officer', of, 'evidence-requests', { ...ASK, ...asked, dueOn: today(5) }, {});
+  expect([unasked.body, await requests(of)]).toMatchObject([refusal, []]);
+
+  await says(true);
+  const { requestId, link } = await ask(of, asked);
+  expect((await show(link)).text).toContain('4711');
+
+  const { revision } = (await intake.get('olga.officer', `/api/returns/${of.caseRef}`)).body;
+  await intake.send('patch', 'olga.officer', `/api/returns/${of.caseRef}`, { facts: { [fact]: 'no' } }, { revision });
+  expect((await show(link)).status).toBe(410);
+  await says(true);
+  expect((await show(link)).status).toBe(200);
+
+  await says(false);
+  expect(await show(link)).toMatchObject({ status: 410, text: expect.not.stringContaining('4711') });
+  expect(await letterOf(requestId)).toMatchObject({ wanted: false });
+  expect((await intake.act('olga.officer', of, `evidence-requests/${requestId}/reminder`, {}, {})).body).toMatchObject(refusal);
+});
+
+test('without a consent a partner is asked what protection there is, about nobody, and an authority here for a guardian', async () => {
+  const of = await registered();
+  await ask(of, { kinds: ['EV-03'], issuerRole: 'partner', persons: [] });
+  await ask(of, { kinds: ['EV-19'], issuerRole: 'child-protection-authority' });
+  await expect(ask(of, { kinds: ['EV-03'], issuerRole: 'partner' })).rejects.toThrow('origin-not-consented');
+});
 
 test('facts do not come along with a record: they would change without a revision read, and as nobody’s warning', async () => {
   const of = await registered();

@@ -9,6 +9,15 @@ const REGISTERED: readonly LinkedRole[] = ['lawyer', 'physician', 'specialist'];
 export const mustBeIndependent = (role: LinkedRole): boolean => INDEPENDENT.includes(role);
 export const isRegistered = (role: LinkedRole): boolean => REGISTERED.includes(role);
 
+/**
+ * The consent without which this is not asked: its link goes to the country of origin, and tells that somebody is to come (domain reference
+ * 8.5, 10). What protection there is (EV-03) can be asked about nobody; a guardian is appointed (EV-19) where the child is now.
+ */
+export function consentToAsk(role: LinkedRole, kinds: readonly LinkedKind[], namesSomebody: boolean): 'CN-02' | 'CN-03' | null {
+  if (role === 'child-protection-authority') return kinds.every((kind) => kind === 'EV-19') ? null : 'CN-03';
+  return role === 'partner' && (namesSomebody || kinds.some((kind) => kind !== 'EV-03')) ? 'CN-02' : null;
+}
+
 /** Kinds that this role does not issue. */
 export function notIssuedBy(role: LinkedRole, kinds: readonly LinkedKind[]): LinkedKind[] {
   return kinds.filter((kind) => !EVIDENCE_ISSUERS[kind].includes(role));
