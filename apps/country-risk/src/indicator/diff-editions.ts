@@ -12,7 +12,7 @@ export interface ValueDifference {
   readonly older: boolean;
 }
 
-/** What an edition would change: each of its values beside the one in use. Values that are the same in every respect are left out. */
+/** What an edition would change: each of its values beside the one in use. The same value of the same period is left out, whatever its edition is called. */
 export function diffEditions(
   current: readonly (IndicatorValue & { readonly country: string })[],
   next: readonly ParsedValue[],
@@ -23,7 +23,7 @@ export function diffEditions(
   return next.flatMap((value): ValueDifference[] => {
     const known = inUse.get(keyOf(value));
     const { edition, referenceEnd } = value;
-    if (known?.value === value.value && known.edition === edition && known.referenceEnd === referenceEnd) return [];
+    if (known?.value === value.value && known.referenceEnd === referenceEnd) return [];
     return [
       {
         country: value.country,

@@ -96,6 +96,7 @@ describe('imports of publishers', () => {
     const after = await send('source=unhcr-figures&edition=2024', figures);
     expect(after.body).toMatchObject({ values: 60, publisher: 'UNHCR', licence: 'CC BY 4.0', affectedReturns: 0, affectedCountries: [] });
     expect((await apply(after.body.importId)).status).toBe(200);
+    expect((await send('source=unhcr-figures&edition=reprint', figures)).body).toMatchObject({ values: 60, changes: 0, differences: [] });
     const { body } = await get('/api/countries/AL');
     const [read] = body.dimensions[8].indicators;
     expect(read).toMatchObject({
