@@ -53,8 +53,8 @@ export interface ParsedEdition {
   readonly notes: readonly string[];
   readonly values: readonly ParsedValue[];
   readonly flags: readonly ParsedFlag[];
-  /** Of a source of events or advisories: the day it was looked up, and the indicator that says so. */
-  readonly lookedUp?: { readonly on: string; readonly indicator: string };
+  /** Of a source of events or advisories: the day it was looked up, the indicator that says so, and the newest moment that the file itself names. */
+  readonly lookedUp?: { readonly on: string; readonly indicator: string; readonly changedAt?: string };
 }
 
 export const MOST_PROBLEMS = 50;

@@ -58,12 +58,16 @@ export async function lockImport(tx: Tx, importId: string): Promise<StoredImport
   return (await tx.query<StoredImport[]>(`SELECT ${COLUMNS} FROM indicator_import WHERE import_id = $1 FOR UPDATE`, [importId]))[0];
 }
 
-/** Whether a file of the same source that was fetched on a later day, or on the same and sent later, is applied already. */
+/**
+ * Whether a file of the same source is applied already that was fetched on a later day, or on the same and sent later, or that has newer
+ * items: the day is the sender's word, also of an old copy. No file was fetched before its newest item, so few are read.
+ */
 export async function isOvertaken(tx: Tx, { source, importId, parsed }: StoredImport): Promise<boolean> {
   if (parsed.lookedUp === undefined) return false;
   const rows = await tx.query<unknown[]>(
-    `SELECT FROM indicator_import WHERE source = $1 AND status = 'applied' AND (parsed #>> '{lookedUp,on}', import_id) > ($2, $3) LIMIT 1`,
-    [source, parsed.lookedUp.on, importId],
+    `SELECT FROM indicator_import WHERE source = $1 AND status = 'applied' AND parsed #>> '{lookedUp,on}' >= least($2, left($4, 10))
+       AND ((parsed #>> '{lookedUp,on}', import_id) > ($2, $3) OR parsed #>> '{lookedUp,changedAt}' > $4) LIMIT 1`,
+    [source, parsed.lookedUp.on, importId, parsed.lookedUp.changedAt ?? null],
   );
   return rows.length > 0;
 }

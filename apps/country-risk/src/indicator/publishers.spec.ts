@@ -149,6 +149,18 @@ describe('imports of publishers', () => {
     expect(await crisisOf(country)).toBe('yes');
   });
 
+  test('an old copy of a feed that is said to be of today ends no crisis; the next feed does', async () => {
+    const crisisAfter = async (level: string, published: string): Promise<string> => {
+      const xml = feed(item(13, 'Ghana', level).replace('<title>', `<pubDate>${published} GMT</pubDate><title>`));
+      await apply((await send('source=gdacs&edition=feed&asOf=2026-02-01', xml, 'application/rss+xml')).body.importId);
+      return crisisOf('GH');
+    };
+    expect(await crisisAfter('Red', 'Sat, 31 Jan 2026 15:00:00')).toBe('yes');
+    expect(await crisisAfter('Green', 'Mon, 26 Jan 2026 18:00:00')).toBe('yes');
+    expect(await crisisAfter('Orange', 'Sat, 31 Jan 2026 09:00:00')).toBe('yes');
+    expect(await crisisAfter('Green', 'Sat, 31 Jan 2026 16:00:00')).not.toBe('yes');
+  });
+
   test('no text fails in the database: an emoji is taken wherever it is cut, a NUL is refused by its row', async () => {
     const named = (name: string, status = 'ongoing') => {
       const data = [{ id: '1', fields: { name: `${name} - Jan 2026`, status, country: [{ iso3: 'mli' }] } }];

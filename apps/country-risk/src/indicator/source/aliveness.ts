@@ -7,6 +7,8 @@ const DAY_MS = 86_400_000;
 /** Whether a source that keeps arriving still says something new (domain reference 6, Staleness). */
 export class Aliveness {
   private newest = '';
+  /** The newest moment that a row names, ISO 8601 in UTC; of a row that names no hour the beginning of its day. */
+  changedAt = '';
   private readonly column: string;
 
   constructor(
@@ -23,6 +25,9 @@ export class Aliveness {
     const day = dayFrom(text, 'day') ?? dayFrom(text, 'http-date') ?? dayFrom(text, 'month-name')?.replace(/\d\d$/, '01') ?? null;
     if (day === null) return { pointer: row.at(this.column), rule: 'day', detail: `${shown(text)} is no day` };
     if (day > this.newest) this.newest = day;
+    const moment = /^\w+, .* \d\d:\d\d:\d\d GMT$/.test(text) ? Date.parse(text) : Number.NaN;
+    const at = new Date(Number.isNaN(moment) ? day : moment).toISOString();
+    if (at > this.changedAt) this.changedAt = at;
     return null;
   }
 

@@ -120,7 +120,8 @@ export class SourceReader {
   private lookedUp(): Pick<ParsedEdition, 'lookedUp'> {
     const on = this.context.given.asOf;
     const indicator = this.source.looksUp;
-    return on === undefined || indicator === undefined ? {} : { lookedUp: { on, indicator } };
+    if (on === undefined || indicator === undefined) return {};
+    return { lookedUp: { on, indicator, ...(this.alive === null ? {} : { changedAt: this.alive.changedAt }) } };
   }
 
   private readFlags(row: SourceRow, country: string): void {
