@@ -21,6 +21,8 @@ dimensions:
         confirm: { level: extreme, indicator: ucdp-deaths-per-million, atLeast: 10, otherwise: high }
         # Neither a region's figure nor a rate of an earlier year speaks against the deaths of a later one.
         outranksOlder: true
+        # Nor against a corrected count of the same year: what it adds counts in every region, and the old rate does not soften it.
+        correctionsCount: true
         staleAfterMonths: 24
       - code: ucdp-deaths-per-million
         title: Deaths in organised violence per million inhabitants, last full year

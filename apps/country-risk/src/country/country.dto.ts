@@ -143,7 +143,7 @@ export function countryView(
         title: rule?.title ?? code,
         kind: rule?.kind ?? 'P',
         level,
-        indicators: indicators.map(({ value, rule: indicator, staleOn, fresh, level: own }) => ({
+        indicators: indicators.map(({ value: { countryThen: _countryThen, ...value }, rule: indicator, staleOn, fresh, level: own }) => ({
           ...value,
           title: indicator.title,
           unit: indicator.unit,

@@ -21,6 +21,8 @@ export interface IndicatorValue {
   /** Import or act that brought it. */
   readonly importId: string;
   readonly checksum: string;
+  /** Of a region's figure: that of its country which came with it. Older versions of a profile do not say. */
+  readonly countryThen?: number;
 }
 
 export interface ReadIndicator {
@@ -69,7 +71,10 @@ function confirmed(first: ReadIndicator, others: readonly ReadIndicator[]): Know
   const known = second?.value.value;
   // Nothing known of the second, or no value of its scale: the worse level stands.
   if (second === undefined || typeof known !== 'number' || isOutOfRange(second.rule, known)) return level;
-  return known >= atLeast || outranks(first, second) ? level : otherwise;
+  // Ids are in order of time: a rate that came before the count of its period was worked out from another one.
+  const isCorrected =
+    rule.correctionsCount === true && value.referenceEnd === second.value.referenceEnd && value.importId > second.value.importId;
+  return known >= atLeast || outranks(first, second) || isCorrected ? level : otherwise;
 }
 
 /** A dimension takes the worst level of its fresh indicators; without one it is unknown. */

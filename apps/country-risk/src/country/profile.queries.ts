@@ -61,14 +61,18 @@ export async function lockProfiles(tx: Tx, countries: readonly string[], at: Dat
 
 /** Per country, region and indicator the value of the newest reference period, of several the one recorded last. */
 export async function newestIndicators(tx: Tx, countries: readonly string[]): Promise<(IndicatorValue & { country: string })[]> {
-  return tx.query(
-    `SELECT DISTINCT ON (country, region, indicator) country, region, indicator, coalesce(to_jsonb(value_number), to_jsonb(value_class)) AS value,
+  const rows = await tx.query<(Omit<IndicatorValue, 'countryThen'> & { country: string; countryThen: number | null })[]>(
+    `SELECT v.*, CASE WHEN v.region IS NOT NULL THEN (SELECT max(c.value_number) FROM indicator_value c WHERE c.region IS NULL
+         AND (c.country, c.indicator, c.reference_end, c.import_id) = (v.country, v.indicator, v."referenceEnd"::date, v."importId")) END AS "countryThen"
+     FROM (SELECT DISTINCT ON (country, region, indicator) country, region, indicator, coalesce(to_jsonb(value_number), to_jsonb(value_class)) AS value,
             publisher, edition, reference_period AS "referencePeriod", reference_end::text AS "referenceEnd", licence, source,
             import_id AS "importId", checksum
      FROM indicator_value WHERE country = ANY($1)
-     ORDER BY country, region NULLS FIRST, indicator, reference_end DESC, indicator_value_id DESC`,
+     ORDER BY country, region NULLS FIRST, indicator, reference_end DESC, indicator_value_id DESC) v
+     ORDER BY country, region NULLS FIRST, indicator`,
     [countries],
   );
+  return rows.map(({ countryThen, ...value }) => (countryThen === null ? value : { ...value, countryThen }));
 }
 
 /**

@@ -69,6 +69,23 @@ describe('domain reference 6, region overrides', () => {
     expect(d1([value('ucdp-deaths', 3), before('ucdp-deaths', 300, 'MX-GUA')], [], 'MX-GUA')).toBe('high');
   });
 
+  test('nor does a rate or a region that was counted before a correction of the same year; released rulebooks read as they did', () => {
+    const corrected = { ...value('ucdp-deaths', 13_877), importId: 'j' };
+    const rate = value('ucdp-deaths-per-million', 0.2);
+    const values = [corrected, rate, { ...value('ucdp-deaths', 0, 'MX-YUC'), countryThen: 26 }];
+    expect([d1(values, [], null), d1(values, [], 'MX-YUC')]).toEqual(['extreme', 'extreme']);
+    expect(['j', 'k'].map((importId) => d1([corrected, { ...rate, importId }], [], null))).toEqual(['high', 'high']);
+    expect(d1([value('ucdp-deaths', 3), { ...value('ucdp-deaths', 300, 'MX-GUA'), countryThen: 300 }], [], 'MX-GUA')).toBe('high');
+    const dimensions = rules.dimensions.map((each) => ({
+      ...each,
+      indicators: each.indicators.map(({ correctionsCount: _, ...rule }) => rule),
+    }));
+    expect([null, 'MX-YUC'].map((region) => readRegion(values, [], { ...rules, dimensions }, TODAY, region)[0]?.level)).toEqual([
+      'high',
+      'low',
+    ]);
+  });
+
   test('a region of an otherwise quiet country that has more than the country says counts for the country when the region is unknown', () => {
     const quiet = [value('ucdp-deaths', 3), value('ucdp-deaths', 300, 'MX-GUA')];
     expect([d1(quiet, [], 'MX-GUA'), d1(quiet, [], null), d1(quiet, [], 'MX-YUC')]).toEqual(['high', 'high', 'low']);

@@ -1,8 +1,8 @@
 import { regionContains } from '@safeguard/contracts';
 import type { DestinationLevel } from '@safeguard/contracts';
 import type { DestinationRules, KnownLevel } from '../rulebook/rulebook-content.js';
-import { outranks, readDimensions, worst } from './dimension-level.js';
-import type { IndicatorValue, ReadDimension } from './dimension-level.js';
+import { levelOfValue, outranks, readDimensions, worst } from './dimension-level.js';
+import type { IndicatorValue, ReadDimension, ReadIndicator } from './dimension-level.js';
 
 /** An analyst's judgement of a region: any dimension raised at once; D1 lowered by two analysts with evidence (domain reference 6). */
 export interface RegionOverride {
@@ -46,7 +46,16 @@ function ownFigure(read: ReadDimension, region: string): ReadDimension {
   const own = read.indicators.find(({ value, rule, fresh }) => rule.decidesRegion === true && value.region === region && fresh);
   if (own === undefined || read.indicators.some((other) => other.rule === own.rule && outranks(other, own))) return read;
   const levels = read.indicators.flatMap(({ value, level }) => (isWithin(value.region, region) && level !== null ? [level] : []));
-  return { ...read, level: worst(levels) ?? 'unknown' };
+  return { ...read, level: worst([...levels, ...corrected(own, read)]) ?? 'unknown' };
+}
+
+/** What a correction has added to the country's count since is located nowhere, and so counts in every region, as such events do. */
+function corrected({ rule, value }: ReadIndicator, { indicators }: ReadDimension): KnownLevel[] {
+  const now = indicators.find((other) => other.rule === rule && other.value.region === null)?.value.value;
+  if (rule.correctionsCount !== true || value.countryThen === undefined || typeof now !== 'number' || typeof value.value !== 'number')
+    return [];
+  const level = levelOfValue(rule, value.value + Math.max(0, now - value.countryThen));
+  return level === null ? [] : [level];
 }
 
 const isWithin = (said: string | null, region: string): boolean =>

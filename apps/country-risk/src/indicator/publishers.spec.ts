@@ -161,6 +161,30 @@ describe('imports of publishers', () => {
     expect(await crisisAfter('Green', 'Sat, 31 Jan 2026 16:00:00')).not.toBe('yes');
   });
 
+  test('deaths that a correction adds to a year count in every region, until events of that year say where they were', async () => {
+    const applied = async (query: string, table: string) => {
+      const { body } = await send(query, table);
+      expect((await apply(body.importId)).status).toBe(200);
+      return body.lowered as object[];
+    };
+    const events = (kachin: number) =>
+      applied(
+        'source=ucdp-events&edition=x',
+        `id,year,country_id,adm_1,where_prec,best\n1,2025,775,Shan State,2,3\n2,2025,775,Kachin State,2,${String(kachin)}\n`,
+      );
+    const year = (deaths: number) =>
+      applied('source=ucdp-country-years&edition=x', `country_id,year,type_of_violence,best_deaths\n775,2025,1,${String(deaths)}\n`);
+    const shan = async () => (await get('/api/countries/MM?region=MM-17')).body.dimensions[0];
+    await events(500);
+    await year(510);
+    expect((await shan()).level).toBe('low');
+    await year(903);
+    expect((await shan()).level).toBe('high');
+    expect(JSON.stringify(await shan())).not.toContain('countryThen');
+    expect(await events(900)).toContainEqual(expect.objectContaining({ region: 'MM-17', from: 'high', to: 'low' }));
+    expect((await shan()).level).toBe('low');
+  });
+
   test('no text fails in the database: an emoji is taken wherever it is cut, a NUL is refused by its row', async () => {
     const named = (name: string, status = 'ongoing') => {
       const data = [{ id: '1', fields: { name: `${name} - Jan 2026`, status, country: [{ iso3: 'mli' }] } }];

@@ -131,6 +131,8 @@ export interface IndicatorRule {
   readonly decidesRegion?: boolean;
   /** Absent in rulebooks in which a region's figure, or the one that confirms, made a figure of a later period milder. */
   readonly outranksOlder?: boolean;
+  /** Absent in rulebooks in which they did so to a corrected figure of their own period. */
+  readonly correctionsCount?: boolean;
   readonly staleAfterMonths: number;
 }
 export interface DimensionRule {
