@@ -61,7 +61,10 @@ export async function giveBack(tx: Tx, deliveryIds: readonly string[], at: Date)
   ]);
 }
 
-/** Receivers that something is due for and that are not left alone now, of webhooks `limit` at most. Jumps from lane to lane along the index. */
+/**
+ * Receivers that something is due for and that are not left alone now. Of webhooks `limit` at most, and besides one of each organisation of
+ * which none is being served (`except`): those of others may stay busy for ever. Jumps from lane to lane along the index.
+ */
 export async function dueLanes(tx: Tx, at: Date, except: readonly string[], limit: number): Promise<string[]> {
   const rows = await tx.query<{ lane: string }[]>(
     `WITH RECURSIVE each AS (
@@ -71,8 +74,11 @@ export async function dueLanes(tx: Tx, at: Date, except: readonly string[], limi
        FROM each WHERE each.lane IS NOT NULL),
      due AS (SELECT lane FROM each LEFT JOIN receiver r USING (lane)
        WHERE lane IS NOT NULL AND lane <> ALL ($2) AND (r.blocked_until IS NULL OR r.blocked_until <= $1)
-         AND EXISTS (SELECT FROM delivery d WHERE d.lane = each.lane AND d.state = 'pending' AND d.attempt_at <= $1))
-     SELECT lane FROM due WHERE lane NOT LIKE 'webhook:%' UNION ALL (SELECT lane FROM due WHERE lane LIKE 'webhook:%' LIMIT $3)`,
+         AND EXISTS (SELECT FROM delivery d WHERE d.lane = each.lane AND d.state = 'pending' AND d.attempt_at <= $1)),
+     hook AS (SELECT 'webhook:' || webhook_id AS lane, organisation FROM webhook)
+     SELECT lane FROM due WHERE lane NOT LIKE 'webhook:%' UNION (SELECT lane FROM due WHERE lane LIKE 'webhook:%' LIMIT $3)
+     UNION SELECT min(lane) FROM due JOIN hook USING (lane)
+       WHERE organisation NOT IN (SELECT organisation FROM hook WHERE lane = ANY ($2)) GROUP BY organisation`,
     [at, except, limit],
   );
   return rows.map((row) => row.lane);

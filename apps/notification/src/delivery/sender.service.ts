@@ -19,7 +19,7 @@ import { NotificationConfig } from '../notification.config.js';
 const AT_ONCE = 20;
 /** Handed over for one receiver and not sent yet; what comes on top waits in the database. */
 const MOST_LENT = 64;
-/** Receivers served at the same time; each holds a few connections at most. Mail, messages and letters come on top: anybody may keep webhooks busy. */
+/** Receivers served at the same time; each holds a few connections at most. Mail, messages, letters and one webhook of each organisation come on top: anybody may keep webhooks busy. */
 const MOST_LANES = 200;
 
 /**

@@ -255,7 +255,7 @@ test('its alert ends when it is switched on again or removed, so that the next t
   expect((await service.call('otto.operator', 'get', '/api/deliveries')).body.failing).toEqual([]);
 });
 
-test('mail does not wait while as many webhooks are served as there is room for', async () => {
+test('neither mail nor another organisation waits while as many webhooks are served as there is room for', async () => {
   const { receiver } = await receiving('milan.monitor', { topics: ['AL-03'] });
   await service.call('mona.monitor', 'post', '/api/subscriptions', { channel: 'email', address: 'm@example.org', topics: ['AL-02'] });
   receiver.behaviour = hangs;
@@ -265,12 +265,14 @@ test('mail does not wait while as many webhooks are served as there is room for'
      INSERT INTO delivery (delivery_id, webhook_id, recipient, occasion, channel, lane, address, language, time_zone, content, created_at, attempt_at)
      SELECT webhook_id, webhook_id, webhook_id, 'test', 'webhook', 'webhook:' || webhook_id, url, 'en', 'UTC', '{"kind":"test"}', created_at, created_at FROM many`,
   );
+  const other = await receiving('olga.officer');
   const sender = service.app.get(Sender);
   await sender.begin();
-  await service.send(attention());
+  await service.send(attention({ audience: [{ role: 'monitor' }, { role: 'officer', organisation: 'authority-north' }] }));
   await sender.begin();
   try {
     await until(() => service.mail.mails[0], 10_000, 'the mail');
+    await until(() => other.receiver.received[0], 10_000, 'the event');
   } finally {
     await receiver.stop();
     await sender.idle();
