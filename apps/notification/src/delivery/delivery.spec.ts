@@ -216,6 +216,32 @@ test.each([
   expect(await service.rows(`SELECT FROM alert WHERE dedupe_key LIKE 'AL-28:nobody-told:everywhere:%'`)).toHaveLength(count);
 });
 
+test.each([
+  ['whose owner is away', `UPDATE account_presence SET seen_on = '2027-01-01' WHERE user_id LIKE '%|' || $1`, 1],
+  [
+    'that is switched off',
+    `UPDATE webhook SET state = 'disabled', disabled_at = created_at, disabled_reason = 'gone' WHERE user_id LIKE '%|' || $1`,
+    1,
+  ],
+  ['that may still take it', 'SELECT $1::text', 0],
+])('where every other address is given up, a webhook %s', async (_, change, count) => {
+  const owner = { sub: newId(), organisation: 'ombud', roles: ['monitor'] };
+  const { webhookId } = (await service.call(owner, 'post', '/api/webhooks', { url: 'https://hooks.example.org/' })).body;
+  await subscribe(owner, { channel: 'webhook', address: undefined, webhookId, topics: ['AL-19'] });
+  await service.db.query(`INSERT INTO receiver (lane, failures, failing_since, blocked_until) VALUES ($1, 1, now(), 'infinity')`, [
+    `webhook:${String(webhookId)}`,
+  ]);
+  await service.db.query(change, [owner.sub]);
+  await subscribe('mona.monitor', {});
+  service.mail.refusing = 550;
+  await service.send(attention({ code: 'AL-19', severity: 'critical', audience: [{ role: 'monitor' }] }));
+  await service.due();
+  await service.due();
+  await service.settled();
+  expect(await service.rows(`SELECT escalations FROM alert WHERE code = 'AL-19'`)).toEqual([{ escalations: count }]);
+  expect(await service.rows(`SELECT FROM alert WHERE dedupe_key LIKE 'AL-28:nobody-told:%'`)).toHaveLength(count);
+});
+
 test('whom an alert reached is found by the alert, not by reading every delivery', async () => {
   const client = await service.db.connect();
   try {

@@ -5,6 +5,7 @@ import type { Tx } from '@safeguard/persistence';
 import { Clock } from '@safeguard/platform';
 import { nobodyTold } from '../alert/alert-messages.js';
 import type { SendFailure } from '../channel/send-failure.js';
+import { stillHereOn } from '../presence/presence.service.js';
 import type { Content } from '../text/notice.js';
 import { WebhookState } from '../webhook/webhook-state.service.js';
 import { blockMs, DEAD_AFTER_MS, DISABLED_AFTER_MS } from './back-off.js';
@@ -48,8 +49,8 @@ export class Receivers {
   /** An address counted as somebody who is told, and was none. Where there was no other the alert goes up; where it has, operators hear. */
   async givenUp(tx: Tx, content: Content, at: Date): Promise<void> {
     if (content.kind === 'digest' || content.alertId === null) return;
-    if (content.kind === 'raised') await passOnUntold(tx, content.alertId, at);
-    else await this.outbox.add(tx, nobodyTold(await readUntold(tx, content.alertId), at));
+    if (content.kind === 'raised') await passOnUntold(tx, content.alertId, stillHereOn(at), at);
+    else await this.outbox.add(tx, nobodyTold(await readUntold(tx, content.alertId, stillHereOn(at)), at));
   }
 
   async succeeded(tx: Tx, lane: string): Promise<void> {
