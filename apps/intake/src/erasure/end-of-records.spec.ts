@@ -152,10 +152,10 @@ test('nor does it stay who looked after her, what they found, when she was to la
     await intake.app.get(ArrivalService).other('concern', [received(messageOf(ConcernRaised, concern))]);
     await intake.app.get(RiskReviewService).record([received(reviewMessage(caseRef, at, { version, profileVersion: 4711 }))]);
   };
+  const scheduledArrivalAt = `${dayFromNow(1)}T07:45:00Z`;
+  const outside = { by: 'police', knownThrough: 'partner', account: 'Put on a plane in the night.', scheduledArrivalAt };
   const gone = async (): Promise<CaseFile> => {
     const file = await registered('60-plus');
-    const scheduledArrivalAt = `${dayFromNow(1)}T07:45:00Z`;
-    const outside = { by: 'police', knownThrough: 'partner', account: 'Put on a plane in the night.', scheduledArrivalAt };
     await intake.act('olga.officer', file, 'departure-outside', outside, {});
     await intake.act('olga.officer', file, 'diverted', { reasons: 'Weather.', place: 'ACC', scheduledArrivalAt }, {});
     await said(file, 1);
@@ -165,7 +165,15 @@ test('nor does it stay who looked after her, what they found, when she was to la
   };
   await migration.down(owner as never);
   const before = await gone();
+  // A removal that becomes known while the erasure waits opens the case again, and somebody has to meet her at that hour.
+  const reopened = await closed(await registered('60-plus'));
+  await intake.post(DPO, `/api/returns/${reopened.caseRef}/erasure`, { reasons: 'The person asked for it, and no claim is pending.' });
+  expect((await intake.act('olga.officer', reopened, 'departure-outside', outside, {})).body).toMatchObject({ state: 'departed-outside' });
+  await due();
+  expect(await newest(reopened)).toMatchObject({ destination_country: null });
   await migration.up(owner as never);
+  const landing = await intake.outside.query('SELECT scheduled_arrival_at AS at FROM departure WHERE return_id = $1', [reopened.returnId]);
+  expect(landing.rows).toEqual([{ at: new Date(scheduledArrivalAt) }]);
   const since = await gone();
   await said(since, 2);
   for (const [file, harms] of [
