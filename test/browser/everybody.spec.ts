@@ -187,6 +187,23 @@ describe('everybody around an officer, in the console', () => {
     await isRecorded();
     expect(await page.getByText('Promised').count()).toBe(0);
     await isKept('withdrawn');
+
+    // After a yes to a part the list names that part, and not all that is needed.
+    const { id: inPart } = await requestFor(mesh, await registered(mesh, baselineCase(mesh)));
+    const part = {
+      services: ['SV-01'],
+      coversFrom: dayFrom(mesh, 21),
+      coversTo: dayFrom(mesh, 23),
+      caseworker: 'On duty',
+      alternate: 'Alternate',
+    };
+    expect((await mesh.send('carla.coordinator', 'post', `/api/support-requests/${inPart}/confirmation`, part)).status).toBe(201);
+    await show(page, '/requests');
+    await page.getByRole('radiogroup').getByText(saying('partner:show.all')).click();
+    const row = page.locator(`a[href="/requests/${inPart}"]`);
+    await inLongList(row.getByText('Promised'), 'waitFor');
+    expect(await row.locator('p').last().innerText()).toMatch(saying('terms:SV-01'));
+    expect(await row.locator('p').last().innerText()).not.toContain(' · ');
   });
 
   inFullRun('a caseworker says that nobody came, then that the person is there after all, and how they are', async () => {
@@ -429,8 +446,16 @@ describe('everybody around an officer, in the console', () => {
       source: 'Invented',
     };
     expect((await consoles.mesh.send('ana.analyst', 'post', '/api/countries/AL/region-notes', warning)).status).toBe(201);
+    const calm = { country: 'AL', flag: 'crisisEvent', value: 'no', source: 'All was calm', from: dayFrom(consoles.mesh, -90) };
+    const entered = await consoles.mesh.send('ana.analyst', 'post', '/api/country-events', calm);
+    expect(entered.status).toBe(201);
     await page.reload();
     await page.getByText(/^Durrës: warned of on/).waitFor();
+    // A no, however old, is nothing that may be happening.
+    expect(await page.getByText(calm.source).count()).toBe(0);
+    await consoles.mesh.send('ana.analyst', 'post', `/api/country-events/${String(entered.body.eventId)}/end`, {
+      reason: 'It was invented for this test.',
+    });
     await page.getByRole('button', { name: /^Take it back: Durrës/ }).click();
     await page.getByLabel('Why was it a mistake?').fill('It was meant for another region.');
     await page.getByRole('button', { name: 'Take it back', exact: true }).click();
