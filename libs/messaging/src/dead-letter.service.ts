@@ -1,4 +1,4 @@
-import { asSystem, decodeCursor, encodeCursor, recordAudit } from '@safeguard/persistence';
+import { asSystem, decodePosition, encodeCursor, recordAudit } from '@safeguard/persistence';
 import type { AccessContext, Transactions, Tx } from '@safeguard/persistence';
 import { newId, Problem } from '@safeguard/platform';
 import type { Clock } from '@safeguard/platform';
@@ -130,15 +130,9 @@ function viewOf({ deadLetterId, type, reason, error, attempts, queue, diedAt }: 
   return { deadLetterId, type, reason, error, attempts, queue, diedAt: diedAt.toISOString() };
 }
 
-const UUID = /^[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}$/i;
-const POSITION = /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{6}Z$/;
-
 function positionOf(cursor: string): readonly [string, string] {
-  const [diedAt, id] = decodeCursor(cursor, 2).map(String);
-  if (diedAt === undefined || id === undefined || !POSITION.test(diedAt) || !UUID.test(id)) {
-    throw new Problem('bad-cursor', 400, 'The cursor is not one that a list of this service gave.');
-  }
-  return [diedAt, id];
+  const { at, id } = decodePosition(cursor);
+  return [at, id];
 }
 
 async function found(tx: Tx, deadLetterId: string, lock: boolean): Promise<StoredDeadLetter> {

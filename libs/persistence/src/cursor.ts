@@ -7,15 +7,34 @@ export function encodeCursor(values: readonly CursorValue[]): string {
   return Buffer.from(JSON.stringify(values)).toString('base64url');
 }
 
+const UUID = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i;
+const INSTANT = /^(?!0000)\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3,6}Z$/;
+
+const badCursor = (): Problem => new Problem('bad-cursor', 400, 'The cursor is not one that a list of this service gave.');
+
+/** An instant as a list writes it, of a day that exists: `Date.parse` alone takes the 30th of February, which the database refuses. */
+export const isCursorInstant = (text: string): boolean =>
+  INSTANT.test(text) && !Number.isNaN(Date.parse(text)) && new Date(text).toISOString().startsWith(text.slice(0, 19));
+
+/** The database holds no NUL, so no list ends at one. */
+const isValue = (value: unknown): boolean => (typeof value === 'string' ? !value.includes('\0') : Number.isFinite(value));
+
 /** The values of a cursor made by `encodeCursor`; anything else is `bad-cursor` 400. */
 export function decodeCursor(text: string, length: number): CursorValue[] {
   try {
     const values: unknown = JSON.parse(Buffer.from(text, 'base64url').toString('utf8'));
-    if (Array.isArray(values) && values.length === length && values.every((value) => typeof value === 'string' || Number.isFinite(value))) {
+    if (Array.isArray(values) && values.length === length && values.every(isValue)) {
       return values as CursorValue[];
     }
   } catch {
     // Falls through: whatever it was, it is no cursor of ours.
   }
-  throw new Problem('bad-cursor', 400, 'The cursor is not one that a list of this service gave.');
+  throw badCursor();
+}
+
+/** Where a page ended in a list that is ordered by a time and an id; else `bad-cursor` 400. */
+export function decodePosition(cursor: string): { readonly at: string; readonly id: string } {
+  const [at = '', id = ''] = decodeCursor(cursor, 2).map(String);
+  if (!isCursorInstant(at) || !UUID.test(id)) throw badCursor();
+  return { at, id };
 }

@@ -2,7 +2,7 @@ import { Injectable } from '@nestjs/common';
 import type { Purpose } from '@safeguard/contracts';
 import { isAllowed, isAllowedIn, isShown, purposeOf } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
-import { decodeCursor, encodeCursor, recordAudit, recordList, Transactions } from '@safeguard/persistence';
+import { decodeCursor, encodeCursor, isCursorInstant, recordAudit, recordList, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { Clock, Problem } from '@safeguard/platform';
 import { IdentityVault } from '../identity-vault/identity-vault.service.js';
@@ -21,12 +21,8 @@ import { isTurnOf } from './your-turn.js';
 
 const iso = (at: Date): string => at.toISOString();
 
-/** When something falls due, as a list writes it: a day that exists, to the microsecond, or never. */
-const isDue = (text: string): boolean =>
-  text === 'infinity' ||
-  (/^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{6}Z$/.test(text) &&
-    !Number.isNaN(Date.parse(text)) &&
-    new Date(Date.parse(text)).toISOString().startsWith(text.slice(0, 19)));
+/** When something falls due, as a list writes it: an instant, or never. */
+const isDue = (text: string): boolean => text === 'infinity' || isCursorInstant(text);
 
 /** Where the page before ended, in an order; `bad-cursor` 400 for what no list of this service gave. */
 function positionIn(cursor: string, order: ListOrder): readonly string[] {

@@ -4,7 +4,7 @@ import { ALERTS, AttentionCleared, AttentionRaised, messageOf } from '@safeguard
 import { purposeOf, rolesFor } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Outbox } from '@safeguard/messaging';
-import { decodeCursor, encodeCursor, recordAudit, recordList, Transactions } from '@safeguard/persistence';
+import { decodePosition, encodeCursor, recordAudit, recordList, Transactions } from '@safeguard/persistence';
 import { Clock, FieldProblems, newId, Problem } from '@safeguard/platform';
 import { actingRole } from '../act/acting-role.js';
 import { IdentityVault } from '../identity-vault/identity-vault.service.js';
@@ -78,8 +78,7 @@ export class SuspensionService {
   /** What binds the caller's authority; oversight and those who look after a person see all. */
   async list(caller: Caller, query: SuspensionQuery): Promise<SuspensionPage> {
     const limit = query.limit ?? PAGE;
-    const [at, id] = query.cursor === undefined ? [] : decodeCursor(query.cursor, 2);
-    const before = at === undefined ? null : positionOf(String(at), String(id));
+    const before = query.cursor === undefined ? null : decodePosition(query.cursor);
     const isAuthority = caller.roles.includes('officer') || caller.roles.includes('senior-officer');
     const filter = { authority: isAuthority ? caller.organisation : null, standing: query.standing ?? null };
     const rows = await this.transactions.run(caller, async (tx) => {
@@ -116,13 +115,6 @@ interface SealedOrder {
 function digestsOf({ reasons, document }: SealedOrder): { readonly words: string; readonly document: string | null } {
   const digest = (sealed: string): string => createHash('sha256').update(sealed).digest('hex');
   return { words: digest(reasons), document: document === null ? null : digest(document) };
-}
-
-function positionOf(at: string, id: string): { at: string; id: string } {
-  if (Number.isNaN(Date.parse(at)) || !/^[0-9a-f-]{36}$/.test(id)) {
-    throw new Problem('bad-cursor', 400, 'The cursor is not one that a list of this service gave.');
-  }
-  return { at, id };
 }
 
 const keyOf = (suspensionId: string): string => `AL-08:${suspensionId}`;

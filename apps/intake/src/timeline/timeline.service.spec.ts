@@ -1,3 +1,4 @@
+import { encodeCursor } from '@safeguard/persistence';
 import { ActingIntake, APPROVE } from '../../test/acting-intake.js';
 import { becomes, OLGA } from '../../test/case-file.js';
 
@@ -64,7 +65,14 @@ test('pages never skip nor repeat, and a cursor of something else is refused', a
   const backwards = [...latest.body.entries, ...before.body.entries].map(({ id }: { id: string }) => id);
   expect(backwards).toEqual([...all].reverse());
   const bad = ['nonsense', Buffer.from('[1,2]').toString('base64url'), Buffer.from(`["2026-01-01'; DROP", "x"]`).toString('base64url')];
-  for (const cursor of bad) {
+  const impossible = [
+    ...['2026-02-30T00:00:00', '2026-13-01T00:00:00', '2026-02-01T25:00:00', '0000-01-01T00:00:00'].map((at) => [
+      `${at}.000000Z`,
+      file.caseRef,
+    ]),
+    ['2026-02-01T00:00:00.000000Z', '-'.repeat(36)],
+  ];
+  for (const cursor of [...bad, ...impossible.map(encodeCursor)]) {
     expect((await intake.get('olga.officer', `/api/returns/${file.caseRef}/timeline?cursor=${cursor}`)).status).toBe(400);
   }
   expect((await intake.get('olga.officer', `/api/returns/${file.caseRef}/timeline?limit=0`)).status).toBe(422);

@@ -2,8 +2,8 @@ import { Injectable } from '@nestjs/common';
 import type { Role } from '@safeguard/contracts';
 import { isShown, purposeOf } from '@safeguard/identity';
 import type { Act, Caller } from '@safeguard/identity';
-import { decodeCursor, encodeCursor, recordAudit, Transactions } from '@safeguard/persistence';
-import { Clock, Problem } from '@safeguard/platform';
+import { decodePosition, encodeCursor, recordAudit, Transactions } from '@safeguard/persistence';
+import { Clock } from '@safeguard/platform';
 import type { ActKind } from '../act/act-kind.js';
 import { seenCase } from '../act/roles-on-case.service.js';
 import { IdentityVault } from '../identity-vault/identity-vault.service.js';
@@ -18,8 +18,6 @@ export interface TimelinePage {
 }
 
 const DEFAULT_LIMIT = 50;
-const POSITION = /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{6}Z$/;
-const UUID = /^[0-9a-f-]{36}$/;
 
 /** Who did what, when, and what it changed; nobody is named. Looking is on record. */
 @Injectable()
@@ -57,10 +55,7 @@ export class TimelineService {
 }
 
 function positionOf(cursor: string): readonly [string, string] {
-  const [at, id] = decodeCursor(cursor, 2);
-  if (typeof at !== 'string' || typeof id !== 'string' || !POSITION.test(at) || !UUID.test(id)) {
-    throw new Problem('bad-cursor', 400, 'This cursor is not one of this list.');
-  }
+  const { at, id } = decodePosition(cursor);
   return [at, id];
 }
 

@@ -4,7 +4,7 @@ import type { AttentionRaised, OrganisationCalendar, Severity } from '@safeguard
 import { SIDES } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { erasedAmong, Outbox } from '@safeguard/messaging';
-import { asSystem, decodeCursor, encodeCursor, recordAudit, SYSTEM, Transactions } from '@safeguard/persistence';
+import { asSystem, decodePosition, encodeCursor, recordAudit, SYSTEM, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { Clock, newId, Problem } from '@safeguard/platform';
 import type { PageQuery } from '@safeguard/platform';
@@ -89,7 +89,7 @@ export class AlertService {
 
   async list(caller: Caller, page: AlertPageDto): Promise<AlertPage> {
     const limit = page.limit ?? PAGE;
-    const before = page.cursor === undefined ? null : positionOf(page.cursor);
+    const before = page.cursor === undefined ? null : decodePosition(page.cursor);
     const filter = {
       tags: tagsOf(caller),
       states: page.state ?? ['open', 'acknowledged'],
@@ -107,7 +107,7 @@ export class AlertService {
   /** What an alert that stands for many stands for. */
   async members(caller: Caller, alertId: string, page: PageQuery): Promise<AlertPage> {
     const limit = page.limit ?? PAGE;
-    const before = page.cursor === undefined ? null : positionOf(page.cursor);
+    const before = page.cursor === undefined ? null : decodePosition(page.cursor);
     return this.transactions.run(caller, async (tx) => {
       if ((await readAlert(tx, alertId, tagsOf(caller), false)) === undefined) throw notFound();
       const rows = await listMembers(tx, alertId, before, limit);
@@ -191,12 +191,6 @@ function writeOf(attention: AttentionRaised, at: Date, calendars: readonly Organ
 
 function severitiesFrom(least: Severity | undefined): readonly Severity[] {
   return least === undefined ? SEVERITIES : SEVERITIES.slice(SEVERITIES.indexOf(least));
-}
-
-function positionOf(cursor: string): { at: string; id: string } {
-  const [at, id] = decodeCursor(cursor, 2).map(String);
-  if (at !== undefined && id !== undefined && !Number.isNaN(Date.parse(at)) && /^[0-9a-f-]{36}$/.test(id)) return { at, id };
-  throw new Problem('bad-cursor', 400, 'The cursor is not one that a list of this service gave.');
 }
 
 /** A partner is in the country of origin: why an approval fell, and which safeguard or factor stands, is about the person (domain reference 8.5). */

@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
-import { decodeCursor, encodeCursor, SYSTEM, Transactions } from '@safeguard/persistence';
+import { decodePosition, encodeCursor, SYSTEM, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
-import { Clock, Problem } from '@safeguard/platform';
+import { Clock } from '@safeguard/platform';
 import type { PageQuery } from '@safeguard/platform';
 import { failureReason } from '../channel/failure-reason.js';
 import type { FailureReason } from '../channel/failure-reason.js';
@@ -43,7 +43,7 @@ export class DeliveryLog {
 
   async page(tx: Tx, webhookId: string, page: PageQuery): Promise<{ items: readonly Reasoned<LoggedDelivery>[]; nextCursor?: string }> {
     const limit = page.limit ?? PAGE;
-    const items = (await deliveryLog(tx, webhookId, page.cursor === undefined ? null : positionOf(page.cursor), limit)).map(withReason);
+    const items = (await deliveryLog(tx, webhookId, page.cursor === undefined ? null : decodePosition(page.cursor), limit)).map(withReason);
     const last = items.length === limit ? items.at(-1) : undefined;
     return last === undefined ? { items } : { items, nextCursor: encodeCursor([last.createdAt.toISOString(), last.deliveryId]) };
   }
@@ -52,10 +52,4 @@ export class DeliveryLog {
   async endFailure(tx: Tx, webhookId: string): Promise<void> {
     await this.receivers.succeeded(tx, laneOf('webhook', webhookId));
   }
-}
-
-function positionOf(cursor: string): { at: string; id: string } {
-  const [at, id] = decodeCursor(cursor, 2).map(String);
-  if (at !== undefined && id !== undefined && !Number.isNaN(Date.parse(at)) && /^[0-9a-f-]{36}$/.test(id)) return { at, id };
-  throw new Problem('bad-cursor', 400, 'The cursor is not one that a list of this service gave.');
 }

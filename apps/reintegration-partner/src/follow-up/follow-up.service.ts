@@ -3,7 +3,7 @@ import { FollowUpOverdue, FollowUpRecorded, messageOf } from '@safeguard/contrac
 import type { Audience } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
 import { Outbox } from '@safeguard/messaging';
-import { asSystem, decodeCursor, encodeCursor, recordAudit, recordList, SYSTEM, Transactions } from '@safeguard/persistence';
+import { asSystem, decodePosition, encodeCursor, recordAudit, recordList, SYSTEM, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { Clock, FieldProblems, newId, NotYours, Problem } from '@safeguard/platform';
 import type { PageQuery } from '@safeguard/platform';
@@ -133,12 +133,8 @@ export class FollowUpService {
 
   async list(caller: Caller, page: PageQuery): Promise<FollowUpPage> {
     const limit = page.limit ?? PAGE;
-    const [at, id] = page.cursor === undefined ? [] : decodeCursor(page.cursor, 2).map(String);
-    if (at !== undefined && id !== undefined && (Number.isNaN(Date.parse(at)) || !/^[0-9a-f-]{36}$/.test(id))) {
-      throw new Problem('bad-cursor', 400, 'The cursor is not one that a list of this service gave.');
-    }
     const isLiaison = caller.roles.includes('partner-liaison') && !caller.roles.includes('partner-coordinator');
-    const after = at === undefined || id === undefined ? null : { at, id };
+    const after = page.cursor === undefined ? null : decodePosition(page.cursor);
     const rows = await this.transactions.run(caller, async (tx) => {
       const open = await openFollowUps(tx, isLiaison ? null : caller.organisation, after, limit);
       const shown = open.map(({ caseRef }) => caseRef);

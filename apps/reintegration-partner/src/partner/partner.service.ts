@@ -65,7 +65,7 @@ export class PartnerService {
   async list(caller: Caller, page: PartnerPageDto): Promise<{ items: readonly PartnerShown[]; nextCursor?: string }> {
     const limit = page.limit ?? PAGE;
     const [name, id] = page.cursor === undefined ? [] : decodeCursor(page.cursor, 2).map(String);
-    if (id !== undefined && !/^[0-9a-f-]{36}$/.test(id))
+    if (id !== undefined && !/^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/.test(id))
       throw new Problem('bad-cursor', 400, 'The cursor is not one that a list of this service gave.');
     const filter = {
       country: page.country ?? null,

@@ -5,7 +5,7 @@ import { GOES_ON, IS_LIVE } from './support-case.js';
 import { NEED } from './support-case.queries.js';
 
 /** Position after which a page begins: when it was offered (or made, or the person arrives), and the id. */
-export interface Position {
+interface Position {
   readonly at: string;
   readonly id: string;
 }

@@ -3,16 +3,15 @@ import { PARTNER_ROLES, SERVICES } from '@safeguard/contracts';
 import type { ServiceCode } from '@safeguard/contracts';
 import { isAllowedIn, purposeOf, toldToPartner } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
-import { decodeCursor, encodeCursor, recordAudit, recordList, SYSTEM, Transactions } from '@safeguard/persistence';
+import { decodePosition, encodeCursor, recordAudit, recordList, SYSTEM, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
-import { Clock, dayOf, NotYours, Problem } from '@safeguard/platform';
+import { Clock, dayOf, NotYours } from '@safeguard/platform';
 import { CatalogueService } from '../catalogue/catalogue.service.js';
 import { partnerView } from './offer-view.js';
 import type { OfferedRequest, PartnerView, ServiceLabel } from './offer-view.js';
 import type { SupportRequestPage, SupportRequestPageDto } from './support-request.dto.js';
 import { supportOnRecord } from './support-on-record.queries.js';
 import { offeredRequest, offeredRequests, requestOfAuthority, requestOfOffer, requestsOfAuthority } from './support-request.queries.js';
-import type { Position } from './support-request.queries.js';
 
 const PAGE = 50;
 
@@ -27,7 +26,7 @@ export class SupportRequestService {
 
   async list(caller: Caller, page: SupportRequestPageDto): Promise<SupportRequestPage> {
     const limit = page.limit ?? PAGE;
-    const after = page.cursor === undefined ? null : positionOf(page.cursor);
+    const after = page.cursor === undefined ? null : decodePosition(page.cursor);
     const caseRef = page.caseRef ?? null;
     return this.transactions.run(caller, async (tx) => {
       if (isPartner(caller)) {
@@ -103,13 +102,6 @@ const positionIn = ({ offeredAt, scheduledArrivalAt }: OfferedRequest, arriving:
   arriving ? (scheduledArrivalAt ?? offeredAt) : offeredAt;
 
 /** Positions are microseconds in the database and milliseconds here; offers carry milliseconds only. */
-function positionOf(cursor: string): Position {
-  const [at, id] = decodeCursor(cursor, 2).map(String);
-  const isPosition = at !== undefined && id !== undefined && /^\d{4}-\d\d-\d\dT[\d:.]+Z$/.test(at) && /^[0-9a-f-]{36}$/.test(id);
-  if (!isPosition) throw new Problem('bad-cursor', 400, 'The cursor is not one that a list of this service gave.');
-  return { at, id };
-}
-
 function pageOf(items: readonly object[], positions: readonly { readonly at: string | Date; readonly id: string }[]): SupportRequestPage {
   const last = positions.at(-1);
   return last === undefined ? { items } : { items, nextCursor: encodeCursor([new Date(last.at).toISOString(), last.id]) };

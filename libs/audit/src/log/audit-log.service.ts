@@ -1,4 +1,4 @@
-import { decodeCursor, encodeCursor } from '@safeguard/persistence';
+import { decodeCursor, encodeCursor, isCursorInstant } from '@safeguard/persistence';
 import type { AccessContext, Transactions, Tx } from '@safeguard/persistence';
 import { FieldProblems, Problem } from '@safeguard/platform';
 import type { Clock, PageQuery } from '@safeguard/platform';
@@ -153,7 +153,7 @@ const onlyOrganisation = ({ roles, organisation }: AccessContext, { subject, act
 
 function positionOf(cursor: string): [string, string] {
   const [at, entry] = decodeCursor(cursor, 2);
-  if (typeof at !== 'string' || Number.isNaN(Date.parse(at)) || !/^\d{1,18}$/.test(String(entry))) {
+  if (typeof at !== 'string' || !isCursorInstant(at) || !/^\d{1,18}$/.test(String(entry))) {
     throw new Problem('bad-cursor', 400, 'The cursor is not one that a list of this service gave.');
   }
   return [at, String(entry)];
