@@ -8957,7 +8957,7 @@ export interface paths {
                         "application/json": components["schemas"]["AskedEvidenceDto"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/not-submitted`, `/problems/case-ended`, `/problems/origin-not-consented`, `/problems/invalid-fields` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/not-submitted`, `/problems/case-ended`, `/problems/origin-not-consented`, `/problems/asylum-open`, `/problems/invalid-fields` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -9048,7 +9048,7 @@ export interface paths {
                         "application/json": components["schemas"]["AskedEvidenceDto"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/request-over`, `/problems/request-outdated`, `/problems/origin-not-consented` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/request-over`, `/problems/request-outdated`, `/problems/origin-not-consented`, `/problems/asylum-open` */
                 default: {
                     headers: {
                         [name: string]: unknown;

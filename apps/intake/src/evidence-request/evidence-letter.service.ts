@@ -5,7 +5,7 @@ import { Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { Clock } from '@safeguard/platform';
 import { CaseVaults } from '../evidence-file/case-vaults.service.js';
-import { findRequest, linkOfLetter, missingConsent, requestBehind } from './evidence-request.queries.js';
+import { findRequest, linkOfLetter, obstacleToAsking, requestBehind } from './evidence-request.queries.js';
 import { letterText } from './letter-text.js';
 import { linkRefusal } from './request-status.js';
 import type { LinkedRequest } from './request-status.js';
@@ -46,7 +46,7 @@ export class EvidenceLetterService {
     const vault = request && (await this.vaults.open(tx, [request.returnId])).get(request.returnId);
     if (request === undefined || vault === undefined) return undefined;
     const { email, persons } = vault.open(`request:${link.requestId}`, request.sealed);
-    if ((await missingConsent(tx, request, persons)) !== null) return undefined;
+    if ((await obstacleToAsking(tx, request, persons)) !== null) return undefined;
     const language = isLanguage(request.language) ? request.language : 'en';
     return { wanted: true, address: email, language, ...letterText(language, request, this.links.pathOf(link)) };
   }

@@ -22,7 +22,7 @@ export class EvidenceRequestController {
   @Allows('return.ask-evidence')
   @Idempotent()
   @ApiCreatedResponse({ type: AskedEvidenceDto })
-  @ApiProblems('not-found', 'not-submitted', 'case-ended', 'origin-not-consented', 'invalid-fields')
+  @ApiProblems('not-found', 'not-submitted', 'case-ended', 'origin-not-consented', 'asylum-open', 'invalid-fields')
   ask(
     @CurrentCaller() caller: Caller,
     @Param('caseRef', ParseUUIDPipe) caseRef: string,
@@ -46,7 +46,7 @@ export class EvidenceRequestController {
   @Allows('return.ask-evidence')
   @Idempotent()
   @ApiOkResponse({ type: AskedEvidenceDto })
-  @ApiProblems('not-found', 'request-over', 'request-outdated', 'origin-not-consented')
+  @ApiProblems('not-found', 'request-over', 'request-outdated', 'origin-not-consented', 'asylum-open')
   remind(
     @CurrentCaller() caller: Caller,
     @Param('caseRef', ParseUUIDPipe) caseRef: string,

@@ -54,14 +54,31 @@ export async function countPersons(tx: Tx, returnId: string, personRefs: readonl
   return rows[0]?.count ?? 0;
 }
 
-/** The consent that this request needs and that the person who returns, or somebody who is named, has not given, or that the facts deny; null: none is missing. */
-export async function missingConsent(
+/** By the facts, which are ahead of the review, or by the newest review, which knows whether a paper bears them out. */
+async function isAsylumOpen(tx: Tx, returnId: string): Promise<boolean> {
+  const rows = await tx.query<{ open: boolean }[]>(
+    `SELECT CASE coalesce(v.facts ->> 'asylumStatus', 'unknown') WHEN 'none' THEN false WHEN 'refused-final' THEN false
+              WHEN 'protected' THEN NOT v.own_wish ELSE NOT v.facts @> '{"responsibleStateTransfer": "yes"}' END
+            OR (SELECT r.safeguards -> 'open' @> '[{"code": "SG-20"}]' FROM risk_review r
+                 WHERE r.return_id = $1 ORDER BY r.revision DESC, r.version DESC LIMIT 1) IS TRUE AS open
+       FROM planned_return p JOIN return_revision v USING (return_id, revision) WHERE p.return_id = $1`,
+    [returnId],
+  );
+  return rows[0]?.open !== false;
+}
+
+/**
+ * Why this is not asked in the country of origin; null: it may be. SG-20: while that stands its authorities are told nothing, whatever was
+ * agreed to (domain reference 3.4, 10). Else the consent that the person who returns, or somebody who is named, has not given, or that the facts deny.
+ */
+export async function obstacleToAsking(
   tx: Tx,
   { returnId, issuerRole, kinds }: Pick<EvidenceRequest, 'returnId' | 'issuerRole' | 'kinds'>,
   named: readonly { readonly personRef: string }[],
-): Promise<string | null> {
+): Promise<'SG-20' | 'CN-02' | 'CN-03' | null> {
   const code = consentToAsk(issuerRole, kinds, named.length > 0);
   if (code === null) return null;
+  if (code === 'CN-03' && (await isAsylumOpen(tx, returnId))) return 'SG-20';
   const rows = await tx.query<{ stands: boolean | null }[]>(
     `SELECT bool_and(consent_stands(n.return_id, n.person_ref, $2) AND NOT v.facts @> $4) AS stands
        FROM person n JOIN planned_return p USING (return_id) JOIN return_revision v USING (return_id, revision)

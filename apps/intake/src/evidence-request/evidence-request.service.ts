@@ -13,7 +13,7 @@ import { base64 } from '../identity-vault/case-seal.js';
 import { addDays } from '../facts/evidence-in-force.js';
 import type { CaseStanding } from '../planned-return/case-standing.js';
 import type { AskedEvidenceDto, AskEvidenceDto, ConcernedPersonDto } from './evidence-request.dto.js';
-import { countPersons, endRequest, findRequest, insertRequest, missingConsent, renewLink } from './evidence-request.queries.js';
+import { countPersons, endRequest, findRequest, insertRequest, obstacleToAsking, renewLink } from './evidence-request.queries.js';
 import { notIssuedBy } from './linked-kind.js';
 import { linkEnd, statusOf } from './request-status.js';
 import type { EvidenceRequest } from './request-status.js';
@@ -33,7 +33,7 @@ export class EvidenceRequestService {
     private readonly directories: Directories,
   ) {}
 
-  /** Whoever asks never has the link: it would let them sign what they want to read. It goes to the issuer by letter. `origin-not-consented` 409. */
+  /** Whoever asks never has the link: it would let them sign what they want to read. It goes to the issuer by letter. `origin-not-consented`, `asylum-open` 409. */
   ask(caller: Caller, caseRef: string, dto: AskEvidenceDto): Promise<AskedEvidenceDto> {
     const persons = dto.persons ?? []; // null where a form left it out
     const refs = persons.map(({ personRef }) => personRef);
@@ -41,7 +41,7 @@ export class EvidenceRequestService {
       refuseImpossible(dto, dayOf(now));
       this.refuseColleagues(dto.email);
       await refuseStrangers(tx, returnId, persons);
-      await refuseUnconsented(tx, { ...dto, returnId }, persons);
+      await refuseTellingOrigin(tx, { returnId, issuerRole: dto.issuerRole, kinds: dto.kinds }, persons);
       return refs;
     };
     const ask = async (tx: Tx, standing: CaseStanding, now: Date): Promise<Performed<AskedEvidenceDto>> => {
@@ -66,7 +66,7 @@ export class EvidenceRequestService {
     return this.cases.perform(caller, { caseRef, right: RIGHT }, ask, refuse);
   }
 
-  /** Sends the issuer a new link; the one before does nothing any more. `request-outdated`, `origin-not-consented` 409. */
+  /** Sends the issuer a new link; the one before does nothing any more. `request-outdated`, `origin-not-consented`, `asylum-open` 409. */
   remind(caller: Caller, caseRef: string, requestId: string): Promise<AskedEvidenceDto> {
     return this.onOpen<AskedEvidenceDto>(caller, caseRef, requestId, async (tx, request, now, standing) => {
       const vault = (await this.vaults.open(tx, [request.returnId])).get(request.returnId);
@@ -74,7 +74,7 @@ export class EvidenceRequestService {
       const hoped = request.kinds.map((kind) => ({ kind, outcome: 'favourable' }));
       if (asked !== undefined && isForAnotherPlace(hoped, asked, standing))
         throw new Problem('request-outdated', 409, 'This was asked for another place than the return leads to now.');
-      await refuseUnconsented(tx, request, asked?.persons ?? []);
+      await refuseTellingOrigin(tx, request, asked?.persons ?? []);
       const expiresAt = linkEnd(request.dueOn, now);
       const letterId = newId();
       await renewLink(tx, requestId, letterId, expiresAt);
@@ -146,10 +146,12 @@ async function refuseStrangers(tx: Tx, returnId: string, persons: readonly Conce
   throw new FieldProblems([{ pointer: '#/persons', rule: 'person-known', detail: 'must be persons of this return' }]);
 }
 
-async function refuseUnconsented(...asking: Parameters<typeof missingConsent>): Promise<void> {
-  const consent = await missingConsent(...asking);
-  if (consent === null) return;
+async function refuseTellingOrigin(...asking: Parameters<typeof obstacleToAsking>): Promise<void> {
+  const obstacle = await obstacleToAsking(...asking);
+  if (obstacle === null) return;
+  if (obstacle === 'SG-20')
+    throw new Problem('asylum-open', 409, 'No authority in the country of origin is asked while the question of asylum is open (SG-20).');
   throw new Problem('origin-not-consented', 409, 'Nobody in the country of origin is asked about a person without their consent.', {
-    consent,
+    consent: obstacle,
   });
 }

@@ -7,7 +7,9 @@ import { baselineEvidence, baselineFacts, baselineWindow, SIGNED, until } from '
 import request from 'supertest';
 import type { Response, Test } from 'supertest';
 import { ActingIntake } from '../../test/acting-intake.js';
+import { addReview } from '../../test/case-file.js';
 import { pdf } from '../../test/file-services.js';
+import { safeguards } from '../../test/standing.js';
 import type { AskedEvidenceDto } from './evidence-request.dto.js';
 import { REQUEST_TEXTS } from './request-texts.js';
 
@@ -109,6 +111,36 @@ test.each([
   expect(await show(link)).toMatchObject({ status: 410, text: expect.not.stringContaining('4711') });
   expect(await letterOf(requestId)).toMatchObject({ wanted: false });
   expect((await intake.act('olga.officer', of, `evidence-requests/${requestId}/reminder`, {}, {})).body).toMatchObject(refusal);
+});
+
+test('no authority in the country of origin is asked while SG-20 stands, whatever the person has agreed to', async () => {
+  const of = await registered();
+  const path = `/api/returns/${of.caseRef}`;
+  const asked = { kinds: ['EV-20'], issuerRole: 'child-protection-authority' };
+  for (const code of ['CN-02', 'CN-03'])
+    await intake.post('olga.officer', `${path}/consents`, { personRef: of.personRef, code, given: true, ...SIGNED });
+  const { requestId, link } = await ask(of, asked);
+  const shownWith = async (facts: object): Promise<number> => {
+    const { revision } = (await intake.get('olga.officer', path)).body;
+    expect((await intake.send('patch', 'olga.officer', path, { facts }, { revision })).body).not.toHaveProperty('type');
+    return (await show(link)).status;
+  };
+  expect(await shownWith({ asylumStatus: 'pending' })).toBe(410);
+  expect(await letterOf(requestId)).toMatchObject({ wanted: false });
+  const refusal = { status: 409, type: '/problems/asylum-open' };
+  expect((await intake.act('olga.officer', of, `evidence-requests/${requestId}/reminder`, {}, {})).body).toMatchObject(refusal);
+  await expect(ask(of, asked)).rejects.toThrow(refusal.type);
+  // A partner is no authority, and a guardian is appointed here.
+  await ask(of, { ...asked, issuerRole: 'partner' });
+  await ask(of, { ...asked, kinds: ['EV-19'] });
+  expect(await shownWith({ asylumStatus: 'protected' })).toBe(200);
+  expect(await shownWith({ returnBasis: 'forced' })).toBe(410);
+  expect(await shownWith({ asylumStatus: 'refused-final' })).toBe(200);
+  // The review knows whether a paper bears that out.
+  const sql = 'SELECT return_id AS "returnId" FROM planned_return WHERE case_ref = $1';
+  const { rows } = await intake.outside.query<{ returnId: string }>(sql, [of.caseRef]);
+  await addReview(intake.projections, rows[0]!, { safeguards: safeguards({ open: [{ code: 'SG-20', effect: 'absolute-bar' }] }) });
+  expect((await show(link)).status).toBe(410);
 });
 
 test('without a consent a partner is asked what protection there is, about nobody, and an authority here for a guardian', async () => {

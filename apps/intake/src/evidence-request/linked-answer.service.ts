@@ -17,7 +17,7 @@ import { NO_PATCH } from '../planned-return/read-patch.js';
 import { RevisionService } from '../planned-return/revision.service.js';
 import { isForAnotherPlace } from './another-place.js';
 import { missingFields, mistakesOf, recordOf } from './answered-form.js';
-import { findRequest, missingConsent, noteAnswer, requestBehind } from './evidence-request.queries.js';
+import { findRequest, obstacleToAsking, noteAnswer, requestBehind } from './evidence-request.queries.js';
 import { readForm } from './posted-form.loader.js';
 import type { PostedForm } from './posted-form.loader.js';
 import { messagePage, requestPage } from './request-page.js';
@@ -130,7 +130,7 @@ export class LinkedAnswerService {
       const { kinds, issuerRole, linkExpiresAt: expiresAt, caseRef } = request;
       const sealed = vault.open(`request:${link.requestId}`, request.sealed);
       const persons = await this.namesOf(sealed);
-      if ((await missingConsent(tx, request, persons)) !== null) throw new LinkOver('revoked');
+      if ((await obstacleToAsking(tx, request, persons)) !== null) throw new LinkOver('revoked');
       const asked = { authority, reference: caseRef.slice(0, 8), kinds, issuerRole, persons, expiresAt, today: dayOf(now) };
       const language = languageOfKnown(reader, [request.language]);
       return { link, caller, language, asked, caseRef, sealed };
