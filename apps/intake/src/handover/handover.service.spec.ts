@@ -240,6 +240,31 @@ test('CN-02: an adult who travels along is named to the partner only with her or
   expect(await named()).toEqual(['principal', 'sibling', 'child']);
   await say(file, 'CN-02', false, child);
   expect(await named()).toEqual(['principal', 'sibling']);
+
+  // Another birth date makes somebody else of the child on file, and is nobody's yes.
+  const persons = [
+    { role: 'principal' },
+    { role: 'accompanying', personRef: sibling },
+    { ...along('child', '2018-01-02'), personRef: child },
+  ];
+  const { revision } = (await intake.get('olga.officer', `/api/returns/${file.caseRef}`)).body;
+  const anew = await intake.send('patch', 'sara.senior', `/api/returns/${file.caseRef}`, { persons }, { revision });
+  expect(anew.body.persons[2].personRef).not.toBe(child);
+  await intake.act('olga.officer', file, 'departure-outside', { by: 'person', knownThrough: 'person', account: 'Left alone.' }, {});
+  expect(await named()).toEqual(['principal', 'sibling']);
+  await say(file, 'CN-02', true, anew.body.persons[2].personRef);
+  expect(await named()).toEqual(['principal', 'sibling', 'child']);
+});
+
+test('of a no and a yes at one instant, as two forms of one day have it, the no counts whichever is typed in last', async () => {
+  const file = await registered({ threatsReceived: 'yes' });
+  await intake.act('omar.officer', file, 'decision', APPROVE);
+  const path = `/api/returns/${file.caseRef}`;
+  const word = { personRef: file.principal, code: 'CN-04', happenedAt: intake.clock.now().toISOString(), ...SIGNED };
+  expect((await intake.post('olga.officer', `${path}/consents`, { ...word, given: false })).status).toBe(201);
+  expect((await intake.post('sara.senior', `${path}/consents`, { ...word, given: true })).status).toBe(201);
+  expect((await read('carla.coordinator', file)).body.history).toBeNull();
+  expect((await intake.get('olga.officer', path)).body.consents).toContainEqual(expect.objectContaining({ code: 'CN-04', given: false }));
 });
 
 test('no message that leaves for an approval names the person', async () => {

@@ -179,6 +179,7 @@ import { ErasedOneOfAFamily1773100000300 } from './1773100000300-erased-one-of-a
 import { CorrectedDiversion1773100000301 } from './1773100000301-corrected-diversion.js';
 import { SafeguardsOfAFew1774000000200 } from './1774000000200-safeguards-of-a-few.js';
 import { CopiesOfReports1774000000300 } from './1774000000300-copies-of-reports.js';
+import { NoToThePartnerHolds1774100000200 } from './1774100000200-no-to-the-partner-holds.js';
 
 /** Intake's schema, oldest first. */
 
@@ -361,6 +362,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   CorrectedDiversion1773100000301,
   SafeguardsOfAFew1774000000200,
   CopiesOfReports1774000000300,
+  NoToThePartnerHolds1774100000200,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

@@ -1324,6 +1324,7 @@ describe('consents and invitations', () => {
     expect([back.status, back.body.revision]).toEqual([201, 2]);
     expect((await intake.said('return.revised'))[0]!.body['facts']).toMatchObject({ consentStatus: 'withdrawn' });
     expect((await intake.said('attention.raised')).map(({ body }) => body['code'])).toContain('AL-15');
+    intake.clock.advance({ minutes: 1 }); // of two words at one instant the no counts
     // Said alone, a new yes is on record and changes nothing: a consent counts with its paper (EV-12).
     expect((await agreesAgain(caseRef, personRef)).body.revision).toBe(2);
     expect((await consent(caseRef, { personRef, code: 'CN-07', given: true })).body.revision).toBe(2);

@@ -183,7 +183,7 @@ export async function loadDetail(tx: Tx, returnId: string): Promise<DetailRow | 
                       ORDER BY f.fact, a.recorded_at DESC) q) AS asked,
             (SELECT json_agg(json_build_object('personRef', c.person_ref, 'code', c.code, 'given', c.given, 'at', c.at) ORDER BY c.code)
                FROM (SELECT DISTINCT ON (x.person_ref, x.code) x.* FROM consent x WHERE x.return_id = p.return_id
-                      ORDER BY x.person_ref, x.code, x.at DESC, x.consent_id DESC) c) AS consents
+                      ORDER BY x.person_ref, x.code, x.at DESC, x.given, x.consent_id DESC) c) AS consents
        FROM planned_return p JOIN return_revision v ON v.return_id = p.return_id AND v.revision = p.revision
       WHERE p.return_id = $1`,
     [returnId],
