@@ -267,6 +267,17 @@ test('of a no and a yes at one instant, as two forms of one day have it, the no 
   expect((await intake.get('olga.officer', path)).body.consents).toContainEqual(expect.objectContaining({ code: 'CN-04', given: false }));
 });
 
+test('a yes from a clock that is ahead does not outrank the no that follows it', async () => {
+  const file = await registered({ threatsReceived: 'yes' });
+  await intake.act('omar.officer', file, 'decision', APPROVE);
+  const happenedAt = new Date(intake.clock.now().getTime() + 100_000).toISOString();
+  const yes = { personRef: file.principal, code: 'CN-04', given: true, happenedAt, ...SIGNED };
+  await intake.post('olga.officer', `/api/returns/${file.caseRef}/consents`, yes);
+  expect((await read('carla.coordinator', file)).body.history).not.toBeNull();
+  await say(file, 'CN-04', false);
+  expect((await read('carla.coordinator', file)).body.history).toBeNull();
+});
+
 test('no message that leaves for an approval names the person', async () => {
   const file = await registered();
   await intake.act('omar.officer', file, 'decision', APPROVE);

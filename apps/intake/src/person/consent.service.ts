@@ -121,7 +121,8 @@ export class ConsentService {
         returnId: standing.returnId,
         textVersion: textVersion ?? null,
         language: language ?? null,
-        at: recorded.happenedAt,
+        // A yes from a clock that is ahead would outrank the no of the next minute.
+        at: given && recorded.happenedAt > recorded.recordedAt ? recorded.recordedAt : recorded.happenedAt,
         actId: recorded.actId,
       };
       // Whoever spoke for the person: somebody outside the authority looks at it.
