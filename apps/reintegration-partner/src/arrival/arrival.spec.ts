@@ -744,12 +744,47 @@ describe('follow-ups', () => {
     expect(new Set(alarms.map(({ dedupeKey }) => dedupeKey)).size).toBe(2);
   });
 
+  const twoMissed = async (caseRef: string) => {
+    await service.settled();
+    return service.left<AttentionRaised>(AttentionRaised, (each) => each.caseRef === caseRef && each.reasons.includes('two-missed'));
+  };
+
+  test('an extra visit at which nobody was reached is missed in its turn, with the one before it and the one after', async () => {
+    const [seen, unseen] = [await arrived(), await arrived()];
+    await report((await followUps(seen))[0]?.id ?? '');
+    service.clock.set('2027-05-04T09:00:00.000Z');
+    await service.due();
+    const taken = { contact: 'not-reached', safety: 'unknown', retrafficking: 'suspected' };
+    for (const caseRef of [seen, unseen]) await report((await followUps(caseRef))[1]?.id ?? '', taken);
+    expect([(await twoMissed(seen)).length, (await twoMissed(unseen)).length]).toEqual([0, 1]);
+    service.clock.set('2027-07-04T14:00:00.000Z');
+    await service.due();
+    expect(await twoMissed(seen)).toHaveLength(1);
+  });
+
+  test('two in a row are missed also where the partner changed in between', async () => {
+    const caseRef = await arrived();
+    const [first, second] = await followUps(caseRef);
+    const silence = { contact: 'not-reached', safety: 'unknown', retrafficking: 'unknown' };
+    await report(first?.id ?? '', silence);
+    // As a hand-over leaves it: shown to neither.
+    await service.db.query('UPDATE follow_up SET organisation = NULL WHERE follow_up_id = $1', [first?.id]);
+    service.clock.set('2027-06-23T09:00:00.000Z');
+    await report(second?.id ?? '', silence);
+    expect(await twoMissed(caseRef)).toHaveLength(1);
+  });
+
   test('the person who wants no more visits gets none (CN-05)', async () => {
     const caseRef = await arrived();
     const plan = await followUps(caseRef);
     expect((await report(plan[0]?.id ?? '', { wish: 'stop' })).body).toMatchObject({ stopped: true, last: true });
     expect((await followUps(caseRef)).map((each) => each.state)).toEqual(['recorded', 'stopped', 'stopped', 'stopped']);
-    expect((await report(plan[1]?.id ?? '')).body.type).toBe('/problems/monitoring-stopped');
+    // Danger is not heard here any more: they are told where, and it is heard there.
+    const detail = expect.stringContaining(`POST /api/returns/${caseRef}/concern`) as unknown;
+    for (const [at, slug] of ['already-reported', 'monitoring-stopped'].entries())
+      expect((await report(plan[at]?.id ?? '', { safety: 'harmed' })).body).toMatchObject({ type: `/problems/${slug}`, detail, caseRef });
+    expect((await service.call(CASEWORKER, 'post', `/api/returns/${caseRef}/concern`, { safety: 'harmed' })).status).toBe(201);
+    await alarm(caseRef, 'AL-19', 'critical');
   });
 
   test('CN-05 taken back at the authority stops the visits too, at home or still on the way, and nobody is reminded of one', async () => {

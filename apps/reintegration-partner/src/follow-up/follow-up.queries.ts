@@ -193,6 +193,13 @@ export function dueFollowUps(tx: Tx, at: Date, limit: number): Promise<{ followU
   );
 }
 
+/** When it was reported or missed, whichever came first: by position an extra one would stand before all the others. */
+const turnOf = (row: string): string => `least(${row}.reported_at, ${row}.overdue_at)`;
+/** The follow-up before `f` was missed: overdue, or nobody was reached. */
+const MISSED_BEFORE = `coalesce((SELECT p.state = 'overdue' OR p.not_reached FROM follow_up p
+  WHERE p.case_ref = f.case_ref AND p.state <> 'stopped' AND (${turnOf('p')}, p.position) < (${turnOf('f')}, f.position)
+  ORDER BY ${turnOf('p')} DESC, p.position DESC LIMIT 1), false)`;
+
 /** Makes it overdue if it still is; says whether the one before it was missed too. */
 export async function markOverdue(
   tx: Tx,
@@ -202,20 +209,16 @@ export async function markOverdue(
   const [rows] = await tx.query<[(FollowUpRow & { missedBefore: boolean })[], number]>(
     `UPDATE follow_up f SET state = 'overdue', wake_at = NULL WHERE follow_up_id = $1 AND wake_at <= $2 AND state = 'planned'
      RETURNING ${COLUMNS.replaceAll(/\b(follow_up_id|case_ref|partner_id|by_liaison|due_at)\b/g, 'f.$1')},
-       coalesce((SELECT p.state = 'overdue' OR p.not_reached FROM follow_up p
-         WHERE p.case_ref = f.case_ref AND p.position < f.position AND p.state <> 'stopped' ORDER BY p.position DESC LIMIT 1), false) AS "missedBefore"`,
+       ${MISSED_BEFORE} AS "missedBefore"`,
     [followUpId, at],
   );
   return rows[0];
 }
 
-/** The follow-up before it was missed: overdue, or nobody was reached. */
-export async function missedBefore(tx: Tx, caseRef: string, position: number): Promise<boolean> {
-  const rows = await tx.query<{ missed: boolean }[]>(
-    `SELECT coalesce(state = 'overdue' OR not_reached, false) AS missed FROM follow_up
-     WHERE case_ref = $1 AND position < $2 AND state <> 'stopped' ORDER BY position DESC LIMIT 1`,
-    [caseRef, position],
-  );
+export async function missedBefore(tx: Tx, followUpId: string): Promise<boolean> {
+  const rows = await tx.query<{ missed: boolean }[]>(`SELECT ${MISSED_BEFORE} AS missed FROM follow_up f WHERE follow_up_id = $1`, [
+    followUpId,
+  ]);
   return rows[0]?.missed ?? false;
 }
 

@@ -180,7 +180,8 @@ export class FollowUpService {
       // Known here at once: the authority may say in one breath that the person wanted no visits, and wants them again.
       if (stopped) await this.decline(tx, [caseRef]);
       const last = (await remaining(tx, caseRef)) === 0;
-      const messages = await this.saidBy(tx, followUp, { adverse, notReached }, at);
+      // A partner does not see the visits of the one before it.
+      const messages = await asSystem(tx, () => this.saidBy(tx, followUp, { adverse, notReached }, at));
       const { month } = followUp;
       messages.push(
         messageOf(FollowUpRecorded, {
@@ -207,8 +208,15 @@ export class FollowUpService {
   }
 
   private check(followUp: FollowUpRow, caller: Caller, dto: FollowUpReportDto, at: Date): void {
-    if (followUp.state === 'recorded') throw new Problem('already-reported', 409, 'This follow-up is on record already.');
-    if (followUp.state === 'stopped') throw new Problem('monitoring-stopped', 409, 'No more visits are made to this person.');
+    const { caseRef, partnerId, state } = followUp;
+    // Whoever tells of danger here must not think that help is called.
+    const unheard = (slug: string, why: string): Problem =>
+      new Problem(slug, 409, `${why} This report has alerted nobody: tell of danger with POST /api/returns/${caseRef}/concern.`, {
+        caseRef,
+        partnerId,
+      });
+    if (state === 'recorded') throw unheard('already-reported', 'This follow-up is on record already.');
+    if (state === 'stopped') throw unheard('monitoring-stopped', 'No more visits are made to this person.');
     // Danger and a no are always heard.
     const from = reportableFrom(followUp);
     if (at < from && !tellsOfDanger(dto) && dto.wish !== 'stop') {
@@ -232,7 +240,7 @@ export class FollowUpService {
     if (!found.notReached) {
       const silent = [followUpId, ...(await missedOnes(tx, caseRef))];
       messages.push(...silent.map((each) => attentionCleared(missedKey(each), at)));
-    } else if (await missedBefore(tx, caseRef, followUp.position)) messages.push(alarm(missedKey(followUpId), ['two-missed', 'T-12']));
+    } else if (await missedBefore(tx, followUpId)) messages.push(alarm(missedKey(followUpId), ['two-missed', 'T-12']));
     return messages;
   }
 
