@@ -417,7 +417,7 @@ describe('what decides who helps at the destination, in the console', () => {
     await send();
     const reports = await mesh.rows<{ report: object }>(
       'reintegration-partner',
-      `SELECT report FROM follow_up WHERE case_ref = $1 AND state = 'recorded' ORDER BY position`,
+      `SELECT report FROM follow_up WHERE case_ref = $1 AND state = 'recorded' ORDER BY month DESC`,
       [caseRef],
     );
     expect(reports.map(({ report }) => report)).toEqual([
@@ -431,6 +431,24 @@ describe('what decides who helps at the destination, in the console', () => {
         services: [{ service: 'SV-08', delivered: 'partly' }],
       },
     ]);
+
+    // That was before its time, so the visit is still to be made. Danger that comes too late for it is shown the way.
+    await show(page, '/follow-ups');
+    await show(page, opened[1]!);
+    await page.getByLabel('Not reached').waitFor();
+    await mesh.rows('reintegration-partner', `UPDATE follow_up SET state = 'stopped' WHERE case_ref = $1 AND state = 'planned'`, [caseRef]);
+    await page.getByLabel('By telephone').check();
+    await page.getByLabel('Threatened').check();
+    await page
+      .getByRole('radiogroup', { name: /^Signs/ })
+      .getByLabel('Not known')
+      .check();
+    await page.getByRole('button', { name: 'Send the report' }).click();
+    await page
+      .getByText(/has alerted nobody/)
+      .nth(1)
+      .waitFor();
+    await page.getByRole('region', { name: 'Is the person in danger?' }).waitFor();
   });
 
   each('a journey ends in the time zone of the country to which it leads, wherever the officer sits', async () => {

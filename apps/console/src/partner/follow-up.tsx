@@ -13,7 +13,7 @@ import { ProblemNotice } from '../ui/problem-notice.js';
 import { Concern } from './concern.js';
 import { DELIVERED, MORE, QUESTIONS, reportOf } from './follow-up-report.js';
 import type { Answers, Question, Service } from './follow-up-report.js';
-import { draftOf, useLetters } from './letters.js';
+import { caseOfRefusal, draftOf, useLetters } from './letters.js';
 import { OnBehalf, useAddressOfRequest, useIsComplete, useTold } from './on-behalf.js';
 import { Page } from '../ui/page.js';
 
@@ -95,7 +95,12 @@ function ReportForm({ id, earlier, followUp }: Props) {
   const [isMore, setMore] = useState(() => ['delivered', ...Object.keys(MORE)].some((question) => Object.hasOwn(earlier, question)));
   const report = reportOf(answers);
   const kept = letters.of('follow-up', id);
+  // Danger that was told before its time has left the visit open: whoever comes back to it has something else to report.
+  const [isAnew, setAnew] = useState(letters.hasArrived('follow-up', id));
+  const isRecorded =
+    letters.hasArrived('follow-up', id) && kept === undefined && letters.failure === null && !(isAnew && followUp !== undefined);
   const isReached = answers.contact !== 'not-reached';
+  const inDanger = caseOfRefusal(kept?.refused) ?? (isReached ? undefined : followUp);
   const answer = (given: Answers): void => {
     setAnswers(given);
     void keeping.keep(draftOf(id), given);
@@ -103,9 +108,10 @@ function ReportForm({ id, earlier, followUp }: Props) {
   const send = async (): Promise<void> => {
     if (report === undefined || !isComplete()) return;
     await letters.send({ to: 'follow-up', id, body: { ...report, ...told } });
+    setAnew(false);
   };
   if (kept !== undefined && kept.refused === undefined) return <Text>{t('letters.kept')}</Text>;
-  if (letters.hasArrived('follow-up', id))
+  if (isRecorded)
     return (
       <>
         <Alert color="green" role="status">
@@ -136,7 +142,7 @@ function ReportForm({ id, earlier, followUp }: Props) {
       <Button w="fit-content" disabled={report === undefined} loading={letters.isSending} onClick={() => void send()}>
         {t('report.send')}
       </Button>
-      {!isReached && followUp !== undefined && <Concern caseRef={followUp.caseRef} partnerId={followUp.partnerId} />}
+      {inDanger !== undefined && <Concern caseRef={inDanger.caseRef} partnerId={inDanger.partnerId} />}
     </>
   );
 }

@@ -48,6 +48,12 @@ const pages = new BroadcastChannel('letters');
 const isFinal = (problem: Problem | undefined): problem is Problem =>
   problem !== undefined && ([400, 404, 409, 422].includes(problem.status) || slugOf(problem) === 'forbidden');
 
+/** Whom a report was about that came too late for its visit, and so has called nobody. The list of follow-ups does not say it any more. */
+export function caseOfRefusal(problem: Problem | undefined): { readonly caseRef: string; readonly partnerId: string } | undefined {
+  const { caseRef, partnerId } = (problem ?? {}) as { readonly caseRef?: string; readonly partnerId?: string };
+  return caseRef === undefined || partnerId === undefined ? undefined : { caseRef, partnerId };
+}
+
 interface Writer {
   readonly keeping: Keeping;
   /** Of the session that opens what is kept: nothing is sent in another one, whoever signs in meanwhile. */

@@ -3,7 +3,7 @@ import { Suspense } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'wouter';
 import { Refusal } from '../refusals/refusal.js';
-import { useLetters, useSending } from './letters.js';
+import { caseOfRefusal, useLetters, useSending } from './letters.js';
 
 /** What waits for a network, and what was not accepted when there was one. */
 function Letters({ left }: Pick<ReturnType<typeof useLetters>, 'left'>) {
@@ -29,7 +29,7 @@ function Letters({ left }: Pick<ReturnType<typeof useLetters>, 'left'>) {
                 ) : (
                   t(to)
                 )}
-                : {problem !== undefined && <Refusal problem={problem} />}
+                : {problem !== undefined && <Refusal problem={problem} withAdvice={caseOfRefusal(problem) !== undefined} />}
               </List.Item>
             ))}
           </List>

@@ -43,8 +43,8 @@ export function useRefusal(problem: Problem | undefined) {
 }
 
 /** In a line: what was refused, and which fields break which rule. */
-export function Refusal({ problem }: { readonly problem: Problem }) {
-  const { isReady, title, detail, breaches } = useRefusal(problem);
+export function Refusal({ problem, withAdvice = false }: { readonly problem: Problem; readonly withAdvice?: boolean }) {
+  const { isReady, title, detail, breaches, advice } = useRefusal(problem);
   if (!isReady) return null;
   return (
     <>
@@ -52,6 +52,7 @@ export function Refusal({ problem }: { readonly problem: Problem }) {
       {[...(detail === undefined ? [] : [{ key: 'detail', said: detail }]), ...breaches].map(({ key, said }) => (
         <span key={key}> · {said}</span>
       ))}
+      {withAdvice && <span> · {advice}</span>}
     </>
   );
 }
