@@ -10,6 +10,7 @@ import { dataFolder, newPassword } from './postgres.mjs';
 const isRoot = () => process.getuid?.() === 0;
 
 export class MissingSecrets extends Error {}
+export class ForgottenSettings extends Error {}
 
 export function dataLayout(env = process.env) {
   const root = env.SAFEGUARD_DATA ? resolve(env.SAFEGUARD_DATA) : join(REPOSITORY, '.data');
@@ -22,6 +23,7 @@ export function dataLayout(env = process.env) {
     sessionKeyFile: at('secrets/gateway-session.key'),
     issuerKeyFile: at('secrets/issuer.key'),
     demoMachineKeyFile: at('secrets/demo-machine-key.json'),
+    startedWithFile: at('started-with'),
     postgres: at('postgres'),
     rabbitmq: at('rabbitmq'),
     logs: at('logs'),
@@ -78,6 +80,27 @@ export function secretsOf(layout) {
   return known;
 }
 
+/**
+ * Left out, each of these has a stand-in that harms real data: the demonstration, which lets anybody in and loads invented partners and
+ * indicators; an empty database, into which waiting messages vanish; an empty broker, in which they are missing.
+ */
+const WITH_STAND_IN = ['OIDC_ISSUERS', 'DATABASE_URL', 'AMQP_URL'];
+
+/** Their names, not their values. */
+export function rememberSettings(layout, env) {
+  replaceFile(layout.startedWithFile, WITH_STAND_IN.flatMap((name) => (env[name] ? [`${name}\n`] : [])).join(''));
+}
+
+export function refuseForgottenSettings(layout, env) {
+  const before = existsSync(layout.startedWithFile) ? readFileSync(layout.startedWithFile, 'utf8') : '';
+  const forgotten = WITH_STAND_IN.filter((name) => before.includes(name) && !env[name]);
+  if (forgotten.length === 0) return;
+  throw new ForgottenSettings(
+    `The data in ${layout.root} was last started with ${forgotten.join(', ')}, which this shell does not set. ` +
+      `Set it again; where you mean to go on without, take its line out of ${layout.startedWithFile}.`,
+  );
+}
+
 /** Deletes what `npm start` made, and nothing else that may lie in the folder. */
 export function clearDataFolder(layout) {
   for (const path of [
@@ -88,6 +111,7 @@ export function clearDataFolder(layout) {
     layout.logs,
     layout.mail,
     layout.files,
+    layout.startedWithFile,
   ]) {
     rmSync(path, { recursive: true, force: true });
   }

@@ -5,7 +5,16 @@
 import './check-node.mjs';
 import { createInterface } from 'node:readline/promises';
 import { join } from 'node:path';
-import { clearDataFolder, dataLayout, makeDataFolder, MissingSecrets, secretsOf } from './data-folder.mjs';
+import {
+  clearDataFolder,
+  dataLayout,
+  ForgottenSettings,
+  makeDataFolder,
+  MissingSecrets,
+  refuseForgottenSettings,
+  rememberSettings,
+  secretsOf,
+} from './data-folder.mjs';
 import { build, buildIsCurrent, install, InstallRefused, installIsCurrent, REPOSITORY } from './install.mjs';
 import { AlreadyRunning, takeLock } from './lock.mjs';
 import { PORTS } from './mesh.mjs';
@@ -111,6 +120,7 @@ async function run(undo, flags, goOn) {
     if (options.databaseUrl || options.amqpUrl) await prepare(); // to clear servers of yours their drivers are needed
     await reset(layout, options);
   }
+  refuseForgottenSettings(layout, process.env);
   const secrets = secretsOf(layout);
   await prepare();
   goOn();
@@ -118,6 +128,7 @@ async function run(undo, flags, goOn) {
   const ports = await claimPorts();
   const servers = await startServers(layout, secrets, undo, goOn);
   goOn();
+  rememberSettings(layout, process.env);
   const mesh = await startMesh({ layout, secrets, ports, undo, goOn, ...servers });
   lock.announce({ address: mesh.address, issuer: mesh.issuer });
   await mesh.summary(Date.now() - began);
@@ -165,7 +176,7 @@ async function main() {
     await starting;
   } catch (error) {
     if (stopping()) return; // what failed, failed because of the stop, which goes on
-    const expected = [UserError, AlreadyRunning, NothingToRunOn, MissingSecrets, ProgramFailed, InstallRefused].some(
+    const expected = [UserError, AlreadyRunning, NothingToRunOn, MissingSecrets, ForgottenSettings, ProgramFailed, InstallRefused].some(
       (kind) => error instanceof kind,
     );
     say(`\n${paint(31, 'Not started.')} ${expected ? error.message : error.stack}`);

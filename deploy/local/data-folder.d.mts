@@ -1,0 +1,9 @@
+interface Layout {
+  readonly root: string;
+}
+type Environment = Readonly<Record<string, string | undefined>>;
+
+export function dataLayout(env: Environment): Layout;
+export function rememberSettings(layout: Layout, env: Environment): void;
+export function refuseForgottenSettings(layout: Layout, env: Environment): void;
+export function clearDataFolder(layout: Layout): void;
