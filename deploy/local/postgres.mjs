@@ -11,6 +11,7 @@ import {
   mkdirSync,
   mkdtempSync,
   openSync,
+  readdirSync,
   readFileSync,
   rmSync,
   statSync,
@@ -131,8 +132,9 @@ export async function startPostgres({
   mkdirSync(dirname(dataDir), { recursive: true, mode: 0o711 });
   await endLeftoverPostgres(dataDir);
   if (!existsSync(join(dataDir, 'PG_VERSION'))) {
-    rmSync(dataDir, { recursive: true, force: true }); // an initdb that was interrupted
-    mkdirSync(dataDir, { mode: 0o700 });
+    mkdirSync(dataDir, { recursive: true, mode: 0o700 });
+    // Somebody else's, or half of a restore: not ours to delete.
+    if (readdirSync(dataDir).length > 0) throw new Error(`${dataDir} is not empty, and has no PG_VERSION. Complete it, or move it away.`);
     if (who.uid !== undefined) chownSync(dataDir, who.uid, who.gid);
     try {
       await initialise(programs, dataDir, who, password);

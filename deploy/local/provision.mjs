@@ -8,13 +8,14 @@
  * INTAKE_PERSON_KEY_FILE  the key file intake will use; checked, not passed on
  */
 import { createHash } from 'node:crypto';
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import 'reflect-metadata';
 import pg from 'pg';
 import { DATABASE_ROLES, DATABASES } from './mesh.mjs';
 
 const DIST = fileURLToPath(new URL('../../dist/', import.meta.url));
+const KEY_STORE = DATABASES.find(({ service }) => service === 'intake-keys');
 
 /** The same server, another database and role. */
 export function databaseUrl(adminUrl, database, role, password) {
@@ -49,40 +50,67 @@ async function ensureRoles(client, passwords) {
   }
 }
 
-/** Each database belongs to its owner role; nobody but the service's own roles may connect. */
-async function ensureDatabases(client, personKeyFile) {
+/** Only a member of the owner role may hand a database to it, or look into it; a superuser needs no membership. */
+async function asMemberOf(client, owner, work) {
   const { rows } = await client.query('SELECT current_user AS me, rolsuper AS superuser FROM pg_roles WHERE rolname = current_user');
   const { me, superuser } = rows[0];
-  for (const { service, database, roles } of DATABASES) {
+  if (superuser) return work();
+  await client.query(`GRANT ${owner} TO ${client.escapeIdentifier(me)}`);
+  try {
+    return await work();
+  } finally {
+    await client.query(`REVOKE ${owner} FROM ${client.escapeIdentifier(me)}`);
+  }
+}
+
+/** Each database belongs to its owner role; nobody but the service's own roles may connect. */
+async function ensureDatabases(client, personKeyFile) {
+  for (const { database, roles } of DATABASES) {
     const [owner] = roles;
-    // Only a member of the owner role may hand a database to it; a superuser needs no membership.
-    if (!superuser) await client.query(`GRANT ${owner} TO ${client.escapeIdentifier(me)}`);
-    const found = await client.query('SELECT FROM pg_database WHERE datname = $1', [database]);
-    if (found.rowCount === 0) await client.query(`CREATE DATABASE ${database} OWNER ${owner} TEMPLATE template0 ENCODING 'UTF8'`);
-    await client.query(`REVOKE ALL ON DATABASE ${database} FROM PUBLIC`);
-    await client.query(`GRANT CONNECT ON DATABASE ${database} TO ${roles.join(', ')}`);
-    if (service === 'intake-keys') await checkPersonKey(client, database, personKeyFile);
-    if (!superuser) await client.query(`REVOKE ${owner} FROM ${client.escapeIdentifier(me)}`);
+    await asMemberOf(client, owner, async () => {
+      const found = await client.query('SELECT FROM pg_database WHERE datname = $1', [database]);
+      if (found.rowCount === 0) await client.query(`CREATE DATABASE ${database} OWNER ${owner} TEMPLATE template0 ENCODING 'UTF8'`);
+      await client.query(`REVOKE ALL ON DATABASE ${database} FROM PUBLIC`);
+      await client.query(`GRANT CONNECT ON DATABASE ${database} TO ${roles.join(', ')}`);
+      if (database === KEY_STORE.database && personKeyFile)
+        await client.query(`COMMENT ON DATABASE ${database} IS 'person-key:${fingerprintsIn(readFileSync(personKeyFile, 'utf8'))[0]}'`);
+    });
   }
 }
 
 const fingerprint = (key) => createHash('sha256').update('return-safeguard person key').update(key).digest('hex').slice(0, 32);
+const fingerprintsIn = (text) => text.trim().split(/\s+/).map(fingerprint);
 
 /**
- * The key store remembers, as its comment, which key wrapped last (a digest that says nothing about the key). Without it the
- * start stops: names would be sealed with a key nobody backs up beside names nobody can open any more.
+ * The key store remembers, as its comment, which key wrapped at the last start (a digest that says nothing about the key). Without it
+ * the start stops: names would be sealed with a key nobody backs up beside names nobody can open any more.
  */
-async function checkPersonKey(client, database, file) {
+export async function checkPersonKey({ DATABASE_URL, INTAKE_PERSON_KEY_FILE: file }) {
   if (!file) return;
-  const keys = readFileSync(file, 'utf8').trim().split(/\s+/);
-  const { rows } = await client.query("SELECT shobj_description(oid, 'pg_database') AS comment FROM pg_database WHERE datname = $1", [
-    database,
-  ]);
-  const known = /person-key:([0-9a-f]{32})/.exec(rows[0]?.comment ?? '')?.[1];
-  if (known !== undefined && !keys.map(fingerprint).includes(known)) {
-    throw new Error(`${file} does not hold the key that ${database} is wrapped with. Restore it from the backup of the key store.`);
+  const { database, roles } = KEY_STORE;
+  const keys = existsSync(file) ? readFileSync(file, 'utf8') : '';
+  await withClient(DATABASE_URL, async (client) => {
+    const { rows } = await client.query("SELECT shobj_description(oid, 'pg_database') AS comment FROM pg_database WHERE datname = $1", [
+      database,
+    ]);
+    const known = /person-key:([0-9a-f]{32})/.exec(rows[0]?.comment ?? '')?.[1];
+    if (known === undefined || fingerprintsIn(keys).includes(known)) return;
+    // The comment knows nothing of a dump that was restored since, nor of a rotation for which intake alone was restarted.
+    if (await asMemberOf(client, roles[0], () => opensKeyStore(DATABASE_URL, keys))) return;
+    throw new Error(`${file} does not hold the key that ${database} is wrapped with. Restore it from your backup.`);
+  });
+}
+
+async function opensKeyStore(adminUrl, keys) {
+  const { LocalWrapper } = await import(`${DIST}apps/intake/src/key-store/local-wrapper.js`);
+  const { rows } = await withClient(databaseUrl(adminUrl, KEY_STORE.database), (store) =>
+    store.query('SELECT name AS id, kek, wrapped FROM store_secret'),
+  );
+  try {
+    return (await new LocalWrapper(keys).unwrap(rows)).length > 0;
+  } catch {
+    return false; // no key, or another
   }
-  await client.query(`COMMENT ON DATABASE ${database} IS 'person-key:${fingerprint(keys[0])}'`);
 }
 
 /** As each database's owner. In this one process: a process for each would load the framework four times over. */
@@ -130,6 +158,7 @@ async function provisionDatabases(env) {
   const passwords = JSON.parse(env.DATABASE_PASSWORDS ?? readFileSync(env.DATABASE_PASSWORDS_FILE, 'utf8'));
   await withClient(env.DATABASE_URL, async (client) => {
     await client.query("SELECT pg_advisory_lock(hashtext('return-safeguard-provision'))"); // two starters at once
+    await checkPersonKey(env); // first: new passwords from a wrong data folder would lock out the system that runs here
     await ensureRoles(client, passwords);
     await ensureDatabases(client, env.INTAKE_PERSON_KEY_FILE);
   });

@@ -1,8 +1,9 @@
 import { randomBytes } from 'node:crypto';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import pg from 'pg';
+import { LocalWrapper } from '../../apps/intake/src/key-store/local-wrapper.js';
 import { build, buildIsCurrent } from './install.mjs';
 import { DATABASE_ROLES, DATABASES } from './mesh.mjs';
 import { startPostgres } from './postgres.mjs';
@@ -20,8 +21,8 @@ describe('provisioning a database server', () => {
 
   const url = (database: string, role: string, password: string): string =>
     `postgres://${role}:${password}@127.0.0.1:${String(server.port)}/${database}`;
-  const provision = (more: Record<string, string> = {}): Promise<string> =>
-    runToEnd(process.execPath, ['deploy/local/provision.mjs'], {
+  const provision = (more: Record<string, string> = {}, program = 'deploy/local/provision.mjs'): Promise<string> =>
+    runToEnd(process.execPath, [program], {
       env: {
         PATH: process.env['PATH'] ?? '',
         DATABASE_URL: url('postgres', 'deployer', 'p'),
@@ -71,6 +72,14 @@ describe('provisioning a database server', () => {
     expect(server.dataDir).toBe(join(folder, 'postgres'));
   });
 
+  test('a folder that holds something else is not emptied to make room for a server', async () => {
+    const dataDir = join(folder, 'of-others');
+    mkdirSync(join(dataDir, '16/main'), { recursive: true });
+    const started = startPostgres({ dataDir, password: 'p', durable: false }).then((other) => other.stop());
+    await expect(started).rejects.toThrow('is not empty');
+    expect(existsSync(join(dataDir, '16/main'))).toBe(true);
+  });
+
   test('no role may do more than log in', async () => {
     const rows = await query(
       server.url,
@@ -106,9 +115,33 @@ describe('provisioning a database server', () => {
 
   test('another key file than the key store is wrapped with stops it; a rotated one does not', async () => {
     writeFileSync(keyFile, `${newKey()}\n`);
-    await expect(provision()).rejects.toThrow('does not hold the key that safeguard_intake_keys is wrapped with');
+    const ofAnotherFolder = JSON.stringify(Object.fromEntries(DATABASE_ROLES.map((role) => [role, 'other'])));
+    await expect(provision({ DATABASE_PASSWORDS: ofAnotherFolder })).rejects.toThrow(
+      'does not hold the key that safeguard_intake_keys is wrapped with',
+    );
+    // The system that runs on this server still gets in.
+    await query(url('safeguard_intake', 'intake_acts', passwords['intake_acts'] ?? ''), 'SELECT');
     writeFileSync(keyFile, `${newKey()}\n${key}\n`); // the new one seals, the old one still opens
     await provision();
+  });
+
+  test('the key that opens the key store is taken, also where it came by a restore or a rotation that no start has seen', async () => {
+    const restored = newKey();
+    const [root] = await new LocalWrapper(restored).wrap([{ id: 'root', bytes: randomBytes(32) }]);
+    await query(
+      server.url.replace(/postgres$/, 'safeguard_intake_keys'),
+      `INSERT INTO store_secret VALUES ('root', '${root?.kek ?? ''}', '\\x${root?.wrapped.toString('hex') ?? ''}')`,
+    );
+    writeFileSync(keyFile, `${restored}\n`);
+    await provision();
+  });
+
+  test('the init job of Compose makes no keys in the place of lost ones: they would pass once that of persons is restored', async () => {
+    const volume = mkdtempSync(join(folder, 'volume-'));
+    const [INTAKE_PERSON_KEY_FILE, GATEWAY_SESSION_KEY_FILE, ISSUER_KEY_FILE] = [join(volume, 'p'), join(volume, 's'), join(volume, 'i')];
+    const env = { INTAKE_PERSON_KEY_FILE, GATEWAY_SESSION_KEY_FILE, ISSUER_KEY_FILE, AUDIT_KEYS: volume, AUDIT_KEY_COPIES: volume };
+    const refusal = await provision(env, 'deploy/docker/provision.mjs').catch(String);
+    expect([readdirSync(volume), refusal]).toEqual([[], expect.stringContaining('does not hold the key')]);
   });
 
   test('a wrong server, password or list of passwords is named, without its secrets', async () => {
