@@ -227,9 +227,11 @@ async function tellAlerts(mesh) {
   const monitor = new Person(mesh, 'mona.monitor');
   const { items } = await monitor.get('/api/alerts?limit=10');
   tell(`${monitor.user}, at the monitoring body, sees ${items.length === 10 ? 'at least 10' : items.length} alerts:`);
-  const { ALERTS } = await import('../../dist/libs/contracts/src/index.js');
+  // Not from the build: beside Docker Compose the clone has none.
+  const catalogue = readFileSync(new URL('../../docs/alerts.md', import.meta.url), 'utf8');
+  const triggers = new Map([...catalogue.matchAll(/^\| (AL-\d+) \| (.*?) +\|/gm)].map(([, code, trigger]) => [code, trigger]));
   for (const { code, severity, caseRef, state } of items.slice(0, 6))
-    detail(`${code} ${ALERTS[code].trigger} – ${severity}, ${state}: ${caseRef ?? ''}`);
+    detail(`${code} ${triggers.get(code)} – ${severity}, ${state}: ${caseRef ?? ''}`);
 }
 
 async function main() {

@@ -21,9 +21,9 @@ export function printSummary({ ms, address, issuer, layout }) {
     for (const line of demoUserLines()) say(line);
   }
   say(`\n  The console, in a browser: ${paint(1, address)}${issuer ? ' (sign in as one of them)' : ''}`);
-  say(`  Mails are kept, not sent: open them in a browser from ${layout.mail}`);
+  if (!process.env.NOTIFICATION_SMTP_URL) say(`  Mails are kept, not sent: open them in a browser from ${layout.mail}`);
   say('\n  Try, in another terminal:');
-  say('    npm run demo');
+  if (issuer) say('    npm run demo');
   if (issuer) say(`    curl -s -H "Authorization: Bearer $(npm run -s token -- olga.officer)" ${address}/api/returns`);
   say(`    curl -s ${address}/api/openapi.json | head -c 600      ${paint(2, `every call, to read: ${address}/api/docs`)}`);
   say('');

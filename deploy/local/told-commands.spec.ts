@@ -23,6 +23,10 @@ describe('commands people are told to type', () => {
     for (const [, file = ''] of command.matchAll(/node (\S+\.mjs)/g)) expect(() => readFileSync(file)).not.toThrow();
   });
 
+  test('npm run demo loads nothing of the build: beside Docker Compose the clone has none', () => {
+    expect(readFileSync('deploy/local/demo.mjs', 'utf8')).not.toContain('/dist/');
+  });
+
   test('nest build and nest start know every program', () => {
     const { projects } = JSON.parse(readFileSync('nest-cli.json', 'utf8')) as {
       projects: Record<string, { type: string; sourceRoot: string; compilerOptions: { tsConfigPath: string } }>;
