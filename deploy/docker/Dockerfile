@@ -25,6 +25,8 @@ COPY --from=build /app/dist dist
 COPY package.json ./
 COPY deploy/local deploy/local
 COPY deploy/docker/healthcheck.mjs deploy/docker/keys.mjs deploy/docker/provision.mjs deploy/docker/
+# COPY keeps the modes of the clone: made under umask 027 or 077, only root could read it.
+RUN chmod -R a+rX package.json deploy dist
 USER 1000:1000
 HEALTHCHECK --interval=10s --timeout=10s --start-period=180s --retries=3 CMD ["node", "deploy/docker/healthcheck.mjs"]
 ENTRYPOINT ["node"]

@@ -66,6 +66,11 @@ describe('Dockerfile', () => {
     expect(lastStage.findLast((line) => line.startsWith('USER '))).toBe('USER 1000:1000');
   });
 
+  test('that user reads what is copied from the clone, whatever umask it was made under', () => {
+    const opened = lastStage.indexOf('RUN chmod -R a+rX package.json deploy dist');
+    expect(opened).toBeGreaterThan(lastStage.findLastIndex((line) => line.startsWith('COPY ')));
+  });
+
   test('is asked for its health, and takes signals itself (no shell between)', () => {
     expect(lastStage.find((line) => line.startsWith('HEALTHCHECK'))).toContain('deploy/docker/healthcheck.mjs');
     for (const line of lastStage.filter((each) => /^(ENTRYPOINT|CMD)/.test(each))) expect(line).toMatch(/^(ENTRYPOINT|CMD) \[".*"\]$/);
