@@ -97,13 +97,15 @@ export abstract class ServiceHarness {
 
   /** Nothing waits in the queue, nothing is in hand, everything has left. */
   async settled(): Promise<void> {
+    const hasLeft = () => until(async () => (await this.rows('SELECT FROM outbox')).length === 0, 10_000, 'an empty outbox');
+    await hasLeft(); // first too: a service also hears what it says itself
     for (const queue of lanesOf(this.service)) await until(async () => (await this.probe.depth(queue)) === 0, 10_000, 'an empty queue');
     const busy = `SELECT FROM pg_stat_activity WHERE datname = current_database() AND state <> 'idle' AND pid <> pg_backend_pid()
       AND backend_type = 'client backend'`;
     for (let quiet = 0; quiet < 4; quiet = (await this.rows(busy)).length > 0 ? 0 : quiet + 1) {
       await new Promise((resolve) => setTimeout(resolve, 15));
     }
-    await until(async () => (await this.rows('SELECT FROM outbox')).length === 0, 10_000, 'an empty outbox');
+    await hasLeft();
   }
 
   async call(
