@@ -210,13 +210,10 @@ export class FollowUpService {
   private check(followUp: FollowUpRow, caller: Caller, dto: FollowUpReportDto, at: Date): void {
     const { caseRef, partnerId, state } = followUp;
     // Whoever tells of danger here must not think that help is called.
-    const unheard = (slug: string, why: string): Problem =>
-      new Problem(slug, 409, `${why} This report has alerted nobody: tell of danger with POST /api/returns/${caseRef}/concern.`, {
-        caseRef,
-        partnerId,
-      });
-    if (state === 'recorded') throw unheard('already-reported', 'This follow-up is on record already.');
-    if (state === 'stopped') throw unheard('monitoring-stopped', 'No more visits are made to this person.');
+    const unheard = `This report has alerted nobody: tell of danger with POST /api/returns/${caseRef}/concern.`;
+    const about = { caseRef, partnerId };
+    if (state === 'recorded') throw new Problem('already-reported', 409, `This follow-up is on record already. ${unheard}`, about);
+    if (state === 'stopped') throw new Problem('monitoring-stopped', 409, `No more visits are made to this person. ${unheard}`, about);
     // Danger and a no are always heard.
     const from = reportableFrom(followUp);
     if (at < from && !tellsOfDanger(dto) && dto.wish !== 'stop') {
