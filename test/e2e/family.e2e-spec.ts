@@ -88,7 +88,11 @@ async function whileIntakeHearsNothing(work: () => Promise<void>): Promise<void>
   const holder = new pg.Client(mesh.database('intake').superUrl);
   await holder.connect();
   await holder.query('BEGIN; LOCK TABLE inbox');
-  await work().finally(() => holder.end());
+  try {
+    await work();
+  } finally {
+    await holder.end();
+  }
 }
 
 test('a mother does not leave while word that her child has lost its support is on the way; another family does', async () => {
