@@ -435,9 +435,13 @@ describe('what decides who helps at the destination, in the console', () => {
     // That was before its time, so the visit is still to be made. Danger that comes too late for it is shown the way.
     await show(page, '/follow-ups');
     await show(page, opened[1]!);
-    await page.getByLabel('Not reached').waitFor();
-    await mesh.rows('reintegration-partner', `UPDATE follow_up SET state = 'stopped' WHERE case_ref = $1 AND state = 'planned'`, [caseRef]);
     await page.getByLabel('By telephone').check();
+    await mesh.rows('reintegration-partner', `UPDATE follow_up SET state = 'stopped' WHERE case_ref = $1 AND state = 'planned'`, [caseRef]);
+    await until(async () => {
+      // Back in the network, a list that is some seconds old is fetched anew.
+      await page.evaluate("dispatchEvent(new Event('offline')); dispatchEvent(new Event('online'))");
+      return page.getByText(/^This visit can be reported from/).isHidden();
+    }, 60_000);
     await page.getByLabel('Threatened').check();
     await page
       .getByRole('radiogroup', { name: /^Signs/ })

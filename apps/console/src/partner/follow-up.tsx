@@ -97,8 +97,9 @@ function ReportForm({ id, earlier, followUp }: Props) {
   const kept = letters.of('follow-up', id);
   // Danger that was told before its time has left the visit open: whoever comes back to it has something else to report.
   const [isAnew, setAnew] = useState(letters.hasArrived('follow-up', id));
-  const isRecorded =
-    letters.hasArrived('follow-up', id) && kept === undefined && letters.failure === null && !(isAnew && followUp !== undefined);
+  // What was begun stays when the visit leaves the list meanwhile: the thanks for the earlier report would pass for thanks for this one.
+  const isAnother = isAnew && (followUp !== undefined || Object.keys(answers).length > 0);
+  const isRecorded = letters.hasArrived('follow-up', id) && kept === undefined && letters.failure === null && !isAnother;
   const isReached = answers.contact !== 'not-reached';
   const inDanger = caseOfRefusal(kept?.refused) ?? (isReached ? undefined : followUp);
   const answer = (given: Answers): void => {
