@@ -765,20 +765,21 @@ describe('an officer in the console', () => {
     expect(await barriers(phone)).toEqual([]);
   }
 
-  test(
+  inFullRun(
     'takes a return from an empty form to the departure with the keyboard alone; a partner goes on without a network',
     async () => {
       const { mesh } = consoles;
       const typed = await prepared(false);
-      // The same way on a phone and in Arabic is as long again, and so is the way of several at once.
-      const isFull = process.env['TEST_FULL'] === '1';
-      const tapped = isFull ? [[await prepared(true), 'ar'] as const] : [];
-      const several = isFull ? await severalAtOnce() : [];
+      const tapped = await prepared(true);
+      const several = await severalAtOnce();
 
       const minutes = (Date.parse(`${dayFrom(mesh, 21)}T10:00:00Z`) - mesh.clock.now().getTime()) / 60_000;
       await mesh.advance({ minutes });
       await consoles.leaveAll(); // nobody stays signed in for weeks
-      for (const [caseRef, language] of [[typed, 'en'] as const, ...tapped]) {
+      for (const [caseRef, language] of [
+        [typed, 'en'],
+        [tapped, 'ar'],
+      ] as const) {
         const isOnPhone = language === 'ar';
         const page = await consoles.at('olga.officer', `/returns/${caseRef}`, { language, width: isOnPhone ? 360 : 1_200 });
         const hands = isOnPhone ? fingerOn(page) : keyboardOf(page);
@@ -794,7 +795,7 @@ describe('an officer in the console', () => {
         await hands.press(saying('journey:depart', language));
         await page.getByText(saying('case:answer.departed', language)).waitFor();
       }
-      if (isFull) await departTogether(several);
+      await departTogether(several);
       await metAndAsked(typed);
     },
     4 * PATIENCE_MS,
