@@ -326,6 +326,21 @@ test('CN-04: what happened to the person is told with her or his word alone, and
   expect(raised().filter(({ country }) => country === null)).toHaveLength(1);
 });
 
+test('the partner hears once of each no, whether it is recorded as a consent or only as a fact', async () => {
+  const file = await registered();
+  const path = `/api/returns/${file.caseRef}`;
+  await say(file, 'CN-05', false);
+  const { revision } = (await intake.get('olga.officer', path)).body;
+  await intake.send('patch', 'olga.officer', path, { facts: { shareWithPartner: 'no' } }, { revision });
+  const raised = () => intake.notification.neighbour.of(AttentionRaised, file.caseRef).filter(({ code }) => code === 'AL-15');
+  await until(() => raised().length > 1);
+  const audience = expect.arrayContaining([{ role: 'partner-coordinator', organisation: 'ngo-harbour' }]);
+  expect(raised()).toMatchObject([
+    { reasons: ['CN-05'], audience },
+    { reasons: ['CN-02'], audience },
+  ]);
+});
+
 test('what a partner without an account has to hear is told to the liaisons, also after its promise is over', async () => {
   const file = await registered();
   const promise = confirmationMessage(file.caseRef, [dayFromNow(14), dayFromNow(40)], { organisation: 'ngo-village', lead: false });

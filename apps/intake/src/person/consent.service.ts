@@ -4,21 +4,18 @@ import type { Caller } from '@safeguard/identity';
 import { Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { dayOf, FieldProblems, newId, Problem } from '@safeguard/platform';
-import { thisTime, raised } from '../act/raised.js';
+import { raised } from '../act/raised.js';
 import { ActService } from '../act/act.service.js';
 import type { RecordedAct } from '../act/act.service.js';
 import { CaseActService } from '../act/case-act.service.js';
 import type { CaseAnswer } from '../act/case-act.service.js';
 import type { CaseStanding } from '../planned-return/case-standing.js';
-import { audienceOf } from '../planned-return/state-change.js';
-import { withWithdrawal } from '../planned-return/case-alerts.js';
+import { noLongerAgrees, withWithdrawal } from '../planned-return/case-alerts.js';
 import { NO_PATCH } from '../planned-return/read-patch.js';
 import type { ReturnPatch } from '../planned-return/read-patch.js';
 import { RevisionService } from '../planned-return/revision.service.js';
 import { AUTHORITY } from '../planned-return/taking-back.service.js';
-import { addWorkingDays } from '../time/working-days.js';
 import { consentFacts } from './consent-facts.js';
-import type { ConsentCode } from './consent-facts.js';
 import type { ConsentDto } from './consent.dto.js';
 import {
   insertConsent,
@@ -30,32 +27,7 @@ import {
   wasConsentTakenBack,
 } from './person.queries.js';
 import type { ConsentRow } from './person.queries.js';
-
-/** The partner deletes the history it was told within ten working days (domain reference 10). */
-const HISTORY_DELETED_WITHIN = 10;
-
-/** Consents by which a partner holds something; one that withdrew may still have the name and the history. */
-const HELD_BY_PARTNERS: readonly ConsentCode[] = ['CN-02', 'CN-04', 'CN-05'];
-
-/** Whoever holds what the consent opened is told that it is over (AL-15). */
-function withdrawalAlerts(standing: CaseStanding, code: ConsentCode, at: Date): object[] {
-  const isHeld = HELD_BY_PARTNERS.includes(code);
-  const about = { at, reasons: [code], ...(code === 'CN-04' ? { dueAt: addWorkingDays(at, HISTORY_DELETED_WITHIN) } : {}) };
-  const subject = `${code}.${thisTime(at)}`;
-  const holders = isHeld || code === 'CN-01' ? standing : { ...standing, partnerOrganisations: [] };
-  const audience = [...audienceOf('AL-15', holders), ...(code === 'CN-06' ? [{ role: 'monitor' }] : [])];
-  const former = standing.formerPartners.filter((organisation) => isHeld && !standing.partnerOrganisations.includes(organisation));
-  const toFormer = audienceOf('AL-15', { ...standing, partnerOrganisations: former }).filter(({ role }) =>
-    SIDES.support.some((each) => each === role),
-  );
-  return [
-    raised('AL-15', standing, { ...about, subject, audience }),
-    // Without the country: where she goes now is no business of theirs.
-    ...(former.length === 0
-      ? []
-      : [raised('AL-15', { ...standing, current: null }, { ...about, subject: `${subject}.former`, audience: toFormer })]),
-  ];
-}
+import { withdrawalAlerts } from './withdrawal-alerts.js';
 
 /** Who agrees, or speaks for whoever does. */
 const SPEAKS: readonly string[] = ['person', ...SIDES.person];
@@ -148,10 +120,13 @@ export class ConsentService {
       if (code === 'CN-01' && !given) {
         const alerts = isSilent ? [] : await this.revisions.changeByRefusal(...change);
         if (alerts === null) await this.halt(tx, standing, now);
-        return { result: { consentId }, alerts: withWithdrawal(alerts ?? [], standing, now) };
+        return { result: { consentId }, alerts: withWithdrawal(alerts ?? [], noLongerAgrees(standing, now)) };
       }
       const { alerts = [] } = isSilent ? {} : await this.revisions.change(...change);
-      return { result: { consentId }, alerts: given ? [...alerts, ...turned] : [...alerts, ...withdrawalAlerts(standing, code, now)] };
+      return {
+        result: { consentId },
+        alerts: given ? [...alerts, ...turned] : withWithdrawal(alerts, withdrawalAlerts(standing, code, now)),
+      };
     });
   }
 

@@ -1,5 +1,6 @@
 import type { EvidenceRecord, Facts } from '@safeguard/contracts';
 import { thisTime, raised } from '../act/raised.js';
+import { withdrawalAlerts } from '../person/withdrawal-alerts.js';
 import { dayOf } from '../time/working-days.js';
 import type { CaseStanding } from './case-standing.js';
 import type { PreparedRevision } from './prepare-revision.js';
@@ -25,6 +26,11 @@ export function haltedOnTheWay(standing: CaseStanding, reasons: readonly string[
   return isOnTheWay && reasons.length > 0 ? [raised('AL-36', standing, { at, subject: thisTime(at), reasons })] : [];
 }
 
+/** AL-15 where the return itself is no longer agreed to. */
+export const noLongerAgrees = (standing: CaseStanding, at: Date): object[] => [
+  raised('AL-15', standing, { at, subject: thisTime(at), reasons: ['SG-23'] }),
+];
+
 /**
  * Alerts that follow from what a fact became, not from a judgement: consent taken back (AL-15), disclosure without consent (AL-14).
  * `filed`: the papers that came with it. A court's order halts a return as a paper too, and changes no fact.
@@ -37,12 +43,15 @@ export function factAlerts(
   filed: readonly Pick<EvidenceRecord, 'kind' | 'outcome'>[] = [],
 ): object[] {
   const became = (name: keyof Facts, value: string): boolean => after[name] === value && before[name] !== value;
+  const isTakenBack = (name: keyof Facts, yes: string, no: string): boolean => before[name] === yes && after[name] === no;
   const bars = BARRING.flatMap(([name, values, safeguard]) => (values.some((value) => became(name, value)) ? [safeguard] : []));
   const findings = filed.flatMap(({ kind, outcome }) => (outcome === 'adverse' ? [kind] : []));
   const isMoved = DESTINATION.some((name) => (before[name] ?? 'unknown') !== 'unknown' && after[name] !== before[name]);
   return [
     ...haltedOnTheWay(standing, [...new Set([...bars, ...findings, ...(isMoved ? ['another-destination'] : [])])], at),
-    ...(became('consentStatus', 'withdrawn') ? [raised('AL-15', standing, { at, subject: thisTime(at), reasons: ['SG-23'] })] : []),
+    ...(became('consentStatus', 'withdrawn') ? noLongerAgrees(standing, at) : []),
+    ...(isTakenBack('shareWithPartner', 'yes', 'no') ? withdrawalAlerts(standing, 'CN-02', at) : []),
+    ...(isTakenBack('monitoringChoice', 'accepted', 'declined') ? withdrawalAlerts(standing, 'CN-05', at) : []),
     ...(became('disclosureToOrigin', 'without-consent')
       ? [raised('AL-14', standing, { at, subject: thisTime(at), reasons: ['SG-42'] })]
       : []),
@@ -58,9 +67,9 @@ export function joinedAfterDeparture(standing: CaseStanding, birthDates: readonl
 }
 
 /** AL-15 of somebody who no longer agrees, once: what it changed on record may have raised it. */
-export function withWithdrawal(alerts: readonly object[], standing: CaseStanding, at: Date): readonly object[] {
+export function withWithdrawal(alerts: readonly object[], withdrawal: readonly object[]): readonly object[] {
   const isRaised = alerts.some((alert) => 'code' in alert && alert.code === 'AL-15');
-  return isRaised ? alerts : [...alerts, raised('AL-15', standing, { at, subject: thisTime(at), reasons: ['SG-23'] })];
+  return isRaised ? alerts : [...alerts, ...withdrawal];
 }
 
 /** AL-01 for every return; AL-04 at once for a child, under the key that the derivation raises it with after the review. */

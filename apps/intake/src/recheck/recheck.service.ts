@@ -5,7 +5,7 @@ import { dayOf, FieldProblems, newId } from '@safeguard/platform';
 import { ActService } from '../act/act.service.js';
 import { CaseActService } from '../act/case-act.service.js';
 import type { CaseAnswer } from '../act/case-act.service.js';
-import { withWithdrawal } from '../planned-return/case-alerts.js';
+import { noLongerAgrees, withWithdrawal } from '../planned-return/case-alerts.js';
 import type { CaseStanding } from '../planned-return/case-standing.js';
 import { NO_PATCH } from '../planned-return/read-patch.js';
 import type { ReturnPatch } from '../planned-return/read-patch.js';
@@ -66,7 +66,7 @@ export class RecheckService {
       const result = { actId: recorded.actId };
       if (outcome === 'holds' || kind !== 'consent') return { result };
       const alerts = await this.takeBack(tx, caller, standing, dto, recorded.happenedAt, now);
-      return { result, alerts: withWithdrawal(alerts, standing, now) };
+      return { result, alerts: withWithdrawal(alerts, noLongerAgrees(standing, now)) };
     });
   }
 

@@ -1,0 +1,32 @@
+import { PARTNER_ROLES } from '@safeguard/contracts';
+import { raised, thisTime } from '../act/raised.js';
+import type { CaseStanding } from '../planned-return/case-standing.js';
+import { audienceOf } from '../planned-return/state-change.js';
+import { addWorkingDays } from '../time/working-days.js';
+import type { ConsentCode } from './consent-facts.js';
+
+/** The partner deletes the history it was told within ten working days (domain reference 10). */
+const HISTORY_DELETED_WITHIN = 10;
+
+/** Consents by which a partner holds something; one that withdrew may still have the name and the history. */
+const HELD_BY_PARTNERS: readonly ConsentCode[] = ['CN-02', 'CN-04', 'CN-05'];
+
+/** Whoever holds what the consent opened is told that it is over (AL-15). */
+export function withdrawalAlerts(standing: CaseStanding, code: ConsentCode, at: Date): object[] {
+  const isHeld = HELD_BY_PARTNERS.includes(code);
+  const about = { at, reasons: [code], ...(code === 'CN-04' ? { dueAt: addWorkingDays(at, HISTORY_DELETED_WITHIN) } : {}) };
+  const subject = `${code}.${thisTime(at)}`;
+  const holders = isHeld || code === 'CN-01' ? standing : { ...standing, partnerOrganisations: [] };
+  const audience = [...audienceOf('AL-15', holders), ...(code === 'CN-06' ? [{ role: 'monitor' }] : [])];
+  const former = standing.formerPartners.filter((organisation) => isHeld && !standing.partnerOrganisations.includes(organisation));
+  const toFormer = audienceOf('AL-15', { ...standing, partnerOrganisations: former }).filter(({ role }) =>
+    PARTNER_ROLES.some((each) => each === role),
+  );
+  return [
+    raised('AL-15', standing, { ...about, subject, audience }),
+    // Without the country: where she goes now is no business of theirs.
+    ...(former.length === 0
+      ? []
+      : [raised('AL-15', { ...standing, current: null }, { ...about, subject: `${subject}.former`, audience: toFormer })]),
+  ];
+}
