@@ -17,7 +17,7 @@ import { NO_PATCH } from '../planned-return/read-patch.js';
 import { RevisionService } from '../planned-return/revision.service.js';
 import { isForAnotherPlace } from './another-place.js';
 import { missingFields, mistakesOf, recordOf } from './answered-form.js';
-import { findRequest, obstacleToAsking, noteAnswer, requestBehind } from './evidence-request.queries.js';
+import { findRequest, noteAnswer, obstacleToAsking, requestBehind } from './evidence-request.queries.js';
 import { readForm } from './posted-form.loader.js';
 import type { PostedForm } from './posted-form.loader.js';
 import { messagePage, requestPage } from './request-page.js';
