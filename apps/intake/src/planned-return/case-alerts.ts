@@ -1,5 +1,7 @@
 import type { EvidenceRecord, Facts } from '@safeguard/contracts';
 import { thisTime, raised } from '../act/raised.js';
+import { consentFacts } from '../person/consent-facts.js';
+import type { ConsentCode } from '../person/consent-facts.js';
 import { withdrawalAlerts } from '../person/withdrawal-alerts.js';
 import { dayOf } from '../time/working-days.js';
 import type { CaseStanding } from './case-standing.js';
@@ -26,6 +28,9 @@ export function haltedOnTheWay(standing: CaseStanding, reasons: readonly string[
   return isOnTheWay && reasons.length > 0 ? [raised('AL-36', standing, { at, subject: thisTime(at), reasons })] : [];
 }
 
+const says = (facts: Facts, code: ConsentCode, given: boolean): boolean =>
+  Object.entries(consentFacts(code, given)).every(([name, value]) => facts[name as keyof Facts] === value);
+
 /** AL-15 where the return itself is no longer agreed to. */
 export const noLongerAgrees = (standing: CaseStanding, at: Date): object[] => [
   raised('AL-15', standing, { at, subject: thisTime(at), reasons: ['SG-23'] }),
@@ -43,15 +48,14 @@ export function factAlerts(
   filed: readonly Pick<EvidenceRecord, 'kind' | 'outcome'>[] = [],
 ): object[] {
   const became = (name: keyof Facts, value: string): boolean => after[name] === value && before[name] !== value;
-  const isTakenBack = (name: keyof Facts, yes: string, no: string): boolean => before[name] === yes && after[name] === no;
+  const isTakenBack = (code: ConsentCode): boolean => says(before, code, true) && says(after, code, false);
   const bars = BARRING.flatMap(([name, values, safeguard]) => (values.some((value) => became(name, value)) ? [safeguard] : []));
   const findings = filed.flatMap(({ kind, outcome }) => (outcome === 'adverse' ? [kind] : []));
   const isMoved = DESTINATION.some((name) => (before[name] ?? 'unknown') !== 'unknown' && after[name] !== before[name]);
   return [
     ...haltedOnTheWay(standing, [...new Set([...bars, ...findings, ...(isMoved ? ['another-destination'] : [])])], at),
     ...(became('consentStatus', 'withdrawn') ? noLongerAgrees(standing, at) : []),
-    ...(isTakenBack('shareWithPartner', 'yes', 'no') ? withdrawalAlerts(standing, 'CN-02', at) : []),
-    ...(isTakenBack('monitoringChoice', 'accepted', 'declined') ? withdrawalAlerts(standing, 'CN-05', at) : []),
+    ...(['CN-02', 'CN-05'] as const).filter(isTakenBack).flatMap((code) => withdrawalAlerts(standing, code, at)),
     ...(became('disclosureToOrigin', 'without-consent')
       ? [raised('AL-14', standing, { at, subject: thisTime(at), reasons: ['SG-42'] })]
       : []),
