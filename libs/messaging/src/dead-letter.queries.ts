@@ -1,4 +1,4 @@
-import type { Tx } from '@safeguard/persistence';
+import type { Position, Tx } from '@safeguard/persistence';
 import type { DataSource } from 'typeorm';
 
 export interface DeadLetterRow {
@@ -71,7 +71,7 @@ const parametersOf = (filter: DeadLetterFilter): unknown[] => [filter.reason ?? 
 export async function listDeadLetters(
   tx: Tx,
   filter: DeadLetterFilter,
-  after: readonly [string, string] | undefined,
+  after: Position | undefined,
   limit: number,
 ): Promise<ListedDeadLetter[]> {
   const result: unknown = await tx.query(
@@ -79,7 +79,7 @@ export async function listDeadLetters(
             to_char(died_at AT TIME ZONE 'UTC', 'YYYY-MM-DD"T"HH24:MI:SS.US"Z"') AS position
      FROM dead_letter WHERE ${MATCHES} AND ($4::timestamptz IS NULL OR (died_at, dead_letter_id) > ($4::timestamptz, $5::uuid))
      ORDER BY died_at, dead_letter_id LIMIT $6`,
-    [...parametersOf(filter), after?.[0] ?? null, after?.[1] ?? null, limit],
+    [...parametersOf(filter), after?.at ?? null, after?.id ?? null, limit],
   );
   return result as ListedDeadLetter[];
 }

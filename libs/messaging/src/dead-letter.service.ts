@@ -27,7 +27,7 @@ export class DeadLetterService {
 
   async list(caller: AccessContext, query: DeadLetterListDto): Promise<DeadLetterPage> {
     const limit = query.limit ?? DEFAULT_PAGE;
-    const after = query.cursor === undefined ? undefined : positionOf(query.cursor);
+    const after = query.cursor === undefined ? undefined : decodePosition(query.cursor);
     const rows = await this.transactions.run(caller, (tx) => listDeadLetters(tx, this.filterOf(query), after, limit + 1));
     const page = rows.slice(0, limit);
     const last = page.at(-1);
@@ -128,11 +128,6 @@ export class DeadLetterService {
 
 function viewOf({ deadLetterId, type, reason, error, attempts, queue, diedAt }: ListedDeadLetter): DeadLetterView {
   return { deadLetterId, type, reason, error, attempts, queue, diedAt: diedAt.toISOString() };
-}
-
-function positionOf(cursor: string): readonly [string, string] {
-  const { at, id } = decodePosition(cursor);
-  return [at, id];
 }
 
 async function found(tx: Tx, deadLetterId: string, lock: boolean): Promise<StoredDeadLetter> {

@@ -32,8 +32,14 @@ export function decodeCursor(text: string, length: number): CursorValue[] {
   throw badCursor();
 }
 
-/** Where a page ended in a list that is ordered by a time and an id; else `bad-cursor` 400. */
-export function decodePosition(cursor: string): { readonly at: string; readonly id: string } {
+/** Where a page ended in a list that is ordered by a time and an id. */
+export interface Position {
+  readonly at: string;
+  readonly id: string;
+}
+
+/** `bad-cursor` 400 for what is none. */
+export function decodePosition(cursor: string): Position {
   const [at = '', id = ''] = decodeCursor(cursor, 2).map(String);
   if (!isCursorInstant(at) || !UUID.test(id)) throw badCursor();
   return { at, id };

@@ -1,4 +1,4 @@
-import type { Tx } from '@safeguard/persistence';
+import type { Position, Tx } from '@safeguard/persistence';
 import type { TimelineEntry } from './timeline-entry.js';
 
 /** With the position of the entry: text, because a timestamp has more digits than a JavaScript date keeps. */
@@ -98,11 +98,7 @@ const ENTRIES = `
 export async function timelinePage(
   tx: Tx,
   returnId: string,
-  {
-    after,
-    newestFirst,
-    limit,
-  }: { readonly after: readonly [string, string] | null; readonly newestFirst: boolean; readonly limit: number },
+  { after, newestFirst, limit }: { readonly after: Position | null; readonly newestFirst: boolean; readonly limit: number },
 ): Promise<TimelineRow[]> {
   const [later, order] = newestFirst ? ['<', 'DESC'] : ['>', 'ASC'];
   const rows = await tx.query<(TimelineRow['entry'] & { readonly sealed: Buffer | null })[]>(
@@ -111,7 +107,7 @@ export async function timelinePage(
        FROM (${ENTRIES}) t
       WHERE $2::timestamptz IS NULL OR (t.at, t.id) ${later} ($2::timestamptz, $3::uuid)
       ORDER BY t.at ${order}, t.id ${order} LIMIT $4`,
-    [returnId, after?.[0] ?? null, after?.[1] ?? null, limit],
+    [returnId, after?.at ?? null, after?.id ?? null, limit],
   );
   // The position is the recorded time as it is stored, to the microsecond.
   return rows.map(({ sealed, ...entry }) => ({ entry, sealed, position: entry.recordedAt }));

@@ -29,7 +29,7 @@ export class TimelineService {
   ) {}
 
   read(caller: Caller, caseRef: string, query: TimelineQuery, right: Act = 'return.read'): Promise<TimelinePage> {
-    const after = query.cursor === undefined ? null : positionOf(query.cursor);
+    const after = query.cursor === undefined ? null : decodePosition(query.cursor);
     const limit = query.limit ?? DEFAULT_LIMIT;
     return this.transactions.run(caller, async (tx) => {
       const { returnId, roles } = await seenCase(tx, caller, caseRef, right);
@@ -52,11 +52,6 @@ export class TimelineService {
       return { entries, next: rows.length > limit && last !== undefined ? encodeCursor([last.position, last.entry.id]) : null };
     });
   }
-}
-
-function positionOf(cursor: string): readonly [string, string] {
-  const { at, id } = decodePosition(cursor);
-  return [at, id];
 }
 
 export interface TimelineReader {

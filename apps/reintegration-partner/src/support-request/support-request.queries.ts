@@ -1,14 +1,8 @@
-import type { Tx } from '@safeguard/persistence';
+import type { Position, Tx } from '@safeguard/persistence';
 import { IS_HOUR_ASKED } from '../hour/arrival-hour.js';
 import type { AuthorityView, OfferedRequest } from './offer-view.js';
 import { GOES_ON, IS_LIVE } from './support-case.js';
 import { NEED } from './support-case.queries.js';
-
-/** Position after which a page begins: when it was offered (or made, or the person arrives), and the id. */
-interface Position {
-  readonly at: string;
-  readonly id: string;
-}
 
 /** Somebody is on the way, or did not come; the condition of an index too. */
 const IS_AWAITED = `state IN ('expected', 'missed', 'not-met')`;
