@@ -149,10 +149,10 @@ describe('country-risk', () => {
   const reviewsOf = (caseRef: string) => completed.filter((review) => review.caseRef === caseRef);
   const reviewOf = (caseRef: string, wanted: (review: RiskReviewCompleted) => boolean = () => true) =>
     until(() => Promise.resolve(reviewsOf(caseRef).find(wanted)));
-  const ask = (caseRef: string, revision: number, reviewId: string) =>
+  const ask = (caseRef: string, revision: number, reviewId: string, said: { recordedAt?: string } = {}) =>
     app
       .get(RabbitMqClient)
-      .ask(messageOf(RiskReviewStandingQuestion, { caseRef, revision, reviewId }), StandingAnswer, { timeoutMs: 5_000 });
+      .ask(messageOf(RiskReviewStandingQuestion, { caseRef, revision, reviewId, ...said }), StandingAnswer, { timeoutMs: 5_000 });
 
   test('every handler says who may ask for it', async () => {
     const config = Object.assign(new CountryRiskConfig(), {
@@ -232,6 +232,15 @@ describe('country-risk', () => {
     for (const wanted of ['SG-34', 'SG-35']) {
       expect(review.safeguards.find(({ code }) => code === wanted)).toMatchObject({ status: 'open', standing: 'unanswered' });
     }
+  });
+
+  test('a revision that a restored intake gives again is not answered for by the review of the one that was lost', async () => {
+    const lost = facts(randomUUID(), 2);
+    await send([revised(lost)]);
+    const { caseRef, reviewId } = await reviewOf(lost.caseRef);
+    const again = new Date(Date.parse(lost.recordedAt) + 1).toISOString();
+    expect(await ask(caseRef, 2, reviewId, { recordedAt: again })).toEqual({ stands: false, reasons: ['other-facts'] });
+    expect(await ask(caseRef, 2, reviewId, { recordedAt: lost.recordedAt })).toEqual({ stands: true, reasons: [] });
   });
 
   test('late, twice and in the wrong order: the highest revision is reviewed once, lower ones are recorded as stale', async () => {

@@ -119,8 +119,14 @@ export class RiskReviewStandingQuestion {
   }
   @IsUUID() caseRef!: string;
   @IsInt() @Min(1) revision!: number;
+  /** When that revision was recorded: an intake that was restored from a backup gives numbers again. Absent in questions of earlier versions. */
+  @IsOptional() @IsISO8601() recordedAt?: string;
   @IsUUID() reviewId!: string;
 }
+
+/** Whether a question is about other facts than those that came under its revision, which were recorded at `heard`. */
+export const isOfOtherFacts = (heard: Date | null, { recordedAt }: { readonly recordedAt?: string | null }): boolean =>
+  heard !== null && recordedAt != null && heard.getTime() !== Date.parse(recordedAt);
 
 /** Answer to both standing questions. `no` says why in codes. */
 export class StandingAnswer {

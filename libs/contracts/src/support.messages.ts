@@ -166,6 +166,8 @@ export class SupportStandingQuestion {
   }
   @IsUUID() caseRef!: string;
   @IsInt() @Min(1) revision!: number;
+  /** When that revision was recorded, as in the question about the review. */
+  @IsOptional() @IsISO8601() recordedAt?: string;
   @IsArray() @ArrayMaxSize(40) @IsUUID(undefined, { each: true }) confirmationIds!: string[];
   /** At a departure: of this case and of the approved ones of its family. Empty at a decision; absent in questions of earlier versions. */
   @IsOptional()

@@ -25,6 +25,7 @@ describe('does a review still stand? (ruling 16)', () => {
     endsOn: '2026-04-01',
     askedDigest: 'same',
     askedRevision: 2,
+    askedRecordedAt: new Date('2026-03-02T09:00:00Z'),
   };
   const now = { isOutcomeSame: true, rulebookDigest: 'rulebook', today: '2026-03-31' };
   test.each<[string, Partial<StandingRow> | undefined, Partial<typeof now>, string[]]>([

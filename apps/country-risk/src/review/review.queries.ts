@@ -216,7 +216,8 @@ export async function standingRow(tx: Tx, caseRef: string, reviewId: string): Pr
     `SELECT r.case_ref AS "caseRef", r.revision, r.review_id AS "newestReviewId", r.outcome_digest AS "newestDigest", r.profile_version AS "profileVersion",
        r.rulebook_digest AS "rulebookDigest", r.ends_on::text AS "endsOn", r.country, r.region, coalesce(r.transit, '{}') AS transit,
        r.route_crisis::text AS "routeCrisis", asked.outcome_digest AS "askedDigest",
-       asked.revision AS "askedRevision"
+       asked.revision AS "askedRevision",
+       (SELECT i.recorded_at FROM review_input i WHERE i.case_ref = asked.case_ref AND i.revision = asked.revision) AS "askedRecordedAt"
      FROM reviewed_return r LEFT JOIN risk_review asked ON asked.review_id = $2 AND asked.case_ref = r.case_ref WHERE r.case_ref = $1`,
     [caseRef, reviewId],
   );

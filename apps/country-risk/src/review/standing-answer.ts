@@ -1,3 +1,6 @@
+import { isOfOtherFacts } from '@safeguard/contracts';
+import type { RiskReviewStandingQuestion } from '@safeguard/contracts';
+
 /** What a standing question is answered from, as committed now. */
 export interface StandingRow {
   readonly revision: number;
@@ -8,6 +11,8 @@ export interface StandingRow {
   /** null: no such review of this case. */
   readonly askedDigest: string | null;
   readonly askedRevision: number | null;
+  /** When intake recorded the facts that it was made of. */
+  readonly askedRecordedAt: Date | null;
 }
 
 /** What holds now for a review somebody relies on. */
@@ -22,9 +27,10 @@ export interface HoldsNow {
  * Why a review no longer stands (ruling 16), in codes; empty = it stands. It stands while the newest review of the newest revision says
  * the same by the rulebook in force, and one for the profiles committed now would too.
  */
-export function whyNotStanding(row: StandingRow | undefined, asked: { revision: number; reviewId: string }, now: HoldsNow): string[] {
+export function whyNotStanding(row: StandingRow | undefined, asked: Omit<RiskReviewStandingQuestion, 'caseRef'>, now: HoldsNow): string[] {
   if (row === undefined || row.newestReviewId === null) return ['review-unknown'];
   if (row.askedDigest === null || row.askedRevision !== asked.revision) return ['review-unknown'];
+  if (isOfOtherFacts(row.askedRecordedAt, asked)) return ['other-facts'];
   const reasons: string[] = [];
   if (row.revision !== asked.revision) reasons.push('revision-superseded');
   if (row.newestReviewId !== asked.reviewId && row.newestDigest !== row.askedDigest) reasons.push('review-superseded');

@@ -39,11 +39,13 @@ describe('approval', () => {
       caseRef: file.caseRef,
     });
     expect(response.status).toBe(200);
+    const { rows } = await intake.outside.query('SELECT recorded_at FROM return_revision WHERE return_id = $1', [file.returnId]);
+    const recordedAt = rows[0].recorded_at.toISOString();
     expect(intake.countryRisk.neighbour.questions).toEqual([
-      expect.objectContaining({ caseRef: file.caseRef, revision: 1, reviewId: file.reviewId }),
+      expect.objectContaining({ caseRef: file.caseRef, revision: 1, recordedAt, reviewId: file.reviewId }),
     ]);
     expect(intake.partner.neighbour.questions).toEqual([
-      expect.objectContaining({ caseRef: file.caseRef, confirmationIds: [file.confirmationId] }),
+      expect.objectContaining({ caseRef: file.caseRef, recordedAt, confirmationIds: [file.confirmationId] }),
     ]);
     expect(await intake.heard(intake.partner, ReturnApproved, file)).toMatchObject({
       revision: 1,

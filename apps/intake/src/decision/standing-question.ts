@@ -5,6 +5,8 @@ import { declinedAfterCounselling } from '../support/support-cover.js';
 export interface StandingQuestion {
   readonly caseRef: string;
   readonly revision: number;
+  /** Of that revision, as its facts were announced. */
+  readonly recordedAt: string;
   readonly reviewId: string;
   /** Sorted. */
   readonly confirmationIds: readonly string[];
@@ -17,12 +19,13 @@ export interface StandingQuestion {
  * requires. null: there is no review to ask about.
  */
 export function standingQuestion(standing: CaseStanding): StandingQuestion | null {
-  const { caseRef, revision, review, supportRequest, confirmations } = standing;
-  if (review === null) return null;
+  const { caseRef, revision, current, review, supportRequest, confirmations } = standing;
+  if (current === null || review === null) return null;
   const required = supportRequest?.services ?? [];
   const confirmationIds = confirmations
     .filter(({ services }) => services.some((service) => required.includes(service)))
     .map(({ confirmationId }) => confirmationId)
     .sort();
-  return { caseRef, revision, reviewId: review.reviewId, confirmationIds, declined: [...declinedAfterCounselling(standing)].sort() };
+  const declined = [...declinedAfterCounselling(standing)].sort();
+  return { caseRef, revision, recordedAt: current.recordedAt.toISOString(), reviewId: review.reviewId, confirmationIds, declined };
 }

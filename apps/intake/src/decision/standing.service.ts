@@ -106,13 +106,13 @@ export class StandingService {
   }
 
   private async answers(
-    { caseRef, revision, reviewId, confirmationIds, declined }: StandingQuestion,
+    { reviewId, confirmationIds, declined, ...revision }: StandingQuestion,
     found: Asked['found'],
   ): Promise<Pick<Standing, 'riskReview' | 'support'>> {
     const [riskReview, support] = await Promise.all([
-      this.answer(messageOf(RiskReviewStandingQuestion, { caseRef, revision, reviewId })),
+      this.answer(messageOf(RiskReviewStandingQuestion, { ...revision, reviewId })),
       this.answer(
-        messageOf(SupportStandingQuestion, { caseRef, revision, confirmationIds: [...confirmationIds], declined: [...declined], ...found }),
+        messageOf(SupportStandingQuestion, { ...revision, confirmationIds: [...confirmationIds], declined: [...declined], ...found }),
       ),
     ]);
     return { riskReview, support };

@@ -2,7 +2,14 @@ import { isAbout, silentServices, standingObstacles } from './standing.js';
 import type { Standing } from './standing.js';
 
 const yes = { stands: true, reasons: [] };
-const about = { caseRef: 'c', revision: 1, reviewId: 'r', confirmationIds: ['a', 'b'], declined: [] };
+const about = {
+  caseRef: 'c',
+  revision: 1,
+  recordedAt: '2026-03-02T09:00:00.000Z',
+  reviewId: 'r',
+  confirmationIds: ['a', 'b'],
+  declined: [],
+};
 const standing: Standing = { about, riskReview: yes, support: yes };
 
 test('G-10: silence is named by service and is no "no"', () => {

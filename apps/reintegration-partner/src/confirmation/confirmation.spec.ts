@@ -871,8 +871,8 @@ describe('does this confirmation still stand', () => {
 describe('a promise that rests on nothing any more', () => {
   const CHILD = { ...facts().facts, isChild: 'yes', ageBand: '12-15', childSituation: 'with-parent' } as never;
   const SERVICES = ['SV-01', 'SV-02', 'SV-03', 'SV-04', 'SV-05', 'SV-08', 'SV-11', 'SV-14', 'SV-15', 'SV-16', 'SV-23', 'SV-24', 'SV-26'];
-  const stands = async (caseRef: string, revision: number, id: string) => {
-    const question = messageOf(SupportStandingQuestion, { caseRef, revision, confirmationIds: [id] });
+  const stands = async (caseRef: string, revision: number, id: string, said: { recordedAt?: string } = {}) => {
+    const question = messageOf(SupportStandingQuestion, { caseRef, revision, confirmationIds: [id], ...said });
     return service.app.get(RabbitMqClient).ask(question, StandingAnswer, { timeoutMs: 5_000 });
   };
   const promised = async (message = facts()) => {
@@ -886,6 +886,13 @@ describe('a promise that rests on nothing any more', () => {
     expect(status).toBe(201);
     return { caseRef: message.caseRef, message, partnerId, serviceIds, id: String(body.confirmationId) };
   };
+
+  test('of a revision that was lost, whose number a restored intake gives again', async () => {
+    const { caseRef, message, id } = await promised();
+    const again = new Date(Date.parse(message.recordedAt) + 1).toISOString();
+    expect(await stands(caseRef, 1, id, { recordedAt: again })).toEqual({ stands: false, reasons: ['other-facts'] });
+    expect(await stands(caseRef, 1, id, { recordedAt: message.recordedAt })).toEqual({ stands: true, reasons: [] });
+  });
 
   test('of a child, once the partner may receive none: no, and another partner is asked', async () => {
     const { caseRef, partnerId, id } = await promised(facts({ persons: [person({ ageBand: '12-15' })], facts: CHILD }));

@@ -1,3 +1,5 @@
+import { isOfOtherFacts } from '@safeguard/contracts';
+import type { SupportStandingQuestion } from '@safeguard/contracts';
 import type { SupportCase } from '../support-request/support-case.js';
 import { isClosed } from '../support-request/support-case.js';
 import { coverageGaps, uncoveredServices } from '../support-request/coverage.js';
@@ -9,13 +11,14 @@ import type { ConfirmationRow } from '../support-request/support-case.js';
  * cover, a required service nobody holds and the person has not declined, a partner that may not work any more.
  */
 export function standingReasons(
-  question: { readonly revision: number; readonly confirmationIds: readonly string[]; readonly declined?: readonly string[] },
+  question: Pick<SupportStandingQuestion, 'revision' | 'recordedAt' | 'confirmationIds' | 'declined'>,
   each: SupportCase | undefined,
   at: Date,
   obstaclesOf: (confirmation: ConfirmationRow) => readonly string[],
 ): string[] {
   if (each === undefined) return ['no-support-request'];
   if (each.revision !== question.revision) return ['revision-not-current'];
+  if (isOfOtherFacts(each.revisedAt, question)) return ['other-facts'];
   if (isClosed(each.phase)) return ['request-closed'];
   // By the clock: due work, which ends it, may be behind.
   const isPast = (end: string | null): boolean => end !== null && new Date(end) < at;

@@ -53,6 +53,7 @@ import { StatedMoves1770600000300 } from './1770600000300-stated-moves.js';
 import { ConditionsTold1770700000101 } from './1770700000101-conditions-told.js';
 import { WhenReported1770700000300 } from './1770700000300-when-reported.js';
 import { ConcernsByTelephone1770700000700 } from './1770700000700-concerns-by-telephone.js';
+import { WhenRevised1775000000000 } from './1775000000000-when-revised.js';
 
 export const MIGRATIONS: MigrationClass[] = [
   PartnerDirectory1764000000001,
@@ -113,4 +114,5 @@ export const MIGRATIONS: MigrationClass[] = [
   ConditionsTold1770700000101,
   WhenReported1770700000300,
   ConcernsByTelephone1770700000700,
+  WhenRevised1775000000000,
 ];

@@ -43,6 +43,7 @@ export class IntakeFactsService {
       requestId,
       authority: record.authority,
       revision: record.revision,
+      recordedAt: record.recordedAt,
     }));
     const upserted = await upsertCases(tx, heads);
     const current = drafts.flatMap((draft) => {

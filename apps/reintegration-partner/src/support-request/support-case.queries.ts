@@ -7,6 +7,7 @@ export interface CaseUpsert {
   readonly caseRef: string;
   readonly authority: string;
   readonly revision: number;
+  readonly recordedAt: string;
   readonly requestId: string;
 }
 
@@ -33,14 +34,14 @@ const LEFT_ON = `CASE WHEN c.phase = 'departed'
  */
 export async function upsertCases(tx: Tx, rows: readonly CaseUpsert[]): Promise<Map<string, CaseUpserted>> {
   const upserted = await tx.query<CaseUpserted[]>(
-    `INSERT INTO support_case AS c (case_ref, authority, revision, request_version, support_request_id)
-     SELECT r."caseRef", r.authority, r.revision, 1, r."requestId"
-     FROM jsonb_to_recordset($1::jsonb) AS r ("caseRef" uuid, authority text, revision integer, "requestId" uuid)
+    `INSERT INTO support_case AS c (case_ref, authority, revision, revised_at, request_version, support_request_id)
+     SELECT r."caseRef", r.authority, r.revision, r."recordedAt", 1, r."requestId"
+     FROM jsonb_to_recordset($1::jsonb) AS r ("caseRef" uuid, authority text, revision integer, "recordedAt" timestamptz, "requestId" uuid)
      -- Of an erased person nothing is kept that arrives late, or again.
      WHERE NOT EXISTS (SELECT FROM erased_case e WHERE e.case_ref = r."caseRef")
      ORDER BY r."caseRef"
      ON CONFLICT (case_ref) DO UPDATE SET
-       authority = excluded.authority, revision = excluded.revision, request_version = c.request_version + 1,
+       authority = excluded.authority, revision = excluded.revision, revised_at = excluded.revised_at, request_version = c.request_version + 1,
        support_request_id = excluded.support_request_id,
        phase = CASE WHEN c.phase = 'refused' AND excluded.revision > c.event_revision THEN 'open' ELSE c.phase END
      WHERE excluded.revision > c.revision
@@ -117,7 +118,7 @@ export async function lockCasesOf(
 /** `beforeRevision`: with the request of the last revision before the case's own, to compare with. */
 export async function readCases(tx: Tx, caseRefs: readonly string[], beforeRevision = false): Promise<Map<string, SupportCase>> {
   const rows = await tx.query<SupportCase[]>(
-    `SELECT c.case_ref AS "caseRef", c.authority, c.revision, c.phase, c.request_version AS "requestVersion",
+    `SELECT c.case_ref AS "caseRef", c.authority, c.revision, c.revised_at AS "revisedAt", c.phase, c.request_version AS "requestVersion",
        c.support_lost AS "supportLost", c.barred_partners::text[] AS barred, r.support_request_id AS "requestId", r.nobody_for AS "nobodyFor",
        r.partners_asked AS "partnersAsked", ${NEED} AS need,
        (SELECT coalesce(jsonb_agg(jsonb_build_object('confirmationId', k.confirmation_id, 'partnerId', k.partner_id,

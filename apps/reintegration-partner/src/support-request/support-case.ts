@@ -84,6 +84,8 @@ export interface SupportCase {
   readonly caseRef: string;
   readonly authority: string;
   readonly revision: number;
+  /** When intake recorded it; null: heard of before this was kept. */
+  readonly revisedAt: Date | null;
   readonly phase: CasePhase;
   readonly requestId: string;
   readonly requestVersion: number;
