@@ -23,6 +23,14 @@ test('a service declined after counselling counts as covered for an adult who go
   expect((await intake.act('olga.officer', file, 'service-choices', accepted)).body).toMatchObject({ state: 'suspended' });
 });
 
+test('a no from a clock that is ahead does not outrank the yes that follows it', async () => {
+  const file = await intake.given({ confirmed: WITHOUT_LAWYER });
+  const happenedAt = new Date(intake.clock.now().getTime() + 100_000).toISOString();
+  expect((await intake.act('olga.officer', file, 'service-choices', { ...DECLINED, happenedAt })).body.state).toBe('ready-for-decision');
+  const accepted = { service: 'SV-16', choice: 'accepted' };
+  expect((await intake.act('olga.officer', file, 'service-choices', accepted)).body).toMatchObject({ state: 'awaiting-support' });
+});
+
 test('an adult with whom children travel chooses for herself, and two people sign', async () => {
   const file = await intake.given({ confirmed: WITHOUT_LAWYER, child: true, safeguards: safeguards() });
   expect((await intake.act('olga.officer', file, 'service-choices', DECLINED)).body).toMatchObject({ state: 'ready-for-decision' });

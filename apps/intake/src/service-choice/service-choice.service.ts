@@ -43,7 +43,8 @@ export class ServiceChoiceService {
         service_choice_id: newId(),
         service,
         choice,
-        chosen_at: recorded.happenedAt,
+        // A choice from a clock that is ahead would outrank that of the next minute.
+        chosen_at: recorded.happenedAt > recorded.recordedAt ? recorded.recordedAt : recorded.happenedAt,
       });
       return { result: { actId: recorded.actId } };
     });
