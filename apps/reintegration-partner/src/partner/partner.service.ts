@@ -27,7 +27,7 @@ import {
 } from './partner.queries.js';
 import type { PartnerFields, PartnerRow, ServiceRow } from './partner.queries.js';
 import { NewAddressService } from '../support-request/new-address.service.js';
-import { agreedChange, inTwoParts, joined } from './two-operators.js';
+import { agreedChange, inTwoParts, joined, notOvertaken } from './two-operators.js';
 import type { PartnerChange, StatedPlace } from './two-operators.js';
 import { wantedPartners } from './wanted-partner.queries.js';
 import type { WantedPartner } from './wanted-partner.queries.js';
@@ -258,8 +258,9 @@ function said(
   if (isSecond) return { ...agreedChange(before, before.proposed ?? {}), proposed: null };
   if (dto.status !== undefined && dto.status !== 'vetted') return dto;
   const { now, waits } = inTwoParts(before, dto);
-  if (Object.keys(waits).length === 0) return now;
-  const proposed = joined(before.firstWordIsYours ? before.proposed : null, waits);
+  const earlier = notOvertaken(before, before.proposed, now);
+  if (Object.keys(waits).length === 0) return { proposed: earlier, ...given(now) };
+  const proposed = joined(before.firstWordIsYours ? earlier : null, waits);
   return { ...now, ...firstWord(caller, 'vetted'), proposed };
 }
 

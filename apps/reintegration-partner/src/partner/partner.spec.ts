@@ -199,6 +199,19 @@ test('a wish that waits does not wipe out a conflict that was declared after it'
   expect(agreed.body).toMatchObject({ conflicts: [first, later].sort(), contactPhone: '+373 22 000000' });
 });
 
+test('nor a district that was entered after it', async () => {
+  const { partnerId } = await service.partner('ngo-harbour');
+  const path = `/api/partners/${partnerId}`;
+  const [place] = (await service.call(OPERATOR, 'get', path)).body.places as [object];
+  const say = async (user: typeof OPERATOR | typeof SECOND, version: number, body: object) =>
+    (await service.call(user, 'patch', path, body, { 'if-match': String(version) })).body;
+  const at = (premises: string[]) => ({ places: [{ ...place, premises }] });
+  await say(OPERATOR, 1, at(['MD-CU']));
+  expect((await say(SECOND, 2, at(['MD-BA', 'MD-CU']))).proposed).toMatchObject({ places: [{ premises: ['MD-CU'] }] });
+  await say(OPERATOR, 3, at(['MD-BA', 'MD-CU', 'MD-OR']));
+  expect(await say(SECOND, 4, { status: 'vetted' })).toMatchObject({ proposed: null, places: [{ premises: ['MD-BA', 'MD-CU', 'MD-OR'] }] });
+});
+
 test('the database itself lets no operator alone send letters elsewhere, or say that a shelter has left a district', async () => {
   const { partnerId } = await service.partner('ngo-harbour');
   const app = new pg.Client({ connectionString: service.database.url('reintegration_partner_app') });

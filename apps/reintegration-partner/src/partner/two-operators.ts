@@ -68,6 +68,22 @@ export function inTwoParts(before: Trusted, { places, ...fields }: PartnerChange
   return { now, waits: { ...Object.fromEntries(waiting), ...(moves.length === 0 ? {} : { places: moves }) } };
 }
 
+/** What still waits after a change. A move that was wished before its place got a further district would wipe that one out. */
+export function notOvertaken(
+  { places: known }: Trusted,
+  proposed: Proposed | null,
+  { places: stated = [] }: PartnerChange,
+): Proposed | null {
+  const isNew = (placeId: string, district: string): boolean =>
+    !known.some((place) => place.placeId === placeId && place.premises.includes(district));
+  const grows = (placeId: string): boolean =>
+    stated.some((place) => place.placeId === placeId && (place.premises ?? []).some((district) => isNew(placeId, district)));
+  const { places: wished = [], ...fields } = proposed ?? {};
+  const places = wished.filter(({ placeId }) => !grows(placeId));
+  if (places.length > 0) return { ...fields, places };
+  return Object.keys(fields).length === 0 ? null : fields;
+}
+
 /** One operator's further wish joins what already waits; places stay apart. */
 export function joined(earlier: Proposed | null, more: Proposed): Proposed {
   const isAnew = (placeId: string): boolean => more.places?.some((place) => place.placeId === placeId) ?? false;
