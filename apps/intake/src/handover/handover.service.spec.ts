@@ -341,6 +341,26 @@ test('the partner hears once of each no, whether it is recorded as a consent or 
   ]);
 });
 
+test('the partner hears that what it was handed is not its to keep when somebody else is put in her place', async () => {
+  const [unapproved, file] = [await registered(), await registered()];
+  await say(file, 'CN-04', true);
+  await intake.act('omar.officer', file, 'decision', APPROVE);
+  expect((await read('carla.coordinator', file)).status).toBe(200);
+  for (const { caseRef } of [unapproved, file]) {
+    const persons = [{ role: 'principal', identity: somebody() }];
+    expect((await intake.send('patch', 'sara.senior', `/api/returns/${caseRef}`, { persons }, { revision: 1 })).status).toBe(200);
+  }
+  const raised = ({ caseRef }: CaseFile) =>
+    intake.notification.neighbour.of(AttentionRaised, caseRef).filter(({ code }) => code === 'AL-15');
+  await until(() => raised(file).length > 1);
+  const audience = expect.arrayContaining([{ role: 'partner-coordinator', organisation: 'ngo-harbour' }]);
+  expect(raised(file)).toMatchObject([
+    { reasons: ['CN-02'], audience },
+    { reasons: ['CN-04'], audience, dueAt: expect.any(String) },
+  ]);
+  expect(raised(unapproved)).toEqual([]);
+});
+
 test('what a partner without an account has to hear is told to the liaisons, also after its promise is over', async () => {
   const file = await registered();
   const promise = confirmationMessage(file.caseRef, [dayFromNow(14), dayFromNow(40)], { organisation: 'ngo-village', lead: false });

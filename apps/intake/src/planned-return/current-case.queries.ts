@@ -201,6 +201,16 @@ export async function consentsRefused(tx: Tx, returnId: string): Promise<Consent
   return rows.map(({ code }) => code);
 }
 
+/** Those of these consents that stand for whoever returns. */
+export async function consentsStanding(tx: Tx, returnId: string, codes: readonly ConsentCode[]): Promise<ConsentCode[]> {
+  const rows = await tx.query<{ code: ConsentCode }[]>(
+    `SELECT code FROM person n, unnest($2::text[]) code
+      WHERE n.return_id = $1 AND n.role = 'principal' AND n.left_at IS NULL AND consent_stands($1, n.person_ref, code) ORDER BY code`,
+    [returnId, codes],
+  );
+  return rows.map(({ code }) => code);
+}
+
 /** Where records come from; an authority is who submitted the case or took it over. */
 export function originsOf(tx: Tx, returnId: string, evidenceIds: readonly string[]): Promise<RecordOrigin[]> {
   return tx.query<RecordOrigin[]>(

@@ -12,12 +12,21 @@ import { nameOf } from '../facts/warnings.js';
 import type { Statement } from '../facts/warnings.js';
 import { IdentityVault } from '../identity-vault/identity-vault.service.js';
 import type { CaseVault } from '../identity-vault/identity-vault.service.js';
+import { withdrawalAlerts } from '../person/withdrawal-alerts.js';
 import { RelatedCasesService } from '../same-person/related-cases.service.js';
 import { factAlerts, joinedAfterDeparture } from './case-alerts.js';
 import type { OpenedCase } from './case-file.service.js';
 import type { CaseStanding } from './case-standing.js';
 import { changedValues } from './changed-values.js';
-import { leavePersons, raiseRevision, removePlaces, replaceIdentities, retractEvidence, setPapersAside } from './current-case.queries.js';
+import {
+  consentsStanding,
+  leavePersons,
+  raiseRevision,
+  removePlaces,
+  replaceIdentities,
+  retractEvidence,
+  setPapersAside,
+} from './current-case.queries.js';
 import { factsOnRecord } from './facts-on-record.js';
 import { personAnswers } from './new-registration.js';
 import type { PersonAnswer } from './new-registration.js';
@@ -76,6 +85,18 @@ function overturnedAlerts({ standing, revising, opened, next, unsaid }: AllowedR
   return reasons.length === 0 ? [] : [raised('AL-37', standing, { at, subject: String(revision), reasons })];
 }
 
+/**
+ * Her consents end when somebody else is put in her place, and after an approval the partner may hold her name and history. Whoever has
+ * left is met and visited by them, under whichever name.
+ */
+async function replacedAlerts(tx: Tx, { standing, opened, next }: AllowedRevision, at: Date): Promise<object[]> {
+  if (standing.approval === null || standing.departure !== null) return [];
+  const left = personsLeftOut(opened.file, next);
+  if (!opened.file.persons.some(({ role, personRef }) => role === 'principal' && left.includes(personRef))) return [];
+  const ended = await consentsStanding(tx, standing.returnId, ['CN-02', 'CN-04']);
+  return ended.flatMap((code) => withdrawalAlerts(standing, code, at));
+}
+
 /** Puts a revision on record: its act, its rows, what is sealed of it, and what others are told. */
 @Injectable()
 export class RevisionRecordService {
@@ -120,6 +141,7 @@ export class RevisionRecordService {
         ...(reasons === undefined ? {} : { reasons }),
       },
     );
+    const replaced = await replacedAlerts(tx, allowed, now); // while she is still on the return
     await this.write(tx, patch, opened, next, of, rows);
     if (revising.retracts !== undefined) await retractEvidence(tx, returnId, revising.retracts, revision, of.actId);
     if (next.setAside.length > 0) await setPapersAside(tx, returnId, revision, of.actId);
@@ -135,6 +157,7 @@ export class RevisionRecordService {
       alerts: [
         facts,
         ...factAlerts(standing, before.facts, after.facts, now, next.added),
+        ...replaced,
         ...joinedAfterDeparture(standing, born, now),
         ...overturnedAlerts(allowed, revision, now),
       ],
