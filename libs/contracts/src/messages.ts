@@ -130,6 +130,7 @@ export const CONSUMERS: Readonly<Record<ServiceName, readonly MessageClass[]>> =
     SupportLapsed,
     SupportWithdrawn,
     PartnerBarred,
+    BarsChanged,
     ArrivalConfirmed,
     ArrivalMissed,
     FollowUpRecorded,

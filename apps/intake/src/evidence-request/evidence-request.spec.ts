@@ -1,7 +1,7 @@
 import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { EvidenceLetterDue, EvidenceLetterQuestion, LetterText, messageOf } from '@safeguard/contracts';
+import { BarsChanged, EvidenceLetterDue, EvidenceLetterQuestion, LetterText, messageOf } from '@safeguard/contracts';
 import { LANGUAGES } from '@safeguard/pages';
 import { baselineEvidence, baselineFacts, baselineWindow, SIGNED, until } from '@safeguard/testing';
 import request from 'supertest';
@@ -148,6 +148,25 @@ test('without a consent a partner is asked what protection there is, about nobod
   await ask(of, { kinds: ['EV-03'], issuerRole: 'partner', persons: [] });
   await ask(of, { kinds: ['EV-19'], issuerRole: 'child-protection-authority' });
   await expect(ask(of, { kinds: ['EV-03'], issuerRole: 'partner' })).rejects.toThrow('origin-not-consented');
+});
+
+test('a bar ends the links that partners have: nobody here knows which of them is the barred one’s', async () => {
+  const [of, admitted] = [await registered(), await registered()];
+  const ofPartner = { kinds: ['EV-03'], issuerRole: 'partner', persons: [] };
+  const [partner, physician, elsewhere] = [await ask(of, ofPartner), await ask(of), await ask(admitted, ofPartner)];
+  const at = intake.clock.now().toISOString();
+  const since = await ask(of, ofPartner);
+  await intake.outside.query(`UPDATE evidence_request SET asked_at = asked_at + interval '1 second' WHERE evidence_request_id = $1`, [
+    since.requestId,
+  ]);
+  await intake.partner.say(messageOf(BarsChanged, { caseRef: admitted.caseRef, organisations: [], at }));
+  await intake.partner.say(messageOf(BarsChanged, { caseRef: of.caseRef, organisations: ['ngo-harbour'], at }));
+  await until(async () => (await requests(of)).some(({ status }) => status === 'ended'));
+  const { person: _nobody, ...unnamed } = signed(of);
+  expect([(await fill(partner.link, unnamed)).status, (await letterOf(partner.requestId)).wanted]).toEqual([410, false]);
+  for (const { link } of [physician, elsewhere, since]) expect((await show(link)).status).toBe(200);
+  const logged = `SELECT detail FROM audit_entry WHERE subject = $1 AND detail ->> 'act' = 'end-by-bar'`;
+  expect((await intake.outside.query(logged, [of.caseRef])).rows).toMatchObject([{ detail: { requestId: partner.requestId } }]);
 });
 
 test('facts do not come along with a record: they would change without a revision read, and as nobody’s warning', async () => {

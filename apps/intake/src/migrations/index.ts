@@ -180,6 +180,7 @@ import { CorrectedDiversion1773100000301 } from './1773100000301-corrected-diver
 import { SafeguardsOfAFew1774000000200 } from './1774000000200-safeguards-of-a-few.js';
 import { CopiesOfReports1774000000300 } from './1774000000300-copies-of-reports.js';
 import { NoToThePartnerHolds1774100000200 } from './1774100000200-no-to-the-partner-holds.js';
+import { BarEndsLinks1775000000300 } from './1775000000300-bar-ends-links.js';
 
 /** Intake's schema, oldest first. */
 
@@ -363,6 +364,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   SafeguardsOfAFew1774000000200,
   CopiesOfReports1774000000300,
   NoToThePartnerHolds1774100000200,
+  BarEndsLinks1775000000300,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

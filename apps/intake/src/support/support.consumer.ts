@@ -1,6 +1,6 @@
 import { Controller } from '@nestjs/common';
 import { EventPattern, Payload } from '@nestjs/microservices';
-import { SupportConfirmed, SupportDeclined, SupportLapsed, SupportRequested, SupportWithdrawn } from '@safeguard/contracts';
+import { BarsChanged, SupportConfirmed, SupportDeclined, SupportLapsed, SupportRequested, SupportWithdrawn } from '@safeguard/contracts';
 import type { Received } from '@safeguard/messaging';
 import { SupportService } from './support.service.js';
 
@@ -31,5 +31,10 @@ export class SupportConsumer {
   @EventPattern<string>(SupportWithdrawn.type)
   async onWithdrawn(@Payload() batch: Received<SupportWithdrawn>[]): Promise<void> {
     await this.support.ended(batch);
+  }
+
+  @EventPattern<string>(BarsChanged.type)
+  async onBarsChanged(@Payload() batch: Received<BarsChanged>[]): Promise<void> {
+    await this.support.barsChanged(batch);
   }
 }

@@ -1,5 +1,13 @@
-import type { SupportConfirmed, SupportDeclined, SupportLapsed, SupportRequested, SupportWithdrawn } from '@safeguard/contracts';
+import type {
+  BarsChanged,
+  SupportConfirmed,
+  SupportDeclined,
+  SupportLapsed,
+  SupportRequested,
+  SupportWithdrawn,
+} from '@safeguard/contracts';
 import { SupportWithdrawn as Withdrawn } from '@safeguard/contracts';
+import { recordAudit, SYSTEM } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { listOfType, listParameter } from '../planned-return/list-parameter.js';
 import { LOCKED } from '../planned-return/locked-cases.js';
@@ -159,4 +167,27 @@ export async function storeDeclines(tx: Tx, declines: readonly SupportDeclined[]
     at,
   ]);
   return rows as AnsweredCase[];
+}
+
+/**
+ * A barred partner could go on reading who is asked about, and sign that her family is safe. A request for a record names an address and no
+ * partner, so all end that were made of partners before the bar.
+ */
+export async function endPartnersLinks(tx: Tx, changes: readonly BarsChanged[], at: Date): Promise<AnsweredCase[]> {
+  const found = await tx.query<AnsweredCase[]>(`WITH ${LOCKED} ${FOUND}`, [listParameter(changes.map(({ caseRef }) => caseRef))]);
+  const bars = changes.filter(({ organisations }) => organisations.length > 0);
+  const [ended] = await tx.query<[{ caseRef: string; requestId: string }[], number]>(
+    `UPDATE evidence_request r SET ended_at = $3 FROM unnest($1::uuid[], $2::timestamptz[]) AS b (case_ref, at) JOIN planned_return p USING (case_ref)
+      WHERE r.return_id = p.return_id AND r.issuer_role = 'partner' AND r.asked_at <= b.at AND r.answered_at IS NULL AND r.ended_at IS NULL
+      RETURNING p.case_ref AS "caseRef", r.evidence_request_id AS "requestId"`,
+    [bars.map(({ caseRef }) => caseRef), bars.map((bar) => bar.at), at],
+  );
+  const entries = ended.map(({ caseRef, requestId }) => ({
+    action: 'return.ask-evidence',
+    caller: SYSTEM,
+    subject: caseRef,
+    detail: { act: 'end-by-bar', requestId },
+  }));
+  await recordAudit(tx, entries, at);
+  return found;
 }

@@ -1,8 +1,15 @@
 import { Injectable } from '@nestjs/common';
-import type { SupportConfirmed, SupportDeclined, SupportLapsed, SupportRequested, SupportWithdrawn } from '@safeguard/contracts';
+import type {
+  BarsChanged,
+  SupportConfirmed,
+  SupportDeclined,
+  SupportLapsed,
+  SupportRequested,
+  SupportWithdrawn,
+} from '@safeguard/contracts';
 import type { Received } from '@safeguard/messaging';
 import { AnswerService } from '../planned-return/answer.service.js';
-import { storeConfirmations, storeDeclines, storeEnds, storeRequests } from './support.queries.js';
+import { endPartnersLinks, storeConfirmations, storeDeclines, storeEnds, storeRequests } from './support.queries.js';
 
 /** What reintegration-partner asked for and what partners keep open: a confirmation needs no second review, a lost one re-opens at once. */
 @Injectable()
@@ -23,5 +30,9 @@ export class SupportService {
 
   ended(batch: readonly Received<SupportLapsed | SupportWithdrawn>[]): Promise<void> {
     return this.answers.record(batch, storeEnds);
+  }
+
+  barsChanged(batch: readonly Received<BarsChanged>[]): Promise<void> {
+    return this.answers.record(batch, endPartnersLinks);
   }
 }
