@@ -1,4 +1,5 @@
-import { testDatabase } from '@safeguard/testing';
+import { problemOf } from '@safeguard/platform';
+import { testDatabase, until } from '@safeguard/testing';
 import type { TestDatabase } from '@safeguard/testing';
 import { DataSource } from 'typeorm';
 import type { MigrationInterface, QueryRunner } from 'typeorm';
@@ -143,6 +144,18 @@ describe('Transactions', () => {
     await expect(transactions.run(SYSTEM, (tx) => tx.query('SELECT pg_terminate_backend(pg_backend_pid())'))).rejects.toThrow();
     for (let i = 0; i < 5; i += 1)
       expect(await transactions.run(SYSTEM, (tx) => tx.query<unknown[]>('SELECT 1 AS one'))).toEqual([{ one: 1 }]);
+  });
+
+  test('a database that goes between two statements is away, and no fault of the request', async () => {
+    const failed = await transactions
+      .run(SYSTEM, async (tx) => {
+        const [own] = await tx.query<{ pid: number }[]>('SELECT pg_backend_pid() AS pid');
+        await dataSource.query('SELECT pg_terminate_backend($1)', [own?.pid]);
+        await until(() => tx.queryRunner?.isReleased);
+        await tx.query('SELECT 1');
+      })
+      .catch((error: unknown) => error);
+    expect(problemOf(failed).status).toBe(503);
   });
 
   test('an act and its audit entry are one', async () => {

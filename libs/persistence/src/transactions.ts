@@ -1,3 +1,4 @@
+import { QueryRunnerAlreadyReleasedError, QueryRunnerProviderAlreadyReleasedError } from 'typeorm';
 import type { DataSource, EntityManager, QueryRunner } from 'typeorm';
 import type { PoolClient } from 'pg';
 import { SYSTEM } from './access-context.js';
@@ -107,7 +108,7 @@ export class Transactions {
         await client.query('ROLLBACK').catch((cause: unknown) => {
           broken = cause instanceof Error ? cause : new Error('rollback failed');
         });
-        throw error;
+        throw isReleased(error) ? (broken ?? error) : error;
       } finally {
         afterCommitJobs.delete(runner.manager);
         Object.assign(runner, { isTransactionActive: false, transactionDepth: 0 });
@@ -119,6 +120,10 @@ export class Transactions {
     return result;
   }
 }
+
+/** All that TypeORM says of a connection that ended between two statements; that it is lost, the rollback says. */
+const isReleased = (error: unknown): boolean =>
+  error instanceof QueryRunnerAlreadyReleasedError || error instanceof QueryRunnerProviderAlreadyReleasedError;
 
 /** One round trip opens the transaction and sets its context; TypeORM's own start would take four. */
 async function begin(client: PoolClient, runner: QueryRunner, context: AccessContext): Promise<void> {
