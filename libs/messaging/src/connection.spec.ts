@@ -13,7 +13,9 @@ import {
   TestTables1700000000000,
 } from '../test/harness.js';
 import type { Proxy, ServiceUnderTest } from '../test/harness.js';
+import { BrokerConnection } from './connection.js';
 import { declareTopology, Inbox, RabbitMqClient, RabbitMqServer } from './index.js';
+import { KeptChannel } from './kept-channel.js';
 
 let vhost: TestVhost;
 let database: TestDatabase;
@@ -124,6 +126,40 @@ test('a channel that dies alone is opened again', async () => {
     });
   }
   await until(isConsuming);
+});
+
+/** One channel on a connection and a line of its own; `prepare` is told which time it is. */
+async function withOneChannel(
+  prepare: (time: number, line: Proxy) => Promise<void>,
+  work: (channel: KeptChannel, line: Proxy) => Promise<void>,
+): Promise<void> {
+  const line = await proxyTo(vhost.url);
+  const connection = new BrokerConnection(line.url, 'one channel');
+  let times = 0;
+  const channel = new KeptChannel(connection, { name: 'one', prepare: () => prepare((times += 1), line), lost: () => undefined });
+  connection.start().catch(() => undefined);
+  try {
+    await until(() => channel.current);
+    await work(channel, line);
+  } finally {
+    await connection.close();
+    await line.close();
+  }
+}
+
+test('a broker that refuses a channel and then goes without a word is connected to again', async () => {
+  const refusedAtFirst = (time: number, line: Proxy): Promise<void> => {
+    if (time > 1) return Promise.resolve();
+    line.freeze();
+    setTimeout(() => {
+      line.cut();
+    }, 50);
+    return Promise.reject(new Error('its queue has no leader'));
+  };
+  await withOneChannel(refusedAtFirst, (channel) => {
+    expect(channel.current).toBeDefined();
+    return Promise.resolve();
+  });
 });
 
 test('a broker that lost everything gets its topology from whoever connects first', async () => {

@@ -17,6 +17,14 @@ function withHeartbeat(url: string): string {
   return parsed.toString();
 }
 
+/** amqplib would close it too before it tries anew, but waits for ever for the answer of a broker that goes meanwhile. */
+function ended(model: ChannelModel): Promise<unknown> {
+  return new Promise((resolve) => {
+    model.once('close', resolve);
+    model.close().catch(resolve);
+  });
+}
+
 /** One connection that comes back by itself, with jitter, and then opens again every channel that was kept on it. */
 export class BrokerConnection {
   private readonly logger = new Logger('BrokerConnection');
@@ -105,6 +113,7 @@ export class BrokerConnection {
     } catch (error) {
       this.model = undefined;
       if (error instanceof Error && (error as { code?: unknown }).code === 406) this.refuse?.(error);
+      await ended(model);
       throw error;
     }
     this.logger.log({ connection: this.name }, 'broker connected');
