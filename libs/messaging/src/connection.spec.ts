@@ -162,6 +162,23 @@ test('a broker that refuses a channel and then goes without a word is connected 
   });
 });
 
+test('a channel that dies on a new connection is opened again, also while a try for the old one was still to come', async () => {
+  let tries = 0;
+  const failingAWhile = (time: number): Promise<void> => {
+    tries = time;
+    return time > 1 && time <= 4 ? Promise.reject(new Error('its queue has no leader')) : Promise.resolve();
+  };
+  await withOneChannel(failingAWhile, async (channel, line) => {
+    channel.renew();
+    await until(() => tries >= 4);
+    line.cut();
+    const first = await until(() => channel.current);
+    channel.renew();
+    await until(() => channel.current !== undefined && channel.current !== first);
+    expect(tries).toBeGreaterThanOrEqual(6);
+  });
+});
+
 test('a broker that lost everything gets its topology from whoever connects first', async () => {
   proxy.refuse();
   await until(() => !isConsuming());

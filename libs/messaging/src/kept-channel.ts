@@ -68,7 +68,6 @@ export class KeptChannel implements Kept {
   /** Closed for good, and what was written to it before (acknowledgements) has arrived. */
   async close(): Promise<void> {
     clearTimeout(this.timer);
-    this.timer = undefined;
     const channel = this.open_;
     this.open_ = undefined; // so that nobody opens it again
     const enough = new AbortController();
@@ -77,12 +76,12 @@ export class KeptChannel implements Kept {
   }
 
   private openLater(model: ChannelModel): void {
-    if (!this.connection.carries(model) || this.timer !== undefined) return;
+    if (!this.connection.carries(model)) return;
+    clearTimeout(this.timer); // one that still runs is for a connection that is gone, and would open nothing
     const delay = Math.min(LONGEST_DELAY_MS, FIRST_DELAY_MS * 2 ** this.failures);
     this.failures += 1;
     this.timer = setTimeout(
       () => {
-        this.timer = undefined;
         if (!this.connection.carries(model)) return;
         this.open(model).catch((error: unknown) => {
           this.logger.warn({ channel: this.use.name, err: error }, 'channel could not be opened again');
