@@ -6,6 +6,7 @@ import type { DeadLetterAlerts } from './dead-letter-alerts.service.js';
 import type { DeadLetterDetail, DeadLetterFilterDto, DeadLetterListDto, DeadLetterPage, DeadLetterView } from './dead-letter.dto.js';
 import { actsOn, findDeadLetter, listDeadLetters, recordActs, settle, takeOpen } from './dead-letter.queries.js';
 import type { DeadLetterFilter, ListedDeadLetter, StoredDeadLetter } from './dead-letter.queries.js';
+import { replayOf } from './envelope.js';
 import type { Messaging } from './messaging.options.js';
 import { insertReplays } from './outbox.queries.js';
 import { payloadShape } from './payload-shape.js';
@@ -80,7 +81,7 @@ export class DeadLetterService {
       const letter = await open(tx, deadLetterId);
       await settle(tx, [letter.deadLetterId], 'discarded', this.clock.now());
       await this.record(tx, caller, [letter], 'discarded', why);
-      await this.alerts.end(tx, [letter.deadLetterId]);
+      await this.alerts.end(tx, [letter.deadLetterId, ...formerOf([letter])]);
     });
   }
 
@@ -99,6 +100,7 @@ export class DeadLetterService {
       this.clock.now(),
     );
     await this.record(tx, caller, letters, 'replayed', why);
+    await this.alerts.end(tx, formerOf(letters));
   }
 
   private async record(
@@ -129,6 +131,9 @@ export class DeadLetterService {
 function viewOf({ deadLetterId, type, reason, error, attempts, queue, diedAt }: ListedDeadLetter): DeadLetterView {
   return { deadLetterId, type, reason, error, attempts, queue, diedAt: diedAt.toISOString() };
 }
+
+/** What they were before they died again. Telling of a letter ends that; of one that is settled first, nobody tells any more. */
+const formerOf = (letters: readonly StoredDeadLetter[]): string[] => letters.flatMap(({ headers }) => replayOf(headers) ?? []);
 
 async function found(tx: Tx, deadLetterId: string, lock: boolean): Promise<StoredDeadLetter> {
   const letter = await findDeadLetter(tx, deadLetterId, lock);

@@ -149,6 +149,26 @@ test('AL-33: an alert that dies itself is told of once and goes round no circle'
   expect(raised()).toHaveLength(1);
 });
 
+test.each(['replay', 'discard'] as const)('AL-33 ends also when what died again is settled (%s) before it was told of', async (as) => {
+  const { raised, cleared } = await alerts();
+  const first = await oneDeadLetter();
+  const { dedupeKey } = await until(() => raised()[0]);
+  // No open letter can be told of for a while.
+  await db.query('ALTER TABLE dead_letter ADD CONSTRAINT untold CHECK (alert_key IS NULL OR settled_at IS NOT NULL) NOT VALID');
+  try {
+    await settle(first, 'replay');
+    const [again] = await open(1);
+    let handled = 0;
+    script.events = () => (handled += 1);
+    await settle(again?.deadLetterId ?? '', as);
+    await until(() => as === 'discard' || handled === 1);
+  } finally {
+    await db.query('ALTER TABLE dead_letter DROP CONSTRAINT untold');
+  }
+  await until(() => cleared().length > 0);
+  expect(cleared()).toEqual([dedupeKey]);
+});
+
 test('operators alone may ask', async () => {
   const id = await oneDeadLetter();
   for (const call of [
