@@ -17,6 +17,9 @@ import { IsCountryCode } from './validators.js';
 import { ALERT_CODES, SEVERITIES } from './vocabulary/alerts.js';
 import type { AlertCode, Severity } from './vocabulary/alerts.js';
 
+/** Entries of the audience of one alert at most. */
+export const MOST_AUDIENCE = 20;
+
 /** Who is to be told: a role, everywhere or in one organisation; of those of `INVITED_AS` one account, by its mark (`accountMark`). */
 export class Audience {
   @IsString() @Length(1, 40) role!: string;
@@ -38,7 +41,7 @@ export class AttentionRaised {
   @IsOptional() @IsUUID() caseRef!: string | null;
   @IsOptional() @IsCountryCode() country!: string | null;
   @IsOptional() @IsISO8601() dueAt!: string | null;
-  @IsArray() @ArrayMaxSize(20) @ValidateNested({ each: true }) @Type(() => Audience) audience!: Audience[];
+  @IsArray() @ArrayMaxSize(MOST_AUDIENCE) @ValidateNested({ each: true }) @Type(() => Audience) audience!: Audience[];
   /** Whose case it is: what goes up, goes up there. Left out where it is nobody's. */
   @IsOptional() @IsString() @Length(1, 64) authority?: string | null;
   /** Codes that explain it (SG-xx, SV-xx, G-xx). */
@@ -64,7 +67,7 @@ abstract class AboutAlert {
   @IsIn(SEVERITIES) severity!: Severity;
   @IsOptional() @IsUUID() caseRef!: string | null;
   @IsOptional() @IsCountryCode() country!: string | null;
-  @IsArray() @ArrayMaxSize(20) @ValidateNested({ each: true }) @Type(() => Audience) audience!: Audience[];
+  @IsArray() @ArrayMaxSize(MOST_AUDIENCE) @ValidateNested({ each: true }) @Type(() => Audience) audience!: Audience[];
   @IsISO8601() at!: string;
   static subjectOf(message: AboutAlert): string {
     return message.alertId;

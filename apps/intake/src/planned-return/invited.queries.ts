@@ -1,6 +1,7 @@
 import {
   AttentionRaised,
   messageOf,
+  MOST_AUDIENCE,
   MOST_INVITED,
   ReturnInvited,
   ReturnStatusChanged,
@@ -10,7 +11,6 @@ import {
 import type { InvitedAccount } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
 
-const MOST = 20;
 const isForInvited = (message: object): message is AttentionRaised =>
   message instanceof AttentionRaised && message.audience.some(({ role }) => TOLD_BY_INVITATION.includes(role));
 
@@ -46,7 +46,7 @@ export async function addressedToInvited(tx: Tx, messages: readonly object[]): P
     });
     // Whoever was invited in great numbers crowds out nobody who oversees.
     const [all, one] = [audience.filter((entry) => !('account' in entry)), audience.filter((entry) => 'account' in entry)];
-    return Object.assign(new AttentionRaised(), message, { audience: [...all, ...one].slice(0, MOST) });
+    return Object.assign(new AttentionRaised(), message, { audience: [...all, ...one].slice(0, MOST_AUDIENCE) });
   });
 }
 

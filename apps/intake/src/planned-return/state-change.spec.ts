@@ -1,5 +1,7 @@
 import { AttentionCleared, ReturnUpdated } from '@safeguard/contracts';
+import { validateSync } from 'class-validator';
 import { NOW, readyCase } from '../../test/standing.js';
+import { raised } from '../act/raised.js';
 import { deriveState } from './return-state.js';
 import { stateChange } from './state-change.js';
 
@@ -31,4 +33,11 @@ test('who left without support is not out of it: that alert is ended by whoever 
   expect(cleared(ready)).toEqual(['AL-10', 'AL-10', 'AL-25']);
   // The critical one is intake's alone: nobody else would end it.
   expect(cleared({ ...ready, departure })).toEqual(['AL-10', 'AL-25']);
+});
+
+test('word of a changed journey can be sent however many partners share a case, and each of them hears', () => {
+  const partnerOrganisations = Array.from({ length: 10 }, (_, index) => `partner-${String(index)}`);
+  const alert = raised('AL-27', { ...readyCase(), partnerOrganisations }, { at: NOW });
+  expect(validateSync(alert).flatMap(({ constraints }) => Object.keys(constraints ?? {}))).not.toContain('arrayMaxSize');
+  expect(alert.audience.filter(({ role }) => role === 'partner-coordinator')).toHaveLength(10);
 });

@@ -4,6 +4,7 @@ import {
   AttentionRaised,
   BEFORE_DEPARTURE,
   messageOf,
+  MOST_AUDIENCE,
   PARTNER_DUTIES,
   ReturnClosed,
   ReturnRefused,
@@ -63,13 +64,15 @@ export function audienceOf(
   code: keyof typeof ALERTS,
   standing: Pick<CaseStanding, 'organisation' | 'partnerOrganisations' | 'partnersByLiaison'>,
 ): AttentionRaised['audience'] {
-  return ALERTS[code].audience.flatMap((role): AttentionRaised['audience'] => {
+  const audience = ALERTS[code].audience.flatMap((role): AttentionRaised['audience'] => {
     if (OF_THE_AUTHORITY.includes(role)) return [{ role, organisation: standing.organisation }];
     if (!PARTNER_DUTIES.includes(role)) return [{ role }];
     const partners = standing.partnerOrganisations.slice(0, 15);
     const isPassedOn = role === 'partner-coordinator' && partners.some((each) => standing.partnersByLiaison.includes(each));
     return [...partners.map((organisation) => ({ role, organisation })), ...(isPassedOn ? [{ role: 'partner-liaison' }] : [])];
   });
+  // An alert for two roles of every partner could not be sent, and would take its act along.
+  return audience.slice(0, MOST_AUDIENCE);
 }
 
 const dedupeKey = (key: string, caseRef: string): string => `${key}:${caseRef}`;
