@@ -181,6 +181,7 @@ import { SafeguardsOfAFew1774000000200 } from './1774000000200-safeguards-of-a-f
 import { CopiesOfReports1774000000300 } from './1774000000300-copies-of-reports.js';
 import { NoToThePartnerHolds1774100000200 } from './1774100000200-no-to-the-partner-holds.js';
 import { BarEndsLinks1775000000300 } from './1775000000300-bar-ends-links.js';
+import { NotLeftOnTheOldFile1775000000400 } from './1775000000400-not-left-on-the-old-file.js';
 
 /** Intake's schema, oldest first. */
 
@@ -365,6 +366,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   CopiesOfReports1774000000300,
   NoToThePartnerHolds1774100000200,
   BarEndsLinks1775000000300,
+  NotLeftOnTheOldFile1775000000400,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

@@ -20,6 +20,7 @@ import { NotBegunAnew1771000000200 } from '../migrations/1771000000200-not-begun
 import { NamesakesAskedAgain1771000000400 } from '../migrations/1771000000400-namesakes-asked-again.js';
 import { NoSignatureAfterFreeing1771000000500 } from '../migrations/1771000000500-no-signature-after-freeing.js';
 import { NoOutlastsErasure1773000000400 } from '../migrations/1773000000400-no-outlasts-erasure.js';
+import { NotLeftOnTheOldFile1775000000400 } from '../migrations/1775000000400-not-left-on-the-old-file.js';
 import { SamePersonService } from './same-person.service.js';
 
 let intake: ActingIntake;
@@ -520,20 +521,53 @@ test.each([
   expect((await view(await register({ persons, facts }))).halts).toEqual(['same-person']);
 });
 
-/** Changes a function that `NotBegunAnew` makes anew. */
-const buildingOnIt = new NoOutlastsErasure1773000000400();
+test.each([
+  [[], 'olga.officer', ['same-person']],
+  [['AL-02', 'AL-11'], 'olga.officer', []],
+  // It would learn the place by trying.
+  [[], 'oskar.officer', []],
+] as const)('a place of risk on a plan that is ended: a next file with %j, by %s, is halted by %j', async (places, user, halts) => {
+  const persons = [{ identity: somebody() }];
+  await intake.act('olga.officer', await register({ persons, placesOfRisk: [{ place: 'AL-11' }] }), 'withdrawal', GIVEN_UP);
+  const { caseRef } = (await intake.post(user, '/api/returns', { persons, placesOfRisk: places.map((place) => ({ place })) })).body;
+  const { body: next } = await intake.get(user, `/api/returns/${caseRef as string}`);
+  expect(next.halts).toEqual(halts);
+  if (halts.length === 0) return;
+  await review('sara.senior', next, next.relatedFiles);
+  expect((await view(next)).halts).toEqual([]);
+});
 
-test('the upgrade halts a file that denies the threats of an earlier one', async () => {
+test.each([
+  [{ threatsReceived: 'yes' }, 30, 30, ['same-person']],
+  [{ threatsReceived: 'no' }, 30, 30, []],
+  [{}, 15, 25, ['same-person']],
+  [{}, 15, 15, []],
+])('her plan with %j at %i is ended, and she goes along with somebody at %i: halted by %j', async (facts, then, now, halts) => {
+  const numbers = [{ kind: 'passport', number: `B${String(1_000_000 + newToken())}` }];
+  const aged = (years: number) => ({ numbers, birthDate: dayFromNow(-366 * years) });
+  await intake.act('olga.officer', await register({ persons: [{ identity: aged(then) }], facts }), 'withdrawal', GIVEN_UP);
+  const his = await register({ persons: [{}, { role: 'accompanying', identity: aged(now) }] });
+  expect((await view(his)).halts).toEqual(halts);
+});
+
+/** They change functions that `NotBegunAnew` makes anew. */
+const buildingOnIt = [new NoOutlastsErasure1773000000400(), new NotLeftOnTheOldFile1775000000400()];
+
+test('the upgrade halts a file that denies the threats of an earlier one, or lacks its place of risk', async () => {
   const [owner, migration] = [await intake.connectionOfOwner(), new NotBegunAnew1771000000200()];
-  await buildingOnIt.down(owner as never);
+  for (const later of buildingOnIt) await later.down(owner as never);
   await migration.down(owner as never);
   const persons = [{ identity: somebody() }];
   await intake.act('olga.officer', await register({ persons, facts: { threatsReceived: 'yes' } }), 'withdrawal', GIVEN_UP);
   const file = await register({ persons, facts: { threatsReceived: 'no' } });
-  const before = (await view(file)).halts;
+  const another = [{ identity: somebody() }];
+  await intake.act('olga.officer', await register({ persons: another, placesOfRisk: [{ place: 'AL-11' }] }), 'withdrawal', GIVEN_UP);
+  const placeless = await register({ persons: another });
+  const halts = async () => [...(await view(file)).halts, ...(await view(placeless)).halts];
+  const before = await halts();
   await migration.up(owner as never);
-  await buildingOnIt.up(owner as never);
-  expect([before, (await view(file)).halts]).toEqual([[], ['same-person']]);
+  for (const later of buildingOnIt) await later.up(owner as never);
+  expect([before, await halts()]).toEqual([[], ['same-person', 'same-person']]);
 });
 
 describe('a question that opens later on a file without a year of birth halts her other file', () => {
@@ -814,7 +848,7 @@ test('nor by erasing who was taken off, however often she is entered again', asy
 
 test('the upgrade suspends what was approved after such a companion was entered again', async () => {
   const [owner, migration] = [await intake.connectionOfOwner(), new NotBegunAnew1771000000200()];
-  await buildingOnIt.down(owner as never);
+  for (const later of buildingOnIt) await later.down(owner as never);
   await migration.down(owner as never);
   const [token, file] = [newToken(), await intake.given()];
   await addPerson(intake.acts, file);
@@ -824,7 +858,7 @@ test('the upgrade suspends what was approved after such a companion was entered 
   await addPerson(intake.acts, file, token);
   await approve(intake.acts, file);
   await migration.up(owner as never);
-  await buildingOnIt.up(owner as never);
+  for (const later of buildingOnIt) await later.up(owner as never);
   expect(await suspendedFor(file)).toEqual(['SG-23']);
 });
 
