@@ -62,6 +62,8 @@ export interface KeptRow {
   readonly requests: readonly { readonly requestId: string; readonly sealed: string }[];
   readonly consents: readonly object[];
   readonly acts: readonly { readonly actId: string; readonly onBehalfOf: string | null; readonly sealed: string | null }[];
+  /** Last checks of somebody else, and papers of nobody but others that were filed or taken back. */
+  readonly actsAboutOthers: readonly string[];
   /** What a return that is not submitted yet is to say. */
   readonly draft: { readonly keyId: string; readonly sealed: string } | null;
 }
@@ -107,6 +109,11 @@ export async function keptOf(tx: Tx, returnId: string, { personRef, since }: Sub
           WHERE a.return_id = $1 AND (a.sealed IS NOT NULL OR a.on_behalf_of IS NOT NULL)`,
         'x."actId"',
       )} AS acts,
+      ARRAY(SELECT c.act_id::text FROM recheck c WHERE c.return_id = $1 AND c.person_ref <> $2
+            UNION SELECT a.act_id::text FROM evidence e LEFT JOIN evidence_retraction r USING (return_id, evidence_id)
+                    JOIN act a ON a.act_id IN (e.act_id, r.act_id) AND a.kind IN ('add-evidence', 'retract-evidence')
+                   WHERE e.return_id = $1 GROUP BY a.act_id
+                  HAVING NOT bool_or(coalesce(nullif(e.persons, '{}') @> ARRAY[$2::uuid], true))) AS "actsAboutOthers",
       (SELECT json_build_object('keyId', d.key_id, 'sealed', encode(d.sealed, 'base64')) FROM draft d WHERE d.return_id = $1) AS draft`,
     [returnId, personRef, since ?? '-infinity'],
   );

@@ -135,7 +135,7 @@ export class SubjectExportService {
       const records = await this.records.of(tx, { returnId, caseRef }, subject);
       return async () => ({ leftOut: [...leftOut, ...ofOthers], ...(await records()) });
     });
-    const { words, leftOut, ...records } = await open();
+    const { words, actsAboutOthers, leftOut, ...records } = await open();
     const record = {
       leftOut,
       // That there is a file of somebody with a name like this is nobody else's to know.
@@ -146,7 +146,9 @@ export class SubjectExportService {
       disclosures,
       ...records,
       ...(await this.heldByOthers(caseRef, subject)),
-      history: history.filter((entry) => isInHistoryOf(subject, entry)).map((entry) => ({ ...entry, ...words.get(entry.id) })),
+      history: history
+        .filter((entry) => isInHistoryOf(subject, entry, actsAboutOthers))
+        .map((entry) => ({ ...entry, ...words.get(entry.id) })),
     };
     return { caseRef, record, lists };
   }

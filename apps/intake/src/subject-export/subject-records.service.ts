@@ -23,6 +23,7 @@ interface SubjectRecords {
   /** Every word on them; the newest of each counts. */
   readonly consents: readonly object[];
   readonly journeys: readonly object[];
+  readonly actsAboutOthers: KeptRow['actsAboutOthers'];
   /** All that was written in an act and for whom it was recorded, by the act. */
   readonly words: ReadonlyMap<string, ActText & { readonly onBehalfOf?: string }>;
 }
@@ -56,6 +57,7 @@ export class SubjectRecordsService {
       draft: draft === null ? null : open(draft.sealed, (vault, sealed) => ofPrincipal(vault.open(`draft:${draft.keyId}`, sealed))),
       evidenceRequests: kept.requests.flatMap((request) => requestOf(request, subject, open)),
       consents: kept.consents,
+      actsAboutOthers: kept.actsAboutOthers,
       words: new Map(
         kept.acts.map(({ actId, onBehalfOf, sealed: text }) => [
           actId,
@@ -99,11 +101,19 @@ function formerOf(
   };
 }
 
-/** Nobody has a reference yet. */
-const ofPrincipal = (draft: object): object =>
-  'persons' in draft && Array.isArray(draft.persons)
-    ? { ...draft, persons: (draft.persons as { role?: string }[]).filter(({ role }) => role !== 'accompanying') }
-    : draft;
+/** As it was sent: what is left out may be null. */
+interface Drafted {
+  readonly persons?: readonly { readonly key?: string; readonly role?: string }[] | null;
+  readonly evidence?: readonly { readonly persons?: readonly string[] | null }[] | null;
+}
+
+/** Nobody has a reference yet: papers name people by their keys. */
+function ofPrincipal(draft: Drafted): object {
+  const persons = draft.persons?.filter(({ role }) => role !== 'accompanying');
+  if (persons === undefined) return draft;
+  const subject = { personRef: persons[0]?.key ?? null, isPrincipal: true };
+  return { ...draft, persons, evidence: draft.evidence?.filter((record) => isAbout(subject, record.persons ?? null)) };
+}
 
 function requestOf({ requestId, sealed: text, ...request }: KeptRow['requests'][number], subject: Subject, open: Open): object[] {
   const asked = open(text, (vault, sealed) => vault.open(`request:${requestId}`, sealed));
@@ -119,7 +129,7 @@ type ExportedCase = Omit<ReturnView, 'yourTurn' | 'lateRefusalPossible'>;
 
 /** What the view of a case says of one person. */
 export function caseOf(subject: Subject, view: ExportedCase): Partial<ExportedCase> & Pick<ExportedCase, 'facts' | 'evidence'> {
-  const { caseRef, authority, revision, state, registeredAt, submittedAt, travelWindow } = view;
+  const { caseRef, authority, revision, state, registeredAt, submittedAt, travelWindow, party } = view;
   const own = {
     persons: view.persons.filter(({ personRef }) => personRef === subject.personRef),
     consents: view.consents.filter(({ personRef }) => personRef === subject.personRef),
@@ -131,6 +141,8 @@ export function caseOf(subject: Subject, view: ExportedCase): Partial<ExportedCa
     ...own,
     asked: view.asked.filter(({ at }) => isSince(subject, at)),
     objections: view.objections.filter(({ lodgedAt }) => isSince(subject, lodgedAt)),
+    // As on a journey, the others are nobody's to know.
+    party: party && { partyId: party.partyId, kind: party.kind, members: party.members.filter((member) => member.caseRef === caseRef) },
     // An import left them with the first person of the file.
     hints: subject.since === null ? view.hints : [],
   };

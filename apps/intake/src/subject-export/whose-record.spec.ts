@@ -98,6 +98,15 @@ test('of a family each is given what is about nobody else, and nobody anything b
     const consent = { personRef, code: 'CN-07', given: true, ...SIGNED };
     expect((await intake.post('olga.officer', `/api/returns/${caseRef}/consents`, consent)).status).toBe(201);
   }
+  const acts = [
+    ['evidence', { evidence: [paperOf('Dario', { persons: [he] })], act: { reasons: 'Dario has hepatitis' } }, 1],
+    ['rechecks', { kind: 'fitness', outcome: 'fails', personRef: he, document: 'Dario’s hospital letter' }, 2],
+    ['evidence', { evidence: [paperOf('Carla', { persons: [she] })], act: { reasons: 'Carla has recovered' } }, 2],
+  ] as const;
+  for (const [act, body, revision] of acts) {
+    const { status, body: answer } = await intake.act('olga.officer', { caseRef }, act, body, { revision });
+    expect([status < 300, answer.errors]).toEqual([true, undefined]);
+  }
   const unnamed = await intake.get('dina.dpo', `/api/returns/${caseRef}/subject-export`);
   expect([unnamed.status, unnamed.body.errors]).toEqual([422, [expect.objectContaining({ pointer: '?persons', rule: 'one-of-several' })]]);
   expect((await intake.get('dina.dpo', `/api/returns/${caseRef}/subject-export?persons=${she},${he}`)).status).toBe(422);
@@ -108,8 +117,33 @@ test('of a family each is given what is about nobody else, and nobody anything b
   expect([/Carla street.*Carla’s uncle/.test(hers), hers.includes('Carla’s physician'), /Dario/.test(hers), hers.includes(he)]).toEqual([
     ...[true, true, false, false],
   ]);
+  expect(hers).toContain('Carla has recovered');
   const his = await textAt('dina.dpo', `${caseRef}/subject-export?persons=${he}`);
   expect([his.includes('Dario street'), /Carla|AL-11|debtOutstanding/.test(his), his.includes(she)]).toEqual([true, false, false]);
-  expect(JSON.parse(his).files[0].case).toMatchObject({ consents: [{ personRef: he }], evidence: [{ persons: [he] }] });
+  expect(JSON.parse(his).files[0].case).toMatchObject({ consents: [{ personRef: he }], evidence: [{ persons: [he] }, { persons: [he] }] });
   expect(await textAt('dina.dpo', `${caseRef}/subject-export/page?persons=${he}&language=en`)).toContain('somebody else on this return');
+});
+
+test('nor is she told who else is of her party and how their returns stand', async () => {
+  const register = async (party: object) => (await intake.post('olga.officer', '/api/returns', { party })).body.caseRef as string;
+  const other = await register({ kind: 'companions' });
+  const { partyId } = (await intake.get('olga.officer', `/api/returns/${other}`)).body.party;
+  const caseRef = await register({ partyId });
+  const taken = await textAt('dina.dpo', `${caseRef}/subject-export`);
+  expect(taken).not.toContain(other);
+  expect(JSON.parse(taken).files[0].case.party).toMatchObject({ kind: 'companions', members: [{ caseRef }] });
+});
+
+test('nor is she given the papers of a companion while her return is a draft', async () => {
+  const { body: draft } = await intake.post('olga.officer', '/api/returns', {
+    draft: true,
+    persons: [
+      { key: 'she', identity: personOf('Elira', '1983-02-03') },
+      { key: 'he', role: 'accompanying', identity: personOf('Fatos', '1977-02-03') },
+    ],
+    evidence: [paperOf('Elira', { persons: ['she'] }), paperOf('Fatos', { persons: ['he'] }), paperOf('Everybody')],
+  });
+  const taken = await textAt('dina.dpo', `${draft.caseRef as string}/subject-export`);
+  expect(taken).toMatch(/Elira’s physician.*Everybody’s physician/);
+  expect(taken).not.toMatch(/Fatos/);
 });

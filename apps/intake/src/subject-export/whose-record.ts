@@ -28,12 +28,21 @@ export const isSince = ({ since }: Pick<Subject, 'since'>, at: unknown): boolean
   since === null || (typeof at === 'string' && new Date(at) >= since);
 
 /** `persons`: who is named in it. What names nobody is about the return, and so about its principal. */
-export function isAbout({ personRef, isPrincipal }: Subject, persons: readonly string[] | null): boolean {
+export function isAbout(
+  { personRef, isPrincipal }: Pick<Subject, 'personRef' | 'isPrincipal'>,
+  persons: readonly string[] | null,
+): boolean {
   if (persons === null || persons.length === 0) return isPrincipal;
   // A paper of several tells of the others too: its principal has it, and nobody else.
   return personRef !== null && persons.includes(personRef) && (isPrincipal || persons.length === 1);
 }
 
-/** An act about one person, as the word on a consent, names whom. */
-export const isInHistoryOf = (subject: Subject, { recordedAt, changed }: Pick<TimelineEntry, 'recordedAt' | 'changed'>): boolean =>
-  isSince(subject, recordedAt) && isAbout(subject, typeof changed['personRef'] === 'string' ? [changed['personRef']] : null);
+/** The word on a consent names whose it is; of other acts only their records say that they are `aboutOthers`. */
+export const isInHistoryOf = (
+  subject: Subject,
+  { id, retracts, recordedAt, changed }: TimelineEntry,
+  aboutOthers: readonly string[],
+): boolean =>
+  isSince(subject, recordedAt) &&
+  !aboutOthers.includes(retracts ?? id) &&
+  isAbout(subject, typeof changed['personRef'] === 'string' ? [changed['personRef']] : null);
