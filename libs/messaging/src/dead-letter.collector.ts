@@ -18,6 +18,7 @@ import type { Messaging } from './messaging.options.js';
 import { pause } from './pause.js';
 import { DEATH } from './settlement.js';
 import { deadQueue, eventClass } from './topology.js';
+import { within } from './within.js';
 
 const AT_A_TIME = 128;
 const FIRST_PAUSE_MS = 500;
@@ -66,9 +67,7 @@ export class DeadLetterCollector {
 
   async drain(channel: Channel | undefined, graceMs: number): Promise<void> {
     if (this.consumerTag !== undefined) await channel?.cancel(this.consumerTag).catch(() => undefined);
-    const enough = new AbortController();
-    await Promise.race([this.working, pause(graceMs * 2, enough.signal)]);
-    enough.abort();
+    await within(graceMs, this.working);
     this.stop.abort();
   }
 

@@ -14,6 +14,7 @@ import { pause } from './pause.js';
 import { readMessage } from './read-message.js';
 import type { Settlement } from './settlement.js';
 import { deadQueue, eventClass, EVENTS_EXCHANGE, retryQueue } from './topology.js';
+import { within } from './within.js';
 
 interface Delivery {
   readonly session: Session;
@@ -93,9 +94,7 @@ export class EventLane {
       const ended = new Promise<void>((resolve) => {
         this.idle = resolve;
       });
-      const enough = new AbortController();
-      await Promise.race([ended, pause(graceMs * 2, enough.signal)]); // `pause` waits half to once
-      enough.abort();
+      await within(graceMs, ended);
     }
     this.stop.abort();
     return this.running === 0;
@@ -199,7 +198,11 @@ export class EventLane {
     const began = performance.now();
     for (let wait = FIRST_PAUSE_MS; ; wait = Math.min(LONGEST_PAUSE_MS, wait * 2)) {
       try {
-        await within(this.messaging.tuning.handleWithinMs, this.handle(type, batch));
+        // A handler that hangs must not keep its place in the lane for ever.
+        const { handleWithinMs } = this.messaging.tuning;
+        const handled = this.handle(type, batch).then(() => true);
+        if ((await within(handleWithinMs, handled)) === undefined)
+          throw new TimedOut(`the handler did not end within ${String(handleWithinMs)} ms`);
         return undefined;
       } catch (error) {
         if (!isInfrastructureFailure(error)) return { cause: error };
@@ -240,21 +243,6 @@ export class EventLane {
     this.metrics.died(type !== undefined && eventClass(type) !== undefined ? type : 'unknown', reason);
     this.logger.error({ queue: this.queue, reason, id: delivery.message.properties.messageId as unknown }, 'a message is a dead letter');
     await this.settlement.bury(delivery.session, delivery.message, this.queue, deadQueue(this.messaging.service), reason, error);
-  }
-}
-
-/** A handler that hangs must not keep its place in the lane for ever. */
-async function within(ms: number, work: Promise<void>): Promise<void> {
-  let timer: NodeJS.Timeout | undefined;
-  const tooLate = new Promise<never>((_, reject) => {
-    timer = setTimeout(() => {
-      reject(new TimedOut(`the handler did not end within ${String(ms)} ms`));
-    }, ms).unref();
-  });
-  try {
-    await Promise.race([work, tooLate]);
-  } finally {
-    clearTimeout(timer);
   }
 }
 

@@ -2,7 +2,7 @@ import { randomInt } from 'node:crypto';
 import { Logger } from '@nestjs/common';
 import type { Channel, ChannelModel, ConfirmChannel } from 'amqplib';
 import type { BrokerConnection, Kept } from './connection.js';
-import { pause } from './pause.js';
+import { within } from './within.js';
 
 export interface ChannelUse {
   readonly name: string;
@@ -70,9 +70,10 @@ export class KeptChannel implements Kept {
     clearTimeout(this.timer);
     const channel = this.open_;
     this.open_ = undefined; // so that nobody opens it again
-    const enough = new AbortController();
-    await Promise.race([channel?.close().catch(() => undefined), pause(CLOSE_WITHIN_MS * 2, enough.signal)]);
-    enough.abort();
+    await within(
+      CLOSE_WITHIN_MS,
+      channel?.close().catch(() => undefined),
+    );
   }
 
   private openLater(model: ChannelModel): void {

@@ -8,6 +8,7 @@ import { outboxDepth, outboxHolds } from './outbox.queries.js';
 import { pause } from './pause.js';
 import type { QueuesView } from './queues.dto.js';
 import { lanesOf, topologyOf } from './topology.js';
+import { within } from './within.js';
 
 /** A broker that blocks publishers reads nothing of their connection, questions included. */
 const ANSWER_WITHIN_MS = 4_000;
@@ -64,17 +65,14 @@ export class QueueDepth {
     const channel = this.channel.current;
     // Asked all the same, a broker that blocks would leave the questions to pile up here.
     if (channel === undefined || this.connection.blocked) return null;
-    const enough = new AbortController();
     try {
       const asked = Promise.all(names.map((name) => channel.checkQueue(name)));
-      const found = await Promise.race([asked, pause(ANSWER_WITHIN_MS, enough.signal).then(() => null)]);
+      const found = await within(ANSWER_WITHIN_MS, asked);
       return (
         found?.map(({ queue, messageCount, consumerCount }) => ({ name: queue, waiting: messageCount, consumers: consumerCount })) ?? null
       );
     } catch {
       return null;
-    } finally {
-      enough.abort();
     }
   }
 }

@@ -4,9 +4,9 @@ import { readEnvelope } from './envelope.js';
 import type { Envelope } from './envelope.js';
 import { failureText } from './failure.js';
 import type { KeptChannel } from './kept-channel.js';
-import { pause } from './pause.js';
 import { readMessage } from './read-message.js';
 import { questionClass, requestsQueue } from './topology.js';
+import { within } from './within.js';
 
 /** Set on an answer that is none: why. */
 export const REFUSED_HEADER = 'x-safeguard-refused';
@@ -44,9 +44,7 @@ export class RequestLane {
 
   async drain(channel: Channel | undefined, graceMs: number): Promise<void> {
     if (this.consumerTag !== undefined) await channel?.cancel(this.consumerTag).catch(() => undefined);
-    const enough = new AbortController();
-    await Promise.race([Promise.all(this.open), pause(graceMs * 2, enough.signal)]);
-    enough.abort();
+    await within(graceMs, Promise.all(this.open));
   }
 
   private arrived(channel: Channel, message: ConsumeMessage): void {
