@@ -2,9 +2,6 @@ import { AlertAcknowledged, AlertEscalated, AlertRaised, ALERTS, AttentionRaised
 import type { AlertCode, Severity } from '@safeguard/contracts';
 import type { AudienceEntry } from './audience.js';
 
-/** Entries one message may carry. */
-export const MOST_AUDIENCE = 20;
-
 /** What a hint says of an alert; whoever may see it fetches the rest. */
 export interface AlertHead {
   readonly alertId: string;

@@ -1,4 +1,5 @@
 import { Injectable } from '@nestjs/common';
+import { MOST_AUDIENCE } from '@safeguard/contracts';
 import { Outbox } from '@safeguard/messaging';
 import { SYSTEM, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
@@ -6,7 +7,7 @@ import { Clock } from '@safeguard/platform';
 import { DeliveryService } from '../delivery/delivery.service.js';
 import { OnDuty } from '../organisation/on-duty.service.js';
 import { Subscriptions } from '../subscription/subscriptions.service.js';
-import { alertEscalated, MOST_AUDIENCE, nobodyTold } from './alert-messages.js';
+import { alertEscalated, nobodyTold } from './alert-messages.js';
 import { forgetClearings, takeUnacknowledged, writeEscalations } from './alert.queries.js';
 import type { DueAlert, EscalationWrite } from './alert.queries.js';
 import { reaches, tagOf, withoutThoseItIsAbout } from './audience.js';

@@ -1,4 +1,4 @@
-import { MOST_AUDIENCE } from './alert-messages.js';
+import { MOST_AUDIENCE } from '@safeguard/contracts';
 import type { AlertWrite } from './alert-write.js';
 import { tagOf } from './audience.js';
 import { escalationOf } from './escalation.js';

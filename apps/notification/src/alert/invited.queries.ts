@@ -1,7 +1,6 @@
-import { ALERT_CODES, ALERTS, AttentionRaised, INVITED_AS, TOLD_BY_INVITATION } from '@safeguard/contracts';
+import { ALERT_CODES, ALERTS, AttentionRaised, INVITED_AS, MOST_AUDIENCE, TOLD_BY_INVITATION } from '@safeguard/contracts';
 import type { InvitedAccount } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
-import { MOST_AUDIENCE } from './alert-messages.js';
 import type { AudienceEntry } from './audience.js';
 import type { ForInvited } from './newcomer.queries.js';
 

@@ -1,4 +1,5 @@
 import { Injectable } from '@nestjs/common';
+import { MOST_AUDIENCE } from '@safeguard/contracts';
 import type { ReturnInvited } from '@safeguard/contracts';
 import { erasedAmong, Outbox } from '@safeguard/messaging';
 import { SYSTEM, Transactions } from '@safeguard/persistence';
@@ -6,7 +7,7 @@ import type { Tx } from '@safeguard/persistence';
 import { Clock } from '@safeguard/platform';
 import { OnDuty } from '../organisation/on-duty.service.js';
 import { Subscriptions } from '../subscription/subscriptions.service.js';
-import { alertRaised, MOST_AUDIENCE } from './alert-messages.js';
+import { alertRaised } from './alert-messages.js';
 import { AlertTelling } from './alert-telling.service.js';
 import { tagsOf } from './audience.js';
 import { FOR_INVITED } from './invited.queries.js';
