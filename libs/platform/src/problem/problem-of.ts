@@ -22,7 +22,7 @@ const BY_STATUS: Readonly<Record<number, readonly [slug: string, detail: string]
   429: ['too-many-requests', 'Too many requests; wait a little.'],
   431: ['too-large', 'The headers are larger than accepted.'],
   501: ['not-implemented', 'The server does not know this method.'],
-  503: ['service-unavailable', 'A part of the system is away; nothing was changed. Try again later.'],
+  503: ['service-unavailable', 'A part of the system is away. Try again later, with the same Idempotency-Key.'],
   504: ['service-unavailable', 'A part of the system did not answer in time. Look before you repeat.'],
 };
 
