@@ -1,5 +1,6 @@
 import type { FieldProblem } from './coded-facts.js';
 import { isDay } from './day.js';
+import { isUuid } from './uuid.js';
 import { EVIDENCE_BASES, EVIDENCE_KINDS, EVIDENCE_OUTCOMES, ISSUER_ROLES } from './vocabulary/evidence.js';
 import { SAFEGUARDS } from './vocabulary/safeguards.js';
 
@@ -9,7 +10,6 @@ const MOMENT = /^\d{4}-\d{2}-\d{2}T\d{2}:\d{2}:\d{2}\.\d{3}Z$/;
 const ISSUER_RULE = `must be one of ${ISSUER_ROLES.join(', ')}`;
 /** Codes of safeguards that a State adds to the core. */
 const OF_A_STATE = /^SG-[A-Z]{2}-[0-9]{2}$/;
-const UUID = /^[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}$/i;
 
 function recordProblems(record: unknown, at: string): FieldProblem[] {
   if (typeof record !== 'object' || record === null) return [{ pointer: at, rule: 'evidence', detail: 'must be an object' }];
@@ -43,11 +43,7 @@ function recordProblems(record: unknown, at: string): FieldProblem[] {
         safeguards.every((code) => typeof code === 'string' && (Object.hasOwn(SAFEGUARDS, code) || OF_A_STATE.test(code)))),
     'must be a list of safeguard codes',
   );
-  check(
-    'persons',
-    persons === undefined || (Array.isArray(persons) && persons.every((ref) => typeof ref === 'string' && UUID.test(ref))),
-    'must be a list of person references',
-  );
+  check('persons', persons === undefined || (Array.isArray(persons) && persons.every(isUuid)), 'must be a list of person references');
   return problems;
 }
 

@@ -20,6 +20,7 @@ export * from './return.messages.js';
 export * from './risk-review.messages.js';
 export * from './service-notice.js';
 export * from './support.messages.js';
+export * from './uuid.js';
 export * from './validators.js';
 export * from './vocabulary/alerts.js';
 export * from './vocabulary/countries.js';

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { Logger } from '@nestjs/common';
 import type { Channel, ConfirmChannel, ConsumeMessage } from 'amqplib';
-import { printable } from '@safeguard/contracts';
+import { isUuid, printable } from '@safeguard/contracts';
 import { databaseErrorOf, isRecord, newId } from '@safeguard/platform';
 import type { Clock } from '@safeguard/platform';
 import type { DataSource } from 'typeorm';
@@ -145,7 +145,6 @@ function lastDeathOf(headers: Record<string, unknown>): { readonly reason: Death
   return { reason: reason === 'delivery_limit' ? 'delivery-limit' : 'broker', queue: typeof queue === 'string' ? queue : undefined };
 }
 
-const UUID = /^[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}$/i;
 const MOST_ATTEMPTS = 1_000_000;
 
 const countOf = (value: unknown): number | undefined =>
@@ -153,7 +152,7 @@ const countOf = (value: unknown): number | undefined =>
 
 /** Ours carry the id of their death. Set aside by the broker itself: the same death has the same message, number and time. */
 function keyOf(message: ConsumeMessage, deathId: string | undefined): string {
-  if (deathId !== undefined && UUID.test(deathId)) return deathId;
+  if (isUuid(deathId)) return deathId;
   const deaths = JSON.stringify(message.properties.headers?.['x-death'] ?? null);
   return createHash('sha256').update(String(message.properties.messageId)).update(deaths).update(message.content).digest('hex');
 }

@@ -1,4 +1,5 @@
 import type { ConsumeMessage, MessagePropertyHeaders } from 'amqplib';
+import { isUuid } from '@safeguard/contracts';
 import { traceparentOf } from '@safeguard/platform';
 import type { Trace } from '@safeguard/platform';
 import type { MessageClass } from '@safeguard/contracts';
@@ -10,7 +11,6 @@ import type { MessageClass } from '@safeguard/contracts';
 const PREFIX = 'cloudEvents:';
 const SCHEMA = 'urn:safeguard:message:';
 const SCHEMA_PATTERN = /^urn:safeguard:message:([a-z0-9.-]+):([1-9][0-9]{0,3})$/;
-const UUID = /^[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}$/i;
 const INSTANT = /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d)$/;
 const MAX_SUBJECT = 200;
 
@@ -68,12 +68,12 @@ export function claimedType(message: Pick<ConsumeMessage, 'properties'>): string
 
 export function claimedId(headers: MessagePropertyHeaders | Headers | undefined): string | undefined {
   const id = text(headers, `${PREFIX}id`);
-  return id !== undefined && UUID.test(id) ? id : undefined;
+  return isUuid(id) ? id : undefined;
 }
 
 export function replayOf(headers: MessagePropertyHeaders | undefined): string | undefined {
   const id = text(headers, REPLAY_HEADER);
-  return id !== undefined && UUID.test(id) ? id : undefined;
+  return isUuid(id) ? id : undefined;
 }
 
 export function failuresOf(headers: MessagePropertyHeaders | undefined): number {
@@ -87,7 +87,7 @@ export function readEnvelope(message: Pick<ConsumeMessage, 'properties'>): Envel
   const attribute = (name: string): string | undefined => text(headers, `${PREFIX}${name}`);
   const [id, type, source, subject, time] = ['id', 'type', 'source', 'subject', 'time'].map(attribute);
   if (attribute('specversion') !== '1.0') return 'not a CloudEvent of specversion 1.0';
-  if (id === undefined || !UUID.test(id)) return 'id is not a UUID';
+  if (!isUuid(id)) return 'id is not a UUID';
   if (type === undefined || type === '') return 'type is missing';
   if (source === undefined || source === '') return 'source is missing';
   if (subject === undefined || subject === '' || subject.length > MAX_SUBJECT) return 'subject is missing or too long';

@@ -1,11 +1,10 @@
 import { isUtf8 } from 'node:buffer';
-import { FACTS } from '@safeguard/contracts';
+import { FACTS, isUuid } from '@safeguard/contracts';
 import { declaredFields, isRecord } from '@safeguard/platform';
 import { eventClass } from './topology.js';
 
 /** Fields whose value says which case and which revision, and nothing about the person. */
 const IDENTIFYING = /^(caseRef|revision|version|[a-z][A-Za-z]*Id)$/;
-const UUID = /^[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}$/i;
 
 function kindOf(value: unknown): string {
   if (value === null) return 'null';
@@ -13,7 +12,7 @@ function kindOf(value: unknown): string {
 }
 
 function showsItself(name: string, value: unknown): value is string | number {
-  return IDENTIFYING.test(name) && (Number.isInteger(value) || (typeof value === 'string' && UUID.test(value)));
+  return IDENTIFYING.test(name) && (Number.isInteger(value) || isUuid(value));
 }
 
 function shown(messageClass: new () => object, value: Record<string, unknown>): Record<string, unknown> {

@@ -1,3 +1,4 @@
+import { isUuid } from '@safeguard/contracts';
 import { Problem } from '@safeguard/platform';
 
 export type CursorValue = string | number;
@@ -7,7 +8,6 @@ export function encodeCursor(values: readonly CursorValue[]): string {
   return Buffer.from(JSON.stringify(values)).toString('base64url');
 }
 
-const UUID = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i;
 const INSTANT = /^(?!0000)\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3,6}Z$/;
 
 const badCursor = (): Problem => new Problem('bad-cursor', 400, 'The cursor is not one that a list of this service gave.');
@@ -41,6 +41,6 @@ export interface Position {
 /** `bad-cursor` 400 for what is none. */
 export function decodePosition(cursor: string): Position {
   const [at = '', id = ''] = decodeCursor(cursor, 2).map(String);
-  if (!isCursorInstant(at) || !UUID.test(id)) throw badCursor();
+  if (!isCursorInstant(at) || !isUuid(id)) throw badCursor();
   return { at, id };
 }

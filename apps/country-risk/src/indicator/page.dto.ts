@@ -1,15 +1,13 @@
+import { isUuid } from '@safeguard/contracts';
 import { decodeCursor, encodeCursor } from '@safeguard/persistence';
 import { Problem } from '@safeguard/platform';
 import type { PageQuery } from '@safeguard/platform';
-
-const UUID = /^[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}$/;
 
 /** The id a page begins before; null: the first page. */
 export function beforeOf({ cursor }: PageQuery): string | null {
   if (cursor === undefined) return null;
   const [before] = decodeCursor(cursor, 1);
-  if (typeof before !== 'string' || !UUID.test(before))
-    throw new Problem('bad-cursor', 400, 'The cursor is not one that a list of this service gave.');
+  if (!isUuid(before)) throw new Problem('bad-cursor', 400, 'The cursor is not one that a list of this service gave.');
   return before;
 }
 

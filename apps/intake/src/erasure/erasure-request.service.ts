@@ -1,10 +1,10 @@
 import { Injectable } from '@nestjs/common';
+import { isUuid } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
 import { decodeCursor, encodeCursor, recordAudit, Transactions } from '@safeguard/persistence';
 import { Clock, newId, Problem } from '@safeguard/platform';
 import type { PageQuery } from '@safeguard/platform';
 import { notFound, seenCase } from '../act/roles-on-case.service.js';
-import { isUuid } from '../planned-return/field-reading.js';
 import type { ErasurePage, ErasureRequestDto, ErasureView } from './erasure.dto.js';
 import { closedAfter, confirmErasure, heldCases, insertErasure, listErasures, personStanding } from './erasure.queries.js';
 import { closedBefore, erasedFrom } from './retention.js';

@@ -6,13 +6,13 @@ import {
   EVIDENCE_OUTCOMES,
   isDay,
   ISSUER_ROLES,
+  isUuid,
   OWN_ACCOUNT,
   SAFEGUARDS,
   SAYS_UNTIL_WHEN,
 } from '@safeguard/contracts';
 import type { EvidenceBasis, EvidenceKind, EvidenceOutcome, IssuerRole, Role } from '@safeguard/contracts';
 import { addDays, usualEnd } from '../facts/evidence-in-force.js';
-import { isUuid } from '../planned-return/field-reading.js';
 import type { FieldReading } from '../planned-return/field-reading.js';
 import { PERSON_KEY } from '../person/read-persons.js';
 

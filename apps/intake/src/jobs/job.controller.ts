@@ -1,10 +1,10 @@
 import { Controller, Get, HttpCode, Param, ParseUUIDPipe, Post, Query } from '@nestjs/common';
 import { ApiOkResponse, ApiTags } from '@nestjs/swagger';
+import { isUuid } from '@safeguard/contracts';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { decodeCursor, encodeCursor, Idempotent } from '@safeguard/persistence';
 import { ApiProblems, JobsOverview, PageQuery, Problem } from '@safeguard/platform';
-import { isUuid } from '../planned-return/field-reading.js';
 import { JobDto, JobPageDto, RefusalPageDto } from './job.dto.js';
 import { JobStore } from './job-store.service.js';
 import { jobView } from './job-view.js';

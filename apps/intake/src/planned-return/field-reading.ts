@@ -1,9 +1,8 @@
-import { isBlank } from '@safeguard/contracts';
+import { isBlank, isUuid } from '@safeguard/contracts';
 import type { FieldProblem } from '@safeguard/contracts';
 
 /** Characters that no name, number or reference holds: C0, C1, bidirectional overrides, and half of a surrogate pair. */
 const UNPRINTABLE = /[\p{Cc}\u202A-\u202E\u2066-\u2069]|\p{Surrogate}/u;
-const UUID = /^[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}$/i;
 
 const segment = (name: string): string =>
   encodeURI(
@@ -13,8 +12,6 @@ const segment = (name: string): string =>
       .replaceAll('~', '~0')
       .replaceAll('/', '~1'),
   );
-
-export const isUuid = (value: unknown): value is string => typeof value === 'string' && UUID.test(value);
 
 type Read<T> = (value: unknown, pointer: string) => T | undefined;
 

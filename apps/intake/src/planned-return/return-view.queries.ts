@@ -1,8 +1,8 @@
+import { isUuid } from '@safeguard/contracts';
 import type { CodedPerson, Facts, ServiceCode } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
 import { CUT_SHORT } from '../departure/cut-short.js';
 import type { RelatedFile } from '../same-person/earlier-file.js';
-import { isUuid } from './field-reading.js';
 import { ACTS_TODAY } from './narrowing.js';
 import { presentSince, revisedAt } from './present-since.js';
 import type { TurnAbout } from './whose-turn.js';

@@ -1,6 +1,7 @@
 import { Injectable, Logger } from '@nestjs/common';
 import type { OnModuleInit } from '@nestjs/common';
 import { HttpAdapterHost } from '@nestjs/core';
+import { isUuid } from '@safeguard/contracts';
 import type { AttemptingRequest } from '@safeguard/identity';
 import { recordAudit, Transactions } from '@safeguard/persistence';
 import { Clock, isRefusal } from '@safeguard/platform';
@@ -8,13 +9,9 @@ import type { AnsweredRequest } from '@safeguard/platform';
 import type { FastifyInstance, FastifyRequest } from 'fastify';
 import { Repetitions } from './repetitions.js';
 
-const REFERENCE = /^[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i;
-
 /** The first reference in the address, of the case as a rule. Whatever else somebody writes there may be a name. */
 const referenceIn = ({ params }: FastifyRequest): string | undefined =>
-  Object.values((params ?? {}) as Readonly<Record<string, unknown>>).find(
-    (value): value is string => typeof value === 'string' && REFERENCE.test(value),
-  );
+  Object.values((params ?? {}) as Readonly<Record<string, unknown>>).find(isUuid);
 
 /** Puts on record who was refused what they have no right to: before they are answered, and however often they try in few entries. */
 @Injectable()

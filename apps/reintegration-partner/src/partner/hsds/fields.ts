@@ -1,3 +1,4 @@
+import { isUuid } from '@safeguard/contracts';
 import { checkLimit } from './import-limits.js';
 
 /** Where a document breaks which rule: the pointer names the place as JSON does. */
@@ -7,7 +8,6 @@ export interface DocumentProblem {
   readonly detail: string;
 }
 
-const UUID = /^[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}$/i;
 /** Nothing of a directory entry holds more members. */
 const MOST_ITEMS = 3_000;
 /** A text this many times too long is not tidied to see whether it fits then: that costs far more memory than the text. */
@@ -34,7 +34,7 @@ export class Fields {
 
   id(): string {
     const { id } = this.members;
-    if (typeof id === 'string' && UUID.test(id)) return id.toLowerCase();
+    if (isUuid(id)) return id.toLowerCase();
     this.refuse('id', 'uuid', 'must be a UUID');
     return '';
   }

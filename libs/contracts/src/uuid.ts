@@ -1,0 +1,4 @@
+const UUID = /^[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i;
+
+/** Of any version, in small or capital letters. */
+export const isUuid = (value: unknown): value is string => typeof value === 'string' && UUID.test(value);
