@@ -31,7 +31,7 @@ export const PARTS = {
   'close-the-file': { of: 'return.close', what: 'close a case as duplicate, registered in error or transferred', who: SENIOR },
   'take-decision-back': {
     of: 'return.retract',
-    what: 'take back a decision, a lift, a departure, a closing, or what ended a halt or an objection',
+    what: 'take back a decision, a lift, a departure, a closing, the authority’s look that failed or “not understood”, or what ended a halt or an objection',
     who: SENIOR,
   },
 } as const satisfies Record<string, Part>;

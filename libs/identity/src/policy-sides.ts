@@ -57,7 +57,7 @@ export const SEPARATIONS: readonly Separation[] = [
       'who put an objection aside',
       'who ended a halt or a suspension',
       'who lifted a safeguard',
-      'who took back an adverse record',
+      'who took back an adverse record, a look that failed or a “not understood”',
       'who re-opened the case after a refusal',
       'who was let in for the person',
     ],

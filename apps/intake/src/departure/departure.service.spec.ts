@@ -347,6 +347,23 @@ describe('a departure is refused, and says why', () => {
     }
   });
 
+  test.each([
+    ['found unfit', 'rechecks', { kind: 'fitness', outcome: 'fails' }],
+    ['not understood', 'notified', { ...NOTIFIED, understood: false }],
+  ])('G-11, G-12: “%s” is taken back by a senior officer, and somebody else lets her go', async (_, path, said) => {
+    const file = await givenTraveller();
+    const { actId } = (await intake.act('omar.officer', file, path, said)).body;
+    // Before it is taken back, so that the order of the two spares nobody.
+    await intake.act('selim.senior', file, 'reconfirmation', REASONS);
+    const back = { actId, reason: 'wrong-case', explanation: REASONS.reasons };
+    expect((await intake.act('olga.officer', file, 'retraction', back, {})).body).toMatchObject({ type: '/problems/senior-required' });
+    expect((await intake.act('selim.senior', file, 'retraction', back, {})).body).toMatchObject({ state: 'suspended' });
+    expect((await intake.act('selim.senior', file, 'reconfirmation', REASONS)).body).toMatchObject({ refusals: ['other-side'] });
+    expect((await intake.act('selim.senior', file, 'decision', APPROVE)).body).toMatchObject({ refusals: ['other-side'] });
+    await intake.act('olga.officer', file, 'reconfirmation', REASONS);
+    expect((await depart(file)).body).toMatchObject({ state: 'departed' });
+  });
+
   test('the journey goes elsewhere than was reviewed since it was planned', async () => {
     const file = await givenTraveller();
     await intake.outside.query(`UPDATE return_revision SET destination_region = 'NG-ED' WHERE return_id = $1`, [file.returnId]);

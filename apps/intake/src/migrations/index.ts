@@ -182,6 +182,7 @@ import { CopiesOfReports1774000000300 } from './1774000000300-copies-of-reports.
 import { NoToThePartnerHolds1774100000200 } from './1774100000200-no-to-the-partner-holds.js';
 import { BarEndsLinks1775000000300 } from './1775000000300-bar-ends-links.js';
 import { NotLeftOnTheOldFile1775000000400 } from './1775000000400-not-left-on-the-old-file.js';
+import { NoTakenBack1775000000200 } from './1775000000200-no-taken-back.js';
 
 /** Intake's schema, oldest first. */
 
@@ -367,6 +368,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   NoToThePartnerHolds1774100000200,
   BarEndsLinks1775000000300,
   NotLeftOnTheOldFile1775000000400,
+  NoTakenBack1775000000200,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

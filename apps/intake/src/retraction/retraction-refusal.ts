@@ -8,6 +8,8 @@ export interface RetractableAct {
   readonly retracted: boolean;
   /** Of an authority that had the case before: whoever has it now answers for it. */
   readonly isInherited?: boolean;
+  /** Stands in the way of a departure: of the authority's own, it is taken back like an adverse finding. */
+  readonly isNo?: boolean;
 }
 
 export interface Retractor {
@@ -36,6 +38,7 @@ export function retractionRefusal(act: RetractableAct, by: Retractor): Retractio
   const isInvited = by.organisation !== by.authority && !by.isMonitor;
   const side = act.isInherited === true ? by.authority : act.organisation;
   if (isInvited ? act.recordedBy !== by.userId : side !== by.organisation) return 'not-own-side';
-  if (retractable === 'senior' && !(by.isSenior && by.organisation === by.authority)) return 'senior-required';
+  const takesSenior = retractable === 'senior' || (act.isNo === true && side === by.authority);
+  if (takesSenior && !(by.isSenior && by.organisation === by.authority)) return 'senior-required';
   return null;
 }

@@ -8,6 +8,8 @@ export interface StoredAct {
   readonly retracted: boolean;
   /** Of an authority that has handed the case over since; an objection stays its own. */
   readonly isInherited: boolean;
+  /** A last look that failed, or the word that somebody had not understood. */
+  readonly isNo: boolean;
   readonly isDeath: boolean;
   /** Of the departure that it records. */
   readonly departureId: string | null;
@@ -21,6 +23,7 @@ export async function findAct(tx: Tx, returnId: string, actId: string): Promise<
             EXISTS (SELECT FROM act a WHERE a.return_id = x.return_id AND a.retracts = x.act_id) AS retracted,
             x.kind <> 'object' AND EXISTS (SELECT FROM act b
               WHERE b.return_id = x.return_id AND b.kind = 'hand-over-case' AND b.organisation = x.organisation) AS "isInherited",
+            x.kind = 'recheck' AND x.payload @> '{"outcome": "fails"}' OR x.kind = 'notify' AND x.payload @> '{"understood": false}' AS "isNo",
             x.kind = 'close' AND x.payload @> '{"reason": "death"}' AS "isDeath",
             (SELECT d.departure_id FROM departure d WHERE d.return_id = x.return_id AND d.act_id = x.act_id) AS "departureId",
             x.kind = 'close' AND EXISTS (SELECT FROM erasure e LEFT JOIN person n USING (person_ref)
@@ -31,7 +34,7 @@ export async function findAct(tx: Tx, returnId: string, actId: string): Promise<
   return rows[0];
 }
 
-/** The approval of somebody who turns out not to have left stands on a record that went on without it: suspended until re-confirmed. */
+/** The approval stands on a record that went on without what is taken back: suspended until re-confirmed. */
 export async function suspendNewestApproval(tx: Tx, returnId: string, cause: string, at: Date): Promise<void> {
   await tx.query(
     `INSERT INTO approval_suspension (return_id, approval_id, causes, suspended_at)

@@ -57,9 +57,11 @@ export class RetractionService {
         payload: { reason: dto.reason, act: act.kind },
         retracts: act.actId,
       });
-      if (SUSPENDING.includes(act.kind)) await suspendNewestApproval(tx, standing.returnId, 'retracted', now);
-      // Whoever had let go of somebody abroad awaits or visits them again.
       const { departure } = standing;
+      // The yes from before counts again, with no new paper or telling: nobody leaves on that before somebody else has looked.
+      const frees = act.isNo && organisation === standing.organisation && departure === null;
+      if (frees || SUSPENDING.includes(act.kind)) await suspendNewestApproval(tx, standing.returnId, 'retracted', now);
+      // Whoever had let go of somebody abroad awaits or visits them again.
       const announcements = act.isDeath && departure !== null ? [departedAnnouncement(standing, departure)] : [];
       // The partner has met the person, and visits her no more: she is there without a departure, as if none had been recorded.
       const isThere = act.departureId === departure?.departureId && arrivalOf(standing) !== null;
