@@ -43,6 +43,8 @@ export async function departureRecord(
   const notifications = await tx.query<Notification[]>(
     `SELECT x.told, x.told_at AS "toldAt", x.understood, x.last_day::text AS "lastDay", x.last_day_ends_at AS "end" FROM notified x
       WHERE x.return_id = $1 AND x.decision_revision = $2 AND x.attempt = $3 AND ${KEPT}
+        -- Who was told that the return is on hold was given neither reasons nor a last day.
+        AND NOT (x.understood AND was_on_hold($1, $2, $3, x.told_at))
         -- Who was told of a refusal since had nothing to object to, also where that was taken back: they are told anew.
         AND NOT EXISTS (SELECT FROM notified r WHERE r.return_id = $1 AND r.told_at > x.told_at AND (r.decision_revision, r.attempt) <> ($2, $3)
                            AND NOT EXISTS (SELECT FROM act b WHERE b.return_id = $1 AND b.retracts = r.act_id))

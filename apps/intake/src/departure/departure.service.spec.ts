@@ -199,6 +199,28 @@ describe('a departure is refused, and says why', () => {
     expect([codes((await depart(file)).body), await windowEnd()]).toEqual([['not-told'], null]);
   });
 
+  test('G-12: who was told only that the return is on hold is told anew; a telling from before the hold counts, whenever recorded', async () => {
+    const [late, early] = (await givenTravellers(2, {}, { notified: null })) as [CaseFile, CaseFile];
+    const windowEnd = async ({ returnId }: CaseFile) =>
+      (await intake.outside.query('SELECT objection_window_end($1) AS at', [returnId])).rows[0].at;
+    const beforeTheHold = { ...NOTIFIED, happenedAt: new Date(intake.clock.now().getTime() - 60_000).toISOString() };
+    for (const [file, told] of [
+      [late, NOTIFIED],
+      [early, beforeTheHold],
+    ] as const) {
+      await intake.act('mona.monitor', file, 'stop', { reasons: 'Her uncle waits at the airport.' }, {});
+      await intake.clock.advance({ minutes: 1 });
+      await intake.act('olga.officer', file, 'notified', told);
+      await intake.clock.advance({ minutes: 1 });
+      await intake.act('selim.senior', file, 'stop/end', REASONS);
+      await intake.act('olga.officer', file, 'reconfirmation', REASONS);
+    }
+    expect([codes((await depart(late)).body), await windowEnd(late)]).toEqual([['not-told'], null]);
+    await intake.act('olga.officer', late, 'notified', NOTIFIED);
+    for (const file of [late, early])
+      expect([codes((await depart(file)).body), await windowEnd(file)]).toEqual([['T-08'], expect.any(Date)]);
+  });
+
   test('an enforced return has no consent to re-confirm, and needs the other three', async () => {
     const file = await givenTraveller({ ownWish: false }, { rechecks: ['fitness', 'litigation'] });
     expect(codes((await depart(file)).body)).toEqual(['papers-and-plan']);

@@ -183,6 +183,7 @@ import { NoToThePartnerHolds1774100000200 } from './1774100000200-no-to-the-part
 import { BarEndsLinks1775000000300 } from './1775000000300-bar-ends-links.js';
 import { NotLeftOnTheOldFile1775000000400 } from './1775000000400-not-left-on-the-old-file.js';
 import { NoTakenBack1775000000200 } from './1775000000200-no-taken-back.js';
+import { ToldOnHold1775000000201 } from './1775000000201-told-on-hold.js';
 
 /** Intake's schema, oldest first. */
 
@@ -369,6 +370,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   BarEndsLinks1775000000300,
   NotLeftOnTheOldFile1775000000400,
   NoTakenBack1775000000200,
+  ToldOnHold1775000000201,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),
