@@ -38,7 +38,8 @@ export function outdatedDecision(standing: CaseStanding, approval: Approval, cle
   const same = [...(supportRequest?.services ?? [])].sort().join() === [...approval.requiredServices].sort().join();
   const signatures = signaturesOf(standing, approval.decisionRevision, approval.attempt);
   return {
-    signatures: signatureObstacles(signatures, decisionWeight(standing)),
+    // As if it had been taken back: the guard lets nobody re-confirm it.
+    signatures: signatureObstacles(approval.suspension?.hasBarredSigner === true ? [] : signatures, decisionWeight(standing)),
     changes: [
       ...(approval.decisionRevision < standing.additiveSince ? (['revised-since-decision'] as const) : []),
       ...(supportRequest !== null && !same ? (['services-changed'] as const) : []),

@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { messageOf, ReturnApproved, ReturnSuspended, SupportConfirmed } from '@safeguard/contracts';
 import type { ServiceCode } from '@safeguard/contracts';
-import { ActingIntake, APPROVE } from '../../test/acting-intake.js';
+import { ActingIntake, APPROVE, REFUSE } from '../../test/acting-intake.js';
 import { addConfirmation, addPaper, addPerson, addRequest, addReview, becomes, dayFromNow, OLGA, revise } from '../../test/case-file.js';
 import type { CaseFile, Given } from '../../test/case-file.js';
 import { confirmationMessage, received } from '../../test/running-intake.js';
@@ -221,6 +221,18 @@ test('other services or other facts than the decision spoke of need a new decisi
   ]);
   expect(await outlook(facts)).toMatchObject({ step: 'first', obstacles: [] });
   expect((await intake.act('olga.officer', facts, 'decision', APPROVE, { revision: 2 })).body).toMatchObject({ state: 'approved' });
+});
+
+test('a signature whose signer has changed sides since is not re-confirmed, and whoever looks is offered a new decision', async () => {
+  const file = await intake.given();
+  await intake.act('sara.senior', file, 'decision', APPROVE);
+  const { actId } = (await intake.act('selim.senior', file, 'decision', REFUSE)).body;
+  await intake.act('sara.senior', file, 'retraction', { actId, reason: 'wrong-case', explanation: REASONS.reasons }, {});
+  const refused = await intake.act('olga.officer', file, 'reconfirmation', REASONS);
+  expect(refused.status).toBe(409);
+  expect((await intake.get('olga.officer', `/api/returns/${file.caseRef}/decision`)).body).toMatchObject({ step: 'first', obstacles: [] });
+  expect(codes(refused.body)).toEqual(['first-missing']);
+  expect((await intake.act('olga.officer', file, 'decision', APPROVE)).body).toMatchObject({ state: 'approved' });
 });
 
 test('a heavier case than the one that was signed needs its signatures', async () => {

@@ -184,6 +184,7 @@ import { BarEndsLinks1775000000300 } from './1775000000300-bar-ends-links.js';
 import { NotLeftOnTheOldFile1775000000400 } from './1775000000400-not-left-on-the-old-file.js';
 import { NoTakenBack1775000000200 } from './1775000000200-no-taken-back.js';
 import { ToldOnHold1775000000201 } from './1775000000201-told-on-hold.js';
+import { SignerChangedSides1775000000202 } from './1775000000202-signer-changed-sides.js';
 
 /** Intake's schema, oldest first. */
 
@@ -371,6 +372,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   NotLeftOnTheOldFile1775000000400,
   NoTakenBack1775000000200,
   ToldOnHold1775000000201,
+  SignerChangedSides1775000000202,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

@@ -13,6 +13,7 @@ import type {
   Lift,
   LiveDeparture,
   Objection,
+  Suspension,
   TakenOver,
 } from './case-standing.js';
 
@@ -23,7 +24,7 @@ type Stored<T> = { readonly [K in keyof T]: T[K] extends Date ? number : T[K] ex
 interface Acts {
   declinedByPerson: ServiceCode[] | null;
   decisions: Stored<Decision>[] | null;
-  approval: (Omit<Stored<Approval>, 'suspension'> & { suspension: { causes: string[]; at: number } | null }) | null;
+  approval: (Omit<Stored<Approval>, 'suspension'> & { suspension: Stored<Suspension> | null }) | null;
   lifts: Lift[] | null;
   objections: Stored<Objection>[] | null;
   stops: Halt[] | null;
@@ -140,7 +141,7 @@ function approvalOf({ approval }: Acts): Approval | null {
   return {
     ...approval,
     grantedAt: instant(approval.grantedAt),
-    suspension: suspension === null ? null : { causes: suspension.causes, at: instant(suspension.at) },
+    suspension: suspension === null ? null : { ...suspension, at: instant(suspension.at) },
   };
 }
 

@@ -99,7 +99,14 @@ export interface Approval {
   readonly grantedAt: Date;
   /** The act it rests on was retracted. */
   readonly retracted: boolean;
-  readonly suspension: { readonly causes: readonly string[]; readonly at: Date } | null;
+  readonly suspension: Suspension | null;
+}
+
+export interface Suspension {
+  readonly causes: readonly string[];
+  readonly at: Date;
+  /** Somebody who signed the decision stands on another side of the case by now, as the guard of the database judges it. */
+  readonly hasBarredSigner?: boolean;
 }
 
 export interface Lift {
