@@ -1,4 +1,5 @@
-import { accountMark } from '@safeguard/contracts';
+import { accountMark, AttentionRaised } from '@safeguard/contracts';
+import { until } from '@safeguard/testing';
 import { randomUUID } from 'node:crypto';
 import { ActingIntake, APPROVE } from '../../test/acting-intake.js';
 import { act, addPerson, addReview, becomes, dayFromNow, OLGA, revise } from '../../test/case-file.js';
@@ -99,6 +100,17 @@ test('nor, where they knew of one note against it, the next', async () => {
   expect(await inTheWay()).toEqual([]);
   await addReview(intake.projections, file, { ...noted('2'), version: 3 });
   expect(await inTheWay()).toContain('G-04');
+});
+
+test('AL-13: the monitor hears anew of a lift that is proposed again after it was taken back', async () => {
+  const file = await intake.given(withDebt);
+  const body = await request(file);
+  const { actId } = (await intake.act('sara.senior', file, 'lift', body)).body;
+  await intake.act('sara.senior', file, 'retraction', { actId, reason: 'wrong-case', explanation: SECOND.reasons }, {});
+  await intake.act('selim.senior', file, 'lift', body);
+  const heard = () => intake.notification.neighbour.of(AttentionRaised, file.caseRef).filter(({ code }) => code === 'AL-13');
+  await until(() => heard().length === 2);
+  expect(new Set(heard().map(({ dedupeKey }) => dedupeKey)).size).toBe(2);
 });
 
 test('a lift falls with any revision, and with a signature that is taken back', async () => {

@@ -5,7 +5,7 @@ import { newId, Problem } from '@safeguard/platform';
 import { ActService } from '../act/act.service.js';
 import { CaseActService } from '../act/case-act.service.js';
 import type { CaseAnswer } from '../act/case-act.service.js';
-import { raised } from '../act/raised.js';
+import { raised, thisTime } from '../act/raised.js';
 import { clearance } from '../clearance/clearance.js';
 import { refuseOwnDecision } from '../decision/own-decision.service.js';
 import { IdentityVault } from '../identity-vault/identity-vault.service.js';
@@ -47,7 +47,7 @@ export class LiftService {
       const actId = await this.sign(tx, caller, standing, dto, now);
       return {
         result: { actId, lifted: false },
-        alerts: [raised('AL-13', standing, { at: now, subject: `${dto.safeguard}.${String(revision)}`, reasons: [dto.safeguard] })],
+        alerts: [raised('AL-13', standing, { at: now, subject: `${dto.safeguard}.${thisTime(now)}`, reasons: [dto.safeguard] })],
       };
     });
   }
