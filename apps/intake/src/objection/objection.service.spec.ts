@@ -33,6 +33,11 @@ const invite = async (file: CaseFile, user: string, role: string) => {
     [file.returnId, `${issuer!.issuer}|${user}`, role],
   );
 };
+/** Of every alert of the case that was raised under this code, or cleared, the key. */
+const keysOf = (message: { readonly type: string }, code: string, file: CaseFile): string[] =>
+  intake.notification.neighbour.events
+    .flatMap(({ type, data }) => (type === message.type ? [String(data['dedupeKey'])] : []))
+    .filter((key) => key.startsWith(code) && key.endsWith(file.caseRef));
 const readyAgain = async (file: CaseFile) => (await intake.get('mona.monitor', `/api/returns/${file.caseRef}/timeline`)).status;
 
 describe('an objection', () => {
@@ -254,6 +259,7 @@ describe('an objection', () => {
     expect([foreign.status, foreign.body.type]).toEqual([403, '/problems/not-own-side']);
     const own = await intake.act('milan.monitor', file, 'retraction', retraction, {});
     expect(own.body).toMatchObject({ state: 'suspended' });
+    await until(() => keysOf(AttentionCleared, `AL-11:${body.objectionId}`, file).length === 1);
     expect((await intake.act('milan.monitor', file, 'retraction', retraction, {})).body).toMatchObject({
       type: '/problems/already-retracted',
     });
@@ -276,6 +282,9 @@ describe('an objection', () => {
       reasons: ['G-07'],
     });
     expect((await resolve('selim.senior', body.objectionId)).body).toMatchObject({ state: 'ready-for-decision' });
+    // The senior officers were called for it twice, and the lodger learns of each word on it.
+    await until(() => keysOf(AttentionRaised, `AL-11:${body.objectionId}:`, file).length === 2);
+    await until(() => new Set(keysOf(AttentionRaised, `AL-11:${body.objectionId}.dismissed`, file)).size === 2);
   });
 });
 
@@ -368,6 +377,15 @@ describe('a stop', () => {
       reasons: ['G-08', 'person-missing'],
     });
     expect(await intake.alert('AL-20', file)).toMatchObject({ severity: 'critical' });
+    const { actId } = (await intake.act('sara.senior', file, 'stop/end', REASONS)).body;
+    await intake.act(
+      'sara.senior',
+      file,
+      'retraction',
+      { actId, reason: 'wrong-case', explanation: 'It was somebody else who was found.' },
+      {},
+    );
+    await until(() => keysOf(AttentionRaised, 'AL-20', file).length === 2);
   });
 });
 

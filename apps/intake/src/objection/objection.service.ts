@@ -7,7 +7,7 @@ import { FieldProblems, newId, Problem } from '@safeguard/platform';
 import { ActService } from '../act/act.service.js';
 import { CaseActService } from '../act/case-act.service.js';
 import type { CaseAnswer } from '../act/case-act.service.js';
-import { cleared, raised } from '../act/raised.js';
+import { cleared, raised, thisTime } from '../act/raised.js';
 import { notFound } from '../act/roles-on-case.service.js';
 import type { CaseStanding, Objection } from '../planned-return/case-standing.js';
 import { dueAt } from '../time/timers.js';
@@ -132,7 +132,7 @@ function refuseOutOfTurn({ retracted, outcome, hasAnswer }: StoredObjection, dto
 function toldToLodger(standing: CaseStanding, objection: StoredObjection, outcome: string, at: Date): AttentionRaised {
   const { objectionId, lodgedRole, organisation: side } = objection;
   return raised('AL-11', standing, {
-    ...{ at, severity: 'warning', subject: `${objectionId}.${outcome}`, reasons: [`objection-${outcome}`] },
+    ...{ at, severity: 'warning', subject: `${objectionId}.${outcome}.${thisTime(at)}`, reasons: [`objection-${outcome}`] },
     audience: [
       { role: lodgedRole, organisation: side },
       { role: 'officer', organisation: standing.organisation },

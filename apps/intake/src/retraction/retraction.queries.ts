@@ -11,6 +11,8 @@ export interface StoredAct {
   /** A last look that failed, or the word that somebody had not understood. */
   readonly isNo: boolean;
   readonly isDeath: boolean;
+  /** Of the objection that it lodges. */
+  readonly objectionId: string | null;
   /** Of the departure that it records. */
   readonly departureId: string | null;
   /** A closing after which the person was erased: nobody could go on with what is left. */
@@ -25,6 +27,7 @@ export async function findAct(tx: Tx, returnId: string, actId: string): Promise<
               WHERE b.return_id = x.return_id AND b.kind = 'hand-over-case' AND b.organisation = x.organisation) AS "isInherited",
             x.kind = 'recheck' AND x.payload @> '{"outcome": "fails"}' OR x.kind = 'notify' AND x.payload @> '{"understood": false}' AS "isNo",
             x.kind = 'close' AND x.payload @> '{"reason": "death"}' AS "isDeath",
+            (SELECT o.objection_id FROM objection o WHERE o.return_id = x.return_id AND o.act_id = x.act_id) AS "objectionId",
             (SELECT d.departure_id FROM departure d WHERE d.return_id = x.return_id AND d.act_id = x.act_id) AS "departureId",
             x.kind = 'close' AND EXISTS (SELECT FROM erasure e LEFT JOIN person n USING (person_ref)
               WHERE e.return_id = x.return_id AND (e.part = 'file' OR e.part = 'person' AND n.left_at IS NULL)) AS final

@@ -1,18 +1,24 @@
 import { Injectable } from '@nestjs/common';
 import { mayDoPart } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
+import type { Tx } from '@safeguard/persistence';
 import { Problem } from '@safeguard/platform';
 import { ActService } from '../act/act.service.js';
 import { CaseActService } from '../act/case-act.service.js';
 import type { CaseAnswer } from '../act/case-act.service.js';
-import { raised, thisTime } from '../act/raised.js';
+import { cleared, raised, thisTime } from '../act/raised.js';
 import { notFound } from '../act/roles-on-case.service.js';
 import { departedAnnouncement } from '../departure/departure.service.js';
-import { arrivalOf } from '../planned-return/return-state.js';
+import { awaitingAnswer } from '../objection/objection.service.js';
+import type { CaseStanding } from '../planned-return/case-standing.js';
+import { CaseStateService } from '../planned-return/case-state.service.js';
+import { arrivalOf, endOf } from '../planned-return/return-state.js';
+import { StopService } from '../stop/stop.service.js';
 import type { RetractionDto } from './retraction.dto.js';
 import { retractionRefusal } from './retraction-refusal.js';
 import type { RetractionRefusal } from './retraction-refusal.js';
 import { findAct, suspendNewestApproval } from './retraction.queries.js';
+import type { StoredAct } from './retraction.queries.js';
 
 /** Acts that others built on while they stood: taking them back leaves the approval to be re-confirmed. */
 const SUSPENDING: readonly string[] = ['depart', 'depart-outside'];
@@ -30,6 +36,8 @@ export class RetractionService {
   constructor(
     private readonly cases: CaseActService,
     private readonly acts: ActService,
+    private readonly states: CaseStateService,
+    private readonly stops: StopService,
   ) {}
 
   /** `not-retractable`, `already-retracted` 409, `not-own-side`, `senior-required` 403. What rested on the act is judged without it. */
@@ -66,7 +74,17 @@ export class RetractionService {
       // The partner has met the person, and visits her no more: she is there without a departure, as if none had been recorded.
       const isThere = act.departureId === departure?.departureId && arrivalOf(standing) !== null;
       const unrecorded = { at: now, subject: thisTime(now), reasons: ['arrived-without-departure'] };
-      return { result: { actId: recorded.actId }, announcements, alerts: isThere ? [raised('AL-16', standing, unrecorded)] : [] };
+      const alerts = isThere ? [raised('AL-16', standing, unrecorded)] : await this.alertsUndone(tx, standing, act, now);
+      return { result: { actId: recorded.actId }, announcements, alerts };
     });
+  }
+
+  /** The alert that the act raised is over with it, and one that it ended is raised again. */
+  private async alertsUndone(tx: Tx, standing: CaseStanding, { kind, objectionId }: StoredAct, now: Date): Promise<object[]> {
+    if (objectionId !== null) return [cleared('AL-11', standing, now, objectionId)];
+    if (endOf(standing) !== null) return [];
+    if (kind === 'end-stop') return this.stops.stillMissing(tx, standing, now);
+    if (kind !== 'resolve-objection') return [];
+    return (await this.states.load(tx, [standing.returnId])).flatMap((after) => awaitingAnswer(after, now));
   }
 }
