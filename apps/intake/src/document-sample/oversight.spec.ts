@@ -3,6 +3,8 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { DemoUserName } from '@safeguard/identity';
+import { SYSTEM, transactionsToken } from '@safeguard/persistence';
+import type { Transactions } from '@safeguard/persistence';
 import { SIGNED } from '@safeguard/testing';
 import request from 'supertest';
 import type { Response } from 'supertest';
@@ -14,6 +16,7 @@ import { FileUpkeep } from '../evidence-file/file-upkeep.service.js';
 import { KeyStore } from '../key-store/key-store.service.js';
 import { SafeguardsOfAFew1774000000200 } from '../migrations/1774000000200-safeguards-of-a-few.js';
 import { quartersOver } from '../statistics/quarter.js';
+import { countQuarter } from '../statistics/statistics.queries.js';
 import { StatisticsService } from '../statistics/statistics.service.js';
 import { DocumentSampleService } from './document-sample.service.js';
 import { monthToClose } from './sample-seed.js';
@@ -224,6 +227,19 @@ test('one file on many cases, nearly empty ones, one text again and again, fifty
   expect(of('hurried-issuer')).toEqual([expect.objectContaining({ cases: 1, caseRefs: [first!.caseRef] })]);
   expect(JSON.stringify(signs)).not.toContain('Ada');
   expect((await intake.get('olga.officer', '/api/document-samples/signs')).status).toBe(403);
+});
+
+test('the answer to an objection counts no more once it is taken back', async () => {
+  const ever = { name: 'ever', from: new Date(0), before: new Date('2100-01-01') };
+  const worker = intake.app.get<Transactions>(transactionsToken('worker'));
+  const answered = async () => (await worker.run(SYSTEM, (tx) => countQuarter(tx, ever))).answered;
+  const file = await intake.given();
+  const lodged = await intake.act('mona.monitor', file, 'objections', { grounds: 'She told us of threats that are not on file.' }, {});
+  const answer = { outcome: 'dismissed', reasons: 'We asked, looked again, and found the answer on file.' };
+  const { actId } = (await intake.post('sara.senior', `/api/objections/${lodged.body.objectionId}/resolution`, answer)).body;
+  expect(await answered()).toEqual({ week: 1 });
+  await intake.act('selim.senior', file, 'retraction', { actId, reason: 'wrong-file', explanation: 'It answers another objection.' }, {});
+  expect(await answered()).toEqual({});
 });
 
 test('figures of a quarter are counted once when it is over, and small ones are not told', async () => {
