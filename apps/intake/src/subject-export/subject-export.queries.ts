@@ -57,13 +57,15 @@ export interface KeptRow {
     readonly disclosed: string | null;
   }[];
   /** Without what the paper is called: a record is taken back because it was of the wrong case, and its title may name somebody else. */
-  readonly evidenceTakenBack: readonly { readonly evidenceId: string }[];
+  readonly evidenceTakenBack: readonly { readonly evidenceId: string; readonly persons: readonly string[] | null }[];
   readonly formerPlaces: readonly { readonly id: string; readonly place: string; readonly sealed: string | null }[];
   readonly requests: readonly { readonly requestId: string; readonly sealed: string }[];
   readonly consents: readonly object[];
   readonly acts: readonly { readonly actId: string; readonly onBehalfOf: string | null; readonly sealed: string | null }[];
   /** Last checks of somebody else, and papers of nobody but others that were filed or taken back. */
   readonly actsAboutOthers: readonly string[];
+  /** Last checks of the person, and papers that were filed together, name nobody else and still count. */
+  readonly actsAboutNobodyElse: readonly string[];
   /** What a return that is not submitted yet is to say. */
   readonly draft: { readonly keyId: string; readonly sealed: string } | null;
 }
@@ -114,6 +116,11 @@ export async function keptOf(tx: Tx, returnId: string, { personRef, since }: Sub
                     JOIN act a ON a.act_id IN (e.act_id, r.act_id) AND a.kind IN ('add-evidence', 'retract-evidence')
                    WHERE e.return_id = $1 GROUP BY a.act_id
                   HAVING NOT bool_or(coalesce(nullif(e.persons, '{}') @> ARRAY[$2::uuid], true))) AS "actsAboutOthers",
+      ARRAY(SELECT c.act_id::text FROM recheck c WHERE c.return_id = $1 AND c.person_ref = $2
+            UNION SELECT a.act_id::text FROM evidence e LEFT JOIN evidence_retraction r USING (return_id, evidence_id)
+                    JOIN act a ON a.act_id = e.act_id AND a.kind = 'add-evidence'
+                   WHERE e.return_id = $1 GROUP BY a.act_id
+                  HAVING bool_and(e.persons IS NOT DISTINCT FROM ARRAY[$2::uuid] AND r.act_id IS NULL)) AS "actsAboutNobodyElse",
       (SELECT json_build_object('keyId', d.key_id, 'sealed', encode(d.sealed, 'base64')) FROM draft d WHERE d.return_id = $1) AS draft`,
     [returnId, personRef, since ?? '-infinity'],
   );

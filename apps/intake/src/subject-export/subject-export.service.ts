@@ -22,7 +22,7 @@ import { portableExport } from './portable-export.js';
 import { readableExport } from './readable-export.js';
 import type { FileToCompare } from './subject-export.dto.js';
 import { accessesTo, linkedCases, personsOnFile } from './subject-export.queries.js';
-import { caseOf, SubjectRecordsService } from './subject-records.service.js';
+import { caseOf, ofCompanion, SubjectRecordsService } from './subject-records.service.js';
 import { isAbout, isInHistoryOf, isSince, subjectAmong } from './whose-record.js';
 import type { Subject } from './whose-record.js';
 import type { ArchivedFile } from './zip-archive.js';
@@ -122,20 +122,17 @@ export class SubjectExportService {
     const identity = persons.filter(({ personRef }) => personRef === subject.personRef);
     const ofOthers = subject.isAlone && subject.since === null ? [] : [LEFT_OUT['left-out-others']];
     const lists = this.lists(caller, caseRef, subject, own);
-    if (!subject.isPrincipal) return { caseRef, record: { leftOut: ofOthers, case: seen, identity }, lists };
-    const history: TimelineEntry[] = [];
-    for (let cursor: string | null | undefined; cursor !== null;) {
-      const page = await this.timeline.read(caller, caseRef, { limit: PAGE, ...(cursor === undefined ? {} : { cursor }) }, RIGHT);
-      history.push(...page.entries);
-      cursor = page.next;
-    }
+    const history = await this.history(caller, caseRef);
     const open = await this.transactions.run(caller, async (tx) => {
       const { returnId } = await seenCase(tx, caller, caseRef, RIGHT);
       const leftOut = (await this.documents.anyTakenBack(tx, returnId)) ? [LEFT_OUT['left-out']] : [];
       const records = await this.records.of(tx, { returnId, caseRef }, subject);
       return async () => ({ leftOut: [...leftOut, ...ofOthers], ...(await records()) });
     });
-    const { words, actsAboutOthers, leftOut, ...records } = await open();
+    const opened = await open();
+    if (!subject.isPrincipal)
+      return { caseRef, record: { leftOut: ofOthers, case: seen, identity, ...ofCompanion(subject, opened, history) }, lists };
+    const { words, actsAboutOthers, actsAboutNobodyElse: _own, leftOut, ...records } = opened;
     const record = {
       leftOut,
       // That there is a file of somebody with a name like this is nobody else's to know.
@@ -151,6 +148,16 @@ export class SubjectExportService {
         .map((entry) => ({ ...entry, ...words.get(entry.id) })),
     };
     return { caseRef, record, lists };
+  }
+
+  private async history(caller: Caller, caseRef: string): Promise<TimelineEntry[]> {
+    const history: TimelineEntry[] = [];
+    for (let cursor: string | null | undefined; cursor !== null;) {
+      const page = await this.timeline.read(caller, caseRef, { limit: PAGE, ...(cursor === undefined ? {} : { cursor }) }, RIGHT);
+      history.push(...page.entries);
+      cursor = page.next;
+    }
+    return history;
   }
 
   /** `own`: records of the person, which a document stands behind; behind none it is about the return. */

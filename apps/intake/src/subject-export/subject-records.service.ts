@@ -6,6 +6,7 @@ import { IdentityVault } from '../identity-vault/identity-vault.service.js';
 import type { CaseVault } from '../identity-vault/identity-vault.service.js';
 import { JourneyService } from '../journey/journey.service.js';
 import type { ReturnView } from '../planned-return/return-view.dto.js';
+import type { TimelineEntry } from '../timeline/timeline-entry.js';
 import { keptOf } from './subject-export.queries.js';
 import type { KeptRow } from './subject-export.queries.js';
 import { isAbout, isSince } from './whose-record.js';
@@ -24,6 +25,7 @@ interface SubjectRecords {
   readonly consents: readonly object[];
   readonly journeys: readonly object[];
   readonly actsAboutOthers: KeptRow['actsAboutOthers'];
+  readonly actsAboutNobodyElse: KeptRow['actsAboutNobodyElse'];
   /** All that was written in an act and for whom it was recorded, by the act. */
   readonly words: ReadonlyMap<string, ActText & { readonly onBehalfOf?: string }>;
 }
@@ -58,6 +60,7 @@ export class SubjectRecordsService {
       evidenceRequests: kept.requests.flatMap((request) => requestOf(request, subject, open)),
       consents: kept.consents,
       actsAboutOthers: kept.actsAboutOthers,
+      actsAboutNobodyElse: kept.actsAboutNobodyElse,
       words: new Map(
         kept.acts.map(({ actId, onBehalfOf, sealed: text }) => [
           actId,
@@ -123,6 +126,22 @@ function requestOf({ requestId, sealed: text, ...request }: KeptRow['requests'][
   const own = persons.filter(({ personRef }) => personRef === subject.personRef);
   const about = own.map(({ personRef, label }) => open(label, (vault, sealed) => vault.open(`label:${personRef}`, sealed)));
   return [{ ...request, sentTo: asked?.email ?? null, about }];
+}
+
+/** Of these records, and of what happened, what is about somebody who goes along and nobody else. */
+export function ofCompanion(subject: Subject, records: SubjectRecords, history: readonly TimelineEntry[]): object {
+  const own = history.filter(({ id, changed }) => changed['personRef'] === subject.personRef || records.actsAboutNobodyElse.includes(id));
+  return {
+    evidenceTakenBack: records.evidenceTakenBack.filter(({ persons }) => isAbout(subject, persons)),
+    consents: records.consents,
+    history: own.map((entry) => ({
+      ...entry,
+      // What was taken back may have been about somebody else.
+      ...(entry.retractedBy === null ? records.words.get(entry.id) : { reasons: null, document: null }),
+      // The facts that a paper moves are those of the whole return.
+      ...(entry.kind === 'add-evidence' ? { changed: {} } : {}),
+    })),
+  };
 }
 
 type ExportedCase = Omit<ReturnView, 'yourTurn' | 'lateRefusalPossible'>;

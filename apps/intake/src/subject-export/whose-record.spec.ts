@@ -102,6 +102,8 @@ test('of a family each is given what is about nobody else, and nobody anything b
     ['evidence', { evidence: [paperOf('Dario', { persons: [he] })], act: { reasons: 'Dario has hepatitis' } }, 1],
     ['rechecks', { kind: 'fitness', outcome: 'fails', personRef: he, document: 'Dario’s hospital letter' }, 2],
     ['evidence', { evidence: [paperOf('Carla', { persons: [she] })], act: { reasons: 'Carla has recovered' } }, 2],
+    ['rechecks', { kind: 'fitness', outcome: 'fails', personRef: she, document: 'Carla’s hospital letter' }, 3],
+    ['consents', { personRef: he, code: 'CN-07', given: false, ...SIGNED }, 3],
   ] as const;
   for (const [act, body, revision] of acts) {
     const { status, body: answer } = await intake.act('olga.officer', { caseRef }, act, body, { revision });
@@ -118,10 +120,28 @@ test('of a family each is given what is about nobody else, and nobody anything b
     ...[true, true, false, false],
   ]);
   expect(hers).toContain('Carla has recovered');
+  const ofBoth = { evidence: [paperOf('Both', { persons: [she, he] })], act: { reasons: 'Carla was there too' } };
+  expect((await intake.act('olga.officer', { caseRef }, 'evidence', ofBoth, { revision: 3 })).status).toBe(201);
   const his = await textAt('dina.dpo', `${caseRef}/subject-export?persons=${he}`);
   expect([his.includes('Dario street'), /Carla|AL-11|debtOutstanding/.test(his), his.includes(she)]).toEqual([true, false, false]);
   expect(JSON.parse(his).files[0].case).toMatchObject({ consents: [{ personRef: he }], evidence: [{ persons: [he] }, { persons: [he] }] });
   expect(await textAt('dina.dpo', `${caseRef}/subject-export/page?persons=${he}&language=en`)).toContain('somebody else on this return');
+  const { consents, history } = JSON.parse(his).files[0];
+  expect(consents).toHaveLength(2);
+  expect(history).toHaveLength(4);
+  for (const words of ['Dario has hepatitis', 'Dario’s hospital letter']) expect(his).toContain(words);
+
+  // What was taken back may have been hers; and his record does not begin anew when she gives way to another.
+  const papers = (await intake.get('olga.officer', `/api/returns/${caseRef}`)).body.evidence as { evidenceId: string; revision: number }[];
+  const wrong = papers.find(({ revision }) => revision === 2)?.evidenceId ?? '';
+  const why = { reasons: 'It is Carla who has it' };
+  expect((await intake.act('sara.senior', { caseRef }, `evidence/${wrong}/retraction`, why, { revision: 4 })).status).toBe(201);
+  await intake.clock.advance({ minutes: 1 });
+  const others = [{ identity: personOf('Greta', '1990-05-06') }, { personRef: he, role: 'accompanying', relation: 'spouse' }];
+  expect((await intake.send('patch', 'sara.senior', `/api/returns/${caseRef}`, { persons: others }, { revision: 5 })).status).toBe(200);
+  const later = await textAt('dina.dpo', `${caseRef}/subject-export?persons=${he}`);
+  expect([/Carla|Greta|hepatitis/.test(later), later.includes('Dario’s hospital letter')]).toEqual([false, true]);
+  expect(JSON.parse(later).files[0]).toMatchObject({ case: { evidence: [{ persons: [he] }] }, evidenceTakenBack: [{ evidenceId: wrong }] });
 });
 
 test('nor is she told who else is of her party and how their returns stand', async () => {

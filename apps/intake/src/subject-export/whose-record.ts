@@ -11,7 +11,7 @@ export interface Subject {
   readonly personRef: string | null;
   readonly isPrincipal: boolean;
   readonly isAlone: boolean;
-  /** When the principal took the place of somebody else, whose record the one before is. */
+  /** When the principal took the place of somebody else, whose record the one before is. Whoever goes along stays who he was. */
   readonly since: Date | null;
 }
 
@@ -20,7 +20,8 @@ export function subjectAmong(persons: readonly PersonOnFile[], named: readonly s
   const isAlone = persons.length <= 1;
   const [person, ...others] = persons.filter(({ personRef }) => isAlone || named.includes(personRef));
   if ((person === undefined && !isAlone) || others.length > 0) return undefined;
-  return { personRef: person?.personRef ?? null, isPrincipal: person?.role !== 'accompanying', isAlone, since };
+  const isPrincipal = person?.role !== 'accompanying';
+  return { personRef: person?.personRef ?? null, isPrincipal, isAlone, since: isPrincipal ? since : null };
 }
 
 /** `at`: when it was recorded. */
