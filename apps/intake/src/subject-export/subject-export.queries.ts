@@ -77,7 +77,9 @@ export async function keptOf(tx: Tx, returnId: string, { personRef, since }: Sub
   const [row] = await tx.query<KeptRow[]>(
     `SELECT ARRAY(SELECT n.person_ref::text FROM person n WHERE n.return_id = $1) AS persons,
       ${all(
-        `SELECT v.revision, v.recorded_at AS "recordedAt", v.facts, v.persons, v.added_services AS "addedServices", v.excluded_places AS "excludedPlaces",
+        `SELECT v.revision, v.recorded_at AS "recordedAt", v.facts, v.persons, v.added_services AS "addedServices",
+           ARRAY(SELECT e FROM unnest(v.excluded_places) e WHERE $3::timestamptz = '-infinity' OR EXISTS (
+             SELECT FROM place_of_risk p WHERE p.return_id = $1 AND p.place_id = e AND p.recorded_at >= $3)) AS "excludedPlaces",
            CASE WHEN v.window_earliest IS NOT NULL THEN json_build_object('earliest', v.window_earliest, 'latest', v.window_latest) END AS "travelWindow",
            encode(d.sealed, 'base64') AS disclosed
          FROM return_revision v LEFT JOIN return_disclosure d USING (return_id, revision) WHERE v.return_id = $1 AND v.recorded_at >= $3`,

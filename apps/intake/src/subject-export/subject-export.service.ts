@@ -117,7 +117,7 @@ export class SubjectExportService {
   private async file(caller: Caller, caseRef: string, subject: Subject, named: readonly string[]) {
     const { yourTurn: _, lateRefusalPossible: _offer, ...view } = await this.views.get(caller, caseRef, RIGHT);
     const { persons, placesOfRisk, issuers, disclosures } = await this.views.identity(caller, caseRef, 'legal-claim', RIGHT);
-    const seen = caseOf(subject, view);
+    const seen = caseOf(subject, view, placesOfRisk);
     const own = new Set(seen.evidence.map(({ evidenceId }) => evidenceId));
     const identity = persons.filter(({ personRef }) => personRef === subject.personRef);
     const ofOthers = subject.isAlone && subject.since === null ? [] : [LEFT_OUT['left-out-others']];

@@ -146,8 +146,12 @@ export function ofCompanion(subject: Subject, records: SubjectRecords, history: 
 
 type ExportedCase = Omit<ReturnView, 'yourTurn' | 'lateRefusalPossible'>;
 
-/** What the view of a case says of one person. */
-export function caseOf(subject: Subject, view: ExportedCase): Partial<ExportedCase> & Pick<ExportedCase, 'facts' | 'evidence'> {
+/** What the view of a case says of one person. `places`: of risk, as far as they were named for her. */
+export function caseOf(
+  subject: Subject,
+  view: ExportedCase,
+  places: readonly { readonly place: string }[],
+): Partial<ExportedCase> & Pick<ExportedCase, 'facts' | 'evidence'> {
   const { caseRef, authority, revision, state, registeredAt, submittedAt, travelWindow, party } = view;
   const own = {
     persons: view.persons.filter(({ personRef }) => personRef === subject.personRef),
@@ -164,5 +168,8 @@ export function caseOf(subject: Subject, view: ExportedCase): Partial<ExportedCa
     party: party && { partyId: party.partyId, kind: party.kind, members: party.members.filter((member) => member.caseRef === caseRef) },
     // An import left them with the first person of the file.
     hints: subject.since === null ? view.hints : [],
+    // Nothing says whose they are, and under one of them the first person is found in another register.
+    externalReferences: subject.since === null ? view.externalReferences : [],
+    excludedPlaces: view.excludedPlaces.filter((excluded) => subject.since === null || places.some(({ place }) => place === excluded)),
   };
 }

@@ -37,6 +37,7 @@ test('whoever was on the file by mistake is nobody’s client there: the side of
     facts: { destinationCountry: 'AL', lgbti: 'yes' },
     persons: [{ identity: personOf('Berta', '1971-02-03') }],
     placesOfRisk: [{ place: 'AL-11', reason: 'Berta’s uncle lives there' }],
+    externalReferences: [{ system: 'asylum', number: 'Berta-1971' }],
     evidence: [paperOf('Berta'), paperOf('Berta', { outcome: 'adverse' })],
   });
   expect([registration.status, registration.body.errors]).toEqual([201, undefined]);
@@ -64,9 +65,15 @@ test('whoever was on the file by mistake is nobody’s client there: the side of
   for (const user of ['rita.representative', 'dina.dpo'] as const) {
     const taken = await textAt(user, `${caseRef}/subject-export`);
     expect(taken).toContain('Anna street');
-    expect(taken).not.toMatch(/Berta|lgbti|EV-17/);
+    expect(taken).not.toMatch(/Berta|lgbti|EV-17|AL-11/);
     expect(taken).not.toContain(persons[0]?.personRef);
   }
+  const places = { placesOfRisk: [{ place: 'AL-11' }, { place: 'AL-02', reason: 'Anna’s recruiter' }] };
+  expect((await intake.send('patch', 'sara.senior', `/api/returns/${caseRef}`, places, { revision: 2 })).status).toBe(200);
+  expect(JSON.parse(await textAt('dina.dpo', `${caseRef}/subject-export`)).files[0]).toMatchObject({
+    case: { excludedPlaces: ['AL-02'] },
+    revisions: [{ excludedPlaces: [] }, { excludedPlaces: ['AL-02'] }],
+  });
   const former = `/api/returns/${caseRef}/subject-export?persons=${persons[0]?.personRef ?? ''}`;
   expect((await intake.get('rita.representative', former)).status).toBe(404);
 
