@@ -12,4 +12,4 @@ export * from './policy.js';
 export * from './policy-parts.js';
 export * from './policy-sides.js';
 export * from './policy-views.js';
-export { invalidToken, TokenVerifier } from './token-verifier.js';
+export { invalidToken, isTokensFault, TokenVerifier } from './token-verifier.js';

@@ -97,7 +97,7 @@ function issuerOf(token: string): string {
 }
 
 /** What jose throws about the token itself; what is left is about reaching the keys. */
-function isTokensFault(error: unknown): boolean {
+export function isTokensFault(error: unknown): boolean {
   return (
     error instanceof errors.JWTClaimValidationFailed ||
     error instanceof errors.JWTExpired ||

@@ -1,9 +1,10 @@
 import { Injectable } from '@nestjs/common';
+import { isTokensFault } from '@safeguard/identity';
 import { Problem } from '@safeguard/platform';
 import { createRemoteJWKSet, jwtVerify } from 'jose';
 import type { JWTPayload, JWTVerifyGetKey } from 'jose';
 import type { Ended } from '../session/session.service.js';
-import { SignInIssuers } from './issuers.client.js';
+import { issuerIsAway, SignInIssuers } from './issuers.client.js';
 import type { SignInIssuer } from './issuers.client.js';
 
 const EVENT = 'http://schemas.openid.net/event/backchannel-logout';
@@ -30,7 +31,8 @@ export class LogoutTokens {
         protectedHeader: { typ: type },
       } = await jwtVerify(token, keys, { ...options, requiredClaims: ['jti'] }));
     } catch (cause) {
-      throw Object.assign(logoutRefused(), { cause });
+      // Keys out of reach say nothing of the token, and an issuer sends again only what failed for now (2.5).
+      throw isTokensFault(cause) ? Object.assign(logoutRefused(), { cause }) : issuerIsAway(cause);
     }
     const { events, nonce, sid, sub } = claims;
     const isLogout = typeof events === 'object' && events !== null && Object.hasOwn(events, EVENT);

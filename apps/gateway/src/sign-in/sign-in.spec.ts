@@ -391,6 +391,16 @@ describe('signing in with a browser', () => {
     }
     expect((await returns(browser)).status).toBe(200);
 
+    // An issuer sends again only what failed for now.
+    const keyless = world.issuers.map((issuer) => ({ ...issuer, jwksUri: 'http://127.0.0.1:1/keys' }));
+    const cutOff = await world.startGateway({ OIDC_ISSUERS: JSON.stringify(keyless) });
+    const status = async (token: string) =>
+      (await supertest(cutOff.getHttpServer()).post('/auth/back-channel-logout/demonstration').type('form').send({ logout_token: token }))
+        .status;
+    const statuses = [await status(accessToken), await status('a.b.c')];
+    await cutOff.close();
+    expect(statuses).toEqual([503, 400]);
+
     const end = `${world.issuers[0]?.issuer ?? ''}/session/end`;
     const asked = await (await browser.open(end)).text();
     expect(asked).toContain('op.logoutForm');
