@@ -105,6 +105,10 @@ test('after an erasure nothing opens: not in the database, not in a dump made be
   const [key, , , person] = await keysOf(file);
   expect(opened(dump, await keysOf(file, other), places).join()).toMatch(/Voltolini.*lgbti|lgbti.*Voltolini/);
 
+  const late = { system: 'asylum', number: 'LATE-4711' };
+  const putLate = () => intake.send('put', 'olga.officer', `/api/returns/${file.caseRef}/external-references`, late, { key: 'late' });
+  expect([(await putLate()).body, (await putLate()).body]).toEqual([late, late]);
+
   await closed(file);
   const asked = await intake.post(DPO, `/api/returns/${file.caseRef}/erasure`, { reasons: REASONS });
   expect(asked.status).toBe(202);
@@ -120,7 +124,7 @@ test('after an erasure nothing opens: not in the database, not in a dump made be
   expect([emergency.status, emergency.body.type]).toEqual([409, '/problems/already-erased']);
   for (const table of ['person_identity', 'person_token', 'return_disclosure', 'external_reference', 'case_key'])
     expect(await intake.count(table, file)).toBe(0);
-  expect(await dumpOf(intake.database.superUrl)).not.toContain('wrong person');
+  expect(/wrong person|LATE-4711/.exec(await dumpOf(intake.database.superUrl))?.[0]).toBeUndefined();
 
   expect(await entry(file)).toContainEqual({
     detail: expect.objectContaining({ part: 'file', commitment: keyCommitment(file.returnId, key!, person!) }),

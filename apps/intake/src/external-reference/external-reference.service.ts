@@ -21,7 +21,7 @@ export class ExternalReferenceService {
    * The same number again changes nothing; `reference-taken` 409 where it is another case's, `already-erased` 409 where it would say again
    * who nobody is to know any more.
    */
-  put(caller: Caller, caseRef: string, reference: ExternalReferenceDto): Promise<ExternalReferenceDto> {
+  put(caller: Caller, caseRef: string, reference: ExternalReferenceDto): Promise<void> {
     return this.transactions.answer(caller, async (tx) => {
       const returnId = await this.own(tx, caller, caseRef);
       if (await isErased(tx, returnId)) throw new Problem('already-erased', 409, 'The data of this person are erased, or about to be.');
@@ -30,7 +30,6 @@ export class ExternalReferenceService {
         throw new Problem('reference-taken', 409, 'This file number belongs to another case of your organisation.');
       }
       await this.audit(tx, caller, caseRef, { act: 'put-reference', ...said });
-      return { system: reference.system, number: reference.number };
     });
   }
 
