@@ -3,7 +3,7 @@ import { Injectable } from '@nestjs/common';
 import type { Caller } from '@safeguard/identity';
 import { decodeCursor, encodeCursor, recordAudit, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
-import { Clock, dayOf, newId, Problem, Turns } from '@safeguard/platform';
+import { Clock, dayOf, FieldProblems, newId, Problem, Turns } from '@safeguard/platform';
 import { followPlaces } from '../partner.queries.js';
 import { diffPartners } from './diff-partners.js';
 import { readHsdsFile } from './hsds-file.loader.js';
@@ -91,9 +91,13 @@ export class PartnerImportService {
     return { version: HSDS.version, contents, ...(last === undefined ? {} : { nextCursor: encodeCursor([last.partnerId]) }) };
   }
 
-  /** The whole directory, or what of it serves a country, as a package of tables. */
+  /** The whole directory, or what of it serves a country, as a package of tables. `invalid-fields` 422 for more than a file may hold. */
   async exportPackage(caller: Caller, country: string | undefined): Promise<Buffer> {
-    const partners = await this.transactions.run(caller, (tx) => exchangedPartners(tx, country ?? null, null, MOST_ORGANIZATIONS));
+    const partners = await this.transactions.run(caller, (tx) => exchangedPartners(tx, country ?? null, null, MOST_ORGANIZATIONS + 1));
+    if (partners.length > MOST_ORGANIZATIONS) {
+      const detail = `must leave at most ${String(MOST_ORGANIZATIONS)} organisations for one package; /api/partners/export gives all, page by page`;
+      throw new FieldProblems([{ pointer: '?country', rule: 'size', detail }]);
+    }
     return writePackage(partners.map(writeOrganization));
   }
 

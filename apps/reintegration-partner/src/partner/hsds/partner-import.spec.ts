@@ -95,6 +95,15 @@ test('the same as a package of tables: out, back in, and unreadable ones are ref
     expect((await send(file)).body).toMatchObject({ status: 400, detail: expect.stringContaining(detail) });
 });
 
+test('a package is the whole directory or none: of more than can be read again it says so', async () => {
+  await service.partner('ngo-harbour');
+  await service.rows(`INSERT INTO partner (partner_id, organisation, name, status, created_at, updated_at)
+    SELECT gen_random_uuid(), 'ngo-' || n, 'One of many', 'invited', now(), now() FROM generate_series(1, 10000) n`);
+  const all = await service.call(OPERATOR, 'get', '/api/partners/export/package');
+  expect([all.status, all.body.errors]).toEqual([422, [expect.objectContaining({ pointer: '?country', rule: 'size' })]]);
+  expect((await service.call(OPERATOR, 'get', '/api/partners/export/package?country=MD')).status).toBe(200);
+});
+
 test('one file is taken at a time, a few wait, also for one that breaks off, and further ones are asked to come again', async () => {
   const arriving = new PassThrough();
   const first = service.app.get(PartnerImportService).preview(operator, arriving);
