@@ -61,6 +61,7 @@ export function diffPartners(
     const services = known.changedServices(partner, refuse);
     refused.push(...problems);
     if (problems.length > 0) continue;
+    known.take(after);
     const fields = before === undefined ? [] : FIELDS.filter((field) => !isSame(before[field], after[field]));
     const changes = [...fields, ...places.map(({ label }) => `place ${label}`), ...services.map(({ code }) => code)];
     const kind = before === undefined ? 'new' : changes.length > 0 ? 'changed' : 'unchanged';
@@ -74,7 +75,7 @@ export function diffPartners(
 
 class Known {
   private readonly partner: ReadonlyMap<string, KnownDirectory['partners'][number]>;
-  private readonly organisation: ReadonlyMap<string, Entry>;
+  private readonly organisation: Map<string, Entry>;
   private readonly place: ReadonlyMap<string, PlaceOfPartner>;
   private readonly labelled: ReadonlyMap<string, PlaceOfPartner>;
   private readonly service: ReadonlyMap<string, KnownDirectory['services'][number]>;
@@ -87,6 +88,11 @@ class Known {
     this.labelled = indexed(places, labelKey);
     this.service = indexed(services, ({ serviceId }) => serviceId);
     this.serviceAt = indexed(services, ({ placeId, code }) => `${placeId} ${code}`);
+  }
+
+  /** No later partner of the same document can have its organisation. */
+  take(entry: Entry): void {
+    this.organisation.set(entry.organisation, entry);
   }
 
   /** Whose users belong to a partner, and whether it has any, is settled when it is taken in. */
@@ -107,8 +113,11 @@ class Known {
   }
 
   changedPlaces({ partnerId, places }: ExchangedPartner, refuse: Refuse): PlaceOfPartner[] {
+    const named = new Set<string>();
     return places.flatMap((given) => {
       const place = { ...given, partnerId };
+      if (named.has(labelKey(place))) refuse('place-exists', `two places are called ${given.label}: give each a name of its own`);
+      named.add(labelKey(place));
       const before = this.place.get(given.placeId);
       const twin = this.labelled.get(labelKey(place));
       if (before !== undefined && before.partnerId !== partnerId) refuse('taken', `${given.placeId} is a place of another partner`);

@@ -6,6 +6,7 @@ import { newId } from '@safeguard/platform';
 import { strToU8, zipSync } from 'fflate';
 import type request from 'supertest';
 import { COORDINATOR, facts, OPERATOR, PartnerHarness } from '../../../test/harness.js';
+import { HSDS } from './exchanged-partner.js';
 import { PartnerImportService } from './partner-import.service.js';
 import { readPackage } from './hsds-package.loader.js';
 import { readOrganizations } from './read-organizations.js';
@@ -190,6 +191,27 @@ test('an organisation that breaks a rule is refused whole, with place and rule; 
   );
   await apply(preview.body.importId);
   expect(await service.rows('SELECT FROM partner')).toHaveLength(2);
+});
+
+test('what clashes within a file is refused in the preview, and keeps no other organisation out', async () => {
+  const house = (name?: string) => ({ id: newId(), name, addresses: [{ state_province: 'CU', country: 'MD' }] });
+  const known = { organization_identifiers: [{ identifier_scheme: HSDS.scheme, identifier: 'ngo-twice' }] };
+  const preview = await send([
+    { ...foreign(), locations: [house(), house()] },
+    { ...foreign(), ...known },
+    { ...foreign(), ...known },
+  ]);
+  expect((await apply(preview.body.importId)).body).toMatchObject({ created: 1 });
+  expect(preview.body.problems).toMatchObject([
+    { pointer: '#/0', rule: 'place-exists' },
+    { pointer: '#/2', rule: 'organisation-taken' },
+  ]);
+});
+
+test('the long name of a place is not cut within a character', async () => {
+  const locations = [{ id: newId(), name: `${'a'.repeat(79)}𠮷田`, addresses: [{ state_province: 'CU', country: 'MD' }] }];
+  const preview = await send([{ ...foreign(), locations }]);
+  expect([preview.status, preview.body.created]).toEqual([201, 1]);
 });
 
 test.each([

@@ -107,7 +107,10 @@ function languagesOf(speaking: readonly Fields[]): string[] {
 /** Addresses are read for country and region only, and not kept: where a shelter is concerns nobody (domain reference 10). */
 function readPlace(location: Fields, leftOut: DocumentProblem[]): ExchangedPlace | null {
   const placeId = location.id();
-  const label = location.text('name', 1_000).slice(0, 80);
+  const label = location
+    .text('name', 1_000)
+    .slice(0, 80)
+    .replace(/\p{Cs}$/u, ''); // half a character cannot be stored
   const areas = areasOf(location);
   const countries = new Set(areas.map((area) => (isRegionCode(area) ? countryOfRegion(area) : area)));
   const [country] = countries;
