@@ -16,6 +16,7 @@ import { COORDINATOR, EIGHT, facts, OPERATOR, OTHER, PartnerHarness, TODAY } fro
 import { PromisesSeen1767000012000 } from '../migrations/1767000012000-promises-seen.js';
 import { TEXTS } from './all-texts.js';
 import { SupportRequestService } from '../support-request/support-request.service.js';
+import { CapacityService } from '../capacity/capacity.service.js';
 import { LetterService } from './letter.service.js';
 
 let service: PartnerHarness;
@@ -579,7 +580,7 @@ test('free places that nobody has touched are asked for by letter too, each time
 });
 
 test('one place fewer today opens no night that is promised already', async () => {
-  const { serviceIds } = await service.partner('ngo-harbour', { ...written('en'), places: 2 });
+  const { partnerId, serviceIds } = await service.partner('ngo-harbour', { ...written('en'), places: 2 });
   for (const message of [facts(), facts()]) await service.confirm(COORDINATOR, (await service.requested(message)).requestId);
   service.clock.advance({ days: 15 });
   await service.due();
@@ -588,6 +589,11 @@ test('one place fewer today opens no night that is promised already', async () =
   expect((await answer(link, Object.fromEntries(Object.values(serviceIds).map((id) => [id, '1'])))).status).toBe(200);
   const sql = `SELECT free[20] AS before, free[24] AS promised FROM capacity_month WHERE partner_service_id = $1 AND month = '2027-03-01'`;
   expect(await service.rows(sql, [serviceIds['SV-05']])).toEqual([{ before: 1, promised: 0 }]);
+
+  // Nor does that place when it is free again.
+  const caller = { issuer: '', userId: 'link', name: '', organisation: 'ngo-harbour', roles: ['partner-coordinator' as const] };
+  await service.app.get(CapacityService).setFree(caller, partnerId, serviceIds['SV-05']!, { free: 2 }, { isOfToday: true });
+  expect(await service.rows(sql, [serviceIds['SV-05']])).toEqual([{ before: 2, promised: 0 }]);
 });
 
 test('a number that was left alone on an old page sells no place again that has been taken since', async () => {

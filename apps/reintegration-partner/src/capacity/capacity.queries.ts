@@ -52,19 +52,21 @@ export async function setFree(tx: Tx, serviceId: string, free: number, from: str
  * counted by hand are not opened; more than was counted by hand for today says nothing of other days.
  */
 export async function shiftFree(tx: Tx, { serviceId, places }: CountedService, free: number, from: string, at: Date): Promise<void> {
-  const [today = { free: places, told: false }] = await tx.query<{ free: number; told: boolean }[]>(
-    `SELECT free[n] AS free, told[n] AS told FROM capacity_month, LATERAL (SELECT extract(day FROM $2::date)::integer) d (n)
+  const [today = { free: places, held: 0, told: false }] = await tx.query<{ free: number; held: number; told: boolean }[]>(
+    `SELECT free[n] AS free, held[n] AS held, told[n] AS told FROM capacity_month, LATERAL (SELECT extract(day FROM $2::date)::integer) d (n)
       WHERE partner_service_id = $1 AND month = date_trunc('month', $2::date::timestamp)`,
     [serviceId, from],
   );
   const by = free - today.free;
   if (today.told && by > 0) return setFreeDays(tx, serviceId, free, monthsOf(from, from), at);
+  // A full day had no place to lose when there were fewer: it gains none beyond all that there are today.
   await tx.query(
     `UPDATE capacity_month SET changed_in = pg_current_xact_id(), free = ARRAY(
-       SELECT CASE WHEN month + d.n::integer - 1 < $3::date OR (d.told AND $2::int > 0) THEN d.free ELSE greatest(0, d.free + $2::int) END
-         FROM unnest(free, told) WITH ORDINALITY AS d (free, told, n) ORDER BY d.n)
+       SELECT CASE WHEN month + d.n::integer - 1 < $3::date OR (d.told AND $2::int > 0) THEN d.free
+                   ELSE greatest(0, least(d.free + $2::int, greatest(d.free, $4::int - d.held))) END
+         FROM unnest(free, held, told) WITH ORDINALITY AS d (free, held, told, n) ORDER BY d.n)
      WHERE partner_service_id = $1 AND month >= date_trunc('month', $3::timestamp)`,
-    [serviceId, by, from],
+    [serviceId, by, from, free + today.held],
   );
   await tx.query(
     'UPDATE partner_service SET places = greatest(0, places + $2), capacity_confirmed_at = $3, version = version + 1 WHERE partner_service_id = $1',
