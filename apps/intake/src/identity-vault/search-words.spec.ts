@@ -44,6 +44,13 @@ test('the same person is told by names with the year of birth, or by a number; n
   expect(identifying({ numbers: [{ kind: 'file', number: '17' }] })).toEqual([]);
 });
 
+test('a name that is joined here and split there is known where both ways are on record', () => {
+  const of = (...names: string[]): string[] =>
+    searchCompounds({ names: names.map((full) => ({ full })), birthDate: '1990' }).flatMap((one) => (one.identifying ? [one.text] : []));
+  const meets = (...names: string[]): boolean => of(...names).some((text) => of('Abdulrahman Khan').includes(text));
+  expect([meets('Abdul Rahman Khan'), meets('Abdul Rahman Khan', 'Abdelrahman Khan')]).toEqual([false, true]);
+});
+
 test('a single name is told by the day of birth, and finds whoever has no other; with a year alone it may be anybody’s of that year', () => {
   for (const full of ['Sukarno', 'Mohammed Muhammad']) {
     const of = (birthDate?: string) => searchCompounds({ names: [{ full }], ...(birthDate === undefined ? {} : { birthDate }) });
