@@ -136,7 +136,6 @@ class Known {
       if (before === undefined) return [{ ...given, partnerId }];
       if (before.partnerId !== partnerId || before.placeId !== given.placeId || before.code !== given.code)
         refuse('taken', `${given.serviceId} is another service`);
-      if (given.places < before.held) refuse('capacity-below-held', `${String(before.held)} places of ${given.code} are held`);
       const essence = ({ places, genders, mixed, excludes, active }: ExchangedService): unknown[] => [
         places,
         sorted(genders),
@@ -144,7 +143,9 @@ class Known {
         sorted(excludes),
         active,
       ];
-      return isSame(essence(before), essence(given)) ? [] : [{ ...given, partnerId, serviceId: before.serviceId }];
+      if (isSame(essence(before), essence(given))) return [];
+      if (given.places < before.held) refuse('capacity-below-held', `${String(before.held)} places of ${given.code} are held`);
+      return [{ ...given, partnerId, serviceId: before.serviceId }];
     });
   }
 }

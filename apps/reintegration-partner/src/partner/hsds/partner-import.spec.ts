@@ -157,6 +157,12 @@ test('changes are named before they are made, what is held is not undercut, and 
     { name: 'Harbour House', email: 'a@example.org', status: 'vetted' },
   ]);
   expect(await service.rows(`SELECT places FROM partner_service WHERE code = 'SV-01'`)).toEqual([{ places: 7 }]);
+
+  // A partner that counted none free besides those that are held has more held than its usual number.
+  await hold(1);
+  const path = `/api/partners/${organization.id}/services/${serviceIds['SV-01']!}/free-places`;
+  expect((await service.call(COORDINATOR, 'post', path, { free: 0 })).status).toBe(200);
+  expect((await send(await exported())).body).toMatchObject({ unchanged: 1, problems: [] });
 });
 
 test('no file says where requests to a vetted partner go: two operators do', async () => {
