@@ -185,6 +185,7 @@ import { NotLeftOnTheOldFile1775000000400 } from './1775000000400-not-left-on-th
 import { NoTakenBack1775000000200 } from './1775000000200-no-taken-back.js';
 import { ToldOnHold1775000000201 } from './1775000000201-told-on-hold.js';
 import { SignerChangedSides1775000000202 } from './1775000000202-signer-changed-sides.js';
+import { TakenBackFromAnotherOffice1775100000100 } from './1775100000100-taken-back-from-another-office.js';
 
 /** Intake's schema, oldest first. */
 
@@ -373,6 +374,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   NoTakenBack1775000000200,
   ToldOnHold1775000000201,
   SignerChangedSides1775000000202,
+  TakenBackFromAnotherOffice1775100000100,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

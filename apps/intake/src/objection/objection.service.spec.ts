@@ -269,6 +269,18 @@ describe('an objection', () => {
     });
   });
 
+  test('is taken back by the lawyer who lodged it, also from another office', async () => {
+    const file = await intake.given();
+    const lawyerAt = (organisation: string) => ({ sub: 'lena.lawyer', organisation, roles: ['representative'] });
+    await invite(file, 'lena.lawyer', 'representative');
+    const { body } = await intake.act(lawyerAt('legal-aid'), file, 'objections', OBJECTION, {});
+    const retraction = { actId: body.actId, reason: 'wrong-case', explanation: 'It was meant for another case of the day.' };
+    expect((await intake.act(lawyerAt('law-clinic'), file, 'retraction', retraction, {})).body).toMatchObject({
+      state: 'ready-for-decision',
+    });
+    expect((await intake.act('olga.officer', file, 'decision', APPROVE)).body).toMatchObject({ state: 'approved' });
+  });
+
   test('a resolution that is taken back lets the objection stand again', async () => {
     const file = await intake.given();
     const { body } = await intake.act('mona.monitor', file, 'objections', OBJECTION, {});
