@@ -110,7 +110,7 @@ export class AssignmentService {
         }
         // Under the keys they had, by which the former authority's are closed.
         const there = { ...standing, organisation: to };
-        const toldAnew = [...awaitingAnswer(there, now), ...(await this.stops.stillMissing(tx, there, now))];
+        const toldAnew = [...awaitingAnswer(there, now), ...(await this.stops.standingAgain(tx, there, now))];
         return { result: { actId, returnId: standing.returnId }, alerts: [repeated.message, ...toldAnew] };
       });
       const { returnId, ...rest } = answer;

@@ -83,7 +83,7 @@ export class RetractionService {
   private async alertsUndone(tx: Tx, standing: CaseStanding, { kind, objectionId }: StoredAct, now: Date): Promise<object[]> {
     if (objectionId !== null) return [cleared('AL-11', standing, now, objectionId)];
     if (endOf(standing) !== null) return [];
-    if (kind === 'end-stop') return this.stops.stillMissing(tx, standing, now);
+    if (kind === 'end-stop') return this.stops.standingAgain(tx, standing, now);
     if (kind !== 'resolve-objection') return [];
     return (await this.states.load(tx, [standing.returnId])).flatMap((after) => awaitingAnswer(after, now));
   }

@@ -51,10 +51,11 @@ export class StopService {
     });
   }
 
-  /** AL-20 once more, for every time the person was reported missing and not found. */
-  async stillMissing(tx: Tx, standing: CaseStanding, at: Date): Promise<object[]> {
+  /** Once more: AL-20 for every time the person was reported missing and not found, AL-36 where another stop finds her on the way. */
+  async standingAgain(tx: Tx, standing: CaseStanding, at: Date): Promise<object[]> {
     const stops = await standingStops(tx, standing.returnId);
-    return stops.filter(({ cause }) => cause === 'person-missing').map(({ stopId }) => missing(standing, stopId, at));
+    const searches = stops.filter(({ cause }) => cause === 'person-missing').map(({ stopId }) => missing(standing, stopId, at));
+    return [...searches, ...(stops.length > searches.length ? haltedOnTheWay(standing, ['G-08'], at) : [])];
   }
 
   /** Ends every stop that stands. `nothing-stopped`, `several-stops` 409, `separation-of-duties` 403. The approval stays suspended until somebody re-confirms it. */
