@@ -1132,6 +1132,14 @@ describe('everybody around an officer, in the console', () => {
     await stops(caseworker);
     await caseworker.getByText('The return is stopped.').waitFor();
     await inState(mesh, approved, 'suspended');
+
+    // On hold no time to object begins, but that she had not understood is still recorded.
+    await Promise.all([lawyer.reload(), counsellor.reload()]);
+    await counsellor.getByRole('button', { name: 'The person was told of the decision' }).click();
+    for (const told of [lawyer, counsellor]) {
+      await told.getByLabel('They did not understand it').waitFor();
+      expect(await told.getByLabel('They understood it').count()).toBe(0);
+    }
   });
 
   inFullRun('what a partner began to write is gone from the device once they sign out', async () => {

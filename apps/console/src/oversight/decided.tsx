@@ -18,7 +18,13 @@ export function Decided({ planned }: { readonly planned: PlannedReturn }) {
   if (!readsFile && isOpen)
     return (
       <Suspense>
-        <ToldForm caseRef={caseRef} revision={revision} written={onlyOne(spokenBy(planned))} spoken={spokenBy(planned)} />
+        <ToldForm
+          caseRef={caseRef}
+          revision={revision}
+          written={onlyOne(spokenBy(planned))}
+          spoken={spokenBy(planned)}
+          isOnHold={state === 'suspended'}
+        />
       </Suspense>
     );
   return (

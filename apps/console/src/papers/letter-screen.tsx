@@ -87,9 +87,9 @@ function SideBySide({ content }: { readonly content: Omit<LetterContent, 'about'
           />
         ))}
       </SimpleGrid>
-      {/* The letters about the journey and about a hold give no reasons: who is handed one was not told of the decision. */}
-      {mayTell && about === 'decision' && letter.outcome !== 'suspended' && (
-        <ToldForm caseRef={caseRef} revision={revision} written={theirs} spoken={spoken} />
+      {/* The letter about the journey gives no reasons: who is handed it was not told of the decision. */}
+      {mayTell && about === 'decision' && (
+        <ToldForm caseRef={caseRef} revision={revision} written={theirs} spoken={spoken} isOnHold={letter.outcome === 'suspended'} />
       )}
     </>
   );

@@ -1,4 +1,4 @@
-import { Alert, Button, Checkbox, Group, Radio, Stack, TextInput, Title } from '@mantine/core';
+import { Alert, Button, Checkbox, Group, Radio, Stack, Text, TextInput, Title } from '@mantine/core';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { api } from '../api/client.js';
@@ -14,6 +14,7 @@ export function ToldForm({
   revision,
   written,
   spoken,
+  isOnHold,
 }: {
   readonly caseRef: string;
   readonly revision: number;
@@ -21,6 +22,8 @@ export function ToldForm({
   readonly written: string;
   /** Languages of the person. */
   readonly spoken: readonly string[];
+  /** A yes would count for nothing, but a no still undoes what was told before. */
+  readonly isOnHold: boolean;
 }) {
   const { t } = useTranslation('papers');
   const notify = api.useMutation('post', '/api/returns/{caseRef}/notified');
@@ -32,7 +35,9 @@ export function ToldForm({
   const understood = said === 'yes';
   const [copyHandedOver, setHandedOver] = useState(false);
   const [interpreter, setInterpreter] = useState('');
-  if (notify.isSuccess) return <Alert color={understood ? 'green' : 'yellow'}>{t(understood ? 'told.done' : 'told.anew')}</Alert>;
+  // The return may have been put on hold while the form was open.
+  const counts = understood && notify.data?.state !== 'suspended';
+  if (notify.isSuccess) return <Alert color={counts ? 'green' : 'yellow'}>{t(counts ? 'told.done' : 'told.anew')}</Alert>;
   return (
     <form
       className="not-on-paper"
@@ -49,6 +54,7 @@ export function ToldForm({
         <Title order={2} id="told">
           {t('told.title')}
         </Title>
+        {isOnHold && <Text>{t('told.on-hold')}</Text>}
         <Checkbox.Group label={t('told.whom')} value={[...told]} onChange={setTold}>
           <Stack gap="xs" mt="xs">
             {PARTIES.map((party) => (
@@ -59,7 +65,7 @@ export function ToldForm({
         <ExplainedIn value={language} choose={choose} required />
         <Radio.Group aria-labelledby="told" value={said} onChange={say}>
           <Group>
-            <Radio required value="yes" label={t('told.understood')} />
+            {!isOnHold && <Radio required value="yes" label={t('told.understood')} />}
             <Radio required value="no" label={t('told.not-understood')} />
           </Group>
         </Radio.Group>
