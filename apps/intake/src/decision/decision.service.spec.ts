@@ -28,6 +28,13 @@ const codesOf = (body: { obstacles: { code: string }[] }): string[] => body.obst
 const SECOND = { reasons: 'I read the file for myself and agree with the proposal.' };
 
 describe('approval', () => {
+  test('asks about the very millisecond of the revision, also one that a float falls short of', async () => {
+    const [file, recordedAt] = [await intake.given(), '2038-06-01T12:00:00.002Z'];
+    await intake.outside.query('UPDATE return_revision SET recorded_at = $2 WHERE return_id = $1', [file.returnId, recordedAt]);
+    await intake.act('olga.officer', file, 'decision', APPROVE);
+    expect(intake.countryRisk.neighbour.questions).toEqual([expect.objectContaining({ recordedAt })]);
+  });
+
   test('V-0 is approved by one officer after both neighbours said that their answers stand', async () => {
     const file = await intake.given();
     const response = await intake.act('olga.officer', file, 'decision', APPROVE);

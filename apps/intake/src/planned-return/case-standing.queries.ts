@@ -101,7 +101,8 @@ interface Row {
   acts: Acts | null;
 }
 
-const instant = (ms: number): Date => new Date(ms);
+/** To the microsecond first: a float may fall short of its millisecond, and the others are asked about that of the revision. */
+const instant = (ms: number): Date => new Date(Math.round(ms * 1000) / 1000);
 const listOf = <T extends string>(joined: string | null): T[] => (joined === null || joined === '' ? [] : (joined.split(',') as T[]));
 
 function currentOf(row: Row): CaseStanding['current'] {
