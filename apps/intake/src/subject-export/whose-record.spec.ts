@@ -116,6 +116,10 @@ test('of a family each is given what is about nobody else, and nobody anything b
     const { status, body: answer } = await intake.act('olga.officer', { caseRef }, act, body, { revision });
     expect([status < 300, answer.errors]).toEqual([true, undefined]);
   }
+  const mistaken = await intake.act('olga.officer', { caseRef }, 'evidence', { evidence: [paperOf('Dario', { persons: [he] })] }, {});
+  const takenBack = `evidence/${mistaken.body.evidenceIds[0] as string}/retraction`;
+  const why = { reasons: 'Dario’s test was of another patient' };
+  expect((await intake.act('olga.officer', { caseRef }, takenBack, why, { revision: 4 })).status).toBe(201);
   const unnamed = await intake.get('dina.dpo', `/api/returns/${caseRef}/subject-export`);
   expect([unnamed.status, unnamed.body.errors]).toEqual([422, [expect.objectContaining({ pointer: '?persons', rule: 'one-of-several' })]]);
   expect((await intake.get('dina.dpo', `/api/returns/${caseRef}/subject-export?persons=${she},${he}`)).status).toBe(422);
