@@ -233,9 +233,9 @@ const PARTS = {
 
 class NeighbourTables1700000000000 {
   async up(db: { query(sql: string): Promise<unknown> }): Promise<void> {
-    await db.query(
-      `${MESSAGING_TABLES_SQL} ${DEAD_LETTER_ALERTS_SQL} GRANT SELECT, INSERT, UPDATE, DELETE ON outbox, inbox, dead_letter, dead_letter_act TO PUBLIC;`,
-    );
+    // A neighbour keeps no audit log, but the library asks once a minute whether something waits for it.
+    await db.query(`${MESSAGING_TABLES_SQL} ${DEAD_LETTER_ALERTS_SQL} CREATE TABLE audit_pending (audit_entry_id bigint);
+      GRANT SELECT, INSERT, UPDATE, DELETE ON outbox, inbox, dead_letter, dead_letter_act, audit_pending TO PUBLIC;`);
   }
   async down(): Promise<void> {
     // throw-away databases only
