@@ -28,6 +28,12 @@ test('everything is there to read, and nothing of it is markup', async () => {
   expect(page).not.toMatch(/<(img|script|link|style|b>)/);
 });
 
+// The look fails where the answer is yes. The history in the console and the report for a court have the same words.
+test('a court’s order that was found before departure is not told as a no', async () => {
+  const page = await pageOf({ history: [{ kind: 'recheck', changed: { kind: 'litigation', outcome: 'fails' } }] });
+  expect(page).toMatch(/Has a court ordered anything new\?.*The answer speaks against leaving/);
+});
+
 /** A field without words says in English what it is. */
 const NOT_TRANSLATED = '<span lang="en">';
 const RECORD = {
