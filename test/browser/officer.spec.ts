@@ -998,6 +998,14 @@ describe('an officer in the console', () => {
     await until(async () => (await keptBy(phone)) === '[]');
   }
 
+  async function approved(body = baselineCase(consoles.mesh)): Promise<string> {
+    const caseRef = await ready(consoles.mesh, body);
+    expect((await consoles.mesh.send('olga.officer', 'post', `/api/returns/${caseRef}/decision`, APPROVE, 1)).status).toBe(200);
+    return caseRef;
+  }
+  const looked = (caseRef: string, kind: string, outcome: string) =>
+    consoles.mesh.send('omar.officer', 'post', `/api/returns/${caseRef}/rechecks`, { kind, outcome }, 1);
+
   inFullRun('reads which paper speaks against a return, and is not asked for papers that are there', async () => {
     const { mesh } = consoles;
     const caseRef = await registered(mesh, baselineCase(mesh));
@@ -1009,6 +1017,19 @@ describe('an officer in the console', () => {
     await page.getByRole('button', { name: /^Individual assessment/ }).click();
     await page.getByText('Safety plan agreed with the person: speaks against it').waitFor();
     await page.getByText(saying('case:safeguard.finding')).waitFor();
+  });
+
+  inFullRun('reads first of all why an approval is suspended', async () => {
+    const file = baselineCase(consoles.mesh);
+    const [unfit, twice] = [await approved(), await approved(file)];
+    await looked(unfit, 'fitness', 'fails');
+    const page = await consoles.at('olga.officer', `/returns/${unfit}`);
+    const answer = page.getByRole('alert').filter({ hasText: 'No: the approval is suspended.' });
+    await answer.getByText('In question: Fit to travel').waitFor();
+    await registered(consoles.mesh, { ...file, placesOfRisk: [{ place: 'AL-02' }] });
+    await inState(consoles.mesh, twice, 'suspended');
+    await show(page, `/returns/${twice}/letter`);
+    await page.getByText(saying('reasons:earlier-file')).first().waitFor();
   });
 });
 

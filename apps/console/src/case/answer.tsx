@@ -1,6 +1,7 @@
-import { Alert, Stack, Text } from '@mantine/core';
+import { Alert, List, Stack, Text } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
 import { useFacts } from '../facts/facts.js';
+import { useReasons } from '../reasons/reasons.js';
 import { useRules } from '../rules/rules.js';
 import { comma, useFormat } from '../ui/format.js';
 import { useTitles } from '../ui/titles.js';
@@ -13,6 +14,26 @@ const COLOURS: Partial<Record<PlannedReturn['state'], string>> = {
   'awaiting-support': 'yellow',
 };
 
+/** A look that failed opens no safeguard: without this, whoever is to confirm again reads only that nothing stands in the way. */
+function SuspendedBecause({ causes }: { readonly causes: readonly string[] }) {
+  const { t } = useTranslation('case');
+  const reasonOf = useReasons();
+  // A new version lacks review and support for a moment, which is no cause; which services are missing stands further down.
+  const meant = causes.includes('revised') ? ['revised'] : causes.filter((code) => !code.startsWith('SV-'));
+  // The title of a safeguard says what is wanted, such as “Fit to travel”.
+  const said = meant.map((code) => (code.startsWith('SG-') ? t('answer.not-given', { title: reasonOf(code) }) : reasonOf(code)));
+  return (
+    <div>
+      <Text size="sm">{t('answer.because')}</Text>
+      <List size="sm">
+        {[...new Set(said)].map((cause) => (
+          <List.Item key={cause}>{cause}</List.Item>
+        ))}
+      </List>
+    </div>
+  );
+}
+
 /** The first thing to read: may this person be returned, and if not, who must do what by when. The API says it (design 8). */
 export function Answer({ planned }: { readonly planned: PlannedReturn }) {
   const { t } = useTranslation(['case', 'officer', 'terms']);
@@ -24,6 +45,7 @@ export function Answer({ planned }: { readonly planned: PlannedReturn }) {
   const whose = turn.whose as 'officer';
   const [first = ''] = turn.codes;
   const names = turn.codes.map((code) => nameOf(code)).join(comma());
+  const causes = state === 'suspended' ? (planned.approval?.suspendedBecause ?? []) : [];
   const isSafeguard = turn.about === 'safeguard';
   return (
     <Alert
@@ -44,6 +66,7 @@ export function Answer({ planned }: { readonly planned: PlannedReturn }) {
         </Text>
         {isSafeguard && <Text>{wordingOf(first, 'remedy', turn.sentence)}</Text>}
         {isSafeguard && turn.codes.length > 1 && <Text size="sm">{t('turn.more', { count: turn.codes.length - 1 })}</Text>}
+        {causes.length > 0 && <SuspendedBecause causes={causes} />}
         {dueOn !== null && (
           <Text size="sm" c="dimmed">
             {t(`officer:${whenDue(dueOn)}`, { when: format.day(dueOn) })}

@@ -7,8 +7,8 @@ const CATALOGUES = ['reasons', 'terms', 'facts'] as const;
 export function reasonsIn(language: string) {
   const t = i18next.getFixedT(language) as unknown as (key: string) => string;
   return (code: string, guard?: string): string => {
-    // An earlier file of the same person halts a return; the same person as signer is another matter.
-    const ofGuard = guard === 'G-08' && code === 'same-person' ? 'earlier-file' : code;
+    // An earlier file of the same person halts a return; the same person as signer is another matter. Causes name no guard, and no signer.
+    const ofGuard = (guard ?? 'G-08') === 'G-08' && code === 'same-person' ? 'earlier-file' : code;
     // Whoever would be left behind is named by their case, which says nothing to a reader.
     const name = guard === 'G-14' ? guard : ofGuard;
     const catalogue = CATALOGUES.find((ns) => i18next.exists(name, { lng: language, ns }));
