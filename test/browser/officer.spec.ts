@@ -1031,6 +1031,22 @@ describe('an officer in the console', () => {
     await show(page, `/returns/${twice}/letter`);
     await page.getByText(saying('reasons:earlier-file')).first().waitFor();
   });
+
+  inFullRun('records the consent without which no partner is asked for a paper', async () => {
+    const { mesh } = consoles;
+    const caseRef = await registered(mesh, baselineCase(mesh));
+    const wanted = { kinds: ['EV-04'], issuerRole: 'partner', email: 'desk@partner.example', language: 'en', dueOn: dayFrom(mesh, 7) };
+    const ask = async () => (await mesh.send('olga.officer', 'post', `/api/returns/${caseRef}/evidence-requests`, wanted)).status;
+    expect(await ask()).toBe(409);
+    const page = await consoles.at('olga.officer', `/returns/${caseRef}`);
+    await page.getByRole('button', { name: 'What the person agreed to' }).click();
+    const consents = page.getByRole('region', { name: 'What the person agreed to' });
+    await consents.getByRole('combobox').first().selectOption('sq');
+    await consents.getByLabel('Where is a yes filed?').fill('Form 12');
+    await consents.getByRole('button', { name: /^Agrees: Name and contact/ }).click();
+    await consents.getByText(/^Given /).waitFor();
+    expect(await ask()).toBe(201);
+  });
 });
 
 const PDF = Buffer.from(`%PDF-1.4\n1 0 obj<</Type/Catalog>>endobj\ntrailer<</Root 1 0 R>>\n%${'scanned '.repeat(30)}\n%%EOF`);

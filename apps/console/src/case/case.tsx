@@ -6,6 +6,7 @@ import { api } from '../api/client.js';
 import { ReviewsOnDemand } from '../history/reviews-on-demand.js';
 import { Departure } from '../journey/departure.js';
 import { WhoItIs } from '../oversight/client-file.js';
+import { ConsentsOnDemand } from '../oversight/consents.js';
 import { Supply } from '../samples/supply.js';
 import { Beside } from '../beside/beside.js';
 import { Loaded } from '../ui/loading.js';
@@ -66,6 +67,7 @@ function Submitted({ planned: current, onHandedOver }: SubmittedProps) {
       <Departure planned={planned} />
       <Supply planned={planned} />
       <Documents planned={planned} />
+      <ConsentsOnDemand planned={planned} />
       <Responsible planned={planned} onHandedOver={onHandedOver} />
       <FileNumbers planned={planned} />
       <section aria-labelledby="who-it-is">

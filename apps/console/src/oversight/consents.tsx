@@ -173,3 +173,15 @@ export function Consents({ planned }: { readonly planned: Planned }) {
     </section>
   );
 }
+
+/** For the authority, whose page is long: it asks nobody in the country of origin without them, and may be the first to hear a no. */
+export function ConsentsOnDemand({ planned }: { readonly planned: Planned }) {
+  const { t } = useTranslation('oversight');
+  const [isOpen, setOpen] = useState(false);
+  if (isOpen) return <Consents planned={planned} />;
+  return (
+    <Button variant="default" w="fit-content" onClick={() => setOpen(true)}>
+      {t('consents')}
+    </Button>
+  );
+}
