@@ -1047,6 +1047,21 @@ describe('an officer in the console', () => {
     await consents.getByText(/^Given /).waitFor();
     expect(await ask()).toBe(201);
   });
+
+  inFullRun('tells the last looks apart, and is warned before one that failed is taken back', async () => {
+    const caseRef = await approved();
+    await looked(caseRef, 'litigation', 'fails');
+    await looked(caseRef, 'fitness', 'holds');
+    const page = await consoles.at('sara.senior', `/returns/${caseRef}`);
+    const other = page.getByRole('region', { name: 'Something else happened' });
+    await other.getByLabel('What happened?').selectOption('mistake');
+    const order = await other.getByRole('option', { name: /^Has a court ordered anything new/ }).getAttribute('value');
+    await other.getByLabel('Which one?').selectOption(order);
+    await other.getByText(saying('case:other.no-taken-back')).waitFor();
+    await other.getByLabel('Say what happened, and why').fill('The order is about somebody else.');
+    await other.getByRole('button', { name: 'Record it' }).click();
+    await page.getByText(saying('reasons:freer-decides')).waitFor();
+  });
 });
 
 const PDF = Buffer.from(`%PDF-1.4\n1 0 obj<</Type/Catalog>>endobj\ntrailer<</Root 1 0 R>>\n%${'scanned '.repeat(30)}\n%%EOF`);

@@ -1,11 +1,13 @@
-import { Button, Group, NativeSelect, Stack, TextInput, Title } from '@mantine/core';
+import { Alert, Button, Group, NativeSelect, Stack, TextInput, Title } from '@mantine/core';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { api } from '../api/client.js';
 import { useMe } from '../app/person.js';
 import { useFacts } from '../facts/facts.js';
-import { kindOf } from '../history/entry.js';
+import { EntryDetail, kindOf } from '../history/entry.js';
+import type { Entry } from '../history/entry.js';
 import { useKinds } from '../history/kinds.js';
+import { useReasons } from '../reasons/reasons.js';
 import { Family, usePossibleParents } from '../travellers/family.js';
 import { useFormat } from '../ui/format.js';
 import { useKept } from '../ui/kept.js';
@@ -32,34 +34,49 @@ interface MoreProps {
   readonly tell: (details: Details) => void;
 }
 
+/** A look that failed, or the word that somebody had not understood. */
+const isNo = (entry: Entry): boolean => kindOf(entry) === 'not-understood' || entry.changed['outcome'] === 'fails';
+
 /** Nothing on record is changed: a later entry takes an earlier one back. */
-function Mistake({ planned: { caseRef }, details, tell }: Omit<MoreProps, 'act'>) {
+function Mistake({ planned: { caseRef, authority }, details, tell }: Omit<MoreProps, 'act'>) {
   const { t } = useTranslation('case');
   const format = useFormat();
   const wordsOf = useKinds();
+  const reasonOf = useReasons();
   const { data } = api.useQuery('get', '/api/returns/{caseRef}/timeline', {
     params: { path: { caseRef }, query: { limit: LATEST, newestFirst: true } },
   });
   const acts = (data?.entries ?? []).filter(({ source, retractedBy }) => source === 'act' && retractedBy === null);
+  const chosen = acts.find(({ id }) => id === details.actId);
+  // The last looks are made in one minute, and differ by their question alone.
+  const nameOf = (entry: Entry): string => (entry.kind === 'recheck' ? reasonOf(String(entry.changed['kind'])) : wordsOf(kindOf(entry)));
   return (
-    <Group align="flex-end">
-      <NativeSelect
-        label={t('other.entry')}
-        required
-        value={details.actId}
-        data={[
-          { value: '', label: '' },
-          ...acts.map((entry) => ({ value: entry.id, label: `${wordsOf(kindOf(entry))} · ${format.time(entry.happenedAt)}` })),
-        ]}
-        onChange={({ currentTarget }) => tell({ ...details, actId: currentTarget.value })}
-      />
-      <NativeSelect
-        label={t('other.wrong')}
-        value={details.wrong}
-        data={WRONG.map((value) => ({ value, label: t(`other.${value}`) }))}
-        onChange={({ currentTarget }) => tell({ ...details, wrong: currentTarget.value })}
-      />
-    </Group>
+    <>
+      <Group align="flex-end">
+        <NativeSelect
+          label={t('other.entry')}
+          required
+          value={details.actId}
+          data={[
+            { value: '', label: '' },
+            ...acts.map((entry) => ({ value: entry.id, label: `${nameOf(entry)} · ${format.time(entry.happenedAt)}` })),
+          ]}
+          onChange={({ currentTarget }) => tell({ ...details, actId: currentTarget.value })}
+        />
+        <NativeSelect
+          label={t('other.wrong')}
+          value={details.wrong}
+          data={WRONG.map((value) => ({ value, label: t(`other.${value}`) }))}
+          onChange={({ currentTarget }) => tell({ ...details, wrong: currentTarget.value })}
+        />
+      </Group>
+      {chosen !== undefined && (
+        <div>
+          <EntryDetail entry={chosen} />
+        </div>
+      )}
+      {chosen?.organisation === authority && isNo(chosen) && <Alert color="yellow">{t('other.no-taken-back')}</Alert>}
+    </>
   );
 }
 

@@ -380,8 +380,8 @@ describe('a departure is refused, and says why', () => {
     const back = { actId, reason: 'wrong-case', explanation: REASONS.reasons };
     expect((await intake.act('olga.officer', file, 'retraction', back, {})).body).toMatchObject({ type: '/problems/senior-required' });
     expect((await intake.act('selim.senior', file, 'retraction', back, {})).body).toMatchObject({ state: 'suspended' });
-    expect((await intake.act('selim.senior', file, 'reconfirmation', REASONS)).body).toMatchObject({ refusals: ['other-side'] });
-    expect((await intake.act('selim.senior', file, 'decision', APPROVE)).body).toMatchObject({ refusals: ['other-side'] });
+    expect((await intake.act('selim.senior', file, 'reconfirmation', REASONS)).body).toMatchObject({ refusals: ['freer-decides'] });
+    expect((await intake.act('selim.senior', file, 'decision', APPROVE)).body).toMatchObject({ refusals: ['freer-decides'] });
     await intake.act('olga.officer', file, 'reconfirmation', REASONS);
     expect((await depart(file)).body).toMatchObject({ state: 'departed' });
   });

@@ -55,7 +55,7 @@ export class RetractionService {
           });
       if (refusal !== null) {
         const { slug, status } = REFUSED[refusal];
-        throw new Problem(slug, status, `The act "${act.kind}" is not taken back this way.`, { act: act.kind });
+        throw new Problem(slug, status, 'This entry is not taken back this way.', { act: act.kind });
       }
       const recorded = await this.acts.record(tx, standing, {
         kind: 'retract',
