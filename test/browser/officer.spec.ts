@@ -1062,6 +1062,21 @@ describe('an officer in the console', () => {
     await other.getByRole('button', { name: 'Record it' }).click();
     await page.getByText(saying('reasons:freer-decides')).waitFor();
   });
+
+  inFullRun('learns what an ended file may hold against a new one, and lets that go on', async () => {
+    const { mesh } = consoles;
+    const file = baselineCase(mesh);
+    const earlier = await registered(mesh, { ...file, placesOfRisk: [{ place: 'AL-02' }] });
+    const ended = { by: 'authority', reasons: 'It is registered anew under another number.' };
+    await mesh.send('olga.officer', 'post', `/api/returns/${earlier}/withdrawal`, ended, 1);
+    const page = await consoles.at('sara.senior', `/returns/${await registered(mesh, file)}`);
+    const files = page.getByRole('region', { name: 'Other files of this person' });
+    await files.getByText(/^“Suspended” is also the answer .* a place where they would be in danger/).waitFor();
+    await files.getByLabel('How does it stand?').selectOption('suspended');
+    await files.getByLabel('Why may it go on?').fill('Who was a danger there has left the country.');
+    await files.getByRole('button', { name: 'Let it go on' }).click();
+    await files.waitFor({ state: 'detached' });
+  });
 });
 
 const PDF = Buffer.from(`%PDF-1.4\n1 0 obj<</Type/Catalog>>endobj\ntrailer<</Root 1 0 R>>\n%${'scanned '.repeat(30)}\n%%EOF`);

@@ -31,6 +31,7 @@ export function EarlierFiles({ planned: { caseRef, revision, state, relatedFiles
         {t('earlier.title')}
       </Title>
       <Text mb="xs">{t(isSenior && waiting.length > 0 ? 'earlier.explained' : 'earlier.waits')}</Text>
+      {isSenior && waiting.length > 0 && <Text mb="xs">{t('earlier.left-behind', { where: t('facts.open') })}</Text>}
       <Stack>
         <List spacing="xs">
           {(waiting.length > 0 ? waiting : relatedFiles).map(({ fileRef, authority, caseRef: other, named, questions }) => (
