@@ -49,6 +49,8 @@ export class FollowUpRecorded extends AboutArrival {
   @IsBoolean() adverse!: boolean;
   /** Nobody saw or heard the person: it is no sign of her. */
   @IsOptional() @IsBoolean() notReached?: boolean;
+  /** More is known than that nobody answered: others may say what became of somebody who cannot be reached. */
+  @IsOptional() @IsBoolean() signsOfDanger?: boolean;
   /** The plan has no further follow-up. */
   @IsBoolean() last!: boolean;
   /** The person ended monitoring (CN-05). */

@@ -8,6 +8,7 @@ test.each([
   ['arrival-follow-up', { adverse: false, notReached: false }, undefined],
   ['arrival-follow-up', { adverse: true }, 'adverse'],
   ['arrival-follow-up', { adverse: true, notReached: true }, 'not-reached'],
+  ['arrival-follow-up', { adverse: true, notReached: true, signsOfDanger: true }, 'feared'],
   ['record-evidence', { adverse: true }, undefined],
 ])('in the history, %s with %j tells of: %s', (kind, changed, found) => {
   expect(findingOf({ kind, changed })).toBe(found);

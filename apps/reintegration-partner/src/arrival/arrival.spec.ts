@@ -728,6 +728,7 @@ describe('follow-ups', () => {
     const taken = { contact: 'not-reached', safety: 'unknown', retrafficking: 'suspected' };
     expect((await report((await followUps(caseRef))[3]?.id ?? '', taken)).body.adverse).toBe(true);
     await alarm(caseRef, 'AL-19');
+    expect(await service.expectLeft(FollowUpRecorded, about(caseRef))).toMatchObject({ notReached: true, signsOfDanger: true });
   });
 
   test('danger that is told before its time uses up no visit: she is still seen, and missed', async () => {

@@ -193,6 +193,8 @@ export class FollowUpService {
           month,
           adverse,
           notReached,
+          // Of whoever was reached, `adverse` says it all.
+          ...(notReached ? { signsOfDanger: tellsOfDanger(dto) } : {}),
           last,
           stopped,
         }),
