@@ -524,6 +524,87 @@ describe('an officer in the console', () => {
     PATIENCE_MS,
   );
 
+  async function approved(body = baselineCase(consoles.mesh)): Promise<string> {
+    const caseRef = await ready(consoles.mesh, body);
+    expect((await consoles.mesh.send('olga.officer', 'post', `/api/returns/${caseRef}/decision`, APPROVE, 1)).status).toBe(200);
+    return caseRef;
+  }
+  const looked = (caseRef: string, kind: string, outcome: string) =>
+    consoles.mesh.send('omar.officer', 'post', `/api/returns/${caseRef}/rechecks`, { kind, outcome }, 1);
+
+  inFullRun('reads first of all why an approval is suspended', async () => {
+    const file = baselineCase(consoles.mesh);
+    const [unfit, twice] = [await approved(), await approved(file)];
+    await looked(unfit, 'fitness', 'fails');
+    const page = await consoles.at('olga.officer', `/returns/${unfit}`);
+    const answer = page.getByRole('alert').filter({ hasText: 'No: the approval is suspended.' });
+    await answer.getByText('In question: Fit to travel').waitFor();
+    await registered(consoles.mesh, { ...file, placesOfRisk: [{ place: 'AL-02' }] });
+    await inState(consoles.mesh, twice, 'suspended');
+    await show(page, `/returns/${twice}/letter`);
+    await page.getByText(saying('reasons:earlier-file')).first().waitFor();
+  });
+
+  inFullRun('records the consent without which no partner is asked for a paper', async () => {
+    const { mesh } = consoles;
+    const caseRef = await registered(mesh, baselineCase(mesh));
+    const wanted = { kinds: ['EV-04'], issuerRole: 'partner', email: 'desk@partner.example', language: 'en', dueOn: dayFrom(mesh, 7) };
+    const ask = async () => (await mesh.send('olga.officer', 'post', `/api/returns/${caseRef}/evidence-requests`, wanted)).status;
+    expect(await ask()).toBe(409);
+    const page = await consoles.at('olga.officer', `/returns/${caseRef}`);
+    await page.getByRole('button', { name: 'What the person agreed to' }).click();
+    const consents = page.getByRole('region', { name: 'What the person agreed to' });
+    await consents.getByRole('combobox').first().selectOption('sq');
+    await consents.getByLabel('Where is a yes filed?').fill('Form 12');
+    await consents.getByRole('button', { name: /^Agrees: Name and contact/ }).click();
+    await consents.getByText(/^Given /).waitFor();
+    expect(await ask()).toBe(201);
+  });
+
+  inFullRun('tells the last looks apart, and is warned before one that failed is taken back', async () => {
+    const caseRef = await approved();
+    await looked(caseRef, 'litigation', 'fails');
+    await looked(caseRef, 'fitness', 'holds');
+    const page = await consoles.at('sara.senior', `/returns/${caseRef}`);
+    const other = page.getByRole('region', { name: 'Something else happened' });
+    await other.getByLabel('What happened?').selectOption('mistake');
+    const order = await other.getByRole('option', { name: /^Has a court ordered anything new/ }).getAttribute('value');
+    await other.getByLabel('Which one?').selectOption(order);
+    await other.getByText(saying('case:other.no-taken-back')).waitFor();
+    await other.getByLabel('Say what happened, and why').fill('The order is about somebody else.');
+    await other.getByRole('button', { name: 'Record it' }).click();
+    await page.getByText(saying('reasons:freer-decides')).waitFor();
+  });
+
+  inFullRun('learns what an ended file may hold against a new one, and lets that go on', async () => {
+    const { mesh } = consoles;
+    const file = baselineCase(mesh);
+    const earlier = await registered(mesh, { ...file, placesOfRisk: [{ place: 'AL-02' }] });
+    const ended = { by: 'authority', reasons: 'It is registered anew under another number.' };
+    await mesh.send('olga.officer', 'post', `/api/returns/${earlier}/withdrawal`, ended, 1);
+    const page = await consoles.at('sara.senior', `/returns/${await registered(mesh, file)}`);
+    const files = page.getByRole('region', { name: 'Other files of this person' });
+    await files.getByText(/^“Suspended” is also the answer .* a place where they would be in danger/).waitFor();
+    await files.getByLabel('How does it stand?').selectOption('suspended');
+    await files.getByLabel('Why may it go on?').fill('Who was a danger there has left the country.');
+    await files.getByRole('button', { name: 'Let it go on' }).click();
+    await files.waitFor({ state: 'detached' });
+  });
+
+  inFullRun('no counsellor is told that the time to object has begun while the approval is suspended', async () => {
+    const { mesh } = consoles;
+    const caseRef = await approved();
+    const invited = { userId: `${mesh.signInIssuer}|konrad.counsellor`, role: 'counsellor' };
+    await mesh.send('olga.officer', 'post', `/api/returns/${caseRef}/access`, invited);
+    const page = await consoles.at('konrad.counsellor', `/returns/${caseRef}`);
+    const told = page.getByRole('button', { name: saying('oversight:told') });
+    await told.waitFor();
+    await looked(caseRef, 'fitness', 'fails');
+    await page.reload();
+    await page.getByText('No: the approval is suspended.').waitFor();
+    expect(await told.count()).toBe(0);
+  });
+
   inFullRun(
     'lifts a safeguard that can be lifted only with a different officer, both of them senior',
     async () => {
@@ -998,14 +1079,6 @@ describe('an officer in the console', () => {
     await until(async () => (await keptBy(phone)) === '[]');
   }
 
-  async function approved(body = baselineCase(consoles.mesh)): Promise<string> {
-    const caseRef = await ready(consoles.mesh, body);
-    expect((await consoles.mesh.send('olga.officer', 'post', `/api/returns/${caseRef}/decision`, APPROVE, 1)).status).toBe(200);
-    return caseRef;
-  }
-  const looked = (caseRef: string, kind: string, outcome: string) =>
-    consoles.mesh.send('omar.officer', 'post', `/api/returns/${caseRef}/rechecks`, { kind, outcome }, 1);
-
   inFullRun('reads which paper speaks against a return, and is not asked for papers that are there', async () => {
     const { mesh } = consoles;
     const caseRef = await registered(mesh, baselineCase(mesh));
@@ -1017,79 +1090,6 @@ describe('an officer in the console', () => {
     await page.getByRole('button', { name: /^Individual assessment/ }).click();
     await page.getByText('Safety plan agreed with the person: speaks against it').waitFor();
     await page.getByText(saying('case:safeguard.finding')).waitFor();
-  });
-
-  inFullRun('reads first of all why an approval is suspended', async () => {
-    const file = baselineCase(consoles.mesh);
-    const [unfit, twice] = [await approved(), await approved(file)];
-    await looked(unfit, 'fitness', 'fails');
-    const page = await consoles.at('olga.officer', `/returns/${unfit}`);
-    const answer = page.getByRole('alert').filter({ hasText: 'No: the approval is suspended.' });
-    await answer.getByText('In question: Fit to travel').waitFor();
-    await registered(consoles.mesh, { ...file, placesOfRisk: [{ place: 'AL-02' }] });
-    await inState(consoles.mesh, twice, 'suspended');
-    await show(page, `/returns/${twice}/letter`);
-    await page.getByText(saying('reasons:earlier-file')).first().waitFor();
-  });
-
-  inFullRun('records the consent without which no partner is asked for a paper', async () => {
-    const { mesh } = consoles;
-    const caseRef = await registered(mesh, baselineCase(mesh));
-    const wanted = { kinds: ['EV-04'], issuerRole: 'partner', email: 'desk@partner.example', language: 'en', dueOn: dayFrom(mesh, 7) };
-    const ask = async () => (await mesh.send('olga.officer', 'post', `/api/returns/${caseRef}/evidence-requests`, wanted)).status;
-    expect(await ask()).toBe(409);
-    const page = await consoles.at('olga.officer', `/returns/${caseRef}`);
-    await page.getByRole('button', { name: 'What the person agreed to' }).click();
-    const consents = page.getByRole('region', { name: 'What the person agreed to' });
-    await consents.getByRole('combobox').first().selectOption('sq');
-    await consents.getByLabel('Where is a yes filed?').fill('Form 12');
-    await consents.getByRole('button', { name: /^Agrees: Name and contact/ }).click();
-    await consents.getByText(/^Given /).waitFor();
-    expect(await ask()).toBe(201);
-  });
-
-  inFullRun('tells the last looks apart, and is warned before one that failed is taken back', async () => {
-    const caseRef = await approved();
-    await looked(caseRef, 'litigation', 'fails');
-    await looked(caseRef, 'fitness', 'holds');
-    const page = await consoles.at('sara.senior', `/returns/${caseRef}`);
-    const other = page.getByRole('region', { name: 'Something else happened' });
-    await other.getByLabel('What happened?').selectOption('mistake');
-    const order = await other.getByRole('option', { name: /^Has a court ordered anything new/ }).getAttribute('value');
-    await other.getByLabel('Which one?').selectOption(order);
-    await other.getByText(saying('case:other.no-taken-back')).waitFor();
-    await other.getByLabel('Say what happened, and why').fill('The order is about somebody else.');
-    await other.getByRole('button', { name: 'Record it' }).click();
-    await page.getByText(saying('reasons:freer-decides')).waitFor();
-  });
-
-  inFullRun('learns what an ended file may hold against a new one, and lets that go on', async () => {
-    const { mesh } = consoles;
-    const file = baselineCase(mesh);
-    const earlier = await registered(mesh, { ...file, placesOfRisk: [{ place: 'AL-02' }] });
-    const ended = { by: 'authority', reasons: 'It is registered anew under another number.' };
-    await mesh.send('olga.officer', 'post', `/api/returns/${earlier}/withdrawal`, ended, 1);
-    const page = await consoles.at('sara.senior', `/returns/${await registered(mesh, file)}`);
-    const files = page.getByRole('region', { name: 'Other files of this person' });
-    await files.getByText(/^“Suspended” is also the answer .* a place where they would be in danger/).waitFor();
-    await files.getByLabel('How does it stand?').selectOption('suspended');
-    await files.getByLabel('Why may it go on?').fill('Who was a danger there has left the country.');
-    await files.getByRole('button', { name: 'Let it go on' }).click();
-    await files.waitFor({ state: 'detached' });
-  });
-
-  inFullRun('no counsellor is told that the time to object has begun while the approval is suspended', async () => {
-    const { mesh } = consoles;
-    const caseRef = await approved();
-    const invited = { userId: `${mesh.signInIssuer}|konrad.counsellor`, role: 'counsellor' };
-    await mesh.send('olga.officer', 'post', `/api/returns/${caseRef}/access`, invited);
-    const page = await consoles.at('konrad.counsellor', `/returns/${caseRef}`);
-    const told = page.getByRole('button', { name: saying('oversight:told') });
-    await told.waitFor();
-    await looked(caseRef, 'fitness', 'fails');
-    await page.reload();
-    await page.getByText('No: the approval is suspended.').waitFor();
-    expect(await told.count()).toBe(0);
   });
 });
 
