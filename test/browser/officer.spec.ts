@@ -591,20 +591,6 @@ describe('an officer in the console', () => {
     await files.waitFor({ state: 'detached' });
   });
 
-  inFullRun('no counsellor is told that the time to object has begun while the approval is suspended', async () => {
-    const { mesh } = consoles;
-    const caseRef = await approved();
-    const invited = { userId: `${mesh.signInIssuer}|konrad.counsellor`, role: 'counsellor' };
-    await mesh.send('olga.officer', 'post', `/api/returns/${caseRef}/access`, invited);
-    const page = await consoles.at('konrad.counsellor', `/returns/${caseRef}`);
-    const told = page.getByRole('button', { name: saying('oversight:told') });
-    await told.waitFor();
-    await looked(caseRef, 'fitness', 'fails');
-    await page.reload();
-    await page.getByText('No: the approval is suspended.').waitFor();
-    expect(await told.count()).toBe(0);
-  });
-
   inFullRun(
     'lifts a safeguard that can be lifted only with a different officer, both of them senior',
     async () => {

@@ -15,8 +15,6 @@ export function Decided({ planned }: { readonly planned: PlannedReturn }) {
   const [isOpen, setOpen] = useState(false);
   const { caseRef, revision, approval, state } = planned;
   if ((approval === null && state !== 'refused') || state === 'withdrawn') return null;
-  // As with the letter about a hold: what is explained now starts no time to object.
-  if (!readsFile && state === 'suspended') return null;
   if (!readsFile && isOpen)
     return (
       <Suspense>
