@@ -180,11 +180,11 @@ import { CorrectedDiversion1773100000301 } from './1773100000301-corrected-diver
 import { SafeguardsOfAFew1774000000200 } from './1774000000200-safeguards-of-a-few.js';
 import { CopiesOfReports1774000000300 } from './1774000000300-copies-of-reports.js';
 import { NoToThePartnerHolds1774100000200 } from './1774100000200-no-to-the-partner-holds.js';
-import { BarEndsLinks1775000000300 } from './1775000000300-bar-ends-links.js';
-import { NotLeftOnTheOldFile1775000000400 } from './1775000000400-not-left-on-the-old-file.js';
 import { NoTakenBack1775000000200 } from './1775000000200-no-taken-back.js';
 import { ToldOnHold1775000000201 } from './1775000000201-told-on-hold.js';
 import { SignerChangedSides1775000000202 } from './1775000000202-signer-changed-sides.js';
+import { BarEndsLinks1775000000300 } from './1775000000300-bar-ends-links.js';
+import { NotLeftOnTheOldFile1775000000400 } from './1775000000400-not-left-on-the-old-file.js';
 import { TakenBackFromAnotherOffice1775100000100 } from './1775100000100-taken-back-from-another-office.js';
 
 /** Intake's schema, oldest first. */
@@ -369,11 +369,11 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   SafeguardsOfAFew1774000000200,
   CopiesOfReports1774000000300,
   NoToThePartnerHolds1774100000200,
-  BarEndsLinks1775000000300,
-  NotLeftOnTheOldFile1775000000400,
   NoTakenBack1775000000200,
   ToldOnHold1775000000201,
   SignerChangedSides1775000000202,
+  BarEndsLinks1775000000300,
+  NotLeftOnTheOldFile1775000000400,
   TakenBackFromAnotherOffice1775100000100,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
