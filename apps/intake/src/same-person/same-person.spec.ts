@@ -733,7 +733,7 @@ test('an approval does not fall because its signer ends an old stop on the other
   const barred = await intake.acts.query(`SELECT barred_from('reconfirmation', $1, $2) AS accounts`, [file.returnId, sara]);
   expect(barred.rows).toEqual([{ accounts: sara }]);
   expect((await confirms('sara.senior')).type).toBe('/problems/separation-of-duties');
-  expect((await confirms('sonja.senior')).state).toBe('approved');
+  expect(await confirms('sonja.senior')).toMatchObject({ state: 'approved' });
 });
 
 test('the upgrade suspends what she confirmed again after ending that stop, and not what she had only approved before', async () => {

@@ -116,10 +116,6 @@ test('of a family each is given what is about nobody else, and nobody anything b
     const { status, body: answer } = await intake.act('olga.officer', { caseRef }, act, body, { revision });
     expect([status < 300, answer.errors]).toEqual([true, undefined]);
   }
-  const mistaken = await intake.act('olga.officer', { caseRef }, 'evidence', { evidence: [paperOf('Dario', { persons: [he] })] }, {});
-  const takenBack = `evidence/${mistaken.body.evidenceIds[0] as string}/retraction`;
-  const why = { reasons: 'Dario’s test was of another patient' };
-  expect((await intake.act('olga.officer', { caseRef }, takenBack, why, { revision: 4 })).status).toBe(201);
   const unnamed = await intake.get('dina.dpo', `/api/returns/${caseRef}/subject-export`);
   expect([unnamed.status, unnamed.body.errors]).toEqual([422, [expect.objectContaining({ pointer: '?persons', rule: 'one-of-several' })]]);
   expect((await intake.get('dina.dpo', `/api/returns/${caseRef}/subject-export?persons=${she},${he}`)).status).toBe(422);
@@ -147,6 +143,7 @@ test('of a family each is given what is about nobody else, and nobody anything b
   const wrong = papers.find(({ revision }) => revision === 2)?.evidenceId ?? '';
   const why = { reasons: 'It is Carla who has it' };
   expect((await intake.act('sara.senior', { caseRef }, `evidence/${wrong}/retraction`, why, { revision: 4 })).status).toBe(201);
+  expect(await textAt('dina.dpo', `${caseRef}/subject-export?persons=${she}`)).not.toContain(why.reasons);
   await intake.clock.advance({ minutes: 1 });
   const others = [{ identity: personOf('Greta', '1990-05-06') }, { personRef: he, role: 'accompanying', relation: 'spouse' }];
   expect((await intake.send('patch', 'sara.senior', `/api/returns/${caseRef}`, { persons: others }, { revision: 5 })).status).toBe(200);
