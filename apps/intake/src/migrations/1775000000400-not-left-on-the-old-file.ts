@@ -19,6 +19,8 @@ const CHANGES = [
        WHERE k.place_id <> ALL (v.excluded_places) AND ${GOES_ON} AND ${SAME_AUTHORITY})
     ${STOPS}`,
   ],
+  // The same value, but read from the revision: of the list alone it was asked for every danger, also those that the file does not state.
+  ['open_questions', 'is_denied_elsewhere(of_return, m.fact, m.value)', 'is_denied_elsewhere(of_return, m.fact, c.facts ->> m.fact)'],
   // While her own file goes on, it answers for her dangers.
   [
     'is_denied_elsewhere',
