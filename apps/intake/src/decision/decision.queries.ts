@@ -1,4 +1,5 @@
 import type { Tx } from '@safeguard/persistence';
+import { SAID_NO } from '../act/said-no.js';
 import type { TurnAbout } from '../planned-return/whose-turn.js';
 import type { SigningStep } from './required-signatures.js';
 
@@ -41,8 +42,7 @@ export async function freersOf(tx: Tx, returnId: string): Promise<string[]> {
      UNION SELECT a.recorded_by FROM evidence_retraction t JOIN evidence e USING (return_id, evidence_id) JOIN act a ON a.act_id = t.act_id
       WHERE t.return_id = $1 AND e.outcome = 'adverse'
      UNION SELECT a.recorded_by FROM act a JOIN act x ON x.return_id = a.return_id AND x.act_id = a.retracts
-      WHERE a.return_id = $1
-        AND (x.kind = 'recheck' AND x.payload @> '{"outcome": "fails"}' OR x.kind = 'notify' AND x.payload @> '{"understood": false}')
+      WHERE a.return_id = $1 AND ${SAID_NO}
      UNION SELECT l.signed_by FROM lift l JOIN planned_return p USING (return_id, revision)
       WHERE l.return_id = $1 AND NOT EXISTS (SELECT FROM act a WHERE a.return_id = l.return_id AND a.retracts = l.act_id)
      UNION SELECT e.ended_by FROM planned_return p JOIN return_revision v USING (return_id, revision)

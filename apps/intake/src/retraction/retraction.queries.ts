@@ -1,4 +1,5 @@
 import type { Tx } from '@safeguard/persistence';
+import { SAID_NO } from '../act/said-no.js';
 
 export interface StoredAct {
   readonly actId: string;
@@ -25,7 +26,7 @@ export async function findAct(tx: Tx, returnId: string, actId: string): Promise<
             EXISTS (SELECT FROM act a WHERE a.return_id = x.return_id AND a.retracts = x.act_id) AS retracted,
             x.kind <> 'object' AND EXISTS (SELECT FROM act b
               WHERE b.return_id = x.return_id AND b.kind = 'hand-over-case' AND b.organisation = x.organisation) AS "isInherited",
-            x.kind = 'recheck' AND x.payload @> '{"outcome": "fails"}' OR x.kind = 'notify' AND x.payload @> '{"understood": false}' AS "isNo",
+            ${SAID_NO} AS "isNo",
             x.kind = 'close' AND x.payload @> '{"reason": "death"}' AS "isDeath",
             (SELECT o.objection_id FROM objection o WHERE o.return_id = x.return_id AND o.act_id = x.act_id) AS "objectionId",
             (SELECT d.departure_id FROM departure d WHERE d.return_id = x.return_id AND d.act_id = x.act_id) AS "departureId",
