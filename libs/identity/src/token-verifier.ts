@@ -1,5 +1,5 @@
 import { Injectable, Logger } from '@nestjs/common';
-import { Problem, SystemClock } from '@safeguard/platform';
+import { Problem, roomFor, SystemClock } from '@safeguard/platform';
 import { decodeJwt, errors, jwtVerify } from 'jose';
 import type { JWTPayload } from 'jose';
 import { LRUCache } from 'lru-cache';
@@ -30,7 +30,7 @@ interface Verified {
 export class TokenVerifier {
   private readonly logger = new Logger('Identity');
   private readonly issuers: ReadonlyMap<string, { readonly issuer: OidcIssuer; readonly keys: KeySet }>;
-  private readonly verified = new LRUCache<string, Verified>({ max: CACHED_TOKENS });
+  private readonly verified = new LRUCache<string, Verified>(roomFor(CACHED_TOKENS));
   // Real time, also in tests that move the clock of the domain: whether a token is valid is no domain question.
   private readonly clock = new SystemClock();
 

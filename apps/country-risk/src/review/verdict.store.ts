@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import type { ReviewedSafeguard } from '@safeguard/contracts';
+import { roomFor } from '@safeguard/platform';
 import { LRUCache } from 'lru-cache';
 import type { Verdict } from './made-review.js';
 import { keep } from './renewal.js';
@@ -9,15 +10,12 @@ const VERDICTS_KEPT = 15_000;
 const OUTCOMES_KEPT = 100_000;
 const SAYINGS_KEPT = 5_000;
 
-/** Counted by size, not by number: that would take the memory of all of them at once, also of a service with nothing to do. */
-const roomFor = <T extends object | string>(most: number) => new LRUCache<string, T>({ maxSize: most, sizeCalculation: () => 1 });
-
 /** Verdicts of cases that read alike, as long as there is room. */
 @Injectable()
 export class VerdictStore {
-  private readonly verdicts = roomFor<Verdict>(VERDICTS_KEPT);
-  private readonly outcomes = roomFor<string>(OUTCOMES_KEPT);
-  private readonly said = roomFor<ReviewedSafeguard>(SAYINGS_KEPT);
+  private readonly verdicts = new LRUCache<string, Verdict>(roomFor(VERDICTS_KEPT));
+  private readonly outcomes = new LRUCache<string, string>(roomFor(OUTCOMES_KEPT));
+  private readonly said = new LRUCache<string, ReviewedSafeguard>(roomFor(SAYINGS_KEPT));
 
   get(key: string): Verdict | undefined {
     return this.verdicts.get(key);

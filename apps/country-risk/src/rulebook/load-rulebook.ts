@@ -162,13 +162,24 @@ function readOverlays(folder: string, validate: ValidateFunction, places: Map<st
   );
 }
 
+/** Compiling a schema is half of loading a rulebook, and those that are compared have the same. */
+let shape: { readonly schema: string; readonly validate: ValidateFunction } | undefined;
+
+function shapeOf(folder: string): ValidateFunction {
+  const schema = readFileSync(join(folder, 'rulebook.schema.json'), 'utf8');
+  if (shape?.schema !== schema) {
+    const ajv = new Ajv({ allErrors: true, discriminator: true, strictTuples: false, allowUnionTypes: true });
+    shape = { schema, validate: ajv.compile(JSON.parse(schema) as object) };
+  }
+  return shape.validate;
+}
+
 let shipped: Rulebook | undefined;
 
 /** Reads, checks and compiles `<folder>/core/*.yaml` with its overlays; the first thing wrong is thrown as a RuleError and nothing is loaded. */
 export function loadRulebook(folder?: string): Rulebook {
   if (folder === undefined) return (shipped ??= loadRulebook(shippedRulebook()));
-  const schema = JSON.parse(readFileSync(join(folder, 'rulebook.schema.json'), 'utf8')) as object;
-  const validate = new Ajv({ allErrors: true, discriminator: true, strictTuples: false, allowUnionTypes: true }).compile(schema);
+  const validate = shapeOf(folder);
   const files = readdirSync(join(folder, 'core'))
     .filter((name) => name.endsWith('.yaml'))
     .sort();

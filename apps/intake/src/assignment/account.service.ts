@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import type { Caller } from '@safeguard/identity';
 import { recordAudit, SYSTEM, Transactions } from '@safeguard/persistence';
-import { Clock, newId } from '@safeguard/platform';
+import { Clock, newId, roomFor } from '@safeguard/platform';
 import { LRUCache } from 'lru-cache';
 import { IdentityVault } from '../identity-vault/identity-vault.service.js';
 import { isSamePerson, keepAccount, keepPerson, linksOf, neverSeenOf } from './account.queries.js';
@@ -15,7 +15,7 @@ const gradeOf = ({ roles }: Caller): string | null => ['senior-officer', 'office
 /** Who is behind the accounts that act here: two accounts of one person are one pair of eyes (domain reference 2). */
 @Injectable()
 export class AccountService {
-  private readonly known = new LRUCache<string, string>({ max: KNOWN });
+  private readonly known = new LRUCache<string, string>(roomFor(KNOWN));
 
   constructor(
     private readonly transactions: Transactions,

@@ -2,7 +2,7 @@ import { Injectable } from '@nestjs/common';
 import type { Caller } from '@safeguard/identity';
 import { Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
-import { Clock, dayOf } from '@safeguard/platform';
+import { Clock, dayOf, roomFor } from '@safeguard/platform';
 import { LRUCache } from 'lru-cache';
 import { keepPresence, readersSince } from './presence.queries.js';
 import type { Reader } from './presence.queries.js';
@@ -29,7 +29,7 @@ const hereLatelyOn = daysAgo(NOTED_EVERY_DAYS);
 /** What accounts are, as their latest sign-in said, and when that was. */
 @Injectable()
 export class Presence {
-  private readonly known = new LRUCache<string, string>({ max: KNOWN });
+  private readonly known = new LRUCache<string, string>(roomFor(KNOWN));
 
   constructor(
     private readonly transactions: Transactions,

@@ -1,4 +1,5 @@
 import type { Tx } from '@safeguard/persistence';
+import { roomFor } from '@safeguard/platform';
 import { LRUCache } from 'lru-cache';
 import { rootOfRow } from '../merkle/hash.js';
 import type { TilePart } from '../merkle/tree-reader.js';
@@ -15,7 +16,7 @@ const keyOf = ({ tile, from, count }: TilePart): string => `${String(tile.level)
  */
 export class KnownHashes {
   /** As text of 32 characters: a small buffer would keep alive the large one that it was cut from. */
-  private readonly hashes = new LRUCache<string, string>({ max: MOST });
+  private readonly hashes = new LRUCache<string, string>(roomFor(MOST));
 
   /** The hash above each part, in their order, by one statement or none. */
   async read(tx: Tx, parts: readonly TilePart[]): Promise<Buffer[]> {

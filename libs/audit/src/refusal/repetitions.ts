@@ -1,3 +1,4 @@
+import { roomFor } from '@safeguard/platform';
 import { LRUCache } from 'lru-cache';
 
 const HOUR_MS = 3_600_000;
@@ -20,7 +21,7 @@ const isRound = (times: number): boolean => Number.isInteger(Math.log10(times));
  * on within an hour. Each replica counts for itself.
  */
 export class Repetitions {
-  private readonly counts = new LRUCache<string, number>({ max: REMEMBERED, ttl: HOUR_MS, noUpdateTTL: true });
+  private readonly counts = new LRUCache<string, number>({ ...roomFor(REMEMBERED), ttl: HOUR_MS, noUpdateTTL: true });
 
   /** undefined for what is not worth an entry. `account` is refused `what`. */
   count(account: string, what: string): Counted | undefined {

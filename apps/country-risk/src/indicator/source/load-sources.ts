@@ -89,8 +89,11 @@ const isPattern = (text: string): boolean => {
   }
 };
 
-/** Reads every description of a folder; one that does not check does not load. */
-export function loadSources(folder = shippedSources()): Sources {
+let shipped: Sources | undefined;
+
+/** Reads every description of a folder, the shipped one unless named; one that does not check does not load. */
+export function loadSources(folder?: string): Sources {
+  if (folder === undefined) return (shipped ??= loadSources(shippedSources()));
   const ajv = new Ajv({ strict: false, allErrors: true, formats: { regex: isPattern } });
   const schema = (file: string): ValidateFunction => ajv.compile(JSON.parse(readFileSync(join(folder, file), 'utf8')) as object);
   const isSource = schema('source.schema.json');
