@@ -2,8 +2,9 @@ import { closeSync, openSync, readdirSync, readSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 
 const CHUNK = 1 << 24;
-/** Most of a write-ahead log and of a queue's files is room that nothing was written to yet. */
-const UNWRITTEN = Buffer.alloc(4_096);
+const STRETCH = 4_096;
+/** Most of a write-ahead log and of a queue's files is room that nothing was written to yet. With the rest of what begins at a stretch's end. */
+const UNWRITTEN = Buffer.alloc(STRETCH + 3);
 
 /** A value in the clear and in the encodings in which systems write things down: wide text, hex, base64 wherever it begins, percent signs. */
 export function encodingsOf(value: string): ReadonlyMap<string, Buffer> {
@@ -41,32 +42,40 @@ function* filesBelow(folder: string, except: readonly string[]): Generator<strin
 
 type Wanted = readonly [encoding: string, bytes: Buffer];
 
-/**
- * Looks for everything wanted in one pass, however much that is: most places are told by three bytes to begin nothing. Each is called once,
- * with where it is first.
- */
+/** Few enough to stay in the processor's cache, enough that nearly all stay empty. */
+const SLOT_BITS = 18;
+const slotOf = (fourBytes: number): number => Math.imul(fourBytes, 0x9e3779b1) >>> (32 - SLOT_BITS);
+
+/** Adds the places from `from` up to `to` whose four bytes fall into a slot that is taken. By itself, since it sees every byte of a database. */
+function addLikely(places: number[], part: Buffer, from: number, to: number, taken: Uint8Array): void {
+  let last = part.readUIntBE(from, 3);
+  for (let at = from; at < to; at += 1) {
+    last = (last << 8) | (part[at + 3] as number);
+    if (taken[slotOf(last)] === 1) places.push(at);
+  }
+}
+
+/** Looks for everything wanted in one pass, however much that is. Each is called once, with where it is first. */
 function searcher(wanted: readonly Wanted[]): (part: Buffer, found: (encoding: string, index: number) => void) => void {
-  const begins = new Uint8Array(1 << 24);
+  const taken = new Uint8Array(1 << SLOT_BITS);
   const beginning = new Map<number, Wanted[]>();
   for (const one of wanted) {
-    const first = one[1].readUIntBE(0, 3);
-    begins[first] = 1;
+    const first = one[1].readInt32BE(0);
+    taken[slotOf(first)] = 1;
     beginning.set(first, [...(beginning.get(first) ?? []), one]);
   }
   return (part, found) => {
+    const places: number[] = [];
+    for (let from = 0; from < part.length - 3; from += STRETCH) {
+      if (UNWRITTEN.equals(part.subarray(from, from + UNWRITTEN.length))) continue;
+      addLikely(places, part, from, Math.min(from + STRETCH, part.length - 3), taken);
+    }
     const seen = new Set<Buffer>();
-    let last = 0;
-    for (let end = 0; end < part.length; end += 1) {
-      while (end % UNWRITTEN.length === 0 && UNWRITTEN.equals(part.subarray(end, end + UNWRITTEN.length))) {
-        end += UNWRITTEN.length;
-        last = 0;
-      }
-      last = ((last << 8) | (part[end] as number)) & 0xffffff;
-      if (begins[last] === 0 || end < 2) continue;
-      for (const [encoding, bytes] of beginning.get(last) ?? []) {
-        if (seen.has(bytes) || part.compare(bytes, 0, bytes.length, end - 2, Math.min(end - 2 + bytes.length, part.length)) !== 0) continue;
+    for (const at of places) {
+      for (const [encoding, bytes] of beginning.get(part.readInt32BE(at)) ?? []) {
+        if (seen.has(bytes) || !bytes.equals(part.subarray(at, at + bytes.length))) continue;
         seen.add(bytes);
-        found(encoding, end - 2);
+        found(encoding, at);
       }
     }
   };
