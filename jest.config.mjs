@@ -5,6 +5,8 @@ export default {
   testEnvironment: '<rootDir>/deploy/local/jest-environment.mjs',
   roots: ['<rootDir>/apps', '<rootDir>/libs', '<rootDir>/test', '<rootDir>/deploy'],
   testMatch: ['**/*.spec.ts', '**/*.e2e-spec.ts'],
+  // Each starts a mesh and a browser of its own, for screens that approve nothing and whose services are tested in every run.
+  testPathIgnorePatterns: process.env.TEST_FULL === '1' ? [] : ['<rootDir>/test/browser/(colleagues|support)\\.spec\\.ts'],
   testSequencer: '<rootDir>/deploy/local/jest-sequencer.mjs',
   transform: {},
   runtime: '<rootDir>/deploy/local/jest-runtime.mjs',

@@ -121,15 +121,6 @@ export class ConsoleInBrowser {
   }
 }
 
-/** Registers every `step`th test of a file, all of them with TEST_FULL=1: a browser takes as long as everything else together. */
-export function oneIn(step: number): typeof test {
-  let index = 0;
-  const isOfThisRun = ofThisRun(step);
-  return ((...args: Parameters<typeof test>) => {
-    if (isOfThisRun(undefined, index++)) test(...args);
-  }) as typeof test;
-}
-
 /** Registers a test for TEST_FULL=1 alone: the services behind it are tested in every run. */
 export const inFullRun = ((...args: Parameters<typeof test>) => {
   if (process.env['TEST_FULL'] === '1') test(...args);

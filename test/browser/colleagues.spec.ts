@@ -5,13 +5,10 @@ import { choicePage } from '../../apps/gateway/src/sign-in/sign-in-pages.js';
 import { Browser, SoftwareAuthenticator, until } from '@safeguard/testing';
 import { baselineCase, dayFrom, inState, registered } from '../e2e/cases.js';
 import { join } from '../e2e/invited.js';
-import { barriers, ConsoleInBrowser, oneIn, show } from './browser.js';
+import { barriers, ConsoleInBrowser, show } from './browser.js';
 import { choose, saying } from './hands.js';
 import { findsNothing, LOOKS } from './looking.js';
 import { pagesWithoutAccount } from './without-account.js';
-
-const each = oneIn(3);
-const inFull = process.env['TEST_FULL'] === '1';
 
 describe('who gets in, who no longer does, and who is called, in the console', () => {
   let consoles: ConsoleInBrowser;
@@ -22,11 +19,10 @@ describe('who gets in, who no longer does, and who is called, in the console', (
   afterEach(() => expect(consoles.complained()).toEqual([]));
   beforeEach(() => consoles.lookAway());
 
-  // Each in one look, and what somebody fills in by a link in both; with TEST_FULL=1 all of them.
   test('whoever has no account finds no barrier in what they are shown: light, or in the dark in Arabic on a phone', async () => {
     const pages = await pagesWithoutAccount(consoles.mesh);
-    for (const [turn, [what, address]] of Object.entries(pages).entries())
-      for (const look of inFull || what.endsWith('by link') ? LOOKS : [LOOKS[turn % 2]!]) {
+    for (const [what, address] of Object.entries(pages))
+      for (const look of LOOKS) {
         const page = await consoles.visit(address, look);
         await page.evaluate("document.querySelectorAll('details').forEach((each) => (each.open = true))");
         await findsNothing(page, what, JSON.stringify(look));
@@ -55,7 +51,7 @@ describe('who gets in, who no longer does, and who is called, in the console', (
     await findsNothing(page, 'choice of issuer', 'dark');
   });
 
-  each('an officer sees which links are open, and takes back one that went to the wrong address', async () => {
+  test('an officer sees which links are open, and takes back one that went to the wrong address', async () => {
     const { mesh } = consoles;
     const caseRef = await registered(mesh, baselineCase(mesh, { without: ['EV-17'] }));
     const dueOn = new Date(Date.now() + 7 * 86_400_000).toISOString().slice(0, 10);
@@ -73,7 +69,7 @@ describe('who gets in, who no longer does, and who is called, in the console', (
     expect((await fetch(link)).ok).toBe(false);
   });
 
-  each('somebody who lost a telephone ends every session, from any other device', async () => {
+  test('somebody who lost a telephone ends every session, from any other device', async () => {
     const lost = await consoles.signIn('omar.officer');
     const caseRef = await registered(consoles.mesh, baselineCase(consoles.mesh));
     const page = await consoles.signIn('omar.officer', `/returns/${caseRef}`);
@@ -98,7 +94,7 @@ describe('who gets in, who no longer does, and who is called, in the console', (
     await lost.getByRole('link', { name: 'Sign in' }).waitFor();
   });
 
-  each('a coordinator invites a colleague on a phone, who joins, and whose account ends when she leaves', async () => {
+  test('a coordinator invites a colleague on a phone, who joins, and whose account ends when she leaves', async () => {
     const { mesh } = consoles;
     const page = await consoles.at('carla.coordinator', '/people', { width: 360 });
     await page.getByLabel('Their name, if you know it').fill('Nora Newcomer');
@@ -116,7 +112,7 @@ describe('who gets in, who no longer does, and who is called, in the console', (
     await page.getByText(/^Ended /).waitFor();
   });
 
-  each('a senior officer finds a case by the number of another system, and hands it to an authority that works here', async () => {
+  test('a senior officer finds a case by the number of another system, and hands it to an authority that works here', async () => {
     const { mesh } = consoles;
     const caseRef = await registered(mesh, baselineCase(mesh));
     expect((await mesh.get('oskar.officer', `/api/returns/${caseRef}`)).status).toBe(404);
@@ -147,7 +143,7 @@ describe('who gets in, who no longer does, and who is called, in the console', (
     expect((await mesh.get('oskar.officer', `/api/returns/${caseRef}`)).status).toBe(200);
   });
 
-  each('a senior officer says who is called at night, in which order, and when her authority works', async () => {
+  test('a senior officer says who is called at night, in which order, and when her authority works', async () => {
     const { mesh } = consoles;
     const page = await consoles.at('sara.senior', '/alerts', { width: 360 });
     await page.getByRole('link', { name: 'Who is called?' }).click();
@@ -176,7 +172,7 @@ describe('who gets in, who no longer does, and who is called, in the console', (
     expect(await officer.getByRole('button', { name: /^(Remove|Add to the list)/ }).count()).toBe(0);
   });
 
-  each('a calendar shows the deadlines of whoever gave it their address, until they end it', async () => {
+  test('a calendar shows the deadlines of whoever gave it their address, until they end it', async () => {
     const page = await consoles.at('mona.monitor', '/alerts/settings');
     await page.getByRole('button', { name: 'Make a new address' }).click();
     const address = await page.getByLabel('Copy this address into your calendar').inputValue();
@@ -188,90 +184,84 @@ describe('who gets in, who no longer does, and who is called, in the console', (
     expect((await read()).status).toBe(404);
   });
 
-  each(
-    'a coordinator offers something new on a phone and takes it out again, and an operator says which languages are spoken there',
-    async () => {
-      const { mesh } = consoles;
-      const page = await consoles.at('carla.coordinator', '/places', { width: 360 });
-      const offers = page.getByRole('region', { name: 'What is offered' });
-      await offers.getByLabel('Kind of help').selectOption({ label: 'Debt advice' });
-      await offers.getByLabel('Places on a usual day').fill('37');
-      await offers.getByRole('button', { name: 'Offer this' }).click();
-      await offers.getByText('Saved.', { exact: true }).waitFor();
-      await offers.getByRole('button', { name: /^Show all/ }).click();
-      const offered = offers.getByRole('listitem').filter({ hasText: '37 a day' });
-      expect(await barriers(page)).toEqual([]);
-      await offered.getByRole('button', { name: /^Stop offering it: Debt advice/ }).click();
-      await offered.getByText(/not offered now/).waitFor();
+  test('a coordinator offers something new on a phone and takes it out again, and an operator says which languages are spoken there', async () => {
+    const { mesh } = consoles;
+    const page = await consoles.at('carla.coordinator', '/places', { width: 360 });
+    const offers = page.getByRole('region', { name: 'What is offered' });
+    await offers.getByLabel('Kind of help').selectOption({ label: 'Debt advice' });
+    await offers.getByLabel('Places on a usual day').fill('37');
+    await offers.getByRole('button', { name: 'Offer this' }).click();
+    await offers.getByText('Saved.', { exact: true }).waitFor();
+    await offers.getByRole('button', { name: /^Show all/ }).click();
+    const offered = offers.getByRole('listitem').filter({ hasText: '37 a day' });
+    expect(await barriers(page)).toEqual([]);
+    await offered.getByRole('button', { name: /^Stop offering it: Debt advice/ }).click();
+    await offered.getByText(/not offered now/).waitFor();
 
-      const own = async () =>
-        (await mesh.get('carla.coordinator', '/api/partners')).body.items[0] as { partnerId: string; languages: string[] };
-      const operator = await consoles.at('otto.operator', `/partners/${(await own()).partnerId}`);
-      const spoken = operator.getByRole('form', { name: 'Languages spoken there' });
-      await choose(spoken.getByRole('combobox'), 'Swahili');
-      expect(await barriers(operator)).toEqual([]);
-      await spoken.getByRole('button', { name: 'Save' }).click();
-      await until(async () => (await own()).languages.includes('sw'));
-    },
-  );
+    const own = async () =>
+      (await mesh.get('carla.coordinator', '/api/partners')).body.items[0] as { partnerId: string; languages: string[] };
+    const operator = await consoles.at('otto.operator', `/partners/${(await own()).partnerId}`);
+    const spoken = operator.getByRole('form', { name: 'Languages spoken there' });
+    await choose(spoken.getByRole('combobox'), 'Swahili');
+    expect(await barriers(operator)).toEqual([]);
+    await spoken.getByRole('button', { name: 'Save' }).click();
+    await until(async () => (await own()).languages.includes('sw'));
+  });
 
-  each(
-    'an operator takes partners from a file, says where one works now, and joins two accounts; the partner declares its interests',
-    async () => {
-      const { mesh } = consoles;
-      const page = await consoles.at('otto.operator', '/partner-files');
-      const addresses = [{ id: randomUUID(), city: 'Town', state_province: 'AL-11', country: 'AL' }];
-      const nowhere = { id: randomUUID(), name: 'Hut', addresses: [] };
-      const locations = [{ id: randomUUID(), name: 'House', addresses }, nowhere];
-      const organisations = [
-        { id: randomUUID(), name: 'Lantern', description: 'x', locations, services: [] },
-        { id: 'none', name: 'Nobody', description: 'x' },
-      ];
-      const buffer = Buffer.from(JSON.stringify(organisations));
-      await page.locator('input[type=file]').setInputFiles({ name: 'partners.json', mimeType: 'application/json', buffer });
-      expect(await barriers(page)).toEqual([]);
-      await page.getByRole('button', { name: 'Read the file' }).click();
-      await page.getByText(/^New: 1\. .* Refused: 1\.$/).waitFor();
-      await page.getByRole('region', { name: 'Refused' }).getByText('This is not written as it has to be.').waitFor();
-      await page
-        .getByRole('region', { name: 'Left out' })
-        .getByText('No region or country that it serves is named: add the place by hand.')
-        .waitFor();
-      expect(await barriers(page)).toEqual([]);
-      await page.getByRole('button', { name: 'Take this over' }).click();
-      await page.getByRole('link', { name: 'Vet the new partners' }).click();
+  test('an operator takes partners from a file, says where one works now, and joins two accounts; the partner declares its interests', async () => {
+    const { mesh } = consoles;
+    const page = await consoles.at('otto.operator', '/partner-files');
+    const addresses = [{ id: randomUUID(), city: 'Town', state_province: 'AL-11', country: 'AL' }];
+    const nowhere = { id: randomUUID(), name: 'Hut', addresses: [] };
+    const locations = [{ id: randomUUID(), name: 'House', addresses }, nowhere];
+    const organisations = [
+      { id: randomUUID(), name: 'Lantern', description: 'x', locations, services: [] },
+      { id: 'none', name: 'Nobody', description: 'x' },
+    ];
+    const buffer = Buffer.from(JSON.stringify(organisations));
+    await page.locator('input[type=file]').setInputFiles({ name: 'partners.json', mimeType: 'application/json', buffer });
+    expect(await barriers(page)).toEqual([]);
+    await page.getByRole('button', { name: 'Read the file' }).click();
+    await page.getByText(/^New: 1\. .* Refused: 1\.$/).waitFor();
+    await page.getByRole('region', { name: 'Refused' }).getByText('This is not written as it has to be.').waitFor();
+    await page
+      .getByRole('region', { name: 'Left out' })
+      .getByText('No region or country that it serves is named: add the place by hand.')
+      .waitFor();
+    expect(await barriers(page)).toEqual([]);
+    await page.getByRole('button', { name: 'Take this over' }).click();
+    await page.getByRole('link', { name: 'Vet the new partners' }).click();
 
-      await page.getByRole('region', { name: 'The yearly declaration is missing' }).getByRole('link', { name: 'Lantern' }).click();
-      await page.getByRole('button', { name: 'Change: House' }).click();
-      const moved = page.getByRole('form', { name: 'Save the place: House' });
-      await choose(moved.getByRole('combobox', { name: 'Regions it serves from there' }), 'Durrës', 'Durr');
-      await choose(moved.getByRole('combobox', { name: 'Districts where people are received' }), 'Tiranë', 'Tiran');
-      expect(await barriers(page)).toEqual([]);
-      await moved.getByRole('checkbox', { name: 'It has moved to another address' }).check();
-      await moved.getByRole('button', { name: 'Save the place' }).click();
-      await page.getByText('Districts where people are received: Tiranë').waitFor();
-      expect(await mesh.rows('reintegration-partner', `SELECT FROM audit_entry WHERE detail ? 'moved'`)).toHaveLength(1);
+    await page.getByRole('region', { name: 'The yearly declaration is missing' }).getByRole('link', { name: 'Lantern' }).click();
+    await page.getByRole('button', { name: 'Change: House' }).click();
+    const moved = page.getByRole('form', { name: 'Save the place: House' });
+    await choose(moved.getByRole('combobox', { name: 'Regions it serves from there' }), 'Durrës', 'Durr');
+    await choose(moved.getByRole('combobox', { name: 'Districts where people are received' }), 'Tiranë', 'Tiran');
+    expect(await barriers(page)).toEqual([]);
+    await moved.getByRole('checkbox', { name: 'It has moved to another address' }).check();
+    await moved.getByRole('button', { name: 'Save the place' }).click();
+    await page.getByText('Districts where people are received: Tiranë').waitFor();
+    expect(await mesh.rows('reintegration-partner', `SELECT FROM audit_entry WHERE detail ? 'moved'`)).toHaveLength(1);
 
-      await show(page, '/people');
-      await page.getByLabel('One account').fill('https://login.example|ada');
-      await page.getByLabel('The other account').fill('https://other.example|a.smith');
-      await page.getByRole('button', { name: 'They are one person' }).click();
-      await page.getByText('https://login.example|ada = https://other.example|a.smith').waitFor();
-      await page.getByRole('listitem').getByText('never seen here: https://login.example|ada, https://other.example|a.smith').waitFor();
-      expect(await barriers(page)).toEqual([]);
+    await show(page, '/people');
+    await page.getByLabel('One account').fill('https://login.example|ada');
+    await page.getByLabel('The other account').fill('https://other.example|a.smith');
+    await page.getByRole('button', { name: 'They are one person' }).click();
+    await page.getByText('https://login.example|ada = https://other.example|a.smith').waitFor();
+    await page.getByRole('listitem').getByText('never seen here: https://login.example|ada, https://other.example|a.smith').waitFor();
+    expect(await barriers(page)).toEqual([]);
 
-      const phone = await consoles.at('carla.coordinator', '/places', { width: 360 });
-      const interests = phone.getByRole('region', { name: 'Conflicts of interest' });
-      await interests.getByLabel('Is paid for each person').check();
-      expect(await barriers(phone)).toEqual([]);
-      await interests.getByLabel('Is paid for each person').uncheck();
-      await interests.getByRole('button', { name: 'Declare that nothing applies' }).click();
-      await interests.getByText('Your declaration is on record.').waitFor();
-      expect((await mesh.get('carla.coordinator', '/api/partners')).body.items[0].conflicts).toEqual([]);
-    },
-  );
+    const phone = await consoles.at('carla.coordinator', '/places', { width: 360 });
+    const interests = phone.getByRole('region', { name: 'Conflicts of interest' });
+    await interests.getByLabel('Is paid for each person').check();
+    expect(await barriers(phone)).toEqual([]);
+    await interests.getByLabel('Is paid for each person').uncheck();
+    await interests.getByRole('button', { name: 'Declare that nothing applies' }).click();
+    await interests.getByText('Your declaration is on record.').waitFor();
+    expect((await mesh.get('carla.coordinator', '/api/partners')).body.items[0].conflicts).toEqual([]);
+  });
 
-  each('a system of one’s own is told what happens, with a secret that is shown once', async () => {
+  test('a system of one’s own is told what happens, with a secret that is shown once', async () => {
     const page = await consoles.at('mona.monitor', '/alerts/webhooks');
     await page.getByLabel('Its address').fill('https://hooks.example/safeguard');
     await page.getByRole('button', { name: 'Add this system' }).click();
@@ -289,7 +279,7 @@ describe('who gets in, who no longer does, and who is called, in the console', (
     await system.waitFor({ state: 'detached' });
   });
 
-  each('single keys move an officer through list and case in any layout, and do nothing while she types', async () => {
+  test('single keys move an officer through list and case in any layout, and do nothing while she types', async () => {
     const { mesh } = consoles;
     const caseRef = await registered(mesh, baselineCase(mesh, { without: ['EV-17'] }));
     await inState(mesh, caseRef, 'blocked'); // else nothing waits for her
@@ -319,7 +309,7 @@ describe('who gets in, who no longer does, and who is called, in the console', (
     expect(await focused()).not.toBe('What happened');
   });
 
-  each('a list whose next part is refused says so, and asks for it again only when told to', async () => {
+  test('a list whose next part is refused says so, and asks for it again only when told to', async () => {
     await registered(consoles.mesh, baselineCase(consoles.mesh));
     const page = await consoles.at('olga.officer', '/alerts');
     let asked = 0;
@@ -342,7 +332,7 @@ describe('who gets in, who no longer does, and who is called, in the console', (
     await page.unrouteAll({ behavior: 'wait' });
   });
 
-  each('a senior officer writes a note in her own account, and says until when papers are valid', async () => {
+  test('a senior officer writes a note in her own account, and says until when papers are valid', async () => {
     const { mesh } = consoles;
     const caseRef = await registered(mesh, baselineCase(mesh, { facts: { threatsReceived: 'yes', traffickersCanLocate: 'yes' } }));
     await inState(mesh, caseRef, 'blocked');

@@ -15,7 +15,7 @@ import { letTimePass } from './past.js';
 import { addressOf, ALIKE, SCREENS } from './screens.js';
 
 const PHONE = { width: 360 };
-/** Every fourth screen in one look; with TEST_FULL=1 all of them in both, in every state, and as everybody sees them who does. */
+/** Every fourth screen of officer, coordinator and monitor in one look; with TEST_FULL=1 all of them in both, in every state, and as everybody sees them who does. */
 const IS_FULL = process.env['TEST_FULL'] === '1';
 const isSeen = (screen: number, look: number): boolean => IS_FULL || screen % 8 === 4 * look;
 
@@ -144,7 +144,7 @@ describe('everybody around an officer, in the console', () => {
     await support.getByRole('note').getByText('the person arrives by day').waitFor();
   });
 
-  test('a coordinator refuses, proposes other dates, promises, keeps the promise when the dates move, and takes it back', async () => {
+  inFullRun('a coordinator refuses, proposes other dates, promises, keeps the promise when the dates move, and takes it back', async () => {
     const { mesh } = consoles;
     const [refused, kept] = [await registered(mesh, baselineCase(mesh)), await registered(mesh, baselineCase(mesh))];
     const [{ id: toRefuse }, { id: toKeep }] = [await requestFor(mesh, refused), await requestFor(mesh, kept)];
@@ -684,7 +684,7 @@ describe('everybody around an officer, in the console', () => {
     await page.getByText(/^Ended /).waitFor();
   });
 
-  test('an auditor verifies the record in the page, and one entry of it', async () => {
+  inFullRun('an auditor verifies the record in the page, and one entry of it', async () => {
     const page = await consoles.at('ada.auditor');
     await page.getByRole('button', { name: 'Verify the record' }).click();
     await page.getByText('Nothing was changed').waitFor();
@@ -774,7 +774,7 @@ describe('everybody around an officer, in the console', () => {
     await page.getByText(/^Confirmed by dina\.dpo/).waitFor();
   });
 
-  test('an officer lets a guardian into one case, by a link that only the guardian is sent', async () => {
+  inFullRun('an officer lets a guardian into one case, by a link that only the guardian is sent', async () => {
     const mistyped = { userId: 'https://login.example|konard', role: 'counsellor' };
     expect((await consoles.mesh.send('olga.officer', 'post', `/api/returns/${caseRef}/access`, mistyped)).status).toBe(201);
     const page = await consoles.at('olga.officer', `/returns/${caseRef}`);
@@ -857,7 +857,7 @@ describe('everybody around an officer, in the console', () => {
     await looksUntil(async () => (await ended.count()) === 0);
   });
 
-  test('an identifier says what was decided, writes the decision, and what stood in the way is gone', async () => {
+  inFullRun('an identifier says what was decided, writes the decision, and what stood in the way is gone', async () => {
     const { mesh } = consoles;
     const client = await registered(
       mesh,
@@ -1229,7 +1229,7 @@ describe('everybody around an officer, in the console', () => {
       await page.context().close();
     });
 
-  test.each(IS_FULL ? [...SCREENS, ...ALIKE] : SCREENS)(
+  test.each(IS_FULL ? [...SCREENS, ...ALIKE] : SCREENS.slice(0, 3))(
     '%s finds no barrier, whatever others typed: light, or magnified in the dark in Arabic',
     async (user, screens) => {
       const known = await (shown ??= makeExamples());

@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { until } from '@safeguard/testing';
 import { baselineCase, changedByTwo, dayFrom, firstVisitDue, inState, ready, registered, requestFor, takenAway } from '../e2e/cases.js';
 import type { Mesh } from '../e2e/mesh.js';
-import { barriers, ConsoleInBrowser, inFullRun, oneIn, show } from './browser.js';
+import { barriers, ConsoleInBrowser, show } from './browser.js';
 import { choose, inLongList, saying } from './hands.js';
 
 /** Somebody for whom support is promised, and who is already on the way. */
@@ -11,8 +11,6 @@ async function left(mesh: Mesh): Promise<string> {
   await takenAway(mesh, caseRef);
   return caseRef;
 }
-
-const each = oneIn(3);
 
 describe('what decides who helps at the destination, in the console', () => {
   let consoles: ConsoleInBrowser;
@@ -23,7 +21,7 @@ describe('what decides who helps at the destination, in the console', () => {
   afterEach(() => expect(consoles.complained()).toEqual([]));
   beforeEach(() => consoles.lookAway());
 
-  each('an operator finds a partner fit for children and exposed people, and says for whom a single service is', async () => {
+  test('an operator finds a partner fit for children and exposed people, and says for whom a single service is', async () => {
     const { mesh } = consoles;
     const page = await consoles.at('otto.operator', '/partners');
     await page.getByRole('button', { name: 'Add a partner' }).click();
@@ -73,69 +71,66 @@ describe('what decides who helps at the destination, in the console', () => {
     expect(services!.body.items).toMatchObject([{ genders: ['feminine'], excludes: ['families'], mixed: false }]);
   });
 
-  each(
-    'an officer records where the person was recruited and which way leads home, and takes back what the person no longer says',
-    async () => {
-      const { mesh } = consoles;
-      const caseRef = await registered(mesh, baselineCase(mesh, { facts: { traffickingPlaces: 'unknown' } }));
-      const factsNow = async () => (await mesh.get('olga.officer', `/api/returns/${caseRef}`)).body.facts as Record<string, unknown>;
-      const page = await consoles.at('olga.officer', `/returns/${caseRef}`);
-      // What is chosen and not added yet would be lost: where it is asked for, too.
-      const questions = page.getByRole('region', { name: /^Questions that decide most/ });
-      const nobodyKnows = questions.getByRole('checkbox', { name: 'Asked, and nobody knows' });
-      await questions.getByLabel('Country', { exact: true }).selectOption('AD');
-      await nobodyKnows.check();
-      await questions.getByRole('button', { name: 'Save the answers' }).click();
-      await questions.locator('select:focus:invalid').waitFor();
-      await nobodyKnows.uncheck();
-      await questions.getByRole('button', { name: 'Add the place' }).click();
-      await questions.getByRole('button', { name: 'Save the answers' }).click();
-      await questions.getByLabel('Country', { exact: true }).waitFor({ state: 'detached' });
-      const open = () => page.getByRole('button', { name: 'Change days of travel or facts' }).click();
-      const save = async () => {
-        await page.getByRole('button', { name: 'Save the changes' }).click();
-        await page.getByRole('button', { name: 'Save the changes' }).waitFor({ state: 'detached' });
-      };
-      await open();
-      await choose(page.getByRole('combobox', { name: 'Countries on the way' }), 'Serbia', 'Serb');
-      const places = page.getByRole('group', { name: 'Places of the trafficking' });
-      await places.getByLabel('Country', { exact: true }).selectOption('AL');
-      await places.getByLabel('Region').selectOption({ label: 'Tiranë' });
-      // What is chosen and not added yet would be lost.
+  test('an officer records where the person was recruited and which way leads home, and takes back what the person no longer says', async () => {
+    const { mesh } = consoles;
+    const caseRef = await registered(mesh, baselineCase(mesh, { facts: { traffickingPlaces: 'unknown' } }));
+    const factsNow = async () => (await mesh.get('olga.officer', `/api/returns/${caseRef}`)).body.facts as Record<string, unknown>;
+    const page = await consoles.at('olga.officer', `/returns/${caseRef}`);
+    // What is chosen and not added yet would be lost: where it is asked for, too.
+    const questions = page.getByRole('region', { name: /^Questions that decide most/ });
+    const nobodyKnows = questions.getByRole('checkbox', { name: 'Asked, and nobody knows' });
+    await questions.getByLabel('Country', { exact: true }).selectOption('AD');
+    await nobodyKnows.check();
+    await questions.getByRole('button', { name: 'Save the answers' }).click();
+    await questions.locator('select:focus:invalid').waitFor();
+    await nobodyKnows.uncheck();
+    await questions.getByRole('button', { name: 'Add the place' }).click();
+    await questions.getByRole('button', { name: 'Save the answers' }).click();
+    await questions.getByLabel('Country', { exact: true }).waitFor({ state: 'detached' });
+    const open = () => page.getByRole('button', { name: 'Change days of travel or facts' }).click();
+    const save = async () => {
       await page.getByRole('button', { name: 'Save the changes' }).click();
-      await places.locator('select:focus').waitFor();
-      await places.getByRole('button', { name: 'Add the place' }).click();
-      await places.getByText('Recruitment: Albania, Tiranë').waitFor();
-      await page.getByLabel('Belongs to a minority in danger').selectOption({ label: 'The person says so' });
-      await page.getByLabel('Something else that you know').selectOption('exploitationTypes');
-      await choose(page.getByRole('combobox', { name: 'Kinds of exploitation' }), 'Work: building sites', 'building');
-      const danger = page.getByRole('group', { name: 'Places where the person would be in danger' });
-      await danger.getByLabel('Why?').fill('Nobody would read this.');
-      await page.getByRole('button', { name: 'Save the changes' }).click();
-      await danger.locator('input:focus:invalid').waitFor();
-      await danger.getByLabel('Region').selectOption({ label: 'Durrës' });
-      await danger.getByLabel('Why?').fill('Her brother-in-law has a bar there.');
-      await danger.getByRole('button', { name: 'Add the place' }).click();
-      expect(await barriers(page)).toEqual([]);
-      await save();
-      expect((await mesh.get('olga.officer', `/api/returns/${caseRef}`)).body.excludedPlaces).toEqual(['AL-02']);
-      expect(await factsNow()).toMatchObject({
-        exploitationTypes: ['F_Construction'],
-        transitCountries: ['RS'],
-        traffickingPlaces: expect.arrayContaining([{ country: 'AL', region: 'AL-11', stage: 'recruitment' }]) as unknown,
-        exposedGroup: 'yes',
-      });
+      await page.getByRole('button', { name: 'Save the changes' }).waitFor({ state: 'detached' });
+    };
+    await open();
+    await choose(page.getByRole('combobox', { name: 'Countries on the way' }), 'Serbia', 'Serb');
+    const places = page.getByRole('group', { name: 'Places of the trafficking' });
+    await places.getByLabel('Country', { exact: true }).selectOption('AL');
+    await places.getByLabel('Region').selectOption({ label: 'Tiranë' });
+    // What is chosen and not added yet would be lost.
+    await page.getByRole('button', { name: 'Save the changes' }).click();
+    await places.locator('select:focus').waitFor();
+    await places.getByRole('button', { name: 'Add the place' }).click();
+    await places.getByText('Recruitment: Albania, Tiranë').waitFor();
+    await page.getByLabel('Belongs to a minority in danger').selectOption({ label: 'The person says so' });
+    await page.getByLabel('Something else that you know').selectOption('exploitationTypes');
+    await choose(page.getByRole('combobox', { name: 'Kinds of exploitation' }), 'Work: building sites', 'building');
+    const danger = page.getByRole('group', { name: 'Places where the person would be in danger' });
+    await danger.getByLabel('Why?').fill('Nobody would read this.');
+    await page.getByRole('button', { name: 'Save the changes' }).click();
+    await danger.locator('input:focus:invalid').waitFor();
+    await danger.getByLabel('Region').selectOption({ label: 'Durrës' });
+    await danger.getByLabel('Why?').fill('Her brother-in-law has a bar there.');
+    await danger.getByRole('button', { name: 'Add the place' }).click();
+    expect(await barriers(page)).toEqual([]);
+    await save();
+    expect((await mesh.get('olga.officer', `/api/returns/${caseRef}`)).body.excludedPlaces).toEqual(['AL-02']);
+    expect(await factsNow()).toMatchObject({
+      exploitationTypes: ['F_Construction'],
+      transitCountries: ['RS'],
+      traffickingPlaces: expect.arrayContaining([{ country: 'AL', region: 'AL-11', stage: 'recruitment' }]) as unknown,
+      exposedGroup: 'yes',
+    });
 
-      await open();
-      await places.getByRole('button', { name: 'Remove: Recruitment: Albania' }).click();
-      await page.getByLabel('Belongs to a minority in danger').selectOption({ label: 'The person takes it back' });
-      await save();
-      await until(async () => (await factsNow())['exposedGroup'] === 'not-disclosed');
-      expect((await factsNow())['traffickingPlaces']).toEqual([{ country: 'AD', stage: 'recruitment' }]);
-    },
-  );
+    await open();
+    await places.getByRole('button', { name: 'Remove: Recruitment: Albania' }).click();
+    await page.getByLabel('Belongs to a minority in danger').selectOption({ label: 'The person takes it back' });
+    await save();
+    await until(async () => (await factsNow())['exposedGroup'] === 'not-disclosed');
+    expect((await factsNow())['traffickingPlaces']).toEqual([{ country: 'AD', stage: 'recruitment' }]);
+  });
 
-  each('a senior officer says which child travels along, and corrects a date of birth that was not known', async () => {
+  test('a senior officer says which child travels along, and corrects a date of birth that was not known', async () => {
     const { mesh } = consoles;
     const persons = [{ role: 'principal', identity: { names: [{ given: 'Ada', family: 'Example' }] } }];
     const caseRef = await registered(mesh, { ...baselineCase(mesh), persons, companionsKnown: false });
@@ -210,7 +205,7 @@ describe('what decides who helps at the destination, in the console', () => {
     await who.getByText('Message, never call.').waitFor();
   });
 
-  each('what is refused reads in the language of the page, beside the field and above the button', async () => {
+  test('what is refused reads in the language of the page, beside the field and above the button', async () => {
     const page = await consoles.at('sara.senior', '/who-pays', { language: 'fr' });
     for (const [label, value] of [
       ['Qui paie ?', 'Fonds'],
@@ -234,7 +229,7 @@ describe('what decides who helps at the destination, in the console', () => {
     expect(await barriers(page)).toEqual([]);
   });
 
-  each('a senior officer says on a phone who pays, and partners that are asked from then on read it', async () => {
+  test('a senior officer says on a phone who pays, and partners that are asked from then on read it', async () => {
     const { mesh } = consoles;
     const page = await consoles.at('sara.senior', '/who-pays', { width: 360 });
     await page.getByText('Nobody has said yet who pays.').waitFor();
@@ -257,7 +252,7 @@ describe('what decides who helps at the destination, in the console', () => {
     expect(await officer.getByRole('button', { name: 'Save' }).count()).toBe(0);
   });
 
-  each('an officer and a monitor read why nobody was asked for support, partner by partner', async () => {
+  test('an officer and a monitor read why nobody was asked for support, partner by partner', async () => {
     const { mesh } = consoles;
     const places = [{ country: 'GH', label: 'Office' }];
     const made = await mesh.send('otto.operator', 'post', '/api/partners', { name: 'Anchor', organisation: 'ngo-anchor', places });
@@ -278,7 +273,7 @@ describe('what decides who helps at the destination, in the console', () => {
     await senior.getByText(/^Anchor: Nobody has vetted it\./).waitFor();
   });
 
-  each('an officer moves a return to the days on which a partner can help, and the promise counts', async () => {
+  test('an officer moves a return to the days on which a partner can help, and the promise counts', async () => {
     const { mesh } = consoles;
     const caseRef = await registered(mesh, baselineCase(mesh));
     const { id } = await requestFor(mesh, caseRef);
@@ -293,32 +288,30 @@ describe('what decides who helps at the destination, in the console', () => {
     await inState(mesh, caseRef, 'ready-for-decision');
   });
 
-  each(
-    'a partner without a network says that the person is in danger, twice: each is kept, and help is called when there is one',
-    async () => {
-      const { mesh } = consoles;
-      const caseRef = await left(mesh);
-      const { id } = await requestFor(mesh, caseRef);
-      const page = await consoles.at('carla.coordinator', `/requests/${id}`, { width: 360 });
-      const danger = page.getByRole('region', { name: 'Is the person in danger?' });
-      await danger.waitFor();
-      await page.getByText('Albania, Tiranë').waitFor();
-      await page.getByText('People who come along and depend on the person').waitFor();
-      await page.context().setOffline(true);
-      for (const [turn, what] of ['Threatened', 'Harmed'].entries()) {
-        await danger.getByLabel('What has happened?').selectOption(what);
-        await danger.getByRole('button', { name: 'Send', exact: true }).click();
-        await page.getByText(`Not sent yet: ${turn + 1}`).waitFor();
-      }
-      await danger.getByText(/^Nobody has been called yet/).waitFor();
-      expect(await barriers(page)).toEqual([]);
-      await page.context().setOffline(false);
-      await danger.getByText('It is on record, and help is called.').waitFor();
-      const said = await mesh.rows('reintegration-partner', 'SELECT safety FROM concern WHERE case_ref = $1 ORDER BY safety', [caseRef]);
-      expect(said).toEqual([{ safety: 'harmed' }, { safety: 'threatened' }]);
+  test('a partner without a network says that the person is in danger, twice: each is kept, and help is called when there is one', async () => {
+    const { mesh } = consoles;
+    const caseRef = await left(mesh);
+    const { id } = await requestFor(mesh, caseRef);
+    const page = await consoles.at('carla.coordinator', `/requests/${id}`, { width: 360 });
+    const danger = page.getByRole('region', { name: 'Is the person in danger?' });
+    await danger.waitFor();
+    await page.getByText('Albania, Tiranë').waitFor();
+    await page.getByText('People who come along and depend on the person').waitFor();
+    await page.context().setOffline(true);
+    for (const [turn, what] of ['Threatened', 'Harmed'].entries()) {
+      await danger.getByLabel('What has happened?').selectOption(what);
+      await danger.getByRole('button', { name: 'Send', exact: true }).click();
+      await page.getByText(`Not sent yet: ${turn + 1}`).waitFor();
+    }
+    await danger.getByText(/^Nobody has been called yet/).waitFor();
+    expect(await barriers(page)).toEqual([]);
+    await page.context().setOffline(false);
+    await danger.getByText('It is on record, and help is called.').waitFor();
+    const said = await mesh.rows('reintegration-partner', 'SELECT safety FROM concern WHERE case_ref = $1 ORDER BY safety', [caseRef]);
+    expect(said).toEqual([{ safety: 'harmed' }, { safety: 'threatened' }]);
 
-      // A device that can keep nothing sends at once, and says where it could not.
-      await page.evaluate(`{
+    // A device that can keep nothing sends at once, and says where it could not.
+    await page.evaluate(`{
         const { put } = IDBObjectStore.prototype;
         IDBObjectStore.prototype.put = function (...kept) {
           const request = put.apply(this, kept);
@@ -326,32 +319,31 @@ describe('what decides who helps at the destination, in the console', () => {
           return request;
         };
       }`);
-      await page.context().setOffline(true);
-      await danger.getByLabel('What has happened?').selectOption('contacted-by-traffickers');
-      await danger.getByRole('button', { name: 'Send', exact: true }).click();
-      await danger.getByRole('alert', { name: 'The server cannot be reached' }).waitFor();
-      await page.context().setOffline(false);
-      await danger.getByRole('button', { name: 'Send', exact: true }).click();
-      await danger.getByText('It is on record, and help is called.').waitFor();
-      expect(await mesh.rows('reintegration-partner', 'SELECT FROM concern WHERE case_ref = $1', [caseRef])).toHaveLength(3);
+    await page.context().setOffline(true);
+    await danger.getByLabel('What has happened?').selectOption('contacted-by-traffickers');
+    await danger.getByRole('button', { name: 'Send', exact: true }).click();
+    await danger.getByRole('alert', { name: 'The server cannot be reached' }).waitFor();
+    await page.context().setOffline(false);
+    await danger.getByRole('button', { name: 'Send', exact: true }).click();
+    await danger.getByText('It is on record, and help is called.').waitFor();
+    expect(await mesh.rows('reintegration-partner', 'SELECT FROM concern WHERE case_ref = $1', [caseRef])).toHaveLength(3);
 
-      // Whose promise is over stays until another partner leads, unless it has a conflict of interest; nothing is left that could stand.
-      await page.getByText('We cannot keep it any more').waitFor();
-      await mesh.rows(
-        'reintegration-partner',
-        `UPDATE confirmation SET state = 'lapsed', ended_at = now(), valid_until = now(), due_at = NULL WHERE case_ref = $1`,
-        [caseRef],
-      );
-      await page.reload();
-      await page.getByText(/^Your promise has ended, and another partner is being looked for/).waitFor();
-      expect(await page.getByText('Yes, it still stands').count()).toBe(0);
-      const reasons = page.getByLabel('We cannot keep it any more').locator('option:not([value=""])');
-      expect(await reasons.getAttribute('value')).toBe('conflict-of-interest');
-      expect(await barriers(page)).toEqual([]);
-    },
-  );
+    // Whose promise is over stays until another partner leads, unless it has a conflict of interest; nothing is left that could stand.
+    await page.getByText('We cannot keep it any more').waitFor();
+    await mesh.rows(
+      'reintegration-partner',
+      `UPDATE confirmation SET state = 'lapsed', ended_at = now(), valid_until = now(), due_at = NULL WHERE case_ref = $1`,
+      [caseRef],
+    );
+    await page.reload();
+    await page.getByText(/^Your promise has ended, and another partner is being looked for/).waitFor();
+    expect(await page.getByText('Yes, it still stands').count()).toBe(0);
+    const reasons = page.getByLabel('We cannot keep it any more').locator('option:not([value=""])');
+    expect(await reasons.getAttribute('value')).toBe('conflict-of-interest');
+    expect(await barriers(page)).toEqual([]);
+  });
 
-  each('an officer reads in the history which consent was taken back, and by which figures two reviews differ', async () => {
+  test('an officer reads in the history which consent was taken back, and by which figures two reviews differ', async () => {
     const { mesh } = consoles;
     const facts = { destinationCountry: 'GE', destinationRegion: 'GE-TB' };
     const caseRef = await registered(mesh, baselineCase(mesh, { facts }));
@@ -374,7 +366,7 @@ describe('what decides who helps at the destination, in the console', () => {
     expect(await barriers(page)).toEqual([]);
   });
 
-  each('a partner says nothing about somebody it did not reach, and what became of the help once it did', async () => {
+  test('a partner says nothing about somebody it did not reach, and what became of the help once it did', async () => {
     const { mesh } = consoles;
     const caseRef = await left(mesh);
     const arrival = { condition: 'safe', at: mesh.clock.now().toISOString() };
@@ -455,7 +447,7 @@ describe('what decides who helps at the destination, in the console', () => {
     await page.getByRole('region', { name: 'Is the person in danger?' }).waitFor();
   });
 
-  each('a journey ends in the time zone of the country to which it leads, wherever the officer sits', async () => {
+  test('a journey ends in the time zone of the country to which it leads, wherever the officer sits', async () => {
     const caseRef = await ready(consoles.mesh);
     const page = await consoles.at('olga.officer', '/returns');
     await page.getByRole('button', { name: 'Choose several' }).click();
@@ -470,7 +462,7 @@ describe('what decides who helps at the destination, in the console', () => {
     expect(await chosen()).toEqual(['', 'Europe/Tirane']);
   });
 
-  each('a liaison answers for either of two partners that are asked for the same case', async () => {
+  test('a liaison answers for either of two partners that are asked for the same case', async () => {
     const { mesh } = consoles;
     const [past, future] = [dayFrom(mesh, -1), dayFrom(mesh, 700)];
     const papers = { codeOfConductOn: past, conflictDeclaredOn: past, vettingExpiresOn: future, registrationExpiresOn: future };
@@ -494,7 +486,7 @@ describe('what decides who helps at the destination, in the console', () => {
     }
   });
 
-  inFullRun('a worrying arrival is said as that in alert and history, and a partner is told when no promise stands', async () => {
+  test('a worrying arrival is said as that in alert and history, and a partner is told when no promise stands', async () => {
     const { mesh } = consoles;
     const caseRef = await left(mesh);
     const { id } = await requestFor(mesh, caseRef);
@@ -521,7 +513,7 @@ describe('what decides who helps at the destination, in the console', () => {
     expect(await barriers(partner)).toEqual([]);
   });
 
-  inFullRun('an alert says in words what it is about, and leads to where its reader acts', async () => {
+  test('an alert says in words what it is about, and leads to where its reader acts', async () => {
     const [caseRef, raisedAt] = [randomUUID(), '2027-03-01T12:00:00.000Z'];
     const untouched = { state: 'open', acknowledgeBy: null, acknowledgedOrganisation: null, escalatedTo: null };
     const usual = { ...untouched, severity: 'high', caseRef, country: null, dueAt: null, reasons: [], raisedAt, count: 1 };

@@ -92,14 +92,15 @@ describe('a workbook of a few kilobytes is refused before it takes the memory of
 describe(`hostile files of ${String(MEGABYTES)} MB are refused, name their row, and need less than ${String(MOST_MB)} MB of memory`, () => {
   const FILES = [
     ['commas in one line', MEGABYTES, 'row 1', 'csv'],
-    ['commas in lines below a header', MEGABYTES, 'row 1000001', 'rows'],
     ['commas in wide lines without a header', MEGABYTES, 'row 1', 'header'],
     ['one cell without end', MEGABYTES, 'row 2', 'csv'],
     ['lines in one quoted cell', MEGABYTES, 'row 2', 'csv'],
     ['blank lines', MEGABYTES, 'row 1', 'header'],
     ['a gzip of blanks', MEGABYTES, 'row 1', 'csv'],
     // A million rows take their time however small the file is.
-    ...(isFull ? [['a gzip of lines of commas', MEGABYTES, 'row 1000001', 'rows'] as const] : []),
+    ...(isFull ? ['commas in lines below a header', 'a gzip of lines of commas'] : []).map(
+      (name) => [name, MEGABYTES, 'row 1000001', 'rows'] as const,
+    ),
     ['a list of lists', MEGABYTES, 'file', 'size'],
     ['tags without text', MEGABYTES, 'file', 'size'],
     // Just small enough to be read whole.
