@@ -424,7 +424,7 @@ describe('what decides who helps at the destination, in the console', () => {
       },
     ]);
 
-    // That was before its time, so the visit is still to be made. Danger that comes too late for it is shown the way.
+    // That was before its time, so the visit is still to be made. A report that comes too late for it is shown the way for danger.
     await show(page, '/follow-ups');
     await show(page, opened[1]!);
     await page.getByLabel('By telephone').check();
@@ -434,10 +434,10 @@ describe('what decides who helps at the destination, in the console', () => {
       await page.evaluate("dispatchEvent(new Event('offline')); dispatchEvent(new Event('online'))");
       return page.getByText(/^This visit can be reported from/).isHidden();
     }, 60_000);
-    await page.getByLabel('Threatened').check();
+    await page.getByLabel('Safe', { exact: true }).check();
     await page
       .getByRole('radiogroup', { name: /^Signs/ })
-      .getByLabel('Not known')
+      .getByLabel('None', { exact: true })
       .check();
     await page.getByRole('button', { name: 'Send the report' }).click();
     await page

@@ -14626,6 +14626,8 @@ export interface components {
             adverse: boolean;
             last: boolean;
             stopped: boolean;
+            /** Format: uuid */
+            concernId?: string;
         };
         FollowUpView: {
             /** Format: uuid */

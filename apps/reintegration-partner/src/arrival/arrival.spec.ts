@@ -780,12 +780,38 @@ describe('follow-ups', () => {
     const plan = await followUps(caseRef);
     expect((await report(plan[0]?.id ?? '', { wish: 'stop' })).body).toMatchObject({ stopped: true, last: true });
     expect((await followUps(caseRef)).map((each) => each.state)).toEqual(['recorded', 'stopped', 'stopped', 'stopped']);
-    // Danger is not heard here any more: they are told where, and it is heard there.
-    const detail = expect.stringContaining(`POST /api/returns/${caseRef}/concern`) as unknown;
     for (const [at, slug] of ['already-reported', 'monitoring-stopped'].entries())
-      expect((await report(plan[at]?.id ?? '', { safety: 'harmed' })).body).toMatchObject({ type: `/problems/${slug}`, detail, caseRef });
-    expect((await service.call(CASEWORKER, 'post', `/api/returns/${caseRef}/concern`, { safety: 'harmed' })).status).toBe(201);
+      expect((await report(plan[at]?.id ?? '')).body).toMatchObject({ type: `/problems/${slug}`, caseRef });
+    // Danger is heard all the same, and nothing else is kept of how she lives.
+    for (const [at, danger] of [{ safety: 'harmed' }, { retrafficking: 'suspected' }].entries())
+      expect((await report(plan[at]?.id ?? '', { ...danger, housing: 'fragile' })).body).toMatchObject({ adverse: true, last: true });
+    await service.settled();
+    expect(service.left<AttentionRaised>(AttentionRaised, about(caseRef)).filter(({ code }) => code === 'AL-19')).toHaveLength(2);
+    expect(await service.rows('SELECT safety, retrafficking FROM concern WHERE case_ref = $1 ORDER BY 1', [caseRef])).toEqual([
+      { safety: 'harmed', retrafficking: 'none' },
+      { safety: 'unknown', retrafficking: 'suspected' },
+    ]);
+    expect((await followUps(caseRef)).map((each) => each.state)).toEqual(['recorded', 'stopped', 'stopped', 'stopped']);
+  });
+
+  test('danger and a no are heard on a visit that a colleague has reported already, whose report stays', async () => {
+    const caseRef = await arrived();
+    const id = (await followUps(caseRef))[0]?.id ?? '';
+    await report(id);
+    expect((await report(id, { safety: 'threatened' }, OTHER)).status).toBe(404);
+    expect((await report(id, { safety: 'threatened' }, COORDINATOR)).body).toMatchObject({ adverse: true, last: false });
     await alarm(caseRef, 'AL-19', 'critical');
+    expect(await service.rows('SELECT adverse FROM follow_up WHERE follow_up_id = $1', [id])).toEqual([{ adverse: false }]);
+    expect((await report(id, { wish: 'stop' })).body).toMatchObject({ stopped: true, last: true });
+  });
+
+  test('danger that waited for a network while the visits passed to another partner is heard as a concern', async () => {
+    const caseRef = await arrived();
+    const id = (await followUps(caseRef))[0]?.id ?? '';
+    await service.db.query(`UPDATE follow_up SET organisation = 'ngo-lighthouse' WHERE case_ref = $1`, [caseRef]);
+    expect((await report(id)).status).toBe(404);
+    expect((await report(id, { safety: 'harmed' })).body).toMatchObject({ adverse: true, concernId: expect.any(String) as unknown });
+    expect(await service.expectLeft(ConcernRaised, about(caseRef))).toMatchObject({ organisation: 'ngo-harbour', safety: 'harmed' });
   });
 
   test('CN-05 taken back at the authority stops the visits too, at home or still on the way, and nobody is reminded of one', async () => {
@@ -925,7 +951,7 @@ describe('follow-ups', () => {
     const lost = await alarm(caseRef, 'AL-10', 'critical');
     expect(lost.audience).toEqual(expect.arrayContaining([{ role: 'officer', organisation: 'authority-north' }, { role: 'monitor' }]));
     expect((await service.call(CASEWORKER, 'get', '/api/follow-ups')).body.items).toEqual([]);
-    expect((await report(first?.id ?? '')).status).toBe(404);
+    for (const safety of ['safe', 'harmed']) expect((await report(first?.id ?? '', { safety })).status).toBe(404);
 
     // The visit that falls due meanwhile is missed by nobody in particular: those who must find somebody are told.
     service.clock.set('2027-05-03T14:00:00.000Z');

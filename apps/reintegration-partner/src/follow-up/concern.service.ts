@@ -24,49 +24,57 @@ export class ConcernService {
    * Raises AL-19 in the commit that records it; every concern is an alert of its own. From the partner that leads the case and from every
    * other that promised something for it, whose word the leading one is not told: it may be about them. 404 for anybody else.
    */
-  raise(caller: Caller, caseRef: string, { safety, retrafficking = 'unknown', told, partnerId }: ConcernDto): Promise<ConcernView> {
-    return this.transactions.answer(caller, async (tx) => {
-      const at = this.clock.now();
-      const followed = await asSystem(tx, () => followedCase(tx, caseRef.toLowerCase()));
-      const whose = followed && (await asSystem(tx, () => whoseWord(tx, caller, followed, partnerId?.toLowerCase())));
-      if (followed === undefined || whose === undefined) throw new NotYours('There is no such case that you follow.');
-      if (!isOfPartner(caller, whose) && told === undefined) {
-        throw new FieldProblems([{ pointer: '#/told', rule: 'on-behalf', detail: 'says who of the partner told it, and how' }]);
-      }
-      const concernId = newId();
-      await insertConcern(tx, { concernId, caseRef: followed.caseRef, safety, retrafficking, by: caller.userId, told: told ?? null }, at);
-      const partner = whose.isOut ? [] : answersFor(whose);
-      const version = await asSystem(tx, () => nextEventVersion(tx, followed.caseRef));
-      const about = { caseRef: followed.caseRef, version, at: at.toISOString() };
-      await this.outbox.add(tx, [
-        messageOf(ConcernRaised, { ...about, partnerId: whose.partnerId, organisation: whose.organisation, safety }),
-        attentionRaised(
-          {
-            code: 'AL-19',
-            severity: 'critical',
-            dedupeKey: `AL-19:concern:${concernId}`,
-            caseRef: followed.caseRef,
-            authority: followed.authority,
-            country: followed.country,
-            audience: [...partner, { role: 'monitor' }, { role: 'identifier' }, { role: 'officer', organisation: followed.authority }],
-            // Which danger is for whoever may open the case.
-            reasons: ['not-safe'],
-          },
-          at,
-        ),
-      ]);
-      await recordAudit(
-        tx,
+  raise(caller: Caller, caseRef: string, dto: ConcernDto): Promise<ConcernView> {
+    return this.transactions.answer(caller, (tx) => this.raiseWithin(tx, caller, caseRef, dto));
+  }
+
+  /** The same inside a transaction that does more. */
+  async raiseWithin(
+    tx: Tx,
+    caller: Caller,
+    caseRef: string,
+    { safety, retrafficking = 'unknown', told, partnerId }: ConcernDto,
+  ): Promise<ConcernView> {
+    const at = this.clock.now();
+    const followed = await asSystem(tx, () => followedCase(tx, caseRef.toLowerCase()));
+    const whose = followed && (await asSystem(tx, () => whoseWord(tx, caller, followed, partnerId?.toLowerCase())));
+    if (followed === undefined || whose === undefined) throw new NotYours('There is no such case that you follow.');
+    if (!isOfPartner(caller, whose) && told === undefined) {
+      throw new FieldProblems([{ pointer: '#/told', rule: 'on-behalf', detail: 'says who of the partner told it, and how' }]);
+    }
+    const concernId = newId();
+    await insertConcern(tx, { concernId, caseRef: followed.caseRef, safety, retrafficking, by: caller.userId, told: told ?? null }, at);
+    const partner = whose.isOut ? [] : answersFor(whose);
+    const version = await asSystem(tx, () => nextEventVersion(tx, followed.caseRef));
+    const about = { caseRef: followed.caseRef, version, at: at.toISOString() };
+    await this.outbox.add(tx, [
+      messageOf(ConcernRaised, { ...about, partnerId: whose.partnerId, organisation: whose.organisation, safety }),
+      attentionRaised(
         {
-          action: 'concern.raise',
-          caller,
-          subject: followed.caseRef,
-          detail: { concernId, safety, retrafficking, partner: whose.organisation },
+          code: 'AL-19',
+          severity: 'critical',
+          dedupeKey: `AL-19:concern:${concernId}`,
+          caseRef: followed.caseRef,
+          authority: followed.authority,
+          country: followed.country,
+          audience: [...partner, { role: 'monitor' }, { role: 'identifier' }, { role: 'officer', organisation: followed.authority }],
+          // Which danger is for whoever may open the case.
+          reasons: ['not-safe'],
         },
         at,
-      );
-      return { concernId };
-    });
+      ),
+    ]);
+    await recordAudit(
+      tx,
+      {
+        action: 'concern.raise',
+        caller,
+        subject: followed.caseRef,
+        detail: { concernId, safety, retrafficking, partner: whose.organisation },
+      },
+      at,
+    );
+    return { concernId };
   }
 }
 

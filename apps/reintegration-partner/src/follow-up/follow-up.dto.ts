@@ -72,4 +72,6 @@ export class FollowUpReportView {
   /** Nothing more is planned. */
   @ApiProperty() last!: boolean;
   @ApiProperty() stopped!: boolean;
+  /** No visit was left for the caller to report: the danger alone is on record, as this concern. */
+  @ApiPropertyOptional({ format: 'uuid' }) concernId?: string;
 }

@@ -11,6 +11,7 @@ import { isOfPartner, looksAfter } from '../arrival/looks-after.js';
 import { CatalogueService } from '../catalogue/catalogue.service.js';
 import { numberOf } from '../support-request/offer-view.js';
 import { answersFor, attentionCleared, attentionRaised } from '../support-request/support-messages.js';
+import { ConcernService } from './concern.service.js';
 import { followUpPlan, reportableFrom } from './due-dates.js';
 import { contradiction, isAdverse, tellsOfDanger, wasNotReached } from './follow-up-findings.js';
 import type { FollowUpPage, FollowUpReportDto, FollowUpReportView } from './follow-up.dto.js';
@@ -50,6 +51,7 @@ export class FollowUpService {
   constructor(
     private readonly transactions: Transactions,
     private readonly catalogues: CatalogueService,
+    private readonly concerns: ConcernService,
     private readonly outbox: Outbox,
     private readonly clock: Clock,
   ) {}
@@ -157,21 +159,33 @@ export class FollowUpService {
     return last === undefined ? { items } : { items, nextCursor: encodeCursor([last.dueAt.toISOString(), last.followUpId]) };
   }
 
-  /** Records a follow-up; what is adverse raises AL-19 in the same commit. 404 when it is not the caller's. */
+  /** Records a follow-up; what is adverse raises AL-19 in the same commit. 404 when it is not the caller's. Danger for which no visit is left is a concern. */
   async report(caller: Caller, followUpId: string, dto: FollowUpReportDto): Promise<FollowUpReportView> {
     const against = contradiction(dto);
     if (against !== null) throw new FieldProblems([{ pointer: '#/contact', rule: 'contradiction', detail: against }]);
     return this.transactions.answer(caller, async (tx) => {
       const at = this.clock.now();
-      const caseRef = await caseOfFollowUp(tx, followUpId);
+      const caseRef = await asSystem(tx, () => caseOfFollowUp(tx, followUpId));
       const notFound = new NotYours('There is no such follow-up of yours.');
       if (caseRef === undefined) throw notFound;
       const version = await nextEventVersion(tx, caseRef);
       const planned = await readFollowUp(tx, followUpId);
       const partnerId = planned?.partnerId ?? null;
-      if (planned === undefined || partnerId === null || !looksAfter(caller, planned)) throw notFound;
-      this.check(planned, caller, dto, at);
-      const followUp = at < reportableFrom(planned) ? await asSystem(tx, () => extraBeside(tx, planned, at)) : planned;
+      if (planned === undefined || partnerId === null || !looksAfter(caller, planned)) {
+        // It may have waited for a network while another partner took over.
+        if (tellsOfDanger(dto)) return this.asConcern(tx, caller, { caseRef, followUpId }, dto);
+        throw notFound;
+      }
+      const isAnyLeft = (await remaining(tx, caseRef)) > 0;
+      if (!isAnyLeft && tellsOfDanger(dto)) return this.asConcern(tx, caller, { caseRef, followUpId, partnerId }, dto);
+      // Danger and a no are always heard.
+      const isUrgent = isAnyLeft && (tellsOfDanger(dto) || dto.wish === 'stop');
+      const refusal = outOfTurn(planned, at);
+      if (refusal !== null && !isUrgent) throw refusal;
+      if (!isOfPartner(caller, planned) && dto.told === undefined) {
+        throw new FieldProblems([{ pointer: '#/told', rule: 'on-behalf', detail: 'says who of the partner told it, and how' }]);
+      }
+      const followUp = refusal !== null ? await asSystem(tx, () => extraBeside(tx, planned, at)) : planned;
       const { told, ...report } = dto;
       const adverse = isAdverse(dto);
       const notReached = wasNotReached(dto);
@@ -209,21 +223,21 @@ export class FollowUpService {
     });
   }
 
-  private check(followUp: FollowUpRow, caller: Caller, dto: FollowUpReportDto, at: Date): void {
-    const { caseRef, partnerId, state } = followUp;
-    // Whoever tells of danger here must not think that help is called.
-    const unheard = `This report has alerted nobody: tell of danger with POST /api/returns/${caseRef}/concern.`;
-    const about = { caseRef, partnerId };
-    if (state === 'recorded') throw new Problem('already-reported', 409, `This follow-up is on record already. ${unheard}`, about);
-    if (state === 'stopped') throw new Problem('monitoring-stopped', 409, `No more visits are made to this person. ${unheard}`, about);
-    // Danger and a no are always heard.
-    const from = reportableFrom(followUp);
-    if (at < from && !tellsOfDanger(dto) && dto.wish !== 'stop') {
-      throw new Problem('not-yet-due', 409, 'It is too early for this follow-up.', { reportableFrom: from.toISOString() });
-    }
-    if (!isOfPartner(caller, followUp) && dto.told === undefined) {
-      throw new FieldProblems([{ pointer: '#/told', rule: 'on-behalf', detail: 'says who of the partner told it, and how' }]);
-    }
+  /** Only the danger is kept: whoever has ended the visits (CN-05) has not agreed that more is. */
+  private async asConcern(
+    tx: Tx,
+    caller: Caller,
+    { caseRef, followUpId, ...whose }: { readonly caseRef: string; readonly followUpId: string; readonly partnerId?: string },
+    { safety, retrafficking, told }: FollowUpReportDto,
+  ): Promise<FollowUpReportView> {
+    const concern = {
+      safety: safety === 'safe' ? 'unknown' : safety,
+      retrafficking,
+      ...whose,
+      ...(told === undefined ? {} : { told }),
+    } as const;
+    const { concernId } = await this.concerns.raiseWithin(tx, caller, caseRef, concern);
+    return { concernId, followUpId, adverse: true, last: true, stopped: false };
   }
 
   private async saidBy(tx: Tx, followUp: FollowUpRow, found: { adverse: boolean; notReached: boolean }, at: Date): Promise<object[]> {
@@ -260,7 +274,18 @@ export class FollowUpService {
   }
 }
 
-/** What is told before its time is an extra visit: else whoever is in danger would lose the one that was planned, and nobody would miss her. */
+/** Why this visit cannot be reported now; null: it can. */
+function outOfTurn(followUp: FollowUpRow, at: Date): Problem | null {
+  const { caseRef, partnerId, state } = followUp;
+  const unheard = `This report has alerted nobody: tell of danger with POST /api/returns/${caseRef}/concern.`;
+  const about = { caseRef, partnerId };
+  if (state === 'recorded') return new Problem('already-reported', 409, `This follow-up is on record already. ${unheard}`, about);
+  if (state === 'stopped') return new Problem('monitoring-stopped', 409, `No more visits are made to this person. ${unheard}`, about);
+  const from = reportableFrom(followUp);
+  return at < from ? new Problem('not-yet-due', 409, 'It is too early for this follow-up.', { reportableFrom: from.toISOString() }) : null;
+}
+
+/** What is told out of its turn is an extra visit: else whoever is in danger would lose the one that was planned, and nobody would miss her. */
 async function extraBeside(tx: Tx, planned: FollowUpRow, at: Date): Promise<FollowUpRow> {
   const extra = { followUpId: newId(), position: await positionBesidePlan(tx, planned.caseRef), month: 0, dueAt: at };
   await insertPlan(tx, planned, [{ ...extra, overdueAt: at }]);
