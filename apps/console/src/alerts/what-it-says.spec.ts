@@ -43,6 +43,8 @@ test.each([
   ['partner-coordinator', 'CN-04', ['CN-04']],
   ['partner-caseworker', 'CN-05', ['CN-05']],
   ['partner-coordinator', 'CN-01', []],
+  ['partner-coordinator', 'person-removed', ['person-removed']],
+  ['partner-coordinator', 'handover-over', ['handover-over']],
   ['partner-liaison', 'CN-04', ['CN-04', 'pass-on']],
   ['partner-liaison', 'CN-01', ['pass-on']],
   ['officer', 'CN-04', []],

@@ -5,9 +5,13 @@ import { PARTNER } from '../partner/area.js';
 type Alert = components['schemas']['AlertView'];
 type Cause = Pick<Alert, 'code' | 'reasons'>;
 
+/** No consent was withdrawn, and a partner has to delete all the same. */
+const NOT_NEEDED = ['person-removed', 'handover-over'] as const;
+
 /** Reasons that say more than their code. With another code the same reason means something else. */
 const TITLED = {
   'AL-10': ['site-changed'],
+  'AL-15': NOT_NEEDED,
   'AL-16': ['joined-after-departure'],
   'AL-17': ['not-met', 'handover-refused', 'no-lead-partner', 'T-10'],
   'AL-19': ['not-safe', 'arrival-concern', 'adverse-follow-up', 'two-missed'],
@@ -18,8 +22,8 @@ const TITLED = {
 } as const;
 type Title = Alert['code'] | (typeof TITLED)[keyof typeof TITLED][number];
 
-/** Consents by which a partner holds or does something (domain reference 10). */
-const OF_PARTNERS = ['CN-02', 'CN-04', 'CN-05'] as const;
+/** What ends that a partner holds or does something (domain reference 10). */
+const OF_PARTNERS = ['CN-02', 'CN-04', 'CN-05', ...NOT_NEEDED] as const;
 /** Their `dueAt` is only the time to take them on, which a card says anyway. */
 const DUE_WHEN_TAKEN_ON: readonly Alert['code'][] = ['AL-08', 'AL-23'];
 
@@ -60,7 +64,8 @@ export function tasksOf({ code, reasons }: Cause, roles: readonly Role[]): ((typ
 /** Taking an alert on does not meet its deadline: that stands until the alert is closed. */
 export function deadlineOf({ code, reasons, state, dueAt }: Cause & Pick<Alert, 'state' | 'dueAt'>) {
   if (dueAt === null || state === 'closed' || DUE_WHEN_TAKEN_ON.includes(code)) return undefined;
-  return { words: code === 'AL-15' && reasons.includes('CN-04') ? 'due.deletion' : 'due', at: dueAt } as const;
+  const isDeletion = code === 'AL-15' && ['CN-04', ...NOT_NEEDED].some((reason) => reasons.includes(reason));
+  return { words: isDeletion ? 'due.deletion' : 'due', at: dueAt } as const;
 }
 
 /** The types that a reason may stand for: it cannot hold the dot of `follow-up.recorded`, and has a dash there. */

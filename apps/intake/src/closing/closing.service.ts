@@ -7,6 +7,7 @@ import { ActService } from '../act/act.service.js';
 import { CaseActService } from '../act/case-act.service.js';
 import type { CaseAnswer } from '../act/case-act.service.js';
 import { raised } from '../act/raised.js';
+import { handoverOver } from '../handover/handed-over.service.js';
 import { deriveState } from '../planned-return/return-state.js';
 import type { Announcement } from '../planned-return/state-change.js';
 import type { ClosingDto } from './closing.dto.js';
@@ -49,11 +50,13 @@ export class ClosingService {
         recorded_at: recorded.recordedAt,
       });
       const result = { actId: recorded.actId };
-      if (dto.reason !== 'death') return { result };
+      // Of a withdrawal partners were told then.
+      const alerts = standing.departure === null && state !== 'withdrawn' ? await handoverOver(tx, standing, now) : [];
+      if (dto.reason !== 'death') return { result, alerts };
       // Abroad, help and visits outlast the file, unless nobody is left to have them.
       const isNobodyLeft = standing.departure !== null && (await travelsAlone(tx, standing.returnId));
       const ended: Announcement = { returnId: standing.returnId, build: (about) => messageOf(ReturnClosed, about) };
-      return { result, announcements: isNobodyLeft ? [ended] : [], alerts: [raised('AL-21', standing, { at: now })] };
+      return { result, announcements: isNobodyLeft ? [ended] : [], alerts: [...alerts, raised('AL-21', standing, { at: now })] };
     });
   }
 }

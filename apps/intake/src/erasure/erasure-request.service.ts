@@ -1,10 +1,12 @@
 import { Injectable } from '@nestjs/common';
 import { isUuid } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
+import { Outbox } from '@safeguard/messaging';
 import { decodeCursor, encodeCursor, recordAudit, Transactions } from '@safeguard/persistence';
 import { Clock, newId, Problem } from '@safeguard/platform';
 import type { PageQuery } from '@safeguard/platform';
 import { notFound, seenCase } from '../act/roles-on-case.service.js';
+import { handoverOver } from '../handover/handed-over.service.js';
 import type { ErasurePage, ErasureRequestDto, ErasureView } from './erasure.dto.js';
 import { closedAfter, confirmErasure, heldCases, insertErasure, listErasures, personStanding } from './erasure.queries.js';
 import { closedBefore, erasedFrom } from './retention.js';
@@ -14,6 +16,7 @@ import { closedBefore, erasedFrom } from './retention.js';
 export class ErasureRequestService {
   constructor(
     private readonly transactions: Transactions,
+    private readonly outbox: Outbox,
     private readonly clock: Clock,
   ) {}
 
@@ -45,6 +48,9 @@ export class ErasureRequestService {
       const alone = person === undefined || (person.isLast && !person.hasLeft) ? null : (dto.personRef ?? null);
       if (!(await insertErasure(tx, { erasureId, returnId: found.returnId, personRef: alone, userId: caller.userId }, at)))
         throw new Problem('already-erased', 409, 'The data of this person are erased, or about to be.');
+      // Now, since an alert about an erased case reaches nobody. Of who was taken off the return partners were told then.
+      const of = { returnId: found.returnId, caseRef, organisation: caller.organisation };
+      if (person?.hasLeft !== true) await this.outbox.add(tx, await handoverOver(tx, of, at, alone === null ? null : [alone]));
       // The reasons may name the person: the audit keeps that they were given, not what they say.
       await recordAudit(
         tx,

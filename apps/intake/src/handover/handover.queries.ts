@@ -45,3 +45,9 @@ export async function handoverFile(tx: Tx, returnId: string, organisation: strin
     };
   return { ...file, persons: await tx.query<SealedPerson[]>('SELECT * FROM handed_persons($1)', [returnId]) };
 }
+
+/** Partners that have read the handover; with `persons`, since one of these came on the return. */
+export async function handedTo(tx: Tx, returnId: string, persons: readonly string[] | null): Promise<string[]> {
+  const rows = await tx.query<{ organisation: string }[]>('SELECT organisation FROM handed_to($1, $2) ORDER BY 1', [returnId, persons]);
+  return rows.map(({ organisation }) => organisation);
+}

@@ -361,6 +361,66 @@ test('the partner hears that what it was handed is not its to keep when somebody
   expect(raised(unapproved)).toEqual([]);
 });
 
+const toldToDelete = ({ caseRef }: CaseFile) =>
+  intake.notification.neighbour.of(AttentionRaised, caseRef).filter(({ code }) => code === 'AL-15');
+const TO_DELETE = {
+  audience: [
+    { role: 'officer', organisation: 'authority-north' },
+    { role: 'partner-coordinator', organisation: 'ngo-harbour' },
+  ],
+  country: null,
+  dueAt: expect.any(String),
+};
+async function handedOver(companions: readonly object[] = []): Promise<Registered> {
+  const file = await registered({}, companions);
+  await intake.act('omar.officer', file, 'decision', APPROVE);
+  expect((await read('carla.coordinator', file)).status).toBe(200);
+  return file;
+}
+
+test('the partner deletes what it read of a companion who is taken off the return, and hears nothing of one who came later', async () => {
+  const companion = () => ({ role: 'accompanying', relation: 'sibling', identity: somebody() });
+  const file = await handedOver([companion()]);
+  await intake.clock.advance({ minutes: 1 });
+  for (const [at, along] of [[], [companion()], []].entries()) {
+    const persons = [{ role: 'principal' }, ...along];
+    const { revision } = (await intake.get('olga.officer', `/api/returns/${file.caseRef}`)).body;
+    expect([at, (await intake.send('patch', 'sara.senior', `/api/returns/${file.caseRef}`, { persons }, { revision })).status]).toEqual([
+      at,
+      200,
+    ]);
+  }
+  await say(file, 'CN-07', false);
+  await until(() => toldToDelete(file).some(({ reasons }) => String(reasons) === 'CN-07'));
+  expect(toldToDelete(file)).toMatchObject([{ reasons: ['person-removed'], ...TO_DELETE }, { reasons: ['CN-07'] }]);
+});
+
+test('whoever has read the handover deletes it when the return is given up, closed before departure, or erased on request', async () => {
+  const [unread, withdrawn, duplicate, abroad] = [await registered(), await handedOver(), await handedOver(), await handedOver()];
+  expect((await read('carla.coordinator', unread)).status).toBe(409);
+  const counsellor = { userId: `${intake.issuer.issuers[0]?.issuer ?? ''}|konrad.counsellor`, role: 'counsellor' };
+  await intake.act('olga.officer', withdrawn, 'access', counsellor, {});
+  const herWord = { by: 'person', reasons: 'She has decided to stay after all.' };
+  expect((await intake.act('olga.officer', unread, 'withdrawal', herWord)).body.state).toBe('withdrawn');
+  expect((await intake.act('konrad.counsellor', withdrawn, 'withdrawal', herWord)).body.state).toBe('withdrawn');
+  await intake.act('olga.officer', abroad, 'departure-outside', { by: 'person', knownThrough: 'person', account: 'Left alone.' }, {});
+  const explanation = 'This is how the case came to its end.';
+  for (const [file, reason] of [
+    [withdrawn, 'withdrawn'],
+    [duplicate, 'duplicate'],
+    [abroad, 'transferred'],
+  ] as const)
+    expect((await intake.act('sara.senior', file, 'closing', { reason, explanation })).body.state).toBe('closed');
+  await intake.clock.advance({ minutes: 1 });
+  const at = intake.clock.now().toISOString();
+  await intake.post('dina.dpo', `/api/returns/${abroad.caseRef}/erasure`, { reasons: 'The person asked for it, and no claim is pending.' });
+  await until(() => toldToDelete(abroad).length > 0);
+  const over = { reasons: ['handover-over'], ...TO_DELETE };
+  expect([unread, withdrawn, duplicate, abroad].map(toldToDelete)).toMatchObject([[], [over], [over], [over]]);
+  // Not at the closing: help abroad outlasts it.
+  expect(String(toldToDelete(abroad)[0]?.['at']) >= at).toBe(true);
+});
+
 test('what a partner without an account has to hear is told to the liaisons, also after its promise is over', async () => {
   const file = await registered();
   const promise = confirmationMessage(file.caseRef, [dayFromNow(14), dayFromNow(40)], { organisation: 'ngo-village', lead: false });

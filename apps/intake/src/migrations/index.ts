@@ -186,6 +186,7 @@ import { SignerChangedSides1775000000202 } from './1775000000202-signer-changed-
 import { BarEndsLinks1775000000300 } from './1775000000300-bar-ends-links.js';
 import { NotLeftOnTheOldFile1775000000400 } from './1775000000400-not-left-on-the-old-file.js';
 import { TakenBackFromAnotherOffice1775100000100 } from './1775100000100-taken-back-from-another-office.js';
+import { WhoWasHanded1776100000100 } from './1776100000100-who-was-handed.js';
 
 /** Intake's schema, oldest first. */
 
@@ -375,6 +376,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   BarEndsLinks1775000000300,
   NotLeftOnTheOldFile1775000000400,
   TakenBackFromAnotherOffice1775100000100,
+  WhoWasHanded1776100000100,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

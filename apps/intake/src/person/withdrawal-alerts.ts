@@ -1,4 +1,4 @@
-import { PARTNER_ROLES } from '@safeguard/contracts';
+import { ALERTS, AttentionRaised, messageOf, PARTNER_ROLES } from '@safeguard/contracts';
 import { raised, thisTime } from '../act/raised.js';
 import type { CaseStanding } from '../planned-return/case-standing.js';
 import { audienceOf } from '../planned-return/state-change.js';
@@ -29,4 +29,27 @@ export function withdrawalAlerts(standing: CaseStanding, code: ConsentCode, at: 
       ? []
       : [raised('AL-15', { ...standing, current: null }, { ...about, subject: `${subject}.former`, audience: toFormer })]),
   ];
+}
+
+/** What partners were handed has lost its purpose. Without the country, since some may be former ones; the officer sees that it is done. */
+export function deletionAlert(
+  { caseRef, organisation }: Pick<CaseStanding, 'caseRef' | 'organisation'>,
+  partnerOrganisations: readonly string[],
+  reason: 'handover-over' | 'person-removed',
+  at: Date,
+): AttentionRaised {
+  return messageOf(AttentionRaised, {
+    code: 'AL-15',
+    severity: ALERTS['AL-15'].severity,
+    dedupeKey: `AL-15:${reason}.${thisTime(at)}:${caseRef}`,
+    caseRef,
+    country: null,
+    dueAt: addWorkingDays(at, HISTORY_DELETED_WITHIN).toISOString(),
+    audience: audienceOf('AL-15', { organisation, partnerOrganisations, partnersByLiaison: [] }).filter(
+      ({ role }) => role !== 'counsellor',
+    ),
+    authority: organisation,
+    reasons: [reason],
+    at: at.toISOString(),
+  });
 }

@@ -10,6 +10,7 @@ import { raised } from '../act/raised.js';
 import { isAdditive } from '../facts/additive-revision.js';
 import { nameOf } from '../facts/warnings.js';
 import type { Statement } from '../facts/warnings.js';
+import { handoverOver } from '../handover/handed-over.service.js';
 import { IdentityVault } from '../identity-vault/identity-vault.service.js';
 import type { CaseVault } from '../identity-vault/identity-vault.service.js';
 import { withdrawalAlerts } from '../person/withdrawal-alerts.js';
@@ -97,6 +98,16 @@ async function replacedAlerts(tx: Tx, { standing, opened, next }: AllowedRevisio
   return ended.flatMap((code) => withdrawalAlerts(standing, code, at));
 }
 
+/** Who goes along no more is nobody's to meet. After the departure one who takes a companion's place is the same under another name. */
+async function removedAlerts(tx: Tx, { standing, opened, next }: AllowedRevision, at: Date): Promise<object[]> {
+  if (standing.departure !== null && newcomers(opened, next).length > 0) return [];
+  const left = personsLeftOut(opened.file, next);
+  const companions = opened.file.persons.flatMap(({ role, personRef }) =>
+    role !== 'principal' && left.includes(personRef) ? [personRef] : [],
+  );
+  return companions.length === 0 ? [] : handoverOver(tx, standing, at, companions);
+}
+
 /** Puts a revision on record: its act, its rows, what is sealed of it, and what others are told. */
 @Injectable()
 export class RevisionRecordService {
@@ -158,6 +169,7 @@ export class RevisionRecordService {
         facts,
         ...factAlerts(standing, before.facts, after.facts, now, next.added),
         ...replaced,
+        ...(await removedAlerts(tx, allowed, now)),
         ...joinedAfterDeparture(standing, born, now),
         ...overturnedAlerts(allowed, revision, now),
       ],

@@ -6,6 +6,7 @@ import { ActService } from '../act/act.service.js';
 import { CaseActService } from '../act/case-act.service.js';
 import type { CaseAnswer } from '../act/case-act.service.js';
 import { notFound } from '../act/roles-on-case.service.js';
+import { handoverOver } from '../handover/handed-over.service.js';
 import type { WithdrawalDto } from './withdrawal.dto.js';
 
 /** The authority or the person ends the plan before departure. Withdrawn consent alone is a fact, not this (domain reference 3.1 row 2). */
@@ -17,7 +18,7 @@ export class WithdrawalService {
   ) {}
 
   withdraw(caller: Caller, caseRef: string, revision: number, dto: WithdrawalDto): Promise<{ readonly actId: string } & CaseAnswer> {
-    return this.cases.perform(caller, { caseRef, revision, right: 'return.withdraw' }, async (tx, standing) => {
+    return this.cases.perform(caller, { caseRef, revision, right: 'return.withdraw' }, async (tx, standing, now) => {
       if (dto.by === 'authority' && standing.organisation !== caller.organisation) throw notFound();
       const recorded = await this.acts.record(tx, standing, {
         kind: 'withdraw',
@@ -39,6 +40,7 @@ export class WithdrawalService {
       return {
         result: { actId: recorded.actId },
         announcements: [{ returnId: standing.returnId, build: (about) => messageOf(ReturnWithdrawn, { ...about, by }) }],
+        alerts: await handoverOver(tx, standing, now),
       };
     });
   }
