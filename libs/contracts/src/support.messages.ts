@@ -110,6 +110,8 @@ abstract class SupportEnded {
   @IsUUID() partnerId!: string;
   @IsArray() @ArrayUnique() @IsIn(SERVICE_CODES, { each: true }) services!: ServiceCode[];
   @IsISO8601() at!: string;
+  /** The partner is suspended, or has a conflict of interest: it is to see nothing of the case any more. */
+  @IsOptional() @IsBoolean() partnerOut?: boolean;
   static subjectOf(message: SupportEnded): string {
     return message.caseRef;
   }

@@ -23,7 +23,8 @@ function Asked({ caseRef, request }: { readonly caseRef: string; readonly reques
     <List.Item>
       <Text size="sm">{what}</Text>
       <Text size="sm">
-        {t('ask.asked', { asked: format.day(askedAt), due: format.day(dueOn) })} {t(`ask.${status}`)}
+        {t('ask.asked', { asked: format.day(askedAt), due: format.day(dueOn) })}{' '}
+        {t(request.partnerOut ? 'ask.partner-out' : `ask.${status}`)}
       </Text>
       {status !== 'answered' && status !== 'ended' && (
         <Group gap="xs">

@@ -76,6 +76,8 @@ export class AskedEvidenceDto {
 export class EvidenceRequestView {
   @ApiProperty({ format: 'uuid' }) requestId!: string;
   @ApiProperty({ enum: REQUEST_STATUSES }) status!: RequestStatus;
+  /** It ended because a partner of the case, not always this one, was barred, suspended or in a conflict of interest: any other is asked anew. */
+  @ApiProperty() partnerOut!: boolean;
   @ApiProperty({ enum: LINKED_KINDS, isArray: true }) kinds!: readonly LinkedKind[];
   @ApiProperty({ enum: LINKED_ROLES }) issuerRole!: LinkedRole;
   @ApiProperty({ format: 'date-time' }) askedAt!: string;

@@ -9,6 +9,7 @@ import type { Response, Test } from 'supertest';
 import { ActingIntake } from '../../test/acting-intake.js';
 import { addReview } from '../../test/case-file.js';
 import { pdf } from '../../test/file-services.js';
+import { confirmationMessage, withdrawalMessage } from '../../test/running-intake.js';
 import { safeguards } from '../../test/standing.js';
 import type { AskedEvidenceDto } from './evidence-request.dto.js';
 import { REQUEST_TEXTS } from './request-texts.js';
@@ -167,6 +168,22 @@ test('a bar ends the links that partners have: nobody here knows which of them i
   for (const { link } of [physician, elsewhere, since]) expect((await show(link)).status).toBe(200);
   const logged = `SELECT detail FROM audit_entry WHERE subject = $1 AND detail ->> 'act' = 'end-by-bar'`;
   expect((await intake.outside.query(logged, [of.caseRef])).rows).toMatchObject([{ detail: { requestId: partner.requestId } }]);
+});
+
+test('so does a promise that ends because its partner is suspended or in a conflict of interest, and the officer sees why', async () => {
+  const ofPartner = { kinds: ['EV-03'], issuerRole: 'partner', persons: [] };
+  const files = [];
+  for (const why of [{}, { partnerOut: true }, { reason: 'conflict-of-interest' }]) {
+    const of = await registered();
+    await ask(of, ofPartner);
+    const ended = withdrawalMessage(confirmationMessage(of.caseRef, ['2027-01-01', '2027-01-02']));
+    await intake.partner.say(Object.assign(ended, why, { at: intake.clock.now().toISOString() }));
+    const heard = 'SELECT FROM support_confirmation WHERE confirmation_id = $1';
+    await until(async () => (await intake.outside.query(heard, [ended.confirmationId])).rowCount === 1);
+    files.push(await requests(of));
+  }
+  const out = [{ status: 'ended', partnerOut: true }];
+  expect(files).toMatchObject([[{ status: 'open', partnerOut: false }], out, out]);
 });
 
 test('facts do not come along with a record: they would change without a revision read, and as nobody’s warning', async () => {

@@ -38,6 +38,8 @@ export interface EvidenceRequest {
   readonly answeredAt: Date | null;
   readonly evidenceIds: readonly string[] | null;
   readonly endedAt: Date | null;
+  /** It ended because a partner must keep away from the case. */
+  readonly partnerOut: boolean;
   /** The return is closed or withdrawn. */
   readonly isCaseOver: boolean;
 }

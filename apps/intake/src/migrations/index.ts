@@ -187,6 +187,7 @@ import { BarEndsLinks1775000000300 } from './1775000000300-bar-ends-links.js';
 import { NotLeftOnTheOldFile1775000000400 } from './1775000000400-not-left-on-the-old-file.js';
 import { TakenBackFromAnotherOffice1775100000100 } from './1775100000100-taken-back-from-another-office.js';
 import { WhoWasHanded1776100000100 } from './1776100000100-who-was-handed.js';
+import { WhyLinksEnded1776100000200 } from './1776100000200-why-links-ended.js';
 
 /** Intake's schema, oldest first. */
 
@@ -377,6 +378,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   NotLeftOnTheOldFile1775000000400,
   TakenBackFromAnotherOffice1775100000100,
   WhoWasHanded1776100000100,
+  WhyLinksEnded1776100000200,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

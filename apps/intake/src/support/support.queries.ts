@@ -138,6 +138,8 @@ export async function storeEnds(tx: Tx, ends: readonly (SupportLapsed | SupportW
     listParameter(newest.map((end) => (end instanceof Withdrawn ? end.reason : 'lapsed'))),
     at,
   ]);
+  const out = ends.filter((end) => end.partnerOut === true || (end instanceof Withdrawn && end.reason === 'conflict-of-interest'));
+  await endPartnersLinks(tx, out, 'end-by-suspension', at);
   return rows as AnsweredCase[];
 }
 
@@ -169,15 +171,22 @@ export async function storeDeclines(tx: Tx, declines: readonly SupportDeclined[]
   return rows as AnsweredCase[];
 }
 
-/**
- * A barred partner could go on reading who is asked about, and sign that her family is safe. A request for a record names an address and no
- * partner, so all end that were made of partners before the bar.
- */
-export async function endPartnersLinks(tx: Tx, changes: readonly BarsChanged[], at: Date): Promise<AnsweredCase[]> {
+export async function followBars(tx: Tx, changes: readonly BarsChanged[], at: Date): Promise<AnsweredCase[]> {
   const found = await tx.query<AnsweredCase[]>(`WITH ${LOCKED} ${FOUND}`, [listParameter(changes.map(({ caseRef }) => caseRef))]);
   const bars = changes.filter(({ organisations }) => organisations.length > 0);
+  await endPartnersLinks(tx, bars, 'end-by-bar', at);
+  return found;
+}
+
+/**
+ * A partner that must keep away could go on reading who is asked about, and sign that her family is safe. A request for a record names an
+ * address and no partner, so all end that were made of partners until then. Under the lock of the cases.
+ */
+async function endPartnersLinks(tx: Tx, bars: readonly Pick<BarsChanged, 'caseRef' | 'at'>[], act: string, at: Date): Promise<void> {
+  if (bars.length === 0) return;
   const [ended] = await tx.query<[{ caseRef: string; requestId: string }[], number]>(
-    `UPDATE evidence_request r SET ended_at = $3 FROM unnest($1::uuid[], $2::timestamptz[]) AS b (case_ref, at) JOIN planned_return p USING (case_ref)
+    `UPDATE evidence_request r SET ended_at = $3, partner_out = true
+       FROM unnest($1::uuid[], $2::timestamptz[]) AS b (case_ref, at) JOIN planned_return p USING (case_ref)
       WHERE r.return_id = p.return_id AND r.issuer_role = 'partner' AND r.asked_at <= b.at AND r.answered_at IS NULL AND r.ended_at IS NULL
       RETURNING p.case_ref AS "caseRef", r.evidence_request_id AS "requestId"`,
     [bars.map(({ caseRef }) => caseRef), bars.map((bar) => bar.at), at],
@@ -186,8 +195,7 @@ export async function endPartnersLinks(tx: Tx, changes: readonly BarsChanged[], 
     action: 'return.ask-evidence',
     caller: SYSTEM,
     subject: caseRef,
-    detail: { act: 'end-by-bar', requestId },
+    detail: { act, requestId },
   }));
   await recordAudit(tx, entries, at);
-  return found;
 }

@@ -9,7 +9,7 @@ import type {
 } from '@safeguard/contracts';
 import type { Received } from '@safeguard/messaging';
 import { AnswerService } from '../planned-return/answer.service.js';
-import { endPartnersLinks, storeConfirmations, storeDeclines, storeEnds, storeRequests } from './support.queries.js';
+import { followBars, storeConfirmations, storeDeclines, storeEnds, storeRequests } from './support.queries.js';
 
 /** What reintegration-partner asked for and what partners keep open: a confirmation needs no second review, a lost one re-opens at once. */
 @Injectable()
@@ -33,6 +33,6 @@ export class SupportService {
   }
 
   barsChanged(batch: readonly Received<BarsChanged>[]): Promise<void> {
-    return this.answers.record(batch, endPartnersLinks);
+    return this.answers.record(batch, followBars);
   }
 }

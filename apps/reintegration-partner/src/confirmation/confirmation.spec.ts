@@ -325,7 +325,7 @@ test('a partner suspended after it was asked confirms nothing, and loses what it
   const refused = await service.confirm(COORDINATOR, two.requestId);
   expect([refused.status, refused.body.type, refused.body.reasons]).toEqual([409, '/problems/partner-not-eligible', ['suspended']]);
   await service.due();
-  expect(await service.expectLeft(SupportLapsed, about(first.caseRef))).toMatchObject({ services: EIGHT });
+  expect(await service.expectLeft(SupportLapsed, about(first.caseRef))).toMatchObject({ services: EIGHT, partnerOut: true });
   expect(await service.expectLeft(AttentionRaised, (each) => each.code === 'AL-10' && each.caseRef === first.caseRef)).toMatchObject({
     severity: 'high',
   });

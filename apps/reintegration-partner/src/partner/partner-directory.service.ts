@@ -120,6 +120,11 @@ export class PartnerDirectory {
     return this.byPlace.get(placeId);
   }
 
+  /** It must keep away from everybody, unlike one that has only run out of a paper. */
+  isOut(partnerId: string): boolean {
+    return (this.byPartner.get(partnerId) ?? []).some(({ status, conflicts }) => status === 'suspended' || conflicts.length > 0);
+  }
+
   /** When the partner of this place works. */
   calendarAt(placeId: string): OrganisationCalendar {
     return this.place(placeId)?.calendar ?? USUAL_CALENDAR;

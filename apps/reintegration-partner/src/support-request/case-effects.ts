@@ -116,6 +116,7 @@ export interface Surroundings {
   readonly catalogue: ServiceCatalogue;
   /** For whoever is asked now, by place. */
   readonly answerTimesAt: (placeId: string) => AnswerTimes;
+  readonly isOut: (partnerId: string) => boolean;
 }
 
 export function effectsOf(steps: readonly Step[], at: Date, around: Surroundings): Effects {
@@ -133,7 +134,7 @@ export function effectsOf(steps: readonly Step[], at: Date, around: Surroundings
     messages: [],
   };
   for (const step of steps) {
-    endings(step, at, effects);
+    endings(step, at, around, effects);
     moves(step, around.catalogue, effects);
     offers(step, at, around.answerTimesAt, effects);
     losses(step, at, effects);
@@ -146,7 +147,7 @@ export function effectsOf(steps: readonly Step[], at: Date, around: Surroundings
   return effects;
 }
 
-function endings({ of, plan, withdrawn, lossIsNews, endedBy }: Step, at: Date, effects: Effects): void {
+function endings({ of, plan, withdrawn, lossIsNews, endedBy }: Step, at: Date, { isOut }: Surroundings, effects: Effects): void {
   const askedAgain = new Set(plan.asked.map((partner) => partner.partnerId));
   // Who does not leave arrives at no hour, whether or not somebody leads.
   if (isClosed(of.phase) || plan.ended.some(({ lead }) => lead)) effects.messages.push(attentionCleared(hourRefusedKey(of.caseRef), at));
@@ -167,7 +168,9 @@ function endings({ of, plan, withdrawn, lossIsNews, endedBy }: Step, at: Date, e
     if (confirmation.state === 'awaiting-call-back') effects.messages.push(attentionCleared(callBackKey(confirmation.confirmationId), at));
     // One that waited for its call-back was never announced.
     if (confirmation.state === 'standing')
-      effects.messages.push(supportEnded({ confirmation, caseRef: of.caseRef, withdrawn: reason }, at));
+      effects.messages.push(
+        supportEnded({ confirmation, caseRef: of.caseRef, withdrawn: reason, partnerOut: isOut(confirmation.partnerId) }, at),
+      );
     const offer = of.offers.find((each) => each.partnerId === confirmation.partnerId);
     if (offer !== undefined && !askedAgain.has(offer.partnerId) && offer.state === 'confirmed') {
       effects.settled.push(settledAs(reason, offer, plan));

@@ -250,7 +250,8 @@ export class SupportCaseService {
     messages: readonly object[] = [],
     settled: readonly OfferSettled[] = [],
   ): Promise<void> {
-    const effects = effectsOf(steps, at, { catalogue: this.catalogues.catalogue, answerTimesAt: this.answerTimesOf(at) });
+    const isOut = (partnerId: string): boolean => this.directory.isOut(partnerId);
+    const effects = effectsOf(steps, at, { catalogue: this.catalogues.catalogue, answerTimesAt: this.answerTimesOf(at), isOut });
     await this.end(tx, effects, at);
     const unanswered = await hoursAskedOf(tx, effects.leadsEnded);
     const handed = await this.arrivals.handOver(tx, effects.led);
@@ -285,7 +286,9 @@ export class SupportCaseService {
 
   private async letGo(tx: Tx, partners: readonly LetGo[], at: Date): Promise<object[]> {
     const over = await letGo(tx, partners, at);
-    return over.map(({ caseRef, withdrawn, ...confirmation }) => supportEnded({ confirmation, caseRef, withdrawn }, at));
+    return over.map(({ caseRef, withdrawn, ...confirmation }) =>
+      supportEnded({ confirmation, caseRef, withdrawn, partnerOut: this.directory.isOut(confirmation.partnerId) }, at),
+    );
   }
 
   /**

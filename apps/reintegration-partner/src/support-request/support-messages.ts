@@ -75,9 +75,10 @@ export interface Ended {
   readonly caseRef: string;
   /** Why the partner took it back; null: it lapsed, or was let go. */
   readonly withdrawn: DeclineReason | null;
+  readonly partnerOut?: boolean;
 }
 
-export function supportEnded({ confirmation, caseRef, withdrawn }: Ended, at: Date): SupportLapsed | SupportWithdrawn {
+export function supportEnded({ confirmation, caseRef, withdrawn, partnerOut }: Ended, at: Date): SupportLapsed | SupportWithdrawn {
   const fields = {
     confirmationId: confirmation.confirmationId,
     version: confirmation.version + 1,
@@ -86,6 +87,7 @@ export function supportEnded({ confirmation, caseRef, withdrawn }: Ended, at: Da
     partnerId: confirmation.partnerId,
     services: [...confirmation.services],
     at: at.toISOString(),
+    ...(partnerOut === true ? { partnerOut } : {}),
   };
   if (withdrawn === null) return messageOf<SupportLapsed>(SupportLapsed, fields);
   return messageOf<SupportWithdrawn>(SupportWithdrawn, { ...fields, reason: withdrawn });
