@@ -342,7 +342,7 @@ test('V-0 from registration to closing: approved, told, waited for, checked, reb
   const danger = await until(async () => (await timeline()).entries.find(({ kind }) => kind === 'arrival-concern'));
   expect(danger).toMatchObject({ changed: { safety: 'threatened', organisation: 'ngo-harbour' } });
   await act(
-    'olga.officer',
+    'sara.senior',
     'closing',
     { reason: 'follow-up-complete', explanation: 'The plan was followed to its end.' },
     { body: { state: 'closed' } },

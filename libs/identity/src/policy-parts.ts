@@ -28,7 +28,11 @@ export const PARTS = {
     who: SENIOR,
   },
   'show-out': { of: 'return.invite', what: 'end the access of a representative or guardian', who: SENIOR },
-  'close-the-file': { of: 'return.close', what: 'close a case as duplicate, registered in error or transferred', who: SENIOR },
+  'close-the-file': {
+    of: 'return.close',
+    what: 'close a case as duplicate, registered in error or transferred, or after a report of danger',
+    who: SENIOR,
+  },
   'take-decision-back': {
     of: 'return.retract',
     what: 'take back a decision, a lift, a departure, a closing, the authority’s look that failed or “not understood”, or what ended a halt or an objection',

@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import { ArrivalConfirmed, FollowUpRecorded, messageOf, ReturnClosed, ReturnDeparted } from '@safeguard/contracts';
+import { ArrivalConfirmed, ConcernRaised, FollowUpRecorded, messageOf, ReturnClosed, ReturnDeparted } from '@safeguard/contracts';
 import { until } from '@safeguard/testing';
 import { ActingIntake, REFUSE } from '../../test/acting-intake.js';
 import { addPerson, becomes, OLGA } from '../../test/case-file.js';
@@ -89,6 +89,22 @@ test('declined monitoring closes after a safe arrival only, once the person said
   await until(async () => (await intake.stateOf(worrying)) === 'in-follow-up');
   expect((await close(worrying, 'monitoring-declined')).body.refusals).toEqual(['arrival-not-safe']);
   expect((await close(worrying, 'follow-up-complete')).body.refusals).toEqual(['follow-up-not-complete']);
+});
+
+test.each([
+  ['a concern', null],
+  ['the last visit', {}],
+  ['what others say of somebody who was not reached', { notReached: true, signsOfDanger: true }],
+])('after danger was reported by %s, a senior officer answers for the closing', async (_, visit) => {
+  const file = await arrived();
+  const about = { caseRef: file.caseRef, partnerId, at: intake.clock.now().toISOString() };
+  const last = { ...about, version: 2, followUpId: randomUUID(), month: 1, adverse: visit !== null, last: true, stopped: true, ...visit };
+  await intake.partner.say(messageOf(FollowUpRecorded, last));
+  if (visit === null)
+    await intake.partner.say(messageOf(ConcernRaised, { ...about, version: 3, organisation: 'ngo-harbour', safety: 'harmed' }));
+  await until(async () => (await intake.count('arrival_event', file)) === (visit === null ? 3 : 2));
+  expect((await close(file, 'monitoring-declined')).body).toMatchObject({ type: '/problems/senior-required', dangerReported: true });
+  expect((await close(file, 'monitoring-declined', {}, 'sara.senior')).body).toMatchObject({ state: 'closed' });
 });
 
 test('a last visit at which nobody was reached completes nothing, and is no sign of the person', async () => {

@@ -12,7 +12,7 @@ import { deriveState } from '../planned-return/return-state.js';
 import type { Announcement } from '../planned-return/state-change.js';
 import type { ClosingDto } from './closing.dto.js';
 import { closingRefusals, SENIOR_REASONS } from './closing-reason.js';
-import { heardOf, travelsAlone } from './closing.queries.js';
+import { heardOf, travelsAlone, wasDangerReported } from './closing.queries.js';
 
 /** A case is closed for a reason of the list, never by time and never by silence (domain reference 3.1 row 1, T-14). */
 @Injectable()
@@ -22,18 +22,25 @@ export class ClosingService {
     private readonly acts: ActService,
   ) {}
 
-  /** `senior-required` 403 for administrative reasons, `not-closable` 409 with every reason why not. */
+  /** `senior-required` 403 for administrative reasons and after a report of danger, `not-closable` 409 with every reason why not. */
   close(caller: Caller, caseRef: string, revision: number, dto: ClosingDto): Promise<{ readonly actId: string } & CaseAnswer> {
-    if (SENIOR_REASONS.includes(dto.reason) && !mayDoPart('close-the-file', caller.roles)) {
+    const isSenior = mayDoPart('close-the-file', caller.roles);
+    if (SENIOR_REASONS.includes(dto.reason) && !isSenior) {
       throw new Problem('senior-required', 403, 'A senior officer closes a case for this reason.', { reason: dto.reason });
     }
     return this.cases.perform(caller, { caseRef, revision, right: 'return.close' }, async (tx, standing, now) => {
       const { state } = deriveState(standing, now);
       const attempts = (dto.attempts ?? []).map(({ at, way }) => ({ at: new Date(at), way }));
-      const heard = await heardOf(tx, standing.returnId, standing.departure?.departedAt ?? null);
+      const departedAt = standing.departure?.departedAt ?? null;
+      const heard = await heardOf(tx, standing.returnId, departedAt);
       const refusals = closingRefusals(dto.reason, { state, attempts, ...heard }, now);
       if (refusals.length > 0)
         throw new Problem('not-closable', 409, 'The case cannot be closed for this reason.', { reason: dto.reason, state, refusals });
+      // Harm asks for a case conference (domain reference 3.4), which nothing here records. A death is told to monitors at once.
+      if (!isSenior && dto.reason !== 'death' && (await wasDangerReported(tx, standing.returnId, departedAt))) {
+        const about = { reason: dto.reason, dangerReported: true };
+        throw new Problem('senior-required', 403, 'A partner has reported danger: a senior officer closes this case.', about);
+      }
       const recorded = await this.acts.record(tx, standing, {
         kind: 'close',
         caller,
