@@ -57,6 +57,12 @@ export function pendingErasures(tx: Tx, limit: number): Promise<PendingErasure[]
   );
 }
 
+/** Deletes an erasure that has not begun, of somebody whose case is open again; false where it is to go ahead. */
+export async function lapseErasure(tx: Tx, erasureId: string): Promise<boolean> {
+  const rows = await tx.query<{ lapsed: boolean }[]>('SELECT lapse_erasure($1) AS lapsed', [erasureId]);
+  return rows[0]?.lapsed ?? false;
+}
+
 export async function eraseContents(tx: Tx, erasureId: string, commitment: string | null, at: Date): Promise<boolean> {
   const rows = await tx.query<{ erased: boolean }[]>('SELECT erase_contents($1, $2, $3) AS erased', [erasureId, commitment, at]);
   return rows[0]?.erased ?? false;

@@ -10,6 +10,7 @@ import {
   endRecords,
   eraseContents,
   finishErasure,
+  lapseErasure,
   pendingErasures,
   planDisclosureErasures,
   planRetention,
@@ -95,7 +96,17 @@ export class ErasureService {
   private async erase(erasure: PendingErasure): Promise<boolean> {
     const { erasureId, returnId, caseRef, part, persons } = erasure;
     const commitment = await this.commitment(erasure);
-    const begun = await this.transactions.run(SYSTEM, (tx) => eraseContents(tx, erasureId, commitment, this.clock.now()));
+    const caller = { ...SYSTEM, organisation: erasure.organisation };
+    const begun = await this.transactions.run(SYSTEM, async (tx) => {
+      const at = this.clock.now();
+      if (!(await lapseErasure(tx, erasureId))) return eraseContents(tx, erasureId, commitment, at);
+      await recordAudit(
+        tx,
+        { action: 'erasure.request', caller, subject: caseRef, detail: { act: 'end-by-reopening', erasureId, part } },
+        at,
+      );
+      return false;
+    });
     if (!begun) return false;
     if (part === 'file' || part === 'person') await this.keys.destroy(idsOf(erasure));
     else await this.keys.change(returnId, (keys) => renewed(keys, part));
@@ -103,7 +114,6 @@ export class ErasureService {
       const at = this.clock.now();
       const done = await finishErasure(tx, erasureId, at);
       if (done === undefined) return false;
-      const caller = { ...SYSTEM, organisation: erasure.organisation };
       const left = part === 'file' ? { left: await unlinkCase(tx, returnId, CROWD) } : {};
       if (left.left !== undefined) {
         await this.deadLetters.forget(tx, [caseRef]);

@@ -404,6 +404,23 @@ test.each([
   expect(await intake.count('person_identity', file)).toBe(1);
 });
 
+test.each([
+  ['asked for', 0, (file: CaseFile) => intake.post(DPO, `/api/returns/${file.caseRef}/erasure`, { reasons: REASONS })],
+  ['due', 367, () => erasures.planRetention()],
+])('an erasure that is %s and has not begun lapses when the person is removed: she must be found and met', async (_, days, plan) => {
+  const file = await closed(await registered());
+  await eraseDue();
+  await intake.clock.advance({ days });
+  await plan(file);
+  expect(await intake.count('erasure', file, `part = 'file'`)).toBe(1);
+  const removal = { by: 'person', knownThrough: 'person', account: 'Left alone.' };
+  expect((await intake.act('olga.officer', file, 'departure-outside', removal, {})).body.state).toBe('departed-outside');
+  await eraseDue();
+  expect([await intake.count('person_identity', file), await intake.count('erasure', file, `part = 'file'`)]).toEqual([1, 0]);
+  const logged = `SELECT FROM audit_entry WHERE subject = $1 AND detail ->> 'act' = 'end-by-reopening'`;
+  expect((await intake.outside.query(logged, [file.caseRef])).rowCount).toBe(1);
+});
+
 test('a case that is opened and closed anew while the end of its time is planned has another year', async () => {
   const file = await registered();
   const closing = { reason: 'duplicate', explanation: 'Thought to be registered twice by the other office.' };

@@ -188,6 +188,7 @@ import { NotLeftOnTheOldFile1775000000400 } from './1775000000400-not-left-on-th
 import { TakenBackFromAnotherOffice1775100000100 } from './1775100000100-taken-back-from-another-office.js';
 import { WhoWasHanded1776100000100 } from './1776100000100-who-was-handed.js';
 import { WhyLinksEnded1776100000200 } from './1776100000200-why-links-ended.js';
+import { NotErasedWhenRemoved1776100000300 } from './1776100000300-not-erased-when-removed.js';
 
 /** Intake's schema, oldest first. */
 
@@ -379,6 +380,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   TakenBackFromAnotherOffice1775100000100,
   WhoWasHanded1776100000100,
   WhyLinksEnded1776100000200,
+  NotErasedWhenRemoved1776100000300,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),
