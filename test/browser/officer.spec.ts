@@ -545,6 +545,16 @@ describe('an officer in the console', () => {
     await page.getByText(saying('reasons:earlier-file')).first().waitFor();
   });
 
+  inFullRun('makes a look that failed again, and only then confirms the approval', async () => {
+    const caseRef = await approved();
+    await looked(caseRef, 'papers-and-plan', 'fails');
+    const page = await consoles.at('olga.officer', `/returns/${caseRef}`);
+    await page.getByText('Officer: A check before departure failed.').waitFor();
+    await page.getByRole('region', { name: 'Decision' }).getByText(saying('reasons:look-failed')).waitFor();
+    await page.getByRole('button', { name: 'Are the papers and the travel plan in order? Yes' }).click();
+    await page.getByLabel(saying('case:decision.reconfirm')).waitFor();
+  });
+
   inFullRun('records the consent without which no partner is asked for a paper', async () => {
     const { mesh } = consoles;
     const caseRef = await registered(mesh, baselineCase(mesh));

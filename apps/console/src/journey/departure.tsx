@@ -120,6 +120,18 @@ function BeforeLeaving({ planned, prospect }: { readonly planned: PlannedReturn;
   );
 }
 
+/** Nothing is approved against a look that failed: it is made again here, however far off the journey is. */
+function FailedLooks({ planned, prospect }: { readonly planned: PlannedReturn; readonly prospect: Prospect }) {
+  const failed = prospect.lastLooks.filter(({ kind, outcome }) => kind !== 'consent' && outcome === 'fails');
+  return [...new Set(failed.map(({ kind }) => kind))].map((kind) => (
+    <div key={kind}>
+      <Suspense>
+        <LastLooks planned={planned} kind={kind} looks={failed} />
+      </Suspense>
+    </div>
+  ));
+}
+
 /** When the person could leave at the earliest, and once it is approved, what is still to be done before. */
 export function Departure({ planned }: { readonly planned: PlannedReturn }) {
   const { t } = useTranslation('journey');
@@ -143,7 +155,11 @@ export function Departure({ planned }: { readonly planned: PlannedReturn }) {
                 canChange={BEFORE_DEPARTURE.has(state)}
               />
             ))}
-            {state === 'approved' && <BeforeLeaving planned={planned} prospect={found} />}
+            {state === 'approved' ? (
+              <BeforeLeaving planned={planned} prospect={found} />
+            ) : (
+              <FailedLooks planned={planned} prospect={found} />
+            )}
           </Stack>
         )}
       </Loaded>

@@ -81,7 +81,7 @@ export function LastLooks({
   if (asked.length === 0) return `${question} ${t('asked-shortly-before')}`;
   return asked.map((look) => {
     const person = everybodyOf(planned).find(({ personRef }) => personRef === look.personRef);
-    const about = asked.length > 1 && person !== undefined ? `${whoIs(person)}: ${question}` : question;
+    const about = everybodyOf(planned).length > 1 && person !== undefined ? `${whoIs(person)}: ${question}` : question;
     return <AtOne key={look.personRef} planned={planned} look={look} question={about} />;
   });
 }

@@ -95,6 +95,8 @@ export function clearance(standing: CaseStanding, at: Date): Clearance {
     ...(objections.length === 0 ? [] : [{ guard: 'G-07', about: [] } as const]),
     ...(standing.halts.length === 0 ? [] : [{ guard: 'G-08', about: [...new Set(standing.halts)].sort() } as const]),
     ...(fallen.length === 0 ? [] : [{ guard: 'G-09', about: fallen } as const]),
+    // A look that is missing holds the departure alone; one that failed is a finding, and nothing is approved against it.
+    ...(standing.lookFailed ? [{ guard: 'G-11', about: ['look-failed'] } as const] : []),
   ];
   return { obstacles, open, cover };
 }

@@ -60,7 +60,7 @@ export class DepartureProspectView {
   @ApiProperty({ type: EarliestDepartureView, nullable: true }) earliest!: EarliestDepartureView | null;
   /** What stands in the way of leaving now. */
   @ApiProperty({ type: [DepartureObstacleView] }) obstacles!: readonly DepartureObstacleView[];
-  /** What is asked again of each person, with the last answer; empty until 72 hours before the journey: an earlier answer does not count. */
+  /** What is asked again of each person, with the last answer; until 72 hours before the journey only what failed: an earlier yes does not count. */
   @ApiProperty({ type: [LastLookView] }) lastLooks!: readonly LastLookView[];
   @ApiProperty({ type: [PlannedJourneyView] }) journeys!: readonly PlannedJourneyView[];
 }

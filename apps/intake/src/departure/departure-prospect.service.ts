@@ -20,11 +20,13 @@ import { DepartureService } from './departure.service.js';
 import { earliestDeparture } from './earliest-departure.js';
 import { journeyObstacles } from './journey-obstacles.js';
 
-/** What is asked again for the journey, once an answer counts for it. */
+/** What is asked again for the journey, once an answer counts for it; until then, what failed and keeps an approval back. */
 function looksBefore(departsAt: string | undefined, ownWish: boolean, record: DepartureRecord, now: Date): LastLookView[] {
-  if (departsAt === undefined || Date.parse(departsAt) > now.getTime() + RECHECK_WINDOW_HOURS * HOUR_MS) return [];
-  const leavesAt = new Date(Math.max(Date.parse(departsAt), now.getTime()));
-  return lastLooks(ownWish, record, leavesAt).map(({ kind, personRef, answer }) => ({
+  const isNear = departsAt !== undefined && Date.parse(departsAt) <= now.getTime() + RECHECK_WINDOW_HOURS * HOUR_MS;
+  const looks = isNear
+    ? lastLooks(ownWish, record, new Date(Math.max(Date.parse(departsAt), now.getTime())))
+    : lastLooks(ownWish, record, now).filter(({ kind, answer }) => kind !== 'consent' && answer?.outcome === 'fails');
+  return looks.map(({ kind, personRef, answer }) => ({
     kind,
     personRef,
     outcome: answer?.outcome ?? null,

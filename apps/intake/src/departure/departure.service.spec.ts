@@ -14,7 +14,7 @@ import {
 import type { DemoUserName } from '@safeguard/identity';
 import { until } from '@safeguard/testing';
 import { ActingIntake, APPROVE, REFUSE } from '../../test/acting-intake.js';
-import { addPaper, addPerson, addRequest, addReview, agreedElsewhere, becomes, OLGA, revise } from '../../test/case-file.js';
+import { addPaper, addPerson, addRequest, addReview, agreedElsewhere, approve, becomes, OLGA, revise } from '../../test/case-file.js';
 import type { CaseFile, Given } from '../../test/case-file.js';
 import { confirmationMessage } from '../../test/running-intake.js';
 import { EIGHT, safeguards } from '../../test/standing.js';
@@ -126,10 +126,14 @@ describe('a condition that the authority has to meet', () => {
     await promised(file, {}, confirmationId, 2);
     const escort = await promised(file, { authorityConditions: ['escort-to-arrival-point', MEDICINE] });
     expect(codes((await depart(file)).body)).toEqual([MEDICINE, 'escort-to-arrival-point']);
+    await look(file, 'escort-to-arrival-point', 'fails');
+    const reconfirm = async () => (await intake.act('omar.officer', file, 'reconfirmation', REASONS)).body;
+    expect(codes(await reconfirm())).toEqual(['look-failed']);
     const { supportRequestId, caseRef, partnerId, services } = escort;
     const ended = { confirmationId: escort.confirmationId, version: 2, supportRequestId, caseRef, partnerId, services };
     await intake.partner.say(messageOf(SupportLapsed, { ...ended, at: intake.clock.now().toISOString() }));
     await heard(file, escort.confirmationId, 2);
+    await reconfirm();
     expect(codes((await depart(file)).body)).toEqual([MEDICINE]);
     await look(file, MEDICINE);
     expect((await depart(file)).body).toMatchObject({ state: 'departed' });
@@ -330,11 +334,37 @@ describe('a departure is refused, and says why', () => {
     const papers = (outcome: string, of: object = rows[0]!) =>
       intake.act('olga.officer', file, 'rechecks', { kind: 'papers-and-plan', outcome, ...of });
     await papers('fails');
-    expect((await intake.act('omar.officer', file, 'reconfirmation', REASONS)).body).toMatchObject({ state: 'approved' });
     await papers('holds', {});
-    expect(codes((await depart(file)).body)).toEqual(['papers-and-plan']);
+    expect(codes((await intake.act('omar.officer', file, 'reconfirmation', REASONS)).body)).toEqual(['look-failed']);
+    expect(codes((await depart(file)).body)).toContain('papers-and-plan');
     await papers('holds');
+    await intake.act('omar.officer', file, 'reconfirmation', REASONS);
     expect((await depart(file)).body).toMatchObject({ state: 'departed' });
+  });
+
+  test('G-11: nothing is approved against a look that failed, which is made again however far off the journey is', async () => {
+    await intake.clock.moveTo(new Date());
+    const [file, undecided] = [await intake.given(), await intake.given()];
+    await intake.act('sara.senior', file, 'decision', APPROVE);
+    const unfit = { kind: 'fitness', outcome: 'fails' };
+    await intake.act('olga.officer', file, 'rechecks', unfit);
+    expect((await intake.act('olga.officer', undecided, 'rechecks', unfit)).body).toMatchObject({ state: 'blocked' });
+    for (const each of [file, undecided])
+      expect(codes((await intake.act('sara.senior', each, 'decision', APPROVE)).body)).toEqual(['look-failed']);
+    await expect(approve(intake.acts, undecided)).rejects.toThrow(/not cleared: G-11, look-failed/);
+    const read = async (path = '') => (await intake.get('olga.officer', `/api/returns/${file.caseRef}${path}`)).body;
+    expect((await read()).turn).toMatchObject({ about: 'look-failed', whose: 'officer' });
+    expect((await read('/departure')).lastLooks).toMatchObject([unfit]);
+
+    await intake.clock.advance({ minutes: 1 });
+    const revision = await addPaper(intake, file, 'EV-17');
+    const reconfirm = async () => (await intake.act('omar.officer', file, 'reconfirmation', REASONS, { revision })).body;
+    expect(codes(await reconfirm())).toEqual(['look-failed']);
+    const { actId } = (await intake.act('olga.officer', file, 'rechecks', { ...unfit, outcome: 'holds' }, { revision })).body;
+    expect(await reconfirm()).toMatchObject({ state: 'approved' });
+    // Without its answer the finding stands again.
+    const back = { actId, reason: 'wrong-case', explanation: REASONS.reasons };
+    expect((await intake.act('olga.officer', file, 'retraction', back, {})).body).toMatchObject({ state: 'suspended' });
   });
 
   test('G-11: a counsellor says yes to the consent only, and no to anything', async () => {
@@ -375,13 +405,12 @@ describe('a departure is refused, and says why', () => {
   ])('G-11, G-12: “%s” is taken back by a senior officer, and somebody else lets her go', async (_, path, said) => {
     const file = await givenTraveller();
     const { actId } = (await intake.act('omar.officer', file, path, said)).body;
-    // Before it is taken back, so that the order of the two spares nobody.
-    await intake.act('selim.senior', file, 'reconfirmation', REASONS);
     const back = { actId, reason: 'wrong-case', explanation: REASONS.reasons };
     expect((await intake.act('olga.officer', file, 'retraction', back, {})).body).toMatchObject({ type: '/problems/senior-required' });
-    expect((await intake.act('selim.senior', file, 'retraction', back, {})).body).toMatchObject({ state: 'suspended' });
-    expect((await intake.act('selim.senior', file, 'reconfirmation', REASONS)).body).toMatchObject({ refusals: ['freer-decides'] });
-    expect((await intake.act('selim.senior', file, 'decision', APPROVE)).body).toMatchObject({ refusals: ['freer-decides'] });
+    // She signed before, which spares her nothing.
+    expect((await intake.act('sara.senior', file, 'retraction', back, {})).body).toMatchObject({ state: 'suspended' });
+    expect((await intake.act('sara.senior', file, 'reconfirmation', REASONS)).body).toMatchObject({ refusals: ['freer-decides'] });
+    expect((await intake.act('sara.senior', file, 'decision', APPROVE)).body).toMatchObject({ refusals: ['freer-decides'] });
     await intake.act('olga.officer', file, 'reconfirmation', REASONS);
     expect((await depart(file)).body).toMatchObject({ state: 'departed' });
   });

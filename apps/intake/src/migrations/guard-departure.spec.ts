@@ -284,7 +284,7 @@ test('G-11 what was found at one person is not answered by a word about everybod
   const { file, approvalId } = await ready();
   const child = await addPerson(acts, file);
   await recheck(file, ['papers-and-plan'], { person: child, outcome: 'fails', at: hours(-100) });
-  await refused(depart(file, approvalId), file, /: G-11$/);
+  await refused(depart(file, approvalId), file, /: G-11, look-failed$/);
   await recheck(file, ['papers-and-plan'], { person: child, at: hours(-1) });
   await depart(file, approvalId);
 });

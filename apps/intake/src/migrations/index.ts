@@ -189,6 +189,7 @@ import { TakenBackFromAnotherOffice1775100000100 } from './1775100000100-taken-b
 import { WhoWasHanded1776100000100 } from './1776100000100-who-was-handed.js';
 import { WhyLinksEnded1776100000200 } from './1776100000200-why-links-ended.js';
 import { NotErasedWhenRemoved1776100000300 } from './1776100000300-not-erased-when-removed.js';
+import { FailedLookStands1776300000000 } from './1776300000000-failed-look-stands.js';
 
 /** Intake's schema, oldest first. */
 
@@ -381,6 +382,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   WhoWasHanded1776100000100,
   WhyLinksEnded1776100000200,
   NotErasedWhenRemoved1776100000300,
+  FailedLookStands1776300000000,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

@@ -31,6 +31,7 @@ interface Acts {
   asked: { readonly requests: readonly Stored<{ issuer: IssuerRole; until: Date }>[]; readonly invited: readonly Role[] };
   departure: Stored<LiveDeparture> | null;
   admissionDisproved: boolean;
+  lookFailed: boolean;
   arrivals: Stored<ArrivalEvent>[] | null;
   withdrawnAt: number | null;
   closedAt: number | null;
@@ -46,6 +47,7 @@ const NO_ACTS: Acts = {
   asked: { requests: [], invited: [] },
   departure: null,
   admissionDisproved: false,
+  lookFailed: false,
   arrivals: null,
   withdrawnAt: null,
   closedAt: null,
@@ -248,6 +250,7 @@ function standingOf(row: Row): CaseStanding {
     ...supportOf(row),
     ...actsOf(acts),
     admissionDisproved: acts.admissionDisproved,
+    lookFailed: acts.lookFailed,
     asked: askedOf(acts),
     halts: [...(acts.stops ?? []), ...orders.map(([scope]) => scope)],
     orderedBy: orders.map(([, by]) => by),

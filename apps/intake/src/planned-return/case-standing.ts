@@ -199,6 +199,8 @@ export interface CaseStanding {
   readonly departure: LiveDeparture | null;
   /** The destination refused entry, and no document check (EV-28) made since speaks for everybody who travels. */
   readonly admissionDisproved: boolean;
+  /** A last look (G-11) failed, and no later one has answered it. That at the consent is answered by its paper, and is not among them. */
+  readonly lookFailed: boolean;
   readonly arrivals: readonly ArrivalEvent[];
   /** When recorded. */
   readonly withdrawnAt: Date | null;
@@ -251,6 +253,7 @@ export function newCaseStanding(registered: RegisteredReturn): CaseStanding {
     asked: [],
     departure: null,
     admissionDisproved: false,
+    lookFailed: false,
     arrivals: [],
     withdrawnAt: null,
     closedAt: null,

@@ -57,7 +57,7 @@ const awaitedSignature = (standing: CaseStanding, at: Date): string[] => (awaite
 export function openState(standing: CaseStanding, judged: Clearance, at: Date): Matched {
   const reasons = codesOf(judged.obstacles);
   if (judged.obstacles.some(({ guard }) => guard === 'G-02')) return { state: 'under-review', reasons };
-  const halted = judged.obstacles.some(({ guard }) => guard === 'G-08' || guard === 'G-09');
+  const halted = judged.obstacles.some(({ guard }) => guard === 'G-08' || guard === 'G-09' || guard === 'G-11');
   const barred =
     standing.current?.childWithoutParent === true ||
     judged.open.some(({ effect, awaitsServicesOnly }) => effect !== 'advisory' && !awaitsServicesOnly);

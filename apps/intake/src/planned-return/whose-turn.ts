@@ -21,6 +21,7 @@ export const TURNS = [
   'objection',
   'child-along',
   'admission-anew',
+  'look-failed',
   'another-partner',
   'safeguard',
   'other',
@@ -141,6 +142,14 @@ const ADMISSION_ANEW = turn(
   ['EV-28'],
 );
 
+const LOOK_FAILED = turn(
+  'look-failed',
+  'officer',
+  'A check before departure failed. Check again once it is put right: fitness after a new certificate (EV-17), ' +
+    'the courts after a new record (EV-10). A senior officer takes back what was recorded in error.',
+  ['G-11'],
+);
+
 function blockedTurn(standing: CaseStanding, derived: DerivedState, at: Date): Turn {
   if (standing.halts.length > 0 && standing.halts.every((halt) => halt === 'authority' || halt === 'destination')) {
     const whose = standing.orderedBy.includes('senior-officer') ? 'senior-officer' : 'monitor';
@@ -153,6 +162,7 @@ function blockedTurn(standing: CaseStanding, derived: DerivedState, at: Date): T
     return turn('objection', 'senior-officer', 'An objection stands: it waits for its resolution.', ['G-07']);
   if (standing.current?.childWithoutParent === true) return CHILD_ALONG;
   if (standing.admissionDisproved) return ADMISSION_ANEW;
+  if (standing.lookFailed) return LOOK_FAILED;
   const papers = agreedWithAnother(standing);
   if (papers.length > 0)
     return turn(
