@@ -1092,12 +1092,17 @@ describe('everybody around an officer, in the console', () => {
     await lawyer.getByRole('heading', { name: 'Kthimi juaj u miratua' }).waitFor();
     const counsellor = await consoles.at('konrad.counsellor', `/returns/${approved}`);
     await counsellor.getByRole('button', { name: 'The person was told of the decision' }).click();
-    for (const told of [lawyer, counsellor]) {
+    await lawyer.getByRole('checkbox', { name: 'The lawyer' }).check();
+    // She has a lawyer now: until that one is told too, no time runs.
+    for (const [told, answer] of [
+      [counsellor, 'papers:told.not-begun'],
+      [lawyer, 'papers:told.done'],
+    ] as const) {
       await told.getByLabel('In which language was it explained?').first().selectOption('Albanian');
       await told.getByLabel('They understood it').check();
       expect(await barriers(told)).toEqual([]);
       await told.getByRole('button', { name: 'Record it' }).click();
-      await told.getByText('The time to object has begun.').waitFor();
+      await told.getByText(saying(answer)).waitFor();
     }
 
     // Whoever waits at its end says whether somebody will be there at the new hour.

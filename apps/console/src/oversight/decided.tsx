@@ -23,7 +23,7 @@ export function Decided({ planned }: { readonly planned: PlannedReturn }) {
           revision={revision}
           written={onlyOne(spokenBy(planned))}
           spoken={spokenBy(planned)}
-          isOnHold={state === 'suspended'}
+          isOnHold={state === 'suspended' || state === 'under-review'}
         />
       </Suspense>
     );

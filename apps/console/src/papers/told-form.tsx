@@ -35,9 +35,12 @@ export function ToldForm({
   const understood = said === 'yes';
   const [copyHandedOver, setHandedOver] = useState(false);
   const [interpreter, setInterpreter] = useState('');
-  // The return may have been put on hold while the form was open.
-  const counts = understood && notify.data?.state !== 'suspended';
-  if (notify.isSuccess) return <Alert color={counts ? 'green' : 'yellow'}>{t(counts ? 'told.done' : 'told.anew')}</Alert>;
+  if (notify.isSuccess) {
+    if (!understood) return <Alert color="yellow">{t('told.anew')}</Alert>;
+    // The lawyer may not have been told yet, or the return was put on hold while the form was open.
+    const runs = notify.data.lastDayToObject !== null;
+    return <Alert color={runs ? 'green' : 'yellow'}>{t(runs ? 'told.done' : 'told.not-begun')}</Alert>;
+  }
   return (
     <form
       className="not-on-paper"

@@ -214,7 +214,8 @@ describe('a departure is refused, and says why', () => {
     ] as const) {
       await intake.act('mona.monitor', file, 'stop', { reasons: 'Her uncle waits at the airport.' }, {});
       await intake.clock.advance({ minutes: 1 });
-      await intake.act('olga.officer', file, 'notified', told);
+      const { lastDayToObject } = (await intake.act('olga.officer', file, 'notified', told)).body;
+      expect(lastDayToObject).toEqual(file === late ? null : expect.any(String));
       await intake.clock.advance({ minutes: 1 });
       await intake.act('selim.senior', file, 'stop/end', REASONS);
       await intake.act('olga.officer', file, 'reconfirmation', REASONS);
@@ -223,6 +224,24 @@ describe('a departure is refused, and says why', () => {
     await intake.act('olga.officer', late, 'notified', NOTIFIED);
     for (const file of [late, early])
       expect([codes((await depart(file)).body), await windowEnd(file)]).toEqual([['T-08'], expect.any(Date)]);
+  });
+
+  test('G-12: so is who was told while the approval waited for the review of an addition, when its letter is that of a hold', async () => {
+    await intake.clock.moveTo(new Date());
+    const file = await intake.given();
+    await intake.act('sara.senior', file, 'decision', APPROVE);
+    await revise(intake.acts, file.returnId, 2, { additive: true });
+    await intake.acts.query('UPDATE planned_return SET revision = 2 WHERE return_id = $1', [file.returnId]);
+    const tell = async () => {
+      await intake.clock.advance({ minutes: 1 });
+      return (await intake.act('olga.officer', file, 'notified', NOTIFIED, { revision: 2 })).body;
+    };
+    expect(await tell()).toMatchObject({ state: 'under-review', lastDayToObject: null });
+    await intake.clock.advance({ minutes: 1 });
+    await addReview(intake.projections, file, { revision: 2, version: 2 });
+    await addRequest(intake.projections, file.returnId, 2, EIGHT);
+    expect((await intake.outside.query('SELECT objection_window_end($1) AS at', [file.returnId])).rows).toEqual([{ at: null }]);
+    expect(await tell()).toMatchObject({ state: 'approved', lastDayToObject: expect.any(String) });
   });
 
   test('an enforced return has no consent to re-confirm, and needs the other three', async () => {

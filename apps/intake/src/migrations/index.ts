@@ -190,6 +190,7 @@ import { WhoWasHanded1776100000100 } from './1776100000100-who-was-handed.js';
 import { WhyLinksEnded1776100000200 } from './1776100000200-why-links-ended.js';
 import { NotErasedWhenRemoved1776100000300 } from './1776100000300-not-erased-when-removed.js';
 import { FailedLookStands1776300000000 } from './1776300000000-failed-look-stands.js';
+import { ToldWhileReviewed1776300000100 } from './1776300000100-told-while-reviewed.js';
 
 /** Intake's schema, oldest first. */
 
@@ -383,6 +384,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   WhyLinksEnded1776100000200,
   NotErasedWhenRemoved1776100000300,
   FailedLookStands1776300000000,
+  ToldWhileReviewed1776300000100,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

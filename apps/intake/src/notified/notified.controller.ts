@@ -4,11 +4,10 @@ import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
 import { ApiProblems, IfMatch } from '@safeguard/platform';
-import { ActAnswerDto } from '../act/case-answer.dto.js';
 import { IdentityQuery } from '../planned-return/planned-return.dto.js';
 import { DecisionLetterView } from './letter.dto.js';
 import { LetterService } from './letter.service.js';
-import { NotifiedDto } from './notified.dto.js';
+import { NotifiedAnswerDto, NotifiedDto } from './notified.dto.js';
 import { NotifiedService } from './notified.service.js';
 
 @ApiTags('notified')
@@ -33,19 +32,19 @@ export class NotifiedController {
     return this.letters.read(caller, caseRef, purpose);
   }
 
-  /** The person and those who stand by were told of the decision: starts T-08. */
+  /** The person and those who stand by were told of the decision. It is recorded in any case; the answer says whether T-08 runs. */
   @Post('notified')
   @HttpCode(200)
   @Allows('return.notify')
   @Idempotent()
-  @ApiOkResponse({ type: ActAnswerDto })
+  @ApiOkResponse({ type: NotifiedAnswerDto })
   @ApiProblems('not-found', 'nothing-to-tell', 'revision-changed', 'invalid-fields')
   notify(
     @CurrentCaller() caller: Caller,
     @Param('caseRef', ParseUUIDPipe) caseRef: string,
     @IfMatch() revision: number,
     @Body() dto: NotifiedDto,
-  ): Promise<ActAnswerDto> {
+  ): Promise<NotifiedAnswerDto> {
     return this.told.notify(caller, caseRef, revision, dto);
   }
 }

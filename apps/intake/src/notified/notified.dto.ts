@@ -13,6 +13,7 @@ import {
   ValidateBy,
 } from 'class-validator';
 import { ActDto } from '../act/act.dto.js';
+import { ActAnswerDto } from '../act/case-answer.dto.js';
 
 export const NOTIFIED_PARTIES = ['person', 'representative', 'guardian'] as const;
 export type NotifiedParty = (typeof NOTIFIED_PARTIES)[number];
@@ -51,4 +52,12 @@ export class NotifiedDto extends ActDto {
   @ApiProperty()
   @IsBoolean()
   copyHandedOver!: boolean;
+}
+
+export class NotifiedAnswerDto extends ActAnswerDto {
+  /**
+   * The last day of the time to object (T-08). null: none runs, since somebody has still to be told, it was not understood, it was told
+   * only while the return was on hold, or the decision is a refusal.
+   */
+  @ApiProperty({ type: String, format: 'date', nullable: true }) lastDayToObject!: string | null;
 }

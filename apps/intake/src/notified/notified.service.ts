@@ -3,9 +3,10 @@ import type { Caller } from '@safeguard/identity';
 import { newId, Problem } from '@safeguard/platform';
 import { ActService } from '../act/act.service.js';
 import { CaseActService } from '../act/case-act.service.js';
-import type { CaseAnswer } from '../act/case-act.service.js';
+import { timeToObject } from '../departure/departure-obstacles.js';
+import { DepartureService } from '../departure/departure.service.js';
 import { decisionToTell } from './decision-to-tell.js';
-import type { NotifiedDto } from './notified.dto.js';
+import type { NotifiedAnswerDto, NotifiedDto } from './notified.dto.js';
 
 /** Being told starts T-08: an effective remedy needs that one knows there is something to object to (ECHR 13, RD 13). */
 @Injectable()
@@ -13,10 +14,11 @@ export class NotifiedService {
   constructor(
     private readonly cases: CaseActService,
     private readonly acts: ActService,
+    private readonly departures: DepartureService,
   ) {}
 
   /** `nothing-to-tell` 409 while no decision is complete; never before the last signature. */
-  notify(caller: Caller, caseRef: string, revision: number, dto: NotifiedDto): Promise<{ readonly actId: string } & CaseAnswer> {
+  notify(caller: Caller, caseRef: string, revision: number, dto: NotifiedDto): Promise<NotifiedAnswerDto> {
     return this.cases.perform(caller, { caseRef, revision, right: 'return.notify' }, async (tx, standing) => {
       const decision = decisionToTell(standing);
       if (decision === null) throw new Problem('nothing-to-tell', 409, 'There is no complete decision that somebody could be told of.');
@@ -42,7 +44,8 @@ export class NotifiedService {
         understood,
         copy_handed_over: copyHandedOver,
       });
-      return { result: { actId: recorded.actId } };
+      const running = decision.outcome === 'approve' ? timeToObject(standing, await this.departures.ownRecordOf(tx, standing)) : null;
+      return { result: { actId: recorded.actId, lastDayToObject: running?.lastDay ?? null } };
     });
   }
 }
