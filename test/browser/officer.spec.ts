@@ -539,6 +539,8 @@ describe('an officer in the console', () => {
     const page = await consoles.at('olga.officer', `/returns/${unfit}`);
     const answer = page.getByRole('alert').filter({ hasText: 'No: the approval is suspended.' });
     await answer.getByText('In question: Fit to travel').waitFor();
+    await show(page, `/returns/${unfit}/letter`);
+    await page.getByRole('article').getByText('In question: Fit to travel').waitFor();
     await registered(consoles.mesh, { ...file, placesOfRisk: [{ place: 'AL-02' }] });
     await inState(consoles.mesh, twice, 'suspended');
     await show(page, `/returns/${twice}/letter`);

@@ -1,7 +1,7 @@
 import { Fieldset, Button, Group, List, Paper, Stack, Text, Textarea, Title } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
 import { api, client } from '../api/client.js';
-import { useReasons } from '../reasons/reasons.js';
+import { useCauses, useReasons } from '../reasons/reasons.js';
 import { Loaded } from '../ui/loading.js';
 import { useKept } from '../ui/kept.js';
 import { ProveIdentity } from '../ui/prove-identity.js';
@@ -27,6 +27,7 @@ interface OneProps {
 function One({ each: { caseRef }, said, say }: OneProps) {
   const { t } = useTranslation('bulk');
   const reasonOf = useReasons();
+  const causeOf = useCauses();
   const params = { path: { caseRef } };
   const isOpen = said !== undefined;
   const planned = api.useQuery('get', '/api/returns/{caseRef}', { params }, { enabled: isOpen });
@@ -56,7 +57,7 @@ function One({ each: { caseRef }, said, say }: OneProps) {
                 <Text size="sm">{t('suspended-because')}</Text>
                 <List size="sm">
                   {causes.map((code) => (
-                    <List.Item key={code}>{reasonOf(code)}</List.Item>
+                    <List.Item key={code}>{causeOf(code)}</List.Item>
                   ))}
                 </List>
               </>

@@ -1,7 +1,7 @@
 import { Alert, List, Stack, Text } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
 import { useFacts } from '../facts/facts.js';
-import { useReasons } from '../reasons/reasons.js';
+import { useCauses } from '../reasons/reasons.js';
 import { useRules } from '../rules/rules.js';
 import { comma, useFormat } from '../ui/format.js';
 import { useTitles } from '../ui/titles.js';
@@ -14,19 +14,17 @@ const COLOURS: Partial<Record<PlannedReturn['state'], string>> = {
   'awaiting-support': 'yellow',
 };
 
-/** A look that failed opens no safeguard: without this, whoever is to confirm again reads only that nothing stands in the way. */
+/** What suspended it may be over: without this, whoever is to confirm again reads only that nothing stands in the way. */
 function SuspendedBecause({ causes }: { readonly causes: readonly string[] }) {
   const { t } = useTranslation('case');
-  const reasonOf = useReasons();
+  const causeOf = useCauses();
   // A new version lacks review and support for a moment, which is no cause; which services are missing stands further down.
   const meant = causes.includes('revised') ? ['revised'] : causes.filter((code) => !code.startsWith('SV-'));
-  // The title of a safeguard says what is wanted, such as “Fit to travel”.
-  const said = meant.map((code) => (code.startsWith('SG-') ? t('answer.not-given', { title: reasonOf(code) }) : reasonOf(code)));
   return (
     <div>
       <Text size="sm">{t('answer.because')}</Text>
       <List size="sm">
-        {[...new Set(said)].map((cause) => (
+        {[...new Set(meant.map(causeOf))].map((cause) => (
           <List.Item key={cause}>{cause}</List.Item>
         ))}
       </List>

@@ -2,7 +2,7 @@ import { List, Text } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
 import type { components } from '../api/schema.js';
 import { useFacts } from '../facts/facts.js';
-import { useReasons } from '../reasons/reasons.js';
+import { useCauses, useReasons } from '../reasons/reasons.js';
 import { useFormat } from '../ui/format.js';
 import { useOrganisations } from '../ui/organisations.js';
 import { useTitles } from '../ui/titles.js';
@@ -37,6 +37,7 @@ const listOf = (value: unknown): readonly string[] => (Array.isArray(value) ? va
 function useChanges() {
   const { t, i18n } = useTranslation(['history', 'terms', 'oversight']);
   const reasonOf = useReasons();
+  const causeOf = useCauses();
   const titleOf = useTitles();
   const accountName = useAccountName();
   const { nameOf } = useFacts();
@@ -56,7 +57,7 @@ function useChanges() {
       ...consentIn(changed),
       ...dangerIn(changed),
       ...(level === undefined ? [] : [t(`terms:level.${level as 'high'}`)]),
-      ...listOf(changed['causes']).map((code) => reasonOf(code)),
+      ...listOf(changed['causes']).map(causeOf),
       ...(check === undefined ? [] : [reasonOf(check)]),
       ...(outcome === undefined ? [] : [known(`outcome.${outcome}`) ?? outcome]),
       ...listOf(changed['services']).map((code) => titleOf(code)),

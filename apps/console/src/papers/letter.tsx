@@ -24,7 +24,7 @@ interface WhyProps {
   readonly translated: string;
 }
 
-function Why({ words: { t, reason, term }, letter, translated }: WhyProps) {
+function Why({ words: { t, cause, term }, letter, translated }: WhyProps) {
   const reasons = translated === '' ? letter.reasons : [translated];
   return (
     <>
@@ -32,7 +32,7 @@ function Why({ words: { t, reason, term }, letter, translated }: WhyProps) {
       {letter.suspendedBecause.length > 0 && (
         <List>
           {letter.suspendedBecause.map((code) => (
-            <List.Item key={code}>{reason(code)}</List.Item>
+            <List.Item key={code}>{cause(code)}</List.Item>
           ))}
         </List>
       )}

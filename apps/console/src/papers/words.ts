@@ -3,7 +3,7 @@ import i18next from 'i18next';
 import type papers from './strings/en.json';
 import { directionOf } from '../app/direction.js';
 import type { Language } from '../app/language.js';
-import { reasonsIn } from '../reasons/reasons.js';
+import { causesIn } from '../reasons/reasons.js';
 import { arrow, isolated } from '../ui/format.js';
 
 type Key = keyof typeof papers;
@@ -14,7 +14,7 @@ export interface Words {
   readonly direction: 'ltr' | 'rtl';
   readonly t: (key: Key, places?: Readonly<Record<string, string | number>>) => string;
   readonly term: (code: string) => string;
-  readonly reason: (code: string) => string;
+  readonly cause: (code: string) => string;
   readonly day: (value: string) => string;
   /** Of a place, as on the ticket. */
   readonly time: (value: string) => string;
@@ -32,7 +32,7 @@ function wordsIn(language: Language): Words {
     direction: directionOf(language),
     t: (key, places) => t(`papers:${key}`, places),
     term: (code) => t(`terms:${code}`),
-    reason: reasonsIn(language),
+    cause: causesIn(language),
     day: (value) => day.format(new Date(`${value.slice(0, 10)}T00:00:00Z`)),
     // Beside Latin names its parts would change their places in a text that runs from the right.
     time: (value) => isolated(time.format(new Date(`${value}Z`))),

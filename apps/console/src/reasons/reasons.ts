@@ -19,3 +19,14 @@ export function reasonsIn(language: string) {
 export function useReasons() {
   return reasonsIn(useTranslation([...CATALOGUES]).i18n.language);
 }
+
+/** Why an approval fell. The title of a safeguard says what is wanted, such as “Fit to travel”: by itself it reads as if that were so. */
+export function causesIn(language: string) {
+  const t = i18next.getFixedT(language) as unknown as (key: string, places: object) => string;
+  const reasonOf = reasonsIn(language);
+  return (code: string): string => (code.startsWith('SG-') ? t('reasons:in-question', { title: reasonOf(code) }) : reasonOf(code));
+}
+
+export function useCauses() {
+  return causesIn(useTranslation([...CATALOGUES]).i18n.language);
+}
