@@ -581,6 +581,8 @@ describe('an officer in the console', () => {
     const other = page.getByRole('region', { name: 'Something else happened' });
     await other.getByLabel('What happened?').selectOption('mistake');
     const order = await other.getByRole('option', { name: /^Has a court ordered anything new/ }).getAttribute('value');
+    // Two looks and the approval: neither the registration nor anything else that is never taken back.
+    expect(await other.getByLabel('Which one?').getByRole('option', { name: /./ }).count()).toBe(3);
     await other.getByLabel('Which one?').selectOption(order);
     await other.getByText(saying('case:other.no-taken-back')).waitFor();
     await other.getByLabel('Say what happened, and why').fill('The order is about somebody else.');

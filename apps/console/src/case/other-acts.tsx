@@ -1,4 +1,4 @@
-import { Alert, Button, Group, NativeSelect, Stack, TextInput, Title } from '@mantine/core';
+import { Alert, Button, Group, NativeSelect, Stack, Text, TextInput, Title } from '@mantine/core';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { api } from '../api/client.js';
@@ -46,7 +46,7 @@ function Mistake({ planned: { caseRef, authority }, details, tell }: Omit<MorePr
   const { data } = api.useQuery('get', '/api/returns/{caseRef}/timeline', {
     params: { path: { caseRef }, query: { limit: LATEST, newestFirst: true } },
   });
-  const acts = (data?.entries ?? []).filter(({ source, retractedBy }) => source === 'act' && retractedBy === null);
+  const acts = (data?.entries ?? []).filter(({ id }) => data?.retractable.includes(id));
   const chosen = acts.find(({ id }) => id === details.actId);
   // The last looks are made in one minute, and differ by their question alone.
   const nameOf = (entry: Entry): string => (entry.kind === 'recheck' ? reasonOf(String(entry.changed['kind'])) : wordsOf(kindOf(entry)));
@@ -70,6 +70,7 @@ function Mistake({ planned: { caseRef, authority }, details, tell }: Omit<MorePr
           onChange={({ currentTarget }) => tell({ ...details, wrong: currentTarget.value })}
         />
       </Group>
+      <Text size="sm">{t('other.yours-only')}</Text>
       {chosen !== undefined && (
         <div>
           <EntryDetail entry={chosen} />

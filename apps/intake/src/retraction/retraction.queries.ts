@@ -20,8 +20,8 @@ export interface StoredAct {
   readonly final: boolean;
 }
 
-export async function findAct(tx: Tx, returnId: string, actId: string): Promise<StoredAct | undefined> {
-  const rows = await tx.query<StoredAct[]>(
+export function findActs(tx: Tx, returnId: string, actIds: readonly string[]): Promise<StoredAct[]> {
+  return tx.query<StoredAct[]>(
     `SELECT x.act_id AS "actId", x.kind, x.recorded_by AS "recordedBy", x.organisation,
             EXISTS (SELECT FROM act a WHERE a.return_id = x.return_id AND a.retracts = x.act_id) AS retracted,
             x.kind <> 'object' AND EXISTS (SELECT FROM act b
@@ -32,10 +32,9 @@ export async function findAct(tx: Tx, returnId: string, actId: string): Promise<
             (SELECT d.departure_id FROM departure d WHERE d.return_id = x.return_id AND d.act_id = x.act_id) AS "departureId",
             x.kind = 'close' AND EXISTS (SELECT FROM erasure e LEFT JOIN person n USING (person_ref)
               WHERE e.return_id = x.return_id AND (e.part = 'file' OR e.part = 'person' AND n.left_at IS NULL)) AS final
-       FROM act x WHERE x.return_id = $1 AND x.act_id = $2`,
-    [returnId, actId],
+       FROM act x WHERE x.return_id = $1 AND x.act_id = ANY ($2::uuid[])`,
+    [returnId, actIds],
   );
-  return rows[0];
 }
 
 /** The approval stands on a record that went on without what is taken back: suspended until re-confirmed. */

@@ -1,5 +1,4 @@
 import { Injectable } from '@nestjs/common';
-import { mayDoPart } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import type { Tx } from '@safeguard/persistence';
 import { Problem } from '@safeguard/platform';
@@ -14,10 +13,10 @@ import type { CaseStanding } from '../planned-return/case-standing.js';
 import { CaseStateService } from '../planned-return/case-state.service.js';
 import { arrivalOf, endOf } from '../planned-return/return-state.js';
 import { StopService } from '../stop/stop.service.js';
+import { refusalTo } from './retractable.service.js';
 import type { RetractionDto } from './retraction.dto.js';
-import { retractionRefusal } from './retraction-refusal.js';
 import type { RetractionRefusal } from './retraction-refusal.js';
-import { findAct, suspendNewestApproval } from './retraction.queries.js';
+import { findActs, suspendNewestApproval } from './retraction.queries.js';
 import type { StoredAct } from './retraction.queries.js';
 
 /** Acts that others built on while they stood: taking them back leaves the approval to be re-confirmed. */
@@ -43,16 +42,9 @@ export class RetractionService {
   /** `not-retractable`, `already-retracted` 409, `not-own-side`, `senior-required` 403. What rested on the act is judged without it. */
   retract(caller: Caller, caseRef: string, dto: RetractionDto): Promise<{ readonly actId: string } & CaseAnswer> {
     return this.cases.perform(caller, { caseRef, right: 'return.retract' }, async (tx, standing, now) => {
-      const act = await findAct(tx, standing.returnId, dto.actId);
+      const [act] = await findActs(tx, standing.returnId, [dto.actId]);
       if (act === undefined) throw notFound();
-      const { userId, organisation, roles } = caller;
-      const refusal = act.final
-        ? 'not-retractable'
-        : retractionRefusal(act, {
-            ...{ userId, organisation, authority: standing.organisation },
-            isMonitor: roles.includes('monitor'),
-            isSenior: mayDoPart('take-decision-back', roles),
-          });
+      const refusal = refusalTo(caller, act, standing.organisation);
       if (refusal !== null) {
         const { slug, status } = REFUSED[refusal];
         throw new Problem(slug, status, 'This entry is not taken back this way.', { act: act.kind });
@@ -67,7 +59,7 @@ export class RetractionService {
       });
       const { departure } = standing;
       // The yes from before counts again, with no new paper or telling: nobody leaves on that before somebody else has looked.
-      const frees = act.isNo && organisation === standing.organisation && departure === null;
+      const frees = act.isNo && caller.organisation === standing.organisation && departure === null;
       if (frees || SUSPENDING.includes(act.kind)) await suspendNewestApproval(tx, standing.returnId, 'retracted', now);
       // Whoever had let go of somebody abroad awaits or visits them again.
       const announcements = act.isDeath && departure !== null ? [departedAnnouncement(standing, departure)] : [];

@@ -34,6 +34,8 @@ export class TimelineEntryDto implements TimelineEntry {
 
 export class TimelinePageDto {
   @ApiProperty({ type: [TimelineEntryDto] }) entries!: readonly TimelineEntryDto[];
+  /** Ids of those entries that the reader may take back (`POST …/retraction`). */
+  @ApiProperty({ type: [String] }) retractable!: readonly string[];
   @ApiProperty({ type: String, nullable: true }) next!: string | null;
 }
 

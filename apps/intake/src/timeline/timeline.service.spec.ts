@@ -1,3 +1,4 @@
+import type { DemoUserName } from '@safeguard/identity';
 import { encodeCursor } from '@safeguard/persistence';
 import { ActingIntake, APPROVE } from '../../test/acting-intake.js';
 import { becomes, OLGA } from '../../test/case-file.js';
@@ -39,6 +40,10 @@ test('tells who did what, when and what it changed, retractions both ways; each 
   expect(of('object')).toMatchObject({ retractedBy: of('retract').id, recordedBy: null });
   expect(of('retract')).toMatchObject({ retracts: objection.actId });
   expect(of('submit').changed).toMatchObject({ revision: 1 });
+
+  const retractable = async (user: DemoUserName) => (await intake.get(user, `/api/returns/${file.caseRef}/timeline`)).body.retractable;
+  expect([await retractable('olga.officer'), await retractable('mona.monitor')]).toEqual([[], []]);
+  expect((await retractable('selim.senior')).sort()).toEqual([of('approve').id, of('second-approve').id].sort());
 
   const monitors = (await intake.get('mona.monitor', `/api/returns/${file.caseRef}/timeline`)).body.entries;
   const approve = monitors.find((entry: { kind: string }) => entry.kind === 'approve');

@@ -7,12 +7,14 @@ import { Clock } from '@safeguard/platform';
 import type { ActKind } from '../act/act-kind.js';
 import { seenCase } from '../act/roles-on-case.service.js';
 import { IdentityVault } from '../identity-vault/identity-vault.service.js';
+import { retractableBy } from '../retraction/retractable.service.js';
 import type { TimelineEntry } from './timeline-entry.js';
 import type { TimelineQuery } from './timeline.dto.js';
 import { timelinePage } from './timeline.queries.js';
 
 export interface TimelinePage {
   readonly entries: readonly TimelineEntry[];
+  readonly retractable: readonly string[];
   /** null: nothing more yet. */
   readonly next: string | null;
 }
@@ -32,7 +34,7 @@ export class TimelineService {
     const after = query.cursor === undefined ? null : decodePosition(query.cursor);
     const limit = query.limit ?? DEFAULT_LIMIT;
     return this.transactions.run(caller, async (tx) => {
-      const { returnId, roles } = await seenCase(tx, caller, caseRef, right);
+      const { returnId, authority, roles } = await seenCase(tx, caller, caseRef, right);
       const detail = { purpose: purposeOf(roles), what: 'timeline' };
       await recordAudit(tx, { action: 'return.read', caller, subject: caseRef, detail }, this.clock.now());
       const rows = await timelinePage(tx, returnId, { after, newestFirst: query.newestFirst === true, limit: limit + 1 });
@@ -49,7 +51,13 @@ export class TimelineService {
         const changed = place === undefined ? entry.changed : { ...entry.changed, place };
         return visibleEntry({ ...entry, reasons, answers, document, changed }, reader);
       });
-      return { entries, next: rows.length > limit && last !== undefined ? encodeCursor([last.position, last.entry.id]) : null };
+      const acts = entries.filter(({ source }) => source === 'act').map(({ id }) => id);
+      const retractable = await retractableBy(tx, caller, { returnId, authority }, acts);
+      return {
+        entries,
+        retractable,
+        next: rows.length > limit && last !== undefined ? encodeCursor([last.position, last.entry.id]) : null,
+      };
     });
   }
 }
