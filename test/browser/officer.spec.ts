@@ -590,6 +590,23 @@ describe('an officer in the console', () => {
     await page.getByText(saying('reasons:freer-decides')).waitFor();
   });
 
+  inFullRun('can go on once a monitor has taken back an objection that was lodged in error', async () => {
+    const caseRef = await ready(consoles.mesh, baselineCase(consoles.mesh));
+    const page = await consoles.at('mona.monitor', `/returns/${caseRef}`);
+    const press = (name: string) => page.getByRole('button', { name }).click();
+    await press('Lodge the objection');
+    await page.getByLabel('On what grounds?').fill('The family has been threatened again since the review.');
+    await press('Lodge the objection');
+    await press('Take the objection back');
+    await page.getByLabel('What is wrong with it?').selectOption('wrong-case');
+    await page.getByLabel('Say what happened, and why').fill('It was meant for the case of her cousin.');
+    expect(await barriers(page)).toEqual([]);
+    await press('Take the objection back');
+    await inState(consoles.mesh, caseRef, 'ready-for-decision');
+    await page.getByText(saying('oversight:object.done')).waitFor({ state: 'detached' });
+    await page.getByRole('button', { name: 'Lodge the objection' }).waitFor();
+  });
+
   inFullRun('learns what an ended file may hold against a new one, and lets that go on', async () => {
     const { mesh } = consoles;
     const file = baselineCase(mesh);

@@ -20,6 +20,7 @@ import { Consents } from './consents.js';
 import { Decided } from './decided.js';
 import { LastWord } from './last-word.js';
 import { Objection } from './objection.js';
+import { OwnObjections } from './own-objections.js';
 import { OwnWord } from './own-word.js';
 import { Reasoning } from './reasoning.js';
 
@@ -60,10 +61,11 @@ export function Screen() {
             <Headline planned={planned} />
             <Answer planned={planned} />
             <div className="acts">
-              {roles.some((role) => MAY_OBJECT.has(role)) && <Objection caseRef={caseRef} onDone={() => void found.refetch()} />}
+              {roles.some((role) => MAY_OBJECT.has(role)) && <Objection planned={planned} onDone={() => void found.refetch()} />}
               {roles.some((role) => MAY_STOP.has(role)) && <Stop planned={planned} />}
               {standsBy && <OwnWord planned={planned} />}
             </div>
+            <OwnObjections planned={planned} />
             {standsBy && <Decided planned={planned} />}
             <Safeguards planned={planned} />
             {roles.includes('monitor') && <Reasoning planned={planned} />}

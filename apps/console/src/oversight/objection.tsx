@@ -2,14 +2,17 @@ import { Alert, Button, Text, Title } from '@mantine/core';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { api } from '../api/client.js';
+import type { PlannedReturn } from '../case/planned-return.js';
 import { TextForm } from '../ui/text-form.js';
 
 /** An objection stands from the moment it is lodged (domain reference 3.3). */
-export function Objection({ caseRef, onDone }: { readonly caseRef: string; readonly onDone: () => void }) {
+export function Objection({ planned: { caseRef, objections }, onDone }: { readonly planned: PlannedReturn; readonly onDone: () => void }) {
   const { t } = useTranslation('oversight');
   const [isOpen, setOpen] = useState(false);
   const lodge = api.useMutation('post', '/api/returns/{caseRef}/objections');
-  if (lodge.isSuccess) return <Alert color="green">{t('object.done')}</Alert>;
+  // Once it is taken back or dismissed it blocks nothing, and another one can be lodged.
+  const isOver = objections.some(({ objectionId, stands }) => objectionId === lodge.data?.objectionId && !stands);
+  if (lodge.isSuccess && !isOver) return <Alert color="green">{t('object.done')}</Alert>;
   return (
     <section aria-labelledby="objection">
       <Title order={2} id="objection" mb="xs">
@@ -23,7 +26,10 @@ export function Objection({ caseRef, onDone }: { readonly caseRef: string; reado
           action={t('object.do')}
           pointer="#/grounds"
           send={(grounds) => lodge.mutateAsync({ params: { path: { caseRef } }, body: { grounds } })}
-          onDone={onDone}
+          onDone={() => {
+            setOpen(false);
+            onDone();
+          }}
         />
       ) : (
         <Button variant="outline" onClick={() => setOpen(true)}>

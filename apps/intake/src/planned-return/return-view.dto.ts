@@ -234,6 +234,8 @@ export class ObjectionView {
   @ApiProperty({ type: String, enum: OBJECTION_OUTCOMES, nullable: true }) outcome!: (typeof OBJECTION_OUTCOMES)[number] | null;
   /** It stands in the way: until it is dismissed, taken back, or said to be answered after it was upheld. */
   @ApiProperty() stands!: boolean;
+  /** The act that lodged it, for a reader who may take it back (`POST …/retraction`); null for everybody else. */
+  @ApiProperty({ type: String, format: 'uuid', nullable: true }) ownActId!: string | null;
 }
 
 export class ReturnView {

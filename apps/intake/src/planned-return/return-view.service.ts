@@ -10,6 +10,7 @@ import { notFound, seenCase } from '../act/roles-on-case.service.js';
 import { standingObjections } from '../clearance/clearance.js';
 import { factsOfTheirs, personOfTheirs } from '../facts/who-may-set.js';
 import { IdentityVault } from '../identity-vault/identity-vault.service.js';
+import { retractableBy } from '../retraction/retractable.service.js';
 import type { CaseStanding } from './case-standing.js';
 import { NAMES_AND_CONTACT, partsOf } from '../person/identity.js';
 import type { Identity } from '../person/identity.js';
@@ -60,12 +61,14 @@ export class ReturnViewService {
       await recordAudit(tx, look, now);
       const roles = right === 'person.export' ? ALL_THERE_IS : found.roles;
       const party = await partyView(tx, found.returnId, detail, roles);
+      const lodged = (detail?.objections ?? []).map(({ actId }) => actId);
+      const retractable = await retractableBy(tx, caller, found, lodged);
       const grounds = isShown('timeline.reasons-of-decisions', roles) ? (detail?.objections ?? []) : [];
       const papers = isShown('return.evidence-document', roles) ? (detail?.evidence ?? []) : [];
       const written = [...grounds, ...papers.map(({ evidenceId, document }) => ({ actId: evidenceId, sealed: document }))];
       const sealed = written.map(({ actId, sealed: text }) => ({ actId, sealed: text === null ? null : bytes(text) }));
       const viewWith = (texts: ReadonlyMap<string, ActText>): ReturnView => ({
-        ...view(standing, derived, detail, texts, roles),
+        ...view(standing, derived, detail, texts, { roles, retractable }),
         ...{ turn, yourTurn, party },
       });
       return { returnId: found.returnId, sealed, viewWith };
@@ -118,7 +121,7 @@ function view(
   derived: DerivedState,
   detail: DetailRow | undefined,
   texts: ReadonlyMap<string, ActText>,
-  roles: readonly Role[],
+  { roles, retractable }: { readonly roles: readonly Role[]; readonly retractable: readonly string[] },
 ): Omit<ReturnView, 'turn' | 'yourTurn' | 'party'> {
   const own = isShown('return.own-notes', roles);
   const facts = detail?.facts ?? {};
@@ -153,6 +156,7 @@ function view(
       lodgedAt: iso(new Date(lodgedAt)),
       grounds: texts.get(actId)?.reasons ?? null,
       stands: standingObjections(standing).some((objection) => objection.objectionId === objectionId),
+      ownActId: retractable.includes(actId) ? actId : null,
     })),
     externalReferences: own ? (detail?.references ?? []) : [],
     lateRefusalPossible: own && detail?.cutShort === true,

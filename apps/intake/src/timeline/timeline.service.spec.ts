@@ -15,6 +15,8 @@ test('tells who did what, when and what it changed, retractions both ways; each 
   await intake.act('olga.officer', file, 'decision', APPROVE);
   await intake.act('sara.senior', file, 'second-approval', { reasons: 'I read the file for myself and agree.' });
   const { body: objection } = await intake.act('mona.monitor', file, 'objections', { grounds: 'Threats that the file does not hold.' }, {});
+  const ownActOf = async (user: DemoUserName) => (await intake.get(user, `/api/returns/${file.caseRef}`)).body.objections[0].ownActId;
+  expect([await ownActOf('mona.monitor'), await ownActOf('selim.senior')]).toEqual([objection.actId, null]);
   await intake.act(
     'mona.monitor',
     file,
