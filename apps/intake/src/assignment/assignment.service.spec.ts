@@ -227,6 +227,7 @@ test('the new authority is told of what awaits an answer, and takes back what th
   await intake.get('oskar.officer', '/api/returns');
   const objection = await intake.act('mona.monitor', file, 'objections', { grounds: 'Hold this until we have spoken.' }, {});
   await intake.act('mona.monitor', file, 'stop', { reasons: 'Not at the shelter.', cause: 'person-missing' }, {});
+  await intake.act('mona.monitor', file, 'stop', { reasons: 'A court has ordered that she stays.' }, {});
   const wrong = await intake.act(
     'olga.officer',
     file,
@@ -241,6 +242,8 @@ test('the new authority is told of what awaits an answer, and takes back what th
       .flatMap((each) => (each['code'] === code && each['authority'] === authority ? [each['dedupeKey']] : []));
   await until(() => keysOf('AL-20', 'authority-south').length > 0);
   for (const code of ['AL-11', 'AL-20']) expect(keysOf(code, 'authority-south').sort()).toEqual(keysOf(code, 'authority-north').sort());
+  // She is on the way, against a stop that stands.
+  await until(() => keysOf('AL-36', 'authority-south').length === 1);
   const retract = (actId: string) =>
     intake.act('salma.senior', file, 'retraction', { actId, reason: 'wrong-case', explanation: REASONS }, {});
   expect((await retract(wrong.body.actId)).status).toBe(200);
