@@ -559,11 +559,22 @@ describe('an officer in the console', () => {
 
   inFullRun('records the consent without which no partner is asked for a paper', async () => {
     const { mesh } = consoles;
-    const caseRef = await registered(mesh, baselineCase(mesh));
+    const caseRef = await registered(mesh, baselineCase(mesh, { facts: { shareWithPartner: 'unknown' }, without: ['EV-17'] }));
     const wanted = { kinds: ['EV-04'], issuerRole: 'partner', email: 'desk@partner.example', language: 'en', dueOn: dayFrom(mesh, 7) };
     const ask = async () => (await mesh.send('olga.officer', 'post', `/api/returns/${caseRef}/evidence-requests`, wanted)).status;
     expect(await ask()).toBe(409);
     const page = await consoles.at('olga.officer', `/returns/${caseRef}`);
+    await page.getByRole('button', { name: /^Fit to travel/ }).click();
+    await page.getByRole('button', { name: /^Record: Certificate of fitness/ }).click();
+    const address = page.getByLabel('Their e-mail address at work');
+    await address.fill('ada@pract');
+    // The review of what she agrees to may be there before the page has looked.
+    await page.route(`**/api/returns/${caseRef}`, async (route) => {
+      const response = await route.fetch();
+      const found = (await response.json()) as { revision: number };
+      const unreviewed = found.revision > 1 ? { state: 'under-review', review: null, openSafeguards: [] } : {};
+      await route.fulfill({ response, json: { ...found, ...unreviewed } });
+    });
     await page.getByRole('button', { name: 'What the person agreed to' }).click();
     const consents = page.getByRole('region', { name: 'What the person agreed to' });
     await consents.getByRole('combobox').first().selectOption('sq');
@@ -571,6 +582,10 @@ describe('an officer in the console', () => {
     await consents.getByRole('button', { name: /^Agrees: Name and contact/ }).click();
     await consents.getByText(/^Given /).waitFor();
     expect(await ask()).toBe(201);
+    await page.getByText(saying('case:answer.under-review')).waitFor();
+    await page.unrouteAll({ behavior: 'ignoreErrors' });
+    await page.getByText(saying('case:answer.blocked')).waitFor();
+    expect(await address.inputValue({ timeout: 2_000 })).toBe('ada@pract');
   });
 
   inFullRun('tells the last looks apart, and is warned before one that failed is taken back', async () => {

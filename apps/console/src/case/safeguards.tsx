@@ -1,5 +1,7 @@
 import { Accordion, Group, Stack, Text, Title } from '@mantine/core';
+import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { isTypedAbout } from '../ui/kept.js';
 import { useTitles } from '../ui/titles.js';
 import { useWays } from './missing-papers.js';
 import type { OpenSafeguard, PlannedReturn } from './planned-return.js';
@@ -19,10 +21,17 @@ function Heading({ open }: { readonly open: OpenSafeguard }) {
   );
 }
 
+/** A revision has no review for a moment. Whoever is writing in a safeguard, and records a consent for it meanwhile, keeps the form. */
+function useReviewed({ caseRef, review, openSafeguards }: PlannedReturn): Pick<PlannedReturn, 'review' | 'openSafeguards'> {
+  const [last, setLast] = useState({ caseRef, review, openSafeguards });
+  if (review !== null && (review !== last.review || openSafeguards !== last.openSafeguards)) setLast({ caseRef, review, openSafeguards });
+  return review === null && last.caseRef === caseRef && isTypedAbout(caseRef) ? last : { review, openSafeguards };
+}
+
 /** Every safeguard that stands, the weightiest first; opened, it says what it asks, why, and the way to satisfy it. */
 export function Safeguards({ planned }: { readonly planned: PlannedReturn }) {
   const { t } = useTranslation(['case', 'officer']);
-  const { openSafeguards, review } = planned;
+  const { openSafeguards, review } = useReviewed(planned);
   const reasons = useReasonsBehind(planned);
   const { easiest } = useWays(planned);
   if (review === null) return null;
