@@ -9768,7 +9768,7 @@ export interface paths {
                         [name: string]: unknown;
                     };
                     content: {
-                        "application/json": components["schemas"]["ActAnswerDto"];
+                        "application/json": components["schemas"]["NotifiedAnswerDto"];
                     };
                 };
                 /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/nothing-to-tell`, `/problems/revision-changed`, `/problems/invalid-fields` */
@@ -15245,6 +15245,18 @@ export interface components {
             /** Format: uuid */
             noteId: string;
         };
+        NotifiedAnswerDto: {
+            /** Format: uuid */
+            caseRef: string;
+            revision: number;
+            /** @enum {string} */
+            state: "draft" | "closed" | "withdrawn" | "in-follow-up" | "arrived" | "departed" | "departed-outside" | "refused" | "suspended" | "approved" | "under-review" | "blocked" | "awaiting-support" | "ready-for-decision";
+            reasons: string[];
+            /** Format: uuid */
+            actId: string;
+            /** Format: date */
+            lastDayToObject: string | null;
+        };
         NotifiedDto: {
             /** Format: date-time */
             happenedAt?: string;
@@ -15295,6 +15307,8 @@ export interface components {
             /** @enum {string|null} */
             outcome: "upheld" | "partly-upheld" | "dismissed" | "answered" | "taken-back" | null;
             stands: boolean;
+            /** Format: uuid */
+            ownActId: string | null;
         };
         OfferedRequestDto: {
             /** Format: uuid */
@@ -16830,6 +16844,7 @@ export interface components {
         };
         TimelinePageDto: {
             entries: components["schemas"]["TimelineEntryDto"][];
+            retractable: string[];
             next: string | null;
         };
         ToldDto: {
@@ -16854,7 +16869,7 @@ export interface components {
         };
         TurnView: {
             /** @enum {string} */
-            about: "draft" | "review" | "suspended-by-order" | "earlier-file" | "halted" | "objection" | "child-along" | "admission-anew" | "another-partner" | "safeguard" | "other" | "support-planned" | "no-partner" | "support" | "decision" | "second-signature" | "decision-again" | "reconfirmation" | "approved" | "refused" | "on-the-way" | "follow-up" | "withdrawn" | "closed";
+            about: "draft" | "review" | "suspended-by-order" | "earlier-file" | "halted" | "objection" | "child-along" | "admission-anew" | "look-failed" | "another-partner" | "safeguard" | "other" | "support-planned" | "no-partner" | "support" | "decision" | "second-signature" | "decision-again" | "reconfirmation" | "approved" | "refused" | "on-the-way" | "follow-up" | "withdrawn" | "closed";
             /**
              * @description A role, an issuer of evidence who was asked or let into the case, `system` or `nobody`
              * @example officer
