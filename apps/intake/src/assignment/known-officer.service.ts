@@ -1,6 +1,7 @@
 import type { Tx } from '@safeguard/persistence';
 import { FieldProblems } from '@safeguard/platform';
-import { officersAmong } from './account.queries.js';
+import { equalStandIns, officersAmong } from './account.queries.js';
+import type { StandIn } from './account.queries.js';
 
 /** A case that is given to a mistyped id is nobody's turn. */
 export const UNKNOWN_OFFICER = {
@@ -18,4 +19,16 @@ export async function unknownOfficers(tx: Tx, organisation: string, userIds: rea
 /** 422 at `pointer` where there is one. */
 export async function refuseUnknownOfficers(tx: Tx, organisation: string, userIds: readonly string[], pointer: string): Promise<void> {
   if ((await unknownOfficers(tx, organisation, userIds)).length > 0) throw new FieldProblems([{ pointer, ...UNKNOWN_OFFICER }]);
+}
+
+export const UNEQUAL_DEPUTY = {
+  rule: 'deputy-unequal',
+  detail: 'must be another person of the authority and grade of the responsible officer, who has signed in',
+} as const;
+
+/** Those of these whose deputy may not stand in for their officer. */
+export async function unequalDeputies(tx: Tx, organisation: string, standIns: readonly StandIn[]): Promise<StandIn[]> {
+  if (standIns.length === 0) return [];
+  const equal = await equalStandIns(tx, organisation, standIns);
+  return standIns.filter(({ officer, deputy }) => !equal.some((each) => each.officer === officer && each.deputy === deputy));
 }

@@ -3,10 +3,11 @@ import { Injectable } from '@nestjs/common';
 import type { Caller } from '@safeguard/identity';
 import { Transactions } from '@safeguard/persistence';
 import { Clock, dayOf, newId, Problem } from '@safeguard/platform';
-import { UNKNOWN_OFFICER, unknownOfficers } from '../assignment/known-officer.service.js';
 import { IdentityVault } from '../identity-vault/identity-vault.service.js';
 import type { Job } from '../jobs/job.js';
 import { JobStore } from '../jobs/job-store.service.js';
+import type { ReturnInput } from '../planned-return/read-return.js';
+import { RegistrationService } from '../planned-return/registration.service.js';
 import { importRows } from './import-file.loader.js';
 import type { ImportRow } from './import-file.loader.js';
 import { keyText, knownKeys, recordRefusals, stageRows } from './import.queries.js';
@@ -45,7 +46,7 @@ export const differingFrom = (rowDigest: string | null | undefined): typeof CHAN
 
 interface ReadRow extends StagedRow {
   readonly rowDigest: string;
-  readonly officer: string | undefined;
+  readonly input: ReturnInput;
   /** Its numbers besides the one under which it is known. */
   readonly further: readonly RowKey[];
 }
@@ -64,6 +65,7 @@ export class ImportPreviewService {
   constructor(
     private readonly transactions: Transactions,
     private readonly jobs: JobStore,
+    private readonly registrations: RegistrationService,
     private readonly vault: IdentityVault,
     private readonly clock: Clock,
   ) {}
@@ -143,13 +145,13 @@ export class ImportPreviewService {
         const rowDigest = digestOf(canonical).slice(0, 40);
         const key = keyOf(input.externalReferences, source, rowDigest, reading.seen);
         if (key === undefined) {
-          refuse(row, [{ column: 'fileNumber', rule: 'duplicate-number', detail: 'another row of this file has the same number' }]);
+          refuse(row, [{ column: 'fileNumber', rule: 'duplicate-number', detail: 'this file has the same number twice' }]);
           continue;
         }
         const further = input.externalReferences.slice(1);
         const externalReferences = [{ ...key, rowDigest }, ...further];
         const sealed = this.vault.sealRow(jobKey, `job-row:${jobId}:${String(row)}`, { input: { ...input, externalReferences }, hints });
-        read.push({ row, ...key, sealed, rowDigest, further, officer: input.responsible.officer });
+        read.push({ row, ...key, sealed, rowDigest, further, input });
       }
       await this.transactions.run(caller, async (tx) => {
         await this.jobs.readOnIn(tx, jobId);
@@ -157,12 +159,19 @@ export class ImportPreviewService {
         // An import changes no case: passed as "on file already", an asylum claim made since, or another person, would be lost unseen.
         const changed = read.filter((row) => known.has(keyText(row)) && known.get(keyText(row)) !== row.rowDigest);
         for (const row of changed) refuse(row.row, [differingFrom(known.get(keyText(row)))]);
-        const taken = read.filter((row) => !known.has(keyText(row)) && row.further.some((key) => known.has(keyText(key))));
-        for (const { row } of taken) refuse(row, [TAKEN]);
-        const officers = read.flatMap(({ officer }) => officer ?? []);
-        const unknown = await unknownOfficers(tx, caller.organisation, officers);
-        const forNobody = read.filter((row) => !known.has(keyText(row)) && row.officer !== undefined && unknown.includes(row.officer));
-        for (const { row } of forNobody) refuse(row, [{ column: 'responsible/officer', ...UNKNOWN_OFFICER }]);
+        const fresh = read.filter((row) => !known.has(keyText(row)));
+        const foreseen = await this.registrations.foresee(
+          tx,
+          caller,
+          fresh.map(({ input }) => input),
+        );
+        for (const [index, { row, further }] of fresh.entries()) {
+          const cells = [
+            ...(further.some((key) => known.has(keyText(key))) ? [TAKEN] : []),
+            ...(foreseen[index] ?? []).map(({ pointer, rule, detail }) => ({ column: pointer.slice(1), rule, detail })),
+          ];
+          if (cells.length > 0) refuse(row, cells);
+        }
         const accepted = read.filter(({ row }) => !refusedRows.has(row));
         // Whoever is on file is not kept a second time: erased meanwhile, she would be shown here, and registered again.
         const staged = accepted.filter((row) => !known.has(keyText(row)));
@@ -188,7 +197,7 @@ function keyOf(references: readonly RowKey[], source: string, digest: string, se
   if (first !== undefined) {
     const key = { system: first.system === 'file' ? source : first.system, number: first.number };
     const numbers = [key, ...further].map(keyText);
-    if (numbers.some((number) => seen.has(number))) return undefined;
+    if (numbers.some((number, index) => seen.has(number) || numbers.indexOf(number) < index)) return undefined;
     for (const number of numbers) seen.set(number, 1);
     return key;
   }

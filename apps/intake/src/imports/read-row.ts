@@ -1,8 +1,7 @@
 import { refuseSeniorNotes } from '../evidence/read-evidence.js';
 import { FieldReading } from '../planned-return/field-reading.js';
-import { codedRecord, referredEvidence, statedPerson } from '../planned-return/new-registration.js';
+import { preparedRegistration } from '../planned-return/new-registration.js';
 import type { ReferredPerson } from '../planned-return/new-registration.js';
-import { prepareRevision } from '../planned-return/prepare-revision.js';
 import { readReturn, RETURN_FIELDS } from '../planned-return/read-return.js';
 import type { ReadingContext, ReturnInput } from '../planned-return/read-return.js';
 import { finishEvent, unkept } from './htcds-columns.js';
@@ -40,18 +39,9 @@ export const isBlank = (header: Header, cells: readonly string[]): boolean =>
 
 /** What would stop the registration itself: contradictions between the facts of the row. */
 function contradictions(input: ReturnInput, context: ReadingContext): CellProblem[] | undefined {
-  const persons = input.persons.map((person, index): ReferredPerson => ({ personRef: `row-${String(index)}`, input: person }));
-  const stated = {
-    facts: input.facts,
-    persons: persons.map(statedPerson),
-    companionsKnown: input.companionsKnown,
-    evidence: input.evidence.map(codedRecord),
-    travelWindow: input.travelWindow,
-    placesOfRisk: input.placesOfRisk.map(({ place }) => place),
-    today: context.today,
-    processStartedOn: context.today,
-  };
-  const problems = [...referredEvidence(input.evidence, persons).problems, ...prepareRevision(stated, stated).problems];
+  // A reference by which no paper of the row can name anybody.
+  const persons = input.persons.map((person, index): ReferredPerson => ({ personRef: `#${String(index)}`, input: person }));
+  const { problems } = preparedRegistration(input, persons, context.today);
   return problems.length === 0 ? undefined : problems.map(({ pointer, rule, detail }) => ({ column: pointer.slice(1), rule, detail }));
 }
 

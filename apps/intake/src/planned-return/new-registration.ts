@@ -2,6 +2,9 @@ import type { CodedPerson, EvidenceRecord, FieldProblem } from '@safeguard/contr
 import type { EvidenceInput } from '../evidence/read-evidence.js';
 import type { PersonStated } from '../facts/derived-facts.js';
 import type { PersonInput } from '../person/read-persons.js';
+import { prepareRevision } from './prepare-revision.js';
+import type { PreparedRevision } from './prepare-revision.js';
+import type { ReturnInput } from './read-return.js';
 
 /** A person of a request under the reference she has or was given. */
 export interface ReferredPerson {
@@ -58,6 +61,32 @@ export function codedRecord(record: EvidenceRecord): EvidenceRecord {
     ...(persons === undefined ? {} : { persons }),
     ...(writtenAt === undefined ? {} : { writtenAt }),
   };
+}
+
+/** The first revision of a return, with all that stops it and takes no database to see: the preview of a file asks the same. */
+export function preparedRegistration(
+  input: ReturnInput,
+  persons: readonly ReferredPerson[],
+  today: string,
+): { readonly prepared: PreparedRevision; readonly evidence: readonly EvidenceInput[]; readonly problems: readonly FieldProblem[] } {
+  const referred = referredEvidence(input.evidence, persons);
+  const stated = {
+    facts: input.facts,
+    persons: persons.map(statedPerson),
+    companionsKnown: input.companionsKnown,
+    evidence: referred.evidence.map(codedRecord),
+    travelWindow: input.travelWindow,
+    placesOfRisk: input.placesOfRisk.map(({ place }) => place),
+    today,
+    processStartedOn: today,
+  };
+  const { problems, revision } = prepareRevision(stated, stated);
+  const given = input.persons.flatMap(({ personRef }, index) =>
+    personRef === undefined
+      ? []
+      : [{ pointer: `/persons/${String(index)}/personRef`, rule: 'person-new', detail: 'is given by the system' }],
+  );
+  return { prepared: revision, evidence: referred.evidence, problems: [...referred.problems, ...given, ...problems] };
 }
 
 export interface PersonAnswer {

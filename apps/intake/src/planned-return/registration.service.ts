@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import type { FactsOnRecord, ReturnState } from '@safeguard/contracts';
+import type { FactsOnRecord, FieldProblem, ReturnState } from '@safeguard/contracts';
 import { rolesFor } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Outbox, runWithCauses } from '@safeguard/messaging';
@@ -7,8 +7,13 @@ import { answerKey, Batches, recordAudit, rememberAnswers, Transactions } from '
 import type { AnswerKey, AuditEntry, Outcome, Tx } from '@safeguard/persistence';
 import { Clock, dayOf, FieldProblems, newId, NotYours, Problem } from '@safeguard/platform';
 import { actingRole } from '../act/acting-role.js';
-import { refuseUnknownOfficers } from '../assignment/known-officer.service.js';
-import type { EvidenceInput } from '../evidence/read-evidence.js';
+import {
+  refuseUnknownOfficers,
+  UNEQUAL_DEPUTY,
+  unequalDeputies,
+  UNKNOWN_OFFICER,
+  unknownOfficers,
+} from '../assignment/known-officer.service.js';
 import { IdentityVault } from '../identity-vault/identity-vault.service.js';
 import type { CaseVault, NewCase } from '../identity-vault/identity-vault.service.js';
 import type { Hint } from '../imports/row-draft.js';
@@ -16,9 +21,8 @@ import { RelatedCasesService } from '../same-person/related-cases.service.js';
 import { registrationAlerts } from './case-alerts.js';
 import { newCaseStanding } from './case-standing.js';
 import { factsOnRecord } from './facts-on-record.js';
-import { codedRecord, personAnswers, referredEvidence, statedPerson } from './new-registration.js';
+import { codedRecord, personAnswers, preparedRegistration } from './new-registration.js';
 import type { PersonAnswer, ReferredPerson } from './new-registration.js';
-import { prepareRevision } from './prepare-revision.js';
 import type { PreparedRevision } from './prepare-revision.js';
 import type { ReturnInput } from './read-return.js';
 import { loggedRecord } from './recorded-digest.js';
@@ -70,6 +74,8 @@ interface Entry {
   readonly key: AnswerKey | undefined;
 }
 
+const UNKNOWN_PARTY = { pointer: '/party/partyId', rule: 'not-found', detail: 'is no party of your organisation' };
+
 /** Registers planned returns: the one way in, for requests, drafts and rows of files. */
 @Injectable()
 export class RegistrationService {
@@ -101,7 +107,8 @@ export class RegistrationService {
     const of = { returnId: draft?.returnId ?? newId(), revision: 1, actId: newId(), at };
     const caseRef = draft?.caseRef ?? newId();
     const persons = input.persons.map((person): ReferredPerson => ({ personRef: newId(), input: person }));
-    const { prepared, evidence } = preparedRegistration(input, persons, dayOf(at));
+    const { prepared, evidence, problems } = preparedRegistration(input, persons, dayOf(at));
+    if (problems.length > 0) throw new FieldProblems(problems.map((problem) => ({ ...problem, pointer: `#${problem.pointer}` })));
     const standing = newCaseStanding({
       returnId: of.returnId,
       caseRef,
@@ -150,7 +157,7 @@ export class RegistrationService {
           assigned: rows.assignments.map(({ kind, assignee, starts_on, ends_on }) => ({ kind, assignee, starts_on, ends_on })),
         },
       },
-      joins: input.party !== undefined && 'partyId' in input.party ? input.party.partyId : undefined,
+      joins: joinedBy(input),
       officer: input.responsible.officer,
       answer: { caseRef, revision: 1, state: derived.state, reasons: derived.reasons, persons: personAnswers(persons) },
     };
@@ -191,6 +198,28 @@ export class RegistrationService {
     );
   }
 
+  /** For each of these returns what `write` would refuse now of the party and the colleagues it names. Nothing is written. */
+  async foresee(tx: Tx, { organisation, userId }: Caller, inputs: readonly ReturnInput[]): Promise<FieldProblem[][]> {
+    const joins = inputs.flatMap((input) => joinedBy(input) ?? []);
+    const own = joins.length === 0 ? new Set() : await ownParties(tx, organisation, joins);
+    const officers = inputs.flatMap(({ responsible }) => responsible.officer ?? []);
+    const unknown = await unknownOfficers(tx, organisation, officers);
+    const standIns = inputs.map(({ responsible: { officer = userId, deputy } }) => deputy && { officer, deputy: deputy.user });
+    const unequal = await unequalDeputies(
+      tx,
+      organisation,
+      standIns.flatMap((each) => each ?? []),
+    );
+    return inputs.map((input, index) => {
+      const [partyId, { officer }, standIn] = [joinedBy(input), input.responsible, standIns[index]];
+      return [
+        ...(partyId === undefined || own.has(partyId) ? [] : [UNKNOWN_PARTY]),
+        ...(officer !== undefined && unknown.includes(officer) ? [{ pointer: '/responsible/officer', ...UNKNOWN_OFFICER }] : []),
+        ...(standIn !== undefined && unequal.includes(standIn) ? [{ pointer: '/responsible/deputy', ...UNEQUAL_DEPUTY }] : []),
+      ];
+    });
+  }
+
   /** What callers learn: also that a person has an earlier file, which only the database knows. */
   async answers(tx: Tx, registrations: readonly Registration[]): Promise<RegistrationAnswer[]> {
     const identified = registrations.filter(({ rows }) => rows.tokens.length > 0).map(({ returnId }) => returnId);
@@ -223,32 +252,7 @@ export class RegistrationService {
   }
 }
 
+const joinedBy = ({ party }: ReturnInput): string | undefined => (party !== undefined && 'partyId' in party ? party.partyId : undefined);
+
 const countryOf = ({ facts }: PreparedRevision): string | null =>
   typeof facts.destinationCountry === 'string' ? facts.destinationCountry : null;
-
-function preparedRegistration(
-  input: ReturnInput,
-  persons: readonly ReferredPerson[],
-  today: string,
-): { readonly prepared: PreparedRevision; readonly evidence: readonly EvidenceInput[] } {
-  const referred = referredEvidence(input.evidence, persons);
-  const stated = {
-    facts: input.facts,
-    persons: persons.map(statedPerson),
-    companionsKnown: input.companionsKnown,
-    evidence: referred.evidence.map(codedRecord),
-    travelWindow: input.travelWindow,
-    placesOfRisk: input.placesOfRisk.map(({ place }) => place),
-    today,
-    processStartedOn: today,
-  };
-  const { problems, revision } = prepareRevision(stated, stated);
-  const given = input.persons.flatMap(({ personRef }, index) =>
-    personRef === undefined
-      ? []
-      : [{ pointer: `/persons/${String(index)}/personRef`, rule: 'person-new', detail: 'is given by the system' }],
-  );
-  const all = [...referred.problems, ...given, ...problems];
-  if (all.length > 0) throw new FieldProblems(all.map((problem) => ({ ...problem, pointer: `#${problem.pointer}` })));
-  return { prepared: revision, evidence: referred.evidence };
-}
