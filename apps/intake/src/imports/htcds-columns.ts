@@ -90,8 +90,11 @@ const language: ReadCell = (row, cell, column) => {
   } else row.refuse(column, 'unknown-value', 'must be an ISO 639 code');
 };
 
-/** Where people write freely these are not Namibia and Norway: recruited there, nobody would be recruited where they are sent back to. */
-const NOT_AVAILABLE = /^(na|no)$/i;
+/**
+ * Where people write freely these may be "not available", "no", "no response" and "don't know". Taken for Namibia, Norway, Nauru and
+ * Denmark, they would show that somebody was not recruited where they are sent back to.
+ */
+const NOT_AVAILABLE = /^(na|no|nr|dk)$/i;
 
 /** A place named in words: kept where it is a country, else left to somebody who can ask. */
 const location =

@@ -422,8 +422,10 @@ test.each([
   expect(new Set(tables.flatMap((table) => [...table.values()]))).toEqual(new Set(FACTS[fact].values));
 });
 
-test('"NA" and "No" say that nothing is known: nobody was recruited in Namibia or Norway by them', () => {
+test('"NA", "No", "NR" and "DK" may say that nothing is known: nobody was recruited in a country by them', () => {
   const read = (place: string) => accepted(row({ vic_LocationOfRecruitment: place }));
-  for (const place of ['NA', 'No']) expect(read(place)).not.toHaveProperty('input.facts.traffickingPlaces');
+  for (const place of ['NA', 'No', 'NR', 'dk']) expect(read(place)).not.toHaveProperty('input.facts.traffickingPlaces');
   expect(read('Namibia')).toHaveProperty('input.facts.traffickingPlaces', [{ country: 'NA', stage: 'recruitment' }]);
+  // There they are among the publisher's choices.
+  expect(accepted(row({ prs_Citizenship: 'DK NR' }))).toHaveProperty('input.facts.nationalities', ['DK', 'NR']);
 });
