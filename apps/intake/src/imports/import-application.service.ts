@@ -13,6 +13,7 @@ import type { Registration } from '../planned-return/registration.service.js';
 import { differingFrom } from './import-preview.service.js';
 import { emptyRows, keyText, knownKeys, recordRefusals, waitingRows } from './import.queries.js';
 import type { WaitingRow } from './import.queries.js';
+import { withPassedOver } from './passed-over.js';
 import { WaitingRows } from './waiting-rows.service.js';
 
 const BATCH = 200;
@@ -120,7 +121,7 @@ export class ImportApplicationService {
       }
       const known = await knownKeys(tx, caller.organisation, rows);
       const fresh = rows.filter((row) => !known.has(keyText(row)));
-      await this.refuseChanged(tx, jobId, rows, known);
+      await this.passOver(tx, job, rows, known);
       const registrations: Registration[] = [];
       const ids = new Map<number, string>();
       for (const { row, input, hints } of await this.waiting.open(jobId, fresh)) {
@@ -139,25 +140,29 @@ export class ImportApplicationService {
     });
   }
 
-  /** Of rows whose number came onto the file since the preview: what says something else is not passed over in silence. */
-  private async refuseChanged(
+  /** Of rows whose number came onto the file since the preview: what says something else is refused, and none is passed over in silence. */
+  private async passOver(
     tx: Tx,
-    jobId: string,
+    { jobId, options }: Job,
     rows: readonly WaitingRow[],
     known: Awaited<ReturnType<typeof knownKeys>>,
   ): Promise<void> {
     const onFile = rows.filter((row) => known.has(keyText(row)));
+    if (onFile.length === 0) return;
     const digests = new Map(onFile.map((row) => [row.row, known.get(keyText(row))]));
-    const changed = (await this.waiting.open(jobId, onFile)).filter(
-      ({ row, input }) => input.externalReferences[0]?.rowDigest !== digests.get(row),
-    );
-    if (changed.length === 0) return;
+    const opened = await this.waiting.open(jobId, onFile);
+    const changed = opened.filter(({ row, input }) => input.externalReferences[0]?.rowDigest !== digests.get(row));
     await recordRefusals(
       tx,
       jobId,
       changed.map(({ row }) => ({ ...differingFrom(digests.get(row)), row, ordinal: 0 })),
     );
-    await this.jobs.changeIn(tx, jobId, { refused: changed.length, accepted: -changed.length });
+    await this.jobs.changeIn(tx, jobId, {
+      refused: changed.length,
+      accepted: -changed.length,
+      known: opened.length - changed.length,
+      options: { ...options, warnings: withPassedOver(options.warnings ?? [], opened) },
+    });
   }
 
   private async refuse(tx: Tx, jobId: string, { row }: WaitingRow, error: unknown): Promise<void> {

@@ -12,6 +12,7 @@ import { importRows } from './import-file.loader.js';
 import type { ImportRow } from './import-file.loader.js';
 import { keyText, knownKeys, recordRefusals, stageRows } from './import.queries.js';
 import type { RefusedCell, RowKey, StagedRow } from './import.queries.js';
+import { withPassedOver } from './passed-over.js';
 import { RefusedFile } from './refused-file.js';
 
 export interface Upload {
@@ -55,7 +56,7 @@ interface ReadRow extends StagedRow {
 interface Reading {
   readonly batch: ImportRow[];
   readonly seen: Map<string, number>;
-  readonly warnings: string[];
+  warnings: string[];
   rows: number;
 }
 
@@ -175,6 +176,10 @@ export class ImportPreviewService {
         const accepted = read.filter(({ row }) => !refusedRows.has(row));
         // Whoever is on file is not kept a second time: erased meanwhile, she would be shown here, and registered again.
         const staged = accepted.filter((row) => !known.has(keyText(row)));
+        reading.warnings = withPassedOver(
+          reading.warnings,
+          accepted.filter((row) => known.has(keyText(row))),
+        );
         await stageRows(tx, jobId, staged);
         await recordRefusals(tx, jobId, refused);
         await this.jobs.changeIn(tx, jobId, {

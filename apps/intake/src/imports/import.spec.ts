@@ -178,6 +178,22 @@ test('re-sending the same file creates nothing twice, with and without file numb
   expect((await ended(job.jobId)).rows).toMatchObject({ known: 5, applied: 1 });
 });
 
+test('who may be somebody else than the row on file is not passed over in silence, in the preview or after it', async () => {
+  const previewed = async (id: string, born = '') => {
+    const file = `ID,prs_FirstName,prs_SecondName,prs_Birthdate\n1,Eve,Unnumbered,1990-01-02\n${id},Joy,,${born}\n`;
+    return (await upload(file, 'text/csv', { source: 'unnumbered' })).body;
+  };
+  const unread = 'not understood and not read: ID';
+  const told = { rows: { known: 2, applied: 0 }, warnings: [unread, expect.stringMatching(/another source. The first is row 3$/)] };
+  const [first, beside] = [await previewed('2'), await previewed('3')];
+  await apply(first.jobId);
+  expect(await ended(first.jobId)).toMatchObject({ rows: { applied: 2 }, warnings: [unread] });
+  expect(await previewed('4')).toMatchObject(told);
+  expect(await previewed('4', '2001')).toMatchObject({ rows: { known: 1 }, warnings: [unread] });
+  await apply(beside.jobId);
+  expect(await ended(beside.jobId)).toMatchObject(told);
+});
+
 test('a known number that says something else now is refused by its row, not passed as on file', async () => {
   const register = (status: string) => `fileNumber,asylumStatus\n17,${status}\n18,none\n`;
   const { body: first } = await upload(register('none'), 'text/csv', { source: 'weekly' });
