@@ -9,14 +9,12 @@ export interface SealedIdentity {
   readonly formerTokens: readonly Buffer[];
 }
 
+const SEALED = 'return_id AS "returnId", person_ref AS "personRef", sealed, former_tokens AS "formerTokens"';
 const BEFORE_ALL = '00000000-0000-0000-0000-000000000000';
 
 /** Everybody on the next `returns` returns, in their order; nobody while the index is there. */
 export function identitiesToIndex(tx: Tx, after: string | undefined, returns: number): Promise<SealedIdentity[]> {
-  return tx.query<SealedIdentity[]>(
-    'SELECT return_id AS "returnId", person_ref AS "personRef", sealed, former_tokens AS "formerTokens" FROM identities_to_index($1, $2)',
-    [after ?? BEFORE_ALL, returns],
-  );
+  return tx.query<SealedIdentity[]>(`SELECT ${SEALED} FROM identities_to_index($1, $2)`, [after ?? BEFORE_ALL, returns]);
 }
 
 export async function restoreTokens(
@@ -24,4 +22,18 @@ export async function restoreTokens(
   tokens: readonly (SearchToken & Pick<SealedIdentity, 'returnId' | 'personRef'>)[],
 ): Promise<void> {
   await tx.query('SELECT restore_tokens($1)', [JSON.stringify(tokens)]);
+}
+
+/** The next of those whose tokens were made by an earlier way of comparing names. */
+export function identitiesToCatchUp(tx: Tx, most: number): Promise<SealedIdentity[]> {
+  return tx.query<SealedIdentity[]>(`SELECT ${SEALED} FROM identities_to_catch_up($1)`, [most]);
+}
+
+/** These persons are done, with or without a token; files that turn out to be of one person are linked, and halted. */
+export async function catchUpTokens(
+  tx: Tx,
+  personRefs: readonly string[],
+  tokens: readonly (SearchToken & Pick<SealedIdentity, 'personRef'>)[],
+): Promise<void> {
+  await tx.query('SELECT catch_up_tokens($1, $2)', [personRefs, JSON.stringify(tokens)]);
 }

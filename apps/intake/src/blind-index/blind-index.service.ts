@@ -6,10 +6,11 @@ import { IdentityVault } from '../identity-vault/identity-vault.service.js';
 import type { CaseVault } from '../identity-vault/identity-vault.service.js';
 import type { SearchToken } from '../identity-vault/search-words.js';
 import { isUnreadable } from '../key-store/key-store.service.js';
-import { identitiesToIndex, restoreTokens } from './blind-index.queries.js';
+import { catchUpTokens, identitiesToCatchUp, identitiesToIndex, restoreTokens } from './blind-index.queries.js';
 import type { SealedIdentity } from './blind-index.queries.js';
 
 const RETURNS_AT_ONCE = 500;
+const PERSONS_AT_ONCE = 200;
 
 /** null where a key is gone for good or damaged; what is only away for now still fails. */
 async function ifReadable<T>(open: () => T | Promise<T>): Promise<T | null> {
@@ -21,7 +22,7 @@ async function ifReadable<T>(open: () => T | Promise<T>): Promise<T | null> {
   }
 }
 
-/** Makes the blind index anew where the database was restored from a dump without it (ADR 0025). */
+/** Makes the blind index anew where the database was restored from a dump without it (ADR 0025), and adds to it after an upgrade. */
 @Injectable()
 export class BlindIndexService implements OnModuleInit {
   private readonly logger = new Logger('BlindIndex');
@@ -37,6 +38,23 @@ export class BlindIndexService implements OnModuleInit {
     if (count.persons > 0) this.logger.warn(count, 'the blind index was missing, and is made anew from the sealed identities');
     if (count.unreadable > 0)
       this.logger.error(count, 'persons without a key are not in the blind index: erased, or the key store is too old');
+  }
+
+  /** One portion of those who were on file before names were compared as they are now; says how many. */
+  catchUp(): Promise<number> {
+    return this.transactions.run(SYSTEM, async (tx) => {
+      const rows = await identitiesToCatchUp(tx, PERSONS_AT_ONCE);
+      if (rows.length === 0) return 0;
+      const opened = await this.tokensOf(rows);
+      const unreadable = opened.filter((tokens) => tokens === null).length;
+      if (unreadable > 0) this.logger.warn({ unreadable }, 'persons without a key are found as before, and not by a joined name');
+      await catchUpTokens(
+        tx,
+        rows.map(({ personRef }) => personRef),
+        rows.flatMap(({ personRef }, index) => (opened[index] ?? []).map((token) => ({ ...token, personRef }))),
+      );
+      return rows.length;
+    });
   }
 
   private async restore(tx: Tx): Promise<{ readonly persons: number; readonly unreadable: number }> {

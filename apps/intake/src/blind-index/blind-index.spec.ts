@@ -1,10 +1,11 @@
 import { readFileSync } from 'node:fs';
-import { dumpOf } from '@safeguard/testing';
+import { dumpOf, until } from '@safeguard/testing';
 import pg from 'pg';
 import { ActingIntake, REFUSE } from '../../test/acting-intake.js';
 import type { CaseFile } from '../../test/case-file.js';
 import { IdentityVault } from '../identity-vault/identity-vault.service.js';
 import { KeyStore } from '../key-store/key-store.service.js';
+import { JoinedNames1776200000100 } from '../migrations/1776200000100-joined-names.js';
 import { BlindIndexService } from './blind-index.service.js';
 
 let intake: ActingIntake;
@@ -65,11 +66,43 @@ test('after the restore of such a dump everybody is known again, by what was cor
   expect((await register(person)).warnings).toEqual(['same-person']);
 });
 
+test('a name that is joined on one file and split on another halts the later one, also where both were there before the upgrade', async () => {
+  const called = (full: string) => ({ names: [{ full }], birthDate: '1988-07-08' });
+  const split = await register(called('Abdul Rahman Khan'));
+  expect((await intake.act('omar.officer', split, 'decision', REFUSE)).status).toBe(200);
+  const vault = intake.app.get(IdentityVault);
+  const ofWords = ['Abdul Rahman', 'Abdul Khan', 'Rahman Khan'].flatMap((two) => vault.searchTokens(called(two)).map(({ token }) => token));
+  await intake.outside.query('DELETE FROM person_token WHERE person_ref = $1 AND token <> ALL ($2)', [
+    split.persons[0]?.personRef,
+    ofWords,
+  ]);
+  const joined = await register(called('Abdulrahman Khan'));
+  expect(joined.warnings).toBeUndefined();
+  const before = await tokens();
+
+  const [upgrade, db] = [new JoinedNames1776200000100(), intake.outside as never];
+  await upgrade.down(db);
+  await upgrade.up(db);
+  await until(
+    async () => (await intake.app.get(BlindIndexService).catchUp()) === 0 && (await rows('SELECT FROM person_to_index')).length === 0,
+  );
+  const { relatedFiles } = (await intake.get('sara.senior', `/api/returns/${joined.caseRef}`)).body;
+  expect(relatedFiles).toEqual([expect.objectContaining({ caseRef: split.caseRef, outcome: 'refused', named: false })]);
+  expect(await rows(`SELECT cause FROM stop JOIN planned_return USING (return_id) WHERE case_ref = '${joined.caseRef}'`)).toEqual([
+    { cause: 'same-person' },
+  ]);
+  // Of whoever has no key any more too.
+  expect(await tokens()).toEqual(expect.arrayContaining(before));
+  await register(called('Mary-Jane Smith'));
+  expect((await register(called('Maryjane Smith'))).warnings).toEqual(['same-person']);
+});
+
 test('while the index is there the worker reads no identity and adds no token', async () => {
   await register(named('Kept', '1994-05-06'));
   await rows('BEGIN');
   await rows('SET LOCAL ROLE intake_worker');
   expect(await rows(`SELECT FROM identities_to_index('00000000-0000-0000-0000-000000000000', 10)`)).toEqual([]);
+  expect(await rows('SELECT FROM identities_to_catch_up(10)')).toEqual([]);
   await expect(rows(`SELECT restore_tokens('[]')`)).rejects.toThrow('The blind index is there');
   await rows('ROLLBACK');
 });

@@ -28,8 +28,18 @@ export function soundOf(word: string): string {
   return consonants.length >= 2 ? consonants : once(plain.replace(/[aeiouyjw]+/g, 'a'));
 }
 
-/** The words of a name as they are compared, each once. Digits are no part of a name, nor a way to hide one. */
-export function soundsOf({ given, family, full }: { readonly given?: string; readonly family?: string; readonly full?: string }): string[] {
-  const words = inLatin([given, family, full].join(' ')).replace(/\d+/g, '').split(' ');
-  return [...new Set(words.filter((word) => word !== '').map(soundOf))];
+export interface Name {
+  readonly given?: string;
+  readonly family?: string;
+  readonly full?: string;
 }
+
+/** Digits are no part of a name, nor a way to hide one. */
+export const wordsIn = ({ given, family, full }: Name): string[] =>
+  inLatin([given, family, full].join(' '))
+    .replace(/\d+/g, '')
+    .split(' ')
+    .filter((word) => word !== '');
+
+/** The words of a name as they are compared, each once. */
+export const soundsOf = (name: Name): string[] => [...new Set(wordsIn(name).map(soundOf))];

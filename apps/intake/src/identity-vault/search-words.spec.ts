@@ -39,28 +39,40 @@ test('the same person is told by names with the year of birth, or by a number; n
   const identifying = (of: Parameters<typeof searchCompounds>[0]): string[] =>
     searchCompounds(of).flatMap((compound) => (compound.identifying ? [compound.text] : []));
   expect(identifying({ names: identity.names })).toEqual([]);
-  expect(identifying(identity)).toHaveLength(4);
-  expect(identifying({ ...identity, birthDate: '1990', numbers: [] })).toEqual(identifying({ ...identity, numbers: [] }));
+  // Three pairs of words, two with a joined one, and the number; by the day, all of it as a single name.
+  expect(identifying(identity)).toHaveLength(7);
+  expect(identifying({ ...identity, birthDate: '1990', numbers: [] })).toEqual(identifying({ ...identity, numbers: [] }).slice(0, -1));
   expect(identifying({ numbers: [{ kind: 'file', number: '17' }] })).toEqual([]);
 });
 
-test('a name that is joined here and split there is known where both ways are on record', () => {
-  const of = (...names: string[]): string[] =>
-    searchCompounds({ names: names.map((full) => ({ full })), birthDate: '1990' }).flatMap((one) => (one.identifying ? [one.text] : []));
-  const meets = (...names: string[]): boolean => of(...names).some((text) => of('Abdulrahman Khan').includes(text));
-  expect([meets('Abdul Rahman Khan'), meets('Abdul Rahman Khan', 'Abdelrahman Khan')]).toEqual([false, true]);
+test.each([
+  ['Abdul Rahman Khan', 'Abdulrahman Khan', true],
+  ['Abd al-Rahman Ali Khan', 'Khan Abdelrahman', true],
+  ['Abdul Rahman Al Masri', 'Abdulrahman Almasri', true],
+  ['Abdul Karim Abdul Rahman', 'Abdulkarim Abdulrahman', true],
+  ['Abdul Rahman', 'Abdulrahman', true],
+  ['Mary-Jane Smith', 'Maryjane Smith', true],
+  ['Ana Maria Rosa Teresa Lopez de la Cruz', 'Anamaria Delacruz', true],
+  ['عبد الرحمن خالد', 'Abdulrahman Khaled', true],
+  ['Abdul Rahman Khan', 'Abdulrahman Malik', false],
+  ['Abdul Rahman Khan', 'Abdulrahman', false],
+  ['Abdul Rahman Khan', 'Abdulkarim Khan', false],
+])('joined here and split there, %s is %s: %s', (one, other, isSame) => {
+  const of = (full: string) => searchCompounds({ names: [{ full }], birthDate: '1990-02-03' });
+  const meets = of(one).some(({ text, identifying }) => identifying && of(other).some((each) => each.text === text));
+  const isFound = (query: string, full: string) => of(full).some(({ text }) => queryCompounds(query).includes(text));
+  expect([meets, isFound(one, other), isFound(other, one)]).toEqual([isSame, isSame, isSame]);
 });
 
 test('a single name is told by the day of birth, and finds whoever has no other; with a year alone it may be anybody’s of that year', () => {
   for (const full of ['Sukarno', 'Mohammed Muhammad']) {
+    // Two words are a single name when they are joined, too.
+    const each = (text: RegExp): unknown[] => full.split(' ').map(() => expect.stringMatching(text) as unknown);
     const of = (birthDate?: string) => searchCompounds({ names: [{ full }], ...(birthDate === undefined ? {} : { birthDate }) });
     const texts = (kind: 'identifying' | 'undated', birthDate?: string) => of(birthDate).flatMap((one) => (one[kind] ? [one.text] : []));
-    expect([texts('identifying', '1990-02-03'), texts('undated', '1990-02-03')]).toEqual([
-      [expect.stringMatching(/^born:\S+:1990-02-03$/)],
-      [],
-    ]);
-    expect([texts('identifying', '1990'), texts('undated', '1990')]).toEqual([[], [expect.stringMatching(/^born:\S+:1990$/)]]);
-    expect([texts('identifying'), texts('undated')]).toEqual([[], [expect.stringMatching(/^name:\S+$/)]]);
+    expect([texts('identifying', '1990-02-03'), texts('undated', '1990-02-03')]).toEqual([each(/^born:\S+:1990-02-03$/), []]);
+    expect([texts('identifying', '1990'), texts('undated', '1990')]).toEqual([[], each(/^born:\S+:1990$/)]);
+    expect([texts('identifying'), texts('undated')]).toEqual([[], each(/^name:\S+$/)]);
     expect(queryCompounds(full).every((compound) => of('1990').some(({ text }) => text === compound))).toBe(true);
   }
 });

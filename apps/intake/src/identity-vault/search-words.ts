@@ -1,5 +1,6 @@
 import type { Identity } from '../person/identity.js';
-import { inLatin, MOST_NAME_WORDS, soundsOf } from './name-sounds.js';
+import { inLatin, MOST_NAME_WORDS, soundOf, wordsIn } from './name-sounds.js';
+import type { Name } from './name-sounds.js';
 
 /** A compound of the blind index as it is stored. */
 export interface SearchToken extends Omit<Compound, 'text'> {
@@ -21,8 +22,33 @@ const DAY = /\b(\d{4})-\d{2}-\d{2}\b/;
 const pairsOf = (sounds: readonly string[]): string[] =>
   sounds.flatMap((first, index) => sounds.slice(index + 1).map((second) => [first, second].sort().join(' ')));
 
+/** Abd al Rahman, de la Cruz. */
+const MOST_JOINED = 3;
+
+/**
+ * What the name is found by where neighbours are written as one word (Abdul Rahman Al Masri, Abdulrahman Almasri). Of a long name at its
+ * beginning and its end only, which shorter forms keep: all its words would give hundreds of keys.
+ */
+function joinedKeys(all: readonly string[], sounds: readonly string[]): string[] {
+  const words = all.length > 2 * MOST_JOINED ? [...all.slice(0, MOST_JOINED), ...all.slice(-MOST_JOINED)] : all;
+  const runs = words.flatMap((_, from) =>
+    words.slice(from, from + MOST_JOINED).map((_word, more) => {
+      const parts = words.slice(from, from + more + 1);
+      return { from, to: from + more, parts: parts.map(soundOf), sound: soundOf(parts.join('')) };
+    }),
+  );
+  return runs.flatMap(({ to, parts, sound }) => [
+    ...(sounds.every((each) => parts.includes(each)) ? [sound] : []),
+    ...runs.flatMap((next) => (next.from > to && next.sound !== sound ? pairsOf([sound, next.sound]) : [])),
+  ]);
+}
+
 /** What a name is found by: every two of its words, or the only one of somebody who has no other, or none that sounds different. */
-const keysOf = (sounds: readonly string[]): readonly string[] => (sounds.length === 1 ? sounds : pairsOf(sounds));
+function keysOf(name: Name): string[] {
+  const words = wordsIn(name);
+  const sounds = [...new Set(words.map(soundOf))].slice(0, MOST_NAME_WORDS);
+  return [...new Set([...(sounds.length === 1 ? sounds : pairsOf(sounds)), ...joinedKeys(words, sounds)])];
+}
 
 const numberText = (number: string): string => `number:${inLatin(number).replaceAll(' ', '')}`;
 
@@ -31,7 +57,7 @@ const isIdentifying = (text: string): boolean => text.length >= 'number:'.length
 
 /** Never one word of several: the most frequent names would show through the index. And never a part of them: what is left out finds nobody. */
 export function searchCompounds(identity: Identity): Compound[] {
-  const keys = [...new Set((identity.names ?? []).flatMap((name) => keysOf(soundsOf(name))))];
+  const keys = [...new Set((identity.names ?? []).flatMap(keysOf))];
   const single = keys.filter((key) => !key.includes(' '));
   const year = identity.birthDate?.slice(0, 4);
   const day = identity.birthDate?.length === 10 ? identity.birthDate : undefined;
@@ -61,7 +87,7 @@ export function searchCompounds(identity: Identity): Compound[] {
  */
 export function queryCompounds(text: string): string[] {
   const day = DAY.exec(text);
-  const keys = keysOf(soundsOf({ full: text }).slice(0, MOST_NAME_WORDS));
+  const keys = keysOf({ full: text });
   if (day !== null) return keys.length === 0 ? [`birth:${day[0]}`] : keys.map((key) => `born:${key}:${day[1] ?? ''}`);
   return [...(/\p{N}/u.test(text) ? [numberText(text)] : []), ...keys.map((key) => `name:${key}`)];
 }

@@ -191,6 +191,7 @@ import { WhyLinksEnded1776100000200 } from './1776100000200-why-links-ended.js';
 import { NotErasedWhenRemoved1776100000300 } from './1776100000300-not-erased-when-removed.js';
 import { FailedLookStands1776300000000 } from './1776300000000-failed-look-stands.js';
 import { ToldWhileReviewed1776300000100 } from './1776300000100-told-while-reviewed.js';
+import { JoinedNames1776200000100 } from './1776200000100-joined-names.js';
 
 /** Intake's schema, oldest first. */
 
@@ -385,6 +386,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   NotErasedWhenRemoved1776100000300,
   FailedLookStands1776300000000,
   ToldWhileReviewed1776300000100,
+  JoinedNames1776200000100,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),
