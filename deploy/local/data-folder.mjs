@@ -66,7 +66,7 @@ export function secretsOf(layout) {
     }
   }
   makeAuditKeys(layout.secrets);
-  // Data from before the gateway kept a record has no key of it. In the place of a lost one it signs nothing, and its log says so.
+  // Data from before the gateway kept a record has no key of it. With one in the place of a lost one it does not start, and says so.
   makeAuditKey(auditKeyFile(layout.secrets, 'gateway'));
   // The key of sessions, lost, signs everybody out and no more.
   for (const file of [layout.personKeyFile, layout.issuerKeyFile, layout.sessionKeyFile])

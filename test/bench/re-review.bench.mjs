@@ -74,8 +74,7 @@ async function untilReady(address, child) {
 
 function startService({ databaseUrl: url, amqpUrl, issuers, folder }) {
   const output = openSync(join(folder, 'country-risk.log'), 'a');
-  const auditKeyFile = join(folder, 'audit.key');
-  writeFileSync(auditKeyFile, generateKeyPairSync('ed25519').privateKey.export({ type: 'pkcs8', format: 'pem' }), { mode: 0o600 });
+  const auditKeyFile = lasting('audit.key', () => generateKeyPairSync('ed25519').privateKey.export({ type: 'pkcs8', format: 'pem' }));
   return spawn(process.execPath, [...ROOM, ...PROFILE, 'dist/apps/country-risk/src/main.js'], {
     cwd: REPOSITORY,
     env: { ...process.env, ...NODE_MEMORY_ENV, PORT: String(port), LOG_LEVEL: 'warn', DATABASE_URL: url, AMQP_URL: amqpUrl, OIDC_ISSUERS: JSON.stringify(issuers), AUDIT_KEY_FILE: auditKeyFile, COUNTRY_RISK_SWEEP_MS: '500' }, // prettier-ignore

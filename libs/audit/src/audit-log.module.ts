@@ -67,7 +67,7 @@ export class AuditLogModule {
           inject: [transactionsToken(sequencer), KEYS],
           useFactory: async (transactions: Transactions, keys: LogKeys) => {
             const numbering = new Sequencer(transactions, keys);
-            await numbering.requireSameName();
+            await numbering.requireOwnLog(words(config.AUDIT_LOST_KEYS));
             return numbering;
           },
         },

@@ -1,3 +1,5 @@
+import { generateKeyPairSync } from 'node:crypto';
+import { readFileSync, writeFileSync } from 'node:fs';
 import type { NestFastifyApplication } from '@nestjs/platform-fastify';
 import { Module } from '@nestjs/common';
 import { IdentityModule } from '@safeguard/identity';
@@ -20,12 +22,12 @@ describe('the audit log over HTTP', () => {
   let issuer: TestIssuer;
   let app: NestFastifyApplication;
 
-  beforeAll(async () => {
-    [ground, issuer] = await Promise.all([LogGround.start(), testIssuer()]);
+  function serviceWith(settings: Partial<AuditLogConfig> = {}): Promise<NestFastifyApplication> {
     const config = Object.assign(new AuditLogConfig(), {
       AUDIT_KEY_FILE: testAuditKeyFile(),
       AUDIT_ORIGIN: ORIGIN.replace('/notification', ''),
       AUDIT_EVERY_MS: 0,
+      ...settings,
     });
     @Module({
       imports: [
@@ -35,7 +37,12 @@ describe('the audit log over HTTP', () => {
       ],
     })
     class LogOnly {}
-    app = await createService({ name: 'log-only', module: LogOnly });
+    return createService({ name: 'log-only', module: LogOnly });
+  }
+
+  beforeAll(async () => {
+    [ground, issuer] = await Promise.all([LogGround.start(), testIssuer()]);
+    app = await serviceWith();
     await app.listen(0, '127.0.0.1');
     await ground.record(600);
     await app.get(AuditLogWorker).runDue();
@@ -52,6 +59,19 @@ describe('the audit log over HTTP', () => {
     request(app.getHttpServer())
       .get(`${PREFIX}/${path}`)
       .set('authorization', `Bearer ${await token(role)}`);
+
+  test('no service starts with a key that did not sign its log, unless that one stands behind it or is said to be lost', async () => {
+    const [wrong, rotated] = [`${testAuditKeyFile()}.wrong`, `${testAuditKeyFile()}.rotated`];
+    const pem = generateKeyPairSync('ed25519').privateKey.export({ type: 'pkcs8', format: 'pem' }).toString();
+    writeFileSync(wrong, pem);
+    writeFileSync(rotated, pem + readFileSync(testAuditKeyFile(), 'utf8'));
+    const id = ground.keys.verifiers[0].keyId.toString('hex');
+    await expect(serviceWith({ AUDIT_KEY_FILE: wrong, AUDIT_LOST_KEYS: '00000000' })).rejects.toThrow(
+      `lacks the key ${id} that last signed`,
+    );
+    for (const settings of [{ AUDIT_KEY_FILE: rotated }, { AUDIT_KEY_FILE: wrong, AUDIT_LOST_KEYS: `00000000 ${id}` }])
+      await (await serviceWith(settings)).close();
+  });
 
   test('a checkpoint is text, a tile bytes, each where and as the specification says', async () => {
     const checkpoint = await get('checkpoint');

@@ -4,7 +4,7 @@ import { EMPTY_ROOT, leafHash } from '../merkle/hash.js';
 import type { TreeHead } from '../merkle/proof.js';
 import { hashesAt, hashesOf, TILE_WIDTH, tileAt } from '../merkle/tile.js';
 import { checkpointText } from '../note/checkpoint.js';
-import { isSigned, parseNote, signText, writeNote } from '../note/note.js';
+import { isBy, isSigned, parseNote, signText, writeNote } from '../note/note.js';
 import { appendToLog, countLeaves, latestCheckpoint, pendingEntries, readTiles, tryLockLog } from './audit-log.queries.js';
 import type { CheckpointRow } from './audit-log.queries.js';
 import { entryBytes } from './entry-bytes.js';
@@ -51,13 +51,24 @@ export class Sequencer {
     });
   }
 
-  /** Throws where the log goes by another name than is configured: acts would be taken, and none of them numbered or signed. */
-  async requireSameName(): Promise<void> {
+  /**
+   * Throws where the log goes by another name than is configured, or was last signed by a key that is not here: acts would be taken, and
+   * none of them numbered or signed. `lost`: ids of keys that are gone for good, for which no stop or objection is kept waiting.
+   */
+  async requireOwnLog(lost: readonly string[] = []): Promise<void> {
     // A database that is away is waited for by whoever needs it.
     const head = await this.transactions.run(SYSTEM, latestCheckpoint).catch(() => undefined);
     const origin = head?.note.split('\n', 1)[0] ?? this.keys.origin;
     if (origin !== this.keys.origin)
       throw new Error(`AUDIT_ORIGIN would rename the audit log ${origin}: set it back to what that begins with`);
+    const [signature] = parseNote(head?.note ?? '')?.signatures ?? [];
+    if (signature === undefined || this.keys.verifiers.some((key) => isBy(signature, key))) return;
+    const id = signature.keyId.toString('hex');
+    if (lost.includes(id)) return;
+    throw new Error(
+      `AUDIT_KEY_FILE lacks the key ${id} that last signed the audit log ${origin}: restore it, behind a new one if you rotate. ` +
+        `If it is lost for good, AUDIT_LOST_KEYS=${id} lets the service run, and nothing is signed any more`,
+    );
   }
 
   private async frontierAt(tx: Tx, { size, root }: TreeHead): Promise<Frontier> {

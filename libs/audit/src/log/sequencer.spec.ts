@@ -168,8 +168,8 @@ describe('Sequencer', () => {
     await log.outside.query('UPDATE audit_checkpoint SET note = $1 WHERE size = (SELECT max(size) FROM audit_checkpoint)', [note]);
     const another = new Sequencer(log.transactions, { ...log.keys, origin: 'another.example' });
     await expect(another.sequence()).rejects.toThrow('not signed by a key');
-    await expect(another.requireSameName()).rejects.toThrow(`AUDIT_ORIGIN would rename the audit log ${log.keys.origin}`);
-    await new Sequencer(log.transactions, log.keys).requireSameName();
+    await expect(another.requireOwnLog()).rejects.toThrow(`AUDIT_ORIGIN would rename the audit log ${log.keys.origin}`);
+    await new Sequencer(log.transactions, log.keys).requireOwnLog();
     await tampered(`DELETE FROM audit_leaf WHERE leaf_index = ${last}`, 'does not end where its last checkpoint does');
   });
 });
