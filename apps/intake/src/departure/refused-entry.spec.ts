@@ -5,6 +5,7 @@ import { act, addPaper, addPerson, becomes, insertApproval, OLGA, OMAR, revise }
 import type { CaseFile } from '../../test/case-file.js';
 import { AdmittedAnew1770900000100 } from '../migrations/1770900000100-admitted-anew.js';
 import { CheckedBeforeTheRefusal1772000000010 } from '../migrations/1772000000010-checked-before-the-refusal.js';
+import { FailedLookStands1776300000000 } from '../migrations/1776300000000-failed-look-stands.js';
 import { AgeingWorker } from '../planned-return/ageing.worker.js';
 
 let intake: ActingIntake;
@@ -360,22 +361,31 @@ test.each([
   expect((await guarded(file)).includes('admission-anew')).toBe(isAsked);
 });
 
+/** Does `work` in the schema of the time when a refused entry disproved nothing, and upgrades. */
+async function beforeTheUpgrade<T>(work: () => Promise<T>): Promise<T> {
+  const owner = (await intake.connectionOfOwner()) as never;
+  // The later one changes the same lines.
+  const migrations = [new AdmittedAnew1770900000100(), new FailedLookStands1776300000000()];
+  for (const migration of migrations.toReversed()) await migration.down(owner);
+  const done = await work();
+  for (const migration of migrations) await migration.up(owner);
+  return done;
+}
+
 test('an upgrade suspends a new file that was approved on the look', async () => {
-  const owner = await intake.connectionOfOwner();
-  const migration = new AdmittedAnew1770900000100();
-  await migration.down(owner as never);
-  const file = await registeredAnew();
-  expect((await intake.act('sara.senior', file, 'decision', APPROVE)).body).toMatchObject({ state: 'approved' });
-  await migration.up(owner as never);
+  const file = await beforeTheUpgrade(async () => {
+    const anew = await registeredAnew();
+    expect((await intake.act('sara.senior', anew, 'decision', APPROVE)).body).toMatchObject({ state: 'approved' });
+    return anew;
+  });
   expect(await intake.stateOf(file)).toBe('suspended');
 });
 
 test('an upgrade suspends what was confirmed again on the old check', async () => {
-  const owner = await intake.connectionOfOwner();
-  const migration = new AdmittedAnew1770900000100();
-  await migration.down(owner as never);
-  const [file, other] = [await refusedEntry(await approved()), await approved()];
-  expect(await reconfirm(file)).toMatchObject({ state: 'approved' });
-  await migration.up(owner as never);
+  const { file, other } = await beforeTheUpgrade(async () => {
+    const files = { file: await refusedEntry(await approved()), other: await approved() };
+    expect(await reconfirm(files.file)).toMatchObject({ state: 'approved' });
+    return files;
+  });
   expect([await intake.stateOf(file), await intake.stateOf(other)]).toEqual(['suspended', 'approved']);
 });
