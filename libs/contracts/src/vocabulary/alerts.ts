@@ -122,7 +122,7 @@ export const ALERTS = {
     escalatesTo: 'supervisory-authority',
   },
   'AL-15': {
-    trigger: 'consent withdrawn',
+    trigger: 'consent withdrawn, or a partner is to delete what it needs no more',
     severity: 'high',
     audience: ['officer', 'counsellor', 'partner-coordinator'],
     acknowledgeWithin: { hours: 4 },
