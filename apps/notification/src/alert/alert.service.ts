@@ -32,6 +32,10 @@ const PAGE = 50;
 const MOST_DEADLINES = 500;
 const notFound = (): Problem => new Problem('not-found', 404, 'There is no such alert for you.');
 
+/** All that is kept of what comes after the erasure of its person: that word of it was lost somewhere, and that a partner has to delete too. */
+const isAboutErasing = ({ code, reasons }: AttentionRaised): boolean =>
+  code === 'AL-33' || (code === 'AL-15' && reasons.includes('handover-over'));
+
 /** Keeps alerts: one a cause, for those it is addressed to, until it is acknowledged or its cause is gone. Derives nothing. */
 @Injectable()
 export class AlertService {
@@ -48,12 +52,11 @@ export class AlertService {
 
   /** Whole batches at a time: at least one alert comes with every registered case. `courses`: by key, of those that are raised anew. */
   async raise(tx: Tx, received: readonly AttentionRaised[], courses?: ReadonlyMap<string, Course>): Promise<void> {
-    // What comes after the erasure of its person is not kept; that word of the erasure was lost somewhere has to be heard.
     const erased = await erasedAmong(
       tx,
       received.flatMap(({ caseRef }) => caseRef ?? []),
     );
-    const kept = received.filter(({ code, caseRef }) => code === 'AL-33' || !erased.has(caseRef?.toLowerCase() ?? ''));
+    const kept = received.filter((each) => isAboutErasing(each) || !erased.has(each.caseRef?.toLowerCase() ?? ''));
     const raised = await withoutBarred(tx, await forInvitedNow(tx, kept));
     if (raised.length === 0) return;
     const at = this.clock.now();

@@ -47,6 +47,15 @@ test('an alert that comes after the erasure of its person is not kept', async ()
   expect([(await alerts(late.caseRef!)).length, (await alerts(other.caseRef!)).length]).toEqual([0, 1]);
 });
 
+test('a partner is still told to delete what it was handed, whether word of the erasure comes after that or before', async () => {
+  const toDelete = { code: 'AL-15', country: null, reasons: ['handover-over'] } satisfies Parameters<typeof attention>[0];
+  const [early, late] = [attention(toDelete), attention(toDelete)];
+  await harness.send(early);
+  for (const { caseRef } of [early, late]) await told(caseRef!, 'codes');
+  await harness.send(late);
+  expect([await alerts(early.caseRef!), await alerts(late.caseRef!)]).toEqual([[toDelete], [toDelete]]);
+});
+
 test('alerts lose where the case led with its person, and go with its record', async () => {
   const raised = attention();
   const caseRef = raised.caseRef!;

@@ -25,6 +25,7 @@ import { InvitedUntilErased1770700000201 } from './1770700000201-invited-until-e
 import { CalledAs1770700000203 } from './1770700000203-called-as.js';
 import { OwnIdentifiers1771000000100 } from './1771000000100-own-identifiers.js';
 import { NoCountryInKeys1773000000402 } from './1773000000402-no-country-in-keys.js';
+import { StillToldToDelete1776100000400 } from './1776100000400-still-told-to-delete.js';
 
 export const MIGRATIONS: MigrationClass[] = [
   Alerts1764000000001,
@@ -57,4 +58,5 @@ export const MIGRATIONS: MigrationClass[] = [
   CalledAs1770700000203,
   OwnIdentifiers1771000000100,
   NoCountryInKeys1773000000402,
+  StillToldToDelete1776100000400,
 ];
