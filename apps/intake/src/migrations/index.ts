@@ -189,9 +189,10 @@ import { TakenBackFromAnotherOffice1775100000100 } from './1775100000100-taken-b
 import { WhoWasHanded1776100000100 } from './1776100000100-who-was-handed.js';
 import { WhyLinksEnded1776100000200 } from './1776100000200-why-links-ended.js';
 import { NotErasedWhenRemoved1776100000300 } from './1776100000300-not-erased-when-removed.js';
+import { JoinedNames1776200000100 } from './1776200000100-joined-names.js';
 import { FailedLookStands1776300000000 } from './1776300000000-failed-look-stands.js';
 import { ToldWhileReviewed1776300000100 } from './1776300000100-told-while-reviewed.js';
-import { JoinedNames1776200000100 } from './1776200000100-joined-names.js';
+import { UnfitOnAnotherFile1776300000200 } from './1776300000200-unfit-on-another-file.js';
 
 /** Intake's schema, oldest first. */
 
@@ -384,9 +385,10 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   WhoWasHanded1776100000100,
   WhyLinksEnded1776100000200,
   NotErasedWhenRemoved1776100000300,
+  JoinedNames1776200000100,
   FailedLookStands1776300000000,
   ToldWhileReviewed1776300000100,
-  JoinedNames1776200000100,
+  UnfitOnAnotherFile1776300000200,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

@@ -21,6 +21,7 @@ import { NamesakesAskedAgain1771000000400 } from '../migrations/1771000000400-na
 import { NoSignatureAfterFreeing1771000000500 } from '../migrations/1771000000500-no-signature-after-freeing.js';
 import { NoOutlastsErasure1773000000400 } from '../migrations/1773000000400-no-outlasts-erasure.js';
 import { NotLeftOnTheOldFile1775000000400 } from '../migrations/1775000000400-not-left-on-the-old-file.js';
+import { UnfitOnAnotherFile1776300000200 } from '../migrations/1776300000200-unfit-on-another-file.js';
 import { SamePersonService } from './same-person.service.js';
 
 let intake: ActingIntake;
@@ -457,6 +458,48 @@ test('a plan that is ended before it is refused leaves its question to the next 
   await expect(approve(intake.acts, file)).rejects.toThrow(/not cleared: G-08/);
 });
 
+describe('a look that failed on a file without an approval', () => {
+  const fails = async (file: CaseFile, kind: string): Promise<void> => {
+    expect((await intake.act('olga.officer', file, 'rechecks', { kind, outcome: 'fails' })).body.state).toBe('blocked');
+  };
+  async function registeredAgainAfter(kind: string): Promise<CaseFile> {
+    const token = newToken();
+    const first = await identify(intake.acts, await intake.given(), token);
+    await fails(first, kind);
+    await intake.act('olga.officer', first, 'withdrawal', GIVEN_UP);
+    return identify(intake.acts, await intake.given(), token);
+  }
+
+  test.each([
+    ['fitness', ['same-person']],
+    ['litigation', ['same-person']],
+    // That was about the plan, and ends with it.
+    ['papers-and-plan', []],
+  ])('at %s halts the next file with %j', async (kind, halts) => {
+    expect((await view(await registeredAgainAfter(kind))).halts).toEqual(halts);
+  });
+
+  test('suspends her other file, which is approved', async () => {
+    const token = newToken();
+    const first = await identify(intake.acts, await intake.given(), token);
+    const file = await identify(intake.acts, await intake.given(), token);
+    const [{ fileRef }] = (await view(file)).relatedFiles;
+    await review('sara.senior', file, [{ fileRef, outcome: 'open' }]);
+    expect((await intake.act('omar.officer', file, 'decision', APPROVE)).body.state).toBe('approved');
+    await fails(first, 'fitness');
+    expect(await intake.stateOf(file)).toBe('suspended');
+  });
+
+  test('halts it at the upgrade', async () => {
+    const [owner, migration] = [await intake.connectionOfOwner(), new UnfitOnAnotherFile1776300000200()];
+    await migration.down(owner as never);
+    const file = await registeredAgainAfter('fitness');
+    const before = (await view(file)).halts;
+    await migration.up(owner as never);
+    expect([before, (await view(file)).halts]).toEqual([[], ['same-person']]);
+  });
+});
+
 let born = 1940;
 /** Somebody whom no other test knows, as a request names her. */
 const somebody = () => ({ names: [{ given: 'Nadia', family: 'Once-Invented' }], birthDate: `${String((born += 2))}-03-04` });
@@ -551,7 +594,7 @@ test.each([
 });
 
 /** They change functions that `NotBegunAnew` makes anew. */
-const buildingOnIt = [new NoOutlastsErasure1773000000400(), new NotLeftOnTheOldFile1775000000400()];
+const buildingOnIt = [new NoOutlastsErasure1773000000400(), new NotLeftOnTheOldFile1775000000400(), new UnfitOnAnotherFile1776300000200()];
 
 test('the upgrade halts a file that denies the threats of an earlier one, or lacks its place of risk', async () => {
   const [owner, migration] = [await intake.connectionOfOwner(), new NotBegunAnew1771000000200()];
