@@ -193,7 +193,10 @@ test('a partner that she names is kept from her sisters too: from one who has le
   const found = await ready(mesh);
   const tie = { with: naming, reasons: 'They are sisters, as both have said.' };
   expect((await mesh.send('olga.officer', 'post', `/api/returns/${found}/family`, tie)).status).toBe(200);
-  await inState(mesh, found, 'awaiting-support');
+  // Her file holds a partner’s word on her family.
+  await inState(mesh, found, 'blocked');
+  await until(async () => (await caseOf(mesh, found)).body.openSafeguards.length > 0);
+  expect((await caseOf(mesh, found)).body).toMatchObject({ halts: ['papers-in-doubt'], openSafeguards: [{ code: 'SG-34' }] });
 });
 
 test('a partner that withdraws after approval suspends it; nothing but a person brings it back', async () => {

@@ -150,6 +150,8 @@ export class BarsChanged {
   @IsUUID() caseRef!: string;
   /** Organisation ids of the partners. */
   @IsArray() @ArrayUnique() @IsString({ each: true }) @Length(1, 64, { each: true }) organisations!: string[];
+  /** A bar was ended, and none was added. */
+  @IsOptional() @IsBoolean() admitted?: boolean;
   @IsISO8601() at!: string;
 }
 

@@ -14683,7 +14683,7 @@ export interface components {
             text: string;
         };
         /** @enum {string} */
-        Halt: "stop" | "person-missing" | "same-person" | "authority" | "destination";
+        Halt: "stop" | "person-missing" | "same-person" | "papers-in-doubt" | "authority" | "destination";
         HandoverView: {
             /** Format: uuid */
             caseRef: string;
@@ -16869,7 +16869,7 @@ export interface components {
         };
         TurnView: {
             /** @enum {string} */
-            about: "draft" | "review" | "suspended-by-order" | "earlier-file" | "halted" | "objection" | "child-along" | "admission-anew" | "look-failed" | "another-partner" | "safeguard" | "other" | "support-planned" | "no-partner" | "support" | "decision" | "second-signature" | "decision-again" | "reconfirmation" | "approved" | "refused" | "on-the-way" | "follow-up" | "withdrawn" | "closed";
+            about: "draft" | "review" | "suspended-by-order" | "earlier-file" | "papers-in-doubt" | "halted" | "objection" | "child-along" | "admission-anew" | "look-failed" | "another-partner" | "safeguard" | "other" | "support-planned" | "no-partner" | "support" | "decision" | "second-signature" | "decision-again" | "reconfirmation" | "approved" | "refused" | "on-the-way" | "follow-up" | "withdrawn" | "closed";
             /**
              * @description A role, an issuer of evidence who was asked or let into the case, `system` or `nobody`
              * @example officer

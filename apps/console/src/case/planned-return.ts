@@ -29,8 +29,9 @@ export const OVER: ReadonlySet<PlannedReturn['state']> = new Set([
   'closed',
 ]);
 
-/** Somebody stopped this very return: what holds it up may also be another file of the person, or an order about many. */
-export const isStopped = ({ halts }: PlannedReturn): boolean => halts.includes('stop') || halts.includes('person-missing');
+/** This very return was stopped: what holds it up may also be another file of the person, or an order about many. */
+export const isStopped = ({ halts }: PlannedReturn): boolean =>
+  halts.some((halt) => halt === 'stop' || halt === 'person-missing' || halt === 'papers-in-doubt');
 
 /** Submitted and decided or not: nobody has left yet, and the plan stands. */
 export const BEFORE_DEPARTURE: ReadonlySet<PlannedReturn['state']> = new Set([

@@ -252,6 +252,7 @@ test('a halt, an objection, a lift, or what set one aside, is named when somebod
   const found = async (): Promise<string[]> => (await findings()).filter((finding) => !before.has(finding));
   const said: Record<string, Response['body']> = {};
   for (const { does, send } of lines) said[does] = (await send(said)).body;
+  await intake.outside.query(`SELECT hold_for_partners_papers(ARRAY[$1::uuid])`, [said['revise'].caseRef]);
   expect(await found()).toEqual([]);
 
   const removed = (table: string, named: RegExp): [string, RegExp] => [`DELETE FROM ${table}`, named];
@@ -269,7 +270,8 @@ test('a halt, an objection, a lift, or what set one aside, is named when somebod
   const ofRevised = `return_id = (SELECT return_id FROM planned_return WHERE case_ref = '${said['revise'].caseRef}')`;
   const tampering: readonly (readonly [sql: string, named: RegExp])[] = [
     removed(`stop WHERE cause = 'stop'`, /^act .* its stop was removed$/),
-    removed(`stop WHERE cause = 'same-person'`, /^case .* was halted 0 times for an earlier file, the log holds 1$/),
+    removed(`stop WHERE cause = 'same-person'`, /^case .* was halted 0 times for same-person, the log holds 1$/),
+    removed(`stop WHERE cause = 'papers-in-doubt'`, /^case .* was halted 0 times for papers-in-doubt, the log holds 1$/),
     removed('stop_end', /^act .* its end of a stop was removed$/),
     removed('lift', /^act .* its lift was removed$/),
     removed('objection', /^act .* its objection was removed$/),

@@ -1,10 +1,10 @@
 import { randomUUID } from 'node:crypto';
-import { messageOf, ReturnApproved, ReturnSuspended, SupportConfirmed } from '@safeguard/contracts';
+import { BarsChanged, messageOf, ReturnApproved, ReturnSuspended, SupportConfirmed } from '@safeguard/contracts';
 import type { ServiceCode } from '@safeguard/contracts';
 import { ActingIntake, APPROVE, REFUSE } from '../../test/acting-intake.js';
 import { addConfirmation, addPaper, addPerson, addRequest, addReview, becomes, dayFromNow, OLGA, revise } from '../../test/case-file.js';
 import type { CaseFile, Given } from '../../test/case-file.js';
-import { confirmationMessage, received } from '../../test/running-intake.js';
+import { confirmationMessage, received, withdrawalMessage } from '../../test/running-intake.js';
 import { EIGHT } from '../../test/standing.js';
 import { SupportService } from '../support/support.service.js';
 
@@ -50,6 +50,51 @@ test('a suspension never ends by itself: support that comes back leaves it to so
   expect((await intake.act('olga.officer', file, 'reconfirmation', REASONS)).body).toMatchObject({ state: 'approved' });
   expect(await intake.heard(intake.partner, ReturnApproved, file)).toBeDefined();
   expect((await intake.act('olga.officer', file, 'reconfirmation', REASONS)).body).toMatchObject({ type: '/problems/not-suspended' });
+});
+
+describe('a partner that is out of the case', () => {
+  const support = () => intake.app.get(SupportService);
+  const bar = ({ caseRef }: CaseFile, more = {}) =>
+    support().barsChanged([
+      received(messageOf(BarsChanged, { caseRef, organisations: ['ngo-harbour'], at: intake.clock.now().toISOString(), ...more })),
+    ]);
+  const act = async (user: 'sara.senior' | 'selim.senior', file: CaseFile, path: string, body: object = REASONS) =>
+    (await intake.act(user, file, path, body, { revision: 2 })).body;
+  async function approvedOn(issuerRole: string): Promise<CaseFile> {
+    const file = await intake.given();
+    await addPaper(intake, file, 'EV-04');
+    await intake.outside.query('UPDATE evidence SET issuer_role = $2 WHERE return_id = $1', [file.returnId, issuerRole]);
+    expect(await act('sara.senior', file, 'decision', APPROVE)).toMatchObject({ state: 'approved' });
+    return file;
+  }
+
+  test('may have written that her family is safe: nobody goes on such a paper before a senior officer has looked', async () => {
+    const file = await approvedOn('partner');
+    await bar(file);
+    const shown = async (user: 'sara.senior' | 'selim.senior') => (await intake.get(user, `/api/returns/${file.caseRef}`)).body;
+    const halted = { state: 'suspended', halts: ['papers-in-doubt'], turn: { about: 'papers-in-doubt', whose: 'senior-officer' } };
+    expect(await shown('selim.senior')).toMatchObject(halted);
+    expect([(await shown('selim.senior')).yourTurn, (await shown('sara.senior')).yourTurn]).toEqual([true, false]);
+    expect(codes(await act('sara.senior', file, 'reconfirmation'))).toEqual(['papers-in-doubt']);
+    const guard = 'SELECT clearance($1, guard_now()) AS obstacles, open_questions($1) AS "forOtherFiles"';
+    expect((await intake.outside.query(guard, [file.returnId])).rows).toEqual([{ obstacles: ['G-08'], forOtherFiles: [] }]);
+    expect(await act('sara.senior', file, 'stop/end')).toMatchObject({ type: '/problems/separation-of-duties' });
+    expect(await act('selim.senior', file, 'stop/end')).toMatchObject({ state: 'suspended' });
+    expect(await act('sara.senior', file, 'reconfirmation')).toMatchObject({ state: 'approved' });
+  });
+
+  test('halts by its own word of a conflict too; a bar that was ended halts nothing, nor one where no partner issued anything', async () => {
+    const [conflict, admitted, other] = [await approvedOn('partner'), await approvedOn('partner'), await approvedOn('assessor')];
+    const ended = withdrawalMessage(confirmationMessage(conflict.caseRef, [dayFromNow(1), dayFromNow(2)]));
+    await support().ended([received(Object.assign(ended, { reason: 'conflict-of-interest' }))]);
+    await bar(admitted, { admitted: true });
+    await bar(other);
+    expect([await intake.stateOf(conflict), await intake.stateOf(admitted), await intake.stateOf(other)]).toEqual([
+      'suspended',
+      'approved',
+      'approved',
+    ]);
+  });
 });
 
 test('what was agreed with a partner who withdrew is agreed anew with the next; for a child’s care neither hearsay nor the old paper will do', async () => {

@@ -193,6 +193,7 @@ import { JoinedNames1776200000100 } from './1776200000100-joined-names.js';
 import { FailedLookStands1776300000000 } from './1776300000000-failed-look-stands.js';
 import { ToldWhileReviewed1776300000100 } from './1776300000100-told-while-reviewed.js';
 import { UnfitOnAnotherFile1776300000200 } from './1776300000200-unfit-on-another-file.js';
+import { PapersInDoubt1777000000100 } from './1777000000100-papers-in-doubt.js';
 
 /** Intake's schema, oldest first. */
 
@@ -389,6 +390,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   FailedLookStands1776300000000,
   ToldWhileReviewed1776300000100,
   UnfitOnAnotherFile1776300000200,
+  PapersInDoubt1777000000100,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

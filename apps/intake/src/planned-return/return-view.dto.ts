@@ -256,7 +256,7 @@ export class ReturnView {
   /** What stands between this person and a safe return, and whose turn it is. */
   @ApiProperty() turn!: TurnView;
   @ApiProperty(YOUR_TURN) yourTurn!: boolean;
-  /** What stops it now (G-08), and so where that is ended: `stop` and `person-missing` here, the others on another file or by who ordered. */
+  /** What stops it now (G-08), and so where that is ended: `stop`, `person-missing` and `papers-in-doubt` here, the others on another file or by who ordered. */
   @ApiProperty({ enum: HALTS, isArray: true, enumName: 'Halt' }) halts!: readonly Halt[];
   /** The weightiest first. */
   @ApiProperty({ type: [OpenSafeguardView] }) openSafeguards!: readonly OpenSafeguardView[];

@@ -17,6 +17,7 @@ export const TURNS = [
   'review',
   'suspended-by-order',
   'earlier-file',
+  'papers-in-doubt',
   'halted',
   'objection',
   'child-along',
@@ -142,6 +143,13 @@ const ADMISSION_ANEW = turn(
   ['EV-28'],
 );
 
+const PAPERS_IN_DOUBT = turn(
+  'papers-in-doubt',
+  'senior-officer',
+  'A partner is out of this case, and records of a partner are on file. Take back those that it issued, then end the stop.',
+  ['G-08'],
+);
+
 const LOOK_FAILED = turn(
   'look-failed',
   'officer',
@@ -156,6 +164,7 @@ function blockedTurn(standing: CaseStanding, derived: DerivedState, at: Date): T
     return turn('suspended-by-order', whose, 'Returns are suspended by order: wait until those who ordered it end it.', ['G-08']);
   }
   if (standing.halts.includes('same-person')) return EARLIER_FILE;
+  if (standing.halts.includes('papers-in-doubt')) return PAPERS_IN_DOUBT;
   if (standing.halts.length > 0)
     return turn('halted', 'senior-officer', 'The return is halted: a senior officer ends the stop, or it stays.', ['G-08']);
   if (standingObjections(standing).length > 0)

@@ -7,7 +7,7 @@ export interface StandingStop {
   readonly cause: string;
 }
 
-/** Stops by people that nobody has ended; an end taken back lets its stop stand again. A halt for an earlier file is answered, not ended. */
+/** Stops that nobody has ended; an end taken back lets its stop stand again. A halt for an earlier file is answered, not ended. */
 export function standingStops(tx: Tx, returnId: string): Promise<StandingStop[]> {
   return tx.query<StandingStop[]>(
     `SELECT s.stop_id AS "stopId", s.stopped_by AS "stoppedBy", s.act_id AS "actId", s.cause FROM stop s

@@ -124,6 +124,8 @@ const ENDED = `
   )
   ${FOUND}`;
 
+const isInConflict = (end: SupportLapsed | SupportWithdrawn): boolean => end instanceof Withdrawn && end.reason === 'conflict-of-interest';
+
 export async function storeEnds(tx: Tx, ends: readonly (SupportLapsed | SupportWithdrawn)[], at: Date): Promise<AnsweredCase[]> {
   const newest = highestVersions(ends, ({ confirmationId }) => confirmationId);
   const rows: unknown = await tx.query(ENDED, [
@@ -138,8 +140,9 @@ export async function storeEnds(tx: Tx, ends: readonly (SupportLapsed | SupportW
     listParameter(newest.map((end) => (end instanceof Withdrawn ? end.reason : 'lapsed'))),
     at,
   ]);
-  const out = ends.filter((end) => end.partnerOut === true || (end instanceof Withdrawn && end.reason === 'conflict-of-interest'));
+  const out = ends.filter((end) => end.partnerOut === true || isInConflict(end));
   await endPartnersLinks(tx, out, 'end-by-suspension', at);
+  await holdForPartnersPapers(tx, ends.filter(isInConflict));
   return rows as AnsweredCase[];
 }
 
@@ -175,7 +178,16 @@ export async function followBars(tx: Tx, changes: readonly BarsChanged[], at: Da
   const found = await tx.query<AnsweredCase[]>(`WITH ${LOCKED} ${FOUND}`, [listParameter(changes.map(({ caseRef }) => caseRef))]);
   const bars = changes.filter(({ organisations }) => organisations.length > 0);
   await endPartnersLinks(tx, bars, 'end-by-bar', at);
+  await holdForPartnersPapers(
+    tx,
+    bars.filter(({ admitted }) => admitted !== true),
+  );
   return found;
+}
+
+/** A record names its issuer in sealed words and no partner, so a person has to look which are of the one that is out (G-08). */
+async function holdForPartnersPapers(tx: Tx, cases: readonly { readonly caseRef: string }[]): Promise<void> {
+  if (cases.length > 0) await tx.query('SELECT hold_for_partners_papers($1::uuid[])', [cases.map(({ caseRef }) => caseRef)]);
 }
 
 /**

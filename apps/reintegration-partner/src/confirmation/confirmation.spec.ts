@@ -801,6 +801,8 @@ describe('does this confirmation still stand', () => {
     const said = (ref: string) => service.left(BarsChanged).flatMap((each) => (each.caseRef === ref ? [each.organisations] : []));
     await until(() => Promise.resolve(said(child.caseRef).length === 2));
     expect([child.caseRef, ...others].map(said)).toEqual([[['ngo-harbour'], []], [['ngo-harbour']], [['ngo-harbour']]]);
+    const admissions = service.left(BarsChanged).flatMap((each) => (each.caseRef === child.caseRef ? [each.admitted] : []));
+    expect(admissions).toEqual([false, true]);
     // What she says later is not answered by what a senior officer ended before.
     await service.send(messageOf(ReturnRelated, { caseRef: elsewhere.caseRef, partnerId, related: [child.caseRef] }));
     await until(async () => (await barredIn()).has(child.caseRef));

@@ -107,7 +107,7 @@ export class BarredPartnerService {
     const bars = await asSystem(tx, () => barredFrom(tx, caseRefs));
     await this.outbox.add(
       tx,
-      bars.map((each) => messageOf(BarsChanged, { ...each, at: at.toISOString() })),
+      bars.map((each) => messageOf(BarsChanged, { ...each, admitted: action === 'support-request.admit', at: at.toISOString() })),
     );
     if (changed.size > 0) await this.cases.replan(tx, [...changed.values()], at);
     const entries = about.map(({ caseRef, partnerId }) => {

@@ -2,8 +2,9 @@ import { changedEffect } from './case-decisions.js';
 import type { Effect } from './case-decisions.js';
 import { isKnown, LOGGED, PLACE } from './logged-acts.js';
 
-/** The database itself halts whoever has an earlier file; its entries name the case, not the act. */
-export const isHold = (act: string): string => `(${act}.recorded_by = 'system|same-person' AND ${act}.kind = 'stop')`;
+/** The database itself halts for an earlier file, and for the papers of a partner that is out; its entries name the case, not the act. */
+const HOLDERS = `('system|same-person', 'system|papers-in-doubt')`;
+export const isHold = (act: string): string => `(${act}.recorded_by IN ${HOLDERS} AND ${act}.kind = 'stop')`;
 
 const PAYLOAD = `l.detail -> 'payload'`;
 const ALWAYS = { must: 'true', may: 'true' };
@@ -48,13 +49,13 @@ const CHANGED_ENDS = `WITH ${LOGGED}
    WHERE l.act_id IS NULL AND ${isKnown('t', 'ended_at')}`;
 
 const CHANGED_HOLDS = `WITH
-  said AS (SELECT e.subject, count(*) AS times FROM audit_entry e WHERE e.action = 'return.stop' AND e.actor = 'system|same-person'
-     AND NOT EXISTS (SELECT FROM audit_entry x WHERE x.subject = e.subject AND x.action = 'record.end') GROUP BY 1),
-  held AS (SELECT p.case_ref::text AS subject, count(*) AS times FROM stop t JOIN act a USING (act_id) JOIN planned_return p ON p.return_id = t.return_id
-     WHERE ${isHold('a')} AND t.cause = 'same-person' GROUP BY 1)
+  said AS (SELECT e.subject, e.detail ->> 'cause' AS cause, count(*) AS times FROM audit_entry e WHERE e.action = 'return.stop' AND e.actor IN ${HOLDERS}
+     AND NOT EXISTS (SELECT FROM audit_entry x WHERE x.subject = e.subject AND x.action = 'record.end') GROUP BY 1, 2),
+  held AS (SELECT p.case_ref::text AS subject, t.cause, count(*) AS times FROM stop t JOIN act a USING (act_id) JOIN planned_return p ON p.return_id = t.return_id
+     WHERE ${isHold('a')} GROUP BY 1, 2)
   SELECT concat('case ', subject) AS place,
-         concat('was halted ', coalesce(h.times, 0), ' times for an earlier file, the log holds ', coalesce(s.times, 0)) AS fault
-    FROM said s FULL JOIN held h USING (subject) WHERE s.times IS DISTINCT FROM h.times`;
+         concat('was halted ', coalesce(h.times, 0), ' times for ', cause, ', the log holds ', coalesce(s.times, 0)) AS fault
+    FROM said s FULL JOIN held h USING (subject, cause) WHERE s.times IS DISTINCT FROM h.times`;
 
 /**
  * An approval that was suspended counts again where nothing says so any more, or where another one carries it on. The database carries on the
