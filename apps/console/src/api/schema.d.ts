@@ -8695,7 +8695,7 @@ export interface paths {
                         "application/json": components["schemas"]["OpenedPersonView"][];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/emergency-over`, `/problems/identity-unreadable` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/emergency-over`, `/problems/not-consented`, `/problems/identity-unreadable` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -8730,7 +8730,7 @@ export interface paths {
                         "application/json": components["schemas"]["EmergencyAnswerDto"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/not-submitted`, `/problems/too-many-emergencies`, `/problems/already-erased`, `/problems/invalid-fields` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/not-submitted`, `/problems/not-consented`, `/problems/too-many-emergencies`, `/problems/already-erased`, `/problems/invalid-fields` */
                 default: {
                     headers: {
                         [name: string]: unknown;

@@ -17,7 +17,7 @@ export class EmergencyAccessController {
   @Allows('identity.emergency')
   @Idempotent()
   @ApiCreatedResponse({ type: EmergencyAnswerDto })
-  @ApiProblems('not-found', 'not-submitted', 'too-many-emergencies', 'already-erased', 'invalid-fields')
+  @ApiProblems('not-found', 'not-submitted', 'not-consented', 'too-many-emergencies', 'already-erased', 'invalid-fields')
   open(
     @CurrentCaller() caller: Caller,
     @Param('caseRef', ParseUUIDPipe) caseRef: string,
@@ -30,7 +30,7 @@ export class EmergencyAccessController {
   @Header('cache-control', 'no-store')
   @Allows('identity.emergency')
   @ApiOkResponse({ type: [OpenedPersonView] })
-  @ApiProblems('not-found', 'emergency-over', 'identity-unreadable')
+  @ApiProblems('not-found', 'emergency-over', 'not-consented', 'identity-unreadable')
   read(@CurrentCaller() caller: Caller, @Param('caseRef', ParseUUIDPipe) caseRef: string): Promise<readonly OpenedPersonView[]> {
     return this.access.read(caller, caseRef);
   }

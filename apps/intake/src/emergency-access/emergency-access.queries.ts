@@ -42,3 +42,9 @@ export async function isEmergencyOpen(tx: Tx, returnId: string): Promise<boolean
   const rows = await tx.query<{ open: boolean }[]>('SELECT is_open_in_emergency($1) AS open', [returnId]);
   return rows[0]?.open ?? false;
 }
+
+/** Whether the principal agrees to be known to a partner. Of the others, row-level security shows a partner those who do. */
+export async function partnerMayKnow(tx: Tx, returnId: string): Promise<boolean> {
+  const rows = await tx.query<{ agreed: boolean }[]>('SELECT partner_may_know($1, NULL) AS agreed', [returnId]);
+  return rows[0]?.agreed ?? false;
+}

@@ -1,4 +1,5 @@
 import { Injectable } from '@nestjs/common';
+import { SIDES } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { recordAudit, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
@@ -12,7 +13,7 @@ import { IdentityVault } from '../identity-vault/identity-vault.service.js';
 import { NAMES_AND_CONTACT, partsOf } from '../person/identity.js';
 import type { Identity } from '../person/identity.js';
 import type { EmergencyDto } from './emergency-access.dto.js';
-import { isEmergencyOpen, openEmergency, openIdentities } from './emergency-access.queries.js';
+import { isEmergencyOpen, openEmergency, openIdentities, partnerMayKnow } from './emergency-access.queries.js';
 
 export interface OpenedPerson {
   readonly personRef: string;
@@ -22,6 +23,16 @@ export interface OpenedPerson {
 }
 
 const DEFAULT_MINUTES = 60;
+
+/** A partner is in the country of origin: an emergency spares it the wait for the approval, never the person's word (CN-02). */
+async function refuseAgainstHerWord(tx: Tx, { roles }: Caller, returnId: string): Promise<void> {
+  if (SIDES.support.some((role) => roles.includes(role)) && !(await partnerMayKnow(tx, returnId)))
+    throw new Problem(
+      'not-consented',
+      403,
+      'The person has not agreed to be known to a partner (CN-02). Report the danger, or stop the return.',
+    );
+}
 
 /**
  * Identity for those who normally never see it. In an emergency: with a reason, for hours, and everybody who answers for it is told at
@@ -37,8 +48,10 @@ export class EmergencyAccessService {
     private readonly clock: Clock,
   ) {}
 
+  /** `not-consented` 403, `too-many-emergencies` 409. */
   open(caller: Caller, caseRef: string, dto: EmergencyDto): Promise<{ readonly expiresAt: string } & CaseAnswer> {
     return this.cases.perform(caller, { caseRef, right: 'identity.emergency' }, async (tx, standing, at) => {
+      await refuseAgainstHerWord(tx, caller, standing.returnId);
       const until = new Date(at.getTime() + (dto.minutes ?? DEFAULT_MINUTES) * 60_000);
       const right = 'identity.emergency';
       const payload = { until: until.toISOString() };
@@ -54,12 +67,13 @@ export class EmergencyAccessService {
     });
   }
 
-  /** Names and contact while the emergency lasts. `emergency-over` 403. */
+  /** Names and contact while the emergency lasts. `emergency-over`, `not-consented` 403. */
   read(caller: Caller, caseRef: string): Promise<readonly OpenedPerson[]> {
     return this.transactions.run(caller, async (tx) => {
       const { returnId } = await seenCase(tx, caller, caseRef, 'identity.emergency');
       if (!(await isEmergencyOpen(tx, returnId)))
         throw new Problem('emergency-over', 403, 'No emergency access of yours is open: open one, with its reason.');
+      await refuseAgainstHerWord(tx, caller, returnId);
       const persons = await this.identities(tx, caller, caseRef, returnId, 'emergency');
       return persons.map((person) => ({ ...person, identity: person.identity && partsOf(person.identity, NAMES_AND_CONTACT) }));
     });

@@ -541,4 +541,28 @@ describe('whatever statement asks in the name of a partner that keeps support op
     expect((await intake.post('casper.caseworker', emergency, { reasons })).status).toBe(201);
     expect((await intake.get('casper.caseworker', emergency)).body).toMatchObject([{ identity: IDENTITY }]);
   });
+
+  test('an emergency goes before the approval, never before her word; what it opened is deleted like a handover', async () => {
+    const sibling = {
+      role: 'accompanying',
+      relation: 'sibling',
+      identity: { names: [{ full: 'Invented Brother' }], birthDate: '1940-05-06' },
+    };
+    const file = await registered({}, [sibling], false);
+    const emergency = `/api/returns/${file.caseRef}/emergency-access`;
+    const open = () => intake.post('carla.coordinator', emergency, { reasons: 'We hear that somebody is looking for her.' });
+    const shown = async () => (await intake.get('carla.coordinator', emergency)).body;
+    const atThePrompt = async () => (await partner.query('SELECT FROM person_identity WHERE return_id = $1', [file.returnId])).rowCount;
+    expect((await open()).body).toMatchObject({ status: 403, type: '/problems/not-consented' });
+    await say(file, 'CN-02', true);
+    expect((await open()).status).toBe(201);
+    expect(await shown()).toMatchObject([{ role: 'principal', identity: IDENTITY }]);
+    await intake.act('olga.officer', file, 'withdrawal', { by: 'authority', reasons: 'The return is given up after all.' });
+    await until(() => toldToDelete(file).length > 0);
+    expect(toldToDelete(file)).toMatchObject([{ reasons: ['handover-over'], ...TO_DELETE }]);
+    await partner.query(`SELECT set_config('app.user_id', $1, false)`, [`${intake.issuer.issuers[0]?.issuer ?? ''}|carla.coordinator`]);
+    expect(await atThePrompt()).toBe(1);
+    await say(file, 'CN-02', false);
+    expect([await shown(), await atThePrompt()]).toMatchObject([{ type: '/problems/not-consented' }, 0]);
+  });
 });

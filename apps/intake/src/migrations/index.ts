@@ -194,6 +194,7 @@ import { FailedLookStands1776300000000 } from './1776300000000-failed-look-stand
 import { ToldWhileReviewed1776300000100 } from './1776300000100-told-while-reviewed.js';
 import { UnfitOnAnotherFile1776300000200 } from './1776300000200-unfit-on-another-file.js';
 import { PapersInDoubt1777000000100 } from './1777000000100-papers-in-doubt.js';
+import { NoEmergencyAgainstHerWord1777000000200 } from './1777000000200-no-emergency-against-her-word.js';
 
 /** Intake's schema, oldest first. */
 
@@ -391,6 +392,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   ToldWhileReviewed1776300000100,
   UnfitOnAnotherFile1776300000200,
   PapersInDoubt1777000000100,
+  NoEmergencyAgainstHerWord1777000000200,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),
