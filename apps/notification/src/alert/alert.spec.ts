@@ -599,11 +599,14 @@ test.each(['AL-13', 'AL-37'] as const)('%s stays with the monitor when the lawye
   expect((await service.call('mona.monitor', 'post', path)).body.state).toBe('acknowledged');
 });
 
-test('AL-30 goes up although a monitor takes it on: she may be the one who opened the name', async () => {
-  await service.send(attention({ code: 'AL-30', audience: [{ role: 'monitor' }, { role: 'dpo', organisation: 'authority-north' }] }));
-  const [alert] = await alerts('mona.monitor');
+test.each([
+  ['AL-30', 'mona.monitor', { role: 'monitor' }],
+  ['AL-14', 'sara.senior', { role: 'senior-officer', organisation: 'authority-north' }],
+] as const)('%s goes up although %s takes it on: it may be about what she did', async (code, user, told) => {
+  await service.send(attention({ code, audience: [told, { role: 'dpo', organisation: 'authority-north' }] }));
+  const [alert] = await alerts(user);
   const path = `/api/alerts/${alert?.alertId ?? ''}/acknowledgement`;
-  expect((await service.call('mona.monitor', 'post', path)).body.state).toBe('open');
+  expect((await service.call(user, 'post', path)).body.state).toBe('open');
   expect((await service.call('dina.dpo', 'post', path)).body.state).toBe('acknowledged');
 });
 

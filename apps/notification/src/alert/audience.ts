@@ -52,8 +52,9 @@ const FOR_OVERSIGHT: readonly AlertCode[] = ['AL-13', 'AL-37'];
 /** Whether somebody is told of it and cannot see to it: a partner, a lawyer, or an identifier who is not of the case's authority. */
 export function isOnlyTold(who: Addressee, { code, authority }: { readonly code: AlertCode; readonly authority: string | null }): boolean {
   if (FOR_OVERSIGHT.includes(code)) return !who.roles.includes('monitor');
-  // The alert does not say who opened the name, and whoever did must not be the one to end it.
+  // These do not say who opened the name, or who told the country of origin, and whoever did must not be the one to end it.
   if (code === 'AL-30') return who.roles.includes('monitor');
+  if (code === 'AL-14') return who.roles.includes('senior-officer');
   const isOutside = authority !== null && authority !== who.organisation;
   return who.roles.every((role) => (isOfPartner(role) ? isBeyondPartners(code) : role === 'identifier' && isOutside));
 }
