@@ -8,11 +8,17 @@ import { changesBetween, recordAudit, SYSTEM, Transactions } from '@safeguard/pe
 import { Clock, FieldProblems, Problem } from '@safeguard/platform';
 import { NotificationConfig } from '../notification.config.js';
 import { objections } from '../subscription/check-subscription.js';
+import { hasLongBreak, LONGEST_BREAK_DAYS } from './long-break.js';
 import type { CalendarDto, DutyDto, DutyList } from './organisation.dto.js';
 import type { DutyContact } from './organisation.queries.js';
 import { calendarsOf, dutyContactsOf, replaceDutyContacts, writeCalendar } from './organisation.queries.js';
 
 const timeZoneProblem = (pointer: string) => ({ pointer, rule: 'time-zone', detail: 'must be the IANA name of a time zone' });
+const LONG_BREAK = {
+  pointer: '#/holidays',
+  rule: 'long-break',
+  detail: `must leave a working day after at most ${String(LONGEST_BREAK_DAYS)} days`,
+};
 
 /** What an organisation arranges for itself: whom to call in which order, and when it works. */
 @Injectable()
@@ -68,6 +74,7 @@ export class OrganisationService {
 
   arrange(caller: Caller, calendar: CalendarDto): Promise<CalendarDto> {
     if (!isTimeZone(calendar.timeZone)) throw new FieldProblems([timeZoneProblem('#/timeZone')]);
+    if (hasLongBreak(calendar)) throw new FieldProblems([LONG_BREAK]);
     return this.transactions.answer(caller, async (tx) => {
       const { timeZone, weekend, holidays } = calendar;
       const [before = {}] = await calendarsOf(tx, [caller.organisation]);

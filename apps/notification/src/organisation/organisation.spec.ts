@@ -85,6 +85,15 @@ test('working days are those of the organisation: its weekend, its holidays, its
   ]);
 });
 
+test('three weeks of holidays are taken, and no more: nobody puts off for months what they owe', async () => {
+  const arrange = (days: number) => {
+    const holidays = Array.from({ length: days }, (_, day) => `2027-03-${String(day + 1).padStart(2, '0')}`);
+    return service.call('sara.senior', 'post', '/api/subscriptions/working-days', { timeZone: 'UTC', weekend: [6, 7], holidays });
+  };
+  expect((await arrange(22)).body).toMatchObject({ status: 422, errors: [{ pointer: '#/holidays', rule: 'long-break' }] });
+  expect((await arrange(21)).status).toBe(200);
+});
+
 test('the days off of one organisation do not put off what is for others too', async () => {
   const calendar = { timeZone: 'UTC', weekend: [6, 7], holidays: ['2027-03-02', '2027-03-03'] };
   for (const user of ['sara.senior', 'carla.coordinator'] as const)
