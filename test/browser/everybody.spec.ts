@@ -539,7 +539,7 @@ describe('everybody around an officer, in the console', () => {
       'intake',
       `INSERT INTO dead_letter (dead_letter_id, death_key, queue, type, reason, error, attempts, headers, body, died_at, collected_at)
        SELECT gen_random_uuid(), type, 'intake.events', type, reason, 'Error: made up for this test', 1, '{}', '{}', now(), now()
-         FROM (VALUES ('return.unknown', 'unknown-type'), ('return.mended', 'retries-exhausted')) of (type, reason)`,
+         FROM (VALUES ('return.unknown', 'unreadable'), ('return.mended', 'retries-exhausted')) of (type, reason)`,
     );
     await failingWebhook(consoles.mesh);
     const page = await consoles.at('otto.operator');
@@ -570,6 +570,7 @@ describe('everybody around an officer, in the console', () => {
     await page.getByRole('link', { name: 'return.mended' }).click();
     expect(await barriers(page)).toEqual([]);
     await page.getByLabel('Why will it work now?').fill('The cause was mended.');
+    expect(await page.getByRole('button', { name: 'Give it up' }).count()).toBe(0);
     await page.getByRole('button', { name: 'Send it again' }).click();
     await page.getByRole('status').getByText('Sent again').waitFor();
     await show(page, '/dead-letters');

@@ -59,11 +59,12 @@ export function deadLetterController(service: ServiceName): Type {
       await this.deadLetters.replay(caller, id, dto.why);
     }
 
+    /** Gives up one that can never be handled. */
     @Post(':deadLetterId/discard')
     @HttpCode(204)
     @Allows('dead-letters.discard')
     @ApiNoContentResponse()
-    @ApiProblems('not-found', 'dead-letter-settled')
+    @ApiProblems('not-found', 'dead-letter-settled', 'dead-letter-needed')
     async discard(
       @CurrentCaller() caller: Caller,
       @Param('deadLetterId', ParseUUIDPipe) id: string,

@@ -47,6 +47,7 @@ export class DeadLetterService {
       return {
         ...{ deadLetterId, type, reason, error, attempts, queue, messageId, headers, settledAs },
         diedAt: letter.diedAt.toISOString(),
+        discardable: isDiscardable(letter),
         payload: letter.body === null ? null : payloadShape(type, letter.body),
         acts: acts.map((act) => ({ ...act, actedAt: act.actedAt.toISOString() })),
       };
@@ -79,6 +80,9 @@ export class DeadLetterService {
   async discard(caller: AccessContext, deadLetterId: string, why: string): Promise<void> {
     await this.transactions.run(caller, async (tx) => {
       const letter = await open(tx, deadLetterId);
+      if (!isDiscardable(letter)) {
+        throw new Problem('dead-letter-needed', 409, 'Nobody would say this again. Mend the cause, then replay it.');
+      }
       await settle(tx, [letter.deadLetterId], 'discarded', this.clock.now());
       await this.record(tx, caller, [letter], 'discarded', why);
       await this.alerts.end(tx, [letter.deadLetterId, ...formerOf([letter])]);
@@ -130,6 +134,16 @@ export class DeadLetterService {
 
 function viewOf({ deadLetterId, type, reason, error, attempts, queue, diedAt }: ListedDeadLetter): DeadLetterView {
   return { deadLetterId, type, reason, error, attempts, queue, diedAt: diedAt.toISOString() };
+}
+
+/**
+ * Only what no mending and no upgrade would let be handled. Anything else may be the one word of a danger, a bar or an erasure, and operators
+ * do not see what it says. Senders check what they send, so `invalid` is what another version wrote.
+ */
+function isDiscardable({ reason, headers }: StoredDeadLetter): boolean {
+  // A message about many cases dies of one of them, and the letters of all carry its reason until each is sent alone.
+  if (reason === 'unknown-case') return replayOf(headers) !== undefined;
+  return reason === 'unreadable' || reason === 'invalid-envelope';
 }
 
 /** What they were before they died again. Telling of a letter ends that; of one that is settled first, nobody tells any more. */

@@ -1,4 +1,4 @@
-import { AttentionCleared, AttentionRaised, messageOf } from '@safeguard/contracts';
+import { AttentionCleared, AttentionRaised, messageOf, ReturnErased } from '@safeguard/contracts';
 import { IdentityModule } from '@safeguard/identity';
 import { PersistenceModule } from '@safeguard/persistence';
 import { createService, newId } from '@safeguard/platform';
@@ -94,6 +94,9 @@ async function alerts(): Promise<{ raised: () => AttentionRaised[]; cleared: () 
 }
 const settle = (deadLetterId: string, as: 'replay' | 'discard') =>
   http().post(`${PATH}/${deadLetterId}/${as}`).set(operator).send({ why: 'looked into and dealt with' }).expect(204);
+/** What the owner of the database does where no version will ever handle a letter (docs/operators.md). */
+const hopeless = (deadLetterId: string) =>
+  db.query(`UPDATE dead_letter SET reason = 'unreadable' WHERE dead_letter_id = $1`, [deadLetterId]);
 
 test('AL-33: operators and the authority are told once for each case, in codes, until all of it is dealt with', async () => {
   const { raised, cleared } = await alerts();
@@ -122,6 +125,7 @@ test('AL-33: operators and the authority are told once for each case, in codes, 
     const all = await behind();
     return all.length === 3 && all;
   })) as [string, string, string];
+  await hopeless(discarded);
   await settle(discarded, 'discard');
   await settle(failing, 'replay');
   // It died again as a letter of its own, which stands in its place.
@@ -160,6 +164,7 @@ test.each(['replay', 'discard'] as const)('AL-33 ends also when what died again 
     const [again] = await open(1);
     let handled = 0;
     script.events = () => (handled += 1);
+    if (as === 'discard') await hopeless(again?.deadLetterId ?? '');
     await settle(again?.deadLetterId ?? '', as);
     await until(() => as === 'discard' || handled === 1);
   } finally {
@@ -382,17 +387,44 @@ test('two operators replaying the same at once send it once', async () => {
   expect((await db.query('SELECT 1 FROM dead_letter_act')).rowCount).toBe(1);
 });
 
+async function expectNeeded(deadLetterId: string): Promise<void> {
+  const path = `${PATH}/${deadLetterId}`;
+  const { body } = await http().post(`${path}/discard`).set(operator).send({ why: 'the list should be empty' }).expect(409);
+  expect(body.type).toBe('/problems/dead-letter-needed');
+  expect((await http().get(path).set(operator)).body).toMatchObject({ discardable: false, settledAs: null, acts: [{ act: 'shown' }] });
+}
+
+test('what a mended or newer service could handle is not discarded: nobody would say it again', async () => {
+  const erased = messageOf(ReturnErased, { caseRef: newId(), left: 'nothing', at: '2026-03-01T10:00:00.000Z' });
+  await probe.sendEvent(submitted());
+  await probe.sendEvent(erased, { headers: { 'cloudEvents:dataschema': 'urn:safeguard:message:return.erased:2' } });
+  await probe.sendEvent(erased, { content: Buffer.from(JSON.stringify({ ...plain(erased), left: 'less' })) });
+  for (const { deadLetterId } of await open(3)) await expectNeeded(deadLetterId);
+});
+
+test('of a case that is not here it is discarded once it has died alone: the first time it may have been for another in its message', async () => {
+  script.events = () => {
+    throw new Reject('no such case here', 'unknown-case');
+  };
+  const first = await oneDeadLetter();
+  await expectNeeded(first);
+  await settle(first, 'replay');
+  const [again] = await open(1);
+  await settle(again?.deadLetterId ?? '', 'discard');
+});
+
 test('discarded only with a reason; the record stays, the payload does not', async () => {
-  const id = await oneDeadLetter();
+  await probe.sendEvent(submitted(), { content: Buffer.from('{') });
+  const id = (await open(1))[0]?.deadLetterId ?? '';
   await http().post(`${PATH}/${id}/discard`).set(operator).send({ why: 'too short' }).expect(422);
   await http().post(`${PATH}/${id}/discard`).set(operator).send({}).expect(422);
-  await http().post(`${PATH}/${id}/discard`).set(operator).send({ why: 'superseded by revision 2 of the case' }).expect(204);
+  await http().post(`${PATH}/${id}/discard`).set(operator).send({ why: 'sent by a tool that tests the broker' }).expect(204);
   await open(0);
   const { body } = await http().get(`${PATH}/${id}`).set(operator).expect(200);
   expect(body).toMatchObject({
     settledAs: 'discarded',
     payload: null,
-    acts: [{ act: 'discarded', why: 'superseded by revision 2 of the case' }, { act: 'shown' }],
+    acts: [{ act: 'discarded', why: 'sent by a tool that tests the broker' }, { act: 'shown' }],
   });
 });
 

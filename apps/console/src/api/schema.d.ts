@@ -3316,7 +3316,7 @@ export interface paths {
                     };
                     content?: never;
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/dead-letter-settled` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/dead-letter-settled`, `/problems/dead-letter-needed` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -3551,7 +3551,7 @@ export interface paths {
                     };
                     content?: never;
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/dead-letter-settled` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/dead-letter-settled`, `/problems/dead-letter-needed` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -3786,7 +3786,7 @@ export interface paths {
                     };
                     content?: never;
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/dead-letter-settled` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/dead-letter-settled`, `/problems/dead-letter-needed` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -4021,7 +4021,7 @@ export interface paths {
                     };
                     content?: never;
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/dead-letter-settled` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/dead-letter-settled`, `/problems/dead-letter-needed` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -13995,6 +13995,7 @@ export interface components {
             payload: Record<string, never> | null;
             /** @enum {string|null} */
             settledAs: "replayed" | "discarded" | null;
+            discardable: boolean;
             acts: components["schemas"]["DeadLetterActView"][];
         };
         DeadLetterPage: {

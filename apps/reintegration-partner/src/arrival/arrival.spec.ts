@@ -245,7 +245,7 @@ describe('a shelter without an account beside the partner that leads', () => {
 
 test('AL-33: a departure that cannot be read here is a critical alert for the authority until an operator settles it', async () => {
   const message = departed(newId());
-  await service.probe.sendEvent(message, { content: Buffer.from(JSON.stringify({ ...message, departedAt: 'yesterday' })) });
+  await service.probe.sendEvent(message, { headers: { 'cloudEvents:time': 'yesterday' } });
   expect(await alarm(message.caseRef, 'AL-33', 'critical')).toMatchObject({
     audience: [{ role: 'operator' }, { role: 'officer', organisation: 'authority-north' }],
     reasons: ['reintegration-partner', 'return-departed'],

@@ -23,7 +23,7 @@ function Letter({ service, deadLetterId }: { readonly service: Service; readonly
   return (
     <Page title={found.data === undefined ? t('menu.dead-letters') : messageName(found.data.type)}>
       <Loaded query={found}>
-        {({ type, attempts, queue, diedAt, headers, payload, settledAs, acts, ...letter }) => (
+        {({ type, attempts, queue, diedAt, headers, payload, settledAs, discardable, acts, ...letter }) => (
           <Stack>
             <Cause letter={letter} lines={20} />
             <Text size="sm" c="dimmed">
@@ -58,14 +58,18 @@ function Letter({ service, deadLetterId }: { readonly service: Service; readonly
                   minLength={10}
                   send={(why) => replay.mutateAsync({ params, body: { why } })}
                 />
-                <Title order={2}>{t('discard')}</Title>
-                <TextForm
-                  name={`discard ${deadLetterId}`}
-                  label={t('discard.why')}
-                  action={t('discard')}
-                  pointer="#/why"
-                  send={(why) => discard.mutateAsync({ params, body: { why } })}
-                />
+                {discardable && (
+                  <>
+                    <Title order={2}>{t('discard')}</Title>
+                    <TextForm
+                      name={`discard ${deadLetterId}`}
+                      label={t('discard.why')}
+                      action={t('discard')}
+                      pointer="#/why"
+                      send={(why) => discard.mutateAsync({ params, body: { why } })}
+                    />
+                  </>
+                )}
               </>
             ) : (
               <Text fw={600} role="status">
