@@ -14,8 +14,9 @@ import {
 } from '../test/harness.js';
 import type { Proxy, ServiceUnderTest } from '../test/harness.js';
 import { BrokerConnection } from './connection.js';
-import { declareTopology, Inbox, RabbitMqClient, RabbitMqServer } from './index.js';
+import { declareTopology, Inbox, RabbitMqClient, RabbitMqServer, Reject } from './index.js';
 import { KeptChannel } from './kept-channel.js';
+import { Publisher } from './publisher.js';
 
 let vhost: TestVhost;
 let database: TestDatabase;
@@ -215,6 +216,36 @@ test('what was delivered on a channel that is gone is settled on no other: its t
   await until(() => seen.length === 41);
   expect(isConsuming()).toBe(true); // a tag of the wrong channel would have closed it (406)
   await until(async () => (await probe.depth('country-risk.events')) === 0);
+});
+
+/** A frozen line is given up after that, and a new one would hide what it held up. */
+const BEFORE_HEARTBEATS_FAIL_MS = 20_000;
+
+test('a broker that stops reading from whoever publishes is still relieved of its messages, after an answer and behind failures', async () => {
+  await until(() => isConsuming() && risk.app.get(Publisher).ready);
+  const record = risk.script.events;
+  let failures = 0;
+  risk.script.events = (batch) => {
+    if (batch.every(({ data }) => data.revision === 1)) return record(batch);
+    failures += 1;
+    throw failures === 1 ? new Error('not now') : new Reject('never');
+  };
+  proxy.freezePublishers();
+  try {
+    const { queue } = await probe.channel.assertQueue('', { exclusive: true, durable: false });
+    await probe.send('', 'country-risk.requests', Buffer.from('{}'), { replyTo: queue, correlationId: '1' });
+    await until(() => probe.get(queue));
+    // As many as there are batches at a time, and then more than are delivered without an acknowledgement.
+    for (const failed of [1, 2]) {
+      await probe.sendEvent(submitted({ revision: 2 }));
+      await until(() => failures >= failed, BEFORE_HEARTBEATS_FAIL_MS);
+    }
+    await Promise.all(Array.from({ length: 300 }, () => probe.sendEvent(submitted())));
+    await until(async () => (await effects()) === 300, BEFORE_HEARTBEATS_FAIL_MS);
+  } finally {
+    proxy.thaw();
+  }
+  await until(async () => (await db.query('SELECT DISTINCT message_id FROM dead_letter')).rowCount === 2);
 });
 
 test('a stop lets running handlers finish, acknowledges them, and takes nothing new', async () => {

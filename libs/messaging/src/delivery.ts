@@ -29,7 +29,7 @@ export class DeliveryContext extends BaseRpcContext<[queue: string, type: string
 
 interface Unsettled {
   readonly message: ConsumeMessage;
-  state: 'open' | 'done' | 'acked';
+  state: 'open' | 'done';
 }
 
 const LAGGARD_MS = 100;
@@ -89,17 +89,14 @@ export class Session {
   private acknowledgeFront(): void {
     const end = this.order.findIndex(({ state }) => state === 'open');
     const front = this.order.splice(0, end === -1 ? this.order.length : end);
-    // Never a tag that was acknowledged before: the broker closes the channel for it.
-    const last = front.findLast(({ state }) => state === 'done');
+    const last = front.at(-1);
     if (last !== undefined) this.ack(last.message, true);
   }
 
   private acknowledgeLaggards(): void {
-    for (const unsettled of this.order) {
-      if (unsettled.state !== 'done') continue;
-      unsettled.state = 'acked';
-      this.ack(unsettled.message, false);
-    }
+    for (const { message, state } of this.order) if (state === 'done') this.ack(message, false);
+    // Forgotten at once: a whole queue may pass behind one slow message, and a tag that is acknowledged twice closes the channel.
+    this.order = this.order.filter(({ state }) => state === 'open');
   }
 
   private ack(message: ConsumeMessage, multiple: boolean): void {

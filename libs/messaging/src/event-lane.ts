@@ -50,6 +50,7 @@ export class EventLane {
   private consumerTag: string | undefined;
   private arrivals = 0;
   private running = 0;
+  private moving = 0;
   private idle: (() => void) | undefined;
 
   constructor(
@@ -90,14 +91,18 @@ export class EventLane {
   async drain(channel: Channel | undefined, graceMs: number): Promise<boolean> {
     const cancelled = this.consumerTag === undefined ? undefined : channel?.cancel(this.consumerTag);
     await cancelled?.catch(() => undefined);
-    if (this.running > 0 || this.waiting.size > 0) {
+    if (!this.isIdle()) {
       const ended = new Promise<void>((resolve) => {
         this.idle = resolve;
       });
       await within(graceMs, ended);
     }
     this.stop.abort();
-    return this.running === 0;
+    return this.running + this.moving === 0;
+  }
+
+  private isIdle(): boolean {
+    return this.running + this.moving + this.waiting.size === 0;
   }
 
   private arrived(session: Session, message: ConsumeMessage): void {
@@ -126,7 +131,7 @@ export class EventLane {
           this.pump();
         });
     }
-    if (this.running === 0 && this.waiting.size === 0) this.idle?.();
+    if (this.isIdle()) this.idle?.();
   }
 
   /** Up to a batch of the type that has waited longest. */
@@ -149,7 +154,7 @@ export class EventLane {
     for (const delivery of batch) {
       const read = this.read(delivery);
       if ('received' in read) readable.push(read);
-      else await this.bury(delivery, read.reason, read.error);
+      else this.bury(delivery, read.reason, read.error);
     }
     const type = readable[0]?.envelope.type;
     if (type !== undefined) await this.attempt(type, readable);
@@ -189,7 +194,7 @@ export class EventLane {
     } else if (present.length > 1) {
       for (const single of present) await this.attempt(type, [single]);
     } else if (present[0] !== undefined) {
-      await this.failed(type, present[0], error.cause);
+      this.failed(type, present[0], error.cause);
     }
   }
 
@@ -221,28 +226,41 @@ export class EventLane {
     }
   }
 
-  private async failed(type: string, delivery: Readable, error: unknown): Promise<void> {
+  private failed(type: string, delivery: Readable, error: unknown): void {
     const { ladderMs } = this.messaging.tuning;
     const text = failureText(error);
     const delayMs = ladderMs[delivery.envelope.failures];
-    if (error instanceof Reject) await this.bury(delivery, error.reason, text);
-    else if (isRefusedInput(error)) await this.bury(delivery, 'rejected', text);
-    else if (delayMs === undefined) await this.bury(delivery, exhaustedBy(error), text);
+    if (error instanceof Reject) this.bury(delivery, error.reason, text);
+    else if (isRefusedInput(error)) this.bury(delivery, 'rejected', text);
+    else if (delayMs === undefined) this.bury(delivery, exhaustedBy(error), text);
     else {
       this.logger.warn(
         { queue: this.queue, type, id: delivery.envelope.id, attempt: delivery.received.attempt, err: error },
         'a message failed',
       );
       this.metrics.retried(type);
-      await this.settlement.retry(delivery.session, delivery.message, retryQueue(this.messaging.service, delayMs), text);
+      this.aside(this.settlement.retry(delivery.session, delivery.message, retryQueue(this.messaging.service, delayMs), text));
     }
   }
 
-  private async bury(delivery: Delivery, reason: DeathReason, error: string): Promise<void> {
+  private bury(delivery: Delivery, reason: DeathReason, error: string): void {
     const type = claimedType(delivery.message);
     this.metrics.died(type !== undefined && eventClass(type) !== undefined ? type : 'unknown', reason);
     this.logger.error({ queue: this.queue, reason, id: delivery.message.properties.messageId as unknown }, 'a message is a dead letter');
-    await this.settlement.bury(delivery.session, delivery.message, this.queue, deadQueue(this.messaging.service), reason, error);
+    this.aside(this.settlement.bury(delivery.session, delivery.message, this.queue, deadQueue(this.messaging.service), reason, error));
+  }
+
+  /** A copy waits as long as the broker takes no messages, and the lane must not wait with it. The prefetch bounds how many do. */
+  private aside(move: Promise<boolean>): void {
+    this.moving += 1;
+    move
+      .catch((error: unknown) => {
+        this.logger.error({ queue: this.queue, err: error }, 'a message was not moved');
+      })
+      .finally(() => {
+        this.moving -= 1;
+        this.pump();
+      });
   }
 }
 

@@ -45,7 +45,7 @@ interface Subscription {
 export class RabbitMqServer extends Server implements CustomTransportStrategy {
   override readonly propagatesEventHandlerErrors: boolean = true;
   override readonly transportId = Symbol('safeguard-rabbitmq');
-  private readonly connection: BrokerConnection;
+  private readonly connections: readonly BrokerConnection[];
   private readonly subscriptions: readonly Subscription[];
 
   constructor(
@@ -62,22 +62,26 @@ export class RabbitMqServer extends Server implements CustomTransportStrategy {
     super();
     this.setOnProcessingEndHook(() => undefined); // the base class leaves it undefined
     keepCauses(modules);
-    this.connection = new BrokerConnection(messaging.url, `${messaging.service} consumes`);
-    const { service } = messaging;
+    const { service, url } = messaging;
+    // Short of memory or disk, a broker reads nothing more of a connection that publishes, not even the acknowledgements that would
+    // relieve it. An answer is published, so questions have a connection of their own.
+    const consumes = new BrokerConnection(url, `${service} consumes`);
+    const answers = new BrokerConnection(url, `${service} answers`);
+    this.connections = [consumes, answers];
     const settlement = new Settlement(publisher, clock);
     const events = (queue: string): EventLane =>
       new EventLane(queue, messaging, settlement, metrics, (type, batch) => this.handleBatch(queue, type, batch));
     const requests = new RequestLane(service, (envelope, question) => this.answer(envelope, question));
     this.subscriptions = [
-      ...lanesOf(service).map((queue) => this.keep(queue, events(queue))),
-      this.keep(requestsQueue(service), requests),
-      this.keep(deadQueue(service), collector),
+      ...lanesOf(service).map((queue) => this.keep(consumes, queue, events(queue))),
+      this.keep(answers, requestsQueue(service), requests),
+      this.keep(consumes, deadQueue(service), collector),
     ];
     readiness.register('messaging', () => (this.consuming ? Promise.resolve() : Promise.reject(new Error('not consuming'))));
   }
 
-  private keep(queue: string, consumer: Consumer): Subscription {
-    const channel: KeptChannel = new KeptChannel(this.connection, {
+  private keep(connection: BrokerConnection, queue: string, consumer: Consumer): Subscription {
+    const channel: KeptChannel = new KeptChannel(connection, {
       name: queue,
       prepare: async (opened) => {
         await declareOn(opened, topologyOf(this.messaging.tuning, [this.messaging.service]));
@@ -101,7 +105,7 @@ export class RabbitMqServer extends Server implements CustomTransportStrategy {
       callback(error);
       return;
     }
-    this.connection.start().then(() => {
+    Promise.all(this.connections.map((connection) => connection.start())).then(() => {
       callback();
     }, callback);
   }
@@ -111,7 +115,7 @@ export class RabbitMqServer extends Server implements CustomTransportStrategy {
     const { graceMs } = this.messaging.tuning;
     await Promise.all(this.subscriptions.map(({ consumer, channel }) => consumer.drain(channel.current, graceMs)));
     await this.relay.stop();
-    await this.connection.close();
+    await Promise.all(this.connections.map((connection) => connection.close()));
   }
 
   on(): never {

@@ -249,16 +249,26 @@ export interface Proxy {
   mend(): void;
   /** Passes nothing in either direction while frozen, without closing. */
   freeze(): void;
+  /** The same for each connection as soon as it publishes, much as a broker does that is short of memory or disk. */
+  freezePublishers(): void;
   thaw(): void;
   /** Slips bytes to every client, as if its server had sent them. */
   inject(bytes: Buffer): void;
   close(): Promise<void>;
 }
 
+/** basic.publish: class 60, method 40. */
+const PUBLISH = Buffer.from([0, 60, 0, 40]);
+
 export async function proxyTo(target: string): Promise<Proxy> {
   const { hostname, port } = new URL(target);
   const pairs = new Set<[Socket, Socket]>();
   let refusing = false;
+  let freezingPublishers = false;
+  const freeze = ([inner, outer]: [Socket, Socket]): void => {
+    inner.unpipe(outer).pause();
+    outer.unpipe(inner).pause();
+  };
   const server = createServer((inner) => {
     if (refusing) {
       inner.destroy();
@@ -271,6 +281,9 @@ export async function proxyTo(target: string): Promise<Proxy> {
     outer.setNoDelay(true);
     inner.pipe(outer);
     outer.pipe(inner);
+    inner.on('data', (bytes: Buffer) => {
+      if (freezingPublishers && bytes.includes(PUBLISH)) freeze(pair);
+    });
     for (const socket of pair) {
       socket.on('error', () => undefined);
       socket.on('close', () => {
@@ -301,12 +314,14 @@ export async function proxyTo(target: string): Promise<Proxy> {
       refusing = false;
     },
     freeze: () => {
-      for (const [inner, outer] of pairs) {
-        inner.unpipe(outer).pause();
-        outer.unpipe(inner).pause();
-      }
+      pairs.forEach(freeze);
+    },
+    freezePublishers: () => {
+      freezingPublishers = true;
     },
     thaw: () => {
+      freezingPublishers = false;
+      pairs.forEach(freeze); // piped twice, a line would say everything twice
       for (const [inner, outer] of pairs) {
         inner.pipe(outer);
         outer.pipe(inner);
