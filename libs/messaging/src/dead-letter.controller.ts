@@ -59,7 +59,7 @@ export function deadLetterController(service: ServiceName): Type {
       await this.deadLetters.replay(caller, id, dto.why);
     }
 
-    /** Gives up one that can never be handled. */
+    /** Gives up one that cannot be read, or has died again after a replay. */
     @Post(':deadLetterId/discard')
     @HttpCode(204)
     @Allows('dead-letters.discard')

@@ -64,7 +64,7 @@ export class DeadLetterDetail extends DeadLetterView {
   /** Fields, and the codes that identify the case; null when settled. */
   @ApiProperty({ nullable: true, type: Object }) payload!: Record<string, unknown> | null;
   @ApiProperty({ nullable: true, type: String, enum: ['replayed', 'discarded'] }) settledAs!: string | null;
-  /** No where a mended or newer service could handle it. */
+  /** It cannot be read, or has died again after a replay. */
   @ApiProperty() discardable!: boolean;
   @ApiProperty({ type: [DeadLetterActView] }) acts!: DeadLetterActView[];
 }

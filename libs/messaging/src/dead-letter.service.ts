@@ -136,14 +136,9 @@ function viewOf({ deadLetterId, type, reason, error, attempts, queue, diedAt }: 
   return { deadLetterId, type, reason, error, attempts, queue, diedAt: diedAt.toISOString() };
 }
 
-/**
- * Only what no mending and no upgrade would let be handled. Anything else may be the one word of a danger, a bar or an erasure, and operators
- * do not see what it says. Senders check what they send, so `invalid` is what another version wrote.
- */
+/** A letter may be the one word of a danger, a bar or an erasure, and operators do not see what it says: it is tried again before it is given up. */
 function isDiscardable({ reason, headers }: StoredDeadLetter): boolean {
-  // A message about many cases dies of one of them, and the letters of all carry its reason until each is sent alone.
-  if (reason === 'unknown-case') return replayOf(headers) !== undefined;
-  return reason === 'unreadable' || reason === 'invalid-envelope';
+  return reason === 'unreadable' || reason === 'invalid-envelope' || replayOf(headers) !== undefined;
 }
 
 /** What they were before they died again. Telling of a letter ends that; of one that is settled first, nobody tells any more. */

@@ -94,9 +94,6 @@ async function alerts(): Promise<{ raised: () => AttentionRaised[]; cleared: () 
 }
 const settle = (deadLetterId: string, as: 'replay' | 'discard') =>
   http().post(`${PATH}/${deadLetterId}/${as}`).set(operator).send({ why: 'looked into and dealt with' }).expect(204);
-/** What the owner of the database does where no version will ever handle a letter (docs/operators.md). */
-const hopeless = (deadLetterId: string) =>
-  db.query(`UPDATE dead_letter SET reason = 'unreadable' WHERE dead_letter_id = $1`, [deadLetterId]);
 
 test('AL-33: operators and the authority are told once for each case, in codes, until all of it is dealt with', async () => {
   const { raised, cleared } = await alerts();
@@ -125,8 +122,8 @@ test('AL-33: operators and the authority are told once for each case, in codes, 
     const all = await behind();
     return all.length === 3 && all;
   })) as [string, string, string];
-  await hopeless(discarded);
-  await settle(discarded, 'discard');
+  await settle(discarded, 'replay');
+  await settle(await until(async () => (await behind()).find((id) => ![discarded, failing, handled].includes(id))), 'discard');
   await settle(failing, 'replay');
   // It died again as a letter of its own, which stands in its place.
   const again = await until(async () => (await behind()).find((id) => ![discarded, failing, handled].includes(id)));
@@ -164,7 +161,6 @@ test.each(['replay', 'discard'] as const)('AL-33 ends also when what died again 
     const [again] = await open(1);
     let handled = 0;
     script.events = () => (handled += 1);
-    if (as === 'discard') await hopeless(again?.deadLetterId ?? '');
     await settle(again?.deadLetterId ?? '', as);
     await until(() => as === 'discard' || handled === 1);
   } finally {
@@ -394,7 +390,7 @@ async function expectNeeded(deadLetterId: string): Promise<void> {
   expect((await http().get(path).set(operator)).body).toMatchObject({ discardable: false, settledAs: null, acts: [{ act: 'shown' }] });
 }
 
-test('what a mended or newer service could handle is not discarded: nobody would say it again', async () => {
+test('what a mended or newer service could handle is not discarded untried: nobody would say it again', async () => {
   const erased = messageOf(ReturnErased, { caseRef: newId(), left: 'nothing', at: '2026-03-01T10:00:00.000Z' });
   await probe.sendEvent(submitted());
   await probe.sendEvent(erased, { headers: { 'cloudEvents:dataschema': 'urn:safeguard:message:return.erased:2' } });
@@ -402,10 +398,7 @@ test('what a mended or newer service could handle is not discarded: nobody would
   for (const { deadLetterId } of await open(3)) await expectNeeded(deadLetterId);
 });
 
-test('of a case that is not here it is discarded once it has died alone: the first time it may have been for another in its message', async () => {
-  script.events = () => {
-    throw new Reject('no such case here', 'unknown-case');
-  };
+test('it is discarded once it has died again after a replay', async () => {
   const first = await oneDeadLetter();
   await expectNeeded(first);
   await settle(first, 'replay');
