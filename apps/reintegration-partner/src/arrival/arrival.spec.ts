@@ -805,13 +805,20 @@ describe('follow-ups', () => {
     expect((await report(id, { wish: 'stop' })).body).toMatchObject({ stopped: true, last: true });
   });
 
-  test('danger that waited for a network while the visits passed to another partner is heard as a concern', async () => {
+  test('danger that waited for a network while the visits passed to another partner is heard as a concern, and so is her no', async () => {
     const caseRef = await arrived();
     const id = (await followUps(caseRef))[0]?.id ?? '';
     await service.db.query(`UPDATE follow_up SET organisation = 'ngo-lighthouse' WHERE case_ref = $1`, [caseRef]);
     expect((await report(id)).status).toBe(404);
     expect((await report(id, { safety: 'harmed' })).body).toMatchObject({ adverse: true, concernId: expect.any(String) as unknown });
     expect(await service.expectLeft(ConcernRaised, about(caseRef))).toMatchObject({ organisation: 'ngo-harbour', safety: 'harmed' });
+    expect(await states(caseRef)).toBe('planned,planned,planned,planned');
+
+    // With it her no: a visit of whoever comes now may be what endangers her. Intake hears it once.
+    const no = { safety: 'threatened', wish: 'stop' };
+    for (const user of [CASEWORKER, COORDINATOR] as const) expect((await report(id, no, user)).body).toMatchObject({ stopped: true });
+    expect(await states(caseRef)).toBe('stopped,stopped,stopped,stopped');
+    expect(service.left(FollowUpRecorded, about(caseRef))).toMatchObject([{ stopped: true, adverse: true }]);
   });
 
   test('CN-05 taken back at the authority stops the visits too, at home or still on the way, and nobody is reminded of one', async () => {

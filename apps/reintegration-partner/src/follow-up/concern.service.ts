@@ -25,16 +25,19 @@ export class ConcernService {
    * other that promised something for it, whose word the leading one is not told: it may be about them. 404 for anybody else.
    */
   raise(caller: Caller, caseRef: string, dto: ConcernDto): Promise<ConcernView> {
-    return this.transactions.answer(caller, (tx) => this.raiseWithin(tx, caller, caseRef, dto));
+    return this.transactions.answer(caller, async (tx) => {
+      const { concernId } = await this.raiseWithin(tx, caller, caseRef, dto);
+      return { concernId };
+    });
   }
 
-  /** The same inside a transaction that does more. */
+  /** The same inside a transaction that does more; says whose word it is, too. */
   async raiseWithin(
     tx: Tx,
     caller: Caller,
     caseRef: string,
     { safety, retrafficking = 'unknown', told, partnerId }: ConcernDto,
-  ): Promise<ConcernView> {
+  ): Promise<ConcernView & Pick<Reporter, 'partnerId'>> {
     const at = this.clock.now();
     const followed = await asSystem(tx, () => followedCase(tx, caseRef.toLowerCase()));
     const whose = followed && (await asSystem(tx, () => whoseWord(tx, caller, followed, partnerId?.toLowerCase())));
@@ -74,7 +77,7 @@ export class ConcernService {
       },
       at,
     );
-    return { concernId };
+    return { concernId, partnerId: whose.partnerId };
   }
 }
 

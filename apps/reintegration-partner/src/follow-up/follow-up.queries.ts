@@ -119,6 +119,11 @@ export async function declineMonitoring(tx: Tx, caseRefs: readonly string[]): Pr
   await tx.query('UPDATE arrival SET monitoring_declined = true WHERE case_ref = ANY ($1::uuid[])', [caseRefs]);
 }
 
+export async function hasDeclined(tx: Tx, caseRef: string): Promise<boolean> {
+  const rows = await tx.query<object[]>('SELECT FROM arrival WHERE case_ref = $1 AND monitoring_declined', [caseRef]);
+  return rows.length > 0;
+}
+
 /** No more visits; answers the reports that somebody still waited for. */
 export async function stopPlans(tx: Tx, caseRefs: readonly string[]): Promise<string[]> {
   const overdue = await tx.query<{ id: string }[]>(

@@ -21,6 +21,7 @@ import {
   declineMonitoring,
   dueFollowUps,
   findingsOf,
+  hasDeclined,
   insertPlan,
   markOverdue,
   missedBefore,
@@ -223,12 +224,12 @@ export class FollowUpService {
     });
   }
 
-  /** Only the danger is kept: whoever has ended the visits (CN-05) has not agreed that more is. */
+  /** Only the danger is kept, and her no: whoever has ended the visits (CN-05) has not agreed that more is. */
   private async asConcern(
     tx: Tx,
     caller: Caller,
     { caseRef, followUpId, ...whose }: { readonly caseRef: string; readonly followUpId: string; readonly partnerId?: string },
-    { safety, retrafficking, told }: FollowUpReportDto,
+    { safety, retrafficking, told, wish }: FollowUpReportDto,
   ): Promise<FollowUpReportView> {
     const concern = {
       safety: safety === 'safe' ? 'unknown' : safety,
@@ -236,8 +237,26 @@ export class FollowUpService {
       ...whose,
       ...(told === undefined ? {} : { told }),
     } as const;
-    const { concernId } = await this.concerns.raiseWithin(tx, caller, caseRef, concern);
-    return { concernId, followUpId, adverse: true, last: true, stopped: false };
+    const { concernId, partnerId } = await this.concerns.raiseWithin(tx, caller, caseRef, concern);
+    const stopped = wish === 'stop';
+    if (stopped) await this.endVisitsOfAll(tx, caller, { caseRef, followUpId, partnerId });
+    return { concernId, followUpId, adverse: true, last: true, stopped };
+  }
+
+  /** Her no holds for whoever visits now. Intake has to hear it too: else its next revision would say that she wants visits. */
+  private async endVisitsOfAll(
+    tx: Tx,
+    caller: Caller,
+    about: Pick<FollowUpRecorded, 'caseRef' | 'followUpId' | 'partnerId'>,
+  ): Promise<void> {
+    const { caseRef, followUpId } = about;
+    const at = this.clock.now();
+    if (await asSystem(tx, () => hasDeclined(tx, caseRef))) return;
+    await asSystem(tx, () => this.decline(tx, [caseRef]));
+    const version = await asSystem(tx, () => nextEventVersion(tx, caseRef));
+    const found = { month: 0, adverse: true, stopped: true };
+    await this.outbox.add(tx, [messageOf(FollowUpRecorded, { ...about, ...found, version, at: at.toISOString(), last: true })]);
+    await recordAudit(tx, { action: 'follow-up.record', caller, subject: caseRef, detail: { followUpId, ...found } }, at);
   }
 
   private async saidBy(tx: Tx, followUp: FollowUpRow, found: { adverse: boolean; notReached: boolean }, at: Date): Promise<object[]> {
