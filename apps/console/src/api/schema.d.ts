@@ -14702,7 +14702,7 @@ export interface components {
             /** Format: uuid */
             caseRef: string;
             /** @enum {string} */
-            hold: "claim" | "proceeding" | "objection";
+            hold: "claim" | "proceeding" | "objection" | "danger";
         };
         HintView: {
             fact: string;

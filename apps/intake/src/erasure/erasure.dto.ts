@@ -27,7 +27,7 @@ export class ErasureView {
 
 export class HeldCaseView {
   @ApiProperty({ format: 'uuid' }) caseRef!: string;
-  @ApiProperty({ enum: ['claim', 'proceeding', 'objection'] }) hold!: string;
+  @ApiProperty({ enum: ['claim', 'proceeding', 'objection', 'danger'] }) hold!: string;
 }
 
 class DueErasureView {

@@ -57,10 +57,16 @@ export function pendingErasures(tx: Tx, limit: number): Promise<PendingErasure[]
   );
 }
 
-/** Deletes an erasure that has not begun, of somebody whose case is open again; false where it is to go ahead. */
-export async function lapseErasure(tx: Tx, erasureId: string): Promise<boolean> {
+/** Deletes an erasure that has not begun, where the case is open again or has been held since retention planned it; null: it is to go ahead. */
+export async function lapseErasure(tx: Tx, { erasureId, returnId, part, persons }: PendingErasure): Promise<'reopening' | 'hold' | null> {
   const rows = await tx.query<{ lapsed: boolean }[]>('SELECT lapse_erasure($1) AS lapsed', [erasureId]);
-  return rows[0]?.lapsed ?? false;
+  if (rows[0]?.lapsed !== true) return null;
+  const goingOn = await tx.query<object[]>(
+    `SELECT FROM planned_return p WHERE p.return_id = $1 AND p.state <> 'closed'
+        AND NOT EXISTS (SELECT FROM person n WHERE n.person_ref = $2 AND n.left_at IS NOT NULL)`,
+    [returnId, part === 'person' ? persons[0] : null],
+  );
+  return goingOn.length > 0 ? 'reopening' : 'hold';
 }
 
 export async function eraseContents(tx: Tx, erasureId: string, commitment: string | null, at: Date): Promise<boolean> {

@@ -99,10 +99,11 @@ export class ErasureService {
     const caller = { ...SYSTEM, organisation: erasure.organisation };
     const begun = await this.transactions.run(SYSTEM, async (tx) => {
       const at = this.clock.now();
-      if (!(await lapseErasure(tx, erasureId))) return eraseContents(tx, erasureId, commitment, at);
+      const lapse = await lapseErasure(tx, erasure);
+      if (lapse === null) return eraseContents(tx, erasureId, commitment, at);
       await recordAudit(
         tx,
-        { action: 'erasure.request', caller, subject: caseRef, detail: { act: 'end-by-reopening', erasureId, part } },
+        { action: 'erasure.request', caller, subject: caseRef, detail: { act: `end-by-${lapse}`, erasureId, part } },
         at,
       );
       return false;

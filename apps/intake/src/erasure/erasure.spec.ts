@@ -1,6 +1,7 @@
-import { createDecipheriv } from 'node:crypto';
+import { createDecipheriv, randomUUID } from 'node:crypto';
+import { ConcernRaised, FollowUpRecorded, messageOf } from '@safeguard/contracts';
 import type { DemoUserName } from '@safeguard/identity';
-import { baselineEvidence, dumpOf, untilWaitingForLock } from '@safeguard/testing';
+import { baselineEvidence, dumpOf, until, untilWaitingForLock } from '@safeguard/testing';
 import pg from 'pg';
 import { ActingIntake } from '../../test/acting-intake.js';
 import { act, becomes, dayFromNow, OLGA, revise, SARA } from '../../test/case-file.js';
@@ -461,6 +462,30 @@ test('the rules run by themselves: disclosures go at closing, the file a year la
   await new ErasureWorker(erasures).runDue(); // as at its start, and then once an hour
   expect([await intake.count('person_identity', file), await intake.count('person_identity', claimed)]).toEqual([0, 1]);
   expect((await intake.get(DPO, '/api/erasures')).body.held).toContainEqual({ caseRef: claimed.caseRef, hold: 'claim' });
+});
+
+test('danger that is reported after the closing keeps the file for a year, also where its erasure waits already; silence does not', async () => {
+  const files = [await closed(await registered()), await closed(await registered()), await closed(await registered())] as const;
+  const [harmed, waiting, silent] = files;
+  const about = ({ caseRef }: CaseFile) => ({ caseRef, version: 1, partnerId: randomUUID(), at: intake.clock.now().toISOString() });
+  const visit = { followUpId: randomUUID(), month: 12, adverse: true, last: true, stopped: false };
+  const heard = (file: CaseFile) => until(async () => (await intake.count('arrival_event', file)) === 1);
+  const left = async () => {
+    await eraseDue();
+    return Promise.all(files.map((file) => intake.count('person_identity', file)));
+  };
+  await intake.clock.advance({ days: 360 });
+  await intake.partner.say(messageOf(FollowUpRecorded, { ...about(harmed), ...visit }));
+  await intake.partner.say(messageOf(FollowUpRecorded, { ...about(silent), ...visit, notReached: true }));
+  await Promise.all([heard(harmed), heard(silent)]);
+  await intake.clock.advance({ days: 7 });
+  await erasures.planRetention();
+  await intake.partner.say(messageOf(ConcernRaised, { ...about(waiting), organisation: 'ngo-harbour', safety: 'harmed' }));
+  await heard(waiting);
+  expect(await left()).toEqual([1, 1, 0]);
+  expect((await intake.get(DPO, '/api/erasures')).body.held).toContainEqual({ caseRef: waiting.caseRef, hold: 'danger' });
+  await intake.clock.advance({ days: 361 });
+  expect(await left()).toEqual([0, 1, 0]);
 });
 
 test.each([{ interimMeasure: 'yes' }, { asylumStatus: 'appeal-pending' }, { identificationChallenge: 'court-pending' }])(

@@ -1,6 +1,6 @@
 import { addMonths } from '../time/working-days.js';
 
-/** Domain reference 10: identity stays this long after the closing, health reports after arrival; longer only while a claim, proceeding or objection runs. */
+/** Domain reference 10: identity stays this long after the closing, health reports after arrival; longer only while a claim, proceeding or objection runs, or after word of danger. */
 const FILE_KEPT_MONTHS = 12;
 const REPORTS_KEPT_MONTHS = 6;
 /** Reviews, decisions and acts, pseudonymous. */

@@ -195,6 +195,7 @@ import { ToldWhileReviewed1776300000100 } from './1776300000100-told-while-revie
 import { UnfitOnAnotherFile1776300000200 } from './1776300000200-unfit-on-another-file.js';
 import { PapersInDoubt1777000000100 } from './1777000000100-papers-in-doubt.js';
 import { NoEmergencyAgainstHerWord1777000000200 } from './1777000000200-no-emergency-against-her-word.js';
+import { DangerKeepsTheFile1777100000100 } from './1777100000100-danger-keeps-the-file.js';
 
 /** Intake's schema, oldest first. */
 
@@ -393,6 +394,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   UnfitOnAnotherFile1776300000200,
   PapersInDoubt1777000000100,
   NoEmergencyAgainstHerWord1777000000200,
+  DangerKeepsTheFile1777100000100,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),
