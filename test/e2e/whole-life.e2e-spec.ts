@@ -217,6 +217,11 @@ test('alerts go from their cause to the list of somebody they are for', async ()
   });
   await told('leo.liaison', 'AL-32'); // it names no case
 
+  // An erasure that still waits when its case is open again: no call is quick enough to leave one.
+  await mesh.rows('intake', `INSERT INTO erasure (erasure_id, return_id, part, cause, asked_by, asked_at, key_destroyed_at)
+    SELECT case_ref, return_id, 'reports', 'request', 'dina.dpo', now(), now() FROM planned_return WHERE case_ref = $1`, [outside]); // prettier-ignore
+  await mesh.rows('intake', `UPDATE erasure SET part = 'file', key_destroyed_at = NULL WHERE erasure_id = $1`, [outside]);
+
   // What time does, or a service that does not answer.
   const stranded = await ready(mesh);
   await mesh.stopService('country-risk');
@@ -225,6 +230,7 @@ test('alerts go from their cause to the list of somebody they are for', async ()
   await mesh.advance({ minutes: 61 });
   await told('olga.officer', 'AL-06', stranded);
   await told('otto.operator', 'AL-26');
+  await told('dina.dpo', 'AL-38', outside);
   await mesh.startService('country-risk');
   await mesh.restartService('gateway');
   await mesh.advance({ hours: 12 });

@@ -7,6 +7,7 @@ export interface PendingErasure {
   readonly returnId: string;
   readonly caseRef: string;
   readonly part: 'disclosures' | 'reports' | 'person' | 'file';
+  readonly cause: 'closing' | 'retention' | 'request';
   readonly organisation: string;
   /** Whose keys go: that person's, or with the file everybody's; in the order of their references. */
   readonly persons: readonly string[];
@@ -49,7 +50,7 @@ export const planRetention = (
 /** What somebody asked for, and what goes at closing, before all that a year has brought together. */
 export function pendingErasures(tx: Tx, limit: number): Promise<PendingErasure[]> {
   return tx.query<PendingErasure[]>(
-    `SELECT e.erasure_id AS "erasureId", e.return_id AS "returnId", p.case_ref AS "caseRef", e.part, p.organisation,
+    `SELECT e.erasure_id AS "erasureId", e.return_id AS "returnId", p.case_ref AS "caseRef", e.part, e.cause, p.organisation,
             ARRAY(SELECT n.person_ref FROM person n WHERE n.return_id = e.return_id
                    AND (e.part = 'file' OR e.part = 'person' AND n.person_ref = e.person_ref) ORDER BY n.person_ref) AS persons
        FROM erasure e JOIN planned_return p USING (return_id) WHERE e.key_destroyed_at IS NULL ORDER BY e.cause = 'retention', e.asked_at, e.erasure_id LIMIT $1`,

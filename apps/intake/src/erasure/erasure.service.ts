@@ -1,5 +1,5 @@
 import { Injectable, Logger } from '@nestjs/common';
-import { messageOf, ReturnErased } from '@safeguard/contracts';
+import { ALERTS, AttentionRaised, messageOf, ReturnErased } from '@safeguard/contracts';
 import type { LeftOfCase } from '@safeguard/contracts';
 import { DeadLetterAlerts, Outbox } from '@safeguard/messaging';
 import { InjectTransactions, recordAudit, SYSTEM, Transactions } from '@safeguard/persistence';
@@ -25,6 +25,21 @@ const PLANNED_AT_ONCE = 10_000;
 
 const erased = (caseRef: string, left: LeftOfCase, at: Date): ReturnErased =>
   messageOf(ReturnErased, { caseRef, left, at: at.toISOString() });
+
+/** Whoever asked has told the person that it will be done, and is the only one who can ask anew. */
+const notErased = ({ erasureId, caseRef, organisation }: PendingErasure, at: Date): AttentionRaised =>
+  messageOf(AttentionRaised, {
+    code: 'AL-38',
+    severity: ALERTS['AL-38'].severity,
+    dedupeKey: `AL-38:${erasureId}`,
+    caseRef,
+    country: null,
+    dueAt: null,
+    audience: [{ role: 'dpo', organisation }],
+    authority: organisation,
+    reasons: [],
+    at: at.toISOString(),
+  });
 
 /** Of the keys that an erasure is about. */
 const idsOf = ({ part, returnId, persons }: PendingErasure): readonly string[] => (part === 'person' ? persons : [returnId, ...persons]);
@@ -106,6 +121,7 @@ export class ErasureService {
         { action: 'erasure.request', caller, subject: caseRef, detail: { act: `end-by-${lapse}`, erasureId, part } },
         at,
       );
+      if (erasure.cause === 'request') await this.outbox.add(tx, [notErased(erasure, at)]);
       return false;
     });
     if (!begun) return false;

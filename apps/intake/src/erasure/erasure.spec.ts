@@ -1,5 +1,5 @@
 import { createDecipheriv, randomUUID } from 'node:crypto';
-import { ConcernRaised, FollowUpRecorded, messageOf } from '@safeguard/contracts';
+import { AttentionRaised, ConcernRaised, FollowUpRecorded, messageOf } from '@safeguard/contracts';
 import type { DemoUserName } from '@safeguard/identity';
 import { baselineEvidence, dumpOf, until, untilWaitingForLock } from '@safeguard/testing';
 import pg from 'pg';
@@ -420,6 +420,9 @@ test.each([
   expect([await intake.count('person_identity', file), await intake.count('erasure', file, `part = 'file'`)]).toEqual([1, 0]);
   const logged = `SELECT FROM audit_entry WHERE subject = $1 AND detail ->> 'act' = 'end-by-reopening'`;
   expect((await intake.outside.query(logged, [file.caseRef])).rowCount).toBe(1);
+  if (days > 0) return;
+  const told = await until(() => intake.notification.neighbour.of(AttentionRaised, file.caseRef).find(({ code }) => code === 'AL-38'));
+  expect(told['audience']).toEqual([{ role: 'dpo', organisation: 'authority-north' }]);
 });
 
 test('a case that is opened and closed anew while the end of its time is planned has another year', async () => {

@@ -51,6 +51,7 @@ const TABLE: readonly (readonly [code: AlertCode, severity: Severity, audience: 
   ['AL-35', 'high', 'monitor', '1w', 'oversight-body'], // ours
   ['AL-36', 'critical', 'officer senior-officer monitor', '1', 'authority-head'], // ours
   ['AL-37', 'high', 'monitor representative', '1w', 'oversight-body'], // ours
+  ['AL-38', 'warning', 'dpo', '3w', 'senior-officer'], // ours
 ];
 
 test.each(TABLE)('%s (%s) is for %s, to be acknowledged within %s, and goes up to %s', (code, severity, audience, within, to) => {

@@ -285,6 +285,13 @@ export const ALERTS = {
     acknowledgeWithin: { workingDays: 1 },
     escalatesTo: 'oversight-body',
   },
+  'AL-38': {
+    trigger: 'an erasure that was asked for did not take place: the case is open again',
+    severity: 'warning',
+    audience: ['dpo'],
+    acknowledgeWithin: { workingDays: 3 },
+    escalatesTo: 'senior-officer',
+  },
 } as const satisfies Record<`AL-${string}`, AlertDeclaration>;
 
 export type AlertCode = keyof typeof ALERTS;
