@@ -4,6 +4,7 @@ import type { LeftOfCase } from '@safeguard/contracts';
 import { DeadLetterAlerts, Outbox } from '@safeguard/messaging';
 import { InjectTransactions, recordAudit, SYSTEM, Transactions } from '@safeguard/persistence';
 import { Clock } from '@safeguard/platform';
+import { retentionOver } from '../handover/handed-over.service.js';
 import { keyCommitment, readCaseKeys, renewed } from '../identity-vault/case-keys.js';
 import { isPassing, isUnreadable, KeyStore } from '../key-store/key-store.service.js';
 import {
@@ -134,7 +135,9 @@ export class ErasureService {
       const left = part === 'file' ? { left: await unlinkCase(tx, returnId, CROWD) } : {};
       if (left.left !== undefined) {
         await this.deadLetters.forget(tx, [caseRef]);
-        await this.outbox.add(tx, [erased(caseRef, left.left, at)]);
+        // Of a request partners were told when it was made.
+        const toDelete = erasure.cause === 'retention' ? await retentionOver(tx, erasure, at) : [];
+        await this.outbox.add(tx, [...toDelete, erased(caseRef, left.left, at)]);
       }
       const whose = part === 'person' ? { personRef: persons[0] } : {};
       const detail = { erasureId, part, ...whose, commitment: done.commitment, ...left };

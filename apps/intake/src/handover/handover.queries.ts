@@ -51,3 +51,9 @@ export async function handedTo(tx: Tx, returnId: string, persons: readonly strin
   const rows = await tx.query<{ organisation: string }[]>('SELECT organisation FROM handed_to($1, $2) ORDER BY 1', [returnId, persons]);
   return rows.map(({ organisation }) => organisation);
 }
+
+/** Partners that have read the handover of somebody who left; for the worker, who acts for no authority. */
+export async function handedAbroad(tx: Tx, returnId: string): Promise<string[]> {
+  const rows = await tx.query<{ organisation: string }[]>('SELECT organisation FROM handed_abroad($1) ORDER BY 1', [returnId]);
+  return rows.map(({ organisation }) => organisation);
+}

@@ -6,6 +6,7 @@ import { addConfirmation, addPerson, addRequest, addReview, becomes, Connections
 import type { CaseFile } from '../../test/case-file.js';
 import { confirmationMessage, withdrawalMessage } from '../../test/running-intake.js';
 import { EIGHT } from '../../test/standing.js';
+import { ErasureService } from '../erasure/erasure.service.js';
 
 let intake: ActingIntake;
 beforeAll(async () => {
@@ -565,4 +566,19 @@ describe('whatever statement asks in the name of a partner that keeps support op
     await say(file, 'CN-02', false);
     expect([await shown(), await atThePrompt()]).toMatchObject([{ type: '/problems/not-consented' }, 0]);
   });
+});
+
+// Last, since a year passes.
+test('whoever has read the handover of somebody who left deletes it when the time of the file is over, and nobody is told twice', async () => {
+  const [stayed, abroad] = [await handedOver(), await handedOver()];
+  await intake.act('olga.officer', abroad, 'departure-outside', { by: 'person', knownThrough: 'person', account: 'Left alone.' }, {});
+  const closing = { reason: 'transferred', explanation: 'This is how the case came to its end.' };
+  for (const file of [stayed, abroad]) expect((await intake.act('sara.senior', file, 'closing', closing)).body.state).toBe('closed');
+  await intake.clock.advance({ days: 367 });
+  const erasures = intake.app.get(ErasureService);
+  await erasures.planRetention();
+  while ((await erasures.eraseDue()) > 0);
+  await until(() => toldToDelete(abroad).length > 0);
+  const over = { reasons: ['handover-over'], ...TO_DELETE };
+  expect([stayed, abroad].map(toldToDelete)).toMatchObject([[over], [over]]);
 });

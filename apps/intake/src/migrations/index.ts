@@ -196,6 +196,7 @@ import { UnfitOnAnotherFile1776300000200 } from './1776300000200-unfit-on-anothe
 import { PapersInDoubt1777000000100 } from './1777000000100-papers-in-doubt.js';
 import { NoEmergencyAgainstHerWord1777000000200 } from './1777000000200-no-emergency-against-her-word.js';
 import { DangerKeepsTheFile1777100000100 } from './1777100000100-danger-keeps-the-file.js';
+import { HandedAbroad1777100000200 } from './1777100000200-handed-abroad.js';
 
 /** Intake's schema, oldest first. */
 
@@ -395,6 +396,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   PapersInDoubt1777000000100,
   NoEmergencyAgainstHerWord1777000000200,
   DangerKeepsTheFile1777100000100,
+  HandedAbroad1777100000200,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),
