@@ -46,6 +46,7 @@ import {
 import {
   BarsChanged,
   PartnerBarred,
+  PartnerOut,
   PartnerNameAnswer,
   PartnerNameQuestion,
   SupportConfirmed,
@@ -88,6 +89,7 @@ export const EVENTS: readonly { readonly message: MessageClass; readonly from: s
     SupportWithdrawn,
     PartnerBarred,
     BarsChanged,
+    PartnerOut,
     ArrivalConfirmed,
     ArrivalMissed,
     FollowUpRecorded,
@@ -131,6 +133,7 @@ export const CONSUMERS: Readonly<Record<ServiceName, readonly MessageClass[]>> =
     SupportWithdrawn,
     PartnerBarred,
     BarsChanged,
+    PartnerOut,
     ArrivalConfirmed,
     ArrivalMissed,
     FollowUpRecorded,

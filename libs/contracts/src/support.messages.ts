@@ -155,6 +155,17 @@ export class BarsChanged {
   @IsISO8601() at!: string;
 }
 
+/** A partner that works in this country was suspended, or has a conflict of interest: it must keep away from every case, promised or not. */
+export class PartnerOut {
+  static readonly type: string = 'support.partner-out';
+  static readonly version: number = 1;
+  static subjectOf(message: PartnerOut): string {
+    return message.country;
+  }
+  @IsCountryCode() country!: string;
+  @IsISO8601() at!: string;
+}
+
 /** What intake knows the authority has to meet for the promises that stand in a case. */
 export class HeardConditions {
   @IsUUID() caseRef!: string;

@@ -1,7 +1,7 @@
 import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { BarsChanged, EvidenceLetterDue, EvidenceLetterQuestion, LetterText, messageOf } from '@safeguard/contracts';
+import { BarsChanged, EvidenceLetterDue, EvidenceLetterQuestion, LetterText, messageOf, PartnerOut } from '@safeguard/contracts';
 import { LANGUAGES } from '@safeguard/pages';
 import { baselineEvidence, baselineFacts, baselineWindow, SIGNED, until } from '@safeguard/testing';
 import request from 'supertest';
@@ -184,6 +184,23 @@ test('so does a promise that ends because its partner is suspended or in a confl
   }
   const out = [{ status: 'ended', partnerOut: true }];
   expect(files).toMatchObject([[{ status: 'open', partnerOut: false }], out, out]);
+});
+
+test('a partner that is out may have been asked where it promised nothing: links end in all returns to its country', async () => {
+  const ofPartner = { kinds: ['EV-03'], issuerRole: 'partner', persons: [] };
+  const links = [];
+  for (const destinationCountry of ['GE', 'AL']) {
+    const of = await registered();
+    const path = `/api/returns/${of.caseRef}`;
+    const { revision } = (await intake.get('olga.officer', path)).body;
+    const facts = { destinationCountry, destinationRegion: null };
+    expect((await intake.send('patch', 'olga.officer', path, { facts }, { revision })).body.errors).toBeUndefined();
+    links.push((await ask(of, ofPartner)).link, (await ask(of)).link);
+  }
+  await intake.partner.say(messageOf(PartnerOut, { country: 'GE', at: intake.clock.now().toISOString() }));
+  const [ended = '', ...others] = links;
+  await until(async () => (await show(ended)).status === 410);
+  for (const link of others) expect((await show(link)).status).toBe(200);
 });
 
 test('facts do not come along with a record: they would change without a revision read, and as nobody’s warning', async () => {

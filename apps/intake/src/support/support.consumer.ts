@@ -1,6 +1,14 @@
 import { Controller } from '@nestjs/common';
 import { EventPattern, Payload } from '@nestjs/microservices';
-import { BarsChanged, SupportConfirmed, SupportDeclined, SupportLapsed, SupportRequested, SupportWithdrawn } from '@safeguard/contracts';
+import {
+  BarsChanged,
+  PartnerOut,
+  SupportConfirmed,
+  SupportDeclined,
+  SupportLapsed,
+  SupportRequested,
+  SupportWithdrawn,
+} from '@safeguard/contracts';
 import type { Received } from '@safeguard/messaging';
 import { SupportService } from './support.service.js';
 
@@ -36,5 +44,10 @@ export class SupportConsumer {
   @EventPattern<string>(BarsChanged.type)
   async onBarsChanged(@Payload() batch: Received<BarsChanged>[]): Promise<void> {
     await this.support.barsChanged(batch);
+  }
+
+  @EventPattern<string>(PartnerOut.type)
+  async onPartnerOut(@Payload() batch: Received<PartnerOut>[]): Promise<void> {
+    await this.support.partnerOut(batch);
   }
 }

@@ -1,5 +1,6 @@
 import type {
   BarsChanged,
+  PartnerOut,
   SupportConfirmed,
   SupportDeclined,
   SupportLapsed,
@@ -188,6 +189,19 @@ export async function followBars(tx: Tx, changes: readonly BarsChanged[], at: Da
 /** A record names its issuer in sealed words and no partner, so a person has to look which are of the one that is out (G-08). */
 async function holdForPartnersPapers(tx: Tx, cases: readonly { readonly caseRef: string }[]): Promise<void> {
   if (cases.length > 0) await tx.query('SELECT hold_for_partners_papers($1::uuid[])', [cases.map(({ caseRef }) => caseRef)]);
+}
+
+/** Any return to that country may have asked it, and so may one whose destination is not known. */
+export async function followPartnersOut(tx: Tx, outs: readonly PartnerOut[], at: Date): Promise<void> {
+  const asking = await tx.query<Pick<BarsChanged, 'caseRef' | 'at'>[]>(
+    `SELECT p.case_ref AS "caseRef", o.at FROM planned_return p JOIN return_revision v USING (return_id, revision)
+       JOIN unnest($1::text[], $2::text[]) AS o (country, at) ON coalesce(v.destination_country, o.country) = o.country
+      WHERE p.return_id IN (SELECT r.return_id FROM evidence_request r WHERE r.issuer_role = 'partner' AND r.answered_at IS NULL AND r.ended_at IS NULL)`,
+    [outs.map(({ country }) => country), outs.map((out) => out.at)],
+  );
+  // By itself: joined to its revision, a case that is revised while the lock is waited for would drop out.
+  await tx.query(`WITH ${LOCKED} ${FOUND}`, [listParameter(asking.map(({ caseRef }) => caseRef))]);
+  await endPartnersLinks(tx, asking, 'end-by-suspension', at);
 }
 
 /**

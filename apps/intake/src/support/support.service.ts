@@ -1,20 +1,27 @@
 import { Injectable } from '@nestjs/common';
 import type {
   BarsChanged,
+  PartnerOut,
   SupportConfirmed,
   SupportDeclined,
   SupportLapsed,
   SupportRequested,
   SupportWithdrawn,
 } from '@safeguard/contracts';
+import { Inbox } from '@safeguard/messaging';
 import type { Received } from '@safeguard/messaging';
+import { Clock } from '@safeguard/platform';
 import { AnswerService } from '../planned-return/answer.service.js';
-import { followBars, storeConfirmations, storeDeclines, storeEnds, storeRequests } from './support.queries.js';
+import { followBars, followPartnersOut, storeConfirmations, storeDeclines, storeEnds, storeRequests } from './support.queries.js';
 
 /** What reintegration-partner asked for and what partners keep open: a confirmation needs no second review, a lost one re-opens at once. */
 @Injectable()
 export class SupportService {
-  constructor(private readonly answers: AnswerService) {}
+  constructor(
+    private readonly answers: AnswerService,
+    private readonly inbox: Inbox,
+    private readonly clock: Clock,
+  ) {}
 
   requested(batch: readonly Received<SupportRequested>[]): Promise<void> {
     return this.answers.record(batch, storeRequests);
@@ -34,5 +41,9 @@ export class SupportService {
 
   barsChanged(batch: readonly Received<BarsChanged>[]): Promise<void> {
     return this.answers.record(batch, followBars);
+  }
+
+  async partnerOut(batch: readonly Received<PartnerOut>[]): Promise<void> {
+    await this.inbox.batch(batch, (tx, fresh) => followPartnersOut(tx, fresh, this.clock.now()));
   }
 }

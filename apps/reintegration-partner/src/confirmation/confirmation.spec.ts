@@ -1,5 +1,6 @@
 import {
   BarsChanged,
+  PartnerOut,
   AttentionCleared,
   AttentionRaised,
   messageOf,
@@ -35,6 +36,7 @@ beforeAll(async () => {
   service = await PartnerHarness.start();
   await service.watch(
     BarsChanged,
+    PartnerOut,
     SupportRequested,
     SupportConfirmed,
     SupportDeclined,
@@ -326,6 +328,8 @@ test('a partner suspended after it was asked confirms nothing, and loses what it
   expect([refused.status, refused.body.type, refused.body.reasons]).toEqual([409, '/problems/partner-not-eligible', ['suspended']]);
   await service.due();
   expect(await service.expectLeft(SupportLapsed, about(first.caseRef))).toMatchObject({ services: EIGHT, partnerOut: true });
+  // For the cases in which it has promised nothing.
+  await service.expectLeft(PartnerOut, ({ country }) => country === 'MD');
   expect(await service.expectLeft(AttentionRaised, (each) => each.code === 'AL-10' && each.caseRef === first.caseRef)).toMatchObject({
     severity: 'high',
   });

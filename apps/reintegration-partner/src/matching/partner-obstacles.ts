@@ -36,3 +36,7 @@ export function partnerObstacles(partner: PartnerStanding, today: string, until:
   refuse(declared !== null && declared <= today && daysBetween(declared, last) <= DECLARATION_DAYS, 'conflict-not-declared');
   return obstacles;
 }
+
+/** From everybody, unlike one that has only run out of a paper. */
+export const mustKeepAway = ({ status, conflicts }: Pick<PartnerStanding, 'status' | 'conflicts'>): boolean =>
+  status === 'suspended' || conflicts.length > 0;

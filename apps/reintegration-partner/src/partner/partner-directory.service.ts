@@ -7,6 +7,7 @@ import { Clock, dayOf } from '@safeguard/platform';
 import type { FreeDays } from '../capacity/free-days.js';
 import type { Candidate, OfferedService } from '../matching/candidate.js';
 import { servesPlace } from '../matching/suitability.js';
+import { mustKeepAway } from '../matching/partner-obstacles.js';
 import { changedSince, countersOf, countersSince, directoryVersion, readDirectory } from './partner-directory.queries.js';
 import type { CandidateRow, CountedMonth } from './partner-directory.queries.js';
 
@@ -122,7 +123,7 @@ export class PartnerDirectory {
 
   /** It must keep away from everybody, unlike one that has only run out of a paper. */
   isOut(partnerId: string): boolean {
-    return (this.byPartner.get(partnerId) ?? []).some(({ status, conflicts }) => status === 'suspended' || conflicts.length > 0);
+    return (this.byPartner.get(partnerId) ?? []).some(mustKeepAway);
   }
 
   /** When the partner of this place works. */

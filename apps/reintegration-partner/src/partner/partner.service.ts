@@ -2,13 +2,14 @@ import { Injectable } from '@nestjs/common';
 import { isAllowedIn } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Commitments } from '@safeguard/audit';
-import { OtherEyes } from '@safeguard/messaging';
+import { messageOf, PartnerOut } from '@safeguard/contracts';
+import { OtherEyes, Outbox } from '@safeguard/messaging';
 import { changesBetween, decodeCursor, encodeCursor, recordAudit, SYSTEM, Transactions } from '@safeguard/persistence';
 import type { Changes, Tx } from '@safeguard/persistence';
 import { Clock, dayOf, FieldProblems, newId, Problem } from '@safeguard/platform';
 import { addDays } from '../calendar/days.js';
 import type { PartnerStanding } from '../matching/candidate.js';
-import { DECLARATION_DAYS, partnerObstacles } from '../matching/partner-obstacles.js';
+import { DECLARATION_DAYS, mustKeepAway, partnerObstacles } from '../matching/partner-obstacles.js';
 import { partnerView, serviceView } from './partner-view.js';
 import type { PartnerPlace, ServiceShown, Vetted } from './partner-view.js';
 import type { ConflictDeclarationDto, PartnerChangeDto, PartnerDto, PartnerPageDto, ServiceChangeDto, ServiceDto } from './partner.dto.js';
@@ -60,6 +61,7 @@ export class PartnerService {
     private readonly commitments: Commitments,
     private readonly eyes: OtherEyes,
     private readonly newAddress: NewAddressService,
+    private readonly outbox: Outbox,
   ) {}
 
   async list(caller: Caller, page: PartnerPageDto): Promise<{ items: readonly PartnerShown[]; nextCursor?: string }> {
@@ -130,6 +132,7 @@ export class PartnerService {
       if ((await updatePartner(tx, partnerId, version, fields, at)) === null) throw changed(before.version);
       const after = await own(tx, partnerId);
       if (after.contactEmail !== before.contactEmail) await this.newAddress.write(tx, partnerId, at);
+      await this.outbox.add(tx, wentOut(before, after, at));
       // A stated move changes nothing that is shown, and ends promises all the same.
       const detail = { changes: this.changes(before, after), ...(places.some(({ moved }) => moved === true) ? { moved: true } : {}) };
       await recordAudit(tx, { action: 'partner.change', caller, subject: partnerId, detail }, at);
@@ -164,6 +167,7 @@ export class PartnerService {
       const conflicts = [...new Set([...before.conflicts, ...dto.conflicts])].sort();
       const fields = { conflicts, conflictDeclaredOn: dayOf(at) };
       if ((await updatePartner(tx, partnerId, before.version, fields, at)) === null) throw changed(before.version);
+      await this.outbox.add(tx, wentOut(before, { ...before, conflicts }, at));
       const detail = { conflicts: dto.conflicts, changes: changesBetween({ conflicts: before.conflicts }, { conflicts }) };
       await recordAudit(tx, { action: 'partner.declare-conflicts', caller, subject: partnerId, detail }, at);
       return this.shown(caller, await own(tx, partnerId));
@@ -226,6 +230,14 @@ export class PartnerService {
     const isKeeper = keeps(caller, partner);
     return partnerView(isKeeper ? partner : { ...partner, proposed: null }, dayOf(this.clock.now()), isKeeper);
   }
+}
+
+/** Intake may have sent it a link for a record in a case of which nothing here says so. */
+function wentOut(before: PartnerRow, after: PartnerRow, at: Date): PartnerOut[] {
+  if (mustKeepAway(before) || !mustKeepAway(after)) return [];
+  return [...new Set(after.places.map(({ country }) => country))].map((country) =>
+    messageOf(PartnerOut, { country, at: at.toISOString() }),
+  );
 }
 
 /** Authorities and monitors know who works where; a partner knows itself. */
