@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
-import { SEVERITIES, INVITED_AS } from '@safeguard/contracts';
-import type { AttentionRaised, OrganisationCalendar, Severity } from '@safeguard/contracts';
+import { AttentionRaised, INVITED_AS, SEVERITIES } from '@safeguard/contracts';
+import type { OrganisationCalendar, Severity } from '@safeguard/contracts';
 import { SIDES } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { erasedAmong, Outbox } from '@safeguard/messaging';
@@ -32,9 +32,12 @@ const PAGE = 50;
 const MOST_DEADLINES = 500;
 const notFound = (): Problem => new Problem('not-found', 404, 'There is no such alert for you.');
 
-/** All that is kept of what comes after the erasure of its person: that word of it was lost somewhere, and that a partner has to delete too. */
-const isAboutErasing = ({ code, reasons }: AttentionRaised): boolean =>
-  code === 'AL-33' || (code === 'AL-15' && reasons.includes('handover-over'));
+/**
+ * All that is kept of what comes after the erasure of its person: that word of it was lost somewhere, that a partner has to delete too, and
+ * that a partner says she is not safe, which has been answered that the alarm is raised.
+ */
+const outlastsErasure = ({ code, reasons }: AttentionRaised): boolean =>
+  code === 'AL-33' || (code === 'AL-15' && reasons.includes('handover-over')) || (code === 'AL-19' && reasons.includes('not-safe'));
 
 /** Keeps alerts: one a cause, for those it is addressed to, until it is acknowledged or its cause is gone. Derives nothing. */
 @Injectable()
@@ -56,7 +59,10 @@ export class AlertService {
       tx,
       received.flatMap(({ caseRef }) => caseRef ?? []),
     );
-    const kept = received.filter((each) => isAboutErasing(each) || !erased.has(each.caseRef?.toLowerCase() ?? ''));
+    const kept = received.flatMap((each) => {
+      if (!erased.has(each.caseRef?.toLowerCase() ?? '')) return [each];
+      return outlastsErasure(each) ? [Object.assign(new AttentionRaised(), each, { country: null })] : [];
+    });
     const raised = await withoutBarred(tx, await forInvitedNow(tx, kept));
     if (raised.length === 0) return;
     const at = this.clock.now();

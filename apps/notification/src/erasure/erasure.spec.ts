@@ -56,6 +56,13 @@ test('a partner is still told to delete what it was handed, whether word of the 
   expect([await alerts(early.caseRef!), await alerts(late.caseRef!)]).toEqual([[toDelete], [toDelete]]);
 });
 
+test('that an erased person is not safe is an alarm all the same, which does not say where she is', async () => {
+  const danger = attention({ code: 'AL-19', severity: 'critical', reasons: ['not-safe'] });
+  await told(danger.caseRef!, 'facts');
+  await harness.send(danger);
+  expect(await alerts(danger.caseRef!)).toEqual([{ code: 'AL-19', country: null, reasons: ['not-safe'] }]);
+});
+
 test('alerts lose where the case led with its person, and go with its record', async () => {
   const raised = attention();
   const caseRef = raised.caseRef!;
