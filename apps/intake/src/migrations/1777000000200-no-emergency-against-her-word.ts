@@ -32,13 +32,14 @@ const inEmergency = (and: string): string =>
 const IF_A_PARTNER = ` AND (coalesce(current_setting('app.roles', true), '') NOT LIKE '%partner-%' OR partner_may_know(return_id, person_ref))`;
 
 const READ = "e.action = 'handover.read' AND e.detail ->> 'outcome' = 'read'";
+/** Of an entry `e` of the audit log. Who learnt a name in an emergency is told to delete it like who read the handover. */
+export const PARTNER_LEARNT_NAMES = `(${READ} OR e.detail ->> 'purpose' = 'emergency' AND array_to_string(e.roles, ',') LIKE '%partner-%')`;
 
 /** Function, what stood in it, and what stands there now. */
 const CHANGES = [
   ['is_handed_over', PRINCIPAL_AGREES, 'public.partner_may_know(of_return, NULL)'],
   ['handed_persons', EACH_AGREES, 'public.partner_may_know(of_return, n.person_ref)'],
-  // Who learnt a name in an emergency is told to delete it like who read the handover.
-  ['handed_to', READ, `(${READ} OR e.detail ->> 'purpose' = 'emergency' AND array_to_string(e.roles, ',') LIKE '%partner-%')`],
+  ['handed_to', READ, PARTNER_LEARNT_NAMES],
 ] as const;
 
 /** By calling it an emergency, a partner in the country of origin read name and contact of somebody who had said no to that, or nothing. */
