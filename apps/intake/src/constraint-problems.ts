@@ -5,6 +5,11 @@ export const CONSTRAINT_PROBLEMS: Readonly<Record<string, ConstraintProblem>> = 
   decision_cleared: { slug: 'not-cleared', status: 409, detail: 'Something stands between this case and an approval.' },
   approval_cleared: { slug: 'not-cleared', status: 409, detail: 'Something stands between this case and an approval.' },
   departure_cleared: { slug: 'not-cleared', status: 409, detail: 'Something stands between this case and a departure.' },
+  departure_matched: {
+    slug: 'standing-unknown',
+    status: 503,
+    detail: 'After an upgrade the names on file are compared anew, and another file of this person may yet be found. Try again later.',
+  },
   planned_return_state_justified: { slug: 'not-cleared', status: 409, detail: 'What is on record does not justify this state.' },
   decision_current_revision: { slug: 'revision-changed', status: 412, detail: 'The case changed since you read it.' },
   return_revision_once: { slug: 'revision-changed', status: 412, detail: 'The case changed since you read it.' },

@@ -18,6 +18,8 @@ import { addPaper, addPerson, addRequest, addReview, agreedElsewhere, approve, b
 import type { CaseFile, Given } from '../../test/case-file.js';
 import { confirmationMessage } from '../../test/running-intake.js';
 import { EIGHT, safeguards } from '../../test/standing.js';
+import { BlindIndexService } from '../blind-index/blind-index.service.js';
+import { BlindIndexWorker } from '../blind-index/blind-index.worker.js';
 import { DueService } from '../due/due.service.js';
 import { ErasureService } from '../erasure/erasure.service.js';
 import { daysToObject } from '../notified/objection-window.js';
@@ -242,6 +244,16 @@ describe('a departure is refused, and says why', () => {
     await addRequest(intake.projections, file.returnId, 2, EIGHT);
     expect((await intake.outside.query('SELECT objection_window_end($1) AS at', [file.returnId])).rows).toEqual([{ at: null }]);
     expect(await tell()).toMatchObject({ state: 'approved', lastDayToObject: expect.any(String) });
+  });
+
+  test('nobody leaves while a name from before an upgrade has yet to be compared: it may be hers, on a file that was refused', async () => {
+    const file = await givenTraveller();
+    const { body } = await intake.post('olga.officer', '/api/returns', { persons: [{ identity: { names: [{ full: 'Not Yet' }] } }] });
+    await intake.app.get(BlindIndexWorker).onModuleDestroy();
+    await intake.outside.query('INSERT INTO person_to_index VALUES ($1)', [body.persons[0].personRef]);
+    expect((await depart(file)).body).toMatchObject({ status: 503, type: '/problems/standing-unknown' });
+    await intake.app.get(BlindIndexService).catchUp();
+    expect((await depart(file)).body).toMatchObject({ state: 'departed' });
   });
 
   test('an enforced return has no consent to re-confirm, and needs the other three', async () => {

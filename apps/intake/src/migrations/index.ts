@@ -197,6 +197,7 @@ import { PapersInDoubt1777000000100 } from './1777000000100-papers-in-doubt.js';
 import { NoEmergencyAgainstHerWord1777000000200 } from './1777000000200-no-emergency-against-her-word.js';
 import { DangerKeepsTheFile1777100000100 } from './1777100000100-danger-keeps-the-file.js';
 import { HandedAbroad1777100000200 } from './1777100000200-handed-abroad.js';
+import { NobodyLeavesUnmatched1777200000000 } from './1777200000000-nobody-leaves-unmatched.js';
 
 /** Intake's schema, oldest first. */
 
@@ -397,6 +398,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   NoEmergencyAgainstHerWord1777000000200,
   DangerKeepsTheFile1777100000100,
   HandedAbroad1777100000200,
+  NobodyLeavesUnmatched1777200000000,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),
