@@ -28,6 +28,21 @@ test.each([
   expect(isPersonOnFile(before, after)).toBe(false);
 });
 
+test.each([
+  ['Abdul Rahman Khan', 'Abdulrahman Khan', true],
+  ['Abd al-Rahman Al Masri', 'Almasri Abdelrahman', true],
+  ['Abdul Rahman', 'Abdulrahman', true],
+  ['عبد الرحمن خالد', 'Abdulrahman Khaled', true],
+  ['Xiao Yu Wang', 'Wang Xiaoyu', true],
+  ['Abdul Rahman Khan', 'Abdulrahman', false],
+  ['Abdul Rahman Khan', 'Abdulkarim Khan', false],
+  ['Aya Mohamed', 'Mia Mohamed', false],
+  ['Mia Hassan', 'Emma Hassan', false],
+])('a space makes no other person, and hides none: %s is %s: %s', (one, other, isSame) => {
+  const called = (full: string) => ({ ...anna, names: [{ full }] });
+  expect([isPersonOnFile(called(one), called(other)), isPersonOnFile(called(other), called(one))]).toEqual([isSame, isSame]);
+});
+
 test('who was on file by half a name or a year is who is named whole later', () => {
   expect(isPersonOnFile({ names: [{ kind: 'known-as', full: 'Olena' }], birthDate: '1990' }, anna)).toBe(true);
   expect(isPersonOnFile(undefined, anna)).toBe(true);

@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
-import { inLatin, soundsOf } from '../identity-vault/name-sounds.js';
+import { inLatin, runsOf, soundsOf, wordsIn } from '../identity-vault/name-sounds.js';
+import type { Run } from '../identity-vault/name-sounds.js';
 import type { Identity, PersonName } from '../person/identity.js';
 
 /**
@@ -13,26 +14,36 @@ export function isSamePerson(before: Identity | undefined, after: Identity | und
   return isDeepStrictEqual(told, tells);
 }
 
-const wordsOf = (names: readonly PersonName[]): string[] => [...new Set(names.flatMap(soundsOf))].sort();
+const isWord = ({ from, to }: Run): boolean => from === to;
+/** Neighbours that sound like one of them alone count by their letters only: Aya Mohamed is not her twin Mia Mohamed. */
+const formsOf = (run: Run): string[] => [`=${run.letters}`, ...(isWord(run) || !run.parts.includes(run.sound) ? [run.sound] : [])];
+
+/** Whether every word of these names is in those: as it is, split, or joined with its neighbours, as second files are found. */
+function isAmong(names: readonly PersonName[], others: readonly PersonName[]): boolean {
+  const theirs = others.flatMap((name) => runsOf(wordsIn(name)));
+  const [any, single] = [new Set(theirs.flatMap(formsOf)), new Set(theirs.filter(isWord).flatMap(formsOf))];
+  return names.map(wordsIn).every((words) => {
+    const met = runsOf(words).filter((run) => formsOf(run).some((form) => (isWord(run) ? any : single).has(form)));
+    return words.every((_, at) => met.some(({ from, to }) => from <= at && at <= to));
+  });
+}
+
 const officialOf = ({ names = [] }: Identity): PersonName[] => names.filter(({ kind }) => kind === undefined || kind === 'official');
 const numbersOf = ({ numbers = [], documents = [] }: Identity): string[] =>
   [...numbers, ...documents].map(({ number }) => inLatin(number).replaceAll(' ', ''));
 
 /**
  * Whether papers about whoever was called so are about whoever is called so now: the official name sounds the same (a typing error, another
- * script), the birth date is the one on file or says more of it, and no number is gone. Who has a new passport keeps name and birth date.
- * No chain of small corrections leads to somebody else: what is compared stays the same or grows.
+ * script, a space), the birth date is the one on file or says more of it, and no number is gone. Who has a new passport keeps name and birth
+ * date. No chain of small corrections leads to somebody else: the name keeps its consonants, and the rest stays the same or grows.
  */
 export function isPersonOnFile(before: Identity | undefined, after: Identity | undefined): boolean {
   if (before === undefined || after === undefined) return true;
-  const official = wordsOf(officialOf(before));
-  const called = wordsOf(after.names ?? []);
-  const isNamedSo =
-    official.length > 0
-      ? isDeepStrictEqual(official, wordsOf(officialOf(after)))
-      : wordsOf(before.names ?? []).every((word) => called.includes(word));
+  const [was, is] = [officialOf(before), officialOf(after)];
+  const official = new Set(was.flatMap(soundsOf));
+  const isNamedSo = official.size > 0 ? isAmong(was, is) && isAmong(is, was) : isAmong(before.names ?? [], after.names ?? []);
   const isBornThen = before.birthDate === undefined || after.birthDate?.startsWith(before.birthDate) === true;
-  const isCertain = official.length > 1 && before.birthDate?.length === 10 && isDeepStrictEqual(officialOf(before), officialOf(after));
+  const isCertain = official.size > 1 && before.birthDate?.length === 10 && isDeepStrictEqual(was, is);
   const numbers = numbersOf(after);
   return isNamedSo && isBornThen && (isCertain || numbersOf(before).every((number) => numbers.includes(number)));
 }

@@ -41,5 +41,27 @@ export const wordsIn = ({ given, family, full }: Name): string[] =>
     .split(' ')
     .filter((word) => word !== '');
 
+/** Abd al Rahman, de la Cruz. */
+export const MOST_JOINED = 3;
+
+/** A word of a name, or neighbours that are written as one elsewhere. */
+export interface Run {
+  readonly from: number;
+  readonly to: number;
+  readonly letters: string;
+  readonly sound: string;
+  /** The sound of each of its words. */
+  readonly parts: readonly string[];
+}
+
+export const runsOf = (words: readonly string[]): Run[] =>
+  words.flatMap((_, from) =>
+    words.slice(from, from + MOST_JOINED).map((_word, more) => {
+      const parts = words.slice(from, from + more + 1);
+      const letters = parts.join('');
+      return { from, to: from + more, letters, sound: soundOf(letters), parts: parts.map(soundOf) };
+    }),
+  );
+
 /** The words of a name as they are compared, each once. */
 export const soundsOf = (name: Name): string[] => [...new Set(wordsIn(name).map(soundOf))];

@@ -1,5 +1,5 @@
 import type { Identity } from '../person/identity.js';
-import { inLatin, MOST_NAME_WORDS, soundOf, wordsIn } from './name-sounds.js';
+import { inLatin, MOST_JOINED, MOST_NAME_WORDS, runsOf, soundOf, wordsIn } from './name-sounds.js';
 import type { Name } from './name-sounds.js';
 
 /** A compound of the blind index as it is stored. */
@@ -22,21 +22,13 @@ const DAY = /\b(\d{4})-\d{2}-\d{2}\b/;
 const pairsOf = (sounds: readonly string[]): string[] =>
   sounds.flatMap((first, index) => sounds.slice(index + 1).map((second) => [first, second].sort().join(' ')));
 
-/** Abd al Rahman, de la Cruz. */
-const MOST_JOINED = 3;
-
 /**
  * What the name is found by where neighbours are written as one word (Abdul Rahman Al Masri, Abdulrahman Almasri). Of a long name at its
  * beginning and its end only, which shorter forms keep: all its words would give hundreds of keys.
  */
 function joinedKeys(all: readonly string[], sounds: readonly string[]): string[] {
   const words = all.length > 2 * MOST_JOINED ? [...all.slice(0, MOST_JOINED), ...all.slice(-MOST_JOINED)] : all;
-  const runs = words.flatMap((_, from) =>
-    words.slice(from, from + MOST_JOINED).map((_word, more) => {
-      const parts = words.slice(from, from + more + 1);
-      return { from, to: from + more, parts: parts.map(soundOf), sound: soundOf(parts.join('')) };
-    }),
-  );
+  const runs = runsOf(words);
   return runs.flatMap(({ to, parts, sound }) => [
     ...(sounds.every((each) => parts.includes(each)) ? [sound] : []),
     ...runs.flatMap((next) => (next.from > to && next.sound !== sound ? pairsOf([sound, next.sound]) : [])),
