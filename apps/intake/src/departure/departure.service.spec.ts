@@ -1559,6 +1559,16 @@ test('the letter names no last day to a guardian either before everybody was tol
   expect(await toldOn()).toBeNull();
 });
 
+test('the letter of somebody who has left keeps the last day that there was, and promises none where no telling counts', async () => {
+  const file = await givenTraveller();
+  await depart(file);
+  const letter = async () => (await intake.get('olga.officer', `/api/returns/${file.caseRef}/letter?purpose=safeguard-review`)).body;
+  expect((await letter()).timeToObject).toEqual({ lastDay: expect.any(String), ifToldOn: null });
+  // As if she had left under a version that counted a telling during a hold.
+  await intake.outside.query('UPDATE notified SET attempt = attempt + 1 WHERE return_id = $1', [file.returnId]);
+  expect(await letter()).toMatchObject({ outcome: 'approved', timeToObject: null });
+});
+
 test('asks each traveller again, and not before the answer counts for the journey', async () => {
   await intake.clock.moveTo(new Date());
   travelDay = shifted(dayOf(intake.clock.now()), 22);

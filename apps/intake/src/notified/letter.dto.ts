@@ -29,7 +29,7 @@ export class DecisionLetterView {
   @ApiProperty({ type: [String] }) openSafeguards!: readonly string[];
   /** T-08: working days from being told in which nobody travels and the person can object. */
   @ApiProperty() objectionWorkingDays!: number;
-  /** The last day on which nobody may make the person travel; null where the return is not approved. */
+  /** The last day on which nobody may make the person travel; null where the return is not approved, or they left without one. */
   @ApiProperty({ type: TimeToObjectView, nullable: true }) timeToObject!: TimeToObjectView | null;
   /** Confirmed for the planned dates. */
   @ApiProperty({ enum: SERVICE_CODES, isArray: true, enumName: 'ServiceCode' }) services!: readonly ServiceCode[];

@@ -83,10 +83,12 @@ export class LetterService {
   }
 
   /** As departure itself counts it: what the letter promises is what keeps the person here. */
-  private async timeToObject(tx: Tx, standing: CaseStanding, now: Date): Promise<TimeToObjectView> {
+  private async timeToObject(tx: Tx, standing: CaseStanding, now: Date): Promise<TimeToObjectView | null> {
     const record = await this.departures.ownRecordOf(tx, standing);
     const running = timeToObject(standing, record);
     if (running !== null) return { lastDay: running.lastDay, ifToldOn: null };
+    // No telling keeps here who has left: a last day to come would be a promise that is broken already.
+    if (standing.departure !== null) return null;
     const workingDays = objectionWindowWorkingDays(decisionWeight(standing, standing.approval?.decisionRevision));
     const { lastDay } = daysToObject(now, workingDays, record.calendar);
     return { lastDay, ifToldOn: localTime(now, record.calendar.timeZone).day };
