@@ -7,7 +7,7 @@ import { Clock } from '@safeguard/platform';
 import type { ActKind } from '../act/act-kind.js';
 import { seenCase } from '../act/roles-on-case.service.js';
 import { IdentityVault } from '../identity-vault/identity-vault.service.js';
-import { retractableBy } from '../retraction/retractable.service.js';
+import { mayBeRetractableBy, retractableBy } from '../retraction/retractable.service.js';
 import type { TimelineEntry } from './timeline-entry.js';
 import type { TimelineQuery } from './timeline.dto.js';
 import { timelinePage } from './timeline.queries.js';
@@ -51,8 +51,11 @@ export class TimelineService {
         const changed = place === undefined ? entry.changed : { ...entry.changed, place };
         return visibleEntry({ ...entry, reasons, answers, document, changed }, reader);
       });
-      const acts = entries.filter(({ source }) => source === 'act').map(({ id }) => id);
-      const retractable = await retractableBy(tx, caller, { returnId, authority }, acts);
+      const acts = page.flatMap(({ entry: { id, source, kind, recordedBy, organisation, retractedBy } }) => {
+        if (source !== 'act' || recordedBy === null || organisation === null) return [];
+        return mayBeRetractableBy(caller, { kind, recordedBy, organisation, retracted: retractedBy !== null }, authority) ? [id] : [];
+      });
+      const retractable = right === 'person.export' ? [] : await retractableBy(tx, caller, { returnId, authority }, acts);
       return {
         entries,
         retractable,
