@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { testDatabase, untilWaitingForLock } from '@safeguard/testing';
 import type { TestDatabase } from '@safeguard/testing';
+import fc from 'fast-check';
 import type pg from 'pg';
 import {
   act,
@@ -72,9 +73,10 @@ async function recheck(
   file: CaseFile,
   kinds: readonly string[] = ['consent', 'fitness', 'litigation', 'papers-and-plan'],
   given: { at?: string; outcome?: string; person?: string } = {},
+  by = acts,
 ): Promise<void> {
   for (const kind of kinds) {
-    await acts.query(
+    await by.query(
       `INSERT INTO recheck (recheck_id, return_id, kind, outcome, person_ref, checked_at, act_id) VALUES (gen_random_uuid(), $1, $2, $3, $4, $5, $6)`,
       [
         file.returnId,
@@ -82,7 +84,7 @@ async function recheck(
         given.outcome ?? 'holds',
         given.person ?? null,
         given.at ?? hours(-20),
-        await act(acts, file.returnId, 'recheck'),
+        await act(by, file.returnId, 'recheck'),
       ],
     );
   }
@@ -287,6 +289,34 @@ test('G-11 what was found at one person is not answered by a word about everybod
   await refused(depart(file, approvalId), file, /: G-11, look-failed$/);
   await recheck(file, ['papers-and-plan'], { person: child, at: hours(-1) });
   await depart(file, approvalId);
+});
+
+test('G-11: a look that failed stands against a signature for exactly as long as against the departure', async () => {
+  const file = await givenPerson();
+  const who = [undefined, await addPerson(acts, file), await addPerson(acts, file)];
+  await recheck(file, undefined, { at: hours(-30) });
+  const look = fc.record({
+    person: fc.constantFrom(...who),
+    outcome: fc.constantFrom('holds', 'fails'),
+    hour: fc.integer({ min: -3, max: -1 }),
+  });
+  const kinds = fc.constantFrom('papers-and-plan', 'papers-and-plan', 'fitness', 'litigation', 'medicine-for-30-days');
+  await fc.assert(
+    fc.asyncProperty(kinds, fc.array(look, { maxLength: 5 }), async (kind, looks) => {
+      await outside.query('BEGIN');
+      try {
+        for (const { person, outcome, hour } of looks)
+          await recheck(file, [kind], { outcome, at: hours(hour), ...(person && { person }) }, outside);
+        const { rows } = await outside.query(`SELECT has_failed_look($1) = (recheck_obstacles($1, $2) <> '{}') AS agree`, [
+          file.returnId,
+          BOARDING,
+        ]);
+        expect(rows).toEqual([{ agree: true }]);
+      } finally {
+        await outside.query('ROLLBACK');
+      }
+    }),
+  );
 });
 
 test('nobody leaves on a file that does not say who travels: an earlier refusal would not be found', async () => {
