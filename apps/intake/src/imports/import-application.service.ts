@@ -13,7 +13,7 @@ import type { Registration } from '../planned-return/registration.service.js';
 import { differingFrom } from './import-preview.service.js';
 import { emptyRows, keyText, knownKeys, recordRefusals, waitingRows } from './import.queries.js';
 import type { WaitingRow } from './import.queries.js';
-import { withPassedOver } from './passed-over.js';
+import { mayBeAnybody, withPassedOver } from './passed-over.js';
 import { WaitingRows } from './waiting-rows.service.js';
 
 const BATCH = 200;
@@ -152,6 +152,7 @@ export class ImportApplicationService {
     const digests = new Map(onFile.map((row) => [row.row, known.get(keyText(row))]));
     const opened = await this.waiting.open(jobId, onFile);
     const changed = opened.filter(({ row, input }) => input.externalReferences[0]?.rowDigest !== digests.get(row));
+    const doubtful = opened.filter(({ input }) => mayBeAnybody(input)).map(({ row }) => row);
     await recordRefusals(
       tx,
       jobId,
@@ -161,7 +162,7 @@ export class ImportApplicationService {
       refused: changed.length,
       accepted: -changed.length,
       known: opened.length - changed.length,
-      options: { ...options, warnings: withPassedOver(options.warnings ?? [], opened) },
+      options: { ...options, warnings: withPassedOver(options.warnings ?? [], doubtful) },
     });
   }
 

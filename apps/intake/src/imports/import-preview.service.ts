@@ -10,9 +10,9 @@ import type { ReturnInput } from '../planned-return/read-return.js';
 import { RegistrationService } from '../planned-return/registration.service.js';
 import { importRows } from './import-file.loader.js';
 import type { ImportRow } from './import-file.loader.js';
-import { keyText, knownKeys, recordRefusals, stageRows } from './import.queries.js';
+import { countKeys, keyText, knownKeys, recordRefusals, stageRows } from './import.queries.js';
 import type { RefusedCell, RowKey, StagedRow } from './import.queries.js';
-import { withPassedOver } from './passed-over.js';
+import { MAY_BE_ANOTHER, mayBeAnybody, unnumberedOf, withPassedOver } from './passed-over.js';
 import { RefusedFile } from './refused-file.js';
 
 export interface Upload {
@@ -56,7 +56,11 @@ interface ReadRow extends StagedRow {
 interface Reading {
   readonly batch: ImportRow[];
   readonly seen: Map<string, number>;
-  warnings: string[];
+  readonly warnings: string[];
+  /** Rows that equal one on file and do not say who they are about. */
+  readonly doubtful: number[];
+  /** How many rows without a number are on file. */
+  repeated: number;
   rows: number;
 }
 
@@ -80,9 +84,10 @@ export class ImportPreviewService {
     await this.jobs.open(caller, { jobId, kind: 'return-import', options: { source, contentType, idempotencyKey } });
     const digest = createHash('sha256');
     try {
-      const reading: Reading = { batch: [], seen: new Map(), warnings: [], rows: 0 };
+      const reading: Reading = { batch: [], seen: new Map(), warnings: [], doubtful: [], repeated: 0, rows: 0 };
       await this.read(caller, jobId, upload, reading, hashed(upload.file, digest));
-      const options = { source, contentType, idempotencyKey, warnings: reading.warnings };
+      const warnings = withPassedOver(reading.warnings, await this.passable(caller, jobId, source, reading));
+      const options = { source, contentType, idempotencyKey, warnings };
       return await this.jobs.endReading(caller, jobId, { fileDigest: digest.digest('hex'), options });
     } catch (error) {
       await this.jobs.discard(caller, jobId);
@@ -154,7 +159,7 @@ export class ImportPreviewService {
         const sealed = this.vault.sealRow(jobKey, `job-row:${jobId}:${String(row)}`, { input: { ...input, externalReferences }, hints });
         read.push({ row, ...key, sealed, rowDigest, further, input });
       }
-      await this.transactions.run(caller, async (tx) => {
+      const onFile = await this.transactions.run(caller, async (tx) => {
         await this.jobs.readOnIn(tx, jobId);
         const known = await knownKeys(tx, caller.organisation, [...read, ...read.flatMap(({ further }) => further)]);
         // An import changes no case: passed as "on file already", an asylum claim made since, or another person, would be lost unseen.
@@ -176,10 +181,6 @@ export class ImportPreviewService {
         const accepted = read.filter(({ row }) => !refusedRows.has(row));
         // Whoever is on file is not kept a second time: erased meanwhile, she would be shown here, and registered again.
         const staged = accepted.filter((row) => !known.has(keyText(row)));
-        reading.warnings = withPassedOver(
-          reading.warnings,
-          accepted.filter((row) => known.has(keyText(row))),
-        );
         await stageRows(tx, jobId, staged);
         await recordRefusals(tx, jobId, refused);
         await this.jobs.changeIn(tx, jobId, {
@@ -188,8 +189,30 @@ export class ImportPreviewService {
           refused: refusedRows.size,
           known: accepted.length - staged.length,
         });
+        return accepted.filter((row) => known.has(keyText(row)));
       });
+      reading.repeated += onFile.filter(({ system }) => system === unnumberedOf(source)).length;
+      reading.doubtful.push(...onFile.filter(({ input }) => mayBeAnybody(input)).map(({ row }) => row));
     };
+  }
+
+  /**
+   * Doubtful rows pass as on file where the file holds all that its source sent without a number: it is the register once more. In any other
+   * file they may well be the next people, who would get no case and no review, and are refused one by one.
+   */
+  private async passable(caller: Caller, jobId: string, source: string, { doubtful, repeated }: Reading): Promise<readonly number[]> {
+    if (doubtful.length === 0) return [];
+    return this.transactions.run(caller, async (tx) => {
+      await this.jobs.readOnIn(tx, jobId);
+      if ((await countKeys(tx, caller.organisation, unnumberedOf(source))) <= repeated) return doubtful;
+      await recordRefusals(
+        tx,
+        jobId,
+        doubtful.map((row) => ({ ...MAY_BE_ANOTHER, row, ordinal: 0 })),
+      );
+      await this.jobs.changeIn(tx, jobId, { refused: doubtful.length, accepted: -doubtful.length, known: -doubtful.length });
+      return [];
+    });
   }
 }
 
@@ -208,7 +231,7 @@ function keyOf(references: readonly RowKey[], source: string, digest: string, se
   }
   const nth = (seen.get(digest) ?? 0) + 1;
   seen.set(digest, nth);
-  return { system: `import:${source}`, number: `${digest}#${String(nth)}` };
+  return { system: unnumberedOf(source), number: `${digest}#${String(nth)}` };
 }
 
 async function* hashed(file: AsyncIterable<Uint8Array>, digest: ReturnType<typeof createHash>): AsyncGenerator<Uint8Array> {

@@ -62,6 +62,14 @@ export async function knownKeys(tx: Tx, organisation: string, keys: readonly Row
   return new Map(rows.map((row) => [keyText(row), row.rowDigest]));
 }
 
+export async function countKeys(tx: Tx, organisation: string, system: string): Promise<number> {
+  const rows = await tx.query<{ count: number }[]>(
+    'SELECT count(*)::int AS count FROM external_reference WHERE organisation = $1 AND system = $2',
+    [organisation, system],
+  );
+  return rows[0]?.count ?? 0;
+}
+
 export const keyText = ({ system, number }: RowKey): string => `${system}\n${number}`;
 
 export interface WaitingRow extends RowKey {

@@ -172,10 +172,14 @@ test('re-sending the same file creates nothing twice, with and without file numb
     expect((await ended(job.jobId)).rows).toMatchObject({ accepted: 6, applied: expected });
     expect(await count('planned_return')).toBe(before + expected);
   }
-  const longer = `ageBroad,isForcedLabour\n${'21--23,1\n'.repeat(6)}`;
+  const longer = `ageBroad,isForcedLabour\n${'21--23,1\n'.repeat(6)}30--38,\n`;
   const { body: job } = await upload(longer, 'text/csv', { source: 'twice' });
   await apply(job.jobId);
-  expect((await ended(job.jobId)).rows).toMatchObject({ known: 5, applied: 1 });
+  expect((await ended(job.jobId)).rows).toMatchObject({ known: 6, applied: 1 });
+  // Not the register once more, but the next people: passed as on file, those who equal an earlier one would have no case.
+  const { body: next } = await upload('ageBroad,isForcedLabour\n30--38,\n39--47,\n21--23,1\n', 'text/csv', { source: 'twice' });
+  expect(next).toMatchObject({ rows: { accepted: 1, known: 0, refused: 2 }, warnings: [] });
+  expect(await refusals(next.jobId)).toEqual([2, 4].map((row) => [row, 'fileNumber', 'may-be-another']));
 });
 
 test('who may be somebody else than the row on file is not passed over in silence, in the preview or after it', async () => {
