@@ -1,6 +1,7 @@
 import { CONSUMERS, EVIDENCE_KIND_CODES, FACT_NAMES, FACTS, ISSUER_ROLES, SAFEGUARD_CODES, SERVICE_CODES } from '@safeguard/contracts';
 import { readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { parse } from 'yaml';
 import { AUDITED, SHARED } from '../openapi/audited-routes.js';
 import { catalogueOf as catalogue, CATALOGUES } from './catalogue-files.js';
@@ -71,6 +72,22 @@ test('every refusal that somebody can meet in the console is said in plain words
   expect(refusals.filter((slug) => english[slug] === undefined && !BETWEEN_PROGRAMS.includes(slug))).toEqual([]);
   const isOfProblem = (key: string): boolean => !['other', 'row'].includes(key) && !/^(do|rule|field)\./.test(key);
   expect(Object.keys(english).filter((key) => isOfProblem(key) && !refusals.includes(key))).toEqual([]);
+});
+
+test('so is what the registration of a row of a file refuses', async () => {
+  const { keysOf } = (await import(pathToFileURL(resolve('apps/console/src/imports/reason.ts')).href)) as {
+    keysOf: (refused: { rule: string; detail: string }) => string[];
+  };
+  const said = (rule: string, detail = ''): string | undefined =>
+    keysOf({ rule, detail })
+      .map((key) => key.split(':'))
+      .flatMap(([folder = '', key = '']) => catalogue(folder, 'en')[key] ?? [])[0];
+  const rules = [
+    ...['reference-taken', 'deputy-unequal', 'not-found', 'party', 'person-new', 'one-principal', 'companions', 'unique', 'not-registered'],
+    ...['name', 'name-words', 'is-partial-day', 'birth-date-future', 'window-order', 'unknown-field', 'fact-name', 'may-be-another'],
+  ];
+  expect(rules.filter((rule) => said(rule) === undefined)).toEqual([]);
+  expect(said('is-in', 'must be an officer of your authority who has signed in')).toBe(catalogue('imports', 'en')['rule.officer']);
 });
 
 /** Who reads on the screen needs no codes of papers: their names stand there. */

@@ -11,14 +11,31 @@ const NOT_UNDERSTOOD = ['unknown-value', 'fact-value'];
 const WANTED = { country: /ISO 3166-1/, language: /ISO 639/, ages: /range of ages/ } as const;
 const UNREADABLE = ['json', 'is-object', 'empty', 'value'];
 
+/** Rules that say the same to whoever mends a file. */
+const ALIKE: Readonly<Record<string, string>> = {
+  'not-found': 'party',
+  'unknown-field': 'unknown-column',
+  'fact-name': 'unknown-column',
+  'is-partial-day': 'date',
+};
+/** A row is refused for these as a request is, and told so in the same words. */
+const AS_REQUESTS = ['reference-taken', 'deputy-unequal'];
+
 function ruleOf({ rule, detail }: Refused): string {
   if (UNREADABLE.includes(rule)) return 'unreadable';
-  if (!NOT_UNDERSTOOD.includes(rule)) return rule;
+  if (rule === 'is-in' && detail.includes('officer of')) return 'officer';
+  if (!NOT_UNDERSTOOD.includes(rule)) return ALIKE[rule] ?? rule;
   return Object.entries(WANTED).find(([, said]) => said.test(detail))?.[0] ?? 'unknown-value';
 }
+
+/** Where its words may stand, the most fitting first. */
+export const keysOf = (refused: Refused): string[] =>
+  AS_REQUESTS.includes(refused.rule)
+    ? [`refusals:${refused.rule}`]
+    : [`imports:rule.${ruleOf(refused)}`, `refusals:rule.${meaningOf(refused)}`];
 
 /** Why a row was refused, in the language of the page; what has no words in it as the server says it. */
 export function useReasonOf(): (refused: Refused) => string {
   const sentence = useSentence('imports');
-  return (refused) => sentence([`imports:rule.${ruleOf(refused)}`, `refusals:rule.${meaningOf(refused)}`], refused.detail);
+  return (refused) => sentence(keysOf(refused), refused.detail);
 }

@@ -7,6 +7,7 @@ const REMARKS = {
   nameless: /^cells under columns without a name are not read$/,
   above: /^rows above the header in row (?<row>\d+) are not read$/,
   sheets: /^only the first of (?<sheets>\d+) sheets is read$/,
+  'passed-over': /^rows without a file number, .* The first is row (?<row>\d+)$/,
 } as const;
 
 /** What was not read of a file although it was accepted, in the language of the page. */
