@@ -6,6 +6,7 @@ import type { CaseFile } from '../../test/case-file.js';
 import { IdentityVault } from '../identity-vault/identity-vault.service.js';
 import { KeyStore } from '../key-store/key-store.service.js';
 import { JoinedNames1776200000100 } from '../migrations/1776200000100-joined-names.js';
+import { NamesAsInPassports1777200000100 } from '../migrations/1777200000100-names-as-in-passports.js';
 import { BlindIndexService } from './blind-index.service.js';
 
 let intake: ActingIntake;
@@ -19,6 +20,8 @@ const register = async (identity: object): Promise<CaseFile & { warnings?: strin
   (await intake.post('olga.officer', '/api/returns', { persons: [{ identity }] })).body;
 const rows = async (sql: string): Promise<unknown[]> => (await intake.outside.query(sql)).rows as unknown[];
 const tokens = () => rows('SELECT * FROM person_token ORDER BY token, person_ref');
+const caughtUp = () =>
+  until(async () => (await intake.app.get(BlindIndexService).catchUp()) === 0 && (await rows('SELECT FROM person_to_index')).length === 0);
 const found = async (q: string): Promise<string[]> => {
   const { body } = await intake.post('olga.officer', '/api/returns/search', { q, purpose: 'support' });
   return (body.items as CaseFile[]).map(({ caseRef }) => caseRef);
@@ -83,9 +86,7 @@ test('a name that is joined on one file and split on another halts the later one
   const [upgrade, db] = [new JoinedNames1776200000100(), intake.outside as never];
   await upgrade.down(db);
   await upgrade.up(db);
-  await until(
-    async () => (await intake.app.get(BlindIndexService).catchUp()) === 0 && (await rows('SELECT FROM person_to_index')).length === 0,
-  );
+  await caughtUp();
   const { relatedFiles } = (await intake.get('sara.senior', `/api/returns/${joined.caseRef}`)).body;
   expect(relatedFiles).toEqual([expect.objectContaining({ caseRef: split.caseRef, outcome: 'refused', named: false })]);
   expect(await rows(`SELECT cause FROM stop JOIN planned_return USING (return_id) WHERE case_ref = '${joined.caseRef}'`)).toEqual([
@@ -95,6 +96,19 @@ test('a name that is joined on one file and split on another halts the later one
   expect(await tokens()).toEqual(expect.arrayContaining(before));
   await register(called('Mary-Jane Smith'));
   expect((await register(called('Maryjane Smith'))).warnings).toEqual(['same-person']);
+});
+
+test('who was on file in Cyrillic before the upgrade is known by the spelling of her passport after it', async () => {
+  const called = (full: string) => ({ names: [{ full }], birthDate: '1987-07-08' });
+  const { persons } = await register(called('Ольга Кузнецова'));
+  const asBefore = intake.app
+    .get(IdentityVault)
+    .searchTokens(called('Olga Kuznecova'))
+    .map(({ token }) => token);
+  await intake.outside.query('DELETE FROM person_token WHERE person_ref = $1 AND token <> ALL ($2)', [persons[0]?.personRef, asBefore]);
+  await new NamesAsInPassports1777200000100().up(intake.outside as never);
+  await caughtUp();
+  expect((await register(called('Olha Kuznetsova'))).warnings).toEqual(['same-person']);
 });
 
 test('while the index is there the worker reads no identity and adds no token', async () => {

@@ -34,11 +34,12 @@ test.each([
   ['Abdul Rahman', 'Abdulrahman', true],
   ['عبد الرحمن خالد', 'Abdulrahman Khaled', true],
   ['Xiao Yu Wang', 'Wang Xiaoyu', true],
+  ['Ольга Кузнецова', 'Olha Kuznetsova', true],
   ['Abdul Rahman Khan', 'Abdulrahman', false],
   ['Abdul Rahman Khan', 'Abdulkarim Khan', false],
   ['Aya Mohamed', 'Mia Mohamed', false],
   ['Mia Hassan', 'Emma Hassan', false],
-])('a space makes no other person, and hides none: %s is %s: %s', (one, other, isSame) => {
+])('a space or a passport’s spelling makes no other person, and hides none: %s is %s: %s', (one, other, isSame) => {
   const called = (full: string) => ({ ...anna, names: [{ full }] });
   expect([isPersonOnFile(called(one), called(other)), isPersonOnFile(called(other), called(one))]).toEqual([isSame, isSame]);
 });

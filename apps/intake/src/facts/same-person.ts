@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import { inLatin, runsOf, soundsOf, wordsIn } from '../identity-vault/name-sounds.js';
+import { inLatin, runsOf, soundsOf, spellingsOf, wordsIn } from '../identity-vault/name-sounds.js';
 import type { Run } from '../identity-vault/name-sounds.js';
 import type { Identity, PersonName } from '../person/identity.js';
 
@@ -18,14 +18,15 @@ const isWord = ({ from, to }: Run): boolean => from === to;
 /** Neighbours that sound like one of them alone count by their letters only: Aya Mohamed is not her twin Mia Mohamed. */
 const formsOf = (run: Run): string[] => [`=${run.letters}`, ...(isWord(run) || !run.parts.includes(run.sound) ? [run.sound] : [])];
 
-/** Whether every word of these names is in those: as it is, split, or joined with its neighbours, as second files are found. */
+/** Whether every word of these names is in those: as it is or as a passport has it, split or joined, as second files are found. */
 function isAmong(names: readonly PersonName[], others: readonly PersonName[]): boolean {
-  const theirs = others.flatMap((name) => runsOf(wordsIn(name)));
+  const theirs = others.flatMap(spellingsOf).flatMap((name) => runsOf(wordsIn(name)));
   const [any, single] = [new Set(theirs.flatMap(formsOf)), new Set(theirs.filter(isWord).flatMap(formsOf))];
-  return names.map(wordsIn).every((words) => {
+  const isThere = (words: readonly string[]): boolean => {
     const met = runsOf(words).filter((run) => formsOf(run).some((form) => (isWord(run) ? any : single).has(form)));
     return words.every((_, at) => met.some(({ from, to }) => from <= at && at <= to));
-  });
+  };
+  return names.every((name) => spellingsOf(name).map(wordsIn).some(isThere));
 }
 
 const officialOf = ({ names = [] }: Identity): PersonName[] => names.filter(({ kind }) => kind === undefined || kind === 'official');
@@ -35,7 +36,7 @@ const numbersOf = ({ numbers = [], documents = [] }: Identity): string[] =>
 /**
  * Whether papers about whoever was called so are about whoever is called so now: the official name sounds the same (a typing error, another
  * script, a space), the birth date is the one on file or says more of it, and no number is gone. Who has a new passport keeps name and birth
- * date. No chain of small corrections leads to somebody else: the name keeps its consonants, and the rest stays the same or grows.
+ * date. No chain of small corrections leads to somebody else: the name keeps its consonants but for their spelling, and the rest can only grow.
  */
 export function isPersonOnFile(before: Identity | undefined, after: Identity | undefined): boolean {
   if (before === undefined || after === undefined) return true;

@@ -41,6 +41,43 @@ export const wordsIn = ({ given, family, full }: Name): string[] =>
     .split(' ')
     .filter((word) => word !== '');
 
+type Letters = Readonly<Record<string, string>>;
+
+const respelt = (text: string, letters: Letters): string => text.replace(/\p{L}/gu, (letter) => letters[letter] ?? letter);
+const textOf = ({ given, family, full }: Name): string => [given, family, full].join(' ').normalize('NFKC');
+
+/** Where the passports of Russia, Ukraine, Bulgaria and Serbia write other consonants than `inLatin` (Kuznetsova, Olha, Jovanović). */
+const IN_PASSPORTS: readonly Letters[] = [
+  { х: 'kh', ц: 'ts' },
+  { х: 'kh', ц: 'ts', г: 'h' },
+  { ц: 'ts', щ: 'sht' },
+  { ћ: 'c', ч: 'c', ш: 's', ж: 'z', џ: 'dz' },
+];
+
+/** A name, and how passports would write it. Its language is not on record, so each is tried. */
+export function spellingsOf(name: Name): Name[] {
+  const text = textOf(name).toLowerCase();
+  return [
+    name,
+    ...[...new Set(IN_PASSPORTS.map((letters) => respelt(text, letters)))].filter((full) => full !== text).map((full) => ({ full })),
+  ];
+}
+
+const paired = (from: string, to: string): Letters => Object.fromEntries(Array.from(from, (letter, at) => [letter, to.charAt(at)]));
+const [CYRILLIC, LATIN] = ['АВЕКМНОРСТУХІЈЅаеорсухіјѕһԁԛԝӏ', 'ABEKMHOPCTYXIJSaeopcyxijshdqwl'];
+const AS_LATIN = { ...paired(CYRILLIC, LATIN), ...paired('ΑΒΕΖΗΙΚΜΝΟΡΤΥΧορνυχ', 'ABEZHIKMNOPTYXopvux') };
+const AS_CYRILLIC = paired(LATIN, CYRILLIC);
+
+/** The Latin letters that these look like: no eye tells a Cyrillic Р from a P, and `inLatin` makes it an R. */
+export const asSeen = (text: string): string => respelt(text.normalize('NFKC'), AS_LATIN);
+
+/** Every way in which a name is read: one that mixes scripts also as by somebody who takes all of it for one of them. */
+export function readingsOf(name: Name): Name[] {
+  const text = textOf(name);
+  const isMixed = /\p{sc=Latin}/u.test(text) && /[\p{sc=Cyrillic}\p{sc=Greek}]/u.test(text);
+  return isMixed ? [name, { full: asSeen(text) }, ...spellingsOf({ full: respelt(text, AS_CYRILLIC) })] : spellingsOf(name);
+}
+
 /** Abd al Rahman, de la Cruz. */
 export const MOST_JOINED = 3;
 

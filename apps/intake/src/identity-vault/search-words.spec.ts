@@ -54,10 +54,18 @@ test.each([
   ['Mary-Jane Smith', 'Maryjane Smith', true],
   ['Ana Maria Rosa Teresa Lopez de la Cruz', 'Anamaria Delacruz', true],
   ['عبد الرحمن خالد', 'Abdulrahman Khaled', true],
+  ['Ольга Кузнецова', 'Olga Kuznetsova', true],
+  ['ОЛЬГА ХАРЧЕНКО', 'Olha Kharchenko', true],
+  ['Христина Цветкова', 'Hristina Tsvetkova', true],
+  ['Снежана Јовановић', 'Snežana Jovanović', true],
+  ['Olena \u0420etrova', 'Olena Petrova', true],
+  ['Olena Petro\u03bda', 'Olena Petrova', true],
+  ['Ольга Пет\u0070ова', 'Olha Petrova', true],
+  ['Olga Petrova', 'Olha Retrova', false],
   ['Abdul Rahman Khan', 'Abdulrahman Malik', false],
   ['Abdul Rahman Khan', 'Abdulrahman', false],
   ['Abdul Rahman Khan', 'Abdulkarim Khan', false],
-])('joined here and split there, %s is %s: %s', (one, other, isSame) => {
+])('joined, split or in other letters, %s is %s: %s', (one, other, isSame) => {
   const of = (full: string) => searchCompounds({ names: [{ full }], birthDate: '1990-02-03' });
   const meets = of(one).some(({ text, identifying }) => identifying && of(other).some((each) => each.text === text));
   const isFound = (query: string, full: string) => of(full).some(({ text }) => queryCompounds(query).includes(text));
@@ -101,6 +109,11 @@ test('nothing written before a name pushes it out of the index: long names, othe
   });
   expect(padded).toEqual(expect.arrayContaining(known));
   expect(searchCompounds({ names: [{ given: 'Maria', family: 'Ferreira2' }], birthDate: '1990' })).toEqual(expect.arrayContaining(known));
+});
+
+test.each(['KB 123456', 'KV123456'])('a number with a Cyrillic series is %s', (latin) => {
+  const of = (number: string) => searchCompounds({ documents: [{ kind: 'passport', number }] });
+  expect(of('КВ 123456')).toEqual(expect.arrayContaining(of(latin)));
 });
 
 test.each(['unknown', 'not known', '000000'])('%j in the place of a number makes nobody the same person', (number) => {

@@ -1,5 +1,5 @@
 import type { Identity } from '../person/identity.js';
-import { inLatin, MOST_JOINED, MOST_NAME_WORDS, runsOf, soundOf, wordsIn } from './name-sounds.js';
+import { asSeen, inLatin, MOST_JOINED, MOST_NAME_WORDS, readingsOf, runsOf, soundOf, wordsIn } from './name-sounds.js';
 import type { Name } from './name-sounds.js';
 
 /** A compound of the blind index as it is stored. */
@@ -36,13 +36,18 @@ function joinedKeys(all: readonly string[], sounds: readonly string[]): string[]
 }
 
 /** What a name is found by: every two of its words, or the only one of somebody who has no other, or none that sounds different. */
-function keysOf(name: Name): string[] {
+function keysAsWritten(name: Name): string[] {
   const words = wordsIn(name);
   const sounds = [...new Set(words.map(soundOf))].slice(0, MOST_NAME_WORDS);
-  return [...new Set([...(sounds.length === 1 ? sounds : pairsOf(sounds)), ...joinedKeys(words, sounds)])];
+  return [...(sounds.length === 1 ? sounds : pairsOf(sounds)), ...joinedKeys(words, sounds)];
 }
 
-const numberText = (number: string): string => `number:${inLatin(number).replaceAll(' ', '')}`;
+const keysOf = (name: Name): string[] => [...new Set(readingsOf(name).flatMap(keysAsWritten))];
+
+/** The series of a passport is typed as it sounds or as it looks (КВ: KV, KB). */
+const numberTexts = (number: string): string[] => [
+  ...new Set([number, asSeen(number)].map((each) => `number:${inLatin(each).replaceAll(' ', '')}`)),
+];
 
 /** "unknown" and "00000" in the place of a number would make one person of everybody who has them. */
 const isIdentifying = (text: string): boolean => text.length >= 'number:'.length + 5 && /[1-9]/.test(text);
@@ -53,7 +58,7 @@ export function searchCompounds(identity: Identity): Compound[] {
   const single = keys.filter((key) => !key.includes(' '));
   const year = identity.birthDate?.slice(0, 4);
   const day = identity.birthDate?.length === 10 ? identity.birthDate : undefined;
-  const numbers = [...(identity.numbers ?? []), ...(identity.documents ?? [])].map(({ number }) => numberText(number));
+  const numbers = [...(identity.numbers ?? []), ...(identity.documents ?? [])].flatMap(({ number }) => numberTexts(number));
   return [
     ...[...new Set(numbers)].map((text) => ({ text, identifying: isIdentifying(text), undated: false })),
     ...(year === undefined
@@ -81,5 +86,5 @@ export function queryCompounds(text: string): string[] {
   const day = DAY.exec(text);
   const keys = keysOf({ full: text });
   if (day !== null) return keys.length === 0 ? [`birth:${day[0]}`] : keys.map((key) => `born:${key}:${day[1] ?? ''}`);
-  return [...(/\p{N}/u.test(text) ? [numberText(text)] : []), ...keys.map((key) => `name:${key}`)];
+  return [...(/\p{N}/u.test(text) ? numberTexts(text) : []), ...keys.map((key) => `name:${key}`)];
 }

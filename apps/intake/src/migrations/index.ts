@@ -198,6 +198,7 @@ import { NoEmergencyAgainstHerWord1777000000200 } from './1777000000200-no-emerg
 import { DangerKeepsTheFile1777100000100 } from './1777100000100-danger-keeps-the-file.js';
 import { HandedAbroad1777100000200 } from './1777100000200-handed-abroad.js';
 import { NobodyLeavesUnmatched1777200000000 } from './1777200000000-nobody-leaves-unmatched.js';
+import { NamesAsInPassports1777200000100 } from './1777200000100-names-as-in-passports.js';
 
 /** Intake's schema, oldest first. */
 
@@ -399,6 +400,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   DangerKeepsTheFile1777100000100,
   HandedAbroad1777100000200,
   NobodyLeavesUnmatched1777200000000,
+  NamesAsInPassports1777200000100,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),
