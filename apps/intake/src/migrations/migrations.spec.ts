@@ -18,8 +18,8 @@ test('every migration can be taken back and applied again', async () => {
 /** Run now and then, over very few or very many rows: there a plan for the values at hand pays. */
 const PLANNED_EACH_TIME = [
   ...['accesses_to_cases', 'accesses_to_person', 'end_audit_entries', 'end_records', 'end_salt', 'erase_contents', 'find_by_tokens'],
-  ...['plan_disclosure_erasures', 'plan_erasures', 'plan_person_erasures', 'refuse_early_end', 'refuse_end_before_entry'],
-  ...['set_papers_aside', 'unlink_case'],
+  ...['hold_for_partners_papers', 'plan_disclosure_erasures', 'plan_erasures', 'plan_person_erasures', 'refuse_early_end'],
+  ...['refuse_end_before_entry', 'set_papers_aside', 'unlink_case'],
 ];
 
 test('whatever acts ask keeps its plans: a function that is replaced forgets it, and is planned anew each time', async () => {
