@@ -288,11 +288,13 @@ test('no message that leaves for an approval names the person', async () => {
 });
 
 test('CN-04: what happened to the person is told with her or his word alone, and the partner deletes it when that is taken back', async () => {
-  const file = await registered({ threatsReceived: 'yes', debtOutstanding: 'no' });
+  const file = await registered({ threatsReceived: 'yes', debtOutstanding: 'no', gaveInformation: 'yes' });
   await intake.act('omar.officer', file, 'decision', APPROVE);
   expect((await read('carla.coordinator', file)).body.history).toBeNull();
   expect((await say(file, 'CN-04', true)).status).toBe(201);
-  expect((await read('carla.coordinator', file)).body.history).toMatchObject({ threatsReceived: 'yes' });
+  const { history } = (await read('carla.coordinator', file)).body;
+  expect(history).toMatchObject({ threatsReceived: 'yes' });
+  expect(history).not.toHaveProperty('gaveInformation');
   await say(file, 'CN-04', false);
   expect((await read('carla.coordinator', file)).body.history).toBeNull();
   // Nor does an officer’s word that she agrees after all open it again.

@@ -44,10 +44,14 @@ interface Handed {
   readonly taken: string | null;
 }
 
+/** That she has spoken against her traffickers is a statement, which no partner is told (domain reference 8.5): it is what they take revenge for. */
+const isForCare = (name: string): boolean =>
+  name in FACTS && FACTS[name as FactName].code.startsWith('F-TX-') && name !== 'gaveInformation';
+
 /** Facts of the trafficking experience (F-TX). */
 function historyOf({ facts, historyConsented }: HandoverFile): Facts | null {
   if (!historyConsented) return null;
-  return Object.fromEntries(Object.entries(facts).filter(([name]) => name in FACTS && FACTS[name as FactName].code.startsWith('F-TX-')));
+  return Object.fromEntries(Object.entries(facts).filter(([name]) => isForCare(name)));
 }
 
 /** What the leading partner is told once the person may travel; contact data is read here and copied nowhere (design 10, ruling 4). */
