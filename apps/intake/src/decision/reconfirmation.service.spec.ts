@@ -83,6 +83,15 @@ describe('a partner that is out of the case', () => {
     expect(await act('sara.senior', file, 'reconfirmation')).toMatchObject({ state: 'approved' });
   });
 
+  test('finds her file closed by mistake: it opens again halted', async () => {
+    const file = await approvedOn('partner');
+    const { actId } = await act('sara.senior', file, 'closing', { reason: 'death', explanation: REASONS.reasons });
+    await bar(file);
+    expect(await intake.stateOf(file)).toBe('closed');
+    const back = { actId, reason: 'wrong-case', explanation: 'It was somebody else who died.' };
+    expect((await act('selim.senior', file, 'retraction', back)).reasons).toContain('papers-in-doubt');
+  });
+
   test('halts by its own word of a conflict too; a bar that was ended halts nothing, nor one where no partner issued anything', async () => {
     const [conflict, admitted, other] = [await approvedOn('partner'), await approvedOn('partner'), await approvedOn('assessor')];
     const ended = withdrawalMessage(confirmationMessage(conflict.caseRef, [dayFromNow(1), dayFromNow(2)]));

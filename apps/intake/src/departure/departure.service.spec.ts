@@ -3,6 +3,7 @@ import {
   ArrivalConfirmed,
   AttentionCleared,
   AttentionRaised,
+  BarsChanged,
   messageOf,
   OrganisationCalendarArranged,
   ReturnDeparted,
@@ -16,7 +17,7 @@ import { until } from '@safeguard/testing';
 import { ActingIntake, APPROVE, REFUSE } from '../../test/acting-intake.js';
 import { addPaper, addPerson, addRequest, addReview, agreedElsewhere, approve, becomes, OLGA, revise } from '../../test/case-file.js';
 import type { CaseFile, Given } from '../../test/case-file.js';
-import { confirmationMessage } from '../../test/running-intake.js';
+import { confirmationMessage, received } from '../../test/running-intake.js';
 import { EIGHT, safeguards } from '../../test/standing.js';
 import { BlindIndexService } from '../blind-index/blind-index.service.js';
 import { BlindIndexWorker } from '../blind-index/blind-index.worker.js';
@@ -24,6 +25,7 @@ import { DueService } from '../due/due.service.js';
 import { ErasureService } from '../erasure/erasure.service.js';
 import { daysToObject } from '../notified/objection-window.js';
 import { AgeingWorker } from '../planned-return/ageing.worker.js';
+import { SupportService } from '../support/support.service.js';
 import { dayOf } from '../time/working-days.js';
 
 let intake: ActingIntake;
@@ -1288,6 +1290,25 @@ describe('what happens on the way', () => {
     expect((await intake.act('selim.senior', file, 'retraction', back, {})).body).toMatchObject({ state: 'departed' });
     const calls = () => intake.notification.neighbour.of(AttentionRaised, file.caseRef).filter(({ code }) => code === 'AL-36');
     await until(() => new Set(calls().map(({ dedupeKey }) => dedupeKey)).size === 2);
+  });
+
+  test('a partner is barred while she is on the way: turned back, she does not leave on its papers a second time', async () => {
+    const file = await givenTraveller();
+    await depart(file);
+    await addPaper(intake, file, 'EV-04');
+    await intake.outside.query(`UPDATE evidence SET issuer_role = 'partner' WHERE return_id = $1`, [file.returnId]);
+    const { journeyId } = (
+      await intake.outside.query('SELECT journey_id AS "journeyId" FROM journey_return WHERE return_id = $1', [file.returnId])
+    ).rows[0];
+    const bar = messageOf(BarsChanged, { caseRef: file.caseRef, organisations: ['ngo-harbour'], at: intake.clock.now().toISOString() });
+    await intake.app.get(SupportService).barsChanged([received(bar)]);
+    expect(await intake.stateOf(file)).toBe('departed');
+    // Nobody holds her at the gate for it, so her child may board with her.
+    expect((await intake.outside.query('SELECT has_boarded($1, $2) AS aboard', [file.returnId, journeyId])).rows).toEqual([
+      { aboard: true },
+    ]);
+    await intake.act('olga.officer', file, 'turned-back', REASONS, {});
+    expect(codes((await intake.act('sara.senior', file, 'reconfirmation', REASONS, { revision: 2 })).body)).toContain('papers-in-doubt');
   });
 
   test.each(['departure-aborted', 'turned-back', 'entry-refused'] as const)(
