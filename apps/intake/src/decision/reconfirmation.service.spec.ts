@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import { BarsChanged, messageOf, ReturnApproved, ReturnSuspended, SupportConfirmed } from '@safeguard/contracts';
+import { BarsChanged, messageOf, ReturnApproved, ReturnSuspended, SupportConfirmed, SupportDeclined } from '@safeguard/contracts';
 import type { ServiceCode } from '@safeguard/contracts';
 import { ActingIntake, APPROVE, REFUSE } from '../../test/acting-intake.js';
 import { addConfirmation, addPaper, addPerson, addRequest, addReview, becomes, dayFromNow, OLGA, revise } from '../../test/case-file.js';
@@ -90,6 +90,16 @@ describe('a partner that is out of the case', () => {
     expect(await intake.stateOf(file)).toBe('closed');
     const back = { actId, reason: 'wrong-case', explanation: 'It was somebody else who died.' };
     expect((await act('selim.senior', file, 'retraction', back)).reasons).toContain('papers-in-doubt');
+  });
+
+  test.each([
+    ['conflict-of-interest', 'suspended'],
+    ['capacity', 'approved'],
+  ] as const)('declines for %s, having promised nothing: the return is %s', async (reason, state) => {
+    const file = await approvedOn('partner');
+    const asked = { caseRef: file.caseRef, supportRequestId: randomUUID(), partnerId: randomUUID(), version: 1, revision: 2 };
+    await support().declined([received(messageOf<SupportDeclined>(SupportDeclined, { ...asked, services: ['SV-23'], reason }))]);
+    expect(await intake.stateOf(file)).toBe(state);
   });
 
   test('halts by its own word of a conflict too; a bar that was ended halts nothing, nor one where no partner issued anything', async () => {

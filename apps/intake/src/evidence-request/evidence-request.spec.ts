@@ -1,15 +1,17 @@
+import { randomUUID } from 'node:crypto';
 import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { BarsChanged, EvidenceLetterDue, EvidenceLetterQuestion, LetterText, messageOf, PartnerOut } from '@safeguard/contracts';
+import { BarsChanged, EvidenceLetterDue, EvidenceLetterQuestion, LetterText, messageOf, PartnerOut, SupportDeclined } from '@safeguard/contracts';
 import { LANGUAGES } from '@safeguard/pages';
 import { baselineEvidence, baselineFacts, baselineWindow, SIGNED, until } from '@safeguard/testing';
 import request from 'supertest';
 import type { Response, Test } from 'supertest';
+import { SupportService } from '../support/support.service.js';
 import { ActingIntake } from '../../test/acting-intake.js';
 import { addReview } from '../../test/case-file.js';
 import { pdf } from '../../test/file-services.js';
-import { confirmationMessage, withdrawalMessage } from '../../test/running-intake.js';
+import { confirmationMessage, received, withdrawalMessage } from '../../test/running-intake.js';
 import { safeguards } from '../../test/standing.js';
 import type { AskedEvidenceDto } from './evidence-request.dto.js';
 import { REQUEST_TEXTS } from './request-texts.js';
@@ -201,6 +203,15 @@ test('a partner that is out may have been asked where it promised nothing: links
   const [ended = '', ...others] = links;
   await until(async () => (await show(ended)).status === 410);
   for (const link of others) expect((await show(link)).status).toBe(200);
+});
+
+test('so does a no for a conflict of interest, of a partner that had promised nothing', async () => {
+  const of = await registered();
+  const { link } = await ask(of, { kinds: ['EV-03'], issuerRole: 'partner', persons: [] });
+  const asked = { caseRef: of.caseRef, supportRequestId: randomUUID(), partnerId: randomUUID(), version: 1, revision: 1 };
+  const no = messageOf<SupportDeclined>(SupportDeclined, { ...asked, services: ['SV-23'], reason: 'conflict-of-interest' });
+  await intake.app.get(SupportService).declined([received(no)]);
+  expect([(await show(link)).status, await requests(of)]).toMatchObject([410, [{ partnerOut: true }]]);
 });
 
 test('facts do not come along with a record: they would change without a revision read, and as nobody’s warning', async () => {

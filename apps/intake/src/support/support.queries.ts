@@ -172,6 +172,10 @@ export async function storeDeclines(tx: Tx, declines: readonly SupportDeclined[]
     listParameter(newest.map(({ reason }) => reason)),
     at,
   ]);
+  // It is out of the whole case, also where it had promised nothing that could be withdrawn.
+  const out = declines.filter(({ reason }) => reason === 'conflict-of-interest').map(({ caseRef }) => ({ caseRef, at: at.toISOString() }));
+  await endPartnersLinks(tx, out, 'end-by-suspension', at);
+  await holdForPartnersPapers(tx, out);
   return rows as AnsweredCase[];
 }
 
