@@ -4,6 +4,7 @@ import type { RecordOrigin, TakingBack } from './evidence-retraction.js';
 const PAPER: RecordOrigin = {
   evidenceId: 'e',
   outcome: 'favourable',
+  issuerRole: 'counsellor',
   issuerUser: null,
   organisation: 'authority-north',
   recordedBy: 'idp|olga',
@@ -26,6 +27,10 @@ test.each<[string, Partial<RecordOrigin>, TakingBack, ReturnType<typeof evidence
   ['an outsider’s paper, the outsider', { ...OF_LAWYER, outcome: 'adverse' }, LAWYER, null],
   ['an outsider’s finding, whoever is let in as her colleague', { ...OF_LAWYER, outcome: 'adverse' }, COLLEAGUE, 'not-own-side'],
   ['an outsider’s favourable paper, her colleague', OF_LAWYER, COLLEAGUE, null],
+  ['a partner’s paper that an outsider filed, a senior officer', { ...OF_LAWYER, issuerRole: 'partner' }, SENIOR, null],
+  ['a partner’s paper that an outsider filed, an officer', { ...OF_LAWYER, issuerRole: 'partner' }, OFFICER, 'senior-required'],
+  ['a partner’s paper that an outsider filed, the outsider', { ...OF_LAWYER, issuerRole: 'partner' }, LAWYER, null],
+  ['a partner’s warning that an outsider filed', { ...OF_LAWYER, issuerRole: 'partner', outcome: 'adverse' }, SENIOR, 'not-own-side'],
   ['issued by somebody of the own organisation', { issuerUser: 'idp|ida', outcome: 'adverse' }, SENIOR, 'not-own-side'],
   ['issued by the caller', { issuerUser: 'idp|rita', organisation: 'legal-aid', byAuthority: false }, LAWYER, null],
   ['a favourable record that came by link, an officer', BY_LINK, OFFICER, 'senior-required'],

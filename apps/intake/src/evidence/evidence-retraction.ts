@@ -2,6 +2,7 @@
 export interface RecordOrigin {
   readonly evidenceId: string;
   readonly outcome: 'favourable' | 'adverse';
+  readonly issuerRole: string;
   /** Account of the issuer, where the record is the issuer's own. */
   readonly issuerUser: string | null;
   /** Organisation whose account recorded it. */
@@ -39,6 +40,8 @@ function linkedRefusal({ outcome }: RecordOrigin, by: TakingBack): EvidenceRetra
 export function evidenceRetractionRefusal(record: RecordOrigin, by: TakingBack): EvidenceRetractionRefusal | null {
   if (record.issuerUser?.startsWith('link|') === true) return linkedRefusal(record, by);
   if (record.issuerUser !== null) return record.issuerUser === by.userId ? null : 'not-own-side';
+  // An outsider only carried a partner's word here: should that partner be barred, a senior officer has to get rid of it.
+  if (record.issuerRole === 'partner' && !record.byAuthority && by.isAuthority) return linkedRefusal(record, by);
   // The authority may let anybody in as a colleague of the lawyer.
   const isHers = record.outcome === 'adverse' ? record.recordedBy === by.userId : record.organisation === by.organisation;
   const isOwnSide = record.byAuthority ? by.isAuthority : isHers;

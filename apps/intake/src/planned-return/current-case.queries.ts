@@ -215,7 +215,7 @@ export async function consentsStanding(tx: Tx, returnId: string, codes: readonly
 export function originsOf(tx: Tx, returnId: string, evidenceIds: readonly string[]): Promise<RecordOrigin[]> {
   return tx.query<RecordOrigin[]>(
     `SELECT e.evidence_id AS "evidenceId", e.outcome, e.issuer_user AS "issuerUser", a.organisation, a.recorded_by AS "recordedBy",
-            ${BY_AUTHORITY} AS "byAuthority"
+            e.issuer_role AS "issuerRole", ${BY_AUTHORITY} AS "byAuthority"
        FROM evidence e JOIN act a ON a.act_id = e.act_id JOIN planned_return p ON p.return_id = e.return_id
       WHERE e.return_id = $1 AND e.evidence_id = ANY ($2)`,
     [returnId, evidenceIds],
