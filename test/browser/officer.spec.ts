@@ -208,6 +208,42 @@ describe('an officer in the console', () => {
     PATIENCE_MS,
   );
 
+  inFullRun(
+    'after a bar a senior officer sees which papers are of that partner, takes them back and lets the return go on',
+    async () => {
+      const { mesh } = consoles;
+      const caseRef = await ready(mesh);
+      const officer = await consoles.at('olga.officer', `/returns/${caseRef}`);
+      await officer.getByLabel('Record a document').selectOption('EV-03');
+      await officer.getByLabel('What does the document say?').selectOption('favourable');
+      await officer.getByLabel('Who issued it?').selectOption('partner');
+      await officer.getByLabel('Which partner?').fill('Harbour House');
+      await officer.getByLabel('Date on the document').fill(dayFrom(mesh, 0));
+      await officer.getByRole('button', { name: 'Save the document' }).click();
+      await officer.getByLabel('Which partner?').waitFor({ state: 'detached' });
+      await inState(mesh, caseRef, 'ready-for-decision');
+      const promised = 'SELECT partner_id AS "partnerId" FROM confirmation WHERE case_ref = $1';
+      const [partner] = await mesh.rows('reintegration-partner', promised, [caseRef]);
+      await mesh.send('olga.officer', 'post', `/api/support-requests/${(await requestFor(mesh, caseRef)).id}/bar`, partner);
+      await inState(mesh, caseRef, 'blocked');
+
+      const page = await consoles.at('sara.senior', `/returns/${caseRef}`);
+      await page.getByText('A partner is out of this case: it is being checked which documents it issued.').first().waitFor();
+      await page.getByRole('button', { name: 'Show who issued them' }).click();
+      const paper = page.getByRole('listitem').filter({ hasText: ': Harbour House' });
+      await paper.getByRole('button', { name: /^Take back/ }).click();
+      expect(await barriers(page)).toEqual([]);
+      await paper.getByLabel('Why does this document not count?').fill('It is of the partner that she named.');
+      await paper.getByRole('button', { name: 'Take back' }).click();
+      await paper.waitFor({ state: 'detached' });
+      await page.getByRole('button', { name: 'Let it go on' }).click();
+      await page.getByLabel('Why may it go on?').fill('The other papers are of another partner.');
+      await page.getByRole('button', { name: 'Let it go on' }).click();
+      await until(async () => (await caseOf(mesh, caseRef)).body.halts.length === 0);
+    },
+    PATIENCE_MS,
+  );
+
   test(
     'decides, is asked back by a senior officer, answers, and the senior signs; whoever cannot sign is told why',
     async () => {

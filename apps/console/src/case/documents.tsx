@@ -3,6 +3,7 @@ import { EVIDENCE_ISSUERS } from '@safeguard/vocabulary/evidence';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { api, BY_CURSOR } from '../api/client.js';
+import { useMe } from '../app/person.js';
 import { useFacts } from '../facts/facts.js';
 import { useConcerned } from '../travellers/who-travels.js';
 import { useAllPages } from '../ui/all-pages.js';
@@ -47,6 +48,22 @@ function TakeBack({ planned: { caseRef, revision }, evidenceId, name }: TakeBack
   );
 }
 
+/** Names of issuers are sealed like an identity: read when somebody asks, which is recorded, and kept no longer than they are shown. */
+function useIssuers(caseRef: string) {
+  const { t } = useTranslation('case');
+  const { whoOf } = useFacts();
+  const [isAsked, setAsked] = useState(false);
+  const params = { path: { caseRef }, query: { purpose: 'safeguard-review' as const } };
+  const found = api.useQuery('get', '/api/returns/{caseRef}/identity', { params }, { enabled: isAsked, gcTime: 0 });
+  const issuerOf = (evidenceId: string, role: string): string => {
+    if (!isAsked || found.data === undefined) return '';
+    const { organisation, name } = found.data.issuers.find((each) => each['evidenceId'] === evidenceId) ?? {};
+    const named = [organisation, name].filter((part) => typeof part === 'string').join(', ');
+    return ` · ${whoOf(role)}: ${named === '' ? t('documents.issuer-unnamed') : named}`;
+  };
+  return { isAsked, ask: () => setAsked(true), found, issuerOf };
+}
+
 /** What is on record, until when it holds, and the files behind it. Opening a file is recorded. */
 export function Documents({ planned }: { readonly planned: PlannedReturn }) {
   const { caseRef, evidence } = planned;
@@ -54,6 +71,8 @@ export function Documents({ planned }: { readonly planned: PlannedReturn }) {
   const whomOf = useConcerned(planned);
   const { t } = useTranslation('case');
   const format = useFormat();
+  const isAuthority = useMe().roles.some((role) => role === 'officer' || role === 'senior-officer');
+  const { isAsked, ask, found, issuerOf } = useIssuers(caseRef);
   const kept = api.useInfiniteQuery('get', '/api/returns/{caseRef}/files', { params: { path: { caseRef } } }, BY_CURSOR);
   useAllPages(kept); // the oldest come first: whoever looks for the newest sees all
   const files = kept.data?.pages.flatMap(({ items }) => items) ?? [];
@@ -64,7 +83,7 @@ export function Documents({ planned }: { readonly planned: PlannedReturn }) {
       </Title>
       {evidence.length === 0 && <Text>{t('documents.none')}</Text>}
       <Box component="ul" className="entries" fz="sm" mb="sm">
-        {evidence.map(({ evidenceId, kind, outcome, validFrom, validUntil, document, persons, counts }) => {
+        {evidence.map(({ evidenceId, kind, outcome, issuerRole, validFrom, validUntil, document, persons, counts }) => {
           const name = [nameOf(kind), whomOf({ persons })].filter((part) => part !== undefined).join(' · ');
           const [from, until] = [format.day(validFrom), validUntil === null ? t('documents.until-changed') : format.day(validUntil)];
           return (
@@ -74,12 +93,19 @@ export function Documents({ planned }: { readonly planned: PlannedReturn }) {
                 {outcome === 'adverse' && ` · ${t('documents.against')}`}
                 {!counts && ` · ${t('documents.other-plan')}`}
                 {document !== null && ` · ${document}`}
+                {issuerOf(evidenceId, issuerRole)}
               </span>
               <TakeBack planned={planned} evidenceId={evidenceId} name={name} />
             </li>
           );
         })}
       </Box>
+      {isAuthority && !isAsked && evidence.length > 0 && (
+        <Button size="compact-sm" variant="default" mb="sm" onClick={ask}>
+          {t('documents.show-issuers')}
+        </Button>
+      )}
+      {isAsked && found.error !== null && <ProblemNotice error={found.error} retry={() => void found.refetch()} />}
       <AnyDocument planned={planned} kinds={KINDS} />
       {files.length > 0 && (
         <>

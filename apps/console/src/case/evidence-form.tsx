@@ -56,6 +56,7 @@ function useRecord({ planned, kind, safeguard, onDone }: Props) {
       // What somebody writes in their own account needs no paper.
       basis: mayBeOwn && (kind === SENIOR_NOTE || typed.isOwn) ? 'issued' : 'shown',
       ...(validUntil === '' ? {} : { validUntil }),
+      ...(issuerRole === 'partner' ? { issuer: { organisation: typed.partner.trim() } } : {}),
       ...(document === '' ? {} : { document }),
       ...(persons.length === 0 ? {} : { persons }),
       ...(kind === SENIOR_NOTE && safeguard !== undefined ? { safeguards: [safeguard] } : {}),
@@ -127,6 +128,8 @@ export function EvidenceForm(props: Props) {
           value={issuerRole}
           data={['', ...issuers].map((value) => ({ value, label: whoOf(value) }))}
         />
+        {/* Should a partner be barred, somebody has to tell its papers from those of the others. */}
+        {issuerRole === 'partner' && <TextInput {...field('partner')} label={t('evidence.partner')} required maxLength={200} />}
         {mayBeOwn && (
           <Checkbox
             label={t('evidence.own')}
@@ -174,6 +177,7 @@ const EMPTY = {
   outcome: '',
   whom: '',
   issuerRole: '',
+  partner: '',
   isOwn: false,
   also: [] as readonly string[],
   validFrom: '',

@@ -33,6 +33,9 @@ export function useEntryTitle(): (entry: Entry) => string {
 const textOf = (value: unknown): string | undefined => (typeof value === 'string' || typeof value === 'number' ? String(value) : undefined);
 const listOf = (value: unknown): readonly string[] => (Array.isArray(value) ? value.map(String) : []);
 
+/** Nobody wrote reasons for these. */
+const HALTS_BY_ITSELF = ['same-person', 'papers-in-doubt'];
+
 /** What an entry changed, as far as it can be said in words: the rest is in the record. */
 function useChanges() {
   const { t, i18n } = useTranslation(['history', 'terms', 'oversight']);
@@ -58,6 +61,7 @@ function useChanges() {
       ...dangerIn(changed),
       ...(level === undefined ? [] : [t(`terms:level.${level as 'high'}`)]),
       ...listOf(changed['causes']).map(causeOf),
+      ...HALTS_BY_ITSELF.filter((cause) => cause === changed['cause']).map(causeOf),
       ...(check === undefined ? [] : [reasonOf(check)]),
       ...(outcome === undefined ? [] : [known(`outcome.${outcome}`) ?? outcome]),
       ...listOf(changed['services']).map((code) => titleOf(code)),
@@ -82,7 +86,7 @@ export function EntryDetail({ entry }: { readonly entry: Entry }) {
   return (
     <>
       <Text size="sm" c="dimmed">
-        {[format.time(happenedAt), recordedBy === null ? who : `${who} (${accountName(recordedBy)})`].join(' · ')}
+        {[format.time(happenedAt), recordedBy === null || whose === 'system' ? who : `${who} (${accountName(recordedBy)})`].join(' · ')}
       </Text>
       {changes.length > 0 && <Text size="sm">{changes.join(' · ')}</Text>}
       {reasons !== null && (
