@@ -5,6 +5,7 @@ import { useTranslation } from 'react-i18next';
 import { api, BY_CURSOR } from '../api/client.js';
 import { useMe } from '../app/person.js';
 import { useFacts } from '../facts/facts.js';
+import { isAuthority } from '../officer/worklist-filter.js';
 import { useConcerned } from '../travellers/who-travels.js';
 import { useAllPages } from '../ui/all-pages.js';
 import { useFormat } from '../ui/format.js';
@@ -71,7 +72,7 @@ export function Documents({ planned }: { readonly planned: PlannedReturn }) {
   const whomOf = useConcerned(planned);
   const { t } = useTranslation('case');
   const format = useFormat();
-  const isAuthority = useMe().roles.some((role) => role === 'officer' || role === 'senior-officer');
+  const { roles } = useMe();
   const { isAsked, ask, found, issuerOf } = useIssuers(caseRef);
   const kept = api.useInfiniteQuery('get', '/api/returns/{caseRef}/files', { params: { path: { caseRef } } }, BY_CURSOR);
   useAllPages(kept); // the oldest come first: whoever looks for the newest sees all
@@ -100,7 +101,7 @@ export function Documents({ planned }: { readonly planned: PlannedReturn }) {
           );
         })}
       </Box>
-      {isAuthority && !isAsked && evidence.length > 0 && (
+      {isAuthority(roles) && !isAsked && evidence.length > 0 && (
         <Button size="compact-sm" variant="default" mb="sm" onClick={ask}>
           {t('documents.show-issuers')}
         </Button>

@@ -2,7 +2,15 @@ import { randomUUID } from 'node:crypto';
 import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { BarsChanged, EvidenceLetterDue, EvidenceLetterQuestion, LetterText, messageOf, PartnerOut, SupportDeclined } from '@safeguard/contracts';
+import {
+  BarsChanged,
+  EvidenceLetterDue,
+  EvidenceLetterQuestion,
+  LetterText,
+  messageOf,
+  PartnerOut,
+  SupportDeclined,
+} from '@safeguard/contracts';
 import { LANGUAGES } from '@safeguard/pages';
 import { baselineEvidence, baselineFacts, baselineWindow, SIGNED, until } from '@safeguard/testing';
 import request from 'supertest';
