@@ -907,7 +907,7 @@ describe('an officer in the console', () => {
     const { id } = await requestFor(consoles.mesh, caseRef);
     const phone = await consoles.at('carla.coordinator', '/', { language: 'ar', width: 360 });
     const clicks = await clicksOn(phone);
-    await phone.locator(`a[href="/requests/${id}"]`).click();
+    await inLongList(phone.locator(`a[href="/requests/${id}"]`), 'click');
     await phone.getByRole('button', { name: saying('partner:request.yes', 'ar') }).click();
     await phone.getByText(saying('partner:promised', 'ar')).waitFor();
     expect(await clicks()).toBe(2);
