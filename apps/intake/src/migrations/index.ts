@@ -199,7 +199,6 @@ import { DangerKeepsTheFile1777100000100 } from './1777100000100-danger-keeps-th
 import { HandedAbroad1777100000200 } from './1777100000200-handed-abroad.js';
 import { NobodyLeavesUnmatched1777200000000 } from './1777200000000-nobody-leaves-unmatched.js';
 import { NamesAsInPassports1777200000100 } from './1777200000100-names-as-in-passports.js';
-import { PapersInDoubtAbroad1777400000000 } from './1777400000000-papers-in-doubt-abroad.js';
 
 /** Intake's schema, oldest first. */
 
@@ -402,7 +401,6 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   HandedAbroad1777100000200,
   NobodyLeavesUnmatched1777200000000,
   NamesAsInPassports1777200000100,
-  PapersInDoubtAbroad1777400000000,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),
