@@ -199,6 +199,14 @@ test('a partner that she names is kept from her sisters too: from one who has le
   expect((await caseOf(mesh, found)).body).toMatchObject({ halts: ['papers-in-doubt'], openSafeguards: [{ code: 'SG-34' }] });
 });
 
+test('a bar that intake has not heard of, of a partner that promised nothing, halts for its papers at the signature', async () => {
+  const caseRef = await ready(mesh);
+  const bar = `UPDATE support_case SET barred_partners = ARRAY(SELECT partner_id FROM partner WHERE organisation = 'ngo-lighthouse') WHERE case_ref = $1`;
+  await mesh.rows('reintegration-partner', bar, [caseRef]);
+  expect((await decide(caseRef)).body).toMatchObject({ status: 409, obstacles: [{ code: 'papers-in-doubt' }] });
+  expect((await caseOf(mesh, caseRef)).body).toMatchObject({ state: 'blocked', halts: ['papers-in-doubt'] });
+});
+
 test('a partner that withdraws after approval suspends it; nothing but a person brings it back', async () => {
   const caseRef = await ready(mesh);
   await decide(caseRef);

@@ -53,6 +53,7 @@ import {
   SupportDeclined,
   SupportLapsed,
   SupportRequested,
+  SupportStandingAnswer,
   SupportStandingQuestion,
   SupportWithdrawn,
 } from './support.messages.js';
@@ -106,7 +107,7 @@ export const QUESTIONS: readonly { readonly message: MessageClass; readonly answ
   { message: RiskReviewStandingQuestion, answeredBy: 'country-risk', answer: StandingAnswer },
   { message: RiskReviewReasonsQuestion, answeredBy: 'country-risk', answer: RiskReviewReasonsAnswer },
   { message: ReviewsQuestion, answeredBy: 'country-risk', answer: ReviewsAnswer },
-  { message: SupportStandingQuestion, answeredBy: 'reintegration-partner', answer: StandingAnswer },
+  { message: SupportStandingQuestion, answeredBy: 'reintegration-partner', answer: SupportStandingAnswer },
   { message: PartnerNameQuestion, answeredBy: 'reintegration-partner', answer: PartnerNameAnswer },
   { message: FindingsQuestion, answeredBy: 'reintegration-partner', answer: FindingsAnswer },
   { message: LetterQuestion, answeredBy: 'reintegration-partner', answer: LetterText },

@@ -17,6 +17,7 @@ import {
   ValidateNested,
 } from 'class-validator';
 import { MOST_RELATED, TravelWindow } from './return.messages.js';
+import { StandingAnswer } from './risk-review.messages.js';
 import { IsCountryCode, IsDay, IsRegionCode } from './validators.js';
 import { DECLINE_REASONS } from './vocabulary/process.js';
 import type { DeclineReason } from './vocabulary/process.js';
@@ -152,6 +153,8 @@ export class BarsChanged {
   @IsArray() @ArrayUnique() @IsString({ each: true }) @Length(1, 64, { each: true }) organisations!: string[];
   /** A bar was ended, and none was added. */
   @IsOptional() @IsBoolean() admitted?: boolean;
+  /** Whose bar began with this change, or ended. Absent in messages of earlier versions. */
+  @IsOptional() @IsArray() @IsUUID(undefined, { each: true }) partnerIds?: string[];
   @IsISO8601() at!: string;
 }
 
@@ -172,7 +175,7 @@ export class HeardConditions {
   @IsArray() @ArrayUnique() @IsIn(AUTHORITY_CONDITIONS, { each: true }) conditions!: AuthorityCondition[];
 }
 
-/** Asked at decision and departure: do these confirmations still stand? Answered with `StandingAnswer`. */
+/** Asked at decision and departure: do these confirmations still stand? Answered with `SupportStandingAnswer`. */
 export class SupportStandingQuestion {
   static readonly type: string = 'support.standing';
   static readonly version: number = 1;
@@ -197,6 +200,14 @@ export class SupportStandingQuestion {
   @IsOptional() @IsBoolean() departing?: boolean;
   /** Cases of the same party, and other files of the same people: a partner that is kept from one of them is kept from this one. */
   @IsOptional() @IsArray() @ArrayMaxSize(MOST_RELATED) @IsUUID(undefined, { each: true }) related?: string[];
+}
+
+export class SupportStandingAnswer extends StandingAnswer {
+  /**
+   * Who has to keep away from the case: barred, in a conflict of interest in it, or out of the directory after having promised something.
+   * Support may stand without them, but not the papers that they issued. Absent in answers of earlier versions.
+   */
+  @IsOptional() @IsArray() @IsUUID(undefined, { each: true }) partnersOut?: string[];
 }
 
 /** How a partner is called: people who are told of a decision read who receives them. */

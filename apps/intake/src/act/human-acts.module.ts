@@ -48,11 +48,12 @@ import { WithdrawalController } from '../withdrawal/withdrawal.controller.js';
 import { WithdrawalService } from '../withdrawal/withdrawal.service.js';
 import { CaseStateModule } from '../planned-return/case-state.module.js';
 import { RegistrationModule } from '../planned-return/registration.module.js';
+import { SupportModule } from '../support/support.module.js';
 import { CaseActModule } from './case-act.module.js';
 
 /** Everything people do to a case between registration and its end. */
 @Module({
-  imports: [CaseActModule, CaseStateModule, RegistrationModule],
+  imports: [CaseActModule, CaseStateModule, RegistrationModule, SupportModule],
   controllers: [
     DecisionController,
     DecisionOutlookController,

@@ -114,6 +114,35 @@ describe('a partner that is out of the case', () => {
       'approved',
     ]);
   });
+
+  test('is suspended from the directory after it had promised: its papers are looked at too', async () => {
+    const file = await approvedOn('partner');
+    const ended = withdrawalMessage(confirmationMessage(file.caseRef, [dayFromNow(1), dayFromNow(2)]));
+    await support().ended([received(Object.assign(ended, { partnerOut: true }))]);
+    expect((await intake.get('selim.senior', `/api/returns/${file.caseRef}`)).body.halts).toEqual(['papers-in-doubt']);
+  });
+
+  test('is named by the live answer alone: the signature halts the return, once for each bar of each partner', async () => {
+    const file = await intake.given();
+    await addPaper(intake, file, 'EV-04');
+    await intake.outside.query(`UPDATE evidence SET issuer_role = 'partner' WHERE return_id = $1`, [file.returnId]);
+    const [first, second, third] = [randomUUID(), randomUUID(), randomUUID()];
+    const signWithout = (partnersOut: string[]) => {
+      intake.partner.neighbour.answerAbout.set(file.caseRef, { stands: true, reasons: [], partnersOut });
+      return act('sara.senior', file, 'decision', APPROVE);
+    };
+    const haltsFor = async (partnersOut: string[]) => {
+      expect(codes(await signWithout(partnersOut))).toEqual(['papers-in-doubt']);
+      expect(await act('selim.senior', file, 'stop/end')).toMatchObject({ state: 'ready-for-decision' });
+    };
+    await haltsFor([first]);
+    await haltsFor([first, second]);
+    await bar(file, { admitted: true, partnerIds: [second] });
+    await haltsFor([first, second]);
+    await bar(file, { partnerIds: [third] });
+    await act('selim.senior', file, 'stop/end');
+    expect(await signWithout([first, second, third])).toMatchObject({ state: 'approved' });
+  });
 });
 
 test('what was agreed with a partner who withdrew is agreed anew with the next; for a child’s care neither hearsay nor the old paper will do', async () => {

@@ -1,5 +1,11 @@
 import { Injectable } from '@nestjs/common';
-import { messageOf, RiskReviewStandingQuestion, StandingAnswer, SupportStandingQuestion } from '@safeguard/contracts';
+import {
+  messageOf,
+  RiskReviewStandingQuestion,
+  StandingAnswer,
+  SupportStandingAnswer,
+  SupportStandingQuestion,
+} from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
 import { Outbox, RabbitMqClient } from '@safeguard/messaging';
 import { Transactions } from '@safeguard/persistence';
@@ -11,10 +17,11 @@ import { raised } from '../act/raised.js';
 import { AgeingService } from '../planned-return/ageing.service.js';
 import type { CaseStanding } from '../planned-return/case-standing.js';
 import { RelatedCasesService } from '../same-person/related-cases.service.js';
+import { SupportService } from '../support/support.service.js';
 import { heardConditions } from './heard-conditions.queries.js';
 import { notCleared } from './not-cleared.service.js';
 import { isAbout, silentServices, standingObstacles } from './standing.js';
-import type { Answered, Standing } from './standing.js';
+import type { Standing } from './standing.js';
 import { standingQuestion } from './standing-question.js';
 import type { StandingQuestion } from './standing-question.js';
 
@@ -44,6 +51,7 @@ export class StandingService {
     private readonly outbox: Outbox,
     private readonly ageing: AgeingService,
     private readonly related: RelatedCasesService,
+    private readonly support: SupportService,
   ) {}
 
   /**
@@ -110,17 +118,22 @@ export class StandingService {
     found: Asked['found'],
   ): Promise<Pick<Standing, 'riskReview' | 'support'>> {
     const [riskReview, support] = await Promise.all([
-      this.answer(messageOf(RiskReviewStandingQuestion, { ...revision, reviewId })),
+      this.answer(messageOf(RiskReviewStandingQuestion, { ...revision, reviewId }), StandingAnswer),
       this.answer(
         messageOf(SupportStandingQuestion, { ...revision, confirmationIds: [...confirmationIds], declined: [...declined], ...found }),
+        SupportStandingAnswer,
       ),
     ]);
-    return { riskReview, support };
+    if (support === 'no-answer') return { riskReview, support };
+    const { partnersOut = [], stands, reasons } = support;
+    // What that halts, the act finds on record and refuses as it refuses any halt.
+    await this.support.saidToBeOut(revision.caseRef, partnersOut);
+    return { riskReview, support: { stands, reasons } };
   }
 
-  private async answer(question: object): Promise<Answered> {
+  private async answer<Said extends StandingAnswer>(question: object, said: new () => Said): Promise<Said | 'no-answer'> {
     try {
-      return await this.client.ask(question, StandingAnswer, { timeoutMs: ANSWER_WITHIN_MS });
+      return await this.client.ask(question, said, { timeoutMs: ANSWER_WITHIN_MS });
     } catch {
       return 'no-answer'; // whatever went wrong, nobody said that it stands; the client counts and traces it
     }

@@ -3,5 +3,5 @@ import { CaseStateModule } from '../planned-return/case-state.module.js';
 import { SupportConsumer } from './support.consumer.js';
 import { SupportService } from './support.service.js';
 
-@Module({ imports: [CaseStateModule], controllers: [SupportConsumer], providers: [SupportService] })
+@Module({ imports: [CaseStateModule], controllers: [SupportConsumer], providers: [SupportService], exports: [SupportService] })
 export class SupportModule {}

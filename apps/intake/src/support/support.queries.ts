@@ -1,19 +1,11 @@
-import type {
-  BarsChanged,
-  PartnerOut,
-  SupportConfirmed,
-  SupportDeclined,
-  SupportLapsed,
-  SupportRequested,
-  SupportWithdrawn,
-} from '@safeguard/contracts';
+import type { SupportConfirmed, SupportDeclined, SupportLapsed, SupportRequested, SupportWithdrawn } from '@safeguard/contracts';
 import { SupportWithdrawn as Withdrawn } from '@safeguard/contracts';
-import { recordAudit, SYSTEM } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { listOfType, listParameter } from '../planned-return/list-parameter.js';
 import { LOCKED } from '../planned-return/locked-cases.js';
 import type { AnsweredCase } from '../planned-return/answered-cases.js';
 import { highestVersions } from '../planned-return/highest-version.js';
+import { putOut } from './partner-out.queries.js';
 
 const FOUND = 'SELECT return_id, case_ref FROM locked';
 
@@ -125,7 +117,8 @@ const ENDED = `
   )
   ${FOUND}`;
 
-const isInConflict = (end: SupportLapsed | SupportWithdrawn): boolean => end instanceof Withdrawn && end.reason === 'conflict-of-interest';
+const isOut = (end: SupportLapsed | SupportWithdrawn): boolean =>
+  end.partnerOut === true || (end instanceof Withdrawn && end.reason === 'conflict-of-interest');
 
 export async function storeEnds(tx: Tx, ends: readonly (SupportLapsed | SupportWithdrawn)[], at: Date): Promise<AnsweredCase[]> {
   const newest = highestVersions(ends, ({ confirmationId }) => confirmationId);
@@ -141,9 +134,8 @@ export async function storeEnds(tx: Tx, ends: readonly (SupportLapsed | SupportW
     listParameter(newest.map((end) => (end instanceof Withdrawn ? end.reason : 'lapsed'))),
     at,
   ]);
-  const out = ends.filter((end) => end.partnerOut === true || isInConflict(end));
-  await endPartnersLinks(tx, out, 'end-by-suspension', at);
-  await holdForPartnersPapers(tx, ends.filter(isInConflict));
+  const out = ends.filter(isOut).map((end) => ({ caseRef: end.caseRef, at: end.at, partnerIds: [end.partnerId] }));
+  await putOut(tx, out, 'end-by-suspension', at);
   return rows as AnsweredCase[];
 }
 
@@ -173,59 +165,9 @@ export async function storeDeclines(tx: Tx, declines: readonly SupportDeclined[]
     at,
   ]);
   // It is out of the whole case, also where it had promised nothing that could be withdrawn.
-  const out = declines.filter(({ reason }) => reason === 'conflict-of-interest').map(({ caseRef }) => ({ caseRef, at: at.toISOString() }));
-  await endPartnersLinks(tx, out, 'end-by-suspension', at);
-  await holdForPartnersPapers(tx, out);
+  const out = declines
+    .filter(({ reason }) => reason === 'conflict-of-interest')
+    .map(({ caseRef, partnerId }) => ({ caseRef, at: at.toISOString(), partnerIds: [partnerId] }));
+  await putOut(tx, out, 'end-by-suspension', at);
   return rows as AnsweredCase[];
-}
-
-export async function followBars(tx: Tx, changes: readonly BarsChanged[], at: Date): Promise<AnsweredCase[]> {
-  const found = await tx.query<AnsweredCase[]>(`WITH ${LOCKED} ${FOUND}`, [listParameter(changes.map(({ caseRef }) => caseRef))]);
-  const bars = changes.filter(({ organisations }) => organisations.length > 0);
-  await endPartnersLinks(tx, bars, 'end-by-bar', at);
-  await holdForPartnersPapers(
-    tx,
-    bars.filter(({ admitted }) => admitted !== true),
-  );
-  return found;
-}
-
-/** A record names its issuer in sealed words and no partner, so a person has to look which are of the one that is out (G-08). */
-async function holdForPartnersPapers(tx: Tx, cases: readonly { readonly caseRef: string }[]): Promise<void> {
-  if (cases.length > 0) await tx.query('SELECT hold_for_partners_papers($1::uuid[])', [cases.map(({ caseRef }) => caseRef)]);
-}
-
-/** Any return to that country may have asked it, and so may one whose destination is not known. */
-export async function followPartnersOut(tx: Tx, outs: readonly PartnerOut[], at: Date): Promise<void> {
-  const asking = await tx.query<Pick<BarsChanged, 'caseRef' | 'at'>[]>(
-    `SELECT p.case_ref AS "caseRef", o.at FROM planned_return p JOIN return_revision v USING (return_id, revision)
-       JOIN unnest($1::text[], $2::text[]) AS o (country, at) ON coalesce(v.destination_country, o.country) = o.country
-      WHERE p.return_id IN (SELECT r.return_id FROM evidence_request r WHERE r.issuer_role = 'partner' AND r.answered_at IS NULL AND r.ended_at IS NULL)`,
-    [outs.map(({ country }) => country), outs.map((out) => out.at)],
-  );
-  // By itself: joined to its revision, a case that is revised while the lock is waited for would drop out.
-  await tx.query(`WITH ${LOCKED} ${FOUND}`, [listParameter(asking.map(({ caseRef }) => caseRef))]);
-  await endPartnersLinks(tx, asking, 'end-by-suspension', at);
-}
-
-/**
- * A partner that must keep away could go on reading who is asked about, and sign that her family is safe. A request for a record names an
- * address and no partner, so all end that were made of partners until then. Under the lock of the cases.
- */
-async function endPartnersLinks(tx: Tx, bars: readonly Pick<BarsChanged, 'caseRef' | 'at'>[], act: string, at: Date): Promise<void> {
-  if (bars.length === 0) return;
-  const [ended] = await tx.query<[{ caseRef: string; requestId: string }[], number]>(
-    `UPDATE evidence_request r SET ended_at = $3, partner_out = true
-       FROM unnest($1::uuid[], $2::timestamptz[]) AS b (case_ref, at) JOIN planned_return p USING (case_ref)
-      WHERE r.return_id = p.return_id AND r.issuer_role = 'partner' AND r.asked_at <= b.at AND r.answered_at IS NULL AND r.ended_at IS NULL
-      RETURNING p.case_ref AS "caseRef", r.evidence_request_id AS "requestId"`,
-    [bars.map(({ caseRef }) => caseRef), bars.map((bar) => bar.at), at],
-  );
-  const entries = ended.map(({ caseRef, requestId }) => ({
-    action: 'return.ask-evidence',
-    caller: SYSTEM,
-    subject: caseRef,
-    detail: { act, requestId },
-  }));
-  await recordAudit(tx, entries, at);
 }

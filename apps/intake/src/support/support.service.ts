@@ -10,9 +10,12 @@ import type {
 } from '@safeguard/contracts';
 import { Inbox } from '@safeguard/messaging';
 import type { Received } from '@safeguard/messaging';
+import { InjectTransactions, SYSTEM, Transactions } from '@safeguard/persistence';
 import { Clock } from '@safeguard/platform';
 import { AnswerService } from '../planned-return/answer.service.js';
-import { followBars, followPartnersOut, storeConfirmations, storeDeclines, storeEnds, storeRequests } from './support.queries.js';
+import { CaseStateService } from '../planned-return/case-state.service.js';
+import { followBars, followPartnersOut, putOutUnheard } from './partner-out.queries.js';
+import { storeConfirmations, storeDeclines, storeEnds, storeRequests } from './support.queries.js';
 
 /** What reintegration-partner asked for and what partners keep open: a confirmation needs no second review, a lost one re-opens at once. */
 @Injectable()
@@ -20,6 +23,8 @@ export class SupportService {
   constructor(
     private readonly answers: AnswerService,
     private readonly inbox: Inbox,
+    @InjectTransactions('projections') private readonly projections: Transactions,
+    private readonly states: CaseStateService,
     private readonly clock: Clock,
   ) {}
 
@@ -45,5 +50,14 @@ export class SupportService {
 
   async partnerOut(batch: readonly Received<PartnerOut>[]): Promise<void> {
     await this.inbox.batch(batch, (tx, fresh) => followPartnersOut(tx, fresh, this.clock.now()));
+  }
+
+  /** Who a live answer says is out of a case: the message about it may be on its way or a dead letter, and their papers would count. */
+  async saidToBeOut(caseRef: string, partnerIds: readonly string[]): Promise<void> {
+    if (partnerIds.length === 0) return;
+    await this.projections.run(SYSTEM, async (tx) => {
+      const at = this.clock.now();
+      for (const { return_id } of await putOutUnheard(tx, caseRef, partnerIds, at)) await this.states.rederive(tx, [return_id], at);
+    });
   }
 }

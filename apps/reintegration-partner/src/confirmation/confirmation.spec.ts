@@ -28,6 +28,7 @@ import pg from 'pg';
 import type { QueryRunner } from 'typeorm';
 import { COORDINATOR, EIGHT, facts, OPERATOR, OTHER, PartnerHarness, person, TODAY } from '../../test/harness.js';
 import { NotesOnBehalf1767000011000 } from '../migrations/1767000011000-notes-on-behalf.js';
+import { StandingService } from './standing.service.js';
 import { callBackKey, hourAskedKey, hourRefusedKey, hourToldOf } from '../support-request/support-messages.js';
 
 let service: PartnerHarness;
@@ -777,6 +778,29 @@ describe('does this confirmation still stand', () => {
     if (stands) return;
     expect((await service.confirm(COORDINATOR, requestId, { services })).status).toBe(201);
     expect(await held('SV-21')).toBe(2);
+  });
+
+  test('names who has to keep away, also where support stands without them; not a suspended one that was merely asked', async () => {
+    const [barred, conflicted, former, asked] = [
+      await service.partner('ngo-barred'),
+      await service.partner('ngo-lighthouse'),
+      await service.partner('ngo-harbour'),
+      await service.partner('ngo-asked'),
+    ];
+    const message = facts();
+    const { requestId } = await service.requested(message);
+    const out = async () =>
+      (await service.app.get(StandingService).answer({ caseRef: message.caseRef, revision: 1, confirmationIds: [] })).partnersOut?.sort();
+    const path = `/api/support-requests/${requestId}`;
+    await service.call('olga.officer', 'post', `${path}/bar`, { partnerId: barred.partnerId });
+    await service.call('celia.coordinator', 'post', `${path}/decline`, { reason: 'conflict-of-interest' });
+    expect((await service.confirm(COORDINATOR, requestId)).status).toBe(201);
+    expect(await out()).toEqual([barred.partnerId, conflicted.partnerId].sort());
+    await service.call(COORDINATOR, 'post', `${path}/withdrawal`, { reason: 'capacity' });
+    for (const { partnerId } of [former, asked])
+      await service.call(OPERATOR, 'patch', `/api/partners/${partnerId}`, { status: 'suspended' }, { 'if-match': '1' });
+    expect(await out()).toEqual([barred.partnerId, conflicted.partnerId, former.partnerId].sort());
+    expect(await service.expectLeft(BarsChanged, about(message.caseRef))).toMatchObject({ partnerIds: [barred.partnerId] });
   });
 
   const barredIn = async () =>

@@ -1,7 +1,7 @@
 import { Controller } from '@nestjs/common';
 import { MessagePattern, Payload } from '@nestjs/microservices';
 import { SupportStandingQuestion } from '@safeguard/contracts';
-import type { StandingAnswer } from '@safeguard/contracts';
+import type { SupportStandingAnswer } from '@safeguard/contracts';
 import { StandingService } from './standing.service.js';
 
 @Controller()
@@ -9,7 +9,7 @@ export class StandingConsumer {
   constructor(private readonly standing: StandingService) {}
 
   @MessagePattern<string>(SupportStandingQuestion.type)
-  answer(@Payload() question: SupportStandingQuestion): Promise<StandingAnswer> {
+  answer(@Payload() question: SupportStandingQuestion): Promise<SupportStandingAnswer> {
     return this.standing.answer(question);
   }
 }

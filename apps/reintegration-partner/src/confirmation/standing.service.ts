@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { StandingAnswer } from '@safeguard/contracts';
+import { SupportStandingAnswer } from '@safeguard/contracts';
 import type { SupportStandingQuestion } from '@safeguard/contracts';
 import { SYSTEM, Transactions } from '@safeguard/persistence';
 import { Clock, dayOf } from '@safeguard/platform';
@@ -11,6 +11,7 @@ import { PartnerDirectory } from '../partner/partner-directory.service.js';
 import { housesElsewhere } from '../support-request/support-case.js';
 import { SupportCaseService } from '../support-request/support-case.service.js';
 import { AuthorityConditionsService } from './authority-conditions.service.js';
+import { partnersOut } from './standing.queries.js';
 import { standingReasons } from './standing.js';
 
 /** Answers from what is committed now; what commits after the answer is told by a message and suspends (design 10, ruling 16). */
@@ -26,14 +27,15 @@ export class StandingService {
     private readonly clock: Clock,
   ) {}
 
-  async answer(question: SupportStandingQuestion): Promise<StandingAnswer> {
+  async answer(question: SupportStandingQuestion): Promise<SupportStandingAnswer> {
     // Also where only another of the family loses a promise by it: intake must hear of that before anybody leaves without her.
-    if (await this.isBarredAnew(question)) return Object.assign(new StandingAnswer(), { stands: false, reasons: ['partner-barred'] });
+    if (await this.isBarredAnew(question))
+      return Object.assign(new SupportStandingAnswer(), { stands: false, reasons: ['partner-barred'] });
     const answer = await this.look(question);
     // Where a promise cannot be kept any more others are asked, instead of a no that nothing follows from.
     if (!answer.stands) await this.askOthers(question.caseRef.toLowerCase());
     if (!(await this.conditions.tellUnheard(question))) return answer;
-    return Object.assign(new StandingAnswer(), { stands: false, reasons: ['conditions-not-heard', ...answer.reasons].slice(0, 50) });
+    return Object.assign(answer, { stands: false, reasons: ['conditions-not-heard', ...answer.reasons].slice(0, 50) });
   }
 
   /** The last net: for files that were found to be one person's by the database alone. */
@@ -48,7 +50,7 @@ export class StandingService {
     });
   }
 
-  private look(question: SupportStandingQuestion): Promise<StandingAnswer> {
+  private look(question: SupportStandingQuestion): Promise<SupportStandingAnswer> {
     return this.transactions.run(SYSTEM, async (tx) => {
       const at = this.clock.now();
       const caseRef = question.caseRef.toLowerCase();
@@ -69,7 +71,11 @@ export class StandingService {
       // The approval may not have been heard of yet. An older intake does not say why it asks: of what is approved, it is to leave.
       const isLeaving = question.departing === true || each?.phase === 'approved';
       if (each !== undefined && isLeaving && (await this.hours.isOpen(tx, each))) reasons.push('arrival-hour');
-      return Object.assign(new StandingAnswer(), { stands: reasons.length === 0, reasons });
+      return Object.assign(new SupportStandingAnswer(), {
+        stands: reasons.length === 0,
+        reasons,
+        partnersOut: await partnersOut(tx, caseRef),
+      });
     });
   }
 }

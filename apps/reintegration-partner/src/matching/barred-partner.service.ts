@@ -105,9 +105,11 @@ export class BarredPartnerService {
     const at = this.clock.now();
     const caseRefs = about.map(({ caseRef }) => caseRef);
     const bars = await asSystem(tx, () => barredFrom(tx, caseRefs));
+    const change = { admitted: action === 'support-request.admit', at: at.toISOString() };
+    const partnersIn = (caseRef: string): string[] => about.flatMap((bar) => (bar.caseRef === caseRef ? [bar.partnerId] : []));
     await this.outbox.add(
       tx,
-      bars.map((each) => messageOf(BarsChanged, { ...each, admitted: action === 'support-request.admit', at: at.toISOString() })),
+      bars.map((each) => messageOf(BarsChanged, { ...each, ...change, partnerIds: partnersIn(each.caseRef) })),
     );
     if (changed.size > 0) await this.cases.replan(tx, [...changed.values()], at);
     const entries = about.map(({ caseRef, partnerId }) => {

@@ -1,0 +1,31 @@
+import { inFunction } from '@safeguard/persistence';
+import type { MigrationInterface, QueryRunner } from 'typeorm';
+
+const DECLINES = 'DELETE FROM public.support_decline WHERE return_id = of_return;';
+const AND_THESE = `${DECLINES}
+  DELETE FROM public.partner_heard_out WHERE return_id = of_return;`;
+
+/**
+ * While word of a bar was late or a dead letter, the papers of that partner let somebody go. The live answer names who is out; this is
+ * whom intake has halted for already. It starts empty: nothing says that anybody looked at the papers after an earlier bar.
+ */
+export class PartnersHeardOut1778000000100 implements MigrationInterface {
+  readonly name = 'PartnersHeardOut1778000000100';
+
+  async up(db: QueryRunner): Promise<void> {
+    await db.query(`
+CREATE TABLE partner_heard_out (
+  return_id uuid NOT NULL CONSTRAINT partner_heard_out_return REFERENCES planned_return ON DELETE CASCADE,
+  partner_id uuid NOT NULL,
+  CONSTRAINT partner_heard_out_once PRIMARY KEY (return_id, partner_id)
+);
+ALTER TABLE partner_heard_out ENABLE ROW LEVEL SECURITY;
+CREATE POLICY partner_heard_out_system ON partner_heard_out TO intake_projections USING (true);
+GRANT SELECT, INSERT, DELETE ON partner_heard_out TO intake_projections;
+${inFunction('unlink_case', DECLINES, AND_THESE)}`);
+  }
+
+  async down(db: QueryRunner): Promise<void> {
+    await db.query(`${inFunction('unlink_case', AND_THESE, DECLINES)} DROP TABLE partner_heard_out;`);
+  }
+}

@@ -1,0 +1,109 @@
+import type { BarsChanged, PartnerOut } from '@safeguard/contracts';
+import { recordAudit, SYSTEM } from '@safeguard/persistence';
+import type { Tx } from '@safeguard/persistence';
+import type { AnsweredCase } from '../planned-return/answered-cases.js';
+import { listParameter } from '../planned-return/list-parameter.js';
+import { LOCKED } from '../planned-return/locked-cases.js';
+
+/** Who has to keep away from a case, and since when. */
+type Out = Pick<BarsChanged, 'caseRef' | 'at' | 'partnerIds'>;
+type Ending = 'end-by-bar' | 'end-by-suspension';
+
+const lock = (tx: Tx, cases: readonly { readonly caseRef: string }[]): Promise<AnsweredCase[]> =>
+  tx.query(`WITH ${LOCKED} SELECT return_id, case_ref FROM locked`, [listParameter(cases.map(({ caseRef }) => caseRef))]);
+
+/** Cases and partners as two lists of one length. */
+function pairs(outs: readonly Out[]): [string[], string[]] {
+  const all = outs.flatMap(({ caseRef, partnerIds = [] }) => partnerIds.map((partnerId) => ({ caseRef, partnerId })));
+  return [all.map(({ caseRef }) => caseRef), all.map(({ partnerId }) => partnerId)];
+}
+
+/**
+ * Ends partners' links and halts for partners' papers, under the lock of the cases. A record names its issuer in sealed words and no partner,
+ * so a person has to look which are of the one that is out (G-08).
+ */
+export async function putOut(tx: Tx, outs: readonly Out[], ending: Ending, at: Date): Promise<void> {
+  if (outs.length === 0) return;
+  await endPartnersLinks(tx, outs, ending, at);
+  await tx.query('SELECT hold_for_partners_papers($1::uuid[])', [outs.map(({ caseRef }) => caseRef)]);
+  await tx.query(
+    `INSERT INTO partner_heard_out (return_id, partner_id)
+     SELECT p.return_id, o.partner_id FROM unnest($1::uuid[], $2::uuid[]) AS o (case_ref, partner_id) JOIN planned_return p USING (case_ref)
+      WHERE NOT EXISTS (SELECT FROM erasure e WHERE e.return_id = p.return_id AND e.part = 'file') ON CONFLICT DO NOTHING`,
+    pairs(outs),
+  );
+}
+
+/** As `putOut`, where no message has told of one of these partners yet. Answers with the case then. */
+export async function putOutUnheard(tx: Tx, caseRef: string, partnerIds: readonly string[], at: Date): Promise<AnsweredCase[]> {
+  const found = await lock(tx, [{ caseRef }]);
+  const unheard = await tx.query<unknown[]>(
+    'SELECT unnest($2::uuid[]) EXCEPT SELECT partner_id FROM partner_heard_out WHERE return_id = $1',
+    [found[0]?.return_id ?? null, partnerIds],
+  );
+  if (unheard.length === 0) return [];
+  await putOut(tx, [{ caseRef, partnerIds: [...partnerIds], at: at.toISOString() }], 'end-by-suspension', at);
+  return found;
+}
+
+export async function followBars(tx: Tx, changes: readonly BarsChanged[], at: Date): Promise<AnsweredCase[]> {
+  const found = await lock(tx, changes);
+  const bars = changes.filter(({ organisations }) => organisations.length > 0);
+  await putOut(
+    tx,
+    bars.filter(({ admitted }) => admitted !== true),
+    'end-by-bar',
+    at,
+  );
+  const admissions = changes.filter(({ admitted }) => admitted === true);
+  if (admissions.length === 0) return found;
+  // Word of an admission may overtake that of another partner's bar.
+  await endPartnersLinks(
+    tx,
+    admissions.filter((each) => bars.includes(each)),
+    'end-by-bar',
+    at,
+  );
+  // It may issue papers again, so its next bar is news again.
+  await tx.query(
+    `DELETE FROM partner_heard_out h USING unnest($1::uuid[], $2::uuid[]) AS o (case_ref, partner_id) JOIN planned_return p USING (case_ref)
+      WHERE h.return_id = p.return_id AND h.partner_id = o.partner_id`,
+    pairs(admissions),
+  );
+  return found;
+}
+
+/** Any return to that country may have asked it, and so may one whose destination is not known. */
+export async function followPartnersOut(tx: Tx, outs: readonly PartnerOut[], at: Date): Promise<void> {
+  const asking = await tx.query<Out[]>(
+    `SELECT p.case_ref AS "caseRef", o.at FROM planned_return p JOIN return_revision v USING (return_id, revision)
+       JOIN unnest($1::text[], $2::text[]) AS o (country, at) ON coalesce(v.destination_country, o.country) = o.country
+      WHERE p.return_id IN (SELECT r.return_id FROM evidence_request r WHERE r.issuer_role = 'partner' AND r.answered_at IS NULL AND r.ended_at IS NULL)`,
+    [outs.map(({ country }) => country), outs.map((out) => out.at)],
+  );
+  // By itself: joined to its revision, a case that is revised while the lock is waited for would drop out.
+  await lock(tx, asking);
+  await endPartnersLinks(tx, asking, 'end-by-suspension', at);
+}
+
+/**
+ * A partner that must keep away could go on reading who is asked about, and sign that her family is safe. A request for a record names an
+ * address and no partner, so all end that were made of partners until then. Under the lock of the cases.
+ */
+async function endPartnersLinks(tx: Tx, bars: readonly Out[], act: Ending, at: Date): Promise<void> {
+  if (bars.length === 0) return;
+  const [ended] = await tx.query<[{ caseRef: string; requestId: string }[], number]>(
+    `UPDATE evidence_request r SET ended_at = $3, partner_out = true
+       FROM unnest($1::uuid[], $2::timestamptz[]) AS b (case_ref, at) JOIN planned_return p USING (case_ref)
+      WHERE r.return_id = p.return_id AND r.issuer_role = 'partner' AND r.asked_at <= b.at AND r.answered_at IS NULL AND r.ended_at IS NULL
+      RETURNING p.case_ref AS "caseRef", r.evidence_request_id AS "requestId"`,
+    [bars.map(({ caseRef }) => caseRef), bars.map((bar) => bar.at), at],
+  );
+  const entries = ended.map(({ caseRef, requestId }) => ({
+    action: 'return.ask-evidence',
+    caller: SYSTEM,
+    subject: caseRef,
+    detail: { act, requestId },
+  }));
+  await recordAudit(tx, entries, at);
+}
