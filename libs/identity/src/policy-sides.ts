@@ -19,6 +19,9 @@ export const SIDES = {
 
 export type Side = keyof typeof SIDES;
 
+/** A partner is in the country of origin, and is told less than anybody else (domain reference 8.5). */
+export const isPartner = ({ roles }: { readonly roles: readonly Role[] }): boolean => SIDES.support.some((role) => roles.includes(role));
+
 /** The sides that these roles belong to, in the order of the table. */
 export function sidesOf(roles: readonly Role[]): Side[] {
   return (Object.keys(SIDES) as Side[]).filter((side) => (SIDES[side] as readonly Role[]).some((role) => roles.includes(role)));

@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import type { ReturnState } from '@safeguard/contracts';
-import { refusedDuring, SIDES } from '@safeguard/identity';
+import { isPartner, refusedDuring } from '@safeguard/identity';
 import type { Act, Caller } from '@safeguard/identity';
 import { recordAudit, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
@@ -124,8 +124,7 @@ export class CaseActService {
         now,
       );
     // A partner is in the country of origin: what holds a return up (a claim, a testimony, an illness) is not theirs to learn (8.5).
-    const isPartner = SIDES.support.some((role) => caller.roles.includes(role));
-    return { ...result, ...answerOf(derived), ...(isPartner ? { reasons: [] } : {}) };
+    return { ...result, ...answerOf(derived), ...(isPartner(caller) ? { reasons: [] } : {}) };
   }
 
   /** The case under its lock, checked against what the caller read. */

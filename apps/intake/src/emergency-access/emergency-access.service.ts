@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { SIDES } from '@safeguard/identity';
+import { isPartner } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { recordAudit, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
@@ -25,8 +25,8 @@ export interface OpenedPerson {
 const DEFAULT_MINUTES = 60;
 
 /** A partner is in the country of origin: an emergency spares it the wait for the approval, never the person's word (CN-02). */
-async function refuseAgainstHerWord(tx: Tx, { roles }: Caller, returnId: string): Promise<void> {
-  if (SIDES.support.some((role) => roles.includes(role)) && !(await partnerMayKnow(tx, returnId)))
+async function refuseAgainstHerWord(tx: Tx, caller: Caller, returnId: string): Promise<void> {
+  if (isPartner(caller) && !(await partnerMayKnow(tx, returnId)))
     throw new Problem(
       'not-consented',
       403,

@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { AttentionRaised, INVITED_AS, SEVERITIES } from '@safeguard/contracts';
 import type { OrganisationCalendar, Severity } from '@safeguard/contracts';
-import { SIDES } from '@safeguard/identity';
+import { isPartner } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { erasedAmong, Outbox } from '@safeguard/messaging';
 import { asSystem, decodePosition, encodeCursor, recordAudit, SYSTEM, Transactions } from '@safeguard/persistence';
@@ -206,7 +206,7 @@ function severitiesFrom(least: Severity | undefined): readonly Severity[] {
 function reasonsFor({ roles, organisation }: Caller, { code, reasons }: AlertRow): AlertRow['reasons'] {
   // AL-28 goes up to the senior officers of all authorities: who has nobody on duty is for operators, and for that organisation.
   if (code === 'AL-28' && !roles.includes('operator') && reasons.slice(1).join('') !== organisation) return reasons.slice(0, 1);
-  if (!SIDES.support.some((role) => roles.includes(role))) return reasons;
+  if (!isPartner({ roles })) return reasons;
   return code === 'AL-07' ? [] : reasons.filter((reason) => !/^(SG|RF)-/.test(reason));
 }
 

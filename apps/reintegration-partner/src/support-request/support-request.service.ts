@@ -1,7 +1,8 @@
 import { Injectable } from '@nestjs/common';
-import { PARTNER_ROLES, SERVICES } from '@safeguard/contracts';
+import { SERVICES } from '@safeguard/contracts';
 import type { ServiceCode } from '@safeguard/contracts';
 import { isAllowedIn, purposeOf, toldToPartner } from '@safeguard/identity';
+import { isPartner } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { decodePosition, encodeCursor, recordAudit, recordList, SYSTEM, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
@@ -95,7 +96,6 @@ export class SupportRequestService {
   }
 }
 
-const isPartner = (caller: Caller): boolean => PARTNER_ROLES.some((role) => caller.roles.includes(role));
 const isLiaison = (caller: Caller): boolean => caller.roles.includes('partner-liaison') && !caller.roles.includes('partner-coordinator');
 
 const positionIn = ({ offeredAt, scheduledArrivalAt }: OfferedRequest, arriving: boolean): string =>
