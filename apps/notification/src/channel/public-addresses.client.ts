@@ -1,5 +1,4 @@
-import { lookup } from 'node:dns';
-import type { LookupAddress } from 'node:dns';
+import { Resolver } from 'node:dns/promises';
 import { BlockList, isIP } from 'node:net';
 import type { LookupFunction } from 'node:net';
 import { Agent, buildConnector } from 'undici';
@@ -43,22 +42,30 @@ export function isPublicAddress(address: string): boolean {
 
 const refused = (): SendFailure => new SendFailure('not-public', { isOfReceiver: true });
 
-/** Looks a name up at the moment of connecting and hands on only what was checked: no second answer can slip in between. */
-export const publicLookup: LookupFunction = (hostname, options, callback) => {
-  lookup(hostname, { ...options, all: true }, (error, addresses: LookupAddress[]) => {
-    if (error !== null) callback(error, '');
-    else if (addresses.length === 0 || !addresses.every(({ address }) => isPublicAddress(address))) callback(refused(), '');
-    else if (options.all === true) callback(null, addresses);
-    else callback(null, addresses[0]?.address ?? '', addresses[0]?.family);
-  });
-};
+/**
+ * Looks a name up at the moment of connecting and hands on only what was checked: no second answer can slip in between.
+ * Not by `dns.lookup`: the whole process has two threads for that, and anybody may name a host whose name server never answers.
+ */
+export const publicLookup =
+  (resolver: Resolver): LookupFunction =>
+  (hostname, options, callback) => {
+    void Promise.allSettled([resolver.resolve4(hostname), resolver.resolve6(hostname)]).then((answers) => {
+      const found = answers.flatMap((answer) => (answer.status === 'fulfilled' ? answer.value : []));
+      const addresses = found.map((address) => ({ address, family: isIP(address) }));
+      if (addresses[0] === undefined) callback(new SendFailure('unknown-host', { isOfReceiver: true }), '');
+      else if (!found.every(isPublicAddress)) callback(refused(), '');
+      else if (options.all === true) callback(null, addresses);
+      else callback(null, addresses[0].address, addresses[0].family);
+    });
+  };
 
-const TIMEOUTS = { headersTimeout: 15_000, bodyTimeout: 15_000, maxHeaderSize: 16_384, connections: 20, pipelining: 1 } as const;
+/** No bound on the connections to a host: webhooks of several people share one, and the sender bounds what each has on its way. */
+const TIMEOUTS = { headersTimeout: 15_000, bodyTimeout: 15_000, maxHeaderSize: 16_384, pipelining: 1 } as const;
 const CONNECT_MS = 5_000;
 
 /** Connects to public addresses only. A host that is an address is not looked up, so it is checked here. */
-export function publicAgent(): Agent {
-  const connect = buildConnector({ timeout: CONNECT_MS, lookup: publicLookup });
+export function publicAgent(resolver = new Resolver()): Agent {
+  const connect = buildConnector({ timeout: CONNECT_MS, lookup: publicLookup(resolver) });
   return new Agent({
     ...TIMEOUTS,
     connect: (options, callback) => {

@@ -1,7 +1,42 @@
+import { createSocket } from 'node:dgram';
+import { Resolver } from 'node:dns/promises';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { boundedPost } from './bounded-post.client.js';
 import { isPublicAddress, publicAgent, publicLookup } from './public-addresses.client.js';
+
+const ZONE: Readonly<Record<string, readonly string[]>> = {
+  outer: ['93.184.216.34'],
+  inner: ['127.0.0.1'],
+  both: ['93.184.216.34', '10.0.0.1'],
+};
+const resolver = new Resolver();
+/** Knows IPv4 addresses by the first label of a name (RFC 1035, 4.1), and never answers for `silent`. */
+const nameServer = createSocket('udp4', (query, { port, address }) => {
+  const label = query.toString('latin1', 13, 13 + query.readUInt8(12));
+  if (label === 'silent') return;
+  const question = query.subarray(12, query.indexOf(0, 12) + 5);
+  const found = question.at(-3) === 1 ? (ZONE[label] ?? []) : [];
+  const head = [...query.subarray(0, 2), 0x81, 0x80, 0, 1, 0, found.length, 0, 0, 0, 0];
+  const records = found.flatMap((each) => [0xc0, 12, 0, 1, 0, 1, 0, 0, 0, 0, 0, 4, ...each.split('.').map(Number)]);
+  nameServer.send(Buffer.from([...head, ...question, ...records]), port, address);
+});
+
+beforeAll(async () => {
+  await new Promise<void>((resolve) => nameServer.bind(0, '127.0.0.1', resolve));
+  resolver.setServers([`127.0.0.1:${String(nameServer.address().port)}`]);
+});
+afterAll(() => {
+  resolver.cancel();
+  nameServer.close();
+});
+
+const lookUp = (name: string) =>
+  new Promise((resolve) => {
+    publicLookup(resolver)(name, { all: true }, (error, addresses) => {
+      resolve(error ?? addresses);
+    });
+  });
 
 test.each([
   ['93.184.216.34', true],
@@ -32,11 +67,17 @@ test.each([
   expect(isPublicAddress(address)).toBe(expected);
 });
 
-test('a name that leads inside is refused when it is connected to, not only when it was registered', async () => {
-  const found = await new Promise((resolve) => {
-    publicLookup('localhost', { all: true }, resolve);
-  });
-  expect(found).toMatchObject({ failure: 'not-public' });
+test.each([
+  ['inner.example', 'not-public'],
+  ['both.example', 'not-public'],
+  ['none.example', 'unknown-host'],
+])('the name %s is refused when it is connected to, not only when it was registered: %s', async (name, failure) => {
+  expect(await lookUp(name)).toMatchObject({ failure, meaning: { isOfReceiver: true } });
+});
+
+test('names whose server never answers hold up no other', async () => {
+  const silent = Array.from({ length: 20 }, () => lookUp('silent.example'));
+  expect(await Promise.race([...silent, lookUp('outer.example')])).toEqual([{ address: '93.184.216.34', family: 4 }]);
 });
 
 test('no connection is made to an inner address, by name or by number', async () => {
@@ -47,8 +88,8 @@ test('no connection is made to an inner address, by name or by number', async ()
   });
   await new Promise<void>((resolve) => server.listen(0, resolve));
   const { port } = server.address() as AddressInfo;
-  const dispatcher = publicAgent();
-  for (const host of ['localhost', '127.0.0.1', '[::1]', '[::ffff:127.0.0.1]']) {
+  const dispatcher = publicAgent(resolver);
+  for (const host of ['inner.example', '127.0.0.1', '[::1]', '[::ffff:127.0.0.1]']) {
     await expect(boundedPost({ url: `http://${host}:${String(port)}/`, headers: {}, body: '', dispatcher })).rejects.toMatchObject({
       failure: 'not-public',
     });

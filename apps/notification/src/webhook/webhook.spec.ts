@@ -279,6 +279,27 @@ test('neither mail nor another organisation waits while as many webhooks are ser
   }
 });
 
+test('a webhook that hangs holds up no other on the same host', async () => {
+  const { receiver } = await receiving('milan.monitor', { topics: ['AL-02', 'AL-03'] });
+  const { webhookId } = (await service.call('mona.monitor', 'post', '/api/webhooks', { url: `${receiver.url}/other` })).body;
+  await service.call('mona.monitor', 'post', '/api/subscriptions', { channel: 'webhook', webhookId, topics: ['AL-19'] });
+  receiver.behaviour = (response, request) => {
+    (request.url === '/hook' ? hangs : takes)(response, request);
+  };
+  await service.send(...(['AL-02', 'AL-03'] as const).flatMap((code) => Array.from({ length: 10 }, () => attention({ code }))));
+  const sender = service.app.get(Sender);
+  try {
+    await sender.begin();
+    await until(() => receiver.received.length === 20);
+    await service.send(attention({ code: 'AL-19', severity: 'critical' }));
+    await sender.begin();
+    await until(() => receiver.received[20], 10_000, 'the alert');
+  } finally {
+    await receiver.stop();
+    await sender.idle();
+  }
+});
+
 test('a test event, the log in pages, and nothing of it for others', async () => {
   const { receiver, path } = await receiving('mona.monitor', { topics: ['AL-03'] });
   for (let index = 0; index < 3; index += 1) {
