@@ -1,7 +1,12 @@
 import { messageOf, ReturnStatusChanged } from '@safeguard/contracts';
 import type { ReturnState } from '@safeguard/contracts';
+import { SYSTEM, Transactions } from '@safeguard/persistence';
 import { newId } from '@safeguard/platform';
+import { until } from '@safeguard/testing';
 import { attention, NotificationHarness } from '../../test/harness.js';
+import type { Content } from '../text/notice.js';
+import { markFailed } from './delivery.queries.js';
+import { Receivers } from './receivers.service.js';
 
 let service: NotificationHarness;
 
@@ -240,6 +245,28 @@ test.each([
   await service.settled();
   expect(await service.rows(`SELECT escalations FROM alert WHERE code = 'AL-19'`)).toEqual([{ escalations: count }]);
   expect(await service.rows(`SELECT FROM alert WHERE dedupe_key LIKE 'AL-28:nobody-told:%'`)).toHaveLength(count);
+});
+
+test('of two last addresses that are given up in the same moment, neither counts on the other', async () => {
+  await subscribe('mona.monitor', { topics: ['AL-19'] });
+  await subscribe('milan.monitor', { topics: ['AL-19'] });
+  await service.send(attention({ code: 'AL-19', severity: 'critical', audience: [{ role: 'monitor' }] }));
+  const both = await service.rows<{ id: string; content: Content }>('SELECT delivery_id AS id, content FROM delivery');
+  let looked = 0;
+  const isHeldUp = async () =>
+    (await service.rows(`SELECT FROM pg_stat_activity WHERE datname = current_database() AND wait_event_type = 'Lock'`)).length > 0;
+  await Promise.all(
+    both.map(({ id, content }) =>
+      service.app.get(Transactions).run(SYSTEM, async (tx) => {
+        await markFailed(tx, id, 'EENVELOPE 550', null);
+        await service.app.get(Receivers).givenUp(tx, content, service.clock.now());
+        looked += 1;
+        await until(async () => looked === 2 || (await isHeldUp()));
+      }),
+    ),
+  );
+  await service.due();
+  expect(await service.rows(`SELECT escalations FROM alert WHERE code = 'AL-19'`)).toEqual([{ escalations: 1 }]);
 });
 
 test('whom an alert reached is found by the alert, not by reading every delivery', async () => {

@@ -1,6 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { ALERTS, AttentionCleared, AttentionRaised, messageOf } from '@safeguard/contracts';
 import { Outbox } from '@safeguard/messaging';
+import { lockName } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { Clock } from '@safeguard/platform';
 import { nobodyTold } from '../alert/alert-messages.js';
@@ -49,6 +50,8 @@ export class Receivers {
   /** An address counted as somebody who is told, and was none. Where there was no other the alert goes up; where it has, operators hear. */
   async givenUp(tx: Tx, content: Content, at: Date): Promise<void> {
     if (content.kind === 'digest' || content.alertId === null) return;
+    // Two that are given up side by side would each count on the other.
+    await lockName(tx, `given-up:${content.alertId}`);
     if (content.kind === 'raised') await passOnUntold(tx, content.alertId, stillHereOn(at), at);
     else await this.outbox.add(tx, nobodyTold(await readUntold(tx, content.alertId, stillHereOn(at)), at));
   }

@@ -194,8 +194,9 @@ export class Sender implements BeforeApplicationShutdown, Sending {
     if (isOver) this.logger.error({ deliveryId, failure, attempts }, 'a delivery is given up');
     await this.transactions.run(SYSTEM, async (tx) => {
       await markFailed(tx, deliveryId, failure, isOver ? null : nextAttempt(attempts, at));
-      if (isOver) await this.receivers.givenUp(tx, delivery.content, at);
       if (meaning.isOfReceiver === true) await this.receivers.failed(tx, delivery, meaning, begunAt);
+      // A webhook that is gone is switched off by now: what it keeps tells nobody.
+      if (isOver || meaning.isGone === true) await this.receivers.givenUp(tx, delivery.content, at);
     });
   }
 }

@@ -234,8 +234,18 @@ test('a receiver that says that it is gone is believed', async () => {
   expect(hook).toMatchObject({ state: 'disabled', disabledReason: 'gone' });
 });
 
+test('an alert goes up at once where a webhook that is gone was the last that could have been told', async () => {
+  const { receiver } = await receiving('mona.monitor', { topics: ['AL-19'] });
+  receiver.behaviour = answers(410);
+  await service.send(attention({ code: 'AL-19', severity: 'critical', audience: [{ role: 'monitor' }] }));
+  await service.due();
+  await service.due();
+  expect(await service.rows(`SELECT escalations FROM alert WHERE code = 'AL-19'`)).toEqual([{ escalations: 1 }]);
+});
+
 test('its alert ends when it is switched on again or removed, so that the next time is told though the first was taken on', async () => {
   const { receiver, path } = await receiving('mona.monitor', { topics: ['AL-02'] });
+  await service.call('mona.monitor', 'post', '/api/subscriptions', { channel: 'email', address: 'm@example.org', topics: ['AL-02'] });
   const listed = async () => {
     await service.settled();
     return (await service.call('otto.operator', 'get', '/api/alerts?code=AL-28')).body.items as { alertId: string }[];
