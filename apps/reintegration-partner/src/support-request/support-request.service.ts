@@ -1,8 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { SERVICES } from '@safeguard/contracts';
 import type { ServiceCode } from '@safeguard/contracts';
-import { isAllowedIn, purposeOf, toldToPartner } from '@safeguard/identity';
-import { isPartner } from '@safeguard/identity';
+import { isAllowedIn, isPartner, purposeOf, toldToPartner } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { decodePosition, encodeCursor, recordAudit, recordList, SYSTEM, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
