@@ -134,13 +134,15 @@ test('of a person whom few others are like only codes stay, and the other servic
 
 test('what partners say late does not bring back where an erased person was to go', async () => {
   const file = await closed(await registered('60-plus'));
-  await erased(file);
   const support = intake.app.get(SupportService);
+  await support.saidToBeOut(file.caseRef, [randomUUID()]);
+  expect(await tablesNaming(file)).toContain('partner_heard_out');
+  await erased(file);
   const confirmation = confirmationMessage(file.caseRef, [dayFromNow(20), dayFromNow(20)]);
   await support.requested([received(requestMessage(file.caseRef))]);
   await support.confirmed([received(confirmation)]);
-  await support.ended([received(lapseMessage(confirmation))]);
-  expect((await tablesNaming(file)).filter((name) => name.startsWith('support_'))).toEqual([]);
+  await support.ended([received(Object.assign(lapseMessage(confirmation), { partnerOut: true }))]);
+  expect((await tablesNaming(file)).filter((name) => /^(support|partner)_/.test(name))).toEqual([]);
 });
 
 test('nor does it stay who looked after her, what they found, when she was to land and which profile judged her; that harm was reported does', async () => {
