@@ -29,22 +29,34 @@ function isAmong(names: readonly PersonName[], others: readonly PersonName[]): b
   return names.every((name) => spellingsOf(name).map(wordsIn).some(isThere));
 }
 
-const officialOf = ({ names = [] }: Identity): PersonName[] => names.filter(({ kind }) => kind === undefined || kind === 'official');
+const officialOf = (names: readonly PersonName[] = []): PersonName[] =>
+  names.filter(({ kind }) => kind === undefined || kind === 'official');
+const hasWords = (names: readonly PersonName[]): boolean => names.flatMap(wordsIn).length > 0;
+
+/** What corrections are held to from now on: the first official names, and until there are any the first others. */
+export function firstNamesOf(first: readonly PersonName[] = [], now: readonly PersonName[] = []): readonly PersonName[] {
+  return [officialOf(first), officialOf(now), first].find(hasWords) ?? now;
+}
+
+function isNamedSo(before: readonly PersonName[] = [], after: readonly PersonName[] = []): boolean {
+  const [was, is] = [officialOf(before), officialOf(after)];
+  return hasWords(was) ? isAmong(was, is) && isAmong(is, was) : isAmong(before, after);
+}
+
 const numbersOf = ({ numbers = [], documents = [] }: Identity): string[] =>
   [...numbers, ...documents].map(({ number }) => inLatin(number).replaceAll(' ', ''));
 
 /**
  * Whether papers about whoever was called so are about whoever is called so now: the official name sounds the same (a typing error, another
  * script, a space), the birth date is the one on file or says more of it, and no number is gone. Who has a new passport keeps name and birth
- * date. No chain of small corrections leads to somebody else: the name keeps its consonants but for their spelling, and the rest can only grow.
+ * date. The name has to be the `first` one too: split, swapped and joined in three corrections, Lina would be Nila.
  */
-export function isPersonOnFile(before: Identity | undefined, after: Identity | undefined): boolean {
+export function isPersonOnFile(before: Identity | undefined, after: Identity | undefined, first?: readonly PersonName[]): boolean {
   if (before === undefined || after === undefined) return true;
-  const [was, is] = [officialOf(before), officialOf(after)];
-  const official = new Set(was.flatMap(soundsOf));
-  const isNamedSo = official.size > 0 ? isAmong(was, is) && isAmong(is, was) : isAmong(before.names ?? [], after.names ?? []);
+  const [was, is] = [officialOf(before.names), officialOf(after.names)];
+  const isNamed = isNamedSo(before.names, after.names) && isNamedSo(first, after.names);
   const isBornThen = before.birthDate === undefined || after.birthDate?.startsWith(before.birthDate) === true;
-  const isCertain = official.size > 1 && before.birthDate?.length === 10 && isDeepStrictEqual(was, is);
+  const isCertain = new Set(was.flatMap(soundsOf)).size > 1 && before.birthDate?.length === 10 && isDeepStrictEqual(was, is);
   const numbers = numbersOf(after);
-  return isNamedSo && isBornThen && (isCertain || numbersOf(before).every((number) => numbers.includes(number)));
+  return isNamed && isBornThen && (isCertain || numbersOf(before).every((number) => numbers.includes(number)));
 }

@@ -1,6 +1,7 @@
 /** What of a case is sealed, and where it belongs: bytes moved to another place do not open. */
 export type Place =
   | `person:${string}`
+  | `names:${string}`
   | `tokens:${string}`
   | `label:${string}`
   | `act:${string}`

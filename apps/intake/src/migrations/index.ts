@@ -200,6 +200,7 @@ import { HandedAbroad1777100000200 } from './1777100000200-handed-abroad.js';
 import { NobodyLeavesUnmatched1777200000000 } from './1777200000000-nobody-leaves-unmatched.js';
 import { NamesAsInPassports1777200000100 } from './1777200000100-names-as-in-passports.js';
 import { PartnersHeardOut1778000000100 } from './1778000000100-partners-heard-out.js';
+import { FirstNames1778300000100 } from './1778300000100-first-names.js';
 
 /** Intake's schema, oldest first. */
 
@@ -403,6 +404,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   NobodyLeavesUnmatched1777200000000,
   NamesAsInPassports1777200000100,
   PartnersHeardOut1778000000100,
+  FirstNames1778300000100,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

@@ -2,6 +2,7 @@ import { Injectable } from '@nestjs/common';
 import type { Tx } from '@safeguard/persistence';
 import { IdentityVault } from '../identity-vault/identity-vault.service.js';
 import type { CaseVault } from '../identity-vault/identity-vault.service.js';
+import type { Identity, PersonName } from '../person/identity.js';
 import { loadCurrentCase } from './current-case.queries.js';
 import type { CaseFile } from './next-revision.js';
 
@@ -21,16 +22,19 @@ export class CaseFileService {
     if (stored === undefined) return undefined;
     const named = stored.identities.map(({ personRef }) => personRef);
     const vault = stored.isSealed ? await this.vault.openCase(returnId, named) : undefined;
-    const identities = stored.identities.flatMap(({ personRef, sealed }) =>
+    const [identities, firstNames] = [new Map<string, Identity>(), new Map<string, readonly PersonName[]>()];
+    for (const { personRef, sealed, first } of stored.identities) {
       // Whose key was lost is put on record anew, like somebody whom nobody has named yet.
-      vault?.knows(personRef) === true ? [[personRef, vault.open(`person:${personRef}`, sealed)] as const] : [],
-    );
-    const lost = new Set(named.filter((personRef) => vault?.knows(personRef) !== true));
+      if (vault?.knows(personRef) !== true) continue;
+      identities.set(personRef, vault.open(`person:${personRef}`, sealed));
+      if (first !== null) firstNames.set(personRef, vault.open(`names:${personRef}`, first));
+    }
+    const lost = new Set(named.filter((personRef) => !identities.has(personRef)));
     const { disclosure, identities: _sealed, isSealed: _isSealed, ...coded } = stored;
     const disclosures =
       disclosure === null || vault === undefined
         ? {}
         : vault.open(`disclosure:${returnId}:${String(disclosure.revision)}`, disclosure.sealed);
-    return { file: { ...coded, disclosures, identities: new Map(identities), lost }, vault };
+    return { file: { ...coded, disclosures, identities, firstNames, lost }, vault };
   }
 }

@@ -647,6 +647,21 @@ describe('revision', () => {
     expect((await patch(caseRef, 2, { facts: { yearsAway: 9 } })).status).toBe(200);
   });
 
+  test.each(['official', 'known-as'])(
+    'nor is she made somebody else in steps, of which each only moves a space or a word: %s',
+    async (kind) => {
+      const called = (full: string) => ({
+        persons: [{ role: 'principal', identity: { names: [{ kind, full }], birthDate: '1999-01-01' } }],
+      });
+      const { caseRef } = await registered(baseline(called('Lina Haddad')));
+      expect((await patch(caseRef, 1, called('Li Na Haddad'))).status).toBe(200);
+      expect((await patch(caseRef, 2, called('Haddad Li Na'))).status).toBe(200);
+      // From here to Nila is one more space.
+      expect((await patch(caseRef, 3, called('Na Li Haddad'))).body).toMatchObject({ status: 403, type: '/problems/senior-required' });
+      expect((await patch(caseRef, 3, called('Leena Haddad'))).status).toBe(200);
+    },
+  );
+
   test('somebody is taken off a return by a senior officer only, and a revision that only claims to answer is none', async () => {
     const { caseRef } = await registered(
       baseline({

@@ -8,6 +8,7 @@ import { ActService } from '../act/act.service.js';
 import type { Performed } from '../act/case-act.service.js';
 import { raised } from '../act/raised.js';
 import { isAdditive } from '../facts/additive-revision.js';
+import { firstNamesOf } from '../facts/same-person.js';
 import { nameOf } from '../facts/warnings.js';
 import type { Statement } from '../facts/warnings.js';
 import { handoverOver } from '../handover/handed-over.service.js';
@@ -257,13 +258,15 @@ export class RevisionRecordService {
   private async identify(tx: Tx, { vault, file }: SealedCase, next: NextRevision, of: OfRevision): Promise<void> {
     const rows = next.identified.flatMap(({ personRef, input: { identity } }) => {
       if (identity === undefined) return [];
+      const before = file.identities.get(personRef) ?? {};
       const tokens = this.vault.searchTokens(identity);
       // What is corrected goes on finding the person, also where the index is made anew.
-      const former = this.vault
-        .searchTokens(file.identities.get(personRef) ?? {})
-        .filter((old) => !tokens.some((now) => isDeepStrictEqual(old, now)));
+      const former = this.vault.searchTokens(before).filter((old) => !tokens.some((now) => isDeepStrictEqual(old, now)));
       const formerTokens = former.length === 0 ? [] : [vault.seal(`tokens:${personRef}`, former)];
-      return [{ personRef, returnId: of.returnId, sealed: vault.seal(`person:${personRef}`, identity), tokens, formerTokens, at: of.at }];
+      const first = firstNamesOf(file.firstNames.get(personRef) ?? before.names, identity.names);
+      const firstNames = isDeepStrictEqual(first, firstNamesOf(identity.names)) ? null : vault.seal(`names:${personRef}`, first);
+      const sealed = vault.seal(`person:${personRef}`, identity);
+      return [{ personRef, returnId: of.returnId, sealed, tokens, formerTokens, firstNames, at: of.at }];
     });
     await replaceIdentities(tx, rows);
   }
