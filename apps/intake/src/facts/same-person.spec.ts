@@ -1,4 +1,4 @@
-import { isPersonOnFile, isSamePerson } from './same-person.js';
+import { firstNamesOf, isPersonOnFile, isSamePerson } from './same-person.js';
 
 const anna = {
   names: [{ given: 'Olena', family: 'Invented' }],
@@ -39,6 +39,8 @@ test.each([
   ['Abdul Rahman Khan', 'Abdulkarim Khan', false],
   ['Aya Mohamed', 'Mia Mohamed', false],
   ['Mia Hassan', 'Emma Hassan', false],
+  ['ⴰⵎⵉⵏⴰ ⵜⴰⵣⵉ', 'ⵜⴰⵣⵉ ⴰⵎⵉⵏⴰ', true],
+  ['ⴰⵎⵉⵏⴰ ⵜⴰⵣⵉ', 'ⴼⴰⵟⵎⴰ ⵜⴰⵣⵉ', false],
 ])('a space or a passport’s spelling makes no other person, and hides none: %s is %s: %s', (one, other, isSame) => {
   const called = (full: string) => ({ ...anna, names: [{ full }] });
   expect([isPersonOnFile(called(one), called(other)), isPersonOnFile(called(other), called(one))]).toEqual([isSame, isSame]);
@@ -47,6 +49,12 @@ test.each([
 test('who was on file by half a name or a year is who is named whole later', () => {
   expect(isPersonOnFile({ names: [{ kind: 'known-as', full: 'Olena' }], birthDate: '1990' }, anna)).toBe(true);
   expect(isPersonOnFile(undefined, anna)).toBe(true);
+});
+
+test('corrections are held to the first official name; one that she was known by counts until there is such a name', () => {
+  const [bird, corrected] = [[{ kind: 'known-as', full: 'Little Bird' }] as const, [{ full: 'Ollena Invented' }]];
+  expect([firstNamesOf(undefined, bird), firstNamesOf(bird, [{ ...bird[0], full: 'Littlebird' }])]).toEqual([bird, bird]);
+  expect([firstNamesOf(bird, [...bird, ...anna.names]), firstNamesOf(anna.names, corrected)]).toEqual([anna.names, anna.names]);
 });
 
 test('an approval is carried on to the same person with another telephone, and to nobody who is named only now', () => {

@@ -23,10 +23,22 @@ export function soundOf(word: string): string {
     .replaceAll('ph', 'f')
     .replace(/ck|[cq]/g, 'k')
     .replaceAll('x', 'ks');
-  const once = (text: string): string => text.replace(/(.)\1+/g, '$1');
+  const once = (text: string): string => text.replace(/(.)\1+/gu, '$1');
   const consonants = once(plain.replace(/[aeiouyjw]/g, ''));
   return consonants.length >= 2 ? consonants : once(plain.replace(/[aeiouyjw]+/g, 'a'));
 }
+
+/**
+ * The same without what languages write differently in Latin letters: g or h with whatever leads to it (Olga, Olha; Rashid, Rachid), v or w
+ * (Ivanova, Iwanowa), an h at the end (Fatima, Fatimah).
+ */
+export const looseSoundOf = (word: string): string =>
+  soundOf(
+    word
+      .replace(/t?s?ch|[ks]h|g/g, 'h')
+      .replaceAll('w', 'v')
+      .replace(/(?<=[aeiouy])h$/, ''),
+  );
 
 export interface Name {
   readonly given?: string;
@@ -34,17 +46,22 @@ export interface Name {
   readonly full?: string;
 }
 
+const textOf = ({ given, family, full }: Name): string => [given, family, full].join(' ').normalize('NFKC');
+
+/** A word of a script that `inLatin` does not know (Tifinagh, Adlam, N'Ko) keeps its own letters: left out, it would find nobody. */
+const lettersOf = (word: string): string => inLatin(word).replace(/\d+/g, '').trim() || word.replace(/[^\p{Ll}\p{Lo}]|\p{DI}/gu, '');
+
 /** Digits are no part of a name, nor a way to hide one. */
-export const wordsIn = ({ given, family, full }: Name): string[] =>
-  inLatin([given, family, full].join(' '))
-    .replace(/\d+/g, '')
-    .split(' ')
+export const wordsIn = (name: Name): string[] =>
+  textOf(name)
+    .toLowerCase()
+    .split(/[\p{Z},-]+/u)
+    .flatMap((word) => (/^[a-z]*$/.test(word) ? word : lettersOf(word).split(' ')))
     .filter((word) => word !== '');
 
 type Letters = Readonly<Record<string, string>>;
 
 const respelt = (text: string, letters: Letters): string => text.replace(/\p{L}/gu, (letter) => letters[letter] ?? letter);
-const textOf = ({ given, family, full }: Name): string => [given, family, full].join(' ').normalize('NFKC');
 
 /** Where the passports of Russia, Ukraine, Bulgaria and Serbia write other consonants than `inLatin` (Kuznetsova, Olha, Jovanović). */
 const IN_PASSPORTS: readonly Letters[] = [

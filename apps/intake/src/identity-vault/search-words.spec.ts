@@ -39,9 +39,9 @@ test('the same person is told by names with the year of birth, or by a number; n
   const identifying = (of: Parameters<typeof searchCompounds>[0]): string[] =>
     searchCompounds(of).flatMap((compound) => (compound.identifying ? [compound.text] : []));
   expect(identifying({ names: identity.names })).toEqual([]);
-  // Three pairs of words, two with a joined one, and the number; by the day, all of it as a single name.
-  expect(identifying(identity)).toHaveLength(7);
-  expect(identifying({ ...identity, birthDate: '1990', numbers: [] })).toEqual(identifying({ ...identity, numbers: [] }).slice(0, -1));
+  // Three pairs of words, two with a joined one, and the number; by the day, all of it as a single name, and the pairs more loosely.
+  expect(identifying(identity)).toHaveLength(10);
+  expect(identifying({ ...identity, birthDate: '1990', numbers: [] })).toEqual(identifying({ ...identity, numbers: [] }).slice(0, -4));
   expect(identifying({ numbers: [{ kind: 'file', number: '17' }] })).toEqual([]);
 });
 
@@ -61,6 +61,13 @@ test.each([
   ['Olena \u0420etrova', 'Olena Petrova', true],
   ['Olena Petro\u03bda', 'Olena Petrova', true],
   ['Ольга Пет\u0070ова', 'Olha Petrova', true],
+  ['ⴰⵎⵉⵏⴰ ⵜⴰⵣⵉ', 'ⵜⴰⵣⵉ, ⴰⵎⵉⵏⴰ', true],
+  ['𞤀𞤥𞤭𞤲𞤢 𞤄𞤢𞤪𞤭', '𞤢𞤥𞤭𞤲𞤢 𞤦𞤢𞥄𞤪𞤭', true],
+  ['ߊߡߌߣߊ', 'ߊߡߌߣߊ', true],
+  ['ᲜᲘᲜᲝ ᲑᲔᲠᲘᲫᲔ', 'ნინო ბერიძე', true],
+  ['Olena Peⵜtrova', 'Olena Petrova', true],
+  ['Sukarno \u3164', 'Sukarno', true],
+  ['ⴰⵎⵉⵏⴰ ⵜⴰⵣⵉ', 'ⴼⴰⵟⵎⴰ ⵜⴰⵣⵉ', false],
   ['Olga Petrova', 'Olha Retrova', false],
   ['Abdul Rahman Khan', 'Abdulrahman Malik', false],
   ['Abdul Rahman Khan', 'Abdulrahman', false],
@@ -72,13 +79,34 @@ test.each([
   expect([meets, isFound(one, other), isFound(other, one)]).toEqual([isSame, isSame, isSame]);
 });
 
+test.each([
+  ['Olga Petrova', 'Olha Petrova', true],
+  ['Oleg Kharchenko', 'Oleh Harchenko', true],
+  ['Fatima Noor', 'Nur Fatimah', true],
+  ['Olga Ivanova', 'Olha Maria Iwanowa', true],
+  ['Ольга Шевченко', 'Olga Schewtschenko', true],
+  ['Aisha Rashid', 'Aicha Rachid', true],
+  ['Aminah', 'Amina', true],
+  ['Amina Aminah', 'Aminah', true],
+  ['Olga Petrova', 'Olena Petrova', false],
+  ['Fatima Noor', 'Fatiha Noor', false],
+])('in the spelling of another language, %s is %s: %s; by the day of birth, never by the year', (one, other, isSame) => {
+  const of = (full: string, birthDate: string) =>
+    searchCompounds({ names: [{ full }], birthDate }).flatMap(({ text, identifying }) => (identifying ? [text] : []));
+  const meets = (birthDate: string): boolean => of(one, '1990-02-03').some((text) => of(other, birthDate).includes(text));
+  expect([meets('1990-02-03'), meets('1990-02-04'), meets('1990')]).toEqual([isSame, false, false]);
+});
+
 test('a single name is told by the day of birth, and finds whoever has no other; with a year alone it may be anybody’s of that year', () => {
   for (const full of ['Sukarno', 'Mohammed Muhammad']) {
     // Two words are a single name when they are joined, too.
     const each = (text: RegExp): unknown[] => full.split(' ').map(() => expect.stringMatching(text) as unknown);
     const of = (birthDate?: string) => searchCompounds({ names: [{ full }], ...(birthDate === undefined ? {} : { birthDate }) });
     const texts = (kind: 'identifying' | 'undated', birthDate?: string) => of(birthDate).flatMap((one) => (one[kind] ? [one.text] : []));
-    expect([texts('identifying', '1990-02-03'), texts('undated', '1990-02-03')]).toEqual([each(/^born:\S+:1990-02-03$/), []]);
+    expect([texts('identifying', '1990-02-03'), texts('undated', '1990-02-03')]).toEqual([
+      [...each(/^born:\S+:1990-02-03$/), expect.stringMatching(/^like:/)],
+      [],
+    ]);
     expect([texts('identifying', '1990'), texts('undated', '1990')]).toEqual([[], each(/^born:\S+:1990$/)]);
     expect([texts('identifying'), texts('undated')]).toEqual([[], each(/^name:\S+$/)]);
     expect(queryCompounds(full).every((compound) => of('1990').some(({ text }) => text === compound))).toBe(true);

@@ -1,5 +1,5 @@
 import type { Identity } from '../person/identity.js';
-import { asSeen, inLatin, MOST_JOINED, MOST_NAME_WORDS, readingsOf, runsOf, soundOf, wordsIn } from './name-sounds.js';
+import { asSeen, inLatin, looseSoundOf, MOST_JOINED, MOST_NAME_WORDS, readingsOf, runsOf, soundOf, wordsIn } from './name-sounds.js';
 import type { Name } from './name-sounds.js';
 
 /** A compound of the blind index as it is stored. */
@@ -10,7 +10,7 @@ export interface SearchToken extends Omit<Compound, 'text'> {
 /** What a person can be found by, as text that only its keyed digest leaves. */
 export interface Compound {
   readonly text: string;
-  /** Whoever shares it is taken for the same person: names with the year of birth, a single name with the day, or a number. */
+  /** Whoever shares it is taken for the same person: names with the year of birth, a single or a like name with the day, or a number. */
   readonly identifying: boolean;
   /** A name whose bearer has no year of birth on record, or no day where it is a single one: whoever shares it may be the same person. */
   readonly undated: boolean;
@@ -35,12 +35,21 @@ function joinedKeys(all: readonly string[], sounds: readonly string[]): string[]
   ]);
 }
 
+const distinct = (sounds: readonly string[]): string[] => [...new Set(sounds)].slice(0, MOST_NAME_WORDS);
+
 /** What a name is found by: every two of its words, or the only one of somebody who has no other, or none that sounds different. */
+const wordKeys = (sounds: readonly string[]): readonly string[] => (sounds.length === 1 ? sounds : pairsOf(sounds));
+
 function keysAsWritten(name: Name): string[] {
   const words = wordsIn(name);
-  const sounds = [...new Set(words.map(soundOf))].slice(0, MOST_NAME_WORDS);
-  return [...(sounds.length === 1 ? sounds : pairsOf(sounds)), ...joinedKeys(words, sounds)];
+  const sounds = distinct(words.map(soundOf));
+  return [...wordKeys(sounds), ...joinedKeys(words, sounds)];
 }
+
+/** More strangers share these, so they count with the day of birth only. */
+const looseKeysOf = (names: readonly Name[]): string[] => [
+  ...new Set(names.flatMap(readingsOf).flatMap((name) => wordKeys(distinct(wordsIn(name).map(looseSoundOf))))),
+];
 
 const keysOf = (name: Name): string[] => [...new Set(readingsOf(name).flatMap(keysAsWritten))];
 
@@ -73,6 +82,7 @@ export function searchCompounds(identity: Identity): Compound[] {
       : [
           { text: `birth:${day}`, identifying: false, undated: false },
           ...single.map((name) => ({ text: `born:${name}:${day}`, identifying: true, undated: false })),
+          ...looseKeysOf(identity.names ?? []).map((key) => ({ text: `like:${key}:${day}`, identifying: true, undated: false })),
         ]),
     ...keys.map((key) => ({ text: `name:${key}`, identifying: false, undated: year === undefined })),
   ];

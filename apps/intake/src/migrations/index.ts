@@ -201,6 +201,7 @@ import { NobodyLeavesUnmatched1777200000000 } from './1777200000000-nobody-leave
 import { NamesAsInPassports1777200000100 } from './1777200000100-names-as-in-passports.js';
 import { PartnersHeardOut1778000000100 } from './1778000000100-partners-heard-out.js';
 import { FirstNames1778300000100 } from './1778300000100-first-names.js';
+import { NamesInOtherSpellings1778300000200 } from './1778300000200-names-in-other-spellings.js';
 
 /** Intake's schema, oldest first. */
 
@@ -405,6 +406,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   NamesAsInPassports1777200000100,
   PartnersHeardOut1778000000100,
   FirstNames1778300000100,
+  NamesInOtherSpellings1778300000200,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),
