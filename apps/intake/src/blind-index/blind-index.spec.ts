@@ -3,10 +3,12 @@ import { dumpOf, until } from '@safeguard/testing';
 import pg from 'pg';
 import { ActingIntake, REFUSE } from '../../test/acting-intake.js';
 import type { CaseFile } from '../../test/case-file.js';
+import { ErasureService } from '../erasure/erasure.service.js';
 import { IdentityVault } from '../identity-vault/identity-vault.service.js';
 import { KeyStore } from '../key-store/key-store.service.js';
 import { JoinedNames1776200000100 } from '../migrations/1776200000100-joined-names.js';
 import { NamesAsInPassports1777200000100 } from '../migrations/1777200000100-names-as-in-passports.js';
+import { NamesInOtherSpellings1778300000200 } from '../migrations/1778300000200-names-in-other-spellings.js';
 import { BlindIndexService } from './blind-index.service.js';
 
 let intake: ActingIntake;
@@ -50,6 +52,13 @@ test('after the restore of such a dump everybody is known again, by what was cor
     const sent = await intake.send('patch', 'sara.senior', `/api/returns/${corrected.caseRef}`, { persons }, { revision: index + 1 });
     expect([sent.status, sent.body.errors]).toEqual([200, undefined]);
   }
+  // The no on a file that is erased counts on her other one by what the two share.
+  const [ended, open] = [await register(named('Twice', '1989-01-01')), await register(named('Twice', '1989-01-01'))];
+  await intake.act('sara.senior', ended, 'closing', { reason: 'registered-in-error', explanation: 'The plan was given up.' });
+  await intake.post('dina.dpo', `/api/returns/${ended.caseRef}/erasure`, { reasons: 'She has asked for it in writing.' });
+  await intake.app.get(ErasureService).eraseDue();
+  await until(async () => (await rows('SELECT FROM person_token WHERE token < 0')).length === 2);
+  expect(await found('Olena Twice')).toEqual([open.caseRef]);
   const [before, stops] = [await tokens(), await rows('SELECT stop_id FROM stop')];
   const erased = await register(named('Gone', '1993-04-05'));
   await intake.app.get(KeyStore).destroy(erased.persons.map(({ personRef }) => personRef));
@@ -109,6 +118,15 @@ test('who was on file in Cyrillic before the upgrade is known by the spelling of
   await new NamesAsInPassports1777200000100().up(intake.outside as never);
   await caughtUp();
   expect((await register(called('Olha Kuznetsova'))).warnings).toEqual(['same-person']);
+});
+
+test('who was on file before the upgrade is known after it by a name in Tifinagh, and by another Latin spelling', async () => {
+  const called = (full: string) => ({ names: [{ full }], birthDate: '1986-07-08' });
+  for (const full of ['ⴰⵎⵉⵏⴰ ⵜⴰⵣⵉ', 'Olga Ivanova'])
+    await intake.outside.query('DELETE FROM person_token WHERE person_ref = $1', [(await register(called(full))).persons[0]?.personRef]);
+  await new NamesInOtherSpellings1778300000200().up(intake.outside as never);
+  await caughtUp();
+  for (const full of ['ⴰⵎⵉⵏⴰ ⵜⴰⵣⵉ', 'Olha Iwanowa']) expect((await register(called(full))).warnings).toEqual(['same-person']);
 });
 
 test('while the index is there the worker reads no identity and adds no token', async () => {

@@ -3,6 +3,7 @@ import { until } from '@safeguard/testing';
 import { ActingIntake, APPROVE } from '../../test/acting-intake.js';
 import { act, addPaper, addPerson, becomes, insertApproval, OLGA, OMAR, revise } from '../../test/case-file.js';
 import type { CaseFile } from '../../test/case-file.js';
+import { ErasureService } from '../erasure/erasure.service.js';
 import { AdmittedAnew1770900000100 } from '../migrations/1770900000100-admitted-anew.js';
 import { CheckedBeforeTheRefusal1772000000010 } from '../migrations/1772000000010-checked-before-the-refusal.js';
 import { FailedLookStands1776300000000 } from '../migrations/1776300000000-failed-look-stands.js';
@@ -253,6 +254,35 @@ async function answeredAndGivenUp(): Promise<number> {
   await intake.act('olga.officer', file, 'withdrawal', { by: 'authority', ...REASONS }, { revision });
   return token;
 }
+
+async function erase(file: CaseFile): Promise<void> {
+  await intake.act('sara.senior', file, 'closing', { reason: 'registered-in-error', explanation: 'The plan was given up.' });
+  await intake.post('dina.dpo', `/api/returns/${file.caseRef}/erasure`, { reasons: 'She has asked for it in writing.' });
+  await until(async () => {
+    await intake.app.get(ErasureService).eraseDue();
+    return (await intake.count('erasure', file, `part = 'file' AND key_destroyed_at IS NOT NULL`)) === 1;
+  });
+}
+
+test('erasing the refused file frees no other; where it no longer says which country refused, each may have', async () => {
+  const token = randomInt(2 ** 47);
+  const refused = await refusedEntry(await approved(token));
+  // So few went there that nothing but codes is left.
+  await intake.outside.query(`UPDATE return_revision SET destination_country = 'TG' WHERE return_id = $1`, [refused.returnId]);
+  await intake.act('olga.officer', refused, 'withdrawal', { by: 'authority', ...REASONS });
+  const [elsewhere, again] = [await intake.given(), await intake.given()];
+  await addPerson(intake.acts, elsewhere, token);
+  await lookedAt(elsewhere);
+  expect((await intake.act('sara.senior', elsewhere, 'decision', APPROVE)).body).toMatchObject({ state: 'approved' });
+  await addPerson(intake.acts, again, token);
+  await moved(again, 2, 'TG');
+  expect([await intake.stateOf(elsewhere), await guarded(again)]).toEqual(['approved', expect.arrayContaining(['admission-anew'])]);
+
+  await erase(refused);
+  expect([await intake.stateOf(elsewhere), await guarded(again)]).toEqual(['suspended', expect.arrayContaining(['admission-anew'])]);
+  await addPaper(intake, again, 'EV-28');
+  expect(await guarded(again)).not.toContain('admission-anew');
+});
 
 async function inTheSouth(token: number): Promise<CaseFile> {
   const south = await intake.connectionsOf('authority-south');

@@ -202,6 +202,7 @@ import { NamesAsInPassports1777200000100 } from './1777200000100-names-as-in-pas
 import { PartnersHeardOut1778000000100 } from './1778000000100-partners-heard-out.js';
 import { FirstNames1778300000100 } from './1778300000100-first-names.js';
 import { NamesInOtherSpellings1778300000200 } from './1778300000200-names-in-other-spellings.js';
+import { ErasureFreesNoFile1778300000300 } from './1778300000300-erasure-frees-no-file.js';
 
 /** Intake's schema, oldest first. */
 
@@ -407,6 +408,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   PartnersHeardOut1778000000100,
   FirstNames1778300000100,
   NamesInOtherSpellings1778300000200,
+  ErasureFreesNoFile1778300000300,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

@@ -22,6 +22,7 @@ import { NoSignatureAfterFreeing1771000000500 } from '../migrations/177100000050
 import { NoOutlastsErasure1773000000400 } from '../migrations/1773000000400-no-outlasts-erasure.js';
 import { NotLeftOnTheOldFile1775000000400 } from '../migrations/1775000000400-not-left-on-the-old-file.js';
 import { UnfitOnAnotherFile1776300000200 } from '../migrations/1776300000200-unfit-on-another-file.js';
+import { ErasureFreesNoFile1778300000300 } from '../migrations/1778300000300-erasure-frees-no-file.js';
 import { SamePersonService } from './same-person.service.js';
 
 let intake: ActingIntake;
@@ -887,6 +888,53 @@ test('nor by erasing who was taken off, however often she is entered again', asy
     expect([await intake.count('person_token', file, `person_ref = '${personRef}'`), await against(file)]).toEqual([0, ['SG-23']]);
   }
   expect(await agrees(file, companion)).toEqual([]);
+});
+
+async function erase(file: CaseFile, personRef?: string): Promise<void> {
+  await intake.act('sara.senior', file, 'closing', { reason: 'registered-in-error', explanation: 'The plan was given up.' });
+  await intake.post('dina.dpo', `/api/returns/${file.caseRef}/erasure`, { reasons: 'She has asked for it in writing.', personRef });
+  await until(async () => {
+    await intake.app.get(ErasureService).eraseDue();
+    return (await intake.count('erasure', file, `cause = 'request' AND key_destroyed_at IS NOT NULL`)) === 1;
+  });
+}
+
+test('nor by erasing the file on which she said it; a file that is registered afterwards finds nothing of that one', async () => {
+  const token = newToken();
+  const first = await identify(intake.acts, await intake.given(), token);
+  await intake.act('olga.officer', first, 'withdrawal', { by: 'person', reasons: 'She stays, she said.' });
+  const [willing, forced] = [await intake.given(), await intake.given({ ownWish: false })];
+  for (const file of [willing, forced]) await identify(intake.acts, file, token);
+  await erase(first);
+  expect([await against(willing), await against(forced)]).toEqual([['SG-23'], ['T-09']]);
+  await expect(approve(intake.acts, willing)).rejects.toThrow(/not cleared: .*SG-23/);
+  expect(await against(await identify(intake.acts, await intake.given(), token))).toEqual([]);
+
+  for (const file of [willing, forced]) await erase(file);
+  expect(await intake.count('person_token', first)).toBe(0);
+});
+
+test('nor by erasing her alone from the file of her family, whose no is not that of her husband; a new consent answers it', async () => {
+  const [his, hers, family] = [newToken(), newToken(), await intake.given()];
+  await addPerson(intake.acts, family, his);
+  const she = await addPerson(intake.acts, family, hers);
+  await recordsWord(family, 'adverse', dayFromNow(-1), [she]);
+  const [own, husband] = [await identify(intake.acts, await intake.given(), hers), await identify(intake.acts, await intake.given(), his)];
+  await erase(family, she);
+  expect([await against(own), await against(husband), await agrees(own)]).toEqual([['SG-23'], [], []]);
+});
+
+test('the upgrade suspends what an erasure had freed', async () => {
+  const [owner, migration] = [await intake.connectionOfOwner(), new ErasureFreesNoFile1778300000300()];
+  await migration.down(owner as never);
+  const token = newToken();
+  const first = await identify(intake.acts, await intake.given(), token);
+  await intake.act('olga.officer', first, 'withdrawal', { by: 'person', reasons: 'She stays, she said.' });
+  const file = await identify(intake.acts, await intake.given(), token);
+  await erase(first);
+  await approve(intake.acts, file);
+  await migration.up(owner as never);
+  expect(await suspendedFor(file)).toEqual(['SG-23']);
 });
 
 test('the upgrade suspends what was approved after such a companion was entered again', async () => {
