@@ -85,9 +85,18 @@ test('so is what the registration of a row of a file refuses', async () => {
   const rules = [
     ...['reference-taken', 'deputy-unequal', 'not-found', 'party', 'person-new', 'one-principal', 'companions', 'unique', 'not-registered'],
     ...['name', 'name-words', 'is-partial-day', 'birth-date-future', 'window-order', 'unknown-field', 'fact-name', 'may-be-another'],
+    ...['facts', 'among-facts', 'evidence-safeguards', 'forbidden'],
   ];
   expect(rules.filter((rule) => said(rule) === undefined)).toEqual([]);
   expect(said('is-in', 'must be an officer of your authority who has signed in')).toBe(catalogue('imports', 'en')['rule.officer']);
+});
+
+test('and why a file of JSON lines is refused as a whole', async () => {
+  const { meaningOf } = (await import(pathToFileURL(resolve('apps/console/src/refusals/words.ts')).href)) as {
+    meaningOf: (breach: { rule: string; detail: string }) => string;
+  };
+  const isUnsaid = (rule: string): boolean => catalogue('refusals', 'en')[`rule.${meaningOf({ rule, detail: '' })}`] === undefined;
+  expect(['line-size', 'rows', 'empty', 'encoding'].filter(isUnsaid)).toEqual([]);
 });
 
 /** Who reads on the screen needs no codes of papers: their names stand there. */

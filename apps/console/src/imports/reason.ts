@@ -18,8 +18,6 @@ const ALIKE: Readonly<Record<string, string>> = {
   'fact-name': 'unknown-column',
   'is-partial-day': 'date',
 };
-/** A row is refused for these as a request is, and told so in the same words. */
-const AS_REQUESTS = ['reference-taken', 'deputy-unequal'];
 
 function ruleOf({ rule, detail }: Refused): string {
   if (UNREADABLE.includes(rule)) return 'unreadable';
@@ -28,11 +26,12 @@ function ruleOf({ rule, detail }: Refused): string {
   return Object.entries(WANTED).find(([, said]) => said.test(detail))?.[0] ?? 'unknown-value';
 }
 
-/** Where its words may stand, the most fitting first. */
-export const keysOf = (refused: Refused): string[] =>
-  AS_REQUESTS.includes(refused.rule)
-    ? [`refusals:${refused.rule}`]
-    : [`imports:rule.${ruleOf(refused)}`, `refusals:rule.${meaningOf(refused)}`];
+/** Where its words may stand, the most fitting first; a row that is refused as a request would be is told so in the same words. */
+export const keysOf = (refused: Refused): string[] => [
+  `imports:rule.${ruleOf(refused)}`,
+  `refusals:rule.${meaningOf(refused)}`,
+  `refusals:${refused.rule}`,
+];
 
 /** Why a row was refused, in the language of the page; what has no words in it as the server says it. */
 export function useReasonOf(): (refused: Refused) => string {

@@ -10,7 +10,7 @@ type Breach = NonNullable<Problem['errors']>[number];
 const ALIKE: Readonly<Record<string, readonly string[]>> = {
   missing: ['is-string', 'is-not-empty', 'is-defined', 'is-array', 'is-boolean', 'is-object', 'array-not-empty'],
   choose: ['is-in', 'is-language-code', 'evidence-kind', 'evidence-outcome', 'evidence-basis', 'place', 'own-order'],
-  form: ['matches', 'is-uuid', 'is-number'],
+  form: ['matches', 'is-uuid', 'is-number', 'facts'],
   time: ['is-iso8601', 'local-time', 'act-time-absurd'],
   future: ['act-time-future', 'not-in-future', 'birth-date-future'],
   person: ['person-known', 'person-of-return', 'evidence-persons'],
@@ -23,6 +23,8 @@ const ALIKE: Readonly<Record<string, readonly string[]>> = {
   currency: ['is-iso4217-currency-code'],
   issuer: ['evidence-issuerRole'],
   'answer-unasked': ['answer-twice'],
+  'file-size': ['rows'],
+  'file-empty': ['empty'],
 };
 /** Rules for files of figures, by what whoever brought the file can do. */
 const IN_FILES: Readonly<Record<string, readonly string[]>> = {
