@@ -46,6 +46,7 @@ export async function linkedCases(tx: Tx, returnId: string): Promise<string[]> {
 /** Sealed parts are base64. */
 export interface KeptRow {
   readonly persons: readonly string[];
+  readonly firstNames: string | null;
   readonly revisions: readonly {
     readonly revision: number;
     readonly recordedAt: string;
@@ -76,6 +77,7 @@ const all = (select: string, order: string): string => `(SELECT coalesce(json_ag
 export async function keptOf(tx: Tx, returnId: string, { personRef, since }: Subject): Promise<KeptRow> {
   const [row] = await tx.query<KeptRow[]>(
     `SELECT ARRAY(SELECT n.person_ref::text FROM person n WHERE n.return_id = $1) AS persons,
+      (SELECT encode(i.first_names, 'base64') FROM person_identity i WHERE i.person_ref = $2) AS "firstNames",
       ${all(
         `SELECT v.revision, v.recorded_at AS "recordedAt", v.facts, v.persons, v.added_services AS "addedServices",
            ARRAY(SELECT e FROM unnest(v.excluded_places) e WHERE $3::timestamptz = '-infinity' OR EXISTS (

@@ -15,6 +15,8 @@ import type { Subject } from './whose-record.js';
 interface SubjectRecords {
   /** What a return that is not submitted yet is to say. */
   readonly draft: object | null;
+  /** What she was first called on this file, where that was corrected. */
+  readonly beforeCorrection: { readonly names: readonly object[] } | null;
   /** All of them, as the case was told then. */
   readonly revisions: readonly (Omit<KeptRow['revisions'][number], 'disclosed'> & { readonly disclosed: Facts | null })[];
   readonly evidenceTakenBack: KeptRow['evidenceTakenBack'];
@@ -86,11 +88,12 @@ export class SubjectRecordsService {
 
 function formerOf(
   returnId: string,
-  { revisions, evidenceTakenBack, formerPlaces }: KeptRow,
+  { firstNames, revisions, evidenceTakenBack, formerPlaces }: KeptRow,
   subject: Subject,
   open: Open,
-): Pick<SubjectRecords, 'revisions' | 'evidenceTakenBack' | 'formerPlacesOfRisk'> {
+): Pick<SubjectRecords, 'beforeCorrection' | 'revisions' | 'evidenceTakenBack' | 'formerPlacesOfRisk'> {
   return {
+    beforeCorrection: open(firstNames, (vault, sealed) => ({ names: vault.open(`names:${String(subject.personRef)}`, sealed) })),
     revisions: revisions.map(({ disclosed, persons, ...revision }) => ({
       ...revision,
       persons: persons.filter(({ personRef }) => personRef === subject.personRef),
@@ -132,6 +135,7 @@ function requestOf({ requestId, sealed: text, ...request }: KeptRow['requests'][
 export function ofCompanion(subject: Subject, records: SubjectRecords, history: readonly TimelineEntry[]): object {
   const own = history.filter(({ id, changed }) => changed['personRef'] === subject.personRef || records.actsAboutNobodyElse.includes(id));
   return {
+    beforeCorrection: records.beforeCorrection,
     evidenceTakenBack: records.evidenceTakenBack.filter(({ persons }) => isAbout(subject, persons)),
     consents: records.consents,
     history: own.map((entry) => ({

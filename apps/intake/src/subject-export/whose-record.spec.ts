@@ -162,6 +162,16 @@ test('nor is she told who else is of her party and how their returns stand', asy
   expect(JSON.parse(taken).files[0].case.party).toMatchObject({ kind: 'companions', members: [{ caseRef }] });
 });
 
+test('she is given the name that she was first registered under, since it is kept', async () => {
+  const called = (full: string) => ({ persons: [{ role: 'principal', identity: { names: [{ full }], birthDate: '1999-01-01' } }] });
+  const { caseRef } = (await intake.post('olga.officer', '/api/returns', called('Leena Invented'))).body;
+  expect((await intake.send('patch', 'olga.officer', `/api/returns/${caseRef}`, called('Lina Invented'), { revision: 1 })).status).toBe(
+    200,
+  );
+  const [file] = JSON.parse(await textAt('dina.dpo', `${caseRef}/subject-export`)).files;
+  expect(file.beforeCorrection).toMatchObject({ names: [{ full: 'Leena Invented' }] });
+});
+
 test('nor is she given the papers of a companion while her return is a draft', async () => {
   const { body: draft } = await intake.post('olga.officer', '/api/returns', {
     draft: true,
