@@ -6,7 +6,7 @@ publisher: GDACS (European Commission JRC, UN OCHA)
 licence: free with attribution
 address: https://www.gdacs.org/xml/rss.xml
 edition: given
-looksUp: disasters-looked-up
+looksUp: { indicator: disasters-looked-up, leastCountries: 10 }
 period: { given: true }
 # Something happens every day. A copy that stands still would count as a look at every country.
 alive: { column: updated, withinDays: 14 }

@@ -6,7 +6,7 @@ publisher: UN OCHA ReliefWeb
 licence: free with attribution
 address: https://api.reliefweb.int/v2/disasters
 edition: given
-looksUp: disasters-looked-up
+looksUp: { indicator: disasters-looked-up, leastCountries: 40 }
 period: { given: true }
 # Every month has disasters, and every form of the list has it in their names. An old list would count as a look at every country.
 alive: { column: month, withinDays: 75 }

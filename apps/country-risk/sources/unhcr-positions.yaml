@@ -7,7 +7,7 @@ publisher: UNHCR
 licence: facts
 address: https://www.refworld.org/
 edition: given
-looksUp: advisories-looked-up
+looksUp: { indicator: advisories-looked-up, leastCountries: 5 }
 period: { given: true }
 layouts:
   - format: csv

@@ -1,4 +1,4 @@
-import { Button, NativeSelect, Paper, Stack, Text, TextInput } from '@mantine/core';
+import { Button, Checkbox, NativeSelect, Paper, Stack, Text, TextInput } from '@mantine/core';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useLocation } from 'wouter';
@@ -16,6 +16,7 @@ export function FileForm({ sources }: { readonly sources: readonly Source[] }) {
   const [source, setSource] = useState('');
   const [edition, setEdition] = useState('');
   const [asOf, setAsOf] = useState('');
+  const [isWhole, setWhole] = useState(false);
   const [file, setFile] = useState<File | null>(null);
   const preview = api.useMutation('post', '/api/indicator-imports');
   const titleOf = ({ source: name, title }: Source): string =>
@@ -23,7 +24,8 @@ export function FileForm({ sources }: { readonly sources: readonly Source[] }) {
   const chosen = sources.find((one) => one.source === source);
   const send = async (): Promise<void> => {
     if (file === null) return;
-    const query = { source, ...(edition === '' ? {} : { edition }), ...(asOf === '' ? {} : { asOf }) };
+    const said = { ...(edition === '' ? {} : { edition }), ...(asOf === '' ? {} : { asOf }) };
+    const query = { source, ...said, wholeWorld: isWhole ? 'true' : 'false' } as const;
     const { importId } = await preview.mutateAsync({
       params: { query },
       // The file itself: its form is known by its source, whatever the browser takes it for.
@@ -76,6 +78,9 @@ export function FileForm({ sources }: { readonly sources: readonly Source[] }) {
             />
           )}
           <TextInput type="file" label={t('file')} required onChange={({ currentTarget }) => setFile(currentTarget.files?.[0] ?? null)} />
+          {chosen?.looksUp === true && (
+            <Checkbox label={t('file.whole-world')} checked={isWhole} onChange={({ currentTarget }) => setWhole(currentTarget.checked)} />
+          )}
           {preview.error !== null && <ProblemNotice error={preview.error} isWrite />}
           <Button type="submit" w="fit-content" loading={preview.isPending}>
             {t('file.read')}

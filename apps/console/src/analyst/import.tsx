@@ -108,6 +108,11 @@ export function Screen() {
               <>
                 <Touched found={file} />
                 <Lowered lowered={file.lowered} />
+                {file.isLook === false && (
+                  <Alert color="yellow" role="note">
+                    {t('import.no-look')}
+                  </Alert>
+                )}
                 {apply.error !== null && <ProblemNotice error={apply.error} isWrite />}
                 <Button w="fit-content" loading={apply.isPending} onClick={() => apply.mutate({ params })}>
                   {t('import.apply')}

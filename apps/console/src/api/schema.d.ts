@@ -4892,6 +4892,7 @@ export interface paths {
                     source: string;
                     edition?: string;
                     asOf?: string;
+                    wholeWorld?: "true" | "false";
                 };
                 header?: never;
                 path?: never;
@@ -14851,6 +14852,8 @@ export interface components {
             eventDifferences: components["schemas"]["EventDifferenceView"][];
             /** @description Where a dimension would read safer: so it does after a file that ends early */
             lowered: components["schemas"]["LoweredLevelView"][];
+            /** @description Whether it counts as a look at every country; null: no file of its source does */
+            isLook: boolean | null;
         };
         IndicatorEntryDto: {
             /** @example tip-tier */
@@ -15775,6 +15778,8 @@ export interface components {
             needsEdition: boolean;
             /** @description Whether the day it was fetched has to be named with the file */
             needsAsOf: boolean;
+            /** @description Whether a file of the whole world counts as a look at every country */
+            looksUp: boolean;
             indicators: string[];
             flags: string[];
         };

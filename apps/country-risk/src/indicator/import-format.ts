@@ -53,8 +53,16 @@ export interface ParsedEdition {
   readonly notes: readonly string[];
   readonly values: readonly ParsedValue[];
   readonly flags: readonly ParsedFlag[];
-  /** Of a source of events or advisories: the day it was looked up, the indicator that says so, and the newest moment that the file itself names. */
-  readonly lookedUp?: { readonly on: string; readonly indicator: string; readonly changedAt?: string };
+  /** Of a source of events or advisories. */
+  readonly lookedUp?: {
+    /** The day it was looked up, and the indicator that says so. */
+    readonly on: string;
+    readonly indicator: string;
+    /** The sender says so, and the file does not belie it; older previews do not say. */
+    readonly isOfWorld?: boolean;
+    /** The newest moment that the file itself names. */
+    readonly changedAt?: string;
+  };
 }
 
 export const MOST_PROBLEMS = 50;

@@ -46,7 +46,11 @@ describe('imports and the returns they touch', () => {
     ];
     expect(frozen.map(({ body }) => body as unknown)).toMatchObject(Array(2).fill({ status: 422, errors: [{ rule: 'alive' }] }));
 
-    const crisis = await service.sendFile('source=gdacs&edition=feed&asOf=2026-11-20', feed('Albania', 'Red'), 'application/rss+xml');
+    const crisis = await service.sendFile(
+      'source=gdacs&edition=feed&asOf=2026-11-20&wholeWorld=true',
+      feed('Albania, Chile, Peru, Fiji, Japan, India, Kenya, Italy, Spain, Mexico', 'Red'),
+      'application/rss+xml',
+    );
     expect(crisis.body).toMatchObject({ affectedReturns: 1, affectedCountries: [{ country: 'AL', returns: 1 }] });
     // Who looks up a feed of the world has looked for every country: where it is silent, that is a no from now on.
     const { changedCountries } = (await apply(String(crisis.body.importId))).body as { changedCountries: string[] };

@@ -33,8 +33,9 @@ export class IndicatorImportController {
     if (!(file instanceof Readable))
       throw new Problem('unsupported-media-type', 415, 'Send the file itself; JSON as application/octet-stream.');
     const { source, edition, asOf } = query;
+    const wholeWorld = query.wholeWorld === 'true';
     this.sources.known(source);
-    const given = { ...(edition === undefined ? {} : { edition }), ...(asOf === undefined ? {} : { asOf }) };
+    const given = { ...(edition === undefined ? {} : { edition }), ...(asOf === undefined ? {} : { asOf }), wholeWorld };
     return importView(await this.imports.preview(caller, source, given, file as AsyncIterable<Uint8Array>));
   }
 

@@ -1,7 +1,7 @@
 import { ApiProperty } from '@nestjs/swagger';
 import { DESTINATION_LEVELS, IsDay } from '@safeguard/contracts';
 import type { Tri } from '@safeguard/contracts';
-import { IsOptional, IsString, Length, Matches } from 'class-validator';
+import { IsIn, IsOptional, IsString, Length, Matches } from 'class-validator';
 import type { EventDifference } from '../country-event/diff-events.js';
 import type { KnownLevel } from '../rulebook/rulebook-content.js';
 import type { ValueDifference } from './diff-editions.js';
@@ -20,6 +20,8 @@ export class ImportQuery {
   @ApiProperty({ required: false, example: '2025 update' }) @IsOptional() @IsString() @Length(1, 100) edition?: string;
   /** Day the file was fetched, or the list checked, where the file does not say its period: age runs from it. */
   @ApiProperty({ required: false, example: '2026-10-07' }) @IsOptional() @IsDay() asOf?: string;
+  /** A list of events or advisories is the publisher's whole one. Only then does its silence about a country count as a look. */
+  @ApiProperty({ required: false, enum: ['true', 'false'] }) @IsOptional() @IsIn(['true', 'false']) wholeWorld?: string;
 }
 
 export class ImportSummaryView {
@@ -92,6 +94,12 @@ export class ImportView extends ImportSummaryView {
   eventDifferences!: EventDifferenceView[];
   @ApiProperty({ type: [LoweredLevelView], description: 'Where a dimension would read safer: so it does after a file that ends early' })
   lowered!: readonly LoweredLevelView[];
+  @ApiProperty({
+    type: Boolean,
+    nullable: true,
+    description: 'Whether it counts as a look at every country; null: no file of its source does',
+  })
+  isLook!: boolean | null;
 }
 export class AppliedView {
   @ApiProperty() importId!: string;
@@ -107,6 +115,7 @@ export class PublisherView {
   @ApiProperty({ type: [String], example: ['csv', 'xlsx'] }) forms!: string[];
   @ApiProperty({ description: 'Whether the edition has to be named with the file' }) needsEdition!: boolean;
   @ApiProperty({ description: 'Whether the day it was fetched has to be named with the file' }) needsAsOf!: boolean;
+  @ApiProperty({ description: 'Whether a file of the whole world counts as a look at every country' }) looksUp!: boolean;
   @ApiProperty({ type: [String] }) indicators!: string[];
   @ApiProperty({ type: [String] }) flags!: string[];
 }
@@ -126,12 +135,13 @@ export function sourceView(source: SourceDescription): PublisherView {
     forms: [...new Set(source.layouts.map(({ format, files }) => (files === undefined ? format : 'zip')))],
     needsEdition: source.edition === 'given',
     needsAsOf: 'given' in source.period,
+    looksUp: source.looksUp !== undefined,
     indicators: (source.values ?? []).flatMap(({ indicator }) => (typeof indicator === 'string' ? [indicator] : [])),
     flags: (source.flags ?? []).map(({ flag }) => flag),
   };
 }
 
-export function importView({ stored, differences, events, lowered, affected }: ImportPreview): ImportView {
+export function importView({ stored, differences, events, lowered, isLook, affected }: ImportPreview): ImportView {
   const { importId, status, source, checksum, parsed, previewedAt, appliedAt } = stored;
   const { publisher, edition, licence, rowsRead, missing, leftOut, notes, values, flags } = parsed;
   return {
@@ -156,5 +166,6 @@ export function importView({ stored, differences, events, lowered, affected }: I
     differences: differences.slice(0, MOST_SHOWN),
     eventDifferences: events.slice(0, MOST_SHOWN),
     lowered,
+    isLook,
   };
 }

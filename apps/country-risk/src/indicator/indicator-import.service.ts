@@ -17,7 +17,7 @@ import { ImportJobService } from './import-job.service.js';
 import { isOvertaken, lockImport, markApplied, newestImports, readImport, storePreview } from './indicator-import.queries.js';
 import type { ImportSummary, StoredImport } from './indicator-import.queries.js';
 import { indicatorRules, readValue } from './indicator-value.js';
-import { lookUps } from './look-ups.js';
+import { isLook, lookUps } from './look-ups.js';
 import { loweredLevels } from './lowered-levels.js';
 import type { LoweredLevel } from './lowered-levels.js';
 import { ReadingService } from './reading.service.js';
@@ -29,6 +29,8 @@ export interface ImportPreview {
   readonly differences: readonly ValueDifference[];
   readonly events: readonly EventDifference[];
   readonly lowered: readonly LoweredLevel[];
+  /** null: its source is none that is looked up. */
+  readonly isLook: boolean | null;
   /** Open returns to each country whose profile would change. */
   readonly affected: ReadonlyMap<string, number>;
 }
@@ -110,7 +112,7 @@ export class IndicatorImportService {
     const { destination } = (await this.rulebooks.inForce(tx)).content;
     const indicators = indicatorRules(destination);
     const { parsed, checksum, source } = stored;
-    const looks = parsed.lookedUp === undefined ? [] : lookUps(parsed, source, await this.profiles.all(tx));
+    const looks = isLook(parsed, await isOvertaken(tx, stored)) ? lookUps(parsed, source, await this.profiles.all(tx)) : [];
     const values = [...parsed.values, ...looks].map((value) => {
       const rule = indicators.get(value.indicator);
       if (rule === undefined || readValue(rule, String(value.value)) === null)
@@ -132,7 +134,8 @@ export class IndicatorImportService {
     const current = await this.profiles.compose(tx, countries, this.clock.now());
     const values = current.flatMap(({ country, indicators }) => indicators.map((value) => ({ ...value, country: country ?? '' })));
     const differences = diffEditions(values, stored.parsed.values);
-    const events = await this.events.differences(tx, await reportsOf(tx, stored));
+    const reports = await reportsOf(tx, stored);
+    const events = await this.events.differences(tx, reports);
     const touched = new Set([...differences.filter(({ older }) => !older), ...events].map(({ country }) => country));
     const { destination } = (await this.rulebooks.inForce(tx)).content;
     const { importId, checksum, parsed } = stored;
@@ -140,7 +143,8 @@ export class IndicatorImportService {
     for (const value of parsed.values) ofCountry.get(value.country)?.push({ ...value, importId, checksum });
     const today = dayOf(this.clock.now());
     const lowered = current.flatMap((profile) => loweredLevels(profile, ofCountry.get(profile.country ?? '') ?? [], destination, today));
-    return { stored, differences, events, lowered, affected: await openReturnsByCountry(tx, [...touched]) };
+    const look = parsed.lookedUp === undefined ? null : isLook(parsed, reports.isOvertaken);
+    return { stored, differences, events, lowered, isLook: look, affected: await openReturnsByCountry(tx, [...touched]) };
   }
 
   private async record(

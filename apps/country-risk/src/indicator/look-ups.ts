@@ -6,9 +6,12 @@ const RENEWED_AFTER_DAYS = 7;
 const DAY_MS = 86_400_000;
 
 /**
- * Who looks up a source of events or advisories has looked for every country, also where the source says nothing: a value for each profile
- * whose last look is older than a week.
+ * Whether the silence of a file means anything. A part of a list is no look, not even at the countries that it names, whose other events
+ * may stand in the rest; nor is a copy that is older than one applied before.
  */
+export const isLook = ({ lookedUp }: ParsedEdition, isOvertaken: boolean): boolean => lookedUp?.isOfWorld === true && !isOvertaken;
+
+/** A look is at every country, also where the source says nothing: a value for each profile whose last look is older than a week. */
 export function lookUps(
   { lookedUp, publisher, edition, licence, flags }: ParsedEdition,
   source: string,

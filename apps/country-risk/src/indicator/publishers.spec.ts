@@ -161,6 +161,26 @@ describe('imports of publishers', () => {
     expect(await crisisAfter('Green', 'Sat, 31 Jan 2026 16:00:00')).not.toBe('yes');
   });
 
+  test('a feed is a look at every country only if it is said to be of the whole world, names enough of it, and is no old copy', async () => {
+    const world = 'Chile, Peru, Fiji, Japan, India, Kenya, Italy, Spain, Mexico, Canada';
+    const lookAfter = async (said: string, countries: string, published: string) => {
+      const xml = feed(item(14, countries, 'Orange').replace('<title>', `<pubDate>${published} Feb 2026 10:00:00 GMT</pubDate><title>`));
+      const { body } = await send(`source=gdacs&edition=feed&${said}`, xml, 'application/rss+xml');
+      expect((await apply(body.importId)).status).toBe(200);
+      const { rows } = await db.query(
+        `SELECT max(reference_end)::text AS day FROM indicator_value WHERE country = 'AL' AND indicator = 'disasters-looked-up'`,
+      );
+      return [rows[0].day, body.isLook];
+    };
+    clock.set('2026-02-20T12:00:00Z');
+    expect(await lookAfter('asOf=2026-02-10', world, 'Tue, 10')).toEqual([null, false]);
+    expect(await lookAfter('asOf=2026-02-10&wholeWorld=true', 'Chile, Peru, Haiti', 'Tue, 10')).toEqual([null, false]);
+    expect((await get('/api/country-events?country=HT')).body.items).toHaveLength(1);
+    expect(await lookAfter('asOf=2026-02-10&wholeWorld=true', world, 'Tue, 10')).toEqual(['2026-02-10', true]);
+    expect(await lookAfter('asOf=2026-02-20&wholeWorld=true', world, 'Mon, 09')).toEqual(['2026-02-10', false]);
+    clock.set('2026-02-01T00:00:00Z');
+  });
+
   test('deaths that a correction adds to a year count in every region, until events of that year say where they were', async () => {
     const applied = async (query: string, table: string) => {
       const { body } = await send(query, table);

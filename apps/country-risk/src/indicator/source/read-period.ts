@@ -12,6 +12,8 @@ export interface Given {
   readonly edition?: string;
   /** Day the file was fetched or the list checked. */
   readonly asOf?: string;
+  /** A list of events or advisories is the publisher's whole one: no page of it, and no region. */
+  readonly wholeWorld?: boolean;
 }
 
 /** A reference period: in words, and the day it ends. `unfinished`: it has not ended yet. */

@@ -118,10 +118,12 @@ export class SourceReader {
   }
 
   private lookedUp(): Pick<ParsedEdition, 'lookedUp'> {
-    const on = this.context.given.asOf;
-    const indicator = this.source.looksUp;
-    if (on === undefined || indicator === undefined) return {};
-    return { lookedUp: { on, indicator, ...(this.alive === null ? {} : { changedAt: this.alive.changedAt }) } };
+    const { asOf: on, wholeWorld } = this.context.given;
+    if (on === undefined || this.source.looksUp === undefined) return {};
+    const { indicator, leastCountries } = this.source.looksUp;
+    const named = new Set([...this.flags.values()].map(({ country }) => country));
+    const isOfWorld = wholeWorld === true && named.size >= leastCountries;
+    return { lookedUp: { on, indicator, isOfWorld, ...(this.alive === null ? {} : { changedAt: this.alive.changedAt }) } };
   }
 
   private readFlags(row: SourceRow, country: string): void {

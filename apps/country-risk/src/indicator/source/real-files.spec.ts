@@ -115,8 +115,13 @@ realFile('UNHCR figures: 2 973 rows of 213 origins, three of which are no countr
 });
 
 realFile('UNHCR positions: 12, of which the unverified and the mere frameworks are only maybe', async () => {
-  const read = await readAs('unhcr-positions', 'unhcr/unhcr_positions_on_returns.csv', { edition: 'list of 2026', asOf: '2026-10-01' });
+  const read = await readAs('unhcr-positions', 'unhcr/unhcr_positions_on_returns.csv', {
+    edition: 'list of 2026',
+    asOf: '2026-10-01',
+    wholeWorld: true,
+  });
   expect(read.flags).toHaveLength(12);
+  expect(read.lookedUp?.isOfWorld).toBe(true);
   expect(countBy(read.flags, ({ value }) => value)).toEqual({ yes: 6, unknown: 6 });
   expect(read.flags.find(({ country }) => country === 'AF')).toMatchObject({ flag: 'nonReturnAdvisory', value: 'yes', from: '2021-08-01' });
   expect(read.flags.filter(({ country }) => country === 'HT' || country === 'SY').map(({ value }) => value)).toEqual([
@@ -158,20 +163,21 @@ realFile('GDACS: four green events of seven countries, which end what was said o
 });
 
 realFile('ReliefWeb: 1 000 disasters, 80 in progress, 3 reported by others, 917 over', async () => {
-  const given = { edition: 'answer of August 2024', asOf: '2024-08-20' };
+  const given = { edition: 'answer of August 2024', asOf: '2024-08-20', wholeWorld: true };
   const list = await readAs('reliefweb', 'reliefweb/v1-disasters-appname-vocabulary-preset-external-limit-1000.json', given);
-  expect(list.rowsRead).toBe(1_000);
+  expect(list).toMatchObject({ rowsRead: 1_000, lookedUp: { isOfWorld: true } });
   // The pandemic is of no country: it is left out, and said so.
   expect(list.leftOut).toEqual({ 'names no country': 1 });
   expect(countBy(list.flags, ({ value }) => value)).toEqual({ yes: 73 + 7, unknown: 3 - 1, null: 813 + 104 });
   expect(list.flags.find(({ key }) => key === '52108')).toMatchObject({ country: 'TD', value: 'yes', from: '2024-08-31' });
   expect(list.flags.find(({ key }) => key === '51808')).toMatchObject({ country: 'TL', value: 'yes', from: '2024-08-20' });
-  const then = { edition: 'answer of 2015', asOf: '2015-09-01' };
+  const then = { edition: 'answer of 2015', asOf: '2015-09-01', wholeWorld: true };
   for (const file of ['disasters-25466.json', 'disasters-25846.json']) {
     expect((await readAs('reliefweb', `reliefweb/${file}`, then)).flags).toHaveLength(1);
   }
   const tagged = await readAs('reliefweb', 'reliefweb/reliefweb-disasters-list.csv', then);
   expect(tagged.flags.map(({ country, key }) => `${country} ${key}`)).toEqual(['BF 25466', 'MK 25846']);
+  expect(tagged.lookedUp?.isOfWorld).toBe(false);
 });
 
 realFile('travel advisories: 230, 237, 179 destinations, one or several countries each, parts of countries left out', async () => {

@@ -21,8 +21,8 @@ export interface SourceDescription {
   readonly region?: RegionRule;
   readonly values?: readonly ValueRule[];
   readonly flags?: readonly FlagRule[];
-  /** The indicator which says that somebody looked up what this source reports, also where it is silent. */
-  readonly looksUp?: string;
+  /** The indicator which says that somebody looked up what this source reports, also where it is silent; a file of fewer countries is no look. */
+  readonly looksUp?: { readonly indicator: string; readonly leastCountries: number };
   readonly checks?: readonly CheckRule[];
   /** A source that keeps arriving but whose newest date or variety of values stands still is stale (domain reference 6). */
   readonly alive?: { readonly column: string; readonly withinDays: number; readonly values?: number };
