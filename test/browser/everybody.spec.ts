@@ -482,6 +482,11 @@ describe('everybody around an officer, in the console', () => {
     await page.getByRole('button', { name: 'End it: Albania' }).click();
     await page.getByLabel('Why is it over?').fill('The warning was taken back.');
     await page.getByRole('button', { name: 'End it' }).click();
+    await page.getByText(/^One analyst wants to end this\..*The warning was taken back/).waitFor();
+    const { body: open } = await consoles.mesh.get('anton.analyst', '/api/country-events?country=AL');
+    const reason = 'The warning was taken back.';
+    await consoles.mesh.send('anton.analyst', 'post', `/api/country-events/${String(open.items[0].eventId)}/end`, { reason });
+    await page.reload();
     await page.getByText('No event is on record.').waitFor();
     // Why it ended is read by others, whatever stands there.
     await answerWith(page, 'hostile');

@@ -165,7 +165,8 @@ export async function rarities(mesh: Mesh): Promise<Examples> {
   answered(await mesh.send('mona.monitor', 'post', `/api/returns/${caseRef}/objections`, { grounds }));
   const event = { country: 'IS', flag: 'crisisEvent', value: 'unknown', source: 'Invented institute', from: dayFrom(mesh, -3) };
   const { eventId } = answered(await mesh.send('ana.analyst', 'post', '/api/country-events', event));
-  answered(await mesh.send('ana.analyst', 'post', `/api/country-events/${eventId}/end`, { reason: 'Invented: nothing happened there.' }));
+  for (const analyst of ['ana.analyst', 'anton.analyst'] as const)
+    answered(await mesh.send(analyst, 'post', `/api/country-events/${eventId}/end`, { reason: 'Invented: nothing happened there.' }));
   await failingWebhook(mesh);
   return { proposed: caseRef };
 }

@@ -139,8 +139,10 @@ test(
       outcomes.refused += approved.filter((one) => !one).length;
       if (!approved.includes(true)) aroundMs = Math.min(2 * aroundMs, AROUND_MS.most);
       const reason = 'The race is over, the advisory was invented.';
-      const ended = await mesh.send('ana.analyst', 'post', `/api/country-events/${eventId}/end`, { reason });
-      expect([ended.status, ended.body]).toEqual([200, expect.anything()]);
+      for (const analyst of ['ana.analyst', 'anton.analyst'] as const) {
+        const ended = await mesh.send(analyst, 'post', `/api/country-events/${eventId}/end`, { reason });
+        expect([ended.status, ended.body]).toEqual([200, expect.anything()]);
+      }
       await settled();
     }
     const [departed] = await mesh.rows<{ n: number }>(

@@ -104,7 +104,7 @@ export const AUDITED: Readonly<Record<string, readonly string[]>> = {
   'POST /api/countries/{code}/region-overrides/{overrideId}/confirmation': ['region-override.confirm'],
   'POST /api/countries/{code}/region-overrides/{overrideId}/end': ['region-override.ask-end', 'region-override.end'],
   'POST /api/country-events': ['country-event.record'],
-  'POST /api/country-events/{eventId}/end': ['country-event.end'],
+  'POST /api/country-events/{eventId}/end': ['country-event.ask-end', 'country-event.end'],
   'POST /api/indicator-imports': ['indicator.preview'],
   'POST /api/indicator-imports/{importId}/application': ['indicator.import'],
   // reintegration-partner

@@ -33,6 +33,7 @@ import { connect } from 'amqplib';
 import pg from 'pg';
 import request from 'supertest';
 import { testAuditKeyFile } from '@safeguard/testing';
+import { Probe } from '../../../libs/messaging/test/harness.js';
 import { CountryRiskConfig } from './country-risk.config.js';
 import { CountryRiskModule } from './country-risk.module.js';
 import { reviewsIn } from '../test/running-service.js';
@@ -53,6 +54,7 @@ describe('country-risk', () => {
   let clock: AdjustableClock;
   let db: pg.Client;
   let broker: Awaited<ReturnType<typeof connect>>;
+  let intake: Probe;
   const completed: RiskReviewCompleted[] = [];
   const published: { type: string; body: Record<string, unknown> }[] = [];
 
@@ -86,11 +88,13 @@ describe('country-risk', () => {
       },
       { noAck: true },
     );
+    intake = await Probe.open(vhost.url);
+    await intake.answerFor('intake', { same: false });
     await until(() => Promise.resolve(app.get(RabbitMqClient)));
   });
 
   afterAll(async () => {
-    await broker.close();
+    await Promise.all([broker.close(), intake.close()]);
     await app.close();
     await db.end();
     await Promise.all([issuer.close(), vhost.remove(), database.drop()]);
@@ -98,6 +102,16 @@ describe('country-risk', () => {
 
   const http = () => request(app.getHttpServer());
   const as = async (user: DemoUserName) => ({ authorization: `Bearer ${await issuer.token(user)}`, 'idempotency-key': randomUUID() });
+  const endEvent = async (eventId: string, reason: string): Promise<void> => {
+    for (const user of ['ana.analyst', 'anton.analyst'] as const) {
+      const { body } = await http()
+        .post(`/api/country-events/${eventId}/end`)
+        .set(await as(user))
+        .send({ reason })
+        .expect(200);
+      if (body.stands === false) return;
+    }
+  };
   const window = baselineWindow(TODAY);
 
   function facts(caseRef: string, revision: number, overrides: Partial<FactsOnRecord> = {}, more: Facts = {}): FactsOnRecord {
@@ -337,11 +351,7 @@ describe('country-risk', () => {
     );
     expect(later.safeguards.filter(({ status }) => status === 'open')).toEqual([]);
     // Ending it brings the outcome back to the byte.
-    await http()
-      .post(`/api/country-events/${event.body.eventId}/end`)
-      .set(await as('ana.analyst'))
-      .send({ reason: 'The alert was lifted by its publisher.' })
-      .expect(200);
+    await endEvent(event.body.eventId, 'The alert was lifted by its publisher.');
     const over = await reviewOf(caseRef, ({ version, outcomeDigest }) => version > later.version && outcomeDigest === before.outcomeDigest);
     expect(over.profileVersion).toBeGreaterThan(before.profileVersion);
     const { rows: entries } = await db.query<{ changes: { flags: [object[], object[]] } }>(
@@ -377,11 +387,7 @@ describe('country-risk', () => {
       await enter('regionAffected', 'TN-11'),
       await enter('regionAffected', 'TN-12', 'no'),
     ]) {
-      await http()
-        .post(`/api/country-events/${eventId}/end`)
-        .set(await as('ana.analyst'))
-        .send({ reason: 'The water has gone.' })
-        .expect(200);
+      await endEvent(eventId, 'The water has gone.');
     }
     const assessed = (days: number) =>
       baselineEvidence(TODAY).map((record) => (record.kind === 'EV-01' ? { ...record, validFrom: dayBefore(days) } : record));
@@ -449,11 +455,7 @@ describe('country-risk', () => {
     await send([withdrawn(setsOut!, 'XK')]);
     const stays = 'SELECT FROM reviewed_return WHERE case_ref = $1 AND NOT is_open';
     await until(async () => ((await db.query(stays, [setsOut])).rowCount === 1 ? true : undefined));
-    await http()
-      .post(`/api/country-events/${body.eventId}/end`)
-      .set(await as('ana.analyst'))
-      .send({ reason: 'The war is over.' })
-      .expect(200);
+    await endEvent(body.eventId, 'The war is over.');
     const cleared = (eventId: string) =>
       published.flatMap(({ type, body: of }) =>
         type === 'attention.cleared' && String(of['dedupeKey']).includes(eventId) ? [String(of['dedupeKey'])] : [],

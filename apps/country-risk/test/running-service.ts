@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { messageOf, ReturnSubmitted, RiskReviewStandingQuestion, StandingAnswer } from '@safeguard/contracts';
 import type { Facts, FactsOnRecord, RiskReviewCompleted, RiskReviewsRenewed } from '@safeguard/contracts';
+import type { DemoUserName } from '@safeguard/identity';
 import { EVENTS_EXCHANGE, Outbox, RabbitMqClient } from '@safeguard/messaging';
 import type { NestFastifyApplication } from '@nestjs/platform-fastify';
 import { SYSTEM, Transactions } from '@safeguard/persistence';
@@ -20,6 +21,7 @@ import type { TestDatabase, TestIssuer, TestVhost } from '@safeguard/testing';
 import { connect } from 'amqplib';
 import pg from 'pg';
 import request from 'supertest';
+import { Probe } from '../../../libs/messaging/test/harness.js';
 import { CountryRiskConfig } from '../src/country-risk.config.js';
 import { countryRiskOptions } from '../src/country-risk.service-options.js';
 import { MIGRATIONS } from '../src/migrations/index.js';
@@ -147,12 +149,21 @@ export class RunningService {
     return until(() => Promise.resolve(this.told.find((review) => review.caseRef === caseRef && wanted(review))));
   }
 
-  async enter(path: string, body: object): Promise<request.Response> {
-    const token = await this.issuer.token('ana.analyst');
+  async enter(path: string, body: object, analyst: DemoUserName = 'ana.analyst'): Promise<request.Response> {
+    const token = await this.issuer.token(analyst);
     return request(this.app.getHttpServer())
       .post(path)
       .set({ authorization: `Bearer ${token}`, 'idempotency-key': randomUUID() })
       .send(body);
+  }
+
+  /** By two analysts, of whom intake says that they are two people. */
+  async endEvent(eventId: string, reason: string): Promise<void> {
+    const intake = await Probe.open(this.vhost.url);
+    await intake.answerFor('intake', { same: false });
+    for (const analyst of ['ana.analyst', 'anton.analyst'] as const)
+      expect((await this.enter(`/api/country-events/${eventId}/end`, { reason }, analyst)).status).toBe(200);
+    await intake.close();
   }
 
   async asMonitor(method: 'get' | 'post', path: string): Promise<request.Response> {

@@ -37,6 +37,7 @@ export const DEMO_USERS = {
   'mona.monitor': user('mona.monitor', 'monitor-rapporteur', 'monitor'),
   'milan.monitor': user('milan.monitor', 'monitor-rapporteur', 'monitor'),
   'ana.analyst': user('ana.analyst', 'analysis-unit', 'analyst'),
+  'anton.analyst': user('anton.analyst', 'analysis-unit', 'analyst'),
   'otto.operator': user('otto.operator', 'operations', 'operator'),
   'odile.operator': user('odile.operator', 'operations', 'operator'),
   'ada.auditor': user('ada.auditor', 'monitor-rapporteur', 'auditor'),

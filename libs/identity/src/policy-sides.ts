@@ -134,6 +134,12 @@ export const SEPARATIONS: readonly Separation[] = [
     problem: 'second-analyst',
   },
   {
+    acts: ['country-event.record'],
+    than: ['to end a crisis, an advisory or a suspension of returns, who asked for that'],
+    guard: 'flag_entry_stands_until_two_agree',
+    problem: 'second-analyst',
+  },
+  {
     acts: ['account.invite'],
     than: ['for an invitation that a second operator releases, who sent it'],
     guard: 'invitation_released_by_another',

@@ -18,7 +18,7 @@ function EventCard({ event }: { readonly event: Event }) {
   const regionName = useRegionName();
   const [isEnding, setEnding] = useState(false);
   const end = api.useMutation('post', '/api/country-events/{eventId}/end');
-  const { eventId, country, region, flag, value, source, from, until, endedAt, endReason } = event;
+  const { eventId, country, region, flag, value, source, from, until, endAskedReason, endedAt, endReason } = event;
   const name = `${format.country(country)}${region === null ? '' : ` (${regionName(region)})`}: ${t(`terms:flag.${flag}`)}`;
   return (
     <Paper withBorder p="sm" component="li">
@@ -32,6 +32,11 @@ function EventCard({ event }: { readonly event: Event }) {
           <Text size="sm" c="dimmed" lang="en">
             {source}
           </Text>
+          {endedAt === null && endAskedReason !== null && (
+            <Text size="sm">
+              {t('end.asked')} {endAskedReason}
+            </Text>
+          )}
           {endedAt !== null && (
             <Text size="sm">
               {t('ended', { when: format.day(endedAt) })} {endReason}
@@ -52,6 +57,7 @@ function EventCard({ event }: { readonly event: Event }) {
           pointer="#/reason"
           minLength={10}
           send={(reason) => end.mutateAsync({ params: { path: { eventId } }, body: { reason } })}
+          onDone={() => setEnding(false)}
         />
       )}
     </Paper>

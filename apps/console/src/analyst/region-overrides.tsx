@@ -42,7 +42,7 @@ function Judgement({ code, override }: { readonly code: string; readonly overrid
       {waits && <Text size="sm">{t('override.waits')}</Text>}
       {endAskedReason !== null && (
         <Text size="sm">
-          {t('override.ending')} {endAskedReason}
+          {t('end.asked')} {endAskedReason}
         </Text>
       )}
       {confirm.error !== null && <ProblemNotice error={confirm.error} isWrite />}

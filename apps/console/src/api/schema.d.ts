@@ -3128,7 +3128,7 @@ export interface paths {
                         "application/json": components["schemas"]["CountryEventView"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/already-ended` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/already-ended`, `/problems/second-analyst` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -13903,6 +13903,8 @@ export interface components {
             until: string | null;
             /** Format: date-time */
             recordedAt: string;
+            /** @description Why one analyst wants to end it */
+            endAskedReason: string | null;
             /** Format: date-time */
             endedAt: string | null;
             endReason: string | null;
@@ -13913,6 +13915,8 @@ export interface components {
         };
         CountryEventView: {
             eventId: string;
+            /** @description false: it is ended */
+            stands: boolean;
             affectedReturns: number;
         };
         CountryListItem: {

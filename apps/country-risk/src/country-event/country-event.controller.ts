@@ -30,13 +30,13 @@ export class CountryEventController {
     return this.events.record(caller, event);
   }
 
-  /** Ends it, with the reason. */
+  /** Ends it, with the reason. Any but a no counts until a second analyst has ended it too. */
   @Post('country-events/:eventId/end')
   @HttpCode(200)
   @Allows('country-event.record')
   @Idempotent()
   @ApiOkResponse({ type: CountryEventView })
-  @ApiProblems('not-found', 'already-ended')
+  @ApiProblems('not-found', 'already-ended', 'second-analyst')
   end(
     @CurrentCaller() caller: Caller,
     @Param('eventId', ParseUUIDPipe) eventId: string,

@@ -1,4 +1,5 @@
 import type { Tri } from '@safeguard/contracts';
+import type { Signer } from '@safeguard/messaging';
 import type { Tx } from '@safeguard/persistence';
 
 export interface StoredFlag {
@@ -11,15 +12,17 @@ export interface StoredFlag {
   readonly from: string;
   readonly until: string | null;
   readonly recordedAt: Date;
+  /** Why an analyst wants to end it: it counts until another does. */
+  readonly endAskedReason: string | null;
   readonly endedAt: Date | null;
   readonly endReason: string | null;
 }
 const COLUMNS = `flag_entry_id AS "eventId", country, region, flag, value, source, from_day::text AS "from", until_day::text AS until,
-  recorded_at AS "recordedAt", ended_at AS "endedAt", end_reason AS "endReason"`;
+  recorded_at AS "recordedAt", end_asked_reason AS "endAskedReason", ended_at AS "endedAt", end_reason AS "endReason"`;
 
 export async function insertFlag(
   tx: Tx,
-  flag: Omit<StoredFlag, 'recordedAt' | 'endedAt' | 'endReason'>,
+  flag: Omit<StoredFlag, 'recordedAt' | 'endAskedReason' | 'endedAt' | 'endReason'>,
   by: string,
   at: Date,
 ): Promise<void> {
@@ -31,8 +34,26 @@ export async function insertFlag(
   );
 }
 
-export async function flagById(tx: Tx, eventId: string): Promise<StoredFlag | undefined> {
-  return (await tx.query<StoredFlag[]>(`SELECT ${COLUMNS} FROM flag_entry WHERE flag_entry_id = $1`, [eventId]))[0];
+/** With who asked to end it, which the list does not tell: everybody reads that. */
+export type FlagToEnd = StoredFlag & { readonly endAsker: Signer | null };
+
+export async function flagById(tx: Tx, eventId: string): Promise<FlagToEnd | undefined> {
+  const rows = await tx.query<FlagToEnd[]>(
+    `SELECT ${COLUMNS},
+       CASE WHEN end_asked_by IS NOT NULL THEN jsonb_build_object('userId', end_asked_by, 'person', end_asked_person) END AS "endAsker"
+     FROM flag_entry WHERE flag_entry_id = $1`,
+    [eventId],
+  );
+  return rows[0];
+}
+
+/** Of two who ask at once the earlier stays the first. */
+export async function askForEnd(tx: Tx, eventId: string, reason: string, by: Signer): Promise<void> {
+  await tx.query(
+    `UPDATE flag_entry SET end_asked_by = $2, end_asked_person = $3, end_asked_reason = $4
+     WHERE flag_entry_id = $1 AND end_asked_by IS NULL AND ended_at IS NULL`,
+    [eventId, by.userId, by.person ?? null, reason],
+  );
 }
 
 /** @returns whether it was still open. */

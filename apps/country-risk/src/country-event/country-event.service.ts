@@ -1,15 +1,17 @@
 import { Injectable } from '@nestjs/common';
 import { whyNoRegionOf } from '@safeguard/contracts';
+import type { Caller } from '@safeguard/identity';
+import { OtherEyes } from '@safeguard/messaging';
 import { recordAudit, SYSTEM, Transactions } from '@safeguard/persistence';
-import type { AccessContext } from '@safeguard/persistence';
+import type { AccessContext, Tx } from '@safeguard/persistence';
 import { Clock, FieldProblems, newId, Problem } from '@safeguard/platform';
 import { ProfileChangeService } from '../country/profile-change.service.js';
 import { aged } from '../country/profile.js';
 import { ReviewService } from '../review/review.service.js';
 import { RulebookService } from '../rulebook/rulebook.service.js';
 import type { CountryEventDto, CountryEventView } from './country-event.dto.js';
-import { endFlag, flagById, flagsOf, insertFlag } from './country-event.queries.js';
-import type { StoredFlag } from './country-event.queries.js';
+import { askForEnd, endFlag, flagById, flagsOf, insertFlag } from './country-event.queries.js';
+import type { FlagToEnd, StoredFlag } from './country-event.queries.js';
 import { EventAlerts } from './event-alerts.service.js';
 
 /** What happens between editions: conflict, disaster, advisories, suspensions. */
@@ -21,6 +23,7 @@ export class CountryEventService {
     private readonly profiles: ProfileChangeService,
     private readonly reviews: ReviewService,
     private readonly alerts: EventAlerts,
+    private readonly eyes: OtherEyes,
     private readonly clock: Clock,
   ) {}
 
@@ -55,25 +58,43 @@ export class CountryEventService {
         at,
       );
       if (value !== 'no') await this.alerts.raise(tx, [{ eventId, country, flag }]);
-      return { eventId, affectedReturns };
+      return { eventId, stands: true, affectedReturns };
     });
   }
 
-  /** Ends a flag by an act; it never ends otherwise before its last day. */
-  async end(caller: AccessContext, eventId: string, reason: string): Promise<CountryEventView> {
+  /**
+   * Ends a flag by an act; it never ends otherwise before its last day. To end any but a no frees the returns that it holds: the first
+   * analyst asks for it, the second does it.
+   */
+  async end(caller: Caller, eventId: string, reason: string): Promise<CountryEventView> {
+    const { country, flag, value, endAsker } = await this.transactions.run(caller, (tx) => openFlag(tx, eventId));
+    // Who asked does not change: compared before the act, so that nobody waits for the answer under a lock.
+    if (endAsker !== null && !(await this.eyes.areTwo(endAsker, caller)))
+      throw new Problem('second-analyst', 409, 'A second, different analyst has to end it too.');
+    const stands = value !== 'no' && endAsker === null;
     return this.transactions.answer(caller, async (tx) => {
       const at = this.clock.now();
-      const event = await flagById(tx, eventId);
-      if (event === undefined) throw new Problem('not-found', 404, 'There is no such event.');
-      await this.profiles.change(tx, [event.country], { cause: 'event', by: caller }, async () => {
-        if (!(await endFlag(tx, eventId, reason, caller.userId, at)))
-          throw new Problem('already-ended', 409, 'This event was ended already.');
-      });
-      await recordAudit(tx, { action: 'country-event.end', caller, subject: event.country, detail: { eventId, flag: event.flag } }, at);
-      await this.alerts.clearEnded(tx);
-      return { eventId, affectedReturns: await this.reviews.countOpen(tx, [event.country]) };
+      if (stands) await askForEnd(tx, eventId, reason, caller);
+      else {
+        await this.profiles.change(tx, [country], { cause: 'event', by: caller }, async () => {
+          if (!(await endFlag(tx, eventId, reason, caller.userId, at))) throw alreadyEnded();
+        });
+        await this.alerts.clearEnded(tx);
+      }
+      const action = stands ? 'country-event.ask-end' : 'country-event.end';
+      await recordAudit(tx, { action, caller, subject: country, detail: { eventId, flag } }, at);
+      return { eventId, stands, affectedReturns: await this.reviews.countOpen(tx, [country]) };
     });
   }
+}
+
+const alreadyEnded = (): Problem => new Problem('already-ended', 409, 'This event was ended already.');
+
+async function openFlag(tx: Tx, eventId: string): Promise<FlagToEnd> {
+  const event = await flagById(tx, eventId);
+  if (event === undefined) throw new Problem('not-found', 404, 'There is no such event.');
+  if (event.endedAt !== null) throw alreadyEnded();
+  return event;
 }
 
 /** 422 for a region that no return to this country leads to: what is said of it would touch nobody. */

@@ -14,7 +14,8 @@ export async function openReports(tx: Tx, source: string, events: readonly Repor
 
 export async function endReports(tx: Tx, eventIds: readonly string[], reason: string, by: string, at: Date): Promise<void> {
   await tx.query(
-    `UPDATE flag_entry SET ended_at = $2, ended_by = $3, end_reason = $4 WHERE flag_entry_id = ANY($1::uuid[]) AND ended_at IS NULL`,
+    `UPDATE flag_entry SET ended_at = $2, ended_by = $3, end_reason = $4, end_reported = true
+     WHERE flag_entry_id = ANY($1::uuid[]) AND ended_at IS NULL`,
     [eventIds, at, by, reason],
   );
 }

@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import type { NestFastifyApplication } from '@nestjs/platform-fastify';
 import { Clock, createService, loadConfig } from '@safeguard/platform';
+import type { DemoUserName } from '@safeguard/identity';
 import { declareTopology } from '@safeguard/messaging';
 import { SYSTEM, Transactions } from '@safeguard/persistence';
 import { AdjustableClock, testAuditKeyFile, testDatabase, testIssuer, testVhost, until } from '@safeguard/testing';
@@ -178,7 +179,7 @@ describe('over HTTP', () => {
     await Promise.all([probe.close(), issuer.close(), vhost.remove(), database.drop()]);
   });
 
-  const second = { sub: 'other.analyst', organisation: 'analysis-unit', roles: ['analyst'] };
+  const second = 'anton.analyst';
   const as = async (user: Parameters<TestIssuer['token']>[0]) => ({
     authorization: `Bearer ${await issuer.token(user)}`,
     'idempotency-key': randomUUID(),
@@ -282,6 +283,37 @@ describe('over HTTP', () => {
     // What lowers makes a region more dangerous when it ends: one analyst is enough.
     expect((await post(confirmation.replace('confirmation', 'end'), { reason })).body).toMatchObject({ stands: false });
     expect(await levelOf('?region=MX-YUC')).toBe('extreme');
+  });
+
+  test('a crisis counts until two analysts have ended it, also in the database; a no is ended by one', async () => {
+    const events = async (path: string, body: object, user: DemoUserName = 'ana.analyst') =>
+      (
+        await request(app.getHttpServer())
+          .post(`/api/country-events${path}`)
+          .set(await as(user))
+          .send(body)
+      ).body;
+    const get = async (path: string) =>
+      (
+        await request(app.getHttpServer())
+          .get(path)
+          .set(await as(second))
+      ).body;
+    const crisis = async () => (await get('/api/countries/PE')).flagValues.crisisEvent;
+    const said = { country: 'PE', flag: 'crisisEvent', source: 'invented', from: '2026-01-30' };
+    const end = `/${String((await events('', { ...said, value: 'yes' })).eventId)}/end`;
+    const reason = 'The fighting has ended.';
+    const first = await events(end, { reason });
+    expect([await crisis(), first.stands]).toEqual(['yes', true]);
+    expect((await events(end, { reason })).type).toBe('/problems/second-analyst');
+    expect((await get('/api/country-events?country=PE')).items).toMatchObject([{ endAskedReason: reason, endedAt: null }]);
+    const alone = `UPDATE flag_entry SET ended_at = now(), ended_by = end_asked_by, end_reason = 'x' WHERE country = 'PE'`;
+    await expect(app.get(Transactions).run(SYSTEM, (tx) => tx.query(alone))).rejects.toThrow(/flag_entry_stands_until_two_agree/);
+    await probe.answerFor('intake', { same: false });
+    expect(await events(end, { reason }, second)).toMatchObject({ stands: false });
+    expect(await crisis()).not.toBe('yes');
+    const calm = await events('', { ...said, value: 'no' });
+    expect(await events(`/${String(calm.eventId)}/end`, { reason })).toMatchObject({ stands: false });
   });
 
   test('a warning of a region is shown until a later note on that region answers it, however old it is', async () => {

@@ -19,6 +19,7 @@ import { NewestEvent1769300002000 } from './1769300002000-newest-event.js';
 import { HandedOver1769900000100 } from './1769900000100-handed-over.js';
 import { NewestFeed1770000000100 } from './1770000000100-newest-feed.js';
 import { NotesTakenBack1770300000100 } from './1770300000100-notes-taken-back.js';
+import { EventsUntilTwoAgree1778100000100 } from './1778100000100-events-until-two-agree.js';
 
 export const MIGRATIONS: MigrationClass[] = [
   CountryRisk1764000000001,
@@ -45,4 +46,5 @@ export const MIGRATIONS: MigrationClass[] = [
   HandedOver1769900000100,
   NewestFeed1770000000100,
   NotesTakenBack1770300000100,
+  EventsUntilTwoAgree1778100000100,
 ];

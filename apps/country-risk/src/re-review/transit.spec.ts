@@ -54,9 +54,7 @@ test('a crisis entered by mistake and taken back the same day gives the assessme
   const [first] = await service.submit([passing]);
   const { eventId } = (await crisis('TR')).body as { eventId: string };
   await service.reviewOf(passing.caseRef, ({ version }) => version === 2);
-  expect((await service.enter(`/api/country-events/${eventId}/end`, { reason: 'Entered for the wrong country.' })).status).toBeLessThan(
-    300,
-  );
+  await service.endEvent(eventId, 'Entered for the wrong country.');
   const again = await service.reviewOf(passing.caseRef, ({ version }) => version === 3);
   expect(again.outcomeDigest).toBe(first!.outcomeDigest);
   expect(await service.ask(first!)).toEqual({ stands: true, reasons: [] });
