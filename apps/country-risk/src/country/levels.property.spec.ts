@@ -305,6 +305,17 @@ describe('flags of a profile', () => {
     });
     expect(flags([flood, spared, war, { ...spared, from: '2026-02-27' }]).flags['regionAffected']).toBe('no');
   });
+  test('that the country was spared says nothing of a crisis that was entered for a region of it', () => {
+    const flood = entry({ region: 'GE-TB' });
+    const spared = entry({ flag: 'regionAffected', value: 'no' });
+    const touched = (region: string | null, ...more: FlagEntry[]) =>
+      flags([entry({}), flood, spared, ...more], '2026-03-01', region).flags['regionAffected'];
+    expect([touched('GE-TB'), touched(null), touched('GE-AJ')]).toEqual(['unknown', 'unknown', 'no']);
+    expect(touched('GE-TB', { ...spared, region: 'GE-TB' })).toBe('no');
+    expect(flags([{ ...flood, until: '2026-02-10' }, spared]).crisisSince).toBe('2026-02-01');
+    const before: ProfileSnapshot = { country: 'GE', version: 1, indicators: WATCHED, flags: [flood, spared], notes: [] };
+    expect(readProfile(before, { ...rules, sparesNarrowly: false }, '2026-03-01', 'GE-TB').flags['regionAffected']).toBe('no');
+  });
   test('nor of one that had begun by then and was reported later', () => {
     const flood = entry({ from: '2026-02-01', recordedAt: '2026-02-02T08:00:00.000Z' });
     const spared = entry({

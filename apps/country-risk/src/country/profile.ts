@@ -147,13 +147,18 @@ function readFlags(entries: readonly FlagEntry[], rules: DestinationRules, indic
   const flags = Object.fromEntries(rules.flags.map((rule) => [rule.code, readFlag(of(rule.code), isWatched(rule) ? 'no' : 'unknown')]));
   // Domain reference 6: while nobody said whether an event touches the region, that is unknown; without an event it does not.
   const crises = of('crisisEvent').filter(({ value }) => value !== 'no');
-  const answers = of('regionAffected').filter((one) => one.value !== 'no' || crises.every((crisis) => speaksOf(one, crisis)));
+  const answers = of('regionAffected').filter((one) => one.value !== 'no' || crises.every((crisis) => speaksOf(one, crisis, rules)));
   flags['regionAffected'] = flags['crisisEvent'] === 'no' ? 'no' : readFlag(answers, 'unknown');
   return flagsTogether(flags, rules);
 }
 
-/** Who spared a region before a crisis began, or before anybody had entered it, did not speak of it. Feeds report days late. */
-function speaksOf(spared: FlagEntry, crisis: FlagEntry): boolean {
+/**
+ * Who spared a region before a crisis began, or before anybody had entered it, did not speak of it. Feeds report days late. Nor
+ * did who spared the country, or a wider region, of a crisis that was entered for a place in it.
+ */
+function speaksOf(spared: FlagEntry, crisis: FlagEntry, rules: DestinationRules): boolean {
+  const isWider = crisis.region !== null && (spared.region === null || regionContains(crisis.region, spared.region) !== 'yes');
+  if (isWider && rules.sparesNarrowly === true) return false;
   return crisis.from <= spared.from && (crisis.recordedAt ?? '') <= (spared.recordedAt ?? '');
 }
 
@@ -197,7 +202,7 @@ function isLastWordAgainst({ notes, warnings = [] }: Pick<DestinationReading, 'n
  * EV-01 falls with a later crisis that touches the region, and does not rise again when the crisis is over (domain reference 4.2). One that
  * was over before anybody said what it touched counts as having touched it: while it lasts, SG-11 waits for that answer.
  */
-function crisisSince(said: readonly FlagEntry[], today: string): string | null {
+function crisisSince(said: readonly FlagEntry[], rules: DestinationRules, today: string): string | null {
   const begun = (code: string, wanted: Tri): FlagEntry[] =>
     said.filter(({ flag, value, from }) => flag === code && value === wanted && from <= today);
   const touched = begun('regionAffected', 'yes');
@@ -206,7 +211,7 @@ function crisisSince(said: readonly FlagEntry[], today: string): string | null {
   const crises = begun('crisisEvent', 'yes').filter((crisis) => {
     if (touched.some((one) => within(one.from, crisis) && within(crisis.from, one))) return true;
     const { until } = crisis;
-    return until !== null && until < today && !spared.some((one) => speaksOf(one, crisis) && within(until, one));
+    return until !== null && until < today && !spared.some((one) => speaksOf(one, crisis, rules) && within(until, one));
   });
   return latest(crises.map(({ from }) => from));
 }
@@ -275,7 +280,7 @@ export function readProfile(snapshot: ProfileSnapshot, rules: DestinationRules, 
     flags,
     ...noted,
     changesOn: turns.sort()[0] ?? null,
-    crisisSince: crisisSince(said, today),
+    crisisSince: crisisSince(said, rules, today),
     ...inForceSince(entries, rules),
     ...worseSince(snapshot, region, turned, readOn),
   };
