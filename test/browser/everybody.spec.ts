@@ -478,7 +478,7 @@ describe('everybody around an officer, in the console', () => {
     await page.getByLabel('Who says so?').fill('An invented warning for this test');
     await page.getByLabel('From').fill(new Date().toISOString().slice(0, 10));
     await page.getByRole('button', { name: 'Enter an event' }).click();
-    await page.getByText(/^On record. Open returns judged anew: [1-9]/).waitFor();
+    await page.getByText(/^On record. Open returns judged anew: ≤\s[1-9]/).waitFor();
     await page.getByRole('button', { name: 'End it: Albania' }).click();
     await page.getByLabel('Why is it over?').fill('The warning was taken back.');
     await page.getByRole('button', { name: 'End it' }).click();
@@ -514,8 +514,8 @@ describe('everybody around an officer, in the console', () => {
     await reads(TABLE);
     await page.getByRole('heading', { name: /^Values that change: 1/ }).waitFor();
     await page
-      .getByRole('region', { name: /^Open returns it would touch: [1-9]/ })
-      .getByText(/^Georgia: [1-9]/)
+      .getByRole('region', { name: /^Open returns it would touch: ≤\s[1-9]/ })
+      .getByText(/^Georgia: ≤\s[1-9]/)
       .waitFor();
     expect(await barriers(page)).toEqual([]);
     await page.getByRole('button', { name: 'Apply all of it' }).click();
@@ -531,7 +531,7 @@ describe('everybody around an officer, in the console', () => {
     await page.getByRole('region', { name: 'The law behind it' }).getByRole('listitem').first().waitFor();
     await page.getByLabel('Effect').selectOption('advisory');
     await page.getByRole('button', { name: 'See what it would do' }).click();
-    await page.getByText(/^Open returns: [1-9]/).waitFor();
+    await page.getByText(/^Open returns: ≤\s[1-9]/).waitFor();
     await show(page, '/rulebook/try');
     await page.getByLabel('Country').selectOption('AL');
     await page.getByRole('button', { name: 'See how it is judged' }).click();

@@ -308,7 +308,7 @@ describe('country-risk', () => {
       .set(await as('ana.analyst'))
       .send({ country: 'AM', flag: 'crisisEvent', value: 'yes', source: 'GDACS Red, demonstration', from: TODAY })
       .expect(201);
-    expect(event.body.affectedReturns).toBe(1);
+    expect(event.body.affectedReturns).toBe(5); // one, as an analyst is told it
     const first = await ask(caseRef, 1, before.reviewId);
     expect(first.stands).toBe(false);
     const again = await reviewOf(caseRef, ({ version }) => version === 2);

@@ -31,7 +31,7 @@ export * from './problem/problem-of.js';
 export * from './problem/validation.js';
 export * from './room-for.js';
 export * from './seal.js';
-export { isSmall, partsOf, shareOf } from './small-cells.js';
+export { isSmall, partsOf, roundedUp, shareOf } from './small-cells.js';
 export type { Share } from './small-cells.js';
 export * from './service.js';
 export * from './service.config.js';

@@ -12,6 +12,9 @@ export interface Share {
 
 export const isSmall = (count: number): boolean => count > 0 && count < SMALLEST;
 
+/** For who may ask again and again: a small cell that is merely hidden follows from two answers, and from a total. */
+export const roundedUp = (count: number): number => Math.ceil(count / SMALLEST) * SMALLEST;
+
 /**
  * A part of a whole without small cells: neither the part nor what remains may be read, or computed from the two. No sums over
  * several places or periods are published, so nothing follows from totals either.

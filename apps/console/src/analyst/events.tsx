@@ -77,7 +77,7 @@ export function Screen() {
       <Text>{t('events.explained')}</Text>
       {touched !== undefined && (
         <Alert color="green" role="status">
-          {t('entered', { count: format.number(touched) })}
+          {t('entered', { count: format.atMost(touched) })}
         </Alert>
       )}
       {isEntering && (

@@ -20,14 +20,14 @@ function Touched({ found: { affectedReturns, affectedCountries } }: { readonly f
   return (
     <section aria-labelledby="touched">
       <Title order={2} id="touched" mb="xs">
-        {t('import.touched', { count: format.number(affectedReturns) })}
+        {t('import.touched', { count: format.atMost(affectedReturns) })}
       </Title>
       <List>
         {affectedCountries
           .filter(({ returns }) => returns > 0)
           .map(({ country, returns }) => (
             <List.Item key={country}>
-              {format.country(country)}: {format.number(returns)}
+              {format.country(country)}: {format.atMost(returns)}
             </List.Item>
           ))}
       </List>

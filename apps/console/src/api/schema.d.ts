@@ -13917,6 +13917,7 @@ export interface components {
             eventId: string;
             /** @description false: it is ended */
             stands: boolean;
+            /** @description Open returns to the country, rounded up to fives */
             affectedReturns: number;
         };
         CountryListItem: {
@@ -14769,7 +14770,7 @@ export interface components {
             safeguards: components["schemas"]["SafeguardImpactView"][];
             /**
              * @example {
-             *       "standard → high": 3
+             *       "standard → high": 5
              *     }
              */
             levels: {
@@ -14846,9 +14847,9 @@ export interface components {
             events: number;
             /** @description Values that differ from those in use */
             changes: number;
-            /** @description Open returns to countries whose profile would change */
+            /** @description Open returns to countries whose profile would change, at most */
             affectedReturns: number;
-            /** @description Of them how many to each country */
+            /** @description Of them how many to each country, rounded up to fives */
             affectedCountries: components["schemas"]["AffectedCountryView"][];
             /** @description The first 1000 changes of values */
             differences: components["schemas"]["ValueDifferenceView"][];

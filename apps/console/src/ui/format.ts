@@ -34,6 +34,7 @@ export function formatsOf(language: string) {
   // Beside a Latin name, the parts of a date would otherwise change their places in a text that runs from the right.
   const apart = (date: string): string => (directionOf(language) === 'rtl' ? isolated(date) : date);
   const dayOf = (value: string) => new Date(`${value.slice(0, 10)}T00:00:00Z`);
+  const number = (value: number) => once('number', () => new Intl.NumberFormat(language)).format(value);
   return {
     day: (value: string) => apart(dates('day', { dateStyle: 'medium', timeZone: 'UTC' }).format(dayOf(value))),
     /** From one day to another, without saying twice what both have in common. */
@@ -58,7 +59,9 @@ export function formatsOf(language: string) {
     /** `3 months`, `1 day`: in words, as the language counts them. */
     span: (count: number, unit: 'month' | 'day') =>
       once(`span of ${unit}s`, () => new Intl.NumberFormat(language, { style: 'unit', unit, unitDisplay: 'long' })).format(count),
-    number: (value: number) => once('number', () => new Intl.NumberFormat(language)).format(value),
+    number,
+    /** A count that was rounded up. */
+    atMost: (value: number) => (value === 0 ? number(value) : `≤\u00a0${number(value)}`),
     country: (code: string) =>
       once(code, () => once('country', () => new Intl.DisplayNames(language, { type: 'region' })).of(code) ?? code),
   };

@@ -28,7 +28,7 @@ export class CountryEventQuery {
 export class CountryEventView {
   @ApiProperty() eventId!: string;
   @ApiProperty({ description: 'false: it is ended' }) stands!: boolean;
-  @ApiProperty() affectedReturns!: number;
+  @ApiProperty({ description: 'Open returns to the country, rounded up to fives' }) affectedReturns!: number;
 }
 class CountryEventEntryView {
   @ApiProperty() eventId!: string;

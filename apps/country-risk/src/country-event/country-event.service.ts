@@ -51,7 +51,7 @@ export class CountryEventService {
       await this.profiles.change(tx, [country], { cause: 'event', by: caller }, () =>
         insertFlag(tx, { eventId, country, region, flag, value, source, from, until }, caller.userId, at),
       );
-      const affectedReturns = await this.reviews.countOpen(tx, [country]);
+      const affectedReturns = await this.reviews.countOpen(tx, country);
       await recordAudit(
         tx,
         { action: 'country-event.record', caller, subject: country, detail: { eventId, region, flag, value, from, until } },
@@ -83,7 +83,7 @@ export class CountryEventService {
       }
       const action = stands ? 'country-event.ask-end' : 'country-event.end';
       await recordAudit(tx, { action, caller, subject: country, detail: { eventId, flag } }, at);
-      return { eventId, stands, affectedReturns: await this.reviews.countOpen(tx, [country]) };
+      return { eventId, stands, affectedReturns: await this.reviews.countOpen(tx, country) };
     });
   }
 }

@@ -28,12 +28,12 @@ class SafeguardImpactView implements SafeguardImpact {
   @ApiProperty({ description: 'Returns for which it stood and would not' }) lost!: number;
   @ApiProperty({ description: 'Returns for which it stands with another effect, standing or need of services' }) changed!: number;
 }
-/** What a changed rule does to one portion of the open returns: counts that add up over the portions, and no case. */
+/** What a changed rule does to one portion of the open returns: counts, rounded up to fives, that add up over the portions, and no case. */
 export class ImpactView implements ImpactPortion {
   @ApiProperty({ description: 'Open returns looked at' }) open!: number;
   @ApiProperty({ description: 'Of them those that come out otherwise' }) affected!: number;
   @ApiProperty({ type: [SafeguardImpactView] }) safeguards!: readonly SafeguardImpactView[];
-  @ApiProperty({ type: Object, additionalProperties: { type: 'number' }, example: { 'standard → high': 3 } })
+  @ApiProperty({ type: Object, additionalProperties: { type: 'number' }, example: { 'standard → high': 5 } })
   levels!: Readonly<Record<string, number>>;
   @ApiProperty({ type: String, nullable: true, description: 'Where the next portion begins; null: that was all' }) next!: string | null;
 }

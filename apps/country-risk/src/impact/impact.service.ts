@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { recordAudit, SYSTEM, Transactions } from '@safeguard/persistence';
 import type { AccessContext, Tx } from '@safeguard/persistence';
-import { Clock, dayOf, FieldProblems, Problem } from '@safeguard/platform';
+import { Clock, dayOf, FieldProblems, Problem, roundedUp } from '@safeguard/platform';
 import { mostAlternatives, RuleError } from '@safeguard/rules';
 import { LRUCache } from 'lru-cache';
 import { ProfileService } from '../country/profile.service.js';
@@ -71,8 +71,7 @@ export class ImpactService {
     const entry = { action: 'rulebook.impact', caller, subject: code, detail: { ...said, rulebookDigest: inForce.digest } };
     await this.transactions.run(caller, (tx) => recordAudit(tx, entry, this.clock.now()));
     const next = (await this.count(compared, counts, last, size))?.reviewId ?? null;
-    const { open, affected, safeguards, levels } = counts.total();
-    return { open, affected, safeguards, levels, next };
+    return { ...inFives(counts.total()), next };
   }
 
   /** Counts the page of returns after `last`; gives its end, or null when nothing follows. */
@@ -92,6 +91,21 @@ export class ImpactService {
       return work(tx);
     });
   }
+}
+
+/** A rule can be made to fit one person: that it touches "1" would tell a fact of hers. */
+function inFives({ open, affected, safeguards, levels }: Omit<ImpactPortion, 'next'>): Omit<ImpactPortion, 'next'> {
+  return {
+    open: roundedUp(open),
+    affected: roundedUp(affected),
+    safeguards: safeguards.map(({ code, gained, lost, changed }) => ({
+      code,
+      gained: roundedUp(gained),
+      lost: roundedUp(lost),
+      changed: roundedUp(changed),
+    })),
+    levels: Object.fromEntries(Object.entries(levels).map(([turn, count]) => [turn, roundedUp(count)])),
+  };
 }
 
 /** A rule that does not check is told by the field that holds it. */

@@ -196,7 +196,15 @@ describe('impact', () => {
     const first = await impact.ofChange(SYSTEM, change, null, 40);
     expect(refs).not.toContain(first.next);
     const rest = await impact.ofChange(SYSTEM, change, first.next, 40);
-    expect([first.open, rest.open, first.affected + rest.affected, rest.next]).toEqual([40, 20, 20, null]);
+    expect([first.open, rest.open, rest.next]).toEqual([40, 20, null]);
+    expect([20, 25]).toContain(first.affected + rest.affected); // each is rounded up
+  });
+
+  test('no count that an analyst is told is of fewer than five, and two portions that differ by one case read alike', async () => {
+    const change = { code: 'SG-14', applies: 'true' } as const;
+    const [one, two] = [await impact.ofChange(SYSTEM, change, null, 3), await impact.ofChange(SYSTEM, change, null, 4)];
+    expect([one.open, two.open, one.affected, two.affected]).toEqual([5, 5, 5, 5]);
+    expect(one.safeguards.flatMap(({ gained, lost, changed }) => [gained, lost, changed]).filter((count) => count % 5 !== 0)).toEqual([]);
   });
 
   test('the rulebook in force changes nothing', async () => {

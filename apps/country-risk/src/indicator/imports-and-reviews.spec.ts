@@ -13,12 +13,12 @@ describe('imports and the returns they touch', () => {
 
   const apply = (importId: string) => service.enter(`/api/indicator-imports/${importId}/application`, {});
 
-  test('a file and a feed count the open returns they touch, by country; applied, those are reviewed again and no others', async () => {
+  test('a file and a feed count the open returns they touch, by country and in fives; applied, those are reviewed again and no others', async () => {
     const [georgia, albania] = [onRecord(), onRecord({ destinationCountry: 'AL', destinationRegion: 'AL-11' })];
     await service.submit([georgia, albania]);
     const row = 'GE,,ucdp-deaths,5000,invented,invented,2025,2025-12-31,none: invented,invented\n';
     const file = await service.sendFile('source=analyst-table', TABLE + row, 'text/csv');
-    expect(file.body).toMatchObject({ affectedReturns: 1, affectedCountries: [{ country: 'GE', returns: 1 }] });
+    expect(file.body).toMatchObject({ affectedReturns: 5, affectedCountries: [{ country: 'GE', returns: 5 }] });
     expect(JSON.stringify(file.body)).not.toContain(georgia.caseRef);
     expect((await apply(String(file.body.importId))).body).toMatchObject({ changedCountries: ['GE'] });
     const worse = await service.reviewOf(georgia.caseRef, ({ version }) => version > 1);
@@ -51,7 +51,7 @@ describe('imports and the returns they touch', () => {
       feed('Albania, Chile, Peru, Fiji, Japan, India, Kenya, Italy, Spain, Mexico', 'Red'),
       'application/rss+xml',
     );
-    expect(crisis.body).toMatchObject({ affectedReturns: 1, affectedCountries: [{ country: 'AL', returns: 1 }] });
+    expect(crisis.body).toMatchObject({ affectedReturns: 5, affectedCountries: [{ country: 'AL', returns: 5 }] });
     // Who looks up a feed of the world has looked for every country: where it is silent, that is a no from now on.
     const { changedCountries } = (await apply(String(crisis.body.importId))).body as { changedCountries: string[] };
     expect(changedCountries).toEqual(expect.arrayContaining(['AL', 'GE', 'FR']));

@@ -86,8 +86,9 @@ export class ImportView extends ImportSummaryView {
   @ApiProperty() values!: number;
   @ApiProperty({ description: 'Events and advisories the file reports, ended ones included' }) events!: number;
   @ApiProperty({ description: 'Values that differ from those in use' }) changes!: number;
-  @ApiProperty({ description: 'Open returns to countries whose profile would change' }) affectedReturns!: number;
-  @ApiProperty({ type: [AffectedCountryView], description: 'Of them how many to each country' }) affectedCountries!: AffectedCountryView[];
+  @ApiProperty({ description: 'Open returns to countries whose profile would change, at most' }) affectedReturns!: number;
+  @ApiProperty({ type: [AffectedCountryView], description: 'Of them how many to each country, rounded up to fives' })
+  affectedCountries!: AffectedCountryView[];
   @ApiProperty({ type: [ValueDifferenceView], description: `The first ${String(MOST_SHOWN)} changes of values` })
   differences!: ValueDifferenceView[];
   @ApiProperty({ type: [EventDifferenceView], description: `The first ${String(MOST_SHOWN)} events that begin, change or end` })

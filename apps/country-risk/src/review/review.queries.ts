@@ -232,7 +232,7 @@ export async function reopenForReview(tx: Tx, caseRef: string, today: string): P
   );
 }
 
-export async function countOpenReturns(tx: Tx, countries: readonly string[]): Promise<number> {
-  const rows = await tx.query<{ returns: number }[]>('SELECT returns FROM open_returns_to($1)', [countries]);
-  return rows.reduce((sum, { returns }) => sum + returns, 0);
+export async function countOpenReturns(tx: Tx, country: string): Promise<number> {
+  const rows = await tx.query<{ returns: number }[]>('SELECT returns FROM open_returns_to($1)', [[country]]);
+  return rows[0]?.returns ?? 0;
 }

@@ -2,7 +2,7 @@ import { Injectable } from '@nestjs/common';
 import type { FactsOnRecord, ReturnClosed, ReturnDeparted, ReturnReopened, ReturnWithdrawn } from '@safeguard/contracts';
 import { Outbox } from '@safeguard/messaging';
 import type { Tx } from '@safeguard/persistence';
-import { Clock, dayOf, newId } from '@safeguard/platform';
+import { Clock, dayOf, newId, roundedUp } from '@safeguard/platform';
 import { AuthorityStates } from '../overlay/authority-states.service.js';
 import { JudgementService } from './judgement.service.js';
 import { completed, makeReview } from './made-review.js';
@@ -93,8 +93,8 @@ export class ReviewService {
     await followCases(tx, [...newest.values()], dayOf(this.clock.now()));
   }
 
-  /** Open returns to any of these destinations. */
-  async countOpen(tx: Tx, countries: readonly string[]): Promise<number> {
-    return countries.length === 0 ? 0 : countOpenReturns(tx, countries);
+  /** Open returns to a destination, in fives: an analyst sees no cases. */
+  async countOpen(tx: Tx, country: string): Promise<number> {
+    return roundedUp(await countOpenReturns(tx, country));
   }
 }

@@ -30,15 +30,15 @@ function Found({ sum: { open, affected, safeguards, levels } }: { readonly sum: 
   const titleOf = useTitles();
   return (
     <Stack gap="xs" role="status">
-      <Text fw={600}>{t('impact.found', { open: format.number(open), affected: format.number(affected) })}</Text>
+      <Text fw={600}>{t('impact.found', { open: format.atMost(open), affected: format.atMost(affected) })}</Text>
       {safeguards.length > 0 && (
         <WideTable label={t('impact')} head={[t('safeguard'), t('impact.gained'), t('impact.lost'), t('impact.changed')]}>
           {safeguards.map(({ code, gained, lost, changed }) => (
             <Table.Tr key={code}>
               <Table.Th scope="row">{titleOf(code)}</Table.Th>
-              <Table.Td>{format.number(gained)}</Table.Td>
-              <Table.Td>{format.number(lost)}</Table.Td>
-              <Table.Td>{format.number(changed)}</Table.Td>
+              <Table.Td>{format.atMost(gained)}</Table.Td>
+              <Table.Td>{format.atMost(lost)}</Table.Td>
+              <Table.Td>{format.atMost(changed)}</Table.Td>
             </Table.Tr>
           ))}
         </WideTable>
@@ -47,7 +47,7 @@ function Found({ sum: { open, affected, safeguards, levels } }: { readonly sum: 
         const [before = '', after = ''] = turn.split(' → ').map((level) => t(`terms:level.${level as 'high'}`));
         return (
           <Text key={turn} size="sm">
-            {arrow(before, after)}: {format.number(count)}
+            {arrow(before, after)}: {format.atMost(count)}
           </Text>
         );
       })}
