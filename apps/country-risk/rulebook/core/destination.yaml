@@ -268,7 +268,7 @@ level:
   - { level: low, otherwise: true }
 # A region note says nothing of a non-return advisory that was entered after it, nor of a smaller place that an analyst has warned of.
 notesSpeakNarrowly: true
-# That a place is not affected says nothing of a crisis that was entered for a smaller place in it.
+# That a place is not affected says nothing of a crisis that was entered for a smaller place in it, nor of those that nobody looks for.
 sparesNarrowly: true
 # Where nothing is said of a flag it is no while all of `watchedBy` are current, and unknown otherwise. An entered no is a look of its
 # day, and lasts as long as one (`noLastsMonths`).

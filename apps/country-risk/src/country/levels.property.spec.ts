@@ -305,17 +305,6 @@ describe('flags of a profile', () => {
     });
     expect(flags([flood, spared, war, { ...spared, from: '2026-02-27' }]).flags['regionAffected']).toBe('no');
   });
-  test('that the country was spared says nothing of a crisis that was entered for a region of it', () => {
-    const flood = entry({ region: 'GE-TB' });
-    const spared = entry({ flag: 'regionAffected', value: 'no' });
-    const touched = (region: string | null, ...more: FlagEntry[]) =>
-      flags([entry({}), flood, spared, ...more], '2026-03-01', region).flags['regionAffected'];
-    expect([touched('GE-TB'), touched(null), touched('GE-AJ')]).toEqual(['unknown', 'unknown', 'no']);
-    expect(touched('GE-TB', { ...spared, region: 'GE-TB' })).toBe('no');
-    expect(flags([{ ...flood, until: '2026-02-10' }, spared]).crisisSince).toBe('2026-02-01');
-    const before: ProfileSnapshot = { country: 'GE', version: 1, indicators: WATCHED, flags: [flood, spared], notes: [] };
-    expect(readProfile(before, { ...rules, sparesNarrowly: false }, '2026-03-01', 'GE-TB').flags['regionAffected']).toBe('no');
-  });
   test('nor of one that had begun by then and was reported later', () => {
     const flood = entry({ from: '2026-02-01', recordedAt: '2026-02-02T08:00:00.000Z' });
     const spared = entry({
@@ -329,6 +318,24 @@ describe('flags of a profile', () => {
     const touched = (...entries: FlagEntry[]) => flags([flood, spared, ...entries]).flags['regionAffected'];
     expect([touched(), touched(war), touched(war, { ...spared, recordedAt: '2026-02-12T09:00:00.000Z' })]).toEqual(['no', 'unknown', 'no']);
     expect(flags([spared, { ...war, until: '2026-02-20' }]).crisisSince).toBe('2026-02-08');
+  });
+  test('that the country was spared says nothing of a crisis that was entered for a region of it', () => {
+    const flood = entry({ region: 'GE-TB' });
+    const spared = entry({ flag: 'regionAffected', value: 'no' });
+    const touched = (region: string | null, ...more: FlagEntry[]) =>
+      flags([entry({}), flood, spared, ...more], '2026-03-01', region).flags['regionAffected'];
+    expect([touched('GE-TB'), touched(null), touched('GE-AJ')]).toEqual(['unknown', 'unknown', 'no']);
+    expect(touched('GE-TB', { ...spared, region: 'GE-TB' })).toBe('no');
+    expect(flags([{ ...flood, until: '2026-02-10' }, spared]).crisisSince).toBe('2026-02-01');
+    const before: ProfileSnapshot = { country: 'GE', version: 1, indicators: WATCHED, flags: [flood, spared], notes: [] };
+    expect(readProfile(before, { ...rules, sparesNarrowly: false }, '2026-03-01', 'GE-TB').flags['regionAffected']).toBe('no');
+  });
+  test('who spared a region said nothing of crises that nobody looks for: a flood elsewhere does not make an unwatched place safer', () => {
+    const spared = [entry({}), entry({ flag: 'regionAffected', region: 'GE-TB', value: 'no' })];
+    const touched = (entries: FlagEntry[]) =>
+      flags(entries, '2026-03-01', 'GE-TB', [fresh, lookedUp('disasters-looked-up')]).flags['regionAffected'];
+    expect([touched([]), touched(spared), touched([...spared, entry({ value: 'no' })])]).toEqual(['unknown', 'unknown', 'no']);
+    expect(touched([entry({}), entry({ flag: 'regionAffected' })])).toBe('yes');
   });
   test('what is said of a region holds for all that lies in it; of what may lie in it only bad news does', () => {
     const said = (region: string, value: FlagEntry['value'], of: string | null): string | undefined =>

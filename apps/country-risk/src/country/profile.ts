@@ -147,7 +147,11 @@ function readFlags(entries: readonly FlagEntry[], rules: DestinationRules, indic
   const flags = Object.fromEntries(rules.flags.map((rule) => [rule.code, readFlag(of(rule.code), isWatched(rule) ? 'no' : 'unknown')]));
   // Domain reference 6: while nobody said whether an event touches the region, that is unknown; without an event it does not.
   const crises = of('crisisEvent').filter(({ value }) => value !== 'no');
-  const answers = of('regionAffected').filter((one) => one.value !== 'no' || crises.every((crisis) => speaksOf(one, crisis, rules)));
+  // A crisis on record does not show that there is no other: a feed of floods knows no wars.
+  const isLookedAt = of('crisisEvent').length > crises.length || rules.flags.some((rule) => rule.code === 'crisisEvent' && isWatched(rule));
+  const spares = (one: FlagEntry): boolean =>
+    (isLookedAt || rules.sparesNarrowly !== true) && crises.every((crisis) => speaksOf(one, crisis, rules));
+  const answers = of('regionAffected').filter((one) => one.value !== 'no' || spares(one));
   flags['regionAffected'] = flags['crisisEvent'] === 'no' ? 'no' : readFlag(answers, 'unknown');
   return flagsTogether(flags, rules);
 }

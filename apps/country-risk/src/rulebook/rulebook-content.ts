@@ -165,6 +165,6 @@ export interface DestinationRules {
   readonly flags: readonly FlagRule[];
   /** Absent in rulebooks that let a region note speak of a later advisory, and one on the country answer one against a region. */
   readonly notesSpeakNarrowly?: boolean;
-  /** Absent in rulebooks that let "not affected", said of the country, answer a crisis that was entered for a region of it. */
+  /** Absent in rulebooks that let "not affected" answer a crisis in a smaller place, and those that nobody looks for. */
   readonly sparesNarrowly?: boolean;
 }
