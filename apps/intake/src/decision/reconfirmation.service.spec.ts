@@ -60,10 +60,13 @@ describe('a partner that is out of the case', () => {
     ]);
   const act = async (user: 'sara.senior' | 'selim.senior', file: CaseFile, path: string, body: object = REASONS) =>
     (await intake.act(user, file, path, body, { revision: 2 })).body;
-  async function approvedOn(issuerRole: string): Promise<CaseFile> {
-    const file = await intake.given();
+  async function withPaper(file: CaseFile, issuerRole: string): Promise<CaseFile> {
     await addPaper(intake, file, 'EV-04');
     await intake.outside.query('UPDATE evidence SET issuer_role = $2 WHERE return_id = $1', [file.returnId, issuerRole]);
+    return file;
+  }
+  async function approvedOn(issuerRole: string): Promise<CaseFile> {
+    const file = await withPaper(await intake.given(), issuerRole);
     expect(await act('sara.senior', file, 'decision', APPROVE)).toMatchObject({ state: 'approved' });
     return file;
   }
@@ -122,26 +125,42 @@ describe('a partner that is out of the case', () => {
     expect((await intake.get('selim.senior', `/api/returns/${file.caseRef}`)).body.halts).toEqual(['papers-in-doubt']);
   });
 
+  const signWithout = (file: CaseFile, partnersOut: string[]) => {
+    intake.partner.neighbour.answerAbout.set(file.caseRef, { stands: true, reasons: [], partnersOut });
+    return act('sara.senior', file, 'decision', APPROVE);
+  };
+  const haltsFor = async (file: CaseFile, partnersOut: string[]) => {
+    expect(codes(await signWithout(file, partnersOut))).toEqual(['papers-in-doubt']);
+    expect(await act('selim.senior', file, 'stop/end')).toMatchObject({ state: 'ready-for-decision' });
+  };
+
   test('is named by the live answer alone: the signature halts the return, once for each bar of each partner', async () => {
-    const file = await intake.given();
-    await addPaper(intake, file, 'EV-04');
-    await intake.outside.query(`UPDATE evidence SET issuer_role = 'partner' WHERE return_id = $1`, [file.returnId]);
+    const file = await withPaper(await intake.given(), 'partner');
     const [first, second, third] = [randomUUID(), randomUUID(), randomUUID()];
-    const signWithout = (partnersOut: string[]) => {
-      intake.partner.neighbour.answerAbout.set(file.caseRef, { stands: true, reasons: [], partnersOut });
-      return act('sara.senior', file, 'decision', APPROVE);
-    };
-    const haltsFor = async (partnersOut: string[]) => {
-      expect(codes(await signWithout(partnersOut))).toEqual(['papers-in-doubt']);
-      expect(await act('selim.senior', file, 'stop/end')).toMatchObject({ state: 'ready-for-decision' });
-    };
-    await haltsFor([first]);
-    await haltsFor([first, second]);
+    await haltsFor(file, [first]);
+    await haltsFor(file, [first, second]);
     await bar(file, { admitted: true, partnerIds: [second] });
-    await haltsFor([first, second]);
+    await haltsFor(file, [first, second]);
     await bar(file, { partnerIds: [third] });
     await act('selim.senior', file, 'stop/end');
-    expect(await signWithout([first, second, third])).toMatchObject({ state: 'approved' });
+    expect(await signWithout(file, [first, second, third])).toMatchObject({ state: 'approved' });
+  });
+
+  test('was barred before any paper came, as on a second file of hers: a paper that is filed then is looked at too', async () => {
+    const [file, without, partnerIds] = [await intake.given(), await intake.given(), [randomUUID()]];
+    for (const each of [file, without]) await bar(each, { partnerIds });
+    await haltsFor(await withPaper(file, 'partner'), partnerIds);
+    expect(await signWithout(file, partnerIds)).toMatchObject({ state: 'approved' });
+    expect(await signWithout(await withPaper(without, 'assessor'), partnerIds)).toMatchObject({ state: 'approved' });
+  });
+
+  test('was back in the directory, has promised again and is suspended once more: that is news again', async () => {
+    const file = await withPaper(await intake.given(), 'partner');
+    const promise = confirmationMessage(file.caseRef, [dayFromNow(1), dayFromNow(2)], { services: ['SV-20'], lead: false });
+    await haltsFor(file, [promise.partnerId]);
+    await support().confirmed([received(promise)]);
+    await support().ended([received(withdrawalMessage(promise))]);
+    await haltsFor(file, [promise.partnerId]);
   });
 });
 

@@ -203,6 +203,7 @@ import { PartnersHeardOut1778000000100 } from './1778000000100-partners-heard-ou
 import { FirstNames1778300000100 } from './1778300000100-first-names.js';
 import { NamesInOtherSpellings1778300000200 } from './1778300000200-names-in-other-spellings.js';
 import { ErasureFreesNoFile1778300000300 } from './1778300000300-erasure-frees-no-file.js';
+import { PapersFiledLater1778500000100 } from './1778500000100-papers-filed-later.js';
 
 /** Intake's schema, oldest first. */
 
@@ -409,6 +410,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   FirstNames1778300000100,
   NamesInOtherSpellings1778300000200,
   ErasureFreesNoFile1778300000300,
+  PapersFiledLater1778500000100,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

@@ -70,6 +70,10 @@ const CONFIRMED = `
           by_liaison = coalesce(excluded.by_liaison, c.by_liaison),
           stands_since = coalesce(c.stands_since, CASE WHEN c.status <> 'standing' THEN excluded.stands_since END)
       WHERE excluded.version > c.version AND c.return_id = excluded.return_id
+    RETURNING c.return_id, c.partner_id
+  ), back_in AS (
+    -- No message ends a suspension. Whoever promises may issue papers again, so its next one is news again.
+    DELETE FROM partner_heard_out h USING stored s WHERE h.return_id = s.return_id AND h.partner_id = s.partner_id
   )
   ${FOUND}`;
 
