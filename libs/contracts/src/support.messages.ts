@@ -130,7 +130,10 @@ export class SupportWithdrawn extends SupportEnded {
   @IsIn(DECLINE_REASONS) reason!: DeclineReason;
 }
 
-/** An authority keeps this partner from the case. Intake answers with `ReturnRelated` where the case has related ones. */
+/**
+ * An authority keeps this partner from the case, or it has itself stated a conflict of interest in it. Intake answers with `ReturnRelated`
+ * where the case has related ones.
+ */
 export class PartnerBarred {
   static readonly type: string = 'support.partner-barred';
   static readonly version: number = 1;
@@ -204,7 +207,7 @@ export class SupportStandingQuestion {
 
 export class SupportStandingAnswer extends StandingAnswer {
   /**
-   * Who has to keep away from the case: barred, in a conflict of interest in it, or out of the directory after having promised something.
+   * Who has to keep away from the case: barred, in a conflict of interest in it, or out of the directory after a promise in it or a related one.
    * Support may stand without them, but not the papers that they issued. Absent in answers of earlier versions.
    */
   @IsOptional() @IsArray() @IsUUID(undefined, { each: true }) partnersOut?: string[];

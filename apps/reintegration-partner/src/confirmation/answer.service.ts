@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
-import { messageOf, SupportDeclined } from '@safeguard/contracts';
-import type { DeclineReason } from '@safeguard/contracts';
+import { messageOf, PartnerBarred, SupportDeclined } from '@safeguard/contracts';
+import type { DeclineReason, ServiceCode } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
 import { OtherEyes, Outbox } from '@safeguard/messaging';
 import { recordAudit, Transactions } from '@safeguard/persistence';
@@ -34,6 +34,21 @@ function takenBack(own: readonly ConfirmationRow[], reason: DeclineReason): Endi
   const withdrawn = new Map(own.map(({ confirmationId }) => [confirmationId, reason]));
   return { ended: new Set(withdrawn.keys()), withdrawn };
 }
+
+const saidNo = ({ each, offer }: Asked, services: readonly ServiceCode[], reason: DeclineReason): SupportDeclined =>
+  messageOf(SupportDeclined, {
+    supportRequestId: each.requestId,
+    version: offer.version + 1,
+    caseRef: each.caseRef,
+    revision: each.revision,
+    partnerId: offer.partnerId,
+    services: [...services],
+    reason,
+  });
+
+/** A request names nobody: the partner cannot tell that another one is hers too, or her child's, and say so there. */
+const keptFromRelated = ({ each, offer }: Asked): PartnerBarred =>
+  messageOf(PartnerBarred, { caseRef: each.caseRef, partnerId: offer.partnerId });
 
 /** A no, a change of mind, a "still there": everything a partner answers besides a yes. */
 @Injectable()
@@ -69,16 +84,8 @@ export class AnswerService {
       const state = left.length > 0 ? (offer.state as 'open' | 'silent' | 'confirmed') : held.length > 0 ? 'confirmed' : 'declined';
       const services = left.length > 0 ? left : held.length > 0 ? held : offer.services;
       await this.cases.settle(tx, [{ offerId: offer.offerId, state, services, declineReason: dto.reason }], at);
-      const message = messageOf(SupportDeclined, {
-        supportRequestId: each.requestId,
-        version: offer.version + 1,
-        caseRef: each.caseRef,
-        revision: each.revision,
-        partnerId: offer.partnerId,
-        services: [...declined],
-        reason: dto.reason,
-      });
-      await this.outbox.add(tx, [message, ...this.cases.cleared([offer], at)]);
+      const no = saidNo({ each, offer }, declined, dto.reason);
+      await this.outbox.add(tx, [no, ...(isExcluded ? [keptFromRelated({ each, offer })] : []), ...this.cases.cleared([offer], at)]);
       await this.replan(tx, each.caseRef, at, isExcluded ? takenBack(own, dto.reason) : {});
       await this.audit(tx, caller, 'support-request.decline', each, { reason: dto.reason, services: declined }, at);
       return { supportRequestId: each.requestId, declined };
@@ -98,7 +105,9 @@ export class AnswerService {
       // Before others are sought: its last offer may name none of what it gives up, and would let it be asked for that.
       if (isExcluded) {
         await this.cases.settle(tx, [{ offerId: offer.offerId, state: 'withdrawn', declineReason: dto.reason }], at);
-        await this.outbox.add(tx, this.cases.cleared([offer], at));
+        // Where no promise ends, nothing else would tell intake to end its links and doubt its papers.
+        const no = own.length === 0 ? [saidNo({ each, offer }, offer.services, dto.reason)] : [];
+        await this.outbox.add(tx, [...no, keptFromRelated({ each, offer }), ...this.cases.cleared([offer], at)]);
       }
       await this.replan(tx, each.caseRef, at, takenBack(own, dto.reason));
       const confirmations = own.map(({ confirmationId }) => confirmationId);

@@ -5,6 +5,7 @@ import {
   AttentionRaised,
   messageOf,
   OrganisationCalendarArranged,
+  PartnerBarred,
   ReturnApproved,
   ReturnDeparted,
   ReturnSubmitted,
@@ -38,6 +39,7 @@ beforeAll(async () => {
   await service.watch(
     BarsChanged,
     PartnerOut,
+    PartnerBarred,
     SupportRequested,
     SupportConfirmed,
     SupportDeclined,
@@ -780,6 +782,17 @@ describe('does this confirmation still stand', () => {
     expect(await held('SV-21')).toBe(2);
   });
 
+  const outOf = async (caseRef: string, related: string[] = []) =>
+    (await service.app.get(StandingService).answer({ caseRef, revision: 1, confirmationIds: [], related })).partnersOut?.sort();
+
+  test('names a suspended partner that had promised on another file of hers: its papers may have been filed again', async () => {
+    const { message: first, partnerId } = await confirmed();
+    await service.call(OPERATOR, 'patch', `/api/partners/${partnerId}`, { status: 'suspended' }, { 'if-match': '1' });
+    const second = facts();
+    await service.requested(second);
+    expect([await outOf(second.caseRef), await outOf(second.caseRef, [first.caseRef])]).toEqual([[], [partnerId]]);
+  });
+
   test('names who has to keep away, also where support stands without them; not a suspended one that was merely asked', async () => {
     const [barred, conflicted, former, asked] = [
       await service.partner('ngo-barred'),
@@ -789,8 +802,7 @@ describe('does this confirmation still stand', () => {
     ];
     const message = facts();
     const { requestId } = await service.requested(message);
-    const out = async () =>
-      (await service.app.get(StandingService).answer({ caseRef: message.caseRef, revision: 1, confirmationIds: [] })).partnersOut?.sort();
+    const out = () => outOf(message.caseRef);
     const path = `/api/support-requests/${requestId}`;
     await service.call('olga.officer', 'post', `${path}/bar`, { partnerId: barred.partnerId });
     await service.call('celia.coordinator', 'post', `${path}/decline`, { reason: 'conflict-of-interest' });
@@ -850,6 +862,30 @@ describe('does this confirmation still stand', () => {
     for (const { caseRef } of [later, overtaken])
       expect(await service.rows(asked, [caseRef])).toEqual([{ organisation: 'ngo-lighthouse', authority: 'authority-north' }]);
     expect(await barredIn()).toEqual(new Set([mother.caseRef, later.caseRef, overtaken.caseRef]));
+  });
+
+  test.each(['withdrawal', 'decline'])(
+    'a %s for a conflict of interest keeps the partner from her child and her next file',
+    async (how) => {
+      const { message: child, id, partnerId } = await confirmed();
+      const mother = facts();
+      const path = `/api/support-requests/${(await service.requested(mother)).requestId}`;
+      expect((await service.call(COORDINATOR, 'post', `${path}/${how}`, { reason: 'conflict-of-interest' })).status).toBe(200);
+      const next = facts({ related: [mother.caseRef] });
+      await service.requested(next);
+      expect(await service.rows('SELECT FROM offer WHERE case_ref = $1', [next.caseRef])).toEqual([]);
+      expect((await ask(child.caseRef, 1, [id], [mother.caseRef])).reasons).toEqual(['partner-barred']);
+      expect(await barredIn()).toEqual(new Set([child.caseRef, next.caseRef]));
+      expect(await service.expectLeft(PartnerBarred, about(mother.caseRef))).toMatchObject({ partnerId });
+    },
+  );
+
+  test('a withdrawal for a conflict of interest by a partner that had promised nothing is told to intake, as a no', async () => {
+    const { partnerId } = await service.partner('ngo-harbour');
+    const message = facts();
+    const { requestId } = await service.requested(message);
+    await service.call(COORDINATOR, 'post', `/api/support-requests/${requestId}/withdrawal`, { reason: 'conflict-of-interest' });
+    expect(await service.expectLeft(SupportDeclined, about(message.caseRef))).toMatchObject({ partnerId, reason: 'conflict-of-interest' });
   });
 
   test('where a revision brings a bar along, nobody is asked for the place that it gives up', async () => {

@@ -1,5 +1,10 @@
 import type { Tx } from '@safeguard/persistence';
 
+/** Who is kept from the case `s`: barred by an authority, or by its own word of a conflict of interest (domain reference 8.4). */
+const KEPT_AWAY = `s.barred_partners || ARRAY(
+  SELECT o.partner_id FROM offer o WHERE o.case_ref = s.case_ref AND o.decline_reason = 'conflict-of-interest'
+  UNION SELECT k.partner_id FROM confirmation k WHERE k.case_ref = s.case_ref AND k.end_reason = 'conflict-of-interest')`;
+
 /** The case of a request that the caller may see: row-level security decides. */
 export async function caseOfRequest(tx: Tx, requestId: string): Promise<string | undefined> {
   const rows = await tx.query<{ caseRef: string }[]>('SELECT case_ref AS "caseRef" FROM support_request WHERE support_request_id = $1', [
@@ -30,7 +35,7 @@ export async function forgetAdmission(tx: Tx, bar: NewBar, related: readonly str
   await tx.query(
     `UPDATE support_case SET admitted_partners = array_remove(admitted_partners, $2)
       WHERE case_ref = ANY ($3) AND $2 = ANY (admitted_partners)
-        AND EXISTS (SELECT FROM support_case s WHERE s.case_ref = $1 AND $2 = ANY (s.barred_partners))`,
+        AND EXISTS (SELECT FROM support_case s WHERE s.case_ref = $1 AND $2 = ANY (${KEPT_AWAY}))`,
     [bar.caseRef, bar.partnerId, related],
   );
 }
@@ -53,11 +58,11 @@ export interface NewBar {
 export function barsToPassOn(tx: Tx, groups: readonly (readonly string[])[]): Promise<NewBar[]> {
   return tx.query(
     `WITH member AS MATERIALIZED (
-       SELECT m.of_group, m.case_ref, c.barred_partners, c.barred_partners || c.admitted_partners AS decided
+       SELECT m.of_group, m.case_ref, c.kept_away, c.kept_away || c.admitted_partners AS decided
          FROM unnest($1::int[], $2::uuid[]) m (of_group, case_ref)
-         LEFT JOIN LATERAL (SELECT * FROM support_case s WHERE s.case_ref = m.case_ref LIMIT 1) c ON true)
+         LEFT JOIN LATERAL (SELECT ${KEPT_AWAY} AS kept_away, s.admitted_partners FROM support_case s WHERE s.case_ref = m.case_ref LIMIT 1) c ON true)
      SELECT DISTINCT m.case_ref AS "caseRef", b.id AS "partnerId"
-       FROM member m JOIN (SELECT DISTINCT of_group, unnest(barred_partners) AS id FROM member) b USING (of_group)
+       FROM member m JOIN (SELECT DISTINCT of_group, unnest(kept_away) AS id FROM member) b USING (of_group)
       WHERE coalesce(b.id <> ALL (m.decided), NOT EXISTS (SELECT FROM erased_case e WHERE e.case_ref = m.case_ref))`,
     [groups.flatMap((refs, index) => refs.map(() => index)), groups.flat()],
   );
