@@ -11,7 +11,7 @@ import {
 import { SIGNED, until } from '@safeguard/testing';
 import type pg from 'pg';
 import { ActingIntake, APPROVE, REFUSE } from '../../test/acting-intake.js';
-import { act, addPerson, approve, becomes, dayFromNow, OLGA, OMAR, SARA } from '../../test/case-file.js';
+import { act, addPaper, addPerson, approve, becomes, dayFromNow, OLGA, OMAR, SARA } from '../../test/case-file.js';
 import type { CaseFile } from '../../test/case-file.js';
 import { ErasureService } from '../erasure/erasure.service.js';
 import { HerOwnWord1770700000900 } from '../migrations/1770700000900-her-own-word.js';
@@ -23,6 +23,7 @@ import { NoOutlastsErasure1773000000400 } from '../migrations/1773000000400-no-o
 import { NotLeftOnTheOldFile1775000000400 } from '../migrations/1775000000400-not-left-on-the-old-file.js';
 import { UnfitOnAnotherFile1776300000200 } from '../migrations/1776300000200-unfit-on-another-file.js';
 import { ErasureFreesNoFile1778300000300 } from '../migrations/1778300000300-erasure-frees-no-file.js';
+import { FoundOfWhoWasTakenOff1778500000200 } from '../migrations/1778500000200-found-of-who-was-taken-off.js';
 import { SamePersonService } from './same-person.service.js';
 
 let intake: ActingIntake;
@@ -459,6 +460,17 @@ test('a plan that is ended before it is refused leaves its question to the next 
   await expect(approve(intake.acts, file)).rejects.toThrow(/not cleared: G-08/);
 });
 
+/** A file from which a companion is taken off after `found` was recorded of her. */
+async function withoutHer(token: number, found: (file: CaseFile, personRef: string) => Promise<unknown>): Promise<CaseFile> {
+  const file = await identify(intake.acts, await intake.given(), newToken());
+  const personRef = await addPerson(intake.acts, file, token);
+  await found(file, personRef);
+  await intake.acts.query('UPDATE person SET left_at = clock_timestamp() WHERE person_ref = $1', [personRef]);
+  return file;
+}
+const unfit = (file: CaseFile, personRef?: string) =>
+  intake.act('olga.officer', file, 'rechecks', { kind: 'fitness', outcome: 'fails', personRef });
+
 describe('a look that failed on a file without an approval', () => {
   const fails = async (file: CaseFile, kind: string): Promise<void> => {
     expect((await intake.act('olga.officer', file, 'rechecks', { kind, outcome: 'fails' })).body.state).toBe('blocked');
@@ -489,6 +501,42 @@ describe('a look that failed on a file without an approval', () => {
     expect((await intake.act('omar.officer', file, 'decision', APPROVE)).body.state).toBe('approved');
     await fails(first, 'fitness');
     expect(await intake.stateOf(file)).toBe('suspended');
+  });
+
+  test('of a companion who is taken off holds the others no more, but whoever is entered in her place, until a paper is about her', async () => {
+    const token = newToken();
+    const file = await withoutHer(token, unfit);
+    expect((await view(file)).state).toBe('ready-for-decision');
+    const again = await addPerson(intake.acts, file, token);
+    expect((await view(file)).reasons).toContain('look-failed');
+    await expect(approve(intake.acts, file)).rejects.toThrow(/look-failed/);
+    await addPaper(intake, file, 'EV-17', { persons: [again] });
+    expect((await view(file)).reasons).not.toContain('look-failed');
+  });
+
+  test.each([
+    ['by name', unfit],
+    ['without saying of whom', (file: CaseFile) => unfit(file)],
+  ])('of a companion, %s, halts her own file when she is taken off and the others have their papers', async (_, found) => {
+    const token = newToken();
+    const first = await withoutHer(token, found);
+    const { rows } = await intake.outside.query('SELECT person_ref FROM person WHERE return_id = $1 AND left_at IS NULL', [first.returnId]);
+    await addPaper(intake, first, 'EV-17', { persons: [rows[0].person_ref] });
+    expect((await intake.act('olga.officer', first, 'withdrawal', GIVEN_UP, { revision: 2 })).status).toBe(200);
+    expect((await view(await identify(intake.acts, await intake.given(), token))).halts).toEqual(['same-person']);
+  });
+
+  test('of a companion who was taken off: the upgrade suspends where she was entered again, and halts her own file', async () => {
+    const [owner, migration] = [await intake.connectionOfOwner(), new FoundOfWhoWasTakenOff1778500000200()];
+    await migration.down(owner as never);
+    const [again, token] = [await withoutHer(newToken(), unfit), newToken()];
+    await addPerson(intake.acts, again);
+    await approve(intake.acts, again);
+    await intake.act('olga.officer', await withoutHer(token, unfit), 'withdrawal', GIVEN_UP);
+    const own = await identify(intake.acts, await intake.given(), token);
+    const before = (await view(own)).halts;
+    await migration.up(owner as never);
+    expect([await suspendedFor(again), before, (await view(own)).halts]).toEqual([['G-11', 'look-failed'], [], ['same-person']]);
   });
 
   test('halts it at the upgrade', async () => {
@@ -595,7 +643,12 @@ test.each([
 });
 
 /** They change functions that `NotBegunAnew` makes anew. */
-const buildingOnIt = [new NoOutlastsErasure1773000000400(), new NotLeftOnTheOldFile1775000000400(), new UnfitOnAnotherFile1776300000200()];
+const buildingOnIt = [
+  new NoOutlastsErasure1773000000400(),
+  new NotLeftOnTheOldFile1775000000400(),
+  new UnfitOnAnotherFile1776300000200(),
+  new FoundOfWhoWasTakenOff1778500000200(),
+];
 
 test('the upgrade halts a file that denies the threats of an earlier one, or lacks its place of risk', async () => {
   const [owner, migration] = [await intake.connectionOfOwner(), new NotBegunAnew1771000000200()];
@@ -708,8 +761,8 @@ describe('what a partner reported after her first return', () => {
     for (const message of messages) await intake.partner.say(message);
     await until(async () => (await intake.count('arrival_event', file)) === before + messages.length);
   }
-  async function returned(token: number): Promise<CaseFile> {
-    const file = await identify(intake.acts, await intake.given(), token);
+  const returned = async (token: number) => leaves(await identify(intake.acts, await intake.given(), token));
+  async function leaves(file: CaseFile): Promise<CaseFile> {
     const left = await intake.act('olga.officer', file, 'departure-outside', { by: 'person', knownThrough: 'partner', account: REASONS });
     expect(left.body).toMatchObject({ state: 'departed-outside' });
     return file;
@@ -725,6 +778,26 @@ describe('what a partner reported after her first return', () => {
     const token = newToken();
     const first = await returned(token);
     await reports(first, said(first));
+    expect((await view(await identify(intake.acts, await intake.given(), token))).halts).toEqual(halts);
+  });
+
+  test.each([
+    ['a failed look', unfit, ['same-person']],
+    [
+      'a court’s order',
+      async ({ returnId }: CaseFile, personRef: string) =>
+        intake.acts.query(
+          `INSERT INTO evidence (return_id, evidence_id, revision, kind, outcome, basis, issuer_role, valid_from, persons, act_id)
+           VALUES ($1, gen_random_uuid(), 1, 'EV-10', 'adverse', 'shown', 'lawyer', $2, $3, $4)`,
+          [returnId, dayFromNow(0), [personRef], await act(intake.acts, returnId, 'add-evidence')],
+        ),
+      ['same-person'],
+    ],
+    ['nothing', () => Promise.resolve(), []],
+  ])('that the others are well says nothing of a companion who was taken off with %s on record', async (_, found, halts) => {
+    const token = newToken();
+    const first = await leaves(await withoutHer(token, found));
+    await reports(first, [arrived(first)]);
     expect((await view(await identify(intake.acts, await intake.given(), token))).halts).toEqual(halts);
   });
 
