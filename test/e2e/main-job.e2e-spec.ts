@@ -199,6 +199,16 @@ test('a partner that she names is kept from her sisters too: from one who has le
   expect((await caseOf(mesh, found)).body).toMatchObject({ halts: ['papers-in-doubt'], openSafeguards: [{ code: 'SG-34' }] });
 });
 
+test('a partner that finds it has a conflict of interest with her loses her sister too, whose approval falls', async () => {
+  const hers = await ready(mesh, { ...baselineCase(mesh), party: { kind: 'family' } });
+  const sister = await ready(mesh, { ...baselineCase(mesh), party: { partyId: (await caseOf(mesh, hers)).body.party.partyId } });
+  expect((await decide(sister)).body).toMatchObject({ state: 'approved' });
+  const { id } = await requestFor(mesh, hers);
+  await mesh.send('carla.coordinator', 'post', `/api/support-requests/${id}/withdrawal`, { reason: 'conflict-of-interest' });
+  await inState(mesh, sister, 'suspended');
+  await until(async () => (await mesh.get('carla.coordinator', `/api/returns/${sister}/handover`)).status === 404);
+});
+
 test('a bar that intake has not heard of, of a partner that promised nothing, halts for its papers at the signature', async () => {
   const caseRef = await ready(mesh);
   const bar = `UPDATE support_case SET barred_partners = ARRAY(SELECT partner_id FROM partner WHERE organisation = 'ngo-lighthouse') WHERE case_ref = $1`;
