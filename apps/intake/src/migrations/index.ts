@@ -203,7 +203,6 @@ import { PartnersHeardOut1778000000100 } from './1778000000100-partners-heard-ou
 import { FirstNames1778300000100 } from './1778300000100-first-names.js';
 import { NamesInOtherSpellings1778300000200 } from './1778300000200-names-in-other-spellings.js';
 import { ErasureFreesNoFile1778300000300 } from './1778300000300-erasure-frees-no-file.js';
-import { PapersFiledLater1778500000100 } from './1778500000100-papers-filed-later.js';
 import { FoundOfWhoWasTakenOff1778500000200 } from './1778500000200-found-of-who-was-taken-off.js';
 
 /** Intake's schema, oldest first. */
@@ -411,7 +410,6 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   FirstNames1778300000100,
   NamesInOtherSpellings1778300000200,
   ErasureFreesNoFile1778300000300,
-  PapersFiledLater1778500000100,
   FoundOfWhoWasTakenOff1778500000200,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
