@@ -43,8 +43,9 @@ export function evidenceEnding(standing: CaseStanding, at: Date): string[] {
     .sort();
 }
 
-function ofReview({ review }: CaseStanding, judged: Clearance): Attention[] {
-  if (review === null) return [];
+function ofReview({ review, stored }: CaseStanding, judged: Clearance): Attention[] {
+  // Cleared by every revision, it would be news again with every paper, and never grow old enough to go up. The other two may have new reasons.
+  if (review === null) return stored.attention.includes('AL-04') ? [raise('AL-04', [])] : [];
   const bars = judged.open
     .filter(({ effect, awaitsServicesOnly }) => effect === 'absolute-bar' && !awaitsServicesOnly)
     .map(({ code }) => code);

@@ -221,6 +221,14 @@ test.each(SITUATIONS)('3.4 %s', (_, standing, state, alerts) => {
   expect(derived.attention.map(({ key }) => key).sort()).toEqual([...alerts].sort());
 });
 
+test('AL-04 stands while a revision waits for its review: a paper that is filed registers no child anew', () => {
+  const standsAfter = (attention: string[], { stored, ...rest }: CaseStanding): boolean =>
+    deriveState({ ...rest, stored: { ...stored, attention } }, NOW).attention.some(({ key }) => key === 'AL-04');
+  expect(standsAfter(['AL-04'], registeredCase())).toBe(true);
+  expect(standsAfter([], registeredCase())).toBe(false);
+  expect(standsAfter(['AL-04'], readyCase())).toBe(false);
+});
+
 test('3.3 notified: being told of the decision changes no state, and T-08 runs from then only', () => {
   const standing = approvedCase({ approval: { ...APPROVAL, grantedAt: after(-DAY) } });
   const untold: DepartureRecord = {
