@@ -584,6 +584,18 @@ describe('everybody around an officer, in the console', () => {
     await page.getByRole('button', { name: 'Give it up' }).click();
     await page.getByRole('status').getByText('Given up').waitFor();
 
+    await consoles.mesh.rows(
+      'notification',
+      `INSERT INTO dead_letter (dead_letter_id, death_key, queue, type, reason, error, attempts, headers, body, died_at, collected_at)
+       VALUES (gen_random_uuid(), 'other', 'notification.events', 'of.another', 'unreadable', 'Error: made up', 1, '{}', '{}', now(), now())`,
+    );
+    await show(page, '/system');
+    await page.getByRole('listitem').filter({ hasText: 'notification.events' }).getByText('Undelivered: 1').click();
+    await page.getByRole('link', { name: 'of.another' }).click();
+    await page.getByLabel('Why is nothing lost by it?').fill('It was made up for a test of this page.');
+    await page.getByRole('button', { name: 'Give it up' }).click();
+    await page.getByRole('status').getByText('Given up').waitFor();
+
     await show(page, '/partners');
     await page.getByRole('button', { name: 'Add a partner' }).click();
     await page.getByRole('textbox', { name: 'Name', exact: true }).fill('Invented House');

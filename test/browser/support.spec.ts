@@ -542,7 +542,9 @@ describe('what decides who helps at the destination, in the console', () => {
     await operator.getByText('Part of the system: Returns').waitFor();
     await operator.getByText('The message: A follow-up was reported').waitFor();
     await operator.getByText('It was meant for: ngo-far-away').waitFor();
-    expect(await operator.getByRole('main').getByRole('link', { name: 'Undelivered messages' }).getAttribute('href')).toBe('/dead-letters');
+    expect(await operator.getByRole('main').getByRole('link', { name: 'Undelivered messages' }).getAttribute('href')).toBe(
+      '/dead-letters?service=intake',
+    );
     expect(await barriers(operator)).toEqual([]);
 
     const dpo = await told('dina.dpo', { code: 'AL-30' });

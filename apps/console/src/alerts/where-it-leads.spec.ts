@@ -9,7 +9,7 @@ const EVENT = { ...NOWHERE, code: 'AL-08' as const, country: 'AL' };
 const DISCLOSED = { ...NOWHERE, code: 'AL-14' as const, caseRef };
 const STALLED = { ...NOWHERE, code: 'AL-23' as const, reasons: ['issuer', 'audit-log'] };
 const REPLAYED = { ...NOWHERE, code: 'AL-23' as const, reasons: ['replay'], caseRef };
-const LOST = { ...NOWHERE, code: 'AL-33' as const, reasons: ['intake', 'arrival-missed'], caseRef };
+const LOST = { ...NOWHERE, code: 'AL-33' as const, reasons: ['notification', 'arrival-missed'], caseRef };
 
 test.each([
   ['dpo', DISCLOSED, { case: `/one-person?case=${caseRef}` }],
@@ -21,7 +21,7 @@ test.each([
   ['auditor', STALLED, { record: '/record?log=issuer' }],
   ['auditor', REPLAYED, { record: '/record?log=country-risk' }],
   ['operator', STALLED, { system: '/system' }],
-  ['operator', LOST, { 'dead-letters': '/dead-letters' }],
+  ['operator', LOST, { 'dead-letters': '/dead-letters?service=notification' }],
   ['officer', LOST, { case: `/returns/${caseRef}` }],
 ] as const)('%s is led to where they act (%#)', (role, alert, leads) => {
   expect(leadsOf(alert, [role])).toEqual(leads);

@@ -26,12 +26,12 @@ export function leadsOf(alert: Alert, roles: readonly Role[]): Leads {
   const opens = (area: Area): boolean => area.roles.some((role) => roles.includes(role));
   const ofCase = caseRef === null ? undefined : addressOfCase(caseRef, opens);
   // A review that does not match names no service: reviews are those of country-risk.
-  const log = particularsOf(alert)[0]?.what ?? 'country-risk';
+  const service = particularsOf(alert)[0]?.what ?? 'country-risk';
   return {
     ...(ofCase !== undefined && { case: ofCase }),
     ...(code === 'AL-08' && country !== null && opens(WORLD) && { country: `/countries/${country}` }),
-    ...(code === 'AL-23' && opens(RECORD) && { record: `/record?log=${log}` }),
+    ...(code === 'AL-23' && opens(RECORD) && { record: `/record?log=${service}` }),
     ...(code === 'AL-23' && opens(OPERATOR) && { system: '/system' }),
-    ...(code === 'AL-33' && opens(OPERATOR) && { 'dead-letters': '/dead-letters' }),
+    ...(code === 'AL-33' && opens(OPERATOR) && { 'dead-letters': `/dead-letters?service=${service}` }),
   };
 }

@@ -1,7 +1,7 @@
 import { Anchor, Button, NativeSelect, Paper, Stack, Text } from '@mantine/core';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { Link } from 'wouter';
+import { Link, useSearchParams } from 'wouter';
 import { api, BY_CURSOR } from '../../api/client.js';
 import { useMessageNames } from '../../messages/message-names.js';
 import { useFormat } from '../../ui/format.js';
@@ -84,7 +84,9 @@ function Letters({ service }: { readonly service: Service }) {
 export function Screen() {
   const { t } = useTranslation('operator');
   const nameOf = useServiceName();
-  const [service, setService] = useState<Service>('intake');
+  // In the address: whoever comes from an alert, or back from one message, finds the list of that service.
+  const [asked, ask] = useSearchParams();
+  const service = SERVICES.find((name) => name === asked.get('service')) ?? 'intake';
   return (
     <Page title={t('menu.dead-letters')}>
       <Text>{t('dead.explained')}</Text>
@@ -92,7 +94,7 @@ export function Screen() {
         label={t('service')}
         w="fit-content"
         value={service}
-        onChange={({ currentTarget }) => setService(currentTarget.value as Service)}
+        onChange={({ currentTarget }) => ask({ service: currentTarget.value }, { replace: true })}
         data={SERVICES.map((value) => ({ value, label: nameOf(value) }))}
       />
       <Letters key={service} service={service} />

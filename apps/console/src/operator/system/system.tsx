@@ -86,7 +86,7 @@ function Queues({ service }: { readonly service: Service }) {
               <Text size="sm">{t('queues.unsent', { count: format.number(unsent), seconds: format.number(unsentForSeconds) })}</Text>
             )}
             {deadLetters > 0 && (
-              <Anchor component={Link} href="/dead-letters" size="sm">
+              <Anchor component={Link} href={`/dead-letters?service=${service}`} size="sm">
                 {t('queues.dead', { count: format.number(deadLetters) })}
               </Anchor>
             )}
