@@ -35,6 +35,8 @@ test('every fact, answer, paper and issuer has a name, and so has every service'
   const answers = Object.values(FACTS).flatMap((fact) => ('values' in fact ? fact.values : []));
   const isBand = (answer: string): boolean => /^\d+-\d+$/.test(answer);
   expect([...FACT_NAMES, ...EVIDENCE_KIND_CODES].filter((code) => facts[code] === undefined)).toEqual([]);
+  // What a revision changes beside facts stands among them in the history of a case.
+  expect(['persons', 'travelWindow', 'addedServices', 'excludedPlaces'].filter((part) => facts[part] === undefined)).toEqual([]);
   expect(answers.filter((answer) => !isBand(answer) && facts[`value.${answer}`] === undefined)).toEqual([]);
   expect(ISSUER_ROLES.filter((role) => terms[`who.${role}`] === undefined)).toEqual([]);
   expect([...SAFEGUARD_CODES, ...SERVICE_CODES].filter((code) => terms[code] === undefined)).toEqual([]);
@@ -72,6 +74,11 @@ test('every refusal that somebody can meet in the console is said in plain words
   expect(refusals.filter((slug) => english[slug] === undefined && !BETWEEN_PROGRAMS.includes(slug))).toEqual([]);
   const isOfProblem = (key: string): boolean => !['other', 'row'].includes(key) && !/^(do|rule|field)\./.test(key);
   expect(Object.keys(english).filter((key) => isOfProblem(key) && !refusals.includes(key))).toEqual([]);
+});
+
+test('so is a name, a date of birth or a text that cannot be taken, and why a partner does not see whom it meets', () => {
+  const keys = ['rule.is-partial-day', 'rule.name-words', 'rule.length', 'rule.text', 'do.handover-closed'];
+  expect(keys.filter((key) => catalogue('refusals', 'en')[key] === undefined)).toEqual([]);
 });
 
 test('so is what the registration of a row of a file refuses', async () => {

@@ -40,7 +40,7 @@ export function Asked({ request }: { readonly request: SupportRequest }) {
       {days !== null && <Line name={t('request.weeks')}>{format.days(days.from, days.to)}</Line>}
       <Line name={t('request.person')}>
         {format.first(t(`terms:age.${ageBand}`))}
-        {gender !== undefined && `, ${t(`gender.${gender}` as 'gender.feminine')}`}
+        {gender !== undefined && `${comma()}${t(`gender.${gender}` as 'gender.feminine')}`}
       </Line>
       {dependants !== undefined && <Line name={t('request.dependants')}>{format.number(dependants)}</Line>}
       {languages.length > 0 && (
