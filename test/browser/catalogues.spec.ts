@@ -96,6 +96,8 @@ test('so is what the registration of a row of a file refuses', async () => {
   ];
   expect(rules.filter((rule) => said(rule) === undefined)).toEqual([]);
   expect(said('is-in', 'must be an officer of your authority who has signed in')).toBe(catalogue('imports', 'en')['rule.officer']);
+  expect(said('length', 'must have 1 to 200 characters')).toContain('{{first}} to {{second}}');
+  expect(said('length', 'must have at most 2000 characters')).toContain('at most {{first}}');
 });
 
 test('and why a file of JSON lines is refused as a whole', async () => {

@@ -64,6 +64,7 @@ function unshownObstacle(problem: Problem | undefined): string | undefined {
 /** What a broken rule asks for: `rule.…` of this catalogue. */
 export function meaningOf({ rule, detail }: Pick<Breach, 'rule' | 'detail'>): string {
   if (rule === 'is-length') return detail.includes('longer') ? 'min-length' : 'max-length';
+  if (rule === 'length' && detail.includes('at most')) return 'max-length';
   return meaningIn(ALIKE, rule);
 }
 
