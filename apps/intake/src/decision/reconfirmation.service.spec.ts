@@ -123,6 +123,8 @@ describe('a partner that is out of the case', () => {
     const ended = withdrawalMessage(confirmationMessage(file.caseRef, [dayFromNow(1), dayFromNow(2)]));
     await support().ended([received(Object.assign(ended, { partnerOut: true }))]);
     expect((await intake.get('selim.senior', `/api/returns/${file.caseRef}`)).body.halts).toEqual(['papers-in-doubt']);
+    // Only a senior officer can end it, and AL-07 is for others.
+    expect(await intake.alert('AL-39', file)).toMatchObject({ reasons: ['G-08'] });
   });
 
   const signWithout = (file: CaseFile, partnersOut: string[]) => {

@@ -101,6 +101,7 @@ export function attentionOf(standing: CaseStanding, state: ReturnState, judged: 
   if (!isBeforeDeparture(state)) return ofJourney(standing, state, at);
   return [
     ...(standing.halts.includes('same-person') ? [raise('AL-29', ['G-08', 'same-person'])] : []),
+    ...(standing.halts.includes('papers-in-doubt') ? [raise('AL-39', ['G-08'])] : []),
     ...ofReview(standing, judged),
     ...(state === 'suspended'
       ? [raise('AL-07', standing.approval?.suspension?.causes.filter((code) => /^[A-Za-z0-9-]{1,40}$/.test(code)) ?? [])]

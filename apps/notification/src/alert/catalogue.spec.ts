@@ -52,6 +52,7 @@ const TABLE: readonly (readonly [code: AlertCode, severity: Severity, audience: 
   ['AL-36', 'critical', 'officer senior-officer monitor', '1', 'authority-head'], // ours
   ['AL-37', 'high', 'monitor representative', '1w', 'oversight-body'], // ours
   ['AL-38', 'warning', 'dpo', '3w', 'senior-officer'], // ours
+  ['AL-39', 'high', 'senior-officer', '1w', 'authority-head'], // ours
 ];
 
 test.each(TABLE)('%s (%s) is for %s, to be acknowledged within %s, and goes up to %s', (code, severity, audience, within, to) => {

@@ -292,6 +292,13 @@ export const ALERTS = {
     acknowledgeWithin: { workingDays: 3 },
     escalatesTo: 'senior-officer',
   },
+  'AL-39': {
+    trigger: 'a return is halted for the papers of a partner that is out of the case',
+    severity: 'high',
+    audience: ['senior-officer'],
+    acknowledgeWithin: { workingDays: 1 },
+    escalatesTo: 'authority-head',
+  },
 } as const satisfies Record<`AL-${string}`, AlertDeclaration>;
 
 export type AlertCode = keyof typeof ALERTS;
