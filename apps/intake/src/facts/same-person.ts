@@ -46,6 +46,11 @@ function isNamedSo(before: readonly PersonName[] = [], after: readonly PersonNam
 const numbersOf = ({ numbers = [], documents = [] }: Identity): string[] =>
   [...numbers, ...documents].map(({ number }) => inLatin(number).replaceAll(' ', ''));
 
+/** Whether who is entered `now` may be who was taken off: by name or by a number, or since nothing says any more who that was. */
+export function mayBeAgain(gone: Identity = {}, now: Identity = {}): boolean {
+  return isNamedSo(gone.names, now.names) || numbersOf(gone).some((number) => numbersOf(now).includes(number));
+}
+
 /**
  * Whether papers about whoever was called so are about whoever is called so now: the official name sounds the same (a typing error, another
  * script, a space), the birth date is the one on file or says more of it, and no number is gone. Who has a new passport keeps name and birth

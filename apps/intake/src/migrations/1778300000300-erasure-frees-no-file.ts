@@ -7,7 +7,9 @@ const OF_PERSON = "IF e.part = 'person' THEN";
 const DELETES = 'DELETE FROM public.person_token x WHERE';
 const RESTORED = 'ALTER TABLE public.person_token ENABLE TRIGGER';
 const LEAVES_CODES = 'UPDATE public.notified SET language';
+const NAMED = 't.person_ref = n.person_ref AND t.identifying';
 const CHANGES = [
+  ['names_everybody', NAMED, `${NAMED} AND t.token >= 0`],
   ['erase_contents', OF_PERSON, `PERFORM public.link_erased(e.return_id);\n  ${OF_PERSON}`],
   ['erase_contents', DELETES, `${DELETES} x.token >= 0 AND`],
   ['erase_sealed_contents', DELETES, `${DELETES} x.token >= 0 AND`],
@@ -66,7 +68,26 @@ BEGIN
   SELECT array_agg(f.person_ref) INTO linked FROM fresh f;
   IF linked IS NOT NULL THEN PERFORM public.index_erased_links(linked); END IF;
 END $$;
-REVOKE ALL ON FUNCTION index_erased_links, link_erased FROM PUBLIC;
+
+-- Who is taken off such a file and entered again is still the one who was erased on the other.
+CREATE FUNCTION carry_erased_links() RETURNS trigger SECURITY DEFINER ${PLANNED} AS $$
+DECLARE
+  linked uuid[];
+BEGIN
+  WITH carried AS (
+    INSERT INTO public.erased_link (person_ref, erased_ref)
+      SELECT DISTINCT f.person_ref, l.erased_ref FROM fresh f
+        JOIN public.person_token t ON t.token = f.token AND t.return_id = f.return_id AND t.person_ref <> f.person_ref AND t.identifying
+        JOIN public.erased_link l ON l.person_ref = t.person_ref
+       WHERE f.identifying
+      ON CONFLICT DO NOTHING RETURNING person_ref)
+  SELECT array_agg(c.person_ref) INTO linked FROM carried c;
+  IF linked IS NOT NULL THEN PERFORM public.index_erased_links(linked); END IF;
+  RETURN NULL;
+END $$;
+CREATE TRIGGER person_token_carries_links AFTER INSERT ON person_token REFERENCING NEW TABLE AS fresh
+  FOR EACH STATEMENT EXECUTE FUNCTION carry_erased_links();
+REVOKE ALL ON FUNCTION index_erased_links, link_erased, carry_erased_links FROM PUBLIC;
 ${CHANGES.map(([name, before, now]) => inFunction(name, before, now)).join('')}
 
 -- Of erasures from before, who was who can be told only where each of the two files has one person.
@@ -83,7 +104,8 @@ SELECT index_erased_links(ARRAY(SELECT person_ref FROM erased_link)) WHERE EXIST
   async down(db: QueryRunner): Promise<void> {
     await db.query(`${CHANGES.map(([name, before, now]) => inFunction(name, now, before)).join('')}
 DELETE FROM person_token WHERE token < 0;
-DROP FUNCTION link_erased, index_erased_links;
+DROP TRIGGER person_token_carries_links ON person_token;
+DROP FUNCTION carry_erased_links, link_erased, index_erased_links;
 DROP TABLE erased_link;`);
   }
 }

@@ -26,9 +26,10 @@ END $$;
 REVOKE ALL ON FUNCTION looks_at_taken_off, is_taken_off_in_question FROM PUBLIC;`;
 
 const GONE = 'n.person_ref = c.person_ref AND n.left_at IS NOT NULL';
-/** As with an adverse paper: whoever comes later in her role may be she, with another birth date. */
+/** As with an adverse paper: whoever comes later in her role may be she, with another birth date; in another role, who is known as her, or anybody once she is erased. */
 const FOR_GOOD = `${GONE} AND NOT EXISTS (
-             SELECT FROM public.person later WHERE later.return_id = of_return AND later.left_at IS NULL AND later.role = n.role
+             SELECT FROM public.person later WHERE later.return_id = of_return AND later.left_at IS NULL
+                AND (later.role = n.role OR later.person_ref = public.entered_again(n.person_ref) OR n.erased_at <= later.added_at)
                 AND later.added_at >= c.checked_at AND NOT k.paper = ANY (public.answers_since(of_return, c.checked_at, later.person_ref)))`;
 const HARM = 'UNION SELECT unnest(public.harm_reported(of_return))';
 const UNHARMED = "public.harm_reported(of_return) = '{}'";

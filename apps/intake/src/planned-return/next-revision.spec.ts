@@ -1,4 +1,5 @@
 import { baselineEvidence, baselineFacts } from '@safeguard/testing';
+import type { Identity } from '../person/identity.js';
 import { FieldReading } from './field-reading.js';
 import { identitiesKept, nextRevision } from './next-revision.js';
 import type { CaseFile, NextRevision } from './next-revision.js';
@@ -211,6 +212,21 @@ describe('what is on file', () => {
     const sister = { role: 'accompanying', relation: 'sibling', ageBand: '0-11' } as const;
     const { facts, evidence } = next({ persons: [older, sister] }, { evidence: [against] }).after;
     expect([facts.bestInterestsOutcome, evidence[0]?.persons]).toEqual(['against-return', ['boy', 'new-0']]);
+  });
+
+  test('nor is it left behind by a change of roles, at once or later, or when nothing says any more who he was', () => {
+    const against = { evidence: [{ ...onFile.evidence.at(-1)!, outcome: 'adverse', foundAmong: onFile.persons } as const] };
+    const aunt = { role: 'principal', identity: { names: [{ full: 'Quite Another' }], birthDate: '1990-01-01' } } as const;
+    const along = (who: Identity) => ({ persons: [aunt, { role: 'accompanying', relation: 'sibling', identity: who } as const] });
+    const follows = (who: Identity, before: Partial<CaseFile> = {}) =>
+      next(along(who), { ...against, ...before }).after.evidence[0]?.persons?.includes('new-1');
+    const sister = { ...identity, names: [{ given: 'Marta', family: 'Invented' }] };
+    const numbers = [{ kind: 'passport', number: 'AB 123' }];
+    const gone = { persons: [{ ...onFile.persons[0]!, personRef: 'aunt' }] };
+
+    expect([follows(identity), follows({ ...identity, birthDate: '2013-01-01' }, gone), follows(sister)]).toEqual([true, true, false]);
+    expect(follows({ ...sister, numbers }, { identities: new Map([['boy', { ...identity, numbers }]]) })).toBe(true);
+    expect(follows(sister, { ...gone, identities: new Map() })).toBe(true);
   });
 
   test('the no of a brother who was taken off the return is not that of a sister who joins', () => {

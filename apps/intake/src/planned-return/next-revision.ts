@@ -5,7 +5,7 @@ import type { EvidenceInput } from '../evidence/read-evidence.js';
 import type { RevisionContent } from '../facts/additive-revision.js';
 import { leadsToOwnCountry } from '../facts/contradictions.js';
 import { FACTS_PER_PERSON, statedFacts } from '../facts/derived-facts.js';
-import { isPersonOnFile, isSamePerson } from '../facts/same-person.js';
+import { isPersonOnFile, isSamePerson, mayBeAgain } from '../facts/same-person.js';
 import type { Identity, PersonName } from '../person/identity.js';
 import type { PersonInput } from '../person/read-persons.js';
 import { isForPlan } from './made-for-place.js';
@@ -153,24 +153,31 @@ function nextFacts(before: Facts, stated: Facts, unknown: readonly string[]): Fa
   return { ...Object.fromEntries(left), ...stated };
 }
 
-/** Who came later in the role of somebody whom a finding is against and who is gone: it may be the same child with another birth date. */
-function inTheirPlace({ kind, about, foundAmong }: KeptEvidence, persons: readonly PersonOfReturn[]): string[] {
-  // A companion's no to the return leaves with him.
-  const then = (foundAmong ?? []).filter(({ role }) => kind !== 'EV-12' || role === 'principal');
+/**
+ * Who came later in the role of somebody whom a finding is against and who is gone: it may be the same child with another birth date. In
+ * another role, who may be that one by name or number.
+ */
+function inTheirPlace({ kind, about, foundAmong }: KeptEvidence, { persons, identities }: Plan): string[] {
+  const then = foundAmong ?? [];
   const isIn = (list: readonly PersonOfReturn[], person: PersonOfReturn): boolean =>
     list.some((each) => each.personRef === person.personRef);
-  const gone = then.filter((person) => about?.includes(person.personRef) === true && !isIn(persons, person));
-  return persons.filter((person) => !isIn(then, person) && gone.some(({ role }) => role === person.role)).map(({ personRef }) => personRef);
+  const gone = then
+    // A companion's no to the return leaves with him.
+    .filter(({ role }) => kind !== 'EV-12' || role === 'principal')
+    .filter((person) => about?.includes(person.personRef) === true && !isIn(persons, person));
+  const follows = (person: PersonOfReturn): boolean =>
+    gone.some(({ role, personRef }) => role === person.role || mayBeAgain(identities.get(personRef), identities.get(person.personRef)));
+  return persons.filter((person) => !isIn(then, person) && follows(person)).map(({ personRef }) => personRef);
 }
 
 /** A record that names nobody is about everybody who was there: not about who joins them later (domain reference 4.0, Persons). */
-function ofItsPersons(record: KeptEvidence, persons: readonly PersonOfReturn[]): KeptEvidence {
+function ofItsPersons(record: KeptEvidence, plan: Plan): KeptEvidence {
   const { about } = record;
-  if (about === null || persons.every(({ personRef }) => about.includes(personRef))) return record;
-  return { ...record, persons: [...about, ...inTheirPlace(record, persons)] };
+  if (about === null || plan.persons.every(({ personRef }) => about.includes(personRef))) return record;
+  return { ...record, persons: [...about, ...inTheirPlace(record, plan)] };
 }
 
-type Plan = Pick<CaseFile, 'evidence' | 'travelWindow' | 'facts'> & { readonly persons: readonly PersonOfReturn[] };
+type Plan = Pick<CaseFile, 'evidence' | 'travelWindow' | 'facts' | 'identities'> & { readonly persons: readonly PersonOfReturn[] };
 
 type Filed = EvidenceRecord & Pick<KeptEvidence, 'filed'>;
 
@@ -183,11 +190,12 @@ function isOvertaken({ kind, outcome, validFrom, filed, persons = [] }: Filed, a
 }
 
 /** The evidence of a file as it counts for its people, its window and its place, and beside what is being `added`. */
-export function evidenceOnFile({ evidence, travelWindow, facts, persons }: Plan, added: readonly EvidenceRecord[] = []): EvidenceRecord[] {
+export function evidenceOnFile(plan: Plan, added: readonly EvidenceRecord[] = []): EvidenceRecord[] {
+  const { evidence, travelWindow, facts } = plan;
   const all = [...evidence, ...added];
   return evidence
     .filter((record) => isForPlan(record, travelWindow, facts) && !isOvertaken(record, all))
-    .map((record) => codedRecord(ofItsPersons(record, persons)));
+    .map((record) => codedRecord(ofItsPersons(record, plan)));
 }
 
 function isOvercounted(file: CaseFile, counting: readonly EvidenceRecord[], today: string): boolean {
@@ -225,6 +233,7 @@ export function nextRevision(
     travelWindow,
     facts: nextFacts(file.facts, patch.facts, askedAnew),
     persons: persons.map(statedPerson),
+    identities: new Map([...file.identities, ...persons.map(({ personRef, input }) => [personRef, input.identity ?? {}] as const)]),
   };
   const added = referred.evidence.map(codedRecord);
   const evidence = [...evidenceOnFile(counting, added), ...added];

@@ -30,7 +30,8 @@ export async function repeatedRevision(
   const { actId, at, authority } = of;
   const revision = before + 1;
   const { facts, persons, travelWindow, addedServices, excludedPlaces } = file;
-  const evidence = evidenceOnFile(file);
+  // No name is opened: whoever came after somebody with a finding had left may be that one.
+  const evidence = evidenceOnFile({ ...file, identities: new Map() });
   const prepared = { facts, persons, disclosures: {}, evidenceEnds: evidenceEnds(evidence, dayOf(at)) };
   const contents = { prepared, travelWindow, addedServices, excludedPlaces };
   return {

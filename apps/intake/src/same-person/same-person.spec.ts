@@ -514,6 +514,23 @@ describe('a look that failed on a file without an approval', () => {
     expect((await view(file)).reasons).not.toContain('look-failed');
   });
 
+  test.each(['on file', 'erased'])('of a companion, %s, follows her when she is entered as the one who returns', async (former) => {
+    const token = newToken();
+    const file = await withoutHer(token, unfit);
+    if (former === 'erased') {
+      const { rows } = await intake.outside.query('SELECT person_ref FROM person_token WHERE token = $1', [token]);
+      await intake.post('dina.dpo', `/api/returns/${file.caseRef}/erasure`, { reasons: 'She has asked.', personRef: rows[0].person_ref });
+      await intake.app.get(ErasureService).eraseDue();
+    }
+    await intake.acts.query('UPDATE person SET left_at = now() WHERE return_id = $1 AND left_at IS NULL', [file.returnId]);
+    await intake.acts.query(
+      `WITH she AS (INSERT INTO person (person_ref, return_id, role, added_at) VALUES ($1, $2, 'principal', now()))
+       INSERT INTO person_token (token, return_id, person_ref, identifying) VALUES ($3, $2, $1, true)`,
+      [randomUUID(), file.returnId, token],
+    );
+    await expect(approve(intake.acts, file)).rejects.toThrow(/look-failed/);
+  });
+
   test.each([
     ['by name', unfit],
     ['without saying of whom', (file: CaseFile) => unfit(file)],
@@ -995,6 +1012,22 @@ test('nor by erasing her alone from the file of her family, whose no is not that
   const [own, husband] = [await identify(intake.acts, await intake.given(), hers), await identify(intake.acts, await intake.given(), his)];
   await erase(family, she);
   expect([await against(own), await against(husband), await agrees(own)]).toEqual([['SG-23'], [], []]);
+  // What ties her to her own file is no name.
+  expect((await intake.outside.query('SELECT names_everybody($1) AS named', [family.returnId])).rows).toEqual([{ named: false }]);
+});
+
+test('nor, after that erasure, by taking her off the other file and entering her again', async () => {
+  const token = newToken();
+  const first = await identify(intake.acts, await intake.given(), token);
+  await intake.act('olga.officer', first, 'withdrawal', { by: 'person', reasons: 'She stays, she said.' });
+  const file = await identify(intake.acts, await intake.given(), newToken());
+  const before = await addPerson(intake.acts, file, token);
+  await erase(first);
+  await intake.acts.query('UPDATE person SET left_at = now() WHERE person_ref = $1', [before]);
+  await addPerson(intake.acts, file);
+  expect(await against(file)).toEqual([]);
+  await addPerson(intake.acts, file, token);
+  expect(await against(file)).toEqual(['SG-23']);
 });
 
 test('the upgrade suspends what an erasure had freed', async () => {
