@@ -1,4 +1,4 @@
-import { randomUUID } from 'node:crypto';
+import { randomInt, randomUUID } from 'node:crypto';
 import { BarsChanged, messageOf, ReturnApproved, ReturnSuspended, SupportConfirmed, SupportDeclined } from '@safeguard/contracts';
 import type { ServiceCode } from '@safeguard/contracts';
 import { ActingIntake, APPROVE, REFUSE } from '../../test/acting-intake.js';
@@ -84,6 +84,28 @@ describe('a partner that is out of the case', () => {
     expect(await act('sara.senior', file, 'stop/end')).toMatchObject({ type: '/problems/separation-of-duties' });
     expect(await act('selim.senior', file, 'stop/end')).toMatchObject({ state: 'suspended' });
     expect(await act('sara.senior', file, 'reconfirmation')).toMatchObject({ state: 'approved' });
+  });
+
+  test.each([
+    ['partner', ['same-person']],
+    ['assessor', []],
+  ])('finds a plan given up on which a paper of the %s answered a finding: her next file is halted with %j', async (issuerRole, halts) => {
+    const [token, first, next] = [randomInt(2 ** 47), await intake.given(), await intake.given()];
+    await addPerson(intake.acts, first, token);
+    await withPaper(first, 'partner');
+    await intake.outside.query(
+      `UPDATE evidence SET outcome = 'adverse', valid_from = valid_from - 3 WHERE return_id = $1 AND revision = 2`,
+      [first.returnId],
+    );
+    await addPaper(intake, first, 'EV-04');
+    await intake.outside.query(`UPDATE evidence SET issuer_role = $2 WHERE return_id = $1 AND revision = 3`, [first.returnId, issuerRole]);
+    await intake.act('olga.officer', first, 'withdrawal', { by: 'authority', ...REASONS }, { revision: 3 });
+    await addPerson(intake.acts, next, token);
+    const shown = async (file: CaseFile) => (await intake.get('selim.senior', `/api/returns/${file.caseRef}`)).body;
+    expect((await shown(next)).halts).toEqual([]);
+    await bar(first);
+    expect(await shown(first)).toMatchObject({ state: 'withdrawn', yourTurn: false });
+    expect((await shown(next)).halts).toEqual(halts);
   });
 
   test('finds her file closed by mistake: it opens again halted', async () => {

@@ -14,7 +14,7 @@ export interface HandoverFile {
   /** The partner keeps a standing confirmation open for this case; whether it leads. null: none. */
   readonly leads: boolean | null;
   readonly shareWithPartner: string | null;
-  /** Newest CN-02 of the principal: null where nobody recorded one. */
+  /** Newest CN-02 of the principal, a no on another file included: null where nobody recorded one. */
   readonly consentGiven: boolean | null;
   /** Coded facts, and whether the person agreed that the partner knows what happened to her or him (CN-04). */
   readonly facts: Facts;

@@ -126,6 +126,44 @@ test.each(['before', 'after'])(
   },
 );
 
+describe('a no on another file of hers', () => {
+  /** Registered later, so that it does not halt the first. */
+  async function otherFileOf(personRef: string): Promise<Registered> {
+    const { rows } = await intake.outside.query('SELECT token FROM person_token WHERE person_ref = $1 AND identifying', [personRef]);
+    const other = await intake.given();
+    return { ...other, principal: await addPerson(intake.acts, other, Number(rows[0].token)) };
+  }
+  async function travelling(...given: Parameters<typeof registered>): Promise<Registered> {
+    const file = await registered(...given);
+    await intake.act('olga.officer', file, 'departure-outside', { by: 'person', knownThrough: 'person', account: 'Left alone.' }, {});
+    return file;
+  }
+  const says = async (...word: Parameters<typeof say>) => {
+    expect((await say(...word)).status).toBe(201);
+  };
+
+  test('closes history, name and contact here too, also in an emergency, until she says yes again', async () => {
+    const file = await travelling();
+    await says(file, 'CN-04', true);
+    const other = await otherFileOf(file.principal);
+    await says(other, 'CN-04', false);
+    expect(await read('carla.coordinator', file)).toMatchObject({ status: 200, body: { history: null } });
+    await says(other, 'CN-02', false);
+    expect((await read('carla.coordinator', file)).body).toMatchObject({ type: '/problems/handover-closed', reasons: ['CN-02'] });
+    expect((await intake.outside.query('SELECT partner_may_know($1, NULL) AS may', [file.returnId])).rows).toEqual([{ may: false }]);
+    await says(file, 'CN-02', true);
+    expect((await read('carla.coordinator', file)).status).toBe(200);
+  });
+
+  test('keeps the name of a child back, for whom nobody was asked here, and not that of its mother', async () => {
+    const child = { names: [{ full: 'Little Invented' }], birthDate: dayFromNow(-2000) };
+    const file = await travelling({ dependentChildren: undefined }, [{ role: 'accompanying', relation: 'child', identity: child }]);
+    const handed = async () => (await read('carla.coordinator', file)).body.persons as { personRef: string; names: object[] }[];
+    await says(await otherFileOf((await handed())[1]!.personRef), 'CN-02', false);
+    expect((await handed()).map(({ names }) => names.length)).toEqual([1, 0]);
+  });
+});
+
 test('a no on a closed case is heard and changes its facts, also for the day on which it goes on after all; a yes is not', async () => {
   const file = await registered();
   const { rows } = await intake.outside.query('SELECT revision FROM planned_return WHERE return_id = $1', [file.returnId]);

@@ -204,6 +204,8 @@ import { FirstNames1778300000100 } from './1778300000100-first-names.js';
 import { NamesInOtherSpellings1778300000200 } from './1778300000200-names-in-other-spellings.js';
 import { ErasureFreesNoFile1778300000300 } from './1778300000300-erasure-frees-no-file.js';
 import { FoundOfWhoWasTakenOff1778500000200 } from './1778500000200-found-of-who-was-taken-off.js';
+import { NoToThePartnerElsewhere1778600000100 } from './1778600000100-no-to-the-partner-elsewhere.js';
+import { DoubtedPaperAnswersNothing1778600000200 } from './1778600000200-doubted-paper-answers-nothing.js';
 
 /** Intake's schema, oldest first. */
 
@@ -411,6 +413,8 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   NamesInOtherSpellings1778300000200,
   ErasureFreesNoFile1778300000300,
   FoundOfWhoWasTakenOff1778500000200,
+  NoToThePartnerElsewhere1778600000100,
+  DoubtedPaperAnswersNothing1778600000200,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

@@ -206,11 +206,13 @@ export async function consentsRefused(tx: Tx, returnId: string): Promise<Consent
   return rows.map(({ code }) => code);
 }
 
-/** Those of these consents that stand for whoever returns. */
+/** Those of these consents that whoever returns has given on this file: of a no on another, the partners of this one have not heard. */
 export async function consentsStanding(tx: Tx, returnId: string, codes: readonly ConsentCode[]): Promise<ConsentCode[]> {
   const rows = await tx.query<{ code: ConsentCode }[]>(
-    `SELECT code FROM person n, unnest($2::text[]) code
-      WHERE n.return_id = $1 AND n.role = 'principal' AND n.left_at IS NULL AND consent_stands($1, n.person_ref, code) ORDER BY code`,
+    `SELECT code FROM person n, unnest($2::text[]) asked (code)
+      WHERE n.return_id = $1 AND n.role = 'principal' AND n.left_at IS NULL
+        AND (SELECT k.given FROM consent k WHERE k.person_ref = n.person_ref AND k.code = asked.code ORDER BY k.at DESC, k.given LIMIT 1)
+      ORDER BY code`,
     [returnId, codes],
   );
   return rows.map(({ code }) => code);
