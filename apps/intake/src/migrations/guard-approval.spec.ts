@@ -425,6 +425,7 @@ describe('signatures (G-01)', () => {
       'arrival_hour_second_person',
       'region_override_second',
       'region_override_raised_until_two_agree',
+      'flag_entry_stands_until_two_agree',
       'invitation_released_by_another',
     ];
     expect(declared.filter((guard) => !rows.some(({ name }) => name === guard))).toEqual(elsewhere);
