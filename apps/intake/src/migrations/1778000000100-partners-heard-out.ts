@@ -26,7 +26,8 @@ CREATE TABLE partner_heard_out (
   CONSTRAINT partner_heard_out_once PRIMARY KEY (return_id, partner_id)
 );
 ALTER TABLE partner_heard_out ENABLE ROW LEVEL SECURITY;
-CREATE POLICY partner_heard_out_system ON partner_heard_out TO intake_projections USING (true);
+CREATE POLICY partner_heard_out_for_nobody ON partner_heard_out TO intake_projections
+  USING ((SELECT coalesce(current_setting('app.organisation', true), '') IN ('', 'system')));
 GRANT SELECT, INSERT, DELETE ON partner_heard_out TO intake_projections;
 ${inFunction('unlink_case', DECLINES, AND_THESE)}
 ${inFunction('hold_for_partners_papers', LOGGED, NOTED)}`);
