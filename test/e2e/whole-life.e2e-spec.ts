@@ -115,7 +115,7 @@ test('alerts go from their cause to the list of somebody they are for', async ()
   }
   await post('olga.officer', at(lost, 'decision'), approve, 1);
   const { id } = await requestFor(mesh, lost);
-  await post('carla.coordinator', `/api/support-requests/${id}/withdrawal`, { reason: 'capacity' });
+  await post('carla.coordinator', `/api/support-requests/${id}/withdrawal`, { reason: 'conflict-of-interest' });
   await post('olga.officer', at(outside, 'departure-outside'), {
     by: 'police',
     knownThrough: 'representative',
@@ -192,6 +192,7 @@ test('alerts go from their cause to the list of somebody they are for', async ()
     ['AL-35', 'mona.monitor', again],
     ['AL-36', 'sara.senior', outside],
     ['AL-37', 'mona.monitor', again],
+    ['AL-39', 'selim.senior', lost],
   ];
   for (const alert of acts) await told(alert[1], alert[0], alert[2]);
 
