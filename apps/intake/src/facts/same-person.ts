@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { inLatin, runsOf, soundsOf, spellingsOf, wordsIn } from '../identity-vault/name-sounds.js';
 import type { Run } from '../identity-vault/name-sounds.js';
-import type { Identity, PersonName } from '../person/identity.js';
+import type { Identity, PersonName, PersonNumber } from '../person/identity.js';
 
 /**
  * Whether an identity says of the same person what it said before. Contact and place of birth may be corrected; another name,
@@ -43,25 +43,35 @@ function isNamedSo(before: readonly PersonName[] = [], after: readonly PersonNam
   return hasWords(was) ? isAmong(was, is) && isAmong(is, was) : isAmong(before, after);
 }
 
-const numbersOf = ({ numbers = [], documents = [] }: Identity): string[] =>
-  [...numbers, ...documents].map(({ number }) => inLatin(number).replaceAll(' ', ''));
+const allNumbers = ({ numbers = [], documents = [] }: Identity): PersonNumber[] => [...numbers, ...documents];
+const plainNumber = ({ number }: PersonNumber): string => inLatin(number).replaceAll(' ', '');
+const numbersOf = (identity: Identity): string[] => allNumbers(identity).map(plainNumber);
 
 /** Whether who is entered `now` may be who was taken off: by name or by a number, or since nothing says any more who that was. */
 export function mayBeAgain(gone: Identity = {}, now: Identity = {}): boolean {
   return isNamedSo(gone.names, now.names) || numbersOf(gone).some((number) => numbersOf(now).includes(number));
 }
 
+/** What corrections took off a file: the first names, and every number that is gone. */
+export type BeforeCorrection = Pick<Identity, 'names' | 'numbers'>;
+
+/** Numbers and documents that were on file at some time, and are not `after` this correction. */
+export function numbersGone(before: Identity, after: Identity, former: BeforeCorrection = {}): PersonNumber[] {
+  const kept = numbersOf(after);
+  return [...allNumbers(former), ...allNumbers(before)].filter((each) => !kept.includes(plainNumber(each)));
+}
+
 /**
  * Whether papers about whoever was called so are about whoever is called so now: the official name sounds the same (a typing error, another
  * script, a space), the birth date is the one on file or says more of it, and no number is gone. Who has a new passport keeps name and birth
- * date. The name has to be the `first` one too: split, swapped and joined in three corrections, Lina would be Nila.
+ * date. All this holds against what is `former` too, so that several corrections do not do what one may not.
  */
-export function isPersonOnFile(before: Identity | undefined, after: Identity | undefined, first?: readonly PersonName[]): boolean {
+export function isPersonOnFile(before: Identity | undefined, after: Identity | undefined, former: BeforeCorrection = {}): boolean {
   if (before === undefined || after === undefined) return true;
-  const [was, is] = [officialOf(before.names), officialOf(after.names)];
-  const isNamed = isNamedSo(before.names, after.names) && isNamedSo(first, after.names);
+  const [first, is] = [officialOf(former.names ?? before.names), officialOf(after.names)];
+  const isNamed = isNamedSo(before.names, after.names) && isNamedSo(former.names, after.names);
   const isBornThen = before.birthDate === undefined || after.birthDate?.startsWith(before.birthDate) === true;
-  const isCertain = new Set(was.flatMap(soundsOf)).size > 1 && before.birthDate?.length === 10 && isDeepStrictEqual(was, is);
-  const numbers = numbersOf(after);
-  return isNamed && isBornThen && (isCertain || numbersOf(before).every((number) => numbers.includes(number)));
+  const isSpeltSo = isDeepStrictEqual(first.map(wordsIn), is.map(wordsIn));
+  const isCertain = isSpeltSo && new Set(first.flatMap(soundsOf)).size > 1 && before.birthDate?.length === 10;
+  return isNamed && isBornThen && (isCertain || numbersGone(before, after, former).length === 0);
 }

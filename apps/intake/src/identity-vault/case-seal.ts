@@ -2,6 +2,7 @@
 export type Place =
   | `person:${string}`
   | `names:${string}`
+  | `numbers:${string}`
   | `tokens:${string}`
   | `label:${string}`
   | `act:${string}`

@@ -9,7 +9,7 @@ import type { SealedRequest } from '../evidence-request/request-status.js';
 import type { Issuer } from '../evidence/read-evidence.js';
 import { KeyStore } from '../key-store/key-store.service.js';
 import type { PlainKey } from '../key-store/key-wrapper.js';
-import type { Identity, PersonName } from '../person/identity.js';
+import type { Identity, PersonName, PersonNumber } from '../person/identity.js';
 import { CannotOpen, derivedKey, keyedDigest, openBytes, sealBytes, searchToken } from './case-cipher.js';
 import { newCaseKeys, newOwnKey, readCaseKeys } from './case-keys.js';
 import type { CaseKeys } from './case-keys.js';
@@ -23,7 +23,7 @@ const JOB_KEY_BYTES = 32;
 const unreadable = (detail: string): Problem => new Problem('identity-unreadable', 503, detail);
 
 /** Of whom something else than this is sealed, somebody else's key opens it: of a person, of a draft until it is submitted. */
-const OWN = /^(?:person|identity|names|tokens|label|draft):(.*)$/;
+const OWN = /^(?:person|identity|names|numbers|tokens|label|draft):(.*)$/;
 
 /** Opens and seals what belongs to one case. The keys live as long as this object does. */
 export class CaseVault implements CaseSeal {
@@ -49,6 +49,7 @@ export class CaseVault implements CaseSeal {
 
   open(place: `person:${string}`, sealed: Buffer): Identity;
   open(place: `names:${string}`, sealed: Buffer): PersonName[];
+  open(place: `numbers:${string}`, sealed: Buffer): PersonNumber[];
   open(place: `tokens:${string}`, sealed: Buffer): SearchToken[];
   open(place: `act:${string}`, sealed: Buffer): ActText;
   open(place: `disclosure:${string}:${string}`, sealed: Buffer): Facts;

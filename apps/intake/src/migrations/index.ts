@@ -206,6 +206,7 @@ import { ErasureFreesNoFile1778300000300 } from './1778300000300-erasure-frees-n
 import { FoundOfWhoWasTakenOff1778500000200 } from './1778500000200-found-of-who-was-taken-off.js';
 import { NoToThePartnerElsewhere1778600000100 } from './1778600000100-no-to-the-partner-elsewhere.js';
 import { DoubtedPaperAnswersNothing1778600000200 } from './1778600000200-doubted-paper-answers-nothing.js';
+import { FormerNumbers1779000000100 } from './1779000000100-former-numbers.js';
 
 /** Intake's schema, oldest first. */
 
@@ -415,6 +416,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   FoundOfWhoWasTakenOff1778500000200,
   NoToThePartnerElsewhere1778600000100,
   DoubtedPaperAnswersNothing1778600000200,
+  FormerNumbers1779000000100,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

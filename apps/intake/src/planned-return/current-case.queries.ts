@@ -21,7 +21,12 @@ export interface StoredCase {
   readonly disclosedBefore: boolean;
   /** Whether anything was ever sealed, and is not erased. */
   readonly isSealed: boolean;
-  readonly identities: readonly { readonly personRef: string; readonly sealed: Buffer; readonly first: Buffer | null }[];
+  readonly identities: readonly {
+    readonly personRef: string;
+    readonly sealed: Buffer;
+    readonly firstNames: Buffer | null;
+    readonly formerNumbers: Buffer | null;
+  }[];
   readonly disclosure: { readonly revision: number; readonly sealed: Buffer } | null;
 }
 
@@ -37,7 +42,7 @@ interface Row {
   evidence_ends: StoredCase['evidenceEnds'];
   disclosed_before: boolean;
   is_sealed: boolean;
-  identities: { personRef: string; sealed: string; first: string | null }[] | null;
+  identities: { personRef: string; sealed: string; firstNames: string | null; formerNumbers: string | null }[] | null;
   disclosure_revision: number | null;
   disclosure: Buffer | null;
 }
@@ -80,7 +85,8 @@ const CURRENT = `
            WHERE e.return_id = p.return_id
              AND NOT EXISTS (SELECT FROM evidence_retraction x WHERE x.return_id = e.return_id AND x.evidence_id = e.evidence_id)) AS evidence,
          disclosed_before(p.return_id), k.return_id IS NOT NULL AS is_sealed,
-         (SELECT json_agg(json_build_object('personRef', i.person_ref, 'sealed', encode(i.sealed, 'base64'), 'first', encode(i.first_names, 'base64')))
+         (SELECT json_agg(json_build_object('personRef', i.person_ref, 'sealed', encode(i.sealed, 'base64'),
+                   'firstNames', encode(i.first_names, 'base64'), 'formerNumbers', encode(i.former_numbers, 'base64')))
             FROM person_identity i WHERE i.return_id = p.return_id) AS identities,
          d.revision AS disclosure_revision, d.sealed AS disclosure
     FROM planned_return p
@@ -115,10 +121,11 @@ export async function loadCurrentCase(tx: Tx, returnId: string): Promise<StoredC
     evidenceEnds: row.evidence_ends,
     disclosedBefore: row.disclosed_before,
     isSealed: row.is_sealed,
-    identities: (row.identities ?? []).map(({ personRef, sealed, first }) => ({
+    identities: (row.identities ?? []).map(({ personRef, sealed, firstNames, formerNumbers }) => ({
       personRef,
       sealed: Buffer.from(sealed, 'base64'),
-      first: first === null ? null : Buffer.from(first, 'base64'),
+      firstNames: firstNames === null ? null : Buffer.from(firstNames, 'base64'),
+      formerNumbers: formerNumbers === null ? null : Buffer.from(formerNumbers, 'base64'),
     })),
     disclosure:
       row.disclosure === null || row.disclosure_revision === null ? null : { revision: row.disclosure_revision, sealed: row.disclosure },
@@ -138,6 +145,7 @@ export async function replaceIdentities(
     tokens: readonly SearchToken[];
     formerTokens: readonly Buffer[];
     firstNames: Buffer | null;
+    formerNumbers: Buffer | null;
     at: Date;
   }[],
 ): Promise<void> {
@@ -145,8 +153,8 @@ export async function replaceIdentities(
     await tx.query(
       `INSERT INTO person_identity (person_ref, return_id, sealed, changed_at) VALUES ($1, $2, $3, $4)
        ON CONFLICT (person_ref) DO UPDATE SET sealed = excluded.sealed, changed_at = excluded.changed_at,
-         former_tokens = person_identity.former_tokens || $5::bytea[], first_names = $6`,
-      [row.personRef, row.returnId, row.sealed, row.at, row.formerTokens, row.firstNames],
+         former_tokens = person_identity.former_tokens || $5::bytea[], first_names = $6, former_numbers = $7`,
+      [row.personRef, row.returnId, row.sealed, row.at, row.formerTokens, row.firstNames, row.formerNumbers],
     );
     await tx.query(
       `INSERT INTO person_token (token, return_id, person_ref, identifying, undated)

@@ -39,7 +39,7 @@ describe('what is on file', () => {
     disclosedBefore: false,
     persons: [{ ...{ personRef: 'boy', role: 'principal', ageBand: '12-15', gender: 'unknown', travelFitness: 'fit' }, ...REST }],
     identities: new Map([['boy', identity]]),
-    firstNames: new Map(),
+    beforeCorrection: new Map(),
     lost: new Set(),
     travelWindow: null,
     addedServices: [],

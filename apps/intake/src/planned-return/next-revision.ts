@@ -6,7 +6,8 @@ import type { RevisionContent } from '../facts/additive-revision.js';
 import { leadsToOwnCountry } from '../facts/contradictions.js';
 import { FACTS_PER_PERSON, statedFacts } from '../facts/derived-facts.js';
 import { isPersonOnFile, isSamePerson, mayBeAgain } from '../facts/same-person.js';
-import type { Identity, PersonName } from '../person/identity.js';
+import type { BeforeCorrection } from '../facts/same-person.js';
+import type { Identity } from '../person/identity.js';
 import type { PersonInput } from '../person/read-persons.js';
 import { isForPlan } from './made-for-place.js';
 import type { MadeForPlan } from './made-for-place.js';
@@ -34,8 +35,7 @@ export interface CaseFile {
   readonly disclosedBefore: boolean;
   readonly persons: readonly CodedPerson[];
   readonly identities: ReadonlyMap<string, Identity>;
-  /** What persons were first called, where that was corrected since. */
-  readonly firstNames: ReadonlyMap<string, readonly PersonName[]>;
+  readonly beforeCorrection: ReadonlyMap<string, BeforeCorrection>;
   /** Persons on record whose identity no key opens any more. */
   readonly lost: ReadonlySet<string>;
   readonly travelWindow: TravelWindow | null;
@@ -118,7 +118,7 @@ function nextPersons(
       });
     }
     if (of === undefined) return { personRef: refAt(index), input: person };
-    if (isPersonOnFile(of.input.identity, person.identity, file.firstNames.get(of.personRef)))
+    if (isPersonOnFile(of.input.identity, person.identity, file.beforeCorrection.get(of.personRef)))
       return { personRef: of.personRef, input: over(of.input, person) };
     // Somebody else: whoever was on file leaves the return, with every paper, consent and finding that is hers or his.
     const { personRef: _former, ...input } = person;

@@ -662,6 +662,21 @@ describe('revision', () => {
     },
   );
 
+  test.each([
+    ['Alina', 'AB 1234'],
+    ['Olena', 'CD 5678'],
+  ])('nor by a like name in one step and another passport in another: by way of %s, %s', async (between, passport) => {
+    const as = (given: string, ...numbers: string[]) => {
+      const documents = numbers.map((number) => ({ kind: 'passport', number }));
+      return { persons: [{ role: 'principal', identity: { names: [{ given, family: 'Stepwise' }], birthDate: '1999-01-01', documents } }] };
+    };
+    const { caseRef } = await registered(baseline(as('Olena', 'AB 1234')));
+    // Twice: a correction that takes nothing off forgets nothing.
+    for (const revision of [1, 2]) expect((await patch(caseRef, revision, as(between, passport))).status).toBe(200);
+    expect((await patch(caseRef, 3, as('Alina', 'CD 5678'))).body).toMatchObject({ status: 403, type: '/problems/senior-required' });
+    expect((await patch(caseRef, 3, as('Alina', 'CD 5678', 'AB 1234'))).status).toBe(200);
+  });
+
   test('somebody is taken off a return by a senior officer only, and a revision that only claims to answer is none', async () => {
     const { caseRef } = await registered(
       baseline({

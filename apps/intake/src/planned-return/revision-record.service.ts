@@ -8,7 +8,7 @@ import { ActService } from '../act/act.service.js';
 import type { Performed } from '../act/case-act.service.js';
 import { raised } from '../act/raised.js';
 import { isAdditive } from '../facts/additive-revision.js';
-import { firstNamesOf } from '../facts/same-person.js';
+import { firstNamesOf, numbersGone } from '../facts/same-person.js';
 import { nameOf } from '../facts/warnings.js';
 import type { Statement } from '../facts/warnings.js';
 import { handoverOver } from '../handover/handed-over.service.js';
@@ -263,10 +263,13 @@ export class RevisionRecordService {
       // What is corrected goes on finding the person, also where the index is made anew.
       const former = this.vault.searchTokens(before).filter((old) => !tokens.some((now) => isDeepStrictEqual(old, now)));
       const formerTokens = former.length === 0 ? [] : [vault.seal(`tokens:${personRef}`, former)];
-      const first = firstNamesOf(file.firstNames.get(personRef) ?? before.names, identity.names);
+      const corrected = file.beforeCorrection.get(personRef);
+      const first = firstNamesOf(corrected?.names ?? before.names, identity.names);
       const firstNames = isDeepStrictEqual(first, firstNamesOf(identity.names)) ? null : vault.seal(`names:${personRef}`, first);
+      const gone = numbersGone(before, identity, corrected);
+      const formerNumbers = gone.length === 0 ? null : vault.seal(`numbers:${personRef}`, gone);
       const sealed = vault.seal(`person:${personRef}`, identity);
-      return [{ personRef, returnId: of.returnId, sealed, tokens, formerTokens, firstNames, at: of.at }];
+      return [{ personRef, returnId: of.returnId, sealed, tokens, formerTokens, firstNames, formerNumbers, at: of.at }];
     });
     await replaceIdentities(tx, rows);
   }

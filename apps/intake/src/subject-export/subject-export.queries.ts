@@ -47,6 +47,7 @@ export async function linkedCases(tx: Tx, returnId: string): Promise<string[]> {
 export interface KeptRow {
   readonly persons: readonly string[];
   readonly firstNames: string | null;
+  readonly formerNumbers: string | null;
   readonly revisions: readonly {
     readonly revision: number;
     readonly recordedAt: string;
@@ -78,6 +79,7 @@ export async function keptOf(tx: Tx, returnId: string, { personRef, since }: Sub
   const [row] = await tx.query<KeptRow[]>(
     `SELECT ARRAY(SELECT n.person_ref::text FROM person n WHERE n.return_id = $1) AS persons,
       (SELECT encode(i.first_names, 'base64') FROM person_identity i WHERE i.person_ref = $2) AS "firstNames",
+      (SELECT encode(i.former_numbers, 'base64') FROM person_identity i WHERE i.person_ref = $2) AS "formerNumbers",
       ${all(
         `SELECT v.revision, v.recorded_at AS "recordedAt", v.facts, v.persons, v.added_services AS "addedServices",
            ARRAY(SELECT e FROM unnest(v.excluded_places) e WHERE $3::timestamptz = '-infinity' OR EXISTS (

@@ -2,6 +2,7 @@ import { Injectable } from '@nestjs/common';
 import type { Facts } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
 import type { ActText } from '../act/act-text.js';
+import type { BeforeCorrection } from '../facts/same-person.js';
 import { IdentityVault } from '../identity-vault/identity-vault.service.js';
 import type { CaseVault } from '../identity-vault/identity-vault.service.js';
 import { JourneyService } from '../journey/journey.service.js';
@@ -15,8 +16,7 @@ import type { Subject } from './whose-record.js';
 interface SubjectRecords {
   /** What a return that is not submitted yet is to say. */
   readonly draft: object | null;
-  /** What she was first called on this file, where that was corrected. */
-  readonly beforeCorrection: { readonly names: readonly object[] } | null;
+  readonly beforeCorrection: BeforeCorrection | null;
   /** All of them, as the case was told then. */
   readonly revisions: readonly (Omit<KeptRow['revisions'][number], 'disclosed'> & { readonly disclosed: Facts | null })[];
   readonly evidenceTakenBack: KeptRow['evidenceTakenBack'];
@@ -88,12 +88,14 @@ export class SubjectRecordsService {
 
 function formerOf(
   returnId: string,
-  { firstNames, revisions, evidenceTakenBack, formerPlaces }: KeptRow,
+  { firstNames, formerNumbers, revisions, evidenceTakenBack, formerPlaces }: KeptRow,
   subject: Subject,
   open: Open,
 ): Pick<SubjectRecords, 'beforeCorrection' | 'revisions' | 'evidenceTakenBack' | 'formerPlacesOfRisk'> {
+  const names = open(firstNames, (vault, sealed) => ({ names: vault.open(`names:${String(subject.personRef)}`, sealed) }));
+  const numbers = open(formerNumbers, (vault, sealed) => ({ numbers: vault.open(`numbers:${String(subject.personRef)}`, sealed) }));
   return {
-    beforeCorrection: open(firstNames, (vault, sealed) => ({ names: vault.open(`names:${String(subject.personRef)}`, sealed) })),
+    beforeCorrection: names === null ? numbers : { ...names, ...numbers },
     revisions: revisions.map(({ disclosed, persons, ...revision }) => ({
       ...revision,
       persons: persons.filter(({ personRef }) => personRef === subject.personRef),

@@ -172,6 +172,17 @@ test('she is given the name that she was first registered under, since it is kep
   expect(file.beforeCorrection).toMatchObject({ names: [{ full: 'Leena Invented' }] });
 });
 
+test('and the passport that a correction took off her file', async () => {
+  const identity = { names: [{ full: 'Renewed Passport' }], birthDate: '1998-01-01' };
+  const holding = (number: string) => ({
+    persons: [{ role: 'principal', identity: { ...identity, documents: [{ kind: 'passport', number }] } }],
+  });
+  const { caseRef } = (await intake.post('olga.officer', '/api/returns', holding('OLD 1234'))).body;
+  await intake.send('patch', 'olga.officer', `/api/returns/${caseRef}`, holding('NEW 5678'), { revision: 1 });
+  const [file] = JSON.parse(await textAt('dina.dpo', `${caseRef}/subject-export`)).files;
+  expect(file.beforeCorrection).toEqual({ numbers: [{ kind: 'passport', number: 'OLD 1234' }] });
+});
+
 test('nor is she given the papers of a companion while her return is a draft', async () => {
   const { body: draft } = await intake.post('olga.officer', '/api/returns', {
     draft: true,
