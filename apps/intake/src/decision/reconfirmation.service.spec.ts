@@ -61,8 +61,7 @@ describe('a partner that is out of the case', () => {
   const act = async (user: 'sara.senior' | 'selim.senior', file: CaseFile, path: string, body: object = REASONS) =>
     (await intake.act(user, file, path, body, { revision: 2 })).body;
   async function withPaper(file: CaseFile, issuerRole: string): Promise<CaseFile> {
-    await addPaper(intake, file, 'EV-04');
-    await intake.outside.query('UPDATE evidence SET issuer_role = $2 WHERE return_id = $1', [file.returnId, issuerRole]);
+    await addPaper(intake, file, 'EV-04', { issuerRole });
     return file;
   }
   async function approvedOn(issuerRole: string): Promise<CaseFile> {
@@ -97,8 +96,7 @@ describe('a partner that is out of the case', () => {
       `UPDATE evidence SET outcome = 'adverse', valid_from = valid_from - 3 WHERE return_id = $1 AND revision = 2`,
       [first.returnId],
     );
-    await addPaper(intake, first, 'EV-04');
-    await intake.outside.query(`UPDATE evidence SET issuer_role = $2 WHERE return_id = $1 AND revision = 3`, [first.returnId, issuerRole]);
+    await addPaper(intake, first, 'EV-04', { issuerRole });
     await intake.act('olga.officer', first, 'withdrawal', { by: 'authority', ...REASONS }, { revision: 3 });
     await addPerson(intake.acts, next, token);
     const shown = async (file: CaseFile) => (await intake.get('selim.senior', `/api/returns/${file.caseRef}`)).body;
@@ -176,6 +174,19 @@ describe('a partner that is out of the case', () => {
     await haltsFor(await withPaper(file, 'partner'), partnerIds);
     expect(await signWithout(file, partnerIds)).toMatchObject({ state: 'approved' });
     expect(await signWithout(await withPaper(without, 'assessor'), partnerIds)).toMatchObject({ state: 'approved' });
+  });
+
+  test('has its paper filed again after the halt was ended: the database halts anew, once for all that come until somebody has looked', async () => {
+    const [file, partnerIds] = [await withPaper(await intake.given(), 'partner'), [randomUUID()]];
+    await haltsFor(file, partnerIds);
+    expect(await intake.stateOf(await withPaper(file, 'assessor'))).toBe('ready-for-decision');
+    await withPaper(await withPaper(file, 'partner'), 'partner');
+    const sign = async () => (await intake.act('sara.senior', file, 'decision', APPROVE, { revision: 5 })).body;
+    const end = async (revision: number) => (await intake.act('selim.senior', file, 'stop/end', REASONS, { revision })).body;
+    expect(codes(await sign())).toEqual(['papers-in-doubt']);
+    expect(await end(4)).toMatchObject({ type: '/problems/revision-changed' });
+    expect(await end(5)).toMatchObject({ state: 'ready-for-decision' });
+    expect(await sign()).toMatchObject({ state: 'approved' });
   });
 
   test('was back in the directory, has promised again and is suspended once more: that is news again', async () => {

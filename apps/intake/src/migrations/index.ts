@@ -207,6 +207,7 @@ import { FoundOfWhoWasTakenOff1778500000200 } from './1778500000200-found-of-who
 import { NoToThePartnerElsewhere1778600000100 } from './1778600000100-no-to-the-partner-elsewhere.js';
 import { DoubtedPaperAnswersNothing1778600000200 } from './1778600000200-doubted-paper-answers-nothing.js';
 import { FormerNumbers1779000000100 } from './1779000000100-former-numbers.js';
+import { EveryPaperInDoubt1779000000200 } from './1779000000200-every-paper-in-doubt.js';
 
 /** Intake's schema, oldest first. */
 
@@ -417,6 +418,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   NoToThePartnerElsewhere1778600000100,
   DoubtedPaperAnswersNothing1778600000200,
   FormerNumbers1779000000100,
+  EveryPaperInDoubt1779000000200,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

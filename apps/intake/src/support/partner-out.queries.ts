@@ -12,10 +12,6 @@ type Ending = 'end-by-bar' | 'end-by-suspension';
 const lock = (tx: Tx, cases: readonly { readonly caseRef: string }[]): Promise<AnsweredCase[]> =>
   tx.query(`WITH ${LOCKED} SELECT return_id, case_ref FROM locked`, [listParameter(cases.map(({ caseRef }) => caseRef))]);
 
-/** Where there are any; it then notes of all who are heard to be out that it has. */
-const haltForPapers = (tx: Tx, cases: readonly { readonly caseRef: string }[]): Promise<unknown> =>
-  tx.query('SELECT hold_for_partners_papers($1::uuid[])', [cases.map(({ caseRef }) => caseRef)]);
-
 /** Cases and partners as two lists of one length. */
 function pairs(outs: readonly Out[]): [string[], string[]] {
   const all = outs.flatMap(({ caseRef, partnerIds = [] }) => partnerIds.map((partnerId) => ({ caseRef, partnerId })));
@@ -24,7 +20,7 @@ function pairs(outs: readonly Out[]): [string[], string[]] {
 
 /**
  * Ends partners' links and halts for partners' papers, under the lock of the cases. A record names its issuer in sealed words and no partner,
- * so a person has to look which are of the one that is out (G-08).
+ * so a person has to look which are of the one that is out (G-08). For those filed later the database halts (`evidence_in_doubt`).
  */
 export async function putOut(tx: Tx, outs: readonly Out[], ending: Ending, at: Date): Promise<void> {
   if (outs.length === 0) return;
@@ -35,23 +31,18 @@ export async function putOut(tx: Tx, outs: readonly Out[], ending: Ending, at: D
       WHERE NOT EXISTS (SELECT FROM erasure e WHERE e.return_id = p.return_id AND e.part = 'file') ON CONFLICT DO NOTHING`,
     pairs(outs),
   );
-  await haltForPapers(tx, outs);
+  await tx.query('SELECT hold_for_partners_papers($1::uuid[])', [outs.map(({ caseRef }) => caseRef)]);
 }
 
-/**
- * As `putOut`, where no message has told of one of these partners yet. Where one has and found no papers, those that were filed since are
- * halted for. Answers with the case unless nothing was left to do.
- */
+/** As `putOut`, where no message has told of one of these partners yet. Answers with the case unless nothing was left to do. */
 export async function putOutUnheard(tx: Tx, caseRef: string, partnerIds: readonly string[], at: Date): Promise<AnsweredCase[]> {
   const found = await lock(tx, [{ caseRef }]);
-  const open = await tx.query<{ heard: boolean }[]>(
-    `SELECT h.halted IS NOT NULL AS heard FROM unnest($2::uuid[]) AS o (partner_id)
-       LEFT JOIN partner_heard_out h ON h.return_id = $1 AND h.partner_id = o.partner_id WHERE h.halted IS NOT TRUE`,
+  const unheard = await tx.query<unknown[]>(
+    'SELECT unnest($2::uuid[]) EXCEPT SELECT partner_id FROM partner_heard_out WHERE return_id = $1',
     [found[0]?.return_id ?? null, partnerIds],
   );
-  if (open.length === 0) return [];
-  if (open.every(({ heard }) => heard)) await haltForPapers(tx, [{ caseRef }]);
-  else await putOut(tx, [{ caseRef, partnerIds: [...partnerIds], at: at.toISOString() }], 'end-by-suspension', at);
+  if (unheard.length === 0) return [];
+  await putOut(tx, [{ caseRef, partnerIds: [...partnerIds], at: at.toISOString() }], 'end-by-suspension', at);
   return found;
 }
 
