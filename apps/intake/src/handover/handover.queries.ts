@@ -57,3 +57,17 @@ export async function handedAbroad(tx: Tx, returnId: string): Promise<string[]> 
   const rows = await tx.query<{ organisation: string }[]>('SELECT organisation FROM handed_abroad($1) ORDER BY 1', [returnId]);
   return rows.map(({ organisation }) => organisation);
 }
+
+/** Her other files, with any authority, on which partners have read what her no to this consent keeps from them now. */
+export function handedElsewhere(
+  tx: Tx,
+  returnId: string,
+  personRef: string,
+  code: string,
+): Promise<{ readonly caseRef: string; readonly organisation: string; readonly partners: string[] }[]> {
+  return tx.query('SELECT case_ref AS "caseRef", authority AS organisation, partners FROM handed_elsewhere($1, $2, $3)', [
+    returnId,
+    personRef,
+    code,
+  ]);
+}

@@ -155,6 +155,35 @@ describe('a no on another file of hers', () => {
     expect((await read('carla.coordinator', file)).status).toBe(200);
   });
 
+  test('tells the partner that has read her here to delete it, and of no history that it never had', async () => {
+    const file = await travelling();
+    const other = await otherFileOf(file.principal);
+    await says(other, 'CN-02', false); // nobody has read anything yet
+    await says(file, 'CN-02', true);
+    expect((await read('carla.coordinator', file)).status).toBe(200);
+    for (const code of ['CN-04', 'CN-02']) await says(other, code, false);
+    await says(file, 'CN-04', true);
+    await says(other, 'CN-04', false);
+    await until(() => toldToDelete(file).length > 1);
+    expect(toldToDelete(file)).toMatchObject(['CN-02', 'CN-04'].map((code) => ({ ...TO_DELETE, reasons: [code] })));
+    expect(JSON.stringify(toldToDelete(file))).not.toContain(other.caseRef);
+  });
+
+  test('counts also where another authority enters it as a fact, from then until her next yes', async () => {
+    const file = await travelling();
+    expect((await read('carla.coordinator', file)).status).toBe(200);
+    const persons = [{ role: 'principal', identity: { ...IDENTITY, birthDate: `${String(born)}-02-03` } }];
+    const { caseRef } = (await intake.post('oskar.officer', '/api/returns', { persons })).body;
+    const readAfter = async (revision: number, facts: object) => {
+      expect((await intake.send('patch', 'oskar.officer', `/api/returns/${caseRef}`, { facts }, { revision })).status).toBe(200);
+      return (await read('carla.coordinator', file)).status;
+    };
+    expect(await readAfter(1, { shareWithPartner: 'no' })).toBe(409);
+    expect(await intake.alert('AL-15', file)).toMatchObject({ ...TO_DELETE, reasons: ['CN-02'] });
+    await says(file, 'CN-02', true);
+    expect(await readAfter(2, { yearsAway: 3 })).toBe(200);
+  });
+
   test('keeps the name of a child back, for whom nobody was asked here, and not that of its mother', async () => {
     const child = { names: [{ full: 'Little Invented' }], birthDate: dayFromNow(-2000) };
     const file = await travelling({ dependentChildren: undefined }, [{ role: 'accompanying', relation: 'child', identity: child }]);

@@ -208,6 +208,7 @@ import { NoToThePartnerElsewhere1778600000100 } from './1778600000100-no-to-the-
 import { DoubtedPaperAnswersNothing1778600000200 } from './1778600000200-doubted-paper-answers-nothing.js';
 import { FormerNumbers1779000000100 } from './1779000000100-former-numbers.js';
 import { EveryPaperInDoubt1779000000200 } from './1779000000200-every-paper-in-doubt.js';
+import { ToldOfANoElsewhere1779000000300 } from './1779000000300-told-of-a-no-elsewhere.js';
 
 /** Intake's schema, oldest first. */
 
@@ -419,6 +420,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   DoubtedPaperAnswersNothing1778600000200,
   FormerNumbers1779000000100,
   EveryPaperInDoubt1779000000200,
+  ToldOfANoElsewhere1779000000300,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

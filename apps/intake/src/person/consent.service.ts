@@ -9,6 +9,7 @@ import { ActService } from '../act/act.service.js';
 import type { RecordedAct } from '../act/act.service.js';
 import { CaseActService } from '../act/case-act.service.js';
 import type { CaseAnswer } from '../act/case-act.service.js';
+import { refusedElsewhere } from '../handover/handed-over.service.js';
 import type { CaseStanding } from '../planned-return/case-standing.js';
 import { noLongerAgrees, withWithdrawal } from '../planned-return/case-alerts.js';
 import { NO_PATCH } from '../planned-return/read-patch.js';
@@ -123,10 +124,9 @@ export class ConsentService {
         return { result: { consentId }, alerts: withWithdrawal(alerts ?? [], noLongerAgrees(standing, now)) };
       }
       const { alerts = [] } = isSilent ? {} : await this.revisions.change(...change);
-      return {
-        result: { consentId },
-        alerts: given ? [...alerts, ...turned] : withWithdrawal(alerts, withdrawalAlerts(standing, code, now)),
-      };
+      if (given) return { result: { consentId }, alerts: [...alerts, ...turned] };
+      const here = withWithdrawal(alerts, withdrawalAlerts(standing, code, now));
+      return { result: { consentId }, alerts: [...here, ...(await refusedElsewhere(tx, row, now))] };
     });
   }
 

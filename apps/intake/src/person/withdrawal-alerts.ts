@@ -35,7 +35,7 @@ export function withdrawalAlerts(standing: CaseStanding, code: ConsentCode, at: 
 export function deletionAlert(
   { caseRef, organisation }: Pick<CaseStanding, 'caseRef' | 'organisation'>,
   partnerOrganisations: readonly string[],
-  reason: 'handover-over' | 'person-removed',
+  reason: 'handover-over' | 'person-removed' | ConsentCode,
   at: Date,
 ): AttentionRaised {
   return messageOf(AttentionRaised, {

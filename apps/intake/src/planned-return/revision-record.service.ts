@@ -11,7 +11,7 @@ import { isAdditive } from '../facts/additive-revision.js';
 import { firstNamesOf, numbersGone } from '../facts/same-person.js';
 import { nameOf } from '../facts/warnings.js';
 import type { Statement } from '../facts/warnings.js';
-import { handoverOver } from '../handover/handed-over.service.js';
+import { handoverOver, refusedElsewhere } from '../handover/handed-over.service.js';
 import { IdentityVault } from '../identity-vault/identity-vault.service.js';
 import type { CaseVault } from '../identity-vault/identity-vault.service.js';
 import { withdrawalAlerts } from '../person/withdrawal-alerts.js';
@@ -109,6 +109,14 @@ async function removedAlerts(tx: Tx, { standing, opened, next }: AllowedRevision
   return companions.length === 0 ? [] : handoverOver(tx, standing, at, companions);
 }
 
+/** A no to the partner that is entered as a fact; one that is recorded as a consent tells them itself. */
+async function refusalAlerts(tx: Tx, { standing, revising, next: { before, after } }: AllowedRevision, at: Date): Promise<object[]> {
+  const isSaidNow = after.facts.shareWithPartner === 'no' && before.facts.shareWithPartner !== 'no';
+  const principal = after.persons.find(({ role }) => role === 'principal');
+  if (!isSaidNow || revising.saysNo === true || principal === undefined) return [];
+  return refusedElsewhere(tx, { returnId: standing.returnId, personRef: principal.personRef, code: 'CN-02' }, at);
+}
+
 /** Puts a revision on record: its act, its rows, what is sealed of it, and what others are told. */
 @Injectable()
 export class RevisionRecordService {
@@ -171,6 +179,7 @@ export class RevisionRecordService {
         ...factAlerts(standing, before.facts, after.facts, now, next.added),
         ...replaced,
         ...(await removedAlerts(tx, allowed, now)),
+        ...(await refusalAlerts(tx, allowed, now)),
         ...joinedAfterDeparture(standing, born, now),
         ...overturnedAlerts(allowed, revision, now),
       ],
