@@ -43,9 +43,18 @@ export function evidenceEnding(standing: CaseStanding, at: Date): string[] {
     .sort();
 }
 
-function ofReview({ review, stored }: CaseStanding, judged: Clearance): Attention[] {
-  // Cleared by every revision, it would be news again with every paper, and never grow old enough to go up. The other two may have new reasons.
-  if (review === null) return stored.attention.includes('AL-04') ? [raise('AL-04', [])] : [];
+/**
+ * Cleared by every revision, these would be news again with every paper, and never grow old enough to go up. After anything but an addition
+ * a bar or a level may have new reasons, and is told anew.
+ */
+function whileReviewed({ stored, revision, additiveSince }: CaseStanding): Attention[] {
+  const kept: readonly AlertCode[] = additiveSince < revision ? ['AL-02', 'AL-03', 'AL-04'] : ['AL-04'];
+  return kept.filter((code) => stored.attention.includes(code)).map((code) => raise(code, []));
+}
+
+function ofReview(standing: CaseStanding, judged: Clearance): Attention[] {
+  const { review } = standing;
+  if (review === null) return whileReviewed(standing);
   const bars = judged.open
     .filter(({ effect, awaitsServicesOnly }) => effect === 'absolute-bar' && !awaitsServicesOnly)
     .map(({ code }) => code);

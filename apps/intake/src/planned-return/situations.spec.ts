@@ -229,6 +229,15 @@ test('AL-04 stands while a revision waits for its review: a paper that is filed 
   expect(standsAfter(['AL-04'], readyCase())).toBe(false);
 });
 
+test.each([
+  ['stand through a paper that only adds, so that filing papers keeps neither from going up', 1, ['AL-02', 'AL-03']],
+  ['are told anew after a change of facts', 2, []],
+])('AL-02 and AL-03 %s', (_, additiveSince, kept) => {
+  const { stored, ...rest } = registeredCase();
+  const revised = { ...rest, revision: 2, additiveSince, stored: { ...stored, attention: ['AL-02', 'AL-03'] } };
+  expect(deriveState(revised, rest.current!.recordedAt).attention.map(({ key }) => key)).toEqual(kept);
+});
+
 test('3.3 notified: being told of the decision changes no state, and T-08 runs from then only', () => {
   const standing = approvedCase({ approval: { ...APPROVAL, grantedAt: after(-DAY) } });
   const untold: DepartureRecord = {
