@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=source.schema.json
 # Red is a crisis, Orange may be one, Green is none and ends what was said of the same event. An event at sea names no country.
+# A Red one that is no longer current has happened all the same.
 source: gdacs
 title: GDACS alert feed
 publisher: GDACS (European Commission JRC, UN OCHA)
@@ -31,7 +32,7 @@ flags:
   - flag: crisisEvent
     values:
       - { column: level, classes: { Red: 'yes', Orange: unknown, Green: ended } }
-      - { column: current, classes: { 'true': 'yes', 'false': ended } }
+      - { column: current, classes: { 'true': 'yes', 'false': over } }
     key: [type, event]
     text: [title]
     days: [{ column: from, as: [http-date] }]

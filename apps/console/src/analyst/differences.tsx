@@ -68,9 +68,10 @@ export function EventDifferences({ differences }: { readonly differences: readon
         {t('menu.events')}
       </Title>
       <List>
-        {differences.map(({ country, flag, key, text, from, to }) => (
+        {differences.map(({ country, flag, key, text, from, to, since }) => (
           <List.Item key={`${country} ${flag} ${key}`}>
-            {format.country(country)}: <span lang="en">{text}</span> · {arrow(word(from), word(to))}
+            {format.country(country)}: <span lang="en">{text}</span> ·{' '}
+            {arrow(word(from), to === null && since !== null ? t('value.past') : word(to))}
           </List.Item>
         ))}
       </List>

@@ -7,15 +7,17 @@ export interface ReportedEvent {
   readonly key: string;
   readonly value: Exclude<Tri, 'no'> | null;
   readonly text: string;
+  /** Its first day; of one that has ended, only if it is sure to have happened. */
   readonly from: string | null;
 }
-/** The open entry made of an earlier report of the same event. */
-export interface OpenReport {
+/** The entry made of an earlier report of the same event. */
+export interface EarlierReport {
   readonly eventId: string;
   readonly flag: string;
   readonly country: string;
   readonly key: string;
   readonly value: Tri;
+  readonly isOpen: boolean;
 }
 export interface EventDifference {
   readonly country: string;
@@ -25,6 +27,7 @@ export interface EventDifference {
   /** null: not on record, or ended. */
   readonly from: Tri | null;
   readonly to: Tri | null;
+  /** First day of the entry that is made of it, also of one that is over already; null: none is made. */
   readonly since: string | null;
   /** Entry that ends with it. */
   readonly ends: string | null;
@@ -41,14 +44,16 @@ export interface Reports {
 
 /**
  * What reports would change of the entries on record. What a file does not mention stays as it is: silence ends nothing. Nor does a file
- * that is overtaken end or soften anything.
+ * that is overtaken end or soften anything. What is over before it was on record as sure is entered once: assessments fall with it (EV-01).
  */
-export function diffEvents(open: readonly OpenReport[], reported: readonly ReportedEvent[], isOvertaken = false): EventDifference[] {
-  const known = new Map(open.map((entry) => [keyOf(entry), entry]));
+export function diffEvents(earlier: readonly EarlierReport[], reported: readonly ReportedEvent[], isOvertaken = false): EventDifference[] {
+  const known = new Map(earlier.map((entry) => [keyOf(entry), entry]));
   return reported.flatMap((event): EventDifference[] => {
-    const before = known.get(keyOf(event));
-    if ((before?.value ?? null) === event.value || (isOvertaken && event.value !== 'yes' && before !== undefined)) return [];
     const { country, flag, key, text, value, from } = event;
-    return [{ country, flag, key, text, from: before?.value ?? null, to: value, since: from, ends: before?.eventId ?? null }];
+    const last = known.get(keyOf(event));
+    const open = last?.isOpen === true ? last : undefined;
+    const since = value === null && last?.value === 'yes' ? null : from;
+    const changes = open === undefined ? since !== null : open.value !== value && (!isOvertaken || value === 'yes');
+    return changes ? [{ country, flag, key, text, from: open?.value ?? null, to: value, since, ends: open?.eventId ?? null }] : [];
   });
 }

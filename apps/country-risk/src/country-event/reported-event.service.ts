@@ -4,7 +4,7 @@ import { Clock, newId } from '@safeguard/platform';
 import { diffEvents } from './diff-events.js';
 import type { EventDifference, Reports } from './diff-events.js';
 import { EventAlerts } from './event-alerts.service.js';
-import { endReports, insertReports, openReports } from './reported-event.queries.js';
+import { earlierReports, endReports, insertReports } from './reported-event.queries.js';
 
 /** Events and advisories as publishers' files and feeds report them, set-wise. */
 @Injectable()
@@ -16,7 +16,7 @@ export class ReportedEventService {
 
   /** What the reports would change. */
   async differences(tx: Tx, { source, events, isOvertaken }: Reports): Promise<EventDifference[]> {
-    return events.length === 0 ? [] : diffEvents(await openReports(tx, source, events), events, isOvertaken);
+    return events.length === 0 ? [] : diffEvents(await earlierReports(tx, source, events), events, isOvertaken);
   }
 
   /**
@@ -29,12 +29,26 @@ export class ReportedEventService {
     const at = this.clock.now();
     const ended = changes.flatMap(({ ends }) => ends ?? []);
     await endReports(tx, ended, `${publisher} reports otherwise`, by.userId, at);
-    const begun = changes.flatMap(({ to, since, country, flag, key, text }) =>
-      to === null || since === null
+    const entered = changes.flatMap(({ to, since, country, flag, key, text }) =>
+      since === null
         ? []
-        : [{ eventId: newId(), country, flag, key, value: to, from: since, text: `${publisher}: ${text} (${key})`.slice(0, 300) }],
+        : [
+            {
+              eventId: newId(),
+              country,
+              flag,
+              key,
+              value: to ?? 'yes',
+              isOver: to === null,
+              from: since,
+              text: `${publisher}: ${text} (${key})`.slice(0, 300),
+            },
+          ],
     );
-    await insertReports(tx, reports.source, begun, by.userId, at);
+    await insertReports(tx, reports.source, entered, by.userId, at);
+    const over = entered.filter(({ isOver }) => isOver).map(({ eventId }) => eventId);
+    await endReports(tx, over, `${publisher} reports it as over`, by.userId, at);
+    const begun = entered.filter(({ isOver }) => !isOver);
     await this.alerts.clearEnded(tx);
     await this.alerts.raise(tx, begun);
   }

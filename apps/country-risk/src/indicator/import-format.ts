@@ -36,6 +36,7 @@ export interface ParsedFlag {
   readonly key: string;
   readonly value: Exclude<Tri, 'no'> | null;
   readonly text: string;
+  /** Its first day; of one that has ended, only if it is sure to have happened. */
   readonly from: string | null;
 }
 

@@ -65,4 +65,45 @@ describe('imports and the returns they touch', () => {
     await service.settled();
     expect(await service.rows('SELECT review_version AS v FROM reviewed_return ORDER BY country')).toEqual([{ v: 2 }, { v: 2 }]);
   });
+
+  const imported = async (edition: string, xml: string): Promise<unknown> => {
+    const { body } = await service.sendFile(`source=gdacs&edition=${edition}&asOf=2026-11-20`, xml, 'text/xml');
+    expect((await apply(String(body.importId))).status).toBe(200);
+    return body.eventDifferences;
+  };
+  const over = (country: string, level: string): string => feed(country, level).replace('>true<', '>false<');
+
+  test('a Red alert that is over when it is first imported makes earlier assessments fall, once, and no later one', async () => {
+    const assessed = (validFrom: string) =>
+      onRecord({
+        ...{ destinationCountry: 'AM', destinationRegion: 'AM-ER' },
+        evidence: onRecord().evidence.map((record) => (record.kind === 'EV-01' ? { ...record, validFrom } : record)),
+      });
+    const [before, after] = [assessed('2026-11-18'), assessed('2026-11-20')];
+    const [first] = await service.submit([before]);
+    expect(await imported('orange', over('Armenia', 'Orange'))).toEqual([]);
+    await imported('first', over('Armenia', 'Red'));
+    await service.settled();
+    expect((await service.ask(first!)).stands).toBe(false);
+    const reviews = [first!, await service.reviewOf(before.caseRef, ({ version }) => version > 1), ...(await service.submit([after]))];
+    const open = reviews.map(({ safeguards }) => safeguards.filter(({ status }) => status === 'open').map(({ code }) => code));
+    expect(open).toEqual([[], expect.arrayContaining(['SG-01']), []]);
+    expect(open[1]).not.toContain('SG-11');
+    expect(await imported('again', over('Armenia', 'Red'))).toEqual([]);
+    const entries = `SELECT dedupe_key AS alert FROM flag_entry LEFT JOIN event_alert USING (flag_entry_id) WHERE country = 'AM'`;
+    expect(await service.rows(entries)).toEqual([{ alert: null }]);
+  });
+
+  test('it is entered too where it was Orange while it ran, not again where it was Red, and runs if it began today', async () => {
+    await imported('running', feed('Chad', 'Orange'));
+    await imported('running', feed('Togo', 'Red'));
+    expect(await imported('past', over('Chad, Togo', 'Red'))).toMatchObject([
+      { country: 'TD', from: 'unknown', to: null, since: '2026-11-19' },
+      { country: 'TG', from: 'yes', to: null, since: null },
+    ]);
+    expect(await imported('again', over('Chad, Togo', 'Red'))).toEqual([]);
+    expect(await imported('today', over('Benin', 'Red').replace('Thu, 19 Nov 2026 12', 'Fri, 20 Nov 2026 02'))).toMatchObject([
+      { to: 'yes' },
+    ]);
+  });
 });

@@ -5,7 +5,7 @@ import type { FlagOutcome, FlagRule } from './source-description.js';
 import type { SourceRow } from './source-row.js';
 
 /** Least certain first: what may be wrong is not said as if it were sure. */
-const UNCERTAIN_FIRST: readonly FlagOutcome[] = ['ended', 'unknown', 'yes'];
+const UNCERTAIN_FIRST: readonly FlagOutcome[] = ['ended', 'unknown', 'over', 'yes'];
 
 const problem = (row: SourceRow, column: string, rule: string, detail: string): ImportProblem => ({
   pointer: row.at(column),
@@ -22,6 +22,7 @@ function outcomeOf(rule: FlagRule, row: SourceRow): FlagOutcome | ImportProblem 
     if (outcome === undefined) return problem(row, column, 'class', `${shown(text)} is none of ${Object.keys(classes).join(', ')}`);
     outcomes.push(outcome);
   }
+  if (outcomes.includes('over') && outcomes.includes('unknown')) return 'ended';
   const first = rule.values[0]?.column ?? '';
   return UNCERTAIN_FIRST.find((outcome) => outcomes.includes(outcome)) ?? problem(row, first, 'class', 'says nothing');
 }
@@ -65,5 +66,7 @@ export function readFlag(
   if (outcome === 'ended') return { flag: rule.flag, country, key, value: null, text, from: null };
   const from = dayOfFlag(rule, row, today, asOf);
   if (typeof from !== 'string') return from;
-  return { flag: rule.flag, country, key, value: outcome, text, from };
+  if (outcome !== 'over') return { flag: rule.flag, country, key, value: outcome, text, from };
+  // What is ended on its first day is taken for a mistake: it runs until a file of a later day says that it is over.
+  return { flag: rule.flag, country, key, value: from < today ? null : 'yes', text, from };
 }

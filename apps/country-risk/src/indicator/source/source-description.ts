@@ -121,7 +121,8 @@ export interface ValueRule {
   readonly party?: string;
 }
 
-export type FlagOutcome = 'yes' | 'unknown' | 'ended';
+/** `over`: it has happened and is past; `ended`: it does not hold, and maybe never did. */
+export type FlagOutcome = 'yes' | 'unknown' | 'over' | 'ended';
 export interface FlagRule {
   readonly flag: 'crisisEvent' | 'nonReturnAdvisory' | 'returnsSuspended';
   /** The least certain of them counts. */
