@@ -436,7 +436,9 @@ describe('everybody around an officer, in the console', () => {
     await page.getByLabel('What is known').fill('Roads are open, and the shelter in Tirana takes people in.');
     await page.getByLabel('Who says so?').fill('Invented for this test');
     await page.getByRole('button', { name: 'Record a note' }).click();
-    await page.getByText(/^On record. The returns that lead there/).waitFor();
+    await page.getByText(/^Does not count yet.*Its number/).waitFor();
+    await page.getByRole('button', { name: /^I agree: The whole country/ }).click();
+    await page.getByText(saying('refusals:second-analyst')).waitFor();
     await page.getByLabel('As it stood on').fill('');
     const warning = {
       region: 'AL-02',
@@ -445,7 +447,10 @@ describe('everybody around an officer, in the console', () => {
       summary: 'Invented for this test.',
       source: 'Invented',
     };
-    expect((await consoles.mesh.send('ana.analyst', 'post', '/api/countries/AL/region-notes', warning)).status).toBe(201);
+    const warned = await consoles.mesh.send('ana.analyst', 'post', '/api/countries/AL/region-notes', warning);
+    await consoles.mesh.send('anton.analyst', 'post', `/api/countries/AL/region-notes/${String(warned.body.noteId)}/retraction`, {
+      reason: 'It is about another port.',
+    });
     const calm = { country: 'AL', flag: 'crisisEvent', value: 'no', source: 'All was calm', from: dayFrom(consoles.mesh, -90) };
     const entered = await consoles.mesh.send('ana.analyst', 'post', '/api/country-events', calm);
     expect(entered.status).toBe(201);
@@ -456,6 +461,7 @@ describe('everybody around an officer, in the console', () => {
     await consoles.mesh.send('ana.analyst', 'post', `/api/country-events/${String(entered.body.eventId)}/end`, {
       reason: 'It was invented for this test.',
     });
+    await page.getByText(/^One analyst wants to end this\..*another port/).waitFor();
     await page.getByRole('button', { name: /^Take it back: Durrës/ }).click();
     await page.getByLabel('Why was it a mistake?').fill('It was meant for another region.');
     await page.getByRole('button', { name: 'Take it back', exact: true }).click();
@@ -486,7 +492,13 @@ describe('everybody around an officer, in the console', () => {
     const { body: open } = await consoles.mesh.get('anton.analyst', '/api/country-events?country=AL');
     const reason = 'The warning was taken back.';
     await consoles.mesh.send('anton.analyst', 'post', `/api/country-events/${String(open.items[0].eventId)}/end`, { reason });
+    await consoles.mesh.send('anton.analyst', 'post', '/api/country-events', { ...calm, flag: 'regionAffected' });
     await page.reload();
+    await page.getByRole('button', { name: /^I agree: Albania/ }).click();
+    await page.getByText(/^Does not count yet/).waitFor({ state: 'detached' });
+    await page.getByRole('button', { name: 'End it: Albania' }).click();
+    await page.getByLabel('Why is it over?').fill('It was invented for a test.');
+    await page.getByRole('button', { name: 'End it' }).click();
     await page.getByText('No event is on record.').waitFor();
     // Why it ended is read by others, whatever stands there.
     await answerWith(page, 'hostile');

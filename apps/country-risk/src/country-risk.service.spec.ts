@@ -112,6 +112,12 @@ describe('country-risk', () => {
       if (body.stands === false) return;
     }
   };
+  const confirm = async (path: string, user: DemoUserName = 'anton.analyst') =>
+    (
+      await http()
+        .post(`${path}/confirmation`)
+        .set(await as(user))
+    ).body;
   const window = baselineWindow(TODAY);
 
   function facts(caseRef: string, revision: number, overrides: Partial<FactsOnRecord> = {}, more: Facts = {}): FactsOnRecord {
@@ -329,12 +335,12 @@ describe('country-risk', () => {
     expect(reviewsOf(ended)).toHaveLength(1);
 
     // The analyst shows that the region is not affected, and writes the region note: EV-06 joins the review without a revision.
-    await http()
+    const spared = await http()
       .post('/api/country-events')
       .set(await as('ana.analyst'))
       .send({ country: 'AM', region: 'AM-ER', flag: 'regionAffected', value: 'no', source: 'event geometry, demonstration', from: TODAY })
       .expect(201);
-    await http()
+    const noted = await http()
       .post('/api/countries/AM/region-notes')
       .set(await as('ana.analyst'))
       .send({
@@ -345,6 +351,16 @@ describe('country-risk', () => {
         source: 'demonstration',
       })
       .expect(201);
+    // Neither counts before a second analyst agrees.
+    expect(await ask(caseRef, 1, again.reviewId)).toEqual({ stands: true, reasons: [] });
+    expect([spared.body.stands, noted.body.stands]).toEqual([false, false]);
+    for (const path of [`/api/country-events/${spared.body.eventId}`, `/api/countries/AM/region-notes/${noted.body.noteId}`]) {
+      expect(await confirm(path, 'ana.analyst')).toMatchObject({ type: '/problems/second-analyst' });
+      expect(await confirm(path)).toMatchObject({ stands: true });
+      expect(await confirm(path)).toMatchObject({ type: '/problems/override-stands' });
+    }
+    for (const table of ['flag_entry', 'region_note'])
+      await expect(db.query(`UPDATE ${table} SET confirmed_by = recorded_by`)).rejects.toThrow(`${table}_second`);
     const later = await reviewOf(
       caseRef,
       ({ safeguards, version }) => version > 2 && safeguards.some(({ code, status }) => code === 'SG-11' && status === 'satisfied'),
@@ -382,27 +398,30 @@ describe('country-risk', () => {
         .expect(201);
       return body.eventId as string;
     };
-    for (const eventId of [
+    const entered = [
       await enter('crisisEvent'),
       await enter('regionAffected', 'TN-11'),
       await enter('regionAffected', 'TN-12', 'no'),
-    ]) {
-      await endEvent(eventId, 'The water has gone.');
-    }
+      await enter('regionAffected', 'TN-14', 'no'),
+    ] as const;
+    await confirm(`/api/country-events/${entered[2]}`);
+    for (const eventId of entered) await endEvent(eventId, 'The water has gone.');
     const assessed = (days: number) =>
       baselineEvidence(TODAY).map((record) => (record.kind === 'EV-01' ? { ...record, validFrom: dayBefore(days) } : record));
     const place = { destinationCountry: 'TN', destinationRegion: 'TN-11' };
-    const [before, after, elsewhere, unsaid] = [randomUUID(), randomUUID(), randomUUID(), randomUUID()];
+    const [before, after, elsewhere, unsaid, unconfirmed] = [randomUUID(), randomUUID(), randomUUID(), randomUUID(), randomUUID()];
     await send([
       submitted(facts(before, 1, { ...place, evidence: assessed(7) })),
       submitted(facts(after, 1, { ...place, evidence: assessed(2) })),
       submitted(facts(elsewhere, 1, { ...place, destinationRegion: 'TN-12', evidence: assessed(7) })),
+      submitted(facts(unconfirmed, 1, { ...place, destinationRegion: 'TN-14', evidence: assessed(7) })),
       submitted(facts(unsaid, 1, { ...place, destinationRegion: 'TN-13', evidence: assessed(7) })),
     ]);
     const statusOf = async (caseRef: string) => (await reviewOf(caseRef)).safeguards.find(({ code }) => code === 'SG-01');
     expect(await statusOf(before)).toMatchObject({ status: 'open', standing: 'unanswered' });
     expect(await statusOf(after)).toMatchObject({ status: 'satisfied' });
     expect(await statusOf(elsewhere)).toMatchObject({ status: 'satisfied' });
+    expect(await statusOf(unconfirmed)).toMatchObject({ status: 'open', standing: 'unanswered' });
     expect(await statusOf(unsaid)).toMatchObject({ status: 'open', standing: 'unanswered' });
   });
 

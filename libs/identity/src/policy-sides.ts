@@ -140,6 +140,24 @@ export const SEPARATIONS: readonly Separation[] = [
     problem: 'second-analyst',
   },
   {
+    acts: ['country-event.record'],
+    than: ['for the word that a crisis spares a place, who entered it'],
+    guard: 'flag_entry_second',
+    problem: 'second-analyst',
+  },
+  {
+    acts: ['country-event.record'],
+    than: ['for a favourable note on a place, who recorded it'],
+    guard: 'region_note_second',
+    problem: 'second-analyst',
+  },
+  {
+    acts: ['country-event.record'],
+    than: ['to take back a note against a place, who asked for that'],
+    guard: 'region_note_warns_until_two_agree',
+    problem: 'second-analyst',
+  },
+  {
     acts: ['account.invite'],
     than: ['for an invitation that a second operator releases, who sent it'],
     guard: 'invitation_released_by_another',

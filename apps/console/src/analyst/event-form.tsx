@@ -15,8 +15,7 @@ const VALUES = ['yes', 'unknown', 'no'] as const satisfies readonly Event['value
 const EMPTY = { country: '', region: '', flag: 'crisisEvent', value: 'yes', source: '', from: '', until: '' };
 
 interface Props {
-  /** With the number of open returns it touches. */
-  readonly onDone: (affectedReturns: number) => void;
+  readonly onDone: (entered: components['schemas']['CountryEventView']) => void;
   readonly onCancel: () => void;
 }
 
@@ -28,9 +27,9 @@ export function EventForm({ onDone, onCancel }: Props) {
   const send = async (): Promise<void> => {
     const { region, until, ...event } = typed;
     const body = { ...event, ...(region === '' ? {} : { region }), ...(until === '' ? {} : { until }) } as Event;
-    const { affectedReturns } = await record.mutateAsync({ body });
+    const entered = await record.mutateAsync({ body });
     forget();
-    onDone(affectedReturns);
+    onDone(entered);
   };
   const field = (name: keyof typeof EMPTY) => ({
     label: t(`event.${name}`),

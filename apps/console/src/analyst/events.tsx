@@ -9,6 +9,7 @@ import { Page } from '../ui/page.js';
 import { useRegionName } from '../ui/region-names.js';
 import { TextForm } from '../ui/text-form.js';
 import { EventForm } from './event-form.js';
+import { SecondAnalyst } from './second-analyst.js';
 
 type Event = components['schemas']['CountryEventEntryView'];
 
@@ -17,8 +18,9 @@ function EventCard({ event }: { readonly event: Event }) {
   const format = useFormat();
   const regionName = useRegionName();
   const [isEnding, setEnding] = useState(false);
+  const confirm = api.useMutation('post', '/api/country-events/{eventId}/confirmation');
   const end = api.useMutation('post', '/api/country-events/{eventId}/end');
-  const { eventId, country, region, flag, value, source, from, until, endAskedReason, endedAt, endReason } = event;
+  const { eventId, country, region, flag, value, source, from, until, waits, endAskedReason, endedAt, endReason } = event;
   const name = `${format.country(country)}${region === null ? '' : ` (${regionName(region)})`}: ${t(`terms:flag.${flag}`)}`;
   return (
     <Paper withBorder p="sm" component="li">
@@ -32,6 +34,13 @@ function EventCard({ event }: { readonly event: Event }) {
           <Text size="sm" c="dimmed" lang="en">
             {source}
           </Text>
+          {endedAt === null && waits && (
+            <SecondAnalyst
+              name={`${name}: ${t(`value.${value}`)}`}
+              sent={confirm}
+              onAgree={() => confirm.mutate({ params: { path: { eventId } } })}
+            />
+          )}
           {endedAt === null && endAskedReason !== null && (
             <Text size="sm">
               {t('end.asked')} {endAskedReason}
@@ -70,20 +79,20 @@ export function Screen() {
   const format = useFormat();
   const [onlyOpen, setOnlyOpen] = useState(true);
   const [isEntering, setEntering] = useState(false);
-  const [touched, setTouched] = useState<number>();
+  const [entered, setEntered] = useState<components['schemas']['CountryEventView']>();
   const events = api.useQuery('get', '/api/country-events', { params: { query: { open: String(onlyOpen) } } });
   return (
     <Page title={t('menu.events')} actions={!isEntering && <Button onClick={() => setEntering(true)}>{t('enter')}</Button>}>
       <Text>{t('events.explained')}</Text>
-      {touched !== undefined && (
+      {entered !== undefined && (
         <Alert color="green" role="status">
-          {t('entered', { count: format.atMost(touched) })}
+          {entered.stands ? t('entered', { count: format.atMost(entered.affectedReturns) }) : t('override.waits')}
         </Alert>
       )}
       {isEntering && (
         <EventForm
-          onDone={(affected) => {
-            setTouched(affected);
+          onDone={(event) => {
+            setEntered(event);
             setEntering(false);
           }}
           onCancel={() => setEntering(false)}

@@ -7,14 +7,17 @@ import { useFormat } from '../ui/format.js';
 import { Loaded } from '../ui/loading.js';
 import { useRegionName } from '../ui/region-names.js';
 import { TextForm } from '../ui/text-form.js';
+import { SecondAnalyst } from './second-analyst.js';
 
 function RecordedNote({ note }: { readonly note: components['schemas']['RegionNoteEntryView'] }) {
   const { t } = useTranslation('analyst');
   const format = useFormat();
   const regionName = useRegionName();
   const [isRetracting, setRetracting] = useState(false);
+  const confirm = api.useMutation('post', '/api/countries/{code}/region-notes/{noteId}/confirmation');
   const retract = api.useMutation('post', '/api/countries/{code}/region-notes/{noteId}/retraction');
-  const { noteId, country, region, outcome, dated, summary, source } = note;
+  const { noteId, country, region, outcome, dated, summary, source, waits, endAskedReason } = note;
+  const params = { path: { code: country, noteId } };
   const name = `${region === null ? t('event.whole-country') : regionName(region)}, ${format.day(dated)}: ${t(`note.${outcome}`)}`;
   return (
     <Paper withBorder p="sm" component="li">
@@ -23,6 +26,12 @@ function RecordedNote({ note }: { readonly note: components['schemas']['RegionNo
       <Text size="sm">
         {source} · {t('note.number', { number: noteId })}
       </Text>
+      {waits && <SecondAnalyst name={name} sent={confirm} onAgree={() => confirm.mutate({ params })} />}
+      {endAskedReason !== null && (
+        <Text size="sm">
+          {t('end.asked')} {endAskedReason}
+        </Text>
+      )}
       {isRetracting ? (
         <TextForm
           name={`retract note ${noteId}`}
@@ -30,7 +39,8 @@ function RecordedNote({ note }: { readonly note: components['schemas']['RegionNo
           action={t('note.retract')}
           pointer="#/reason"
           minLength={10}
-          send={(reason) => retract.mutateAsync({ params: { path: { code: country, noteId } }, body: { reason } })}
+          send={(reason) => retract.mutateAsync({ params, body: { reason } })}
+          onDone={() => setRetracting(false)}
         />
       ) : (
         <Button mt="xs" size="xs" variant="default" aria-label={`${t('note.retract')}: ${name}`} onClick={() => setRetracting(true)}>

@@ -50,7 +50,7 @@ export function RegionNote({ code, warnings }: { readonly code: string; readonly
       ))}
       {record.isSuccess && (
         <Alert color="green" role="status" mb="xs">
-          {t('note.done')} {t('note.number', { number: record.data.noteId })}
+          {t(record.data.stands ? 'note.done' : 'override.waits')} {t('note.number', { number: record.data.noteId })}
         </Alert>
       )}
       {isOpen ? (

@@ -12,6 +12,7 @@ import { ProblemNotice } from '../ui/problem-notice.js';
 import { RegionSelect } from '../ui/region-select.js';
 import { useRegionName } from '../ui/region-names.js';
 import { TextForm } from '../ui/text-form.js';
+import { SecondAnalyst } from './second-analyst.js';
 
 type Override = components['schemas']['OpenOverrideView'];
 
@@ -39,13 +40,12 @@ function Judgement({ code, override }: { readonly code: string; readonly overrid
         {answerOf(level)} · {format.day(from)}
         {until !== null && ` – ${format.day(until)}`} · {source}
       </Text>
-      {waits && <Text size="sm">{t('override.waits')}</Text>}
+      {waits && <SecondAnalyst name={name} sent={confirm} onAgree={() => confirm.mutate({ params })} />}
       {endAskedReason !== null && (
         <Text size="sm">
           {t('end.asked')} {endAskedReason}
         </Text>
       )}
-      {confirm.error !== null && <ProblemNotice error={confirm.error} isWrite />}
       {isEnding ? (
         <TextForm
           name={`end override ${overrideId}`}
@@ -57,16 +57,6 @@ function Judgement({ code, override }: { readonly code: string; readonly overrid
         />
       ) : (
         <Group mt="xs">
-          {waits && (
-            <Button
-              size="xs"
-              loading={confirm.isPending}
-              aria-label={`${t('override.agree')}: ${name}`}
-              onClick={() => confirm.mutate({ params })}
-            >
-              {t('override.agree')}
-            </Button>
-          )}
           <Button size="xs" variant="default" aria-label={`${t('end')}: ${name}`} onClick={() => setEnding(true)}>
             {t('end')}
           </Button>

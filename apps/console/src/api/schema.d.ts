@@ -2795,6 +2795,52 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/countries/{code}/region-notes/{noteId}/confirmation": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path: {
+                    code: string;
+                    noteId: string;
+                };
+                cookie?: never;
+            };
+            requestBody?: never;
+            responses: {
+                200: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["RegionNoteView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/override-stands`, `/problems/second-analyst` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/countries/{code}/region-notes/{noteId}/retraction": {
         parameters: {
             query?: never;
@@ -2828,7 +2874,7 @@ export interface paths {
                         "application/json": components["schemas"]["RegionNoteView"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/invalid-fields` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/invalid-fields`, `/problems/second-analyst` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -3080,6 +3126,51 @@ export interface paths {
                     };
                 };
                 /** @description Problem (RFC 9457): `/problems/invalid-fields` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/country-events/{eventId}/confirmation": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path: {
+                    eventId: string;
+                };
+                cookie?: never;
+            };
+            requestBody?: never;
+            responses: {
+                200: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["CountryEventView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/already-ended`, `/problems/override-stands`, `/problems/second-analyst` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -13903,6 +13994,8 @@ export interface components {
             until: string | null;
             /** Format: date-time */
             recordedAt: string;
+            /** @description true: it does not count before a second analyst has confirmed it */
+            waits: boolean;
             /** @description Why one analyst wants to end it */
             endAskedReason: string | null;
             /** Format: date-time */
@@ -13915,7 +14008,7 @@ export interface components {
         };
         CountryEventView: {
             eventId: string;
-            /** @description false: it is ended */
+            /** @description false: it is ended, or waits for a second analyst */
             stands: boolean;
             /** @description Open returns to the country, rounded up to fives */
             affectedReturns: number;
@@ -15986,6 +16079,10 @@ export interface components {
             source: string;
             /** Format: date-time */
             recordedAt: string;
+            /** @description true: it does not count before a second analyst has confirmed it */
+            waits: boolean;
+            /** @description Why one analyst wants to take it back */
+            endAskedReason: string | null;
         };
         RegionNoteListView: {
             /** @description Those against first, then the newest; at most 200 */
@@ -15996,6 +16093,8 @@ export interface components {
         };
         RegionNoteView: {
             noteId: string;
+            /** @description false: it is taken back, or waits for a second analyst */
+            stands: boolean;
         };
         RegionOverrideDto: {
             /** @example MX-YUC */

@@ -30,6 +30,17 @@ export class CountryEventController {
     return this.events.record(caller, event);
   }
 
+  /** A second analyst agrees that a place is spared (`regionAffected: no`): from then on it counts. */
+  @Post('country-events/:eventId/confirmation')
+  @HttpCode(200)
+  @Allows('country-event.record')
+  @Idempotent()
+  @ApiOkResponse({ type: CountryEventView })
+  @ApiProblems('not-found', 'already-ended', 'override-stands', 'second-analyst')
+  confirm(@CurrentCaller() caller: Caller, @Param('eventId', ParseUUIDPipe) eventId: string): Promise<CountryEventView> {
+    return this.events.confirm(caller, eventId);
+  }
+
   /** Ends it, with the reason. Any but a no counts until a second analyst has ended it too. */
   @Post('country-events/:eventId/end')
   @HttpCode(200)

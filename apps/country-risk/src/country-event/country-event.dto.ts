@@ -27,7 +27,7 @@ export class CountryEventQuery {
 }
 export class CountryEventView {
   @ApiProperty() eventId!: string;
-  @ApiProperty({ description: 'false: it is ended' }) stands!: boolean;
+  @ApiProperty({ description: 'false: it is ended, or waits for a second analyst' }) stands!: boolean;
   @ApiProperty({ description: 'Open returns to the country, rounded up to fives' }) affectedReturns!: number;
 }
 class CountryEventEntryView {
@@ -40,6 +40,7 @@ class CountryEventEntryView {
   @ApiProperty({ format: 'date' }) from!: string;
   @ApiProperty({ type: String, format: 'date', nullable: true }) until!: string | null;
   @ApiProperty({ type: Date }) recordedAt!: Date;
+  @ApiProperty({ description: 'true: it does not count before a second analyst has confirmed it' }) waits!: boolean;
   @ApiProperty({ type: String, nullable: true, description: 'Why one analyst wants to end it' }) endAskedReason!: string | null;
   @ApiProperty({ type: Date, nullable: true }) endedAt!: Date | null;
   @ApiProperty({ type: String, nullable: true }) endReason!: string | null;

@@ -12,39 +12,47 @@ export interface StoredFlag {
   readonly from: string;
   readonly until: string | null;
   readonly recordedAt: Date;
+  /** That a place is spared does not count before a second analyst has confirmed it. */
+  readonly waits: boolean;
   /** Why an analyst wants to end it: it counts until another does. */
   readonly endAskedReason: string | null;
   readonly endedAt: Date | null;
   readonly endReason: string | null;
 }
 const COLUMNS = `flag_entry_id AS "eventId", country, region, flag, value, source, from_day::text AS "from", until_day::text AS until,
-  recorded_at AS "recordedAt", end_asked_reason AS "endAskedReason", ended_at AS "endedAt", end_reason AS "endReason"`;
+  recorded_at AS "recordedAt", waits, end_asked_reason AS "endAskedReason", ended_at AS "endedAt", end_reason AS "endReason"`;
 
+/** @returns whether it counts at once. */
 export async function insertFlag(
   tx: Tx,
-  flag: Omit<StoredFlag, 'recordedAt' | 'endAskedReason' | 'endedAt' | 'endReason'>,
-  by: string,
+  flag: Omit<StoredFlag, 'recordedAt' | 'waits' | 'endAskedReason' | 'endedAt' | 'endReason'>,
+  by: Signer,
   at: Date,
-): Promise<void> {
+): Promise<boolean> {
   const { eventId, country, region, flag: name, value, source, from, until } = flag;
-  await tx.query(
-    `INSERT INTO flag_entry (flag_entry_id, country, region, flag, value, source, from_day, until_day, recorded_at, recorded_by)
-     VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10)`,
-    [eventId, country, region, name, value, source, from, until, at, by],
+  const [entered] = await tx.query<[{ waits: boolean }]>(
+    `INSERT INTO flag_entry (flag_entry_id, country, region, flag, value, source, from_day, until_day, recorded_at, recorded_by, recorded_person)
+     VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11) RETURNING waits`,
+    [eventId, country, region, name, value, source, from, until, at, by.userId, by.person ?? null],
   );
+  return !entered.waits;
 }
 
-/** With who asked to end it, which the list does not tell: everybody reads that. */
-export type FlagToEnd = StoredFlag & { readonly endAsker: Signer | null };
+/** With who entered it and who asked to end it, which the list does not tell: everybody reads that. */
+export type SignedFlag = StoredFlag & { readonly recorder: Signer; readonly endAsker: Signer | null };
 
-export async function flagById(tx: Tx, eventId: string): Promise<FlagToEnd | undefined> {
-  const rows = await tx.query<FlagToEnd[]>(
-    `SELECT ${COLUMNS},
+export async function flagById(tx: Tx, eventId: string): Promise<SignedFlag | undefined> {
+  const rows = await tx.query<SignedFlag[]>(
+    `SELECT ${COLUMNS}, jsonb_build_object('userId', recorded_by, 'person', recorded_person) AS recorder,
        CASE WHEN end_asked_by IS NOT NULL THEN jsonb_build_object('userId', end_asked_by, 'person', end_asked_person) END AS "endAsker"
      FROM flag_entry WHERE flag_entry_id = $1`,
     [eventId],
   );
   return rows[0];
+}
+
+export async function confirmFlag(tx: Tx, eventId: string, by: string, at: Date): Promise<void> {
+  await tx.query('UPDATE flag_entry SET confirmed_at = $2, confirmed_by = $3 WHERE flag_entry_id = $1', [eventId, at, by]);
 }
 
 /** Of two who ask at once the earlier stays the first. */

@@ -3,15 +3,15 @@ import { whyNoRegionOf } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
 import { OtherEyes } from '@safeguard/messaging';
 import { recordAudit, SYSTEM, Transactions } from '@safeguard/persistence';
-import type { AccessContext, Tx } from '@safeguard/persistence';
+import type { Tx } from '@safeguard/persistence';
 import { Clock, FieldProblems, newId, Problem } from '@safeguard/platform';
 import { ProfileChangeService } from '../country/profile-change.service.js';
 import { aged } from '../country/profile.js';
 import { ReviewService } from '../review/review.service.js';
 import { RulebookService } from '../rulebook/rulebook.service.js';
 import type { CountryEventDto, CountryEventView } from './country-event.dto.js';
-import { askForEnd, endFlag, flagById, flagsOf, insertFlag } from './country-event.queries.js';
-import type { FlagToEnd, StoredFlag } from './country-event.queries.js';
+import { askForEnd, confirmFlag, endFlag, flagById, flagsOf, insertFlag } from './country-event.queries.js';
+import type { SignedFlag, StoredFlag } from './country-event.queries.js';
 import { EventAlerts } from './event-alerts.service.js';
 
 /** What happens between editions: conflict, disaster, advisories, suspensions. */
@@ -39,7 +39,7 @@ export class CountryEventService {
   }
 
   /** Enters a flag; the open returns it touches are reviewed again, and whoever must know is told (AL-08). */
-  async record(caller: AccessContext, event: CountryEventDto): Promise<CountryEventView> {
+  async record(caller: Caller, event: CountryEventDto): Promise<CountryEventView> {
     const { country, flag, value, source, from } = event;
     const region = event.region ?? null;
     const until = event.until ?? null;
@@ -48,9 +48,10 @@ export class CountryEventService {
     return this.transactions.answer(caller, async (tx) => {
       const at = this.clock.now();
       const eventId = newId();
-      await this.profiles.change(tx, [country], { cause: 'event', by: caller }, () =>
-        insertFlag(tx, { eventId, country, region, flag, value, source, from, until }, caller.userId, at),
-      );
+      let stands = false;
+      await this.profiles.change(tx, [country], { cause: 'event', by: caller }, async () => {
+        stands = await insertFlag(tx, { eventId, country, region, flag, value, source, from, until }, caller, at);
+      });
       const affectedReturns = await this.reviews.countOpen(tx, country);
       await recordAudit(
         tx,
@@ -58,7 +59,23 @@ export class CountryEventService {
         at,
       );
       if (value !== 'no') await this.alerts.raise(tx, [{ eventId, country, flag }]);
-      return { eventId, stands: true, affectedReturns };
+      return { eventId, stands, affectedReturns };
+    });
+  }
+
+  /** The second analyst's agreement that a place is spared. It speaks of the crises that were on record when the first said it. */
+  async confirm(caller: Caller, eventId: string): Promise<CountryEventView> {
+    const { country, recorder } = await this.transactions.run(caller, (tx) => awaitedFlag(tx, eventId));
+    if (!(await this.eyes.areTwo(recorder, caller)))
+      throw new Problem('second-analyst', 409, 'A second, different analyst has to confirm it.');
+    return this.transactions.answer(caller, async (tx) => {
+      const at = this.clock.now();
+      await this.profiles.change(tx, [country], { cause: 'event', by: caller }, async () => {
+        await awaitedFlag(tx, eventId);
+        await confirmFlag(tx, eventId, caller.userId, at);
+      });
+      await recordAudit(tx, { action: 'country-event.confirm', caller, subject: country, detail: { eventId } }, at);
+      return { eventId, stands: true, affectedReturns: await this.reviews.countOpen(tx, country) };
     });
   }
 
@@ -90,10 +107,16 @@ export class CountryEventService {
 
 const alreadyEnded = (): Problem => new Problem('already-ended', 409, 'This event was ended already.');
 
-async function openFlag(tx: Tx, eventId: string): Promise<FlagToEnd> {
+async function openFlag(tx: Tx, eventId: string): Promise<SignedFlag> {
   const event = await flagById(tx, eventId);
   if (event === undefined) throw new Problem('not-found', 404, 'There is no such event.');
   if (event.endedAt !== null) throw alreadyEnded();
+  return event;
+}
+
+async function awaitedFlag(tx: Tx, eventId: string): Promise<SignedFlag> {
+  const event = await openFlag(tx, eventId);
+  if (!event.waits) throw new Problem('override-stands', 409, 'This entry counts already.');
   return event;
 }
 

@@ -31,13 +31,28 @@ export class RegionNoteController {
     return this.notes.record(caller, code, note);
   }
 
-  /** Takes back a note that was a mistake, with the reason. Open returns it touches are reviewed again. */
+  /** A second analyst agrees to a favourable note: from then on it counts. */
+  @Post(':noteId/confirmation')
+  @HttpCode(200)
+  @Allows('country-event.record')
+  @Idempotent()
+  @ApiOkResponse({ type: RegionNoteView })
+  @ApiProblems('not-found', 'override-stands', 'second-analyst')
+  confirm(
+    @CurrentCaller() caller: Caller,
+    @Param('code') code: string,
+    @Param('noteId', ParseUUIDPipe) noteId: string,
+  ): Promise<RegionNoteView> {
+    return this.notes.confirm(caller, code, noteId);
+  }
+
+  /** Takes back a note that was a mistake, with the reason. One against a place counts until a second analyst has taken it back too. */
   @Post(':noteId/retraction')
   @HttpCode(200)
   @Allows('country-event.record')
   @Idempotent()
   @ApiOkResponse({ type: RegionNoteView })
-  @ApiProblems('not-found', 'invalid-fields')
+  @ApiProblems('not-found', 'invalid-fields', 'second-analyst')
   retract(
     @CurrentCaller() caller: Caller,
     @Param('code') code: string,

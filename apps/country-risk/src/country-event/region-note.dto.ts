@@ -14,11 +14,13 @@ export class RegionNoteDto {
 }
 export class RegionNoteView {
   @ApiProperty() noteId!: string;
+  @ApiProperty({ description: 'false: it is taken back, or waits for a second analyst' }) stands!: boolean;
 }
 export class RegionNoteRetractionDto {
   @ApiProperty({ minLength: 10, maxLength: 500 }) @IsString() @Length(10, 500) reason!: string;
 }
-class RegionNoteEntryView extends RegionNoteView {
+class RegionNoteEntryView {
+  @ApiProperty() noteId!: string;
   @ApiProperty() country!: string;
   @ApiProperty({ type: String, nullable: true }) region!: string | null;
   @ApiProperty({ enum: ['favourable', 'adverse'] }) outcome!: string;
@@ -26,6 +28,8 @@ class RegionNoteEntryView extends RegionNoteView {
   @ApiProperty() summary!: string;
   @ApiProperty() source!: string;
   @ApiProperty({ type: Date }) recordedAt!: Date;
+  @ApiProperty({ description: 'true: it does not count before a second analyst has confirmed it' }) waits!: boolean;
+  @ApiProperty({ type: String, nullable: true, description: 'Why one analyst wants to take it back' }) endAskedReason!: string | null;
 }
 export class RegionNoteListView {
   @ApiProperty({ type: [RegionNoteEntryView], description: 'Those against first, then the newest; at most 200' })

@@ -1,3 +1,4 @@
+import type { Signer } from '@safeguard/messaging';
 import type { Tx } from '@safeguard/persistence';
 
 export interface NewNote {
@@ -12,21 +13,31 @@ export interface NewNote {
 
 export interface StoredNote extends NewNote {
   readonly recordedAt: Date;
+  /** A favourable one does not count before a second analyst has confirmed it. */
+  readonly waits: boolean;
+  /** Why an analyst wants to take a warning back: it counts until another does. */
+  readonly endAskedReason: string | null;
 }
+export type SignedNote = StoredNote & { readonly recorder: Signer; readonly endAsker: Signer | null };
 
-export async function insertNote(tx: Tx, note: NewNote, by: string, at: Date): Promise<void> {
+const COLUMNS = `region_note_id AS "noteId", country, region, outcome, dated::text AS dated, summary, source, recorded_at AS "recordedAt",
+  waits, end_asked_reason AS "endAskedReason"`;
+const NOT_RETRACTED = 'region_note_id NOT IN (SELECT r.region_note_id FROM region_note_retraction r)';
+
+export async function insertNote(tx: Tx, note: NewNote, by: Signer, at: Date): Promise<void> {
   const { noteId, country, region, outcome, dated, summary, source } = note;
   await tx.query(
-    `INSERT INTO region_note (region_note_id, country, region, outcome, dated, summary, source, recorded_at, recorded_by)
-     VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9)`,
-    [noteId, country, region, outcome, dated, summary, source, at, by],
+    `INSERT INTO region_note (region_note_id, country, region, outcome, dated, summary, source, recorded_at, recorded_by, recorded_person)
+     VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10)`,
+    [noteId, country, region, outcome, dated, summary, source, at, by.userId, by.person ?? null],
   );
 }
 
-/** Whether a favourable note on just that place bears a later date. */
+/** Whether a favourable note on just that place bears a later date. Also one that waits: confirmed, it would answer what its writer never read. */
 export async function isAnswered(tx: Tx, { country, region, dated }: NewNote): Promise<boolean> {
   const rows = await tx.query<unknown[]>(
-    `SELECT FROM standing_region_note WHERE country = $1 AND region IS NOT DISTINCT FROM $2 AND dated > $3 AND outcome = 'favourable' LIMIT 1`,
+    `SELECT FROM region_note WHERE ${NOT_RETRACTED}
+       AND country = $1 AND region IS NOT DISTINCT FROM $2 AND dated > $3 AND outcome = 'favourable' LIMIT 1`,
     [country, region, dated],
   );
   return rows.length > 0;
@@ -35,24 +46,39 @@ export async function isAnswered(tx: Tx, { country, region, dated }: NewNote): P
 /** Those that nobody took back: warnings first, so that no old one is pushed off the list, then the newest. */
 export async function notesOf(tx: Tx, country: string): Promise<StoredNote[]> {
   return tx.query(
-    `SELECT region_note_id AS "noteId", country, region, outcome, dated::text AS dated, summary, source, recorded_at AS "recordedAt"
-       FROM standing_region_note WHERE country = $1 ORDER BY outcome = 'adverse' DESC, dated DESC, recorded_at DESC LIMIT 200`,
+    `SELECT ${COLUMNS} FROM region_note WHERE country = $1 AND ${NOT_RETRACTED}
+     ORDER BY outcome = 'adverse' DESC, dated DESC, recorded_at DESC LIMIT 200`,
     [country],
   );
 }
 
-/** false: there is no such note on that country, or it was taken back before. */
-export async function retractNote(
-  tx: Tx,
-  note: Pick<NewNote, 'noteId' | 'country'>,
-  reason: string,
-  by: string,
-  at: Date,
-): Promise<boolean> {
-  const rows = await tx.query<unknown[]>(
-    `INSERT INTO region_note_retraction (region_note_id, reason, retracted_by, retracted_at)
-     SELECT region_note_id, $3, $4, $5 FROM standing_region_note WHERE region_note_id = $1 AND country = $2 RETURNING region_note_id`,
-    [note.noteId, note.country, reason, by, at],
+/** undefined: there is no such note on that country, or it was taken back. */
+export async function noteById(tx: Tx, country: string, noteId: string): Promise<SignedNote | undefined> {
+  const rows = await tx.query<SignedNote[]>(
+    `SELECT ${COLUMNS}, jsonb_build_object('userId', recorded_by, 'person', recorded_person) AS recorder,
+       CASE WHEN end_asked_by IS NOT NULL THEN jsonb_build_object('userId', end_asked_by, 'person', end_asked_person) END AS "endAsker"
+     FROM region_note WHERE country = $1 AND region_note_id = $2 AND ${NOT_RETRACTED}`,
+    [country, noteId],
   );
-  return rows.length > 0;
+  return rows[0];
+}
+
+export async function confirmNote(tx: Tx, noteId: string, by: string, at: Date): Promise<void> {
+  await tx.query('UPDATE region_note SET confirmed_at = $2, confirmed_by = $3 WHERE region_note_id = $1', [noteId, at, by]);
+}
+
+/** Of two who ask at once the earlier stays the first. */
+export async function askForRetraction(tx: Tx, noteId: string, reason: string, by: Signer): Promise<void> {
+  await tx.query(
+    'UPDATE region_note SET end_asked_by = $2, end_asked_person = $3, end_asked_reason = $4 WHERE region_note_id = $1 AND end_asked_by IS NULL',
+    [noteId, by.userId, by.person ?? null, reason],
+  );
+}
+
+export async function retractNote(tx: Tx, noteId: string, reason: string, by: string, at: Date): Promise<void> {
+  await tx.query(
+    `INSERT INTO region_note_retraction (region_note_id, reason, retracted_by, retracted_at)
+     VALUES ($1, $2, $3, $4)`,
+    [noteId, reason, by, at],
+  );
 }

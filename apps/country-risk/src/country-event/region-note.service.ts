@@ -1,13 +1,16 @@
 import { Injectable } from '@nestjs/common';
+import type { Caller } from '@safeguard/identity';
+import { OtherEyes } from '@safeguard/messaging';
+import type { Signer } from '@safeguard/messaging';
 import { recordAudit, Transactions } from '@safeguard/persistence';
-import type { AccessContext } from '@safeguard/persistence';
+import type { AccessContext, Tx } from '@safeguard/persistence';
 import { Clock, dayOf, FieldProblems, newId, Problem } from '@safeguard/platform';
 import { countryCode } from '../country/country.service.js';
 import { ProfileChangeService } from '../country/profile-change.service.js';
 import { checkRegion } from './country-event.service.js';
 import type { RegionNoteDto, RegionNoteView } from './region-note.dto.js';
-import { insertNote, isAnswered, notesOf, retractNote } from './region-note.queries.js';
-import type { StoredNote } from './region-note.queries.js';
+import { askForRetraction, confirmNote, insertNote, isAnswered, noteById, notesOf, retractNote } from './region-note.queries.js';
+import type { SignedNote, StoredNote } from './region-note.queries.js';
 
 const wrongDate = (rule: string, detail: string): FieldProblems => new FieldProblems([{ pointer: '#/dated', rule, detail }]);
 
@@ -17,6 +20,7 @@ export class RegionNoteService {
   constructor(
     private readonly transactions: Transactions,
     private readonly profiles: ProfileChangeService,
+    private readonly eyes: OtherEyes,
     private readonly clock: Clock,
   ) {}
 
@@ -26,7 +30,7 @@ export class RegionNoteService {
   }
 
   /** 422 for a warning that would count as answered at once: whoever enters it believes that it holds returns back. */
-  async record(caller: AccessContext, code: string, stated: RegionNoteDto): Promise<RegionNoteView> {
+  async record(caller: Caller, code: string, stated: RegionNoteDto): Promise<RegionNoteView> {
     const [country, region] = [countryCode(code), stated.region ?? null];
     checkRegion(country, region);
     const { outcome, dated, summary, source } = stated;
@@ -37,24 +41,66 @@ export class RegionNoteService {
       await this.profiles.change(tx, [country], { cause: 'note', by: caller }, async () => {
         if (outcome === 'adverse' && (await isAnswered(tx, note)))
           throw wrongDate('warning-answered', 'lies before a favourable note on this place: where the warning still holds, date it today');
-        await insertNote(tx, note, caller.userId, at);
+        await insertNote(tx, note, caller, at);
       });
       await recordAudit(tx, { action: 'region-note.record', caller, subject: country, detail: { noteId, region, outcome, dated } }, at);
-      return { noteId };
+      return { noteId, stands: outcome === 'adverse' };
     });
   }
 
-  /** What the note had answered stands again, and what was lowered by it is not any more. */
-  async retract(caller: AccessContext, code: string, noteId: string, reason: string): Promise<RegionNoteView> {
+  /** The second analyst's agreement to a favourable note: from now on it counts. */
+  async confirm(caller: Caller, code: string, noteId: string): Promise<RegionNoteView> {
     const country = countryCode(code);
+    const { recorder } = await this.transactions.run(caller, (tx) => awaitedNote(tx, country, noteId));
+    await this.requireSecond(recorder, caller);
     return this.transactions.answer(caller, async (tx) => {
       const at = this.clock.now();
       await this.profiles.change(tx, [country], { cause: 'note', by: caller }, async () => {
-        if (!(await retractNote(tx, { noteId, country }, reason, caller.userId, at)))
-          throw new Problem('not-found', 404, 'There is no such note on this country, or it was taken back already.');
+        await awaitedNote(tx, country, noteId);
+        await confirmNote(tx, noteId, caller.userId, at);
       });
-      await recordAudit(tx, { action: 'region-note.retract', caller, subject: country, detail: { noteId } }, at);
-      return { noteId };
+      await recordAudit(tx, { action: 'region-note.confirm', caller, subject: country, detail: { noteId } }, at);
+      return { noteId, stands: true };
     });
   }
+
+  /**
+   * What the note had answered stands again, and what was lowered by it is not any more. To take back a warning frees the returns that it
+   * holds: the first analyst asks for it, the second does it.
+   */
+  async retract(caller: Caller, code: string, noteId: string, reason: string): Promise<RegionNoteView> {
+    const country = countryCode(code);
+    const { outcome, endAsker } = await this.transactions.run(caller, (tx) => openNote(tx, country, noteId));
+    if (endAsker !== null) await this.requireSecond(endAsker, caller);
+    const stands = outcome === 'adverse' && endAsker === null;
+    return this.transactions.answer(caller, async (tx) => {
+      const at = this.clock.now();
+      await this.profiles.change(tx, [country], { cause: 'note', by: caller }, async () => {
+        await openNote(tx, country, noteId);
+        if (stands) await askForRetraction(tx, noteId, reason, caller);
+        else await retractNote(tx, noteId, reason, caller.userId, at);
+      });
+      const action = stands ? 'region-note.ask-retract' : 'region-note.retract';
+      await recordAudit(tx, { action, caller, subject: country, detail: { noteId } }, at);
+      return { noteId, stands };
+    });
+  }
+
+  /** Whose word it was does not change: asked before the act, so that nobody waits for the answer under a lock. */
+  private async requireSecond(first: Signer, caller: Caller): Promise<void> {
+    if (!(await this.eyes.areTwo(first, caller)))
+      throw new Problem('second-analyst', 409, 'A second, different analyst has to confirm it.');
+  }
+}
+
+async function openNote(tx: Tx, country: string, noteId: string): Promise<SignedNote> {
+  const note = await noteById(tx, country, noteId);
+  if (note === undefined) throw new Problem('not-found', 404, 'There is no such note on this country, or it was taken back already.');
+  return note;
+}
+
+async function awaitedNote(tx: Tx, country: string, noteId: string): Promise<SignedNote> {
+  const note = await openNote(tx, country, noteId);
+  if (!note.waits) throw new Problem('override-stands', 409, 'This note counts already.');
+  return note;
 }

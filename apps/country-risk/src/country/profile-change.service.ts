@@ -1,14 +1,14 @@
 import { Injectable } from '@nestjs/common';
 import { CountryRiskChanged, messageOf } from '@safeguard/contracts';
 import { Outbox } from '@safeguard/messaging';
-import { changesBetween, recordAudit } from '@safeguard/persistence';
+import { changesBetween, recordAudit, SYSTEM, Transactions } from '@safeguard/persistence';
 import type { AccessContext, Changes, Tx } from '@safeguard/persistence';
 import { Clock, dayOf } from '@safeguard/platform';
 import { canonicalJson } from '../rulebook/canonical.js';
 import { RulebookService } from '../rulebook/rulebook.service.js';
 import { readProfile, UNKNOWN_DESTINATION } from './profile.js';
 import type { ProfileSnapshot } from './profile.js';
-import { insertIndicatorValues, lockProfiles, storeVersions } from './profile.queries.js';
+import { countriesAwaitingSecond, insertIndicatorValues, lockProfiles, storeVersions } from './profile.queries.js';
 import type { NewIndicatorValue } from './profile.queries.js';
 import { ProfileService } from './profile.service.js';
 import { withWorsenings } from './worsening.js';
@@ -23,6 +23,7 @@ export interface ProfileChange {
 @Injectable()
 export class ProfileChangeService {
   constructor(
+    private readonly transactions: Transactions,
     private readonly profiles: ProfileService,
     private readonly rulebooks: RulebookService,
     private readonly outbox: Outbox,
@@ -79,6 +80,13 @@ export class ProfileChangeService {
       ),
     );
     return versions.map(({ country }) => country);
+  }
+
+  /** At the start: a version made while one analyst was enough still holds that word, and would until the next change. */
+  async dropUnconfirmed(): Promise<void> {
+    await this.transactions.run(SYSTEM, async (tx) => {
+      await this.change(tx, await countriesAwaitingSecond(tx), { cause: 'unconfirmed', by: SYSTEM }, () => Promise.resolve());
+    });
   }
 
   async addIndicators(tx: Tx, values: readonly NewIndicatorValue[], by: AccessContext): Promise<void> {

@@ -77,7 +77,8 @@ export async function newestIndicators(tx: Tx, countries: readonly string[]): Pr
 
 /**
  * Entries that no act has ended. Besides, as ending the day before the act, crises that were over since then and what was said of the
- * regions they touched: an assessment made before one stays fallen (EV-01). What was begun and ended on one day was a mistake.
+ * regions they touched: an assessment made before one stays fallen (EV-01). What was begun and ended on one day was a mistake. None that
+ * waits for a second analyst.
  */
 export async function flagEntries(
   tx: Tx,
@@ -88,11 +89,11 @@ export async function flagEntries(
     `SELECT country, region, flag, value, source, from_day::text AS "from", until_day::text AS until,
        to_char(recorded_at AT TIME ZONE 'UTC', 'YYYY-MM-DD"T"HH24:MI:SS.MS"Z"') AS "recordedAt" FROM (
        SELECT country, region, flag, value, source, from_day, until_day, recorded_at, flag_entry_id
-       FROM flag_entry WHERE country = ANY($1) AND ended_at IS NULL
+       FROM flag_entry WHERE country = ANY($1) AND NOT waits AND ended_at IS NULL
        UNION ALL
        SELECT country, region, flag, value, source, from_day, least(until_day, (ended_at AT TIME ZONE 'UTC')::date - 1), recorded_at, flag_entry_id
        FROM flag_entry WHERE country = ANY($1) AND ended_at >= $2::date AND (flag, value) IN (('crisisEvent', 'yes'), ('regionAffected', 'yes'), ('regionAffected', 'no'))
-         AND from_day < (ended_at AT TIME ZONE 'UTC')::date) entry
+         AND NOT waits AND from_day < (ended_at AT TIME ZONE 'UTC')::date) entry
      ORDER BY country, recorded_at, flag_entry_id`,
     [countries, since],
   );
@@ -112,6 +113,14 @@ export async function regionNotes(tx: Tx, countries: readonly string[], since: s
     region,
     record: { kind: 'EV-06', outcome, basis: 'issued', issuerRole: 'analyst', validFrom: dated, validUntil: null },
   }));
+}
+
+/** Countries of which one analyst has said something that counts only with a second. */
+export async function countriesAwaitingSecond(tx: Tx): Promise<string[]> {
+  const rows = await tx.query<{ country: string }[]>(
+    'SELECT country FROM flag_entry WHERE waits UNION SELECT country FROM region_note WHERE waits',
+  );
+  return rows.map(({ country }) => country);
 }
 
 export interface NewVersion {

@@ -148,7 +148,7 @@ export class RegionOverrideService {
       'noteId',
       'evidence',
       hasNote,
-      `must name a favourable region note (EV-06) on that region of the ${String(LOWERED.noteDays)} days before from, with none against it since`,
+      `must name a confirmed, favourable region note (EV-06) on that region of the ${String(LOWERED.noteDays)} days before from, with none against it since`,
     );
     return problems;
   }

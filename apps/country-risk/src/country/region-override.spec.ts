@@ -189,6 +189,7 @@ describe('over HTTP', () => {
       .post(`/api/countries/MX/${path}`)
       .set(await as(user))
       .send(body);
+  const agree = (noteId: string) => post(`region-notes/${noteId}/confirmation`, {}, second);
   const levelOf = async (query: string): Promise<string> =>
     (
       await request(app.getHttpServer())
@@ -226,6 +227,11 @@ describe('over HTTP', () => {
       from: '2026-02-01',
       noteId,
     };
+    expect((await post('region-overrides', lower)).body.errors).toMatchObject([{ pointer: '#/noteId' }]);
+    // While intake, which knows who is behind accounts, does not answer, nobody is taken for a second person.
+    expect((await agree(noteId)).status).toBe(503);
+    await probe.answerFor('intake', { same: false });
+    await until(async () => (await agree(noteId)).status === 200);
     for (const [change, pointer] of [
       [{ noteId: undefined }, '#/noteId'],
       [{ noteId: randomUUID() }, '#/noteId'],
@@ -251,14 +257,7 @@ describe('over HTTP', () => {
     const confirmation = `region-overrides/${String(proposed.body.overrideId)}/confirmation`;
     expect((await post(confirmation, {})).body.type).toBe('/problems/second-analyst');
     expect((await post(confirmation, {}, 'olga.officer')).status).toBe(403);
-    // While intake, which knows who is behind accounts, does not answer, nobody is taken for a second person.
-    expect((await post(confirmation, {}, second)).status).toBe(503);
-    await probe.answerFor('intake', { same: false });
-    const confirmed = await until(async () => {
-      const answer = await post(confirmation, {}, second);
-      return answer.status === 503 ? undefined : answer;
-    });
-    expect(confirmed.body).toMatchObject({ stands: true });
+    expect((await post(confirmation, {}, second)).body).toMatchObject({ stands: true });
     expect((await post(confirmation, {}, second)).body.type).toBe('/problems/override-stands');
     expect([await levelOf('?region=MX-YUC'), await levelOf('?region=MX-GUA'), await levelOf('')]).toEqual(['high', 'extreme', 'extreme']);
     clock.set('2026-05-03T00:00:00Z');
@@ -318,7 +317,8 @@ describe('over HTTP', () => {
 
   test('a warning of a region is shown until a later note on that region answers it, however old it is', async () => {
     const noted = async (note: object): Promise<unknown> => {
-      expect((await post('region-notes', { summary: 'Invented for this test.', source: 'invented', ...note })).status).toBe(201);
+      const { noteId, stands } = (await post('region-notes', { summary: 'Invented for this test.', source: 'invented', ...note })).body;
+      if (stands !== true) expect((await agree(noteId)).status).toBe(200);
       const { body } = await request(app.getHttpServer())
         .get('/api/countries/MX')
         .set(await as('ana.analyst'));
@@ -334,7 +334,11 @@ describe('over HTTP', () => {
     const noted = async (outcome: string, dated: string): Promise<unknown> => {
       const analyst = await as('ana.analyst');
       const note = { outcome, dated, summary: 'Invented for this test.', source: 'invented' };
-      await request(app.getHttpServer()).post('/api/countries/PE/region-notes').set(analyst).send(note).expect(201);
+      const { body: made } = await request(app.getHttpServer()).post('/api/countries/PE/region-notes').set(analyst).send(note).expect(201);
+      if (outcome === 'favourable')
+        await request(app.getHttpServer())
+          .post(`/api/countries/PE/region-notes/${String(made.noteId)}/confirmation`)
+          .set(await as(second));
       const { body } = await request(app.getHttpServer()).get('/api/countries/PE').set(analyst);
       return [body.regionWarnings, body.flagValues.placeWarned];
     };
@@ -371,14 +375,14 @@ describe('over HTTP', () => {
     const stored = await app.get(Transactions).run(SYSTEM, (tx) => app.get(ProfileService).current(tx, ['CO']));
     expect(stored.get('CO')?.worsened?.['CO-ANT']).toMatch(`${TODAY}T00:`);
     clock.set('2026-02-02T00:00:00Z');
-    await enter('region-notes', { outcome: 'favourable', dated: TODAY, summary: 'Invented for this test.', source: 'invented' });
+    await enter('region-notes', { outcome: 'adverse', dated: TODAY, summary: 'Invented for this test.', source: 'invented' });
     clock.set('2026-02-01T00:00:00Z');
     expect(await worseSince()).toEqual([TODAY, undefined, TODAY]);
   });
 
   const noteOn = (region: string, outcome: string, dated: string) =>
     post('region-notes', { region, outcome, dated, summary: 'Invented for this test.', source: 'invented' });
-  const retract = (noteId: string, user?: 'olga.officer') =>
+  const retract = (noteId: string, user?: DemoUserName) =>
     post(`region-notes/${noteId}/retraction`, { reason: 'It was meant for another region.' }, user);
 
   test('a warning is not taken with a date at which it counts as answered; a note that was a mistake is read and taken back', async () => {
@@ -391,20 +395,37 @@ describe('over HTTP', () => {
     const { body: answer } = await noteOn('MX-SON', 'favourable', '2026-01-20');
     expect((await noteOn('MX-SON', 'adverse', '2026-01-19')).body.errors).toMatchObject([{ pointer: '#/dated', rule: 'warning-answered' }]);
     expect((await get('/region-notes')).body.items).toContainEqual(
-      expect.objectContaining({ ...warning, summary: 'Invented for this test.' }),
+      expect.objectContaining({ noteId: warning.noteId, summary: 'Invented for this test.' }),
     );
     expect([(await get('/region-notes', 'olga.officer')).status, (await retract(answer.noteId, 'olga.officer')).status]).toEqual([
       403, 403,
     ]);
-    expect(await isWarned()).toBe('no');
+    expect(await isWarned()).toBe('yes');
+    expect([(await agree(answer.noteId)).status, await isWarned()]).toEqual([200, 'no']);
     expect([(await retract(answer.noteId)).status, await isWarned()]).toEqual([200, 'yes']);
-    expect([(await retract(warning.noteId)).status, await isWarned()]).toEqual([200, 'no']);
+    await retract(warning.noteId);
+    expect([(await retract(warning.noteId, second)).status, await isWarned()]).toEqual([200, 'no']);
     expect([(await retract(warning.noteId)).status, (await retract(randomUUID())).status]).toEqual([404, 404]);
-    expect((await get('/region-notes')).body.items).not.toContainEqual(expect.objectContaining(warning));
+    expect((await get('/region-notes')).body.items).not.toContainEqual(expect.objectContaining({ noteId: warning.noteId }));
+  });
+
+  test('a warning counts until two analysts have taken it back, also in the database', async () => {
+    const { noteId } = (await noteOn('MX-TAB', 'adverse', TODAY)).body;
+    const alone = `INSERT INTO region_note_retraction SELECT region_note_id, 'x', now(), recorded_by FROM region_note WHERE region = 'MX-TAB'`;
+    const byStatement = () => app.get(Transactions).run(SYSTEM, (tx) => tx.query(alone));
+    const first = await retract(noteId);
+    const { body } = await request(app.getHttpServer())
+      .get('/api/countries/MX?region=MX-TAB')
+      .set(await as(second));
+    expect([body.flagValues.placeWarned, first.body.stands]).toEqual(['yes', true]);
+    expect((await retract(noteId)).body.type).toBe('/problems/second-analyst');
+    await expect(byStatement()).rejects.toThrow('taken back by two analysts');
+    expect((await retract(noteId, second)).body.stands).toBe(false);
   });
 
   test('what lowers a region falls with a later warning of it, and with the note that it rests on', async () => {
     const { noteId } = (await noteOn('MX-CAM', 'favourable', '2026-01-20')).body;
+    await agree(noteId);
     const lower = { region: 'MX-CAM', dimension: 'D1', effect: 'lower', level: 'high', source: 'field visit', from: '2026-02-01', noteId };
     const { overrideId } = (await post('region-overrides', lower)).body;
     expect((await post(`region-overrides/${String(overrideId)}/confirmation`, {}, second)).status).toBe(200);
@@ -412,6 +433,7 @@ describe('over HTTP', () => {
     const { body: warning } = await noteOn('MX-CAM', 'adverse', '2026-01-30');
     expect([await levelOf('?region=MX-CAM'), (await post('region-overrides', lower)).status]).toEqual(['extreme', 422]);
     await retract(warning.noteId);
+    await retract(warning.noteId, second);
     expect(await levelOf('?region=MX-CAM')).toBe('high');
     await retract(noteId);
     expect(await levelOf('?region=MX-CAM')).toBe('extreme');

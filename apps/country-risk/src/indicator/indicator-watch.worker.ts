@@ -1,6 +1,7 @@
 import { Injectable, Logger } from '@nestjs/common';
 import type { BeforeApplicationShutdown, OnApplicationBootstrap } from '@nestjs/common';
 import { CountryRiskConfig } from '../country-risk.config.js';
+import { ProfileChangeService } from '../country/profile-change.service.js';
 import { RulebookService } from '../rulebook/rulebook.service.js';
 import { EmbeddedLoader } from './embedded.loader.js';
 import { IndicatorWatchService } from './indicator-watch.service.js';
@@ -17,12 +18,14 @@ export class IndicatorWatchWorker implements OnApplicationBootstrap, BeforeAppli
   constructor(
     private readonly config: CountryRiskConfig,
     private readonly rulebooks: RulebookService,
+    private readonly profiles: ProfileChangeService,
     private readonly embedded: EmbeddedLoader,
     private readonly watch: IndicatorWatchService,
   ) {}
 
   async onApplicationBootstrap(): Promise<void> {
     await this.rulebooks.adoptShipped({ mayGoBack: this.config.COUNTRY_RISK_RULEBOOK_ROLLBACK === 'true' });
+    await this.profiles.dropUnconfirmed();
     await this.embedded.takeIn();
     this.begin(this.watch.look());
     this.timer = setInterval(() => {

@@ -20,6 +20,7 @@ import { HandedOver1769900000100 } from './1769900000100-handed-over.js';
 import { NewestFeed1770000000100 } from './1770000000100-newest-feed.js';
 import { NotesTakenBack1770300000100 } from './1770300000100-notes-taken-back.js';
 import { EventsUntilTwoAgree1778100000100 } from './1778100000100-events-until-two-agree.js';
+import { SparedOnceTwoAgree1779100000100 } from './1779100000100-spared-once-two-agree.js';
 
 export const MIGRATIONS: MigrationClass[] = [
   CountryRisk1764000000001,
@@ -47,4 +48,5 @@ export const MIGRATIONS: MigrationClass[] = [
   NewestFeed1770000000100,
   NotesTakenBack1770300000100,
   EventsUntilTwoAgree1778100000100,
+  SparedOnceTwoAgree1779100000100,
 ];

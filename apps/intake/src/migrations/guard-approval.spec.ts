@@ -426,6 +426,9 @@ describe('signatures (G-01)', () => {
       'region_override_second',
       'region_override_raised_until_two_agree',
       'flag_entry_stands_until_two_agree',
+      'flag_entry_second',
+      'region_note_second',
+      'region_note_warns_until_two_agree',
       'invitation_released_by_another',
     ];
     expect(declared.filter((guard) => !rows.some(({ name }) => name === guard))).toEqual(elsewhere);

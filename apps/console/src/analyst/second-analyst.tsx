@@ -1,0 +1,24 @@
+import { Button, Stack, Text } from '@mantine/core';
+import { useTranslation } from 'react-i18next';
+import { ProblemNotice } from '../ui/problem-notice.js';
+
+interface Props {
+  /** Of what waits, for those who hear the button without what stands around it. */
+  readonly name: string;
+  readonly sent: { readonly isPending: boolean; readonly error: unknown };
+  readonly onAgree: () => void;
+}
+
+/** What makes a place look safer waits for a second analyst, who agrees here. */
+export function SecondAnalyst({ name, sent, onAgree }: Props) {
+  const { t } = useTranslation('analyst');
+  return (
+    <Stack gap="xs" align="flex-start">
+      <Text size="sm">{t('override.waits')}</Text>
+      {sent.error !== null && <ProblemNotice error={sent.error} isWrite />}
+      <Button size="xs" loading={sent.isPending} aria-label={`${t('override.agree')}: ${name}`} onClick={onAgree}>
+        {t('override.agree')}
+      </Button>
+    </Stack>
+  );
+}
