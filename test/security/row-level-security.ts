@@ -61,6 +61,8 @@ interface Table {
   readonly name: string;
   /** One of its rows, as somebody would try to add it again. */
   readonly row: object;
+  /** Without generated ones: a value for those is refused before any policy is asked. */
+  readonly columns: string;
 }
 
 /** Tables, views and what else holds rows. */
@@ -83,8 +85,12 @@ async function tablesOf(service: DatabaseService): Promise<Table[]> {
   const names = await mesh.rows<{ name: string }>(service, `SELECT c.relname::text AS name FROM pg_class c WHERE ${HOLDS_ROWS} ORDER BY 1`);
   expect(names.length).toBeGreaterThan(0);
   const rowOf = async ({ name }: { name: string }): Promise<Table | undefined> => {
-    const [first] = await mesh.rows<{ row: object }>(service, `SELECT to_jsonb(t) AS row FROM ${name} t LIMIT 1`);
-    return first && { name, row: first.row };
+    const [first] = await mesh.rows<Omit<Table, 'name'>>(
+      service,
+      `SELECT to_jsonb(t) AS row, (SELECT string_agg(quote_ident(attname), ', ') FROM pg_attribute
+         WHERE attrelid = '${name}'::regclass AND attnum > 0 AND NOT attisdropped AND attgenerated = '') AS columns FROM ${name} t LIMIT 1`,
+    );
+    return first && { name, ...first };
   };
   const empty: string[] = [];
   // What all may read is not filled: a checkpoint that nobody signed would stop the log.
@@ -122,7 +128,7 @@ interface Way extends Stranger {
 }
 
 async function trespasses(client: pg.Client, way: Way, table: Table): Promise<string[]> {
-  const { name, row } = table;
+  const { name, row, columns } = table;
   const column = way.changeable.get(name);
   const access = { service: way.service, table: name, as: way.roles, tie: way.tie };
   const read = mayRead(access) ? 0 : await outcome(client, `SELECT count(*)::int AS n FROM ${name}`);
@@ -131,14 +137,14 @@ async function trespasses(client: pg.Client, way: Way, table: Table): Promise<st
   // A constant reads no column: the policy for reading does not help.
   const changed = column === undefined ? DENIED : await outcome(client, `UPDATE ${name} SET ${column} = NULL`);
   const deleted = await outcome(client, `DELETE FROM ${name}`);
-  const copy = `SELECT * FROM jsonb_populate_record(NULL::${name}, ${client.escapeLiteral(JSON.stringify(row))})`;
-  const added = mayAdd(access) ? DENIED : await outcome(client, `INSERT INTO ${name} OVERRIDING SYSTEM VALUE ${copy}`);
+  const copy = `SELECT ${columns} FROM jsonb_populate_record(NULL::${name}, ${client.escapeLiteral(JSON.stringify(row))})`;
+  const added = mayAdd(access) ? DENIED : await outcome(client, `INSERT INTO ${name} (${columns}) OVERRIDING SYSTEM VALUE ${copy}`);
   const nothing = (result: number | string): boolean => result === 0 || isRefused(result);
   return [
     ...(nothing(read) ? [] : [`reads ${String(read)}`]),
     ...(nothing(changed) ? [] : [`changes ${String(changed)}`]),
     ...(nothing(deleted) ? [] : [`deletes ${String(deleted)}`]),
-    ...(isRefused(added) || added === '428C9' ? [] : [`adds: ${String(added)}`]),
+    ...(isRefused(added) ? [] : [`adds: ${String(added)}`]),
   ].map((what) => `${said} ${what}`);
 }
 
