@@ -16906,6 +16906,7 @@ export interface components {
             source: "authority" | "court" | "monitor";
             orderedBy: string;
             orderedOrganisation: string;
+            mayEnd: boolean;
             document: string | null;
             reasons: string;
             /** Format: date-time */

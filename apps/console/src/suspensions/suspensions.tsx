@@ -15,7 +15,7 @@ import { OrderForm } from './order-form.js';
 
 type Suspension = components['schemas']['SuspensionView'];
 
-function SuspensionCard({ suspension, mayEnd }: { readonly suspension: Suspension; readonly mayEnd: boolean }) {
+function SuspensionCard({ suspension }: { readonly suspension: Suspension }) {
   const { t } = useTranslation('suspensions');
   const format = useFormat();
   const called = useOrganisations();
@@ -23,6 +23,7 @@ function SuspensionCard({ suspension, mayEnd }: { readonly suspension: Suspensio
   const [taken, setTaken, forget] = useKept(`end suspension ${suspension.suspensionId} document`, '');
   const end = api.useMutation('post', '/api/suspensions/{suspensionId}/end');
   const { suspensionId, organisation, country, source, document, reasons, orderedAt, endedAt, endReasons } = suspension;
+  const isOfRestore = suspension.orderedOrganisation === 'system';
   const name = [
     organisation === null ? t('all-authorities') : called(organisation),
     country === null ? t('everywhere') : format.country(country),
@@ -33,10 +34,10 @@ function SuspensionCard({ suspension, mayEnd }: { readonly suspension: Suspensio
         <Stack gap={2} flex="1 1 16rem">
           <Text fw={600}>{name}</Text>
           <Text size="sm" c="dimmed">
-            {[t(`source.${source}`), document, format.time(orderedAt)].filter((part) => part !== null).join(' · ')}
+            {[isOfRestore ? null : t(`source.${source}`), document, format.time(orderedAt)].filter((part) => part !== null).join(' · ')}
           </Text>
           <Text size="sm" style={{ whiteSpace: 'pre-wrap', overflowWrap: 'anywhere' }}>
-            {reasons}
+            {isOfRestore ? t('restored') : reasons}
           </Text>
           {endedAt !== null && (
             <Text size="sm">
@@ -44,7 +45,7 @@ function SuspensionCard({ suspension, mayEnd }: { readonly suspension: Suspensio
             </Text>
           )}
         </Stack>
-        {mayEnd && endedAt === null && !isEnding && (
+        {suspension.mayEnd && !isEnding && (
           <Button variant="default" aria-label={`${t('end')}: ${name}`} onClick={() => setEnding(true)}>
             {t('end')}
           </Button>
@@ -79,7 +80,7 @@ function SuspensionCard({ suspension, mayEnd }: { readonly suspension: Suspensio
 export function Screen() {
   const { t } = useTranslation('suspensions');
   const format = useFormat();
-  const { roles, organisation } = useMe();
+  const { roles } = useMe();
   const mayOrder = roles.some((role) => role === 'monitor' || role === 'senior-officer');
   const [isOrdering, setOrdering] = useState(false);
   const [held, setHeld] = useState<number>();
@@ -111,9 +112,7 @@ export function Screen() {
             more={found}
             empty={t('none')}
           >
-            {(suspension) => (
-              <SuspensionCard suspension={suspension} mayEnd={mayOrder && suspension.orderedOrganisation === organisation} />
-            )}
+            {(suspension) => <SuspensionCard suspension={suspension} />}
           </LongList>
         )}
       </Loaded>

@@ -40,6 +40,7 @@ import { ServiceChoiceController } from '../service-choice/service-choice.contro
 import { ServiceChoiceService } from '../service-choice/service-choice.service.js';
 import { StopController } from '../stop/stop.controller.js';
 import { StopService } from '../stop/stop.service.js';
+import { RestoreService } from '../suspension/restore.service.js';
 import { SuspensionController } from '../suspension/suspension.controller.js';
 import { SuspensionService } from '../suspension/suspension.service.js';
 import { TimelineController } from '../timeline/timeline.controller.js';
@@ -91,6 +92,7 @@ import { CaseActModule } from './case-act.module.js';
     RecheckService,
     ServiceChoiceService,
     SuspensionService,
+    RestoreService,
     LiftService,
     JourneyService,
     DepartureService,

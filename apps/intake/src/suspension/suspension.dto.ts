@@ -39,7 +39,10 @@ export class SuspensionView {
   @ApiProperty({ nullable: true, type: String }) country!: string | null;
   @ApiProperty({ enum: SUSPENSION_SOURCES }) source!: SuspensionSource;
   @ApiProperty() orderedBy!: string;
+  /** `system`: the data was restored from a backup. */
   @ApiProperty() orderedOrganisation!: string;
+  /** It stands, and the caller is among those who end it. */
+  @ApiProperty() mayEnd!: boolean;
   @ApiProperty({ nullable: true, type: String }) document!: string | null;
   @ApiProperty() reasons!: string;
   @ApiProperty({ format: 'date-time' }) orderedAt!: Date;

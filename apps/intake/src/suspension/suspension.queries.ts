@@ -14,7 +14,7 @@ export interface SuspensionRow {
   readonly orderedAt: Date;
 }
 
-export interface ListedSuspension extends Omit<SuspensionRow, 'orderedRole'> {
+export interface ListedSuspension extends SuspensionRow {
   readonly endedAt: Date | null;
   readonly endReasons: string | null;
 }
@@ -100,7 +100,7 @@ export function listSuspensions(
   limit: number,
 ): Promise<ListedSuspension[]> {
   return tx.query<ListedSuspension[]>(
-    `SELECT o.suspension_order_id AS "suspensionId", o.organisation, o.country, o.source, o.ordered_by AS "orderedBy",
+    `SELECT o.suspension_order_id AS "suspensionId", o.organisation, o.country, o.source, o.ordered_by AS "orderedBy", o.ordered_role AS "orderedRole",
             o.ordered_organisation AS "orderedOrganisation", o.document, o.reasons, o.ordered_at AS "orderedAt",
             e.ended_at AS "endedAt", e.reasons AS "endReasons"
        FROM suspension_order o LEFT JOIN suspension_order_end e USING (suspension_order_id)

@@ -2,6 +2,7 @@ import { AttentionRaised } from '@safeguard/contracts';
 import { until } from '@safeguard/testing';
 import { ActingIntake, APPROVE } from '../../test/acting-intake.js';
 import { becomes, OLGA } from '../../test/case-file.js';
+import { RestoreService } from './restore.service.js';
 
 let intake: ActingIntake;
 beforeAll(async () => {
@@ -101,4 +102,35 @@ test('AL-08 is critical where somebody is on the way', async () => {
   expect(await severityOf()).toBe('high');
   await intake.act('olga.officer', file, 'departure-outside', { by: 'person', knownThrough: 'person', account: 'Left alone.' }, {});
   expect(await severityOf()).toBe('critical');
+});
+
+test('a start on a restored dump suspends every authority, once, until a monitor from outside ends that', async () => {
+  const file = await intake.given();
+  await intake.act('olga.officer', file, 'decision', APPROVE);
+  const start = () => intake.app.get(RestoreService).onApplicationBootstrap();
+  const asFromElsewhere = () => intake.outside.query(`UPDATE database_copy SET mark = 'another server'`);
+  const standing = async (user: Parameters<ActingIntake['get']>[0]) =>
+    (await intake.get(user, '/api/suspensions?standing=true')).body.items;
+  await start();
+  expect(await intake.stateOf(file)).toBe('approved');
+
+  await asFromElsewhere();
+  await Promise.all([start(), start()]);
+  await asFromElsewhere(); // as after a start that broke off
+  await start();
+  expect(await intake.stateOf(file)).toBe('suspended');
+  const orders = await standing('sara.senior');
+  expect(orders).toMatchObject([{ organisation: 'authority-north', orderedOrganisation: 'system', mayEnd: false }]);
+  const [{ suspensionId }] = orders;
+  expect(await standing('mona.monitor')).toContainEqual(expect.objectContaining({ suspensionId, mayEnd: true }));
+  const insider = { sub: 'ines', organisation: 'authority-north', roles: ['monitor'] };
+  for (const user of ['sara.senior', 'salma.senior', insider] as const) expect((await end(user, suspensionId)).status).toBe(403);
+  await becomes(intake.acts, { ...OLGA, role: 'monitor' });
+  const ending = 'INSERT INTO suspension_order_end (suspension_order_id, ended_by, reasons, ended_at) VALUES ($1, $2, $3, now())';
+  await expect(intake.acts.query(ending, [suspensionId, OLGA.user, REASONS])).rejects.toThrow('row-level security');
+
+  expect((await end('mona.monitor', suspensionId)).status).toBe(200);
+  await start();
+  expect([await standing('sara.senior'), await intake.stateOf(file)]).toEqual([[], 'suspended']);
+  expect((await intake.act('olga.officer', file, 'reconfirmation', { reasons: REASONS })).body).toMatchObject({ state: 'approved' });
 });

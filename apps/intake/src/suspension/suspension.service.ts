@@ -4,7 +4,7 @@ import { ALERTS, AttentionCleared, AttentionRaised, messageOf } from '@safeguard
 import { purposeOf, rolesFor } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Outbox } from '@safeguard/messaging';
-import { decodePosition, encodeCursor, recordAudit, recordList, Transactions } from '@safeguard/persistence';
+import { decodePosition, encodeCursor, recordAudit, recordList, SYSTEM, Transactions } from '@safeguard/persistence';
 import { Clock, FieldProblems, newId, Problem } from '@safeguard/platform';
 import { actingRole } from '../act/acting-role.js';
 import { IdentityVault } from '../identity-vault/identity-vault.service.js';
@@ -19,6 +19,7 @@ import {
   listSuspensions,
   returnsUnder,
 } from './suspension.queries.js';
+import type { FoundSuspension } from './suspension.queries.js';
 
 const PAGE = 50;
 const HOUR_MS = 3_600_000;
@@ -57,14 +58,13 @@ export class SuspensionService {
     });
   }
 
-  /** Ended by whose organisation ordered it; approvals stay suspended until somebody entitled re-confirms each. */
+  /** Approvals stay suspended until somebody entitled re-confirms each. */
   end(caller: Caller, suspensionId: string, dto: SuspensionEndDto): Promise<SuspensionAnswer> {
     return this.transactions.answer(caller, async (tx) => {
       const order = await findSuspension(tx, suspensionId);
       if (order === undefined) throw new Problem('not-found', 404, 'There is no such suspension.');
-      if (order.orderedOrganisation !== caller.organisation || !(caller.roles as readonly string[]).includes(order.orderedRole)) {
-        throw new Problem('forbidden', 403, 'A suspension is ended by those who ordered it.');
-      }
+      if (!mayEnd(caller, order))
+        throw new Problem('forbidden', 403, 'A suspension is ended by those who ordered it; after a restore, by a monitor.');
       if (order.source === 'court' && dto.document === undefined) throw new FieldProblems([DOCUMENT_REQUIRED]);
       const at = this.clock.now();
       const sealed = this.sealed(`${suspensionId}:end`, dto);
@@ -87,8 +87,9 @@ export class SuspensionService {
       await recordList(tx, { action: 'suspension.read', caller, shown, purpose: purposeOf(caller.roles) }, this.clock.now());
       return found;
     });
-    const items = rows.map((row) => ({
+    const items = rows.map(({ orderedRole, ...row }) => ({
       ...row,
+      mayEnd: row.endedAt === null && mayEnd(caller, { ...row, orderedRole }),
       reasons: this.vault.openOrder(row.suspensionId, row.reasons),
       document: row.document === null ? null : this.vault.openOrder(row.suspensionId, row.document),
       endReasons: row.endReasons === null ? null : this.vault.openOrder(`${row.suspensionId}:end`, row.endReasons),
@@ -104,6 +105,13 @@ export class SuspensionService {
       document: document === undefined ? null : this.vault.sealOrder(place, document),
     };
   }
+}
+
+/** Whose organisation ordered it, in the same role. What a restore ordered, any monitor who is not of that authority. */
+function mayEnd({ organisation, roles }: Caller, order: FoundSuspension): boolean {
+  const isTheirs =
+    order.orderedOrganisation === SYSTEM.organisation ? order.organisation !== organisation : order.orderedOrganisation === organisation;
+  return isTheirs && roles.some((role) => role === order.orderedRole);
 }
 
 interface SealedOrder {

@@ -1,0 +1,18 @@
+import type { Tx } from '@safeguard/persistence';
+
+/** Whether this database was made of a dump since that was last asked. Other replicas wait here until the transaction ends. */
+export async function noteRestore(tx: Tx): Promise<boolean> {
+  const [{ restored }] = await tx.query<[{ restored: boolean }]>('SELECT note_restore() AS restored');
+  return restored;
+}
+
+/** Authorities that have returns, and no order of this account standing against them. */
+export async function authoritiesNotSuspendedBy(tx: Tx, userId: string): Promise<string[]> {
+  const rows = await tx.query<{ organisation: string }[]>(
+    `SELECT organisation FROM planned_return WHERE submitted_at IS NOT NULL
+     EXCEPT SELECT o.organisation FROM suspension_order o LEFT JOIN suspension_order_end e USING (suspension_order_id)
+             WHERE o.ordered_by = $1 AND e.ended_at IS NULL`,
+    [userId],
+  );
+  return rows.map(({ organisation }) => organisation);
+}
