@@ -1,6 +1,7 @@
 import { DirectionProvider, MantineProvider } from '@mantine/core';
 import { MutationCache, onlineManager, QueryClient, QueryClientProvider } from '@tanstack/react-query';
 import { useTranslation } from 'react-i18next';
+import { forgetRefused } from '../api/forget-refused.js';
 import { problemOf } from '../api/problem.js';
 import { directionOf } from './direction.js';
 import { SignedIn } from './session.js';
@@ -17,6 +18,7 @@ const queries: QueryClient = new QueryClient({
     mutations: { retry: false, networkMode: 'always' },
   },
 });
+forgetRefused(queries);
 
 // Opened without a network, the console would take it for granted until it changes.
 onlineManager.setOnline(navigator.onLine);
