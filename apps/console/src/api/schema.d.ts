@@ -16350,6 +16350,7 @@ export interface components {
             /** @description It is the caller who has to. What officers have to do is for whoever answers for the case, the rest for all of the role; but never for who stood on another side of the case, and so may not */
             yourTurn: boolean;
             halts: components["schemas"]["Halt"][];
+            haltsForOthers: components["schemas"]["Halt"][];
             openSafeguards: components["schemas"]["OpenSafeguardView"][];
             travelWindow: components["schemas"]["TravelWindowView"] | null;
             facts: {

@@ -14,10 +14,12 @@ type Said = Omit<components['schemas']['NamedFileDto'], 'fileRef'>;
 const OUTCOMES = ['open', 'refused', 'suspended'] as const satisfies readonly Said['outcome'][];
 
 /** Somebody who has another file: how it stands is said by whoever looked, so that nobody travels on the one in spite of the other. */
-export function EarlierFiles({ planned: { caseRef, revision, state, relatedFiles, halts } }: { readonly planned: PlannedReturn }) {
+export function EarlierFiles({ planned }: { readonly planned: PlannedReturn }) {
+  const { caseRef, revision, state, relatedFiles, halts, haltsForOthers } = planned;
   const { t } = useTranslation(['case', 'officer']);
   const called = useOrganisations();
   const isSenior = useMe().roles.includes('senior-officer');
+  const mayReview = isSenior && !haltsForOthers.includes('same-person');
   const [said, say] = useState<Readonly<Record<string, Said>>>({});
   const review = api.useMutation('post', '/api/returns/{caseRef}/earlier-files/review');
   const waiting = relatedFiles.filter(({ named }) => !named);
@@ -30,8 +32,8 @@ export function EarlierFiles({ planned: { caseRef, revision, state, relatedFiles
       <Title order={2} id="earlier-files" mb="xs">
         {t('earlier.title')}
       </Title>
-      <Text mb="xs">{t(isSenior && waiting.length > 0 ? 'earlier.explained' : 'earlier.waits')}</Text>
-      {isSenior && waiting.length > 0 && <Text mb="xs">{t('earlier.left-behind', { where: t('facts.open') })}</Text>}
+      <Text mb="xs">{t(mayReview && waiting.length > 0 ? 'earlier.explained' : 'earlier.waits')}</Text>
+      {mayReview && waiting.length > 0 && <Text mb="xs">{t('earlier.left-behind', { where: t('facts.open') })}</Text>}
       <Stack>
         <List spacing="xs">
           {(waiting.length > 0 ? waiting : relatedFiles).map(({ fileRef, authority, caseRef: other, named, questions }) => (
@@ -43,7 +45,7 @@ export function EarlierFiles({ planned: { caseRef, revision, state, relatedFiles
                   {t('officer:case.title', { reference: other.slice(-8) })}
                 </Anchor>
               )}
-              {isSenior && !named && (
+              {mayReview && !named && (
                 <NativeSelect
                   label={t('earlier.outcome')}
                   required
@@ -56,7 +58,8 @@ export function EarlierFiles({ planned: { caseRef, revision, state, relatedFiles
             </List.Item>
           ))}
         </List>
-        {isSenior && (
+        {isSenior && !mayReview && <Text>{t('stop.end-by-another')}</Text>}
+        {mayReview && (
           <TextForm
             name={`earlier files ${caseRef}`}
             label={t('stop.end-why')}

@@ -30,7 +30,7 @@ export const OVER: ReadonlySet<PlannedReturn['state']> = new Set([
 ]);
 
 /** This very return was stopped: what holds it up may also be another file of the person, or an order about many. */
-export const isStopped = ({ halts }: PlannedReturn): boolean =>
+export const isStopped = ({ halts }: Pick<PlannedReturn, 'halts'>): boolean =>
   halts.some((halt) => halt === 'stop' || halt === 'person-missing' || halt === 'papers-in-doubt');
 
 /** Submitted and decided or not: nobody has left yet, and the plan stands. */

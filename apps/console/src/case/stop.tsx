@@ -43,7 +43,9 @@ function Release({ planned }: { readonly planned: PlannedReturn }) {
         {t('stop.end-title')}
       </Title>
       <OtherHalts planned={planned} />
-      {isOpen ? (
+      {isStopped({ halts: planned.haltsForOthers }) ? (
+        <Text>{t('stop.end-by-another')}</Text>
+      ) : isOpen ? (
         <>
           {stopIds !== undefined && <Latest caseRef={caseRef} isMeant={({ kind }) => kind === 'stop'} />}
           <TextForm name={`stop-end ${caseRef}`} label={t('stop.end-why')} action={t('stop.end')} send={send} />
@@ -61,15 +63,15 @@ function Release({ planned }: { readonly planned: PlannedReturn }) {
 export function Stop({ planned }: { readonly planned: PlannedReturn }) {
   const isSenior = useMe().roles.includes('senior-officer');
   const isHalted = isStopped(planned);
-  const mayRelease = isHalted && isSenior;
+  const hasRelease = isHalted && isSenior;
   if (planned.state === 'departed' || planned.state === 'departed-outside')
     return <Halt caseRef={planned.caseRef} isHalted={isHalted} isOnTheWay />;
   if (OVER.has(planned.state)) return null;
   return (
     <>
-      {mayRelease && <Release planned={planned} />}
-      <Halt caseRef={planned.caseRef} isHalted={isHalted} id={mayRelease ? 'stop-again' : 'stop'}>
-        {!mayRelease && <OtherHalts planned={planned} />}
+      {hasRelease && <Release planned={planned} />}
+      <Halt caseRef={planned.caseRef} isHalted={isHalted} id={hasRelease ? 'stop-again' : 'stop'}>
+        {!hasRelease && <OtherHalts planned={planned} />}
       </Halt>
     </>
   );

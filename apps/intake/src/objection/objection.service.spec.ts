@@ -331,6 +331,13 @@ describe('a stop', () => {
     await intake.act('selim.senior', file, 'decision', APPROVE);
     expect((await intake.act('sara.senior', file, 'second-approval', REASONS)).body).toMatchObject({ state: 'approved' });
     await intake.act('mona.monitor', file, 'stop', { reasons: 'Her uncle waits at the airport.' }, {});
+    const forOthers = ({ caseRef }: typeof file) =>
+      Promise.all(
+        (['selim.senior', 'sara.senior', 'sonja.senior'] as const).map(
+          async (user) => (await intake.get(user, `/api/returns/${caseRef}`)).body.haltsForOthers,
+        ),
+      );
+    expect(await forOthers(file)).toEqual([['stop'], ['stop'], []]);
     for (const signer of ['selim.senior', 'sara.senior'] as const)
       expect(await intake.act(signer, file, 'stop/end', REASONS)).toMatchObject(refusedFor('own-decision'));
     expect((await intake.act('sonja.senior', file, 'stop/end', REASONS)).body).toMatchObject({ state: 'suspended' });
@@ -340,6 +347,7 @@ describe('a stop', () => {
     const open = await intake.given();
     await intake.act('sara.senior', open, 'stop', { reasons: 'The counsellor called.', channel: 'phone', whose: 'counsellor' }, {});
     expect(await intake.act('sara.senior', open, 'stop/end', REASONS)).toMatchObject(refusedFor('own-stop'));
+    expect(await forOthers(open)).toEqual([[], ['stop'], []]);
     await intake.act('selim.senior', open, 'stop/end', REASONS);
     expect(await intake.act('selim.senior', open, 'decision', APPROVE)).toMatchObject(refusedFor('freer-decides'));
   });

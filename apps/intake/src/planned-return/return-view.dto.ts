@@ -258,6 +258,8 @@ export class ReturnView {
   @ApiProperty(YOUR_TURN) yourTurn!: boolean;
   /** What stops it now (G-08), and so where that is ended: `stop`, `person-missing` and `papers-in-doubt` here, the others on another file or by who ordered. */
   @ApiProperty({ enum: HALTS, isArray: true, enumName: 'Halt' }) halts!: readonly Halt[];
+  /** Those of them that another senior officer than the reader has to end, who took part in the case (`separation-of-duties`). */
+  @ApiProperty({ enum: HALTS, isArray: true, enumName: 'Halt' }) haltsForOthers!: readonly Halt[];
   /** The weightiest first. */
   @ApiProperty({ type: [OpenSafeguardView] }) openSafeguards!: readonly OpenSafeguardView[];
   @ApiProperty({ type: TravelWindowView, nullable: true }) travelWindow!: TravelWindowView | null;

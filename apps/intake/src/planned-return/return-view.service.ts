@@ -11,7 +11,7 @@ import { standingObjections } from '../clearance/clearance.js';
 import { factsOfTheirs, personOfTheirs } from '../facts/who-may-set.js';
 import { IdentityVault } from '../identity-vault/identity-vault.service.js';
 import { retractableBy } from '../retraction/retractable.service.js';
-import type { CaseStanding } from './case-standing.js';
+import type { CaseStanding, Halt } from './case-standing.js';
 import { NAMES_AND_CONTACT, partsOf } from '../person/identity.js';
 import type { Identity } from '../person/identity.js';
 import { CaseStateService } from './case-state.service.js';
@@ -55,6 +55,7 @@ export class ReturnViewService {
       const turn = whoseTurn(standing, derived, now);
       const next = { turnOf: turn.whose, ...(await whoMay(tx, found.returnId, turn.about, caller.userId)) };
       const yourTurn = isTurnOf({ userId: caller.userId, roles: found.roles }, next);
+      const haltsForOthers = await haltsBarredTo(tx, standing, caller.userId);
       const detail = await loadDetail(tx, found.returnId);
       await keepLook(tx, found.returnId, caller.userId, now);
       const look = { action: 'return.read', caller, subject: caseRef, detail: { purpose: purposeOf(found.roles) } };
@@ -69,7 +70,7 @@ export class ReturnViewService {
       const sealed = written.map(({ actId, sealed: text }) => ({ actId, sealed: text === null ? null : bytes(text) }));
       const viewWith = (texts: ReadonlyMap<string, ActText>): ReturnView => ({
         ...view(standing, derived, detail, texts, { roles, retractable }),
-        ...{ turn, yourTurn, party },
+        ...{ turn, yourTurn, haltsForOthers, party },
       });
       return { returnId: found.returnId, sealed, viewWith };
     });
@@ -122,7 +123,7 @@ function view(
   detail: DetailRow | undefined,
   texts: ReadonlyMap<string, ActText>,
   { roles, retractable }: { readonly roles: readonly Role[]; readonly retractable: readonly string[] },
-): Omit<ReturnView, 'turn' | 'yourTurn' | 'party'> {
+): Omit<ReturnView, 'turn' | 'yourTurn' | 'haltsForOthers' | 'party'> {
   const own = isShown('return.own-notes', roles);
   const facts = detail?.facts ?? {};
   const seesAll = isShown('return.all-facts', roles);
@@ -173,6 +174,17 @@ function view(
             suspendedBecause: standing.approval.suspension?.causes ?? null,
           },
   };
+}
+
+/** Asked of the database, which knows who took part under another account too. An order about many is not ended on a case. */
+async function haltsBarredTo(tx: Tx, { returnId, halts }: CaseStanding, userId: string): Promise<Halt[]> {
+  const found: Halt[] = [];
+  for (const halt of new Set(halts)) {
+    if (halt === 'authority' || halt === 'destination') continue;
+    const { barred } = await whoMay(tx, returnId, halt === 'same-person' ? 'earlier-file' : 'halted', userId);
+    if (barred.includes(userId)) found.push(halt);
+  }
+  return found;
 }
 
 /** What is in the files of the others is told only where a parent may have to be named among them. */

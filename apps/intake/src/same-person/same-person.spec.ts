@@ -226,6 +226,8 @@ test('an earlier file that is refused later halts the reviewed one again, and su
   expect((await intake.act('omar.officer', earlier, 'decision', REFUSE)).status).toBe(200);
   expect(await intake.stateOf(file)).toBe('suspended');
   expect((await view(file)).relatedFiles).toMatchObject([{ outcome: 'refused', named: false }]);
+  const forOthers = async (user: User) => (await intake.get(user, `/api/returns/${file.caseRef}`)).body.haltsForOthers;
+  expect([await forOthers('omar.officer'), await forOthers('sara.senior')]).toEqual([['same-person'], []]);
 });
 
 test('two registered at the same moment do not see each other: whoever signs does, and half a minute later everybody', async () => {

@@ -150,7 +150,7 @@ export function ofCompanion(subject: Subject, records: SubjectRecords, history: 
   };
 }
 
-type ExportedCase = Omit<ReturnView, 'yourTurn' | 'lateRefusalPossible'>;
+type ExportedCase = Omit<ReturnView, 'yourTurn' | 'haltsForOthers' | 'lateRefusalPossible'>;
 
 /** What the view of a case says of one person. `places`: of risk, as far as they were named for her. */
 export function caseOf(
