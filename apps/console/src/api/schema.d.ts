@@ -15358,6 +15358,7 @@ export interface components {
             actId: string;
             /** Format: date */
             lastDayToObject: string | null;
+            stillToTell: ("person" | "representative" | "guardian")[];
         };
         NotifiedDto: {
             /** Format: date-time */
@@ -16925,6 +16926,7 @@ export interface components {
             lastDay: string;
             /** Format: date */
             ifToldOn: string | null;
+            stillToTell: ("person" | "representative" | "guardian")[];
         };
         TimelineAnswerDto: {
             /** @example RF-19 */

@@ -89,7 +89,14 @@ function SideBySide({ content }: { readonly content: Omit<LetterContent, 'about'
       </SimpleGrid>
       {/* The letter about the journey gives no reasons: who is handed it was not told of the decision. */}
       {mayTell && about === 'decision' && (
-        <ToldForm caseRef={caseRef} revision={revision} written={theirs} spoken={spoken} isOnHold={letter.outcome === 'suspended'} />
+        <ToldForm
+          caseRef={caseRef}
+          revision={revision}
+          written={theirs}
+          spoken={spoken}
+          isOnHold={letter.outcome === 'suspended'}
+          stillToTell={letter.timeToObject?.stillToTell}
+        />
       )}
     </>
   );

@@ -3,6 +3,7 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { api } from '../api/client.js';
 import { ExplainedIn, onlyOne } from '../ui/explained-in.js';
+import { comma } from '../ui/format.js';
 import { ProblemNotice } from '../ui/problem-notice.js';
 
 const PARTIES = ['person', 'representative', 'guardian'] as const;
@@ -15,6 +16,7 @@ export function ToldForm({
   written,
   spoken,
   isOnHold,
+  stillToTell,
 }: {
   readonly caseRef: string;
   readonly revision: number;
@@ -24,6 +26,8 @@ export function ToldForm({
   readonly spoken: readonly string[];
   /** A yes would count for nothing, but a no still undoes what was told before. */
   readonly isOnHold: boolean;
+  /** As the letter says. Whoever reads none learns it from the answer to what they record. */
+  readonly stillToTell?: readonly Party[] | undefined;
 }) {
   const { t } = useTranslation('papers');
   const notify = api.useMutation('post', '/api/returns/{caseRef}/notified');
@@ -35,11 +39,13 @@ export function ToldForm({
   const understood = said === 'yes';
   const [copyHandedOver, setHandedOver] = useState(false);
   const [interpreter, setInterpreter] = useState('');
+  const awaited = stillToTell ?? notify.data?.stillToTell ?? [];
   if (notify.isSuccess) {
-    if (!understood) return <Alert color="yellow">{t('told.anew')}</Alert>;
-    // The lawyer may not have been told yet, or the return was put on hold while the form was open.
+    if (!notify.variables.body.understood) return <Alert color="yellow">{t('told.anew')}</Alert>;
+    // While somebody has still to be told, the form stays for them.
     const runs = notify.data.lastDayToObject !== null;
-    return <Alert color={runs ? 'green' : 'yellow'}>{t(runs ? 'told.done' : 'told.not-begun')}</Alert>;
+    if (notify.data.stillToTell.length === 0)
+      return <Alert color={runs ? 'green' : 'yellow'}>{t(runs ? 'told.done' : 'told.not-begun')}</Alert>;
   }
   return (
     <form
@@ -47,10 +53,14 @@ export function ToldForm({
       aria-labelledby="told"
       onSubmit={(event) => {
         event.preventDefault();
-        notify.mutate({
-          params: { path: { caseRef }, header: { 'If-Match': `"${revision}"` } },
-          body: { told: [...told], language, understood, copyHandedOver, ...(interpreter === '' ? {} : { interpreter }) },
-        });
+        notify.mutate(
+          {
+            params: { path: { caseRef }, header: { 'If-Match': `"${revision}"` } },
+            body: { told: [...told], language, understood, copyHandedOver, ...(interpreter === '' ? {} : { interpreter }) },
+          },
+          // That one understood says nothing of the next.
+          { onSuccess: () => say(null) },
+        );
       }}
     >
       <Stack maw={560}>
@@ -58,10 +68,18 @@ export function ToldForm({
           {t('told.title')}
         </Title>
         {isOnHold && <Text>{t('told.on-hold')}</Text>}
+        {awaited.length > 0 && (
+          <Text fw={600}>{t('told.awaited', { whom: awaited.map((party) => t(`told.${party}`)).join(comma()) })}</Text>
+        )}
         <Checkbox.Group label={t('told.whom')} value={[...told]} onChange={setTold}>
           <Stack gap="xs" mt="xs">
             {PARTIES.map((party) => (
-              <Checkbox key={party} value={party} label={t(`told.${party}`)} />
+              <Checkbox
+                key={party}
+                value={party}
+                label={t(`told.${party}`)}
+                description={party === 'guardian' ? t('told.guardian-explained') : undefined}
+              />
             ))}
           </Stack>
         </Checkbox.Group>
@@ -80,6 +98,7 @@ export function ToldForm({
           value={interpreter}
           onChange={({ currentTarget }) => setInterpreter(currentTarget.value)}
         />
+        {notify.isSuccess && <Alert color="yellow">{t('told.not-begun')}</Alert>}
         {notify.error !== null && <ProblemNotice error={notify.error} isWrite />}
         <Button type="submit" w="fit-content" loading={notify.isPending}>
           {t('told.save')}

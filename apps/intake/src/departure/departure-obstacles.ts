@@ -114,19 +114,32 @@ export function partiesToTell(child: boolean, represented: boolean): ToldParty[]
 
 type ToldRecord = Pick<DepartureRecord, 'notifications' | 'calendar' | 'represented' | 'signedAt'>;
 
-/** G-12: how long T-08 runs; null while somebody has not been told in a language understood. */
-export function timeToObject(standing: CaseStanding, record: ToldRecord): DaysToObject | null {
+/** Of each who has to be told of the approval, the first telling that counts. Nobody has to without an approval. */
+function tellings(standing: CaseStanding, record: ToldRecord): { party: ToldParty; telling: Notification | undefined }[] {
   const { approval } = standing;
   const { signedAt } = record;
-  if (approval === null || signedAt === null) return null;
-  const weight = decisionWeight(standing, approval.decisionRevision);
-  const parties = partiesToTell(weight.child, record.represented);
+  if (approval === null || signedAt === null) return [];
+  const parties = partiesToTell(decisionWeight(standing, approval.decisionRevision).child, record.represented);
   const counting = record.notifications.filter(({ toldAt, understood }) => understood && toldAt >= signedAt);
   // Who turns out not to have understood was not told, whatever was believed before.
   const isDenied = (party: ToldParty, since: Date): boolean =>
     record.notifications.some(({ told, toldAt, understood }) => !understood && told.includes(party) && toldAt >= since);
-  const first = parties.flatMap((party) => counting.find(({ told, toldAt }) => told.includes(party) && !isDenied(party, toldAt)) ?? []);
-  if (first.length < parties.length) return null;
+  return parties.map((party) => ({
+    party,
+    telling: counting.find(({ told, toldAt }) => told.includes(party) && !isDenied(party, toldAt)),
+  }));
+}
+
+/** For whom T-08 waits. */
+export const stillToTell = (standing: CaseStanding, record: ToldRecord): ToldParty[] =>
+  tellings(standing, record).flatMap(({ party, telling }) => (telling === undefined ? [party] : []));
+
+/** G-12: how long T-08 runs; null while somebody has not been told in a language understood. */
+export function timeToObject(standing: CaseStanding, record: ToldRecord): DaysToObject | null {
+  const needed = tellings(standing, record);
+  const first = needed.flatMap(({ telling }) => telling ?? []);
+  if (needed.length === 0 || first.length < needed.length) return null;
+  const weight = decisionWeight(standing, standing.approval?.decisionRevision);
   const since = Math.max(...first.map(({ toldAt }) => toldAt.getTime()));
   return first.reduce(laterOf, daysToObject(new Date(since), objectionWindowWorkingDays(weight), record.calendar));
 }

@@ -1544,7 +1544,7 @@ test('says beforehand when somebody could leave and what is still to be done, an
   // By when, as a day: if it were told today, and then as it was told; what the authority has off is not counted, nor taken back later.
   const today = dayOf(intake.clock.now());
   const { lastDay } = daysToObject(intake.clock.now(), 5, USUAL_CALENDAR);
-  expect(letter.timeToObject).toEqual({ lastDay, ifToldOn: today });
+  expect(letter.timeToObject).toEqual({ lastDay, ifToldOn: today, stillToTell: ['person'] });
   const calendar = { timeZone: 'UTC', weekend: [6, 7], holidays: [lastDay] };
   await intake.notification.say(
     messageOf(OrganisationCalendarArranged, { organisation: 'authority-north', calendarVersion: 1, ...calendar }),
@@ -1553,7 +1553,7 @@ test('says beforehand when somebody could leave and what is still to be done, an
   await until(async () => (await letterFor('olga.officer')).body.timeToObject.lastDay === later);
   await intake.act('olga.officer', file, 'notified', NOTIFIED);
   await intake.outside.query('DELETE FROM organisation_calendar');
-  expect((await letterFor('olga.officer')).body.timeToObject).toEqual({ lastDay: later, ifToldOn: null });
+  expect((await letterFor('olga.officer')).body.timeToObject).toEqual({ lastDay: later, ifToldOn: null, stillToTell: [] });
   expect((await letterFor('mona.monitor')).status).toBe(403);
   expect((await intake.get('olga.officer', `/api/returns/${file.caseRef}/letter`)).status).toBe(422); // nobody reads it without a purpose
   await intake.act('mona.monitor', file, 'stop', { reasons: 'Wait.' }, {});
@@ -1574,7 +1574,8 @@ test('the letter names no last day to a guardian either before everybody was tol
   await intake.act('selim.senior', file, 'second-approval', REASONS);
   const toldOn = async () =>
     (await intake.get('gabor.guardian', `/api/returns/${file.caseRef}/letter?purpose=safeguard-review`)).body.timeToObject.ifToldOn;
-  await intake.act('olga.officer', file, 'notified', { ...NOTIFIED, told: ['person', 'guardian'] });
+  const { body } = await intake.act('olga.officer', file, 'notified', { ...NOTIFIED, told: ['person', 'guardian'] });
+  expect(body.stillToTell).toEqual(['representative']);
   expect(await toldOn()).toBe(dayOf(intake.clock.now()));
   await intake.act('olga.officer', file, 'notified', { ...NOTIFIED, told: ['representative'] });
   expect(await toldOn()).toBeNull();
@@ -1584,7 +1585,7 @@ test('the letter of somebody who has left keeps the last day that there was, and
   const file = await givenTraveller();
   await depart(file);
   const letter = async () => (await intake.get('olga.officer', `/api/returns/${file.caseRef}/letter?purpose=safeguard-review`)).body;
-  expect((await letter()).timeToObject).toEqual({ lastDay: expect.any(String), ifToldOn: null });
+  expect((await letter()).timeToObject).toEqual({ lastDay: expect.any(String), ifToldOn: null, stillToTell: [] });
   // As if she had left under a version that counted a telling during a hold.
   await intake.outside.query('UPDATE notified SET attempt = attempt + 1 WHERE return_id = $1', [file.returnId]);
   expect(await letter()).toMatchObject({ outcome: 'approved', timeToObject: null });

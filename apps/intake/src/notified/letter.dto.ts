@@ -1,6 +1,8 @@
 import { ApiProperty } from '@nestjs/swagger';
 import { SERVICE_CODES } from '@safeguard/contracts';
 import type { ServiceCode } from '@safeguard/contracts';
+import { NOTIFIED_PARTIES } from './notified.dto.js';
+import type { NotifiedParty } from './notified.dto.js';
 
 export const TOLD_OUTCOMES = ['approved', 'suspended', 'refused'] as const;
 
@@ -16,6 +18,8 @@ export class TimeToObjectView {
   @ApiProperty({ type: String, format: 'date' }) lastDay!: string;
   /** Today, where somebody has still to be told: the last day is then that of telling them today. */
   @ApiProperty({ type: String, format: 'date', nullable: true }) ifToldOn!: string | null;
+  /** For whom the time to object waits; `guardian` wherever a child travels or may, also with its parent. */
+  @ApiProperty({ enum: NOTIFIED_PARTIES, isArray: true }) stillToTell!: readonly NotifiedParty[];
 }
 
 export class DecisionLetterView {

@@ -8,7 +8,7 @@ import type { Tx } from '@safeguard/persistence';
 import { Clock, Problem } from '@safeguard/platform';
 import { notFound, seenCase } from '../act/roles-on-case.service.js';
 import { decisionWeight } from '../decision/signature-obstacles.js';
-import { timeToObject } from '../departure/departure-obstacles.js';
+import { stillToTell, timeToObject } from '../departure/departure-obstacles.js';
 import { DepartureService } from '../departure/departure.service.js';
 import { IdentityVault } from '../identity-vault/identity-vault.service.js';
 import { CaseStateService } from '../planned-return/case-state.service.js';
@@ -86,12 +86,12 @@ export class LetterService {
   private async timeToObject(tx: Tx, standing: CaseStanding, now: Date): Promise<TimeToObjectView | null> {
     const record = await this.departures.ownRecordOf(tx, standing);
     const running = timeToObject(standing, record);
-    if (running !== null) return { lastDay: running.lastDay, ifToldOn: null };
+    if (running !== null) return { lastDay: running.lastDay, ifToldOn: null, stillToTell: [] };
     // No telling keeps here who has left: a last day to come would be a promise that is broken already.
     if (standing.departure !== null) return null;
     const workingDays = objectionWindowWorkingDays(decisionWeight(standing, standing.approval?.decisionRevision));
     const { lastDay } = daysToObject(now, workingDays, record.calendar);
-    return { lastDay, ifToldOn: localTime(now, record.calendar.timeZone).day };
+    return { lastDay, ifToldOn: localTime(now, record.calendar.timeZone).day, stillToTell: stillToTell(standing, record) };
   }
 
   /** Nobody waits long for a name, and no letter for it. */

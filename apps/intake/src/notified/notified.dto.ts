@@ -60,4 +60,6 @@ export class NotifiedAnswerDto extends ActAnswerDto {
    * only while the return was on hold, or the decision is a refusal.
    */
   @ApiProperty({ type: String, format: 'date', nullable: true }) lastDayToObject!: string | null;
+  /** For whom the time to object waits; `guardian` wherever a child travels or may, also with its parent. */
+  @ApiProperty({ enum: NOTIFIED_PARTIES, isArray: true }) stillToTell!: readonly NotifiedParty[];
 }

@@ -3,7 +3,7 @@ import type { Caller } from '@safeguard/identity';
 import { newId, Problem } from '@safeguard/platform';
 import { ActService } from '../act/act.service.js';
 import { CaseActService } from '../act/case-act.service.js';
-import { timeToObject } from '../departure/departure-obstacles.js';
+import { stillToTell, timeToObject } from '../departure/departure-obstacles.js';
 import { DepartureService } from '../departure/departure.service.js';
 import { decisionToTell } from './decision-to-tell.js';
 import type { NotifiedAnswerDto, NotifiedDto } from './notified.dto.js';
@@ -44,8 +44,10 @@ export class NotifiedService {
         understood,
         copy_handed_over: copyHandedOver,
       });
-      const running = decision.outcome === 'approve' ? timeToObject(standing, await this.departures.ownRecordOf(tx, standing)) : null;
-      return { result: { actId: recorded.actId, lastDayToObject: running?.lastDay ?? null } };
+      const { actId } = recorded;
+      const record = decision.outcome === 'approve' ? await this.departures.ownRecordOf(tx, standing) : null;
+      const lastDayToObject = record === null ? null : (timeToObject(standing, record)?.lastDay ?? null);
+      return { result: { actId, lastDayToObject, stillToTell: record === null ? [] : stillToTell(standing, record) } };
     });
   }
 }
