@@ -197,6 +197,7 @@ export const NOT_AUDITED: Readonly<Record<string, string>> = {
   'POST /api/jobs/intake/{jobId}/cancellation': 'ends a preview or an import of the caller’s own; what was registered before is on record',
   'POST /api/returns/saved-filters': 'how the caller likes to see a list; says nothing about a case',
   'DELETE /api/returns/saved-filters/{savedFilterId}': 'how the caller likes to see a list; says nothing about a case',
+  'GET /api/returns/{caseRef}/handover/extent': 'whether what a partner has read is still open to it; reading it is on record',
   'GET /api/returns/{caseRef}/access/elsewhere': 'whether an account looks after somebody else too, and not whom',
   'GET /api/returns/{caseRef}/access': 'who has access, by account; says nothing about the person',
 };

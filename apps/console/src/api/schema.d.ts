@@ -9630,6 +9630,51 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/returns/{caseRef}/handover/extent": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path: {
+                    caseRef: string;
+                };
+                cookie?: never;
+            };
+            requestBody?: never;
+            responses: {
+                200: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["HandoverExtentView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/returns/{caseRef}/identity": {
         parameters: {
             query?: never;
@@ -14784,9 +14829,13 @@ export interface components {
         };
         /** @enum {string} */
         Halt: "stop" | "person-missing" | "same-person" | "papers-in-doubt" | "authority" | "destination";
+        HandoverExtentView: {
+            extent: string | null;
+        };
         HandoverView: {
             /** Format: uuid */
             caseRef: string;
+            extent: string;
             persons: {
                 [key: string]: unknown;
             }[];

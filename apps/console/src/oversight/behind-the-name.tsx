@@ -1,5 +1,6 @@
 import { Button, Stack, Text, Title } from '@mantine/core';
 import { useCallback, useEffect, useState } from 'react';
+import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { api } from '../api/client.js';
 import { useMe } from '../app/person.js';
@@ -17,6 +18,8 @@ interface Props {
   readonly caseRef: string;
   /** Unknown to partners: they read no case. */
   readonly planned?: PlannedReturn;
+  /** There for as long as an emergency shows them. */
+  readonly besideNames?: ReactNode;
 }
 
 interface NamedProps extends Pick<Props, 'planned'> {
@@ -42,7 +45,7 @@ function Consented({ caseRef, ...props }: Props) {
 
 const EMERGENCY_MINUTES = 60;
 
-function Opened({ caseRef, until, onOver, ...props }: Props & { readonly until: string; readonly onOver: () => void }) {
+function Opened({ caseRef, until, onOver, besideNames, ...props }: Props & { readonly until: string; readonly onOver: () => void }) {
   const { t } = useTranslation('oversight');
   const format = useFormat();
   const found = api.useQuery('get', '/api/returns/{caseRef}/emergency-access', { params: { path: { caseRef } } }, NOT_KEPT);
@@ -55,6 +58,7 @@ function Opened({ caseRef, until, onOver, ...props }: Props & { readonly until: 
     <>
       <Text size="sm">{t('emergency.until', { when: format.time(until) })}</Text>
       <Loaded query={found}>{(persons) => <Named persons={persons} {...props} />}</Loaded>
+      {found.data !== undefined && besideNames}
     </>
   );
 }

@@ -10,6 +10,7 @@ import { KnownPerson } from '../oversight/known-person.js';
 import type { Known } from '../oversight/known-person.js';
 import { useWho } from '../travellers/who-travels.js';
 import { Loaded } from '../ui/loading.js';
+import { StillOpen } from './still-open.js';
 
 type Met = Known & Parameters<ReturnType<typeof useWho>>[0];
 
@@ -31,8 +32,9 @@ function Handover({ caseRef }: { readonly caseRef: string }) {
   const found = api.useQuery('get', '/api/returns/{caseRef}/handover', { params: { path: { caseRef } } }, { gcTime: 0 });
   return (
     <Loaded query={found}>
-      {({ persons, journeys, history }) => (
+      {({ persons, journeys, history, extent }) => (
         <Stack>
+          <StillOpen caseRef={caseRef} extent={extent} />
           <Everybody persons={persons as unknown as readonly Met[]} />
           {journeys.map((journey) => (
             <Legs key={journey.journeyId} journey={journey} />
@@ -73,7 +75,7 @@ export default function Meeting({ caseRef }: { readonly caseRef: string }) {
             {t('meeting.open')}
           </Button>
         )}
-        <Emergency caseRef={caseRef} />
+        <Emergency caseRef={caseRef} besideNames={<StillOpen caseRef={caseRef} />} />
       </Stack>
     </section>
   );

@@ -3,7 +3,7 @@ import { ApiOkResponse, ApiTags } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { ApiProblems } from '@safeguard/platform';
-import { HandoverView } from './handover.dto.js';
+import { HandoverExtentView, HandoverView } from './handover.dto.js';
 import { HandoverService } from './handover.service.js';
 
 @ApiTags('handover')
@@ -19,5 +19,15 @@ export class HandoverController {
   @ApiProblems('not-found', 'not-leading', 'handover-closed')
   read(@CurrentCaller() caller: Caller, @Param('caseRef', ParseUUIDPipe) caseRef: string): Promise<HandoverView> {
     return this.handovers.read(caller, caseRef);
+  }
+
+  /** Whether a handover that was read may still be shown: as long as `extent` is the same. Names nobody, and is not recorded as an access. */
+  @Get('extent')
+  @Header('cache-control', 'no-store')
+  @Allows('handover.read')
+  @ApiOkResponse({ type: HandoverExtentView })
+  @ApiProblems('not-found')
+  extent(@CurrentCaller() caller: Caller, @Param('caseRef', ParseUUIDPipe) caseRef: string): Promise<HandoverExtentView> {
+    return this.handovers.extent(caller, caseRef);
   }
 }

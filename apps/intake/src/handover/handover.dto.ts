@@ -5,8 +5,15 @@ import type { Handover } from './handover.service.js';
 
 const RECORD = { type: 'object', additionalProperties: true } as const;
 
+export class HandoverExtentView {
+  /** As in the handover, if it were read now. null: it would be refused. */
+  @ApiProperty({ type: String, nullable: true }) extent!: string | null;
+}
+
 export class HandoverView implements Handover {
   @ApiProperty({ format: 'uuid' }) caseRef!: string;
+  /** Opaque; another one when somebody, their name or the history is no longer part of it, or newly so. */
+  @ApiProperty() extent!: string;
   /** Their names and contact. */
   @ApiProperty({ type: 'array', items: RECORD }) persons!: Handover['persons'];
   @ApiProperty({ type: [String] }) languages!: readonly string[];

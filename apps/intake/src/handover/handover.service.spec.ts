@@ -57,6 +57,7 @@ async function registered(facts: object = {}, companions: readonly object[] = []
   return file;
 }
 const read = (user: Parameters<ActingIntake['get']>[0], file: CaseFile) => intake.get(user, `/api/returns/${file.caseRef}/handover`);
+const extent = (user: Parameters<typeof read>[0], file: CaseFile) => intake.get(user, `/api/returns/${file.caseRef}/handover/extent`);
 const accesses = async (file: CaseFile) =>
   (
     await intake.outside.query(
@@ -84,28 +85,38 @@ test('8.5: the leading partner reads name and contact once the approval stands, 
   });
   for (const secret of ['2001-02-03', 'X 000 000', 'passport', 'RF-', 'trafficker'])
     expect(JSON.stringify(open.body)).not.toContain(secret);
+  // Asking whether it may still be shown is no access.
+  const extentNow = async () => (await extent('casper.caseworker', file)).body;
+  expect(await extentNow()).toEqual({ extent: open.body.extent });
   expect(await accesses(file)).toEqual(['handover-closed', 'read']);
+  await say(file, 'CN-04', true);
+  const withHistory = await extentNow();
+  expect(withHistory.extent).not.toBe(open.body.extent);
 
   // Who was taken off the return is nobody's to meet.
   const left = await addPerson(intake.acts, file);
   expect((await read('carla.coordinator', file)).body.persons).toHaveLength(2);
+  expect(await extentNow()).not.toEqual(withHistory);
   await intake.outside.query('UPDATE person SET left_at = now() WHERE person_ref = $1', [left]);
   expect((await read('carla.coordinator', file)).body.persons).toHaveLength(1);
 
   await intake.act('mona.monitor', file, 'stop', { reasons: 'Wait.' }, {});
   expect((await read('carla.coordinator', file)).body).toMatchObject({ reasons: ['not-approved'] });
+  expect(await extentNow()).toEqual({ extent: null });
 });
 
 test('another partner does not find the case, one that does not lead is refused, authorities and monitors have no business there', async () => {
   const file = await registered();
   await intake.act('omar.officer', file, 'decision', APPROVE);
   expect((await read('celia.coordinator', file)).status).toBe(404);
+  expect((await extent('celia.coordinator', file)).status).toBe(404);
   await intake.outside.query(
     `INSERT INTO support_confirmation SELECT gen_random_uuid(), return_id, version, status, support_request_id, revision, partner_id, 'ngo-lighthouse',
        '{SV-16}', covers_from, covers_to, country, region, valid_until, false, ended_at, end_reason, received_at FROM support_confirmation WHERE return_id = $1`,
     [file.returnId],
   );
   expect((await read('celia.coordinator', file)).body).toMatchObject({ type: '/problems/not-leading' });
+  expect((await extent('celia.coordinator', file)).body).toEqual({ extent: null });
   for (const user of ['olga.officer', 'mona.monitor', 'leo.liaison', 'otto.operator'] as const)
     expect((await read(user, file)).status).toBe(403);
 });

@@ -5,6 +5,7 @@ import type { Caller } from '@safeguard/identity';
 import { recordAudit, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { Clock, Problem } from '@safeguard/platform';
+import { createHash } from 'node:crypto';
 import { CaseActService } from '../act/case-act.service.js';
 import { notFound } from '../act/roles-on-case.service.js';
 import { IdentityVault } from '../identity-vault/identity-vault.service.js';
@@ -28,6 +29,7 @@ export interface HandedPerson {
 /** Name, contact, arrival and what was confirmed; no papers, no proceedings, no history (domain reference 8.5). */
 export interface Handover {
   readonly caseRef: string;
+  readonly extent: string;
   readonly persons: readonly HandedPerson[];
   readonly languages: readonly string[];
   /** What happened to the person, in codes, for her or his care: only with CN-04. */
@@ -54,6 +56,14 @@ function historyOf({ facts, historyConsented }: HandoverFile): Facts | null {
   return Object.fromEntries(Object.entries(facts).filter(([name]) => isForCare(name)));
 }
 
+/** Of which parts a handover consists, and nothing of what they say. */
+function extentOf({ persons, historyConsented }: HandoverFile): string {
+  const parts = persons.map(({ personRef, sealed }) => `${personRef} ${sealed === null ? 'unnamed' : 'named'}`).sort();
+  return createHash('sha256')
+    .update(JSON.stringify([parts, historyConsented]))
+    .digest('hex');
+}
+
 /** What the leading partner is told once the person may travel; contact data is read here and copied nowhere (design 10, ruling 4). */
 @Injectable()
 export class HandoverService {
@@ -73,6 +83,7 @@ export class HandoverService {
     // After it, too: the case is not locked while a key service thinks.
     return {
       caseRef,
+      extent: extentOf(file),
       persons: await this.open(file),
       languages: file.languages,
       history: historyOf(file),
@@ -81,6 +92,16 @@ export class HandoverService {
         .filter(({ journeyId }) => taken === null || journeyId === taken)
         .map((journey) => ({ ...journey, returns: [caseRef] })),
     };
+  }
+
+  /** What `read` would hand over now, null for nothing; opens no name, so it is no access. `not-found` 404. */
+  extent(caller: Caller, caseRef: string): Promise<{ readonly extent: string | null }> {
+    return this.transactions.run(caller, async (tx) => {
+      const standing = await this.cases.lock(tx, caller, { caseRef, right: 'handover.read' });
+      const file = await handoverFile(tx, standing.returnId, caller.organisation);
+      if (file.leads === null) throw notFound();
+      return { extent: this.refusal(file, deriveState(standing, this.clock.now()).state) === null ? extentOf(file) : null };
+    });
   }
 
   private async readIn(tx: Tx, caller: Caller, caseRef: string): Promise<Handed | Problem> {
