@@ -1128,7 +1128,10 @@ describe('everybody around an officer, in the console', () => {
       [counsellor, 'papers:told.not-begun'],
       [lawyer, 'papers:told.done'],
     ] as const) {
-      await told.getByLabel('In which language was it explained?').first().selectOption('Albanian');
+      await told
+        .getByRole('form', { name: 'The person was told' })
+        .getByLabel('In which language was it explained?')
+        .selectOption('Albanian');
       await told.getByLabel('They understood it').check();
       expect(await barriers(told)).toEqual([]);
       await told.getByRole('button', { name: 'Record it' }).click();
