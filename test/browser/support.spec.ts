@@ -1,6 +1,19 @@
 import { randomUUID } from 'node:crypto';
+import type { DemoUserName } from '@safeguard/identity';
 import { until } from '@safeguard/testing';
-import { baselineCase, changedByTwo, dayFrom, firstVisitDue, inState, ready, registered, requestFor, takenAway } from '../e2e/cases.js';
+import {
+  baselineCase,
+  caseOf,
+  changedByTwo,
+  dayFrom,
+  firstVisitDue,
+  inState,
+  ready,
+  registered,
+  requestFor,
+  somebody,
+  takenAway,
+} from '../e2e/cases.js';
 import type { Mesh } from '../e2e/mesh.js';
 import { barriers, ConsoleInBrowser, show } from './browser.js';
 import { choose, inLongList, saying } from './hands.js';
@@ -511,6 +524,116 @@ describe('what decides who helps at the destination, in the console', () => {
     await again.click();
     await none.waitFor();
     expect(await barriers(partner)).toEqual([]);
+  });
+
+  describe('of a mother with her child, whose return is approved', () => {
+    const reasons = 'Every safeguard is satisfied and support is confirmed.';
+    let caseRef: string;
+    async function done(user: DemoUserName, what: string, body: object): Promise<void> {
+      const { revision } = (await caseOf(consoles.mesh, caseRef)).body;
+      const answer = await consoles.mesh.send(user, 'post', `/api/returns/${caseRef}/${what}`, body, revision as number);
+      if (answer.status >= 300) throw new Error(`${what}: ${JSON.stringify(answer.body)}`);
+    }
+    beforeAll(async () => {
+      const { mesh } = consoles;
+      const alone = baselineCase(mesh) as { persons: object[]; evidence: object[] };
+      const known = { travelFitness: 'fit', destinationAdmission: 'national', bestInterestsOutcome: 'for-return' };
+      const child = { role: 'accompanying', relation: 'child', ageBand: '0-11', ...known, identity: somebody(dayFrom(mesh, -2_000)) };
+      const paper = { kind: 'EV-18', issuerRole: 'panel', basis: 'shown', outcome: 'favourable', validFrom: dayFrom(mesh, 0) };
+      caseRef = await ready(mesh, { ...alone, persons: [...alone.persons, child], evidence: [...alone.evidence, paper] });
+      await done('olga.officer', 'decision', { outcome: 'approve', reasons });
+      // In her session: the token of a test is of another issuer, and so of another account.
+      const senior = await consoles.at('sara.senior', '/nowhere');
+      const signature = {
+        path: `/api/returns/${caseRef}/second-approval`,
+        revision: String((await caseOf(mesh, caseRef)).body.revision),
+        reasons,
+      };
+      const status = await senior.evaluate(async ({ path, revision, ...body }) => {
+        const { csrfToken } = (await (await fetch('/auth/me')).json()) as { csrfToken: string };
+        const headers = {
+          'content-type': 'application/json',
+          'x-csrf-token': csrfToken,
+          'if-match': `"${revision}"`,
+          'idempotency-key': crypto.randomUUID(),
+        };
+        return (await fetch(path, { method: 'POST', headers, body: JSON.stringify(body) })).status;
+      }, signature);
+      expect(status).toBe(200);
+    });
+
+    test('an officer reads that the time to object waits for the guardian, and who that is', async () => {
+      const page = await consoles.at('olga.officer', `/returns/${caseRef}/letter`);
+      const form = page.getByRole('form', { name: 'The person was told' });
+      const record = async () => {
+        await form.getByLabel('They understood it').check();
+        await form.getByRole('button', { name: 'Record it' }).click();
+      };
+      expect(await form.innerText()).toMatch(/begins: The person, The guardian.*mother or father travels with their own children/s);
+      await record();
+      await form.getByText(saying('papers:told.not-begun')).waitFor();
+      await form.getByText(/begins: The guardian$/).waitFor();
+      await form.getByLabel('The guardian').check();
+      await record();
+      await page.getByText(saying('papers:told.done')).waitFor();
+    });
+
+    test('who signed is not offered to end a stop, and reads who has to', async () => {
+      await done('mona.monitor', 'stop', { reasons: 'Her uncle waits at the airport.' });
+      const page = await consoles.at('sara.senior', `/returns/${caseRef}`);
+      const stopped = page.getByRole('region', { name: 'This return is stopped' });
+      expect(await stopped.innerText()).toContain('Another senior officer must');
+      expect(await stopped.getByRole('button').count()).toBe(0);
+    });
+  });
+
+  test('a name stays on the page of a partner without a network, and leaves it with the approval, or when the partner is barred', async () => {
+    const { mesh } = consoles;
+    const caseRef = await ready(mesh);
+    const path = `/api/returns/${caseRef}`;
+    const { revision } = (await caseOf(mesh, caseRef)).body;
+    await mesh.send(
+      'olga.officer',
+      'post',
+      `${path}/decision`,
+      { outcome: 'approve', reasons: 'Every safeguard is satisfied.' },
+      revision as number,
+    );
+    const { id } = await requestFor(mesh, caseRef);
+    const page = await consoles.visit(`/auth/sign-in?return_to=/requests/${id}`, { width: 360 });
+    // Nothing depends on an event: none is sent to whoever is barred.
+    await page.route('**/api/alerts/stream', () => undefined);
+    await page.clock.install();
+    await page.locator('[value="casper.caseworker"]').click();
+    await page.getByRole('button', { name: 'Show whom we meet' }).click();
+    const name = page.getByText('Name: Invented');
+    await name.waitFor();
+    const later = () => page.clock.fastForward(30_000);
+
+    await page.route('**/handover/extent', (route) => route.abort(), { times: 1 });
+    await later();
+    await later();
+    expect(await name.count()).toBe(1);
+
+    await mesh.send('mona.monitor', 'post', `${path}/stop`, { reasons: 'Wait.' });
+    await later();
+    await name.waitFor({ state: 'detached' });
+    await page.getByText(saying('refusals:handover-closed')).waitFor();
+    const reads = `SELECT FROM audit_entry WHERE subject = $1 AND action = 'handover.read' AND detail ->> 'outcome' = 'read'`;
+    expect(await mesh.rows('intake', reads, [caseRef])).toHaveLength(1);
+
+    await takenAway(mesh, caseRef);
+    await page.getByRole('button', { name: 'Try again' }).click();
+    await name.waitFor();
+    const [partner] = await mesh.rows('reintegration-partner', 'SELECT partner_id AS "partnerId" FROM confirmation WHERE case_ref = $1', [
+      caseRef,
+    ]);
+    await mesh.send('olga.officer', 'post', `/api/support-requests/${id}/bar`, partner);
+    await until(async () => (await mesh.get('carla.coordinator', `${path}/handover`)).status === 404);
+    await later();
+    await name.waitFor({ state: 'detached' });
+    await page.getByText(saying('refusals:not-found')).first().waitFor();
+    await page.context().close();
   });
 
   test('an alert says in words what it is about, and leads to where its reader acts', async () => {
