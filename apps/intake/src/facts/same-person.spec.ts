@@ -23,6 +23,7 @@ test.each([
   ['another birth date', anna, { ...anna, birthDate: '1992-03-04' }],
   ['a birth date that says less, so that the next one may say something else', anna, { ...anna, birthDate: '1990' }],
   ['a name that sounds alike, and another passport', anna, { ...anna, names: [{ given: 'Alina', family: 'Invented' }], documents: [] }],
+  ['another accent, and another passport', anna, { ...anna, names: [{ given: 'Oléna', family: 'Invented' }], documents: [] }],
   ['a number in place of the only thing known', { documents: anna.documents }, { documents: [{ kind: 'passport', number: 'CD 456' }] }],
 ])('%s: somebody else', (_what, before, after) => {
   expect(isPersonOnFile(before, after)).toBe(false);

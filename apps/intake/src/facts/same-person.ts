@@ -52,6 +52,10 @@ export function mayBeAgain(gone: Identity = {}, now: Identity = {}): boolean {
   return isNamedSo(gone.names, now.names) || numbersOf(gone).some((number) => numbersOf(now).includes(number));
 }
 
+/** By any letter or accent: Thúy is not Thủy. */
+const isRespelt = (before: readonly PersonName[] | undefined, { names }: Identity): boolean =>
+  !isDeepStrictEqual(officialOf(before), officialOf(names));
+
 /** What corrections took off a file: the first names, and every number that is gone. */
 export type BeforeCorrection = Pick<Identity, 'names' | 'numbers'>;
 
@@ -64,14 +68,22 @@ export function numbersGone(before: Identity, after: Identity, former: BeforeCor
 /**
  * Whether papers about whoever was called so are about whoever is called so now: the official name sounds the same (a typing error, another
  * script, a space), the birth date is the one on file or says more of it, and no number is gone. Who has a new passport keeps name and birth
- * date. All this holds against what is `former` too, so that several corrections do not do what one may not.
+ * date. The name has to be the `first` one too: split, swapped and joined in three corrections, Lina would be Nila.
  */
-export function isPersonOnFile(before: Identity | undefined, after: Identity | undefined, former: BeforeCorrection = {}): boolean {
+export function isPersonOnFile(before: Identity | undefined, after: Identity | undefined, first?: readonly PersonName[]): boolean {
   if (before === undefined || after === undefined) return true;
-  const [first, is] = [officialOf(former.names ?? before.names), officialOf(after.names)];
-  const isNamed = isNamedSo(before.names, after.names) && isNamedSo(former.names, after.names);
+  const isNamed = isNamedSo(before.names, after.names) && isNamedSo(first, after.names);
   const isBornThen = before.birthDate === undefined || after.birthDate?.startsWith(before.birthDate) === true;
-  const isSpeltSo = isDeepStrictEqual(first.map(wordsIn), is.map(wordsIn));
-  const isCertain = isSpeltSo && new Set(first.flatMap(soundsOf)).size > 1 && before.birthDate?.length === 10;
-  return isNamed && isBornThen && (isCertain || numbersGone(before, after, former).length === 0);
+  const isCertain =
+    new Set(officialOf(before.names).flatMap(soundsOf)).size > 1 && before.birthDate?.length === 10 && !isRespelt(before.names, after);
+  return isNamed && isBornThen && (isCertain || numbersGone(before, after).length === 0);
+}
+
+/**
+ * Whether this correction, with those before it, has changed both name and number, which at once would have made somebody else. It may
+ * be a typing error and a new passport all the same.
+ */
+export function changesBothInSteps(before: Identity = {}, after: Identity = {}, former: BeforeCorrection = {}): boolean {
+  const isStep = isRespelt(before.names, after) || numbersGone(before, after).length > 0;
+  return isStep && isRespelt(former.names ?? before.names, after) && numbersGone(before, after, former).length > 0;
 }

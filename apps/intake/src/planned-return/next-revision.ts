@@ -118,7 +118,7 @@ function nextPersons(
       });
     }
     if (of === undefined) return { personRef: refAt(index), input: person };
-    if (isPersonOnFile(of.input.identity, person.identity, file.beforeCorrection.get(of.personRef)))
+    if (isPersonOnFile(of.input.identity, person.identity, file.beforeCorrection.get(of.personRef)?.names))
       return { personRef: of.personRef, input: over(of.input, person) };
     // Somebody else: whoever was on file leaves the return, with every paper, consent and finding that is hers or his.
     const { personRef: _former, ...input } = person;

@@ -4,6 +4,7 @@ import type { Caller } from '@safeguard/identity';
 import type { Tx } from '@safeguard/persistence';
 import { FieldProblems, newId, Problem } from '@safeguard/platform';
 import { UNDER_18 } from '../facts/age.js';
+import { changesBothInSteps } from '../facts/same-person.js';
 import { CONSENT_CODES, consentFacts } from '../person/consent-facts.js';
 import { consentsRefused } from './current-case.queries.js';
 import { nextRevision } from './next-revision.js';
@@ -41,6 +42,20 @@ export function refuseMakingAdult({ roles }: Caller, file: CaseFile, next: NextR
   if (grown(file).length === 0 || mayDoPart('leave-somebody-out', roles)) return;
   const persons = grown(nextRevision(file, NO_PATCH, [], today, newId).next.after);
   if (persons.length > 0) throw new Problem('senior-required', 403, 'A senior officer says that a child on file is none.', { persons });
+}
+
+/** `senior-required` 403: with another name and another number, somebody else might travel on her papers. */
+export function refuseMakingAnother({ roles }: Caller, { identities, beforeCorrection }: CaseFile, next: NextRevision): void {
+  const persons = next.identified
+    .filter(({ personRef, input }) => changesBothInSteps(identities.get(personRef), input.identity, beforeCorrection.get(personRef)))
+    .map(({ personRef }) => personRef);
+  if (persons.length > 0 && !mayDoPart('leave-somebody-out', roles))
+    throw new Problem(
+      'senior-required',
+      403,
+      'With earlier corrections this changes both name and number: a senior officer says that it is the same person.',
+      { persons },
+    );
 }
 
 /** `invalid-fields` 422: whoever was let in adds to what the person has disclosed, and takes nothing off that she told another. */

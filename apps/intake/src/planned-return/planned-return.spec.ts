@@ -666,15 +666,17 @@ describe('revision', () => {
     ['Alina', 'AB 1234'],
     ['Olena', 'CD 5678'],
   ])('nor by a like name in one step and another passport in another: by way of %s, %s', async (between, passport) => {
-    const as = (given: string, ...numbers: string[]) => {
-      const documents = numbers.map((number) => ({ kind: 'passport', number }));
+    const as = (given: string, number: string) => {
+      const documents = [{ kind: 'passport', number }];
       return { persons: [{ role: 'principal', identity: { names: [{ given, family: 'Stepwise' }], birthDate: '1999-01-01', documents } }] };
     };
-    const { caseRef } = await registered(baseline(as('Olena', 'AB 1234')));
+    const { caseRef, persons } = await registered(baseline(as('Olena', 'AB 1234')));
     // Twice: a correction that takes nothing off forgets nothing.
     for (const revision of [1, 2]) expect((await patch(caseRef, revision, as(between, passport))).status).toBe(200);
     expect((await patch(caseRef, 3, as('Alina', 'CD 5678'))).body).toMatchObject({ status: 403, type: '/problems/senior-required' });
-    expect((await patch(caseRef, 3, as('Alina', 'CD 5678', 'AB 1234'))).status).toBe(200);
+    // A senior officer answers for it: she keeps her papers, and officers go on working on her file.
+    expect((await patch(caseRef, 3, as('Alina', 'CD 5678'), 'sara.senior')).body).toMatchObject({ revision: 4, persons });
+    expect((await patch(caseRef, 4, as('Alina', 'CD 5678'))).status).toBe(200);
   });
 
   test('somebody is taken off a return by a senior officer only, and a revision that only claims to answer is none', async () => {

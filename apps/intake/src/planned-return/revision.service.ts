@@ -18,7 +18,7 @@ import { FieldReading } from './field-reading.js';
 import { personAnswers } from './new-registration.js';
 import { isSameRecord, nextRevision, personOnFile } from './next-revision.js';
 import type { NextRevision } from './next-revision.js';
-import { refuseMakingAdult, refuseMakingParent, refuseUndisclosing, refuseYesAfterNo } from './overruling.service.js';
+import { refuseMakingAdult, refuseMakingAnother, refuseMakingParent, refuseUndisclosing, refuseYesAfterNo } from './overruling.service.js';
 import { EVIDENCE_FIELDS, readPatch } from './read-patch.js';
 import type { ReturnPatch } from './read-patch.js';
 import { endOf } from './return-state.js';
@@ -139,6 +139,7 @@ async function overruling(
   const warnings = await warningsUnsaid(tx, change, next);
   const isOwnDoubt = warnings.some(({ name, by, was }) => name === 'ageInDoubt' && by === outsider && was !== 'yes');
   if (!isOwnDoubt) refuseMakingAdult(caller, file, next, today);
+  refuseMakingAnother(caller, file, next);
   refuseMakingParent(caller, file, next);
   if (outsider !== null) refuseUndisclosing(next);
   await refuseYesAfterNo(tx, returnId, file, patch.facts);
