@@ -180,11 +180,41 @@ describe('a no on another file of hers', () => {
     expect(JSON.stringify(toldToDelete(file))).not.toContain(other.caseRef);
   });
 
+  const herAgain = () => [{ role: 'principal', identity: { ...IDENTITY, birthDate: `${String(born)}-02-03` } }];
+
+  test('that is older than her yes closes nothing, however late it is entered', async () => {
+    const file = await travelling();
+    const { caseRef, persons } = (await intake.post('oskar.officer', '/api/returns', { persons: herAgain() })).body;
+    const no = {
+      personRef: persons[0].personRef,
+      code: 'CN-02',
+      given: false,
+      happenedAt: `${dayFromNow(-3)}T12:00:00Z`,
+      document: 'note 3',
+    };
+    expect((await intake.post('oskar.officer', `/api/returns/${caseRef}/consents`, no)).status).toBe(201);
+    expect((await read('carla.coordinator', file)).status).toBe(200);
+  });
+
+  test.each([
+    ['CN-02', 'shareWithPartner'],
+    ['CN-03', 'shareWithOriginAuthorities'],
+  ])('to %s, stated under a false name, counts once she gives her own', async (code, fact) => {
+    const file = await registered();
+    await says(file, code, true);
+    const stands = async () =>
+      (await intake.outside.query('SELECT consent_stands($1, $2, $3) AS stands', [file.returnId, file.principal, code])).rows[0].stands;
+    const alias = [{ role: 'principal', identity: { names: [{ full: 'False Alias' }] } }];
+    const { caseRef } = (await intake.post('oskar.officer', '/api/returns', { persons: alias, facts: { [fact]: 'no' } })).body;
+    expect(await stands()).toBe(true);
+    await intake.send('patch', 'salma.senior', `/api/returns/${caseRef}`, { persons: herAgain() }, { revision: 1 });
+    expect(await stands()).toBe(false);
+  });
+
   test('counts also where another authority enters it as a fact, from then until her next yes', async () => {
     const file = await travelling();
     expect((await read('carla.coordinator', file)).status).toBe(200);
-    const persons = [{ role: 'principal', identity: { ...IDENTITY, birthDate: `${String(born)}-02-03` } }];
-    const { caseRef } = (await intake.post('oskar.officer', '/api/returns', { persons })).body;
+    const { caseRef } = (await intake.post('oskar.officer', '/api/returns', { persons: herAgain() })).body;
     const readAfter = async (revision: number, facts: object) => {
       expect((await intake.send('patch', 'oskar.officer', `/api/returns/${caseRef}`, { facts }, { revision })).status).toBe(200);
       return (await read('carla.coordinator', file)).status;
@@ -193,6 +223,7 @@ describe('a no on another file of hers', () => {
     expect(await intake.alert('AL-15', file)).toMatchObject({ ...TO_DELETE, reasons: ['CN-02'] });
     await says(file, 'CN-02', true);
     expect(await readAfter(2, { yearsAway: 3 })).toBe(200);
+    expect(await intake.alert('AL-35', file)).toMatchObject({ reasons: ['CN-02'] });
   });
 
   test('keeps the name of a child back, for whom nobody was asked here, and not that of its mother', async () => {

@@ -3,16 +3,16 @@ import type { MigrationInterface, QueryRunner } from 'typeorm';
 import { PARTNER_LEARNT_NAMES } from './1777000000200-no-emergency-against-her-word.js';
 
 const RECORDED = 'JOIN public.consent said ON said.person_ref = y.person_ref AND said.code = of_code AND NOT said.given';
-/** The fact counts as said with the revision in which it last became no. */
+const FACT = "CASE of_code WHEN 'CN-02' THEN 'shareWithPartner' WHEN 'CN-03' THEN 'shareWithOriginAuthorities' END";
+/** The fact counts as said by the acts with which it became no, or she came onto a file where it was. */
 const OR_STATED = `CROSS JOIN LATERAL (
         SELECT k.at FROM public.consent k WHERE k.person_ref = y.person_ref AND k.code = of_code AND NOT k.given
         UNION ALL
-        (SELECT v.recorded_at FROM public.person n JOIN public.return_revision v USING (return_id)
-          WHERE of_code = 'CN-02' AND n.person_ref = y.person_ref AND n.role = 'principal' AND v.facts ->> 'shareWithPartner' = 'no'
-            AND v.recorded_at >= n.added_at AND v.recorded_at < coalesce(n.left_at, 'infinity')
-            AND NOT EXISTS (SELECT FROM public.return_revision u
-                             WHERE u.return_id = v.return_id AND u.revision = v.revision - 1 AND u.facts ->> 'shareWithPartner' = 'no')
-          ORDER BY v.revision DESC LIMIT 1)) said`;
+        SELECT a.happened_at FROM public.person n JOIN public.return_revision v USING (return_id) JOIN public.act a ON a.act_id = v.act_id
+         WHERE n.person_ref = y.person_ref AND n.role = 'principal' AND v.facts ->> ${FACT} = 'no'
+           AND v.recorded_at >= n.added_at AND v.recorded_at < coalesce(n.left_at, 'infinity')
+           AND NOT EXISTS (SELECT FROM public.return_revision u WHERE u.return_id = v.return_id AND u.revision = v.revision - 1
+                              AND u.recorded_at >= n.added_at AND u.facts ->> ${FACT} = 'no')) said`;
 
 /** A no that was entered as a fact closed no other file of hers, and after any no the partners of those files kept what they had read. */
 export class ToldOfANoElsewhere1779000000300 implements MigrationInterface {
@@ -20,6 +20,8 @@ export class ToldOfANoElsewhere1779000000300 implements MigrationInterface {
 
   async up(db: QueryRunner): Promise<void> {
     await db.query(`${inFunction('is_refused_elsewhere', RECORDED, OR_STATED)}
+ALTER FUNCTION is_refused_elsewhere SECURITY DEFINER;
+GRANT EXECUTE ON FUNCTION is_refused_elsewhere TO intake_acts;
 
 -- Who has read a handover on her other files, of what her no keeps from them now. For those who may record her word on this one.
 CREATE FUNCTION handed_elsewhere(of_return uuid, of_person uuid, of_code text) RETURNS TABLE (case_ref uuid, authority text, partners text[])
@@ -45,6 +47,8 @@ GRANT EXECUTE ON FUNCTION handed_elsewhere TO intake_acts;`);
 
   async down(db: QueryRunner): Promise<void> {
     await db.query(`DROP FUNCTION handed_elsewhere;
+REVOKE ALL ON FUNCTION is_refused_elsewhere FROM intake_acts;
+ALTER FUNCTION is_refused_elsewhere SECURITY INVOKER;
 ${inFunction('is_refused_elsewhere', OR_STATED, RECORDED)}`);
   }
 }

@@ -24,6 +24,7 @@ import {
   isConsentMissing,
   isErased,
   isNewestWord,
+  isRefusedElsewhere,
   suspendWithoutConsent,
   wasConsentTakenBack,
 } from './person.queries.js';
@@ -98,9 +99,10 @@ export class ConsentService {
         at: given && recorded.happenedAt > recorded.recordedAt ? recorded.recordedAt : recorded.happenedAt,
         actId: recorded.actId,
       };
+      const endsNoHere = given && (await isAfterNo(tx, row));
       // Whoever spoke for the person: somebody outside the authority looks at it.
       const turned =
-        given && (await isAfterNo(tx, row))
+        endsNoHere || (given && (await isRefusedElsewhere(tx, row)))
           ? [raised('AL-35', standing, { at: now, subject: recorded.actId.slice(-12), reasons: [code] })]
           : [];
       await insertConsent(tx, row);
@@ -114,7 +116,7 @@ export class ConsentService {
         tx,
         caller,
         standing,
-        { right, kind: 'revise', saysNo: !given, isAfterNo: isFollowed || turned.length > 0 },
+        { right, kind: 'revise', saysNo: !given, isAfterNo: isFollowed || endsNoHere },
         patch,
         now,
       ] as const;
