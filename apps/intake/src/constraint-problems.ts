@@ -18,6 +18,11 @@ export const CONSTRAINT_PROBLEMS: Readonly<Record<string, ConstraintProblem>> = 
   journey_once: { slug: 'version-changed', status: 412, detail: 'The journey changed since you read it.' },
   lift_once_per_person: { slug: 'already-signed', status: 409, detail: 'You signed this lift already.' },
   suspension_order_end_once: { slug: 'suspension-ended', status: 409, detail: 'This suspension has ended already.' },
+  hand_over_after_restore: {
+    slug: 'not-handed-over',
+    status: 409,
+    detail: 'The data was restored from a backup: a monitor ends that suspension first.',
+  },
   act_retracted_once: { slug: 'already-retracted', status: 409, detail: 'This act was retracted already.' },
   external_reference_once: {
     slug: 'reference-taken',

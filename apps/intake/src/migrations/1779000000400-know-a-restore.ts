@@ -1,3 +1,4 @@
+import { inFunction } from '@safeguard/persistence';
 import type { MigrationInterface, QueryRunner } from 'typeorm';
 
 /** A dump carries neither: another server has another identifier, and the same one numbers the table anew. */
@@ -8,6 +9,14 @@ const endedBy = (or: string): string => `
 ALTER POLICY suspension_order_end_record ON suspension_order_end WITH CHECK (ended_by = (SELECT current_setting('app.user_id', true)) AND EXISTS (
   SELECT FROM suspension_order o WHERE o.suspension_order_id = suspension_order_end.suspension_order_id
      AND (o.ordered_organisation = ${OWN}${or}) AND app_has_role(o.ordered_role)));`;
+
+const MOVES = 'UPDATE public.planned_return p';
+/** The order is about an authority: with another, which was freed sooner or never had one, the case would be rid of it. */
+const UNLESS_RESTORED = `IF EXISTS (SELECT FROM public.suspension_order o LEFT JOIN public.suspension_order_end e USING (suspension_order_id)
+              WHERE o.ordered_organisation = 'system' AND o.organisation = ${OWN} AND e.ended_at IS NULL) THEN
+    RAISE EXCEPTION 'Suspended after a restore' USING ERRCODE = 'check_violation', CONSTRAINT = 'hand_over_after_restore';
+  END IF;
+  ${MOVES}`;
 
 /** After a restore, somebody who had been stopped since the backup was approved again, unless a monitor was told in time to suspend everything. */
 export class KnowARestore1779000000400 implements MigrationInterface {
@@ -28,12 +37,15 @@ BEGIN
   RETURN FOUND;
 END $$;
 REVOKE ALL ON FUNCTION note_restore FROM PUBLIC;
-GRANT EXECUTE ON FUNCTION note_restore TO intake_worker;
+GRANT EXECUTE ON FUNCTION note_restore, known_authorities TO intake_worker;
+${inFunction('hand_over_case', MOVES, UNLESS_RESTORED)}
 ${endedBy(` OR o.ordered_organisation = 'system' AND o.organisation <> ${OWN}`)}`);
   }
 
   async down(db: QueryRunner): Promise<void> {
     await db.query(`${endedBy('')}
+${inFunction('hand_over_case', UNLESS_RESTORED, MOVES)}
+REVOKE ALL ON FUNCTION known_authorities FROM intake_worker;
 DROP FUNCTION note_restore;
 DROP TABLE database_copy;`);
   }

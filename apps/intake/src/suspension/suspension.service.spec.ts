@@ -107,6 +107,8 @@ test('AL-08 is critical where somebody is on the way', async () => {
 test('a start on a restored dump suspends every authority, once, until a monitor from outside ends that', async () => {
   const file = await intake.given();
   await intake.act('olga.officer', file, 'decision', APPROVE);
+  const withoutReturns = { sub: 'wanda', organisation: 'authority-west', roles: ['officer'] };
+  await intake.get(withoutReturns, '/api/returns');
   const start = () => intake.app.get(RestoreService).onApplicationBootstrap();
   const asFromElsewhere = () => intake.outside.query(`UPDATE database_copy SET mark = 'another server'`);
   const standing = async (user: Parameters<ActingIntake['get']>[0]) =>
@@ -123,11 +125,15 @@ test('a start on a restored dump suspends every authority, once, until a monitor
   expect(orders).toMatchObject([{ organisation: 'authority-north', orderedOrganisation: 'system', mayEnd: false }]);
   const [{ suspensionId }] = orders;
   expect(await standing('mona.monitor')).toContainEqual(expect.objectContaining({ suspensionId, mayEnd: true }));
+  const elsewhere = await intake.act('sara.senior', file, 'hand-over', { to: 'authority-west', reasons: REASONS });
+  expect(elsewhere.body).toMatchObject({ type: '/problems/not-handed-over', detail: expect.stringContaining('restored') });
+  expect(await standing(withoutReturns)).toMatchObject([{ organisation: 'authority-west' }]);
   const insider = { sub: 'ines', organisation: 'authority-north', roles: ['monitor'] };
   for (const user of ['sara.senior', 'salma.senior', insider] as const) expect((await end(user, suspensionId)).status).toBe(403);
-  await becomes(intake.acts, { ...OLGA, role: 'monitor' });
+  await intake.acts.query(`BEGIN; SET LOCAL app.roles = 'monitor'`);
   const ending = 'INSERT INTO suspension_order_end (suspension_order_id, ended_by, reasons, ended_at) VALUES ($1, $2, $3, now())';
   await expect(intake.acts.query(ending, [suspensionId, OLGA.user, REASONS])).rejects.toThrow('row-level security');
+  await intake.acts.query('ROLLBACK');
 
   expect((await end('mona.monitor', suspensionId)).status).toBe(200);
   await start();

@@ -43,7 +43,8 @@ export class SuspensionService {
     const target = { organisation: role === 'monitor' ? (dto.organisation ?? null) : caller.organisation, country: dto.country ?? null };
     return this.transactions.answer(caller, async (tx) => {
       const other = target.organisation === caller.organisation ? null : target.organisation;
-      if (other !== null && !(await isKnownAuthority(tx, other))) throw new FieldProblems([UNKNOWN_AUTHORITY]);
+      const mayBeMistyped = other !== null && caller.organisation !== SYSTEM.organisation;
+      if (mayBeMistyped && !(await isKnownAuthority(tx, other))) throw new FieldProblems([UNKNOWN_AUTHORITY]);
       const at = this.clock.now();
       const suspensionId = newId();
       const { source } = dto;
