@@ -1,10 +1,11 @@
 /**
  * Joins each service of a build with its libraries into its `main.js`: finding and reading 2,700 files was half of a start (ADR 0041).
- * Everything else in the build stays file by file, for commands and migrations.
+ * So are the migrations of all, into `migrations.js`. Everything else in the build stays file by file, for commands.
  */
-import { existsSync, readdirSync } from 'node:fs';
+import { existsSync, readdirSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { rolldown } from 'rolldown';
+import { DATABASES } from './mesh.mjs';
 
 /** TypeORM asks Node for `pg` by a computed name, and must get the copy we use; the other is for tests and not installed in production. */
 const LEFT_TO_NODE = ['pg', '@nestjs/testing'];
@@ -59,7 +60,21 @@ async function bundle(main, built) {
   }
 }
 
+/** Exports `runMigrations`, and the migrations of each database under the name of its service. */
+async function bundleMigrations(built) {
+  const runner = './libs/persistence/src/migrations.js';
+  if (!existsSync(join(built, runner))) return;
+  const lists = DATABASES.map(
+    ({ service, migrations = `apps/${service}/src/migrations/index.js` }) =>
+      `export { MIGRATIONS as "${service}" } from './${migrations}';`,
+  );
+  const file = join(built, 'migrations.js');
+  writeFileSync(file, ["import 'reflect-metadata';", `export { runMigrations } from '${runner}';`, ...lists].join('\n'));
+  await bundle(file, built);
+}
+
 const [built] = process.argv.slice(2);
 const apps = join(built, 'apps');
 const mains = existsSync(apps) ? readdirSync(apps).map((app) => join(apps, app, 'src/main.js')) : [];
 for (const main of mains.filter((file) => existsSync(file))) await bundle(main, built);
+await bundleMigrations(built);

@@ -115,13 +115,14 @@ async function opensKeyStore(adminUrl, keys) {
 
 /** As each database's owner. In this one process: a process for each would load the framework four times over. */
 async function migrate(adminUrl, passwords) {
-  const { runMigrations } = await import(`${DIST}libs/persistence/src/migrations.js`);
+  const { runMigrations, ...migrationsOf } = await import(`${DIST}migrations.js`);
   await Promise.all(
-    DATABASES.map(async ({ service, database, roles: [owner], migrations = `apps/${service}/src/migrations/index.js` }) => {
-      const { MIGRATIONS } = await import(`${DIST}${migrations}`);
-      const applied = await runMigrations(databaseUrl(adminUrl, database, owner, passwords[owner]), MIGRATIONS).catch((cause) => {
-        throw new Error(`the migrations of ${service}: ${cause.message}`, { cause });
-      });
+    DATABASES.map(async ({ service, database, roles: [owner] }) => {
+      const applied = await runMigrations(databaseUrl(adminUrl, database, owner, passwords[owner]), migrationsOf[service]).catch(
+        (cause) => {
+          throw new Error(`the migrations of ${service}: ${cause.message}`, { cause });
+        },
+      );
       if (applied.length > 0) console.log(`${service}: ${applied.join(', ')}`);
     }),
   );

@@ -15,16 +15,24 @@ const one = (folder, pattern) => {
   return join(folder, found);
 };
 
+/** A start loads 900 modules and looks for each in up to ninety folders, one after another; three in four are in these. */
+const LARGEST = /^(rabbit|rabbit_common|ra|cuttlefish|kernel|stdlib|ssl|inets|compiler|xmerl|mnesia)-[\d.]+$/;
+const largestIn = (folders) =>
+  folders.flatMap((folder) => readdirSync(folder).flatMap((name) => (LARGEST.test(name) ? [join(folder, name, 'ebin')] : [])));
+
 /** The programs inside an unpacked root; versions are found, not assumed (Debian and Ubuntu releases differ). */
 function programs(root) {
   const erlang = join(root, 'usr/lib/erlang');
   const erts = one(erlang, /^erts-/);
+  const server = one(join(root, 'usr/lib/rabbitmq/lib'), /^rabbitmq_server-/);
   return {
     root,
     erlangBin: join(erlang, 'bin'),
     epmd: join(erts, 'bin/epmd'),
     erlCall: join(erts, 'bin/erl_call'),
-    sbin: join(one(join(root, 'usr/lib/rabbitmq/lib'), /^rabbitmq_server-/), 'sbin'),
+    sbin: join(server, 'sbin'),
+    application: one(join(server, 'plugins'), /^rabbit-/),
+    largestLibraries: largestIn([join(server, 'plugins'), join(erlang, 'lib')]),
   };
 }
 

@@ -1,9 +1,9 @@
 /** A RabbitMQ of our own: loopback only, its own epmd, everything inside one folder, ended with its parent's stop. */
 import { execFile, spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
-import { chmodSync, closeSync, existsSync, mkdirSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { chmodSync, closeSync, existsSync, mkdirSync, openSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { connect } from 'node:net';
-import { dirname, join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { promisify } from 'node:util';
 import { claimPort, claimThisPort, releasePort } from './ports.mjs';
 import { ended, endProcess, isAlive, isOurs, pause, stopChild, withOurLife } from './processes.mjs';
@@ -110,6 +110,14 @@ function configuration(dataDir, user, password) {
   }
 }
 
+/** The broker reads every plugin it is shown, enabled or not, and from then on looks among them first for each module. It needs only itself. */
+function hidePlugins({ application }, dataDir) {
+  const folder = join(dataDir, 'plugins');
+  rmSync(folder, { recursive: true, force: true });
+  mkdirSync(folder);
+  symlinkSync(application, join(folder, basename(application)));
+}
+
 function environment(programs, dataDir, ports) {
   const file = (name) => join(dataDir, name);
   const clean = Object.fromEntries(Object.entries(process.env).filter(([name]) => !/^(RABBITMQ_|ERL_|NOTIFY_SOCKET)/.test(name)));
@@ -120,6 +128,7 @@ function environment(programs, dataDir, ports) {
     LC_ALL: 'C.UTF-8',
     ERL_EPMD_PORT: String(ports.epmd),
     ERL_EPMD_ADDRESS: '127.0.0.1',
+    ERL_FLAGS: programs.largestLibraries.map((folder) => `-pa "${folder}"`).join(' '),
     RABBITMQ_NODENAME: NODE,
     RABBITMQ_NODE_IP_ADDRESS: '127.0.0.1',
     RABBITMQ_NODE_PORT: String(ports.amqp),
@@ -130,6 +139,7 @@ function environment(programs, dataDir, ports) {
     RABBITMQ_CONFIG_FILE: file('rabbitmq.conf'),
     RABBITMQ_ADVANCED_CONFIG_FILE: file('advanced.config'),
     RABBITMQ_CONF_ENV_FILE: file('none'),
+    RABBITMQ_PLUGINS_DIR: file('plugins'),
     RABBITMQ_ENABLED_PLUGINS_FILE: file('enabled_plugins'),
     RABBITMQ_FEATURE_FLAGS_FILE: file('feature_flags'),
     RABBITMQ_PID_FILE: file('pid'),
@@ -180,6 +190,7 @@ export async function startBroker({ dataDir, amqpPort = 0, epmdPort, user = 'gue
   const programs = await brokerPrograms({ onProgress });
   await endLeftoverBroker(dataDir);
   configuration(dataDir, user, password);
+  hidePlugins(programs, dataDir);
   const ports = {
     amqp: await (samePort ? claimThisPort : claimPort)(amqpPort),
     dist: await claimPort(),

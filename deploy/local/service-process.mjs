@@ -2,6 +2,8 @@
 import { spawn } from 'node:child_process';
 import { rmSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
+import { get } from 'node:http';
+import { text } from 'node:stream/consumers';
 import { fileURLToPath } from 'node:url';
 import { LogFile } from './log-file.mjs';
 import { ended, pause, stopChild } from './processes.mjs';
@@ -82,7 +84,11 @@ export function serviceProcess({ name, file, env, logs, cwd }) {
   };
 }
 
-/** Resolves once `url` answers 200; says why not when `running()` ends or the time is up. */
+/** Not by `fetch`: its hundreds of refused connections took as much processor time as the start of a service. */
+const ask = (url) =>
+  new Promise((resolve, reject) => get(url, { agent: false, signal: AbortSignal.timeout(2_000) }, resolve).on('error', reject));
+
+/** Resolves once `url` answers 200; says why not when `gaveUp()` names a reason or the time is up. */
 export async function untilHealthy(name, url, { timeoutMs = 180_000, gaveUp = () => undefined } = {}) {
   const deadline = Date.now() + timeoutMs;
   let last = 'no answer';
@@ -90,14 +96,14 @@ export async function untilHealthy(name, url, { timeoutMs = 180_000, gaveUp = ()
     const reason = gaveUp();
     if (reason) throw new Error(`${name} does not start: ${reason}`);
     try {
-      const response = await fetch(url, { signal: AbortSignal.timeout(2_000) });
-      const text = await response.text();
-      if (response.ok) return;
-      last = `${response.status} ${text.slice(0, 300)}`;
+      const response = await ask(url);
+      const body = await text(response);
+      if (response.statusCode === 200) return;
+      last = `${response.statusCode} ${body.slice(0, 300)}`;
     } catch (error) {
-      last = error.cause?.code ?? error.message;
+      last = error.code ?? error.message;
     }
-    await pause(100);
+    await pause(250);
   }
   throw new Error(`${name} is not ready after ${timeoutMs / 1000} s (${last}).`);
 }

@@ -168,7 +168,15 @@ let shape: { readonly schema: string; readonly validate: ValidateFunction } | un
 function shapeOf(folder: string): ValidateFunction {
   const schema = readFileSync(join(folder, 'rulebook.schema.json'), 'utf8');
   if (shape?.schema !== schema) {
-    const ajv = new Ajv({ allErrors: true, discriminator: true, strictTuples: false, allowUnionTypes: true });
+    // It checks a few files, once: making it faster takes longer than that.
+    const ajv = new Ajv({
+      allErrors: true,
+      discriminator: true,
+      strictTuples: false,
+      allowUnionTypes: true,
+      inlineRefs: false,
+      code: { optimize: false },
+    });
     shape = { schema, validate: ajv.compile(JSON.parse(schema) as object) };
   }
   return shape.validate;
