@@ -105,9 +105,9 @@ export class RunningIntake {
 }
 
 /** As the transport hands it to a handler. */
-export function received<T extends object>(message: T & { caseRef: string }, id: string = randomUUID()): Received<T> {
+export function received<T extends object>(message: T & { caseRef?: string }, id: string = randomUUID()): Received<T> {
   const { type } = message.constructor as unknown as { type: string };
-  return { id, type, subject: message.caseRef, time: '2026-01-01T00:00:00Z', attempt: 1, data: message };
+  return { id, type, subject: message.caseRef ?? '', time: '2026-01-01T00:00:00Z', attempt: 1, data: message };
 }
 
 /** The long form of a review, as country-risk sends it. */

@@ -169,6 +169,8 @@ export class PartnerOut {
     return message.country;
   }
   @IsCountryCode() country!: string;
+  /** Absent in messages of earlier versions. */
+  @IsOptional() @IsUUID() partnerId?: string;
   @IsISO8601() at!: string;
 }
 
@@ -203,12 +205,16 @@ export class SupportStandingQuestion {
   @IsOptional() @IsBoolean() departing?: boolean;
   /** Cases of the same party, and other files of the same people: a partner that is kept from one of them is kept from this one. */
   @IsOptional() @IsArray() @ArrayMaxSize(MOST_RELATED) @IsUUID(undefined, { each: true }) related?: string[];
+  /** Partners that favourable papers of the case name as their issuer. */
+  @IsOptional() @IsArray() @IsUUID(undefined, { each: true }) issuerIds?: string[];
+  /** No favourable paper of a partner leaves open which one. Unless that is said, any at the destination may have issued one. */
+  @IsOptional() @IsBoolean() issuersNamed?: boolean;
 }
 
 export class SupportStandingAnswer extends StandingAnswer {
   /**
-   * Who has to keep away from the case: barred, in a conflict of interest in it, or out of the directory after a promise in it or a related one.
-   * Support may stand without them, but not the papers that they issued. Absent in answers of earlier versions.
+   * Who has to keep away from the case: barred, in a conflict of interest in it, or out of the directory after a promise in it or a related one,
+   * or where a paper may be theirs. Support may stand without them, but not the papers that they issued. Absent in answers of earlier versions.
    */
   @IsOptional() @IsArray() @IsUUID(undefined, { each: true }) partnersOut?: string[];
 }

@@ -12,6 +12,7 @@ import { companionsOf } from '../travellers/who-travels.js';
 import { useKept } from '../ui/kept.js';
 import { ProblemNotice } from '../ui/problem-notice.js';
 import { EvidenceLinks } from './evidence-links.js';
+import { IssuingPartner } from './issuing-partner.js';
 import type { PlannedReturn } from './planned-return.js';
 
 interface Props {
@@ -45,15 +46,24 @@ function AskForm({ planned, kind }: FormProps) {
   const { whoOf } = useFacts();
   const issuers = LINKED_ROLES.filter((role) => EVIDENCE_ISSUERS[kind].includes(role));
   const { caseRef } = planned;
-  const initial = { whom: '', label: '', issuerRole: issuers[0] as LinkedRole, email: '', language: i18n.language as Language, dueOn: '' };
+  const initial = {
+    whom: '',
+    label: '',
+    issuerRole: issuers[0] as LinkedRole,
+    partnerId: '',
+    email: '',
+    language: i18n.language as Language,
+    dueOn: '',
+  };
   const [typed, keep, forget] = useKept(`ask ${caseRef} ${kind}`, initial);
   const ask = api.useMutation('post', '/api/returns/{caseRef}/evidence-requests');
   const send = async (): Promise<void> => {
-    const { whom, label, ...asked } = typed;
+    const { whom, label, partnerId, ...asked } = typed;
     const persons = personsOf(whom).map((personRef) => ({ personRef, label }));
+    const partner = asked.issuerRole === 'partner' && partnerId !== '' ? { partnerId } : {};
     await ask.mutateAsync({
       params: { path: { caseRef } },
-      body: { kinds: [kind], ...asked, ...(persons.length === 0 ? {} : { persons }) },
+      body: { kinds: [kind], ...asked, ...partner, ...(persons.length === 0 ? {} : { persons }) },
     });
     forget();
   };
@@ -85,6 +95,9 @@ function AskForm({ planned, kind }: FormProps) {
           />
         )}
         <NativeSelect {...field('issuerRole')} label={t('ask.issuer')} data={issuers.map((value) => ({ value, label: whoOf(value) }))} />
+        {typed.issuerRole === 'partner' && (
+          <IssuingPartner planned={planned} partnerId={typed.partnerId} onChange={(partnerId) => keep({ ...typed, partnerId })} />
+        )}
         <TextInput {...field('email')} label={t('ask.email')} type="email" required maxLength={254} autoComplete="off" />
         <NativeSelect
           {...field('language')}

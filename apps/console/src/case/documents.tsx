@@ -13,6 +13,7 @@ import { ProblemNotice } from '../ui/problem-notice.js';
 import { TextForm } from '../ui/text-form.js';
 import { AnyDocument } from './any-document.js';
 import { EvidenceLinks } from './evidence-links.js';
+import { useDirectory } from './issuing-partner.js';
 import type { PlannedReturn } from './planned-return.js';
 
 /** What others write for themselves is not among them: notes of senior officers, analysts and the data protection officer. */
@@ -50,19 +51,36 @@ function TakeBack({ planned: { caseRef, revision }, evidenceId, name }: TakeBack
 }
 
 /** Names of issuers are sealed like an identity: read when somebody asks, which is recorded, and kept no longer than they are shown. */
-function useIssuers(caseRef: string) {
+function useIssuers(planned: PlannedReturn) {
+  const { caseRef } = planned;
   const { t } = useTranslation('case');
   const { whoOf } = useFacts();
   const [isAsked, setAsked] = useState(false);
   const params = { path: { caseRef }, query: { purpose: 'safeguard-review' as const } };
   const found = api.useQuery('get', '/api/returns/{caseRef}/identity', { params }, { enabled: isAsked, gcTime: 0 });
+  const { partners, failure } = useDirectory(planned, isAsked);
   const issuerOf = (evidenceId: string, role: string): string => {
     if (!isAsked || found.data === undefined) return '';
-    const { organisation, name } = found.data.issuers.find((each) => each['evidenceId'] === evidenceId) ?? {};
-    const named = [organisation, name].filter((part) => typeof part === 'string').join(', ');
+    const { organisation, name, partnerId } = found.data.issuers.find((each) => each['evidenceId'] === evidenceId) ?? {};
+    const listed = partners.find((each) => each.partnerId === partnerId);
+    const named = [listed?.label, organisation === listed?.name ? undefined : organisation, name]
+      .filter((part) => typeof part === 'string')
+      .join(', ');
     return ` · ${whoOf(role)}: ${named === '' ? t('documents.issuer-unnamed') : named}`;
   };
-  return { isAsked, ask: () => setAsked(true), found, issuerOf };
+  const out = partners.filter(({ isOut, isThere }) => isOut && isThere);
+  const notices = (
+    <>
+      {out.map(({ partnerId, label }) => (
+        <Text key={partnerId} size="sm" fw={600} mb="sm">
+          {label}
+        </Text>
+      ))}
+      {failure}
+      {found.error !== null && <ProblemNotice error={found.error} retry={() => void found.refetch()} />}
+    </>
+  );
+  return { isAsked, ask: () => setAsked(true), notices, issuerOf };
 }
 
 /** What is on record, until when it holds, and the files behind it. Opening a file is recorded. */
@@ -73,7 +91,7 @@ export function Documents({ planned }: { readonly planned: PlannedReturn }) {
   const { t } = useTranslation('case');
   const format = useFormat();
   const { roles } = useMe();
-  const { isAsked, ask, found, issuerOf } = useIssuers(caseRef);
+  const { isAsked, ask, notices, issuerOf } = useIssuers(planned);
   const kept = api.useInfiniteQuery('get', '/api/returns/{caseRef}/files', { params: { path: { caseRef } } }, BY_CURSOR);
   useAllPages(kept); // the oldest come first: whoever looks for the newest sees all
   const files = kept.data?.pages.flatMap(({ items }) => items) ?? [];
@@ -106,7 +124,7 @@ export function Documents({ planned }: { readonly planned: PlannedReturn }) {
           {t('documents.show-issuers')}
         </Button>
       )}
-      {isAsked && found.error !== null && <ProblemNotice error={found.error} retry={() => void found.refetch()} />}
+      {isAsked && notices}
       <AnyDocument planned={planned} kinds={KINDS} />
       {files.length > 0 && (
         <>

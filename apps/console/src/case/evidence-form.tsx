@@ -12,6 +12,7 @@ import { fieldError } from '../refusals/refusal.js';
 import { personsOf, Whom } from '../travellers/whom.js';
 import { useKept } from '../ui/kept.js';
 import { ProblemNotice } from '../ui/problem-notice.js';
+import { IssuingPartner } from './issuing-partner.js';
 import { useAlsoFrom } from './missing-papers.js';
 import type { PlannedReturn } from './planned-return.js';
 
@@ -48,7 +49,7 @@ function useRecord({ planned, kind, safeguard, onDone }: Props) {
   /** On record as it was typed: whoever tries again because the file did not arrive makes no second one. */
   const [recorded, setRecorded] = useState<{ readonly as: typeof typed; readonly evidenceIds: readonly string[] }>();
   const record = async (): Promise<readonly string[]> => {
-    const { outcome, whom, validFrom, validUntil, document } = typed;
+    const { outcome, whom, validFrom, validUntil, document, partner, partnerId } = typed;
     const persons = personsOf(whom);
     const evidence = {
       ...(outcome === 'favourable' && ticked.length > 0 ? { kinds: [kind, ...ticked] } : { kind }),
@@ -56,7 +57,7 @@ function useRecord({ planned, kind, safeguard, onDone }: Props) {
       // What somebody writes in their own account needs no paper.
       basis: mayBeOwn && (kind === SENIOR_NOTE || typed.isOwn) ? 'issued' : 'shown',
       ...(validUntil === '' ? {} : { validUntil }),
-      ...(issuerRole === 'partner' ? { issuer: { organisation: typed.partner.trim() } } : {}),
+      ...(issuerRole === 'partner' ? { issuer: { organisation: partner.trim(), ...(partnerId === '' ? {} : { partnerId }) } } : {}),
       ...(document === '' ? {} : { document }),
       ...(persons.length === 0 ? {} : { persons }),
       ...(kind === SENIOR_NOTE && safeguard !== undefined ? { safeguards: [safeguard] } : {}),
@@ -129,7 +130,16 @@ export function EvidenceForm(props: Props) {
           data={['', ...issuers].map((value) => ({ value, label: whoOf(value) }))}
         />
         {/* Should a partner be barred, somebody has to tell its papers from those of the others. */}
-        {issuerRole === 'partner' && <TextInput {...field('partner')} label={t('evidence.partner')} required maxLength={200} />}
+        {issuerRole === 'partner' && (
+          <IssuingPartner
+            planned={planned}
+            partnerId={typed.partnerId}
+            onChange={(partnerId, partner) => keep({ ...typed, partnerId, partner })}
+          />
+        )}
+        {issuerRole === 'partner' && typed.partnerId === '' && (
+          <TextInput {...field('partner')} label={t('evidence.partner')} required maxLength={200} />
+        )}
         {mayBeOwn && (
           <Checkbox
             label={t('evidence.own')}
@@ -178,6 +188,7 @@ const EMPTY = {
   whom: '',
   issuerRole: '',
   partner: '',
+  partnerId: '',
   isOwn: false,
   also: [] as readonly string[],
   validFrom: '',

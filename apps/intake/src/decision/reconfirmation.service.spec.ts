@@ -1,5 +1,13 @@
 import { randomInt, randomUUID } from 'node:crypto';
-import { BarsChanged, messageOf, ReturnApproved, ReturnSuspended, SupportConfirmed, SupportDeclined } from '@safeguard/contracts';
+import {
+  BarsChanged,
+  messageOf,
+  PartnerOut,
+  ReturnApproved,
+  ReturnSuspended,
+  SupportConfirmed,
+  SupportDeclined,
+} from '@safeguard/contracts';
 import type { ServiceCode } from '@safeguard/contracts';
 import { ActingIntake, APPROVE, REFUSE } from '../../test/acting-intake.js';
 import { addConfirmation, addPaper, addPerson, addRequest, addReview, becomes, dayFromNow, OLGA, revise } from '../../test/case-file.js';
@@ -145,6 +153,30 @@ describe('a partner that is out of the case', () => {
     expect((await intake.get('selim.senior', `/api/returns/${file.caseRef}`)).body.halts).toEqual(['papers-in-doubt']);
     // Only a senior officer can end it, and AL-07 is for others.
     expect(await intake.alert('AL-39', file)).toMatchObject({ reasons: ['G-08'] });
+  });
+
+  test('is suspended having promised nothing: what rests on a paper that names it is halted, and what was approved on one that names nobody', async () => {
+    const [partnerId, another] = [randomUUID(), randomUUID()];
+    const naming = async (file: CaseFile, issuerId: string) => {
+      await intake.outside.query(`UPDATE evidence SET issuer_partner_id = $2 WHERE return_id = $1 AND issuer_role = 'partner'`, [
+        file.returnId,
+        issuerId,
+      ]);
+      return file;
+    };
+    const undecided = async () => withPaper(await intake.given(), 'partner');
+    const files = [await approvedOn('partner'), await naming(await undecided(), partnerId), await undecided()];
+    expect(intake.partner.neighbour.questions.at(-1)).toMatchObject({ issuerIds: [], issuersNamed: false });
+    const ofAnother = await naming(await undecided(), another);
+    await act('sara.senior', ofAnother, 'decision', APPROVE);
+    expect(intake.partner.neighbour.questions.at(-1)).toMatchObject({ issuerIds: [another], issuersNamed: true });
+    const after = async (country: string) => {
+      await support().partnerOut([received(messageOf(PartnerOut, { country, partnerId, at: intake.clock.now().toISOString() }))]);
+      return Promise.all([...files, ofAnother].map((file) => intake.count('stop', file)));
+    };
+    expect(await after('GE')).toEqual([0, 1, 0, 0]);
+    expect(await after('AL')).toEqual([1, 1, 0, 0]);
+    expect(await intake.stateOf(files[0]!)).toBe('suspended');
   });
 
   const signWithout = (file: CaseFile, partnersOut: string[]) => {

@@ -17,6 +17,7 @@ import { raised } from '../act/raised.js';
 import { AgeingService } from '../planned-return/ageing.service.js';
 import type { CaseStanding } from '../planned-return/case-standing.js';
 import { RelatedCasesService } from '../same-person/related-cases.service.js';
+import { issuingPartners } from '../support/partners-papers.queries.js';
 import { SupportService } from '../support/support.service.js';
 import { heardConditions } from './heard-conditions.queries.js';
 import { notCleared } from './not-cleared.service.js';
@@ -33,7 +34,7 @@ type Refuse<Found> = (tx: Tx, standing: CaseStanding, now: Date) => Promise<Foun
 /** A case as it was read, and what reintegration-partner is told with the question. */
 interface Asked {
   readonly standing: CaseStanding;
-  readonly found: Pick<SupportStandingQuestion, 'related' | 'heardConditions' | 'departing'>;
+  readonly found: Pick<SupportStandingQuestion, 'related' | 'heardConditions' | 'departing' | 'issuerIds' | 'issuersNamed'>;
 }
 
 function required(heard: Standing | Problem): Standing {
@@ -61,7 +62,7 @@ export class StandingService {
   async ask(caller: Caller, of: OfCase, refuse: Refuse<unknown>): Promise<Standing> {
     const { standing, now, found } = await this.cases.look(caller, of, async (tx, read, at) => {
       await refuse(tx, read, at);
-      return { related: await this.related.of(tx, read.caseRef), heardConditions: [], departing: false };
+      return { ...(await this.whoIsInvolved(tx, read)), heardConditions: [], departing: false };
     });
     return required(await this.hear(caller, { standing, found }, now));
   }
@@ -89,7 +90,11 @@ export class StandingService {
 
   private async leaving(tx: Tx, standing: CaseStanding, partyId: string | null): Promise<Asked> {
     const heard = await heardConditions(tx, standing.returnId, partyId);
-    return { standing, found: { related: await this.related.of(tx, standing.caseRef), heardConditions: heard, departing: true } };
+    return { standing, found: { ...(await this.whoIsInvolved(tx, standing)), heardConditions: heard, departing: true } };
+  }
+
+  private async whoIsInvolved(tx: Tx, { caseRef, returnId }: CaseStanding): Promise<Asked['found']> {
+    return { related: await this.related.of(tx, caseRef), ...(await issuingPartners(tx, returnId)) };
   }
 
   /** Both yes, or the refusal that a no is. Silence is neither, and is thrown. */

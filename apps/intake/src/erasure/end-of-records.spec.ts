@@ -197,6 +197,24 @@ test('nor does it stay who looked after her, what they found, when she was to la
   }
 });
 
+test('nor which partner issued her papers: it names the place', async () => {
+  const file = await registered('60-plus');
+  const paper = { kind: 'EV-03', outcome: 'favourable', basis: 'shown', issuerRole: 'partner', validFrom: dayFromNow(0) };
+  await intake.act('olga.officer', file, 'evidence', { ...paper, issuer: { partnerId: randomUUID() } });
+  await intake.act(
+    'sara.senior',
+    file,
+    'closing',
+    { reason: 'registered-in-error', explanation: 'Registered under the wrong person.' },
+    { revision: 2 },
+  );
+  await erased(file);
+  const { rows } = await intake.outside.query('SELECT issuer_partner_id AS "partnerId" FROM evidence WHERE return_id = $1', [
+    file.returnId,
+  ]);
+  expect(rows).toEqual([{ partnerId: null }]);
+});
+
 test('where five went to one place in one month and look alike, their facts stay', async () => {
   const files = [];
   for (let count = 0; count < 5; count += 1) files.push(await registered('21-29'));

@@ -47,8 +47,8 @@ export function mistakesOf(problems: readonly FieldProblem[]): Map<PageField, Fi
   );
 }
 
-/** The form as a record of evidence; kinds, role and the choice of persons are what was asked, whatever was sent. */
-export function recordOf(values: Values, asked: AskedRecord): Readonly<Record<string, unknown>> {
+/** The form as a record of evidence; kinds, role, partner and the choice of persons are what was asked, whatever was sent. */
+export function recordOf(values: Values, asked: AskedRecord, partnerId: string | null): Readonly<Record<string, unknown>> {
   const persons = chosenPersons(values, asked);
   const register = said(values, 'register');
   const until = said(values, 'until');
@@ -59,7 +59,12 @@ export function recordOf(values: Values, asked: AskedRecord): Readonly<Record<st
     outcome: said(values, 'outcome'),
     validFrom: said(values, 'date'),
     ...(until === '' ? {} : { validUntil: until }),
-    issuer: { name: said(values, 'name'), organisation: said(values, 'body'), ...(register === '' ? {} : { registerNumber: register }) },
+    issuer: {
+      name: said(values, 'name'),
+      organisation: said(values, 'body'),
+      ...(register === '' ? {} : { registerNumber: register }),
+      ...(partnerId === null ? {} : { partnerId }),
+    },
     ...(persons.length === 0 ? {} : { persons }),
   };
 }

@@ -45,6 +45,9 @@ export class AskEvidenceDto {
 
   @ApiProperty({ enum: LINKED_ROLES }) @IsIn(LINKED_ROLES) issuerRole!: LinkedRole;
 
+  /** Which `partner` of the directory is asked: it becomes `issuer.partnerId` of the record. */
+  @ApiPropertyOptional({ format: 'uuid' }) @IsOptional() @IsUUID() partnerId?: string;
+
   @ApiPropertyOptional({ type: [ConcernedPersonDto], maxItems: 10 })
   @IsOptional()
   @IsArray()

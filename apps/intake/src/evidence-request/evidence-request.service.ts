@@ -47,7 +47,7 @@ export class EvidenceRequestService {
     const ask = async (tx: Tx, standing: CaseStanding, now: Date): Promise<Performed<AskedEvidenceDto>> => {
       await refuse(tx, standing, now);
       const { returnId } = standing;
-      const { kinds, issuerRole, language, dueOn, email } = dto;
+      const { kinds, issuerRole, language, dueOn, email, partnerId = null } = dto;
       const requestId = newId();
       const letterId = newId();
       const payload = { requestId, kinds, issuerRole, dueOn };
@@ -56,7 +56,8 @@ export class EvidenceRequestService {
       const labelled = persons.map(({ personRef, label }) => ({ personRef, label: base64(vault.seal(`label:${personRef}`, label)) }));
       const onFile = await this.cases.travellers(tx, standing);
       const { destinationCountry: country = null, destinationRegion: region = null } = standing.current ?? {};
-      const sealed = vault.seal(`request:${requestId}`, { persons: labelled, onFile, madeFor: { country, region, transit: null }, email });
+      const madeFor = { country, region, transit: null };
+      const sealed = vault.seal(`request:${requestId}`, { persons: labelled, onFile, madeFor, email, partnerId });
       const linkExpiresAt = linkEnd(dueOn, now);
       const asking = { requestId, returnId, kinds, issuerRole, language, dueOn, linkExpiresAt, actId, sealed, letterId };
       await insertRequest(tx, { ...asking, askedBy: caller.userId, askedAt: now });
@@ -128,12 +129,14 @@ export class EvidenceRequestService {
   }
 }
 
-function refuseImpossible({ kinds, issuerRole, dueOn }: AskEvidenceDto, today: string): void {
+function refuseImpossible({ kinds, issuerRole, partnerId, dueOn }: AskEvidenceDto, today: string): void {
   const foreign = notIssuedBy(issuerRole, kinds).map((kind) => ({
     pointer: '#/issuerRole',
     rule: 'evidence-issuerRole',
     detail: `must be ${EVIDENCE_ISSUERS[kind].join(' or ')} for ${kind}`,
   }));
+  if (typeof partnerId === 'string' && issuerRole !== 'partner')
+    foreign.push({ pointer: '#/partnerId', rule: 'evidence-partnerId', detail: 'belongs to the issuerRole partner only' });
   const isInTime = dueOn >= today && dueOn <= addDays(today, MAX_DAYS_AHEAD);
   const late = { pointer: '#/dueOn', rule: 'due-day', detail: `must be today or one of the next ${String(MAX_DAYS_AHEAD)} days` };
   const errors = isInTime ? foreign : [...foreign, late];

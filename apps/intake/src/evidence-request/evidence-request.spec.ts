@@ -213,7 +213,24 @@ test('a partner that is out may have been asked where it promised nothing: links
   for (const link of others) expect((await show(link)).status).toBe(200);
 });
 
-test('so does a no for a conflict of interest, of a partner that had promised nothing', async () => {
+test('a record names the partner that was asked or that is entered with it, and no other issuer names one', async () => {
+  const [of, partnerId] = [await registered(), randomUUID()];
+  const paper = { kind: 'EV-24', outcome: 'favourable', basis: 'shown', issuerRole: 'partner', validFrom: today(), issuer: { partnerId } };
+  const enter = async (more: object) => (await intake.act('olga.officer', of, 'evidence', { ...paper, ...more })).body.errors;
+  const refusal = [{ pointer: expect.stringMatching(/partnerId$/), rule: 'evidence-partnerId' }];
+  expect(await enter({ issuerRole: 'counsellor' })).toMatchObject(refusal);
+  expect(await enter({ issuer: { partnerId: '11111111-1111-1111-1111-111111111111' } })).toMatchObject(refusal);
+  expect((await intake.act('olga.officer', of, 'evidence-requests', { ...ASK, dueOn: today(5), partnerId }, {})).body.errors).toMatchObject(
+    refusal,
+  );
+  expect(await enter({})).toBeUndefined();
+  const { link } = await ask(of, { kinds: ['EV-03'], issuerRole: 'partner', persons: [], partnerId });
+  expect((await fill(link, { ...signed(of), person: [] })).status).toBe(200);
+  for (const kind of ['EV-24', 'EV-03'])
+    expect(await evidenceOf(of, kind)).toContainEqual(expect.objectContaining({ issuer_partner_id: partnerId }));
+});
+
+test('links end too with a no for a conflict of interest, of a partner that had promised nothing', async () => {
   const of = await registered();
   const { link } = await ask(of, { kinds: ['EV-03'], issuerRole: 'partner', persons: [] });
   const asked = { caseRef: of.caseRef, supportRequestId: randomUUID(), partnerId: randomUUID(), version: 1, revision: 1 };

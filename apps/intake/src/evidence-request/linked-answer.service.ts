@@ -154,14 +154,14 @@ export class LinkedAnswerService {
     return request.authority;
   }
 
-  private read(form: Form, { asked }: OpenLink): FilledIn | { readonly evidence: readonly EvidenceInput[] } {
+  private read(form: Form, { asked, sealed }: OpenLink): FilledIn | { readonly evidence: readonly EvidenceInput[] } {
     if (form.isExcessive) throw new Problem('unreadable-body', 400, 'The form holds more than the page asks for.');
     const mistakes = missingFields(form.fields, asked);
     const refusedFile = form.file !== undefined && 'refused' in form.file ? fileMistake(form.file.refused) : undefined;
     if (refusedFile !== undefined) mistakes.set('file', refusedFile);
     const reading = new FieldReading();
     const context = { today: asked.today, roles: [], latestTravel: null, asked: asked.issuerRole };
-    const evidence = readEvidence(reading, [recordOf(form.fields, asked)], '/evidence', context);
+    const evidence = readEvidence(reading, [recordOf(form.fields, asked, sealed.partnerId ?? null)], '/evidence', context);
     const all = new Map<PageField, FieldMessage>([...mistakesOf(reading.problems), ...mistakes]);
     return all.size > 0 ? { values: form.fields, mistakes: all } : { evidence };
   }

@@ -18,6 +18,8 @@ export interface SealedRequest {
   readonly onFile?: readonly string[];
   /** Where the return led then; older requests do not say. */
   readonly madeFor?: MadeFor;
+  /** Which partner of the directory was asked, by the word of whoever asked. */
+  readonly partnerId?: string | null;
 }
 
 /** A request as it is stored. */

@@ -5,7 +5,7 @@ import type { Issuer } from './read-evidence.js';
  * What tells one issuer from another, however it was written: the register number, else the name with its body. Only a keyed
  * commitment to it is stored in the clear.
  */
-export function issuerIdentity({ registerNumber, name, organisation }: Issuer): string {
+export function issuerIdentity({ registerNumber, name, organisation, partnerId }: Issuer): string {
   if (registerNumber !== undefined) return `register:${inLatin(registerNumber).replaceAll(' ', '')}`;
-  return `name:${inLatin(name ?? '')}:${inLatin(organisation ?? '')}`;
+  return `name:${inLatin(name ?? '')}:${inLatin(organisation ?? partnerId ?? '')}`;
 }

@@ -12,6 +12,7 @@ import {
   SAYS_UNTIL_WHEN,
 } from '@safeguard/contracts';
 import type { EvidenceBasis, EvidenceKind, EvidenceOutcome, IssuerRole, Role } from '@safeguard/contracts';
+import { isUUID } from 'class-validator';
 import { addDays, usualEnd } from '../facts/evidence-in-force.js';
 import type { FieldReading } from '../planned-return/field-reading.js';
 import { PERSON_KEY } from '../person/read-persons.js';
@@ -21,6 +22,8 @@ export interface Issuer {
   readonly name?: string;
   readonly organisation?: string;
   readonly registerNumber?: string;
+  /** In the directory of partners. No personal data: it is kept in the clear too, and asked about at every signature (ADR 0042). */
+  readonly partnerId?: string;
 }
 
 export interface EvidenceInput {
@@ -63,6 +66,8 @@ const FIELDS = [
 export const MAX_EVIDENCE = 200;
 
 const isSafeguard = (code: unknown): code is string => typeof code === 'string' && Object.hasOwn(SAFEGUARDS, code);
+/** As strict as the question that carries it: one that is refused there would leave the case without an answer for good. */
+const isPartnerId = (id: unknown): id is string => isUUID(id);
 const isPersonName = (name: unknown): name is string => isUuid(name) || (typeof name === 'string' && PERSON_KEY.test(name));
 
 function readKinds(reading: FieldReading, fields: Readonly<Record<string, unknown>>, at: string): EvidenceKind[] {
@@ -78,13 +83,20 @@ function readKinds(reading: FieldReading, fields: Readonly<Record<string, unknow
   return list;
 }
 
-function readIssuer(reading: FieldReading, value: unknown, at: string): Issuer | undefined {
-  const fields = reading.object(value, at, ['name', 'organisation', 'registerNumber']);
+function readPartnerId(reading: FieldReading, value: unknown, at: string, role: IssuerRole | undefined): string | undefined {
+  if (role !== 'partner') return reading.refuse(at, 'evidence-partnerId', 'belongs to the issuerRole partner only');
+  return reading.where(value, at, isPartnerId, 'evidence-partnerId', 'the partnerId of a partner in the directory')?.toLowerCase();
+}
+
+function readIssuer(reading: FieldReading, value: unknown, at: string, role: IssuerRole | undefined): Issuer | undefined {
+  const fields = reading.object(value, at, ['name', 'organisation', 'registerNumber', 'partnerId']);
   if (fields === undefined) return undefined;
   const entries = ['name', 'organisation', 'registerNumber'].flatMap((name) => {
     const text = reading.field(fields, name, at, (part, where) => reading.text(part, where, 200));
     return text === undefined ? [] : [[name, text] as const];
   });
+  const partnerId = reading.field(fields, 'partnerId', at, (id, where) => readPartnerId(reading, id, where, role));
+  if (partnerId !== undefined) entries.push(['partnerId', partnerId]);
   return entries.length === 0 ? undefined : Object.fromEntries(entries);
 }
 
@@ -172,7 +184,7 @@ function readRecord(reading: FieldReading, value: unknown, at: string, context: 
     );
   }
   const safeguards = readSafeguards(reading, kinds, fields['safeguards'], `${at}/safeguards`);
-  const issuer = reading.field(fields, 'issuer', at, (entry, where) => readIssuer(reading, entry, where));
+  const issuer = reading.field(fields, 'issuer', at, (entry, where) => readIssuer(reading, entry, where, issuerRole));
   const persons = reading.field(fields, 'persons', at, (list, where) =>
     reading.list(list, where, 40, (name, each) => reading.where(name, each, isPersonName, 'evidence-persons', 'a person key or reference')),
   );

@@ -210,6 +210,7 @@ import { FormerNumbers1779000000100 } from './1779000000100-former-numbers.js';
 import { EveryPaperInDoubt1779000000200 } from './1779000000200-every-paper-in-doubt.js';
 import { ToldOfANoElsewhere1779000000300 } from './1779000000300-told-of-a-no-elsewhere.js';
 import { KnowARestore1779000000400 } from './1779000000400-know-a-restore.js';
+import { PaperNamesItsPartner1779200000000 } from './1779200000000-paper-names-its-partner.js';
 
 /** Intake's schema, oldest first. */
 
@@ -423,6 +424,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   EveryPaperInDoubt1779000000200,
   ToldOfANoElsewhere1779000000300,
   KnowARestore1779000000400,
+  PaperNamesItsPartner1779200000000,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

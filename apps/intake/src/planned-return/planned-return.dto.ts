@@ -120,6 +120,8 @@ export class IssuerBody {
   @ApiPropertyOptional({ maxLength: 200 }) name?: string;
   @ApiPropertyOptional({ maxLength: 200 }) organisation?: string;
   @ApiPropertyOptional({ maxLength: 200 }) registerNumber?: string;
+  /** Of a `partner` in the directory. Without it the paper is in doubt whenever any partner at the destination has to keep away. */
+  @ApiPropertyOptional({ format: 'uuid' }) partnerId?: string;
 }
 
 export class EvidenceBody {

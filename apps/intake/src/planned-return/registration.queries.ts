@@ -72,6 +72,7 @@ const INSERTS = {
       issuer: 'text',
       issuer_user: 'text',
       issuer_mark: 'text',
+      issuer_partner_id: 'uuid',
       valid_from: 'date',
       valid_until: 'date',
       safeguards: 'text[]',

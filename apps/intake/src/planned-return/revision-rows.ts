@@ -71,6 +71,7 @@ export function evidenceRow(of: OfRevision, evidenceId: string, record: Evidence
     // Left out of the JSON where there is nothing to say: most records are many and short.
     issuer: issuer === undefined || seal === undefined ? undefined : base64(seal.seal(`issuer:${evidenceId}`, issuer)),
     issuer_mark: issuer === undefined ? undefined : markOf(issuerIdentity(issuer)),
+    issuer_partner_id: issuer?.partnerId,
     issuer_user: record.basis === 'issued' ? userId : undefined,
     valid_from: record.validFrom,
     valid_until: record.validUntil ?? undefined,

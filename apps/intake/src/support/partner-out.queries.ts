@@ -4,6 +4,7 @@ import type { Tx } from '@safeguard/persistence';
 import type { AnsweredCase } from '../planned-return/answered-cases.js';
 import { listParameter } from '../planned-return/list-parameter.js';
 import { LOCKED } from '../planned-return/locked-cases.js';
+import { casesRestingOn } from './partners-papers.queries.js';
 
 /** Who has to keep away from a case, and since when. */
 type Out = Pick<BarsChanged, 'caseRef' | 'at' | 'partnerIds'>;
@@ -19,7 +20,7 @@ function pairs(outs: readonly Out[]): [string[], string[]] {
 }
 
 /**
- * Ends partners' links and halts for partners' papers, under the lock of the cases. A record names its issuer in sealed words and no partner,
+ * Ends partners' links and halts for partners' papers, under the lock of the cases. A record need not name its partner, nor name it rightly,
  * so a person has to look which are of the one that is out (G-08). For those filed later the database halts (`evidence_in_doubt`).
  */
 export async function putOut(tx: Tx, outs: readonly Out[], ending: Ending, at: Date): Promise<void> {
@@ -73,22 +74,26 @@ export async function followBars(tx: Tx, changes: readonly BarsChanged[], at: Da
   return found;
 }
 
-/** Any return to that country may have asked it, and so may one whose destination is not known. */
-export async function followPartnersOut(tx: Tx, outs: readonly PartnerOut[], at: Date): Promise<void> {
+/** Any return to that country may have asked it, and so may one whose destination is not known. Answers with the cases it halted. */
+export async function followPartnersOut(tx: Tx, outs: readonly PartnerOut[], at: Date): Promise<AnsweredCase[]> {
   const asking = await tx.query<Out[]>(
     `SELECT p.case_ref AS "caseRef", o.at FROM planned_return p JOIN return_revision v USING (return_id, revision)
        JOIN unnest($1::text[], $2::text[]) AS o (country, at) ON coalesce(v.destination_country, o.country) = o.country
       WHERE p.return_id IN (SELECT r.return_id FROM evidence_request r WHERE r.issuer_role = 'partner' AND r.answered_at IS NULL AND r.ended_at IS NULL)`,
     [outs.map(({ country }) => country), outs.map((out) => out.at)],
   );
+  const resting = await casesRestingOn(tx, outs);
   // By itself: joined to its revision, a case that is revised while the lock is waited for would drop out.
-  await lock(tx, asking);
+  const found = await lock(tx, [...asking, ...resting]);
   await endPartnersLinks(tx, asking, 'end-by-suspension', at);
+  await putOut(tx, resting, 'end-by-suspension', at);
+  const halted = new Set(resting.map(({ caseRef }) => caseRef));
+  return found.filter(({ case_ref }) => halted.has(case_ref));
 }
 
 /**
- * A partner that must keep away could go on reading who is asked about, and sign that her family is safe. A request for a record names an
- * address and no partner, so all end that were made of partners until then. Under the lock of the cases.
+ * A partner that must keep away could go on reading who is asked about, and sign that her family is safe. A request for a record goes to an
+ * address that may be any partner's, so all end that were made of partners until then. Under the lock of the cases.
  */
 async function endPartnersLinks(tx: Tx, bars: readonly Out[], act: Ending, at: Date): Promise<void> {
   if (bars.length === 0) return;

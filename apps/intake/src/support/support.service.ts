@@ -17,6 +17,9 @@ import { CaseStateService } from '../planned-return/case-state.service.js';
 import { followBars, followPartnersOut, putOutUnheard } from './partner-out.queries.js';
 import { storeConfirmations, storeDeclines, storeEnds, storeRequests } from './support.queries.js';
 
+/** Cases whose standing is held in memory together: one partner may have written about thousands. */
+const AT_ONCE = 200;
+
 /** What reintegration-partner asked for and what partners keep open: a confirmation needs no second review, a lost one re-opens at once. */
 @Injectable()
 export class SupportService {
@@ -49,7 +52,11 @@ export class SupportService {
   }
 
   async partnerOut(batch: readonly Received<PartnerOut>[]): Promise<void> {
-    await this.inbox.batch(batch, (tx, fresh) => followPartnersOut(tx, fresh, this.clock.now()));
+    await this.inbox.batch(batch, async (tx, fresh) => {
+      const at = this.clock.now();
+      const halted = (await followPartnersOut(tx, fresh, at)).map(({ return_id }) => return_id);
+      for (let from = 0; from < halted.length; from += AT_ONCE) await this.states.rederive(tx, halted.slice(from, from + AT_ONCE), at);
+    });
   }
 
   /** Who a live answer says is out of a case: the message about it may be on its way or a dead letter, and their papers would count. */

@@ -1,3 +1,4 @@
+import { randomUUID } from 'node:crypto';
 import {
   BarsChanged,
   PartnerOut,
@@ -782,8 +783,8 @@ describe('does this confirmation still stand', () => {
     expect(await held('SV-21')).toBe(2);
   });
 
-  const outOf = async (caseRef: string, related: string[] = []) =>
-    (await service.app.get(StandingService).answer({ caseRef, revision: 1, confirmationIds: [], related })).partnersOut?.sort();
+  const outOf = async (caseRef: string, related: string[] = [], papers: object = { issuersNamed: true }) =>
+    (await service.app.get(StandingService).answer({ caseRef, revision: 1, confirmationIds: [], related, ...papers })).partnersOut?.sort();
 
   test('names a suspended partner that had promised on another file of hers: its papers may have been filed again', async () => {
     const { message: first, partnerId } = await confirmed();
@@ -791,6 +792,20 @@ describe('does this confirmation still stand', () => {
     const second = facts();
     await service.requested(second);
     expect([await outOf(second.caseRef), await outOf(second.caseRef, [first.caseRef])]).toEqual([[], [partnerId]]);
+  });
+
+  test('names a suspended partner that promised nothing, unless every paper is known to be of another', async () => {
+    const [{ partnerId }, other] = [await service.partner('ngo-asked'), await service.partner('ngo-harbour')];
+    await service.call(OPERATOR, 'patch', `/api/partners/${partnerId}`, { status: 'suspended' }, { 'if-match': '1' });
+    await service.expectLeft(PartnerOut, (out) => out.partnerId === partnerId);
+    const message = facts();
+    await service.requested(message);
+    const out = (issuerId: string, issuersNamed: boolean) => outOf(message.caseRef, [], { issuerIds: [issuerId], issuersNamed });
+    expect(await out(other.partnerId, true)).toEqual([]);
+    expect(await out(other.partnerId, false)).toEqual([partnerId]);
+    expect(await out(partnerId, true)).toEqual([partnerId]);
+    expect(await out(randomUUID(), true)).toEqual([partnerId]);
+    expect(await outOf(message.caseRef, [], {})).toEqual([partnerId]);
   });
 
   test('names who has to keep away, also where support stands without them; not a suspended one that was merely asked', async () => {

@@ -1,18 +1,24 @@
+import type { SupportStandingQuestion } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
 import { MUST_LET_GO } from '../support-request/must-let-go.js';
 
 /**
  * Of all who were merely asked only those that said they have a conflict: to be offered a case is not to have written about the person.
  * A promise in a `related` case counts as one in this: its papers are filed again on her next file.
+ * A paper that names no partner of the directory may be of any in `country` (ADR 0042).
  */
-export async function partnersOut(tx: Tx, caseRef: string, related: readonly string[]): Promise<string[]> {
+export async function partnersOut(tx: Tx, question: SupportStandingQuestion, country: string | null): Promise<string[]> {
+  const { caseRef, related = [], issuerIds = [], issuersNamed = false } = question;
   const rows = await tx.query<{ partnerId: string }[]>(
     `SELECT a.partner_id AS "partnerId"
        FROM (SELECT case_ref, unnest(barred_partners) AS partner_id FROM support_case WHERE case_ref = $1
              UNION SELECT $1, partner_id FROM confirmation WHERE case_ref = ANY ($2)
-             UNION SELECT case_ref, partner_id FROM offer WHERE case_ref = $1 AND decline_reason = 'conflict-of-interest') a
+             UNION SELECT case_ref, partner_id FROM offer WHERE case_ref = $1 AND decline_reason = 'conflict-of-interest'
+             UNION SELECT $1, unnest($3::uuid[])
+             UNION SELECT $1, partner_id FROM partner_place WHERE country = $5
+                      AND NOT ($4 AND $3 <@ ARRAY(SELECT known.partner_id FROM partner known WHERE known.partner_id = ANY ($3)))) a
       WHERE ${MUST_LET_GO}`,
-    [caseRef, [caseRef, ...related]],
+    [caseRef, [caseRef, ...related], issuerIds, issuersNamed, country],
   );
   return rows.map(({ partnerId }) => partnerId);
 }

@@ -232,11 +232,11 @@ export class PartnerService {
   }
 }
 
-/** Intake may have sent it a link for a record in a case of which nothing here says so. */
+/** Intake may have sent it a link, or hold a paper of it, in a case of which nothing here says so. */
 function wentOut(before: PartnerRow, after: PartnerRow, at: Date): PartnerOut[] {
   if (mustKeepAway(before) || !mustKeepAway(after)) return [];
   return [...new Set(after.places.map(({ country }) => country))].map((country) =>
-    messageOf(PartnerOut, { country, at: at.toISOString() }),
+    messageOf(PartnerOut, { country, partnerId: after.partnerId, at: at.toISOString() }),
   );
 }
 
