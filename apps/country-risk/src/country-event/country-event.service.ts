@@ -1,12 +1,12 @@
 import { Injectable } from '@nestjs/common';
 import { whyNoRegionOf } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
-import { OtherEyes } from '@safeguard/messaging';
 import { recordAudit, SYSTEM, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { Clock, FieldProblems, newId, Problem } from '@safeguard/platform';
 import { ProfileChangeService } from '../country/profile-change.service.js';
 import { aged } from '../country/profile.js';
+import { SecondAnalystService } from '../country/second-analyst.service.js';
 import { ReviewService } from '../review/review.service.js';
 import { RulebookService } from '../rulebook/rulebook.service.js';
 import type { CountryEventDto, CountryEventView } from './country-event.dto.js';
@@ -23,7 +23,7 @@ export class CountryEventService {
     private readonly profiles: ProfileChangeService,
     private readonly reviews: ReviewService,
     private readonly alerts: EventAlerts,
-    private readonly eyes: OtherEyes,
+    private readonly second: SecondAnalystService,
     private readonly clock: Clock,
   ) {}
 
@@ -66,8 +66,7 @@ export class CountryEventService {
   /** The second analyst's agreement that a place is spared. It speaks of the crises that were on record when the first said it. */
   async confirm(caller: Caller, eventId: string): Promise<CountryEventView> {
     const { country, recorder } = await this.transactions.run(caller, (tx) => awaitedFlag(tx, eventId));
-    if (!(await this.eyes.areTwo(recorder, caller)))
-      throw new Problem('second-analyst', 409, 'A second, different analyst has to confirm it.');
+    await this.second.require(recorder, caller);
     return this.transactions.answer(caller, async (tx) => {
       const at = this.clock.now();
       await this.profiles.change(tx, [country], { cause: 'event', by: caller }, async () => {
@@ -85,9 +84,7 @@ export class CountryEventService {
    */
   async end(caller: Caller, eventId: string, reason: string): Promise<CountryEventView> {
     const { country, flag, value, endAsker } = await this.transactions.run(caller, (tx) => openFlag(tx, eventId));
-    // Who asked does not change: compared before the act, so that nobody waits for the answer under a lock.
-    if (endAsker !== null && !(await this.eyes.areTwo(endAsker, caller)))
-      throw new Problem('second-analyst', 409, 'A second, different analyst has to end it too.');
+    if (endAsker !== null) await this.second.require(endAsker, caller);
     const stands = value !== 'no' && endAsker === null;
     return this.transactions.answer(caller, async (tx) => {
       const at = this.clock.now();

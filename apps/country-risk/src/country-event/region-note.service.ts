@@ -1,12 +1,11 @@
 import { Injectable } from '@nestjs/common';
 import type { Caller } from '@safeguard/identity';
-import { OtherEyes } from '@safeguard/messaging';
-import type { Signer } from '@safeguard/messaging';
 import { recordAudit, Transactions } from '@safeguard/persistence';
 import type { AccessContext, Tx } from '@safeguard/persistence';
 import { Clock, dayOf, FieldProblems, newId, Problem } from '@safeguard/platform';
 import { countryCode } from '../country/country.service.js';
 import { ProfileChangeService } from '../country/profile-change.service.js';
+import { SecondAnalystService } from '../country/second-analyst.service.js';
 import { checkRegion } from './country-event.service.js';
 import type { RegionNoteDto, RegionNoteView } from './region-note.dto.js';
 import { askForRetraction, confirmNote, insertNote, isAnswered, noteById, notesOf, retractNote } from './region-note.queries.js';
@@ -20,7 +19,7 @@ export class RegionNoteService {
   constructor(
     private readonly transactions: Transactions,
     private readonly profiles: ProfileChangeService,
-    private readonly eyes: OtherEyes,
+    private readonly second: SecondAnalystService,
     private readonly clock: Clock,
   ) {}
 
@@ -52,7 +51,7 @@ export class RegionNoteService {
   async confirm(caller: Caller, code: string, noteId: string): Promise<RegionNoteView> {
     const country = countryCode(code);
     const { recorder } = await this.transactions.run(caller, (tx) => awaitedNote(tx, country, noteId));
-    await this.requireSecond(recorder, caller);
+    await this.second.require(recorder, caller);
     return this.transactions.answer(caller, async (tx) => {
       const at = this.clock.now();
       await this.profiles.change(tx, [country], { cause: 'note', by: caller }, async () => {
@@ -71,7 +70,7 @@ export class RegionNoteService {
   async retract(caller: Caller, code: string, noteId: string, reason: string): Promise<RegionNoteView> {
     const country = countryCode(code);
     const { outcome, endAsker } = await this.transactions.run(caller, (tx) => openNote(tx, country, noteId));
-    if (endAsker !== null) await this.requireSecond(endAsker, caller);
+    if (endAsker !== null) await this.second.require(endAsker, caller);
     const stands = outcome === 'adverse' && endAsker === null;
     return this.transactions.answer(caller, async (tx) => {
       const at = this.clock.now();
@@ -84,12 +83,6 @@ export class RegionNoteService {
       await recordAudit(tx, { action, caller, subject: country, detail: { noteId } }, at);
       return { noteId, stands };
     });
-  }
-
-  /** Whose word it was does not change: asked before the act, so that nobody waits for the answer under a lock. */
-  private async requireSecond(first: Signer, caller: Caller): Promise<void> {
-    if (!(await this.eyes.areTwo(first, caller)))
-      throw new Problem('second-analyst', 409, 'A second, different analyst has to confirm it.');
   }
 }
 

@@ -6,12 +6,13 @@ import { ProfileChangeService } from './profile-change.service.js';
 import { ProfileService } from './profile.service.js';
 import { RegionOverrideController } from './region-override.controller.js';
 import { RegionOverrideService } from './region-override.service.js';
+import { SecondAnalystService } from './second-analyst.service.js';
 import { SettlementRecordService } from './settlement-record.service.js';
 
 @Module({
   imports: [RulebookModule],
   controllers: [CountryController, RegionOverrideController],
-  providers: [CountryService, ProfileService, ProfileChangeService, RegionOverrideService, SettlementRecordService],
-  exports: [ProfileService, ProfileChangeService, SettlementRecordService],
+  providers: [CountryService, ProfileService, ProfileChangeService, RegionOverrideService, SecondAnalystService, SettlementRecordService],
+  exports: [ProfileService, ProfileChangeService, SecondAnalystService, SettlementRecordService],
 })
 export class CountryModule {}

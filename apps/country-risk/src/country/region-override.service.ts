@@ -1,8 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { whyNoRegionOf } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
-import { OtherEyes } from '@safeguard/messaging';
-import type { Signer } from '@safeguard/messaging';
 import { recordAudit, SYSTEM, Transactions } from '@safeguard/persistence';
 import type { AccessContext, Tx } from '@safeguard/persistence';
 import { Clock, dayOf, FieldProblems, newId, Problem } from '@safeguard/platform';
@@ -20,6 +18,7 @@ import {
 } from './region-override.queries.js';
 import type { StoredOverride } from './region-override.queries.js';
 import type { RegionOverrideDto, RegionOverrideView } from './region-override.dto.js';
+import { SecondAnalystService } from './second-analyst.service.js';
 
 /** Lowering: D1 only, one step, never below moderate, two analysts, EV-06, valid 90 days (domain reference 6, Region overrides). */
 const LOWERED = { dimension: 'D1', days: 90, noteDays: 60 };
@@ -35,7 +34,7 @@ export class RegionOverrideService {
     private readonly transactions: Transactions,
     private readonly rulebooks: RulebookService,
     private readonly profiles: ProfileChangeService,
-    private readonly eyes: OtherEyes,
+    private readonly second: SecondAnalystService,
     private readonly clock: Clock,
   ) {}
 
@@ -65,7 +64,7 @@ export class RegionOverrideService {
   async confirm(caller: Caller, code: string, overrideId: string): Promise<RegionOverrideView> {
     const country = countryCode(code);
     const proposed = await this.transactions.run(caller, (tx) => this.awaited(tx, country, overrideId));
-    await this.requireSecond({ userId: proposed.enteredBy, person: proposed.enteredPerson }, caller);
+    await this.second.require({ userId: proposed.enteredBy, person: proposed.enteredPerson }, caller);
     return this.transactions.answer(caller, async (tx) => {
       const override = await this.awaited(tx, country, overrideId);
       await this.profiles.change(tx, [country], { cause: 'region-override', by: caller }, () =>
@@ -81,7 +80,7 @@ export class RegionOverrideService {
     const country = countryCode(code);
     const { effect, endAskedBy, endAskedPerson } = await this.transactions.run(caller, (tx) => this.open(tx, country, overrideId));
     const isFirst = effect === 'raise' && endAskedBy === null;
-    if (effect === 'raise' && endAskedBy !== null) await this.requireSecond({ userId: endAskedBy, person: endAskedPerson }, caller);
+    if (effect === 'raise' && endAskedBy !== null) await this.second.require({ userId: endAskedBy, person: endAskedPerson }, caller);
     return this.transactions.answer(caller, async (tx) => {
       const { until, ...now } = await this.open(tx, country, overrideId);
       if (isFirst) {
@@ -97,12 +96,6 @@ export class RegionOverrideService {
       await this.record(tx, caller, 'region-override.end', country, { overrideId });
       return { overrideId, stands: false, until: dayOf(at) };
     });
-  }
-
-  /** Whose word it was does not change: asked before the act, so that nobody waits for the answer under a lock. */
-  private async requireSecond(first: Signer, caller: Caller): Promise<void> {
-    if (!(await this.eyes.areTwo(first, caller)))
-      throw new Problem('second-analyst', 409, 'A second, different analyst has to confirm it.');
   }
 
   /** One that does not count before it is confirmed. */
