@@ -157,12 +157,11 @@ export class RunningService {
       .send(body);
   }
 
-  /** By two analysts, of whom intake says that they are two people. */
-  async endEvent(eventId: string, reason: string): Promise<void> {
+  /** By two analysts, or the second alone, of whom intake says that they are two people. */
+  async endEvent(eventId: string, reason: string, by: readonly DemoUserName[] = ['ana.analyst', 'anton.analyst']): Promise<void> {
     const intake = await Probe.open(this.vhost.url);
     await intake.answerFor('intake', { same: false });
-    for (const analyst of ['ana.analyst', 'anton.analyst'] as const)
-      expect((await this.enter(`/api/country-events/${eventId}/end`, { reason }, analyst)).status).toBe(200);
+    for (const analyst of by) expect((await this.enter(`/api/country-events/${eventId}/end`, { reason }, analyst)).status).toBe(200);
     await intake.close();
   }
 

@@ -68,10 +68,11 @@ export function EventDifferences({ differences }: { readonly differences: readon
         {t('menu.events')}
       </Title>
       <List>
-        {differences.map(({ country, flag, key, text, from, to, since }) => (
+        {differences.map(({ country, flag, key, text, from, to, since, ends }) => (
           <List.Item key={`${country} ${flag} ${key}`}>
             {format.country(country)}: <span lang="en">{text}</span> ·{' '}
             {arrow(word(from), to === null && since !== null ? t('value.past') : word(to))}
+            {ends !== null && to !== 'yes' && ` · ${t('override.waits')}`}
           </List.Item>
         ))}
       </List>

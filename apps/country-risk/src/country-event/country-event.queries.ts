@@ -56,11 +56,11 @@ export async function confirmFlag(tx: Tx, eventId: string, by: string, at: Date)
 }
 
 /** Of two who ask at once the earlier stays the first. */
-export async function askForEnd(tx: Tx, eventId: string, reason: string, by: Signer): Promise<void> {
+export async function askForEnd(tx: Tx, eventIds: readonly string[], reason: string, by: Signer): Promise<void> {
   await tx.query(
     `UPDATE flag_entry SET end_asked_by = $2, end_asked_person = $3, end_asked_reason = $4
-     WHERE flag_entry_id = $1 AND end_asked_by IS NULL AND ended_at IS NULL`,
-    [eventId, by.userId, by.person ?? null, reason],
+     WHERE flag_entry_id = ANY($1::uuid[]) AND end_asked_by IS NULL AND ended_at IS NULL`,
+    [eventIds, by.userId, by.person ?? null, reason],
   );
 }
 

@@ -88,7 +88,7 @@ export class CountryEventService {
     const stands = value !== 'no' && endAsker === null;
     return this.transactions.answer(caller, async (tx) => {
       const at = this.clock.now();
-      if (stands) await askForEnd(tx, eventId, reason, caller);
+      if (stands) await askForEnd(tx, [eventId], reason, caller);
       else {
         await this.profiles.change(tx, [country], { cause: 'event', by: caller }, async () => {
           if (!(await endFlag(tx, eventId, reason, caller.userId, at))) throw alreadyEnded();

@@ -17,6 +17,8 @@ export interface EarlierReport {
   readonly country: string;
   readonly key: string;
   readonly value: Tri;
+  readonly from: string;
+  /** Neither ended nor asked to be: what is reported again gets an entry of its own, which that request cannot end. */
   readonly isOpen: boolean;
 }
 export interface EventDifference {
@@ -29,11 +31,18 @@ export interface EventDifference {
   readonly to: Tri | null;
   /** First day of the entry that is made of it, also of one that is over already; null: none is made. */
   readonly since: string | null;
-  /** Entry that ends with it. */
+  /** Entry that ends with it: at once if `to` is yes, else when a second analyst ends it too. */
   readonly ends: string | null;
 }
 
 const keyOf = ({ flag, country, key }: { flag: string; country: string; key: string }): string => [flag, country, key].join('\n');
+
+/** No file dates a running event back: assessments and notes from before it would count as made after it. */
+function firstDay({ value, from }: ReportedEvent, last: EarlierReport | undefined): string | null {
+  if (last === undefined || from === null) return from;
+  if (value === null) return last.value === 'yes' ? null : from;
+  return from < last.from ? last.from : from;
+}
 
 /** The reports of one file. `isOvertaken`: a newer file of its source was applied. */
 export interface Reports {
@@ -49,10 +58,10 @@ export interface Reports {
 export function diffEvents(earlier: readonly EarlierReport[], reported: readonly ReportedEvent[], isOvertaken = false): EventDifference[] {
   const known = new Map(earlier.map((entry) => [keyOf(entry), entry]));
   return reported.flatMap((event): EventDifference[] => {
-    const { country, flag, key, text, value, from } = event;
+    const { country, flag, key, text, value } = event;
     const last = known.get(keyOf(event));
     const open = last?.isOpen === true ? last : undefined;
-    const since = value === null && last?.value === 'yes' ? null : from;
+    const since = firstDay(event, last);
     const changes = open === undefined ? since !== null : open.value !== value && (!isOvertaken || value === 'yes');
     return changes ? [{ country, flag, key, text, from: open?.value ?? null, to: value, since, ends: open?.eventId ?? null }] : [];
   });

@@ -1,6 +1,8 @@
 import { Injectable } from '@nestjs/common';
-import type { AccessContext, Tx } from '@safeguard/persistence';
+import type { Signer } from '@safeguard/messaging';
+import type { Tx } from '@safeguard/persistence';
 import { Clock, newId } from '@safeguard/platform';
+import { askForEnd } from './country-event.queries.js';
 import { diffEvents } from './diff-events.js';
 import type { EventDifference, Reports } from './diff-events.js';
 import { EventAlerts } from './event-alerts.service.js';
@@ -20,15 +22,18 @@ export class ReportedEventService {
   }
 
   /**
-   * Enters what is new or said otherwise, and ends what the publisher says has ended; whoever must know is told (AL-08). Run it as the
-   * write of a profile change, so that new profile versions come of it in the same commit.
+   * Enters what is new or said otherwise; whoever must know is told (AL-08). Anybody can write a file: where it ends or softens an event,
+   * whoever applies it only asks for that end. Run it as the write of a profile change, so that new versions come of it in the same commit.
    */
-  async report(tx: Tx, reports: Reports, publisher: string, by: AccessContext): Promise<void> {
+  async report(tx: Tx, reports: Reports, publisher: string, by: Signer): Promise<void> {
     const changes = await this.differences(tx, reports);
     if (changes.length === 0) return;
     const at = this.clock.now();
-    const ended = changes.flatMap(({ ends }) => ends ?? []);
-    await endReports(tx, ended, `${publisher} reports otherwise`, by.userId, at);
+    const reason = `${publisher} reports otherwise`;
+    const raised = changes.filter(({ to }) => to === 'yes').flatMap(({ ends }) => ends ?? []);
+    const eased = changes.filter(({ to }) => to !== 'yes').flatMap(({ ends }) => ends ?? []);
+    await endReports(tx, raised, reason, by.userId, at);
+    await askForEnd(tx, eased, reason, by);
     const entered = changes.flatMap(({ to, since, country, flag, key, text }) =>
       since === null
         ? []

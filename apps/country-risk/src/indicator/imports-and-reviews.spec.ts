@@ -106,4 +106,49 @@ describe('imports and the returns they touch', () => {
       { to: 'yes' },
     ]);
   });
+
+  const crisisOf = async (country: string): Promise<unknown> =>
+    (await service.asMonitor('get', `/api/countries/${country}`)).body.flagValues.crisisEvent;
+  const eventsOf = async (country: string) =>
+    (await service.asMonitor('get', `/api/country-events?country=${country}`)).body.items as { eventId: string; value: string }[];
+  // Newer than every feed above, or it would ease nothing anyway.
+  const newest = (xml: string): string => xml.replace('<title>', '<pubDate>Fri, 20 Nov 2026 08:00:00 GMT</pubDate><title>');
+  const reason = 'So says the publisher’s site.';
+
+  test.each([
+    ['Red to Green', 'ML', feed('Mali', 'Red'), feed('Mali', 'Green'), []],
+    ['Red to Orange', 'NE', feed('Niger', 'Red'), feed('Niger', 'Orange'), ['unknown']],
+    ['Red to over', 'GH', feed('Ghana', 'Red'), over('Ghana', 'Red'), []],
+    ['Orange to Green', 'GA', feed('Gabon', 'Orange'), feed('Gabon', 'Green'), []],
+    ['Orange to a Red that is over', 'CU', feed('Cuba', 'Orange'), over('Cuba', 'Red'), []],
+  ])('a feed that goes from %s eases nothing before a second analyst ends the event', async (_, country, first, eased, left) => {
+    await imported('first', newest(first));
+    const { eventId, value } = (await eventsOf(country))[0]!;
+    await imported('eased', newest(eased));
+    expect(await imported('again', newest(eased))).toEqual([]);
+    expect(await eventsOf(country)).toContainEqual(expect.objectContaining({ eventId }));
+    expect(await crisisOf(country)).toBe(value);
+    expect((await service.enter(`/api/country-events/${eventId}/end`, { reason })).body.type).toBe('/problems/second-analyst');
+    await service.endEvent(eventId, reason, ['anton.analyst']);
+    expect((await eventsOf(country)).map((event) => event.value)).toEqual(left);
+  });
+
+  test('a crisis that is reported again outlives the end that was asked before, and the database lets no feed end it', async () => {
+    await imported('first', newest(feed('Nepal', 'Red')));
+    const { eventId } = (await eventsOf('NP'))[0]!;
+    await imported('eased', newest(feed('Nepal', 'Green')));
+    await imported('again', newest(feed('Nepal', 'Red')));
+    await service.endEvent(eventId, reason, ['anton.analyst']);
+    expect(await crisisOf('NP')).toBe('yes');
+    await expect(
+      service.rows(`UPDATE flag_entry SET ended_at = recorded_at + '1 day', ended_by = 'one', end_reason = 'Green', end_reported = true
+        WHERE country = 'NP' AND ended_at IS NULL`),
+    ).rejects.toMatchObject({ constraint: 'flag_entry_outlasts_its_feed' });
+  });
+
+  test('a Red takes the place of an Orange at once, and cannot date it back to before an assessment', async () => {
+    await imported('first', newest(feed('Haiti', 'Orange')));
+    await imported('raised', newest(feed('Haiti', 'Red').replace('Thu, 19 Nov', 'Thu, 01 Jan')));
+    expect(await eventsOf('HT')).toMatchObject([{ value: 'yes', from: '2026-11-19' }]);
+  });
 });

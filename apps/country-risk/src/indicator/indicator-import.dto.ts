@@ -60,7 +60,12 @@ class EventDifferenceView implements EventDifference {
   @ApiProperty({ enum: ['yes', 'no', 'unknown'], nullable: true, description: 'null: not on record, or ended' }) from!: Tri | null;
   @ApiProperty({ enum: ['yes', 'no', 'unknown'], nullable: true, description: 'null: it has ended' }) to!: Tri | null;
   @ApiProperty({ type: String, format: 'date', nullable: true }) since!: string | null;
-  @ApiProperty({ type: String, nullable: true, description: 'Entry that ends with it' }) ends!: string | null;
+  @ApiProperty({
+    type: String,
+    nullable: true,
+    description: 'Entry that ends with it: unless `to` is yes, only when a second analyst ends it too',
+  })
+  ends!: string | null;
 }
 class LoweredLevelView implements LoweredLevel {
   @ApiProperty() country!: string;

@@ -1,4 +1,5 @@
 import { Injectable } from '@nestjs/common';
+import type { Signer } from '@safeguard/messaging';
 import { recordAudit, SYSTEM, Transactions } from '@safeguard/persistence';
 import type { AccessContext, Tx } from '@safeguard/persistence';
 import { Clock, dayOf, newId, Problem } from '@safeguard/platform';
@@ -86,7 +87,7 @@ export class IndicatorImportService {
   }
 
   /** Applies a previewed import: values, events, new profile versions and the messages about them in one commit. */
-  async apply(caller: AccessContext, importId: string): Promise<{ importId: string; changedCountries: string[] }> {
+  async apply(caller: AccessContext & Signer, importId: string): Promise<{ importId: string; changedCountries: string[] }> {
     return this.transactions.answer(caller, (tx) => this.applyIn(tx, caller, importId));
   }
 
@@ -105,7 +106,11 @@ export class IndicatorImportService {
     return storePreview(tx, { importId: newId(), source, checksum, parsedDigest, parsed }, by, this.clock.now());
   }
 
-  private async applyIn(tx: Tx, caller: AccessContext, importId: string): Promise<{ importId: string; changedCountries: string[] }> {
+  private async applyIn(
+    tx: Tx,
+    caller: AccessContext & Signer,
+    importId: string,
+  ): Promise<{ importId: string; changedCountries: string[] }> {
     const stored = await lockImport(tx, importId);
     if (stored === undefined) throw new Problem('not-found', 404, 'There is no such import.');
     if (stored.status === 'applied') throw new Problem('already-applied', 409, 'This import was applied already.');

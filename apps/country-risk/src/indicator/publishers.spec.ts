@@ -60,8 +60,10 @@ describe('imports of publishers', () => {
     request(app.getHttpServer())
       .post(`/api/indicator-imports/${importId}/application`)
       .set({ ...(await analyst()), 'idempotency-key': randomUUID() });
-  const crisisOf = async (country: string, query = ''): Promise<string> =>
-    (await get(`/api/countries/${country}${query}`)).body.flagValues.crisisEvent as string;
+  const crisisOf = async (country: string): Promise<string> =>
+    (await get(`/api/countries/${country}`)).body.flagValues.crisisEvent as string;
+  const isEndAsked = async (country: string): Promise<boolean> =>
+    (await db.query('SELECT FROM flag_entry WHERE country = $1 AND end_asked_by IS NOT NULL', [country])).rows.length > 0;
   const state = async (): Promise<Record<string, string>> => {
     const { rows } = await db.query<Record<string, string>>(
       `SELECT (SELECT count(*) FROM indicator_value) AS "values", (SELECT count(*) FROM flag_entry) AS flags, (SELECT count(*) FROM indicator_import) AS imports,
@@ -113,7 +115,7 @@ describe('imports of publishers', () => {
     expect(read.ageDays).toBe(398 - 1);
   });
 
-  test('an event begins, softens and ends with the feeds that say so; silence ends nothing; each feed applies as a whole', async () => {
+  test('an event begins with a feed, and a later one asks for its end; silence ends nothing; each feed applies as a whole', async () => {
     const asXml = async (xml: string) => send('source=gdacs&edition=feed&asOf=2026-02-01', xml, 'application/rss+xml');
     const first = await asXml(feed(item(1, 'Albania, Andorra', 'Red'), item(2, 'Chad', 'Orange')));
     expect(first.body).toMatchObject({ events: 3, values: 0 });
@@ -130,10 +132,9 @@ describe('imports of publishers', () => {
       { country: 'TD', from: 'unknown', to: null },
     ]);
     expect((await apply(second.body.importId)).status).toBe(200);
-    expect([await crisisOf('AL'), await crisisOf('AD')]).toEqual(['unknown', 'yes']);
-    expect(await crisisOf('TD')).not.toBe('yes');
+    expect([await isEndAsked('AL'), await isEndAsked('AD'), await isEndAsked('TD')]).toEqual([true, false, true]);
     // As it was: the profile of an earlier day is what stood then.
-    expect(await crisisOf('AL', '?asOf=2026-02-01')).toBe('yes');
+    expect((await get('/api/countries/AL?asOf=2026-02-01')).body.flagEntries).toMatchObject([{ value: 'yes' }]);
     expect((await asXml(feed(item(1, 'Albania', 'Orange')))).body.eventDifferences).toEqual([]);
     clock.set('2026-02-01T00:00:00Z');
   });
@@ -146,19 +147,19 @@ describe('imports of publishers', () => {
       (await send(`source=gdacs&edition=feed&asOf=${on}`, feed(item(event, name, level)), 'application/rss+xml')).body.importId as string;
     const [older, newer] = [await fetched(day, 'Green'), await fetched('2026-02-01', 'Red')];
     expect([(await apply(newer)).status, (await apply(older)).status]).toEqual([200, 200]);
-    expect(await crisisOf(country)).toBe('yes');
+    expect([await crisisOf(country), await isEndAsked(country)]).toEqual(['yes', false]);
   });
 
-  test('an old copy of a feed that is said to be of today ends no crisis; the next feed does', async () => {
-    const crisisAfter = async (level: string, published: string): Promise<string> => {
+  test('an old copy of a feed that is said to be of today asks for no end; the next feed does', async () => {
+    const asksForEnd = async (level: string, published: string): Promise<boolean> => {
       const xml = feed(item(13, 'Ghana', level).replace('<title>', `<pubDate>${published} GMT</pubDate><title>`));
       await apply((await send('source=gdacs&edition=feed&asOf=2026-02-01', xml, 'application/rss+xml')).body.importId);
-      return crisisOf('GH');
+      return isEndAsked('GH');
     };
-    expect(await crisisAfter('Red', 'Sat, 31 Jan 2026 15:00:00')).toBe('yes');
-    expect(await crisisAfter('Green', 'Mon, 26 Jan 2026 18:00:00')).toBe('yes');
-    expect(await crisisAfter('Orange', 'Sat, 31 Jan 2026 09:00:00')).toBe('yes');
-    expect(await crisisAfter('Green', 'Sat, 31 Jan 2026 16:00:00')).not.toBe('yes');
+    expect(await asksForEnd('Red', 'Sat, 31 Jan 2026 15:00:00')).toBe(false);
+    expect(await asksForEnd('Green', 'Mon, 26 Jan 2026 18:00:00')).toBe(false);
+    expect(await asksForEnd('Orange', 'Sat, 31 Jan 2026 09:00:00')).toBe(false);
+    expect(await asksForEnd('Green', 'Sat, 31 Jan 2026 16:00:00')).toBe(true);
   });
 
   test('a feed is a look at every country only if it is said to be of the whole world, names enough of it, and is no old copy', async () => {

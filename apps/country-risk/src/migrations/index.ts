@@ -21,6 +21,7 @@ import { NewestFeed1770000000100 } from './1770000000100-newest-feed.js';
 import { NotesTakenBack1770300000100 } from './1770300000100-notes-taken-back.js';
 import { EventsUntilTwoAgree1778100000100 } from './1778100000100-events-until-two-agree.js';
 import { SparedOnceTwoAgree1779100000100 } from './1779100000100-spared-once-two-agree.js';
+import { EventsOutlastFeeds1779200000100 } from './1779200000100-events-outlast-feeds.js';
 
 export const MIGRATIONS: MigrationClass[] = [
   CountryRisk1764000000001,
@@ -49,4 +50,5 @@ export const MIGRATIONS: MigrationClass[] = [
   NotesTakenBack1770300000100,
   EventsUntilTwoAgree1778100000100,
   SparedOnceTwoAgree1779100000100,
+  EventsOutlastFeeds1779200000100,
 ];
