@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=source.schema.json
-# Alert and ongoing are a crisis; past and alert-archive end what was said of the same disaster; external is reported by others: maybe.
+# Alert and ongoing are a crisis; past and alert-archive were one; external is reported by others: maybe.
 source: reliefweb
 title: ReliefWeb disasters
 publisher: UN OCHA ReliefWeb
@@ -42,7 +42,7 @@ flags:
   - flag: crisisEvent
     values:
       - column: status
-        classes: { alert: 'yes', ongoing: 'yes', external: unknown, past: ended, alert-archive: ended }
+        classes: { alert: 'yes', ongoing: 'yes', external: unknown, past: over, alert-archive: over }
     key: [id]
     text: [name]
     # Of a drought of several years the day it was looked up: an assessment made before it does not count.

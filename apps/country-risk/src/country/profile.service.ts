@@ -3,13 +3,11 @@ import type { Tx } from '@safeguard/persistence';
 import { dayOf } from '@safeguard/platform';
 import { LRUCache } from 'lru-cache';
 import type { Rulebook } from '../rulebook/compile-rulebook.js';
-import { readProfile, UNKNOWN_DESTINATION } from './profile.js';
+import { KEPT_DAYS, readProfile, UNKNOWN_DESTINATION } from './profile.js';
 import type { DestinationReading, ProfileSnapshot } from './profile.js';
 import { standingOverrides } from './region-override.queries.js';
 import { flagEntries, newestIndicators, profileVersions, regionNotes, snapshotsOf, versionAt } from './profile.queries.js';
 
-/** Notes, and crises that were over, before so many days are in no snapshot: neither EV-06 nor EV-01 holds that long. */
-const NOTES_KEPT_DAYS = 200;
 const DAY_MS = 86_400_000;
 const MOST_READINGS = 200;
 
@@ -54,7 +52,7 @@ export class ProfileService {
 
   /** What the profiles would be made of now, whatever version is stored. */
   async compose(tx: Tx, countries: readonly string[], at: Date): Promise<ProfileSnapshot[]> {
-    const since = dayOf(new Date(at.getTime() - NOTES_KEPT_DAYS * DAY_MS));
+    const since = dayOf(new Date(at.getTime() - KEPT_DAYS * DAY_MS));
     const indicators = await newestIndicators(tx, countries);
     const flags = await flagEntries(tx, countries, since);
     const notes = await regionNotes(tx, countries, since);

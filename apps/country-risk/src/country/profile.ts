@@ -9,6 +9,9 @@ import { readRegion } from './region-override.js';
 import type { RegionOverride } from './region-override.js';
 import { staleOn } from './staleness.js';
 
+/** Longer than a note or an assessment can be valid: older notes and past crises bear on no review. */
+export const KEPT_DAYS = 200;
+
 /** A flag as it was entered: dated, sourced, ended by an act or on its last day. */
 export interface FlagEntry {
   readonly flag: string;

@@ -151,4 +151,23 @@ describe('imports and the returns they touch', () => {
     await imported('raised', newest(feed('Haiti', 'Red').replace('Thu, 19 Nov', 'Thu, 01 Jan')));
     expect(await eventsOf('HT')).toMatchObject([{ value: 'yes', from: '2026-11-19' }]);
   });
+
+  test('a disaster that ReliefWeb first reports as past makes earlier assessments fall, but not its archive of years', async () => {
+    const evidence = onRecord().evidence.map((record) => (record.kind === 'EV-01' ? { ...record, validFrom: '2026-11-10' } : record));
+    const [first] = await service.submit([onRecord({ evidence })]);
+    const list = `id,name,status,glide,country-iso3,date-event
+1,Floods - Nov 2026,past,,geo,2026-11-12
+2,Storm - Oct 2026,alert-archive,,lao,
+3,Floods - Aug 2015,past,,geo,2015-08-01
+4,Drought 2015-2017,past,,geo,
+`;
+    const { body } = await service.sendFile('source=reliefweb&edition=x&asOf=2026-11-20', list, 'text/csv');
+    expect(body.eventDifferences).toMatchObject([
+      { key: '1', to: null, since: '2026-11-12' },
+      { key: '2', to: null, since: '2026-10-31' },
+    ]);
+    await apply(String(body.importId));
+    const reviews = [first!, await service.reviewOf(first!.caseRef, ({ version }) => version > 1)];
+    expect(reviews.map(({ safeguards }) => safeguards.find(({ code }) => code === 'SG-01')?.status)).toEqual(['satisfied', 'open']);
+  });
 });

@@ -1,3 +1,5 @@
+import { daysAfter } from '@safeguard/rules';
+import { KEPT_DAYS } from '../../country/profile.js';
 import type { ImportProblem, ParsedFlag } from '../import-format.js';
 import { beginning, HOLDS_NUL } from '../storable-text.js';
 import { dayFrom, shown } from './cell.js';
@@ -64,9 +66,11 @@ export function readFlag(
   // Copied: a slice keeps the whole of its text in memory.
   const text = structuredClone(beginning(whole, 200));
   if (outcome === 'ended') return { flag: rule.flag, country, key, value: null, text, from: null };
-  const from = dayOfFlag(rule, row, today, asOf);
+  // The archive of a list is not entered, nor what is past and tells no day: it did not begin when the file was fetched.
+  const longAgo = daysAfter(today, -KEPT_DAYS);
+  const from = dayOfFlag(rule, row, today, outcome === 'over' ? longAgo : asOf);
   if (typeof from !== 'string') return from;
   if (outcome !== 'over') return { flag: rule.flag, country, key, value: outcome, text, from };
   // What is ended on its first day is taken for a mistake: it runs until a file of a later day says that it is over.
-  return { flag: rule.flag, country, key, value: from < today ? null : 'yes', text, from };
+  return { flag: rule.flag, country, key, value: from < today ? null : 'yes', text, from: from > longAgo ? from : null };
 }
