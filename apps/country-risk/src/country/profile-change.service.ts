@@ -8,7 +8,7 @@ import { canonicalJson } from '../rulebook/canonical.js';
 import { RulebookService } from '../rulebook/rulebook.service.js';
 import { readProfile, UNKNOWN_DESTINATION } from './profile.js';
 import type { ProfileSnapshot } from './profile.js';
-import { countriesAwaitingSecond, insertIndicatorValues, lockProfiles, storeVersions } from './profile.queries.js';
+import { insertIndicatorValues, lockProfiles, markedUnconfirmed, storeVersions, unmarkUnconfirmed } from './profile.queries.js';
 import type { NewIndicatorValue } from './profile.queries.js';
 import { ProfileService } from './profile.service.js';
 import { withWorsenings } from './worsening.js';
@@ -82,10 +82,11 @@ export class ProfileChangeService {
     return versions.map(({ country }) => country);
   }
 
-  /** At the start: a version made while one analyst was enough still holds that word, and would until the next change. */
+  /** Once after the upgrade: a version made while one analyst was enough still holds that word, and would until the next change. */
   async dropUnconfirmed(): Promise<void> {
     await this.transactions.run(SYSTEM, async (tx) => {
-      await this.change(tx, await countriesAwaitingSecond(tx), { cause: 'unconfirmed', by: SYSTEM }, () => Promise.resolve());
+      const marked = await markedUnconfirmed(tx);
+      if (marked.length > 0) await this.change(tx, marked, { cause: 'unconfirmed', by: SYSTEM }, () => unmarkUnconfirmed(tx, marked));
     });
   }
 

@@ -115,12 +115,14 @@ export async function regionNotes(tx: Tx, countries: readonly string[], since: s
   }));
 }
 
-/** Countries of which one analyst has said something that counts only with a second. */
-export async function countriesAwaitingSecond(tx: Tx): Promise<string[]> {
-  const rows = await tx.query<{ country: string }[]>(
-    'SELECT country FROM flag_entry WHERE waits UNION SELECT country FROM region_note WHERE waits',
-  );
+/** Countries whose profile an upgrade has marked: it may hold what counts only with a second analyst. */
+export async function markedUnconfirmed(tx: Tx): Promise<string[]> {
+  const rows = await tx.query<{ country: string }[]>('SELECT country FROM country_profile WHERE may_hold_unconfirmed');
   return rows.map(({ country }) => country);
+}
+
+export async function unmarkUnconfirmed(tx: Tx, countries: readonly string[]): Promise<void> {
+  await tx.query('UPDATE country_profile SET may_hold_unconfirmed = false WHERE country = ANY($1)', [countries]);
 }
 
 export interface NewVersion {

@@ -22,6 +22,7 @@ import { NotesTakenBack1770300000100 } from './1770300000100-notes-taken-back.js
 import { EventsUntilTwoAgree1778100000100 } from './1778100000100-events-until-two-agree.js';
 import { SparedOnceTwoAgree1779100000100 } from './1779100000100-spared-once-two-agree.js';
 import { EventsOutlastFeeds1779200000100 } from './1779200000100-events-outlast-feeds.js';
+import { UnconfirmedOnce1779200000200 } from './1779200000200-unconfirmed-once.js';
 
 export const MIGRATIONS: MigrationClass[] = [
   CountryRisk1764000000001,
@@ -51,4 +52,5 @@ export const MIGRATIONS: MigrationClass[] = [
   EventsUntilTwoAgree1778100000100,
   SparedOnceTwoAgree1779100000100,
   EventsOutlastFeeds1779200000100,
+  UnconfirmedOnce1779200000200,
 ];

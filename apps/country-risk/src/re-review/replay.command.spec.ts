@@ -6,6 +6,7 @@ import type { QueryRunner } from 'typeorm';
 import { onRecord, RunningService, TODAY } from '../../test/running-service.js';
 import { ProfileChangeService } from '../country/profile-change.service.js';
 import { SparedOnceTwoAgree1779100000100 } from '../migrations/1779100000100-spared-once-two-agree.js';
+import { UnconfirmedOnce1779200000200 } from '../migrations/1779200000200-unconfirmed-once.js';
 
 const REPOSITORY = fileURLToPath(new URL('../../../../', import.meta.url));
 const run = promisify(execFile);
@@ -48,12 +49,17 @@ test('with the upgrade to two analysts, a return that one had freed is held agai
   const [freed] = await service.submit([onRecord({ destinationCountry: 'AM', destinationRegion: 'AM-ER' })]);
   expect(freed!.safeguards.find(({ code }) => code === 'SG-11')?.status).toBe('satisfied');
   await service.app.close();
-  const [migration, db] = [new SparedOnceTwoAgree1779100000100(), { query: (sql: string) => service.rows(sql) } as QueryRunner];
-  await migration.down(db);
-  await migration.up(db);
+  const migrations = [new SparedOnceTwoAgree1779100000100(), new UnconfirmedOnce1779200000200()];
+  const db = { query: (sql: string) => service.rows(sql) } as QueryRunner;
+  for (const migration of migrations.toReversed()) await migration.down(db);
+  for (const migration of migrations) await migration.up(db);
   await service.run();
   const held = await service.reviewOf(freed!.caseRef, ({ version }) => version > 1);
   expect(held.safeguards.find(({ code }) => code === 'SG-11')?.status).toBe('open');
+  // Once: a later start that made the profile anew would find this.
+  await service.rows(`UPDATE flag_entry SET source = 'another' WHERE country = 'AM'`);
+  await service.app.get(ProfileChangeService).dropUnconfirmed();
+  expect(await service.rows(`SELECT country FROM profile_version WHERE cause = 'unconfirmed'`)).toEqual([{ country: 'AM' }]);
 });
 
 test('every stored review replays to the same bytes from another process, in other time zones and other locales', async () => {
