@@ -354,11 +354,19 @@ describe('country-risk', () => {
     // Neither counts before a second analyst agrees.
     expect(await ask(caseRef, 1, again.reviewId)).toEqual({ stands: true, reasons: [] });
     expect([spared.body.stands, noted.body.stands]).toEqual([false, false]);
+    const awaiting = async () =>
+      (
+        await http()
+          .get('/api/country-events?country=AM')
+          .set(await as('anton.analyst'))
+      ).body.awaitingSecond;
     for (const path of [`/api/country-events/${spared.body.eventId}`, `/api/countries/AM/region-notes/${noted.body.noteId}`]) {
+      expect(await awaiting()).toEqual(['AM']);
       expect(await confirm(path, 'ana.analyst')).toMatchObject({ type: '/problems/second-analyst' });
       expect(await confirm(path)).toMatchObject({ stands: true });
       expect(await confirm(path)).toMatchObject({ type: '/problems/override-stands' });
     }
+    expect(await awaiting()).toEqual([]);
     for (const table of ['flag_entry', 'region_note'])
       await expect(db.query(`UPDATE ${table} SET confirmed_by = recorded_by`)).rejects.toThrow(`${table}_second`);
     const later = await reviewOf(

@@ -9,7 +9,7 @@ import { Page } from '../ui/page.js';
 import { useRegionName } from '../ui/region-names.js';
 import { TextForm } from '../ui/text-form.js';
 import { EventForm } from './event-form.js';
-import { SecondAnalyst } from './second-analyst.js';
+import { AwaitingSecond, SecondAnalyst } from './second-analyst.js';
 
 type Event = components['schemas']['CountryEventEntryView'];
 
@@ -84,6 +84,7 @@ export function Screen() {
   return (
     <Page title={t('menu.events')} actions={!isEntering && <Button onClick={() => setEntering(true)}>{t('enter')}</Button>}>
       <Text>{t('events.explained')}</Text>
+      <AwaitingSecond countries={events.data?.awaitingSecond ?? []} />
       {entered !== undefined && (
         <Alert color="green" role="status">
           {entered.stands ? t('entered', { count: format.atMost(entered.affectedReturns) }) : t('override.waits')}

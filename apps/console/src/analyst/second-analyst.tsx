@@ -1,5 +1,7 @@
-import { Button, Stack, Text } from '@mantine/core';
+import { Anchor, Button, Group, Stack, Text } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
+import { Link } from 'wouter';
+import { useFormat } from '../ui/format.js';
 import { ProblemNotice } from '../ui/problem-notice.js';
 
 interface Props {
@@ -20,5 +22,22 @@ export function SecondAnalyst({ name, sent, onAgree }: Props) {
         {t('override.agree')}
       </Button>
     </Stack>
+  );
+}
+
+/** Notes and judgements of regions wait on their country's page, where nobody would look for them. */
+export function AwaitingSecond({ countries }: { readonly countries: readonly string[] }) {
+  const { t } = useTranslation('analyst');
+  const format = useFormat();
+  if (countries.length === 0) return null;
+  return (
+    <Group>
+      <Text fw={600}>{t('events.awaiting')}</Text>
+      {countries.map((country) => (
+        <Anchor key={country} component={Link} href={`/countries/${country}`}>
+          {format.country(country)}
+        </Anchor>
+      ))}
+    </Group>
   );
 }

@@ -14050,8 +14050,10 @@ export interface components {
             endReason: string | null;
         };
         CountryEventListView: {
-            /** @description Newest first, at most 500 */
+            /** @description Those that wait for a second analyst, then the newest; at most 500 */
             items: components["schemas"]["CountryEventEntryView"][];
+            /** @description Countries in which an event, note or region override waits for a second analyst */
+            awaitingSecond: string[];
         };
         CountryEventView: {
             eventId: string;
@@ -14549,7 +14551,7 @@ export interface components {
             to: "yes" | "no" | "unknown" | null;
             /** Format: date */
             since: string | null;
-            /** @description Entry that ends with it */
+            /** @description Entry that ends with it: unless `to` is yes, only when a second analyst ends it too */
             ends: string | null;
         };
         EvidenceBody: {

@@ -12,12 +12,12 @@ import { CountryEventService } from './country-event.service.js';
 export class CountryEventController {
   constructor(private readonly events: CountryEventService) {}
 
-  /** Events and flags, newest first; only those still open unless asked otherwise. */
+  /** Events and flags, first those that wait for a second analyst; only those still open unless asked otherwise. */
   @Get('country-events')
   @Allows('country.read')
   @ApiOkResponse({ type: CountryEventListView })
-  async list(@Query() query: CountryEventQuery): Promise<CountryEventListView> {
-    return { items: await this.events.list(query.country ?? null, query.open !== 'false') };
+  list(@Query() query: CountryEventQuery): Promise<CountryEventListView> {
+    return this.events.list(query.country ?? null, query.open !== 'false');
   }
 
   /** Enters a conflict, disaster, advisory or suspension with its source. Open returns it touches are reviewed again. */

@@ -46,5 +46,8 @@ class CountryEventEntryView {
   @ApiProperty({ type: String, nullable: true }) endReason!: string | null;
 }
 export class CountryEventListView {
-  @ApiProperty({ type: [CountryEventEntryView], description: 'Newest first, at most 500' }) items!: CountryEventEntryView[];
+  @ApiProperty({ type: [CountryEventEntryView], description: 'Those that wait for a second analyst, then the newest; at most 500' })
+  items!: CountryEventEntryView[];
+  @ApiProperty({ type: [String], description: 'Countries in which an event, note or region override waits for a second analyst' })
+  awaitingSecond!: string[];
 }

@@ -1,6 +1,7 @@
 import type { Tri } from '@safeguard/contracts';
 import type { Signer } from '@safeguard/messaging';
 import type { Tx } from '@safeguard/persistence';
+import { NOT_RETRACTED } from './region-note.queries.js';
 
 export interface StoredFlag {
   readonly eventId: string;
@@ -73,10 +74,26 @@ export async function endFlag(tx: Tx, eventId: string, reason: string, by: strin
   return (result as [unknown[], number])[0].length > 0;
 }
 
+const AWAITS_SECOND = 'ended_at IS NULL AND (waits OR end_asked_by IS NOT NULL)';
+
+/** Countries in which an event, a note or a judgement of a region waits for a second analyst, to count or to end. */
+export async function countriesAwaitingSecond(tx: Tx, country: string | null): Promise<string[]> {
+  const rows = await tx.query<{ country: string }[]>(
+    `SELECT country FROM (
+       SELECT country FROM flag_entry WHERE ${AWAITS_SECOND}
+       UNION SELECT country FROM region_note WHERE (waits OR end_asked_by IS NOT NULL) AND ${NOT_RETRACTED}
+       UNION SELECT country FROM region_override
+         WHERE ended_at IS NULL AND (effect = 'lower' AND confirmed_at IS NULL OR end_asked_by IS NOT NULL)) waiting
+     WHERE $1::text IS NULL OR country = $1 ORDER BY country`,
+    [country],
+  );
+  return rows.map((row) => row.country);
+}
+
 export async function flagsOf(tx: Tx, country: string | null, openOnly: boolean): Promise<StoredFlag[]> {
   return tx.query(
     `SELECT ${COLUMNS} FROM flag_entry WHERE ($1::text IS NULL OR country = $1) AND (NOT $2 OR ended_at IS NULL)
-     ORDER BY recorded_at DESC, flag_entry_id LIMIT 500`,
+     ORDER BY (${AWAITS_SECOND}) DESC, recorded_at DESC, flag_entry_id LIMIT 500`,
     [country, openOnly],
   );
 }

@@ -9,9 +9,9 @@ import { aged } from '../country/profile.js';
 import { SecondAnalystService } from '../country/second-analyst.service.js';
 import { ReviewService } from '../review/review.service.js';
 import { RulebookService } from '../rulebook/rulebook.service.js';
-import type { CountryEventDto, CountryEventView } from './country-event.dto.js';
-import { askForEnd, confirmFlag, endFlag, flagById, flagsOf, insertFlag } from './country-event.queries.js';
-import type { SignedFlag, StoredFlag } from './country-event.queries.js';
+import type { CountryEventDto, CountryEventListView, CountryEventView } from './country-event.dto.js';
+import { askForEnd, confirmFlag, countriesAwaitingSecond, endFlag, flagById, flagsOf, insertFlag } from './country-event.queries.js';
+import type { SignedFlag } from './country-event.queries.js';
 import { EventAlerts } from './event-alerts.service.js';
 
 /** What happens between editions: conflict, disaster, advisories, suspensions. */
@@ -28,13 +28,14 @@ export class CountryEventService {
   ) {}
 
   /** Each with the last day on which it counts: that of a no may come before the one that was entered. */
-  async list(country: string | null, openOnly: boolean): Promise<StoredFlag[]> {
+  async list(country: string | null, openOnly: boolean): Promise<CountryEventListView> {
     return this.transactions.run(SYSTEM, async (tx) => {
       const { destination } = (await this.rulebooks.inForce(tx)).content;
-      return (await flagsOf(tx, country, openOnly)).map((entry) => {
+      const items = (await flagsOf(tx, country, openOnly)).map((entry) => {
         const { until } = aged({ ...entry, recordedAt: entry.recordedAt.toISOString() }, destination);
         return { ...entry, until };
       });
+      return { items, awaitingSecond: await countriesAwaitingSecond(tx, country) };
     });
   }
 

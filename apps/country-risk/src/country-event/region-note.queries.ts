@@ -22,7 +22,7 @@ export type SignedNote = StoredNote & { readonly recorder: Signer; readonly endA
 
 const COLUMNS = `region_note_id AS "noteId", country, region, outcome, dated::text AS dated, summary, source, recorded_at AS "recordedAt",
   waits, end_asked_reason AS "endAskedReason"`;
-const NOT_RETRACTED = 'region_note_id NOT IN (SELECT r.region_note_id FROM region_note_retraction r)';
+export const NOT_RETRACTED = 'region_note_id NOT IN (SELECT r.region_note_id FROM region_note_retraction r)';
 
 export async function insertNote(tx: Tx, note: NewNote, by: Signer, at: Date): Promise<void> {
   const { noteId, country, region, outcome, dated, summary, source } = note;
