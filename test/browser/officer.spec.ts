@@ -1159,6 +1159,33 @@ describe('an officer in the console', () => {
     await page.getByText('Safety plan agreed with the person: speaks against it').waitFor();
     await page.getByText(saying('case:safeguard.finding')).waitFor();
   });
+
+  // Last: from here on every paper that names no partner is in doubt.
+  inFullRun('names the partner of a paper; when that is suspended a senior officer is shown which paper is its', async () => {
+    const { mesh } = consoles;
+    const caseRef = await ready(mesh);
+    const sql = `SELECT partner_id AS id, name, version FROM partner WHERE organisation = 'ngo-lighthouse'`;
+    const { id, name, version } = (await mesh.rows<{ id: string; name: string; version: number }>('reintegration-partner', sql))[0]!;
+    const officer = await consoles.at('olga.officer', `/returns/${caseRef}`);
+    await officer.getByLabel('Record a document').selectOption('EV-04');
+    const form = officer.locator('form').filter({ hasText: 'Who issued it?' });
+    await form.getByLabel('What does the document say?').selectOption('favourable');
+    await form.getByLabel('Who issued it?').selectOption('partner');
+    await form.getByLabel('Partner in the directory').selectOption({ label: name });
+    await form.getByLabel('Date on the document').fill(dayFrom(mesh, 0));
+    await form.getByRole('button', { name: 'Save the document' }).click();
+    await form.waitFor({ state: 'detached' });
+    await mesh.send('otto.operator', 'patch', `/api/partners/${id}`, { status: 'suspended' }, version);
+    await until(async () => (await caseOf(mesh, caseRef)).body.halts.includes('papers-in-doubt'));
+
+    const page = await consoles.at('sara.senior', `/returns/${caseRef}`);
+    await page.getByRole('button', { name: 'Show who issued them' }).click();
+    await page
+      .getByRole('listitem')
+      .filter({ hasText: `${name} (suspended` })
+      .waitFor();
+    expect(await barriers(page)).toEqual([]);
+  });
 });
 
 const PDF = Buffer.from(`%PDF-1.4\n1 0 obj<</Type/Catalog>>endobj\ntrailer<</Root 1 0 R>>\n%${'scanned '.repeat(30)}\n%%EOF`);

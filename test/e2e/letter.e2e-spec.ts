@@ -1,5 +1,5 @@
 import { until } from '@safeguard/testing';
-import { baselineCase, changedByTwo, inState, ready, registered, requestFor } from './cases.js';
+import { agreedToHandover, baselineCase, changedByTwo, confirmed, inState, ready, registered, requestFor } from './cases.js';
 import { Mesh } from './mesh.js';
 
 let mesh: Mesh;
@@ -48,6 +48,14 @@ test('a partner says yes from its mailbox and changes its mind: the return is su
   expect(suspended.status).toBe(200);
   await inState(mesh, another, 'suspended');
   await requestFor(mesh, another, 'celia.coordinator');
+
+  // Nor does it have to have promised anything: a paper that names no partner may be its.
+  const later = await registered(mesh, baselineCase(mesh));
+  await agreedToHandover(mesh, later);
+  await confirmed(mesh, later, 'celia.coordinator');
+  await inState(mesh, later, 'ready-for-decision');
+  const refused = await mesh.send('olga.officer', 'post', `/api/returns/${later}/decision`, approve, 1);
+  expect(refused.body.obstacles).toMatchObject([{ code: 'papers-in-doubt' }]);
 
   // The link opens what is there for whoever has it: nobody else keeps it, and nothing that is stored or shown holds it.
   const secret = path!.split('.').at(-1)!;

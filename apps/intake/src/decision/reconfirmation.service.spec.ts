@@ -175,7 +175,7 @@ describe('a partner that is out of the case', () => {
       return Promise.all([...files, ofAnother].map((file) => intake.count('stop', file)));
     };
     expect(await after('GE')).toEqual([0, 1, 0, 0]);
-    expect(await after('AL')).toEqual([1, 1, 0, 0]);
+    expect(await after('NG')).toEqual([1, 1, 0, 0]);
     expect(await intake.stateOf(files[0]!)).toBe('suspended');
   });
 
