@@ -74,7 +74,7 @@ export const CONSTRAINT_PROBLEMS: Readonly<Record<string, ConstraintProblem>> = 
     slug: 'word-of-the-person',
     status: 409,
     detail:
-      'The person said no to this. If they agree after all, a counsellor, lawyer or guardian of theirs records it; where nobody was let into the case for them, a senior officer who did not record the no.',
+      'The person said no to this, on this file or another. If they agree after all, a counsellor, lawyer or guardian of theirs records it; where nobody was let into the case for them, a senior officer who did not record the no.',
   },
   case_access_ended_by_senior: {
     slug: 'senior-required',

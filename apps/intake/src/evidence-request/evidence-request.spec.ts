@@ -39,9 +39,12 @@ interface Registered {
   readonly caseRef: string;
   readonly personRef: string;
 }
-async function registered(): Promise<Registered> {
+let born = 2000;
+/** Who has said no on no other file. */
+const somebodyNew = () => registered(`${String((born += 1))}-02-03`);
+async function registered(birthDate = '2000-02-03'): Promise<Registered> {
   const facts = baselineFacts({ destinationCountry: 'AL', destinationRegion: 'AL-11' });
-  const persons = [{ role: 'principal', identity: { names: [{ given: 'Zoë', family: 'Example' }], birthDate: '2000-02-03' } }];
+  const persons = [{ role: 'principal', identity: { names: [{ given: 'Zoë', family: 'Example' }], birthDate } }];
   const evidence = baselineEvidence(today()).filter(({ kind }) => kind !== 'EV-17');
   const { body } = await intake.post('olga.officer', '/api/returns', { facts, persons, evidence, travelWindow: baselineWindow(today()) });
   return { caseRef: body.caseRef, personRef: body.persons[0].personRef };
@@ -100,7 +103,7 @@ test.each([
   ['partner', 'CN-02', 'shareWithPartner'],
   ['child-protection-authority', 'CN-03', 'shareWithOriginAuthorities'],
 ] as const)('a %s in the country of origin is asked about somebody only while %s stands', async (issuerRole, code, fact) => {
-  const of = await registered();
+  const of = await somebodyNew();
   const asked = { kinds: ['EV-04'], issuerRole };
   const says = (given: boolean) =>
     intake.post('olga.officer', `/api/returns/${of.caseRef}/consents`, { personRef: of.personRef, code, given, ...SIGNED });
@@ -125,7 +128,7 @@ test.each([
 });
 
 test('no authority in the country of origin is asked while SG-20 stands, whatever the person has agreed to', async () => {
-  const of = await registered();
+  const of = await somebodyNew();
   const path = `/api/returns/${of.caseRef}`;
   const asked = { kinds: ['EV-20'], issuerRole: 'child-protection-authority' };
   for (const code of ['CN-02', 'CN-03'])

@@ -153,6 +153,13 @@ describe('a no on another file of hers', () => {
     expect((await say(...word)).status).toBe(201);
   };
 
+  const yesBy = async (user: Parameters<typeof read>[0], file: Pick<Registered, 'caseRef' | 'principal'>, code = 'CN-02') => {
+    const yes = { personRef: file.principal, code, given: true, ...SIGNED };
+    const { status, body } = await intake.post(user, `/api/returns/${file.caseRef}/consents`, yes);
+    return (body.type as string | undefined) ?? status;
+  };
+  const HER_WORD = '/problems/word-of-the-person';
+
   test('closes history, name and contact here too, also in an emergency, until she says yes again', async () => {
     const file = await travelling();
     await says(file, 'CN-04', true);
@@ -162,7 +169,7 @@ describe('a no on another file of hers', () => {
     await says(other, 'CN-02', false);
     expect((await read('carla.coordinator', file)).body).toMatchObject({ type: '/problems/handover-closed', reasons: ['CN-02'] });
     expect((await intake.outside.query('SELECT partner_may_know($1, NULL) AS may', [file.returnId])).rows).toEqual([{ may: false }]);
-    await says(file, 'CN-02', true);
+    expect([await yesBy('omar.officer', file), await yesBy('sara.senior', file)]).toEqual([HER_WORD, 201]);
     expect((await read('carla.coordinator', file)).status).toBe(200);
   });
 
@@ -170,10 +177,10 @@ describe('a no on another file of hers', () => {
     const file = await travelling();
     const other = await otherFileOf(file.principal);
     await says(other, 'CN-02', false); // nobody has read anything yet
-    await says(file, 'CN-02', true);
+    await yesBy('sara.senior', file);
     expect((await read('carla.coordinator', file)).status).toBe(200);
     for (const code of ['CN-04', 'CN-02']) await says(other, code, false);
-    await says(file, 'CN-04', true);
+    await yesBy('sara.senior', file, 'CN-04');
     await says(other, 'CN-04', false);
     await until(() => toldToDelete(file).length > 1);
     expect(toldToDelete(file)).toMatchObject(['CN-02', 'CN-04'].map((code) => ({ ...TO_DELETE, reasons: [code] })));
@@ -181,6 +188,42 @@ describe('a no on another file of hers', () => {
   });
 
   const herAgain = () => [{ role: 'principal', identity: { ...IDENTITY, birthDate: `${String(born)}-02-03` } }];
+
+  async function inTheSouth(given: object): Promise<Pick<Registered, 'caseRef' | 'principal'>> {
+    const { caseRef, persons } = (await intake.post('oskar.officer', '/api/returns', given)).body;
+    return { caseRef, principal: persons[0].personRef };
+  }
+  const UNDATED = { persons: [{ role: 'principal', identity: IDENTITY }] };
+  async function identify({ caseRef }: { readonly caseRef: string }, persons: object[] = herAgain()): Promise<void> {
+    const { revision } = (await intake.get('oskar.officer', `/api/returns/${caseRef}`)).body;
+    expect((await intake.send('patch', 'oskar.officer', `/api/returns/${caseRef}`, { persons }, { revision })).status).toBe(200);
+  }
+
+  test('is not ended by who recorded it, nor past her counsellor there, of whom another authority learns nothing', async () => {
+    const file = await registered();
+    const other = await otherFileOf(file.principal);
+    await intake.post('sara.senior', `/api/returns/${other.caseRef}/consents`, { personRef: other.principal, code: 'CN-04', given: false });
+    expect(await yesBy('sara.senior', file, 'CN-04')).toBe(HER_WORD);
+    const counsellor = { userId: `${intake.issuer.issuers[0]?.issuer ?? ''}|konrad.counsellor`, role: 'counsellor' };
+    await intake.act('olga.officer', other, 'access', counsellor, {});
+    await says(other, 'CN-02', false);
+    expect(await yesBy('sara.senior', file)).toBe(HER_WORD);
+    expect(await yesBy('salma.senior', await inTheSouth({ persons: herAgain() }))).toBe(201);
+    await intake.act('olga.officer', file, 'access', counsellor, {});
+    expect(await yesBy('konrad.counsellor', file)).toBe(201);
+    expect((await intake.outside.query('SELECT partner_may_know($1, NULL) AS may', [file.returnId])).rows).toEqual([{ may: true }]);
+  });
+
+  test('is not ended by a yes that the authority records before it says who she is', async () => {
+    await says(await registered(), 'CN-02', false);
+    const later = await inTheSouth(UNDATED);
+    const mayKnow = 'SELECT FROM planned_return WHERE case_ref = $1 AND partner_may_know(return_id, NULL)';
+    const isOpen = async () => (await intake.outside.query(mayKnow, [later.caseRef])).rowCount === 1;
+    expect([await yesBy('oskar.officer', later), await isOpen()]).toEqual([201, true]);
+    await identify(later);
+    expect(await isOpen()).toBe(false);
+    expect([await yesBy('salma.senior', later), await isOpen()]).toEqual([201, true]);
+  });
 
   test('that is older than her yes closes nothing, however late it is entered', async () => {
     const file = await travelling();
@@ -221,7 +264,7 @@ describe('a no on another file of hers', () => {
     };
     expect(await readAfter(1, { shareWithPartner: 'no' })).toBe(409);
     expect(await intake.alert('AL-15', file)).toMatchObject({ ...TO_DELETE, reasons: ['CN-02'] });
-    await says(file, 'CN-02', true);
+    expect([await yesBy('olga.officer', file), await yesBy('sara.senior', file)]).toEqual([HER_WORD, 201]);
     expect(await readAfter(2, { yearsAway: 3 })).toBe(200);
     expect(await intake.alert('AL-35', file)).toMatchObject({ reasons: ['CN-02'] });
   });

@@ -211,6 +211,7 @@ import { EveryPaperInDoubt1779000000200 } from './1779000000200-every-paper-in-d
 import { ToldOfANoElsewhere1779000000300 } from './1779000000300-told-of-a-no-elsewhere.js';
 import { KnowARestore1779000000400 } from './1779000000400-know-a-restore.js';
 import { PaperNamesItsPartner1779200000000 } from './1779200000000-paper-names-its-partner.js';
+import { HerWordOnEveryFile1779300000000 } from './1779300000000-her-word-on-every-file.js';
 
 /** Intake's schema, oldest first. */
 
@@ -425,6 +426,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   ToldOfANoElsewhere1779000000300,
   KnowARestore1779000000400,
   PaperNamesItsPartner1779200000000,
+  HerWordOnEveryFile1779300000000,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),
