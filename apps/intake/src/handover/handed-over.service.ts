@@ -2,7 +2,8 @@ import type { Tx } from '@safeguard/persistence';
 import type { ConsentCode } from '../person/consent-facts.js';
 import { deletionAlert } from '../person/withdrawal-alerts.js';
 import type { CaseStanding } from '../planned-return/case-standing.js';
-import { handedAbroad, handedElsewhere, handedTo } from './handover.queries.js';
+import { handedAbroad, handedTo, refusedCopies } from './handover.queries.js';
+import type { RefusedCopy } from './handover.queries.js';
 
 /** Tells whoever has read the handover to delete it; with `persons`, what it said of these. */
 export async function handoverOver(
@@ -24,9 +25,31 @@ export async function retentionOver(tx: Tx, of: Pick<CaseStanding, 'returnId' | 
 /** Once her no is on record: whoever read name or history on another file of hers is told under that file, and learns nothing of this one. */
 export async function refusedElsewhere(
   tx: Tx,
-  { returnId, personRef, code }: { readonly returnId: string; readonly personRef: string; readonly code: ConsentCode },
+  {
+    returnId,
+    caseRef,
+    personRef,
+    code,
+  }: Pick<CaseStanding, 'returnId' | 'caseRef'> & { readonly personRef: string; readonly code: ConsentCode },
   at: Date,
 ): Promise<object[]> {
   if (code !== 'CN-02' && code !== 'CN-04') return [];
-  return (await handedElsewhere(tx, returnId, personRef, code)).map((file) => deletionAlert(file, file.partners, code, at));
+  const copies = await refusedCopies(tx, returnId, [personRef]);
+  return newlyRefused(
+    [],
+    copies.filter((copy) => copy.code === code && copy.caseRef !== caseRef),
+    at,
+  );
+}
+
+/** One alert for each file and consent, however many persons it is about. */
+export function newlyRefused(before: readonly RefusedCopy[], after: readonly RefusedCopy[], at: Date): object[] {
+  const keyOf = ({ caseRef, code }: RefusedCopy): string => `${caseRef} ${code}`;
+  const told = new Map<string, RefusedCopy>();
+  for (const copy of after) {
+    const key = keyOf(copy);
+    if (before.some((old) => keyOf(old) === key && old.personRef === copy.personRef)) continue;
+    told.set(key, { ...copy, partners: [...new Set([...(told.get(key)?.partners ?? []), ...copy.partners])] });
+  }
+  return [...told.values()].map((copy) => deletionAlert(copy, copy.partners, copy.code, at));
 }

@@ -58,16 +58,22 @@ export async function handedAbroad(tx: Tx, returnId: string): Promise<string[]> 
   return rows.map(({ organisation }) => organisation);
 }
 
-/** Her other files, with any authority, on which partners have read what her no to this consent keeps from them now. */
-export function handedElsewhere(
-  tx: Tx,
-  returnId: string,
-  personRef: string,
-  code: string,
-): Promise<{ readonly caseRef: string; readonly organisation: string; readonly partners: string[] }[]> {
-  return tx.query('SELECT case_ref AS "caseRef", authority AS organisation, partners FROM handed_elsewhere($1, $2, $3)', [
-    returnId,
-    personRef,
-    code,
-  ]);
+/** What partners have read of somebody on one file, and a no on another keeps from them now. */
+export interface RefusedCopy {
+  /** As on the file that was asked about. */
+  readonly personRef: string;
+  readonly code: 'CN-02' | 'CN-04';
+  readonly caseRef: string;
+  readonly organisation: string;
+  readonly partners: readonly string[];
+}
+
+/** On every file of these persons, with any authority, this one included. */
+export async function refusedCopies(tx: Tx, returnId: string, persons: readonly string[]): Promise<RefusedCopy[]> {
+  if (persons.length === 0) return [];
+  return tx.query<RefusedCopy[]>(
+    `SELECT ref AS "personRef", code, case_ref AS "caseRef", authority AS organisation, partners
+       FROM unnest($2::uuid[]) ref, unnest('{CN-02,CN-04}'::text[]) code, handed_elsewhere($1, ref, code)`,
+    [returnId, persons],
+  );
 }

@@ -225,6 +225,36 @@ describe('a no on another file of hers', () => {
     expect([await yesBy('salma.senior', later), await isOpen()]).toEqual([201, true]);
   });
 
+  test('tells the partner to delete when it comes with a registration, or once she is named, and not at each correction', async () => {
+    const file = await travelling();
+    await says(file, 'CN-04', true);
+    expect((await read('carla.coordinator', file)).status).toBe(200);
+    const other = await inTheSouth(UNDATED);
+    await intake.post('oskar.officer', `/api/returns/${other.caseRef}/consents`, {
+      personRef: other.principal,
+      code: 'CN-04',
+      given: false,
+    });
+    await identify(other);
+    await identify(other, [{ role: 'principal', identity: { ...herAgain()[0]?.identity, birthPlace: 'Sometown' } }]);
+    await inTheSouth({ persons: herAgain(), facts: { shareWithPartner: 'no' } });
+    await says(file, 'CN-07', false);
+    await until(() => toldToDelete(file).some(({ reasons }) => String(reasons) === 'CN-07'));
+    expect(toldToDelete(file)).toMatchObject([...['CN-04', 'CN-02'].map((code) => ({ ...TO_DELETE, reasons: [code] })), {}]);
+  });
+
+  test('tells the partner to delete when it is this file that turns out to be hers', async () => {
+    const file = await travelling();
+    expect((await read('carla.coordinator', file)).status).toBe(200);
+    const number = { kind: 'national-id', number: '4711 0815' };
+    await inTheSouth({ persons: [{ identity: { numbers: [number] } }], facts: { shareWithPartner: 'no' } });
+    const numbers = [{ kind: 'passport', number: `X 000 ${String(born)}` }, number];
+    const persons = [{ role: 'principal', identity: { ...herAgain()[0]?.identity, numbers } }];
+    await intake.send('patch', 'sara.senior', `/api/returns/${file.caseRef}`, { persons }, { revision: 1 });
+    expect((await read('carla.coordinator', file)).status).toBe(409);
+    expect(await intake.alert('AL-15', file)).toMatchObject({ ...TO_DELETE, reasons: ['CN-02'] });
+  });
+
   test('that is older than her yes closes nothing, however late it is entered', async () => {
     const file = await travelling();
     const { caseRef, persons } = (await intake.post('oskar.officer', '/api/returns', { persons: herAgain() })).body;

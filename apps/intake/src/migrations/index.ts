@@ -212,6 +212,7 @@ import { ToldOfANoElsewhere1779000000300 } from './1779000000300-told-of-a-no-el
 import { KnowARestore1779000000400 } from './1779000000400-know-a-restore.js';
 import { PaperNamesItsPartner1779200000000 } from './1779200000000-paper-names-its-partner.js';
 import { HerWordOnEveryFile1779300000000 } from './1779300000000-her-word-on-every-file.js';
+import { ToldOnceSheIsKnown1779300000100 } from './1779300000100-told-once-she-is-known.js';
 
 /** Intake's schema, oldest first. */
 
@@ -427,6 +428,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   KnowARestore1779000000400,
   PaperNamesItsPartner1779200000000,
   HerWordOnEveryFile1779300000000,
+  ToldOnceSheIsKnown1779300000100,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

@@ -14,6 +14,7 @@ import {
   UNKNOWN_OFFICER,
   unknownOfficers,
 } from '../assignment/known-officer.service.js';
+import { refusedElsewhere } from '../handover/handed-over.service.js';
 import { IdentityVault } from '../identity-vault/identity-vault.service.js';
 import type { CaseVault, NewCase } from '../identity-vault/identity-vault.service.js';
 import type { Hint } from '../imports/row-draft.js';
@@ -75,6 +76,17 @@ interface Entry {
 }
 
 const UNKNOWN_PARTY = { pointer: '/party/partyId', rule: 'not-found', detail: 'is no party of your organisation' };
+
+/** A no to the partner that comes with a registration. Nothing is asked about whoever has no related case. */
+async function refusalAlerts(tx: Tx, registrations: readonly Registration[], at: Date): Promise<object[]> {
+  const alerts = [];
+  for (const { returnId, facts: sent, answer } of registrations) {
+    if (sent.related === undefined || sent.facts.shareWithPartner !== 'no') continue;
+    for (const { personRef } of answer.persons.filter(({ role }) => role === 'principal'))
+      alerts.push(...(await refusedElsewhere(tx, { returnId, caseRef: answer.caseRef, personRef, code: 'CN-02' }, at)));
+  }
+  return alerts;
+}
 
 /** Registers planned returns: the one way in, for requests, drafts and rows of files. */
 @Injectable()
@@ -192,10 +204,10 @@ export class RegistrationService {
       registrations.map(({ audit }) => audit),
       this.clock.now(),
     );
-    await this.outbox.add(
-      tx,
-      registrations.flatMap(({ facts, messages }) => [facts, ...messages]),
-    );
+    await this.outbox.add(tx, [
+      ...registrations.flatMap(({ facts, messages }) => [facts, ...messages]),
+      ...(await refusalAlerts(tx, registrations, this.clock.now())),
+    ]);
   }
 
   /** For each of these returns what `write` would refuse now of the party and the colleagues it names. Nothing is written. */

@@ -11,7 +11,8 @@ import { isAdditive } from '../facts/additive-revision.js';
 import { firstNamesOf, numbersGone } from '../facts/same-person.js';
 import { nameOf } from '../facts/warnings.js';
 import type { Statement } from '../facts/warnings.js';
-import { handoverOver, refusedElsewhere } from '../handover/handed-over.service.js';
+import { handoverOver, newlyRefused } from '../handover/handed-over.service.js';
+import { refusedCopies } from '../handover/handover.queries.js';
 import { IdentityVault } from '../identity-vault/identity-vault.service.js';
 import type { CaseVault } from '../identity-vault/identity-vault.service.js';
 import { withdrawalAlerts } from '../person/withdrawal-alerts.js';
@@ -109,12 +110,10 @@ async function removedAlerts(tx: Tx, { standing, opened, next }: AllowedRevision
   return companions.length === 0 ? [] : handoverOver(tx, standing, at, companions);
 }
 
-/** A no to the partner that is entered as a fact; one that is recorded as a consent tells them itself. */
-async function refusalAlerts(tx: Tx, { standing, revising, next: { before, after } }: AllowedRevision, at: Date): Promise<object[]> {
-  const isSaidNow = after.facts.shareWithPartner === 'no' && before.facts.shareWithPartner !== 'no';
-  const principal = after.persons.find(({ role }) => role === 'principal');
-  if (!isSaidNow || revising.saysNo === true || principal === undefined) return [];
-  return refusedElsewhere(tx, { returnId: standing.returnId, personRef: principal.personRef, code: 'CN-02' }, at);
+/** Whose no may reach further by this revision: who is named or corrected, and she whose no is entered as a fact. A consent tells partners itself. */
+function mayRefuseAnew({ revising, next: { before, after, identified } }: AllowedRevision): string[] {
+  const isSaidNow = after.facts.shareWithPartner === 'no' && before.facts.shareWithPartner !== 'no' && revising.saysNo !== true;
+  return [...identified, ...after.persons.filter(({ role }) => isSaidNow && role === 'principal')].map(({ personRef }) => personRef);
 }
 
 /** Puts a revision on record: its act, its rows, what is sealed of it, and what others are told. */
@@ -162,6 +161,8 @@ export class RevisionRecordService {
       },
     );
     const replaced = await replacedAlerts(tx, allowed, now); // while she is still on the return
+    const refused = () => refusedCopies(tx, returnId, mayRefuseAnew(allowed));
+    const refusedBefore = await refused();
     await this.write(tx, patch, opened, next, of, rows);
     if (revising.retracts !== undefined) await retractEvidence(tx, returnId, revising.retracts, revision, of.actId);
     if (next.setAside.length > 0) await setPapersAside(tx, returnId, revision, of.actId);
@@ -179,7 +180,7 @@ export class RevisionRecordService {
         ...factAlerts(standing, before.facts, after.facts, now, next.added),
         ...replaced,
         ...(await removedAlerts(tx, allowed, now)),
-        ...(await refusalAlerts(tx, allowed, now)),
+        ...newlyRefused(refusedBefore, await refused(), now),
         ...joinedAfterDeparture(standing, born, now),
         ...overturnedAlerts(allowed, revision, now),
       ],
