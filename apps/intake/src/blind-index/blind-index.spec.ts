@@ -1,7 +1,9 @@
+import { randomUUID } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { dumpOf, until } from '@safeguard/testing';
 import pg from 'pg';
 import { ActingIntake, REFUSE } from '../../test/acting-intake.js';
+import { Connections } from '../../test/case-file.js';
 import type { CaseFile } from '../../test/case-file.js';
 import { ErasureService } from '../erasure/erasure.service.js';
 import { IdentityVault } from '../identity-vault/identity-vault.service.js';
@@ -127,6 +129,26 @@ test('who was on file before the upgrade is known after it by a name in Tifinagh
   await new NamesInOtherSpellings1778300000200().up(intake.outside as never);
   await caughtUp();
   for (const full of ['ⴰⵎⵉⵏⴰ ⵜⴰⵣⵉ', 'Olha Iwanowa']) expect((await register(called(full))).warnings).toEqual(['same-person']);
+});
+
+test('two files of hers that are erased at once do not wait for each other, and leave no link', async () => {
+  const files = [await register(named('Both', '1982-01-02')), await register(named('Both', '1982-01-02'))];
+  for (const file of files)
+    await intake.act('sara.senior', file, 'closing', { reason: 'registered-in-error', explanation: 'The plan was given up.' });
+  const connections = new Connections(intake.database);
+  const erase = async ({ caseRef }: CaseFile): Promise<void> => {
+    // Asked for in the same transaction, so that the worker does not come first.
+    const id = randomUUID();
+    const client = await connections.open('super');
+    await client.query(`
+      INSERT INTO erasure (erasure_id, return_id, part, cause, asked_by, asked_at)
+        SELECT '${id}', return_id, 'file', 'request', 'dpo', now() FROM planned_return WHERE case_ref = '${caseRef}';
+      SELECT lapse_erasure('${id}'); SELECT pg_sleep(0.1); SELECT erase_contents('${id}', NULL, now())`);
+  };
+  await Promise.all(files.map(erase));
+  await connections.close();
+  const hers = files.map(({ persons }) => persons[0]?.personRef);
+  expect((await intake.outside.query('SELECT FROM person_token WHERE person_ref = ANY ($1)', [hers])).rows).toEqual([]);
 });
 
 test('while the index is there the worker reads no identity and adds no token', async () => {

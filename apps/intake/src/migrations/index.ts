@@ -213,6 +213,7 @@ import { KnowARestore1779000000400 } from './1779000000400-know-a-restore.js';
 import { PaperNamesItsPartner1779200000000 } from './1779200000000-paper-names-its-partner.js';
 import { HerWordOnEveryFile1779300000000 } from './1779300000000-her-word-on-every-file.js';
 import { ToldOnceSheIsKnown1779300000100 } from './1779300000100-told-once-she-is-known.js';
+import { EraseInTurn1779300000200 } from './1779300000200-erase-in-turn.js';
 
 /** Intake's schema, oldest first. */
 
@@ -429,6 +430,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   PaperNamesItsPartner1779200000000,
   HerWordOnEveryFile1779300000000,
   ToldOnceSheIsKnown1779300000100,
+  EraseInTurn1779300000200,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),
