@@ -24,6 +24,13 @@ export async function restoreTokens(
   await tx.query('SELECT restore_tokens($1)', [JSON.stringify(tokens)]);
 }
 
+/** Links those without a key to their other files, as an erasure does. Returns the cases on which it cannot be told who they are. */
+export async function linkUnreadable(tx: Tx, personRefs: readonly string[]): Promise<string[]> {
+  if (personRefs.length === 0) return [];
+  const rows = await tx.query<{ ref: string }[]>('SELECT ref FROM link_unreadable($1) ref', [personRefs]);
+  return rows.map(({ ref }) => ref);
+}
+
 /** The next of those whose tokens were made by an earlier way of comparing names. */
 export function identitiesToCatchUp(tx: Tx, most: number): Promise<SealedIdentity[]> {
   return tx.query<SealedIdentity[]>(`SELECT ${SEALED} FROM identities_to_catch_up($1)`, [most]);

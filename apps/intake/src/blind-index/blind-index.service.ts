@@ -6,7 +6,7 @@ import { IdentityVault } from '../identity-vault/identity-vault.service.js';
 import type { CaseVault } from '../identity-vault/identity-vault.service.js';
 import type { SearchToken } from '../identity-vault/search-words.js';
 import { isUnreadable } from '../key-store/key-store.service.js';
-import { catchUpTokens, identitiesToCatchUp, identitiesToIndex, restoreTokens } from './blind-index.queries.js';
+import { catchUpTokens, identitiesToCatchUp, identitiesToIndex, linkUnreadable, restoreTokens } from './blind-index.queries.js';
 import type { SealedIdentity } from './blind-index.queries.js';
 
 const RETURNS_AT_ONCE = 500;
@@ -34,10 +34,12 @@ export class BlindIndexService implements OnModuleInit {
 
   /** Before anything is registered, and all of it or nothing: without the index nobody would be known as refused before. */
   async onModuleInit(): Promise<void> {
-    const count = await this.transactions.run(SYSTEM, (tx) => this.restore(tx));
+    const { unlinked, ...count } = await this.transactions.run(SYSTEM, (tx) => this.restore(tx));
     if (count.persons > 0) this.logger.warn(count, 'the blind index was missing, and is made anew from the sealed identities');
     if (count.unreadable > 0)
       this.logger.error(count, 'persons without a key are not in the blind index: erased, or the key store is too old');
+    if (unlinked.length > 0)
+      this.logger.error({ caseRefs: unlinked }, 'a no on a file without a key may no longer count on these cases: ask again');
   }
 
   /** One portion of those who were on file before names were compared as they are now; says how many. */
@@ -57,23 +59,25 @@ export class BlindIndexService implements OnModuleInit {
     });
   }
 
-  private async restore(tx: Tx): Promise<{ readonly persons: number; readonly unreadable: number }> {
-    const count = { persons: 0, unreadable: 0 };
+  private async restore(tx: Tx): Promise<{ readonly persons: number; readonly unreadable: number; readonly unlinked: string[] }> {
+    let persons = 0;
+    const unreadable: string[] = [];
     let rows = await identitiesToIndex(tx, undefined, RETURNS_AT_ONCE);
     while (rows.length > 0) {
       const opened = await this.tokensOf(rows);
-      for (const tokens of opened) count[tokens === null ? 'unreadable' : 'persons'] += 1;
+      persons += opened.filter((tokens) => tokens !== null).length;
+      unreadable.push(...rows.filter((_, index) => opened[index] === null).map(({ personRef }) => personRef));
       await restoreTokens(
         tx,
         rows.flatMap(({ returnId, personRef }, index) => (opened[index] ?? []).map((token) => ({ ...token, returnId, personRef }))),
       );
       rows = await identitiesToIndex(tx, rows.at(-1)?.returnId, RETURNS_AT_ONCE);
     }
-    if (count.persons === 0 && count.unreadable > 0)
+    if (persons === 0 && unreadable.length > 0)
       throw new Error(
         'The blind index is missing, and the key store opens nobody to make it from: restore the key store of this database.',
       );
-    return count;
+    return { persons, unreadable: unreadable.length, unlinked: await linkUnreadable(tx, unreadable) };
   }
 
   /** Of each person; null of whoever has no key, being erased since the dump. */

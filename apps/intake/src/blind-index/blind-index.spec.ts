@@ -1,5 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { readFileSync } from 'node:fs';
+import type { OnModuleInit } from '@nestjs/common';
 import { dumpOf, until } from '@safeguard/testing';
 import pg from 'pg';
 import { ActingIntake, REFUSE } from '../../test/acting-intake.js';
@@ -129,6 +130,23 @@ test('who was on file before the upgrade is known after it by a name in Tifinagh
   await new NamesInOtherSpellings1778300000200().up(intake.outside as never);
   await caughtUp();
   for (const full of ['ⴰⵎⵉⵏⴰ ⵜⴰⵣⵉ', 'Olha Iwanowa']) expect((await register(called(full))).warnings).toEqual(['same-person']);
+});
+
+test('her no on a file that was erased since the dump counts on her other one; where it is not clear whose it was, the log names the file', async () => {
+  const [alone, sister] = [named('Unwilling', '1985-01-02'), named('Sister', '1984-01-02')];
+  const along = { role: 'accompanying', relation: 'sibling', identity: named('Along', '1983-01-02') };
+  const [open, unclear] = [await register(alone), await register(sister)];
+  for (const persons of [[{ identity: alone }], [{ role: 'principal', identity: sister }, along]]) {
+    const { body } = await intake.post('olga.officer', '/api/returns', { persons, facts: { shareWithPartner: 'no' } });
+    await intake.app.get(KeyStore).destroy([body.persons[0].personRef as string]);
+  }
+  await rows('TRUNCATE person_token');
+  const logged: object[] = [];
+  const logger = { warn: () => undefined, error: (about: object) => logged.push(about) };
+  await Object.assign(intake.app.get<OnModuleInit>(BlindIndexService), { logger }).onModuleInit();
+  const refused = `SELECT person_ref AS "personRef" FROM person WHERE is_refused_elsewhere(return_id, person_ref, 'CN-02')`;
+  expect(await rows(refused)).toEqual([{ personRef: open.persons[0]?.personRef }]);
+  expect(logged).toContainEqual({ caseRefs: [unclear.caseRef] });
 });
 
 test('two files of hers that are erased at once do not wait for each other, and leave no link', async () => {

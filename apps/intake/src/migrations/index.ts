@@ -214,6 +214,7 @@ import { PaperNamesItsPartner1779200000000 } from './1779200000000-paper-names-i
 import { HerWordOnEveryFile1779300000000 } from './1779300000000-her-word-on-every-file.js';
 import { ToldOnceSheIsKnown1779300000100 } from './1779300000100-told-once-she-is-known.js';
 import { EraseInTurn1779300000200 } from './1779300000200-erase-in-turn.js';
+import { LinkWhoHasNoKey1779300000300 } from './1779300000300-link-who-has-no-key.js';
 
 /** Intake's schema, oldest first. */
 
@@ -431,6 +432,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   HerWordOnEveryFile1779300000000,
   ToldOnceSheIsKnown1779300000100,
   EraseInTurn1779300000200,
+  LinkWhoHasNoKey1779300000300,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),
