@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import type { DemoUserName } from '@safeguard/identity';
-import { until } from '@safeguard/testing';
+import { SIGNED, until } from '@safeguard/testing';
 import {
   baselineCase,
   caseOf,
@@ -587,7 +587,7 @@ describe('what decides who helps at the destination, in the console', () => {
     });
   });
 
-  test('a name stays on the page of a partner without a network, and leaves it with the approval, or when the partner is barred', async () => {
+  test('a name stays on the page of a partner without a network, and leaves it with the approval, with her no, or when the partner is barred', async () => {
     const { mesh } = consoles;
     const caseRef = await ready(mesh);
     const path = `/api/returns/${caseRef}`;
@@ -621,6 +621,19 @@ describe('what decides who helps at the destination, in the console', () => {
     await page.getByText(saying('refusals:handover-closed')).waitFor();
     const reads = `SELECT FROM audit_entry WHERE subject = $1 AND action = 'handover.read' AND detail ->> 'outcome' = 'read'`;
     expect(await mesh.rows('intake', reads, [caseRef])).toHaveLength(1);
+
+    const emergency = page.getByRole('button', { name: 'Open the name in an emergency' });
+    await emergency.click();
+    await page.getByLabel('What is happening, and why can it not wait?').fill('We hear that somebody is looking for her.');
+    await emergency.click();
+    await name.waitFor();
+    const word = { personRef: (await caseOf(mesh, caseRef)).body.persons[0].personRef, code: 'CN-02' };
+    expect((await mesh.send('olga.officer', 'post', `${path}/consents`, { ...word, given: false })).status).toBe(201);
+    // Also where it cannot be read anew, as when the sign-in is no longer fresh.
+    await page.route('**/emergency-access', () => undefined);
+    await later();
+    await name.waitFor({ state: 'detached' });
+    expect((await mesh.send('sara.senior', 'post', `${path}/consents`, { ...word, given: true, ...SIGNED })).status).toBe(201);
 
     await takenAway(mesh, caseRef);
     await page.getByRole('button', { name: 'Try again' }).click();

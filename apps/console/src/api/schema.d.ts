@@ -14835,6 +14835,7 @@ export interface components {
         Halt: "stop" | "person-missing" | "same-person" | "papers-in-doubt" | "authority" | "destination";
         HandoverExtentView: {
             extent: string | null;
+            inEmergency: string[];
         };
         HandoverView: {
             /** Format: uuid */

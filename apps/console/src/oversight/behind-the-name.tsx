@@ -19,7 +19,7 @@ interface Props {
   /** Unknown to partners: they read no case. */
   readonly planned?: PlannedReturn;
   /** There for as long as an emergency shows them. */
-  readonly besideNames?: ReactNode;
+  readonly besideNames?: (personRefs: readonly string[]) => ReactNode;
 }
 
 interface NamedProps extends Pick<Props, 'planned'> {
@@ -58,7 +58,7 @@ function Opened({ caseRef, until, onOver, besideNames, ...props }: Props & { rea
     <>
       <Text size="sm">{t('emergency.until', { when: format.time(until) })}</Text>
       <Loaded query={found}>{(persons) => <Named persons={persons} {...props} />}</Loaded>
-      {found.data !== undefined && besideNames}
+      {found.data !== undefined && besideNames?.(found.data.flatMap(({ personRef, identity }) => (identity === null ? [] : [personRef])))}
     </>
   );
 }

@@ -75,7 +75,7 @@ export default function Meeting({ caseRef }: { readonly caseRef: string }) {
             {t('meeting.open')}
           </Button>
         )}
-        <Emergency caseRef={caseRef} besideNames={<StillOpen caseRef={caseRef} />} />
+        <Emergency caseRef={caseRef} besideNames={(named) => <StillOpen caseRef={caseRef} inEmergency={named} />} />
       </Stack>
     </section>
   );

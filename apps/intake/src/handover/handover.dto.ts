@@ -8,6 +8,8 @@ const RECORD = { type: 'object', additionalProperties: true } as const;
 export class HandoverExtentView {
   /** As in the handover, if it were read now. null: it would be refused. */
   @ApiProperty({ type: String, nullable: true }) extent!: string | null;
+  /** `personRef` of those whom your emergency access would name now; nobody while none is open. */
+  @ApiProperty({ type: [String], format: 'uuid' }) inEmergency!: string[];
 }
 
 export class HandoverView implements Handover {

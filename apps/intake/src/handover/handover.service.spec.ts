@@ -87,7 +87,7 @@ test('8.5: the leading partner reads name and contact once the approval stands, 
     expect(JSON.stringify(open.body)).not.toContain(secret);
   // Asking whether it may still be shown is no access.
   const extentNow = async () => (await extent('casper.caseworker', file)).body;
-  expect(await extentNow()).toEqual({ extent: open.body.extent });
+  expect(await extentNow()).toEqual({ extent: open.body.extent, inEmergency: [] });
   expect(await accesses(file)).toEqual(['handover-closed', 'read']);
   await say(file, 'CN-04', true);
   const withHistory = await extentNow();
@@ -102,7 +102,7 @@ test('8.5: the leading partner reads name and contact once the approval stands, 
 
   await intake.act('mona.monitor', file, 'stop', { reasons: 'Wait.' }, {});
   expect((await read('carla.coordinator', file)).body).toMatchObject({ reasons: ['not-approved'] });
-  expect(await extentNow()).toEqual({ extent: null });
+  expect(await extentNow()).toEqual({ extent: null, inEmergency: [] });
 });
 
 test('another partner does not find the case, one that does not lead is refused, authorities and monitors have no business there', async () => {
@@ -116,7 +116,7 @@ test('another partner does not find the case, one that does not lead is refused,
     [file.returnId],
   );
   expect((await read('celia.coordinator', file)).body).toMatchObject({ type: '/problems/not-leading' });
-  expect((await extent('celia.coordinator', file)).body).toEqual({ extent: null });
+  expect((await extent('celia.coordinator', file)).body).toEqual({ extent: null, inEmergency: [] });
   for (const user of ['olga.officer', 'mona.monitor', 'leo.liaison', 'otto.operator'] as const)
     expect((await read(user, file)).status).toBe(403);
 });
@@ -747,7 +747,10 @@ describe('whatever statement asks in the name of a partner that keeps support op
     expect(toldToDelete(file)).toMatchObject([{ reasons: ['handover-over'], ...TO_DELETE }]);
     await partner.query(`SELECT set_config('app.user_id', $1, false)`, [`${intake.issuer.issuers[0]?.issuer ?? ''}|carla.coordinator`]);
     expect(await atThePrompt()).toBe(1);
+    const stillOpen = async () => (await extent('carla.coordinator', file)).body.inEmergency;
+    expect(await stillOpen()).toEqual([file.principal]);
     await say(file, 'CN-02', false);
+    expect(await stillOpen()).toEqual([]);
     expect([await shown(), await atThePrompt()]).toMatchObject([{ type: '/problems/not-consented' }, 0]);
   });
 });

@@ -7,7 +7,8 @@ import type { Tx } from '@safeguard/persistence';
 import { Clock, Problem } from '@safeguard/platform';
 import { createHash } from 'node:crypto';
 import { CaseActService } from '../act/case-act.service.js';
-import { notFound } from '../act/roles-on-case.service.js';
+import { notFound, seenCase } from '../act/roles-on-case.service.js';
+import { openIdentities } from '../emergency-access/emergency-access.queries.js';
 import { IdentityVault } from '../identity-vault/identity-vault.service.js';
 import { JourneyService } from '../journey/journey.service.js';
 import type { ToldJourney } from '../journey/journey.service.js';
@@ -94,13 +95,17 @@ export class HandoverService {
     };
   }
 
-  /** What `read` would hand over now, null for nothing; opens no name, so it is no access. `not-found` 404. */
-  extent(caller: Caller, caseRef: string): Promise<{ readonly extent: string | null }> {
+  /** What `read` would hand over now, null for nothing, and whom an emergency would name. Opens no name and locks nothing. `not-found` 404. */
+  extent(caller: Caller, caseRef: string): Promise<{ readonly extent: string | null; readonly inEmergency: string[] }> {
     return this.transactions.run(caller, async (tx) => {
-      const standing = await this.cases.lock(tx, caller, { caseRef, right: 'handover.read' });
-      const file = await handoverFile(tx, standing.returnId, caller.organisation);
+      const { returnId, state } = await seenCase(tx, caller, caseRef, 'handover.read');
+      const file = await handoverFile(tx, returnId, caller.organisation);
       if (file.leads === null) throw notFound();
-      return { extent: this.refusal(file, deriveState(standing, this.clock.now()).state) === null ? extentOf(file) : null };
+      const open = await openIdentities(tx, returnId, null);
+      return {
+        extent: this.refusal(file, state) === null ? extentOf(file) : null,
+        inEmergency: open.flatMap(({ personRef, sealed }) => (sealed === null ? [] : [personRef])),
+      };
     });
   }
 
