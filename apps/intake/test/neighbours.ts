@@ -68,6 +68,8 @@ export class Neighbour {
   reviews: object[] = [];
   /** Of a version that tells the newest whatever it is asked to skip. */
   skipsNothing = false;
+  /** Of any partner; undefined from a version that does not say. */
+  mayBeAsked: boolean | undefined = true;
   readonly questions: object[] = [];
   readonly events: { readonly type: string; readonly data: Record<string, unknown> }[] = [];
 
@@ -176,7 +178,7 @@ class PartnerConsumer {
     return { findings: newest(this.neighbour.findings), support: newest(this.neighbour.support) };
   }
   @MessagePattern<string>(PartnerNameQuestion.type) named(): object {
-    return { name: 'Invented House' };
+    return { name: 'Invented House', mayBeAsked: this.neighbour.mayBeAsked };
   }
   /** Asked by notification alone, which is not there. */
   @MessagePattern<string>(LetterQuestion.type) letter(): never {

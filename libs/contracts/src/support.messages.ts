@@ -171,6 +171,8 @@ export class PartnerOut {
   @IsCountryCode() country!: string;
   /** Absent in messages of earlier versions. */
   @IsOptional() @IsUUID() partnerId?: string;
+  /** That is over: it is back in the directory. */
+  @IsOptional() @IsBoolean() admitted?: boolean;
   @IsISO8601() at!: string;
 }
 
@@ -227,9 +229,13 @@ export class PartnerNameQuestion {
     return message.partnerId;
   }
   @IsUUID() partnerId!: string;
+  /** The case about which it is to be sent a link. */
+  @IsOptional() @IsUUID() caseRef?: string;
 }
 
 export class PartnerNameAnswer {
   /** null: there is no such partner. */
   @IsOptional() @IsString() @Length(1, 500) name!: string | null;
+  /** It is in the directory and need not keep away from the case that was named. Absent where none was, and in answers of earlier versions. */
+  @IsOptional() @IsBoolean() mayBeAsked?: boolean;
 }

@@ -96,7 +96,12 @@ function AskForm({ planned, kind }: FormProps) {
         )}
         <NativeSelect {...field('issuerRole')} label={t('ask.issuer')} data={issuers.map((value) => ({ value, label: whoOf(value) }))} />
         {typed.issuerRole === 'partner' && (
-          <IssuingPartner planned={planned} partnerId={typed.partnerId} onChange={(partnerId) => keep({ ...typed, partnerId })} />
+          <IssuingPartner
+            planned={planned}
+            partnerId={typed.partnerId}
+            error={field('partnerId').error}
+            onChange={(partnerId) => keep({ ...typed, partnerId })}
+          />
         )}
         <TextInput {...field('email')} label={t('ask.email')} type="email" required maxLength={254} autoComplete="off" />
         <NativeSelect

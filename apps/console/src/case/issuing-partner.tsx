@@ -1,4 +1,5 @@
 import { NativeSelect } from '@mantine/core';
+import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { api, BY_CURSOR } from '../api/client.js';
 import { useMe } from '../app/person.js';
@@ -25,11 +26,12 @@ interface Props {
   readonly planned: PlannedReturn;
   /** Empty where it is none of the directory. */
   readonly partnerId: string;
+  readonly error?: ReactNode;
   readonly onChange: (partnerId: string, name: string) => void;
 }
 
 /** A paper that names no partner is in doubt whenever any at the destination has to keep away (ADR 0042). */
-export function IssuingPartner({ planned, partnerId, onChange }: Props) {
+export function IssuingPartner({ planned, partnerId, error, onChange }: Props) {
   const { t } = useTranslation('case');
   const { partners, failure } = useDirectory(planned, true);
   const offered = partners.filter((each) => each.isThere || each.partnerId === partnerId);
@@ -38,6 +40,7 @@ export function IssuingPartner({ planned, partnerId, onChange }: Props) {
     <NativeSelect
       label={t('evidence.directory')}
       value={partnerId}
+      error={error}
       data={[{ value: '', label: t('evidence.not-listed') }, ...offered.map((each) => ({ value: each.partnerId, label: each.label }))]}
       onChange={({ currentTarget: { value } }) => onChange(value, offered.find((each) => each.partnerId === value)?.name ?? '')}
     />

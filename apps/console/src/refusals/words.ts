@@ -9,7 +9,7 @@ type Breach = NonNullable<Problem['errors']>[number];
 /** Rules that say the same to whoever fills in a form. */
 const ALIKE: Readonly<Record<string, readonly string[]>> = {
   missing: ['is-string', 'is-not-empty', 'is-defined', 'is-array', 'is-boolean', 'is-object', 'array-not-empty'],
-  choose: ['is-in', 'is-language-code', 'evidence-kind', 'evidence-outcome', 'evidence-basis', 'place', 'own-order'],
+  choose: ['is-in', 'is-language-code', 'evidence-kind', 'evidence-outcome', 'evidence-basis', 'evidence-partnerId', 'place', 'own-order'],
   form: ['matches', 'is-uuid', 'is-number', 'facts'],
   time: ['is-iso8601', 'local-time', 'act-time-absurd'],
   future: ['act-time-future', 'not-in-future', 'birth-date-future'],

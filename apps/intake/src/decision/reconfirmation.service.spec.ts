@@ -200,6 +200,30 @@ describe('a partner that is out of the case', () => {
     expect(await signWithout(file, [first, second, third])).toMatchObject({ state: 'approved' });
   });
 
+  test('had answered a finding on a file that nobody signs any more: the signature of her next one finds that out', async () => {
+    const [token, first, next] = [randomInt(2 ** 47), await intake.given(), await withPaper(await intake.given(), 'assessor')];
+    await addPerson(intake.acts, first, token);
+    await withPaper(first, 'partner');
+    await intake.outside.query(
+      `UPDATE evidence SET outcome = 'adverse', valid_from = valid_from - 3 WHERE return_id = $1 AND revision = 2`,
+      [first.returnId],
+    );
+    await withPaper(first, 'partner');
+    await intake.act('olga.officer', first, 'withdrawal', { by: 'authority', ...REASONS }, { revision: 3 });
+    await addPerson(intake.acts, next, token);
+    expect(await signWithout(next, [randomUUID()])).toMatchObject({ status: 409 });
+    expect(intake.partner.neighbour.questions.at(-1)).toMatchObject({ caseRef: next.caseRef, issuersNamed: false });
+    expect((await intake.get('selim.senior', `/api/returns/${next.caseRef}`)).body.halts).toEqual(['same-person']);
+  });
+
+  test('was back in the directory without promising anything: its next suspension is news too', async () => {
+    const [file, partnerId] = [await withPaper(await intake.given(), 'partner'), randomUUID()];
+    await haltsFor(file, [partnerId]);
+    const back = messageOf(PartnerOut, { country: 'NG', partnerId, admitted: true, at: intake.clock.now().toISOString() });
+    await support().partnerOut([received(back)]);
+    await haltsFor(file, [partnerId]);
+  });
+
   test('was barred before any paper came, as on a second file of hers: a paper that is filed then is looked at too', async () => {
     const [file, without, partnerIds] = [await intake.given(), await intake.given(), [randomUUID()]];
     for (const each of [file, without]) await bar(each, { partnerIds });

@@ -17,7 +17,6 @@ import { raised } from '../act/raised.js';
 import { AgeingService } from '../planned-return/ageing.service.js';
 import type { CaseStanding } from '../planned-return/case-standing.js';
 import { RelatedCasesService } from '../same-person/related-cases.service.js';
-import { issuingPartners } from '../support/partners-papers.queries.js';
 import { SupportService } from '../support/support.service.js';
 import { heardConditions } from './heard-conditions.queries.js';
 import { notCleared } from './not-cleared.service.js';
@@ -34,7 +33,7 @@ type Refuse<Found> = (tx: Tx, standing: CaseStanding, now: Date) => Promise<Foun
 /** A case as it was read, and what reintegration-partner is told with the question. */
 interface Asked {
   readonly standing: CaseStanding;
-  readonly found: Pick<SupportStandingQuestion, 'related' | 'heardConditions' | 'departing' | 'issuerIds' | 'issuersNamed'>;
+  readonly found: Pick<SupportStandingQuestion, 'related' | 'heardConditions' | 'departing'>;
 }
 
 function required(heard: Standing | Problem): Standing {
@@ -62,7 +61,7 @@ export class StandingService {
   async ask(caller: Caller, of: OfCase, refuse: Refuse<unknown>): Promise<Standing> {
     const { standing, now, found } = await this.cases.look(caller, of, async (tx, read, at) => {
       await refuse(tx, read, at);
-      return { ...(await this.whoIsInvolved(tx, read)), heardConditions: [], departing: false };
+      return { related: await this.related.of(tx, read.caseRef), heardConditions: [], departing: false };
     });
     return required(await this.hear(caller, { standing, found }, now));
   }
@@ -90,11 +89,7 @@ export class StandingService {
 
   private async leaving(tx: Tx, standing: CaseStanding, partyId: string | null): Promise<Asked> {
     const heard = await heardConditions(tx, standing.returnId, partyId);
-    return { standing, found: { ...(await this.whoIsInvolved(tx, standing)), heardConditions: heard, departing: true } };
-  }
-
-  private async whoIsInvolved(tx: Tx, { caseRef, returnId }: CaseStanding): Promise<Asked['found']> {
-    return { related: await this.related.of(tx, caseRef), ...(await issuingPartners(tx, returnId)) };
+    return { standing, found: { related: await this.related.of(tx, standing.caseRef), heardConditions: heard, departing: true } };
   }
 
   /** Both yes, or the refusal that a no is. Silence is neither, and is thrown. */
@@ -122,17 +117,24 @@ export class StandingService {
     { reviewId, confirmationIds, declined, ...revision }: StandingQuestion,
     found: Asked['found'],
   ): Promise<Pick<Standing, 'riskReview' | 'support'>> {
+    const { files, ...issuers } = await this.support.issuersFor(revision.caseRef, found.related ?? []);
     const [riskReview, support] = await Promise.all([
       this.answer(messageOf(RiskReviewStandingQuestion, { ...revision, reviewId }), StandingAnswer),
       this.answer(
-        messageOf(SupportStandingQuestion, { ...revision, confirmationIds: [...confirmationIds], declined: [...declined], ...found }),
+        messageOf(SupportStandingQuestion, {
+          ...revision,
+          confirmationIds: [...confirmationIds],
+          declined: [...declined],
+          ...found,
+          ...issuers,
+        }),
         SupportStandingAnswer,
       ),
     ]);
     if (support === 'no-answer') return { riskReview, support };
     const { partnersOut = [], stands, reasons } = support;
     // What that halts, the act finds on record and refuses as it refuses any halt.
-    await this.support.saidToBeOut(revision.caseRef, partnersOut);
+    for (const caseRef of files) await this.support.saidToBeOut(caseRef, partnersOut);
     return { riskReview, support: { stands, reasons } };
   }
 

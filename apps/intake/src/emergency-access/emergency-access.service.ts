@@ -34,6 +34,11 @@ async function refuseAgainstHerWord(tx: Tx, caller: Caller, returnId: string): P
     );
 }
 
+/** Whom the caller's emergency access would name now; opens no name. */
+export async function namedInEmergency(tx: Tx, returnId: string): Promise<string[]> {
+  return (await openIdentities(tx, returnId, null)).flatMap(({ personRef, sealed }) => (sealed === null ? [] : [personRef]));
+}
+
 /**
  * Identity for those who normally never see it. In an emergency: with a reason, for hours, and everybody who answers for it is told at
  * once. For a monitor also with the person's word (CN-06), until it is taken back.

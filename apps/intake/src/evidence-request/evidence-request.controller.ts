@@ -22,7 +22,7 @@ export class EvidenceRequestController {
   @Allows('return.ask-evidence')
   @Idempotent()
   @ApiCreatedResponse({ type: AskedEvidenceDto })
-  @ApiProblems('not-found', 'not-submitted', 'case-ended', 'origin-not-consented', 'asylum-open', 'invalid-fields')
+  @ApiProblems('not-found', 'not-submitted', 'case-ended', 'origin-not-consented', 'asylum-open', 'invalid-fields', 'standing-unknown')
   ask(
     @CurrentCaller() caller: Caller,
     @Param('caseRef', ParseUUIDPipe) caseRef: string,

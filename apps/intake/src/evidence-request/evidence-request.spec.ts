@@ -233,6 +233,18 @@ test('a record names the partner that was asked or that is entered with it, and 
     expect(await evidenceOf(of, kind)).toContainEqual(expect.objectContaining({ issuer_partner_id: partnerId }));
 });
 
+test('no link goes to a partner that has to keep away, nor to one of which nobody says', async () => {
+  const of = await registered();
+  const asking = { ...ASK, kinds: ['EV-03'], issuerRole: 'partner', dueOn: today(5), partnerId: randomUUID() };
+  const answers = [];
+  for (const said of [false, undefined, true]) {
+    intake.partner.neighbour.mayBeAsked = said;
+    answers.push((await intake.act('olga.officer', of, 'evidence-requests', asking, {})).body);
+  }
+  expect(answers).toMatchObject([{ errors: [{ pointer: '#/partnerId', rule: 'partner-out' }] }, { status: 503 }, {}]);
+  expect(await requests(of)).toHaveLength(1);
+});
+
 test('links end too with a no for a conflict of interest, of a partner that had promised nothing', async () => {
   const of = await registered();
   const { link } = await ask(of, { kinds: ['EV-03'], issuerRole: 'partner', persons: [] });

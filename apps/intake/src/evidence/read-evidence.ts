@@ -12,7 +12,6 @@ import {
   SAYS_UNTIL_WHEN,
 } from '@safeguard/contracts';
 import type { EvidenceBasis, EvidenceKind, EvidenceOutcome, IssuerRole, Role } from '@safeguard/contracts';
-import { isUUID } from 'class-validator';
 import { addDays, usualEnd } from '../facts/evidence-in-force.js';
 import type { FieldReading } from '../planned-return/field-reading.js';
 import { PERSON_KEY } from '../person/read-persons.js';
@@ -66,8 +65,8 @@ const FIELDS = [
 export const MAX_EVIDENCE = 200;
 
 const isSafeguard = (code: unknown): code is string => typeof code === 'string' && Object.hasOwn(SAFEGUARDS, code);
-/** As strict as the question that carries it: one that is refused there would leave the case without an answer for good. */
-const isPartnerId = (id: unknown): id is string => isUUID(id);
+/** With version and variant, as the question that carries it demands: one that is refused there would leave the case without an answer for good. */
+const isPartnerId = (id: unknown): id is string => isUuid(id) && /^.{14}[1-8].{4}[89ab]/i.test(id);
 const isPersonName = (name: unknown): name is string => isUuid(name) || (typeof name === 'string' && PERSON_KEY.test(name));
 
 function readKinds(reading: FieldReading, fields: Readonly<Record<string, unknown>>, at: string): EvidenceKind[] {

@@ -8,7 +8,7 @@ import { Clock, Problem } from '@safeguard/platform';
 import { createHash } from 'node:crypto';
 import { CaseActService } from '../act/case-act.service.js';
 import { notFound, seenCase } from '../act/roles-on-case.service.js';
-import { openIdentities } from '../emergency-access/emergency-access.queries.js';
+import { namedInEmergency } from '../emergency-access/emergency-access.service.js';
 import { IdentityVault } from '../identity-vault/identity-vault.service.js';
 import { JourneyService } from '../journey/journey.service.js';
 import type { ToldJourney } from '../journey/journey.service.js';
@@ -101,10 +101,9 @@ export class HandoverService {
       const { returnId, state } = await seenCase(tx, caller, caseRef, 'handover.read');
       const file = await handoverFile(tx, returnId, caller.organisation);
       if (file.leads === null) throw notFound();
-      const open = await openIdentities(tx, returnId, null);
       return {
         extent: this.refusal(file, state) === null ? extentOf(file) : null,
-        inEmergency: open.flatMap(({ personRef, sealed }) => (sealed === null ? [] : [personRef])),
+        inEmergency: await namedInEmergency(tx, returnId),
       };
     });
   }

@@ -74,6 +74,12 @@ export async function followBars(tx: Tx, changes: readonly BarsChanged[], at: Da
   return found;
 }
 
+/** Its next suspension is news again. Where it is barred besides, or this word is late, the next live answer halts the case once more. */
+export async function followPartnersBack(tx: Tx, backs: readonly PartnerOut[]): Promise<void> {
+  if (backs.length === 0) return;
+  await tx.query('DELETE FROM partner_heard_out WHERE partner_id = ANY ($1::uuid[])', [backs.flatMap(({ partnerId }) => partnerId ?? [])]);
+}
+
 /** Any return to that country may have asked it, and so may one whose destination is not known. Answers with the cases it halted. */
 export async function followPartnersOut(tx: Tx, outs: readonly PartnerOut[], at: Date): Promise<AnsweredCase[]> {
   const asking = await tx.query<Out[]>(

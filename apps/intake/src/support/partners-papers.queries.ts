@@ -1,23 +1,29 @@
-import type { PartnerOut, SupportStandingQuestion } from '@safeguard/contracts';
+import type { PartnerOut } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
 
 /** Of `evidence e`. */
 const IS_PARTNERS_WORD = `e.issuer_role = 'partner' AND e.outcome = 'favourable'
   AND NOT EXISTS (SELECT FROM evidence_retraction x WHERE x.return_id = e.return_id AND x.evidence_id = e.evidence_id)`;
 
-/** On whose word among the partners a case rests, as far as its papers say. */
-export async function issuingPartners(tx: Tx, returnId: string): Promise<Pick<SupportStandingQuestion, 'issuerIds' | 'issuersNamed'>> {
-  const rows = await tx.query<{ partnerId: string | null }[]>(
-    `SELECT DISTINCT e.issuer_partner_id AS "partnerId" FROM evidence e WHERE e.return_id = $1 AND ${IS_PARTNERS_WORD}`,
-    [returnId],
+export interface PartnersPaper {
+  readonly caseRef: string;
+  /** null: it names none. */
+  readonly partnerId: string | null;
+}
+
+/** On whose word a case rests: its own papers, and those that answer a finding on a `related` file, which may never be signed again. */
+export function partnersPapers(tx: Tx, caseRef: string, related: readonly string[]): Promise<PartnersPaper[]> {
+  return tx.query(
+    `SELECT DISTINCT p.case_ref AS "caseRef", e.issuer_partner_id AS "partnerId" FROM planned_return p JOIN evidence e USING (return_id)
+      WHERE p.case_ref = ANY ($2) AND ${IS_PARTNERS_WORD} AND (p.case_ref = $1 OR EXISTS (
+        SELECT FROM evidence found WHERE found.return_id = e.return_id AND found.kind = e.kind AND found.outcome = 'adverse'))`,
+    [caseRef, [caseRef, ...related]],
   );
-  const issuerIds = rows.flatMap(({ partnerId }) => partnerId ?? []);
-  return { issuerIds, issuersNamed: issuerIds.length === rows.length };
 }
 
 /**
  * Cases with a paper that names one of these partners, and returns to its country that were approved on a paper that names none: the others
- * find out at their signature. Not those that know already, nor those that the end of its promise is about to tell.
+ * find out at a signature. Not those that know already, nor those that the end of its promise is about to tell.
  */
 export function casesRestingOn(tx: Tx, outs: readonly PartnerOut[]): Promise<{ caseRef: string; partnerIds: string[]; at: string }[]> {
   return tx.query(

@@ -72,7 +72,7 @@ const CONFIRMED = `
       WHERE excluded.version > c.version AND c.return_id = excluded.return_id
     RETURNING c.return_id, c.partner_id
   ), back_in AS (
-    -- No message ends a suspension. Whoever promises may issue papers again, so its next one is news again.
+    -- Word that its suspension is over may be missing. Whoever promises may issue papers again, so its next one is news again.
     DELETE FROM partner_heard_out h USING stored s WHERE h.return_id = s.return_id AND h.partner_id = s.partner_id
   )
   ${FOUND}`;

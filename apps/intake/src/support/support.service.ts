@@ -14,7 +14,8 @@ import { InjectTransactions, SYSTEM, Transactions } from '@safeguard/persistence
 import { Clock } from '@safeguard/platform';
 import { AnswerService } from '../planned-return/answer.service.js';
 import { CaseStateService } from '../planned-return/case-state.service.js';
-import { followBars, followPartnersOut, putOutUnheard } from './partner-out.queries.js';
+import { followBars, followPartnersBack, followPartnersOut, putOutUnheard } from './partner-out.queries.js';
+import { partnersPapers } from './partners-papers.queries.js';
 import { storeConfirmations, storeDeclines, storeEnds, storeRequests } from './support.queries.js';
 
 /** Cases whose standing is held in memory together: one partner may have written about thousands. */
@@ -54,9 +55,21 @@ export class SupportService {
   async partnerOut(batch: readonly Received<PartnerOut>[]): Promise<void> {
     await this.inbox.batch(batch, async (tx, fresh) => {
       const at = this.clock.now();
-      const halted = (await followPartnersOut(tx, fresh, at)).map(({ return_id }) => return_id);
+      const [backs, outs] = [fresh.filter(({ admitted }) => admitted === true), fresh.filter(({ admitted }) => admitted !== true)];
+      const halted = (await followPartnersOut(tx, outs, at)).map(({ return_id }) => return_id);
+      await followPartnersBack(tx, backs);
       for (let from = 0; from < halted.length; from += AT_ONCE) await this.states.rederive(tx, halted.slice(from, from + AT_ONCE), at);
     });
+  }
+
+  /** What a live question says of partners' papers, and the `files` that hold them, with any authority: the case itself comes first. */
+  async issuersFor(caseRef: string, related: readonly string[]): Promise<{ issuerIds: string[]; issuersNamed: boolean; files: string[] }> {
+    const papers = await this.projections.run(SYSTEM, (tx) => partnersPapers(tx, caseRef, related));
+    return {
+      issuerIds: [...new Set(papers.flatMap(({ partnerId }) => partnerId ?? []))],
+      issuersNamed: papers.every(({ partnerId }) => partnerId !== null),
+      files: [...new Set([caseRef, ...papers.map((paper) => paper.caseRef)])],
+    };
   }
 
   /** Who a live answer says is out of a case: the message about it may be on its way or a dead letter, and their papers would count. */

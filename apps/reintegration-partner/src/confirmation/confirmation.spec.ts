@@ -30,6 +30,7 @@ import pg from 'pg';
 import type { QueryRunner } from 'typeorm';
 import { COORDINATOR, EIGHT, facts, OPERATOR, OTHER, PartnerHarness, person, TODAY } from '../../test/harness.js';
 import { NotesOnBehalf1767000011000 } from '../migrations/1767000011000-notes-on-behalf.js';
+import { PartnerNameConsumer } from '../partner/partner-name.consumer.js';
 import { StandingService } from './standing.service.js';
 import { callBackKey, hourAskedKey, hourRefusedKey, hourToldOf } from '../support-request/support-messages.js';
 
@@ -806,6 +807,8 @@ describe('does this confirmation still stand', () => {
     expect(await out(partnerId, true)).toEqual([partnerId]);
     expect(await out(randomUUID(), true)).toEqual([partnerId]);
     expect(await outOf(message.caseRef, [], {})).toEqual([partnerId]);
+    await service.call(OPERATOR, 'patch', `/api/partners/${partnerId}`, { status: 'invited' }, { 'if-match': '2' });
+    await service.expectLeft(PartnerOut, (back) => back.partnerId === partnerId && back.admitted === true);
   });
 
   test('names who has to keep away, also where support stands without them; not a suspended one that was merely asked', async () => {
@@ -823,6 +826,14 @@ describe('does this confirmation still stand', () => {
     await service.call('celia.coordinator', 'post', `${path}/decline`, { reason: 'conflict-of-interest' });
     expect((await service.confirm(COORDINATOR, requestId)).status).toBe(201);
     expect(await out()).toEqual([barred.partnerId, conflicted.partnerId].sort());
+    const mayBeAsked = async ({ partnerId }: { partnerId: string }) =>
+      (await service.app.get(PartnerNameConsumer).answer({ partnerId, caseRef: message.caseRef })).mayBeAsked;
+    expect(await Promise.all([barred, conflicted, { partnerId: randomUUID() }, asked].map(mayBeAsked))).toEqual([
+      false,
+      false,
+      false,
+      true,
+    ]);
     await service.call(COORDINATOR, 'post', `${path}/withdrawal`, { reason: 'capacity' });
     for (const { partnerId } of [former, asked])
       await service.call(OPERATOR, 'patch', `/api/partners/${partnerId}`, { status: 'suspended' }, { 'if-match': '1' });

@@ -4,13 +4,14 @@ import { PartnerNameQuestion } from '@safeguard/contracts';
 import type { PartnerNameAnswer } from '@safeguard/contracts';
 import { PartnerService } from './partner.service.js';
 
-/** For letters to the persons concerned, which intake writes. */
+/** For letters that intake writes: to the persons concerned, and to a partner that is asked for a record. */
 @Controller()
 export class PartnerNameConsumer {
   constructor(private readonly partners: PartnerService) {}
 
   @MessagePattern<string>(PartnerNameQuestion.type)
-  async answer(@Payload() { partnerId }: PartnerNameQuestion): Promise<PartnerNameAnswer> {
-    return { name: await this.partners.nameOf(partnerId) };
+  async answer(@Payload() { partnerId, caseRef }: PartnerNameQuestion): Promise<PartnerNameAnswer> {
+    const name = await this.partners.nameOf(partnerId);
+    return caseRef === undefined ? { name } : { name, mayBeAsked: await this.partners.mayBeAsked(partnerId, caseRef) };
   }
 }

@@ -1,6 +1,7 @@
 import type { ServiceCode } from '@safeguard/contracts';
 import type { Signer } from '@safeguard/messaging';
 import type { Tx } from '@safeguard/persistence';
+import { MUST_LET_GO } from '../support-request/must-let-go.js';
 import type { PartnerStanding } from '../matching/candidate.js';
 import type { PartnerPlace } from './partner-view.js';
 import type { Proposed } from './two-operators.js';
@@ -247,4 +248,13 @@ export async function followPlaces(tx: Tx, serviceIds: readonly string[], from: 
      WHERE s.partner_service_id = ANY ($1) AND c.partner_service_id = s.partner_service_id AND c.month >= date_trunc('month', $2::timestamp)`,
     [serviceIds, from],
   );
+}
+
+/** Not where there is no such partner. */
+export async function mayComeNear(tx: Tx, partnerId: string, caseRef: string): Promise<boolean> {
+  const rows = await tx.query<unknown[]>(
+    `SELECT FROM (SELECT partner_id, $2::uuid AS case_ref FROM partner WHERE partner_id = $1) a WHERE NOT ${MUST_LET_GO}`,
+    [partnerId, caseRef],
+  );
+  return rows.length > 0;
 }

@@ -22,6 +22,7 @@ import {
   listPartners,
   listServices,
   readPartner,
+  mayComeNear,
   updatePartner,
   updatePlaces,
   updateService,
@@ -132,7 +133,7 @@ export class PartnerService {
       if ((await updatePartner(tx, partnerId, version, fields, at)) === null) throw changed(before.version);
       const after = await own(tx, partnerId);
       if (after.contactEmail !== before.contactEmail) await this.newAddress.write(tx, partnerId, at);
-      await this.outbox.add(tx, wentOut(before, after, at));
+      await this.outbox.add(tx, wentOutOrBack(before, after, at));
       // A stated move changes nothing that is shown, and ends promises all the same.
       const detail = { changes: this.changes(before, after), ...(places.some(({ moved }) => moved === true) ? { moved: true } : {}) };
       await recordAudit(tx, { action: 'partner.change', caller, subject: partnerId, detail }, at);
@@ -167,7 +168,7 @@ export class PartnerService {
       const conflicts = [...new Set([...before.conflicts, ...dto.conflicts])].sort();
       const fields = { conflicts, conflictDeclaredOn: dayOf(at) };
       if ((await updatePartner(tx, partnerId, before.version, fields, at)) === null) throw changed(before.version);
-      await this.outbox.add(tx, wentOut(before, { ...before, conflicts }, at));
+      await this.outbox.add(tx, wentOutOrBack(before, { ...before, conflicts }, at));
       const detail = { conflicts: dto.conflicts, changes: changesBetween({ conflicts: before.conflicts }, { conflicts }) };
       await recordAudit(tx, { action: 'partner.declare-conflicts', caller, subject: partnerId, detail }, at);
       return this.shown(caller, await own(tx, partnerId));
@@ -219,6 +220,11 @@ export class PartnerService {
     });
   }
 
+  /** Whether it may be sent a link about that case. */
+  mayBeAsked(partnerId: string, caseRef: string): Promise<boolean> {
+    return this.transactions.run(SYSTEM, (tx) => mayComeNear(tx, partnerId, caseRef));
+  }
+
   /** Whoever reads the log learns neither whom to call nor where people are received. */
   private changes(before: Partial<PartnerRow>, after: PartnerRow): Changes {
     const told = (partner: Partial<PartnerRow>): object =>
@@ -233,10 +239,10 @@ export class PartnerService {
 }
 
 /** Intake may have sent it a link, or hold a paper of it, in a case of which nothing here says so. */
-function wentOut(before: PartnerRow, after: PartnerRow, at: Date): PartnerOut[] {
-  if (mustKeepAway(before) || !mustKeepAway(after)) return [];
+function wentOutOrBack(before: PartnerRow, after: PartnerRow, at: Date): PartnerOut[] {
+  if (mustKeepAway(before) === mustKeepAway(after)) return [];
   return [...new Set(after.places.map(({ country }) => country))].map((country) =>
-    messageOf(PartnerOut, { country, partnerId: after.partnerId, at: at.toISOString() }),
+    messageOf(PartnerOut, { country, partnerId: after.partnerId, admitted: !mustKeepAway(after), at: at.toISOString() }),
   );
 }
 
