@@ -193,6 +193,8 @@ describe('a no on another file of hers', () => {
     const { caseRef, persons } = (await intake.post('oskar.officer', '/api/returns', given)).body;
     return { caseRef, principal: persons[0].personRef };
   }
+  const MAY_KNOW = 'SELECT FROM planned_return WHERE case_ref = $1 AND partner_may_know(return_id, NULL)';
+  const isOpen = async ({ caseRef }: { readonly caseRef: string }) => (await intake.outside.query(MAY_KNOW, [caseRef])).rowCount === 1;
   const UNDATED = { persons: [{ role: 'principal', identity: IDENTITY }] };
   async function identify({ caseRef }: { readonly caseRef: string }, persons: object[] = herAgain()): Promise<void> {
     const { revision } = (await intake.get('oskar.officer', `/api/returns/${caseRef}`)).body;
@@ -217,12 +219,41 @@ describe('a no on another file of hers', () => {
   test('is not ended by a yes that the authority records before it says who she is', async () => {
     await says(await registered(), 'CN-02', false);
     const later = await inTheSouth(UNDATED);
-    const mayKnow = 'SELECT FROM planned_return WHERE case_ref = $1 AND partner_may_know(return_id, NULL)';
-    const isOpen = async () => (await intake.outside.query(mayKnow, [later.caseRef])).rowCount === 1;
-    expect([await yesBy('oskar.officer', later), await isOpen()]).toEqual([201, true]);
+    expect([await yesBy('oskar.officer', later), await isOpen(later)]).toEqual([201, true]);
+    // Nor by a senior officer's that answers another no.
+    await intake.post('oskar.officer', `/api/returns/${later.caseRef}/consents`, {
+      personRef: later.principal,
+      code: 'CN-02',
+      given: false,
+    });
+    expect([await yesBy('oskar.officer', later), await yesBy('salma.senior', later)]).toEqual([HER_WORD, 201]);
     await identify(later);
-    expect(await isOpen()).toBe(false);
-    expect([await yesBy('salma.senior', later), await isOpen()]).toEqual([201, true]);
+    expect(await isOpen(later)).toBe(false);
+    expect([await yesBy('salma.senior', later), await isOpen(later)]).toEqual([201, true]);
+  });
+
+  test.each([
+    ['CN-02', 'shareWithPartner'],
+    ['CN-03', 'shareWithOriginAuthorities'],
+  ])('to %s, entered as a fact, is ended by an officer for that file alone', async (code, fact) => {
+    const file = await registered({ [fact]: 'yes' }, [], false);
+    await says(file, code, true);
+    const other = await inTheSouth({ persons: herAgain(), facts: { [fact]: 'no' } });
+    const standing = 'SELECT FROM person WHERE person_ref = $1 AND consent_stands(return_id, person_ref, $2)';
+    const stands = async ({ principal }: typeof other) => (await intake.outside.query(standing, [principal, code])).rowCount === 1;
+    expect([await yesBy('oskar.officer', other, code), await stands(other), await stands(file)]).toEqual([201, true, false]);
+    expect([await yesBy('sara.senior', file, code), await stands(file)]).toEqual([201, true]);
+  });
+
+  test('refuses a yes that is dated before it too, which would tell its time, and is ended by a senior officer where it was said', async () => {
+    const file = await registered();
+    const other = await inTheSouth({ persons: herAgain() });
+    expect(await yesBy('oskar.officer', other)).toBe(201);
+    await says(file, 'CN-02', false);
+    const happenedAt = new Date(intake.clock.now().getTime() - 3_600_000).toISOString();
+    const yes = { personRef: other.principal, code: 'CN-02', given: true, ...SIGNED, happenedAt };
+    expect((await intake.post('oskar.officer', `/api/returns/${other.caseRef}/consents`, yes)).body.type).toBe(HER_WORD);
+    expect([await isOpen(other), await yesBy('sara.senior', file), await isOpen(other)]).toEqual([false, 201, true]);
   });
 
   test('tells the partner to delete when it comes with a registration, or once she is named, and not at each correction', async () => {
