@@ -37,11 +37,16 @@ export interface EventDifference {
 
 const keyOf = ({ flag, country, key }: { flag: string; country: string; key: string }): string => [flag, country, key].join('\n');
 
-/** No file dates a running event back: assessments and notes from before it would count as made after it. */
+/** No file dates an event back: assessments and notes from before it would count as made after it. */
 function firstDay({ value, from }: ReportedEvent, last: EarlierReport | undefined): string | null {
   if (last === undefined || from === null) return from;
-  if (value === null) return last.value === 'yes' ? null : from;
+  if (value === null && last.value === 'yes') return null;
   return from < last.from ? last.from : from;
+}
+
+/** What is ended on its first day is taken for a mistake: it runs until a file of a later day says that it is over. */
+function isOverTooSoon(event: ReportedEvent, last: EarlierReport | undefined, today: string): boolean {
+  return event.value === null && event.from !== null && (firstDay(event, last) ?? last?.from) === today;
 }
 
 /** The reports of one file. `isOvertaken`: a newer file of its source was applied. */
@@ -55,13 +60,19 @@ export interface Reports {
  * What reports would change of the entries on record. What a file does not mention stays as it is: silence ends nothing. Nor does a file
  * that is overtaken end or soften anything. What is over before it was on record as sure is entered once: assessments fall with it (EV-01).
  */
-export function diffEvents(earlier: readonly EarlierReport[], reported: readonly ReportedEvent[], isOvertaken = false): EventDifference[] {
+export function diffEvents(
+  earlier: readonly EarlierReport[],
+  reported: readonly ReportedEvent[],
+  today: string,
+  isOvertaken = false,
+): EventDifference[] {
   const known = new Map(earlier.map((entry) => [keyOf(entry), entry]));
   return reported.flatMap((event): EventDifference[] => {
-    const { country, flag, key, text, value } = event;
+    const { country, flag, key, text } = event;
     const last = known.get(keyOf(event));
     const open = last?.isOpen === true ? last : undefined;
-    const since = firstDay(event, last);
+    const value = isOverTooSoon(event, last, today) ? 'yes' : event.value;
+    const since = firstDay({ ...event, value }, last);
     const changes = open === undefined ? since !== null : open.value !== value && (!isOvertaken || value === 'yes');
     return changes ? [{ country, flag, key, text, from: open?.value ?? null, to: value, since, ends: open?.eventId ?? null }] : [];
   });

@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import type { Signer } from '@safeguard/messaging';
 import type { Tx } from '@safeguard/persistence';
-import { Clock, newId } from '@safeguard/platform';
+import { Clock, dayOf, newId } from '@safeguard/platform';
 import { askForEnd } from './country-event.queries.js';
 import { diffEvents } from './diff-events.js';
 import type { EventDifference, Reports } from './diff-events.js';
@@ -18,7 +18,8 @@ export class ReportedEventService {
 
   /** What the reports would change. */
   async differences(tx: Tx, { source, events, isOvertaken }: Reports): Promise<EventDifference[]> {
-    return events.length === 0 ? [] : diffEvents(await earlierReports(tx, source, events), events, isOvertaken);
+    if (events.length === 0) return [];
+    return diffEvents(await earlierReports(tx, source, events), events, dayOf(this.clock.now()), isOvertaken);
   }
 
   /**

@@ -152,6 +152,15 @@ describe('imports and the returns they touch', () => {
     expect(await eventsOf('HT')).toMatchObject([{ value: 'yes', from: '2026-11-19' }]);
   });
 
+  test.each([
+    ['Belize', 'Thu, 19 Nov 2026 12', { to: null, since: '2026-11-19' }],
+    ['Panama', 'Fri, 20 Nov 2026 02', { to: 'yes', since: '2026-11-20' }],
+  ])('nor can a Red that is over: %s, Orange since %s', async (country, began, entered) => {
+    await imported('first', newest(feed(country, 'Orange').replace('Thu, 19 Nov 2026 12', began)));
+    const forged = newest(over(country, 'Red').replace('Thu, 19 Nov', 'Thu, 01 Oct'));
+    expect([await imported('forged', forged), await imported('again', forged)]).toMatchObject([[entered], []]);
+  });
+
   test('a disaster that ReliefWeb first reports as past makes earlier assessments fall, but not its archive of years', async () => {
     const evidence = onRecord().evidence.map((record) => (record.kind === 'EV-01' ? { ...record, validFrom: '2026-11-10' } : record));
     const [first] = await service.submit([onRecord({ evidence })]);
@@ -169,5 +178,17 @@ describe('imports and the returns they touch', () => {
     await apply(String(body.importId));
     const reviews = [first!, await service.reviewOf(first!.caseRef, ({ version }) => version > 1)];
     expect(reviews.map(({ safeguards }) => safeguards.find(({ code }) => code === 'SG-01')?.status)).toEqual(['satisfied', 'open']);
+  });
+
+  test('a past disaster of this month that tells no day is entered once, and its end is asked for the next day', async () => {
+    const list = 'id,name,status,glide,country-iso3,date-event\n5,Floods - Nov 2026,past,,khm,\n';
+    const differences = [];
+    for (const day of ['2026-11-20', '2026-11-21', '2026-11-22']) {
+      const { body } = await service.sendFile(`source=reliefweb&edition=${day}&asOf=${day}`, list, 'text/csv');
+      await apply(String(body.importId));
+      differences.push(body.eventDifferences);
+      service.clock.advance({ days: 1 });
+    }
+    expect(differences).toMatchObject([[{ to: 'yes', since: '2026-11-20' }], [{ from: 'yes', to: null, since: null }], []]);
   });
 });

@@ -71,6 +71,5 @@ export function readFlag(
   const from = dayOfFlag(rule, row, today, outcome === 'over' ? longAgo : asOf);
   if (typeof from !== 'string') return from;
   if (outcome !== 'over') return { flag: rule.flag, country, key, value: outcome, text, from };
-  // What is ended on its first day is taken for a mistake: it runs until a file of a later day says that it is over.
-  return { flag: rule.flag, country, key, value: from < today ? null : 'yes', text, from: from > longAgo ? from : null };
+  return { flag: rule.flag, country, key, value: null, text, from: from > longAgo ? from : null };
 }
