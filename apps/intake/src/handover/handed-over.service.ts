@@ -42,8 +42,14 @@ export async function refusedElsewhere(
   );
 }
 
+/** Call it before a change to these persons, and what it answers with afterwards: that tells of the copies which the change has made refused. */
+export async function watchRefusals(tx: Tx, returnId: string, persons: readonly string[], at: Date): Promise<() => Promise<object[]>> {
+  const before = await refusedCopies(tx, returnId, persons);
+  return async () => newlyRefused(before, await refusedCopies(tx, returnId, persons), at);
+}
+
 /** One alert for each file and consent, however many persons it is about. */
-export function newlyRefused(before: readonly RefusedCopy[], after: readonly RefusedCopy[], at: Date): object[] {
+function newlyRefused(before: readonly RefusedCopy[], after: readonly RefusedCopy[], at: Date): object[] {
   const keyOf = ({ caseRef, code }: RefusedCopy): string => `${caseRef} ${code}`;
   const told = new Map<string, RefusedCopy>();
   for (const copy of after) {

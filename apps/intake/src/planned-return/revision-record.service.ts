@@ -11,8 +11,7 @@ import { isAdditive } from '../facts/additive-revision.js';
 import { firstNamesOf, numbersGone } from '../facts/same-person.js';
 import { nameOf } from '../facts/warnings.js';
 import type { Statement } from '../facts/warnings.js';
-import { handoverOver, newlyRefused } from '../handover/handed-over.service.js';
-import { refusedCopies } from '../handover/handover.queries.js';
+import { handoverOver, watchRefusals } from '../handover/handed-over.service.js';
 import { IdentityVault } from '../identity-vault/identity-vault.service.js';
 import type { CaseVault } from '../identity-vault/identity-vault.service.js';
 import { withdrawalAlerts } from '../person/withdrawal-alerts.js';
@@ -161,8 +160,7 @@ export class RevisionRecordService {
       },
     );
     const replaced = await replacedAlerts(tx, allowed, now); // while she is still on the return
-    const refused = () => refusedCopies(tx, returnId, mayRefuseAnew(allowed));
-    const refusedBefore = await refused();
+    const refusalAlerts = await watchRefusals(tx, returnId, mayRefuseAnew(allowed), now);
     await this.write(tx, patch, opened, next, of, rows);
     if (revising.retracts !== undefined) await retractEvidence(tx, returnId, revising.retracts, revision, of.actId);
     if (next.setAside.length > 0) await setPapersAside(tx, returnId, revision, of.actId);
@@ -180,7 +178,7 @@ export class RevisionRecordService {
         ...factAlerts(standing, before.facts, after.facts, now, next.added),
         ...replaced,
         ...(await removedAlerts(tx, allowed, now)),
-        ...newlyRefused(refusedBefore, await refused(), now),
+        ...(await refusalAlerts()),
         ...joinedAfterDeparture(standing, born, now),
         ...overturnedAlerts(allowed, revision, now),
       ],
