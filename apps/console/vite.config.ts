@@ -10,6 +10,9 @@ const FRAME = 'src/app/start.tsx';
 /** What opens above a page is fetched when something does, and not with it. */
 const OPENS_ABOVE = /floating-ui|\/(ScrollArea|Popover|Portal|FocusTrap|Overlay|ModalBase|Modal)\//;
 
+/** The frame waits for these anyway, and in its file they compress better than each in one of its own. */
+const WITH_FRAME = /\/(Collapse|use-collapse)\/|AccordionChevron|\/(live|shortcuts|keeping)\.ts/;
+
 /** `WideTable` scrolls by itself. The library's own way, which each of its tables brings along, needs half of what opens above pages. */
 const plainTables: Plugin = {
   name: 'plain-tables',
@@ -74,7 +77,9 @@ export default defineConfig({
             { name: 'ahead', tags: ['$initial'], test: (id) => !/(index\.html|main\.tsx)/.test(id), priority: 4 },
             {
               name: 'frame',
-              test: /\/src\/app\/|react-remove-scroll|ScrollArea\/utils\/to-int|\/use-(disclosure|hotkeys|window-event)\//,
+              test: (id) =>
+                WITH_FRAME.test(id) ||
+                /\/src\/app\/|react-remove-scroll|ScrollArea\/utils\/to-int|\/use-(disclosure|hotkeys|window-event)\//.test(id),
               minShareCount: 2,
               priority: 3,
             },

@@ -9049,7 +9049,7 @@ export interface paths {
                         "application/json": components["schemas"]["AskedEvidenceDto"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/not-submitted`, `/problems/case-ended`, `/problems/origin-not-consented`, `/problems/asylum-open`, `/problems/invalid-fields` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/not-submitted`, `/problems/case-ended`, `/problems/origin-not-consented`, `/problems/asylum-open`, `/problems/invalid-fields`, `/problems/standing-unknown` */
                 default: {
                     headers: {
                         [name: string]: unknown;
