@@ -1163,7 +1163,7 @@ describe('an officer in the console', () => {
   // Last: from here on every paper that names no partner is in doubt.
   inFullRun('names the partner of a paper; when that is suspended a senior officer is shown which paper is its', async () => {
     const { mesh } = consoles;
-    const caseRef = await ready(mesh);
+    const caseRef = await registered(mesh, baselineCase(mesh));
     const sql = `SELECT partner_id AS id, name, version FROM partner WHERE organisation = 'ngo-lighthouse'`;
     const { id, name, version } = (await mesh.rows<{ id: string; name: string; version: number }>('reintegration-partner', sql))[0]!;
     const officer = await consoles.at('olga.officer', `/returns/${caseRef}`);
