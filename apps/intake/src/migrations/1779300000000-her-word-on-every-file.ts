@@ -1,6 +1,6 @@
 import { inFunction } from '@safeguard/persistence';
 import type { MigrationInterface, QueryRunner } from 'typeorm';
-import { undone } from './sql-text.js';
+import { changed, undone } from './sql-text.js';
 import type { Change } from './sql-text.js';
 
 const PLANNED = 'LANGUAGE plpgsql SET search_path = public, pg_temp SET plan_cache_mode = force_generic_plan';
@@ -62,7 +62,6 @@ const TRIGGER: Change[] = [
   ['a.recorded_by INTO before', 'a.act_id INTO before'],
   [ON_THIS_FILE, ON_EVERY_FILE],
 ];
-const inTrigger = (changes: readonly Change[]): string => changes.map((change) => inFunction('refuse_yes_after_no', ...change)).join('');
 
 /**
  * An officer's yes on one file ended her no on another. To refuse it is not enough, since it can be recorded before she is named: so a yes
@@ -93,11 +92,11 @@ BEGIN
 END $$;
 REVOKE ALL ON FUNCTION noes_to_sharing, standing_noes_elsewhere FROM PUBLIC;
 ${inFunction('is_refused_elsewhere', UNTIL_ANY_YES, UNTIL_HER_YES)}
-${inTrigger(TRIGGER)}`);
+${changed('refuse_yes_after_no', TRIGGER)}`);
   }
 
   async down(db: QueryRunner): Promise<void> {
-    await db.query(`${inTrigger(undone(TRIGGER))}
+    await db.query(`${changed('refuse_yes_after_no', undone(TRIGGER))}
 ${inFunction('is_refused_elsewhere', UNTIL_HER_YES, UNTIL_ANY_YES)}
 DROP FUNCTION noes_to_sharing, standing_noes_elsewhere;
 ALTER TABLE consent DROP COLUMN vouched, DROP COLUMN checked_against;`);

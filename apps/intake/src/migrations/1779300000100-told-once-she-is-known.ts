@@ -1,6 +1,5 @@
-import { inFunction } from '@safeguard/persistence';
 import type { MigrationInterface, QueryRunner } from 'typeorm';
-import { undone } from './sql-text.js';
+import { changed, undone } from './sql-text.js';
 import type { Change } from './sql-text.js';
 
 const ownOrLetIn = (indent: number): Change => [
@@ -10,7 +9,6 @@ ${' '.repeat(indent)}WHERE a.return_id = p.return_id AND a.user_id = current_set
 ];
 const HERE = [ownOrLetIn(12)];
 const ELSEWHERE: Change[] = [ownOrLetIn(13), ['y.return_id <> of_return', '(y.return_id <> of_return OR y.person_ref = of_person)']];
-const changed = (name: string, changes: readonly Change[]): string => changes.map((change) => inFunction(name, ...change)).join('');
 
 /** When two files turn out to be hers, the no may be on either: `handed_elsewhere` answers for the file that is asked about too. */
 export class ToldOnceSheIsKnown1779300000100 implements MigrationInterface {
