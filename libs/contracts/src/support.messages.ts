@@ -219,6 +219,8 @@ export class SupportStandingAnswer extends StandingAnswer {
    * or where a paper may be theirs. Support may stand without them, but not the papers that they issued. Absent in answers of earlier versions.
    */
   @IsOptional() @IsArray() @IsUUID(undefined, { each: true }) partnersOut?: string[];
+  /** When a partner last went out: one that was out before may have been back since, and issued papers. Absent where that is not known. */
+  @IsOptional() @IsISO8601() lastOutAt?: string;
 }
 
 /** How a partner is called: people who are told of a decision read who receives them. */

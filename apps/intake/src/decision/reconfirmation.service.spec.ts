@@ -170,8 +170,9 @@ describe('a partner that is out of the case', () => {
     const ofAnother = await naming(await undecided(), another);
     await act('sara.senior', ofAnother, 'decision', APPROVE);
     expect(intake.partner.neighbour.questions.at(-1)).toMatchObject({ issuerIds: [another], issuersNamed: true });
+    const at = intake.clock.now().toISOString();
     const after = async (country: string) => {
-      await support().partnerOut([received(messageOf(PartnerOut, { country, partnerId, at: intake.clock.now().toISOString() }))]);
+      await support().partnerOut([received(messageOf(PartnerOut, { country, partnerId, at }))]);
       return Promise.all([...files, ofAnother].map((file) => intake.count('stop', file)));
     };
     expect(await after('GE')).toEqual([0, 1, 0, 0]);
@@ -179,12 +180,12 @@ describe('a partner that is out of the case', () => {
     expect(await intake.stateOf(files[0]!)).toBe('suspended');
   });
 
-  const signWithout = (file: CaseFile, partnersOut: string[]) => {
-    intake.partner.neighbour.answerAbout.set(file.caseRef, { stands: true, reasons: [], partnersOut });
+  const signWithout = (file: CaseFile, partnersOut: string[], more = {}) => {
+    intake.partner.neighbour.answerAbout.set(file.caseRef, { stands: true, reasons: [], partnersOut, ...more });
     return act('sara.senior', file, 'decision', APPROVE);
   };
-  const haltsFor = async (file: CaseFile, partnersOut: string[]) => {
-    expect(codes(await signWithout(file, partnersOut))).toEqual(['papers-in-doubt']);
+  const haltsFor = async (file: CaseFile, partnersOut: string[], more = {}) => {
+    expect(codes(await signWithout(file, partnersOut, more))).toEqual(['papers-in-doubt']);
     expect(await act('selim.senior', file, 'stop/end')).toMatchObject({ state: 'ready-for-decision' });
   };
 
@@ -222,6 +223,20 @@ describe('a partner that is out of the case', () => {
     const back = messageOf(PartnerOut, { country: 'NG', partnerId, admitted: true, at: intake.clock.now().toISOString() });
     await support().partnerOut([received(back)]);
     await haltsFor(file, [partnerId]);
+  });
+
+  test('was back without word of it: its next suspension is news by its time, once, also from a clock that is ahead', async () => {
+    const [file, partnerId] = [await withPaper(await intake.given(), 'partner'), randomUUID()];
+    const inMinutes = (minutes: number) => new Date(intake.clock.now().getTime() + minutes * 60_000).toISOString();
+    await haltsFor(file, [partnerId], { lastOutAt: inMinutes(-1) });
+    const again = { lastOutAt: inMinutes(1) };
+    await haltsFor(file, [partnerId], again);
+    expect(await signWithout(file, [partnerId], again)).toMatchObject({ state: 'approved' });
+    const after = async (at: string) => {
+      await support().partnerOut([received(messageOf(PartnerOut, { country: 'NG', partnerId, at }))]);
+      return intake.stateOf(file);
+    };
+    expect([await after(again.lastOutAt), await after(inMinutes(2))]).toEqual(['approved', 'suspended']);
   });
 
   test('was barred before any paper came, as on a second file of hers: a paper that is filed then is looked at too', async () => {

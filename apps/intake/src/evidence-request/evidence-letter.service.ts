@@ -5,6 +5,7 @@ import { Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { Clock } from '@safeguard/platform';
 import { CaseVaults } from '../evidence-file/case-vaults.service.js';
+import { AskedPartnerService } from './asked-partner.service.js';
 import { findRequest, linkOfLetter, obstacleToAsking, requestBehind } from './evidence-request.queries.js';
 import { letterText } from './letter-text.js';
 import { linkRefusal } from './request-status.js';
@@ -24,11 +25,13 @@ export class EvidenceLetterService {
     private readonly transactions: Transactions,
     private readonly vaults: CaseVaults,
     private readonly links: SignedLinks,
+    private readonly partner: AskedPartnerService,
     private readonly clock: Clock,
   ) {}
 
   async text(letterId: string): Promise<LetterText> {
     const found = await this.transactions.run(NOBODY, (tx) => this.openLink(tx, letterId));
+    if (found && (await this.partner.endIfOut(found.link, found.authority))) return Object.assign(new LetterText(), UNWANTED);
     const written = found && (await this.transactions.run(linked(found.link, found.authority), (tx) => this.write(tx, found.link)));
     return Object.assign(new LetterText(), written ?? UNWANTED);
   }

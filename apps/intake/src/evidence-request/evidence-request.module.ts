@@ -2,6 +2,8 @@ import { Module } from '@nestjs/common';
 import type { DynamicModule } from '@nestjs/common';
 import { CaseActModule } from '../act/case-act.module.js';
 import { RegistrationModule } from '../planned-return/registration.module.js';
+import { SupportModule } from '../support/support.module.js';
+import { AskedPartnerService } from './asked-partner.service.js';
 import { EvidenceLetterConsumer } from './evidence-letter.consumer.js';
 import { EvidenceLetterService } from './evidence-letter.service.js';
 import { EvidenceLinkController } from './evidence-link.controller.js';
@@ -17,9 +19,16 @@ export class EvidenceRequestModule {
   static with(files: DynamicModule): DynamicModule {
     return {
       module: EvidenceRequestModule,
-      imports: [CaseActModule, RegistrationModule, files],
+      imports: [CaseActModule, RegistrationModule, SupportModule, files],
       controllers: [EvidenceRequestController, EvidenceLinkController, EvidenceLetterConsumer],
-      providers: [EvidenceRequestService, EvidenceRequestList, EvidenceLetterService, LinkedAnswerService, SignedLinks],
+      providers: [
+        AskedPartnerService,
+        EvidenceRequestService,
+        EvidenceRequestList,
+        EvidenceLetterService,
+        LinkedAnswerService,
+        SignedLinks,
+      ],
     };
   }
 }

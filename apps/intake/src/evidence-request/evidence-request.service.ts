@@ -1,8 +1,8 @@
-import { EVIDENCE_ISSUERS, EvidenceLetterDue, messageOf, PartnerNameAnswer, PartnerNameQuestion } from '@safeguard/contracts';
+import { EVIDENCE_ISSUERS, EvidenceLetterDue, messageOf } from '@safeguard/contracts';
 import { Injectable } from '@nestjs/common';
 import { Directories } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
-import { Outbox, RabbitMqClient } from '@safeguard/messaging';
+import { Outbox } from '@safeguard/messaging';
 import type { Tx } from '@safeguard/persistence';
 import { dayOf, FieldProblems, newId, Problem } from '@safeguard/platform';
 import { ActService } from '../act/act.service.js';
@@ -12,6 +12,7 @@ import { CaseVaults } from '../evidence-file/case-vaults.service.js';
 import { base64 } from '../identity-vault/case-seal.js';
 import { addDays } from '../facts/evidence-in-force.js';
 import type { CaseStanding } from '../planned-return/case-standing.js';
+import { AskedPartnerService } from './asked-partner.service.js';
 import type { AskedEvidenceDto, AskEvidenceDto, ConcernedPersonDto } from './evidence-request.dto.js';
 import { countPersons, endRequest, findRequest, insertRequest, obstacleToAsking, renewLink } from './evidence-request.queries.js';
 import { notIssuedBy } from './linked-kind.js';
@@ -20,7 +21,6 @@ import type { EvidenceRequest } from './request-status.js';
 import { isForAnotherPlace } from './another-place.js';
 
 const MAX_DAYS_AHEAD = 90;
-const ANSWER_WITHIN_MS = 5_000;
 const RIGHT = 'return.ask-evidence';
 
 /** Records asked of a physician, a lawyer, a prosecutor: by a link that lets them fill in exactly theirs. */
@@ -32,12 +32,12 @@ export class EvidenceRequestService {
     private readonly vaults: CaseVaults,
     private readonly outbox: Outbox,
     private readonly directories: Directories,
-    private readonly client: RabbitMqClient,
+    private readonly partner: AskedPartnerService,
   ) {}
 
   /** Whoever asks never has the link: it would let them sign what they want to read. It goes to the issuer by letter. `origin-not-consented`, `asylum-open` 409. */
   async ask(caller: Caller, caseRef: string, dto: AskEvidenceDto): Promise<AskedEvidenceDto> {
-    const ofPartner = await this.refusalOfPartner(caseRef, dto);
+    const ofPartner = await this.partner.refusal(caseRef, dto.partnerId ?? null);
     const persons = dto.persons ?? []; // null where a form left it out
     const refs = persons.map(({ personRef }) => personRef);
     const refuse = async (tx: Tx, { returnId }: CaseStanding, now: Date): Promise<readonly string[]> => {
@@ -69,19 +69,6 @@ export class EvidenceRequestService {
       return { result: { requestId, expiresAt: linkExpiresAt.toISOString() } };
     };
     return this.cases.perform(caller, { caseRef, right: RIGHT }, ask, refuse);
-  }
-
-  /** Asked before the case is locked, and told only to whoever turns out to be entitled to it. */
-  private async refusalOfPartner(caseRef: string, { partnerId }: AskEvidenceDto): Promise<Error | null> {
-    if (typeof partnerId !== 'string') return null;
-    const question = messageOf(PartnerNameQuestion, { partnerId, caseRef });
-    const answer = await this.client.ask(question, PartnerNameAnswer, { timeoutMs: ANSWER_WITHIN_MS }).catch(() => null);
-    if (answer?.mayBeAsked === undefined)
-      return new Problem('standing-unknown', 503, 'Nobody could say now whether this partner may be asked. Try again later.', {
-        services: ['reintegration-partner'],
-      });
-    const detail = 'must be a partner of the directory that need not keep away from this case';
-    return answer.mayBeAsked ? null : new FieldProblems([{ pointer: '#/partnerId', rule: 'partner-out', detail }]);
   }
 
   /** Sends the issuer a new link; the one before does nothing any more. `request-outdated`, `origin-not-consented`, `asylum-open` 409. */

@@ -245,6 +245,23 @@ test('no link goes to a partner that has to keep away, nor to one of which nobod
   expect(await requests(of)).toHaveLength(1);
 });
 
+test('a partner that is out without word of it gets no letter, reads and signs nothing, and the officer sees why', async () => {
+  const asking = { kinds: ['EV-03'], issuerRole: 'partner', persons: [], partnerId: randomUUID() };
+  const files = [await registered(), await registered(), await registered()] as const;
+  const [unsent, unread, unsigned] = [await ask(files[0], asking), await ask(files[1], asking), await ask(files[2], asking)];
+  try {
+    intake.partner.neighbour.mayBeAsked = undefined;
+    expect([(await show(unread.link)).status, await requests(files[1])]).toMatchObject([503, [{ status: 'open' }]]);
+    await expect(letterOf(unsent.requestId)).rejects.toThrow();
+    intake.partner.neighbour.mayBeAsked = false;
+    expect((await letterOf(unsent.requestId)).wanted).toBe(false);
+    expect([(await show(unread.link)).status, (await fill(unsigned.link, signed(files[2]))).status]).toEqual([410, 410]);
+    for (const of of files) expect(await requests(of)).toMatchObject([{ status: 'ended', partnerOut: true }]);
+  } finally {
+    intake.partner.neighbour.mayBeAsked = true;
+  }
+});
+
 test('links end too with a no for a conflict of interest, of a partner that had promised nothing', async () => {
   const of = await registered();
   const { link } = await ask(of, { kinds: ['EV-03'], issuerRole: 'partner', persons: [] });

@@ -17,6 +17,7 @@ import { NO_PATCH } from '../planned-return/read-patch.js';
 import { RevisionService } from '../planned-return/revision.service.js';
 import { isForAnotherPlace } from './another-place.js';
 import { missingFields, mistakesOf, recordOf } from './answered-form.js';
+import { AskedPartnerService } from './asked-partner.service.js';
 import { findRequest, noteAnswer, obstacleToAsking, requestBehind } from './evidence-request.queries.js';
 import { readForm } from './posted-form.loader.js';
 import type { PostedForm } from './posted-form.loader.js';
@@ -62,10 +63,11 @@ export class LinkedAnswerService {
     private readonly received: ReceivedFiles,
     private readonly files: EvidenceFileService,
     private readonly links: SignedLinks,
+    private readonly partner: AskedPartnerService,
     private readonly clock: Clock,
   ) {}
 
-  /** Changes nothing: mail programs and scanners follow links. */
+  /** Records no answer: mail programs and scanners follow links. */
   show(token: string, reader: Asking): Promise<Page> {
     return this.onPage(reader, async () => {
       const open = await this.open(token, reader);
@@ -115,6 +117,7 @@ export class LinkedAnswerService {
     const link = this.links.read(token);
     if (link === undefined) throw new LinkOver('unknown');
     const authority = await this.authorityBehind(link);
+    if (await this.partner.endIfOut(link, authority)) throw new LinkOver('revoked');
     return this.transactions.run(linked(link, authority), async (tx) => {
       const request = await findRequest(tx, link.requestId);
       if (request === undefined || request.isCaseOver) throw new LinkOver('revoked');

@@ -215,6 +215,7 @@ import { HerWordOnEveryFile1779300000000 } from './1779300000000-her-word-on-eve
 import { ToldOnceSheIsKnown1779300000100 } from './1779300000100-told-once-she-is-known.js';
 import { EraseInTurn1779300000200 } from './1779300000200-erase-in-turn.js';
 import { LinkWhoHasNoKey1779300000300 } from './1779300000300-link-who-has-no-key.js';
+import { WhenDoubted1779600000000 } from './1779600000000-when-doubted.js';
 
 /** Intake's schema, oldest first. */
 
@@ -433,6 +434,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   ToldOnceSheIsKnown1779300000100,
   EraseInTurn1779300000200,
   LinkWhoHasNoKey1779300000300,
+  WhenDoubted1779600000000,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

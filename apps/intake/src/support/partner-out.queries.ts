@@ -32,19 +32,39 @@ export async function putOut(tx: Tx, outs: readonly Out[], ending: Ending, at: D
       WHERE NOT EXISTS (SELECT FROM erasure e WHERE e.return_id = p.return_id AND e.part = 'file') ON CONFLICT DO NOTHING`,
     pairs(outs),
   );
+  // Of all who are out of the case: every partner's paper is looked at. Not before the word itself, whose clock may be ahead.
+  await tx.query(
+    `UPDATE partner_heard_out h SET doubted_at = greatest(h.doubted_at, o.at, $3)
+       FROM (SELECT case_ref, max(at) AS at FROM unnest($1::uuid[], $2::timestamptz[]) AS said (case_ref, at) GROUP BY case_ref) o
+       JOIN planned_return p USING (case_ref) WHERE h.return_id = p.return_id`,
+    [outs.map(({ caseRef }) => caseRef), outs.map((out) => out.at), at],
+  );
   await tx.query('SELECT hold_for_partners_papers($1::uuid[])', [outs.map(({ caseRef }) => caseRef)]);
 }
 
-/** As `putOut`, where no message has told of one of these partners yet. Answers with the case unless nothing was left to do. */
-export async function putOutUnheard(tx: Tx, caseRef: string, partnerIds: readonly string[], at: Date): Promise<AnsweredCase[]> {
+/** As `putOut`, where no message has told of one of these partners, or none since `lastOutAt`. Answers with the case unless nothing was left to do. */
+export async function putOutUnheard(
+  tx: Tx,
+  caseRef: string,
+  partnerIds: readonly string[],
+  lastOutAt: Date | null,
+  at: Date,
+): Promise<AnsweredCase[]> {
   const found = await lock(tx, [{ caseRef }]);
   const unheard = await tx.query<unknown[]>(
-    'SELECT unnest($2::uuid[]) EXCEPT SELECT partner_id FROM partner_heard_out WHERE return_id = $1',
-    [found[0]?.return_id ?? null, partnerIds],
+    'SELECT unnest($2::uuid[]) EXCEPT SELECT partner_id FROM partner_heard_out WHERE return_id = $1 AND (doubted_at < $3) IS NOT TRUE',
+    [found[0]?.return_id ?? null, partnerIds, lastOutAt],
   );
   if (unheard.length === 0) return [];
-  await putOut(tx, [{ caseRef, partnerIds: [...partnerIds], at: at.toISOString() }], 'end-by-suspension', at);
+  const until = lastOutAt !== null && lastOutAt > at ? lastOutAt : at;
+  await putOut(tx, [{ caseRef, partnerIds: [...partnerIds], at: until.toISOString() }], 'end-by-suspension', at);
   return found;
+}
+
+/** Ends the links that went to partners until `askedAt`. Papers are doubted by the message, or at the next signature. */
+export async function endLinksUntil(tx: Tx, caseRef: string, askedAt: Date, at: Date): Promise<void> {
+  await lock(tx, [{ caseRef }]);
+  await endPartnersLinks(tx, [{ caseRef, at: askedAt.toISOString() }], 'end-by-suspension', at);
 }
 
 export async function followBars(tx: Tx, changes: readonly BarsChanged[], at: Date): Promise<AnsweredCase[]> {

@@ -35,7 +35,7 @@ export function casesRestingOn(tx: Tx, outs: readonly PartnerOut[]): Promise<{ c
                          SELECT FROM evidence e WHERE e.return_id = decided.return_id AND e.issuer_partner_id IS NULL AND ${IS_PARTNERS_WORD})) resting
        JOIN planned_return p USING (return_id)
       WHERE o.partner_id IS NOT NULL
-        AND NOT EXISTS (SELECT FROM partner_heard_out h WHERE h.return_id = p.return_id AND h.partner_id = o.partner_id)
+        AND NOT EXISTS (SELECT FROM partner_heard_out h WHERE h.return_id = p.return_id AND h.partner_id = o.partner_id AND h.doubted_at >= o.at::timestamptz)
         AND NOT (p.state = 'approved' AND EXISTS (
           SELECT FROM support_confirmation c WHERE c.return_id = p.return_id AND c.partner_id = o.partner_id AND c.status = 'standing'))`,
     [outs.map(({ partnerId = null }) => partnerId), outs.map(({ country }) => country), outs.map(({ at }) => at)],

@@ -14,7 +14,7 @@ import { InjectTransactions, SYSTEM, Transactions } from '@safeguard/persistence
 import { Clock } from '@safeguard/platform';
 import { AnswerService } from '../planned-return/answer.service.js';
 import { CaseStateService } from '../planned-return/case-state.service.js';
-import { followBars, followPartnersBack, followPartnersOut, putOutUnheard } from './partner-out.queries.js';
+import { endLinksUntil, followBars, followPartnersBack, followPartnersOut, putOutUnheard } from './partner-out.queries.js';
 import { partnersPapers } from './partners-papers.queries.js';
 import { storeConfirmations, storeDeclines, storeEnds, storeRequests } from './support.queries.js';
 
@@ -73,11 +73,17 @@ export class SupportService {
   }
 
   /** Who a live answer says is out of a case: the message about it may be on its way or a dead letter, and their papers would count. */
-  async saidToBeOut(caseRef: string, partnerIds: readonly string[]): Promise<void> {
+  async saidToBeOut(caseRef: string, partnerIds: readonly string[], lastOutAt?: string): Promise<void> {
     if (partnerIds.length === 0) return;
     await this.projections.run(SYSTEM, async (tx) => {
       const at = this.clock.now();
-      for (const { return_id } of await putOutUnheard(tx, caseRef, partnerIds, at)) await this.states.rederive(tx, [return_id], at);
+      const halted = await putOutUnheard(tx, caseRef, partnerIds, lastOutAt === undefined ? null : new Date(lastOutAt), at);
+      for (const { return_id } of halted) await this.states.rederive(tx, [return_id], at);
     });
+  }
+
+  /** A live answer says that a partner which was sent a link at `askedAt` is out of the case. */
+  endLinks(caseRef: string, askedAt: Date): Promise<void> {
+    return this.projections.run(SYSTEM, (tx) => endLinksUntil(tx, caseRef, askedAt, this.clock.now()));
   }
 }

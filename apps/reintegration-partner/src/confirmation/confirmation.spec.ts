@@ -811,6 +811,26 @@ describe('does this confirmation still stand', () => {
     await service.expectLeft(PartnerOut, (back) => back.partnerId === partnerId && back.admitted === true);
   });
 
+  test('says when a partner last went out, by the moment in the message that tells of it', async () => {
+    const [{ partnerId }, message] = [await service.partner('ngo-harbour'), facts()];
+    const { requestId } = await service.requested(message);
+    const { caseRef } = message;
+    const lastOut = async () => (await service.app.get(StandingService).answer({ caseRef, revision: 1, confirmationIds: [] })).lastOutAt;
+    let version = 0;
+    const change = async (body: object) => {
+      service.clock.advance({ minutes: 1 });
+      await service.call(OPERATOR, 'patch', `/api/partners/${partnerId}`, body, { 'if-match': String((version += 1)) });
+      return lastOut();
+    };
+    const first = await change({ status: 'suspended' });
+    await service.expectLeft(PartnerOut, (out) => out.partnerId === partnerId && out.at === first);
+    expect([await change({ name: 'Renamed House' }), await change({ status: 'invited' })]).toEqual([first, undefined]);
+    const second = await change({ conflicts: ['paid-per-removal'] });
+    service.clock.advance({ minutes: 1 });
+    await service.call('olga.officer', 'post', `/api/support-requests/${requestId}/bar`, { partnerId });
+    expect([second! > first!, (await lastOut())! > second!]).toEqual([true, true]);
+  });
+
   test('names who has to keep away, also where support stands without them; not a suspended one that was merely asked', async () => {
     const [barred, conflicted, former, asked] = [
       await service.partner('ngo-barred'),

@@ -1,4 +1,4 @@
-import type { SupportStandingQuestion } from '@safeguard/contracts';
+import type { SupportStandingAnswer, SupportStandingQuestion } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
 import { MUST_LET_GO } from '../support-request/must-let-go.js';
 
@@ -7,18 +7,25 @@ import { MUST_LET_GO } from '../support-request/must-let-go.js';
  * A promise in a `related` case counts as one in this: its papers are filed again on her next file.
  * A paper that names no partner of the directory may be of any in `country` (ADR 0042).
  */
-export async function partnersOut(tx: Tx, question: SupportStandingQuestion, country: string | null): Promise<string[]> {
+export async function partnersOut(
+  tx: Tx,
+  question: SupportStandingQuestion,
+  country: string | null,
+): Promise<Pick<SupportStandingAnswer, 'partnersOut' | 'lastOutAt'>> {
   const { caseRef, related = [], issuerIds = [], issuersNamed = false } = question;
-  const rows = await tx.query<{ partnerId: string }[]>(
-    `SELECT a.partner_id AS "partnerId"
+  const rows = await tx.query<{ partnerId: string; outAt: Date | null }[]>(
+    `SELECT a.partner_id AS "partnerId", greatest(
+              (SELECT last_out_at FROM partner WHERE partner_id = a.partner_id),
+              (SELECT last_barred_at FROM support_case WHERE case_ref = $1)) AS "outAt"
        FROM (SELECT case_ref, unnest(barred_partners) AS partner_id FROM support_case WHERE case_ref = $1
              UNION SELECT $1, partner_id FROM confirmation WHERE case_ref = ANY ($2)
              UNION SELECT case_ref, partner_id FROM offer WHERE case_ref = $1 AND decline_reason = 'conflict-of-interest'
              UNION SELECT $1, unnest($3::uuid[])
              UNION SELECT $1, partner_id FROM partner_place WHERE country = $5
                       AND NOT ($4 AND $3 <@ ARRAY(SELECT known.partner_id FROM partner known WHERE known.partner_id = ANY ($3)))) a
-      WHERE ${MUST_LET_GO}`,
+      WHERE ${MUST_LET_GO} ORDER BY "outAt" DESC NULLS LAST`,
     [caseRef, [caseRef, ...related], issuerIds, issuersNamed, country],
   );
-  return rows.map(({ partnerId }) => partnerId);
+  const last = rows[0]?.outAt;
+  return { partnersOut: rows.map(({ partnerId }) => partnerId), ...(last && { lastOutAt: last.toISOString() }) };
 }

@@ -74,7 +74,7 @@ export class StandingService {
       return Object.assign(new SupportStandingAnswer(), {
         stands: reasons.length === 0,
         reasons,
-        partnersOut: await partnersOut(tx, question, each?.need.country ?? null),
+        ...(await partnersOut(tx, question, each?.need.country ?? null)),
       });
     });
   }

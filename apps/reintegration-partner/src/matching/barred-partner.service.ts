@@ -75,7 +75,7 @@ export class BarredPartnerService {
     await lockOrReserve(tx, [...locked]);
     // Read anew: a senior officer may have admitted one meanwhile.
     const bars = (await barsToPassOn(tx, groups)).filter(({ caseRef }) => locked.has(caseRef));
-    await addBars(tx, bars);
+    await addBars(tx, bars, this.clock.now());
     return bars;
   }
 
@@ -87,7 +87,7 @@ export class BarredPartnerService {
       if ((await namesOf(tx, [partnerId])).size === 0)
         throw new FieldProblems([{ pointer: '#/partnerId', rule: 'partner', detail: 'must be a partner of the directory' }]);
       const [barred, about] = [next(each.barred), { caseRef: each.caseRef, partnerId }];
-      await asSystem(tx, () => setBarred(tx, each.caseRef, barred));
+      await asSystem(tx, () => setBarred(tx, each.caseRef, barred, this.clock.now()));
       await this.follow(tx, new Map([[each.caseRef, { ...each, barred }]]), [about], caller, action);
       if (barred.includes(partnerId)) await this.outbox.add(tx, [messageOf(PartnerBarred, about)]);
       return { barred };

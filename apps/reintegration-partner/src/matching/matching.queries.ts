@@ -22,11 +22,11 @@ export async function namesOf(tx: Tx, partnerIds: readonly string[]): Promise<Re
 }
 
 /** Under the lock of the case. Who was barred and is no longer is remembered as admitted. */
-export async function setBarred(tx: Tx, caseRef: string, barred: readonly string[]): Promise<void> {
+export async function setBarred(tx: Tx, caseRef: string, barred: readonly string[], at: Date): Promise<void> {
   await tx.query(
-    `UPDATE support_case SET barred_partners = $2,
+    `UPDATE support_case SET barred_partners = $2, last_barred_at = CASE WHEN barred_partners @> $2 THEN last_barred_at ELSE $3 END,
        admitted_partners = ARRAY(SELECT unnest(admitted_partners || barred_partners) EXCEPT SELECT unnest($2::uuid[])) WHERE case_ref = $1`,
-    [caseRef, barred],
+    [caseRef, barred, at],
   );
 }
 
@@ -81,10 +81,10 @@ export async function lockOrReserve(tx: Tx, caseRefs: readonly string[]): Promis
 }
 
 /** Under the lock of the cases, which have none of these yet. */
-export async function addBars(tx: Tx, bars: readonly NewBar[]): Promise<void> {
+export async function addBars(tx: Tx, bars: readonly NewBar[], at: Date): Promise<void> {
   await tx.query(
-    `UPDATE support_case SET barred_partners = barred_partners || ARRAY(
+    `UPDATE support_case SET last_barred_at = $3, barred_partners = barred_partners || ARRAY(
        SELECT b.id FROM unnest($1::uuid[], $2::uuid[]) b (ref, id) WHERE b.ref = case_ref) WHERE case_ref = ANY ($1)`,
-    [bars.map(({ caseRef }) => caseRef), bars.map(({ partnerId }) => partnerId)],
+    [bars.map(({ caseRef }) => caseRef), bars.map(({ partnerId }) => partnerId), at],
   );
 }

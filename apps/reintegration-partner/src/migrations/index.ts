@@ -54,6 +54,7 @@ import { ConditionsTold1770700000101 } from './1770700000101-conditions-told.js'
 import { WhenReported1770700000300 } from './1770700000300-when-reported.js';
 import { ConcernsByTelephone1770700000700 } from './1770700000700-concerns-by-telephone.js';
 import { WhenRevised1775000000000 } from './1775000000000-when-revised.js';
+import { WhenOut1779600000000 } from './1779600000000-when-out.js';
 
 export const MIGRATIONS: MigrationClass[] = [
   PartnerDirectory1764000000001,
@@ -115,4 +116,5 @@ export const MIGRATIONS: MigrationClass[] = [
   WhenReported1770700000300,
   ConcernsByTelephone1770700000700,
   WhenRevised1775000000000,
+  WhenOut1779600000000,
 ];

@@ -10,8 +10,7 @@ export class PartnerNameConsumer {
   constructor(private readonly partners: PartnerService) {}
 
   @MessagePattern<string>(PartnerNameQuestion.type)
-  async answer(@Payload() { partnerId, caseRef }: PartnerNameQuestion): Promise<PartnerNameAnswer> {
-    const name = await this.partners.nameOf(partnerId);
-    return caseRef === undefined ? { name } : { name, mayBeAsked: await this.partners.mayBeAsked(partnerId, caseRef) };
+  answer(@Payload() question: PartnerNameQuestion): Promise<PartnerNameAnswer> {
+    return this.partners.forLetter(question);
   }
 }

@@ -3,6 +3,7 @@ import { isAllowedIn } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Commitments } from '@safeguard/audit';
 import { messageOf, PartnerOut } from '@safeguard/contracts';
+import type { PartnerNameAnswer, PartnerNameQuestion } from '@safeguard/contracts';
 import { OtherEyes, Outbox } from '@safeguard/messaging';
 import { changesBetween, decodeCursor, encodeCursor, recordAudit, SYSTEM, Transactions } from '@safeguard/persistence';
 import type { Changes, Tx } from '@safeguard/persistence';
@@ -94,9 +95,12 @@ export class PartnerService {
     return this.transactions.run(caller, async (tx) => this.shown(caller, await own(tx, partnerId)));
   }
 
-  /** How it is called; null: there is none. Asked by intake, for letters. */
-  async nameOf(partnerId: string): Promise<string | null> {
-    return (await this.transactions.run(SYSTEM, (tx) => readPartner(tx, partnerId)))?.name ?? null;
+  /** How it is called, and whether it may be sent a link about a case. */
+  forLetter({ partnerId, caseRef }: PartnerNameQuestion): Promise<PartnerNameAnswer> {
+    return this.transactions.run(SYSTEM, async (tx) => {
+      const name = (await readPartner(tx, partnerId))?.name ?? null;
+      return caseRef === undefined ? { name } : { name, mayBeAsked: await mayComeNear(tx, partnerId, caseRef) };
+    });
   }
 
   /** Takes in a candidate. One that is vetted at once needs the whole of its vetting, and then a second operator. */
@@ -218,11 +222,6 @@ export class PartnerService {
       await recordAudit(tx, { action: 'partner.change-service', caller, subject: partnerId, detail }, at);
       return after;
     });
-  }
-
-  /** Whether it may be sent a link about that case. */
-  mayBeAsked(partnerId: string, caseRef: string): Promise<boolean> {
-    return this.transactions.run(SYSTEM, (tx) => mayComeNear(tx, partnerId, caseRef));
   }
 
   /** Whoever reads the log learns neither whom to call nor where people are received. */
