@@ -2,7 +2,7 @@
  * `npm run bench:suspensions`: complete files registered, confirmed and approved through the public door; then a disaster strikes where they
  * lead. Prints how long after the event was entered the last of them was suspended in intake, and what it cost.
  *
- * SUSPENSIONS_CASES (1000)
+ * SUSPENSIONS_CASES (1000); SUSPENSIONS_BY: `crisis`, or `papers` for the suspension of a partner that may have issued some and promised nothing
  */
 import { randomUUID } from 'node:crypto';
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
@@ -23,6 +23,7 @@ const count = Number(process.env.SUSPENSIONS_CASES ?? 1_000);
 /** Suspensions as they are announced, by the time of the first and the last. */
 async function watchSuspensions(amqpUrl) {
   const connection = await connect(amqpUrl, { noDelay: true });
+  connection.on('error', () => undefined); // a run that fails ends the broker under it, and has its own reason to tell
   const channel = await connection.createChannel();
   const { queue } = await channel.assertQueue('', { exclusive: true, durable: false, autoDelete: true });
   await channel.bindQueue(queue, 'safeguard.events', 'return.suspended');
@@ -57,6 +58,25 @@ async function approveAll(system, caseRefs, authorization) {
   await Promise.all(Array.from({ length: 16 }, one));
 }
 
+async function act(system, user, method, path, body, more = {}) {
+  const headers = { authorization: `Bearer ${await demoToken(system.issuer, user)}`, 'idempotency-key': randomUUID(), ...more };
+  const { status, text } = await call(method, `${system.address}${path}`, { headers, body });
+  if (status >= 300) throw new Error(`${path}: ${String(status)} ${text}`);
+  return JSON.parse(text);
+}
+
+const CAUSES = {
+  async crisis(system) {
+    const event = { country: 'AL', flag: 'crisisEvent', value: 'yes', source: 'generated for a load run' };
+    await act(system, 'ana.analyst', 'POST', '/api/country-events', { ...event, from: new Date().toISOString().slice(0, 10) });
+  },
+  async papers(system) {
+    const partner = { organisation: 'ngo-generated', name: 'Generated for a load run', places: [{ country: 'AL' }] };
+    const { partnerId } = await act(system, 'otto.operator', 'POST', '/api/partners', partner);
+    await act(system, 'otto.operator', 'PATCH', `/api/partners/${partnerId}`, { status: 'suspended' }, { 'if-match': '1' });
+  },
+};
+
 const folder = mkdtempSync(join(tmpdir(), 'safeguard-suspensions-'));
 const database = await startPostgres({ dataDir: join(folder, 'postgres'), password: newPassword() });
 const broker = await startBroker({ dataDir: join(folder, 'rabbitmq') });
@@ -79,11 +99,7 @@ try {
     const roots = { ...system.pids, database: database.process.pid, broker: broker.process.pid };
     const before = cpuSeconds(roots);
     const began = performance.now();
-    const { status, text } = await call('POST', `${system.address}/api/country-events`, {
-      headers: { authorization: `Bearer ${await demoToken(system.issuer, 'ana.analyst')}`, 'idempotency-key': randomUUID() },
-      body: { country: 'AL', flag: 'crisisEvent', value: 'yes', source: 'generated for a load run', from: new Date().toISOString().slice(0, 10) },
-    }); // prettier-ignore
-    if (status !== 201) throw new Error(`not entered: ${String(status)} ${text}`);
+    await CAUSES[process.env.SUSPENSIONS_BY ?? 'crisis'](system);
     while (seen.cases.size < count) {
       if (performance.now() - began > 300_000) throw new Error(`only ${String(seen.cases.size)} of ${String(count)} suspended`);
       await pause(20);
