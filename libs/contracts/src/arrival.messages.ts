@@ -38,6 +38,8 @@ export class ArrivalMissed extends AboutArrival {
   static readonly type: string = 'arrival.missed';
   static readonly version: number = 1;
   @IsIn(['not-met', 'no-answer']) cause!: 'not-met' | 'no-answer';
+  /** The partner did not take her over, and something worries it. */
+  @IsOptional() @IsIn(['concern']) condition?: 'concern';
 }
 
 export class FollowUpRecorded extends AboutArrival {

@@ -12,11 +12,11 @@ const NOT_NEEDED = ['person-removed', 'handover-over'] as const;
 const TITLED = {
   'AL-10': ['site-changed'],
   'AL-15': NOT_NEEDED,
-  'AL-16': ['joined-after-departure'],
-  'AL-17': ['not-met', 'handover-refused', 'no-lead-partner', 'T-10'],
+  'AL-16': ['joined-after-departure', 'arrived-without-departure'],
+  'AL-17': ['not-met', 'handover-refused', 'no-lead-partner', 'T-10', 'departure-unrecorded'],
   'AL-19': ['not-safe', 'arrival-concern', 'adverse-follow-up', 'two-missed'],
   'AL-23': ['audit-log'],
-  'AL-27': ['hour-refused'],
+  'AL-27': ['hour-refused', 'diverted'],
   'AL-28': ['nobody-told'],
   'AL-36': ['without-parent', 'child-stays', 'another-destination'],
 } as const;

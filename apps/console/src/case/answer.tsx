@@ -47,7 +47,7 @@ export function Answer({ planned }: { readonly planned: PlannedReturn }) {
   const isSafeguard = turn.about === 'safeguard';
   return (
     <Alert
-      color={COLOURS[state] ?? 'gray'}
+      color={turn.about === 'danger-reported' || turn.about === 'not-arrived' ? 'red' : (COLOURS[state] ?? 'gray')}
       title={<Text fw={700}>{t(`answer.${state}`)}</Text>}
       c="var(--mantine-color-text)"
       variant="outline"

@@ -4,7 +4,7 @@ type Told = Pick<components['schemas']['TimelineEntryDto'], 'kind' | 'changed'>;
 
 /** What was found at the destination, where the kind of the entry alone would read as good news, or silence as a report. */
 export function findingOf({ kind, changed }: Told): 'concern' | 'no-answer' | 'not-reached' | 'feared' | 'adverse' | undefined {
-  if (kind === 'arrival-confirmed' && changed['condition'] === 'concern') return 'concern';
+  if ((kind === 'arrival-confirmed' || kind === 'arrival-missed') && changed['condition'] === 'concern') return 'concern';
   if (kind === 'arrival-missed' && changed['cause'] === 'no-answer') return 'no-answer';
   if (kind !== 'arrival-follow-up') return undefined;
   // Whoever was not reached is never on record as safe, so it is adverse as well.

@@ -6,7 +6,8 @@ import { useMe } from '../app/person.js';
 import { ReviewsOnDemand } from '../history/reviews-on-demand.js';
 import { Answer } from '../case/answer.js';
 import { Headline } from '../case/headline.js';
-import { BEFORE_DEPARTURE } from '../case/planned-return.js';
+import { BEFORE_DEPARTURE, OVER } from '../case/planned-return.js';
+import type { PlannedReturn } from '../case/planned-return.js';
 import { Safeguards } from '../case/safeguards.js';
 import { Stop } from '../case/stop.js';
 import { Support } from '../case/support.js';
@@ -36,6 +37,8 @@ const STANDS_BY = new Set(['representative', 'guardian', 'counsellor']);
 const FINDS = new Set([...STANDS_BY, 'identifier']);
 const WHILE_REVIEWED_MS = 2_000;
 const isOver = (state: string): boolean => state === 'closed' || state === 'withdrawn';
+/** Of somebody on the way an objection is refused and calls nobody: a stop does. */
+const isContestable = ({ state }: PlannedReturn): boolean => state === 'refused' || !OVER.has(state);
 
 /** Who is shown no name, and may need it when somebody is in danger. */
 const SEES_NO_NAME = new Set(['monitor', 'identifier']);
@@ -61,7 +64,9 @@ export function Screen() {
             <Headline planned={planned} />
             <Answer planned={planned} />
             <div className="acts">
-              {roles.some((role) => MAY_OBJECT.has(role)) && <Objection planned={planned} onDone={() => void found.refetch()} />}
+              {roles.some((role) => MAY_OBJECT.has(role)) && isContestable(planned) && (
+                <Objection planned={planned} onDone={() => void found.refetch()} />
+              )}
               {roles.some((role) => MAY_STOP.has(role)) && <Stop planned={planned} />}
               {standsBy && <OwnWord planned={planned} />}
             </div>

@@ -1,4 +1,4 @@
-import { Button, List, Stack, Text, Title } from '@mantine/core';
+import { Alert, Button, List, Stack, Text, Title } from '@mantine/core';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { api } from '../api/client.js';
@@ -9,6 +9,7 @@ import { Emergency } from '../oversight/behind-the-name.js';
 import { KnownPerson } from '../oversight/known-person.js';
 import type { Known } from '../oversight/known-person.js';
 import { useWho } from '../travellers/who-travels.js';
+import { useFormat } from '../ui/format.js';
 import { Loaded } from '../ui/loading.js';
 import { StillOpen } from './still-open.js';
 
@@ -29,12 +30,18 @@ function Handover({ caseRef }: { readonly caseRef: string }) {
   const { t } = useTranslation('partner');
   const { nameOf } = useFacts();
   const inWords = useInWords();
+  const format = useFormat();
   const found = api.useQuery('get', '/api/returns/{caseRef}/handover', { params: { path: { caseRef } } }, { gcTime: 0 });
   return (
     <Loaded query={found}>
-      {({ persons, journeys, history, extent }) => (
+      {({ persons, journeys, diversion, history, extent }) => (
         <Stack>
           <StillOpen caseRef={caseRef} extent={extent} />
+          {diversion !== null && (
+            <Alert color="orange" title={t('meeting.diverted')}>
+              <bdi>{diversion.place}</bdi> · {format.zoned(diversion.scheduledArrivalAt)}
+            </Alert>
+          )}
           <Everybody persons={persons as unknown as readonly Met[]} />
           {journeys.map((journey) => (
             <Legs key={journey.journeyId} journey={journey} />

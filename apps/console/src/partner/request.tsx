@@ -25,6 +25,10 @@ const Halt = lazy(async () => ({ default: (await import('../case/halt.js')).Halt
 const isBeforeDeparture = ({ hasLeft, plannedDates }: SupportRequest): boolean =>
   hasLeft !== true && (plannedDates?.latest ?? '9999') >= new Date().toISOString().slice(0, 10);
 
+/** Whatever the authority has recorded. */
+const mayHaveLeft = ({ hasLeft, plannedDates }: SupportRequest): boolean =>
+  hasLeft === true || (plannedDates?.earliest ?? '9999') <= new Date().toISOString().slice(0, 10);
+
 /** Questions and proposals in the same thread, with what the authority answered. */
 function Thread({ notes }: Pick<SupportRequest, 'notes'>) {
   const { t } = useTranslation(['partner', 'terms']);
@@ -102,9 +106,7 @@ export function Screen() {
                   {isPartner && <Meeting caseRef={request.caseRef} />}
                 </Suspense>
               )}
-              {request.caseRef !== undefined && request.hasLeft === true && (
-                <Concern caseRef={request.caseRef} partnerId={request.partnerId} />
-              )}
+              {request.caseRef !== undefined && mayHaveLeft(request) && <Concern caseRef={request.caseRef} partnerId={request.partnerId} />}
               <Promised request={request} mayAnswer={mayAnswer} givingUp={givingUp} onDone={() => void found.refetch()} />
               <Paper withBorder p="md">
                 <Asked request={request} />

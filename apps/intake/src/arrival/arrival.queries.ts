@@ -20,6 +20,13 @@ const STORE = `
            CASE WHEN k.return_id IS NOT NULL THEN d.detail ELSE d.detail - '{organisation,safety}'::text[] END, $7
       FROM unnest(${listOfType(1, 'uuid')}, ${listOfType(2, 'int')}, ${listOfType(3, 'text')}, ${listOfType(4, 'uuid')}, ${listOfType(5, 'timestamptz')}, ${listOfType(6, 'jsonb')}) AS d (case_ref, version, kind, partner_id, at, detail)
       JOIN locked l ON l.case_ref = d.case_ref LEFT JOIN kept k USING (return_id)
+    ON CONFLICT DO NOTHING RETURNING return_id, kind
+  ), suspended AS (
+    -- Of somebody who by the record has not left: she does not, until somebody entitled has looked.
+    INSERT INTO approval_suspension (return_id, approval_id, causes, suspended_at)
+    SELECT DISTINCT ON (a.return_id) a.return_id, a.approval_id, '{not-safe}'::text[], $7
+      FROM stored s JOIN locked l USING (return_id) JOIN approval a USING (return_id)
+     WHERE s.kind = 'concern' AND l.state IN ('approved', 'under-review') ORDER BY a.return_id, a.seq DESC
     ON CONFLICT DO NOTHING
   )
   SELECT return_id, case_ref FROM locked`;

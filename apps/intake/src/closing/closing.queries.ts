@@ -34,17 +34,6 @@ export async function heardOf(tx: Tx, returnId: string, departedAt: Date | null)
   return row ?? { followUpComplete: false, monitoringDeclined: false, arrivalSafe: null, lastHeardAt: departedAt };
 }
 
-/** A partner said since the live departure that she is not safe. That nobody was reached is silence, for which there is T-14. */
-export async function wasDangerReported(tx: Tx, returnId: string, departedAt: Date | null): Promise<boolean> {
-  const reports = await tx.query<object[]>(
-    `SELECT FROM arrival_event e WHERE e.return_id = $1 AND e.at >= $2
-        AND (e.kind = 'concern' OR e.detail @> '{"condition": "concern"}' OR e.detail @> '{"signsOfDanger": true}'
-             OR e.detail @> '{"adverse": true}' AND ${WAS_HEARD}) LIMIT 1`,
-    [returnId, departedAt],
-  );
-  return reports.length > 0;
-}
-
 /** Nobody else is on the return. */
 export async function travelsAlone(tx: Tx, returnId: string): Promise<boolean> {
   const others = await tx.query<object[]>(`SELECT FROM person WHERE return_id = $1 AND role <> 'principal' AND left_at IS NULL LIMIT 1`, [

@@ -1,5 +1,13 @@
 import { randomUUID } from 'node:crypto';
-import { ArrivalConfirmed, ConcernRaised, FollowUpRecorded, messageOf, ReturnClosed, ReturnDeparted } from '@safeguard/contracts';
+import {
+  ArrivalConfirmed,
+  AttentionRaised,
+  ConcernRaised,
+  FollowUpRecorded,
+  messageOf,
+  ReturnClosed,
+  ReturnDeparted,
+} from '@safeguard/contracts';
 import { until } from '@safeguard/testing';
 import { ActingIntake, REFUSE } from '../../test/acting-intake.js';
 import { addPerson, becomes, OLGA } from '../../test/case-file.js';
@@ -71,6 +79,10 @@ test('a death abroad ends help and visits, unless others were on the return; tak
   await until(() =>
     intake.partner.neighbour.of(ReturnDeparted, alone.caseRef).find(({ version }) => Number(version) > Number(closed['version'])),
   );
+  // Whoever took on the death that was none hears of a real one.
+  await close(alone, 'death');
+  const told = () => intake.notification.neighbour.of(AttentionRaised, alone.caseRef).filter(({ code }) => code === 'AL-21');
+  await until(() => new Set(told().map(({ dedupeKey }) => dedupeKey)).size === 2);
 });
 
 test('declined monitoring closes after a safe arrival only, once the person said so', async () => {

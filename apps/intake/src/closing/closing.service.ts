@@ -6,13 +6,13 @@ import { newId, Problem } from '@safeguard/platform';
 import { ActService } from '../act/act.service.js';
 import { CaseActService } from '../act/case-act.service.js';
 import type { CaseAnswer } from '../act/case-act.service.js';
-import { raised } from '../act/raised.js';
+import { raised, thisTime } from '../act/raised.js';
 import { handoverOver } from '../handover/handed-over.service.js';
-import { deriveState } from '../planned-return/return-state.js';
+import { deriveState, wasDangerReported } from '../planned-return/return-state.js';
 import type { Announcement } from '../planned-return/state-change.js';
 import type { ClosingDto } from './closing.dto.js';
 import { closingRefusals, SENIOR_REASONS } from './closing-reason.js';
-import { heardOf, travelsAlone, wasDangerReported } from './closing.queries.js';
+import { heardOf, travelsAlone } from './closing.queries.js';
 
 /** A case is closed for a reason of the list, never by time and never by silence (domain reference 3.1 row 1, T-14). */
 @Injectable()
@@ -37,7 +37,7 @@ export class ClosingService {
       if (refusals.length > 0)
         throw new Problem('not-closable', 409, 'The case cannot be closed for this reason.', { reason: dto.reason, state, refusals });
       // Harm asks for a case conference (domain reference 3.4), which nothing here records. A death is told to monitors at once.
-      if (!isSenior && dto.reason !== 'death' && (await wasDangerReported(tx, standing.returnId, departedAt))) {
+      if (!isSenior && dto.reason !== 'death' && wasDangerReported(standing)) {
         const about = { reason: dto.reason, dangerReported: true };
         throw new Problem('senior-required', 403, 'A partner has reported danger: a senior officer closes this case.', about);
       }
@@ -63,7 +63,11 @@ export class ClosingService {
       // Abroad, help and visits outlast the file, unless nobody is left to have them.
       const isNobodyLeft = standing.departure !== null && (await travelsAlone(tx, standing.returnId));
       const ended: Announcement = { returnId: standing.returnId, build: (about) => messageOf(ReturnClosed, about) };
-      return { result, announcements: isNobodyLeft ? [ended] : [], alerts: [...alerts, raised('AL-21', standing, { at: now })] };
+      return {
+        result,
+        announcements: isNobodyLeft ? [ended] : [],
+        alerts: [...alerts, raised('AL-21', standing, { at: now, subject: thisTime(now) })],
+      };
     });
   }
 }

@@ -5,6 +5,7 @@ import { ActService } from '../act/act.service.js';
 import type { ActKind } from '../act/act-kind.js';
 import { CaseActService } from '../act/case-act.service.js';
 import type { CaseAnswer } from '../act/case-act.service.js';
+import { raised, thisTime } from '../act/raised.js';
 import type { CaseStanding, LiveDeparture } from '../planned-return/case-standing.js';
 import { arrivalOf } from '../planned-return/return-state.js';
 import type { AfterDepartureDto, DiversionDto, SeparationDto } from './departure.dto.js';
@@ -85,9 +86,12 @@ export class AfterDepartureService {
       const { departureId, departedAt, outside } = departure;
       // The hour of the last diversion holds, not that of the last entry; the partner goes by what it heard last.
       const isOvertaken = await isDivertedSince(tx, standing.returnId, departureId, recorded.happenedAt);
+      const result = { actId: recorded.actId };
+      if (isOvertaken) return { result };
       return {
-        result: { actId: recorded.actId },
-        announcements: isOvertaken ? [] : [departedAnnouncement(standing, { departedAt, scheduledArrivalAt, outside })],
+        result,
+        announcements: [departedAnnouncement(standing, { departedAt, scheduledArrivalAt, outside })],
+        alerts: [raised('AL-27', standing, { at: now, subject: thisTime(now), severity: 'critical', reasons: ['diverted'] })],
       };
     });
   }

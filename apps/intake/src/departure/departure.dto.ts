@@ -43,6 +43,7 @@ export class AfterDepartureDto extends ActDto {
 }
 
 export class DiversionDto extends AfterDepartureDto {
+  /** The partner that leads reads it in the handover. */
   @ApiProperty({ maxLength: 80 })
   @IsString()
   @Length(1, 80)

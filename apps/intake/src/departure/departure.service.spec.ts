@@ -4,6 +4,7 @@ import {
   AttentionCleared,
   AttentionRaised,
   BarsChanged,
+  ConcernRaised,
   messageOf,
   OrganisationCalendarArranged,
   ReturnDeparted,
@@ -1354,6 +1355,7 @@ describe('what happens on the way', () => {
     expect([mistyped.status, mistyped.body.errors]).toMatchObject([422, JOURNEY_TOO_LONG]);
     const { body: diverted } = await intake.act('olga.officer', file, 'diverted', body, {});
     expect(diverted).toMatchObject({ state: 'departed' });
+    expect(await intake.alert('AL-27', file)).toMatchObject({ severity: 'critical', reasons: ['diverted'] });
     const { entries } = (await intake.get('mona.monitor', `/api/returns/${file.caseRef}/timeline`)).body;
     expect(entries.find(({ id }: { id: string }) => id === diverted.actId)).toMatchObject({ reasons: null, changed: { place: 'ACC' } });
     expect(await intake.count('act', file, `payload::text LIKE '%ACC%'`)).toBe(0);
@@ -1476,6 +1478,37 @@ describe('what happens on the way', () => {
     await until(async () => (await intake.stateOf(file)) === 'arrived');
     await intake.act('sara.senior', file, 'retraction', { actId, reason: 'wrong-case', explanation: REASONS.reasons }, {});
     expect(await intake.alert('AL-16', file)).toMatchObject({ severity: 'critical', reasons: ['arrived-without-departure'] });
+  });
+});
+
+describe('no alarm is lost', () => {
+  test('AL-17: to a journey that is over with no departure on record, until that is recorded or another is planned', async () => {
+    const [removed, rebooked, back] = (await givenTravellers(3)) as [CaseFile, CaseFile, CaseFile];
+    await depart(back);
+    await intake.act('olga.officer', back, 'departure-aborted', REASONS, {});
+    const calledFor = (file: CaseFile) => intake.count('planned_return', file, `'AL-17:unrecorded' = ANY (attention)`);
+    await intake.clock.moveTo(new Date(`${travelDay}T18:00:00Z`));
+    await until(async () => {
+      await intake.app.get(DueService).deriveDue();
+      return (await calledFor(removed)) + (await calledFor(rebooked)) === 2;
+    });
+    expect(await intake.alert('AL-17', removed)).toMatchObject({ reasons: ['departure-unrecorded'] });
+    const outside = { by: 'police', knownThrough: 'representative', account: 'Put on the plane.' };
+    await intake.act('olga.officer', removed, 'departure-outside', outside, {});
+    await intake.post('olga.officer', '/api/journeys', { legs: legs(shifted(travelDay, 1)), returns: [rebooked.caseRef] });
+    expect([await calledFor(removed), await calledFor(rebooked), await calledFor(back)]).toEqual([0, 0, 0]);
+  });
+
+  test('where a partner reports danger: whoever has not left does not, and of whoever has, the case says so first', async () => {
+    const [here, gone] = (await givenTravellers(2)) as [CaseFile, CaseFile];
+    await depart(gone);
+    const said = { version: 1, partnerId: randomUUID(), organisation: 'ngo-harbour', safety: 'threatened' as const };
+    for (const file of [here, gone]) {
+      await intake.partner.say(messageOf(ConcernRaised, { ...said, caseRef: file.caseRef, at: intake.clock.now().toISOString() }));
+      await until(async () => (await intake.count('arrival_event', file)) === 1);
+    }
+    expect(codes((await depart(here)).body)).toContain('not-approved');
+    expect((await intake.get('olga.officer', `/api/returns/${gone.caseRef}`)).body.turn.about).toBe('danger-reported');
   });
 });
 

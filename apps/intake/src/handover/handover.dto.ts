@@ -12,6 +12,11 @@ export class HandoverExtentView {
   @ApiProperty({ type: [String], format: 'uuid' }) inEmergency!: string[];
 }
 
+class DiversionView {
+  @ApiProperty({ type: String, nullable: true }) place!: string | null;
+  @ApiProperty({ format: 'date-time' }) scheduledArrivalAt!: string;
+}
+
 export class HandoverView implements Handover {
   @ApiProperty({ format: 'uuid' }) caseRef!: string;
   /** Opaque; another one when somebody, their name or the history is no longer part of it, or newly so. */
@@ -23,4 +28,6 @@ export class HandoverView implements Handover {
   @ApiProperty({ ...RECORD, nullable: true }) history!: Handover['history'];
   @ApiProperty({ enum: SERVICE_CODES, enumName: 'ServiceCode', isArray: true }) services!: readonly string[];
   @ApiProperty({ type: [JourneyAnswerDto] }) journeys!: readonly JourneyAnswerDto[];
+  /** Where and when the person arrives in place of what the journey says. */
+  @ApiProperty({ type: DiversionView, nullable: true }) diversion!: DiversionView | null;
 }

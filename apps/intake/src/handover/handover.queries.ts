@@ -46,6 +46,18 @@ export async function handoverFile(tx: Tx, returnId: string, organisation: strin
   return { ...file, persons: await tx.query<SealedPerson[]>('SELECT * FROM handed_persons($1)', [returnId]) };
 }
 
+/** `sealed`: the words of the act, of which the partner is told the place alone. */
+export interface SealedDiversion {
+  readonly actId: string;
+  readonly sealed: Buffer | null;
+  readonly scheduledArrivalAt: Date;
+}
+
+/** The last one of this departure. */
+export async function handedDiversion(tx: Tx, returnId: string, departureId: string): Promise<SealedDiversion | null> {
+  return (await tx.query<SealedDiversion[]>('SELECT * FROM handed_diversion($1, $2)', [returnId, departureId]))[0] ?? null;
+}
+
 /** Partners that have read the handover; with `persons`, since one of these came on the return. */
 export async function handedTo(tx: Tx, returnId: string, persons: readonly string[] | null): Promise<string[]> {
   const rows = await tx.query<{ organisation: string }[]>('SELECT organisation FROM handed_to($1, $2) ORDER BY 1', [returnId, persons]);

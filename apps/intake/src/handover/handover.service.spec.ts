@@ -82,6 +82,7 @@ test('8.5: the leading partner reads name and contact once the approval stands, 
     languages: ['fr'],
     services: EIGHT,
     journeys: [],
+    diversion: null,
   });
   for (const secret of ['2001-02-03', 'X 000 000', 'passport', 'RF-', 'trafficker'])
     expect(JSON.stringify(open.body)).not.toContain(secret);
@@ -407,6 +408,12 @@ test('of two journeys with one hour of arrival the partner is told the one that 
       await intake.act('olga.officer', file, 'rechecks', { kind, outcome: 'holds' });
     expect((await intake.act('olga.officer', file, 'departure', { journeyId: taken })).body).toMatchObject({ state: 'departed' });
     expect(await told()).toEqual([taken]);
+    const cancelled = await intake.post('olga.officer', `/api/journeys/${taken}/cancellation`, { reason: 'Others stay.' }, { revision: 1 });
+    expect([cancelled.status, await told()]).toEqual([200, [taken]]);
+    const scheduledArrivalAt = `${day}T20:00:00.000Z`;
+    for (const place of ['ACC', 'ABV'])
+      await intake.act('olga.officer', file, 'diverted', { reasons: 'Weather.', place, scheduledArrivalAt }, {});
+    expect((await read('carla.coordinator', file)).body.diversion).toEqual({ place: 'ABV', scheduledArrivalAt });
   } finally {
     await intake.clock.moveTo(new Date());
   }

@@ -15,8 +15,8 @@ import type { ToldJourney } from '../journey/journey.service.js';
 import { deriveState } from '../planned-return/return-state.js';
 import type { Contact, Identity, PersonName } from '../person/identity.js';
 import { handoverRefusals } from './handover-refusals.js';
-import { handoverFile } from './handover.queries.js';
-import type { HandoverFile } from './handover.queries.js';
+import { handedDiversion, handoverFile } from './handover.queries.js';
+import type { HandoverFile, SealedDiversion } from './handover.queries.js';
 
 export interface HandedPerson {
   readonly personRef: string;
@@ -37,14 +37,15 @@ export interface Handover {
   readonly history: Facts | null;
   readonly services: readonly string[];
   readonly journeys: readonly ToldJourney[];
+  readonly diversion: { readonly place: string | null; readonly scheduledArrivalAt: string } | null;
 }
 
 /** What may be handed over, still sealed. */
 interface Handed {
   readonly file: HandoverFile;
   readonly journeys: Awaited<ReturnType<JourneyService['serving']>>;
-  /** The journey the person has left on: at the end of another nobody need wait. */
-  readonly taken: string | null;
+  readonly returnId: string;
+  readonly diversion: SealedDiversion | null;
 }
 
 /** That she has spoken against her traffickers is a statement, which no partner is told (domain reference 8.5): it is what they take revenge for. */
@@ -80,7 +81,7 @@ export class HandoverService {
   async read(caller: Caller, caseRef: string): Promise<Handover> {
     const outcome = await this.transactions.run(caller, (tx) => this.readIn(tx, caller, caseRef));
     if (outcome instanceof Problem) throw outcome; // after the commit: the refused access stays recorded
-    const { file, journeys, taken } = outcome;
+    const { file, journeys } = outcome;
     // After it, too: the case is not locked while a key service thinks.
     return {
       caseRef,
@@ -89,9 +90,8 @@ export class HandoverService {
       languages: file.languages,
       history: historyOf(file),
       services: file.services,
-      journeys: (await journeys())
-        .filter(({ journeyId }) => taken === null || journeyId === taken)
-        .map((journey) => ({ ...journey, returns: [caseRef] })),
+      journeys: (await journeys()).map((journey) => ({ ...journey, returns: [caseRef] })),
+      diversion: await this.openDiversion(outcome),
     };
   }
 
@@ -123,8 +123,16 @@ export class HandoverService {
       },
       now,
     );
-    const taken = standing.departure?.journeyId ?? null;
-    return refusal ?? { file, taken, journeys: await this.journeys.serving(tx, standing.returnId) };
+    if (refusal !== null) return refusal;
+    const { returnId, departure } = standing;
+    const diversion = departure && (await handedDiversion(tx, returnId, departure.departureId));
+    return { file, returnId, diversion, journeys: await this.journeys.serving(tx, returnId, departure?.journeyId) };
+  }
+
+  private async openDiversion({ returnId, diversion }: Handed): Promise<Handover['diversion']> {
+    if (diversion === null) return null;
+    const place = (await this.vault.openTexts(returnId, [diversion])).get(diversion.actId)?.place ?? null;
+    return { place, scheduledArrivalAt: diversion.scheduledArrivalAt.toISOString() };
   }
 
   private refusal(file: HandoverFile, state: Parameters<typeof handoverRefusals>[0]): Problem | null {

@@ -47,6 +47,16 @@ export function journeysOf(tx: Tx, returnId: string): Promise<StoredJourney[]> {
   );
 }
 
+/** The journey as it last served somebody who left on it: it may have been cancelled or changed since, for others who did not. */
+export function journeyTaken(tx: Tx, returnId: string, journeyId: string): Promise<StoredJourney[]> {
+  return tx.query<StoredJourney[]>(
+    `${journey('AND r.return_id = $1')} WHERE j.journey_id = $2 AND NOT j.cancelled
+        AND EXISTS (SELECT FROM journey_return r WHERE r.journey_id = j.journey_id AND r.version = j.version AND r.return_id = $1)
+      ORDER BY j.version DESC LIMIT 1`,
+    [returnId, journeyId],
+  );
+}
+
 /** When the other journeys leave that serve these returns now. */
 export function departuresBeside(
   tx: Tx,

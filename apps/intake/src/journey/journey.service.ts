@@ -16,6 +16,7 @@ import { notFound, seenCase } from '../act/roles-on-case.service.js';
 import { IdentityVault } from '../identity-vault/identity-vault.service.js';
 import type { CaseVault } from '../identity-vault/identity-vault.service.js';
 import type { CaseStanding } from '../planned-return/case-standing.js';
+import { CaseStateService } from '../planned-return/case-state.service.js';
 import { deriveState } from '../planned-return/return-state.js';
 import { CRITICAL_BEFORE_TRAVEL_HOURS } from '../time/timers.js';
 import { HOUR_MS } from '../time/working-days.js';
@@ -24,7 +25,15 @@ import type { StoredLeg, ToldLeg } from './itinerary.js';
 import type { JourneyCancellationDto, JourneyChangeDto, JourneyDto } from './journey.dto.js';
 import { journeyRefusal, REFUSALS } from './journey-refusal.js';
 import type { JourneyRefusal } from './journey-refusal.js';
-import { departuresBeside, findJourney, hoursOfArrival, insertJourneyVersion, journeysOf, travelFactsOf } from './journey.queries.js';
+import {
+  departuresBeside,
+  findJourney,
+  hoursOfArrival,
+  insertJourneyVersion,
+  journeysOf,
+  journeyTaken,
+  travelFactsOf,
+} from './journey.queries.js';
 import type { HourOfArrival, StoredJourney } from './journey.queries.js';
 import { lastDayOf, routeOf } from './route.js';
 import type { ReviewedPlan, Route } from './route.js';
@@ -75,6 +84,7 @@ export class JourneyService {
   constructor(
     private readonly transactions: Transactions,
     private readonly cases: CaseActService,
+    private readonly states: CaseStateService,
     private readonly acts: ActService,
     private readonly outbox: Outbox,
     private readonly vault: IdentityVault,
@@ -115,9 +125,12 @@ export class JourneyService {
     return planOf(standing, await travelFactsOf(tx, standing.returnId));
   }
 
-  /** The same with their legs, and who receives the person at the end of each: opened when it is called, after the transaction. */
-  async serving(tx: Tx, returnId: string): Promise<() => Promise<ToldJourney[]>> {
-    const journeys = await journeysOf(tx, returnId);
+  /**
+   * The same with their legs, and who receives the person at the end of each: opened when it is called, after the transaction.
+   * With `taken`, that one alone: at the end of another nobody need wait.
+   */
+  async serving(tx: Tx, returnId: string, taken: string | null = null): Promise<() => Promise<ToldJourney[]>> {
+    const journeys = await (taken === null ? journeysOf(tx, returnId) : journeyTaken(tx, returnId, taken));
     return async () => {
       if (journeys.length === 0) return [];
       const vault = await this.vault.openCase(returnId);
@@ -218,6 +231,8 @@ export class JourneyService {
       await this.outbox.add(tx, alertsOf([...standings.values()], journeyId, version, [before.departsAt, hours.departsAt], now));
       await this.cases.wakeFamily(tx, [...standings.values()]);
     }
+    // Its end is watched from now on, or no more (AL-17).
+    await this.states.rederive(tx, [...vaults.keys()], now);
     return hoursOf({ ...row, returns });
   }
 

@@ -216,6 +216,7 @@ import { ToldOnceSheIsKnown1779300000100 } from './1779300000100-told-once-she-i
 import { EraseInTurn1779300000200 } from './1779300000200-erase-in-turn.js';
 import { LinkWhoHasNoKey1779300000300 } from './1779300000300-link-who-has-no-key.js';
 import { WhenDoubted1779600000000 } from './1779600000000-when-doubted.js';
+import { WatchTheWay1779600000100 } from './1779600000100-watch-the-way.js';
 
 /** Intake's schema, oldest first. */
 
@@ -435,6 +436,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   EraseInTurn1779300000200,
   LinkWhoHasNoKey1779300000300,
   WhenDoubted1779600000000,
+  WatchTheWay1779600000100,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

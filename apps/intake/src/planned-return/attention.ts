@@ -6,7 +6,7 @@ import { hasLapsed, pendingFirst } from '../decision/signature-obstacles.js';
 import { CRITICAL_BEFORE_TRAVEL_HOURS, dueAt, EVIDENCE_WARNING_DAYS, PLANNED_DATE_WARNING_DAYS } from '../time/timers.js';
 import { addDaysTo, dayOf, HOUR_MS, startOf } from '../time/working-days.js';
 import type { CaseStanding } from './case-standing.js';
-import { silentFrom } from './silence.js';
+import { silentFrom, unrecordedFrom } from './silence.js';
 
 /** An alert that the record and the time ask for; it clears by itself when its cause is gone. */
 export interface Attention {
@@ -105,10 +105,16 @@ function ofJourney({ departure }: CaseStanding, state: ReturnState, at: Date): A
   return isOnTheWay && departure !== null && silentFrom(departure) <= at ? [raise('AL-17', ['T-10'], { severity: 'critical' })] : [];
 }
 
+function ofBooking(standing: CaseStanding, at: Date): Attention[] {
+  const from = unrecordedFrom(standing);
+  return from !== null && from <= at ? [raise('AL-17', ['departure-unrecorded'], { subject: 'unrecorded' })] : [];
+}
+
 /** Alerts of domain reference 9 that follow from the record and the time, of which intake is the owner (design 10, ruling 10). */
 export function attentionOf(standing: CaseStanding, state: ReturnState, judged: Clearance, at: Date): Attention[] {
-  if (!isBeforeDeparture(state)) return ofJourney(standing, state, at);
+  if (!isBeforeDeparture(state)) return [...ofJourney(standing, state, at), ...ofBooking(standing, at)];
   return [
+    ...ofBooking(standing, at),
     ...(standing.halts.includes('same-person') ? [raise('AL-29', ['G-08', 'same-person'])] : []),
     ...(standing.halts.includes('papers-in-doubt') ? [raise('AL-39', ['G-08'])] : []),
     ...ofReview(standing, judged),

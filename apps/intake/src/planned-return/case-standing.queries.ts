@@ -32,6 +32,7 @@ interface Acts {
   departure: Stored<LiveDeparture> | null;
   admissionDisproved: boolean;
   lookFailed: boolean;
+  bookedArrivalAt: number | null;
   arrivals: Stored<ArrivalEvent>[] | null;
   withdrawnAt: number | null;
   closedAt: number | null;
@@ -48,6 +49,7 @@ const NO_ACTS: Acts = {
   departure: null,
   admissionDisproved: false,
   lookFailed: false,
+  bookedArrivalAt: null,
   arrivals: null,
   withdrawnAt: null,
   closedAt: null,
@@ -251,6 +253,7 @@ function standingOf(row: Row): CaseStanding {
     ...actsOf(acts),
     admissionDisproved: acts.admissionDisproved,
     lookFailed: acts.lookFailed,
+    bookedArrivalAt: acts.bookedArrivalAt === null ? null : instant(acts.bookedArrivalAt),
     asked: askedOf(acts),
     halts: [...(acts.stops ?? []), ...orders.map(([scope]) => scope)],
     orderedBy: orders.map(([, by]) => by),

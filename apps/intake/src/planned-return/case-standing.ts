@@ -140,6 +140,8 @@ export interface ArrivalEvent {
   readonly kind: 'confirmed' | 'missed' | 'follow-up' | 'follow-up-overdue' | 'concern';
   readonly at: Date;
   readonly handoverAccepted: boolean;
+  /** A partner says that she is not safe. That nobody was reached is silence, for which there is T-14. */
+  readonly isDanger?: boolean;
 }
 
 /** Somebody outside the authority who has the next step of their own in hand. */
@@ -201,6 +203,8 @@ export interface CaseStanding {
   readonly admissionDisproved: boolean;
   /** A last look (G-11) failed, and no later one has answered it. That at the consent is answered by its paper, and is not among them. */
   readonly lookFailed: boolean;
+  /** When the first journey ends that she is booked on, and of which nobody has said whether she took it. */
+  readonly bookedArrivalAt: Date | null;
   readonly arrivals: readonly ArrivalEvent[];
   /** When recorded. */
   readonly withdrawnAt: Date | null;
@@ -254,6 +258,7 @@ export function newCaseStanding(registered: RegisteredReturn): CaseStanding {
     departure: null,
     admissionDisproved: false,
     lookFailed: false,
+    bookedArrivalAt: null,
     arrivals: [],
     withdrawnAt: null,
     closedAt: null,

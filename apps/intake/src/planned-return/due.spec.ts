@@ -37,6 +37,15 @@ test('what ended is not due any more; a review that does not come is', () => {
   expect(due(late)?.slice(0, 10)).toBe('2026-03-02');
 });
 
+test('T-11: after an arrival the first visit is due, which comes after a week only where the risk is high', () => {
+  const arrivals = [{ kind: 'confirmed', at: NOW, handoverAccepted: true }] as const;
+  const first = (overallLevel: 'standard' | 'high') =>
+    worklistDue(registeredCase({ review: { ...REVIEW, overallLevel }, arrivals }), 'arrived', NOW)
+      ?.toISOString()
+      .slice(0, 10);
+  expect([first('standard'), first('high')]).toEqual(['2026-04-02', '2026-03-09']);
+});
+
 test('nothing is due of a return that is over', () => {
   expect(worklistDue(registeredCase({ current: CURRENT, review: REVIEW }), 'closed', NOW)).toBeNull();
 });

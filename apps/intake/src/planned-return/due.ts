@@ -5,7 +5,7 @@ import { pendingFirst } from '../decision/signature-obstacles.js';
 import { CRITICAL_BEFORE_TRAVEL_HOURS, dueAt, firstFollowUpDueAt } from '../time/timers.js';
 import { dayOf, HOUR_MS, startOf } from '../time/working-days.js';
 import { isBeforeDeparture } from './attention.js';
-import type { CaseStanding } from './case-standing.js';
+import type { ArrivalEvent, CaseStanding } from './case-standing.js';
 
 /**
  * T-03: somebody was found unfit to travel, or nobody was examined. Counted from the revision that says so: whoever changes the file has it
@@ -14,6 +14,11 @@ import type { CaseStanding } from './case-standing.js';
 function examinationDue({ review, current }: CaseStanding): number[] {
   const isAwaited = review?.safeguards.open.some(({ code, standing }) => code === 'SG-29' && standing !== 'unanswered') === true;
   return isAwaited && current !== null ? [dueAt('T-03', current.recordedAt).getTime()] : [];
+}
+
+/** T-11: sooner for a child, and where the risk is high or was not judged. */
+export function firstVisitDue({ review }: CaseStanding, arrival: ArrivalEvent): Date {
+  return firstFollowUpDueAt(arrival.at, review === null || review.child || ['high', 'critical'].includes(review.overallLevel));
 }
 
 /** What somebody has to do by then: it stays due until it is done, however late. */
@@ -54,7 +59,7 @@ export function worklistDue(standing: CaseStanding, state: ReturnState, at: Date
     ? [...tasks(standing, now), ...ends(standing, now)]
     : arrival === undefined
       ? []
-      : [firstFollowUpDueAt(arrival.at, true).getTime()];
+      : [firstVisitDue(standing, arrival).getTime()];
   if (deadlines.length === 0) return null;
   // A risk that nobody has judged is not a small one.
   const level = standing.review?.overallLevel ?? 'critical';

@@ -1,17 +1,12 @@
 import type { ReturnState } from '@safeguard/contracts';
 import { standingObjections } from '../clearance/clearance.js';
 import { pendingFirst } from '../decision/signature-obstacles.js';
-import {
-  CRITICAL_BEFORE_TRAVEL_HOURS,
-  dueAt,
-  EVIDENCE_WARNING_DAYS,
-  firstFollowUpDueAt,
-  PLANNED_DATE_WARNING_DAYS,
-} from '../time/timers.js';
+import { CRITICAL_BEFORE_TRAVEL_HOURS, dueAt, EVIDENCE_WARNING_DAYS, PLANNED_DATE_WARNING_DAYS } from '../time/timers.js';
 import { DAY_MS, HOUR_MS, startOf } from '../time/working-days.js';
 import { isBeforeDeparture } from './attention.js';
 import type { CaseStanding } from './case-standing.js';
-import { silentFrom } from './silence.js';
+import { firstVisitDue } from './due.js';
+import { silentFrom, unrecordedFrom } from './silence.js';
 
 const dayAfter = (day: string): number => startOf(day).getTime() + DAY_MS;
 
@@ -50,8 +45,9 @@ export function nextChangeAt(standing: CaseStanding, state: ReturnState, at: Dat
   }
   if (state === 'arrived') {
     const arrival = standing.arrivals.findLast(({ kind }) => kind === 'confirmed');
-    if (arrival !== undefined) candidates = [true, false].map((extra) => firstFollowUpDueAt(arrival.at, extra).getTime());
+    if (arrival !== undefined) candidates = [firstVisitDue(standing, arrival).getTime()];
   }
+  candidates.push(unrecordedFrom(standing)?.getTime() ?? Infinity);
   const now = at.getTime();
   const next = candidates.reduce((least, candidate) => (candidate > now && candidate < least ? candidate : least), Infinity);
   return next === Infinity ? null : new Date(next);

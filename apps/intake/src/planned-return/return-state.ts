@@ -3,13 +3,12 @@ import { clearance, codesOf, standingObjections } from '../clearance/clearance.j
 import type { Clearance } from '../clearance/clearance.js';
 import type { OpenSafeguard } from '../clearance/open-safeguards.js';
 import { awaitedFirst } from '../decision/signature-obstacles.js';
-import { firstFollowUpDueAt } from '../time/timers.js';
 import { attentionOf } from './attention.js';
 import type { Attention } from './attention.js';
 import { approvalStanding } from './approval-standing.js';
 import type { ApprovalStanding } from './approval-standing.js';
 import type { ArrivalEvent, CaseStanding } from './case-standing.js';
-import { worklistDue } from './due.js';
+import { firstVisitDue, worklistDue } from './due.js';
 import { nextChangeAt } from './next-change.js';
 
 export interface DerivedState {
@@ -38,16 +37,19 @@ export function arrivalOf(standing: CaseStanding): ArrivalEvent | null {
   );
 }
 
+/** A partner said since the live departure that she is not safe. No later visit undoes it: it may have been said about who visits. */
+export const wasDangerReported = ({ departure, arrivals }: CaseStanding): boolean =>
+  departure !== null && arrivals.some(({ isDanger, at }) => isDanger === true && at >= departure.departedAt);
+
 /** Rows 3 to 5a: somebody is on the way or has arrived. */
 function travelState(standing: CaseStanding, at: Date): Matched | null {
-  const { departure, arrivals, review } = standing;
+  const { departure, arrivals } = standing;
   if (departure === null) return null;
   const reasons = departure.outside ? ['departed-outside'] : [];
   const arrival = arrivalOf(standing);
   if (arrival === null) return { state: departure.outside ? 'departed-outside' : 'departed', reasons };
-  const extra = review === null || review.child || review.overallLevel === 'high' || review.overallLevel === 'critical';
   const followUp = arrivals.some((event) => event.kind === 'follow-up' && event.at >= arrival.at);
-  return { state: followUp || firstFollowUpDueAt(arrival.at, extra) <= at ? 'in-follow-up' : 'arrived', reasons };
+  return { state: followUp || firstVisitDue(standing, arrival) <= at ? 'in-follow-up' : 'arrived', reasons };
 }
 
 /** T-06: a first signature waits for the second. */

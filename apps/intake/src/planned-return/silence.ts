@@ -1,7 +1,7 @@
 import { LONGEST_JOURNEY_HOURS } from '@safeguard/contracts';
 import { dueAt } from '../time/timers.js';
 import { HOUR_MS } from '../time/working-days.js';
-import type { LiveDeparture } from './case-standing.js';
+import type { CaseStanding, LiveDeparture } from './case-standing.js';
 
 /**
  * From when on nobody's word about somebody who left is itself an alarm (AL-17). The partner who awaits the person raises it at T-10. Intake
@@ -12,4 +12,12 @@ export function silentFrom({ departedAt, scheduledArrivalAt }: LiveDeparture): D
   const latest = departedAt.getTime() + LONGEST_JOURNEY_HOURS * HOUR_MS;
   const expected = Math.min((scheduledArrivalAt ?? departedAt).getTime(), latest);
   return new Date(dueAt('T-10', new Date(expected)).getTime() + HOUR_MS);
+}
+
+/**
+ * From when on a booked journey without a departure is an alarm (AL-17). She may have been put on it all the same, also against a halt or a
+ * refusal, and then nobody awaits her and no T-10 runs.
+ */
+export function unrecordedFrom({ bookedArrivalAt, departure, closedAt }: CaseStanding): Date | null {
+  return bookedArrivalAt === null || departure !== null || closedAt !== null ? null : new Date(bookedArrivalAt.getTime() + HOUR_MS);
 }

@@ -1,6 +1,19 @@
 import { RETURN_STATES, SAFEGUARD_CODES, SAFEGUARDS } from '@safeguard/contracts';
 import type { OverallLevel, ReturnState } from '@safeguard/contracts';
-import { after, APPROVAL, approvedCase, DAY, FIRST, HOUR, NOW, OBJECTION, readyCase, reviewed, safeguards } from '../../test/standing.js';
+import {
+  after,
+  APPROVAL,
+  approvedCase,
+  DAY,
+  DEPARTURE,
+  FIRST,
+  HOUR,
+  NOW,
+  OBJECTION,
+  readyCase,
+  reviewed,
+  safeguards,
+} from '../../test/standing.js';
 import type { OpenSafeguard } from '../clearance/open-safeguards.js';
 import { newCaseStanding } from './case-standing.js';
 import type { Asked, CaseStanding } from './case-standing.js';
@@ -104,8 +117,13 @@ const suspended = (differences: Partial<CaseStanding> = {}): CaseStanding =>
 const byTwo = [FIRST, { ...FIRST, step: 'second', decidedBy: 'sara.senior', decidedRole: 'senior-officer' } as const];
 const anew = { ...FIRST, attempt: 2, decidedAt: after(-HOUR) };
 
+const missedWhenAwaited = (scheduledArrivalAt: Date): CaseStanding =>
+  approvedCase({ departure: { ...DEPARTURE, scheduledArrivalAt }, arrivals: [{ kind: 'missed', at: NOW, handoverAccepted: false }] });
+
 test.each<[string, CaseStanding, TurnAbout, string]>([
   ['ready', readyCase(), 'decision', 'officer'],
+  ['not met', missedWhenAwaited(NOW), 'not-arrived', 'partner-coordinator'],
+  ['not met, and diverted since', missedWhenAwaited(after(HOUR)), 'on-the-way', 'partner-coordinator'],
   ['ready, high', readyCase(weighing('high')), 'decision', 'officer'],
   ['ready, critical', readyCase(weighing('critical')), 'decision', 'senior-officer'],
   ['one has signed', readyCase({ ...weighing('high'), ...signed(after(-HOUR)) }), 'second-signature', 'senior-officer'],

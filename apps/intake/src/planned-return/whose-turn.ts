@@ -8,7 +8,7 @@ import { decisionWeight, pendingFirst } from '../decision/signature-obstacles.js
 import { isCore } from '../risk-review/reviewed-safeguards.js';
 import { agreedWithAnother } from '../support/another-partner.js';
 import type { CaseStanding } from './case-standing.js';
-import { openState } from './return-state.js';
+import { openState, wasDangerReported } from './return-state.js';
 import type { DerivedState } from './return-state.js';
 import { SAFEGUARD_GUIDANCE } from './safeguard-guidance.js';
 
@@ -36,6 +36,8 @@ export const TURNS = [
   'approved',
   'refused',
   'on-the-way',
+  'not-arrived',
+  'danger-reported',
   'follow-up',
   'withdrawn',
   'closed',
@@ -212,6 +214,19 @@ function signingTurn(standing: CaseStanding, derived: DerivedState, at: Date): T
     : turn('decision-again', whose, 'What was signed before counts no more: the case is decided anew, from the first signature on.');
 }
 
+/** What was missed before the hour that holds now was explained by a diversion. */
+function awaitedTurn({ departure, arrivals }: CaseStanding): Turn {
+  const awaitedAt = departure?.scheduledArrivalAt ?? departure?.departedAt;
+  return arrivals.some(({ kind, at }) => kind === 'missed' && awaitedAt !== undefined && at >= awaitedAt)
+    ? turn('not-arrived', 'partner-coordinator', 'Nobody has confirmed the arrival: follow the emergency plan (EV-22).', ['T-10'])
+    : turn('on-the-way', 'partner-coordinator', 'On the way: the partner confirms the arrival (T-10).', ['T-10']);
+}
+
+const unlessInDanger = (standing: CaseStanding, usual: Turn): Turn =>
+  wasDangerReported(standing)
+    ? { ...usual, about: 'danger-reported', sentence: 'Danger was reported since the departure: do not take the person to be safe.' }
+    : usual;
+
 /** The one sentence that matters about a case, from its derived state. */
 export function whoseTurn(standing: CaseStanding, derived: DerivedState, at: Date): Turn {
   const { state } = derived;
@@ -239,10 +254,13 @@ export function whoseTurn(standing: CaseStanding, derived: DerivedState, at: Dat
       return turn('refused', 'officer', 'Refused: look for protection and residence (N-09).');
     case 'departed':
     case 'departed-outside':
-      return turn('on-the-way', 'partner-coordinator', 'On the way: the partner confirms the arrival (T-10).', ['T-10']);
+      return unlessInDanger(standing, awaitedTurn(standing));
     case 'arrived':
     case 'in-follow-up':
-      return turn('follow-up', 'partner-caseworker', 'At the destination: follow-ups are due at their times (T-11).', ['T-11']);
+      return unlessInDanger(
+        standing,
+        turn('follow-up', 'partner-caseworker', 'At the destination: follow-ups are due at their times (T-11).', ['T-11']),
+      );
     case 'withdrawn':
       return turn('withdrawn', 'nobody', 'The plan was ended before departure.');
     case 'closed':

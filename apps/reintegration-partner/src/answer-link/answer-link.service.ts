@@ -134,9 +134,9 @@ export class AnswerLinkService {
         return;
       case 'arrived': {
         const { condition } = answer;
-        await this.arrivals.record(caller, view.caseRef ?? NONE, { condition, at: this.clock.now().toISOString() });
+        const { state } = await this.arrivals.record(caller, view.caseRef ?? NONE, { condition, at: this.clock.now().toISOString() });
         // Nobody came: whoever comes later is told of by the same link.
-        if (condition !== 'not-met') await this.transactions.run(SYSTEM, (tx) => useLetter(tx, letterId, this.clock.now()));
+        if (state !== 'not-met') await this.transactions.run(SYSTEM, (tx) => useLetter(tx, letterId, this.clock.now()));
         return;
       }
       case 'withdraw':

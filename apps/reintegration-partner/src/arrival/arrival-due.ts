@@ -19,3 +19,24 @@ export const arrivalKeys = (caseRef: string): { readonly high: string; readonly 
   critical: `AL-17:${caseRef}:critical`,
   notMet: `AL-17:${caseRef}:not-met`,
 });
+
+/** A flight lands early by minutes, and she is met after the border. */
+const EARLY_MS = 3_600_000;
+
+/**
+ * A confirmed arrival ends the watch over somebody on the way (AL-17, AL-36) and cannot be taken back, and a departure may be recorded
+ * half a day before take-off. The hour of a removal outside clearance is hearsay.
+ */
+export const isTooEarly = (
+  { outside, scheduledArrivalAt }: { readonly outside: boolean; readonly scheduledArrivalAt: Date | null },
+  at: Date,
+): boolean => !outside && scheduledArrivalAt !== null && at.getTime() < scheduledArrivalAt.getTime() - EARLY_MS;
+
+/** That somebody was not met is undone only by a later word that she arrives later; not where it is not known which was first. */
+export function isStillNotMet(
+  { reportedAt }: { readonly reportedAt: Date | null },
+  said: { readonly at: string; readonly scheduledArrivalAt: string | null } | undefined,
+): boolean {
+  if (reportedAt === null || said === undefined) return true;
+  return reportedAt >= new Date(said.at) || reportedAt >= new Date(said.scheduledArrivalAt ?? said.at);
+}

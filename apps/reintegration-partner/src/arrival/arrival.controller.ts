@@ -17,7 +17,7 @@ export class ArrivalController {
   @Allows('arrival.record')
   @Idempotent()
   @ApiCreatedResponse({ type: ArrivalView })
-  @ApiProblems('not-found', 'arrival-confirmed', 'arrival-called-off')
+  @ApiProblems('not-found', 'arrival-confirmed', 'arrival-called-off', 'arrival-too-early')
   record(@CurrentCaller() caller: Caller, @Param('caseRef', ParseUUIDPipe) caseRef: string, @Body() dto: ArrivalDto): Promise<ArrivalView> {
     return this.arrivals.record(caller, caseRef, dto);
   }

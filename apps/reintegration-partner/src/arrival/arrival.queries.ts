@@ -13,6 +13,7 @@ export interface ArrivalRow {
   readonly byLiaison: boolean;
   readonly departedAt: Date;
   readonly scheduledArrivalAt: Date | null;
+  readonly outside: boolean;
   readonly moreFollowUps: boolean;
   readonly monitoringDeclined: boolean;
   readonly state: 'expected' | 'missed' | 'not-met' | 'confirmed' | 'called-off';
@@ -21,7 +22,7 @@ export interface ArrivalRow {
 
 const COLUMNS = `case_ref AS "caseRef", version, authority, country, partner_id AS "partnerId", organisation, by_liaison AS "byLiaison",
   departed_at AS "departedAt", scheduled_arrival_at AS "scheduledArrivalAt", more_follow_ups AS "moreFollowUps",
-  monitoring_declined AS "monitoringDeclined", state, warned`;
+  monitoring_declined AS "monitoringDeclined", outside, state, warned`;
 
 export interface Expected {
   readonly caseRef: string;
@@ -38,7 +39,7 @@ export interface Expected {
   readonly dueAt: Date;
 }
 
-type ArrivalBefore = ArrivalRow & { readonly arrivedAt: Date | null; readonly reportedAt: Date | null };
+export type ArrivalBefore = ArrivalRow & { readonly arrivedAt: Date | null; readonly reportedAt: Date | null };
 
 /** What was on record before these departures; locked in one order. */
 export function arrivalsBefore(tx: Tx, caseRefs: readonly string[]): Promise<ArrivalBefore[]> {

@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { ArrivalConfirmed, ArrivalMissed, messageOf } from '@safeguard/contracts';
-import type { Audience, ReturnDeparted } from '@safeguard/contracts';
+import type { ReturnDeparted } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
 import { Outbox } from '@safeguard/messaging';
 import { asSystem, recordAudit, SYSTEM, Transactions } from '@safeguard/persistence';
@@ -11,8 +11,9 @@ import { FollowUpService } from '../follow-up/follow-up.service.js';
 import type { HandedOver, Led } from '../support-request/case-effects.js';
 import { isLeading } from '../support-request/support-case.js';
 import type { SupportCase } from '../support-request/support-case.js';
-import { aloneKey, answersFor, attentionCleared, attentionRaised } from '../support-request/support-messages.js';
-import { arrivalDue, arrivalKeys } from './arrival-due.js';
+import { aloneKey, attentionCleared } from '../support-request/support-messages.js';
+import { metAfterAll, missedAlarm, missedNoMore, worryAlarm } from './arrival-alarms.js';
+import { arrivalDue, isStillNotMet, isTooEarly } from './arrival-due.js';
 import type { ArrivalDto, ArrivalView } from './arrival.dto.js';
 import {
   arrivalsBefore,
@@ -28,7 +29,7 @@ import {
   takeDueArrivals,
 } from './arrival.queries.js';
 import { isOfPartner, looksAfter } from './looks-after.js';
-import type { ArrivalRow } from './arrival.queries.js';
+import type { ArrivalBefore, ArrivalRow, Expected } from './arrival.queries.js';
 
 const DUE_BATCH = 100;
 /** Clocks of two organisations differ; a report from the future beyond this is a mistake. */
@@ -47,11 +48,10 @@ export class ArrivalService {
 
   /** Starts T-10 for each departure; the leading partner is who holds SV-23, if anybody does. A confirmed arrival stays, unless the person left after it. */
   async expect(tx: Tx, departures: readonly ReturnDeparted[], cases: ReadonlyMap<string, SupportCase>): Promise<void> {
-    const said = new Map(departures.map(({ caseRef, at }) => [caseRef.toLowerCase(), new Date(at)]));
+    const said = new Map(departures.map((departure) => [departure.caseRef.toLowerCase(), departure]));
     const before = await arrivalsBefore(tx, [...said.keys()]);
-    // That somebody was not met is not undone by what was said earlier and comes late; nor where it is not known which was first.
-    const notMet = before.flatMap(({ caseRef, state, reportedAt }) =>
-      state === 'not-met' && (reportedAt === null || reportedAt >= (said.get(caseRef) ?? reportedAt)) ? [caseRef] : [],
+    const notMet = before.flatMap((each) =>
+      each.state === 'not-met' && isStillNotMet(each, said.get(each.caseRef)) ? [each.caseRef] : [],
     );
     const awaited = new Map(
       before.filter(({ state }) => state !== 'confirmed' && state !== 'called-off').map((each) => [each.caseRef, each]),
@@ -112,8 +112,19 @@ export class ArrivalService {
     const warned = before.filter(({ state }) => state === 'missed' || state === 'not-met');
     await this.outbox.add(
       tx,
-      warned.flatMap(({ caseRef }) => this.cleared(caseRef, this.clock.now(), notMet.includes(caseRef))),
+      warned.flatMap(({ caseRef }) => missedNoMore(caseRef, this.clock.now(), notMet.includes(caseRef))),
     );
+    await this.missAgain(tx, before, rows);
+  }
+
+  /** She had not been met when the wait was called off, for a death or an abort, and had been on the way after all. */
+  private async missAgain(tx: Tx, before: readonly ArrivalBefore[], rows: readonly Expected[]): Promise<void> {
+    for (const { caseRef, state, reportedAt } of before) {
+      const row = state === 'called-off' ? rows.find((each) => each.caseRef === caseRef) : undefined;
+      if (row === undefined || reportedAt === null || reportedAt < new Date(row.departedAt)) continue;
+      await markWarned(tx, caseRef, 'not-met', 1, row.dueAt);
+      await this.outbox.add(tx, [missedAlarm(row, 'notMet', ['not-met'], this.clock.now())]);
+    }
   }
 
   /** Whoever leads the cases now meets and visits their people; nobody else sees anything of them any longer. */
@@ -126,16 +137,42 @@ export class ArrivalService {
     const warned = await callOffArrivals(tx, caseRefs);
     await this.followUps.stop(tx, caseRefs);
     await this.outbox.add(tx, [
-      ...warned.flatMap(({ caseRef }) => this.cleared(caseRef, at)),
+      ...warned.flatMap(({ caseRef }) => missedNoMore(caseRef, at)),
       ...caseRefs.map((caseRef) => attentionCleared(aloneKey(caseRef), at)),
     ]);
   }
 
   /**
-   * What the leading partner saw at arrival. 404 when the caller does not lead; `not-departed`, `arrival-called-off`,
+   * What the leading partner saw at arrival. 404 when the caller does not lead; `arrival-too-early`, `arrival-called-off`,
    * `arrival-confirmed` 409.
    */
   async record(caller: Caller, caseRef: string, dto: ArrivalDto): Promise<ArrivalView> {
+    try {
+      return await this.recordAwaited(caller, caseRef, dto);
+    } catch (error) {
+      if (error instanceof Problem && error.slug === 'arrival-called-off' && dto.condition !== 'not-met')
+        await this.contradict(caller, caseRef, dto);
+      throw error;
+    }
+  }
+
+  /** One of the two is wrong about where she is: no arrival goes on record, and people have to find out which. */
+  private contradict(caller: Caller, caseRef: string, dto: ArrivalDto): Promise<void> {
+    return this.transactions.run(caller, async (tx) => {
+      const now = this.clock.now();
+      const arrival = await lockArrival(tx, caseRef.toLowerCase());
+      if (arrival === undefined) return;
+      const worry = dto.condition === 'concern' ? [worryAlarm(arrival, Date.parse(dto.at), now)] : [];
+      await this.outbox.add(tx, [metAfterAll(arrival, arrival.departedAt, now), ...worry]);
+      await recordAudit(
+        tx,
+        { action: 'arrival.record', caller, subject: arrival.caseRef, detail: { condition: dto.condition, outcome: 'arrival-called-off' } },
+        now,
+      );
+    });
+  }
+
+  private recordAwaited(caller: Caller, caseRef: string, dto: ArrivalDto): Promise<ArrivalView> {
     return this.transactions.answer(caller, async (tx) => {
       const now = this.clock.now();
       const arrival = await lockArrival(tx, caseRef.toLowerCase());
@@ -146,7 +183,12 @@ export class ArrivalService {
       }
       this.check(arrival, caller, dto, now);
       // Met and not taken over: nobody looks after the person either.
-      return dto.condition === 'not-met' || dto.handoverAccepted === false
+      const isAlone = dto.condition === 'not-met' || dto.handoverAccepted === false;
+      const isEarly = isTooEarly(arrival, new Date(dto.at));
+      // A worry is never refused; it only confirms nothing.
+      if (isEarly && !isAlone && dto.condition === 'safe')
+        throw new Problem('arrival-too-early', 409, 'By the journey on record the person cannot be there yet.');
+      return isAlone || isEarly
         ? this.recordNotMet(tx, caller, { ...arrival, partnerId }, dto, now)
         : this.recordMet(tx, caller, { ...arrival, partnerId }, dto, now);
     });
@@ -154,7 +196,6 @@ export class ArrivalService {
 
   private check(arrival: ArrivalRow, caller: Caller, dto: ArrivalDto, now: Date): void {
     if (arrival.state === 'confirmed') throw new Problem('arrival-confirmed', 409, 'This arrival is confirmed already.');
-    if (arrival.state === 'called-off') throw new Problem('arrival-called-off', 409, 'The person is not on the way any more.');
     const at = new Date(dto.at).getTime();
     if (at > now.getTime() + CLOCK_TOLERANCE_MS) {
       throw new FieldProblems([{ pointer: '#/at', rule: 'not-in-future', detail: 'must not lie in the future' }]);
@@ -165,6 +206,7 @@ export class ArrivalService {
     if (arrival.byLiaison && !isOfPartner(caller, arrival) && dto.told === undefined) {
       throw new FieldProblems([{ pointer: '#/told', rule: 'on-behalf', detail: 'says who of the partner told it, and how' }]);
     }
+    if (arrival.state === 'called-off') throw new Problem('arrival-called-off', 409, 'The person is not on the way any more.');
   }
 
   private async recordMet(tx: Tx, caller: Caller, arrival: WithPartner, dto: ArrivalDto, now: Date): Promise<ArrivalView> {
@@ -184,9 +226,9 @@ export class ArrivalService {
     const condition = dto.condition === 'concern' ? 'concern' : 'safe';
     const messages: object[] = [
       messageOf(ArrivalConfirmed, { caseRef, version, partnerId, at: new Date(dto.at).toISOString(), condition, handoverAccepted: true }),
-      ...(arrival.warned > 0 || arrival.state === 'not-met' ? this.cleared(caseRef, now) : []),
+      ...(arrival.warned > 0 || arrival.state === 'not-met' ? missedNoMore(caseRef, now) : []),
     ];
-    if (condition === 'concern') messages.push(this.concern(arrival, version, now));
+    if (condition === 'concern') messages.push(worryAlarm(arrival, version, now));
     await this.outbox.add(tx, messages);
     await this.audit(tx, caller, caseRef, dto, now);
     return {
@@ -204,6 +246,7 @@ export class ArrivalService {
     const criticalAt = arrivalDue(arrival, 1, this.catalogues.catalogue.timers.arrival);
     const isCritical = criticalAt <= now || arrival.warned === 2;
     const recordedFor = dto.told ?? null;
+    const refused = dto.handoverAccepted === false ? ['handover-refused'] : [];
     await recordArrival(tx, caseRef, {
       state: 'not-met',
       condition: 'not-met',
@@ -216,9 +259,16 @@ export class ArrivalService {
     });
     const version = await nextVersion(tx, caseRef);
     await this.outbox.add(tx, [
-      messageOf(ArrivalMissed, { caseRef, version, partnerId, at: new Date(dto.at).toISOString(), cause: 'not-met' }),
-      this.alarm(arrival, 'notMet', [dto.condition === 'not-met' ? 'not-met' : 'handover-refused'], now),
-      ...(dto.condition === 'concern' ? [this.concern(arrival, version, now)] : []),
+      messageOf(ArrivalMissed, {
+        caseRef,
+        version,
+        partnerId,
+        at: new Date(dto.at).toISOString(),
+        cause: 'not-met',
+        ...(dto.condition === 'concern' && { condition: dto.condition }),
+      }),
+      missedAlarm(arrival, 'notMet', dto.condition === 'not-met' ? ['not-met'] : refused, now),
+      ...(dto.condition === 'concern' ? [worryAlarm(arrival, version, now)] : []),
     ]);
     await this.audit(tx, caller, caseRef, dto, now);
     return { caseRef, state: 'not-met', condition: 'not-met', at: dto.at, followUps: [] };
@@ -245,45 +295,13 @@ export class ArrivalService {
           const version = await nextVersion(tx, caseRef);
           messages.push(messageOf(ArrivalMissed, { caseRef, version, partnerId, at: at.toISOString(), cause: 'no-answer' }));
         }
-        messages.push(this.alarm(arrival, isCritical ? 'critical' : 'high', [arrival.partnerId === null ? 'no-lead-partner' : 'T-10'], at));
+        messages.push(
+          missedAlarm(arrival, isCritical ? 'critical' : 'high', [arrival.partnerId === null ? 'no-lead-partner' : 'T-10'], at),
+        );
       }
       await this.outbox.add(tx, messages);
       return due.length;
     });
-  }
-
-  private cleared(caseRef: string, at: Date, isStillNotMet = false): object[] {
-    const { high, critical, notMet } = arrivalKeys(caseRef);
-    return [high, critical, ...(isStillNotMet ? [] : [notMet])].map((key) => attentionCleared(key, at));
-  }
-
-  private alarm(arrival: ArrivalRow, which: keyof ReturnType<typeof arrivalKeys>, reasons: readonly string[], at: Date): object {
-    const { caseRef, authority, country } = arrival;
-    const dedupeKey = arrivalKeys(caseRef)[which];
-    const severity = which === 'high' ? 'high' : 'critical';
-    return attentionRaised(
-      { code: 'AL-17', severity, dedupeKey, caseRef, authority, country, audience: audienceOf(arrival, 'officer'), reasons },
-      at,
-    );
-  }
-
-  /** Of each report by itself: whoever took on the first has not heard of the next. */
-  private concern(arrival: ArrivalRow, version: number, at: Date): object {
-    const { caseRef, country } = arrival;
-    const audience = audienceOf(arrival, 'identifier');
-    return attentionRaised(
-      {
-        code: 'AL-19',
-        severity: 'critical',
-        dedupeKey: `AL-19:${caseRef}:arrival:${String(version)}`,
-        caseRef,
-        authority: arrival.authority,
-        country,
-        audience,
-        reasons: ['arrival-concern'],
-      },
-      at,
-    );
   }
 
   private audit(tx: Tx, caller: Caller, caseRef: string, dto: ArrivalDto, at: Date): Promise<void> {
@@ -292,15 +310,3 @@ export class ArrivalService {
 }
 
 type WithPartner = ArrivalRow & { readonly partnerId: string };
-
-/** `officer` of the authority (AL-17) or the competent authority (AL-19), with monitors and the partner's coordinator. */
-export function audienceOf(
-  { authority, organisation, byLiaison }: Pick<ArrivalRow, 'authority' | 'organisation' | 'byLiaison'>,
-  who: 'officer' | 'identifier',
-): Audience[] {
-  return [
-    ...(organisation === null ? [] : answersFor({ organisation, byLiaison })),
-    ...(who === 'officer' ? [{ role: 'officer', organisation: authority }] : [{ role: 'identifier' }]),
-    { role: 'monitor' },
-  ];
-}

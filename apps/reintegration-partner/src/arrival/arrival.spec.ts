@@ -389,6 +389,79 @@ test('trouble at the arrival is told also where nobody took the person over, and
   );
 });
 
+describe('no alarm is lost', () => {
+  const stateOf = async (caseRef: string) => {
+    await service.settled();
+    return (await service.rows<{ state: string }>('SELECT state FROM arrival WHERE case_ref = $1', [caseRef]))[0]?.state;
+  };
+  async function notMet(): Promise<string> {
+    const caseRef = await onTheWay();
+    service.clock.set('2027-03-23T15:00:00.000Z');
+    await arrive(caseRef, { condition: 'not-met', at: LANDS });
+    service.clock.advance({ hours: 1 });
+    return caseRef;
+  }
+
+  test('to an arrival that is confirmed while she cannot be there yet; a worry is heard at any hour', async () => {
+    const [caseRef, removed] = [await onTheWay(), await onTheWay({ outside: true })];
+    expect((await arrive(caseRef, { condition: 'safe', at: DEPARTED })).body.type).toBe('/problems/arrival-too-early');
+    expect((await arrive(removed, { condition: 'safe', at: DEPARTED })).body.state).toBe('confirmed');
+    expect((await arrive(caseRef, { condition: 'concern', at: DEPARTED })).body.state).toBe('not-met');
+    await alarm(caseRef, 'AL-19');
+    service.clock.set(LANDS);
+    expect((await arrive(caseRef, { condition: 'safe', at: '2027-03-23T13:00:00Z' })).body.state).toBe('confirmed');
+  });
+
+  test('to the file where a worried partner did not take her over', async () => {
+    const caseRef = await onTheWay();
+    service.clock.set(LANDS);
+    await arrive(caseRef, { condition: 'concern', at: LANDS, handoverAccepted: false });
+    expect(await service.expectLeft(ArrivalMissed, about(caseRef))).toMatchObject({ condition: 'concern' });
+  });
+
+  test('to a diversion by which she should have been there when nobody met her', async () => {
+    const caseRef = await notMet();
+    await service.send(departed(caseRef, { ...said(caseRef, 8), scheduledArrivalAt: '2027-03-23T14:30:00.000Z' }));
+    expect(await stateOf(caseRef)).toBe('not-met');
+  });
+
+  test('to a death that was recorded by mistake', async () => {
+    const caseRef = await notMet();
+    await service.send(messageOf(ReturnClosed, said(caseRef, 8)));
+    expect(await stateOf(caseRef)).toBe('called-off');
+    service.clock.advance({ hours: 1 });
+    await service.send(departed(caseRef, said(caseRef, 9)));
+    expect(await stateOf(caseRef)).toBe('not-met');
+    expect(service.left<AttentionRaised>(AttentionRaised, about(caseRef)).filter(({ code }) => code === 'AL-17')).toHaveLength(2);
+  });
+
+  test('where the authority says that she never left, and the partner has met her', async () => {
+    const caseRef = await notMet();
+    await service.send(messageOf(ReturnSuspended, { ...said(caseRef, 8), causes: ['aborted'] }));
+    expect(await stateOf(caseRef)).toBe('called-off');
+    expect((await arrive(caseRef, { condition: 'concern', at: LANDS })).body.type).toBe('/problems/arrival-called-off');
+    expect(await alarm(caseRef, 'AL-16', 'critical')).toMatchObject({ reasons: ['arrived-without-departure'] });
+    await alarm(caseRef, 'AL-19');
+  });
+
+  test('where nobody recorded her departure: from the first day of travel, whoever promised may say that she is in danger', async () => {
+    await service.partner('ngo-harbour');
+    const message = facts();
+    const { caseRef } = message;
+    await service.confirm(COORDINATOR, (await service.requested(message)).requestId);
+    const say = async (user: typeof COORDINATOR) =>
+      (await service.call(user, 'post', `/api/returns/${caseRef}/concern`, { safety: 'harmed' })).status;
+    expect(await say(COORDINATOR)).toBe(404);
+    service.clock.set(LANDS);
+    expect([await say(OTHER), await stateOf(caseRef), await say(COORDINATOR)]).toEqual([404, undefined, 201]);
+    await alarm(caseRef, 'AL-19', 'critical');
+    await service.send(departed(caseRef));
+    expect(await stateOf(caseRef)).toBe('expected');
+    await arrive(caseRef, { condition: 'safe', at: LANDS });
+    expect(await service.expectLeft(ArrivalConfirmed, about(caseRef))).toMatchObject({ version: 2 });
+  });
+});
+
 test('an arrival that is scheduled years ahead by mistake is awaited as if it were three days', async () => {
   const caseRef = await onTheWay({ scheduledArrivalAt: '2036-03-23T14:00:00.000Z' });
   service.clock.set('2027-03-27T08:00:00.000Z');

@@ -8,7 +8,7 @@ import { Clock, FieldProblems, newId, NotYours } from '@safeguard/platform';
 import { answersFor, attentionRaised } from '../support-request/support-messages.js';
 import { isOfPartner, looksAfter } from '../arrival/looks-after.js';
 import type { ConcernDto, ConcernView } from './concern.dto.js';
-import { followedCase, insertConcern, nextEventVersion, whoPromised } from './follow-up.queries.js';
+import { followedCase, followUnawaited, insertConcern, nextEventVersion, whoPromised } from './follow-up.queries.js';
 import type { FollowedCase, Reporter } from './follow-up.queries.js';
 
 /** "Not safe": does not wait for the next follow-up, and never for a form to be complete. */
@@ -39,8 +39,9 @@ export class ConcernService {
     { safety, retrafficking = 'unknown', told, partnerId }: ConcernDto,
   ): Promise<ConcernView & Pick<Reporter, 'partnerId'>> {
     const at = this.clock.now();
-    const followed = await asSystem(tx, () => followedCase(tx, caseRef.toLowerCase()));
-    const whose = followed && (await asSystem(tx, () => whoseWord(tx, caller, followed, partnerId?.toLowerCase())));
+    const left = await asSystem(tx, () => followedCase(tx, caseRef.toLowerCase()));
+    const whose = await asSystem(tx, () => whoseWord(tx, caller, { caseRef, ...left }, partnerId?.toLowerCase()));
+    const followed = left ?? (whose && (await asSystem(tx, () => followUnawaited(tx, caseRef, whose.partnerId, at))));
     if (followed === undefined || whose === undefined) throw new NotYours('There is no such case that you follow.');
     if (!isOfPartner(caller, whose) && told === undefined) {
       throw new FieldProblems([{ pointer: '#/told', rule: 'on-behalf', detail: 'says who of the partner told it, and how' }]);
@@ -82,8 +83,13 @@ export class ConcernService {
 }
 
 /** Of which partner the caller is, or for which they speak; undefined: of none that may say anything about this case. */
-async function whoseWord(tx: Tx, caller: Caller, followed: FollowedCase, named: string | undefined): Promise<Reporter | undefined> {
-  const { partnerId, organisation, byLiaison } = followed;
+async function whoseWord(
+  tx: Tx,
+  caller: Caller,
+  followed: Partial<FollowedCase> & Pick<FollowedCase, 'caseRef'>,
+  named: string | undefined,
+): Promise<Reporter | undefined> {
+  const { partnerId = null, organisation = null, byLiaison = false } = followed;
   const lead = partnerId === null || organisation === null ? [] : [{ partnerId, organisation, byLiaison, isOut: false }];
   const all = [...lead, ...(await whoPromised(tx, followed.caseRef))];
   const own = all.filter((each) => !each.isOut && looksAfter(caller, each));

@@ -282,6 +282,22 @@ export async function followedCase(tx: Tx, caseRef: string): Promise<FollowedCas
   return rows[0];
 }
 
+/**
+ * She may have left without anybody recording it. Once the days of this partner's promise have begun, its word gets a row to be kept and
+ * counted on, which awaits nobody. By its own days, so that by trying it learns nothing of a later plan.
+ */
+export async function followUnawaited(tx: Tx, caseRef: string, partnerId: string, at: Date): Promise<FollowedCase | undefined> {
+  await tx.query(
+    `INSERT INTO arrival (case_ref, authority, country, departed_at, outside, more_follow_ups, monitoring_declined, state)
+     SELECT c.case_ref, c.authority, r.country, $3, false, false, false, 'called-off' FROM support_case c JOIN support_request r USING (support_request_id)
+      WHERE c.case_ref = $1 AND EXISTS (
+        SELECT FROM confirmation k WHERE k.case_ref = $1 AND k.partner_id = $2 AND k.covers_from <= ($3::timestamptz AT TIME ZONE 'UTC')::date)
+     ON CONFLICT DO NOTHING`,
+    [caseRef, partnerId, at],
+  );
+  return followedCase(tx, caseRef);
+}
+
 /** Whose word a concern is. */
 export interface Reporter {
   readonly partnerId: string;

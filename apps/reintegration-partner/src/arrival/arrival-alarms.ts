@@ -1,0 +1,56 @@
+import type { Audience } from '@safeguard/contracts';
+import { answersFor, attentionCleared, attentionRaised } from '../support-request/support-messages.js';
+import { arrivalKeys } from './arrival-due.js';
+
+interface Awaited {
+  readonly caseRef: string;
+  readonly authority: string;
+  readonly country: string | null;
+  readonly organisation: string | null;
+  readonly byLiaison: boolean;
+}
+
+/** `officer` of the authority (AL-17) or the competent authority (AL-19), with monitors and the partner's coordinator. */
+function audienceOf(
+  { authority, organisation, byLiaison }: Pick<Awaited, 'authority' | 'organisation' | 'byLiaison'>,
+  who: 'officer' | 'identifier',
+): Audience[] {
+  return [
+    ...(organisation === null ? [] : answersFor({ organisation, byLiaison })),
+    ...(who === 'officer' ? [{ role: 'officer', organisation: authority }] : [{ role: 'identifier' }]),
+    { role: 'monitor' },
+  ];
+}
+
+/** AL-17. */
+export function missedAlarm(arrival: Awaited, which: keyof ReturnType<typeof arrivalKeys>, reasons: readonly string[], at: Date): object {
+  const { caseRef, authority, country } = arrival;
+  const dedupeKey = arrivalKeys(caseRef)[which];
+  const severity = which === 'high' ? 'high' : 'critical';
+  return attentionRaised(
+    { code: 'AL-17', severity, dedupeKey, caseRef, authority, country, audience: audienceOf(arrival, 'officer'), reasons },
+    at,
+  );
+}
+
+export function missedNoMore(caseRef: string, at: Date, isStillNotMet = false): object[] {
+  const { high, critical, notMet } = arrivalKeys(caseRef);
+  return [high, critical, ...(isStillNotMet ? [] : [notMet])].map((key) => attentionCleared(key, at));
+}
+
+/** AL-19, of each `report` by itself: whoever took on the first has not heard of the next. */
+export function worryAlarm(arrival: Awaited, report: number, at: Date): object {
+  const { caseRef, authority, country } = arrival;
+  const about = { caseRef, authority, country, audience: audienceOf(arrival, 'identifier'), reasons: ['arrival-concern'] };
+  return attentionRaised({ ...about, code: 'AL-19', severity: 'critical', dedupeKey: `AL-19:${caseRef}:arrival:${String(report)}` }, at);
+}
+
+/** AL-16: the authority says that she came back or never left, and the partner has met her. */
+export function metAfterAll({ caseRef, authority, country }: Awaited, departedAt: Date, at: Date): object {
+  const audience = [{ role: 'monitor' }, { role: 'authority-head', organisation: authority }, { role: 'operator' }];
+  const about = { caseRef, authority, country, audience, reasons: ['arrived-without-departure'] };
+  return attentionRaised(
+    { ...about, code: 'AL-16', severity: 'critical', dedupeKey: `AL-16:met:${caseRef}:${departedAt.toISOString()}` },
+    at,
+  );
+}
