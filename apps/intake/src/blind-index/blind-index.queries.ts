@@ -24,9 +24,11 @@ export async function restoreTokens(
   await tx.query('SELECT restore_tokens($1)', [JSON.stringify(tokens)]);
 }
 
-/** Links those without a key to their other files, as an erasure does. Returns the cases on which it cannot be told who they are. */
+/**
+ * Links those without a key to their other files, as an erasure does, and notes who is who among the rest. Returns the cases of which an
+ * older dump does not tell that.
+ */
 export async function linkUnreadable(tx: Tx, personRefs: readonly string[]): Promise<string[]> {
-  if (personRefs.length === 0) return [];
   const rows = await tx.query<{ ref: string }[]>('SELECT ref FROM link_unreadable($1) ref', [personRefs]);
   return rows.map(({ ref }) => ref);
 }

@@ -77,7 +77,7 @@ export class BlindIndexService implements OnModuleInit {
       throw new Error(
         'The blind index is missing, and the key store opens nobody to make it from: restore the key store of this database.',
       );
-    return { persons, unreadable: unreadable.length, unlinked: await linkUnreadable(tx, unreadable) };
+    return { persons, unreadable: unreadable.length, unlinked: persons === 0 ? [] : await linkUnreadable(tx, unreadable) };
   }
 
   /** Of each person; null of whoever has no key, being erased since the dump. */

@@ -132,20 +132,24 @@ test('who was on file before the upgrade is known after it by a name in Tifinagh
   for (const full of ['ⴰⵎⵉⵏⴰ ⵜⴰⵣⵉ', 'Olha Iwanowa']) expect((await register(called(full))).warnings).toEqual(['same-person']);
 });
 
-test('her no on a file that was erased since the dump counts on her other one; where it is not clear whose it was, the log names the file', async () => {
+test('her no on a file that was erased since the dump counts on her other one; where an older dump does not say whose it was, the log names the file', async () => {
   const [alone, sister] = [named('Unwilling', '1985-01-02'), named('Sister', '1984-01-02')];
   const along = { role: 'accompanying', relation: 'sibling', identity: named('Along', '1983-01-02') };
+  const mother = { role: 'principal', identity: named('Mother', '1964-01-02') };
+  const family = (name: string) => [mother, { ...along, identity: named(name, '1965-01-02') }];
   const [open, unclear] = [await register(alone), await register(sister)];
-  for (const persons of [[{ identity: alone }], [{ role: 'principal', identity: sister }, along]]) {
+  const ofSeveral = (await intake.post('olga.officer', '/api/returns', { persons: family('Aunt') })).body;
+  for (const persons of [[{ identity: alone }], [{ role: 'principal', identity: sister }, along], family('Cousin')]) {
     const { body } = await intake.post('olga.officer', '/api/returns', { persons, facts: { shareWithPartner: 'no' } });
     await intake.app.get(KeyStore).destroy([body.persons[0].personRef as string]);
   }
+  await intake.outside.query('DELETE FROM person_pair WHERE $1 IN (person_ref, other_ref)', [unclear.persons[0]?.personRef]);
   await rows('TRUNCATE person_token');
   const logged: object[] = [];
   const logger = { warn: () => undefined, error: (about: object) => logged.push(about) };
   await Object.assign(intake.app.get<OnModuleInit>(BlindIndexService), { logger }).onModuleInit();
   const refused = `SELECT person_ref AS "personRef" FROM person WHERE is_refused_elsewhere(return_id, person_ref, 'CN-02')`;
-  expect(await rows(refused)).toEqual([{ personRef: open.persons[0]?.personRef }]);
+  expect(new Set(await rows(refused))).toEqual(new Set([open, ofSeveral].map(({ persons }) => ({ personRef: persons[0].personRef }))));
   expect(logged).toContainEqual({ caseRefs: [unclear.caseRef] });
 });
 

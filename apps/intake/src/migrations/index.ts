@@ -217,6 +217,7 @@ import { EraseInTurn1779300000200 } from './1779300000200-erase-in-turn.js';
 import { LinkWhoHasNoKey1779300000300 } from './1779300000300-link-who-has-no-key.js';
 import { WhenDoubted1779600000000 } from './1779600000000-when-doubted.js';
 import { WatchTheWay1779600000100 } from './1779600000100-watch-the-way.js';
+import { WhoIsWhoInADump1779500000000 } from './1779500000000-who-is-who-in-a-dump.js';
 
 /** Intake's schema, oldest first. */
 
@@ -437,6 +438,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   LinkWhoHasNoKey1779300000300,
   WhenDoubted1779600000000,
   WatchTheWay1779600000100,
+  WhoIsWhoInADump1779500000000,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),
