@@ -5,6 +5,11 @@ export const CONSTRAINT_PROBLEMS: Readonly<Record<string, ConstraintProblem>> = 
   decision_cleared: { slug: 'not-cleared', status: 409, detail: 'Something stands between this case and an approval.' },
   approval_cleared: { slug: 'not-cleared', status: 409, detail: 'Something stands between this case and an approval.' },
   departure_cleared: { slug: 'not-cleared', status: 409, detail: 'Something stands between this case and a departure.' },
+  departure_after_restore: {
+    slug: 'not-cleared',
+    status: 409,
+    detail: 'The database was recovered or replaced by its standby, and may have lost a stop: every approval is being suspended.',
+  },
   departure_matched: {
     slug: 'standing-unknown',
     status: 503,

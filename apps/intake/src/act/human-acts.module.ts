@@ -41,6 +41,7 @@ import { ServiceChoiceService } from '../service-choice/service-choice.service.j
 import { StopController } from '../stop/stop.controller.js';
 import { StopService } from '../stop/stop.service.js';
 import { RestoreService } from '../suspension/restore.service.js';
+import { RestoreWorker } from '../suspension/restore.worker.js';
 import { SuspensionController } from '../suspension/suspension.controller.js';
 import { SuspensionService } from '../suspension/suspension.service.js';
 import { TimelineController } from '../timeline/timeline.controller.js';
@@ -93,6 +94,7 @@ import { CaseActModule } from './case-act.module.js';
     ServiceChoiceService,
     SuspensionService,
     RestoreService,
+    RestoreWorker,
     LiftService,
     JourneyService,
     DepartureService,

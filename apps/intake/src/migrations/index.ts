@@ -218,6 +218,7 @@ import { LinkWhoHasNoKey1779300000300 } from './1779300000300-link-who-has-no-ke
 import { WhenDoubted1779600000000 } from './1779600000000-when-doubted.js';
 import { WatchTheWay1779600000100 } from './1779600000100-watch-the-way.js';
 import { WhoIsWhoInADump1779500000000 } from './1779500000000-who-is-who-in-a-dump.js';
+import { KnowARecovery1779500000100 } from './1779500000100-know-a-recovery.js';
 
 /** Intake's schema, oldest first. */
 
@@ -439,6 +440,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   WhenDoubted1779600000000,
   WatchTheWay1779600000100,
   WhoIsWhoInADump1779500000000,
+  KnowARecovery1779500000100,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

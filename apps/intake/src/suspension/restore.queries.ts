@@ -1,6 +1,6 @@
 import type { Tx } from '@safeguard/persistence';
 
-/** Whether this database was made of a dump since that was last asked. Other replicas wait here until the transaction ends. */
+/** Whether this database was restored or promoted since that was last asked. Other replicas wait here until the transaction ends. */
 export async function noteRestore(tx: Tx): Promise<boolean> {
   await tx.query('SET LOCAL idle_in_transaction_session_timeout = 0'); // it stays open while every return is suspended
   const [{ restored }] = await tx.query<[{ restored: boolean }]>('SELECT note_restore() AS restored');

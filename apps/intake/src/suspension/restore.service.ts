@@ -13,9 +13,10 @@ const IN_A_MONITORS_PLACE: Caller = {
   name: 'system',
   machine: true,
 };
-const REASONS = 'The data was restored from a backup. Stops, objections and warnings recorded since are lost until they are entered again.';
+const REASONS =
+  'The data was restored from a backup, or a standby took over. The latest stops, objections and warnings may be lost until they are entered again.';
 
-/** A dump knows of no stop that came after it, and its approvals stand again: every authority is suspended until a monitor ends that (G-08). */
+/** A copy knows of no stop that came after it, and its approvals stand again: every authority is suspended until a monitor ends that (G-08). */
 @Injectable()
 export class RestoreService implements OnApplicationBootstrap {
   private readonly logger = new Logger('Restore');
@@ -25,14 +26,21 @@ export class RestoreService implements OnApplicationBootstrap {
     private readonly suspensions: SuspensionService,
   ) {}
 
-  /** Before the first request. The restore is noted only once all are suspended: a start that breaks off is carried on by the next. */
+  /** Before the first request. */
   async onApplicationBootstrap(): Promise<void> {
-    await this.worker.run(SYSTEM, async (tx) => {
-      if (!(await noteRestore(tx))) return;
-      for (const organisation of await authoritiesNotSuspendedBy(tx, IN_A_MONITORS_PLACE.userId)) {
+    await this.suspendIfRestored();
+  }
+
+  /** The restore is noted only once all are suspended: what breaks off is carried on the next time. Returns how many authorities. */
+  suspendIfRestored(): Promise<number> {
+    return this.worker.run(SYSTEM, async (tx) => {
+      if (!(await noteRestore(tx))) return 0;
+      const authorities = await authoritiesNotSuspendedBy(tx, IN_A_MONITORS_PLACE.userId);
+      for (const organisation of authorities) {
         const { returns } = await this.suspensions.order(IN_A_MONITORS_PLACE, { organisation, source: 'monitor', reasons: REASONS });
-        this.logger.warn({ organisation, returns }, 'restored from a dump: returns are suspended until a monitor ends that');
+        this.logger.warn({ organisation, returns }, 'restored, or a standby took over: returns are suspended until a monitor ends that');
       }
+      return authorities.length;
     });
   }
 }

@@ -3,6 +3,7 @@ import { until } from '@safeguard/testing';
 import { ActingIntake, APPROVE } from '../../test/acting-intake.js';
 import { becomes, OLGA } from '../../test/case-file.js';
 import { RestoreService } from './restore.service.js';
+import { RestoreWorker } from './restore.worker.js';
 
 let intake: ActingIntake;
 beforeAll(async () => {
@@ -139,4 +140,15 @@ test('a start on a restored dump suspends every authority, once, until a monitor
   await start();
   expect([await standing('sara.senior'), await intake.stateOf(file)]).toEqual([[], 'suspended']);
   expect((await intake.act('olga.officer', file, 'reconfirmation', { reasons: REASONS })).body).toMatchObject({ state: 'approved' });
+});
+
+test('on another timeline of the same server nobody departs, and every authority is suspended without a new start', async () => {
+  const file = await intake.given();
+  await intake.act('olga.officer', file, 'decision', APPROVE);
+  const recovered = `UPDATE database_copy SET mark = replace(mark, '/' || left(pg_walfile_name(pg_current_wal_lsn()), 8), '/00000000')`;
+  const departs = `INSERT INTO departure (return_id, outside) VALUES ('${file.returnId}', false)`;
+  await expect(intake.outside.query(`${recovered}; ${departs}`)).rejects.toMatchObject({ constraint: 'departure_after_restore' });
+  await intake.outside.query(recovered);
+  await intake.app.get(RestoreWorker).runDue();
+  expect(await intake.stateOf(file)).toBe('suspended');
 });
