@@ -202,6 +202,14 @@ describe('a no on another file of hers', () => {
     expect((await intake.send('patch', 'oskar.officer', `/api/returns/${caseRef}`, { persons }, { revision })).status).toBe(200);
   }
 
+  /** The reasons of these alerts, once a later one has arrived. */
+  async function raisedSoFar(alert: string, file: Registered): Promise<string[]> {
+    await says(file, 'CN-07', false);
+    await until(() => toldToDelete(file).some(({ reasons }) => String(reasons) === 'CN-07'));
+    const raised = intake.notification.neighbour.of(AttentionRaised, file.caseRef).filter(({ code }) => code === alert);
+    return raised.map(({ reasons }) => String(reasons)).filter((reason) => reason !== 'CN-07');
+  }
+
   test('is not ended by who recorded it, nor past her counsellor there, of whom another authority learns nothing', async () => {
     const file = await registered();
     const other = await otherFileOf(file.principal);
@@ -244,6 +252,14 @@ describe('a no on another file of hers', () => {
     const stands = async ({ principal }: typeof other) => (await intake.outside.query(standing, [principal, code])).rowCount === 1;
     expect([await yesBy('oskar.officer', other, code), await stands(other), await stands(file)]).toEqual([201, true, false]);
     expect([await yesBy('sara.senior', file, code), await stands(file)]).toEqual([201, true]);
+  });
+
+  test('that was only a fact is ended by her counsellor there, and a monitor is told, once', async () => {
+    const file = await registered({ shareWithPartner: 'no', shareWithOriginAuthorities: 'no' }); // with an officer's yes to CN-02
+    const counsellor = { userId: `${intake.issuer.issuers[0]?.issuer ?? ''}|konrad.counsellor`, role: 'counsellor' };
+    await intake.act('olga.officer', file, 'access', counsellor, {});
+    for (const code of ['CN-02', 'CN-02', 'CN-04', 'CN-03']) expect(await yesBy('konrad.counsellor', file, code)).toBe(201);
+    expect(await raisedSoFar('AL-35', file)).toEqual(['CN-02', 'CN-03']);
   });
 
   test('refuses a yes that is dated before it too, which would tell its time, and is ended by a senior officer where it was said', async () => {

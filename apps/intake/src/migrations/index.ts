@@ -219,6 +219,7 @@ import { WhenDoubted1779600000000 } from './1779600000000-when-doubted.js';
 import { WatchTheWay1779600000100 } from './1779600000100-watch-the-way.js';
 import { WhoIsWhoInADump1779500000000 } from './1779500000000-who-is-who-in-a-dump.js';
 import { KnowARecovery1779500000100 } from './1779500000100-know-a-recovery.js';
+import { YesAfterAStatedNo1779500000200 } from './1779500000200-yes-after-a-stated-no.js';
 
 /** Intake's schema, oldest first. */
 
@@ -441,6 +442,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   WatchTheWay1779600000100,
   WhoIsWhoInADump1779500000000,
   KnowARecovery1779500000100,
+  YesAfterAStatedNo1779500000200,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

@@ -19,6 +19,7 @@ import { AUTHORITY } from '../planned-return/taking-back.service.js';
 import { consentFacts } from './consent-facts.js';
 import type { ConsentDto } from './consent.dto.js';
 import {
+  endsNoToSharing,
   insertConsent,
   isAfterNo,
   isConsentMissing,
@@ -100,12 +101,13 @@ export class ConsentService {
         actId: recorded.actId,
       };
       const endsNoHere = given && (await isAfterNo(tx, row));
+      const followsNo = endsNoHere || (given && (await isRefusedElsewhere(tx, row)));
+      await insertConsent(tx, row);
       // Whoever spoke for the person: somebody outside the authority looks at it.
       const turned =
-        endsNoHere || (given && (await isRefusedElsewhere(tx, row)))
+        followsNo || (given && (await endsNoToSharing(tx, consentId)))
           ? [raised('AL-35', standing, { at: now, subject: recorded.actId.slice(-12), reasons: [code] })]
           : [];
-      await insertConsent(tx, row);
       if (code === 'CN-01' && !given) await this.takeBack(tx, standing, recorded, row, role);
       const counts = isFollowed || (await isNewestWord(tx, row));
       const patch = { ...NO_PATCH, ...(await this.said(tx, row, role, standing, counts)), act: details };

@@ -74,6 +74,12 @@ export async function isRefusedElsewhere(tx: Tx, { returnId, personRef, code }: 
   return rows[0]?.refused ?? true;
 }
 
+/** Of a yes that is on record: whether it ends for her other files a no on this one, also one that was only a fact. */
+export async function endsNoToSharing(tx: Tx, consentId: string): Promise<boolean> {
+  const rows = await tx.query<{ ends: boolean }[]>('SELECT ends_no_to_sharing($1) AS ends', [consentId]);
+  return rows[0]?.ends ?? true;
+}
+
 export interface EndedVisits {
   readonly caseRef: string;
   readonly organisation: string;
