@@ -1,7 +1,10 @@
 import { Injectable, Logger } from '@nestjs/common';
 import type { OnModuleInit } from '@nestjs/common';
+import { Outbox } from '@safeguard/messaging';
 import { InjectTransactions, SYSTEM, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
+import { Clock } from '@safeguard/platform';
+import { refusedElsewhere } from '../handover/handed-over.service.js';
 import { IdentityVault } from '../identity-vault/identity-vault.service.js';
 import type { CaseVault } from '../identity-vault/identity-vault.service.js';
 import type { SearchToken } from '../identity-vault/search-words.js';
@@ -30,6 +33,8 @@ export class BlindIndexService implements OnModuleInit {
   constructor(
     @InjectTransactions('worker') private readonly transactions: Transactions,
     private readonly vault: IdentityVault,
+    private readonly outbox: Outbox,
+    private readonly clock: Clock,
   ) {}
 
   /** Before anything is registered, and all of it or nothing: without the index nobody would be known as refused before. */
@@ -55,6 +60,8 @@ export class BlindIndexService implements OnModuleInit {
         rows.map(({ personRef }) => personRef),
         rows.flatMap(({ personRef }, index) => (opened[index] ?? []).map((token) => ({ ...token, personRef }))),
       );
+      const returnIds = rows.map(({ returnId }) => returnId);
+      await this.outbox.add(tx, await refusedElsewhere(tx, returnIds, this.clock.now()));
       return rows.length;
     });
   }

@@ -72,20 +72,17 @@ export async function handedAbroad(tx: Tx, returnId: string): Promise<string[]> 
 
 /** What partners have read of somebody on one file, and a no on another keeps from them now. */
 export interface RefusedCopy {
-  /** As on the file that was asked about. */
-  readonly personRef: string;
   readonly code: 'CN-02' | 'CN-04';
   readonly caseRef: string;
   readonly organisation: string;
   readonly partners: readonly string[];
 }
 
-/** On every file of these persons, with any authority, this one included. */
-export async function refusedCopies(tx: Tx, returnId: string, persons: readonly string[]): Promise<RefusedCopy[]> {
-  if (persons.length === 0) return [];
+/** On every file of the persons of these returns, with any authority, these included. Answers with each copy once: it counts as told. */
+export async function noteRefusedCopies(tx: Tx, returnIds: readonly string[]): Promise<RefusedCopy[]> {
+  if (returnIds.length === 0) return [];
   return tx.query<RefusedCopy[]>(
-    `SELECT ref AS "personRef", code, case_ref AS "caseRef", authority AS organisation, partners
-       FROM unnest($2::uuid[]) ref, unnest('{CN-02,CN-04}'::text[]) code, handed_elsewhere($1, ref, code)`,
-    [returnId, persons],
+    'SELECT of_code AS code, case_ref AS "caseRef", authority AS organisation, partners FROM note_refused_copies($1)',
+    [returnIds],
   );
 }

@@ -6,7 +6,9 @@ import { addConfirmation, addPerson, addRequest, addReview, becomes, Connections
 import type { CaseFile } from '../../test/case-file.js';
 import { confirmationMessage, withdrawalMessage } from '../../test/running-intake.js';
 import { EIGHT } from '../../test/standing.js';
+import { BlindIndexService } from '../blind-index/blind-index.service.js';
 import { ErasureService } from '../erasure/erasure.service.js';
+import { SamePersonWorker } from '../same-person/same-person.worker.js';
 
 let intake: ActingIntake;
 beforeAll(async () => {
@@ -289,6 +291,35 @@ describe('a no on another file of hers', () => {
     await says(file, 'CN-07', false);
     await until(() => toldToDelete(file).some(({ reasons }) => String(reasons) === 'CN-07'));
     expect(toldToDelete(file)).toMatchObject([...['CN-04', 'CN-02'].map((code) => ({ ...TO_DELETE, reasons: [code] })), {}]);
+  });
+
+  test('tells the partner once however often she is registered with it, and again after a yes', async () => {
+    const file = await travelling();
+    await read('carla.coordinator', file);
+    const again = () => inTheSouth({ persons: herAgain(), facts: { shareWithPartner: 'no' } });
+    await again();
+    await again();
+    expect(await yesBy('sara.senior', file)).toBe(201);
+    await again();
+    await intake.app.get(SamePersonWorker).runDue();
+    expect(await raisedSoFar('AL-15', file)).toEqual(['CN-02', 'CN-02']);
+  });
+
+  test.each(['at the same moment', 'by an upgrade'])('tells the partner where the files are linked %s', async (how) => {
+    const file = await travelling();
+    await read('carla.coordinator', file);
+    const hers = [file.principal];
+    const { rows: unseen } = await intake.outside.query('DELETE FROM person_token WHERE person_ref = $1 RETURNING *', hers);
+    await inTheSouth({ persons: herAgain(), facts: { shareWithPartner: 'no' } });
+    if (how === 'by an upgrade') {
+      await intake.outside.query('INSERT INTO person_to_index VALUES ($1)', hers);
+      await intake.app.get(BlindIndexService).catchUp();
+    } else {
+      const putBack = 'INSERT INTO person_token SELECT * FROM json_populate_recordset(NULL::person_token, $1)';
+      await intake.outside.query(putBack, [JSON.stringify(unseen)]);
+      await Promise.all([1, 2].map(() => intake.app.get(SamePersonWorker).runDue()));
+    }
+    expect(await raisedSoFar('AL-15', file)).toEqual(['CN-02']);
   });
 
   test('tells the partner to delete when it is this file that turns out to be hers', async () => {

@@ -215,11 +215,12 @@ import { HerWordOnEveryFile1779300000000 } from './1779300000000-her-word-on-eve
 import { ToldOnceSheIsKnown1779300000100 } from './1779300000100-told-once-she-is-known.js';
 import { EraseInTurn1779300000200 } from './1779300000200-erase-in-turn.js';
 import { LinkWhoHasNoKey1779300000300 } from './1779300000300-link-who-has-no-key.js';
-import { WhenDoubted1779600000000 } from './1779600000000-when-doubted.js';
-import { WatchTheWay1779600000100 } from './1779600000100-watch-the-way.js';
 import { WhoIsWhoInADump1779500000000 } from './1779500000000-who-is-who-in-a-dump.js';
 import { KnowARecovery1779500000100 } from './1779500000100-know-a-recovery.js';
 import { YesAfterAStatedNo1779500000200 } from './1779500000200-yes-after-a-stated-no.js';
+import { ToldOnceOfEachRefusal1779500000300 } from './1779500000300-told-once-of-each-refusal.js';
+import { WhenDoubted1779600000000 } from './1779600000000-when-doubted.js';
+import { WatchTheWay1779600000100 } from './1779600000100-watch-the-way.js';
 
 /** Intake's schema, oldest first. */
 
@@ -438,11 +439,12 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   ToldOnceSheIsKnown1779300000100,
   EraseInTurn1779300000200,
   LinkWhoHasNoKey1779300000300,
-  WhenDoubted1779600000000,
-  WatchTheWay1779600000100,
   WhoIsWhoInADump1779500000000,
   KnowARecovery1779500000100,
   YesAfterAStatedNo1779500000200,
+  ToldOnceOfEachRefusal1779500000300,
+  WhenDoubted1779600000000,
+  WatchTheWay1779600000100,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

@@ -130,7 +130,7 @@ export class ConsentService {
       const { alerts = [] } = isSilent ? {} : await this.revisions.change(...change);
       if (given) return { result: { consentId }, alerts: [...alerts, ...turned] };
       const here = withWithdrawal(alerts, withdrawalAlerts(standing, code, now));
-      return { result: { consentId }, alerts: [...here, ...(await refusedElsewhere(tx, { ...row, caseRef: standing.caseRef }, now))] };
+      return { result: { consentId }, alerts: [...here, ...(await refusedElsewhere(tx, [standing.returnId], now))] };
     });
   }
 

@@ -78,14 +78,10 @@ interface Entry {
 const UNKNOWN_PARTY = { pointer: '/party/partyId', rule: 'not-found', detail: 'is no party of your organisation' };
 
 /** A no to the partner that comes with a registration. Nothing is asked about whoever has no related case. */
-async function refusalAlerts(tx: Tx, registrations: readonly Registration[], at: Date): Promise<object[]> {
-  const alerts = [];
-  for (const { returnId, facts: sent, answer } of registrations) {
-    if (sent.related === undefined || sent.facts.shareWithPartner !== 'no') continue;
-    for (const { personRef } of answer.persons.filter(({ role }) => role === 'principal'))
-      alerts.push(...(await refusedElsewhere(tx, { returnId, caseRef: answer.caseRef, personRef, code: 'CN-02' }, at)));
-  }
-  return alerts;
+function refusalAlerts(tx: Tx, registrations: readonly Registration[], at: Date): Promise<object[]> {
+  const refusing = registrations.filter(({ facts: sent }) => sent.related !== undefined && sent.facts.shareWithPartner === 'no');
+  const returnIds = refusing.map(({ returnId }) => returnId);
+  return refusedElsewhere(tx, returnIds, at);
 }
 
 /** Registers planned returns: the one way in, for requests, drafts and rows of files. */

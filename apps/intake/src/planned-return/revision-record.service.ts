@@ -11,7 +11,7 @@ import { isAdditive } from '../facts/additive-revision.js';
 import { firstNamesOf, numbersGone } from '../facts/same-person.js';
 import { nameOf } from '../facts/warnings.js';
 import type { Statement } from '../facts/warnings.js';
-import { handoverOver, watchRefusals } from '../handover/handed-over.service.js';
+import { handoverOver, refusedElsewhere } from '../handover/handed-over.service.js';
 import { IdentityVault } from '../identity-vault/identity-vault.service.js';
 import type { CaseVault } from '../identity-vault/identity-vault.service.js';
 import { withdrawalAlerts } from '../person/withdrawal-alerts.js';
@@ -109,10 +109,10 @@ async function removedAlerts(tx: Tx, { standing, opened, next }: AllowedRevision
   return companions.length === 0 ? [] : handoverOver(tx, standing, at, companions);
 }
 
-/** Whose no may reach further by this revision: who is named or corrected, and she whose no is entered as a fact. A consent tells partners itself. */
-function mayRefuseAnew({ revising, next: { before, after, identified } }: AllowedRevision): string[] {
+/** Whether a no may reach further by this revision: somebody is named or corrected, or it is entered as a fact. A consent tells partners itself. */
+function mayRefuseAnew({ revising, next: { before, after, identified } }: AllowedRevision): boolean {
   const isSaidNow = after.facts.shareWithPartner === 'no' && before.facts.shareWithPartner !== 'no' && revising.saysNo !== true;
-  return [...identified, ...after.persons.filter(({ role }) => isSaidNow && role === 'principal')].map(({ personRef }) => personRef);
+  return isSaidNow || identified.length > 0;
 }
 
 /** Puts a revision on record: its act, its rows, what is sealed of it, and what others are told. */
@@ -160,7 +160,6 @@ export class RevisionRecordService {
       },
     );
     const replaced = await replacedAlerts(tx, allowed, now); // while she is still on the return
-    const refusalAlerts = await watchRefusals(tx, returnId, mayRefuseAnew(allowed), now);
     await this.write(tx, patch, opened, next, of, rows);
     if (revising.retracts !== undefined) await retractEvidence(tx, returnId, revising.retracts, revision, of.actId);
     if (next.setAside.length > 0) await setPapersAside(tx, returnId, revision, of.actId);
@@ -178,7 +177,7 @@ export class RevisionRecordService {
         ...factAlerts(standing, before.facts, after.facts, now, next.added),
         ...replaced,
         ...(await removedAlerts(tx, allowed, now)),
-        ...(await refusalAlerts()),
+        ...(mayRefuseAnew(allowed) ? await refusedElsewhere(tx, [returnId], now) : []),
         ...joinedAfterDeparture(standing, born, now),
         ...overturnedAlerts(allowed, revision, now),
       ],

@@ -51,12 +51,18 @@ export async function insertFileReviews(
   );
 }
 
-/** Looks again at the returns of the acts between these ids: two at the same moment did not see each other. Returns how many were halted. */
-export async function holdRecent(tx: Tx, firstId: string, lastId: string): Promise<number> {
-  const rows = await tx.query<{ held: number }[]>(
-    `SELECT hold_for_earlier_files(ARRAY(SELECT DISTINCT a.return_id FROM act a WHERE a.act_id BETWEEN $1 AND $2 ORDER BY 1)) AS held`,
+/** The returns of the acts between these ids. */
+export async function returnsActedOn(tx: Tx, firstId: string, lastId: string): Promise<string[]> {
+  const [{ ids }] = await tx.query<[{ ids: string[] }]>(
+    'SELECT ARRAY(SELECT DISTINCT a.return_id FROM act a WHERE a.act_id BETWEEN $1 AND $2 ORDER BY 1) AS ids',
     [firstId, lastId],
   );
+  return ids;
+}
+
+/** Looks at these again: two at the same moment did not see each other. Returns how many were halted. */
+export async function holdForEarlierFiles(tx: Tx, returnIds: readonly string[]): Promise<number> {
+  const rows = await tx.query<{ held: number }[]>('SELECT hold_for_earlier_files($1) AS held', [returnIds]);
   return rows[0]?.held ?? 0;
 }
 

@@ -1,14 +1,23 @@
 import { Injectable } from '@nestjs/common';
 import type { Caller } from '@safeguard/identity';
+import { Outbox } from '@safeguard/messaging';
 import { InjectTransactions, SYSTEM, Transactions } from '@safeguard/persistence';
 import { Clock, newId, Problem } from '@safeguard/platform';
 import { ActService } from '../act/act.service.js';
 import { CaseActService } from '../act/case-act.service.js';
 import type { CaseAnswer } from '../act/case-act.service.js';
 import { refuseOwnHalt } from '../decision/own-decision.service.js';
+import { refusedElsewhere } from '../handover/handed-over.service.js';
 import { isAsShown, unnamedFiles } from './earlier-file.js';
 import type { EarlierFilesReviewDto } from './same-person.dto.js';
-import { holdRecent, insertFileReviews, isRegisteredBy, relatedFiles, standingHolds } from './same-person.queries.js';
+import {
+  holdForEarlierFiles,
+  insertFileReviews,
+  isRegisteredBy,
+  relatedFiles,
+  returnsActedOn,
+  standingHolds,
+} from './same-person.queries.js';
 
 /** Longer than any act takes to commit. */
 const LOOK_BACK_MS = 120_000;
@@ -23,6 +32,7 @@ export class SamePersonService {
     private readonly cases: CaseActService,
     private readonly acts: ActService,
     @InjectTransactions('worker') private readonly worker: Transactions,
+    private readonly outbox: Outbox,
     private readonly clock: Clock,
   ) {}
 
@@ -61,9 +71,14 @@ export class SamePersonService {
   }
 
   /** Links once more what was registered or acted on in the last minutes; a draft is as old as it likes when it is submitted. */
-  holdRecent(): Promise<number> {
+  async holdRecent(): Promise<number> {
     const now = this.clock.now().getTime();
-    return this.worker.run(SYSTEM, (tx) => holdRecent(tx, firstIdAt(now - LOOK_BACK_MS), firstIdAt(now + LOOK_BACK_MS)));
+    const recent = await this.worker.run(SYSTEM, (tx) => returnsActedOn(tx, firstIdAt(now - LOOK_BACK_MS), firstIdAt(now + LOOK_BACK_MS)));
+    if (recent.length === 0) return 0;
+    const held = await this.worker.run(SYSTEM, (tx) => holdForEarlierFiles(tx, recent));
+    // A no and a link of the same moment did not see each other. Apart, so that no halt waits for it.
+    await this.worker.run(SYSTEM, async (tx) => this.outbox.add(tx, await refusedElsewhere(tx, recent, this.clock.now())));
+    return held;
   }
 }
 
