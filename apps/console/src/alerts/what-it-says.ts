@@ -16,7 +16,7 @@ const TITLED = {
   'AL-17': ['not-met', 'handover-refused', 'no-lead-partner', 'T-10', 'departure-unrecorded'],
   'AL-19': ['not-safe', 'arrival-concern', 'adverse-follow-up', 'two-missed'],
   'AL-23': ['audit-log'],
-  'AL-27': ['hour-refused', 'diverted'],
+  'AL-27': ['hour-refused', 'diverted', 'left-unplanned'],
   'AL-28': ['nobody-told'],
   'AL-36': ['without-parent', 'child-stays', 'another-destination'],
 } as const;

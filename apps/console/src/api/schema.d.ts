@@ -7760,7 +7760,7 @@ export interface paths {
                         "application/json": components["schemas"]["ArrivalView"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/arrival-confirmed`, `/problems/arrival-called-off` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/arrival-confirmed`, `/problems/arrival-called-off`, `/problems/arrival-too-early` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -7864,7 +7864,7 @@ export interface paths {
                         "application/json": components["schemas"]["ActAnswerDto"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/not-closable`, `/problems/revision-changed`, `/problems/invalid-fields` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/not-closable`, `/problems/others-on-the-way`, `/problems/revision-changed`, `/problems/invalid-fields` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -14368,6 +14368,11 @@ export interface components {
             /** Format: date-time */
             scheduledArrivalAt: string;
         };
+        DiversionView: {
+            place: string | null;
+            /** Format: date-time */
+            scheduledArrivalAt: string;
+        };
         DocumentCallView: {
             /** Format: uuid */
             callId: string;
@@ -14850,6 +14855,7 @@ export interface components {
             } | null;
             services: components["schemas"]["ServiceCode"][];
             journeys: components["schemas"]["JourneyAnswerDto"][];
+            diversion: components["schemas"]["DiversionView"] | null;
         };
         HeldCaseView: {
             /** Format: uuid */
@@ -17039,7 +17045,7 @@ export interface components {
         };
         TurnView: {
             /** @enum {string} */
-            about: "draft" | "review" | "suspended-by-order" | "earlier-file" | "papers-in-doubt" | "halted" | "objection" | "child-along" | "admission-anew" | "look-failed" | "another-partner" | "safeguard" | "other" | "support-planned" | "no-partner" | "support" | "decision" | "second-signature" | "decision-again" | "reconfirmation" | "approved" | "refused" | "on-the-way" | "follow-up" | "withdrawn" | "closed";
+            about: "draft" | "review" | "suspended-by-order" | "earlier-file" | "papers-in-doubt" | "halted" | "objection" | "child-along" | "admission-anew" | "look-failed" | "another-partner" | "safeguard" | "other" | "support-planned" | "no-partner" | "support" | "decision" | "second-signature" | "decision-again" | "reconfirmation" | "approved" | "refused" | "on-the-way" | "not-arrived" | "danger-reported" | "follow-up" | "withdrawn" | "closed";
             /**
              * @description A role, an issuer of evidence who was asked or let into the case, `system` or `nobody`
              * @example officer

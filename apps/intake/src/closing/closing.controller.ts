@@ -19,7 +19,7 @@ export class ClosingController {
   @Allows('return.close')
   @Idempotent()
   @ApiOkResponse({ type: ActAnswerDto })
-  @ApiProblems('not-found', 'not-closable', 'revision-changed', 'invalid-fields')
+  @ApiProblems('not-found', 'not-closable', 'others-on-the-way', 'revision-changed', 'invalid-fields')
   close(
     @CurrentCaller() caller: Caller,
     @Param('caseRef', ParseUUIDPipe) caseRef: string,

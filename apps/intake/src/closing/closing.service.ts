@@ -22,7 +22,7 @@ export class ClosingService {
     private readonly acts: ActService,
   ) {}
 
-  /** `senior-required` 403 for administrative reasons and after a report of danger, `not-closable` 409 with every reason why not. */
+  /** `senior-required` 403 for administrative reasons and after a report of danger, `not-closable` 409 with every reason why not, `others-on-the-way` 409. */
   close(caller: Caller, caseRef: string, revision: number, dto: ClosingDto): Promise<{ readonly actId: string } & CaseAnswer> {
     const isSenior = mayDoPart('close-the-file', caller.roles);
     if (SENIOR_REASONS.includes(dto.reason) && !isSenior) {
@@ -36,6 +36,13 @@ export class ClosingService {
       const refusals = closingRefusals(dto.reason, { state, attempts, ...heard }, now);
       if (refusals.length > 0)
         throw new Problem('not-closable', 409, 'The case cannot be closed for this reason.', { reason: dto.reason, state, refusals });
+      // On a closed case nobody stops a boarding, and the partner does not learn whom it meets.
+      if (dto.reason === 'death' && state === 'departed' && !(await travelsAlone(tx, standing.returnId)))
+        throw new Problem(
+          'others-on-the-way',
+          409,
+          'Others of this return are on the way. Stop it now, which calls the monitors, and record the death once they have arrived or are back.',
+        );
       // Harm asks for a case conference (domain reference 3.4), which nothing here records. A death is told to monitors at once.
       if (!isSenior && dto.reason !== 'death' && wasDangerReported(standing)) {
         const about = { reason: dto.reason, dangerReported: true };

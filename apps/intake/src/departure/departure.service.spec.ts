@@ -808,6 +808,14 @@ describe('a family', () => {
     expect(await calledFor(6, mother, child)).toEqual([[], []]);
   });
 
+  test('AL-36: people are called for a child that was met before its mother was refused entry', async () => {
+    const [mother, child] = await withMother();
+    for (const file of [mother, child]) await depart(file);
+    await arrives(child);
+    await intake.act('olga.officer', mother, 'entry-refused', REASONS, {});
+    expect(await calledFor(11, child)).toEqual([['AL-36:without-parent']]);
+  });
+
   test('AL-36: the call for a child that arrived alone does not end when its mother is diverted once more', async () => {
     const [mother, child] = await withMother();
     for (const file of [mother, child]) await depart(file);

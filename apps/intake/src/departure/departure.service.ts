@@ -151,7 +151,7 @@ export class DepartureService {
       return {
         result: { departureId, actId: recorded.actId },
         announcements: [departedAnnouncement(standing, { departedAt, scheduledArrivalAt, outside: true })],
-        alerts: [raised('AL-16', standing, { at: now, subject: departureId.slice(-12), reasons: ['departed-outside'] })],
+        alerts: removalAlerts(standing, departureId.slice(-12), now),
       };
     });
   }
@@ -252,6 +252,15 @@ export class DepartureService {
   ownRecordOf(tx: Tx, { returnId, approval }: CaseStanding): Promise<StoredDepartureRecord> {
     return departureRecord(tx, returnId, approval === null ? null : { revision: approval.decisionRevision, attempt: approval.attempt });
   }
+}
+
+/** Whoever has promised to meet her waits for another day, and is not among those whom AL-16 is for. */
+function removalAlerts(standing: CaseStanding, subject: string, at: Date): object[] {
+  const toPartners = raised('AL-27', standing, { at, subject, severity: 'critical', reasons: ['left-unplanned'] });
+  return [
+    raised('AL-16', standing, { at, subject, reasons: ['departed-outside'] }),
+    ...(standing.partnerOrganisations.length > 0 ? [toPartners] : []),
+  ];
 }
 
 export function refuseTooLong(leftAt: Date, scheduledArrivalAt: Date | null): void {

@@ -17,6 +17,10 @@ const CODES: Readonly<Record<RouteRefusal, string>> = {
   'way-not-reviewed': 'way-not-reviewed',
 };
 
+/** Whether somebody who left then can be on this journey. */
+export const isLeftOn = ({ departsAt, arrivesAt }: Omit<Journey, 'route'>, departedAt: Date): boolean =>
+  departedAt.getTime() >= Date.parse(departsAt) - EARLY_HOURS * HOUR_MS && departedAt < new Date(arrivesAt);
+
 /**
  * T-10 counts from the scheduled arrival of the journey and somebody waits there by its hours: nobody leaves on a journey that
  * is not on record, nor at another time than it says. A changed flight is a changed journey first. Where it goes is
@@ -26,9 +30,8 @@ export function journeyObstacles(journeys: readonly Journey[], plan: ReviewedPla
   const [journey, ...others] = journeys;
   if (journey === undefined) return [{ guard: 'case', about: ['no-journey'] }];
   if (others.length > 0) return [{ guard: 'case', about: ['several-journeys'] }];
-  const early = departedAt.getTime() < Date.parse(journey.departsAt) - EARLY_HOURS * HOUR_MS;
   const about = [
-    ...(early || departedAt >= new Date(journey.arrivesAt) ? ['not-the-journey-planned'] : []),
+    ...(isLeftOn(journey, departedAt) ? [] : ['not-the-journey-planned']),
     ...routeRefusals(journey.route, plan).map((refusal) => CODES[refusal]),
   ];
   return about.length === 0 ? [] : [{ guard: 'case', about }];

@@ -433,15 +433,17 @@ test('a flight that the person was taken off is not told to the partner, who see
   expect((await read('carla.coordinator', file)).body.journeys).toEqual([]);
 });
 
+const flightTo = (to: string, day: string) => ({
+  ...{ from: 'VIE', fromCountry: 'AT', to, toCountry: 'NG', carrier: 'XX 1' },
+  ...{ departsLocal: `${day}T10:00`, departsZone: 'UTC', arrivesLocal: `${day}T17:00`, arrivesZone: 'UTC' },
+  contact: { name: 'Duty desk', organisation: 'ngo-harbour', phone: '+1 555 0100' },
+});
+
 test('of two journeys with one hour of arrival the partner is told the one that was taken, and so where to wait', async () => {
   const file = await registered({ returnBasis: 'forced', transitCountries: [] });
   const day = dayFromNow(21);
   const plan = async (to: string): Promise<string> => {
-    const leg = {
-      ...{ from: 'VIE', fromCountry: 'AT', to, toCountry: 'NG', carrier: 'XX 1' },
-      ...{ departsLocal: `${day}T10:00`, departsZone: 'UTC', arrivesLocal: `${day}T17:00`, arrivesZone: 'UTC' },
-      contact: { name: 'Duty desk', organisation: 'ngo-harbour', phone: '+1 555 0100' },
-    };
+    const leg = flightTo(to, day);
     return (await intake.post('olga.officer', '/api/journeys', { legs: [leg], returns: [file.caseRef] })).body.journeyId as string;
   };
   const told = async () => (await read('carla.coordinator', file)).body.journeys.map(({ journeyId }: { journeyId: string }) => journeyId);
@@ -455,7 +457,7 @@ test('of two journeys with one hour of arrival the partner is told the one that 
       await intake.act('olga.officer', file, 'rechecks', { kind, outcome: 'holds' });
     expect((await intake.act('olga.officer', file, 'departure', { journeyId: taken })).body).toMatchObject({ state: 'departed' });
     expect(await told()).toEqual([taken]);
-    const cancelled = await intake.post('olga.officer', `/api/journeys/${taken}/cancellation`, { reason: 'Others stay.' }, { revision: 1 });
+    const cancelled = await intake.send('delete', 'olga.officer', `/api/journeys/${taken}`, { reason: 'Others stay.' }, { revision: 1 });
     expect([cancelled.status, await told()]).toEqual([200, [taken]]);
     const scheduledArrivalAt = `${day}T20:00:00.000Z`;
     for (const place of ['ACC', 'ABV'])
@@ -464,6 +466,39 @@ test('of two journeys with one hour of arrival the partner is told the one that 
   } finally {
     await intake.clock.moveTo(new Date());
   }
+});
+
+describe('with a flight booked', () => {
+  const day = dayFromNow(21);
+  async function booked(companions: readonly object[] = []): Promise<Registered> {
+    const file = await registered({ returnBasis: 'forced', transitCountries: [], dependentChildren: undefined }, companions);
+    await intake.post('olga.officer', '/api/journeys', { legs: [flightTo('LOS', day)], returns: [file.caseRef] });
+    await intake.act('omar.officer', file, 'decision', APPROVE);
+    return file;
+  }
+  afterEach(() => intake.clock.moveTo(new Date()));
+
+  test('and a removal weeks before it, the partner is called, and is not sent to wait for that flight', async () => {
+    const file = await booked();
+    await intake.act('olga.officer', file, 'departure-outside', { by: 'police', knownThrough: 'person', account: 'In the night.' }, {});
+    expect((await read('carla.coordinator', file)).body.journeys).toEqual([]);
+    const audience = expect.arrayContaining([{ role: 'partner-coordinator', organisation: 'ngo-harbour' }]);
+    expect(await intake.alert('AL-27', file)).toMatchObject({ severity: 'critical', reasons: ['left-unplanned'], audience });
+  });
+
+  test('and taken by two, a death does not close the case of who is still on the way, and taking one off it calls people', async () => {
+    const file = await booked([{ role: 'accompanying', relation: 'child', ageBand: '0-11' }]);
+    await intake.act('olga.officer', file, 'notified', { told: ['person'], language: 'fr', understood: true, copyHandedOver: true });
+    await intake.clock.moveTo(new Date(`${day}T10:00:00Z`));
+    for (const kind of ['fitness', 'litigation', 'papers-and-plan'])
+      await intake.act('olga.officer', file, 'rechecks', { kind, outcome: 'holds' });
+    expect((await intake.act('olga.officer', file, 'departure', {})).body).toMatchObject({ state: 'departed' });
+    const death = await intake.act('olga.officer', file, 'closing', { reason: 'death', explanation: 'She collapsed at the gate.' });
+    expect(death.body.type).toBe('/problems/others-on-the-way');
+    const persons = [{ role: 'principal', personRef: file.principal }];
+    expect((await intake.send('patch', 'sara.senior', `/api/returns/${file.caseRef}`, { persons }, { revision: 1 })).status).toBe(200);
+    expect((await intake.alert('AL-36', file))['reasons']).toContain('fewer-travel');
+  });
 });
 
 test('CN-02: without agreement, or with one that was taken back, name and contact stay closed', async () => {

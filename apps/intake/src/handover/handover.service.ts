@@ -8,6 +8,7 @@ import { Clock, Problem } from '@safeguard/platform';
 import { createHash } from 'node:crypto';
 import { CaseActService } from '../act/case-act.service.js';
 import { notFound, seenCase } from '../act/roles-on-case.service.js';
+import { isLeftOn } from '../departure/journey-obstacles.js';
 import { namedInEmergency } from '../emergency-access/emergency-access.service.js';
 import { IdentityVault } from '../identity-vault/identity-vault.service.js';
 import { JourneyService } from '../journey/journey.service.js';
@@ -45,6 +46,8 @@ interface Handed {
   readonly file: HandoverFile;
   readonly journeys: Awaited<ReturnType<JourneyService['serving']>>;
   readonly returnId: string;
+  /** When she left outside clearance: nobody is to wait for a journey that she cannot be on. */
+  readonly removedAt: Date | null;
   readonly diversion: SealedDiversion | null;
 }
 
@@ -81,7 +84,7 @@ export class HandoverService {
   async read(caller: Caller, caseRef: string): Promise<Handover> {
     const outcome = await this.transactions.run(caller, (tx) => this.readIn(tx, caller, caseRef));
     if (outcome instanceof Problem) throw outcome; // after the commit: the refused access stays recorded
-    const { file, journeys } = outcome;
+    const { file, journeys, removedAt } = outcome;
     // After it, too: the case is not locked while a key service thinks.
     return {
       caseRef,
@@ -90,7 +93,9 @@ export class HandoverService {
       languages: file.languages,
       history: historyOf(file),
       services: file.services,
-      journeys: (await journeys()).map((journey) => ({ ...journey, returns: [caseRef] })),
+      journeys: (await journeys())
+        .filter((journey) => removedAt === null || isLeftOn(journey, removedAt))
+        .map((journey) => ({ ...journey, returns: [caseRef] })),
       diversion: await this.openDiversion(outcome),
     };
   }
@@ -126,7 +131,8 @@ export class HandoverService {
     if (refusal !== null) return refusal;
     const { returnId, departure } = standing;
     const diversion = departure && (await handedDiversion(tx, returnId, departure.departureId));
-    return { file, returnId, diversion, journeys: await this.journeys.serving(tx, returnId, departure?.journeyId) };
+    const removedAt = departure?.outside === true ? departure.departedAt : null;
+    return { file, returnId, removedAt, diversion, journeys: await this.journeys.serving(tx, returnId, departure?.journeyId) };
   }
 
   private async openDiversion({ returnId, diversion }: Handed): Promise<Handover['diversion']> {

@@ -16,6 +16,23 @@ test('what bars a return calls people at once while the person is on the way, an
   for (const state of ['approved', 'arrived'] as const) expect(factAlerts(inState(state), {}, ordered, NOW)).toEqual([]);
 });
 
+test('so does whatever else speaks against a cleared return anew; of a removal, filling in the file calls nobody', () => {
+  for (const worse of [
+    { careArrangement: 'none' },
+    { receivingGuardian: 'no' },
+    { childSituation: 'unaccompanied' },
+    { treatmentAccessible: 'no' },
+  ]) {
+    expect(factAlerts(inState('departed'), {}, worse, NOW)).toMatchObject([{ code: 'AL-36', reasons: ['new-warning'] }]);
+    expect([...factAlerts(inState('departed'), worse, worse, NOW), ...factAlerts(inState('departed-outside'), {}, worse, NOW)]).toEqual([]);
+  }
+});
+
+test('so does her no to the return at the gate, and not her no to visits', () => {
+  expect(factAlerts(inState('departed'), {}, { consentStatus: 'withdrawn' }, NOW)).toMatchObject([{ code: 'AL-36' }, { code: 'AL-15' }]);
+  expect(factAlerts(inState('departed'), {}, { monitoringChoice: 'declined' }, NOW)).toEqual([]);
+});
+
 test('so does another destination on the way, and not the first that becomes known', () => {
   const lagos = { destinationCountry: 'NG', destinationRegion: 'NG-LA' };
   for (const moved of [{ ...lagos, destinationRegion: 'NG-ED' }, { destinationCountry: 'NG' }, { destinationCountry: 'GH' }])

@@ -1,5 +1,6 @@
 import type { EvidenceRecord, Facts } from '@safeguard/contracts';
 import { thisTime, raised } from '../act/raised.js';
+import { isGrave } from '../facts/warnings.js';
 import { consentFacts } from '../person/consent-facts.js';
 import type { ConsentCode } from '../person/consent-facts.js';
 import { withdrawalAlerts } from '../person/withdrawal-alerts.js';
@@ -15,6 +16,7 @@ const BARRING = [
   ['returnDecision', ['suspended', 'annulled'], 'SG-21'],
   ['appealStatus', ['pending'], 'SG-21'],
   ['interimMeasure', ['yes'], 'SG-21'],
+  ['consentStatus', ['withdrawn'], 'SG-23'],
   ['travelFitness', ['unfit'], 'SG-29'],
   ['bestInterestsOutcome', ['against-return'], 'SG-30'],
 ] as const;
@@ -28,6 +30,17 @@ export function haltedOnTheWay(standing: CaseStanding, reasons: readonly string[
   return isOnTheWay && reasons.length > 0 ? [raised('AL-36', standing, { at, subject: thisTime(at), reasons })] : [];
 }
 
+/** Hers to say at any time, and told as AL-15. */
+const HER_CHOICES = ['shareWithPartner', 'shareWithOriginAuthorities', 'monitoringChoice'];
+
+/** She was cleared on what the file said before. That of a removal is only being filled in. An alert names no fact. */
+function isWarnedOfAnew({ stored }: CaseStanding, before: Facts, after: Facts): boolean {
+  const changed = Object.entries(after).filter(([name, value]) => value !== before[name as keyof Facts] && !HER_CHOICES.includes(name));
+  return (
+    stored.state === 'departed' && changed.some(([name, value]) => typeof value === 'string' && isGrave({ name, value, companion: null }))
+  );
+}
+
 const says = (facts: Facts, code: ConsentCode, given: boolean): boolean =>
   Object.entries(consentFacts(code, given)).every(([name, value]) => facts[name as keyof Facts] === value);
 
@@ -39,6 +52,7 @@ export const noLongerAgrees = (standing: CaseStanding, at: Date): object[] => [
 /**
  * Alerts that follow from what a fact became, not from a judgement: consent taken back (AL-15), disclosure without consent (AL-14).
  * `filed`: the papers that came with it. A court's order halts a return as a paper too, and changes no fact.
+ * `areFewer`: somebody was taken off the return, and the others were cleared with that parent or child beside them.
  */
 export function factAlerts(
   standing: CaseStanding,
@@ -46,14 +60,16 @@ export function factAlerts(
   after: Facts,
   at: Date,
   filed: readonly Pick<EvidenceRecord, 'kind' | 'outcome'>[] = [],
+  areFewer = false,
 ): object[] {
   const became = (name: keyof Facts, value: string): boolean => after[name] === value && before[name] !== value;
   const isTakenBack = (code: ConsentCode): boolean => says(before, code, true) && says(after, code, false);
   const bars = BARRING.flatMap(([name, values, safeguard]) => (values.some((value) => became(name, value)) ? [safeguard] : []));
   const findings = filed.flatMap(({ kind, outcome }) => (outcome === 'adverse' ? [kind] : []));
   const isMoved = DESTINATION.some((name) => (before[name] ?? 'unknown') !== 'unknown' && after[name] !== before[name]);
+  const named = [...new Set([...bars, ...findings, ...(isMoved ? ['another-destination'] : []), ...(areFewer ? ['fewer-travel'] : [])])];
   return [
-    ...haltedOnTheWay(standing, [...new Set([...bars, ...findings, ...(isMoved ? ['another-destination'] : [])])], at),
+    ...haltedOnTheWay(standing, named.length === 0 && isWarnedOfAnew(standing, before, after) ? ['new-warning'] : named, at),
     ...(became('consentStatus', 'withdrawn') ? noLongerAgrees(standing, at) : []),
     ...(['CN-02', 'CN-05'] as const).filter(isTakenBack).flatMap((code) => withdrawalAlerts(standing, code, at)),
     ...(became('disclosureToOrigin', 'without-consent')

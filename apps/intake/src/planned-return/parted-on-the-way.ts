@@ -15,11 +15,9 @@ export interface Parting {
 /** A family boards, and is turned back, together, and is recorded one by one. */
 const TIME_TO_RECORD_MS = 10 * 60_000;
 
-const isOfParting = (key: string): boolean => key.startsWith('AL-36:');
-
-/** Whoever has arrived alone is not safe by that: an alert that stands goes on. */
-export const mayBeParted = ({ partyId, stored }: CaseStanding, { state }: DerivedState): boolean =>
-  partyId !== null && (state === 'departed' || (state === 'arrived' && stored.attention.some(isOfParting)));
+/** Whoever has arrived alone is not safe by that, and may be met before the other is turned back at the border. */
+export const mayBeParted = ({ partyId }: CaseStanding, { state }: DerivedState): boolean =>
+  partyId !== null && (state === 'departed' || state === 'arrived');
 
 /** Whether somebody of the family may have left counting on this one. */
 export const mayBeCountedOn = ({ partyId, approval }: CaseStanding): boolean => partyId !== null && approval !== null;

@@ -174,7 +174,7 @@ export class RevisionRecordService {
       result: { persons: personAnswers(next.persons), evidenceIds, changed: true },
       alerts: [
         facts,
-        ...factAlerts(standing, before.facts, after.facts, now, next.added),
+        ...factAlerts(standing, before.facts, after.facts, now, next.added, after.persons.length < before.persons.length),
         ...replaced,
         ...(await removedAlerts(tx, allowed, now)),
         ...(mayRefuseAnew(allowed) ? await refusedElsewhere(tx, [returnId], now) : []),

@@ -658,10 +658,10 @@ test.each([
   await arrive(caseRef, { condition: 'not-met', at: LANDS });
   const { dedupeKey } = await alarm(caseRef, 'AL-17', 'critical');
   service.clock.set('2027-03-23T17:00:00.000Z');
-  await service.send(departed(caseRef, { version: 8, at, scheduledArrivalAt: '2027-03-23T15:30:00.000Z' }));
+  await service.send(departed(caseRef, { version: 8, at, scheduledArrivalAt: '2027-03-23T17:30:00.000Z' }));
   await service.settled();
   expect(await service.rows('SELECT state, due_at FROM arrival WHERE case_ref = $1', [caseRef])).toEqual([
-    { state, due_at: new Date(state === 'not-met' ? '2027-03-24T15:30:00Z' : '2027-03-24T03:30:00Z') },
+    { state, due_at: new Date(state === 'not-met' ? '2027-03-24T17:30:00Z' : '2027-03-24T05:30:00Z') },
   ]);
   expect(service.left(AttentionCleared, (each) => each.dedupeKey === dedupeKey)).toHaveLength(state === 'not-met' ? 0 : 1);
 });
