@@ -39,6 +39,12 @@ test.each([
   expect([since(next, null), since(next, 'PH-13')]).toEqual([expected, expected]);
 });
 
+test('a first profile follows one that was all gaps: who wrote a note then knew of nothing extreme', () => {
+  const first = (level: keyof typeof DEATHS, region?: string) => withWorsenings(undefined, profile([deaths(level, region)]), rules, TODAY);
+  expect([since(first('extreme'), 'PH-13'), since(first('high'), 'PH-13')]).toEqual([TODAY, undefined]);
+  expect(['PH-13', 'PH-14'].map((region) => since(first('extreme', 'PH-13'), region))).toEqual([TODAY, undefined]);
+});
+
 test('a region that becomes worse does so for what lies in it and for an unknown region, not for its neighbour', () => {
   const quiet = [deaths('low'), deaths('extreme', 'PH-01')];
   const next = withWorsenings(profile(quiet), profile(quiet, judged('raise', 'PH-14', '2026-01-01')), rules, TODAY);

@@ -1,6 +1,6 @@
 import { regionContains, SUBDIVISIONS } from '@safeguard/contracts';
 import type { DestinationRules } from '../rulebook/rulebook-content.js';
-import { ANYWHERE, ELSEWHERE, isWorse, readProfile } from './profile.js';
+import { ANYWHERE, ELSEWHERE, isWorse, readProfile, UNKNOWN_DESTINATION } from './profile.js';
 import type { ProfileSnapshot } from './profile.js';
 
 /**
@@ -8,14 +8,15 @@ import type { ProfileSnapshot } from './profile.js';
  * the version before knew, since the values that tell it may be gone now. One a place at most, so it does not grow with time.
  */
 export function withWorsenings(
-  before: ProfileSnapshot | undefined,
+  last: ProfileSnapshot | undefined,
   entered: ProfileSnapshot,
   rules: DestinationRules,
   now: string,
 ): ProfileSnapshot {
   const today = now.slice(0, 10);
   const next = { ...entered, madeOn: today };
-  if (before === undefined) return next;
+  // Returns to a country without a profile are reviewed too, by one that is all gaps.
+  const before = last ?? UNKNOWN_DESTINATION;
   const momentAt = (region: string | null): string | null => {
     const was = readProfile(before, rules, today, region);
     return isWorse(was.read, readProfile(next, rules, today, region).read) ? now : (was.worseAt ?? null);
