@@ -479,6 +479,9 @@ describe('everybody around an officer, in the console', () => {
     await page.getByRole('button', { name: /^End it: Tiranë/ }).waitFor({ state: 'detached' });
 
     await show(page, '/events');
+    // The note and the judgement wait on the country's page: only this leads a second analyst there.
+    const awaiting = page.getByText(saying('analyst:events.awaiting')).locator('..');
+    expect(await awaiting.getByRole('link', { name: 'Albania' }).getAttribute('href')).toMatch(/\/countries\/AL$/);
     await page.getByRole('button', { name: 'Enter an event' }).click();
     await page.getByLabel('Country').selectOption('AL');
     await page.getByLabel('Who says so?').fill('An invented warning for this test');
