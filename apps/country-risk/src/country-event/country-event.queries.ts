@@ -1,6 +1,7 @@
 import type { Tri } from '@safeguard/contracts';
 import type { Signer } from '@safeguard/messaging';
 import type { Tx } from '@safeguard/persistence';
+import { isEndAsked, whileEndAsked } from '../country/end-request.js';
 import { NOT_RETRACTED } from './region-note.queries.js';
 
 export interface StoredFlag {
@@ -20,8 +21,9 @@ export interface StoredFlag {
   readonly endedAt: Date | null;
   readonly endReason: string | null;
 }
+/** As of the moment in `$1`. */
 const COLUMNS = `flag_entry_id AS "eventId", country, region, flag, value, source, from_day::text AS "from", until_day::text AS until,
-  recorded_at AS "recordedAt", waits, end_asked_reason AS "endAskedReason", ended_at AS "endedAt", end_reason AS "endReason"`;
+  recorded_at AS "recordedAt", waits, ${whileEndAsked('$1', 'end_asked_reason')} AS "endAskedReason", ended_at AS "endedAt", end_reason AS "endReason"`;
 
 /** @returns whether it counts at once. */
 export async function insertFlag(
@@ -42,12 +44,12 @@ export async function insertFlag(
 /** With who entered it and who asked to end it, which the list does not tell: everybody reads that. */
 export type SignedFlag = StoredFlag & { readonly recorder: Signer; readonly endAsker: Signer | null };
 
-export async function flagById(tx: Tx, eventId: string): Promise<SignedFlag | undefined> {
+export async function flagById(tx: Tx, eventId: string, at: Date): Promise<SignedFlag | undefined> {
   const rows = await tx.query<SignedFlag[]>(
     `SELECT ${COLUMNS}, jsonb_build_object('userId', recorded_by, 'person', recorded_person) AS recorder,
-       CASE WHEN end_asked_by IS NOT NULL THEN jsonb_build_object('userId', end_asked_by, 'person', end_asked_person) END AS "endAsker"
-     FROM flag_entry WHERE flag_entry_id = $1`,
-    [eventId],
+       CASE WHEN ${isEndAsked('$1')} THEN jsonb_build_object('userId', end_asked_by, 'person', end_asked_person) END AS "endAsker"
+     FROM flag_entry WHERE flag_entry_id = $2`,
+    [at, eventId],
   );
   return rows[0];
 }
@@ -57,11 +59,11 @@ export async function confirmFlag(tx: Tx, eventId: string, by: string, at: Date)
 }
 
 /** Of two who ask at once the earlier stays the first. */
-export async function askForEnd(tx: Tx, eventIds: readonly string[], reason: string, by: Signer): Promise<void> {
+export async function askForEnd(tx: Tx, eventIds: readonly string[], reason: string, by: Signer, at: Date): Promise<void> {
   await tx.query(
-    `UPDATE flag_entry SET end_asked_by = $2, end_asked_person = $3, end_asked_reason = $4
-     WHERE flag_entry_id = ANY($1::uuid[]) AND end_asked_by IS NULL AND ended_at IS NULL`,
-    [eventIds, by.userId, by.person ?? null, reason],
+    `UPDATE flag_entry SET end_asked_by = $2, end_asked_person = $3, end_asked_reason = $4, end_asked_at = $5
+     WHERE flag_entry_id = ANY($1::uuid[]) AND NOT ${isEndAsked('$5')} AND ended_at IS NULL`,
+    [eventIds, by.userId, by.person ?? null, reason, at],
   );
 }
 
@@ -74,26 +76,26 @@ export async function endFlag(tx: Tx, eventId: string, reason: string, by: strin
   return (result as [unknown[], number])[0].length > 0;
 }
 
-const AWAITS_SECOND = 'ended_at IS NULL AND (waits OR end_asked_by IS NOT NULL)';
+const AWAITS_SECOND = `ended_at IS NULL AND (waits OR ${isEndAsked('$1')})`;
 
 /** Countries in which an event, a note or a judgement of a region waits for a second analyst, to count or to end. */
-export async function countriesAwaitingSecond(tx: Tx, country: string | null): Promise<string[]> {
+export async function countriesAwaitingSecond(tx: Tx, country: string | null, at: Date): Promise<string[]> {
   const rows = await tx.query<{ country: string }[]>(
     `SELECT country FROM (
        SELECT country FROM flag_entry WHERE ${AWAITS_SECOND}
-       UNION SELECT country FROM region_note WHERE (waits OR end_asked_by IS NOT NULL) AND ${NOT_RETRACTED}
+       UNION SELECT country FROM region_note WHERE (waits OR ${isEndAsked('$1')}) AND ${NOT_RETRACTED}
        UNION SELECT country FROM region_override
-         WHERE ended_at IS NULL AND (effect = 'lower' AND confirmed_at IS NULL OR end_asked_by IS NOT NULL)) waiting
-     WHERE $1::text IS NULL OR country = $1 ORDER BY country`,
-    [country],
+         WHERE ended_at IS NULL AND (effect = 'lower' AND confirmed_at IS NULL OR ${isEndAsked('$1')})) waiting
+     WHERE $2::text IS NULL OR country = $2 ORDER BY country`,
+    [at, country],
   );
   return rows.map((row) => row.country);
 }
 
-export async function flagsOf(tx: Tx, country: string | null, openOnly: boolean): Promise<StoredFlag[]> {
+export async function flagsOf(tx: Tx, country: string | null, openOnly: boolean, at: Date): Promise<StoredFlag[]> {
   return tx.query(
-    `SELECT ${COLUMNS} FROM flag_entry WHERE ($1::text IS NULL OR country = $1) AND (NOT $2 OR ended_at IS NULL)
+    `SELECT ${COLUMNS} FROM flag_entry WHERE ($2::text IS NULL OR country = $2) AND (NOT $3 OR ended_at IS NULL)
      ORDER BY (${AWAITS_SECOND}) DESC, recorded_at DESC, flag_entry_id LIMIT 500`,
-    [country, openOnly],
+    [at, country, openOnly],
   );
 }

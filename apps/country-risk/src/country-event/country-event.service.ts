@@ -31,11 +31,12 @@ export class CountryEventService {
   async list(country: string | null, openOnly: boolean): Promise<CountryEventListView> {
     return this.transactions.run(SYSTEM, async (tx) => {
       const { destination } = (await this.rulebooks.inForce(tx)).content;
-      const items = (await flagsOf(tx, country, openOnly)).map((entry) => {
+      const at = this.clock.now();
+      const items = (await flagsOf(tx, country, openOnly, at)).map((entry) => {
         const { until } = aged({ ...entry, recordedAt: entry.recordedAt.toISOString() }, destination);
         return { ...entry, until };
       });
-      return { items, awaitingSecond: await countriesAwaitingSecond(tx, country) };
+      return { items, awaitingSecond: await countriesAwaitingSecond(tx, country, at) };
     });
   }
 
@@ -66,12 +67,12 @@ export class CountryEventService {
 
   /** The second analyst's agreement that a place is spared. It speaks of the crises that were on record when the first said it. */
   async confirm(caller: Caller, eventId: string): Promise<CountryEventView> {
-    const { country, recorder } = await this.transactions.run(caller, (tx) => awaitedFlag(tx, eventId));
+    const { country, recorder } = await this.transactions.run(caller, (tx) => awaitedFlag(tx, eventId, this.clock.now()));
     await this.second.require(recorder, caller);
     return this.transactions.answer(caller, async (tx) => {
       const at = this.clock.now();
       await this.profiles.change(tx, [country], { cause: 'event', by: caller }, async () => {
-        await awaitedFlag(tx, eventId);
+        await awaitedFlag(tx, eventId, at);
         await confirmFlag(tx, eventId, caller.userId, at);
       });
       await recordAudit(tx, { action: 'country-event.confirm', caller, subject: country, detail: { eventId } }, at);
@@ -81,15 +82,15 @@ export class CountryEventService {
 
   /**
    * Ends a flag by an act; it never ends otherwise before its last day. To end any but a no frees the returns that it holds: the first
-   * analyst asks for it, the second does it.
+   * analyst asks for it, the second does it. Who comes after the request has lapsed is the first.
    */
   async end(caller: Caller, eventId: string, reason: string): Promise<CountryEventView> {
-    const { country, flag, value, endAsker } = await this.transactions.run(caller, (tx) => openFlag(tx, eventId));
+    const at = this.clock.now();
+    const { country, flag, value, endAsker } = await this.transactions.run(caller, (tx) => openFlag(tx, eventId, at));
     if (endAsker !== null) await this.second.require(endAsker, caller);
     const stands = value !== 'no' && endAsker === null;
     return this.transactions.answer(caller, async (tx) => {
-      const at = this.clock.now();
-      if (stands) await askForEnd(tx, [eventId], reason, caller);
+      if (stands) await askForEnd(tx, [eventId], reason, caller, at);
       else {
         await this.profiles.change(tx, [country], { cause: 'event', by: caller }, async () => {
           if (!(await endFlag(tx, eventId, reason, caller.userId, at))) throw alreadyEnded();
@@ -105,15 +106,15 @@ export class CountryEventService {
 
 const alreadyEnded = (): Problem => new Problem('already-ended', 409, 'This event was ended already.');
 
-async function openFlag(tx: Tx, eventId: string): Promise<SignedFlag> {
-  const event = await flagById(tx, eventId);
+async function openFlag(tx: Tx, eventId: string, at: Date): Promise<SignedFlag> {
+  const event = await flagById(tx, eventId, at);
   if (event === undefined) throw new Problem('not-found', 404, 'There is no such event.');
   if (event.endedAt !== null) throw alreadyEnded();
   return event;
 }
 
-async function awaitedFlag(tx: Tx, eventId: string): Promise<SignedFlag> {
-  const event = await openFlag(tx, eventId);
+async function awaitedFlag(tx: Tx, eventId: string, at: Date): Promise<SignedFlag> {
+  const event = await openFlag(tx, eventId, at);
   if (!event.waits) throw new Problem('override-stands', 409, 'This entry counts already.');
   return event;
 }

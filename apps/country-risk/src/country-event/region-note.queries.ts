@@ -1,5 +1,6 @@
 import type { Signer } from '@safeguard/messaging';
 import type { Tx } from '@safeguard/persistence';
+import { isEndAsked, whileEndAsked } from '../country/end-request.js';
 
 export interface NewNote {
   readonly noteId: string;
@@ -20,8 +21,9 @@ export interface StoredNote extends NewNote {
 }
 export type SignedNote = StoredNote & { readonly recorder: Signer; readonly endAsker: Signer | null };
 
+/** As of the moment in `$1`. */
 const COLUMNS = `region_note_id AS "noteId", country, region, outcome, dated::text AS dated, summary, source, recorded_at AS "recordedAt",
-  waits, end_asked_reason AS "endAskedReason"`;
+  waits, ${whileEndAsked('$1', 'end_asked_reason')} AS "endAskedReason"`;
 export const NOT_RETRACTED = 'region_note_id NOT IN (SELECT r.region_note_id FROM region_note_retraction r)';
 
 export async function insertNote(tx: Tx, note: NewNote, by: Signer, at: Date): Promise<void> {
@@ -44,21 +46,21 @@ export async function isAnswered(tx: Tx, { country, region, dated }: NewNote): P
 }
 
 /** Those that nobody took back: warnings first, so that no old one is pushed off the list, then the newest. */
-export async function notesOf(tx: Tx, country: string): Promise<StoredNote[]> {
+export async function notesOf(tx: Tx, country: string, at: Date): Promise<StoredNote[]> {
   return tx.query(
-    `SELECT ${COLUMNS} FROM region_note WHERE country = $1 AND ${NOT_RETRACTED}
+    `SELECT ${COLUMNS} FROM region_note WHERE country = $2 AND ${NOT_RETRACTED}
      ORDER BY outcome = 'adverse' DESC, dated DESC, recorded_at DESC LIMIT 200`,
-    [country],
+    [at, country],
   );
 }
 
 /** undefined: there is no such note on that country, or it was taken back. */
-export async function noteById(tx: Tx, country: string, noteId: string): Promise<SignedNote | undefined> {
+export async function noteById(tx: Tx, country: string, noteId: string, at: Date): Promise<SignedNote | undefined> {
   const rows = await tx.query<SignedNote[]>(
     `SELECT ${COLUMNS}, jsonb_build_object('userId', recorded_by, 'person', recorded_person) AS recorder,
-       CASE WHEN end_asked_by IS NOT NULL THEN jsonb_build_object('userId', end_asked_by, 'person', end_asked_person) END AS "endAsker"
-     FROM region_note WHERE country = $1 AND region_note_id = $2 AND ${NOT_RETRACTED}`,
-    [country, noteId],
+       CASE WHEN ${isEndAsked('$1')} THEN jsonb_build_object('userId', end_asked_by, 'person', end_asked_person) END AS "endAsker"
+     FROM region_note WHERE country = $2 AND region_note_id = $3 AND ${NOT_RETRACTED}`,
+    [at, country, noteId],
   );
   return rows[0];
 }
@@ -68,10 +70,11 @@ export async function confirmNote(tx: Tx, noteId: string, by: string, at: Date):
 }
 
 /** Of two who ask at once the earlier stays the first. */
-export async function askForRetraction(tx: Tx, noteId: string, reason: string, by: Signer): Promise<void> {
+export async function askForRetraction(tx: Tx, noteId: string, reason: string, by: Signer, at: Date): Promise<void> {
   await tx.query(
-    'UPDATE region_note SET end_asked_by = $2, end_asked_person = $3, end_asked_reason = $4 WHERE region_note_id = $1 AND end_asked_by IS NULL',
-    [noteId, by.userId, by.person ?? null, reason],
+    `UPDATE region_note SET end_asked_by = $2, end_asked_person = $3, end_asked_reason = $4, end_asked_at = $5
+     WHERE region_note_id = $1 AND NOT ${isEndAsked('$5')}`,
+    [noteId, by.userId, by.person ?? null, reason, at],
   );
 }
 

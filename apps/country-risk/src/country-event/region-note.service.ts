@@ -25,7 +25,7 @@ export class RegionNoteService {
 
   async list(caller: AccessContext, code: string): Promise<StoredNote[]> {
     const country = countryCode(code);
-    return this.transactions.run(caller, (tx) => notesOf(tx, country));
+    return this.transactions.run(caller, (tx) => notesOf(tx, country, this.clock.now()));
   }
 
   /** 422 for a warning that would count as answered at once: whoever enters it believes that it holds returns back. */
@@ -50,12 +50,12 @@ export class RegionNoteService {
   /** The second analyst's agreement to a favourable note: from now on it counts. */
   async confirm(caller: Caller, code: string, noteId: string): Promise<RegionNoteView> {
     const country = countryCode(code);
-    const { recorder } = await this.transactions.run(caller, (tx) => awaitedNote(tx, country, noteId));
+    const { recorder } = await this.transactions.run(caller, (tx) => awaitedNote(tx, country, noteId, this.clock.now()));
     await this.second.require(recorder, caller);
     return this.transactions.answer(caller, async (tx) => {
       const at = this.clock.now();
       await this.profiles.change(tx, [country], { cause: 'note', by: caller }, async () => {
-        await awaitedNote(tx, country, noteId);
+        await awaitedNote(tx, country, noteId, at);
         await confirmNote(tx, noteId, caller.userId, at);
       });
       await recordAudit(tx, { action: 'region-note.confirm', caller, subject: country, detail: { noteId } }, at);
@@ -69,14 +69,14 @@ export class RegionNoteService {
    */
   async retract(caller: Caller, code: string, noteId: string, reason: string): Promise<RegionNoteView> {
     const country = countryCode(code);
-    const { outcome, endAsker } = await this.transactions.run(caller, (tx) => openNote(tx, country, noteId));
+    const at = this.clock.now();
+    const { outcome, endAsker } = await this.transactions.run(caller, (tx) => openNote(tx, country, noteId, at));
     if (endAsker !== null) await this.second.require(endAsker, caller);
     const stands = outcome === 'adverse' && endAsker === null;
     return this.transactions.answer(caller, async (tx) => {
-      const at = this.clock.now();
       await this.profiles.change(tx, [country], { cause: 'note', by: caller }, async () => {
-        await openNote(tx, country, noteId);
-        if (stands) await askForRetraction(tx, noteId, reason, caller);
+        await openNote(tx, country, noteId, at);
+        if (stands) await askForRetraction(tx, noteId, reason, caller, at);
         else await retractNote(tx, noteId, reason, caller.userId, at);
       });
       const action = stands ? 'region-note.ask-retract' : 'region-note.retract';
@@ -86,14 +86,14 @@ export class RegionNoteService {
   }
 }
 
-async function openNote(tx: Tx, country: string, noteId: string): Promise<SignedNote> {
-  const note = await noteById(tx, country, noteId);
+async function openNote(tx: Tx, country: string, noteId: string, at: Date): Promise<SignedNote> {
+  const note = await noteById(tx, country, noteId, at);
   if (note === undefined) throw new Problem('not-found', 404, 'There is no such note on this country, or it was taken back already.');
   return note;
 }
 
-async function awaitedNote(tx: Tx, country: string, noteId: string): Promise<SignedNote> {
-  const note = await openNote(tx, country, noteId);
+async function awaitedNote(tx: Tx, country: string, noteId: string, at: Date): Promise<SignedNote> {
+  const note = await openNote(tx, country, noteId, at);
   if (!note.waits) throw new Problem('override-stands', 409, 'This note counts already.');
   return note;
 }

@@ -1,15 +1,16 @@
 import type { Tx } from '@safeguard/persistence';
+import { isEndAsked } from '../country/end-request.js';
 import type { EarlierReport, ReportedEvent } from './diff-events.js';
 
 /** The entries last made of reports of these events, but for those that were ended on their first day: no profile has them. */
-export async function earlierReports(tx: Tx, source: string, events: readonly ReportedEvent[]): Promise<EarlierReport[]> {
+export async function earlierReports(tx: Tx, source: string, events: readonly ReportedEvent[], at: Date): Promise<EarlierReport[]> {
   return tx.query(
     `SELECT r.flag_entry_id AS "eventId", r.flag, r.country, r.event_key AS key, f.value, f.from_day::text AS "from",
-       f.ended_at IS NULL AND f.end_asked_by IS NULL AS "isOpen"
+       f.ended_at IS NULL AND NOT ${isEndAsked('$5')} AS "isOpen"
      FROM unnest($2::text[], $3::text[], $4::text[]) AS e (event_key, country, flag)
      JOIN reported_event r ON r.source = $1 AND (r.event_key, r.country, r.flag) = (e.event_key, e.country, e.flag)
      JOIN flag_entry f USING (flag_entry_id) WHERE f.ended_at IS NULL OR f.from_day < (f.ended_at AT TIME ZONE 'UTC')::date`,
-    [source, events.map(({ key }) => key), events.map(({ country }) => country), events.map(({ flag }) => flag)],
+    [source, events.map(({ key }) => key), events.map(({ country }) => country), events.map(({ flag }) => flag), at],
   );
 }
 

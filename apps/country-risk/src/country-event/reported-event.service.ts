@@ -19,7 +19,8 @@ export class ReportedEventService {
   /** What the reports would change. */
   async differences(tx: Tx, { source, events, isOvertaken }: Reports): Promise<EventDifference[]> {
     if (events.length === 0) return [];
-    return diffEvents(await earlierReports(tx, source, events), events, dayOf(this.clock.now()), isOvertaken);
+    const at = this.clock.now();
+    return diffEvents(await earlierReports(tx, source, events, at), events, dayOf(at), isOvertaken);
   }
 
   /**
@@ -34,7 +35,7 @@ export class ReportedEventService {
     const raised = changes.filter(({ to }) => to === 'yes').flatMap(({ ends }) => ends ?? []);
     const eased = changes.filter(({ to }) => to !== 'yes').flatMap(({ ends }) => ends ?? []);
     await endReports(tx, raised, reason, by.userId, at);
-    await askForEnd(tx, eased, reason, by);
+    await askForEnd(tx, eased, reason, by, at);
     const entered = changes.flatMap(({ to, since, country, flag, key, text }) =>
       since === null
         ? []

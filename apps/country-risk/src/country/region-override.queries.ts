@@ -1,4 +1,5 @@
 import type { Tx } from '@safeguard/persistence';
+import { whileEndAsked } from './end-request.js';
 import type { RegionOverride } from './region-override.js';
 
 export interface StoredOverride extends RegionOverride {
@@ -19,10 +20,12 @@ export interface StoredOverride extends RegionOverride {
 }
 
 const CONTENT = `region, dimension, effect, level, source, from_day::text AS "from", until_day::text AS until`;
+/** As of the moment in `$1`. */
 const COLUMNS = `region_override_id AS "overrideId", country, ${CONTENT}, region_note_id AS "noteId", entered_at AS "enteredAt", entered_by AS "enteredBy",
   entered_person AS "enteredPerson",
   confirmed_at AS "confirmedAt", confirmed_by AS "confirmedBy",
-  end_asked_by AS "endAskedBy", end_asked_person AS "endAskedPerson", end_asked_reason AS "endAskedReason", ended_at AS "endedAt", end_reason AS "endReason"`;
+  ${whileEndAsked('$1', 'end_asked_by')} AS "endAskedBy", ${whileEndAsked('$1', 'end_asked_person')} AS "endAskedPerson",
+  ${whileEndAsked('$1', 'end_asked_reason')} AS "endAskedReason", ended_at AS "endedAt", end_reason AS "endReason"`;
 /** One that lowers counts once a second analyst has confirmed it, and falls with the note that it rests on. */
 const STANDS = `ended_at IS NULL AND (effect = 'raise' OR confirmed_at IS NOT NULL AND region_note_id IN (SELECT n.region_note_id FROM standing_region_note n))`;
 
@@ -34,18 +37,18 @@ export async function standingOverrides(tx: Tx, countries: readonly string[]): P
   );
 }
 
-export async function openOverrides(tx: Tx, country: string): Promise<StoredOverride[]> {
+export async function openOverrides(tx: Tx, country: string, at: Date): Promise<StoredOverride[]> {
   return tx.query(
-    `SELECT ${COLUMNS} FROM region_override WHERE country = $1 AND ended_at IS NULL ORDER BY entered_at DESC, region_override_id LIMIT 500`,
-    [country],
+    `SELECT ${COLUMNS} FROM region_override WHERE country = $2 AND ended_at IS NULL ORDER BY entered_at DESC, region_override_id LIMIT 500`,
+    [at, country],
   );
 }
 
 /** Locked, so that two acts on one follow each other. */
-export async function lockOverride(tx: Tx, country: string, overrideId: string): Promise<StoredOverride | undefined> {
+export async function lockOverride(tx: Tx, country: string, overrideId: string, at: Date): Promise<StoredOverride | undefined> {
   const rows = await tx.query<StoredOverride[]>(
-    `SELECT ${COLUMNS} FROM region_override WHERE country = $1 AND region_override_id = $2 FOR UPDATE`,
-    [country, overrideId],
+    `SELECT ${COLUMNS} FROM region_override WHERE country = $2 AND region_override_id = $3 FOR UPDATE`,
+    [at, country, overrideId],
   );
   return rows[0];
 }
@@ -74,10 +77,11 @@ export async function askForEnd(
   overrideId: string,
   reason: string,
   by: { readonly userId: string; readonly person?: string },
+  at: Date,
 ): Promise<void> {
   await tx.query(
-    'UPDATE region_override SET end_asked_by = $2, end_asked_person = $3, end_asked_reason = $4 WHERE region_override_id = $1',
-    [overrideId, by.userId, by.person ?? null, reason],
+    'UPDATE region_override SET end_asked_by = $2, end_asked_person = $3, end_asked_reason = $4, end_asked_at = $5 WHERE region_override_id = $1',
+    [overrideId, by.userId, by.person ?? null, reason, at],
   );
 }
 

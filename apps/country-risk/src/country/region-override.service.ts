@@ -40,7 +40,7 @@ export class RegionOverrideService {
 
   async list(code: string): Promise<StoredOverride[]> {
     const country = countryCode(code);
-    return this.transactions.run(SYSTEM, (tx) => openOverrides(tx, country));
+    return this.transactions.run(SYSTEM, (tx) => openOverrides(tx, country, this.clock.now()));
   }
 
   async enter(caller: Caller, code: string, entry: RegionOverrideDto): Promise<RegionOverrideView> {
@@ -78,18 +78,18 @@ export class RegionOverrideService {
   /** To end one that raises is to lower the region: the first analyst asks for it, the second does it. */
   async end(caller: Caller, code: string, overrideId: string, reason: string): Promise<RegionOverrideView> {
     const country = countryCode(code);
-    const { effect, endAskedBy, endAskedPerson } = await this.transactions.run(caller, (tx) => this.open(tx, country, overrideId));
+    const at = this.clock.now();
+    const { effect, endAskedBy, endAskedPerson } = await this.transactions.run(caller, (tx) => this.open(tx, country, overrideId, at));
     const isFirst = effect === 'raise' && endAskedBy === null;
     if (effect === 'raise' && endAskedBy !== null) await this.second.require({ userId: endAskedBy, person: endAskedPerson }, caller);
     return this.transactions.answer(caller, async (tx) => {
-      const { until, ...now } = await this.open(tx, country, overrideId);
+      const { until, ...now } = await this.open(tx, country, overrideId, at);
       if (isFirst) {
         // Of two who ask at once the earlier stays the first.
-        if (now.endAskedBy === null) await askForEnd(tx, overrideId, reason, caller);
+        if (now.endAskedBy === null) await askForEnd(tx, overrideId, reason, caller, at);
         await this.record(tx, caller, 'region-override.ask-end', country, { overrideId });
         return { overrideId, stands: true, until };
       }
-      const at = this.clock.now();
       await this.profiles.change(tx, [country], { cause: 'region-override', by: caller }, () =>
         endOverride(tx, overrideId, reason, caller.userId, at),
       );
@@ -100,14 +100,14 @@ export class RegionOverrideService {
 
   /** One that does not count before it is confirmed. */
   private async awaited(tx: Tx, country: string, overrideId: string): Promise<StoredOverride> {
-    const override = await this.open(tx, country, overrideId);
+    const override = await this.open(tx, country, overrideId, this.clock.now());
     if (override.effect === 'raise' || override.confirmedAt !== null)
       throw new Problem('override-stands', 409, 'This override counts already.');
     return override;
   }
 
-  private async open(tx: Tx, country: string, overrideId: string): Promise<StoredOverride> {
-    const override = await lockOverride(tx, country, overrideId);
+  private async open(tx: Tx, country: string, overrideId: string, at: Date): Promise<StoredOverride> {
+    const override = await lockOverride(tx, country, overrideId, at);
     if (override === undefined) throw new Problem('not-found', 404, 'There is no such override of this country.');
     if (override.endedAt !== null) throw new Problem('already-ended', 409, 'This override was ended already.');
     return override;

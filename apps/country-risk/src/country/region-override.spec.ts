@@ -315,6 +315,63 @@ describe('over HTTP', () => {
     expect(await events(`/${String(calm.eventId)}/end`, { reason })).toMatchObject({ stands: false });
   });
 
+  test.each([
+    {
+      ...{ path: 'country-events', id: 'eventId', act: 'end', said: { country: 'BO', flag: 'crisisEvent', value: 'yes', from: TODAY } },
+      late: `UPDATE flag_entry SET ended_at = $2, ended_by = 'other', end_reason = 'x' WHERE flag_entry_id = $1`,
+    },
+    {
+      ...{ path: 'countries/BO/region-overrides', id: 'overrideId', act: 'end' },
+      said: { region: 'BO-L', dimension: 'D1', effect: 'raise', level: 'extreme', from: TODAY },
+      late: `UPDATE region_override SET ended_at = $2, ended_by = 'other', end_reason = 'x' WHERE region_override_id = $1`,
+    },
+    {
+      ...{ path: 'countries/BO/region-notes', id: 'noteId', act: 'retraction' },
+      said: { outcome: 'adverse', dated: TODAY, summary: 'Invented for this test.' },
+      late: `INSERT INTO region_note_retraction (region_note_id, retracted_at, retracted_by, reason) VALUES ($1, $2, 'other', 'Invented for this test.')`,
+    },
+  ])('a request for an end lapses after 72 hours, also in the database: $path', async ({ path, id, act, said, late }) => {
+    const send = async (to: string, body: object, user: DemoUserName) =>
+      (
+        await request(app.getHttpServer())
+          .post(`/api/${to}`)
+          .set(await as(user))
+          .send(body)
+      ).body;
+    const get = async (from: string) =>
+      (
+        await request(app.getHttpServer())
+          .get(`/api/${from}`)
+          .set(await as(second))
+      ).body;
+    const made = String((await send(path, { ...said, source: 'invented' }, second))[id]);
+    const reason = 'The fighting has ended.';
+    const end = (user: DemoUserName) => send(`${path}/${made}/${act}`, { reason }, user);
+    const shown = async () => [
+      (await get(path)).items.find((item: Record<string, unknown>) => item[id] === made).endAskedReason,
+      (await get('country-events?country=BO')).awaitingSecond,
+    ];
+    try {
+      await end('ana.analyst');
+      clock.set('2026-02-04T01:00:00Z');
+      const lapsed = await shown();
+      expect(await end(second)).toMatchObject({ stands: true });
+      expect([lapsed, await shown()]).toEqual([
+        [null, []],
+        [reason, ['BO']],
+      ]);
+      const analyst = { ...SYSTEM, roles: ['analyst'] };
+      await expect(app.get(Transactions).run(analyst, (tx) => tx.query(late, [made, '2026-02-07T02:00:00Z']))).rejects.toMatchObject({
+        constraint: expect.stringMatching(/_in_time$/),
+      });
+      clock.set('2026-02-07T00:00:00Z');
+      expect((await end(second)).type).toBe('/problems/second-analyst');
+      expect(await end('ana.analyst')).toMatchObject({ stands: false });
+    } finally {
+      clock.set('2026-02-01T00:00:00Z');
+    }
+  });
+
   test('a warning of a region is shown until a later note on that region answers it, however old it is', async () => {
     const noted = async (note: object): Promise<unknown> => {
       const { noteId, stands } = (await post('region-notes', { summary: 'Invented for this test.', source: 'invented', ...note })).body;
@@ -346,7 +403,7 @@ describe('over HTTP', () => {
     expect(await noted('favourable', '2025-01-11')).toEqual([[], 'no']);
   });
 
-  test('a version says on which day a place became worse, and later ones keep that; a first profile is no worsening', async () => {
+  test('a version says on which day a place became worse, and later ones keep that', async () => {
     const enter = async (path: string, body: object) =>
       request(app.getHttpServer())
         .post(`/api/countries/CO/${path}`)

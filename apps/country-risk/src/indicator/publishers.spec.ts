@@ -162,6 +162,22 @@ describe('imports of publishers', () => {
     expect(await asksForEnd('Green', 'Sat, 31 Jan 2026 16:00:00')).toBe(true);
   });
 
+  test('a feed that still says so asks anew for an end once its request has lapsed', async () => {
+    const awaitedAfter = async (day: string, level: string) => {
+      clock.set(`${day}T12:00:00Z`);
+      const xml = feed(item(15, 'Gabon', level).replace('<title>', '<pubDate>Sun, 01 Feb 2026 10:00:00 GMT</pubDate><title>'));
+      const { body } = await send(`source=gdacs&edition=feed&asOf=${day}`, xml, 'application/rss+xml');
+      await apply(body.importId);
+      const { awaitingSecond } = (await get('/api/country-events?country=GA')).body;
+      clock.set('2026-02-01T00:00:00Z');
+      return [body.eventDifferences.length, awaitingSecond];
+    };
+    expect(await awaitedAfter('2026-02-01', 'Red')).toEqual([1, []]);
+    expect(await awaitedAfter('2026-02-02', 'Green')).toEqual([1, ['GA']]);
+    expect(await awaitedAfter('2026-02-04', 'Green')).toEqual([0, ['GA']]);
+    expect(await awaitedAfter('2026-02-06', 'Green')).toEqual([1, ['GA']]);
+  });
+
   test('a feed is a look at every country only if it is said to be of the whole world, names enough of it, and is no old copy', async () => {
     const world = 'Chile, Peru, Fiji, Japan, India, Kenya, Italy, Spain, Mexico, Canada';
     const lookAfter = async (said: string, countries: string, published: string) => {

@@ -23,6 +23,7 @@ import { EventsUntilTwoAgree1778100000100 } from './1778100000100-events-until-t
 import { SparedOnceTwoAgree1779100000100 } from './1779100000100-spared-once-two-agree.js';
 import { EventsOutlastFeeds1779200000100 } from './1779200000100-events-outlast-feeds.js';
 import { UnconfirmedOnce1779200000200 } from './1779200000200-unconfirmed-once.js';
+import { EndRequestsLapse1779400000000 } from './1779400000000-end-requests-lapse.js';
 
 export const MIGRATIONS: MigrationClass[] = [
   CountryRisk1764000000001,
@@ -53,4 +54,5 @@ export const MIGRATIONS: MigrationClass[] = [
   SparedOnceTwoAgree1779100000100,
   EventsOutlastFeeds1779200000100,
   UnconfirmedOnce1779200000200,
+  EndRequestsLapse1779400000000,
 ];
