@@ -72,7 +72,8 @@ export function EventDifferences({ differences }: { readonly differences: readon
           <List.Item key={`${country} ${flag} ${key}`}>
             {format.country(country)}: <span lang="en">{text}</span> ·{' '}
             {arrow(word(from), to === null && since !== null ? t('value.past') : word(to))}
-            {ends !== null && to !== 'yes' && ` · ${t('override.waits')}`}
+            {from === to && since !== null && ` · ${format.day(since)}`}
+            {ends !== null && to !== 'yes' && to !== from && ` · ${t('override.waits')}`}
           </List.Item>
         ))}
       </List>

@@ -14556,7 +14556,7 @@ export interface components {
             to: "yes" | "no" | "unknown" | null;
             /** Format: date */
             since: string | null;
-            /** @description Entry that ends with it: unless `to` is yes, only when a second analyst ends it too */
+            /** @description Entry that ends with it: unless unknown becomes yes, only when a second analyst ends it too */
             ends: string | null;
         };
         EvidenceBody: {

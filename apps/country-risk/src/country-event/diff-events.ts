@@ -9,6 +9,8 @@ export interface ReportedEvent {
   readonly text: string;
   /** Its first day; of one that has ended, only if it is sure to have happened. */
   readonly from: string | null;
+  /** The earliest first day that the file allows: of a month the first. Absent where it tells none. */
+  readonly notBefore?: string;
 }
 /** The entry made of an earlier report of the same event. */
 export interface EarlierReport {
@@ -31,16 +33,22 @@ export interface EventDifference {
   readonly to: Tri | null;
   /** First day of the entry that is made of it, also of one that is over already; null: none is made. */
   readonly since: string | null;
-  /** Entry that ends with it: at once if `to` is yes, else when a second analyst ends it too. */
+  /** Entry that ends with it: at once if a maybe becomes a yes, else when a second analyst ends it too. */
   readonly ends: string | null;
 }
 
 const keyOf = ({ flag, country, key }: { flag: string; country: string; key: string }): string => [flag, country, key].join('\n');
 
+/** Not by `from`: where that is a guess, it moves with the day of the import. */
+function beganLater({ notBefore }: ReportedEvent, last: EarlierReport): boolean {
+  return notBefore !== undefined && notBefore > last.from;
+}
+
 /** No file dates an event back: assessments and notes from before it would count as made after it. */
-function firstDay({ value, from }: ReportedEvent, last: EarlierReport | undefined): string | null {
+function firstDay(event: ReportedEvent, last: EarlierReport | undefined): string | null {
+  const { value, from } = event;
   if (last === undefined || from === null) return from;
-  if (value === null && last.value === 'yes') return null;
+  if (value === null && last.value === 'yes' && !beganLater(event, last)) return null;
   return from < last.from ? last.from : from;
 }
 
@@ -59,6 +67,7 @@ export interface Reports {
 /**
  * What reports would change of the entries on record. What a file does not mention stays as it is: silence ends nothing. Nor does a file
  * that is overtaken end or soften anything. What is over before it was on record as sure is entered once: assessments fall with it (EV-01).
+ * So they do with what began later than its entry says, which is entered anew.
  */
 export function diffEvents(
   earlier: readonly EarlierReport[],
@@ -73,7 +82,8 @@ export function diffEvents(
     const open = last?.isOpen === true ? last : undefined;
     const value = isOverTooSoon(event, last, today) ? 'yes' : event.value;
     const since = firstDay({ ...event, value }, last);
-    const changes = open === undefined ? since !== null : open.value !== value && (!isOvertaken || value === 'yes');
+    const changes =
+      open === undefined ? since !== null : (open.value !== value || beganLater(event, open)) && (!isOvertaken || value === 'yes');
     return changes ? [{ country, flag, key, text, from: open?.value ?? null, to: value, since, ends: open?.eventId ?? null }] : [];
   });
 }

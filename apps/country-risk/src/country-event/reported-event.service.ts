@@ -8,6 +8,8 @@ import type { EventDifference, Reports } from './diff-events.js';
 import { EventAlerts } from './event-alerts.service.js';
 import { earlierReports, endReports, insertReports } from './reported-event.queries.js';
 
+const isRaised = ({ from, to }: EventDifference): boolean => from === 'unknown' && to === 'yes';
+
 /** Events and advisories as publishers' files and feeds report them, set-wise. */
 @Injectable()
 export class ReportedEventService {
@@ -32,10 +34,10 @@ export class ReportedEventService {
     if (changes.length === 0) return;
     const at = this.clock.now();
     const reason = `${publisher} reports otherwise`;
-    const raised = changes.filter(({ to }) => to === 'yes').flatMap(({ ends }) => ends ?? []);
-    const eased = changes.filter(({ to }) => to !== 'yes').flatMap(({ ends }) => ends ?? []);
+    const raised = changes.filter(isRaised).flatMap(({ ends }) => ends ?? []);
+    const asked = changes.filter((change) => !isRaised(change)).flatMap(({ ends }) => ends ?? []);
     await endReports(tx, raised, reason, by.userId, at);
-    await askForEnd(tx, eased, reason, by, at);
+    await askForEnd(tx, asked, reason, by, at);
     const entered = changes.flatMap(({ to, since, country, flag, key, text }) =>
       since === null
         ? []

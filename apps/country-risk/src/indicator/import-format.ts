@@ -38,6 +38,8 @@ export interface ParsedFlag {
   readonly text: string;
   /** Its first day; of one that has ended, only if it is sure to have happened. */
   readonly from: string | null;
+  /** The earliest first day that the file allows: of a month the first. Absent where it tells none. */
+  readonly notBefore?: string;
 }
 
 /** An edition as read: complete and without a problem, or not at all. */

@@ -161,6 +161,31 @@ describe('imports and the returns they touch', () => {
     expect([await imported('forged', forged), await imported('again', forged)]).toMatchObject([[entered], []]);
   });
 
+  const datedBack = (xml: string): string => xml.replace('Thu, 19 Nov', 'Thu, 01 Oct');
+
+  test.each([
+    ['Red', 'VU', feed('Vanuatu', 'Red'), 'yes'],
+    ['Orange', 'TO', feed('Tonga', 'Orange'), 'unknown'],
+  ])('a true feed enters the first day of a running %s that was dated back, once, and ends nothing', async (_, country, xml, value) => {
+    await imported('forged', newest(datedBack(xml)));
+    await imported('true', newest(xml));
+    expect([await imported('again', newest(xml)), await imported('again', newest(datedBack(xml)))]).toEqual([[], []]);
+    expect(await eventsOf(country)).toMatchObject([
+      { value, from: '2026-10-01', endAskedReason: expect.any(String) },
+      { value, from: '2026-11-19', endAskedReason: null },
+    ]);
+  });
+
+  test('an assessment that a crisis was dated back behind falls with the true feed, also when all is over', async () => {
+    const xml = newest(over('Moldova', 'Red'));
+    await imported('forged', datedBack(xml));
+    const evidence = onRecord().evidence.map((record) => (record.kind === 'EV-01' ? { ...record, validFrom: '2026-11-10' } : record));
+    const [first] = await service.submit([onRecord({ destinationCountry: 'MD', destinationRegion: 'MD-CU', evidence })]);
+    expect([await imported('true', xml), await imported('again', xml)]).toMatchObject([[{ to: null, since: '2026-11-19' }], []]);
+    const reviews = [first!, await service.reviewOf(first!.caseRef, ({ version }) => version > 1)];
+    expect(reviews.map(({ safeguards }) => safeguards.find(({ code }) => code === 'SG-01')?.status)).toEqual(['satisfied', 'open']);
+  });
+
   test('a disaster that ReliefWeb first reports as past makes earlier assessments fall, but not its archive of years', async () => {
     const evidence = onRecord().evidence.map((record) => (record.kind === 'EV-01' ? { ...record, validFrom: '2026-11-10' } : record));
     const [first] = await service.submit([onRecord({ evidence })]);
@@ -190,5 +215,18 @@ describe('imports and the returns they touch', () => {
       service.clock.advance({ days: 1 });
     }
     expect(differences).toMatchObject([[{ to: 'yes', since: '2026-11-20' }], [{ from: 'yes', to: null, since: null }], []]);
+  });
+
+  test('a month corrects only a first day that lies before it, and the day of fetching none', async () => {
+    const entered = async (asOf: string, began: string) => {
+      service.clock.set(`${asOf}T09:00:00Z`);
+      const list = `id,name,status,glide,country-iso3,date-event\n6,Storm - Nov 2026,ongoing,,wsm,${began}\n7,Drought,ongoing,,wsm,\n`;
+      const { body } = await service.sendFile(`source=reliefweb&edition=x&asOf=${asOf}`, list, 'text/csv');
+      await apply(String(body.importId));
+      return body.eventDifferences as unknown[];
+    };
+    expect(await entered('2026-11-24', '2026-10-01')).toHaveLength(2);
+    expect(await entered('2026-11-25', '')).toMatchObject([{ key: '6', since: '2026-11-25' }]);
+    expect(await entered('2026-12-01', '')).toEqual([]);
   });
 });

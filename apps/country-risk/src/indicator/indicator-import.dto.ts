@@ -63,7 +63,7 @@ class EventDifferenceView implements EventDifference {
   @ApiProperty({
     type: String,
     nullable: true,
-    description: 'Entry that ends with it: unless `to` is yes, only when a second analyst ends it too',
+    description: 'Entry that ends with it: unless unknown becomes yes, only when a second analyst ends it too',
   })
   ends!: string | null;
 }

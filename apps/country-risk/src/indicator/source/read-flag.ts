@@ -29,17 +29,20 @@ function outcomeOf(rule: FlagRule, row: SourceRow): FlagOutcome | ImportProblem 
   return UNCERTAIN_FIRST.find((outcome) => outcomes.includes(outcome)) ?? problem(row, first, 'class', 'says nothing');
 }
 
-function dayOfFlag(rule: FlagRule, row: SourceRow, today: string, asOf: string | undefined): string | ImportProblem {
+type Began = Pick<ParsedFlag, 'notBefore'> & { readonly from: string };
+
+function dayOfFlag(rule: FlagRule, row: SourceRow, today: string, asOf: string | undefined): Began | ImportProblem {
   for (const form of rule.days) {
-    if ('given' in form) return asOf ?? today;
+    if ('given' in form) return { from: asOf ?? today };
     const text = row.text(form.column) ?? '';
     if (text === '') continue;
     const day = form.as.map((as) => dayFrom(text, as)).find((found) => found !== null);
     if (day == null) return problem(row, form.column, 'day', `${shown(text)} is no day`);
+    const notBefore = dayFrom(text, 'month-name') === null ? day : `${day.slice(0, 7)}-01`;
     // The last day of a month that is not over.
-    if (form.as.includes('month-name') && day > today && day.slice(0, 7) === today.slice(0, 7)) return today;
+    if (form.as.includes('month-name') && day > today && day.slice(0, 7) === today.slice(0, 7)) return { from: today, notBefore };
     if (day > today) return problem(row, form.column, 'day', `${shown(text)} lies in the future`);
-    return day;
+    return { from: day, notBefore };
   }
   const [first] = rule.days;
   return problem(row, first !== undefined && 'column' in first ? first.column : '', 'day', 'there is no day');
@@ -68,8 +71,8 @@ export function readFlag(
   if (outcome === 'ended') return { flag: rule.flag, country, key, value: null, text, from: null };
   // The archive of a list is not entered, nor what is past and tells no day: it did not begin when the file was fetched.
   const longAgo = daysAfter(today, -KEPT_DAYS);
-  const from = dayOfFlag(rule, row, today, outcome === 'over' ? longAgo : asOf);
-  if (typeof from !== 'string') return from;
-  if (outcome !== 'over') return { flag: rule.flag, country, key, value: outcome, text, from };
-  return { flag: rule.flag, country, key, value: null, text, from: from > longAgo ? from : null };
+  const began = dayOfFlag(rule, row, today, outcome === 'over' ? longAgo : asOf);
+  if ('pointer' in began) return began;
+  if (outcome !== 'over') return { flag: rule.flag, country, key, value: outcome, text, ...began };
+  return { flag: rule.flag, country, key, value: null, text, ...(began.from > longAgo ? began : { from: null }) };
 }
