@@ -94,7 +94,8 @@ let shipped: Sources | undefined;
 /** Reads every description of a folder, the shipped one unless named; one that does not check does not load. */
 export function loadSources(folder?: string): Sources {
   if (folder === undefined) return (shipped ??= loadSources(shippedSources()));
-  const ajv = new Ajv({ strict: false, allErrors: true, formats: { regex: isPattern } });
+  // It checks a few files, once: making it faster takes longer than that.
+  const ajv = new Ajv({ strict: false, allErrors: true, formats: { regex: isPattern }, inlineRefs: false, code: { optimize: false } });
   const schema = (file: string): ValidateFunction => ajv.compile(JSON.parse(readFileSync(join(folder, file), 'utf8')) as object);
   const isSource = schema('source.schema.json');
   const isTable = schema('codes.schema.json');
