@@ -1,5 +1,5 @@
 import type { Tx } from '@safeguard/persistence';
-import type { Unsettled } from './settlement.js';
+import type { Settled, Unsettled } from './settlement.js';
 
 /** Of the locks of this database those that are about profiles. */
 const PROFILE_LOCKS = 4_110;
@@ -36,4 +36,25 @@ export async function awaitHolders(tx: Tx, countries: readonly string[]): Promis
     PROFILE_LOCKS,
     [...new Set(countries)].sort(),
   ]);
+}
+
+/** Those for which `awaitHolders` would not have to wait. */
+export async function unheldProfiles(tx: Tx, countries: readonly string[]): Promise<string[]> {
+  const rows = await tx.query<{ country: string }[]>(
+    'SELECT country FROM unnest($2::text[]) AS country WHERE pg_try_advisory_xact_lock($1, hashtext(country))',
+    [PROFILE_LOCKS, countries],
+  );
+  return rows.map(({ country }) => country);
+}
+
+/** `settleDestination` for many, but for those that are being changed: it waits for nobody. @returns which it settled. */
+export async function settleDestinations(tx: Tx, settled: readonly Settled[]): Promise<string[]> {
+  const [rows] = await tx.query<[{ country: string }[], number]>(
+    `WITH free AS MATERIALIZED (SELECT country FROM country_profile WHERE country = ANY($1) FOR NO KEY UPDATE SKIP LOCKED)
+     UPDATE country_profile p SET settled_version = s.version, settled_until = s.until
+     FROM unnest($1::text[], $2::int[], $3::date[]) AS s (country, version, until) JOIN free USING (country)
+     WHERE p.country = s.country AND p.settled_version <= s.version RETURNING p.country`,
+    [settled.map(({ country }) => country), settled.map(({ version }) => version), settled.map(({ until }) => until)],
+  );
+  return rows.map(({ country }) => country);
 }

@@ -6,3 +6,8 @@ export interface Unsettled {
   /** Whether the profile reads differently today without having changed. */
   readonly hasTurned: boolean;
 }
+
+export interface Settled extends Pick<Unsettled, 'country' | 'version'> {
+  /** First day on which the profile reads differently by itself; null = none known. */
+  readonly until: string | null;
+}

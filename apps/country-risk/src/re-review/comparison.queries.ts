@@ -9,6 +9,16 @@ export async function regionsOfReturns(tx: Tx, country: string): Promise<(string
   return rows.map(({ region }) => region);
 }
 
+/** Those to which no open return leads, and which none passes. */
+export async function countriesWithoutReturns(tx: Tx, countries: readonly string[]): Promise<Set<string>> {
+  const rows = await tx.query<{ country: string }[]>(
+    `SELECT country FROM unnest($1::text[]) AS country WHERE NOT EXISTS (SELECT FROM regions_of_open_returns(country))
+     EXCEPT SELECT unnest(transit) FROM reviewed_return WHERE transit IS NOT NULL AND is_open`,
+    [countries],
+  );
+  return new Set(rows.map(({ country }) => country));
+}
+
 /** A region as its profile reads now. */
 export interface Place {
   readonly region: string | null;

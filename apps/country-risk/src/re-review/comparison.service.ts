@@ -7,7 +7,7 @@ import { crisisOnTheWay } from '../country/profile.js';
 import type { DestinationReading, ProfileSnapshot } from '../country/profile.js';
 import { ProfileService } from '../country/profile.service.js';
 import { SettlementRecordService } from '../country/settlement-record.service.js';
-import type { Unsettled } from '../country/settlement.js';
+import type { Settled, Unsettled } from '../country/settlement.js';
 import { isSignedFor, keyOfAlike, seenOf } from '../review/case-signature.js';
 import { judge } from '../review/made-review.js';
 import type { Verdict } from '../review/made-review.js';
@@ -16,7 +16,7 @@ import type { ReviewCase } from '../review/review-case.js';
 import { VerdictStore } from '../review/verdict.store.js';
 import type { Rulebook } from '../rulebook/compile-rulebook.js';
 import { RulebookService } from '../rulebook/rulebook.service.js';
-import { alikeReturns, regionsOfReturns, returnsPassing } from './comparison.queries.js';
+import { alikeReturns, countriesWithoutReturns, regionsOfReturns, returnsPassing } from './comparison.queries.js';
 import type { AlikeReturns, Place } from './comparison.queries.js';
 
 /** Groups whose files are read together, and groups between two turns of the event loop. */
@@ -67,6 +67,23 @@ export class ComparisonService {
         passing: await returnsPassing(tx, country, crisisOnTheWay(profile, today)),
         until: [whole, ...readings].flatMap(({ changesOn }) => (changesOn === null ? [] : [changesOn])).sort()[0] ?? null,
       };
+    });
+  }
+
+  /** Those where there is nothing to compare: no return leads there or through, and no review is in the making. */
+  async withoutReturns(destinations: readonly Unsettled[]): Promise<Settled[]> {
+    const countries = destinations.map(({ country }) => country);
+    const unheld = await this.transactions.run(SYSTEM, (tx) => this.record.unheld(tx, countries));
+    return this.transactions.run(SYSTEM, async (tx) => {
+      const today = dayOf(this.clock.now());
+      const rulebook = await this.rulebooks.inForce(tx);
+      const empty = await countriesWithoutReturns(tx, unheld);
+      const versions = destinations.filter(({ country }) => empty.has(country)).map(({ country, version }) => [country, version] as const);
+      return [...(await this.profiles.load(tx, new Map(versions)))].map(([country, profile]) => ({
+        country,
+        version: profile.version,
+        until: this.profiles.reading(profile, rulebook, today, null).changesOn,
+      }));
     });
   }
 

@@ -40,14 +40,15 @@ export class ReReviewService {
 
   private async due(): Promise<Work[]> {
     const today = dayOf(this.clock.now());
-    return this.transactions.run(SYSTEM, async (tx) => {
-      const groups = await outdatedGroups(tx, await this.rulebooks.digestInForce(tx), today);
-      const destinations = await this.record.unsettled(tx, today);
-      return [
-        ...groups.map((group) => async () => (await this.renewing.step(group)).cases),
-        ...destinations.map((destination) => () => this.settlements.step(destination)),
-      ];
-    });
+    const { groups, unsettled } = await this.transactions.run(SYSTEM, async (tx) => ({
+      groups: await outdatedGroups(tx, await this.rulebooks.digestInForce(tx), today),
+      unsettled: await this.record.unsettled(tx, today),
+    }));
+    const destinations = await this.settlements.settleThoseWithoutReturns(unsettled);
+    return [
+      ...groups.map((group) => async () => (await this.renewing.step(group)).cases),
+      ...destinations.map((destination) => () => this.settlements.step(destination)),
+    ];
   }
 
   /** One step of each, so that a new event does not wait until a large import is through. */

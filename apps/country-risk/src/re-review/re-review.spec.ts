@@ -1,9 +1,12 @@
+import { SYSTEM, Transactions } from '@safeguard/persistence';
 import { baselineEvidence } from '@safeguard/testing';
 import { onRecord, RunningService, TODAY } from '../../test/running-service.js';
+import { holdProfiles } from '../country/settlement.queries.js';
 import { ReplayService } from '../review/replay.service.js';
 import { compileRulebook } from '../rulebook/compile-rulebook.js';
 import type { SafeguardRule } from '../rulebook/rulebook-content.js';
 import { loadRulebook } from '../rulebook/load-rulebook.js';
+import { ComparisonService } from './comparison.service.js';
 
 let service: RunningService;
 beforeAll(async () => {
@@ -49,6 +52,18 @@ test('an event in one region: its returns are judged again and told, those of ot
   expect(toldOf(far.caseRef)).toHaveLength(1);
   // Recorded once, for the destination: nothing of the case was written.
   expect(await newest(far.caseRef)).toEqual(before);
+});
+
+test('no country is settled without a comparison that a return leads to or passes, or by which a review is in the making', async () => {
+  await service.submit([onRecord({ destinationCountry: 'PE', destinationRegion: null }, { transitCountries: ['BR'] })]);
+  await service.settled();
+  const comparisons = service.app.get(ComparisonService);
+  const changed = ['CL', 'PE', 'BR', 'BO'].map((country) => ({ country, version: 1, settledVersion: 0, hasTurned: false }));
+  const found = await service.app.get(Transactions).run(SYSTEM, async (tx) => {
+    await holdProfiles(tx, ['BO']);
+    return comparisons.withoutReturns(changed);
+  });
+  expect(found).toEqual([{ country: 'CL', version: 1, until: (await comparisons.compare(changed[0]!)).until }]);
 });
 
 test('returns that read alike share a verdict, and each has a review of its own that replays', async () => {

@@ -39,6 +39,15 @@ export class SettlementService {
     private readonly renewing: RenewingService,
   ) {}
 
+  /** An import changes every country, and most have no return: those are settled together. @returns the others. */
+  async settleThoseWithoutReturns(destinations: readonly Unsettled[]): Promise<readonly Unsettled[]> {
+    const fresh = destinations.filter(({ country }) => !this.settling.has(country));
+    if (fresh.length < 2) return destinations;
+    const empty = await this.comparisons.withoutReturns(fresh);
+    const settled = new Set(await this.transactions.run(SYSTEM, (tx) => this.record.settleMany(tx, empty)));
+    return destinations.filter(({ country }) => !settled.has(country));
+  }
+
   /** Takes the next part of it. @returns how much was done; 0 = it is in other hands, or has a case that cannot be reviewed. */
   async step(destination: Unsettled): Promise<number> {
     const { country } = destination;
