@@ -607,6 +607,18 @@ describe('removed outside clearance', () => {
     await takesOver(COORDINATOR, message.caseRef, '2027-06-07');
   });
 
+  test('on a planned day: who was silent is asked anew', async () => {
+    await service.partner('ngo-harbour');
+    const message = facts();
+    await service.requested(message);
+    service.clock.set(DEPARTED);
+    await service.due();
+    expect(await service.rows('SELECT state FROM offer')).toEqual([{ state: 'silent' }]);
+    await service.send(departed(message.caseRef, { outside: true }));
+    await service.settled();
+    expect(await service.rows('SELECT state, offered_at FROM offer')).toEqual([{ state: 'open', offered_at: new Date(DEPARTED) }]);
+  });
+
   test('who had no room on the planned days is asked for the real one', async () => {
     await service.partner('ngo-harbour');
     const message = facts({ travelWindow: { earliest: '2027-09-20', latest: '2027-09-22' } });
@@ -1286,8 +1298,27 @@ test('a further loss of support abroad is an alarm of its own, while the first i
   await service.settled();
   const losses = service.left(AttentionRaised, ({ caseRef, code }) => caseRef === message.caseRef && code === 'AL-10');
   expect(new Set(losses.map(({ dedupeKey }) => dedupeKey)).size).toBe(2);
+  const toldOf = (code: string) => losses.find(({ reasons }) => reasons.includes(code))?.audience.map((each) => each.organisation);
+  expect(toldOf('SV-16')).toContain('ngo-harbour');
+  expect(toldOf('SV-23')).not.toContain('ngo-lighthouse');
   await service.send(messageOf(ReturnClosed, said(message.caseRef, 8)));
   for (const loss of losses) await service.expectLeft(AttentionCleared, ({ dedupeKey }) => dedupeKey === loss.dedupeKey);
+});
+
+test('a yearly declaration that runs out is the loss of what is still owed, and none after the last visit', async () => {
+  await service.partner('ngo-harbour', { partner: { conflictDeclaredOn: '2027-03-01' } });
+  const change = { travelWindow: { earliest: '2027-03-22', latest: '2027-03-28' } };
+  const [finished, followed] = [await onTheWay({}, change), await onTheWay({}, change)];
+  service.clock.set(LANDS);
+  for (const caseRef of [finished, followed]) await arrive(caseRef, { condition: 'safe', at: LANDS });
+  for (const { id, due } of await followUps(finished)) {
+    service.clock.set(`${due}T15:00:00.000Z`);
+    await report(id);
+  }
+  await service.due();
+  await service.settled();
+  const lost = (of: string) => service.left(AttentionRaised, ({ caseRef, code }) => caseRef === of && code === 'AL-10');
+  expect([finished, followed].map((caseRef) => lost(caseRef).map(({ reasons }) => reasons))).toEqual([[], [['SV-23', 'SV-26']]]);
 });
 
 test('a confirmation that is being used does not lapse while the person travels', async () => {

@@ -1,8 +1,10 @@
+import { LONGEST_JOURNEY_HOURS } from '@safeguard/contracts';
 import type { DeclineReason, ServiceCode } from '@safeguard/contracts';
-import { daysBetween } from '../calendar/days.js';
+import { addHours, daysBetween } from '../calendar/days.js';
 import type { ServiceCatalogue } from '../catalogue/service-catalogue.js';
 import { hasLeftOutside } from '../need/support-need.js';
 import type { AnswerTimes } from './answer-times.js';
+import { needFromNow } from './need-from-now.js';
 import type { RequestPlan } from './plan-request.js';
 import { housesElsewhere, isAskedByLiaison, isClosed, isLeading } from './support-case.js';
 import type { ConfirmationRow, OfferRow, SupportCase } from './support-case.js';
@@ -116,6 +118,7 @@ export interface Surroundings {
   readonly catalogue: ServiceCatalogue;
   /** For whoever is asked now, by place. */
   readonly answerTimesAt: (placeId: string) => AnswerTimes;
+  readonly keptDaysOf: (code: ServiceCode) => number;
   readonly isOut: (partnerId: string) => boolean;
 }
 
@@ -137,7 +140,7 @@ export function effectsOf(steps: readonly Step[], at: Date, around: Surroundings
     endings(step, at, around, effects);
     moves(step, around.catalogue, effects);
     offers(step, at, around.answerTimesAt, effects);
-    losses(step, at, effects);
+    losses(step, at, around, effects);
     leads(step, effects);
     const { country } = step.of.need;
     if (step.plan.nobodyFor.length > 0 && country !== null) {
@@ -226,7 +229,16 @@ function offers({ of, plan }: Step, at: Date, answerTimesAt: Surroundings['answe
   effects.messages.push(...over.flatMap((offer) => silenceOver(offer.offerId, at)));
 }
 
-function losses({ of, plan, lossIsNews, withdrawn }: Step, at: Date, effects: Effects): void {
+/** Without what was done long ago, like the reception of somebody who has been there for months. */
+function servicesLost(of: Step['of'], gone: readonly ConfirmationRow[], at: Date, { keptDaysOf }: Surroundings): ServiceCode[] {
+  const promised = [...new Set(gone.flatMap((each) => each.services))];
+  if (of.phase !== 'departed') return promised;
+  const { services } = needFromNow(of.need, addHours(at, -LONGEST_JOURNEY_HOURS).toISOString().slice(0, 10), keptDaysOf);
+  const owed = promised.filter((code) => services.some((each) => each.code === code));
+  return owed.length > 0 ? owed : promised;
+}
+
+function losses({ of, plan, lossIsNews, withdrawn }: Step, at: Date, around: Surroundings, effects: Effects): void {
   const isOver = plan.covered || isClosed(of.phase);
   if (of.supportLost && isOver) {
     effects.found.push(of.caseRef);
@@ -241,6 +253,8 @@ function losses({ of, plan, lossIsNews, withdrawn }: Step, at: Date, effects: Ef
   const isFurther = of.phase === 'departed' && of.supportLost;
   // By the alert whoever must not come near her would see when somebody else does, and could take it on.
   const told = gone.filter((each) => !of.barred.includes(each.partnerId) && withdrawn?.get(each.confirmationId) !== 'conflict-of-interest');
+  // Who meets her would take her to a bed that is gone. Before the departure intake tells those whose promises stand.
+  if (of.phase === 'departed') told.push(...plan.kept.filter((each) => isLeading(each) && !around.isOut(each.partnerId)));
   const earliest = of.need.window?.earliest;
   const isNear = earliest !== undefined && daysBetween(at.toISOString().slice(0, 10), earliest) <= CRITICAL_DAYS;
   const hasMoved = gone.some((each) => housesElsewhere(each, of));
@@ -260,7 +274,7 @@ function losses({ of, plan, lossIsNews, withdrawn }: Step, at: Date, effects: Ef
           ...(of.phase === 'departed' ? [{ role: 'monitor' }] : []),
           ...[...new Set(told.map((each) => each.organisation))].flatMap((organisation) => answersIn(of, organisation)),
         ],
-        reasons: [...(hasMoved ? ['site-changed'] : []), ...new Set(gone.flatMap((each) => each.services))].slice(0, 60),
+        reasons: [...(hasMoved ? ['site-changed'] : []), ...servicesLost(of, gone, at, around)].slice(0, 60),
       },
       at,
     ),

@@ -1,6 +1,6 @@
 import type { DeclineReason, ServiceCode } from '@safeguard/contracts';
 import type { AskedPartner, Match } from '../matching/match-partners.js';
-import { isSameNeed } from '../need/support-need.js';
+import { hasLeftOutside, isSameNeed } from '../need/support-need.js';
 import type { SupportNeed } from '../need/support-need.js';
 import { coverageGaps, uncoveredServices } from './coverage.js';
 import type { Undertaking } from './coverage.js';
@@ -78,9 +78,12 @@ export function planRequest<C extends LiveConfirmation, O extends OfferOnRecord>
   const unchanged = before.need !== null && isSameNeed(before.need, need);
   const mayGoOn = (offer: O): boolean => mayReceive(offer) && offer.services.some((code) => uncovered.includes(code));
   const goingOn = unchanged ? answerable.filter(mayGoOn) : [];
-  const beingAsked = new Set(goingOn.filter(isOpen).flatMap((offer) => offer.services));
+  // A removal makes the same need urgent: whoever has not answered is asked anew.
+  const isJustRemoved = before.need !== null && !hasLeftOutside(before.need) && hasLeftOutside(need);
+  const counted = before.offers.filter((offer) => !isJustRemoved || !isAnswerable(offer) || offer.declineReason !== null);
+  const beingAsked = new Set((isJustRemoved ? [] : goingOn).filter(isOpen).flatMap((offer) => offer.services));
   const wanted = uncovered.filter((code) => !beingAsked.has(code));
-  const match = find(need, wanted, notAgain(before.offers, wanted, unchanged));
+  const match = find(need, wanted, notAgain(counted, wanted, unchanged));
   const askedAgain = new Set(match.asked.map((partner) => partner.partnerId));
   const released = answerable.filter((offer) => !goingOn.includes(offer) && !askedAgain.has(offer.partnerId));
   return { kept, ended, goingOn, released, asked: match.asked, nobodyFor: match.nobodyFor };

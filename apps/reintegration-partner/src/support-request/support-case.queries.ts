@@ -121,6 +121,8 @@ export async function readCases(tx: Tx, caseRefs: readonly string[], beforeRevis
     `SELECT c.case_ref AS "caseRef", c.authority, c.revision, c.revised_at AS "revisedAt", c.phase, c.request_version AS "requestVersion",
        c.support_lost AS "supportLost", c.barred_partners::text[] AS barred, r.support_request_id AS "requestId", r.nobody_for AS "nobodyFor",
        r.partners_asked AS "partnersAsked", ${NEED} AS need,
+       CASE WHEN c.phase = 'departed' THEN (SELECT bool_and((f.state = 'recorded' AND f.report @> '{"safety": "safe", "retrafficking": "none"}') IS TRUE)
+         FROM follow_up f WHERE f.case_ref = c.case_ref) AND (SELECT count(*) = 0 FROM concern w WHERE w.case_ref = c.case_ref) END IS TRUE AS "endedWell",
        (SELECT coalesce(jsonb_agg(jsonb_build_object('confirmationId', k.confirmation_id, 'partnerId', k.partner_id,
            'services', k.services, 'coversFrom', k.covers_from, 'coversTo', k.covers_to, 'country', k.country, 'region', k.region,
            'persons', k.persons, 'children', k.children, 'premises', pl.premises, 'version', k.version,

@@ -51,6 +51,8 @@ import {
   supportRequested,
 } from './support-messages.js';
 
+const VISITS: ServiceCode = 'SV-26';
+
 /** A case after the answers of a batch. */
 export interface Confirmed {
   readonly before: SupportCase;
@@ -98,7 +100,7 @@ export class SupportCaseService {
   /** Whom to ask, whom to release, what ends; the directory must be fresh for the need's destination. */
   plan(
     onRecord: CaseOnRecord<ConfirmationRow, OfferRow>,
-    now: Pick<SupportCase, 'need' | 'phase' | 'supportLost' | 'barred'>,
+    now: Pick<SupportCase, 'need' | 'phase' | 'supportLost' | 'barred' | 'endedWell'>,
     at: Date,
   ): Plan {
     const { phase, supportLost, barred } = now;
@@ -106,7 +108,7 @@ export class SupportCaseService {
     const today = dayOf(at);
     // Of somebody who is there nothing is asked again, unless it was lost, or nobody waited for it to be promised.
     const isWanting = supportLost || hasLeftOutside(now.need);
-    const needed = (need: SupportNeed): SupportNeed => (isWanting ? this.neededNow({ need, phase }, at) : need);
+    const needed = (need: SupportNeed): SupportNeed => (isWanting ? this.neededNow({ ...now, need }, at) : need);
     const need = needed(now.need);
     const before = { ...onRecord, need: onRecord.need === null ? null : needed(onRecord.need) };
     const { offersAtOnce: atOnce } = this.catalogues.catalogue.confirmation;
@@ -193,8 +195,9 @@ export class SupportCaseService {
   }
 
   /** What a case needs of whoever says yes today. */
-  neededNow({ need, phase }: Pick<SupportCase, 'need' | 'phase'>, at: Date): SupportNeed {
-    return phase === 'departed' ? needFromNow(need, dayOf(at), (code) => this.catalogues.entry(code).keptDays) : need;
+  neededNow({ need, phase, endedWell }: Pick<SupportCase, 'need' | 'phase' | 'endedWell'>, at: Date): SupportNeed {
+    const keptDaysOf = (code: ServiceCode): number => (endedWell === true && code === VISITS ? 0 : this.catalogues.entry(code).keptDays);
+    return phase === 'departed' ? needFromNow(need, dayOf(at), keptDaysOf) : need;
   }
 
   /** As it stands, without waiting for anybody; whole, also for a caller who may see the request and none of its promises. */
@@ -251,7 +254,13 @@ export class SupportCaseService {
     settled: readonly OfferSettled[] = [],
   ): Promise<void> {
     const isOut = (partnerId: string): boolean => this.directory.isOut(partnerId);
-    const effects = effectsOf(steps, at, { catalogue: this.catalogues.catalogue, answerTimesAt: this.answerTimesOf(at), isOut });
+    const keptDaysOf = (code: ServiceCode): number => this.catalogues.entry(code).keptDays;
+    const effects = effectsOf(steps, at, {
+      catalogue: this.catalogues.catalogue,
+      answerTimesAt: this.answerTimesOf(at),
+      isOut,
+      keptDaysOf,
+    });
     await this.end(tx, effects, at);
     const unanswered = await hoursAskedOf(tx, effects.leadsEnded);
     const handed = await this.arrivals.handOver(tx, effects.led);

@@ -90,6 +90,8 @@ export interface SupportCase {
   readonly requestId: string;
   readonly requestVersion: number;
   readonly supportLost: boolean;
+  /** Every visit was made and found her safe, and nobody has raised a concern. */
+  readonly endedWell?: boolean;
   /** Partners that the authority keeps from this case (domain reference 8.4). */
   readonly barred: readonly string[];
   readonly need: SupportNeed;
