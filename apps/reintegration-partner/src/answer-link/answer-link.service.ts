@@ -7,7 +7,9 @@ import { Clock, Problem } from '@safeguard/platform';
 import { ArrivalService } from '../arrival/arrival.service.js';
 import { AnswerService } from '../confirmation/answer.service.js';
 import { ConfirmationService } from '../confirmation/confirmation.service.js';
+import { ConcernService } from '../follow-up/concern.service.js';
 import type { PartnerView } from '../support-request/offer-view.js';
+import { SupportCaseService } from '../support-request/support-case.service.js';
 import { SupportRequestService } from '../support-request/support-request.service.js';
 import { NoteService } from '../thread/note.service.js';
 import { TEXTS } from './all-texts.js';
@@ -17,13 +19,28 @@ import { AnswerLinks } from './answer-links.service.js';
 import { answerPage, promisePage, saidPage } from './answer-page.js';
 import type { Page } from './answer-page.js';
 import { CountLinkService } from './count-link.service.js';
+import type { Journey } from './journey.js';
 import { readLetter, useLetter } from './letter-on-record.queries.js';
+import type { LetterOnRecord } from './letter-on-record.queries.js';
 
 const CHANNEL = 'link';
 const NONE = '00000000-0000-0000-0000-000000000000';
 
+const unheard = (status: number, language: Language): Page => ({
+  status,
+  html: saidPage(language, `${TEXTS[language].unheard} ${TEXTS[language].telephone}`),
+});
+
+function spent(letter: LetterOnRecord | undefined, language: Language): Page {
+  const said = TEXTS[language];
+  const why = letter?.answered === true ? said.answered : said.over;
+  return { status: 410, html: saidPage(language, letter?.kind === 'kept' ? `${why} ${said.telephone}` : why) };
+}
+
 interface Opened {
   readonly letterId: string;
+  readonly offerId: string;
+  readonly journey: Journey;
   /** About what the partner has confirmed, not about what it is asked. */
   readonly isPromise: boolean;
   readonly organisation: string;
@@ -44,6 +61,8 @@ export class AnswerLinkService {
     private readonly confirmations: ConfirmationService,
     private readonly answers: AnswerService,
     private readonly arrivals: ArrivalService,
+    private readonly concerns: ConcernService,
+    private readonly cases: SupportCaseService,
     private readonly notes: NoteService,
     private readonly counts: CountLinkService,
     private readonly clock: Clock,
@@ -55,13 +74,14 @@ export class AnswerLinkService {
     const opened = await this.open(token, reader);
     if ('html' in opened) return opened;
     const page = opened.isPromise ? promisePage : answerPage;
-    return { status: 200, html: page(opened.view, opened.language) };
+    return { status: 200, html: page(opened.view, opened.language, opened.journey) };
   }
 
   async answer(token: string, reader: Asking, form: URLSearchParams): Promise<Page> {
     const count = await this.counts.answer(this.links.letterOf(token) ?? NONE, reader, form);
     if (count !== undefined) return count;
-    const opened = await this.open(token, reader);
+    const isAlarm = form.get('act') === 'arrived';
+    const opened = await this.open(token, reader, isAlarm);
     if ('html' in opened) return opened;
     const { language } = opened;
     const said = TEXTS[language];
@@ -70,12 +90,13 @@ export class AnswerLinkService {
     if (answer === null || isOfPromise !== opened.isPromise) return { status: 422, html: saidPage(language, said.unclear) };
     // The days may have moved since the page was shown: nobody stands by days that they have not seen.
     if (answer.act === 'reaffirm' && form.get('seen') !== String(opened.view.version))
-      return { status: 409, html: promisePage(opened.view, language) };
+      return { status: 409, html: promisePage(opened.view, language, opened.journey) };
     try {
       await this.carryOut(opened, answer);
       return { status: 200, html: saidPage(language, said.done[answer.act]) };
     } catch (error) {
       if (!(error instanceof Problem) || error.status >= 500) throw error;
+      if (isAlarm) return unheard(409, language);
       // Pressed twice: the browser shows the answer to the second, which must not read as if the first had failed.
       const now = await this.open(token, reader);
       if ('html' in now) return now;
@@ -83,36 +104,45 @@ export class AnswerLinkService {
     }
   }
 
-  private async open(token: string, reader: Asking): Promise<Opened | Page> {
+  private async open(token: string, reader: Asking, isAlarm = false): Promise<Opened | Page> {
     const letterId = this.links.letterOf(token);
     if (letterId === null) {
       const language = chooseLanguage(reader);
-      return { status: 404, html: saidPage(language, TEXTS[language].invalid) };
+      return isAlarm ? unheard(404, language) : { status: 404, html: saidPage(language, TEXTS[language].invalid) };
     }
     return this.transactions.run(SYSTEM, async (tx) => {
       const letter = await readLetter(tx, letterId, this.clock.now());
       // Signed by us and gone: a question that was answered.
       const language = languageOfKnown(reader, letter?.languages ?? []);
       const view = letter?.open === true ? await this.requests.ofOffer(tx, letter.offerId) : undefined;
-      const said = TEXTS[language];
-      if (letter === undefined || view === undefined) {
-        return { status: 410, html: saidPage(language, letter?.answered === true ? said.answered : said.over) };
-      }
-      const { organisation, kind, promised } = letter;
-      if (kind !== 'kept') return { letterId, isPromise: false, organisation, language, view };
+      if (letter === undefined || view === undefined) return isAlarm ? unheard(410, language) : spent(letter, language);
+      const { organisation, offerId, journey, kind, promised } = letter;
+      const opened = { letterId, offerId, journey, organisation, language };
+      if (kind !== 'kept') return { ...opened, isPromise: false, view };
       // The page names services in its own language.
       const held: PartnerView = { ...view, state: 'confirmed', services: promised.map((code) => ({ code, title: code })) };
-      return { letterId, isPromise: true, organisation, language, view: held };
+      return { ...opened, isPromise: true, view: held };
     });
+  }
+
+  /** Nobody came; the link stays good. false: the arrival is confirmed, and a word against that is a worry. */
+  private async miss(caller: Caller, caseRef: string): Promise<boolean> {
+    try {
+      await this.arrivals.record(caller, caseRef, { condition: 'not-met', at: this.clock.now().toISOString() });
+      return true;
+    } catch (error) {
+      if (error instanceof Problem && error.slug === 'arrival-confirmed') return false;
+      throw error;
+    }
   }
 
   /**
    * The offer itself is answered once, under its case's lock, whatever links lead to it; a question leaves it open, so there the
    * link is spent in the same commit.
    */
-  private async carryOut({ letterId, organisation, view }: Opened, answer: LinkAnswer): Promise<void> {
+  private async carryOut({ letterId, offerId, organisation, view }: Opened, answer: LinkAnswer): Promise<void> {
     const caller: Caller = { issuer: '', userId: `link:${letterId}`, name: '', organisation, roles: ['partner-coordinator'] };
-    const { supportRequestId, plannedWeeks } = view;
+    const { supportRequestId, plannedWeeks, caseRef = NONE } = view;
     const by = {
       channel: CHANNEL,
       with: async (tx: Parameters<typeof useLetter>[0]): Promise<void> => {
@@ -132,13 +162,15 @@ export class AnswerLinkService {
         await this.answers.reaffirm(caller, supportRequestId);
         await this.transactions.run(SYSTEM, (tx) => useLetter(tx, letterId, this.clock.now()));
         return;
-      case 'arrived': {
-        const { condition } = answer;
-        const { state } = await this.arrivals.record(caller, view.caseRef ?? NONE, { condition, at: this.clock.now().toISOString() });
-        // Nobody came: whoever comes later is told of by the same link.
-        if (state !== 'not-met') await this.transactions.run(SYSTEM, (tx) => useLetter(tx, letterId, this.clock.now()));
+      case 'arrived':
+        if (answer.condition === 'not-met' && (await this.miss(caller, caseRef))) return;
+        // A worry confirms no arrival. Each is a critical alert, so the link is spent, and the next one goes to the partner's own mailbox.
+        await this.transactions.run(caller, async (tx) => {
+          await by.with(tx);
+          await this.concerns.raiseWithin(tx, caller, caseRef, { safety: 'unknown' });
+          await this.cases.write(tx, [offerId], 'kept', this.clock.now());
+        });
         return;
-      }
       case 'withdraw':
         await this.answers.withdraw(caller, supportRequestId, { reason: answer.reason });
         return;

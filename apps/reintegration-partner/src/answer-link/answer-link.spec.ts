@@ -5,6 +5,7 @@ import {
   MOST_ON_RECORD,
   ReturnDeparted,
   ReturnRevised,
+  ReturnSuspended,
   SupportConfirmed,
   SupportWithdrawn,
 } from '@safeguard/contracts';
@@ -12,7 +13,7 @@ import { LANGUAGES } from '@safeguard/pages';
 import { until } from '@safeguard/testing';
 import request from 'supertest';
 import type { QueryRunner } from 'typeorm';
-import { COORDINATOR, EIGHT, facts, OPERATOR, OTHER, PartnerHarness, TODAY } from '../../test/harness.js';
+import { COORDINATOR, EIGHT, facts, OPERATOR, OTHER, PartnerHarness, person, TODAY } from '../../test/harness.js';
 import { PromisesSeen1767000012000 } from '../migrations/1767000012000-promises-seen.js';
 import { TEXTS } from './all-texts.js';
 import { SupportRequestService } from '../support-request/support-request.service.js';
@@ -493,23 +494,59 @@ test('whoever promised by letter reads that the person is on the way, and can ra
   await service.expectLeft(AttentionRaised, (alert) => alert.code === 'AL-17' && alert.caseRef === caseRef);
   expect((await answer(link, { act: 'arrived', condition: 'concern' })).status).toBe(200);
   await service.expectLeft(AttentionRaised, (alert) => alert.code === 'AL-19' && alert.caseRef === caseRef);
-  expect((await answer(link, { act: 'arrived', condition: 'not-met' })).text).toContain('What you sent has reached us.');
+  expect(await service.rows('SELECT state FROM arrival')).toEqual([{ state: 'not-met' }]);
 });
 
 /** A promise by link to somebody who has left since; with the link of its last letter. */
-async function promisedAbroad() {
+async function promisedAbroad(scheduledArrivalAt: string | null = null, persons = [person()]) {
   await service.partner('ngo-harbour', { ...written('en'), services: [...EIGHT, 'SV-09'] });
-  const message = facts();
+  const message = facts({ persons });
   await service.requested(message);
   await answer(await linkOf(message.caseRef), { act: 'confirm' });
   service.clock.set('2027-03-23T08:00:00.000Z');
   const at = service.clock.now().toISOString();
   const { caseRef, authority } = message;
-  const event = { caseRef, revision: 1, version: 7, authority, destinationCountry: 'MD', at, departedAt: at, scheduledArrivalAt: null };
+  const event = { caseRef, revision: 1, version: 7, authority, destinationCountry: 'MD', at, departedAt: at, scheduledArrivalAt };
   await service.send(messageOf(ReturnDeparted, { ...event, outside: false, child: false, level: 'standard' }));
   await until(async () => (await service.rows('SELECT FROM arrival')).length === 1);
   return { message, link: await linkOf(caseRef) };
 }
+
+test.each(['concern', 'not-met'])(
+  'danger by link (%s) is heard after the arrival; a spent link says that it was not',
+  async (condition) => {
+    const { message, link } = await promisedAbroad();
+    const { caseRef } = message;
+    expect((await look(link)).text).not.toContain('Expected arrival');
+    await service.call(COORDINATOR, 'post', `/api/returns/${caseRef}/arrival`, {
+      condition: 'safe',
+      at: service.clock.now().toISOString(),
+    });
+    service.clock.advance({ days: 1 });
+    expect((await answer(link, { act: 'arrived', condition })).status).toBe(200);
+    await service.expectLeft(AttentionRaised, (alert) => alert.code === 'AL-19' && alert.caseRef === caseRef);
+    expect((await answer(link, { act: 'arrived', condition })).text).toMatch(/not passed on.*telephone/);
+    expect((await letters(caseRef)).at(-1)!.text).toContain('has left for Moldova');
+    const { text: page } = await look(await linkOf(caseRef));
+    expect(page).toContain('value="concern"');
+    expect(page).not.toContain('still stand');
+  },
+);
+
+test('whoever meets them reads hour and company behind the link, and is written to when they turn back', async () => {
+  const { message, link } = await promisedAbroad('2027-03-23T14:00:00.000Z', [person(), person({ role: 'accompanying' })]);
+  const { caseRef, authority } = message;
+  expect((await look(link)).text).toMatch(/Expected arrival.*14:00 \(UTC\).*People who travel along<\/dt>\s*<dd><bdi>1</s);
+  expect((await letters(caseRef)).at(-1)!.text).not.toContain('14:00');
+  const before = (await letters(caseRef)).length;
+  const event = { caseRef, revision: 1, version: 8, authority, destinationCountry: 'MD', at: service.clock.now().toISOString() };
+  await service.send(messageOf(ReturnSuspended, { ...event, causes: ['aborted'] }));
+  await service.settled();
+  expect((await letters(caseRef)).slice(before)).toMatchObject([{ text: expect.stringContaining('nobody is on the way') }]);
+  expect((await look(link)).text).not.toContain('14:00');
+  expect((await answer(link, { act: 'arrived', condition: 'not-met' })).text).toContain('not passed on');
+  expect((await answer(link, { act: 'arrived', condition: 'concern' })).status).toBe(200);
+});
 
 test.each(['nothing', 'anew'])('whoever only stays, and is asked %s, declares a conflict of interest by its link', async (asked) => {
   const { message, link } = await promisedAbroad();

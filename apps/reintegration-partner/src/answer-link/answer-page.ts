@@ -4,6 +4,7 @@ import { ALARMING } from '../arrival/arrival-condition.js';
 import { meets } from '../support-request/offer-view.js';
 import type { Note, PartnerView } from '../support-request/offer-view.js';
 import { TEXTS } from './all-texts.js';
+import type { Journey } from './journey.js';
 import type { Texts } from './texts.js';
 import { countryName, dayText, filled, requestLines } from './wording.js';
 
@@ -58,36 +59,37 @@ export function answerPage(view: PartnerView, language: Language): string {
   );
 }
 
-/** What this partner has confirmed: it says that it stands, or takes it back; of somebody on the way, that something is wrong. */
-export function promisePage(view: PartnerView, language: Language): string {
+/** What this partner has confirmed: it says that it stands, or takes it back; of somebody who has left, that something is wrong. */
+export function promisePage(view: PartnerView, language: Language, journey: Journey): string {
   const said = TEXTS[language];
   // It stays until another partner leads: nothing is left that could stand, and only a conflict of interest lets it go sooner.
   const isOver = view.confirmation?.state === 'staying';
   const reasons = isOver ? { 'conflict-of-interest': said.reasons['conflict-of-interest'] } : said.reasons;
-  const heading = meets(view) ? said.onTheWay : isOver ? said.staying : said.promised;
-  const arrivals = ALARMING.map((condition) =>
-    form('arrived', said.arrivals[condition], html`<input type="hidden" name="condition" value="${condition}" />`),
-  );
+  const [hasLeft, isMoved] = [journey.state === 'left', view.confirmation?.state === 'moved'];
+  const heading = meets(view) ? said.onTheWay : isOver ? said.staying : hasLeft ? said.hasLeft : said.promised;
   return pageOf(
     view,
     language,
     filled(heading, { country: countryName(view.country, language) }),
-    html`${view.confirmation?.state === 'moved' ? html`<p>${said.moved}</p>` : undefined}
-    ${isOver && meets(view) ? html`<p>${said.staying}</p>` : undefined} ${listed(view, language)}
-    ${
-      meets(view)
-        ? html`${arrivals}
-            <p>${said.safe}</p>`
-        : undefined
-    }
-    ${meets(view) || isOver ? undefined : form('reaffirm', said.still, html`<input type="hidden" name="seen" value="${String(view.version)}" />`)}
+    html`${journey.state === 'called-off' ? html`<p>${said.calledOff}</p>` : undefined} ${isMoved ? html`<p>${said.moved}</p>` : undefined}
+    ${isOver && meets(view) ? html`<p>${said.staying}</p>` : undefined} ${listed(view, language, journey)}
+    ${journey.state === null ? undefined : alarms(view, said)}
+    ${meets(view) || isOver || (hasLeft && !isMoved) ? undefined : form('reaffirm', said.still, html`<input type="hidden" name="seen" value="${String(view.version)}" />`)}
     ${folded(said.gone, form('withdraw', said.send, choices('reason', 'radio', reasons)))}`,
   );
 }
 
-const listed = (view: PartnerView, language: Language): Html =>
+function alarms(view: PartnerView, said: Texts): Html {
+  const alarm = (condition: string, button: string): Html =>
+    form('arrived', button, html`<input type="hidden" name="condition" value="${condition}" />`);
+  if (!meets(view)) return alarm('concern', said.worried);
+  return html`${ALARMING.map((condition) => alarm(condition, said.arrivals[condition]))}
+    <p>${said.safe}</p>`;
+}
+
+const listed = (view: PartnerView, language: Language, journey?: Journey): Html =>
   html`<dl>
-    ${requestLines(view, language).map(
+    ${requestLines(view, language, journey).map(
       ([label, value]) =>
         html`<dt>${label}</dt>
           <dd><bdi>${value}</bdi></dd>`,

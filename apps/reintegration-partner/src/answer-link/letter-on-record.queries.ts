@@ -2,11 +2,13 @@ import type { ServiceCode } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
 import { GOES_ON, IS_LIVE } from '../support-request/support-case.js';
 import type { LetterKind } from '../support-request/support-case.js';
+import type { Journey } from './journey.js';
 
 /** Also by whoever stays with somebody abroad until another partner leads: it says from its letter that they came. */
 const HELD = `(k.${IS_LIVE} OR ${GOES_ON})`;
 
 export interface LetterOnRecord {
+  readonly journey: Journey;
   readonly offerId: string;
   readonly kind: LetterKind;
   readonly organisation: string;
@@ -27,10 +29,15 @@ export async function readLetter(tx: Tx, letterId: string, at: Date): Promise<Le
          AND CASE l.kind WHEN 'kept' THEN promised.live ELSE l.offered_at = o.offered_at AND o.state IN ('open', 'silent') END AS open,
        l.used_at IS NOT NULL OR CASE l.kind WHEN 'kept' THEN promised.withdrawn
          ELSE l.offered_at = o.offered_at AND o.state IN ('confirmed', 'declined', 'withdrawn') END AS answered,
-       promised.services AS promised
-     FROM letter l JOIN offer o USING (offer_id) JOIN partner p USING (partner_id),
+       promised.services AS promised,
+       jsonb_build_object('arrivesAt', a.scheduled_arrival_at, 'timeZone', h.time_zone, 'state',
+         CASE WHEN a.state <> 'called-off' AND promised.counts THEN 'left'
+           WHEN a.state = 'called-off' AND a.partner_id = o.partner_id THEN 'called-off' END) AS journey
+     FROM letter l JOIN offer o USING (offer_id) JOIN partner p USING (partner_id)
+       LEFT JOIN arrival a ON a.case_ref = o.case_ref LEFT JOIN arrival_hour h ON h.case_ref = o.case_ref,
        -- Not by the offer: its partner may be asked for more meanwhile.
        LATERAL (SELECT coalesce(bool_or(${HELD}), false) AS live, coalesce(bool_or(k.state = 'withdrawn'), false) AS withdrawn,
+           bool_or(k.state = 'standing' OR ${GOES_ON}) AS counts,
            coalesce(jsonb_agg(DISTINCT code) FILTER (WHERE ${HELD}), '[]') AS services
          FROM confirmation k, unnest(k.services) AS code WHERE k.case_ref = o.case_ref AND k.partner_id = o.partner_id) promised
      WHERE l.letter_id = $1`,

@@ -4,6 +4,7 @@ import type { LetterKind } from '../support-request/support-case.js';
 import { meets } from '../support-request/offer-view.js';
 import type { PartnerView } from '../support-request/offer-view.js';
 import { TEXTS } from './all-texts.js';
+import type { Journey } from './journey.js';
 import { countryName, dayText, filled } from './wording.js';
 
 /** First strong isolate … pop: a number or address stays in one piece whatever direction the sentence around it has. */
@@ -14,7 +15,7 @@ const isolated = (text: string): string => `\u2068${text}\u2069`;
  * of the person it says the country only; the rest is behind the link.
  */
 export function letterText(
-  kind: LetterKind,
+  { kind, journey }: { readonly kind: LetterKind; readonly journey: Journey },
   view: PartnerView,
   language: Language,
   token: string,
@@ -26,7 +27,11 @@ export function letterText(
     offer: [asked],
     reminder: [said.reminder, asked],
     answer: [said.news, asked],
-    kept: [...(view.confirmation?.state === 'moved' ? [said.moved] : []), filled(meets(view) ? said.onTheWay : said.promised, { country })],
+    kept: [
+      ...(journey.state === 'called-off' ? [said.calledOff] : []),
+      ...(view.confirmation?.state === 'moved' ? [said.moved] : []),
+      filled(meets(view) ? said.onTheWay : journey.state === 'left' ? said.hasLeft : said.promised, { country }),
+    ],
   }[kind];
   const plain = directionOf(language) === 'rtl' ? isolated : (text: string): string => text;
   const lines = [[said.number, view.number] as const].concat(kind === 'kept' ? [] : [[said.answerBy, dayText(view.answerBy, language)]]);

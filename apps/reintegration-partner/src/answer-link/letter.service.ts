@@ -31,7 +31,7 @@ export class LetterService {
       const view = await this.requests.ofOffer(tx, letter.offerId);
       if (view === undefined) return Object.assign(new LetterText(), UNWANTED);
       const language = firstOfOurs(letter.languages) ?? 'en';
-      const said = letterText(letter.kind, view, language, this.links.tokenOf(letterId));
+      const said = letterText(letter, view, language, this.links.tokenOf(letterId));
       return Object.assign(new LetterText(), { wanted: true, address: letter.address, language, ...said });
     });
   }

@@ -12,6 +12,15 @@ export interface Texts {
   readonly onTheWay: string;
   readonly safe: string;
   readonly arrivals: Readonly<Record<Alarming, string>>;
+  /** To a partner that awaits nobody: another one does, or the person is there. */
+  readonly hasLeft: string;
+  readonly worried: string;
+  readonly calledOff: string;
+  /** Of an alarm that the link could not raise. */
+  readonly unheard: string;
+  readonly telephone: string;
+  readonly arrivesAt: string;
+  readonly dependants: string;
   readonly moved: string;
   /** Its promise is over, and nobody else leads yet. */
   readonly staying: string;

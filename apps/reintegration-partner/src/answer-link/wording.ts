@@ -1,7 +1,9 @@
+import { isTimeZone } from '@safeguard/contracts';
 import type { Language } from '@safeguard/pages';
 import { meets } from '../support-request/offer-view.js';
 import type { Funding, PartnerView } from '../support-request/offer-view.js';
 import { TEXTS } from './all-texts.js';
+import type { Journey } from './journey.js';
 import type { Texts } from './texts.js';
 
 /** `{name}` replaced by what it stands for. */
@@ -15,6 +17,13 @@ const languageName = (code: string, language: Language): string => new Intl.Disp
 
 export const dayText = (day: string, language: Language): string =>
   new Intl.DateTimeFormat(language, { dateStyle: 'long', timeZone: 'UTC' }).format(new Date(day));
+
+function hourText({ arrivesAt, timeZone }: Journey, language: Language): string | null {
+  if (arrivesAt === null) return null;
+  const zone = timeZone !== null && isTimeZone(timeZone) ? timeZone : 'UTC';
+  const format = new Intl.DateTimeFormat(language, { dateStyle: 'long', timeStyle: 'short', hourCycle: 'h23', timeZone: zone });
+  return `${format.format(new Date(arrivesAt))} (${zone})`;
+}
 
 const counted = (count: number, unit: 'month' | 'day', language: Language): string =>
   new Intl.NumberFormat(language, { style: 'unit', unit, unitDisplay: 'long' }).format(count);
@@ -31,9 +40,9 @@ function fundingText(funding: Funding | null, said: Texts, language: Language): 
 }
 
 /** A request as lines of label and value: exactly what `partnerView` tells at this moment (domain reference 8.5). */
-export function requestLines(view: PartnerView, language: Language): [label: string, value: string][] {
+export function requestLines(view: PartnerView, language: Language, journey?: Journey): [label: string, value: string][] {
   const said = TEXTS[language];
-  const { plannedWeeks, gender } = view;
+  const { plannedWeeks, gender, dependants = 0 } = view;
   const age = said.ages[view.ageBand as keyof Texts['ages']];
   const knownGender = gender === undefined ? undefined : said.genders[gender as keyof Texts['genders']];
   const list = (values: readonly string[]): string => new Intl.ListFormat(language, { type: 'conjunction' }).format(values);
@@ -43,9 +52,13 @@ export function requestLines(view: PartnerView, language: Language): [label: str
     [said.place, [countryName(view.country, language), ...(view.region === null ? [] : [view.region])].join(comma)],
     [
       said.weeks,
-      plannedWeeks === null || meets(view) ? null : `${dayText(plannedWeeks.from, language)} – ${dayText(plannedWeeks.to, language)}`,
+      plannedWeeks === null || meets(view) || journey?.state === 'left'
+        ? null
+        : `${dayText(plannedWeeks.from, language)} – ${dayText(plannedWeeks.to, language)}`,
     ],
+    [said.arrivesAt, journey !== undefined && meets(view) ? hourText(journey, language) : null],
     [said.person, [age, ...(knownGender === undefined ? [] : [knownGender])].join(comma)],
+    [said.dependants, dependants === 0 ? null : String(dependants)],
     [said.languages, view.languages.length === 0 ? null : list(view.languages.map((code) => languageName(code, language)))],
     [said.services, view.services.map(({ code }) => said.serviceNames[code]).join(semicolon)],
     [said.accessible, view.accessibility.length === 0 ? null : said.answers.yes],

@@ -8,7 +8,7 @@ import { hasLeftOutside } from '../need/support-need.js';
 import { MovedDatesService } from '../support-request/moved-dates.service.js';
 import { SupportCaseService } from '../support-request/support-case.service.js';
 import { isClosed, isLeading } from '../support-request/support-case.js';
-import type { CasePhase } from '../support-request/support-case.js';
+import type { CasePhase, SupportCase } from '../support-request/support-case.js';
 
 /** What every event about a return says of it. */
 export interface ReturnEvent {
@@ -51,6 +51,8 @@ export class ReturnEventService {
     await this.cases.comeBack(tx, back, this.clock.now());
     const planned = of((now, before) => before === 'departed' && now !== 'departed' && !isClosed(now));
     await this.hours.askAgain(tx, planned, this.clock.now());
+    // Whoever read that they are on the way would wait at the airport.
+    if (planned.length > 0) await this.cases.write(tx, offersOfLeads(await this.cases.read(tx, planned)), 'kept', this.clock.now());
   }
 
   async depart(tx: Tx, departures: readonly ReturnDeparted[]): Promise<void> {
@@ -77,13 +79,15 @@ export class ReturnEventService {
     const ended = await this.movedDates.holdSooner(tx, alone, this.clock.now());
     if (alone.length > 0) await this.cases.replan(tx, alone, this.clock.now(), { asked, ended });
     // Whoever is to meet them reads of it in time, and can answer from the letter.
-    const leading = [...cases.values()].flatMap(({ confirmations, offers }) => {
-      const lead = confirmations.find(isLeading);
-      return offers.filter((offer) => offer.partnerId === lead?.partnerId).map((offer) => offer.offerId);
-    });
-    await this.cases.write(tx, leading, 'kept', this.clock.now());
+    await this.cases.write(tx, offersOfLeads(cases), 'kept', this.clock.now());
   }
 }
+
+const offersOfLeads = (cases: ReadonlyMap<string, SupportCase>): string[] =>
+  [...cases.values()].flatMap(({ confirmations, offers }) => {
+    const lead = confirmations.find(isLeading);
+    return offers.filter((offer) => offer.partnerId === lead?.partnerId).map((offer) => offer.offerId);
+  });
 
 function newestOfEachCase<E extends ReturnEvent>(events: readonly E[]): E[] {
   const newest = new Map<string, E>();

@@ -12,6 +12,14 @@ export const fr: Texts = {
     concern: 'La personne est avec nous, et nous sommes inquiets',
     'not-met': 'Personne n’est venu',
   },
+  hasLeft:
+    'Une personne que vous avez promis de soutenir est partie (destination : {country}). Si vous êtes inquiets, dites-le ici tout de suite.',
+  worried: 'Nous sommes inquiets pour la personne',
+  calledOff: 'Le voyage a été annulé : selon nos informations, personne n’est en route vers vous actuellement.',
+  unheard: 'Ce signalement n’a pas été transmis.',
+  telephone: 'Si une personne est en danger ou n’est pas arrivée, téléphonez tout de suite à l’autorité ou à votre agent de liaison.',
+  arrivesAt: 'Arrivée prévue',
+  dependants: 'Personnes qui l’accompagnent',
   moved: 'Les dates prévues ont changé. Vos places sont gardées pour les nouvelles jusqu’à votre réponse.',
   staying:
     'Votre promesse a pris fin et un autre partenaire est recherché. Jusqu’à ce qu’il prenne le relais, vous vous occupez de la personne.',

@@ -12,6 +12,13 @@ export const ro: Texts = {
     concern: 'Persoana este la noi și suntem îngrijorați',
     'not-met': 'Nu a venit nimeni',
   },
+  hasLeft: 'O persoană pe care ați promis să o sprijiniți a plecat spre {country}. Dacă sunteți îngrijorați, spuneți imediat aici.',
+  worried: 'Suntem îngrijorați pentru persoană',
+  calledOff: 'Călătoria a fost anulată: după datele noastre, nimeni nu este acum pe drum spre dumneavoastră.',
+  unheard: 'Această sesizare nu a fost transmisă.',
+  telephone: 'Dacă cineva este în pericol sau nu a sosit, sunați imediat autoritatea sau persoana de legătură.',
+  arrivesAt: 'Sosire prevăzută',
+  dependants: 'Persoane însoțitoare',
   moved: 'Datele planificate s-au schimbat. Locurile dumneavoastră sunt păstrate pentru noile date până când răspundeți.',
   staying:
     'Promisiunea dumneavoastră s-a încheiat și se caută alt partener. Până când acesta preia, dumneavoastră aveți grijă de persoană.',
