@@ -35,6 +35,7 @@ export function call(method, url, { headers = {}, body } = {}) {
 /** Listens on the broker for the announcements of cases: `requested` (with what confirming needs), `reviewed`, `ready`. */
 async function watch({ amqpUrl, exchange, keys, read }, seen) {
   const connection = await connect(amqpUrl, { noDelay: true });
+  connection.on('error', () => undefined); // a run that fails ends the broker under it, and has its own reason to tell
   const channel = await connection.createChannel();
   const { queue } = await channel.assertQueue('', { exclusive: true, durable: false, autoDelete: true });
   for (const key of keys) await channel.bindQueue(queue, exchange, key);
@@ -83,7 +84,11 @@ class Run {
 export async function drive({ system, count, perSecond, atOnce = Number(process.env.SAGA_AT_ONCE ?? 256), timeoutMs = 300_000 }) {
   const run = new Run();
   const refused = [];
-  const confirm = (announced) => system.confirm(announced).then((problem) => problem && refused.push(problem));
+  const confirm = (announced) =>
+    system
+      .confirm(announced)
+      .catch(String)
+      .then((problem) => problem && refused.push(problem));
   const close = await watch(system.watch, (announced, at) => {
     if (announced.event === 'requested') void confirm(announced);
     else run.at(announced.caseRef, announced.event, at);

@@ -71,7 +71,12 @@ const CAUSES = {
     await act(system, 'ana.analyst', 'POST', '/api/country-events', { ...event, from: new Date().toISOString().slice(0, 10) });
   },
   async papers(system) {
-    const partner = { organisation: 'ngo-generated', name: 'Generated for a load run', places: [{ country: 'AL' }] };
+    const partner = {
+      organisation: 'ngo-generated',
+      name: 'Generated for a load run',
+      languages: ['sq'],
+      places: [{ country: 'AL', label: 'House' }],
+    };
     const { partnerId } = await act(system, 'otto.operator', 'POST', '/api/partners', partner);
     await act(system, 'otto.operator', 'PATCH', `/api/partners/${partnerId}`, { status: 'suspended' }, { 'if-match': '1' });
   },
