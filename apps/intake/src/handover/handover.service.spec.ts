@@ -487,7 +487,9 @@ describe('with a flight booked', () => {
   });
 
   test('and taken by two, a death does not close the case of who is still on the way, and taking one off it calls people', async () => {
-    const file = await booked([{ role: 'accompanying', relation: 'child', ageBand: '0-11' }]);
+    const file = await booked([
+      { role: 'accompanying', relation: 'child', identity: { names: [{ full: 'Small Madeup' }], birthDate: dayFromNow(-900) } },
+    ]);
     await intake.act('olga.officer', file, 'notified', { told: ['person'], language: 'fr', understood: true, copyHandedOver: true });
     await intake.clock.moveTo(new Date(`${day}T10:00:00Z`));
     for (const kind of ['fitness', 'litigation', 'papers-and-plan'])
