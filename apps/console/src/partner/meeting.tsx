@@ -39,7 +39,7 @@ function Handover({ caseRef }: { readonly caseRef: string }) {
           <StillOpen caseRef={caseRef} extent={extent} />
           {diversion !== null && (
             <Alert color="orange" title={t('meeting.diverted')}>
-              <bdi>{diversion.place}</bdi> · {format.zoned(diversion.scheduledArrivalAt)}
+              <bdi>{diversion.place}</bdi> · {format.zoned(diversion.scheduledArrivalAt, journeys[0]?.legs.at(-1)?.arrivesZone)}
             </Alert>
           )}
           <Everybody persons={persons as unknown as readonly Met[]} />

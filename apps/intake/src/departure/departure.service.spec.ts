@@ -1505,6 +1505,11 @@ describe('no alarm is lost', () => {
     await intake.act('olga.officer', removed, 'departure-outside', outside, {});
     await intake.post('olga.officer', '/api/journeys', { legs: legs(shifted(travelDay, 1)), returns: [rebooked.caseRef] });
     expect([await calledFor(removed), await calledFor(rebooked), await calledFor(back)]).toEqual([0, 0, 0]);
+    const { rows } = await intake.outside.query('SELECT journey_id FROM journey_return WHERE return_id = $1', [removed.returnId]);
+    await intake.send('delete', 'olga.officer', `/api/journeys/${String(rows[0].journey_id)}`, { reason: 'Over.' }, { revision: 1 });
+    await intake.alert('AL-27', back);
+    const told = intake.notification.neighbour.of(AttentionRaised, removed.caseRef).filter(({ code }) => code === 'AL-27');
+    expect(told.filter(({ reasons }) => !String(reasons).includes('left-unplanned'))).toEqual([]);
   });
 
   test('where a partner reports danger: whoever has not left does not, and of whoever has, the case says so first', async () => {

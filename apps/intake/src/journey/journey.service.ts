@@ -228,7 +228,9 @@ export class JourneyService {
     await this.askWhoWaits(tx, [...standings.values()], { journeyId, legs }, now);
     if (before === undefined) await this.tellOfSecond(tx, served, row, now);
     else {
-      await this.outbox.add(tx, alertsOf([...standings.values()], journeyId, version, [before.departsAt, hours.departsAt], now));
+      // A journey that is over is called off for who stayed: it is no news for those who flew.
+      const concerned = [...standings.values()].filter(({ departure }) => departure === null || before.arrivesAt > now);
+      await this.outbox.add(tx, alertsOf(concerned, journeyId, version, [before.departsAt, hours.departsAt], now));
       await this.cases.wakeFamily(tx, [...standings.values()]);
     }
     // Its end is watched from now on, or no more (AL-17).

@@ -3,15 +3,11 @@ import { changed, undone } from './sql-text.js';
 import type { Change } from './sql-text.js';
 
 const STANDINGS = ['case_standing', 'supported_standing'];
-const LOOK = `'lookFailed', public.has_failed_look(p.return_id),`;
+const WITHDRAWN = `'withdrawnAt', (SELECT`;
 const HANDOVER = `'handoverAccepted', coalesce(`;
 
 const CHANGES: Change[] = [
-  [
-    LOOK,
-    `${LOOK}
-           'bookedArrivalAt', extract(epoch FROM public.booked_arrival(p.return_id))::float8 * 1000,`,
-  ],
+  [WITHDRAWN, `'bookedArrivalAt', extract(epoch FROM public.booked_arrival(p.return_id))::float8 * 1000, ${WITHDRAWN}`],
   [
     HANDOVER,
     `'isDanger', x.kind = 'concern' OR x.detail @> '{"condition": "concern"}' OR x.detail @> '{"signsOfDanger": true}'

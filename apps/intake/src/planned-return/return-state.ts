@@ -37,9 +37,12 @@ export function arrivalOf(standing: CaseStanding): ArrivalEvent | null {
   );
 }
 
-/** A partner said since the live departure that she is not safe. No later visit undoes it: it may have been said about who visits. */
+/**
+ * A partner said since the live departure that she is not safe; a removal may have been learnt from that report, and be dated after it.
+ * No later visit undoes it: it may have been said about who visits.
+ */
 export const wasDangerReported = ({ departure, arrivals }: CaseStanding): boolean =>
-  departure !== null && arrivals.some(({ isDanger, at }) => isDanger === true && at >= departure.departedAt);
+  departure !== null && arrivals.some(({ isDanger, at }) => isDanger === true && (departure.outside || at >= departure.departedAt));
 
 /** Rows 3 to 5a: somebody is on the way or has arrived. */
 function travelState(standing: CaseStanding, at: Date): Matched | null {

@@ -122,6 +122,15 @@ const missedWhenAwaited = (scheduledArrivalAt: Date): CaseStanding =>
 
 test.each<[string, CaseStanding, TurnAbout, string]>([
   ['ready', readyCase(), 'decision', 'officer'],
+  [
+    'harmed before her removal was recorded',
+    approvedCase({
+      departure: { ...DEPARTURE, outside: true, departedAt: NOW },
+      arrivals: [{ kind: 'concern', at: after(-HOUR), handoverAccepted: false, isDanger: true }],
+    }),
+    'danger-reported',
+    'partner-coordinator',
+  ],
   ['not met', missedWhenAwaited(NOW), 'not-arrived', 'partner-coordinator'],
   ['not met, and diverted since', missedWhenAwaited(after(HOUR)), 'on-the-way', 'partner-coordinator'],
   ['ready, high', readyCase(weighing('high')), 'decision', 'officer'],
