@@ -152,7 +152,7 @@ export function Departure({ planned }: { readonly planned: PlannedReturn }) {
                 key={journey.journeyId}
                 journey={journey}
                 destination={destinationOf(planned)}
-                canChange={BEFORE_DEPARTURE.has(state)}
+                canChange={BEFORE_DEPARTURE.has(state) || state === 'withdrawn' || state === 'refused'}
               />
             ))}
             {state === 'approved' ? (

@@ -345,7 +345,7 @@ describe('time alone', () => {
     [
       'the first follow-up falls due',
       approvedCase({ departure: DEPARTURE, arrivals: [{ kind: 'confirmed', at: after(-HOUR), handoverAccepted: true }] }),
-      after(7 * DAY - HOUR).toISOString(),
+      '2026-04-02T08:00:00.000Z',
     ],
     ['nobody speaks of who is on the way (T-10, and an hour)', approvedCase({ departure: DEPARTURE }), after(14 * HOUR).toISOString()],
     ['closed is closed', approvedCase({ closedAt: NOW }), undefined],
