@@ -49,7 +49,10 @@ import { createService } from '@safeguard/platform';
 import { testDatabase } from '@safeguard/testing';
 import type { TestDatabase } from '@safeguard/testing';
 
-export type Answer = { stands: boolean; reasons: string[]; partnersOut?: string[]; lastOutAt?: string } | 'silence' | 'fails';
+export type Answer =
+  | { stands: boolean; reasons: string[]; partnersOut?: string[]; lastOutAt?: string; dangers?: object[] }
+  | 'silence'
+  | 'fails';
 
 const LONGER_THAN_ANYBODY_WAITS_MS = 5_500;
 

@@ -213,6 +213,13 @@ export class SupportStandingQuestion {
   @IsOptional() @IsBoolean() issuersNamed?: boolean;
 }
 
+/** The last report of danger about a case. */
+export class ReportedDanger {
+  @IsUUID() caseRef!: string;
+  /** Of the event that told of it: a concern, an arrival or a follow-up. */
+  @IsInt() @Min(1) version!: number;
+}
+
 export class SupportStandingAnswer extends StandingAnswer {
   /**
    * Who has to keep away from the case: barred, in a conflict of interest in it, or out of the directory after a promise in it or a related one,
@@ -221,6 +228,8 @@ export class SupportStandingAnswer extends StandingAnswer {
   @IsOptional() @IsArray() @IsUUID(undefined, { each: true }) partnersOut?: string[];
   /** When a partner last went out: one that was out before may have been back since, and issued papers. Absent where that is not known. */
   @IsOptional() @IsISO8601() lastOutAt?: string;
+  /** About this case and the `related` ones. Intake halts once for each, whatever became of its message. Absent where there are none. */
+  @IsOptional() @IsArray() @ValidateNested({ each: true }) @Type(() => ReportedDanger) dangers?: ReportedDanger[];
 }
 
 /** How a partner is called: people who are told of a decision read who receives them. */

@@ -14837,7 +14837,7 @@ export interface components {
             text: string;
         };
         /** @enum {string} */
-        Halt: "stop" | "person-missing" | "same-person" | "papers-in-doubt" | "authority" | "destination";
+        Halt: "stop" | "person-missing" | "same-person" | "papers-in-doubt" | "not-safe" | "authority" | "destination";
         HandoverExtentView: {
             extent: string | null;
             inEmergency: string[];
@@ -17045,7 +17045,7 @@ export interface components {
         };
         TurnView: {
             /** @enum {string} */
-            about: "draft" | "review" | "suspended-by-order" | "earlier-file" | "papers-in-doubt" | "halted" | "objection" | "child-along" | "admission-anew" | "look-failed" | "another-partner" | "safeguard" | "other" | "support-planned" | "no-partner" | "support" | "decision" | "second-signature" | "decision-again" | "reconfirmation" | "approved" | "refused" | "on-the-way" | "not-arrived" | "danger-reported" | "follow-up" | "withdrawn" | "closed";
+            about: "draft" | "review" | "suspended-by-order" | "not-safe" | "earlier-file" | "papers-in-doubt" | "halted" | "objection" | "child-along" | "admission-anew" | "look-failed" | "another-partner" | "safeguard" | "other" | "support-planned" | "no-partner" | "support" | "decision" | "second-signature" | "decision-again" | "reconfirmation" | "approved" | "refused" | "on-the-way" | "not-arrived" | "danger-reported" | "follow-up" | "withdrawn" | "closed";
             /**
              * @description A role, an issuer of evidence who was asked or let into the case, `system` or `nobody`
              * @example officer

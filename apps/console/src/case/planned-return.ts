@@ -31,7 +31,7 @@ export const OVER: ReadonlySet<PlannedReturn['state']> = new Set([
 
 /** This very return was stopped: what holds it up may also be another file of the person, or an order about many. */
 export const isStopped = ({ halts }: Pick<PlannedReturn, 'halts'>): boolean =>
-  halts.some((halt) => halt === 'stop' || halt === 'person-missing' || halt === 'papers-in-doubt');
+  halts.some((halt) => ['stop', 'person-missing', 'papers-in-doubt', 'not-safe'].includes(halt));
 
 /** Submitted and decided or not: nobody has left yet, and the plan stands. */
 export const BEFORE_DEPARTURE: ReadonlySet<PlannedReturn['state']> = new Set([

@@ -34,7 +34,7 @@ const textOf = (value: unknown): string | undefined => (typeof value === 'string
 const listOf = (value: unknown): readonly string[] => (Array.isArray(value) ? value.map(String) : []);
 
 /** Nobody wrote reasons for these. */
-const HALTS_BY_ITSELF = ['same-person', 'papers-in-doubt'];
+const HALTS_BY_ITSELF = ['same-person', 'papers-in-doubt', 'not-safe'];
 
 /** What an entry changed, as far as it can be said in words: the rest is in the record. */
 function useChanges() {

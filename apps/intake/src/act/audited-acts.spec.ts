@@ -253,6 +253,7 @@ test('a halt, an objection, a lift, or what set one aside, is named when somebod
   const said: Record<string, Response['body']> = {};
   for (const { does, send } of lines) said[does] = (await send(said)).body;
   await intake.outside.query(`SELECT hold_for_partners_papers(ARRAY[$1::uuid])`, [said['revise'].caseRef]);
+  await intake.outside.query(`SELECT hold_for_danger(return_id, 1) FROM planned_return WHERE case_ref = $1`, [said['revise'].caseRef]);
   expect(await found()).toEqual([]);
 
   const removed = (table: string, named: RegExp): [string, RegExp] => [`DELETE FROM ${table}`, named];
@@ -272,6 +273,7 @@ test('a halt, an objection, a lift, or what set one aside, is named when somebod
     removed(`stop WHERE cause = 'stop'`, /^act .* its stop was removed$/),
     removed(`stop WHERE cause = 'same-person'`, /^case .* was halted 0 times for same-person, the log holds 1$/),
     removed(`stop WHERE cause = 'papers-in-doubt'`, /^case .* was halted 0 times for papers-in-doubt, the log holds 1$/),
+    removed(`stop WHERE cause = 'not-safe'`, /^case .* was halted 0 times for not-safe, the log holds 1$/),
     removed('stop_end', /^act .* its end of a stop was removed$/),
     removed('lift', /^act .* its lift was removed$/),
     removed('objection', /^act .* its objection was removed$/),

@@ -1,3 +1,4 @@
+import type { ReportedDanger } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
 import { listOfType, listParameter } from '../planned-return/list-parameter.js';
 import { LOCKED } from '../planned-return/locked-cases.js';
@@ -12,7 +13,10 @@ export interface ArrivalRow {
   readonly detail: Readonly<Record<string, unknown>>;
 }
 
-/** Of an erased person it is kept that something was reported, which may hold another file of hers, and not by whom. */
+/**
+ * Of an erased person it is kept that something was reported, which may hold another file of hers, and not by whom.
+ * For danger the database halts her and her family (`hold_for_danger`).
+ */
 const STORE = `
   WITH ${LOCKED}, stored AS (
     INSERT INTO arrival_event (return_id, version, kind, partner_id, at, detail, received_at)
@@ -20,13 +24,6 @@ const STORE = `
            CASE WHEN k.return_id IS NOT NULL THEN d.detail ELSE d.detail - '{organisation,safety}'::text[] END, $7
       FROM unnest(${listOfType(1, 'uuid')}, ${listOfType(2, 'int')}, ${listOfType(3, 'text')}, ${listOfType(4, 'uuid')}, ${listOfType(5, 'timestamptz')}, ${listOfType(6, 'jsonb')}) AS d (case_ref, version, kind, partner_id, at, detail)
       JOIN locked l ON l.case_ref = d.case_ref LEFT JOIN kept k USING (return_id)
-    ON CONFLICT DO NOTHING RETURNING return_id, kind
-  ), suspended AS (
-    -- Of somebody who by the record has not left: she does not, until somebody entitled has looked.
-    INSERT INTO approval_suspension (return_id, approval_id, causes, suspended_at)
-    SELECT DISTINCT ON (a.return_id) a.return_id, a.approval_id, '{not-safe}'::text[], $7
-      FROM stored s JOIN locked l USING (return_id) JOIN approval a USING (return_id)
-     WHERE s.kind = 'concern' AND l.state IN ('approved', 'under-review') ORDER BY a.return_id, a.seq DESC
     ON CONFLICT DO NOTHING
   )
   SELECT return_id, case_ref FROM locked`;
@@ -42,4 +39,14 @@ export async function storeArrivals(tx: Tx, events: readonly ArrivalRow[], at: D
     at,
   ]);
   return rows as AnsweredCase[];
+}
+
+/** Halts whom these reports concern and have not halted yet; answers their returns. */
+export async function holdForDangers(tx: Tx, dangers: readonly ReportedDanger[]): Promise<string[]> {
+  const rows = await tx.query<{ returnId: string }[]>(
+    `SELECT DISTINCT hold_for_danger(p.return_id, d.version) AS "returnId"
+       FROM unnest($1::uuid[], $2::int[]) AS d (case_ref, version) JOIN planned_return p USING (case_ref)`,
+    [dangers.map(({ caseRef }) => caseRef), dangers.map(({ version }) => version)],
+  );
+  return rows.map(({ returnId }) => returnId);
 }

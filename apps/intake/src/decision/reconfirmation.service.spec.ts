@@ -1,6 +1,8 @@
 import { randomInt, randomUUID } from 'node:crypto';
 import {
+  ArrivalConfirmed,
   BarsChanged,
+  ConcernRaised,
   messageOf,
   PartnerOut,
   ReturnApproved,
@@ -14,6 +16,7 @@ import { addConfirmation, addPaper, addPerson, addRequest, addReview, becomes, d
 import type { CaseFile, Given } from '../../test/case-file.js';
 import { confirmationMessage, received, withdrawalMessage } from '../../test/running-intake.js';
 import { EIGHT } from '../../test/standing.js';
+import { ArrivalService } from '../arrival/arrival.service.js';
 import { SupportService } from '../support/support.service.js';
 
 let intake: ActingIntake;
@@ -517,4 +520,74 @@ test('T-16: an approval that grew old is suspended and re-confirmed, or not', as
   await intake.clock.advance({ days: 31 });
   const { body } = await intake.act('olga.officer', file, 'reconfirmation', REASONS);
   expect(codes(body)).toEqual(expect.arrayContaining(['G-02'])); // the review is older than T-02, and the window has passed
+});
+
+describe('danger that a partner reports', () => {
+  const about = ({ caseRef }: CaseFile, version: number) => ({
+    caseRef,
+    version,
+    partnerId: randomUUID(),
+    at: intake.clock.now().toISOString(),
+  });
+  const reported = (file: CaseFile, version = 1) =>
+    intake.app
+      .get(ArrivalService)
+      .other('concern', [
+        received(messageOf(ConcernRaised, { ...about(file, version), organisation: 'ngo-harbour', safety: 'threatened' })),
+      ]);
+  const sign = async (file: CaseFile, { caseRef }: CaseFile, version = 1) => {
+    intake.partner.neighbour.answerAbout.set(file.caseRef, { stands: true, reasons: [], dangers: [{ caseRef, version }] });
+    return (await intake.act('sara.senior', file, 'decision', APPROVE)).body;
+  };
+  const view = async ({ caseRef }: CaseFile) => (await intake.get('sara.senior', `/api/returns/${caseRef}`)).body;
+  const leaves = (file: CaseFile) =>
+    intake.act('olga.officer', file, 'departure-outside', { by: 'person', knownThrough: 'partner', account: REASONS.reasons });
+
+  test('halts the return until a senior officer who did not approve it has answered every report', async () => {
+    const file = await intake.given();
+    await intake.act('sara.senior', file, 'decision', APPROVE);
+    await reported(file);
+    await reported(file, 2);
+    expect(await view(file)).toMatchObject({ state: 'suspended', haltsForOthers: ['not-safe'], turn: { about: 'not-safe' } });
+    expect(codes((await intake.act('sara.senior', file, 'reconfirmation', REASONS)).body)).toEqual(['not-safe']);
+    expect((await intake.act('sara.senior', file, 'stop/end', REASONS)).status).toBe(403);
+    const { stopIds } = (await intake.act('selim.senior', file, 'stop/end', REASONS)).body;
+    expect(stopIds).toHaveLength(2);
+    await intake.act('selim.senior', file, 'stop/end', { ...REASONS, stopIds });
+    expect((await intake.act('sara.senior', file, 'reconfirmation', REASONS)).body).toMatchObject({ state: 'approved' });
+  });
+
+  test('halts by the live answer where its message is missing, and not again when that comes', async () => {
+    const file = await intake.given();
+    expect(codes(await sign(file, file))).toEqual(['not-safe']);
+    expect(await intake.stateOf(file)).toBe('blocked');
+    await intake.act('selim.senior', file, 'stop/end', REASONS);
+    await reported(file);
+    expect(await sign(file, file)).toMatchObject({ state: 'approved' });
+  });
+
+  test('on another file of hers halts by the live answer too', async () => {
+    const [token, first, next] = [randomInt(2 ** 47), await intake.given(), await intake.given()];
+    await addPerson(intake.acts, first, token);
+    await leaves(first);
+    await addPerson(intake.acts, next, token);
+    const [{ fileRef, outcome, questions }] = (await view(next)).relatedFiles;
+    await intake.act('selim.senior', next, 'earlier-files/review', { ...REASONS, files: [{ fileRef, outcome, questions }] });
+    expect(codes(await sign(next, first))).toContain('not-safe');
+  });
+
+  test.each([
+    ['family', ['not-safe']],
+    ['companions', []],
+  ])('of somebody who has arrived: the rest of her %s is halted for %j, also who joins later', async (kind, halts) => {
+    const partyId = randomUUID();
+    const party = `INSERT INTO party (party_id, organisation, kind, created_at) VALUES ($1, 'authority-north', $2, now())`;
+    await intake.acts.query(party, [partyId, kind]);
+    const [mother, daughter] = [await intake.given({ partyId }), await intake.given({ partyId })];
+    await leaves(mother);
+    const arrival = messageOf(ArrivalConfirmed, { ...about(mother, 1), condition: 'concern', handoverAccepted: true });
+    await intake.app.get(ArrivalService).confirmed([received(arrival)]);
+    expect([(await view(mother)).halts, (await view(daughter)).halts]).toEqual([[], halts]);
+    expect(codes(await sign(await intake.given({ partyId }), mother))).toEqual(halts);
+  });
 });

@@ -1522,6 +1522,8 @@ describe('no alarm is lost', () => {
     }
     expect(codes((await depart(here)).body)).toContain('not-approved');
     expect((await intake.get('olga.officer', `/api/returns/${gone.caseRef}`)).body.turn.about).toBe('danger-reported');
+    await intake.act('olga.officer', gone, 'turned-back', REASONS, {});
+    expect(codes((await intake.act('sara.senior', gone, 'reconfirmation', REASONS)).body)).toContain('not-safe');
   });
 });
 

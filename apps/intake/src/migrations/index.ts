@@ -221,6 +221,7 @@ import { YesAfterAStatedNo1779500000200 } from './1779500000200-yes-after-a-stat
 import { ToldOnceOfEachRefusal1779500000300 } from './1779500000300-told-once-of-each-refusal.js';
 import { WhenDoubted1779600000000 } from './1779600000000-when-doubted.js';
 import { WatchTheWay1779600000100 } from './1779600000100-watch-the-way.js';
+import { HaltForDanger1780000000000 } from './1780000000000-halt-for-danger.js';
 
 /** Intake's schema, oldest first. */
 
@@ -445,6 +446,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   ToldOnceOfEachRefusal1779500000300,
   WhenDoubted1779600000000,
   WatchTheWay1779600000100,
+  HaltForDanger1780000000000,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

@@ -256,7 +256,7 @@ export class ReturnView {
   /** What stands between this person and a safe return, and whose turn it is. */
   @ApiProperty() turn!: TurnView;
   @ApiProperty(YOUR_TURN) yourTurn!: boolean;
-  /** What stops it now (G-08), and so where that is ended: `stop`, `person-missing` and `papers-in-doubt` here, the others on another file or by who ordered. */
+  /** What stops it now (G-08), and so where that is ended: `stop`, `person-missing`, `not-safe` and `papers-in-doubt` here, the others on another file or by who ordered. */
   @ApiProperty({ enum: HALTS, isArray: true, enumName: 'Halt' }) halts!: readonly Halt[];
   /** Those of them that another senior officer than the reader has to end, who took part in the case (`separation-of-duties`). */
   @ApiProperty({ enum: HALTS, isArray: true, enumName: 'Halt' }) haltsForOthers!: readonly Halt[];

@@ -16,6 +16,7 @@ export const TURNS = [
   'draft',
   'review',
   'suspended-by-order',
+  'not-safe',
   'earlier-file',
   'papers-in-doubt',
   'halted',
@@ -120,6 +121,13 @@ function openTurn(standing: CaseStanding, open: readonly OpenSafeguard[], at: Da
   );
 }
 
+const NOT_SAFE = turn(
+  'not-safe',
+  'senior-officer',
+  'A partner reported danger to this person or to one of the family. Ask the partner, put on file what it knows, then end the stop or let it stay.',
+  ['G-08'],
+);
+
 const EARLIER_FILE = turn(
   'earlier-file',
   'senior-officer',
@@ -165,6 +173,7 @@ function blockedTurn(standing: CaseStanding, derived: DerivedState, at: Date): T
     const whose = standing.orderedBy.includes('senior-officer') ? 'senior-officer' : 'monitor';
     return turn('suspended-by-order', whose, 'Returns are suspended by order: wait until those who ordered it end it.', ['G-08']);
   }
+  if (standing.halts.includes('not-safe')) return NOT_SAFE;
   if (standing.halts.includes('same-person')) return EARLIER_FILE;
   if (standing.halts.includes('papers-in-doubt')) return PAPERS_IN_DOUBT;
   if (standing.halts.length > 0)

@@ -2,6 +2,7 @@ import { Injectable } from '@nestjs/common';
 import type {
   BarsChanged,
   PartnerOut,
+  ReportedDanger,
   SupportConfirmed,
   SupportDeclined,
   SupportLapsed,
@@ -12,6 +13,7 @@ import { Inbox } from '@safeguard/messaging';
 import type { Received } from '@safeguard/messaging';
 import { InjectTransactions, SYSTEM, Transactions } from '@safeguard/persistence';
 import { Clock } from '@safeguard/platform';
+import { holdForDangers } from '../arrival/arrival.queries.js';
 import { AnswerService } from '../planned-return/answer.service.js';
 import { CaseStateService } from '../planned-return/case-state.service.js';
 import { endLinksUntil, followBars, followPartnersBack, followPartnersOut, putOutUnheard } from './partner-out.queries.js';
@@ -80,6 +82,12 @@ export class SupportService {
       const halted = await putOutUnheard(tx, caseRef, partnerIds, lastOutAt === undefined ? null : new Date(lastOutAt), at);
       for (const { return_id } of halted) await this.states.rederive(tx, [return_id], at);
     });
+  }
+
+  /** Reports that a live answer names: their messages may be on the way or dead letters, or the case has joined the family since. */
+  async saidToBeInDanger(dangers: readonly ReportedDanger[]): Promise<void> {
+    if (dangers.length === 0) return;
+    await this.projections.run(SYSTEM, async (tx) => this.states.rederive(tx, await holdForDangers(tx, dangers), this.clock.now()));
   }
 
   /** A live answer says that a partner which was sent a link at `askedAt` is out of the case. */

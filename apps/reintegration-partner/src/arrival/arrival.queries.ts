@@ -128,15 +128,6 @@ export async function isLetGo(tx: Tx, caseRef: string): Promise<boolean> {
   return rows.length > 0;
 }
 
-/** Counts an event of the arrival or its follow-ups; the caller holds the lock. */
-export async function nextVersion(tx: Tx, caseRef: string): Promise<number> {
-  const [rows] = await tx.query<[{ version: number }[], number]>(
-    'UPDATE arrival SET version = version + 1 WHERE case_ref = $1 RETURNING version',
-    [caseRef],
-  );
-  return rows[0]?.version ?? 1;
-}
-
 export interface Recorded {
   readonly state: 'confirmed' | 'not-met';
   readonly condition: string;

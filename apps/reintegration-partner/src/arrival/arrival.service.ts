@@ -24,10 +24,10 @@ import {
   keepNotMet,
   lockArrival,
   markWarned,
-  nextVersion,
   recordArrival,
   takeDueArrivals,
 } from './arrival.queries.js';
+import { nextEventVersion, noteDanger } from './event-version.queries.js';
 import { isOfPartner, looksAfter } from './looks-after.js';
 import type { ArrivalBefore, ArrivalRow, Expected } from './arrival.queries.js';
 
@@ -188,9 +188,12 @@ export class ArrivalService {
       // A worry is never refused; it only confirms nothing.
       if (isEarly && !isAlone && dto.condition === 'safe')
         throw new Problem('arrival-too-early', 409, 'By the journey on record the person cannot be there yet.');
-      return isAlone || isEarly
-        ? this.recordNotMet(tx, caller, { ...arrival, partnerId }, dto, now)
-        : this.recordMet(tx, caller, { ...arrival, partnerId }, dto, now);
+      const view =
+        isAlone || isEarly
+          ? await this.recordNotMet(tx, caller, { ...arrival, partnerId }, dto, now)
+          : await this.recordMet(tx, caller, { ...arrival, partnerId }, dto, now);
+      if (dto.condition === 'concern') await noteDanger(tx, arrival.caseRef);
+      return view;
     });
   }
 
@@ -222,7 +225,7 @@ export class ArrivalService {
       warned: arrival.warned,
     });
     const planned = await asSystem(tx, () => this.followUps.plan(tx, { ...arrival, arrivedAt: new Date(dto.at) }));
-    const version = await nextVersion(tx, caseRef);
+    const version = await nextEventVersion(tx, caseRef);
     const condition = dto.condition === 'concern' ? 'concern' : 'safe';
     const messages: object[] = [
       messageOf(ArrivalConfirmed, { caseRef, version, partnerId, at: new Date(dto.at).toISOString(), condition, handoverAccepted: true }),
@@ -257,7 +260,7 @@ export class ArrivalService {
       dueAt: isCritical ? null : criticalAt,
       warned: isCritical ? 2 : 1,
     });
-    const version = await nextVersion(tx, caseRef);
+    const version = await nextEventVersion(tx, caseRef);
     await this.outbox.add(tx, [
       messageOf(ArrivalMissed, {
         caseRef,
@@ -292,7 +295,7 @@ export class ArrivalService {
         );
         if (arrival.state === 'expected' && arrival.partnerId !== null) {
           const { caseRef, partnerId } = arrival;
-          const version = await nextVersion(tx, caseRef);
+          const version = await nextEventVersion(tx, caseRef);
           messages.push(messageOf(ArrivalMissed, { caseRef, version, partnerId, at: at.toISOString(), cause: 'no-answer' }));
         }
         messages.push(

@@ -16,10 +16,12 @@ import {
   ReturnSuspended,
   SupportConfirmed,
   SupportLapsed,
+  SupportStandingQuestion,
 } from '@safeguard/contracts';
 import { newId } from '@safeguard/platform';
 import { until } from '@safeguard/testing';
 import { COORDINATOR, EIGHT, facts, OPERATOR, OTHER, PartnerHarness } from '../../test/harness.js';
+import { StandingService } from '../confirmation/standing.service.js';
 import type { PartnerView } from '../support-request/offer-view.js';
 
 let service: PartnerHarness;
@@ -53,6 +55,12 @@ const alarm = (caseRef: string, code: string, severity?: string) =>
     AttentionRaised,
     (each) => each.caseRef === caseRef && each.code === code && (severity === undefined || each.severity === severity),
   );
+
+/** What the live answer about a related case names. */
+const lastDanger = async (caseRef: string) => {
+  const question = messageOf(SupportStandingQuestion, { caseRef: newId(), revision: 1, confirmationIds: [], related: [caseRef] });
+  return (await service.app.get(StandingService).answer(question)).dangers?.[0]?.version;
+};
 
 const departed = (caseRef: string, overrides: Partial<ReturnDeparted> = {}) =>
   messageOf(ReturnDeparted, {
@@ -410,6 +418,7 @@ describe('no alarm is lost', () => {
     await alarm(caseRef, 'AL-19');
     service.clock.set(LANDS);
     expect((await arrive(caseRef, { condition: 'safe', at: '2027-03-23T13:00:00Z' })).body.state).toBe('confirmed');
+    expect([await lastDanger(caseRef), await lastDanger(removed)]).toEqual([1, undefined]);
   });
 
   test('to the file where a worried partner did not take her over', async () => {
@@ -459,6 +468,7 @@ describe('no alarm is lost', () => {
     expect(await stateOf(caseRef)).toBe('expected');
     await arrive(caseRef, { condition: 'safe', at: LANDS });
     expect(await service.expectLeft(ArrivalConfirmed, about(caseRef))).toMatchObject({ version: 2 });
+    expect(await lastDanger(caseRef)).toBe(1);
   });
 });
 
@@ -828,6 +838,7 @@ describe('follow-ups', () => {
     await alarm(caseRef, 'AL-18');
     const alarms = service.left<AttentionRaised>(AttentionRaised, (each) => each.caseRef === caseRef && each.code === 'AL-19');
     expect(new Set(alarms.map(({ dedupeKey }) => dedupeKey)).size).toBe(2);
+    expect(await lastDanger(caseRef)).toBe(3);
   });
 
   const twoMissed = async (caseRef: string) => {

@@ -1,4 +1,4 @@
-import type { SupportStandingAnswer, SupportStandingQuestion } from '@safeguard/contracts';
+import type { ReportedDanger, SupportStandingAnswer, SupportStandingQuestion } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
 import { MUST_LET_GO } from '../support-request/must-let-go.js';
 
@@ -28,4 +28,15 @@ export async function partnersOut(
   );
   const last = rows[0]?.outAt;
   return { partnersOut: rows.map(({ partnerId }) => partnerId), ...(last && { lastOutAt: last.toISOString() }) };
+}
+
+export async function dangersReported(
+  tx: Tx,
+  { caseRef, related = [] }: SupportStandingQuestion,
+): Promise<Pick<SupportStandingAnswer, 'dangers'>> {
+  const dangers = await tx.query<ReportedDanger[]>(
+    'SELECT case_ref AS "caseRef", danger_version AS version FROM arrival WHERE case_ref = ANY ($1) AND danger_version IS NOT NULL',
+    [[caseRef, ...related]],
+  );
+  return dangers.length === 0 ? {} : { dangers };
 }

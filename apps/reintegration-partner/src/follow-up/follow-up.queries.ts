@@ -55,15 +55,6 @@ export async function caseOfFollowUp(tx: Tx, followUpId: string): Promise<string
   return rows[0]?.caseRef;
 }
 
-/** Locks the case's arrival, which counts its events, and raises its version. */
-export async function nextEventVersion(tx: Tx, caseRef: string): Promise<number> {
-  const [rows] = await tx.query<[{ version: number }[], number]>(
-    'UPDATE arrival SET version = version + 1 WHERE case_ref = $1 RETURNING version',
-    [caseRef],
-  );
-  return rows[0]?.version ?? 1;
-}
-
 export async function readFollowUp(tx: Tx, followUpId: string): Promise<FollowUpRow | undefined> {
   const rows = await tx.query<FollowUpRow[]>(`SELECT ${COLUMNS} FROM follow_up WHERE follow_up_id = $1`, [followUpId]);
   return rows[0];

@@ -7,6 +7,7 @@ import { asSystem, decodePosition, encodeCursor, recordAudit, recordList, SYSTEM
 import type { Tx } from '@safeguard/persistence';
 import { Clock, FieldProblems, newId, NotYours, Problem } from '@safeguard/platform';
 import type { PageQuery } from '@safeguard/platform';
+import { nextEventVersion, noteDanger } from '../arrival/event-version.queries.js';
 import { isOfPartner, looksAfter } from '../arrival/looks-after.js';
 import { CatalogueService } from '../catalogue/catalogue.service.js';
 import { numberOf } from '../support-request/offer-view.js';
@@ -27,7 +28,6 @@ import {
   missedBefore,
   missedOnes,
   moveToAuthority,
-  nextEventVersion,
   openFollowUps,
   positionBesidePlan,
   readFollowUp,
@@ -191,6 +191,7 @@ export class FollowUpService {
       const adverse = isAdverse(dto);
       const notReached = wasNotReached(dto);
       await recordReport(tx, followUp.followUpId, { report, adverse, notReached, by: caller.userId, told: told ?? null }, at);
+      if (tellsOfDanger(dto)) await asSystem(tx, () => noteDanger(tx, caseRef));
       const stopped = dto.wish === 'stop';
       // Known here at once: the authority may say in one breath that the person wanted no visits, and wants them again.
       if (stopped) await this.decline(tx, [caseRef]);

@@ -55,6 +55,7 @@ import { WhenReported1770700000300 } from './1770700000300-when-reported.js';
 import { ConcernsByTelephone1770700000700 } from './1770700000700-concerns-by-telephone.js';
 import { WhenRevised1775000000000 } from './1775000000000-when-revised.js';
 import { WhenOut1779600000000 } from './1779600000000-when-out.js';
+import { LastDanger1780000000000 } from './1780000000000-last-danger.js';
 
 export const MIGRATIONS: MigrationClass[] = [
   PartnerDirectory1764000000001,
@@ -117,4 +118,5 @@ export const MIGRATIONS: MigrationClass[] = [
   ConcernsByTelephone1770700000700,
   WhenRevised1775000000000,
   WhenOut1779600000000,
+  LastDanger1780000000000,
 ];

@@ -2,8 +2,8 @@ import { changedEffect } from './case-decisions.js';
 import type { Effect } from './case-decisions.js';
 import { isKnown, LOGGED, PLACE } from './logged-acts.js';
 
-/** The database itself halts for an earlier file, and for the papers of a partner that is out; its entries name the case, not the act. */
-const HOLDERS = `('system|same-person', 'system|papers-in-doubt')`;
+/** The database itself halts for an earlier file, the papers of a partner that is out, and danger; its entries name the case, not the act. */
+const HOLDERS = `('system|same-person', 'system|papers-in-doubt', 'system|not-safe')`;
 export const isHold = (act: string): string => `(${act}.recorded_by IN ${HOLDERS} AND ${act}.kind = 'stop')`;
 
 const PAYLOAD = `l.detail -> 'payload'`;
