@@ -514,14 +514,6 @@ test('several at once: each is judged by itself, and a repetition answers the sa
   expect((await intake.post('olga.officer', '/api/returns/reconfirmations', { returns: twice })).status).toBe(422);
 });
 
-test('T-16: an approval that grew old is suspended and re-confirmed, or not', async () => {
-  const file = await intake.given();
-  await intake.act('olga.officer', file, 'decision', APPROVE);
-  await intake.clock.advance({ days: 31 });
-  const { body } = await intake.act('olga.officer', file, 'reconfirmation', REASONS);
-  expect(codes(body)).toEqual(expect.arrayContaining(['G-02'])); // the review is older than T-02, and the window has passed
-});
-
 describe('danger that a partner reports', () => {
   const about = ({ caseRef }: CaseFile, version: number) => ({
     caseRef,
@@ -590,4 +582,13 @@ describe('danger that a partner reports', () => {
     expect([(await view(mother)).halts, (await view(daughter)).halts]).toEqual([[], halts]);
     expect(codes(await sign(await intake.given({ partyId }), mother))).toEqual(halts);
   });
+});
+
+// Last: it moves the clock past the travel window of every file that is given here.
+test('T-16: an approval that grew old is suspended and re-confirmed, or not', async () => {
+  const file = await intake.given();
+  await intake.act('olga.officer', file, 'decision', APPROVE);
+  await intake.clock.advance({ days: 31 });
+  const { body } = await intake.act('olga.officer', file, 'reconfirmation', REASONS);
+  expect(codes(body)).toEqual(expect.arrayContaining(['G-02'])); // the review is older than T-02, and the window has passed
 });
