@@ -206,6 +206,30 @@ describe('everybody around an officer, in the console', () => {
     expect(await row.locator('p').last().innerText()).not.toContain(' · ');
   });
 
+  inFullRun('a removal is recorded with its hour and called off, and the partner has met her all the same', async () => {
+    const { mesh } = consoles;
+    const client = await ready(mesh);
+    const { id } = await requestFor(mesh, client);
+    const left = new Date(mesh.clock.now().getTime() - 7_200_000).toISOString().slice(0, 16);
+    const desk = await consoles.at('olga.officer', `/returns/${client}`);
+    await desk.getByLabel('What happened?').selectOption('outside');
+    await desk.getByLabel('When did the person leave?').fill(left);
+    await desk.getByLabel('Time zone of departure').last().selectOption('Africa/Abidjan');
+    await desk.getByLabel('Say what happened, and why').fill('The police put her on a plane.');
+    await desk.getByRole('button', { name: 'Record it' }).click();
+    const awaited = 'SELECT departed_at AS at FROM arrival WHERE case_ref = $1 AND state = $2';
+    const arrival = (state: string) =>
+      until(async () => (await mesh.rows<{ at: Date }>('reintegration-partner', awaited, [client, state]))[0]);
+    expect((await arrival('expected')).at.toISOString()).toContain(left);
+    await mesh.send('olga.officer', 'post', `/api/returns/${client}/departure-aborted`, { reasons: 'She was taken off it again.' });
+    await arrival('called-off');
+    const page = await consoles.at('casper.caseworker', `/requests/${id}`, PHONE);
+    await page.getByText('The journey was called off.').waitFor();
+    await page.getByRole('button', { name: 'Arrived and safe' }).click();
+    await page.getByText('Thank you. It has been recorded.').waitFor();
+    await until(async () => (await mesh.get('olga.officer', `/api/alerts?caseRef=${client}&code=AL-16`)).body.items.length === 1);
+  });
+
   inFullRun('a caseworker says that nobody came, then that the person is there after all, and how they are', async () => {
     const { mesh } = consoles;
     const client = await ready(mesh);

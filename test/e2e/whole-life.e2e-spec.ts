@@ -196,6 +196,11 @@ test('alerts go from their cause to the list of somebody they are for', async ()
   ];
   for (const alert of acts) await told(alert[1], alert[0], alert[2]);
 
+  // A removal that an officer unsays.
+  await post('olga.officer', at(missing, 'departure-outside'), { by: 'police', knownThrough: 'carrier', account: 'Put on a plane.' });
+  await post('olga.officer', at(missing, 'departure-aborted'), { reasons: 'She was taken off it again.' });
+  await told('mona.monitor', 'AL-40', missing);
+
   // A message that its receivers cannot read.
   const unread = messageOf(ReturnDeparted, { caseRef: outside, authority: 'authority-north' } as ReturnDeparted);
   const probe = await Probe.open(mesh.broker);

@@ -89,7 +89,17 @@ const OFFER = [
  */
 export const PARTNER_SEES = {
   offered: OFFER,
-  confirmed: [...OFFER, 'caseRef', 'plannedDates', 'scheduledArrivalAt', 'hasLeft', 'arrivalHour', 'dependants', 'treatmentNeeds'],
+  confirmed: [
+    ...OFFER,
+    'caseRef',
+    'plannedDates',
+    'scheduledArrivalAt',
+    'hasLeft',
+    'arrivalCalledOff',
+    'arrivalHour',
+    'dependants',
+    'treatmentNeeds',
+  ],
 } as const satisfies Record<string, readonly string[]>;
 
 export function toldToPartner<T extends object>(moment: keyof typeof PARTNER_SEES, view: T): Partial<T> {

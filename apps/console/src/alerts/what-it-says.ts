@@ -13,7 +13,7 @@ const TITLED = {
   'AL-10': ['site-changed'],
   'AL-15': NOT_NEEDED,
   'AL-16': ['joined-after-departure', 'arrived-without-departure'],
-  'AL-17': ['not-met', 'handover-refused', 'no-lead-partner', 'T-10', 'departure-unrecorded'],
+  'AL-17': ['not-met', 'handover-refused', 'met-too-early', 'no-lead-partner', 'T-10', 'departure-unrecorded'],
   'AL-19': ['not-safe', 'arrival-concern', 'adverse-follow-up', 'two-missed'],
   'AL-23': ['audit-log'],
   'AL-27': ['hour-refused', 'diverted', 'left-unplanned'],

@@ -45,10 +45,11 @@ export function Answer({ planned }: { readonly planned: PlannedReturn }) {
   const names = turn.codes.map((code) => nameOf(code)).join(comma());
   const causes = state === 'suspended' ? (planned.approval?.suspendedBecause ?? []) : [];
   const isSafeguard = turn.about === 'safeguard';
+  const alarm = turn.about === 'danger-reported' || turn.about === 'not-arrived' ? turn.about : undefined;
   return (
     <Alert
-      color={turn.about === 'danger-reported' || turn.about === 'not-arrived' ? 'red' : (COLOURS[state] ?? 'gray')}
-      title={<Text fw={700}>{t(`answer.${state}`)}</Text>}
+      color={alarm === undefined ? (COLOURS[state] ?? 'gray') : 'red'}
+      title={<Text fw={700}>{t(`answer.${state === 'departed' ? (alarm ?? state) : state}`)}</Text>}
       c="var(--mantine-color-text)"
       variant="outline"
     >

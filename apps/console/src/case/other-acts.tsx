@@ -94,9 +94,11 @@ function More({ act, planned, details, tell }: MoreProps) {
   switch (act) {
     case 'outside':
       return (
-        <Group>
+        <Group align="flex-end">
           <NativeSelect {...field('by')} label={t('other.by')} data={named(LEFT_BY)} />
           <NativeSelect {...field('knownThrough')} label={t('other.through')} data={named(KNOWN_THROUGH)} />
+          <TextInput {...field('leftLocal')} type="datetime-local" label={t('other.left')} />
+          <NativeSelect {...field('leftZone')} label={t('journey:departsZone')} data={zonesWith().filter(Boolean)} />
         </Group>
       );
     case 'diverted':

@@ -1,6 +1,7 @@
 import { instantOf } from '@safeguard/vocabulary/zone-time';
 import { api } from '../api/client.js';
 import type { components } from '../api/schema.js';
+import { OWN_ZONE } from '../ui/time-zones.js';
 import type { PlannedReturn } from './planned-return.js';
 import type { Act } from './possible-acts.js';
 
@@ -8,6 +9,8 @@ import type { Act } from './possible-acts.js';
 export const NO_DETAILS = {
   by: 'unknown',
   knownThrough: 'other',
+  leftLocal: '',
+  leftZone: OWN_ZONE,
   place: '',
   /** By the clocks of the place. */
   arrivesLocal: '',
@@ -51,7 +54,7 @@ export function useRareActs({ caseRef, revision }: PlannedReturn) {
     return tie.mutateAsync({ params, body: { with: found === undefined || more.length > 0 ? typed : found.caseRef, reasons } });
   };
   return (act: Act, reasons: string, details: Details): Promise<unknown> => {
-    const { by, knownThrough, place, arrivesLocal, arrivesZone, guardianHeard, parent, actId, wrong } = details;
+    const { by, knownThrough, leftLocal, leftZone, place, arrivesLocal, arrivesZone, guardianHeard, parent, actId, wrong } = details;
     switch (act) {
       case 'withdraw-person':
         return withdraw.mutateAsync({ params: asRead, body: { by: 'person', reasons } });
@@ -73,7 +76,15 @@ export function useRareActs({ caseRef, revision }: PlannedReturn) {
           },
         });
       case 'outside':
-        return outside.mutateAsync({ params, body: { by, knownThrough, account: reasons } as Outside });
+        return outside.mutateAsync({
+          params,
+          body: {
+            by,
+            knownThrough,
+            account: reasons,
+            ...(leftLocal === '' ? {} : { happenedAt: whenClocksShow(leftLocal, leftZone) }),
+          } as Outside,
+        });
       case 'diverted':
         return divert.mutateAsync({ params, body: { reasons, place, scheduledArrivalAt: whenClocksShow(arrivesLocal, arrivesZone) } });
       case 'aborted':

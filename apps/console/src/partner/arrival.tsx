@@ -13,10 +13,12 @@ interface Props {
   /** null while nobody is on the way. */
   readonly expectedAt: string | null;
   readonly timeZone: string | null;
+  /** By the authority's word nobody comes, which may be wrong. */
+  readonly isCalledOff: boolean;
 }
 
 /** One tap when the person is there, or is not: silence calls others (T-10). */
-export function Arrival({ caseRef, expectedAt, timeZone }: Props) {
+export function Arrival({ caseRef, expectedAt, timeZone, isCalledOff }: Props) {
   const { t } = useTranslation('partner');
   const format = useFormat();
   const letters = useLetters();
@@ -34,21 +36,21 @@ export function Arrival({ caseRef, expectedAt, timeZone }: Props) {
     </Alert>
   );
   // Whom nobody met may be there after all.
-  if (expectedAt === null) return recorded;
+  if (expectedAt === null && !isCalledOff) return recorded;
   return (
     <Paper withBorder p="md" component="section" aria-labelledby="arrival">
       <Stack gap="xs">
         <Title order={2} size="h4" id="arrival">
           {t('arrival')}
         </Title>
-        <Text size="sm">{t('arrival.expected', { when: format.zoned(expectedAt, timeZone) })}</Text>
-        <Text size="sm">{t('arrival.explained')}</Text>
+        {expectedAt !== null && <Text size="sm">{t('arrival.expected', { when: format.zoned(expectedAt, timeZone) })}</Text>}
+        <Text size="sm">{t(isCalledOff ? 'arrival.called-off' : 'arrival.explained')}</Text>
         {kept === undefined && recorded}
         {kept !== undefined && kept.refused === undefined ? (
           <Text fw={600}>{t('letters.kept')}</Text>
         ) : (
           <Stack gap="xs">
-            {CONDITIONS.map((condition) => (
+            {CONDITIONS.filter((condition) => !isCalledOff || condition !== 'not-met').map((condition) => (
               <Button
                 key={condition}
                 variant="light"

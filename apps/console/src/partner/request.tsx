@@ -96,6 +96,7 @@ export function Screen() {
                   caseRef={request.caseRef}
                   expectedAt={request.scheduledArrivalAt ?? null}
                   timeZone={request.arrivalHour?.timeZone ?? null}
+                  isCalledOff={request.arrivalCalledOff === true}
                 />
               )}
               {request.caseRef !== undefined && (

@@ -14,6 +14,7 @@ import type { Announcement } from '../planned-return/state-change.js';
 import { deriveState } from '../planned-return/return-state.js';
 import { findCase, partyOf, personRole, sealedOf, travellers } from './case.queries.js';
 import { notFound, requireRolesOnCase } from './roles-on-case.service.js';
+import { waitEnded } from './wait-ended.js';
 
 /** Which case, and what the caller read of it. */
 export interface OfCase {
@@ -116,6 +117,7 @@ export class CaseActService {
     await this.states.announce(tx, alerts);
     const [derived] = await this.states.rederive(tx, [standing.returnId], now, announcements);
     if (derived === undefined) throw new Error('a locked return vanished from its own transaction');
+    await this.states.announce(tx, waitEnded(standing, derived.standing, now));
     const { state: after } = derived.derived;
     if (after !== before)
       await recordAudit(

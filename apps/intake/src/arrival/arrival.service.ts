@@ -4,11 +4,14 @@ import type { ArrivalConfirmed, ArrivalMissed, ConcernRaised, FollowUpOverdue, F
 import { Outbox } from '@safeguard/messaging';
 import type { Received } from '@safeguard/messaging';
 import type { Tx } from '@safeguard/persistence';
+import { cleared } from '../act/raised.js';
 import { AnswerService } from '../planned-return/answer.service.js';
 import type { DerivedCase } from '../planned-return/case-state.service.js';
+import { arrivalOf } from '../planned-return/return-state.js';
 import { audienceOf } from '../planned-return/state-change.js';
 import { storeArrivals } from './arrival.queries.js';
 import type { ArrivalRow } from './arrival.queries.js';
+import { unplannedWays } from './unplanned-ways.queries.js';
 
 type ArrivalMessage = ArrivalConfirmed | ArrivalMissed | FollowUpRecorded | FollowUpOverdue | ConcernRaised;
 
@@ -38,7 +41,10 @@ export class ArrivalService {
           messages.map((message) => rowOf('confirmed', message)),
           at,
         ),
-      (tx, cases, at) => this.raiseUnrecordedDepartures(tx, cases, at),
+      async (tx, cases, at) => {
+        await this.raiseUnrecordedDepartures(tx, cases, at);
+        await this.clearWhereToMeet(tx, cases, at);
+      },
     );
   }
 
@@ -53,6 +59,13 @@ export class ArrivalService {
         at,
       ),
     );
+  }
+
+  /** AL-27 of a removal or a diversion asks to agree where she is met. */
+  private async clearWhereToMeet(tx: Tx, cases: readonly DerivedCase[], at: Date): Promise<void> {
+    const met = cases.flatMap(({ standing }) => (arrivalOf(standing) === null ? [] : [standing.returnId]));
+    const over = (await unplannedWays(tx, met)).map((way) => cleared('AL-27', way, at, way.id.slice(-12)));
+    await this.outbox.add(tx, over);
   }
 
   /** Somebody arrived whose departure nobody recorded: whatever happened, it happened outside clearance, and is never silent (5a, AL-16). */

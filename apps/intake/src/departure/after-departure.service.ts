@@ -5,7 +5,7 @@ import { ActService } from '../act/act.service.js';
 import type { ActKind } from '../act/act-kind.js';
 import { CaseActService } from '../act/case-act.service.js';
 import type { CaseAnswer } from '../act/case-act.service.js';
-import { raised, thisTime } from '../act/raised.js';
+import { raised } from '../act/raised.js';
 import type { CaseStanding, LiveDeparture } from '../planned-return/case-standing.js';
 import { arrivalOf } from '../planned-return/return-state.js';
 import type { AfterDepartureDto, DiversionDto, SeparationDto } from './departure.dto.js';
@@ -75,8 +75,9 @@ export class AfterDepartureService {
         payload: { scheduledArrivalAt: scheduledArrivalAt.toISOString() },
         notBefore: { at: departure.departedAt, what: 'the departure' },
       });
+      const eventId = newId();
       await this.acts.effect(tx, standing, recorded, 'departure_event', {
-        departure_event_id: newId(),
+        departure_event_id: eventId,
         departure_id: departure.departureId,
         kind: 'diverted',
         at: recorded.happenedAt,
@@ -91,7 +92,7 @@ export class AfterDepartureService {
       return {
         result,
         announcements: [departedAnnouncement(standing, { departedAt, scheduledArrivalAt, outside })],
-        alerts: [raised('AL-27', standing, { at: now, subject: thisTime(now), severity: 'critical', reasons: ['diverted'] })],
+        alerts: [raised('AL-27', standing, { at: now, subject: eventId.slice(-12), severity: 'critical', reasons: ['diverted'] })],
       };
     });
   }

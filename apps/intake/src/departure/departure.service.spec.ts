@@ -1374,6 +1374,27 @@ describe('what happens on the way', () => {
     expect(versions[1]).toBeGreaterThan(versions[0]!);
   });
 
+  test('AL-27: where to meet somebody who was removed, or diverted, is asked until she is met', async () => {
+    const file = await givenTraveller();
+    await intake.act(
+      'olga.officer',
+      file,
+      'departure-outside',
+      { by: 'police', knownThrough: 'carrier', account: 'Put on the plane.' },
+      {},
+    );
+    await intake.act('olga.officer', file, 'diverted', { ...REASONS, place: 'ACC', scheduledArrivalAt: `${travelDay}T23:00:00Z` }, {});
+    const met = { caseRef: file.caseRef, version: 1, partnerId: randomUUID(), at: intake.clock.now().toISOString() };
+    await intake.partner.say(messageOf(ArrivalConfirmed, { ...met, condition: 'safe', handoverAccepted: true }));
+    const keys = (of: string): string[] =>
+      intake.notification.neighbour.events
+        .flatMap(({ type, data }) => (type === of ? [String(data['dedupeKey'])] : []))
+        .filter((key) => key.startsWith('AL-27') && key.endsWith(file.caseRef))
+        .sort();
+    await until(() => keys(AttentionCleared.type).length === 2);
+    expect(keys(AttentionCleared.type)).toEqual(keys(AttentionRaised.type));
+  });
+
   test('T-10: a diversion that is entered after a later one does not make the partner wait for an hour that is void', async () => {
     const file = await givenTraveller();
     await depart(file);
@@ -1490,6 +1511,30 @@ describe('what happens on the way', () => {
 });
 
 describe('no alarm is lost', () => {
+  test('AL-40: to the word of one officer, once she should be there; at the gate that word is enough', async () => {
+    const files = await givenTravellers(5);
+    const [atGate, removed, aborted, diverted, booked] = files as [CaseFile, CaseFile, CaseFile, CaseFile, CaseFile];
+    for (const file of [atGate, aborted, diverted]) await depart(file);
+    await intake.act('olga.officer', atGate, 'departure-aborted', REASONS, {});
+    await intake.clock.moveTo(new Date(`${travelDay}T17:00:00Z`));
+    await intake.act(
+      'olga.officer',
+      removed,
+      'departure-outside',
+      { by: 'police', knownThrough: 'carrier', account: 'Put on the plane.' },
+      {},
+    );
+    await intake.act('olga.officer', aborted, 'departure-aborted', REASONS, {});
+    await intake.act('olga.officer', diverted, 'diverted', { ...REASONS, place: 'ACC', scheduledArrivalAt: `${travelDay}T23:00:00Z` }, {});
+    const { rows } = await intake.outside.query('SELECT journey_id FROM journey_return WHERE return_id = $1', [booked.returnId]);
+    await intake.send('delete', 'olga.officer', `/api/journeys/${String(rows[0].journey_id)}`, { reason: 'Over.' }, { revision: 1 });
+    expect(await intake.alert('AL-40', booked)).toMatchObject({ audience: [{ role: 'monitor' }] });
+    const told = files.map(({ caseRef }) =>
+      intake.notification.neighbour.of(AttentionRaised, caseRef).flatMap(({ code, reasons }) => (code === 'AL-40' ? reasons : [])),
+    );
+    expect(told).toEqual([[], [], ['departure-undone'], ['arrival-put-off'], ['booking-undone']]);
+  });
+
   test('AL-17: to a journey that is over with no departure on record, until that is recorded or another is planned', async () => {
     const [removed, rebooked, back] = (await givenTravellers(3)) as [CaseFile, CaseFile, CaseFile];
     await depart(back);

@@ -13,6 +13,7 @@ import { CaseActService } from '../act/case-act.service.js';
 import type { OfCase } from '../act/case-act.service.js';
 import { raised } from '../act/raised.js';
 import { notFound, seenCase } from '../act/roles-on-case.service.js';
+import { waitEnded } from '../act/wait-ended.js';
 import { IdentityVault } from '../identity-vault/identity-vault.service.js';
 import type { CaseVault } from '../identity-vault/identity-vault.service.js';
 import type { CaseStanding } from '../planned-return/case-standing.js';
@@ -234,8 +235,15 @@ export class JourneyService {
       await this.cases.wakeFamily(tx, [...standings.values()]);
     }
     // Its end is watched from now on, or no more (AL-17).
-    await this.states.rederive(tx, [...vaults.keys()], now);
+    await this.rederive(tx, [...standings.values()], now);
     return hoursOf({ ...row, returns });
+  }
+
+  private async rederive(tx: Tx, standings: readonly CaseStanding[], now: Date): Promise<void> {
+    const before = new Map(standings.map((standing) => [standing.returnId, standing]));
+    const after = await this.states.rederive(tx, [...before.keys()], now);
+    const alerts = after.flatMap(({ standing }) => waitEnded(before.get(standing.returnId) ?? standing, standing, now));
+    await this.outbox.add(tx, alerts);
   }
 
   /** A second journey can be taken in the place of the first, and may end at another airport at the same hour: it is a change too. */

@@ -7,11 +7,14 @@ import type { CaseStanding, LiveDeparture } from './case-standing.js';
  * From when on nobody's word about somebody who left is itself an alarm (AL-17). The partner who awaits the person raises it at T-10. Intake
  * does so an hour later under the same key, whether or not the partner ever learned of the departure: that message may have been lost.
  */
-export function silentFrom({ departedAt, scheduledArrivalAt }: LiveDeparture): Date {
+export function silentFrom(departure: LiveDeparture): Date {
+  return new Date(dueAt('T-10', expectedAt(departure)).getTime() + HOUR_MS);
+}
+
+export function expectedAt({ departedAt, scheduledArrivalAt }: LiveDeparture): Date {
   // A scheduled arrival that lies weeks ahead is a slip of the pen.
   const latest = departedAt.getTime() + LONGEST_JOURNEY_HOURS * HOUR_MS;
-  const expected = Math.min((scheduledArrivalAt ?? departedAt).getTime(), latest);
-  return new Date(dueAt('T-10', new Date(expected)).getTime() + HOUR_MS);
+  return new Date(Math.min((scheduledArrivalAt ?? departedAt).getTime(), latest));
 }
 
 /**

@@ -2,6 +2,8 @@ import { AttentionCleared, ReturnUpdated } from '@safeguard/contracts';
 import { validateSync } from 'class-validator';
 import { NOW, readyCase } from '../../test/standing.js';
 import { raised } from '../act/raised.js';
+import { waitEnded } from '../act/wait-ended.js';
+import type { CaseStanding } from './case-standing.js';
 import { deriveState } from './return-state.js';
 import { stateChange } from './state-change.js';
 
@@ -40,4 +42,26 @@ test('word of a changed journey can be sent however many partners share a case, 
   const alert = raised('AL-27', { ...readyCase(), partnerOrganisations }, { at: NOW });
   expect(validateSync(alert).flatMap(({ constraints }) => Object.keys(constraints ?? {}))).not.toContain('arrayMaxSize');
   expect(alert.audience.filter(({ role }) => role === 'partner-coordinator')).toHaveLength(10);
+});
+
+describe('AL-40', () => {
+  const LATER = new Date(NOW.getTime() + 1);
+  const departure = { departureId: 'd', outside: false, departedAt: NOW, scheduledArrivalAt: LATER, recordedAt: NOW };
+  const due = { ...departure, scheduledArrivalAt: NOW };
+  test.each<[string, Partial<CaseStanding>, Partial<CaseStanding>, string[]]>([
+    ['cancelled in time', { bookedArrivalAt: LATER }, {}, []],
+    ['booked anew afterwards', { bookedArrivalAt: NOW }, { bookedArrivalAt: LATER }, ['booking-undone']],
+    ['closed afterwards', { bookedArrivalAt: NOW }, { bookedArrivalAt: NOW, closedAt: NOW }, ['case-closed']],
+    ['the departure is recorded late', { bookedArrivalAt: NOW }, { departure: due }, []],
+    ['missed before the hour', { departure, arrivals: [{ kind: 'missed', at: NOW, handoverAccepted: false }] }, {}, ['departure-undone']],
+    ['a removal is unsaid', { departure: { ...departure, outside: true } }, {}, ['departure-undone']],
+    [
+      'closed after she was met',
+      { departure: due, arrivals: [{ kind: 'confirmed', at: NOW, handoverAccepted: true }] },
+      { closedAt: NOW },
+      [],
+    ],
+  ])('%s', (_, before, after, expected) => {
+    expect(waitEnded({ ...readyCase(), ...before }, { ...readyCase(), ...after }, NOW).flatMap(({ reasons }) => reasons)).toEqual(expected);
+  });
 });

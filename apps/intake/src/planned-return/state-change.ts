@@ -5,6 +5,7 @@ import {
   BEFORE_DEPARTURE,
   messageOf,
   MOST_AUDIENCE,
+  OF_THE_AUTHORITY,
   PARTNER_DUTIES,
   ReturnClosed,
   ReturnRefused,
@@ -56,9 +57,6 @@ export interface StateChange {
   /** Nothing of the stored row differs. */
   readonly unchanged: boolean;
 }
-
-/** Roles that belong to the authority of the case; all others are told wherever they are. */
-const OF_THE_AUTHORITY: readonly string[] = ['officer', 'senior-officer', 'authority-head', 'dpo'];
 
 export function audienceOf(
   code: keyof typeof ALERTS,

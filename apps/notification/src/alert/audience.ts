@@ -55,6 +55,8 @@ export function isOnlyTold(who: Addressee, { code, authority }: { readonly code:
   // These do not say who opened the name, or who told the country of origin, and whoever did must not be the one to end it.
   if (code === 'AL-30') return who.roles.includes('monitor');
   if (code === 'AL-14') return who.roles.includes('senior-officer');
+  // It contradicts what an officer has recorded.
+  if (code === 'AL-16' && who.roles.includes('officer')) return true;
   const isOutside = authority !== null && authority !== who.organisation;
   return who.roles.every((role) => (isOfPartner(role) ? isBeyondPartners(code) : role === 'identifier' && isOutside));
 }
@@ -71,5 +73,6 @@ export function withoutThoseItIsAbout(alert: {
   readonly audience: readonly AudienceEntry[];
 }): readonly AudienceEntry[] {
   const { code, audience } = alert;
+  if (code === 'AL-16') return audience.filter(({ role }) => role !== 'officer');
   return isBeyondPartners(code) ? audience.filter(({ role }) => !isOfPartner(role)) : audience;
 }

@@ -1,5 +1,5 @@
 import { accountMark, ALERT_CODES, ALERTS } from '@safeguard/contracts';
-import { isAddressed, tagOf, tagsOf } from './audience.js';
+import { isAddressed, isOnlyTold, tagOf, tagsOf } from './audience.js';
 import { acknowledgeBy, escalationOf } from './escalation.js';
 
 const FRIDAY = new Date('2026-11-27T10:00:00Z');
@@ -62,4 +62,9 @@ test('a lawyer is told of cases that this account was invited to, not of those o
   expect(isAddressed([{ role: 'representative', organisation: 'law-firm' }], lawyer)).toBe(false);
   expect(isAddressed(invited, { ...lawyer, userId: 'issuer|colleague' })).toBe(false);
   expect(isAddressed(invited, lawyer)).toBe(true);
+});
+
+test('AL-16 is not ended by an officer, whose record it contradicts', () => {
+  const isTold = (role: string) => isOnlyTold({ userId: 'u', organisation: 'north', roles: [role] }, { code: 'AL-16', authority: 'north' });
+  expect(['officer', 'monitor', 'operator'].map(isTold)).toEqual([true, false, false]);
 });

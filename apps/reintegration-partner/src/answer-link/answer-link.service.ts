@@ -20,11 +20,13 @@ import { answerPage, promisePage, saidPage } from './answer-page.js';
 import type { Page } from './answer-page.js';
 import { CountLinkService } from './count-link.service.js';
 import type { Journey } from './journey.js';
-import { readLetter, useLetter } from './letter-on-record.queries.js';
+import { hasRaised, readLetter, useLetter } from './letter-on-record.queries.js';
 import type { LetterOnRecord } from './letter-on-record.queries.js';
 
 const CHANNEL = 'link';
 const NONE = '00000000-0000-0000-0000-000000000000';
+/** Later it is another worry, and whoever has it must not believe that it was heard. */
+const PRESSED_TWICE_MS = 10 * 60_000;
 
 const unheard = (status: number, language: Language): Page => ({
   status,
@@ -80,12 +82,11 @@ export class AnswerLinkService {
   async answer(token: string, reader: Asking, form: URLSearchParams): Promise<Page> {
     const count = await this.counts.answer(this.links.letterOf(token) ?? NONE, reader, form);
     if (count !== undefined) return count;
-    const isAlarm = form.get('act') === 'arrived';
-    const opened = await this.open(token, reader, isAlarm);
+    const [isAlarm, answer] = [form.get('act') === 'arrived', readAnswer(form)];
+    const opened = await this.open(token, reader, isAlarm, answer);
     if ('html' in opened) return opened;
     const { language } = opened;
     const said = TEXTS[language];
-    const answer = readAnswer(form);
     const isOfPromise = answer !== null && ['reaffirm', 'withdraw', 'arrived'].includes(answer.act);
     if (answer === null || isOfPromise !== opened.isPromise) return { status: 422, html: saidPage(language, said.unclear) };
     // The days may have moved since the page was shown: nobody stands by days that they have not seen.
@@ -96,15 +97,15 @@ export class AnswerLinkService {
       return { status: 200, html: saidPage(language, said.done[answer.act]) };
     } catch (error) {
       if (!(error instanceof Problem) || error.status >= 500) throw error;
-      if (isAlarm) return unheard(409, language);
+      if (isAlarm && error.slug !== 'already-answered') return unheard(409, language);
       // Pressed twice: the browser shows the answer to the second, which must not read as if the first had failed.
-      const now = await this.open(token, reader);
+      const now = await this.open(token, reader, isAlarm, answer);
       if ('html' in now) return now;
       return { status: 409, html: saidPage(language, error.slug === 'capacity-exhausted' ? said.full : said.late) };
     }
   }
 
-  private async open(token: string, reader: Asking, isAlarm = false): Promise<Opened | Page> {
+  private async open(token: string, reader: Asking, isAlarm = false, answer: LinkAnswer | null = null): Promise<Opened | Page> {
     const letterId = this.links.letterOf(token);
     if (letterId === null) {
       const language = chooseLanguage(reader);
@@ -115,7 +116,11 @@ export class AnswerLinkService {
       // Signed by us and gone: a question that was answered.
       const language = languageOfKnown(reader, letter?.languages ?? []);
       const view = letter?.open === true ? await this.requests.ofOffer(tx, letter.offerId) : undefined;
-      if (letter === undefined || view === undefined) return isAlarm ? unheard(410, language) : spent(letter, language);
+      if (letter === undefined || view === undefined) {
+        const since = new Date(this.clock.now().getTime() - PRESSED_TWICE_MS);
+        const wasHeard = answer?.act === 'arrived' && (await hasRaised(tx, letterId, answer.condition, since));
+        return isAlarm && !wasHeard ? unheard(410, language) : spent(letter, language);
+      }
       const { organisation, offerId, journey, kind, promised } = letter;
       const opened = { letterId, offerId, journey, organisation, language };
       if (kind !== 'kept') return { ...opened, isPromise: false, view };

@@ -513,7 +513,7 @@ async function promisedAbroad(scheduledArrivalAt: string | null = null, persons 
 }
 
 test.each(['concern', 'not-met'])(
-  'danger by link (%s) is heard after the arrival; a spent link says that it was not',
+  'danger by link (%s) is heard after the arrival; pressed twice it says so, and later that the link passes on no more',
   async (condition) => {
     const { message, link } = await promisedAbroad();
     const { caseRef } = message;
@@ -525,6 +525,8 @@ test.each(['concern', 'not-met'])(
     service.clock.advance({ days: 1 });
     expect((await answer(link, { act: 'arrived', condition })).status).toBe(200);
     await service.expectLeft(AttentionRaised, (alert) => alert.code === 'AL-19' && alert.caseRef === caseRef);
+    expect((await answer(link, { act: 'arrived', condition })).text).toMatch(/has reached us.*telephone/);
+    service.clock.advance({ hours: 1 });
     expect((await answer(link, { act: 'arrived', condition })).text).toMatch(/not passed on.*telephone/);
     expect((await letters(caseRef)).at(-1)!.text).toContain('has left for Moldova');
     const { text: page } = await look(await linkOf(caseRef));
@@ -546,6 +548,7 @@ test('whoever meets them reads hour and company behind the link, and is written 
   expect((await look(link)).text).not.toContain('14:00');
   expect((await answer(link, { act: 'arrived', condition: 'not-met' })).text).toContain('not passed on');
   expect((await answer(link, { act: 'arrived', condition: 'concern' })).status).toBe(200);
+  expect((await answer(link, { act: 'arrived', condition: 'not-met' })).text).toContain('not passed on');
 });
 
 test.each(['nothing', 'anew'])('whoever only stays, and is asked %s, declares a conflict of interest by its link', async (asked) => {

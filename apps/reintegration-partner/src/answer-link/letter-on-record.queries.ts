@@ -1,5 +1,6 @@
 import type { ServiceCode } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
+import type { Alarming } from '../arrival/arrival-condition.js';
 import { GOES_ON, IS_LIVE } from '../support-request/support-case.js';
 import type { LetterKind } from '../support-request/support-case.js';
 import type { Journey } from './journey.js';
@@ -53,4 +54,14 @@ export async function useLetter(tx: Tx, letterId: string, at: Date): Promise<boo
     [letterId, at],
   );
   return rows.length === 1;
+}
+
+/** Whether the link was spent on this very alarm since then. That nobody came is a worry only once the arrival is confirmed. */
+export async function hasRaised(tx: Tx, letterId: string, condition: Alarming, since: Date): Promise<boolean> {
+  const rows = await tx.query<unknown[]>(
+    `SELECT FROM letter l JOIN offer o USING (offer_id) JOIN arrival a ON a.case_ref = o.case_ref JOIN concern c ON c.case_ref = o.case_ref
+     WHERE l.letter_id = $1 AND c.recorded_by = 'link:' || l.letter_id AND c.recorded_at >= $3 AND ($2 = 'concern' OR a.state = 'confirmed')`,
+    [letterId, condition, since],
+  );
+  return rows.length > 0;
 }

@@ -1,3 +1,4 @@
+import { ALERTS, OF_THE_AUTHORITY } from '@safeguard/contracts';
 import type { Audience } from '@safeguard/contracts';
 import { answersFor, attentionCleared, attentionRaised } from '../support-request/support-messages.js';
 import { arrivalKeys } from './arrival-due.js';
@@ -45,9 +46,11 @@ export function worryAlarm(arrival: Awaited, report: number, at: Date): object {
   return attentionRaised({ ...about, code: 'AL-19', severity: 'critical', dedupeKey: `AL-19:${caseRef}:arrival:${String(report)}` }, at);
 }
 
-/** AL-16: the authority says that she came back or never left, and the partner has met her. */
+/** AL-16: the authority says that she came back or never left, and the partner has met her. Officers too, who have the record to put right. */
 export function metAfterAll({ caseRef, authority, country }: Awaited, departedAt: Date, at: Date): object {
-  const audience = [{ role: 'monitor' }, { role: 'authority-head', organisation: authority }, { role: 'operator' }];
+  const audience = [...ALERTS['AL-16'].audience, 'officer'].map((role) =>
+    OF_THE_AUTHORITY.includes(role) ? { role, organisation: authority } : { role },
+  );
   const about = { caseRef, authority, country, audience, reasons: ['arrived-without-departure'] };
   return attentionRaised(
     { ...about, code: 'AL-16', severity: 'critical', dedupeKey: `AL-16:met:${caseRef}:${departedAt.toISOString()}` },

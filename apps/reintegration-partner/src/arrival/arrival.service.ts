@@ -249,7 +249,7 @@ export class ArrivalService {
     const criticalAt = arrivalDue(arrival, 1, this.catalogues.catalogue.timers.arrival);
     const isCritical = criticalAt <= now || arrival.warned === 2;
     const recordedFor = dto.told ?? null;
-    const refused = dto.handoverAccepted === false ? ['handover-refused'] : [];
+    const ifMet = dto.handoverAccepted === false ? 'handover-refused' : 'met-too-early';
     await recordArrival(tx, caseRef, {
       state: 'not-met',
       condition: 'not-met',
@@ -270,7 +270,7 @@ export class ArrivalService {
         cause: 'not-met',
         ...(dto.condition === 'concern' && { condition: dto.condition }),
       }),
-      missedAlarm(arrival, 'notMet', dto.condition === 'not-met' ? ['not-met'] : refused, now),
+      missedAlarm(arrival, 'notMet', [dto.condition === 'not-met' ? 'not-met' : ifMet], now),
       ...(dto.condition === 'concern' ? [worryAlarm(arrival, version, now)] : []),
     ]);
     await this.audit(tx, caller, caseRef, dto, now);

@@ -416,6 +416,7 @@ describe('no alarm is lost', () => {
     expect((await arrive(removed, { condition: 'safe', at: DEPARTED })).body.state).toBe('confirmed');
     expect((await arrive(caseRef, { condition: 'concern', at: DEPARTED })).body.state).toBe('not-met');
     await alarm(caseRef, 'AL-19');
+    expect(await alarm(caseRef, 'AL-17', 'critical')).toMatchObject({ reasons: ['met-too-early'] });
     service.clock.set(LANDS);
     expect((await arrive(caseRef, { condition: 'safe', at: '2027-03-23T13:00:00Z' })).body.state).toBe('confirmed');
     expect([await lastDanger(caseRef), await lastDanger(removed)]).toEqual([1, undefined]);
@@ -446,10 +447,16 @@ describe('no alarm is lost', () => {
 
   test('where the authority says that she never left, and the partner has met her', async () => {
     const caseRef = await notMet();
+    const requests = async (): Promise<unknown> =>
+      (await service.call(COORDINATOR, 'get', `/api/support-requests?caseRef=${caseRef}`)).body.items;
+    expect(await requests()).not.toMatchObject([{ arrivalCalledOff: true }]);
     await service.send(messageOf(ReturnSuspended, { ...said(caseRef, 8), causes: ['aborted'] }));
     expect(await stateOf(caseRef)).toBe('called-off');
     expect((await arrive(caseRef, { condition: 'concern', at: LANDS })).body.type).toBe('/problems/arrival-called-off');
-    expect(await alarm(caseRef, 'AL-16', 'critical')).toMatchObject({ reasons: ['arrived-without-departure'] });
+    const { reasons, audience, authority } = await alarm(caseRef, 'AL-16', 'critical');
+    expect(reasons).toEqual(['arrived-without-departure']);
+    expect(audience).toContainEqual({ role: 'officer', organisation: authority });
+    expect(await requests()).toMatchObject([{ arrivalCalledOff: true }]);
     await alarm(caseRef, 'AL-19');
   });
 

@@ -58,6 +58,7 @@ export interface OfferedRequest {
   readonly scheduledArrivalAt: string | null;
   /** On the way, or there. */
   readonly hasLeft: boolean;
+  readonly arrivalCalledOff: boolean;
   /** To the partner that leads, where another hour than the first is planned, or there are conditions. */
   readonly arrivalHour: ArrivalHour | null;
 }
@@ -103,6 +104,7 @@ export interface PartnerView {
   readonly plannedDates?: { readonly earliest: string; readonly latest: string } | null;
   readonly scheduledArrivalAt?: string | null;
   readonly hasLeft?: boolean;
+  readonly arrivalCalledOff?: boolean;
   readonly arrivalHour?: ArrivalHour | null;
   readonly dependants?: number;
   readonly treatmentNeeds?: readonly ServiceCode[];
@@ -153,6 +155,7 @@ export function partnerView(request: OfferedRequest, label: (code: ServiceCode) 
     plannedDates: window,
     scheduledArrivalAt: request.scheduledArrivalAt,
     hasLeft: request.hasLeft,
+    arrivalCalledOff: request.arrivalCalledOff,
     arrivalHour: request.arrivalHour,
     dependants: need.heads.persons - 1,
     treatmentNeeds: need.services.map((service) => service.code).filter((code) => label(code).treatment),

@@ -108,6 +108,8 @@ export class OfferedRequestDto {
   @ApiPropertyOptional({ format: 'date-time', nullable: true, type: String }) scheduledArrivalAt?: string | null;
   /** On the way, or there: danger is then reported as a concern, and a stop comes too late. */
   @ApiPropertyOptional() hasLeft?: boolean;
+  /** This partner awaited the person, and by the record nobody comes. If it has met her, it reports the arrival all the same (AL-16). */
+  @ApiPropertyOptional() arrivalCalledOff?: boolean;
   /** A changed hour of arrival, or under a yes on conditions the first, and whether this partner, which leads, has said that it will be there. */
   @ApiPropertyOptional({ nullable: true, type: ArrivalHourView }) arrivalHour?: ArrivalHourView | null;
   @ApiPropertyOptional() dependants?: number;

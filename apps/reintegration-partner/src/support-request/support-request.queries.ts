@@ -28,6 +28,7 @@ const OFFERED = `SELECT r.support_request_id AS "requestId", r.request_number::t
     (SELECT p.name FROM partner p WHERE p.partner_id = o.partner_id) AS "partnerName",
     o.offer_id AS "offerId", ${NEED} AS need, coalesce(a.scheduled_arrival_at, a.departed_at) AS "scheduledArrivalAt",
     CASE WHEN o.state IN ('open', 'silent') THEN false ELSE has_left(o.case_ref) END AS "hasLeft", ${hasPromise(`'standing'`)} AS "isConfirmed",
+    EXISTS (SELECT FROM arrival c WHERE c.case_ref = o.case_ref AND c.partner_id = o.partner_id AND c.state = 'called-off') AS "arrivalCalledOff",
     o.funding, (SELECT coalesce(jsonb_agg(jsonb_build_object('noteId', n.offer_note_id, 'kind', n.kind, 'question', n.question,
         'coversFrom', n.covers_from, 'coversTo', n.covers_to, 'persons', n.persons, 'askedAt', n.asked_at, 'answer', n.answer)
         ORDER BY n.asked_at, n.offer_note_id), '[]') FROM offer_note n WHERE n.offer_id = o.offer_id) AS notes,

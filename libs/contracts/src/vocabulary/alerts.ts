@@ -24,6 +24,9 @@ export const TOLD_BY_INVITATION: readonly string[] = ['representative', 'guardia
 /** As what somebody is let into one case (domain reference 2). An identifier has the cases of her own authority besides. */
 export const INVITED_AS: readonly string[] = [...TOLD_BY_INVITATION, 'identifier'];
 
+/** Roles that belong to the authority of the case; all others are told wherever they are. */
+export const OF_THE_AUTHORITY: readonly string[] = ['officer', 'senior-officer', 'authority-head', 'dpo'];
+
 /** Alert catalogue (domain reference 9). Texts carry code, case reference, country, due time and link, never anything about the person. */
 export const ALERTS = {
   'AL-01': { trigger: 'return registered', severity: 'info', audience: ['monitor'], acknowledgeWithin: null, escalatesTo: null },
@@ -298,6 +301,13 @@ export const ALERTS = {
     audience: ['senior-officer'],
     acknowledgeWithin: { workingDays: 1 },
     escalatesTo: 'authority-head',
+  },
+  'AL-40': {
+    trigger: 'the authority ended or put off the wait for somebody who was due',
+    severity: 'high',
+    audience: ['monitor'],
+    acknowledgeWithin: { hours: 4 },
+    escalatesTo: 'oversight-body',
   },
 } as const satisfies Record<`AL-${string}`, AlertDeclaration>;
 
