@@ -74,7 +74,8 @@ export async function keepNotMet(tx: Tx, rows: readonly Expected[]): Promise<voi
   if (rows.length === 0) return;
   await tx.query(
     `UPDATE arrival a SET authority = r.authority, country = r.country, departed_at = r."departedAt", outside = r.outside,
-       scheduled_arrival_at = r."scheduledArrivalAt", more_follow_ups = r."moreFollowUps", due_at = r."dueAt", warned = 1
+       scheduled_arrival_at = r."scheduledArrivalAt", more_follow_ups = r."moreFollowUps", due_at = r."dueAt", warned = 1,
+       state = 'not-met'
      FROM jsonb_to_recordset($1::jsonb) AS r ("caseRef" uuid, authority text, country text, "departedAt" timestamptz, outside boolean,
        "scheduledArrivalAt" timestamptz, "moreFollowUps" boolean, "dueAt" timestamptz)
      WHERE a.case_ref = r."caseRef"`,

@@ -119,12 +119,16 @@ export class ArrivalService {
 
   /** She had not been met when the wait was called off, for a death or an abort, and had been on the way after all. */
   private async missAgain(tx: Tx, before: readonly ArrivalBefore[], rows: readonly Expected[]): Promise<void> {
-    for (const { caseRef, state, reportedAt } of before) {
-      const row = state === 'called-off' ? rows.find((each) => each.caseRef === caseRef) : undefined;
-      if (row === undefined || reportedAt === null || reportedAt < new Date(row.departedAt)) continue;
-      await markWarned(tx, caseRef, 'not-met', 1, row.dueAt);
-      await this.outbox.add(tx, [missedAlarm(row, 'notMet', ['not-met'], this.clock.now())]);
-    }
+    const reported = new Map(before.filter(({ state }) => state === 'called-off').map((each) => [each.caseRef, each.reportedAt]));
+    const missed = rows.filter(({ caseRef, departedAt }) => {
+      const reportedAt = reported.get(caseRef) ?? null;
+      return reportedAt !== null && reportedAt >= new Date(departedAt);
+    });
+    await keepNotMet(tx, missed);
+    await this.outbox.add(
+      tx,
+      missed.map((row) => missedAlarm(row, 'notMet', ['not-met'], this.clock.now())),
+    );
   }
 
   /** Whoever leads the cases now meets and visits their people; nobody else sees anything of them any longer. */

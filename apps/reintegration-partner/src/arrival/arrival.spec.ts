@@ -1323,6 +1323,31 @@ test('a further loss of support abroad is an alarm of its own, while the first i
   for (const loss of losses) await service.expectLeft(AttentionCleared, ({ dedupeKey }) => dedupeKey === loss.dedupeKey);
 });
 
+test.each([
+  ['in the air', '2027-03-25T05:00:00.000Z', false, true],
+  ['overdue', '2027-03-26T05:00:00.000Z', false, true],
+  ['there since yesterday', '2027-03-26T05:00:00.000Z', true, false],
+])('a reception is needed until she has come, also after the last planned day: %s', async (_, now, isMet, isLost) => {
+  await service.partner('ngo-harbour');
+  await service.partner('ngo-lighthouse');
+  const message = facts();
+  const { caseRef } = message;
+  const { requestId } = await service.requested(message);
+  await service.confirm(OTHER, requestId, { services: ['SV-01'] });
+  const [offer] = await service.rows<{ services: string[] }>(`SELECT services FROM offer WHERE organisation = 'ngo-harbour'`);
+  await service.confirm(COORDINATOR, requestId, { services: offer?.services.filter((code) => code !== 'SV-01') });
+  const [at, scheduledArrivalAt] = ['2027-03-24T22:00:00.000Z', '2027-03-25T07:00:00.000Z'];
+  await service.send(departed(caseRef, { at, departedAt: at, scheduledArrivalAt }));
+  await service.settled();
+  service.clock.set(now);
+  if (isMet) await arrive(caseRef, { condition: 'safe', at: scheduledArrivalAt });
+  await service.call(OTHER, 'post', `/api/support-requests/${requestId}/withdrawal`, { reason: 'capacity' });
+  await service.settled();
+  const losses = service.left(AttentionRaised, (each) => each.caseRef === caseRef && each.code === 'AL-10');
+  expect(losses).toMatchObject(isLost ? [{ severity: 'critical', reasons: ['SV-01'] }] : []);
+  expect((await service.confirm(COORDINATOR, requestId, { services: ['SV-01'] })).status === 201).toBe(isLost);
+});
+
 test('a yearly declaration that runs out is the loss of what is still owed, and none after the last visit', async () => {
   await service.partner('ngo-harbour', { partner: { conflictDeclaredOn: '2027-03-01' } });
   const change = { travelWindow: { earliest: '2027-03-22', latest: '2027-03-28' } };

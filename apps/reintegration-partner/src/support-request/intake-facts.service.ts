@@ -94,10 +94,10 @@ export class IntakeFactsService {
       before.set(caseRef, { ...known, confirmations });
       toWrite.push(...asked);
     }
-    const asked = current.map(({ record, caseRef, requestId, requestVersion, phase, supportLost, barred }) => {
+    const asked = current.map(({ record, caseRef, requestId, requestVersion, phase, supportLost, barred, arrivesBy }) => {
       const need = needs.get(caseRef) ?? needOf(record, []);
       const known = before.get(caseRef) ?? { need: null, confirmations: [], offers: [] };
-      const plan = this.cases.plan(known, { need, phase, supportLost, barred }, at);
+      const plan = this.cases.plan(known, { need, phase, supportLost, barred, arrivesBy }, at);
       const { authority, revision } = record;
       const of = { caseRef, authority, phase, requestId, supportLost, need, offers: known.offers, barred };
       // Before departure the authority sees what its change undoes: nobody leaves without. Afterwards somebody is left alone by it.

@@ -11,12 +11,19 @@ export function daysOfJourney({ window, leftOn = null }: SupportNeed): Window | 
 
 /**
  * What somebody who is there already needs of others, once the days of the journey are past: from today on, the services that are still to
- * be kept. Whoever follows a person leads, also when the time of case management itself is over.
+ * be kept. Whoever follows a person leads, also when the time of case management itself is over. The days count from the last one
+ * that was planned, or from `arrivesBy` where that is later.
  */
-export function needFromNow(need: SupportNeed, today: string, keptDaysOf: (code: ServiceCode) => number): SupportNeed {
+export function needFromNow(
+  need: SupportNeed,
+  today: string,
+  keptDaysOf: (code: ServiceCode) => number,
+  arrivesBy: string | null = null,
+): SupportNeed {
   const [window, { services }] = [daysOfJourney(need), need];
   if (window === null || window.latest >= today) return { ...need, window };
-  const isKept = (code: ServiceCode): boolean => addDays(window.latest, keptDaysOf(code) - 1) >= today;
+  const from = arrivesBy !== null && arrivesBy > window.latest ? arrivesBy : window.latest;
+  const isKept = (code: ServiceCode): boolean => addDays(from, keptDaysOf(code) - 1) >= today;
   const isFollowed = services.some(({ code }) => isKept(code));
   return {
     ...need,

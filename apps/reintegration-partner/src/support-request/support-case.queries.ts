@@ -1,3 +1,4 @@
+import { LONGEST_JOURNEY_HOURS } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
 import type { SupportNeed } from '../need/support-need.js';
 import { IS_LIVE, isAskedByLiaison } from './support-case.js';
@@ -22,11 +23,15 @@ export interface CaseUpserted {
   readonly supportLost: boolean;
   readonly barred: readonly string[];
   readonly leftOn: string | null;
+  readonly arrivesBy: string | null;
 }
 
 /** Of `support_case c`. */
 const LEFT_ON = `CASE WHEN c.phase = 'departed'
   THEN (SELECT (a.departed_at AT TIME ZONE 'UTC')::date FROM arrival a WHERE a.case_ref = c.case_ref AND a.outside) END`;
+const ARRIVES_BY = `CASE WHEN c.phase = 'departed' THEN (
+  SELECT (least(a.arrived_at, a.departed_at + interval '${String(LONGEST_JOURNEY_HOURS)} hours') AT TIME ZONE 'UTC')::date::text
+  FROM arrival a WHERE a.case_ref = c.case_ref) END`;
 
 /**
  * Locks or makes the cases whose revision is the newest seen, in one order for all; those that are missing in the answer are
@@ -46,7 +51,7 @@ export async function upsertCases(tx: Tx, rows: readonly CaseUpsert[]): Promise<
        phase = CASE WHEN c.phase = 'refused' AND excluded.revision > c.event_revision THEN 'open' ELSE c.phase END
      WHERE excluded.revision > c.revision
      RETURNING case_ref AS "caseRef", request_version AS "requestVersion", event_revision AS "eventRevision", phase, support_lost AS "supportLost", barred_partners::text[] AS barred, ${LEFT_ON}::text AS "leftOn",
-       (SELECT d.version::text FROM directory_version d) AS "directoryVersion"`,
+       ${ARRIVES_BY} AS "arrivesBy", (SELECT d.version::text FROM directory_version d) AS "directoryVersion"`,
     [JSON.stringify(rows)],
   );
   return new Map(upserted.map((row) => [row.caseRef, row]));
@@ -120,7 +125,7 @@ export async function readCases(tx: Tx, caseRefs: readonly string[], beforeRevis
   const rows = await tx.query<SupportCase[]>(
     `SELECT c.case_ref AS "caseRef", c.authority, c.revision, c.revised_at AS "revisedAt", c.phase, c.request_version AS "requestVersion",
        c.support_lost AS "supportLost", c.barred_partners::text[] AS barred, r.support_request_id AS "requestId", r.nobody_for AS "nobodyFor",
-       r.partners_asked AS "partnersAsked", ${NEED} AS need,
+       r.partners_asked AS "partnersAsked", ${NEED} AS need, ${ARRIVES_BY} AS "arrivesBy",
        CASE WHEN c.phase = 'departed' THEN (SELECT bool_and((f.state = 'recorded' AND f.report @> '{"safety": "safe", "retrafficking": "none"}') IS TRUE)
          FROM follow_up f WHERE f.case_ref = c.case_ref) AND (SELECT count(*) = 0 FROM concern w WHERE w.case_ref = c.case_ref) END IS TRUE AS "endedWell",
        (SELECT coalesce(jsonb_agg(jsonb_build_object('confirmationId', k.confirmation_id, 'partnerId', k.partner_id,

@@ -100,7 +100,7 @@ export class SupportCaseService {
   /** Whom to ask, whom to release, what ends; the directory must be fresh for the need's destination. */
   plan(
     onRecord: CaseOnRecord<ConfirmationRow, OfferRow>,
-    now: Pick<SupportCase, 'need' | 'phase' | 'supportLost' | 'barred' | 'endedWell'>,
+    now: Pick<SupportCase, 'need' | 'phase' | 'supportLost' | 'barred' | 'endedWell' | 'arrivesBy'>,
     at: Date,
   ): Plan {
     const { phase, supportLost, barred } = now;
@@ -195,9 +195,9 @@ export class SupportCaseService {
   }
 
   /** What a case needs of whoever says yes today. */
-  neededNow({ need, phase, endedWell }: Pick<SupportCase, 'need' | 'phase' | 'endedWell'>, at: Date): SupportNeed {
+  neededNow({ need, phase, endedWell, arrivesBy }: Pick<SupportCase, 'need' | 'phase' | 'endedWell' | 'arrivesBy'>, at: Date): SupportNeed {
     const keptDaysOf = (code: ServiceCode): number => (endedWell === true && code === VISITS ? 0 : this.catalogues.entry(code).keptDays);
-    return phase === 'departed' ? needFromNow(need, dayOf(at), keptDaysOf) : need;
+    return phase === 'departed' ? needFromNow(need, dayOf(at), keptDaysOf, arrivesBy) : need;
   }
 
   /** As it stands, without waiting for anybody; whole, also for a caller who may see the request and none of its promises. */

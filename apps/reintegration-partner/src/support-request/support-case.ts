@@ -92,6 +92,8 @@ export interface SupportCase {
   readonly supportLost: boolean;
   /** Every visit was made and found her safe, and nobody has raised a concern. */
   readonly endedWell?: boolean;
+  /** The day on which she was met; until then, and at the latest, that on which the longest journey would end. null: she has not left. */
+  readonly arrivesBy: string | null;
   /** Partners that the authority keeps from this case (domain reference 8.4). */
   readonly barred: readonly string[];
   readonly need: SupportNeed;
