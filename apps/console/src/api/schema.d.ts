@@ -5898,7 +5898,7 @@ export interface paths {
                         "application/json": components["schemas"]["JourneyHoursDto"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/version-changed`, `/problems/journey-cancelled` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/version-changed`, `/problems/journey-cancelled`, `/problems/not-before-departure`, `/problems/invalid-fields` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -15168,6 +15168,8 @@ export interface components {
         };
         JourneyCancellationDto: {
             reason?: string;
+            /** Format: uuid */
+            noShow?: string;
         };
         JourneyChangeDto: {
             legs?: components["schemas"]["LegDto"][];

@@ -151,6 +151,7 @@ export function Departure({ planned }: { readonly planned: PlannedReturn }) {
               <Planned
                 key={journey.journeyId}
                 journey={journey}
+                caseRef={caseRef}
                 destination={destinationOf(planned)}
                 canChange={BEFORE_DEPARTURE.has(state) || state === 'withdrawn' || state === 'refused'}
               />

@@ -1,4 +1,4 @@
-import { Button, Group, Stack, TextInput } from '@mantine/core';
+import { Button, Checkbox, Group, Stack, TextInput } from '@mantine/core';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { api } from '../api/client.js';
@@ -8,9 +8,20 @@ import type { Destination } from './journey-form.js';
 import { Legs } from './legs.js';
 import type { Journey } from './legs.js';
 
-function CallOff({ journey: { journeyId, version }, onDone }: { readonly journey: Journey; readonly onDone: () => void }) {
+function CallOff({
+  journey: { journeyId, version, departsAt },
+  caseRef,
+  onDone,
+}: {
+  readonly journey: Journey;
+  readonly caseRef: string;
+  readonly onDone: () => void;
+}) {
   const { t } = useTranslation('journey');
   const [reason, setReason] = useState('');
+  const [hasLeft] = useState(() => Date.parse(departsAt) <= Date.now());
+  // Calling it off for all would end the alarm for whoever flew with no departure on record.
+  const [isNoShow, setNoShow] = useState(hasLeft);
   const cancel = api.useMutation('delete', '/api/journeys/{journeyId}', { onSuccess: onDone });
   return (
     <form
@@ -19,10 +30,18 @@ function CallOff({ journey: { journeyId, version }, onDone }: { readonly journey
         event.preventDefault();
         cancel.mutate({
           params: { path: { journeyId }, header: { 'If-Match': `"${version}"` } },
-          body: reason.trim() === '' ? {} : { reason },
+          body: { ...(reason.trim() !== '' && { reason }), ...(isNoShow && { noShow: caseRef }) },
         });
       }}
     >
+      {hasLeft && (
+        <Checkbox
+          mb="xs"
+          label={t('call-off.no-show')}
+          checked={isNoShow}
+          onChange={({ currentTarget }) => setNoShow(currentTarget.checked)}
+        />
+      )}
       <Group align="flex-end">
         <TextInput
           flex={1}
@@ -46,10 +65,12 @@ function CallOff({ journey: { journeyId, version }, onDone }: { readonly journey
 /** A journey as it is planned; until the person leaves it can be moved or called off, and everybody concerned is told. */
 export function Planned({
   journey,
+  caseRef,
   destination,
   canChange,
 }: {
   readonly journey: Journey;
+  readonly caseRef: string;
   readonly destination: Destination;
   readonly canChange: boolean;
 }) {
@@ -93,7 +114,7 @@ export function Planned({
         </Group>
       )}
       {form === 'change' && whole !== undefined && <JourneyForm journey={whole} returns={[]} destination={destination} onDone={isDone} />}
-      {form === 'call-off' && <CallOff journey={journey} onDone={isDone} />}
+      {form === 'call-off' && <CallOff journey={journey} caseRef={caseRef} onDone={isDone} />}
     </Stack>
   );
 }

@@ -20,7 +20,7 @@ function Everybody({ persons }: { readonly persons: readonly Met[] }) {
   const whoIs = useWho(persons);
   return persons.map((person) => (
     <div key={person.personRef}>
-      {persons.length > 1 && <Text fw={600}>{whoIs(person)}</Text>}
+      {(persons.length > 1 || person.role !== 'principal') && <Text fw={600}>{whoIs(person)}</Text>}
       <KnownPerson known={person} />
     </div>
   ));

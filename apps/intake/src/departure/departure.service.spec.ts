@@ -1572,6 +1572,27 @@ describe('no alarm is lost', () => {
   });
 });
 
+test('a no-show is taken off a journey that has left, and nothing changes for the others on it', async () => {
+  const [flown, absent, unrecorded, back] = (await givenTravellers(4)) as [CaseFile, CaseFile, CaseFile, CaseFile];
+  const happenedAt = intake.clock.now().toISOString();
+  for (const file of [flown, back]) await depart(file);
+  await intake.act('olga.officer', back, 'departure-aborted', REASONS, {});
+  const { rows } = await intake.outside.query('SELECT journey_id FROM journey_return WHERE return_id = $1', [flown.returnId]);
+  const takeOff = ({ caseRef }: Pick<CaseFile, 'caseRef'>) =>
+    intake.send('delete', 'olga.officer', `/api/journeys/${String(rows[0].journey_id)}`, { noShow: caseRef }, { revision: 1 });
+  await intake.clock.moveTo(new Date(`${travelDay}T01:00:00Z`));
+  expect((await takeOff(absent)).status).toBe(422);
+  await intake.clock.moveTo(new Date(`${travelDay}T18:00:00Z`));
+  expect((await takeOff({ caseRef: randomUUID() })).status).toBe(422);
+  const [refused, taken] = [await takeOff(flown), await takeOff(absent)];
+  expect([refused.body.type, taken.status]).toEqual(['/problems/not-before-departure', 200]);
+  await intake.alert('AL-27', absent);
+  const calledFor = (file: CaseFile) => intake.count('planned_return', file, `'AL-17:unrecorded' = ANY (attention)`);
+  expect([await calledFor(absent), await calledFor(unrecorded), await calledFor(back)]).toEqual([0, 1, 0]);
+  expect((await depart(unrecorded, { happenedAt })).body).toMatchObject({ state: 'departed' });
+  expect(intake.notification.neighbour.of(AttentionRaised, unrecorded.caseRef).map(({ code }) => code)).not.toContain('AL-27');
+});
+
 describe('outside clearance', () => {
   const OUTSIDE = { by: 'police', knownThrough: 'representative', account: 'Put on a plane in the night.' };
 

@@ -8,13 +8,16 @@ export type HandoverRefusal = 'not-approved' | 'CN-02';
 /**
  * Why name and contact stay closed to the leading partner (domain reference 8.5, design 10 ruling 4): no approval stands, or the
  * person did not agree, or took the agreement back. That the file says so is not the person's word: the consent itself is on record.
+ * `handed`: whom the database hands over. Of a closed case these are at most the survivors abroad (`has_survivors_abroad`).
  */
 export function handoverRefusals(
   state: ReturnState,
   consent: { readonly shareWithPartner: string | null; readonly consentGiven: boolean | null },
+  handed: readonly { readonly role: string }[] = [],
 ): HandoverRefusal[] {
+  const isOfSurvivors = state === 'closed' && handed.length > 0 && handed.every(({ role }) => role !== 'principal');
   return [
-    ...(OPEN.includes(state) ? [] : (['not-approved'] as const)),
+    ...(OPEN.includes(state) || isOfSurvivors ? [] : (['not-approved'] as const)),
     ...(consent.shareWithPartner === 'yes' && consent.consentGiven === true ? [] : (['CN-02'] as const)),
   ];
 }

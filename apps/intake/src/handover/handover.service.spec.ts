@@ -486,6 +486,28 @@ describe('with a flight booked', () => {
     expect(await intake.alert('AL-27', file)).toMatchObject({ severity: 'critical', reasons: ['left-unplanned'], audience });
   });
 
+  test('her death abroad closes her name and history, and not the name of her child, while it is visited', async () => {
+    const closed = async (reason: string, hasLeft: boolean) => {
+      const identity = { names: [{ full: 'Little Madeup' }], birthDate: dayFromNow(-born) };
+      const file = await booked([{ role: 'accompanying', relation: 'child', identity }]);
+      expect((await say(file, 'CN-04', true)).status).toBe(201);
+      const removal = { by: 'police', knownThrough: 'person', account: 'In the night.' };
+      if (hasLeft) await intake.act('olga.officer', file, 'departure-outside', removal, {});
+      const { body } = await intake.act('sara.senior', file, 'closing', { reason, explanation: 'So the case came to its end.' });
+      expect(body.state).toBe('closed');
+      return file;
+    };
+    const [file, refused] = [await closed('death', true), await closed('death', true)];
+    const { body } = await read('carla.coordinator', file);
+    expect(body).toMatchObject({ persons: [{ relation: 'child', names: [{ full: 'Little Madeup' }] }], history: null });
+    expect((await extent('carla.coordinator', file)).body.extent).toBe(body.extent);
+    await say(refused, 'CN-02', false);
+    for (const other of [refused, await closed('death', false), await closed('transferred', true)])
+      expect((await read('carla.coordinator', other)).status).toBe(409);
+    await intake.clock.advance({ days: 400 });
+    expect((await read('carla.coordinator', file)).status).toBe(409);
+  });
+
   test('and taken by two, a death does not close the case of who is still on the way, and taking one off it calls people', async () => {
     const file = await booked([
       { role: 'accompanying', relation: 'child', identity: { names: [{ full: 'Small Madeup' }], birthDate: dayFromNow(-900) } },

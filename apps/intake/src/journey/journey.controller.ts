@@ -67,13 +67,13 @@ export class JourneyController {
     return this.journeys.change(caller, journeyId, version, dto);
   }
 
-  /** Cancels it; what was planned stays on record. */
+  /** Cancels it, for everybody or for a `noShow`; what was planned stays on record. */
   @Delete(':journeyId')
   @HttpCode(200)
   @Allows('return.journey')
   @Idempotent()
   @ApiOkResponse({ type: JourneyHoursDto })
-  @ApiProblems('not-found', 'version-changed', 'journey-cancelled')
+  @ApiProblems('not-found', 'version-changed', 'journey-cancelled', 'not-before-departure', 'invalid-fields')
   cancel(
     @CurrentCaller() caller: Caller,
     @Param('journeyId', ParseUUIDPipe) journeyId: string,

@@ -129,4 +129,10 @@ export class JourneyChangeDto extends PartialType(JourneyDto) {
   reason?: string;
 }
 
-export class JourneyCancellationDto extends PickType(JourneyChangeDto, ['reason'] as const) {}
+export class JourneyCancellationDto extends PickType(JourneyChangeDto, ['reason'] as const) {
+  /** A return that did not travel when the journey left: it is called off for this one, and stands for the others. */
+  @ApiPropertyOptional({ format: 'uuid' })
+  @IsOptional()
+  @IsUUID()
+  noShow?: string;
+}

@@ -12,6 +12,7 @@ export interface StoredJourney {
   readonly departsAt: Date;
   readonly arrivesAt: Date;
   readonly cancelled: boolean;
+  /** When it was last planned or changed; to leave out a no-show is neither. */
   readonly recordedAt: Date;
   /** null: planned before countries were asked. */
   readonly route: Route | null;
@@ -24,7 +25,7 @@ const journey = (served = ''): string => `
   SELECT j.journey_id AS "journeyId", j.version, j.organisation, j.sealed,
          (SELECT json_build_object('returnId', r.return_id, 'sealed', encode(r.sealed_key, 'base64')) FROM journey_return r
            WHERE r.journey_id = j.journey_id AND r.version = j.version ${served} LIMIT 1) AS key, j.departs_at AS "departsAt", j.arrives_at AS "arrivesAt", j.cancelled,
-         j.recorded_at AS "recordedAt", CASE WHEN j.countries IS NOT NULL THEN
+         coalesce(j.unchanged_since, j.recorded_at) AS "recordedAt", CASE WHEN j.countries IS NOT NULL THEN
            json_build_object('countries', j.countries, 'region', j.region, 'firstDay', j.first_day, 'lastDay', j.last_day) END AS route,
          ARRAY(SELECT p.case_ref FROM journey_return r JOIN planned_return p ON p.return_id = r.return_id
                 WHERE r.journey_id = j.journey_id AND r.version = j.version ORDER BY p.case_ref) AS returns
@@ -81,14 +82,15 @@ export interface NewJourneyVersion {
   readonly route: Route | null;
   readonly recordedBy: string;
   readonly recordedAt: Date;
+  readonly unchangedSince: Date | null;
   readonly returns: readonly { readonly returnId: string; readonly sealedKey: Buffer }[];
 }
 
 /** A change is a further version; two at once collide on `journey_once`. */
 export async function insertJourneyVersion(tx: Tx, planned: NewJourneyVersion): Promise<void> {
   await tx.query(
-    `INSERT INTO journey (journey_id, version, organisation, sealed, departs_at, arrives_at, cancelled, recorded_by, recorded_at, countries, region, first_day, last_day)
-     VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13)`,
+    `INSERT INTO journey (journey_id, version, organisation, sealed, departs_at, arrives_at, cancelled, recorded_by, recorded_at, countries, region, first_day, last_day, unchanged_since)
+     VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14)`,
     [
       planned.journeyId,
       planned.version,
@@ -103,6 +105,7 @@ export async function insertJourneyVersion(tx: Tx, planned: NewJourneyVersion): 
       planned.route?.region ?? null,
       planned.route?.firstDay ?? null,
       planned.route?.lastDay ?? null,
+      planned.unchangedSince,
     ],
   );
   await tx.query(
@@ -136,7 +139,7 @@ export async function hoursOfArrival(tx: Tx, returnIds: readonly string[], journ
             NOT EXISTS (SELECT FROM journey_return o JOIN journey b USING (journey_id, version) WHERE o.return_id = r.return_id AND b.arrives_at <> j.arrives_at) AS first
        FROM journey_return r JOIN journey j USING (journey_id, version), LATERAL (SELECT j.cancelled OR NOT (${NEWEST}) AS cancelled) x
       WHERE r.return_id = ANY ($1)
-      ORDER BY r.return_id, x.cancelled, (j.journey_id = $2) DESC, j.recorded_at DESC, j.journey_id DESC, j.version DESC`,
+      ORDER BY r.return_id, x.cancelled, (j.journey_id = $2) DESC, coalesce(j.unchanged_since, j.recorded_at) DESC, j.journey_id DESC, j.version DESC`,
     [returnIds, journeyId],
   );
   return new Map(rows.map((row) => [row.returnId, row]));

@@ -73,6 +73,8 @@ interface Planned {
   /** Case references. */
   readonly returns: readonly string[];
   readonly reason: string | undefined;
+  /** The one of `returns` for which it is cancelled, if not for all. */
+  readonly noShow?: string | undefined;
 }
 
 const KEY_BYTES = 32;
@@ -159,7 +161,14 @@ export class JourneyService {
   cancel(caller: Caller, journeyId: string, version: number, dto: JourneyCancellationDto): Promise<JourneyHours> {
     return this.rewrite(caller, journeyId, version, [], async (before) => {
       const { returns } = before;
-      return { kind: 'cancel-journey', before, legs: await this.legsOf(before), returns, reason: dto.reason };
+      return {
+        kind: 'cancel-journey',
+        before,
+        legs: await this.legsOf(before),
+        returns,
+        reason: dto.reason,
+        noShow: dto.noShow?.toLowerCase(),
+      };
     });
   }
 
@@ -191,15 +200,18 @@ export class JourneyService {
 
   private async write(tx: Tx, caller: Caller, journeyId: string, planned: Planned): Promise<JourneyHours> {
     const now = this.clock.now();
-    const { kind, before, legs, returns } = planned;
+    const { kind, before, legs, noShow } = planned;
     const hours = this.plannedHours(planned, now);
     const standings = new Map<string, CaseStanding>();
-    for (const of of concernedBy(returns, before)) standings.set(of.caseRef, await this.cases.lock(tx, caller, of));
+    for (const of of concernedBy(planned.returns, before)) standings.set(of.caseRef, await this.cases.lock(tx, caller, of));
+    const affected = noShow === undefined ? [...standings.values()] : [stayedBehind(standings.get(noShow), hours.departsAt, now)];
+    const goesOn = noShow !== undefined && planned.returns.length > 1;
+    const returns = planned.returns.filter((caseRef) => !goesOn || caseRef !== noShow);
     const served = returns.flatMap((caseRef) => standings.get(caseRef) ?? []);
     const route = kind === 'cancel-journey' ? (before?.route ?? null) : routeOf(legs);
     if (kind !== 'cancel-journey') await this.refuseFor(tx, route && { ...route, lastDay: lastDayOf(route, hours.departsAt) }, served, now);
     const version = (before?.version ?? 0) + 1;
-    const row = { journeyId, version, organisation: caller.organisation, ...hours, cancelled: kind === 'cancel-journey' };
+    const row = { journeyId, version, organisation: caller.organisation, ...hours, cancelled: kind === 'cancel-journey' && !goesOn };
     const vaults = await this.vault.vaultsOf([...standings.values()].map(({ returnId }) => returnId));
     const [key, place] = [randomBytes(KEY_BYTES), placeOf({ journeyId, version })];
     await insertJourneyVersion(tx, {
@@ -207,6 +219,7 @@ export class JourneyService {
       route,
       recordedBy: caller.userId,
       recordedAt: now,
+      unchangedSince: goesOn ? (before?.recordedAt ?? null) : null,
       sealed: this.vault.sealRow(key, place, legs),
       returns: served.map(({ returnId }) => {
         const sealedKey = vaults.get(returnId)?.seal(place, { key: key.toString('base64') });
@@ -214,7 +227,7 @@ export class JourneyService {
         return { returnId, sealedKey };
       }),
     });
-    for (const standing of standings.values()) {
+    for (const standing of affected) {
       const payload = { journeyId, version, serves: returns.includes(standing.caseRef) && kind !== 'cancel-journey' };
       const vault = vaults.get(standing.returnId);
       await this.acts.record(tx, standing, {
@@ -226,11 +239,11 @@ export class JourneyService {
         ...(planned.reason === undefined ? {} : { reasons: planned.reason }),
       });
     }
-    await this.askWhoWaits(tx, [...standings.values()], { journeyId, legs }, now);
+    await this.askWhoWaits(tx, affected, { journeyId, legs }, now);
     if (before === undefined) await this.tellOfSecond(tx, served, row, now);
     else {
       // A journey that is over is called off for who stayed: it is no news for those who flew.
-      const concerned = [...standings.values()].filter(({ departure }) => departure === null || before.arrivesAt > now);
+      const concerned = affected.filter(({ departure }) => departure === null || before.arrivesAt > now);
       await this.outbox.add(tx, alertsOf(concerned, journeyId, version, [before.departsAt, hours.departsAt], now));
       await this.cases.wakeFamily(tx, [...standings.values()]);
     }
@@ -339,6 +352,14 @@ export class JourneyService {
 /** Everybody whom a journey serves, and who was taken off it, in one order so that two changes wait for each other. */
 const concernedBy = (returns: readonly string[] = [], before?: StoredJourney): OfCase[] =>
   [...new Set([...returns, ...(before?.returns ?? [])])].sort().map((caseRef) => ({ caseRef, right: 'return.journey' }));
+
+/** Before it leaves, taking somebody off is a change of the journey, of which everybody on it hears. */
+function stayedBehind(standing: CaseStanding | undefined, departsAt: Date, now: Date): CaseStanding {
+  if (standing === undefined || departsAt > now)
+    throw new FieldProblems([{ pointer: '#/noShow', rule: 'no-show', detail: 'must be a return of this journey, once that has left' }]);
+  if (standing.departure !== null) throw new Problem('not-before-departure', 409, 'The departure of this return is on record.');
+  return standing;
+}
 
 /** AL-27: every contact of every leg learns of the change, at once when somebody travels within 72 hours by either plan. */
 function alertsOf(

@@ -222,6 +222,8 @@ import { ToldOnceOfEachRefusal1779500000300 } from './1779500000300-told-once-of
 import { WhenDoubted1779600000000 } from './1779600000000-when-doubted.js';
 import { WatchTheWay1779600000100 } from './1779600000100-watch-the-way.js';
 import { HaltForDanger1780000000000 } from './1780000000000-halt-for-danger.js';
+import { SurvivorsHandedOver1780000000200 } from './1780000000200-survivors-handed-over.js';
+import { NoShows1780000000210 } from './1780000000210-no-shows.js';
 
 /** Intake's schema, oldest first. */
 
@@ -447,6 +449,8 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   WhenDoubted1779600000000,
   WatchTheWay1779600000100,
   HaltForDanger1780000000000,
+  SurvivorsHandedOver1780000000200,
+  NoShows1780000000210,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),
