@@ -1,4 +1,3 @@
-import type { ReportedDanger } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
 import { listOfType, listParameter } from '../planned-return/list-parameter.js';
 import { LOCKED } from '../planned-return/locked-cases.js';
@@ -39,14 +38,4 @@ export async function storeArrivals(tx: Tx, events: readonly ArrivalRow[], at: D
     at,
   ]);
   return rows as AnsweredCase[];
-}
-
-/** Halts whom these reports concern and have not halted yet; answers their returns. */
-export async function holdForDangers(tx: Tx, dangers: readonly ReportedDanger[]): Promise<string[]> {
-  const rows = await tx.query<{ returnId: string }[]>(
-    `SELECT DISTINCT hold_for_danger(p.return_id, d.version) AS "returnId"
-       FROM unnest($1::uuid[], $2::int[]) AS d (case_ref, version) JOIN planned_return p USING (case_ref)`,
-    [dangers.map(({ caseRef }) => caseRef), dangers.map(({ version }) => version)],
-  );
-  return rows.map(({ returnId }) => returnId);
 }

@@ -13,11 +13,11 @@ import { Inbox } from '@safeguard/messaging';
 import type { Received } from '@safeguard/messaging';
 import { InjectTransactions, SYSTEM, Transactions } from '@safeguard/persistence';
 import { Clock } from '@safeguard/platform';
-import { holdForDangers } from '../arrival/arrival.queries.js';
 import { AnswerService } from '../planned-return/answer.service.js';
 import { CaseStateService } from '../planned-return/case-state.service.js';
 import { endLinksUntil, followBars, followPartnersBack, followPartnersOut, putOutUnheard } from './partner-out.queries.js';
 import { partnersPapers } from './partners-papers.queries.js';
+import { holdForDangers } from './reported-danger.queries.js';
 import { storeConfirmations, storeDeclines, storeEnds, storeRequests } from './support.queries.js';
 
 /** Cases whose standing is held in memory together: one partner may have written about thousands. */

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { ArrivalConfirmed, ArrivalMissed, messageOf } from '@safeguard/contracts';
+import { ArrivalConfirmed, ArrivalMissed, ConcernRaised, messageOf } from '@safeguard/contracts';
 import type { ReturnDeparted } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
 import { Outbox } from '@safeguard/messaging';
@@ -27,7 +27,6 @@ import {
   recordArrival,
   takeDueArrivals,
 } from './arrival.queries.js';
-import { nextEventVersion, noteDanger } from './event-version.queries.js';
 import { isOfPartner, looksAfter } from './looks-after.js';
 import type { ArrivalBefore, ArrivalRow, Expected } from './arrival.queries.js';
 
@@ -166,7 +165,7 @@ export class ArrivalService {
       const now = this.clock.now();
       const arrival = await lockArrival(tx, caseRef.toLowerCase());
       if (arrival === undefined) return;
-      const worry = dto.condition === 'concern' ? [worryAlarm(arrival, Date.parse(dto.at), now)] : [];
+      const worry = dto.condition === 'concern' ? await this.worried(tx, arrival, new Date(dto.at), now) : [];
       await this.outbox.add(tx, [metAfterAll(arrival, arrival.departedAt, now), ...worry]);
       await recordAudit(
         tx,
@@ -174,6 +173,15 @@ export class ArrivalService {
         now,
       );
     });
+  }
+
+  /** On the file too, where it halts her and her family: by the record she is still to be sent. */
+  private async worried(tx: Tx, arrival: ArrivalRow, metAt: Date, now: Date): Promise<object[]> {
+    const { caseRef, partnerId, organisation } = arrival;
+    const alarm = worryAlarm(arrival, metAt.getTime(), now);
+    if (partnerId === null || organisation === null) return [alarm];
+    const version = await this.followUps.countEvent(tx, caseRef, { isDanger: true });
+    return [alarm, messageOf(ConcernRaised, { caseRef, version, partnerId, organisation, safety: 'unknown', at: now.toISOString() })];
   }
 
   private recordAwaited(caller: Caller, caseRef: string, dto: ArrivalDto): Promise<ArrivalView> {
@@ -192,12 +200,9 @@ export class ArrivalService {
       // A worry is never refused; it only confirms nothing.
       if (isEarly && !isAlone && dto.condition === 'safe')
         throw new Problem('arrival-too-early', 409, 'By the journey on record the person cannot be there yet.');
-      const view =
-        isAlone || isEarly
-          ? await this.recordNotMet(tx, caller, { ...arrival, partnerId }, dto, now)
-          : await this.recordMet(tx, caller, { ...arrival, partnerId }, dto, now);
-      if (dto.condition === 'concern') await noteDanger(tx, arrival.caseRef);
-      return view;
+      return isAlone || isEarly
+        ? this.recordNotMet(tx, caller, { ...arrival, partnerId }, dto, now)
+        : this.recordMet(tx, caller, { ...arrival, partnerId }, dto, now);
     });
   }
 
@@ -229,7 +234,7 @@ export class ArrivalService {
       warned: arrival.warned,
     });
     const planned = await asSystem(tx, () => this.followUps.plan(tx, { ...arrival, arrivedAt: new Date(dto.at) }));
-    const version = await nextEventVersion(tx, caseRef);
+    const version = await this.followUps.countEvent(tx, caseRef, { isDanger: dto.condition === 'concern' });
     const condition = dto.condition === 'concern' ? 'concern' : 'safe';
     const messages: object[] = [
       messageOf(ArrivalConfirmed, { caseRef, version, partnerId, at: new Date(dto.at).toISOString(), condition, handoverAccepted: true }),
@@ -264,7 +269,7 @@ export class ArrivalService {
       dueAt: isCritical ? null : criticalAt,
       warned: isCritical ? 2 : 1,
     });
-    const version = await nextEventVersion(tx, caseRef);
+    const version = await this.followUps.countEvent(tx, caseRef, { isDanger: dto.condition === 'concern' });
     await this.outbox.add(tx, [
       messageOf(ArrivalMissed, {
         caseRef,
@@ -299,7 +304,7 @@ export class ArrivalService {
         );
         if (arrival.state === 'expected' && arrival.partnerId !== null) {
           const { caseRef, partnerId } = arrival;
-          const version = await nextEventVersion(tx, caseRef);
+          const version = await this.followUps.countEvent(tx, caseRef, { isDanger: false });
           messages.push(messageOf(ArrivalMissed, { caseRef, version, partnerId, at: at.toISOString(), cause: 'no-answer' }));
         }
         messages.push(

@@ -457,6 +457,7 @@ describe('no alarm is lost', () => {
     expect(reasons).toEqual(['arrived-without-departure']);
     expect(audience).toContainEqual({ role: 'officer', organisation: authority });
     expect(await requests()).toMatchObject([{ arrivalCalledOff: true }]);
+    expect(await service.expectLeft(ConcernRaised, about(caseRef))).toMatchObject({ version: await lastDanger(caseRef) });
     await alarm(caseRef, 'AL-19');
   });
 

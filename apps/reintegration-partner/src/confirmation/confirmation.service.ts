@@ -278,8 +278,8 @@ function leftAfter(accepted: readonly Accepted[]): TakenPlaces[] {
 }
 
 function deskOf(each: SupportCase): Desk {
-  const { caseRef, requestId, revision, phase, need } = each;
-  return { caseRef, requestId, revision, phase, need, confirmations: [...each.confirmations], offers: [...each.offers] };
+  const { caseRef, requestId, revision, phase, need, arrivesBy } = each;
+  return { caseRef, requestId, revision, phase, need, arrivesBy, confirmations: [...each.confirmations], offers: [...each.offers] };
 }
 
 function viewOf(write: ConfirmationWrite): ConfirmationView {

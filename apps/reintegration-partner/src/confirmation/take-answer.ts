@@ -18,6 +18,7 @@ export interface Desk {
   readonly revision: number;
   readonly phase: CasePhase;
   readonly need: SupportNeed;
+  readonly arrivesBy: string | null;
   readonly confirmations: ConfirmationRow[];
   readonly offers: OfferRow[];
 }

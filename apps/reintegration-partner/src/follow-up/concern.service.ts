@@ -6,10 +6,9 @@ import { asSystem, recordAudit, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { Clock, FieldProblems, newId, NotYours } from '@safeguard/platform';
 import { answersFor, attentionRaised } from '../support-request/support-messages.js';
-import { nextEventVersion, noteDanger } from '../arrival/event-version.queries.js';
 import { isOfPartner, looksAfter } from '../arrival/looks-after.js';
 import type { ConcernDto, ConcernView } from './concern.dto.js';
-import { followedCase, followUnawaited, insertConcern, whoPromised } from './follow-up.queries.js';
+import { followedCase, followUnawaited, insertConcern, nextEventVersion, whoPromised } from './follow-up.queries.js';
 import type { FollowedCase, Reporter } from './follow-up.queries.js';
 
 /** "Not safe": does not wait for the next follow-up, and never for a form to be complete. */
@@ -50,8 +49,7 @@ export class ConcernService {
     const concernId = newId();
     await insertConcern(tx, { concernId, caseRef: followed.caseRef, safety, retrafficking, by: caller.userId, told: told ?? null }, at);
     const partner = whose.isOut ? [] : answersFor(whose);
-    const version = await asSystem(tx, () => nextEventVersion(tx, followed.caseRef));
-    await asSystem(tx, () => noteDanger(tx, followed.caseRef));
+    const version = await asSystem(tx, () => nextEventVersion(tx, followed.caseRef, { isDanger: true }));
     const about = { caseRef: followed.caseRef, version, at: at.toISOString() };
     await this.outbox.add(tx, [
       messageOf(ConcernRaised, { ...about, partnerId: whose.partnerId, organisation: whose.organisation, safety }),

@@ -55,6 +55,16 @@ export async function caseOfFollowUp(tx: Tx, followUpId: string): Promise<string
   return rows[0]?.caseRef;
 }
 
+/** Locks the case's arrival, which counts its events, and raises its version. The last that told of danger is named by the live answer. */
+export async function nextEventVersion(tx: Tx, caseRef: string, { isDanger = false } = {}): Promise<number> {
+  const [rows] = await tx.query<[{ version: number }[], number]>(
+    `UPDATE arrival SET version = version + 1, danger_version = CASE WHEN $2 THEN version + 1 ELSE danger_version END
+     WHERE case_ref = $1 RETURNING version`,
+    [caseRef, isDanger],
+  );
+  return rows[0]?.version ?? 1;
+}
+
 export async function readFollowUp(tx: Tx, followUpId: string): Promise<FollowUpRow | undefined> {
   const rows = await tx.query<FollowUpRow[]>(`SELECT ${COLUMNS} FROM follow_up WHERE follow_up_id = $1`, [followUpId]);
   return rows[0];

@@ -7,7 +7,6 @@ import { asSystem, decodePosition, encodeCursor, recordAudit, recordList, SYSTEM
 import type { Tx } from '@safeguard/persistence';
 import { Clock, FieldProblems, newId, NotYours, Problem } from '@safeguard/platform';
 import type { PageQuery } from '@safeguard/platform';
-import { nextEventVersion, noteDanger } from '../arrival/event-version.queries.js';
 import { isOfPartner, looksAfter } from '../arrival/looks-after.js';
 import { CatalogueService } from '../catalogue/catalogue.service.js';
 import { numberOf } from '../support-request/offer-view.js';
@@ -28,6 +27,7 @@ import {
   missedBefore,
   missedOnes,
   moveToAuthority,
+  nextEventVersion,
   openFollowUps,
   positionBesidePlan,
   readFollowUp,
@@ -160,6 +160,11 @@ export class FollowUpService {
     return last === undefined ? { items } : { items, nextCursor: encodeCursor([last.dueAt.toISOString(), last.followUpId]) };
   }
 
+  /** The version of the next event of a case abroad: arrival, visits and concerns are counted together. */
+  countEvent(tx: Tx, caseRef: string, event: { readonly isDanger: boolean }): Promise<number> {
+    return nextEventVersion(tx, caseRef, event);
+  }
+
   /** Records a follow-up; what is adverse raises AL-19 in the same commit. 404 when it is not the caller's. Danger for which no visit is left is a concern. */
   async report(caller: Caller, followUpId: string, dto: FollowUpReportDto): Promise<FollowUpReportView> {
     const against = contradiction(dto);
@@ -169,7 +174,7 @@ export class FollowUpService {
       const caseRef = await asSystem(tx, () => caseOfFollowUp(tx, followUpId));
       const notFound = new NotYours('There is no such follow-up of yours.');
       if (caseRef === undefined) throw notFound;
-      const version = await nextEventVersion(tx, caseRef);
+      const version = await nextEventVersion(tx, caseRef, { isDanger: tellsOfDanger(dto) });
       const planned = await readFollowUp(tx, followUpId);
       const partnerId = planned?.partnerId ?? null;
       if (planned === undefined || partnerId === null || !looksAfter(caller, planned)) {
@@ -191,7 +196,6 @@ export class FollowUpService {
       const adverse = isAdverse(dto);
       const notReached = wasNotReached(dto);
       await recordReport(tx, followUp.followUpId, { report, adverse, notReached, by: caller.userId, told: told ?? null }, at);
-      if (tellsOfDanger(dto)) await asSystem(tx, () => noteDanger(tx, caseRef));
       const stopped = dto.wish === 'stop';
       // Known here at once: the authority may say in one breath that the person wanted no visits, and wants them again.
       if (stopped) await this.decline(tx, [caseRef]);
