@@ -5,7 +5,7 @@
  * each: as fast as it can, at half its own maximum, and at 100 returns a second; then the ratios, with exit code 1 where one is missed.
  *
  * SAGA_WARM_UP (2000) cases before anything is measured, SAGA_CASES (6000), SAGA_SECONDS (20) of each fixed rate, SAGA_ONLY=floor|mesh, SAGA_STATEMENTS=20 (the most expensive
- * statements and functions of the run as fast as it can).
+ * statements and functions of each run).
  */
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -33,21 +33,21 @@ const ms = (value) => `${value.toFixed(value < 100 ? 1 : 0)} ms`.padStart(9);
 const line = (name, { p50, p95, p99 }) => `${name} p50 ${ms(p50)}  p95 ${ms(p95)}  p99 ${ms(p99)}`;
 
 async function measure(system, label, load, roots) {
+  await withDatabase(forgetStatements);
   const before = cpuSeconds(roots);
   const result = await drive({ system, ...load });
   console.log(`  ${system.name} ${label}: ${result.throughput.toFixed(0)} cases/s`);
   console.log(`    ${line('register → reviewed', result.reviewed)}`);
   console.log(`    ${line('register → ready   ', result.ready)}`);
   console.log(`    CPU, ms a case: ${JSON.stringify(perCase(before, cpuSeconds(roots), load.count))}`);
+  await withDatabase((client) => printStatements(client, load.count));
   return result;
 }
 
 async function measureAll(system, servers) {
   const roots = { ...system.pids, ...servers };
   await drive({ system, count: warmUp });
-  await withDatabase(forgetWarmUp);
   const fast = await measure(system, 'as fast as it can', { count: cases }, roots);
-  await withDatabase(printStatements);
   const half = Math.max(1, Math.round(fast.throughput / 2));
   const atHalf = await measure(system, `at half of its own maximum (${String(half)}/s)`, { count: half * seconds, perSecond: half }, roots);
   const at100 = await measure(system, 'at 100/s', { count: 100 * seconds, perSecond: 100 }, roots);
@@ -63,31 +63,33 @@ async function withDatabase(work, name = 'postgres') {
 }
 
 /** Each database counts its functions by itself, and an idle connection reports them only after ten seconds. */
-async function forgetWarmUp(client) {
+async function forgetStatements(client) {
   await pause(REPORTED_AFTER_MS);
   await client.query('CREATE EXTENSION IF NOT EXISTS pg_stat_statements; SELECT pg_stat_statements_reset()');
   const { rows } = await client.query("SELECT datname FROM pg_database WHERE datname LIKE 'safeguard%'");
   for (const { datname } of rows) await withDatabase((each) => each.query('SELECT pg_stat_reset()'), datname);
 }
 
-async function printStatements(client) {
+async function printStatements(client, count) {
   const { rows } = await client.query(
-    `SELECT round((total_exec_time + total_plan_time)::numeric / $1, 3) AS ms, calls, d.datname, regexp_replace(query, '\\s+', ' ', 'g') AS query
+    `SELECT round((total_exec_time + total_plan_time)::numeric / $1, 3) AS ms, round(total_plan_time::numeric / $1, 3) AS planning,
+       calls, d.datname, regexp_replace(query, '\\s+', ' ', 'g') AS query
      FROM pg_stat_statements s JOIN pg_database d ON d.oid = s.dbid ORDER BY total_exec_time + total_plan_time DESC LIMIT $2`,
-    [cases, statements],
+    [count, statements],
   );
-  for (const { ms: cost, calls, datname, query } of rows)
-    console.log(`    ${cost} ms a case, ${calls} calls, ${datname}: ${query.slice(0, 220)}`);
+  for (const { ms: cost, planning, calls, datname, query } of rows)
+    console.log(`    ${cost} ms a case (${planning} planning), ${calls} calls, ${datname}: ${query.slice(0, 220)}`);
   await pause(REPORTED_AFTER_MS);
-  for (const name of new Set(rows.map(({ datname }) => datname).filter((each) => each.startsWith('safeguard')))) await printFunctions(name);
+  for (const name of new Set(rows.map(({ datname }) => datname).filter((each) => each.startsWith('safeguard'))))
+    await printFunctions(name, count);
 }
 
 /** Triggers and guards, whose time is in that of the statements. */
-async function printFunctions(name) {
+async function printFunctions(name, count) {
   await withDatabase(async (client) => {
     const { rows } = await client.query(
       'SELECT funcname, calls, round((self_time / $1)::numeric, 3) AS ms FROM pg_stat_user_functions ORDER BY self_time DESC LIMIT $2',
-      [cases, statements],
+      [count, statements],
     );
     for (const { funcname, calls, ms: cost } of rows) console.log(`    ${cost} ms a case, ${calls} calls, ${name}: ${funcname}()`);
   }, name);
