@@ -22,6 +22,7 @@ import { databaseUrl, provision } from '../../deploy/local/provision.mjs';
 import { createVhost, startBroker } from '../../deploy/local/rabbitmq.mjs';
 import { call } from './load.mjs';
 import { startIssuer } from './review-issuer.mjs';
+import { residentMb } from './memory.mjs';
 
 const REPOSITORY = fileURLToPath(new URL('../../', import.meta.url));
 const dist = (path) => import(new URL(`../../dist/${path}`, import.meta.url).href);
@@ -154,7 +155,6 @@ async function raise(amqpUrl, arrivals, count) {
   await connection.close();
 }
 
-const megabytes = (pid) => Number(/VmRSS:\s+(\d+)/.exec(readFileSync(`/proc/${String(pid)}/status`, 'utf8'))?.[1]) / 1_024;
 const line = (name, values, expected) =>
   `  ${name}: p50 ${quantile(values, 0.5).toFixed(1)} ms, p99 ${quantile(values, 0.99).toFixed(1)} ms, ${String(expected - values.length)} of ${String(expected)} lost`;
 
@@ -206,7 +206,7 @@ try {
   console.log(line('webhook', arrivals.byWebhook, count));
   requests.push(...(await openStreams(open - streams, at('gateway'), issuer, hear)));
   await pause(2_000);
-  console.log(`  gateway with ${String(requests.length)} open streams: ${megabytes(gateway.pid).toFixed(0)} MB`);
+  console.log(`  gateway with ${String(requests.length)} open streams: ${residentMb(gateway.pid).toFixed(0)} MB`);
   for (const request of requests) request.destroy();
   hook.stop();
 } catch (error) {

@@ -21,6 +21,7 @@ import { createVhost, startBroker } from '../../deploy/local/rabbitmq.mjs';
 import { listAlerts, strikeDestinations, workBeside } from './beside-import.mjs';
 import { completeFile } from './complete-file.mjs';
 import { startMesh } from './mesh.mjs';
+import { residentMb } from './memory.mjs';
 
 const rows = Number(process.env.IMPORT_ROWS ?? 91_043);
 const limitMb = Number(process.env.IMPORT_LIMIT_MB ?? 400);
@@ -40,19 +41,11 @@ function withGenerated(csv) {
   return Buffer.from([`${header},destinationCountry,travelEarliest,travelLatest`, ...generated].join('\n'));
 }
 
-const memoryMb = (pid) => {
-  try {
-    return Number(/VmRSS:\s+(\d+)/.exec(readFileSync(`/proc/${pid}/status`, 'utf8'))?.[1] ?? 0) / 1024;
-  } catch {
-    return 0;
-  }
-};
-
 /** Samples the resident memory of every service ten times a second; the peaks by name. */
 function watchMemory(pids) {
   const peaks = Object.fromEntries(Object.keys(pids).map((name) => [name, 0]));
   const timer = setInterval(() => {
-    for (const [name, pid] of Object.entries(pids)) peaks[name] = Math.max(peaks[name], memoryMb(pid));
+    for (const [name, pid] of Object.entries(pids)) peaks[name] = Math.max(peaks[name], residentMb(pid));
   }, 100);
   return () => {
     clearInterval(timer);

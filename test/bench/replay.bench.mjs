@@ -6,7 +6,7 @@
  */
 import { spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -16,6 +16,7 @@ import { newPassword, startPostgres } from '../../deploy/local/postgres.mjs';
 import { databaseUrl, provision } from '../../deploy/local/provision.mjs';
 import { DESTINATIONS } from './generated-returns.mjs';
 import { fillOpenReturns } from './open-returns.mjs';
+import { residentMb } from './memory.mjs';
 
 const REPOSITORY = fileURLToPath(new URL('../../', import.meta.url));
 const count = Number(process.env.REPLAY_REVIEWS ?? 100_000);
@@ -53,14 +54,7 @@ function replay(url, env) {
     let out = '';
     let peakMb = 0;
     const timer = setInterval(() => {
-      try {
-        peakMb = Math.max(
-          peakMb,
-          Number(/VmRSS:\s+(\d+)/.exec(readFileSync(`/proc/${String(command.pid)}/status`, 'utf8'))?.[1] ?? 0) / 1024,
-        );
-      } catch {
-        // ended
-      }
+      peakMb = Math.max(peakMb, residentMb(command.pid));
     }, 100);
     command.stdout.on('data', (chunk) => (out += chunk));
     command.on('exit', (code) => {

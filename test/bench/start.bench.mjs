@@ -1,24 +1,39 @@
 /**
  * `npm run bench:start`: seconds from `npm start` to "ready" with an empty data folder, and with the same folder once more. In a fresh
  * clone the first includes installing and building; with `SAFEGUARD_CACHE` an empty folder, fetching the servers too.
+ * Then the memory of each service that has been idle for 40 s (Linux).
  */
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { setTimeout as pause } from 'node:timers/promises';
+import { SERVICES } from '../../deploy/local/mesh.mjs';
 import { dataFolder } from '../../deploy/local/postgres.mjs';
 import { startSystem } from './system.mjs';
+import { residentMb } from './memory.mjs';
 
 const ASKED_SECONDS = { first: 180, second: 20 };
+const ASKED_MB = 150;
+const IDLE_MS = 40_000;
 const folder = mkdtempSync(join(tmpdir(), 'safeguard-start-'));
+
+async function printIdleMemory() {
+  await pause(IDLE_MS);
+  for (const service of SERVICES) {
+    const used = residentMb(Number(readFileSync(join(folder, `logs/${service}.pid`), 'utf8')));
+    console.log(`${service} idle: ${used.toFixed(0)} MB, ${(used / ASKED_MB).toFixed(2)} of the ${ASKED_MB} MB asked`);
+    if (used === 0 || used >= ASKED_MB) process.exitCode = 1;
+  }
+}
 
 try {
   for (const [start, asked] of Object.entries(ASKED_SECONDS)) {
     const began = performance.now();
     const { stop } = await startSystem(folder);
     const seconds = (performance.now() - began) / 1000;
-    await stop();
     console.log(`${start} start: ${seconds.toFixed(1)} s, ${(seconds / asked).toFixed(2)} of the ${asked} s asked`);
     if (seconds >= asked) process.exitCode = 1;
+    await (start === 'second' ? printIdleMemory().finally(stop) : stop());
   }
 } finally {
   for (const path of [dataFolder(join(folder, 'postgres')), folder]) rmSync(path, { recursive: true, force: true });
