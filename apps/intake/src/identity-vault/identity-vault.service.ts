@@ -167,11 +167,9 @@ export class IdentityVault implements OnModuleInit {
 
   /** With the keys of these persons, or of its draft, by one round trip. `identity-unreadable` 503 where the case has no key. */
   async openCase(returnId: string, own: readonly string[] = []): Promise<CaseVault> {
-    const keys = new Map(await this.store.open([returnId, ...own]));
-    const bytes = keys.get(returnId);
-    if (bytes === undefined) throw unreadable('The key of this case is not in the key store.');
-    keys.delete(returnId);
-    return new CaseVault(readCaseKeys(bytes), keys);
+    const vault = (await this.openCases([returnId], () => own)).get(returnId);
+    if (vault === undefined) throw unreadable('The key of this case is not in the key store.');
+    return vault;
   }
 
   /**
@@ -200,10 +198,18 @@ export class IdentityVault implements OnModuleInit {
     return known.with(await this.store.open(missing));
   }
 
-  /** The vaults of many cases by one round trip; cases without a key are left out. */
-  async openCases(returnIds: readonly string[]): Promise<ReadonlyMap<string, CaseVault>> {
-    const keys = await this.store.open(returnIds);
-    return new Map([...keys].map(([returnId, bytes]) => [returnId, new CaseVault(readCaseKeys(bytes))]));
+  /** The vaults of many cases by one round trip, each with the keys that `ownOf` names; cases without a key are left out. */
+  async openCases(
+    returnIds: readonly string[],
+    ownOf: (returnId: string) => readonly string[] = () => [],
+  ): Promise<ReadonlyMap<string, CaseVault>> {
+    const keys = await this.store.open(returnIds.flatMap((returnId) => [returnId, ...ownOf(returnId)]));
+    const found = (ids: readonly string[]) =>
+      ids.flatMap((id) => {
+        const bytes = keys.get(id);
+        return bytes === undefined ? [] : [[id, bytes] as const];
+      });
+    return new Map(found(returnIds).map(([id, bytes]) => [id, new CaseVault(readCaseKeys(bytes), new Map(found(ownOf(id))))]));
   }
 
   /**

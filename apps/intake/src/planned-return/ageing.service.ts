@@ -53,8 +53,9 @@ export class AgeingService {
     const { round } = this;
     if (round.isOver) return 0;
     const page = await this.worker.run(SYSTEM, (tx) => ageingCases(tx, round.after, PAGE));
+    const unchanged = await this.unchangedAmong(page);
     for (const each of page) {
-      await this.ageOne(each);
+      if (!unchanged.has(each.returnId)) await this.ageOne(each);
       round.after = each.returnId;
     }
     round.isOver = page.length < PAGE;
@@ -72,6 +73,21 @@ export class AgeingService {
     return false;
   }
 
+  /** Nearly every case is as it was yesterday. Where one does not open, those beside it are looked at singly too, which names it. */
+  private async unchangedAmong(page: readonly AgeingCase[]): Promise<Set<string>> {
+    const unchanged = new Set<string>();
+    for (const organisation of new Set(page.map((each) => each.organisation))) {
+      const returnIds = page.filter((each) => each.organisation === organisation).map(({ returnId }) => returnId);
+      try {
+        const files = await this.transactions.run(forOrganisation(organisation, 'ageing'), (tx) => this.files.openSealed(tx, returnIds));
+        for (const [returnId, file] of files) if (!this.differs(file)) unchanged.add(returnId);
+      } catch (error) {
+        if (isPassing(error)) throw error;
+      }
+    }
+    return unchanged;
+  }
+
   private async ageOne(aged: AgeingCase): Promise<void> {
     try {
       const file = await this.fileOf(aged);
@@ -84,7 +100,7 @@ export class AgeingService {
     }
   }
 
-  /** A look without a lock: nearly every case is as it was yesterday. */
+  /** A look without a lock. */
   private async fileOf({ returnId, organisation }: AgeingCase): Promise<CaseFile | undefined> {
     return (await this.transactions.run(forOrganisation(organisation, 'ageing'), (tx) => this.files.open(tx, returnId)))?.file;
   }

@@ -120,3 +120,21 @@ test('a case that cannot be revised holds up none of those after it, and is trie
   await intake.outside.query('DROP FUNCTION broken CASCADE');
   expect(await on('2026-12-02', broken)).toEqual([2, '16-17', 'yes']);
 });
+
+test('unchanged cases are opened together, and one that does not open hides no birthday beside it', async () => {
+  const [damaged, beside] = [await registered('1990-06-01'), await registered('2010-12-04')];
+  const wrapper = intake.app.get<KeyWrapper>(KEY_WRAPPER, { strict: false });
+  const unwrap = wrapper.unwrap.bind(wrapper);
+  let asked = 0;
+  wrapper.unwrap = (keys) => {
+    asked += 1;
+    return unwrap(keys);
+  };
+  await on('2026-12-03', beside).finally(() => (wrapper.unwrap = unwrap));
+  expect(asked).toBeLessThan(5);
+  await intake.outside.query(`
+    BEGIN; SET LOCAL session_replication_role = replica;
+    UPDATE person_identity i SET sealed = i.sealed || 'x' FROM planned_return p WHERE p.return_id = i.return_id AND p.case_ref = '${damaged}';
+    COMMIT`);
+  expect(await on('2026-12-04', beside)).toEqual([2, '16-17', 'yes']);
+});

@@ -4,7 +4,8 @@ import type { BeforeCorrection } from '../facts/same-person.js';
 import { IdentityVault } from '../identity-vault/identity-vault.service.js';
 import type { CaseVault } from '../identity-vault/identity-vault.service.js';
 import type { Identity } from '../person/identity.js';
-import { loadCurrentCase } from './current-case.queries.js';
+import { loadCurrentCase, loadCurrentCases } from './current-case.queries.js';
+import type { StoredCase } from './current-case.queries.js';
 import type { CaseFile } from './next-revision.js';
 
 export interface OpenedCase {
@@ -21,24 +22,36 @@ export class CaseFileService {
   async open(tx: Tx, returnId: string): Promise<OpenedCase | undefined> {
     const stored = await loadCurrentCase(tx, returnId);
     if (stored === undefined) return undefined;
-    const named = stored.identities.map(({ personRef }) => personRef);
-    const vault = stored.isSealed ? await this.vault.openCase(returnId, named) : undefined;
-    const [identities, beforeCorrection] = [new Map<string, Identity>(), new Map<string, BeforeCorrection>()];
-    for (const { personRef, sealed, firstNames, formerNumbers } of stored.identities) {
-      // Whose key was lost is put on record anew, like somebody whom nobody has named yet.
-      if (vault?.knows(personRef) !== true) continue;
-      identities.set(personRef, vault.open(`person:${personRef}`, sealed));
-      beforeCorrection.set(personRef, {
-        ...(firstNames && { names: vault.open(`names:${personRef}`, firstNames) }),
-        ...(formerNumbers && { numbers: vault.open(`numbers:${personRef}`, formerNumbers) }),
-      });
-    }
-    const lost = new Set(named.filter((personRef) => !identities.has(personRef)));
-    const { disclosure, identities: _sealed, isSealed: _isSealed, ...coded } = stored;
-    const disclosures =
-      disclosure === null || vault === undefined
-        ? {}
-        : vault.open(`disclosure:${returnId}:${String(disclosure.revision)}`, disclosure.sealed);
-    return { file: { ...coded, disclosures, identities, beforeCorrection, lost }, vault };
+    const vault = stored.isSealed ? await this.vault.openCase(returnId, namedIn(stored)) : undefined;
+    return { file: fileOf(returnId, stored, vault), vault };
   }
+
+  /** By one statement and one look into the key store; cases without a key are left out. */
+  async openSealed(tx: Tx, returnIds: readonly string[]): Promise<Map<string, CaseFile>> {
+    const stored = await loadCurrentCases(tx, returnIds);
+    const vaults = await this.vault.openCases([...stored.keys()], (returnId) => namedIn(stored.get(returnId)));
+    return new Map([...stored].filter(([id]) => vaults.has(id)).map(([id, each]) => [id, fileOf(id, each, vaults.get(id))]));
+  }
+}
+
+const namedIn = (stored: StoredCase | undefined): string[] => stored?.identities.map(({ personRef }) => personRef) ?? [];
+
+function fileOf(returnId: string, stored: StoredCase, vault: CaseVault | undefined): CaseFile {
+  const [identities, beforeCorrection] = [new Map<string, Identity>(), new Map<string, BeforeCorrection>()];
+  for (const { personRef, sealed, firstNames, formerNumbers } of stored.identities) {
+    // Whose key was lost is put on record anew, like somebody whom nobody has named yet.
+    if (vault?.knows(personRef) !== true) continue;
+    identities.set(personRef, vault.open(`person:${personRef}`, sealed));
+    beforeCorrection.set(personRef, {
+      ...(firstNames && { names: vault.open(`names:${personRef}`, firstNames) }),
+      ...(formerNumbers && { numbers: vault.open(`numbers:${personRef}`, formerNumbers) }),
+    });
+  }
+  const lost = new Set(namedIn(stored).filter((personRef) => !identities.has(personRef)));
+  const { disclosure, identities: _sealed, isSealed: _isSealed, ...coded } = stored;
+  const disclosures =
+    disclosure === null || vault === undefined
+      ? {}
+      : vault.open(`disclosure:${returnId}:${String(disclosure.revision)}`, disclosure.sealed);
+  return { ...coded, disclosures, identities, beforeCorrection, lost };
 }

@@ -31,6 +31,7 @@ export interface StoredCase {
 }
 
 interface Row {
+  return_id: string;
   facts: Facts;
   persons: CodedPerson[];
   window_earliest: string | null;
@@ -66,17 +67,20 @@ const FIRST_PLACE = `FROM return_revision w WHERE w.return_id = e.return_id AND 
 export const MADE_FOR = `'plannedFor', (SELECT json_build_object('earliest', w.window_earliest, 'latest', w.window_latest) FROM return_revision w
     WHERE e.kind = 'EV-22' AND w.return_id = e.return_id AND w.revision = e.revision AND w.window_latest IS NOT NULL),
   'madeFor', (SELECT json_build_object('country', f.country,
-      'region', (SELECT w.destination_region ${FIRST_PLACE} AND w.destination_country = f.country AND w.destination_region IS NOT NULL ORDER BY w.revision LIMIT 1),
+      'region', coalesce(f.region, (SELECT w.destination_region ${FIRST_PLACE} AND w.destination_country = f.country AND w.destination_region IS NOT NULL ORDER BY w.revision LIMIT 1)),
       'transit', (SELECT w.facts -> 'transitCountries' FROM return_revision w WHERE e.kind = 'EV-22' AND w.return_id = e.return_id AND w.revision = e.revision))
-    FROM (SELECT (SELECT w.destination_country ${FIRST_PLACE} ORDER BY w.revision LIMIT 1) AS country) f)`;
+    FROM (SELECT) one LEFT JOIN (SELECT w.destination_country, w.destination_region ${FIRST_PLACE} ORDER BY w.revision LIMIT 1) f (country, region) ON true)`;
+
+/** The guard's `persons_concerned(e)`, from the revision at hand: a call for each paper cost more than the rest of the statement. */
+const ABOUT = `coalesce(to_jsonb(nullif(e.persons, '{}')), nullif(jsonb_path_query_array(filed.persons, '$[*].personRef'), '[]'))`;
 
 /** One round trip for everything a revision starts from. Evidence that was taken back is not there. */
 const CURRENT = `
-  SELECT v.facts, v.persons, v.window_earliest::text, v.window_latest::text, v.added_services, v.excluded_places, v.evidence_ends,
+  SELECT p.return_id, v.facts, v.persons, v.window_earliest::text, v.window_latest::text, v.added_services, v.excluded_places, v.evidence_ends,
          to_char(process_started_at(p.return_id) AT TIME ZONE 'UTC', 'YYYY-MM-DD') AS submitted_on,
          (SELECT json_agg(json_build_object('evidenceId', e.evidence_id, 'kind', e.kind, 'outcome', e.outcome, 'basis', e.basis,
                    'issuerRole', e.issuer_role, 'validFrom', e.valid_from, 'validUntil', e.valid_until,
-                   'safeguards', e.safeguards, 'persons', e.persons, 'about', persons_concerned(e), ${MADE_FOR},
+                   'safeguards', e.safeguards, 'persons', e.persons, 'about', ${ABOUT}, ${MADE_FOR},
                    'writtenAt', CASE WHEN e.kind = 'EV-34' THEN to_char(filed.recorded_at AT TIME ZONE 'UTC', 'YYYY-MM-DD"T"HH24:MI:SS.MS"Z"') END,
                    'filed', json_build_object('revision', e.revision, 'on', (filed.recorded_at AT TIME ZONE 'UTC')::date),
                    'foundAmong', CASE WHEN e.outcome = 'adverse' THEN filed.persons END)
@@ -93,8 +97,7 @@ const CURRENT = `
     JOIN return_revision v ON v.return_id = p.return_id AND v.revision = p.revision
     LEFT JOIN case_key k ON k.return_id = p.return_id
     LEFT JOIN LATERAL (SELECT x.revision, x.sealed FROM return_disclosure x WHERE x.return_id = p.return_id
-                        ORDER BY x.revision DESC LIMIT 1) d ON true
-   WHERE p.return_id = $1`;
+                        ORDER BY x.revision DESC LIMIT 1) d ON true`;
 
 function evidenceOf({ evidenceId, safeguards, persons, writtenAt, ...record }: NonNullable<Row['evidence']>[number]): KeptEvidence {
   return {
@@ -107,8 +110,16 @@ function evidenceOf({ evidenceId, safeguards, persons, writtenAt, ...record }: N
 }
 
 export async function loadCurrentCase(tx: Tx, returnId: string): Promise<StoredCase | undefined> {
-  const [row] = await tx.query<Row[]>(CURRENT, [returnId]);
-  if (row === undefined) return undefined;
+  const [row] = await tx.query<Row[]>(`${CURRENT} WHERE p.return_id = $1`, [returnId]);
+  return row && storedCaseOf(row);
+}
+
+export async function loadCurrentCases(tx: Tx, returnIds: readonly string[]): Promise<Map<string, StoredCase>> {
+  const rows = await tx.query<Row[]>(`${CURRENT} WHERE p.return_id = ANY ($1)`, [returnIds]);
+  return new Map(rows.map((row) => [row.return_id, storedCaseOf(row)]));
+}
+
+function storedCaseOf(row: Row): StoredCase {
   const { window_earliest: earliest, window_latest: latest } = row;
   return {
     facts: row.facts,
