@@ -197,9 +197,13 @@ test('alerts go from their cause to the list of somebody they are for', async ()
   for (const alert of acts) await told(alert[1], alert[0], alert[2]);
 
   // A removal that an officer unsays.
-  await post('olga.officer', at(missing, 'departure-outside'), { by: 'police', knownThrough: 'carrier', account: 'Put on a plane.' });
-  await post('olga.officer', at(missing, 'departure-aborted'), { reasons: 'She was taken off it again.' });
-  await told('mona.monitor', 'AL-40', missing);
+  const unsaid = await ready(mesh);
+  await post('olga.officer', at(unsaid, 'departure-outside'), { by: 'police', knownThrough: 'carrier', account: 'Put on a plane.' });
+  await until(async () => (await mesh.rows('reintegration-partner', 'SELECT FROM arrival WHERE case_ref = $1', [unsaid])).length === 1);
+  await post('olga.officer', at(unsaid, 'departure-aborted'), { reasons: 'She was taken off it again.' });
+  await told('mona.monitor', 'AL-40', unsaid);
+  await post('carla.coordinator', at(unsaid, 'concern'), { safety: 'threatened' });
+  await told('sara.senior', 'AL-41', unsaid);
 
   // A message that its receivers cannot read.
   const unread = messageOf(ReturnDeparted, { caseRef: outside, authority: 'authority-north' } as ReturnDeparted);

@@ -535,6 +535,13 @@ describe('danger that a partner reports', () => {
   const leaves = (file: CaseFile) =>
     intake.act('olga.officer', file, 'departure-outside', { by: 'person', knownThrough: 'partner', account: REASONS.reasons });
 
+  const party = async (kind: string) => {
+    const sql = `INSERT INTO party (party_id, organisation, kind, created_at) VALUES ($1, 'authority-north', $2, now())`;
+    const partyId = randomUUID();
+    await intake.acts.query(sql, [partyId, kind]);
+    return partyId;
+  };
+
   test('halts the return until a senior officer who did not approve it has answered every report', async () => {
     const file = await intake.given();
     await intake.act('sara.senior', file, 'decision', APPROVE);
@@ -553,6 +560,7 @@ describe('danger that a partner reports', () => {
     const file = await intake.given();
     expect(codes(await sign(file, file))).toEqual(['not-safe']);
     expect(await intake.stateOf(file)).toBe('blocked');
+    expect(await intake.alert('AL-41', file)).toMatchObject({ audience: [{ role: 'senior-officer' }] });
     await intake.act('selim.senior', file, 'stop/end', REASONS);
     await reported(file);
     expect(await sign(file, file)).toMatchObject({ state: 'approved' });
@@ -568,13 +576,19 @@ describe('danger that a partner reports', () => {
     expect(codes(await sign(next, first))).toContain('not-safe');
   });
 
+  test('on a file that knows nothing of her family halts the family of her other file', async () => {
+    const [token, partyId] = [randomInt(2 ** 47), await party('family')];
+    const [mother, daughter, alone] = [await intake.given({ partyId }), await intake.given({ partyId }), await intake.given()];
+    for (const file of [mother, alone]) await addPerson(intake.acts, file, token);
+    await reported(alone);
+    expect((await view(daughter)).halts).toEqual(['not-safe']);
+  });
+
   test.each([
     ['family', ['not-safe']],
     ['companions', []],
   ])('of somebody who has arrived: the rest of her %s is halted for %j, also who joins later', async (kind, halts) => {
-    const partyId = randomUUID();
-    const party = `INSERT INTO party (party_id, organisation, kind, created_at) VALUES ($1, 'authority-north', $2, now())`;
-    await intake.acts.query(party, [partyId, kind]);
+    const partyId = await party(kind);
     const [mother, daughter] = [await intake.given({ partyId }), await intake.given({ partyId })];
     await leaves(mother);
     const arrival = messageOf(ArrivalConfirmed, { ...about(mother, 1), condition: 'concern', handoverAccepted: true });

@@ -1511,12 +1511,11 @@ describe('what happens on the way', () => {
 });
 
 describe('no alarm is lost', () => {
-  test('AL-40: to the word of one officer, once she should be there; at the gate that word is enough', async () => {
-    const files = await givenTravellers(5);
-    const [atGate, removed, aborted, diverted, booked] = files as [CaseFile, CaseFile, CaseFile, CaseFile, CaseFile];
-    for (const file of [atGate, aborted, diverted]) await depart(file);
-    await intake.act('olga.officer', atGate, 'departure-aborted', REASONS, {});
-    await intake.clock.moveTo(new Date(`${travelDay}T17:00:00Z`));
+  test('AL-40: to the word of one officer, once she may have left', async () => {
+    const files = await givenTravellers(4);
+    const [removed, aborted, diverted, booked] = files as [CaseFile, CaseFile, CaseFile, CaseFile];
+    for (const file of [aborted, diverted]) await depart(file);
+    await intake.clock.advance({ hours: 2 });
     await intake.act(
       'olga.officer',
       removed,
@@ -1532,7 +1531,7 @@ describe('no alarm is lost', () => {
     const told = files.map(({ caseRef }) =>
       intake.notification.neighbour.of(AttentionRaised, caseRef).flatMap(({ code, reasons }) => (code === 'AL-40' ? reasons : [])),
     );
-    expect(told).toEqual([[], [], ['departure-undone'], ['arrival-put-off'], ['booking-undone']]);
+    expect(told).toEqual([[], ['departure-undone'], ['arrival-put-off'], ['booking-undone']]);
   });
 
   test('AL-17: to a journey that is over with no departure on record, until that is recorded or another is planned', async () => {
@@ -1567,6 +1566,7 @@ describe('no alarm is lost', () => {
     }
     expect(codes((await depart(here)).body)).toContain('not-approved');
     expect((await intake.get('olga.officer', `/api/returns/${gone.caseRef}`)).body.turn.about).toBe('danger-reported');
+    expect(await intake.alert('AL-36', gone)).toMatchObject({ reasons: ['not-safe'] });
     await intake.act('olga.officer', gone, 'turned-back', REASONS, {});
     expect(codes((await intake.act('sara.senior', gone, 'reconfirmation', REASONS)).body)).toContain('not-safe');
   });

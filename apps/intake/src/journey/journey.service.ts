@@ -248,14 +248,16 @@ export class JourneyService {
       await this.cases.wakeFamily(tx, [...standings.values()]);
     }
     // Its end is watched from now on, or no more (AL-17).
-    await this.rederive(tx, [...standings.values()], now);
+    await this.rederive(tx, [...standings.values()], before, now);
     return hoursOf({ ...row, returns });
   }
 
-  private async rederive(tx: Tx, standings: readonly CaseStanding[], now: Date): Promise<void> {
+  private async rederive(tx: Tx, standings: readonly CaseStanding[], rewritten: StoredJourney | undefined, now: Date): Promise<void> {
+    // A new journey ends the watch of an earlier one only where that has left (`booked_arrival`).
+    const hasJourneyLeft = rewritten === undefined || rewritten.departsAt <= now;
     const before = new Map(standings.map((standing) => [standing.returnId, standing]));
     const after = await this.states.rederive(tx, [...before.keys()], now);
-    const alerts = after.flatMap(({ standing }) => waitEnded(before.get(standing.returnId) ?? standing, standing, now));
+    const alerts = after.flatMap(({ standing }) => waitEnded(before.get(standing.returnId) ?? standing, standing, now, { hasJourneyLeft }));
     await this.outbox.add(tx, alerts);
   }
 

@@ -11,22 +11,24 @@ CREATE FUNCTION tells_of_danger(kind text, detail jsonb) RETURNS boolean LANGUAG
   RETURN kind = 'concern' OR detail @> '{"condition": "concern"}' OR detail @> '{"signsOfDanger": true}'
       OR detail @> '{"adverse": true}' AND NOT detail @> '{"notReached": true}';
 
--- Halts the return that a report is about and those of its family, each once for each report; answers those that it halted.
+-- Halts the return that a report is about and the family on any file of hers, each once for each report; answers whom it halted.
 -- Also whoever is on the way, withdrawn or closed: back again, she must not leave as if nothing had been said.
 CREATE FUNCTION hold_for_danger(of_return uuid, of_version integer) RETURNS SETOF uuid
   LANGUAGE plpgsql SECURITY DEFINER SET search_path = public, pg_temp SET plan_cache_mode = force_generic_plan AS $$
 DECLARE
   actor CONSTANT text := 'system|not-safe';
   held_at CONSTANT timestamptz := public.guard_now();
+  files CONSTANT uuid[] := of_return || ARRAY(
+    SELECT f.earlier_id FROM public.earlier_file f WHERE f.return_id = of_return AND NOT f.by_name
+    UNION SELECT f.return_id FROM public.earlier_file f WHERE f.earlier_id = of_return AND NOT f.by_name);
   concerned uuid[] := of_return || ARRAY(
     SELECT m.return_id FROM public.planned_return p JOIN public.party f USING (party_id) JOIN public.planned_return m USING (party_id)
-     WHERE p.return_id = of_return AND f.kind = 'family');
+     WHERE p.return_id = ANY (files) AND f.kind = 'family');
   halted uuid[];
 BEGIN
   -- A report that is on record here halts her other files as an earlier file does.
   IF NOT EXISTS (SELECT FROM public.arrival_event e WHERE e.return_id = of_return AND e.version = of_version) THEN
-    concerned := concerned || ARRAY(SELECT f.earlier_id FROM public.earlier_file f WHERE f.return_id = of_return AND NOT f.by_name
-                                    UNION SELECT f.return_id FROM public.earlier_file f WHERE f.earlier_id = of_return AND NOT f.by_name);
+    concerned := concerned || files;
   END IF;
   PERFORM FROM public.planned_return p WHERE p.return_id = ANY (concerned) ORDER BY p.return_id FOR UPDATE;
   WITH held AS MATERIALIZED (

@@ -99,10 +99,13 @@ function ofTime(standing: CaseStanding, state: ReturnState, judged: Clearance, a
   ];
 }
 
-/** Critical: had the partner spoken, the alert would be there already and this one change nothing; so nobody may be waiting at all. */
-function ofJourney({ departure }: CaseStanding, state: ReturnState, at: Date): Attention[] {
-  const isOnTheWay = state === 'departed' || state === 'departed-outside';
-  return isOnTheWay && departure !== null && silentFrom(departure) <= at ? [raise('AL-17', ['T-10'], { severity: 'critical' })] : [];
+function ofJourney({ departure, halts }: CaseStanding, state: ReturnState, at: Date): Attention[] {
+  if (departure === null || (state !== 'departed' && state !== 'departed-outside')) return [];
+  return [
+    // Critical: had the partner spoken, the alert would be there already and this one change nothing; so nobody may be waiting at all.
+    ...(silentFrom(departure) <= at ? [raise('AL-17', ['T-10'], { severity: 'critical' })] : []),
+    ...(halts.includes('not-safe') ? [raise('AL-36', ['not-safe'], { subject: 'not-safe' })] : []),
+  ];
 }
 
 function ofBooking(standing: CaseStanding, at: Date): Attention[] {
@@ -117,6 +120,7 @@ export function attentionOf(standing: CaseStanding, state: ReturnState, judged: 
     ...ofBooking(standing, at),
     ...(standing.halts.includes('same-person') ? [raise('AL-29', ['G-08', 'same-person'])] : []),
     ...(standing.halts.includes('papers-in-doubt') ? [raise('AL-39', ['G-08'])] : []),
+    ...(standing.halts.includes('not-safe') ? [raise('AL-41', ['G-08'])] : []),
     ...ofReview(standing, judged),
     ...(state === 'suspended'
       ? [raise('AL-07', standing.approval?.suspension?.causes.filter((code) => /^[A-Za-z0-9-]{1,40}$/.test(code)) ?? [])]

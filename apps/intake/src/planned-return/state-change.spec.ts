@@ -53,8 +53,8 @@ describe('AL-40', () => {
     ['booked anew afterwards', { bookedArrivalAt: NOW }, { bookedArrivalAt: LATER }, ['booking-undone']],
     ['closed afterwards', { bookedArrivalAt: NOW }, { bookedArrivalAt: NOW, closedAt: NOW }, ['case-closed']],
     ['the departure is recorded late', { bookedArrivalAt: NOW }, { departure: due }, []],
-    ['missed before the hour', { departure, arrivals: [{ kind: 'missed', at: NOW, handoverAccepted: false }] }, {}, ['departure-undone']],
-    ['a removal is unsaid', { departure: { ...departure, outside: true } }, {}, ['departure-undone']],
+    ['closed during the flight', { bookedArrivalAt: LATER }, { bookedArrivalAt: LATER, closedAt: NOW }, ['case-closed']],
+    ['unsaid before the hour', { departure }, {}, ['departure-undone']],
     [
       'closed after she was met',
       { departure: due, arrivals: [{ kind: 'confirmed', at: NOW, handoverAccepted: true }] },

@@ -231,8 +231,8 @@ function awaitedTurn({ departure, arrivals }: CaseStanding): Turn {
     : turn('on-the-way', 'partner-coordinator', 'On the way: the partner confirms the arrival (T-10).', ['T-10']);
 }
 
-const unlessInDanger = (standing: CaseStanding, usual: Turn): Turn =>
-  wasDangerReported(standing)
+const unlessInDanger = (standing: CaseStanding, usual: Turn, isHaltedForIt = false): Turn =>
+  isHaltedForIt || wasDangerReported(standing)
     ? { ...usual, about: 'danger-reported', sentence: 'Danger was reported since the departure: do not take the person to be safe.' }
     : usual;
 
@@ -263,7 +263,8 @@ export function whoseTurn(standing: CaseStanding, derived: DerivedState, at: Dat
       return turn('refused', 'officer', 'Refused: look for protection and residence (N-09).');
     case 'departed':
     case 'departed-outside':
-      return unlessInDanger(standing, awaitedTurn(standing));
+      // Nobody is cleared to leave under this halt: it came since, maybe for one of the family.
+      return unlessInDanger(standing, awaitedTurn(standing), state === 'departed' && standing.halts.includes('not-safe'));
     case 'arrived':
     case 'in-follow-up':
       return unlessInDanger(

@@ -54,6 +54,7 @@ const TABLE: readonly (readonly [code: AlertCode, severity: Severity, audience: 
   ['AL-38', 'warning', 'dpo', '3w', 'senior-officer'], // ours
   ['AL-39', 'high', 'senior-officer', '1w', 'authority-head'], // ours
   ['AL-40', 'high', 'monitor', '4', 'oversight-body'], // ours
+  ['AL-41', 'high', 'senior-officer', '1w', 'authority-head'], // ours
 ];
 
 test.each(TABLE)('%s (%s) is for %s, to be acknowledged within %s, and goes up to %s', (code, severity, audience, within, to) => {

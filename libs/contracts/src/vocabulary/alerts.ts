@@ -303,11 +303,18 @@ export const ALERTS = {
     escalatesTo: 'authority-head',
   },
   'AL-40': {
-    trigger: 'the authority ended or put off the wait for somebody who was due',
+    trigger: 'the authority ended or put off the wait for somebody who may have left',
     severity: 'high',
     audience: ['monitor'],
     acknowledgeWithin: { hours: 4 },
     escalatesTo: 'oversight-body',
+  },
+  'AL-41': {
+    trigger: 'a return is halted for danger to the person or to one of the family',
+    severity: 'high',
+    audience: ['senior-officer'],
+    acknowledgeWithin: { workingDays: 1 },
+    escalatesTo: 'authority-head',
   },
 } as const satisfies Record<`AL-${string}`, AlertDeclaration>;
 
