@@ -25,6 +25,8 @@ export interface OfCase {
   readonly right: Act;
   /** Who departs together is locked together, in one order. */
   readonly wholeParty?: boolean;
+  /** The act is about another case and only names this one, which may be in any state but `closed`. */
+  readonly isOnlyNamed?: boolean;
 }
 
 /** What an act leaves besides its rows. */
@@ -143,7 +145,7 @@ export class CaseActService {
       throw new Problem('revision-changed', 412, 'The case changed since you read it.', { revision: standing.revision });
     }
     const { state } = deriveState(standing, this.clock.now());
-    const refusal = refusedDuring(of.right, state);
+    const refusal = of.isOnlyNamed === true && state !== 'closed' ? undefined : refusedDuring(of.right, state);
     if (refusal !== undefined) throw new Problem(refusal, 409, `This is not done while a return is ${state}.`, { state });
     return standing;
   }

@@ -584,6 +584,15 @@ describe('danger that a partner reports', () => {
     expect((await view(daughter)).halts).toEqual(['not-safe']);
   });
 
+  test('of somebody who left alone halts the daughter who is tied to her afterwards', async () => {
+    const [mother, daughter] = [await intake.given(), await intake.given()];
+    await leaves(mother);
+    await reported(mother);
+    expect((await intake.act('olga.officer', daughter, 'family', { with: mother.caseRef, ...REASONS }, {})).status).toBe(200);
+    expect(codes(await sign(daughter, mother))).toEqual(['not-safe']);
+    expect(intake.partner.neighbour.questions.at(-1)).toMatchObject({ related: [mother.caseRef] });
+  });
+
   test.each([
     ['family', ['not-safe']],
     ['companions', []],

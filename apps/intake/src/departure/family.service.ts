@@ -28,7 +28,8 @@ export class FamilyService {
   /** On record in both cases, and undone by a separation only. `not-found` 404 for either; 422 where both have a family already. */
   tie(caller: Caller, caseRef: string, dto: FamilyDto): Promise<{ readonly actId: string } & CaseAnswer> {
     const own = { caseRef: caseRef.toLowerCase(), right: RIGHT } as const;
-    const other = { caseRef: dto.with.toLowerCase(), right: RIGHT } as const;
+    // Also who went ahead: danger to her halts those who would follow.
+    const other = { caseRef: dto.with.toLowerCase(), right: RIGHT, isOnlyNamed: true } as const;
     if (own.caseRef === other.caseRef) throw refusal('must be another return');
     const both = [own, other].sort((one, two) => (one.caseRef < two.caseRef ? -1 : 1));
     const record = async (tx: Tx, standing: CaseStanding) => {
