@@ -369,6 +369,7 @@ describe('everybody around an officer, in the console', () => {
 
     // That the other return was registered is the latest news, and not the gravest.
     const monitor = await consoles.at('mona.monitor', '/alerts');
+    await monitor.setViewportSize({ width: 1_200, height: 8_000 }); // however many graver ones earlier tests have left
     await monitor.getByText('Return registered').first().waitFor();
     const severities = await monitor.getByRole('list', { name: 'Alerts' }).locator('.mantine-Badge-label').allInnerTexts();
     const gravestFirst = ['Critical', 'High', 'Warning', 'Information'].flatMap((one) => severities.filter((each) => each === one));

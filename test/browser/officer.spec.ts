@@ -1088,6 +1088,11 @@ describe('an officer in the console', () => {
     const term = (key: string): RegExp => saying(`terms:${key}`, 'ar');
     const LOOK = { language: 'ar', width: 360 } as const;
     const { id } = await requestFor(mesh, caseRef);
+    // Nobody is met safe before she can be there.
+    const awaited = 'SELECT scheduled_arrival_at AS at FROM arrival WHERE case_ref = $1';
+    const { at } = await until(async () => (await mesh.rows<{ at: Date }>('reintegration-partner', awaited, [caseRef]))[0]);
+    await mesh.advance({ minutes: (at.getTime() - mesh.clock.now().getTime()) / 60_000 });
+    await consoles.leaveAll();
     const atAirport = await consoles.at('carla.coordinator', '/', LOOK);
     await atAirport.clock.setFixedTime(mesh.clock.now());
     await atAirport.getByRole('heading', { name: say('arriving') }).waitFor();
