@@ -770,11 +770,20 @@ describe('a family', () => {
     },
   );
 
-  const arrives = async (file: CaseFile) => {
+  const arrives = async (file: CaseFile, condition: 'safe' | 'concern' = 'safe') => {
     const met = { caseRef: file.caseRef, version: 1, partnerId: randomUUID(), at: intake.clock.now().toISOString() };
-    await intake.partner.say(messageOf(ArrivalConfirmed, { ...met, condition: 'concern', handoverAccepted: true }));
+    await intake.partner.say(messageOf(ArrivalConfirmed, { ...met, condition, handoverAccepted: true }));
     await until(async () => (await intake.stateOf(file)) === 'arrived');
   };
+
+  test('AL-36: a worry at the arrival of a mother calls people for her child, until that is met', async () => {
+    const [mother, child] = await withMother();
+    for (const file of [mother, child]) await depart(file);
+    await arrives(mother, 'concern');
+    expect(await calledFor(1, mother, child)).toEqual([[], ['AL-36:not-safe']]);
+    await arrives(child);
+    expect(await calledFor(1, child)).toEqual([[]]);
+  });
 
   test.each(['mother', 'child'])('AL-36: nor when they leave, are diverted and arrive together, the %s first', async (first) => {
     const files = await inOrder(first);
@@ -877,7 +886,7 @@ describe('a family', () => {
     const [, child] = await withMother();
     await depart(child);
     await calledFor(420, child);
-    await arrives(child);
+    await arrives(child, 'concern');
     expect(await calledFor(1, child)).toEqual([['AL-36:without-parent']]);
   });
 

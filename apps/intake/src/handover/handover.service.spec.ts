@@ -469,9 +469,10 @@ test('of two journeys with one hour of arrival the partner is told the one that 
 });
 
 describe('with a flight booked', () => {
-  const day = dayFromNow(21);
+  let day: string;
   async function booked(companions: readonly object[] = []): Promise<Registered> {
     const file = await registered({ returnBasis: 'forced', transitCountries: [], dependentChildren: undefined }, companions);
+    day = dayFromNow(21); // after its window was counted: midnight may pass during a run
     await intake.post('olga.officer', '/api/journeys', { legs: [flightTo('LOS', day)], returns: [file.caseRef] });
     await intake.act('omar.officer', file, 'decision', APPROVE);
     return file;
