@@ -231,8 +231,9 @@ function awaitedTurn({ departure, arrivals }: CaseStanding): Turn {
     : turn('on-the-way', 'partner-coordinator', 'On the way: the partner confirms the arrival (T-10).', ['T-10']);
 }
 
-const unlessInDanger = (standing: CaseStanding, usual: Turn, isHaltedForIt = false): Turn =>
-  isHaltedForIt || wasDangerReported(standing)
+const unlessInDanger = (standing: CaseStanding, state: DerivedState['state'], usual: Turn): Turn =>
+  // Nobody is cleared to leave under this halt: it came since, maybe for one of the family.
+  (state === 'departed' && standing.halts.includes('not-safe')) || wasDangerReported(standing)
     ? { ...usual, about: 'danger-reported', sentence: 'Danger was reported since the departure: do not take the person to be safe.' }
     : usual;
 
@@ -263,12 +264,12 @@ export function whoseTurn(standing: CaseStanding, derived: DerivedState, at: Dat
       return turn('refused', 'officer', 'Refused: look for protection and residence (N-09).');
     case 'departed':
     case 'departed-outside':
-      // Nobody is cleared to leave under this halt: it came since, maybe for one of the family.
-      return unlessInDanger(standing, awaitedTurn(standing), state === 'departed' && standing.halts.includes('not-safe'));
+      return unlessInDanger(standing, state, awaitedTurn(standing));
     case 'arrived':
     case 'in-follow-up':
       return unlessInDanger(
         standing,
+        state,
         turn('follow-up', 'partner-caseworker', 'At the destination: follow-ups are due at their times (T-11).', ['T-11']),
       );
     case 'withdrawn':
