@@ -33,11 +33,11 @@ export class ArrivalConfirmed extends AboutArrival {
   @IsBoolean() handoverAccepted!: boolean;
 }
 
-/** Not met, or T-10 passed without a word. */
+/** No arrival goes on record: not met, T-10 passed without a word, or met although the journey was called off. */
 export class ArrivalMissed extends AboutArrival {
   static readonly type: string = 'arrival.missed';
   static readonly version: number = 1;
-  @IsIn(['not-met', 'no-answer']) cause!: 'not-met' | 'no-answer';
+  @IsIn(['not-met', 'no-answer', 'met-unawaited']) cause!: 'not-met' | 'no-answer' | 'met-unawaited';
   /** The partner did not take her over, and something worries it. */
   @IsOptional() @IsIn(['concern']) condition?: 'concern';
 }

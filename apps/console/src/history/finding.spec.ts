@@ -3,8 +3,9 @@ import { findingOf } from './finding.js';
 test.each([
   ['arrival-confirmed', { condition: 'safe' }, undefined],
   ['arrival-confirmed', { condition: 'concern' }, 'concern'],
-  ['arrival-missed', { cause: 'not-met' }, undefined],
+  ['arrival-missed', { cause: 'not-met' }, 'not-met'],
   ['arrival-missed', { cause: 'not-met', condition: 'concern' }, 'concern'],
+  ['arrival-missed', { cause: 'met-unawaited' }, 'met-unawaited'],
   ['arrival-missed', { cause: 'no-answer' }, 'no-answer'],
   ['arrival-follow-up', { adverse: false, notReached: false }, undefined],
   ['arrival-follow-up', { adverse: true }, 'adverse'],

@@ -48,10 +48,6 @@ const pages = new BroadcastChannel('letters');
 const isFinal = (problem: Problem | undefined): problem is Problem =>
   problem !== undefined && ([400, 404, 409, 422].includes(problem.status) || slugOf(problem) === 'forbidden');
 
-/** That somebody was met after a call-off confirms no arrival, and has called the monitors. */
-const isHeard = ({ to, body }: Letter, error: unknown): boolean =>
-  error === undefined || (to === 'arrival' && body.condition !== 'not-met' && problemOf(error)?.type === '/problems/arrival-called-off');
-
 /** Whom a report was about that came too late for its visit, and so has called nobody. The list of follow-ups does not say it any more. */
 export function caseOfRefusal(problem: Problem | undefined): { readonly caseRef: string; readonly partnerId: string } | undefined {
   const { caseRef, partnerId } = (problem ?? {}) as { readonly caseRef?: string; readonly partnerId?: string };
@@ -77,11 +73,11 @@ async function sendOne({ keeping, csrfToken }: Writer, name: string, kept: Kept)
     if (!(await isKept())) return false;
     const { error } = await post(kept, csrfToken);
     const problem = problemOf(error);
-    if (isHeard(kept.letter, error)) {
+    if (error === undefined) {
       tellArrived(kept.letter);
       await keeping.forget(name, draftOf(kept.letter.id));
     } else if (isFinal(problem) && (await isKept())) await keeping.keep(name, { ...kept, refused: problem });
-    return isHeard(kept.letter, error);
+    return error === undefined;
   } catch {
     return false; // not reached: it stays, and goes with the next attempt
   }
@@ -138,7 +134,7 @@ export function useLetters() {
     } catch {
       // A device that is full keeps nothing: now or never.
       const { error } = await post(kept, csrfToken);
-      if (!isHeard(letter, error)) throw error as unknown;
+      if (error !== undefined) throw error as unknown;
       tellArrived(letter);
     }
     await queries.refetchQueries({ queryKey: QUERY_KEY });

@@ -1,6 +1,7 @@
 import { randomInt, randomUUID } from 'node:crypto';
 import {
   ArrivalConfirmed,
+  ArrivalMissed,
   BarsChanged,
   ConcernRaised,
   messageOf,
@@ -554,6 +555,19 @@ describe('danger that a partner reports', () => {
     expect(stopIds).toHaveLength(2);
     await intake.act('selim.senior', file, 'stop/end', { ...REASONS, stopIds });
     expect((await intake.act('sara.senior', file, 'reconfirmation', REASONS)).body).toMatchObject({ state: 'approved' });
+  });
+
+  test.each(['before', 'after'])('is that she was met, safe, %s the partner heard that she never left', async (when) => {
+    const partyId = await party('family');
+    const [mother, daughter] = [await intake.given({ partyId }), await intake.given({ partyId })];
+    await leaves(mother);
+    await intake.act('olga.officer', mother, 'departure-aborted', REASONS, {});
+    const [arrivals, met] = [intake.app.get(ArrivalService), about(mother, 1)];
+    await (when === 'before'
+      ? arrivals.confirmed([received(messageOf(ArrivalConfirmed, { ...met, condition: 'safe', handoverAccepted: true }))])
+      : arrivals.other('missed', [received(messageOf(ArrivalMissed, { ...met, cause: 'met-unawaited' }))]));
+    for (const file of [mother, daughter])
+      expect(codes((await intake.act('sara.senior', file, 'decision', APPROVE)).body)).toContain('not-safe');
   });
 
   test('halts by the live answer where its message is missing, and not again when that comes', async () => {

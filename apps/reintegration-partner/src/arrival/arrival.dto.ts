@@ -26,7 +26,8 @@ export class ArrivalDto {
 
 export class ArrivalView {
   @ApiProperty({ format: 'uuid' }) caseRef!: string;
-  @ApiProperty({ enum: ['confirmed', 'not-met'] }) state!: string;
+  /** `called-off`: by the authority's record she is not there. The report is on file and has raised the alarm. */
+  @ApiProperty({ enum: ['confirmed', 'not-met', 'called-off'] }) state!: string;
   @ApiProperty({ enum: ARRIVAL_CONDITIONS }) condition!: ArrivalCondition;
   @ApiProperty({ format: 'date-time' }) at!: string;
   /** Due days of the follow-ups that are planned. */

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { ArrivalConfirmed, ArrivalMissed, ConcernRaised, messageOf } from '@safeguard/contracts';
+import { ArrivalConfirmed, ArrivalMissed, messageOf } from '@safeguard/contracts';
 import type { ReturnDeparted } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
 import { Outbox } from '@safeguard/messaging';
@@ -149,42 +149,7 @@ export class ArrivalService {
    * What the leading partner saw at arrival. 404 when the caller does not lead; `arrival-too-early`, `arrival-called-off`,
    * `arrival-confirmed` 409.
    */
-  async record(caller: Caller, caseRef: string, dto: ArrivalDto): Promise<ArrivalView> {
-    try {
-      return await this.recordAwaited(caller, caseRef, dto);
-    } catch (error) {
-      if (error instanceof Problem && error.slug === 'arrival-called-off' && dto.condition !== 'not-met')
-        await this.contradict(caller, caseRef, dto);
-      throw error;
-    }
-  }
-
-  /** One of the two is wrong about where she is: no arrival goes on record, and people have to find out which. */
-  private contradict(caller: Caller, caseRef: string, dto: ArrivalDto): Promise<void> {
-    return this.transactions.run(caller, async (tx) => {
-      const now = this.clock.now();
-      const arrival = await lockArrival(tx, caseRef.toLowerCase());
-      if (arrival === undefined) return;
-      const worry = dto.condition === 'concern' ? await this.worried(tx, arrival, new Date(dto.at), now) : [];
-      await this.outbox.add(tx, [metAfterAll(arrival, arrival.departedAt, now), ...worry]);
-      await recordAudit(
-        tx,
-        { action: 'arrival.record', caller, subject: arrival.caseRef, detail: { condition: dto.condition, outcome: 'arrival-called-off' } },
-        now,
-      );
-    });
-  }
-
-  /** On the file too, where it halts her and her family: by the record she is still to be sent. */
-  private async worried(tx: Tx, arrival: ArrivalRow, metAt: Date, now: Date): Promise<object[]> {
-    const { caseRef, partnerId, organisation } = arrival;
-    const alarm = worryAlarm(arrival, metAt.getTime(), now);
-    if (partnerId === null || organisation === null) return [alarm];
-    const version = await this.followUps.countEvent(tx, caseRef, { isDanger: true });
-    return [alarm, messageOf(ConcernRaised, { caseRef, version, partnerId, organisation, safety: 'unknown', at: now.toISOString() })];
-  }
-
-  private recordAwaited(caller: Caller, caseRef: string, dto: ArrivalDto): Promise<ArrivalView> {
+  record(caller: Caller, caseRef: string, dto: ArrivalDto): Promise<ArrivalView> {
     return this.transactions.answer(caller, async (tx) => {
       const now = this.clock.now();
       const arrival = await lockArrival(tx, caseRef.toLowerCase());
@@ -194,6 +159,7 @@ export class ArrivalService {
         throw new NotYours('There is no arrival that you were asked to await.');
       }
       this.check(arrival, caller, dto, now);
+      if (arrival.state === 'called-off') return this.recordUnawaited(tx, caller, { ...arrival, partnerId }, dto, now);
       // Met and not taken over: nobody looks after the person either.
       const isAlone = dto.condition === 'not-met' || dto.handoverAccepted === false;
       const isEarly = isTooEarly(arrival, new Date(dto.at));
@@ -218,7 +184,8 @@ export class ArrivalService {
     if (arrival.byLiaison && !isOfPartner(caller, arrival) && dto.told === undefined) {
       throw new FieldProblems([{ pointer: '#/told', rule: 'on-behalf', detail: 'says who of the partner told it, and how' }]);
     }
-    if (arrival.state === 'called-off') throw new Problem('arrival-called-off', 409, 'The person is not on the way any more.');
+    if (arrival.state === 'called-off' && dto.condition === 'not-met')
+      throw new Problem('arrival-called-off', 409, 'The person is not on the way any more.');
   }
 
   private async recordMet(tx: Tx, caller: Caller, arrival: WithPartner, dto: ArrivalDto, now: Date): Promise<ArrivalView> {
@@ -254,7 +221,7 @@ export class ArrivalService {
 
   /** Nobody came, or nobody took the person over: AL-17 at once and critical, whoever took on the silence before. It may still be confirmed later. */
   private async recordNotMet(tx: Tx, caller: Caller, arrival: WithPartner, dto: ArrivalDto, now: Date): Promise<ArrivalView> {
-    const { caseRef, partnerId } = arrival;
+    const { caseRef } = arrival;
     const criticalAt = arrivalDue(arrival, 1, this.catalogues.catalogue.timers.arrival);
     const isCritical = criticalAt <= now || arrival.warned === 2;
     const recordedFor = dto.told ?? null;
@@ -269,21 +236,40 @@ export class ArrivalService {
       dueAt: isCritical ? null : criticalAt,
       warned: isCritical ? 2 : 1,
     });
-    const version = await this.followUps.countEvent(tx, caseRef, { isDanger: dto.condition === 'concern' });
     await this.outbox.add(tx, [
-      messageOf(ArrivalMissed, {
-        caseRef,
-        version,
-        partnerId,
-        at: new Date(dto.at).toISOString(),
-        cause: 'not-met',
-        ...(dto.condition === 'concern' && { condition: dto.condition }),
-      }),
+      ...(await this.unconfirmed(tx, arrival, 'not-met', dto, now)),
       missedAlarm(arrival, 'notMet', [dto.condition === 'not-met' ? 'not-met' : ifMet], now),
-      ...(dto.condition === 'concern' ? [worryAlarm(arrival, version, now)] : []),
     ]);
     await this.audit(tx, caller, caseRef, dto, now);
     return { caseRef, state: 'not-met', condition: 'not-met', at: dto.at, followUps: [] };
+  }
+
+  /** Authority or partner is wrong about where she is. No arrival goes on record; she and her family are halted until it is known which. */
+  private async recordUnawaited(tx: Tx, caller: Caller, arrival: WithPartner, dto: ArrivalDto, now: Date): Promise<ArrivalView> {
+    const { caseRef, departedAt } = arrival;
+    await this.outbox.add(tx, [...(await this.unconfirmed(tx, arrival, 'met-unawaited', dto, now)), metAfterAll(arrival, departedAt, now)]);
+    await recordAudit(
+      tx,
+      { action: 'arrival.record', caller, subject: caseRef, detail: { condition: dto.condition, outcome: 'arrival-called-off' } },
+      now,
+    );
+    return { caseRef, state: 'called-off', condition: dto.condition, at: dto.at, followUps: [] };
+  }
+
+  /** Counts a report that confirms no arrival; answers its message for the file, and the alarm for a worry in it. */
+  private async unconfirmed(
+    tx: Tx,
+    arrival: WithPartner,
+    cause: ArrivalMissed['cause'],
+    { condition, at }: ArrivalDto,
+    now: Date,
+  ): Promise<object[]> {
+    const { caseRef, partnerId } = arrival;
+    const version = await this.followUps.countEvent(tx, caseRef, { isDanger: condition === 'concern' || cause === 'met-unawaited' });
+    const report = { caseRef, version, partnerId, at: new Date(at).toISOString(), cause };
+    return condition === 'concern'
+      ? [messageOf(ArrivalMissed, { ...report, condition }), worryAlarm(arrival, version, now)]
+      : [messageOf(ArrivalMissed, report)];
   }
 
   /** T-10: nobody has spoken. High after the first, critical after the second time; returns how many were due. */

@@ -445,20 +445,28 @@ describe('no alarm is lost', () => {
     expect(service.left<AttentionRaised>(AttentionRaised, about(caseRef)).filter(({ code }) => code === 'AL-17')).toHaveLength(2);
   });
 
-  test('where the authority says that she never left, and the partner has met her', async () => {
+  test.each(['safe', 'concern'])('where the authority says that she never left, and the partner has met her: %s', async (condition) => {
     const caseRef = await notMet();
     const requests = async (): Promise<unknown> =>
       (await service.call(COORDINATOR, 'get', `/api/support-requests?caseRef=${caseRef}`)).body.items;
     expect(await requests()).not.toMatchObject([{ arrivalCalledOff: true }]);
     await service.send(messageOf(ReturnSuspended, { ...said(caseRef, 8), causes: ['aborted'] }));
     expect(await stateOf(caseRef)).toBe('called-off');
-    expect((await arrive(caseRef, { condition: 'concern', at: LANDS })).body.type).toBe('/problems/arrival-called-off');
+    const key = { 'idempotency-key': newId() };
+    const say = () => service.call(CASEWORKER, 'post', `/api/returns/${caseRef}/arrival`, { condition, at: LANDS }, key);
+    const answers = [await say(), await say()];
+    expect(await lastDanger(caseRef)).toBe(2);
+    for (const answer of answers) expect(answer).toMatchObject({ status: 201, body: { state: 'called-off', followUps: [] } });
     const { reasons, audience, authority } = await alarm(caseRef, 'AL-16', 'critical');
     expect(reasons).toEqual(['arrived-without-departure']);
     expect(audience).toContainEqual({ role: 'officer', organisation: authority });
     expect(await requests()).toMatchObject([{ arrivalCalledOff: true }]);
-    expect(await service.expectLeft(ConcernRaised, about(caseRef))).toMatchObject({ version: await lastDanger(caseRef) });
-    await alarm(caseRef, 'AL-19');
+    const told = await service.expectLeft<ArrivalMissed>(
+      ArrivalMissed,
+      (each) => each.caseRef === caseRef && each.cause === 'met-unawaited',
+    );
+    expect([told.version, told.condition ?? 'safe']).toEqual([2, condition]);
+    if (condition === 'concern') await alarm(caseRef, 'AL-19');
   });
 
   test('where nobody recorded her departure: from the first day of travel, whoever promised may say that she is in danger', async () => {
@@ -504,7 +512,7 @@ test('turned back or aborted: nobody is awaited any more, until a new departure'
     }),
   );
   await service.expectLeft(AttentionCleared, (each) => each.dedupeKey === first.dedupeKey);
-  expect((await arrive(caseRef, { condition: 'safe', at: '2027-03-24T02:00:00Z' })).body.type).toBe('/problems/arrival-called-off');
+  expect((await arrive(caseRef, { condition: 'not-met', at: '2027-03-24T02:00:00Z' })).body.type).toBe('/problems/arrival-called-off');
   await service.send(departed(caseRef, { version: 9, departedAt: '2027-03-25T08:00:00.000Z', scheduledArrivalAt: null }));
   await until(
     async () =>
@@ -1235,7 +1243,7 @@ test('a partner that is barred after she turned back learns nothing of her by tr
     (await service.call(COORDINATOR, 'post', `/api/returns/${caseRef}/concern`, { safety: 'threatened' })).status,
   ];
   await until(async () => (await service.rows(`SELECT FROM arrival WHERE case_ref = $1 AND state = 'called-off'`, [caseRef])).length === 1);
-  expect(await tries()).toEqual([409, 201]);
+  expect(await tries()).toEqual([201, 201]);
   const [request] = await service.rows<{ id: string }>('SELECT support_request_id AS id FROM support_case WHERE case_ref = $1', [caseRef]);
   expect((await service.call('olga.officer', 'post', `/api/support-requests/${request!.id}/bar`, { partnerId })).status).toBe(200);
   expect(await tries()).toEqual([404, 404]);
