@@ -228,6 +228,22 @@ describe('everybody around an officer, in the console', () => {
     await page.getByRole('button', { name: 'Arrived and safe' }).click();
     await page.getByText('Thank you. It has been recorded.').waitFor();
     await until(async () => (await mesh.get('olga.officer', `/api/alerts?caseRef=${client}&code=AL-16`)).body.items.length === 1);
+    await inState(mesh, client, 'blocked');
+    // The record is put right, and the halt outlasts the arrival.
+    await takenAway(mesh, client);
+    await arrival('expected');
+    await mesh.send('casper.caseworker', 'post', `/api/returns/${client}/arrival`, {
+      condition: 'safe',
+      at: mesh.clock.now().toISOString(),
+    });
+    await inState(mesh, client, 'arrived');
+    const senior = await consoles.at('sara.senior', `/returns/${client}`);
+    const danger = senior.getByRole('alert').getByText('points to danger');
+    await danger.waitFor();
+    await senior.getByRole('button', { name: 'Let it go on' }).click();
+    await senior.getByLabel('Why may it go on?').fill('She had flown after all, and is at the shelter.');
+    await senior.getByRole('button', { name: 'Let it go on' }).click();
+    await danger.waitFor({ state: 'detached' });
   });
 
   inFullRun('a caseworker says that nobody came, then that the person is there after all, and how they are', async () => {

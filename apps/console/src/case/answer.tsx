@@ -6,6 +6,7 @@ import { useRules } from '../rules/rules.js';
 import { comma, useFormat } from '../ui/format.js';
 import { useTitles } from '../ui/titles.js';
 import { whenDue } from '../officer/due-on.js';
+import { OVER } from './planned-return.js';
 import type { PlannedReturn } from './planned-return.js';
 
 const COLOURS: Partial<Record<PlannedReturn['state'], string>> = {
@@ -39,6 +40,7 @@ export function Answer({ planned }: { readonly planned: PlannedReturn }) {
   const titleOf = useTitles();
   const { nameOf } = useFacts();
   const { wordingOf } = useRules();
+  const causeOf = useCauses();
   const { state, turn, yourTurn, dueOn } = planned;
   const whose = turn.whose as 'officer';
   const [first = ''] = turn.codes;
@@ -46,9 +48,11 @@ export function Answer({ planned }: { readonly planned: PlannedReturn }) {
   const causes = state === 'suspended' ? (planned.approval?.suspendedBecause ?? []) : [];
   const isSafeguard = turn.about === 'safeguard';
   const alarm = turn.about === 'danger-reported' || turn.about === 'not-arrived' ? turn.about : undefined;
+  // The turn of a return that is over says nothing of a halt, and the danger is not over with it.
+  const isDangerUnsaid = OVER.has(state) && planned.halts.includes('not-safe') && alarm !== 'danger-reported';
   return (
     <Alert
-      color={alarm === undefined ? (COLOURS[state] ?? 'gray') : 'red'}
+      color={alarm === undefined && !isDangerUnsaid ? (COLOURS[state] ?? 'gray') : 'red'}
       title={<Text fw={700}>{t(`answer.${state === 'departed' ? (alarm ?? state) : state}`)}</Text>}
       c="var(--mantine-color-text)"
       variant="outline"
@@ -63,6 +67,7 @@ export function Answer({ planned }: { readonly planned: PlannedReturn }) {
             </>
           )}
         </Text>
+        {isDangerUnsaid && <Text fw={600}>{causeOf('not-safe')}</Text>}
         {isSafeguard && <Text>{wordingOf(first, 'remedy', turn.sentence)}</Text>}
         {isSafeguard && turn.codes.length > 1 && <Text size="sm">{t('turn.more', { count: turn.codes.length - 1 })}</Text>}
         {causes.length > 0 && <SuspendedBecause causes={causes} />}

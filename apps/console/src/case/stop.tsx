@@ -66,7 +66,8 @@ export function Stop({ planned }: { readonly planned: PlannedReturn }) {
   const hasRelease = isHalted && isSenior;
   if (planned.state === 'departed' || planned.state === 'departed-outside')
     return <Halt caseRef={planned.caseRef} isHalted={isHalted} isOnTheWay />;
-  if (OVER.has(planned.state)) return null;
+  if (planned.state === 'closed' || planned.state === 'withdrawn') return null;
+  if (OVER.has(planned.state)) return hasRelease && <Release planned={planned} />;
   return (
     <>
       {hasRelease && <Release planned={planned} />}
