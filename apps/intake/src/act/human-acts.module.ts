@@ -20,6 +20,8 @@ import { DepartureProspectService } from '../departure/departure-prospect.servic
 import { DepartureService } from '../departure/departure.service.js';
 import { FamilyService } from '../departure/family.service.js';
 import { JourneyController } from '../journey/journey.controller.js';
+import { JourneyNoticeService } from '../journey/journey-notice.service.js';
+import { JourneyPlanningService } from '../journey/journey-planning.service.js';
 import { JourneyService } from '../journey/journey.service.js';
 import { LiftController } from '../lift/lift.controller.js';
 import { LiftService } from '../lift/lift.service.js';
@@ -97,6 +99,8 @@ import { CaseActModule } from './case-act.module.js';
     RestoreWorker,
     LiftService,
     JourneyService,
+    JourneyPlanningService,
+    JourneyNoticeService,
     DepartureService,
     DepartureProspectService,
     AfterDepartureService,

@@ -6,6 +6,7 @@ import { Idempotent } from '@safeguard/persistence';
 import { ApiProblems, IfMatch } from '@safeguard/platform';
 import { IdentityQuery } from '../planned-return/planned-return.dto.js';
 import { JourneyCancellationDto, JourneyChangeDto, JourneyDto, LegView } from './journey.dto.js';
+import { JourneyPlanningService } from './journey-planning.service.js';
 import { JourneyService } from './journey.service.js';
 
 export class JourneyHoursDto {
@@ -27,7 +28,10 @@ const REFUSALS = ['not-found', 'outside-window', 'way-not-reviewed', 'unfit-to-t
 @ApiTags('journeys')
 @Controller('api/journeys')
 export class JourneyController {
-  constructor(private readonly journeys: JourneyService) {}
+  constructor(
+    private readonly journeys: JourneyService,
+    private readonly planning: JourneyPlanningService,
+  ) {}
 
   /** Plans a journey for one return or many, inside the travel window of each. */
   @Post()
@@ -36,7 +40,7 @@ export class JourneyController {
   @ApiCreatedResponse({ type: JourneyHoursDto })
   @ApiProblems(...REFUSALS)
   plan(@CurrentCaller() caller: Caller, @Body() dto: JourneyDto): Promise<JourneyHoursDto> {
-    return this.journeys.plan(caller, dto);
+    return this.planning.plan(caller, dto);
   }
 
   /** Its legs, and to those who may have to call them, who receives the person and under which number; recorded with its purpose. */
@@ -64,7 +68,7 @@ export class JourneyController {
     @IfMatch() version: number,
     @Body() dto: JourneyChangeDto,
   ): Promise<JourneyHoursDto> {
-    return this.journeys.change(caller, journeyId, version, dto);
+    return this.planning.change(caller, journeyId, version, dto);
   }
 
   /** Cancels it, for everybody or for a `noShow`; what was planned stays on record. */
@@ -80,6 +84,6 @@ export class JourneyController {
     @IfMatch() version: number,
     @Body() dto: JourneyCancellationDto,
   ): Promise<JourneyHoursDto> {
-    return this.journeys.cancel(caller, journeyId, version, dto);
+    return this.planning.cancel(caller, journeyId, version, dto);
   }
 }

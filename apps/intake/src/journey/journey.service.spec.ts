@@ -5,7 +5,7 @@ import { ActingIntake, APPROVE } from '../../test/acting-intake.js';
 import { becomes, dayFromNow, OLGA } from '../../test/case-file.js';
 import type { CaseFile } from '../../test/case-file.js';
 import { confirmationMessage } from '../../test/running-intake.js';
-import { JourneyService } from './journey.service.js';
+import { JourneyPlanningService } from './journey-planning.service.js';
 
 let intake: ActingIntake;
 beforeAll(async () => {
@@ -136,7 +136,7 @@ test('a leg says who receives the person at its end', async () => {
 
 test('a leg that was stored without saying so is read as naming nobody', async () => {
   const file = await intake.given();
-  const journeys = intake.app.get(JourneyService);
+  const journeys = intake.app.get(JourneyPlanningService);
   const asBefore = journeys.plan.bind(journeys);
   journeys.plan = (caller, { returns }) => {
     journeys.plan = asBefore;
