@@ -142,8 +142,8 @@ export class AnswerLinkService {
   }
 
   /**
-   * The offer itself is answered once, under its case's lock, whatever links lead to it; a question leaves it open, so there the
-   * link is spent in the same commit.
+   * The offer itself is answered once, under its case's lock, whatever links lead to it; a question leaves it open, and a promise
+   * can be affirmed again, so there the link is spent in the same commit.
    */
   private async carryOut({ letterId, offerId, organisation, view }: Opened, answer: LinkAnswer): Promise<void> {
     const caller: Caller = { issuer: '', userId: `link:${letterId}`, name: '', organisation, roles: ['partner-coordinator'] };
@@ -164,8 +164,7 @@ export class AnswerLinkService {
         return;
       }
       case 'reaffirm':
-        await this.answers.reaffirm(caller, supportRequestId);
-        await this.transactions.run(SYSTEM, (tx) => useLetter(tx, letterId, this.clock.now()));
+        await this.answers.reaffirm(caller, supportRequestId, by.with);
         return;
       case 'arrived':
         if (answer.condition === 'not-met' && (await this.miss(caller, caseRef))) return;

@@ -408,7 +408,10 @@ test('who said yes by letter gets one to keep: it still stands, or it does not, 
   const link = await linkOf(message.caseRef);
   expect((await look(link)).text).toContain('Does it still stand?');
   expect((await answer(link, { act: 'confirm' })).status).toBe(422);
-  expect((await answer(link, await stands(link))).status).toBe(200);
+  const [form, before] = [await stands(link), await letters(message.caseRef)];
+  const pressedTwice = await Promise.all([answer(link, form), answer(link, form)]);
+  expect(pressedTwice.map(({ status }) => status).toSorted((a, b) => a - b)).toEqual([200, 410]);
+  expect(await letters(message.caseRef)).toHaveLength(before.length + 1);
   expect((await answer(link, { act: 'reaffirm' })).status).toBe(410);
   service.clock.advance({ days: 10 });
   await service.due();

@@ -117,11 +117,12 @@ export class AnswerService {
   }
 
   /** "Still there" (domain reference 8.2, Validity): a confirmation given far ahead lapses without it. The partner itself says so. */
-  async reaffirm(caller: Caller, requestId: string): Promise<Reaffirmed> {
+  async reaffirm(caller: Caller, requestId: string, inSameCommit?: (tx: Tx) => Promise<void>): Promise<Reaffirmed> {
     if (!caller.roles.includes('partner-coordinator')) throw neverAsked();
     return this.transactions.answer(caller, async (tx) => {
       const { each, offer } = await askedCase(tx, this.cases, requestId, { organisation: caller.organisation, onBehalfOf: null });
       await refuseSuperseded(tx, this.cases, each, requestId);
+      await inSameCommit?.(tx);
       return this.affirm(tx, caller, { each, offer }, ownConfirmations(each, offer), {});
     });
   }
