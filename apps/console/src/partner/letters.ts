@@ -3,16 +3,11 @@ import { useEffect, useState } from 'react';
 import { client } from '../api/client.js';
 import { problemOf, slugOf } from '../api/problem.js';
 import type { Problem } from '../api/problem.js';
-import type { components } from '../api/schema.js';
 import { useMe } from '../app/person.js';
 import { UNSENT, useKeeping } from '../ui/keeping.js';
 import type { Keeping } from '../ui/keeping.js';
-
-/** What must arrive, also from where a network comes and goes: that somebody is in danger, whether they arrived, how they fare. */
-export type Letter =
-  | { readonly to: 'concern'; readonly id: string; readonly body: components['schemas']['ConcernDto'] }
-  | { readonly to: 'follow-up'; readonly id: string; readonly body: components['schemas']['FollowUpReportDto'] }
-  | { readonly to: 'arrival'; readonly id: string; readonly body: components['schemas']['ArrivalDto'] };
+import { tellsOfDanger } from './letter.js';
+import type { Letter } from './letter.js';
 
 interface Kept {
   readonly letter: Letter;
@@ -94,7 +89,7 @@ function sendAll(writer: Writer, onSent: () => void): Promise<Post> {
   const { keeping } = writer;
   return navigator.locks.request('letters', async () => {
     const waiting = [...(await keeping.all<Kept>(UNSENT))].filter(([, { refused }]) => refused === undefined);
-    const isUrgent = ([, { letter }]: (typeof waiting)[number]): boolean => letter.to === 'concern';
+    const isUrgent = ([, { letter }]: (typeof waiting)[number]): boolean => tellsOfDanger(letter);
     for (const [name, kept] of [...waiting.filter(isUrgent), ...waiting.filter((each) => !isUrgent(each))])
       if (await sendOne(writer, name, kept)) onSent();
     return { left: [...(await keeping.all<Kept>(UNSENT)).values()], arrived: [...arrived] };
@@ -125,9 +120,9 @@ export function useLetters() {
   const keepAndSend = async (letter: Letter): Promise<void> => {
     const kept: Kept = { letter, idempotencyKey: crypto.randomUUID() };
     try {
-      // What was refused is said anew. A second danger does not take the place of the first; of everything else the last word counts.
+      // What was refused is said anew. Nothing takes the place of a danger that waits; of everything else the last word counts.
       const earlier = [...(await keeping.all<Kept>(`${UNSENT}${about(letter)}`))].filter(
-        ([, { refused }]) => refused !== undefined || letter.to !== 'concern',
+        ([, each]) => each.refused !== undefined || !tellsOfDanger(each.letter),
       );
       // Each has a name of its own: the earlier one may be on its way, and takes only itself along.
       await keeping.keep(`${UNSENT}${about(letter)} ${kept.idempotencyKey}`, kept, ...earlier.map(([name]) => name));
