@@ -11,6 +11,13 @@ const ATTENDED_MS = 60_000;
 /** Keys of writes whose answer never came: the same write sent again is the same act, and is not done twice. */
 const unanswered = new Map<string, string>();
 const writeOf = new WeakMap<Request, string>();
+/** Said at the door, by somebody who does not know whether an earlier attempt was done. */
+const TURNED_AWAY = new Set([401, 403, 408, 429]);
+/**
+ * A stop, a bar or a no is always said anew. The first may have arrived and been ended since: under its key the second would be answered
+ * as done, and halt nothing.
+ */
+const halts = (url: string, body: string): boolean => /\/(stop|bar)$/.test(url) || /"given":false|"outcome":"fails"/.test(body);
 
 let csrfToken: string | undefined;
 let onSessionEnded = (): void => undefined;
@@ -35,9 +42,10 @@ const session: Middleware = {
     // What somebody wrote earlier names their own session: it must not go out as whoever signed in since.
     if (csrfToken !== undefined && !request.headers.has('x-csrf-token')) request.headers.set('x-csrf-token', csrfToken);
     if (request.headers.has('idempotency-key')) return undefined;
-    const write = `${request.method} ${request.url} ${await request.clone().text()}`;
+    const body = await request.clone().text();
+    const write = `${request.method} ${request.url} ${body}`;
     const key = unanswered.get(write) ?? crypto.randomUUID();
-    unanswered.set(write, key);
+    if (!halts(request.url, body)) unanswered.set(write, key);
     writeOf.set(request, write);
     request.headers.set('idempotency-key', key);
     return undefined;
@@ -45,7 +53,7 @@ const session: Middleware = {
   onResponse({ request, response }) {
     const write = writeOf.get(request);
     if (write !== undefined) forgetAsked();
-    if (write !== undefined && response.status < 500) unanswered.delete(write);
+    if (write !== undefined && response.status < 500 && !TURNED_AWAY.has(response.status)) unanswered.delete(write);
     if (response.status === 401) onSessionEnded();
   },
 };

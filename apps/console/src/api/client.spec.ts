@@ -1,0 +1,49 @@
+const statuses: number[] = [];
+const keys = new Set<string | null>();
+let post: (path: string, request: { body: object }) => Promise<unknown>;
+
+const ofNode = { fetch };
+beforeAll(async () => {
+  Object.assign(globalThis, {
+    location: { origin: 'https://console.example' },
+    addEventListener: () => undefined,
+    fetch: ({ headers }: Request) => {
+      keys.add(headers.get('idempotency-key'));
+      return Promise.resolve(Response.json({}, { status: statuses.shift() ?? 500 }));
+    },
+  });
+  post = (await import('./client.js')).client.POST as typeof post;
+});
+afterAll(() => {
+  Object.assign(globalThis, ofNode);
+  for (const name of ['location', 'addEventListener']) Reflect.deleteProperty(globalThis, name);
+});
+
+/** For how many acts the server takes the same write, sent once for each of these answers. */
+async function actsOf(path: string, body: object, answers: readonly number[]): Promise<number> {
+  keys.clear();
+  statuses.push(...answers);
+  while (statuses.length > 0) await post(path, { body });
+  return keys.size;
+}
+
+test.each([
+  [[504, 201], 1],
+  [[504, 401, 403, 408, 429, 201], 1],
+  [[504, 409, 201], 2],
+  [[201, 201], 2],
+])('the same write, answered %j, is so many acts: %i', async (answers, acts) => {
+  expect(await actsOf('/api/returns', {}, answers)).toBe(acts);
+});
+
+test.each([
+  ['/api/returns/1/stop', { reasons: 'She is afraid.' }, 2],
+  ['/api/returns/1/stop/end', { reasons: 'She was heard.' }, 1],
+  ['/api/support-requests/1/bar', { partnerId: '2' }, 2],
+  ['/api/returns/1/consents', { given: false }, 2],
+  ['/api/returns/1/consents', { given: true }, 1],
+  ['/api/returns/1/rechecks', { outcome: 'fails' }, 2],
+  ['/api/returns/1/rechecks', { outcome: 'holds' }, 1],
+])('after a lost answer a no is said anew, and a yes is not: %s %j', async (path, body, acts) => {
+  expect(await actsOf(path, body, [504, 201])).toBe(acts);
+});
