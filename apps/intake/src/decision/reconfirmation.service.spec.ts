@@ -177,7 +177,9 @@ describe('a partner that is out of the case', () => {
     const at = intake.clock.now().toISOString();
     const after = async (country: string) => {
       await support().partnerOut([received(messageOf(PartnerOut, { country, partnerId, at }))]);
-      return Promise.all([...files, ofAnother].map((file) => intake.count('stop', file)));
+      const stops: number[] = [];
+      for (const file of [...files, ofAnother]) stops.push(await intake.count('stop', file));
+      return stops;
     };
     expect(await after('GE')).toEqual([0, 1, 0, 0]);
     expect(await after('NG')).toEqual([1, 1, 0, 0]);
