@@ -33,11 +33,15 @@ export class ArrivalConfirmed extends AboutArrival {
   @IsBoolean() handoverAccepted!: boolean;
 }
 
-/** No arrival goes on record: not met, T-10 passed without a word, or met although the journey was called off. */
+/** No arrival goes on record: not met, T-10 passed without a word, met and not taken over, or met although the journey was called off. */
 export class ArrivalMissed extends AboutArrival {
   static readonly type: string = 'arrival.missed';
   static readonly version: number = 1;
-  @IsIn(['not-met', 'no-answer', 'met-unawaited']) cause!: 'not-met' | 'no-answer' | 'met-unawaited';
+  @IsIn(['not-met', 'no-answer', 'handover-refused', 'met-unawaited']) cause!:
+    | 'not-met'
+    | 'no-answer'
+    | 'handover-refused'
+    | 'met-unawaited';
   /** The partner did not take her over, and something worries it. */
   @IsOptional() @IsIn(['concern']) condition?: 'concern';
 }

@@ -13647,7 +13647,7 @@ export interface components {
             /** Format: uuid */
             caseRef: string;
             /** @enum {string} */
-            state: "confirmed" | "not-met" | "called-off";
+            state: "confirmed" | "not-met" | "called-off" | "concern-raised";
             /** @enum {string} */
             condition: "safe" | "concern" | "not-met";
             /** Format: date-time */

@@ -2,7 +2,7 @@ import type { components } from '../api/schema.js';
 
 type Told = Pick<components['schemas']['TimelineEntryDto'], 'kind' | 'changed'>;
 
-const MISSED = ['no-answer', 'not-met', 'met-unawaited'] as const;
+const MISSED = ['no-answer', 'not-met', 'handover-refused', 'met-unawaited'] as const;
 type Finding = (typeof MISSED)[number] | 'concern' | 'not-reached' | 'feared' | 'adverse';
 
 /** What was found at the destination, where the kind of the entry alone would read as good news, or silence as a report. */

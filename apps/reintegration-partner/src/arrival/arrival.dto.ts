@@ -26,8 +26,8 @@ export class ArrivalDto {
 
 export class ArrivalView {
   @ApiProperty({ format: 'uuid' }) caseRef!: string;
-  /** `called-off`: by the authority's record she is not there. The report is on file and has raised the alarm. */
-  @ApiProperty({ enum: ['confirmed', 'not-met', 'called-off'] }) state!: string;
+  /** `called-off`: by the authority's record she is not there. `concern-raised`: the worry fits no awaited arrival. Both have raised the alarm. */
+  @ApiProperty({ enum: ['confirmed', 'not-met', 'called-off', 'concern-raised'] }) state!: string;
   @ApiProperty({ enum: ARRIVAL_CONDITIONS }) condition!: ArrivalCondition;
   @ApiProperty({ format: 'date-time' }) at!: string;
   /** Due days of the follow-ups that are planned. */

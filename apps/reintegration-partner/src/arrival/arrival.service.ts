@@ -5,8 +5,9 @@ import type { Caller } from '@safeguard/identity';
 import { Outbox } from '@safeguard/messaging';
 import { asSystem, recordAudit, SYSTEM, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
-import { Clock, FieldProblems, NotYours, Problem } from '@safeguard/platform';
+import { Clock, NotYours, Problem } from '@safeguard/platform';
 import { CatalogueService } from '../catalogue/catalogue.service.js';
+import { ConcernService } from '../follow-up/concern.service.js';
 import { FollowUpService } from '../follow-up/follow-up.service.js';
 import type { HandedOver, Led } from '../support-request/case-effects.js';
 import { isLeading } from '../support-request/support-case.js';
@@ -14,6 +15,7 @@ import type { SupportCase } from '../support-request/support-case.js';
 import { aloneKey, attentionCleared } from '../support-request/support-messages.js';
 import { metAfterAll, missedAlarm, missedNoMore, worryAlarm } from './arrival-alarms.js';
 import { arrivalDue, isStillNotMet, isTooEarly } from './arrival-due.js';
+import { arrivalRefusal, datedForRecord } from './arrival-refusal.js';
 import type { ArrivalDto, ArrivalView } from './arrival.dto.js';
 import {
   arrivalsBefore,
@@ -27,12 +29,10 @@ import {
   recordArrival,
   takeDueArrivals,
 } from './arrival.queries.js';
-import { isOfPartner, looksAfter } from './looks-after.js';
+import { looksAfter } from './looks-after.js';
 import type { ArrivalBefore, ArrivalRow, Expected } from './arrival.queries.js';
 
 const DUE_BATCH = 100;
-/** Clocks of two organisations differ; a report from the future beyond this is a mistake. */
-const CLOCK_TOLERANCE_MS = 5 * 60_000;
 
 /** Waits for people on their way, takes the partner's word that they came, and raises the alarm when nobody speaks (T-10). */
 @Injectable()
@@ -41,6 +41,7 @@ export class ArrivalService {
     private readonly transactions: Transactions,
     private readonly catalogues: CatalogueService,
     private readonly followUps: FollowUpService,
+    private readonly concerns: ConcernService,
     private readonly outbox: Outbox,
     private readonly clock: Clock,
   ) {}
@@ -149,21 +150,23 @@ export class ArrivalService {
    * What the leading partner saw at arrival. 404 when the caller does not lead; `arrival-too-early`, `arrival-called-off`,
    * `arrival-confirmed` 409.
    */
-  record(caller: Caller, caseRef: string, dto: ArrivalDto): Promise<ArrivalView> {
+  record(caller: Caller, caseRef: string, said: ArrivalDto): Promise<ArrivalView> {
     return this.transactions.answer(caller, async (tx) => {
       const now = this.clock.now();
       const arrival = await lockArrival(tx, caseRef.toLowerCase());
       const partnerId = arrival?.partnerId ?? null;
       const isOut = arrival?.state === 'called-off' && (await asSystem(tx, () => isLetGo(tx, arrival.caseRef)));
       if (arrival === undefined || partnerId === null || isOut || !looksAfter(caller, arrival)) {
-        throw new NotYours('There is no arrival that you were asked to await.');
+        return this.hearWorry(tx, caller, caseRef, said, new NotYours('There is no arrival that you were asked to await.'));
       }
-      this.check(arrival, caller, dto, now);
+      const dto = datedForRecord(arrival, said, now);
+      const refusal = arrivalRefusal(arrival, caller, dto, now);
+      if (refusal !== null) return this.hearWorry(tx, caller, caseRef, dto, refusal);
       if (arrival.state === 'called-off') return this.recordUnawaited(tx, caller, { ...arrival, partnerId }, dto, now);
       // Met and not taken over: nobody looks after the person either.
       const isAlone = dto.condition === 'not-met' || dto.handoverAccepted === false;
       const isEarly = isTooEarly(arrival, new Date(dto.at));
-      // A worry is never refused; it only confirms nothing.
+      // A worry that is too early confirms nothing.
       if (isEarly && !isAlone && dto.condition === 'safe')
         throw new Problem('arrival-too-early', 409, 'By the journey on record the person cannot be there yet.');
       return isAlone || isEarly
@@ -172,20 +175,11 @@ export class ArrivalService {
     });
   }
 
-  private check(arrival: ArrivalRow, caller: Caller, dto: ArrivalDto, now: Date): void {
-    if (arrival.state === 'confirmed') throw new Problem('arrival-confirmed', 409, 'This arrival is confirmed already.');
-    const at = new Date(dto.at).getTime();
-    if (at > now.getTime() + CLOCK_TOLERANCE_MS) {
-      throw new FieldProblems([{ pointer: '#/at', rule: 'not-in-future', detail: 'must not lie in the future' }]);
-    }
-    if (at < arrival.departedAt.getTime()) {
-      throw new FieldProblems([{ pointer: '#/at', rule: 'after-departure', detail: 'must not lie before the departure' }]);
-    }
-    if (arrival.byLiaison && !isOfPartner(caller, arrival) && dto.told === undefined) {
-      throw new FieldProblems([{ pointer: '#/told', rule: 'on-behalf', detail: 'says who of the partner told it, and how' }]);
-    }
-    if (arrival.state === 'called-off' && dto.condition === 'not-met')
-      throw new Problem('arrival-called-off', 409, 'The person is not on the way any more.');
+  /** A worry is never refused: it may have waited for a network while a colleague confirmed, or another partner took over. */
+  private async hearWorry(tx: Tx, caller: Caller, caseRef: string, { condition, told }: ArrivalDto, refusal: Error): Promise<ArrivalView> {
+    if (condition !== 'concern') throw refusal;
+    await this.concerns.raiseWithin(tx, caller, caseRef, { safety: 'unknown', ...(told !== undefined && { told }) });
+    return { caseRef: caseRef.toLowerCase(), state: 'concern-raised', condition, at: this.clock.now().toISOString(), followUps: [] };
   }
 
   private async recordMet(tx: Tx, caller: Caller, arrival: WithPartner, dto: ArrivalDto, now: Date): Promise<ArrivalView> {
@@ -226,6 +220,7 @@ export class ArrivalService {
     const isCritical = criticalAt <= now || arrival.warned === 2;
     const recordedFor = dto.told ?? null;
     const ifMet = dto.handoverAccepted === false ? 'handover-refused' : 'met-too-early';
+    const reason = dto.condition === 'not-met' ? 'not-met' : ifMet;
     await recordArrival(tx, caseRef, {
       state: 'not-met',
       condition: 'not-met',
@@ -237,8 +232,8 @@ export class ArrivalService {
       warned: isCritical ? 2 : 1,
     });
     await this.outbox.add(tx, [
-      ...(await this.unconfirmed(tx, arrival, 'not-met', dto, now)),
-      missedAlarm(arrival, 'notMet', [dto.condition === 'not-met' ? 'not-met' : ifMet], now),
+      ...(await this.unconfirmed(tx, arrival, reason === 'handover-refused' ? reason : 'not-met', dto, now)),
+      missedAlarm(arrival, 'notMet', [reason], now),
     ]);
     await this.audit(tx, caller, caseRef, dto, now);
     return { caseRef, state: 'not-met', condition: 'not-met', at: dto.at, followUps: [] };

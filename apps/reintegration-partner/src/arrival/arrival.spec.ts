@@ -377,6 +377,7 @@ test('after silence that somebody took on, “she did not come” is an alert of
   const silence = await alarm(missing, 'AL-17', 'critical');
   expect((await arrive(missing, { condition: 'not-met', at: '2027-03-24T14:30:00Z' })).status).toBe(201);
   const left = await arrive(refused, { condition: 'safe', at: '2027-03-24T14:30:00Z', handoverAccepted: false });
+  expect(await service.expectLeft(ArrivalMissed, about(refused))).toMatchObject({ cause: 'handover-refused' });
   expect([left.status, left.body.state, left.body.followUps]).toEqual([201, 'not-met', []]);
   await service.settled();
   const [, gone] = service.left(AttentionRaised, about(missing));
@@ -467,6 +468,29 @@ describe('no alarm is lost', () => {
     );
     expect([told.version, told.condition ?? 'safe']).toEqual([2, condition]);
     if (condition === 'concern') await alarm(caseRef, 'AL-19');
+  });
+
+  test('to a colleague who has confirmed the arrival, or to a later journey: the worry is a concern', async () => {
+    const caseRef = await onTheWay();
+    service.clock.set(LANDS);
+    const heard = { status: 201, body: { state: 'concern-raised' } };
+    expect(await arrive(caseRef, { condition: 'concern', at: '2027-03-20T14:00:00Z' })).toMatchObject(heard);
+    await arrive(caseRef, { condition: 'safe', at: LANDS });
+    expect(await arrive(caseRef, { condition: 'concern', at: LANDS })).toMatchObject(heard);
+    expect((await arrive(caseRef, { condition: 'concern', at: LANDS }, OTHER)).status).toBe(404);
+    expect(await lastDanger(caseRef)).toBe(3);
+    await alarm(caseRef, 'AL-19', 'critical');
+  });
+
+  test.each([
+    ['a phone whose clock is ahead', false, '2027-03-23T16:00:00Z'],
+    ['a removal that is dated when it became known', true, '2027-03-22T14:00:00Z'],
+  ])('to %s', async (_, outside, at) => {
+    const caseRef = await onTheWay({ outside });
+    service.clock.set(LANDS);
+    expect((await arrive(caseRef, { condition: 'safe', at })).status).toBe(422);
+    expect((await arrive(caseRef, { condition: 'not-met', at })).body).toMatchObject({ state: 'not-met', at: LANDS });
+    await alarm(caseRef, 'AL-17', 'critical');
   });
 
   test('where nobody recorded her departure: from the first day of travel, whoever promised may say that she is in danger', async () => {
