@@ -14,7 +14,7 @@ export interface ArrivalRow {
 
 /**
  * Of an erased person it is kept that something was reported, which may hold another file of hers, and not by whom.
- * For danger, and where she was met against the record, the database halts her and her family (`hold_for_danger`).
+ * The database halts her and her family where a report calls for it (`hold_for_danger`, `hold_for_whereabouts`).
  */
 const STORE = `
   WITH ${LOCKED}, stored AS (

@@ -559,17 +559,43 @@ describe('danger that a partner reports', () => {
     expect((await intake.act('sara.senior', file, 'reconfirmation', REASONS)).body).toMatchObject({ state: 'approved' });
   });
 
-  test.each(['before', 'after'])('is that she was met, safe, %s the partner heard that she never left', async (when) => {
+  type Step = (file: CaseFile, departure: string) => Promise<unknown>;
+  const met: Step = (file) =>
+    intake.app
+      .get(ArrivalService)
+      .confirmed([received(messageOf(ArrivalConfirmed, { ...about(file, 2), condition: 'safe', handoverAccepted: true }))]);
+  const missed =
+    (cause: ArrivalMissed['cause']): Step =>
+    (file) =>
+      intake.app.get(ArrivalService).other('missed', [received(messageOf(ArrivalMissed, { ...about(file, 1), cause }))]);
+  const aborted: Step = (file) => intake.act('olga.officer', file, 'departure-aborted', REASONS, {});
+  const takenBack: Step = (file, actId) =>
+    intake.act('selim.senior', file, 'retraction', { actId, reason: 'wrong-case', explanation: REASONS.reasons }, {});
+  const missing: Step = (file) => intake.act('olga.officer', file, 'stop', { ...REASONS, cause: 'person-missing' }, {});
+  const dead: Step = (file) => intake.act('olga.officer', file, 'closing', { reason: 'death', explanation: REASONS.reasons });
+
+  test.each<[string, Step[], [own: boolean, family: boolean]]>([
+    ['is met after a call-off', [aborted, missed('met-unawaited')], [true, true]],
+    ['is met while it is called off', [aborted, met], [true, true]],
+    ['is met, not taken over, and then said never to have left', [missed('handover-refused'), aborted], [true, true]],
+    ['is met, and her departure taken back', [met, takenBack], [true, true]],
+    ['is not met', [missed('not-met')], [false, true]],
+    ['goes missing there', [met, missing], [false, true]],
+    ['dies there', [met, dead], [false, true]],
+    ['is met, and word of the silence before comes late', [met, missed('no-answer')], [false, false]],
+  ])('or the record shows: who went ahead %s', async (_, steps, [own, family]) => {
     const partyId = await party('family');
     const [mother, daughter] = [await intake.given({ partyId }), await intake.given({ partyId })];
-    await leaves(mother);
-    await intake.act('olga.officer', mother, 'departure-aborted', REASONS, {});
-    const [arrivals, met] = [intake.app.get(ArrivalService), about(mother, 1)];
-    await (when === 'before'
-      ? arrivals.confirmed([received(messageOf(ArrivalConfirmed, { ...met, condition: 'safe', handoverAccepted: true }))])
-      : arrivals.other('missed', [received(messageOf(ArrivalMissed, { ...met, cause: 'met-unawaited' }))]));
-    for (const file of [mother, daughter])
-      expect(codes((await intake.act('sara.senior', file, 'decision', APPROVE)).body)).toContain('not-safe');
+    const { actId } = (await leaves(mother)).body;
+    for (const step of steps) await step(mother, actId);
+    const isHalted = async (file: CaseFile) => (await view(file)).halts.includes('not-safe');
+    expect([await isHalted(mother), await isHalted(daughter)]).toEqual([own, family]);
+    const joined = await intake.given({ partyId });
+    const decide = async () => (await intake.act('sara.senior', joined, 'decision', APPROVE)).body;
+    expect(codes(await decide())).toEqual(family ? ['not-safe'] : []);
+    if (!family) return;
+    const { stopIds } = (await intake.act('selim.senior', joined, 'stop/end', REASONS)).body;
+    expect([stopIds, await decide()]).toMatchObject([undefined, { state: 'approved' }]);
   });
 
   test('halts by the live answer where its message is missing, and not again when that comes', async () => {

@@ -135,7 +135,7 @@ export class StandingService {
     const { partnersOut = [], lastOutAt, dangers = [], stands, reasons } = support;
     // What that halts, the act finds on record and refuses as it refuses any halt.
     for (const caseRef of files) await this.support.saidToBeOut(caseRef, partnersOut, lastOutAt);
-    await this.support.saidToBeInDanger(dangers);
+    await this.support.haltForDanger(dangers, found.related ?? []);
     return { riskReview, support: { stands, reasons } };
   }
 

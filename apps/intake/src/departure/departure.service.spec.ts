@@ -656,7 +656,10 @@ describe('a family', () => {
     const [boarded, bereaved] = await withMother();
     await depart(boarded);
     expect((await intake.act('olga.officer', boarded, 'closing', { reason: 'death', explanation: REASONS.reasons })).status).toBe(200);
-    expect([codes((await depart(bereaved)).body), await guarded(bereaved)]).toEqual([['without-parent'], ['without-parent']]);
+    expect([codes((await depart(bereaved)).body), await guarded(bereaved)]).toEqual([
+      ['not-approved', 'not-safe', 'without-parent'],
+      ['without-parent'],
+    ]);
     const [stopped, alone] = await withMother();
     await intake.act('mona.monitor', stopped, 'stop', { reasons: 'She is ill.' }, {});
     await intake.act('sara.senior', alone, 'separation', REASONS);

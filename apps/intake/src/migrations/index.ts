@@ -224,7 +224,7 @@ import { WatchTheWay1779600000100 } from './1779600000100-watch-the-way.js';
 import { HaltForDanger1780000000000 } from './1780000000000-halt-for-danger.js';
 import { SurvivorsHandedOver1780000000200 } from './1780000000200-survivors-handed-over.js';
 import { NoShows1780000000210 } from './1780000000210-no-shows.js';
-import { MetAgainstTheRecord1780100000000 } from './1780100000000-met-against-the-record.js';
+import { HaltForWhereabouts1780100000000 } from './1780100000000-halt-for-whereabouts.js';
 
 /** Intake's schema, oldest first. */
 
@@ -452,7 +452,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   HaltForDanger1780000000000,
   SurvivorsHandedOver1780000000200,
   NoShows1780000000210,
-  MetAgainstTheRecord1780100000000,
+  HaltForWhereabouts1780100000000,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

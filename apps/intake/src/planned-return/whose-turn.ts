@@ -124,7 +124,8 @@ function openTurn(standing: CaseStanding, open: readonly OpenSafeguard[], at: Da
 const NOT_SAFE = turn(
   'not-safe',
   'senior-officer',
-  'A partner’s report points to danger to this person or to one of the family. Ask the partner, put on file what it knows, then end the stop or let it stay.',
+  'A report points to danger to this person or to one of the family. Read the family’s cases too. ' +
+    'Ask the partner, put on file what it knows, then end the stop or let it stay.',
   ['G-08'],
 );
 

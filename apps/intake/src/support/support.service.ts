@@ -84,10 +84,12 @@ export class SupportService {
     });
   }
 
-  /** Reports that a live answer names: their messages may be on the way or dead letters, or the case has joined the family since. */
-  async saidToBeInDanger(dangers: readonly ReportedDanger[]): Promise<void> {
-    if (dangers.length === 0) return;
-    await this.projections.run(SYSTEM, async (tx) => this.states.rederive(tx, await holdForDangers(tx, dangers), this.clock.now()));
+  /** Before a signature or departure: word of `dangers` may be on the way or a dead letter, and the case may have joined `related` since. */
+  async haltForDanger(dangers: readonly ReportedDanger[], related: readonly string[]): Promise<void> {
+    if (dangers.length + related.length === 0) return;
+    await this.projections.run(SYSTEM, async (tx) =>
+      this.states.rederive(tx, await holdForDangers(tx, dangers, related), this.clock.now()),
+    );
   }
 
   /** A live answer says that a partner which was sent a link at `askedAt` is out of the case. */
