@@ -5,11 +5,14 @@ import { addConfirmation, addPerson, addRequest, addReview, becomes, OLGA, revis
 import type { CaseFile } from '../../test/case-file.js';
 import { EIGHT, safeguards } from '../../test/standing.js';
 import { DueService } from '../due/due.service.js';
+import { AgeingWorker } from '../planned-return/ageing.worker.js';
 import { addWorkingDays, DAY_MS, dayOf } from '../time/working-days.js';
 
 let intake: ActingIntake;
 beforeAll(async () => {
   intake = await ActingIntake.start();
+  // Its first round falls into a long run, and revises files that were written by hand.
+  await intake.app.get(AgeingWorker).onModuleDestroy();
 });
 afterAll(() => intake.stop());
 
@@ -91,6 +94,7 @@ const cleared = (w: Watched, now: number): boolean =>
 
 class Life {
   private version = 1;
+  private writtenByHand = 1;
   constructor(
     readonly file: CaseFile,
     readonly watched: Watched,
@@ -105,6 +109,9 @@ class Life {
     const response = await intake.act(who, this.file, act, body, { revision: this.watched.revision });
     const result = response.body as Record<string, unknown>;
     if (response.status < 300 && typeof result['actId'] === 'string') this.watched.acts.push(result['actId']);
+    // Her no is a revision. Whoever went on with the old one would be refused for that alone, which proves nothing.
+    if (response.status < 300 && typeof result['revision'] === 'number') this.watched.revision = result['revision'];
+    expect(response.status).not.toBe(412);
     expect(response.status).toBeLessThan(500);
     return { status: response.status, body: result };
   }
@@ -211,9 +218,12 @@ class Life {
         // Naming an upheld objection is no answer to it.
         const answers = w.objections.filter(({ resolved }) => resolved === 'upheld').map(({ id }) => id);
         const window = [this.window.earliest, this.window.latest] as const;
-        await revise(intake.acts, returnId, w.revision + 1, { additive: step.additive, window, answers });
+        // It has the first facts: after her no that is a change.
+        const additive = step.additive && this.writtenByHand === w.revision;
+        await revise(intake.acts, returnId, w.revision + 1, { additive, window, answers });
         await intake.outside.query('UPDATE planned_return SET revision = revision + 1 WHERE return_id = $1', [returnId]);
         w.revision += 1;
+        this.writtenByHand = w.revision;
         await addRequest(intake.projections, returnId, w.revision, EIGHT);
         w.requestFor = w.revision;
         return;
@@ -406,10 +416,21 @@ test(
       }),
       {
         numRuns: RUNS,
-        // Where everybody wants to get, once undisturbed and once stopped on the way.
+        // Where everybody wants to get, undisturbed, stopped on the way, and against her no.
         examples: [false, true].flatMap((high) => [
           [{ high, steps: honestPath(high) }],
           [{ high, steps: [...honestPath(high).slice(0, -1), { does: 'stop' }, ...INSISTENCE] }],
+          [
+            {
+              high,
+              steps: [
+                ...honestPath(high).slice(0, -2),
+                { does: 'prepare', fails: 'consent' },
+                { does: 'revise', additive: true },
+                ...INSISTENCE,
+              ],
+            },
+          ],
         ]),
         endOnFailure: true,
         // A full run is one only when it was: a few paths and then the bell would look the same.
