@@ -565,9 +565,9 @@ describe('danger that a partner reports', () => {
       .get(ArrivalService)
       .confirmed([received(messageOf(ArrivalConfirmed, { ...about(file, 2), condition: 'safe', handoverAccepted: true }))]);
   const missed =
-    (cause: ArrivalMissed['cause']): Step =>
+    (cause: ArrivalMissed['cause'], version = 1): Step =>
     (file) =>
-      intake.app.get(ArrivalService).other('missed', [received(messageOf(ArrivalMissed, { ...about(file, 1), cause }))]);
+      intake.app.get(ArrivalService).other('missed', [received(messageOf(ArrivalMissed, { ...about(file, version), cause }))]);
   const aborted: Step = (file) => intake.act('olga.officer', file, 'departure-aborted', REASONS, {});
   const takenBack: Step = (file, actId) =>
     intake.act('selim.senior', file, 'retraction', { actId, reason: 'wrong-case', explanation: REASONS.reasons }, {});
@@ -581,6 +581,7 @@ describe('danger that a partner reports', () => {
     ['is met, and her departure taken back', [met, takenBack], [true, true]],
     ['is not met', [missed('not-met')], [false, true]],
     ['goes missing there', [met, missing], [false, true]],
+    ['is said never to have left, and is missing', [aborted, missing], [false, true]],
     ['dies there', [met, dead], [false, true]],
     ['is met, and word of the silence before comes late', [met, missed('no-answer')], [false, false]],
   ])('or the record shows: who went ahead %s', async (_, steps, [own, family]) => {
@@ -596,6 +597,23 @@ describe('danger that a partner reports', () => {
     if (!family) return;
     const { stopIds } = (await intake.act('selim.senior', joined, 'stop/end', REASONS)).body;
     expect([stopIds, await decide()]).toMatchObject([undefined, { state: 'approved' }]);
+  });
+
+  test('or the clock shows: silence about who went ahead halts once, with no partner to tell of it, and worse news again', async () => {
+    const partyId = await party('family');
+    const [mother, daughter] = [await intake.given({ partyId }), await intake.given({ partyId })];
+    const { actId } = (await leaves(mother)).body;
+    const decide = async (file: CaseFile) => codes((await intake.act('sara.senior', file, 'decision', APPROVE)).body);
+    await intake.clock.advance({ hours: 11 });
+    expect(await decide(await intake.given({ partyId }))).toEqual([]);
+    await intake.clock.advance({ hours: 2 });
+    expect(await decide(daughter)).toEqual(['not-safe']);
+    await intake.act('selim.senior', daughter, 'stop/end', REASONS);
+    await missed('no-answer')(mother, actId);
+    expect((await view(daughter)).halts).toEqual([]);
+    await missed('not-met', 2)(mother, actId);
+    expect((await view(daughter)).halts).toEqual(['not-safe']);
+    await intake.clock.advance({ hours: -13 });
   });
 
   test('halts by the live answer where its message is missing, and not again when that comes', async () => {

@@ -2,7 +2,7 @@ import type { MigrationInterface, QueryRunner } from 'typeorm';
 import { reshaped, undone } from './sql-text.js';
 import type { Change } from './sql-text.js';
 
-/** With an act in the place of a partner's report: only the others are halted, and of them who has not left. */
+/** Where an act is named, only the others are halted, and of them who has not left. */
 const FOR_AN_ACT: Change[] = [
   ['of_version integer)', 'of_version integer, of_act uuid DEFAULT NULL::uuid)'],
   ['of_return, of_version))', 'of_return, of_version, of_act))'],
@@ -31,20 +31,31 @@ CREATE FUNCTION hold_for_whereabouts(of_return uuid) RETURNS SETOF uuid
   LANGUAGE plpgsql SECURITY DEFINER SET search_path = public, pg_temp SET plan_cache_mode = force_generic_plan AS $$
 DECLARE
   gone CONSTANT public.departure := public.live_departure(of_return);
+  expected_at timestamptz;
 BEGIN
   -- She was met where no departure on record had taken her.
   RETURN QUERY SELECT public.hold_for_danger(of_return, e.version) FROM public.arrival_event e
     WHERE e.return_id = of_return AND (e.detail @> '{"cause": "met-unawaited"}'
        OR (e.kind = 'confirmed' OR e.detail @> '{"cause": "handover-refused"}') AND (e.at >= gone.departed_at) IS NOT TRUE);
+  RETURN QUERY SELECT public.hold_for_danger(of_return, NULL, s.act_id) FROM public.stop s
+    WHERE s.return_id = of_return AND s.cause = 'person-missing'
+      AND NOT EXISTS (SELECT FROM public.stop_end e WHERE e.stop_id = s.stop_id AND NOT public.is_retracted(of_return, e.act_id));
   IF gone.departure_id IS NULL THEN RETURN; END IF;
-  -- She has left, and is overdue, missing or dead.
-  RETURN QUERY SELECT public.hold_for_danger(of_return, NULL, ground.act_id) FROM (
-    SELECT gone.act_id FROM public.arrival_event e WHERE e.return_id = of_return AND e.at >= gone.departed_at
-      HAVING bool_or(e.kind = 'missed') AND NOT bool_or(e.kind = 'confirmed')
-    UNION ALL SELECT s.act_id FROM public.stop s WHERE s.return_id = of_return AND s.cause = 'person-missing'
-       AND NOT EXISTS (SELECT FROM public.stop_end e WHERE e.stop_id = s.stop_id AND NOT public.is_retracted(of_return, e.act_id))
-    UNION ALL SELECT c.act_id FROM public.closing c
-     WHERE c.return_id = of_return AND c.reason = 'death' AND NOT public.is_retracted(of_return, c.act_id)) ground (act_id);
+  RETURN QUERY SELECT public.hold_for_danger(of_return, NULL, c.act_id) FROM public.closing c
+    WHERE c.return_id = of_return AND c.reason = 'death' AND NOT public.is_retracted(of_return, c.act_id);
+  IF EXISTS (SELECT FROM public.arrival_event e WHERE e.return_id = of_return AND e.kind = 'confirmed' AND e.at >= gone.departed_at) THEN
+    RETURN;
+  END IF;
+  expected_at := least(gone.departed_at + interval '72 hours', coalesce(
+    (SELECT e.scheduled_arrival_at FROM public.departure_event e JOIN public.act a USING (return_id, act_id)
+      WHERE e.return_id = of_return AND e.departure_id = gone.departure_id AND e.kind = 'diverted'
+        AND NOT public.is_retracted(of_return, e.act_id) ORDER BY e.at DESC, a.recorded_at DESC LIMIT 1),
+    gone.scheduled_arrival_at, gone.departed_at));
+  -- Each word that she is not there is a ground. Silence (T-10) is one, also where no partner awaits her and nobody tells of it.
+  RETURN QUERY SELECT public.hold_for_danger(of_return, ground.version, gone.act_id) FROM (
+    SELECT CASE WHEN e.detail ->> 'cause' <> 'no-answer' THEN e.version END FROM public.arrival_event e
+     WHERE e.return_id = of_return AND e.kind = 'missed' AND e.at >= gone.departed_at AND e.detail ->> 'cause' <> 'met-unawaited'
+    UNION SELECT NULL WHERE expected_at + interval '12 hours' <= public.guard_now()) ground (version);
 END $$;
 
 CREATE FUNCTION hold_after_news() RETURNS trigger
@@ -69,7 +80,8 @@ export class HaltForWhereabouts1780100000000 implements MigrationInterface {
       await db.query(
         `CREATE TRIGGER ${table}_whereabouts AFTER INSERT ON ${table} FOR EACH ROW WHEN (${when}) EXECUTE FUNCTION hold_after_news()`,
       );
-    await db.query('SELECT hold_for_whereabouts(return_id) FROM departure GROUP BY return_id');
+    await db.query(`SELECT hold_for_whereabouts(return_id)
+      FROM (SELECT return_id FROM departure UNION SELECT return_id FROM stop WHERE cause = 'person-missing') known`);
   }
 
   async down(db: QueryRunner): Promise<void> {

@@ -5,7 +5,7 @@ import type { Caller } from '@safeguard/identity';
 import { Outbox } from '@safeguard/messaging';
 import { asSystem, recordAudit, SYSTEM, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
-import { Clock, NotYours, Problem } from '@safeguard/platform';
+import { Clock, FieldProblems, NotYours, Problem } from '@safeguard/platform';
 import { CatalogueService } from '../catalogue/catalogue.service.js';
 import { ConcernService } from '../follow-up/concern.service.js';
 import { FollowUpService } from '../follow-up/follow-up.service.js';
@@ -15,7 +15,6 @@ import type { SupportCase } from '../support-request/support-case.js';
 import { aloneKey, attentionCleared } from '../support-request/support-messages.js';
 import { metAfterAll, missedAlarm, missedNoMore, worryAlarm } from './arrival-alarms.js';
 import { arrivalDue, isStillNotMet, isTooEarly } from './arrival-due.js';
-import { arrivalRefusal, datedForRecord } from './arrival-refusal.js';
 import type { ArrivalDto, ArrivalView } from './arrival.dto.js';
 import {
   arrivalsBefore,
@@ -29,7 +28,8 @@ import {
   recordArrival,
   takeDueArrivals,
 } from './arrival.queries.js';
-import { looksAfter } from './looks-after.js';
+import { isOfPartner, looksAfter } from './looks-after.js';
+import { datedForRecord, isInFuture } from './report-hour.js';
 import type { ArrivalBefore, ArrivalRow, Expected } from './arrival.queries.js';
 
 const DUE_BATCH = 100;
@@ -176,8 +176,10 @@ export class ArrivalService {
   }
 
   /** A worry is never refused: it may have waited for a network while a colleague confirmed, or another partner took over. */
-  private async hearWorry(tx: Tx, caller: Caller, caseRef: string, { condition, told }: ArrivalDto, refusal: Error): Promise<ArrivalView> {
-    if (condition !== 'concern') throw refusal;
+  private async hearWorry(tx: Tx, caller: Caller, caseRef: string, dto: ArrivalDto, refusal: Error): Promise<ArrivalView> {
+    const { condition, handoverAccepted, told } = dto;
+    const isLeftAlone = condition === 'safe' && handoverAccepted === false;
+    if (condition !== 'concern' && !isLeftAlone) throw refusal;
     await this.concerns.raiseWithin(tx, caller, caseRef, { safety: 'unknown', ...(told !== undefined && { told }) });
     return { caseRef: caseRef.toLowerCase(), state: 'concern-raised', condition, at: this.clock.now().toISOString(), followUps: [] };
   }
@@ -303,3 +305,17 @@ export class ArrivalService {
 }
 
 type WithPartner = ArrivalRow & { readonly partnerId: string };
+
+/** Why this cannot be a report about the arrival on record; null: it can. */
+function arrivalRefusal(arrival: ArrivalRow, caller: Caller, dto: ArrivalDto, now: Date): Error | null {
+  if (arrival.state === 'confirmed') return new Problem('arrival-confirmed', 409, 'This arrival is confirmed already.');
+  const at = new Date(dto.at);
+  if (isInFuture(at, now)) return new FieldProblems([{ pointer: '#/at', rule: 'not-in-future', detail: 'must not lie in the future' }]);
+  if (at < arrival.departedAt)
+    return new FieldProblems([{ pointer: '#/at', rule: 'after-departure', detail: 'must not lie before the departure' }]);
+  if (arrival.byLiaison && !isOfPartner(caller, arrival) && dto.told === undefined)
+    return new FieldProblems([{ pointer: '#/told', rule: 'on-behalf', detail: 'says who of the partner told it, and how' }]);
+  if (arrival.state === 'called-off' && dto.condition === 'not-met')
+    return new Problem('arrival-called-off', 409, 'The person is not on the way any more.');
+  return null;
+}

@@ -377,7 +377,7 @@ test('after silence that somebody took on, “she did not come” is an alert of
   const silence = await alarm(missing, 'AL-17', 'critical');
   expect((await arrive(missing, { condition: 'not-met', at: '2027-03-24T14:30:00Z' })).status).toBe(201);
   const left = await arrive(refused, { condition: 'safe', at: '2027-03-24T14:30:00Z', handoverAccepted: false });
-  expect(await service.expectLeft(ArrivalMissed, about(refused))).toMatchObject({ cause: 'handover-refused' });
+  await service.expectLeft<ArrivalMissed>(ArrivalMissed, ({ caseRef, cause }) => caseRef === refused && cause === 'handover-refused');
   expect([left.status, left.body.state, left.body.followUps]).toEqual([201, 'not-met', []]);
   await service.settled();
   const [, gone] = service.left(AttentionRaised, about(missing));
@@ -474,7 +474,7 @@ describe('no alarm is lost', () => {
     const caseRef = await onTheWay();
     service.clock.set(LANDS);
     const heard = { status: 201, body: { state: 'concern-raised' } };
-    expect(await arrive(caseRef, { condition: 'concern', at: '2027-03-20T14:00:00Z' })).toMatchObject(heard);
+    expect(await arrive(caseRef, { condition: 'safe', handoverAccepted: false, at: '2027-03-20T14:00:00Z' })).toMatchObject(heard);
     await arrive(caseRef, { condition: 'safe', at: LANDS });
     expect(await arrive(caseRef, { condition: 'concern', at: LANDS })).toMatchObject(heard);
     expect((await arrive(caseRef, { condition: 'concern', at: LANDS }, OTHER)).status).toBe(404);

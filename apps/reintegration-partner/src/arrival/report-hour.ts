@@ -1,0 +1,23 @@
+import type { ArrivalCondition } from './arrival-condition.js';
+
+interface Report {
+  readonly condition: ArrivalCondition;
+  readonly at: string;
+  readonly handoverAccepted?: boolean;
+}
+
+/** Clocks of two organisations differ; a report from the future beyond this is a mistake. */
+const CLOCK_TOLERANCE_MS = 5 * 60_000;
+
+export const isInFuture = (at: Date, now: Date): boolean => at.getTime() > now.getTime() + CLOCK_TOLERANCE_MS;
+
+/** An alarm counts as of now where its hour cannot be: a phone's clock may be wrong, and a removal be dated when it became known. */
+export function datedForRecord<Said extends Report>(
+  { outside, departedAt }: { readonly outside: boolean; readonly departedAt: Date },
+  said: Said,
+  now: Date,
+): Said {
+  const at = new Date(said.at);
+  const isAlarm = said.condition !== 'safe' || said.handoverAccepted === false;
+  return isAlarm && (isInFuture(at, now) || (outside && at < departedAt)) ? { ...said, at: now.toISOString() } : said;
+}
