@@ -299,7 +299,7 @@ test('AL-02, AL-03 and AL-04 follow the review and clear with it', async () => {
   expect(await intake.said('attention.cleared')).toHaveLength(3);
 });
 
-test('somebody arrives whose departure nobody recorded: not arrived, and never silent (AL-16)', async () => {
+test('somebody arrives whose departure nobody recorded: not arrived, halted, and never silent (AL-16)', async () => {
   const file = await registered();
   const arrival = messageOf(ArrivalConfirmed, {
     caseRef: file.caseRef,
@@ -311,7 +311,7 @@ test('somebody arrives whose departure nobody recorded: not arrived, and never s
   });
   await arrivals.confirmed([received(arrival)]);
   expect(await rowOf(file)).toMatchObject({ state: 'under-review' });
-  expect((await intake.said('attention.raised')).map(({ body }) => body['code'])).toEqual(['AL-16']);
+  expect((await intake.said('attention.raised')).map(({ body }) => body['code'])).toEqual(['AL-41', 'AL-16']);
 });
 
 test('after a departure outside, arrival and follow-up go on', async () => {
