@@ -25,8 +25,10 @@ export class StopService {
 
   /** No revision and no state asked, as long as the file is open: who stops a boarding has no time to read again. */
   stop(caller: Caller, caseRef: string, dto: StopDto): Promise<{ readonly stopId: string; readonly actId: string } & CaseAnswer> {
-    return this.cases.perform(caller, { caseRef, right: 'return.stop' }, async (tx, standing, now) => {
-      const cause = dto.cause ?? 'stop';
+    const cause = dto.cause ?? 'stop';
+    // That she is missing halts her family too, and several of them may be reported at once.
+    const wholeParty = cause === 'person-missing';
+    return this.cases.perform(caller, { caseRef, right: 'return.stop', wholeParty }, async (tx, standing, now) => {
       const recorded = await this.acts.record(tx, standing, {
         kind: 'stop',
         caller,
