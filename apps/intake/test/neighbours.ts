@@ -50,7 +50,7 @@ import { testDatabase } from '@safeguard/testing';
 import type { TestDatabase } from '@safeguard/testing';
 
 export type Answer =
-  | { stands: boolean; reasons: string[]; partnersOut?: string[]; lastOutAt?: string; dangers?: object[] }
+  | { stands: boolean; reasons: string[]; partnersOut?: string[]; lastOutAt?: string; dangers?: object[]; arrivals?: object[] }
   | 'silence'
   | 'fails';
 

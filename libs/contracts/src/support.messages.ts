@@ -220,6 +220,17 @@ export class ReportedDanger {
   @IsInt() @Min(1) version!: number;
 }
 
+/** The last word of the partner that awaited somebody. */
+export class ReportedArrival {
+  @IsUUID() caseRef!: string;
+  /** Of the last event about the case. */
+  @IsInt() @Min(1) version!: number;
+  /** It has met her and taken her over. */
+  @IsBoolean() confirmed!: boolean;
+  /** As in `arrival.confirmed`; else when it was reported. */
+  @IsISO8601() at!: string;
+}
+
 export class SupportStandingAnswer extends StandingAnswer {
   /**
    * Who has to keep away from the case: barred, in a conflict of interest in it, or out of the directory after a promise in it or a related one,
@@ -230,6 +241,8 @@ export class SupportStandingAnswer extends StandingAnswer {
   @IsOptional() @IsISO8601() lastOutAt?: string;
   /** About this case and the `related` ones. Intake halts once for each, whatever became of its message. Absent where there are none. */
   @IsOptional() @IsArray() @ValidateNested({ each: true }) @Type(() => ReportedDanger) dangers?: ReportedDanger[];
+  /** Likewise. Intake halts for a confirmed one that no departure on its record accounts for, and the family for any other. */
+  @IsOptional() @IsArray() @ValidateNested({ each: true }) @Type(() => ReportedArrival) arrivals?: ReportedArrival[];
 }
 
 /** How a partner is called: people who are told of a decision read who receives them. */

@@ -1,4 +1,5 @@
 import { Injectable } from '@nestjs/common';
+import { LONGEST_JOURNEY_HOURS } from '@safeguard/contracts';
 import type { FactsOnRecord, ReturnClosed, ReturnDeparted, ReturnReopened, ReturnWithdrawn } from '@safeguard/contracts';
 import { Outbox } from '@safeguard/messaging';
 import type { Tx } from '@safeguard/persistence';
@@ -13,8 +14,6 @@ import type { FollowedCase } from './review.queries.js';
 const HOUR_MS = 3_600_000;
 /** T-10: from then on AL-17 asks where somebody is who was not met. */
 const ARRIVAL_CONFIRMED_WITHIN_HOURS = 12;
-/** How long a journey counts of which nobody said when it ends. */
-const LONGEST_JOURNEY_HOURS = 72;
 
 function journeyOf({ destinationCountry, departedAt, scheduledArrivalAt }: ReturnDeparted): FollowedCase['journey'] {
   const arrives = scheduledArrivalAt == null ? Date.parse(departedAt) + LONGEST_JOURNEY_HOURS * HOUR_MS : Date.parse(scheduledArrivalAt);

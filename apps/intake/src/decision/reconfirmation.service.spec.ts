@@ -12,12 +12,25 @@ import {
   SupportDeclined,
 } from '@safeguard/contracts';
 import type { ServiceCode } from '@safeguard/contracts';
+import { until } from '@safeguard/testing';
 import { ActingIntake, APPROVE, REFUSE } from '../../test/acting-intake.js';
-import { addConfirmation, addPaper, addPerson, addRequest, addReview, becomes, dayFromNow, OLGA, revise } from '../../test/case-file.js';
+import {
+  addConfirmation,
+  addPaper,
+  addPerson,
+  addRequest,
+  addReview,
+  approve,
+  becomes,
+  dayFromNow,
+  OLGA,
+  revise,
+} from '../../test/case-file.js';
 import type { CaseFile, Given } from '../../test/case-file.js';
 import { confirmationMessage, received, withdrawalMessage } from '../../test/running-intake.js';
 import { EIGHT } from '../../test/standing.js';
 import { ArrivalService } from '../arrival/arrival.service.js';
+import { DueService } from '../due/due.service.js';
 import { SupportService } from '../support/support.service.js';
 
 let intake: ActingIntake;
@@ -560,10 +573,11 @@ describe('danger that a partner reports', () => {
   });
 
   type Step = (file: CaseFile, departure: string) => Promise<unknown>;
-  const met: Step = (file) =>
+  const confirmed = (arrival: ReturnType<typeof about>) =>
     intake.app
       .get(ArrivalService)
-      .confirmed([received(messageOf(ArrivalConfirmed, { ...about(file, 2), condition: 'safe', handoverAccepted: true }))]);
+      .confirmed([received(messageOf(ArrivalConfirmed, { ...arrival, condition: 'safe', handoverAccepted: true }))]);
+  const met: Step = (file) => confirmed(about(file, 2));
   const missed =
     (cause: ArrivalMissed['cause'], version = 1): Step =>
     (file) =>
@@ -579,6 +593,7 @@ describe('danger that a partner reports', () => {
     ['is met while it is called off', [aborted, met], [true, true]],
     ['is met, not taken over, and then said never to have left', [missed('handover-refused'), aborted], [true, true]],
     ['is met, and her departure taken back', [met, takenBack], [true, true]],
+    ['is threatened there', [met, (file) => reported(file, 3)], [false, true]],
     ['is not met', [missed('not-met')], [false, true]],
     ['goes missing there', [met, missing], [false, true]],
     ['is said never to have left, and is missing', [aborted, missing], [false, true]],
@@ -593,6 +608,7 @@ describe('danger that a partner reports', () => {
     expect([await isHalted(mother), await isHalted(daughter)]).toEqual([own, family]);
     const joined = await intake.given({ partyId });
     const decide = async () => (await intake.act('sara.senior', joined, 'decision', APPROVE)).body;
+    if (family) await expect(approve(intake.acts, joined)).rejects.toThrow('G-08');
     expect(codes(await decide())).toEqual(family ? ['not-safe'] : []);
     if (!family) return;
     const { stopIds } = (await intake.act('selim.senior', joined, 'stop/end', REASONS)).body;
@@ -605,8 +621,10 @@ describe('danger that a partner reports', () => {
     const { actId } = (await leaves(mother)).body;
     const decide = async (file: CaseFile) => codes((await intake.act('sara.senior', file, 'decision', APPROVE)).body);
     await intake.clock.advance({ hours: 11 });
-    expect(await decide(await intake.given({ partyId }))).toEqual([]);
+    const son = await intake.given({ partyId });
+    expect(await decide(son)).toEqual([]);
     await intake.clock.advance({ hours: 2 });
+    await until(async () => (await intake.app.get(DueService).deriveDue()) === 0 && (await view(son)).halts.includes('not-safe'));
     expect(await decide(daughter)).toEqual(['not-safe']);
     await intake.act('selim.senior', daughter, 'stop/end', REASONS);
     await missed('no-answer')(mother, actId);
@@ -624,6 +642,52 @@ describe('danger that a partner reports', () => {
     await intake.act('selim.senior', file, 'stop/end', REASONS);
     await reported(file);
     expect(await sign(file, file)).toMatchObject({ state: 'approved' });
+  });
+
+  test('or the live answer shows: she was met while it was called off, and the message is missing', async () => {
+    const partyId = await party('family');
+    const [mother, son, daughter] = [await intake.given({ partyId }), await intake.given({ partyId }), await intake.given({ partyId })];
+    const { actId } = (await leaves(mother)).body;
+    const arrival = about(mother, 2);
+    intake.partner.neighbour.answer = { stands: true, reasons: [], arrivals: [{ ...arrival, confirmed: true }] };
+    const decide = async (file: CaseFile) => codes((await intake.act('sara.senior', file, 'decision', APPROVE)).body);
+    expect(await decide(son)).toEqual([]);
+    await aborted(mother, actId);
+    expect([await decide(daughter), (await view(mother)).halts]).toEqual([['not-safe'], ['not-safe']]);
+    await intake.act('selim.senior', daughter, 'stop/end', REASONS);
+    await confirmed(arrival);
+    intake.partner.neighbour.answer = { stands: true, reasons: [], arrivals: [{ ...arrival, confirmed: true, version: 3 }] };
+    expect(await decide(daughter)).toEqual([]);
+  });
+
+  test('or the live answer shows: she was not met, which halts once, whenever the message comes', async () => {
+    const partyId = await party('family');
+    const [mother, daughter] = [await intake.given({ partyId }), await intake.given({ partyId })];
+    const { actId } = (await leaves(mother)).body;
+    intake.partner.neighbour.answer = { stands: true, reasons: [], arrivals: [{ ...about(mother, 1), confirmed: false }] };
+    expect(codes((await intake.act('sara.senior', daughter, 'decision', APPROVE)).body)).toEqual(['not-safe']);
+    await intake.act('selim.senior', daughter, 'stop/end', REASONS);
+    await missed('not-met')(mother, actId);
+    expect((await intake.act('sara.senior', daughter, 'decision', APPROVE)).body).toMatchObject({ state: 'approved' });
+  });
+
+  test('that one of a family is missing waits for the first of it with no other locked', async () => {
+    const partyId = await party('family');
+    const family = [await intake.given({ partyId }), await intake.given({ partyId })];
+    const [first, last] = family.sort((one, other) => (one.returnId < other.returnId ? -1 : 1));
+    const lock = ({ returnId }: CaseFile) =>
+      intake.acts.query('SELECT FROM planned_return WHERE return_id = $1 FOR UPDATE NOWAIT', [returnId]);
+    await intake.acts.query('BEGIN');
+    await lock(first!);
+    const report = missing(last!, '');
+    try {
+      const waiting = 'SELECT FROM pg_locks WHERE NOT granted AND pg_backend_pid() = ANY (pg_blocking_pids(pid))';
+      await until(async () => (await intake.acts.query(waiting)).rowCount === 1);
+      await lock(last!);
+    } finally {
+      await intake.acts.query('ROLLBACK');
+    }
+    expect(await report).toMatchObject({ body: { state: 'blocked' } });
   });
 
   test('on another file of hers halts by the live answer too', async () => {
@@ -648,8 +712,11 @@ describe('danger that a partner reports', () => {
     const [mother, daughter] = [await intake.given(), await intake.given()];
     await leaves(mother);
     await reported(mother);
-    expect((await intake.act('olga.officer', daughter, 'family', { with: mother.caseRef, ...REASONS }, {})).status).toBe(200);
-    expect(codes(await sign(daughter, mother))).toEqual(['not-safe']);
+    await intake.act('sara.senior', daughter, 'decision', APPROVE);
+    const tied = await intake.act('olga.officer', daughter, 'family', { with: mother.caseRef, ...REASONS }, {});
+    expect([tied.body.state, (await view(daughter)).halts]).toEqual(['suspended', ['not-safe']]);
+    await intake.act('selim.senior', daughter, 'stop/end', REASONS);
+    expect((await intake.act('sara.senior', daughter, 'reconfirmation', REASONS)).body).toMatchObject({ state: 'approved' });
     expect(intake.partner.neighbour.questions.at(-1)).toMatchObject({ related: [mother.caseRef] });
   });
 

@@ -132,10 +132,10 @@ export class StandingService {
       ),
     ]);
     if (support === 'no-answer') return { riskReview, support };
-    const { partnersOut = [], lastOutAt, dangers = [], stands, reasons } = support;
+    const { partnersOut = [], lastOutAt, stands, reasons } = support;
     // What that halts, the act finds on record and refuses as it refuses any halt.
     for (const caseRef of files) await this.support.saidToBeOut(caseRef, partnersOut, lastOutAt);
-    await this.support.haltForDanger(dangers, found.related ?? []);
+    await this.support.haltForDanger(revision.caseRef, found.related ?? [], support);
     return { riskReview, support: { stands, reasons } };
   }
 

@@ -9,6 +9,11 @@ export async function takeDueReturns(tx: Tx, now: Date, limit: number): Promise<
   return (rows as { return_id: string }[]).map(({ return_id }) => return_id);
 }
 
+/** Halts the families of those of them who are overdue (T-10); who is halted falls due. */
+export async function holdForSilence(tx: Tx, returnIds: readonly string[]): Promise<void> {
+  await tx.query('SELECT hold_for_whereabouts(id) FROM unnest($1::uuid[]) id', [returnIds]);
+}
+
 export async function putOff(tx: Tx, returnId: string, until: Date): Promise<void> {
   await tx.query('UPDATE planned_return SET next_change_at = $2 WHERE return_id = $1', [returnId, until]);
 }

@@ -1,10 +1,11 @@
 import { Injectable, Logger } from '@nestjs/common';
 import { InjectTransactions, SYSTEM, Transactions } from '@safeguard/persistence';
+import type { Tx } from '@safeguard/persistence';
 import { Clock, isUnavailable } from '@safeguard/platform';
 import { IdentityVault } from '../identity-vault/identity-vault.service.js';
 import { CaseStateService } from '../planned-return/case-state.service.js';
 import { addDaysTo } from '../time/working-days.js';
-import { eraseIdleDrafts, putOff, takeDueReturns } from './due.queries.js';
+import { eraseIdleDrafts, holdForSilence, putOff, takeDueReturns } from './due.queries.js';
 
 const BATCH = 200;
 const DRAFT_IDLE_DAYS = 30;
@@ -31,7 +32,7 @@ export class DueService {
     return this.transactions.run(SYSTEM, async (tx) => {
       const now = this.clock.now();
       const ids = await takeDueReturns(tx, now, BATCH);
-      await this.states.rederive(tx, ids, now);
+      await this.derive(tx, ids, now);
       return ids.length;
     });
   }
@@ -43,13 +44,23 @@ export class DueService {
     const ids = await this.transactions.run(SYSTEM, (tx) => takeDueReturns(tx, now, BATCH));
     for (const id of ids) {
       await this.transactions
-        .run(SYSTEM, (tx) => this.states.rederive(tx, [id], now))
+        .run(SYSTEM, (tx) => this.derive(tx, [id], now))
         .catch(async (error: unknown) => {
           this.logger.error({ err: error, returnId: id }, 'the state of a return could not be derived and is put off');
           await this.transactions.run(SYSTEM, (tx) => putOff(tx, id, new Date(now.getTime() + PUT_OFF_MS)));
         });
     }
     return ids.length;
+  }
+
+  private async derive(tx: Tx, returnIds: readonly string[], now: Date): Promise<void> {
+    const cases = await this.states.rederive(tx, returnIds, now);
+    const onTheWay = cases.filter(({ derived }) => derived.state === 'departed' || derived.state === 'departed-outside');
+    if (onTheWay.length > 0)
+      await holdForSilence(
+        tx,
+        onTheWay.map(({ standing }) => standing.returnId),
+      );
   }
 
   async eraseDrafts(): Promise<number> {

@@ -225,6 +225,7 @@ import { HaltForDanger1780000000000 } from './1780000000000-halt-for-danger.js';
 import { SurvivorsHandedOver1780000000200 } from './1780000000200-survivors-handed-over.js';
 import { NoShows1780000000210 } from './1780000000210-no-shows.js';
 import { HaltForWhereabouts1780100000000 } from './1780100000000-halt-for-whereabouts.js';
+import { HaltForRelatedCases1780200000000 } from './1780200000000-halt-for-related-cases.js';
 
 /** Intake's schema, oldest first. */
 
@@ -453,6 +454,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   SurvivorsHandedOver1780000000200,
   NoShows1780000000210,
   HaltForWhereabouts1780100000000,
+  HaltForRelatedCases1780200000000,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

@@ -1,13 +1,25 @@
-import type { ReportedDanger } from '@safeguard/contracts';
+import type { SupportStandingAnswer } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
 
-/** Halts whom these reports, or the whereabouts of the `related` cases, concern and have not halted yet; answers their returns. */
-export async function holdForDangers(tx: Tx, dangers: readonly ReportedDanger[], related: readonly string[]): Promise<string[]> {
-  const rows = await tx.query<{ returnId: string }[]>(
-    `SELECT hold_for_danger(p.return_id, d.version) AS "returnId"
-       FROM unnest($1::uuid[], $2::int[]) AS d (case_ref, version) JOIN planned_return p USING (case_ref)
-     UNION SELECT hold_for_whereabouts(p.return_id) FROM planned_return p WHERE p.case_ref = ANY ($3::uuid[])`,
-    [dangers.map(({ caseRef }) => caseRef), dangers.map(({ version }) => version), related],
-  );
+/** What a live answer names of the reports from the destination. */
+export type Reports = Pick<SupportStandingAnswer, 'dangers' | 'arrivals'>;
+
+/** An arrival counts here only while its message is missing, and halts as that would (`hold_for_whereabouts`). */
+const HOLD = `
+  WITH said AS (
+    SELECT p.return_id, a.version, a.confirmed, a.at, gone.act_id, (a.at >= gone.departed_at) IS TRUE AS had_left
+      FROM jsonb_to_recordset($3::jsonb) AS a ("caseRef" uuid, version int, confirmed boolean, at timestamptz)
+      JOIN planned_return p ON p.case_ref = a."caseRef" CROSS JOIN live_departure(p.return_id) gone)
+  SELECT hold_for_related(return_id) AS "returnId" FROM planned_return WHERE case_ref = $1
+  UNION SELECT hold_for_danger(p.return_id, d.version)
+    FROM jsonb_to_recordset($2::jsonb) AS d ("caseRef" uuid, version int) JOIN planned_return p ON p.case_ref = d."caseRef"
+  UNION SELECT hold_for_danger(return_id, version) FROM said s WHERE confirmed AND NOT had_left
+     AND NOT EXISTS (SELECT FROM arrival_event e WHERE e.return_id = s.return_id AND e.kind = 'confirmed' AND e.at = s.at)
+  UNION SELECT hold_for_danger(return_id, version, act_id) FROM said s WHERE NOT confirmed AND had_left
+     AND NOT EXISTS (SELECT FROM arrival_event e WHERE e.return_id = s.return_id AND e.version >= s.version)`;
+
+/** Halts whom these reports, or what is on record of the cases related to `caseRef`, concern and have not halted yet; answers their returns. */
+export async function holdForDangers(tx: Tx, caseRef: string, { dangers = [], arrivals = [] }: Reports): Promise<string[]> {
+  const rows = await tx.query<{ returnId: string }[]>(HOLD, [caseRef, JSON.stringify(dangers), JSON.stringify(arrivals)]);
   return rows.map(({ returnId }) => returnId);
 }

@@ -2,7 +2,6 @@ import { Injectable } from '@nestjs/common';
 import type {
   BarsChanged,
   PartnerOut,
-  ReportedDanger,
   SupportConfirmed,
   SupportDeclined,
   SupportLapsed,
@@ -18,6 +17,7 @@ import { CaseStateService } from '../planned-return/case-state.service.js';
 import { endLinksUntil, followBars, followPartnersBack, followPartnersOut, putOutUnheard } from './partner-out.queries.js';
 import { partnersPapers } from './partners-papers.queries.js';
 import { holdForDangers } from './reported-danger.queries.js';
+import type { Reports } from './reported-danger.queries.js';
 import { storeConfirmations, storeDeclines, storeEnds, storeRequests } from './support.queries.js';
 
 /** Cases whose standing is held in memory together: one partner may have written about thousands. */
@@ -84,11 +84,11 @@ export class SupportService {
     });
   }
 
-  /** Before a signature or departure: word of `dangers` may be on the way or a dead letter, and the case may have joined `related` since. */
-  async haltForDanger(dangers: readonly ReportedDanger[], related: readonly string[]): Promise<void> {
-    if (dangers.length + related.length === 0) return;
+  /** Before a signature or departure: `reports` may be on the way or dead letters, and a halt that only the guard found would be undone with the act. */
+  async haltForDanger(caseRef: string, related: readonly string[], reports: Reports): Promise<void> {
+    if (related.length === 0 && reports.dangers === undefined && reports.arrivals === undefined) return;
     await this.projections.run(SYSTEM, async (tx) =>
-      this.states.rederive(tx, await holdForDangers(tx, dangers, related), this.clock.now()),
+      this.states.rederive(tx, await holdForDangers(tx, caseRef, reports), this.clock.now()),
     );
   }
 

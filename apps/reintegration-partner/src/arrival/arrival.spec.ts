@@ -57,10 +57,11 @@ const alarm = (caseRef: string, code: string, severity?: string) =>
   );
 
 /** What the live answer about a related case names. */
-const lastDanger = async (caseRef: string) => {
+const liveAnswer = (caseRef: string) => {
   const question = messageOf(SupportStandingQuestion, { caseRef: newId(), revision: 1, confirmationIds: [], related: [caseRef] });
-  return (await service.app.get(StandingService).answer(question)).dangers?.[0]?.version;
+  return service.app.get(StandingService).answer(question);
 };
+const lastDanger = async (caseRef: string) => (await liveAnswer(caseRef)).dangers?.[0]?.version;
 
 const departed = (caseRef: string, overrides: Partial<ReturnDeparted> = {}) =>
   messageOf(ReturnDeparted, {
@@ -418,9 +419,12 @@ describe('no alarm is lost', () => {
     expect((await arrive(caseRef, { condition: 'concern', at: DEPARTED })).body.state).toBe('not-met');
     await alarm(caseRef, 'AL-19');
     expect(await alarm(caseRef, 'AL-17', 'critical')).toMatchObject({ reasons: ['met-too-early'] });
+    expect((await liveAnswer(caseRef)).arrivals).toMatchObject([{ version: 1, confirmed: false }]);
     service.clock.set(LANDS);
     expect((await arrive(caseRef, { condition: 'safe', at: '2027-03-23T13:00:00Z' })).body.state).toBe('confirmed');
     expect([await lastDanger(caseRef), await lastDanger(removed)]).toEqual([1, undefined]);
+    const { version, at } = await service.expectLeft(ArrivalConfirmed, about(caseRef));
+    expect((await liveAnswer(caseRef)).arrivals).toEqual([{ caseRef, version, confirmed: true, at }]);
   });
 
   test('to the file where a worried partner did not take her over', async () => {

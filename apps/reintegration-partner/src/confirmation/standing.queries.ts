@@ -1,4 +1,4 @@
-import type { ReportedDanger, SupportStandingAnswer, SupportStandingQuestion } from '@safeguard/contracts';
+import type { SupportStandingAnswer, SupportStandingQuestion } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
 import { MUST_LET_GO } from '../support-request/must-let-go.js';
 
@@ -30,13 +30,19 @@ export async function partnersOut(
   return { partnersOut: rows.map(({ partnerId }) => partnerId), ...(last && { lastOutAt: last.toISOString() }) };
 }
 
-export async function dangersReported(
+/** What intake has to know before anybody signs or leaves, whatever became of its message. */
+export async function reportsFromAbroad(
   tx: Tx,
   { caseRef, related = [] }: SupportStandingQuestion,
-): Promise<Pick<SupportStandingAnswer, 'dangers'>> {
-  const dangers = await tx.query<ReportedDanger[]>(
-    'SELECT case_ref AS "caseRef", danger_version AS version FROM arrival WHERE case_ref = ANY ($1) AND danger_version IS NOT NULL',
+): Promise<Pick<SupportStandingAnswer, 'dangers' | 'arrivals'>> {
+  const rows = await tx.query<{ ref: string; version: number; danger: number | null; confirmed: boolean; at: Date | null }[]>(
+    `SELECT case_ref AS ref, version, danger_version AS danger, state = 'confirmed' AS confirmed, coalesce(arrived_at, reported_at) AS at
+       FROM arrival WHERE case_ref = ANY ($1)`,
     [[caseRef, ...related]],
   );
-  return dangers.length === 0 ? {} : { dangers };
+  const dangers = rows.flatMap(({ ref, danger }) => (danger === null ? [] : [{ caseRef: ref, version: danger }]));
+  const arrivals = rows.flatMap(({ ref, version, confirmed, at }) =>
+    at === null ? [] : [{ caseRef: ref, version, confirmed, at: at.toISOString() }],
+  );
+  return { ...(dangers.length > 0 && { dangers }), ...(arrivals.length > 0 && { arrivals }) };
 }

@@ -11,7 +11,7 @@ import { PartnerDirectory } from '../partner/partner-directory.service.js';
 import { housesElsewhere } from '../support-request/support-case.js';
 import { SupportCaseService } from '../support-request/support-case.service.js';
 import { AuthorityConditionsService } from './authority-conditions.service.js';
-import { dangersReported, partnersOut } from './standing.queries.js';
+import { partnersOut, reportsFromAbroad } from './standing.queries.js';
 import { standingReasons } from './standing.js';
 
 /** Answers from what is committed now; what commits after the answer is told by a message and suspends (design 10, ruling 16). */
@@ -75,7 +75,7 @@ export class StandingService {
         stands: reasons.length === 0,
         reasons,
         ...(await partnersOut(tx, question, each?.need.country ?? null)),
-        ...(await dangersReported(tx, question)),
+        ...(await reportsFromAbroad(tx, question)),
       });
     });
   }
