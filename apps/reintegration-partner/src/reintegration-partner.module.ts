@@ -12,6 +12,7 @@ import { CountLinkService } from './answer-link/count-link.service.js';
 import { LetterConsumer } from './answer-link/letter.consumer.js';
 import { LetterService } from './answer-link/letter.service.js';
 import { ArrivalController } from './arrival/arrival.controller.js';
+import { ArrivalReportService } from './arrival/arrival-report.service.js';
 import { ArrivalService } from './arrival/arrival.service.js';
 import { CalendarConsumer } from './calendar/calendar.consumer.js';
 import { CalendarService } from './calendar/calendar.service.js';
@@ -29,6 +30,7 @@ import { ConcernController } from './follow-up/concern.controller.js';
 import { ConcernService } from './follow-up/concern.service.js';
 import { FindingsConsumer } from './follow-up/findings.consumer.js';
 import { FollowUpController } from './follow-up/follow-up.controller.js';
+import { FollowUpPlanService } from './follow-up/follow-up-plan.service.js';
 import { FollowUpService } from './follow-up/follow-up.service.js';
 import { FundingController } from './funding/funding.controller.js';
 import { FundingService } from './funding/funding.service.js';
@@ -143,6 +145,8 @@ export class ReintegrationPartnerModule {
         CountLinkService,
         LetterService,
         ArrivalService,
+        ArrivalReportService,
+        FollowUpPlanService,
         FollowUpService,
         ConcernService,
         StatisticsService,

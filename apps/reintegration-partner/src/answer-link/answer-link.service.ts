@@ -4,7 +4,7 @@ import { chooseLanguage, languageOfKnown } from '@safeguard/pages';
 import type { Asking, Language } from '@safeguard/pages';
 import { asSystem, SYSTEM, Transactions } from '@safeguard/persistence';
 import { Clock, Problem } from '@safeguard/platform';
-import { ArrivalService } from '../arrival/arrival.service.js';
+import { ArrivalReportService } from '../arrival/arrival-report.service.js';
 import { AnswerService } from '../confirmation/answer.service.js';
 import { ConfirmationService } from '../confirmation/confirmation.service.js';
 import { ConcernService } from '../follow-up/concern.service.js';
@@ -62,7 +62,7 @@ export class AnswerLinkService {
     private readonly requests: SupportRequestService,
     private readonly confirmations: ConfirmationService,
     private readonly answers: AnswerService,
-    private readonly arrivals: ArrivalService,
+    private readonly arrivals: ArrivalReportService,
     private readonly concerns: ConcernService,
     private readonly cases: SupportCaseService,
     private readonly notes: NoteService,

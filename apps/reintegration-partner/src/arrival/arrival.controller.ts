@@ -5,12 +5,12 @@ import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
 import { ApiProblems } from '@safeguard/platform';
 import { ArrivalDto, ArrivalView } from './arrival.dto.js';
-import { ArrivalService } from './arrival.service.js';
+import { ArrivalReportService } from './arrival-report.service.js';
 
 @ApiTags('arrival and follow-up')
 @Controller('api/returns/:caseRef/arrival')
 export class ArrivalController {
-  constructor(private readonly arrivals: ArrivalService) {}
+  constructor(private readonly arrivals: ArrivalReportService) {}
 
   /** The leading partner met the person, met somebody in trouble, or met nobody. */
   @Post()

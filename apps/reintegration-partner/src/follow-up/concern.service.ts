@@ -5,11 +5,12 @@ import { Outbox } from '@safeguard/messaging';
 import { asSystem, recordAudit, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { Clock, FieldProblems, newId, NotYours } from '@safeguard/platform';
-import { answersFor, attentionRaised } from '../support-request/support-messages.js';
 import { isOfPartner, looksAfter } from '../arrival/looks-after.js';
+import { answersFor, attentionRaised } from '../support-request/support-messages.js';
 import type { ConcernDto, ConcernView } from './concern.dto.js';
-import { followedCase, followUnawaited, insertConcern, nextEventVersion, whoPromised } from './follow-up.queries.js';
-import type { FollowedCase, Reporter } from './follow-up.queries.js';
+import { followUnawaited, followedCase, insertConcern, whoPromised } from './concern.queries.js';
+import type { FollowedCase, Reporter } from './concern.queries.js';
+import { nextEventVersion } from './follow-up.queries.js';
 
 /** "Not safe": does not wait for the next follow-up, and never for a form to be complete. */
 @Injectable()

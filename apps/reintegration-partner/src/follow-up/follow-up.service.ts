@@ -1,6 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { FollowUpOverdue, FollowUpRecorded, messageOf } from '@safeguard/contracts';
-import type { Audience } from '@safeguard/contracts';
+import { FollowUpRecorded, messageOf } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
 import { Outbox } from '@safeguard/messaging';
 import { asSystem, decodePosition, encodeCursor, recordAudit, recordList, SYSTEM, Transactions } from '@safeguard/persistence';
@@ -8,50 +7,38 @@ import type { Tx } from '@safeguard/persistence';
 import { Clock, FieldProblems, newId, NotYours, Problem } from '@safeguard/platform';
 import type { PageQuery } from '@safeguard/platform';
 import { isOfPartner, looksAfter } from '../arrival/looks-after.js';
-import { CatalogueService } from '../catalogue/catalogue.service.js';
 import { numberOf } from '../support-request/offer-view.js';
-import { answersFor, attentionCleared, attentionRaised } from '../support-request/support-messages.js';
+import { attentionCleared } from '../support-request/support-messages.js';
 import { ConcernService } from './concern.service.js';
-import { followUpPlan, reportableFrom } from './due-dates.js';
+import { reportableFrom } from './due-dates.js';
+import { adverseAlarm, missedKey, overdueKey, overdueMessages, twoMissedAlarm } from './follow-up-alarms.js';
 import { contradiction, isAdverse, tellsOfDanger, wasNotReached } from './follow-up-findings.js';
+import { hasDeclined, insertPlan, positionBesidePlan, remaining } from './follow-up-plan.queries.js';
+import { FollowUpPlanService } from './follow-up-plan.service.js';
 import type { FollowUpPage, FollowUpReportDto, FollowUpReportView } from './follow-up.dto.js';
 import {
-  acceptMonitoring,
   caseOfFollowUp,
-  declineMonitoring,
   dueFollowUps,
   findingsOf,
-  hasDeclined,
-  insertPlan,
   markOverdue,
   missedBefore,
   missedOnes,
-  moveToAuthority,
   nextEventVersion,
   openFollowUps,
-  positionBesidePlan,
   readFollowUp,
   recordReport,
-  remaining,
-  resumePlans,
-  setPlansAside,
-  stopPlans,
 } from './follow-up.queries.js';
-import type { FollowUpRow, PlanOwner } from './follow-up.queries.js';
+import type { FollowUpRow } from './follow-up.queries.js';
 
 const DUE_BATCH = 100;
 const PAGE = 50;
 
-const overdueKey = (followUpId: string): string => `AL-18:${followUpId}`;
-/** Of each by itself: whoever took on the first silence has not heard of the next. */
-const missedKey = (followUpId: string): string => `AL-19:${followUpId}:missed`;
-
-/** Plans visits and calls after arrival, takes their reports, and notices silence. */
+/** Takes the reports of visits and calls after arrival, and notices silence. */
 @Injectable()
 export class FollowUpService {
   constructor(
     private readonly transactions: Transactions,
-    private readonly catalogues: CatalogueService,
+    private readonly plans: FollowUpPlanService,
     private readonly concerns: ConcernService,
     private readonly outbox: Outbox,
     private readonly clock: Clock,
@@ -60,78 +47,6 @@ export class FollowUpService {
   /** What was found after the return, for whoever it is about: of very much the newest after `skip`. */
   findings(caseRef: string, skip: number): Promise<Record<string, unknown>[]> {
     return this.transactions.run(SYSTEM, (tx) => findingsOf(tx, caseRef, skip));
-  }
-
-  /** Plans the follow-ups of an arrival, none where monitoring was declined; returns when they are due. */
-  async plan(
-    tx: Tx,
-    arrival: PlanOwner & { readonly arrivedAt: Date; readonly moreFollowUps: boolean; readonly monitoringDeclined: boolean },
-  ): Promise<Date[]> {
-    if (arrival.monitoringDeclined) return [];
-    const plan = followUpPlan(arrival.arrivedAt, arrival.moreFollowUps, this.catalogues.catalogue.timers);
-    await insertPlan(
-      tx,
-      arrival,
-      plan.map((each) => ({ ...each, followUpId: newId() })),
-    );
-    return plan.map((each) => each.dueAt);
-  }
-
-  /** CN-05 taken back after the departure, here or at the authority: visits stop, and nobody is reminded of one. What was alarming before stays so. */
-  async decline(tx: Tx, caseRefs: readonly string[]): Promise<void> {
-    if (caseRefs.length === 0) return;
-    await declineMonitoring(tx, caseRefs);
-    await this.stop(tx, caseRefs);
-  }
-
-  /** Nobody is there to be visited: the departure was taken back, or the person has died. */
-  async stop(tx: Tx, caseRefs: readonly string[]): Promise<void> {
-    if (caseRefs.length === 0) return;
-    const at = this.clock.now();
-    const waitedFor = await stopPlans(tx, caseRefs);
-    await this.outbox.add(
-      tx,
-      waitedFor.map((followUpId) => attentionCleared(overdueKey(followUpId), at)),
-    );
-  }
-
-  /** They are there after all: the visit that is due is made, and those that are ahead. */
-  async goOn(tx: Tx, caseRefs: readonly string[]): Promise<void> {
-    if (caseRefs.length > 0) await resumePlans(tx, caseRefs, this.clock.now(), true);
-  }
-
-  /** They travel anew: the next arrival has a plan of its own. */
-  async setAside(tx: Tx, caseRefs: readonly string[]): Promise<void> {
-    if (caseRefs.length === 0) return;
-    await this.stop(tx, caseRefs);
-    await setPlansAside(tx, caseRefs);
-  }
-
-  /** Whoever has left is awaited and visited on behalf of the authority that has the case now. */
-  moveToAuthority(tx: Tx, cases: Parameters<typeof moveToAuthority>[1]): Promise<void> {
-    return moveToAuthority(tx, cases);
-  }
-
-  /** CN-05 given again: the visits that would still be ahead are. What fell due while the person wanted none stays undone. */
-  async resume(tx: Tx, caseRefs: readonly string[]): Promise<void> {
-    if (caseRefs.length === 0) return;
-    const at = this.clock.now();
-    const arrived = await acceptMonitoring(tx, caseRefs);
-    await resumePlans(
-      tx,
-      arrived.map(({ caseRef }) => caseRef),
-      at,
-      false,
-    );
-    for (const arrival of arrived) {
-      const { arrivedAt, moreFollowUps } = arrival;
-      const plan = followUpPlan(arrivedAt, moreFollowUps, this.catalogues.catalogue.timers).filter(({ dueAt }) => dueAt > at);
-      await insertPlan(
-        tx,
-        arrival,
-        plan.map((each) => ({ ...each, followUpId: newId() })),
-      );
-    }
   }
 
   async list(caller: Caller, page: PageQuery): Promise<FollowUpPage> {
@@ -158,11 +73,6 @@ export class FollowUpService {
     }));
     const last = rows.length === limit ? rows.at(-1) : undefined;
     return last === undefined ? { items } : { items, nextCursor: encodeCursor([last.dueAt.toISOString(), last.followUpId]) };
-  }
-
-  /** The version of the next event of a case abroad: arrival, visits and concerns are counted together. */
-  countEvent(tx: Tx, caseRef: string, event: { readonly isDanger: boolean }): Promise<number> {
-    return nextEventVersion(tx, caseRef, event);
   }
 
   /** Records a follow-up; what is adverse raises AL-19 in the same commit. 404 when it is not the caller's. Danger for which no visit is left is a concern. */
@@ -198,7 +108,7 @@ export class FollowUpService {
       await recordReport(tx, followUp.followUpId, { report, adverse, notReached, by: caller.userId, told: told ?? null }, at);
       const stopped = dto.wish === 'stop';
       // Known here at once: the authority may say in one breath that the person wanted no visits, and wants them again.
-      if (stopped) await this.decline(tx, [caseRef]);
+      if (stopped) await this.plans.decline(tx, [caseRef]);
       const last = (await remaining(tx, caseRef)) === 0;
       // A partner does not see the visits of the one before it.
       const messages = await asSystem(tx, () => this.saidBy(tx, followUp, { adverse, notReached }, at));
@@ -257,7 +167,7 @@ export class FollowUpService {
     const { caseRef, followUpId } = about;
     const at = this.clock.now();
     if (await asSystem(tx, () => hasDeclined(tx, caseRef))) return;
-    await asSystem(tx, () => this.decline(tx, [caseRef]));
+    await asSystem(tx, () => this.plans.decline(tx, [caseRef]));
     const version = await asSystem(tx, () => nextEventVersion(tx, caseRef));
     const found = { month: 0, adverse: true, stopped: true };
     await this.outbox.add(tx, [messageOf(FollowUpRecorded, { ...about, ...found, version, at: at.toISOString(), last: true })]);
@@ -265,19 +175,14 @@ export class FollowUpService {
   }
 
   private async saidBy(tx: Tx, followUp: FollowUpRow, found: { adverse: boolean; notReached: boolean }, at: Date): Promise<object[]> {
-    const { caseRef, followUpId, authority, country } = followUp;
+    const { caseRef, followUpId } = followUp;
     const messages: object[] = [];
     if (followUp.state === 'overdue') messages.push(attentionCleared(overdueKey(followUpId), at));
-    const alarm = (dedupeKey: string, reasons: readonly string[]) =>
-      attentionRaised(
-        { code: 'AL-19', severity: 'critical', dedupeKey, caseRef, authority, country, audience: adverseAudience(followUp), reasons },
-        at,
-      );
-    if (found.adverse) messages.push(alarm(`AL-19:${followUpId}`, ['adverse-follow-up']));
+    if (found.adverse) messages.push(adverseAlarm(followUp, at));
     if (!found.notReached) {
       const silent = [followUpId, ...(await missedOnes(tx, caseRef))];
       messages.push(...silent.map((each) => attentionCleared(missedKey(each), at)));
-    } else if (await missedBefore(tx, followUpId)) messages.push(alarm(missedKey(followUpId), ['two-missed', 'T-12']));
+    } else if (await missedBefore(tx, followUpId)) messages.push(twoMissedAlarm(followUp, at));
     return messages;
   }
 
@@ -314,44 +219,4 @@ async function extraBeside(tx: Tx, planned: FollowUpRow, at: Date): Promise<Foll
   const extra = { followUpId: newId(), position: await positionBesidePlan(tx, planned.caseRef), month: 0, dueAt: at };
   await insertPlan(tx, planned, [{ ...extra, overdueAt: at }]);
   return { ...planned, ...extra, state: 'planned' };
-}
-
-function overdueMessages(overdue: FollowUpRow & { readonly missedBefore: boolean }, version: number, at: Date): object[] {
-  const { caseRef, followUpId, partnerId, authority, country, dueAt } = overdue;
-  const missed = { caseRef, version, at: at.toISOString(), followUpId, dueAt: dueAt.toISOString(), secondInARow: overdue.missedBefore };
-  const messages: object[] = [
-    ...(partnerId === null ? [] : [messageOf(FollowUpOverdue, { ...missed, partnerId })]),
-    attentionRaised(
-      {
-        code: 'AL-18',
-        severity: 'warning',
-        dedupeKey: overdueKey(followUpId),
-        caseRef,
-        authority,
-        country,
-        dueAt,
-        audience: partnerId === null ? [{ role: 'officer', organisation: authority }, { role: 'monitor' }] : answersIfAny(overdue),
-        reasons: [partnerId === null ? 'no-lead-partner' : 'T-12'],
-      },
-      at,
-    ),
-  ];
-  if (overdue.missedBefore) {
-    const audience = adverseAudience(overdue);
-    const reasons = ['two-missed', 'T-12'];
-    messages.push(
-      attentionRaised(
-        { code: 'AL-19', severity: 'critical', dedupeKey: missedKey(followUpId), caseRef, authority, country, audience, reasons },
-        at,
-      ),
-    );
-  }
-  return messages;
-}
-
-const answersIfAny = ({ organisation, byLiaison }: FollowUpRow): Audience[] =>
-  organisation === null ? [] : answersFor({ organisation, byLiaison });
-
-function adverseAudience(of: FollowUpRow): Audience[] {
-  return [...answersIfAny(of), { role: 'monitor' }, { role: 'identifier' }];
 }

@@ -3,7 +3,7 @@ import type { FactsOnRecord } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
 import { Clock, newId } from '@safeguard/platform';
 import { CatalogueService } from '../catalogue/catalogue.service.js';
-import { FollowUpService } from '../follow-up/follow-up.service.js';
+import { FollowUpPlanService } from '../follow-up/follow-up-plan.service.js';
 import { BarredPartnerService } from '../matching/barred-partner.service.js';
 import { needOf } from '../need/support-need.js';
 import { PartnerDirectory } from '../partner/partner-directory.service.js';
@@ -24,7 +24,7 @@ export class IntakeFactsService {
     private readonly directory: PartnerDirectory,
     private readonly cases: SupportCaseService,
     private readonly movedDates: MovedDatesService,
-    private readonly followUps: FollowUpService,
+    private readonly followUps: FollowUpPlanService,
     private readonly barring: BarredPartnerService,
     private readonly clock: Clock,
   ) {}

@@ -1,0 +1,54 @@
+import { FollowUpOverdue, messageOf } from '@safeguard/contracts';
+import type { Audience } from '@safeguard/contracts';
+import { answersFor, attentionRaised } from '../support-request/support-messages.js';
+
+interface Visit {
+  readonly followUpId: string;
+  readonly caseRef: string;
+  readonly authority: string;
+  readonly country: string | null;
+  readonly partnerId: string | null;
+  readonly organisation: string | null;
+  readonly byLiaison: boolean;
+  readonly dueAt: Date;
+}
+
+export const overdueKey = (followUpId: string): string => `AL-18:${followUpId}`;
+/** Of each by itself: whoever took on the first silence has not heard of the next. */
+export const missedKey = (followUpId: string): string => `AL-19:${followUpId}:missed`;
+
+export const adverseAlarm = (of: Visit, at: Date): object => criticalAlarm(of, `AL-19:${of.followUpId}`, ['adverse-follow-up'], at);
+export const twoMissedAlarm = (of: Visit, at: Date): object => criticalAlarm(of, missedKey(of.followUpId), ['two-missed', 'T-12'], at);
+
+/** T-12: word for the file, AL-18, and AL-19 for the second in a row. */
+export function overdueMessages(overdue: Visit & { readonly missedBefore: boolean }, version: number, at: Date): object[] {
+  const { caseRef, followUpId, partnerId, authority, country, dueAt } = overdue;
+  const missed = { caseRef, version, at: at.toISOString(), followUpId, dueAt: dueAt.toISOString(), secondInARow: overdue.missedBefore };
+  return [
+    ...(partnerId === null ? [] : [messageOf(FollowUpOverdue, { ...missed, partnerId })]),
+    attentionRaised(
+      {
+        code: 'AL-18',
+        severity: 'warning',
+        dedupeKey: overdueKey(followUpId),
+        caseRef,
+        authority,
+        country,
+        dueAt,
+        audience: partnerId === null ? [{ role: 'officer', organisation: authority }, { role: 'monitor' }] : answersIfAny(overdue),
+        reasons: [partnerId === null ? 'no-lead-partner' : 'T-12'],
+      },
+      at,
+    ),
+    ...(overdue.missedBefore ? [twoMissedAlarm(overdue, at)] : []),
+  ];
+}
+
+const answersIfAny = ({ organisation, byLiaison }: Visit): Audience[] =>
+  organisation === null ? [] : answersFor({ organisation, byLiaison });
+
+function criticalAlarm(of: Visit, dedupeKey: string, reasons: readonly string[], at: Date): object {
+  const { caseRef, authority, country } = of;
+  const audience = [...answersIfAny(of), { role: 'monitor' }, { role: 'identifier' }];
+  return attentionRaised({ code: 'AL-19', severity: 'critical', dedupeKey, caseRef, authority, country, audience, reasons }, at);
+}

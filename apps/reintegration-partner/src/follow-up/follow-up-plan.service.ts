@@ -1,0 +1,106 @@
+import { Injectable } from '@nestjs/common';
+import { Outbox } from '@safeguard/messaging';
+import type { Tx } from '@safeguard/persistence';
+import { Clock, newId } from '@safeguard/platform';
+import { CatalogueService } from '../catalogue/catalogue.service.js';
+import { attentionCleared } from '../support-request/support-messages.js';
+import { followUpPlan } from './due-dates.js';
+import { overdueKey } from './follow-up-alarms.js';
+import {
+  acceptMonitoring,
+  declineMonitoring,
+  insertPlan,
+  moveToAuthority,
+  resumePlans,
+  setPlansAside,
+  stopPlans,
+} from './follow-up-plan.queries.js';
+import type { PlanOwner } from './follow-up-plan.queries.js';
+import { nextEventVersion } from './follow-up.queries.js';
+
+/** Which visits and calls are to be made after an arrival (T-11), as journey and consent change. */
+@Injectable()
+export class FollowUpPlanService {
+  constructor(
+    private readonly catalogues: CatalogueService,
+    private readonly outbox: Outbox,
+    private readonly clock: Clock,
+  ) {}
+
+  /** Plans the follow-ups of an arrival, none where monitoring was declined; returns when they are due. */
+  async plan(
+    tx: Tx,
+    arrival: PlanOwner & { readonly arrivedAt: Date; readonly moreFollowUps: boolean; readonly monitoringDeclined: boolean },
+  ): Promise<Date[]> {
+    if (arrival.monitoringDeclined) return [];
+    const plan = followUpPlan(arrival.arrivedAt, arrival.moreFollowUps, this.catalogues.catalogue.timers);
+    await insertPlan(
+      tx,
+      arrival,
+      plan.map((each) => ({ ...each, followUpId: newId() })),
+    );
+    return plan.map((each) => each.dueAt);
+  }
+
+  /** CN-05 taken back after the departure, here or at the authority: visits stop, and nobody is reminded of one. What was alarming before stays so. */
+  async decline(tx: Tx, caseRefs: readonly string[]): Promise<void> {
+    if (caseRefs.length === 0) return;
+    await declineMonitoring(tx, caseRefs);
+    await this.stop(tx, caseRefs);
+  }
+
+  /** Nobody is there to be visited: the departure was taken back, or the person has died. */
+  async stop(tx: Tx, caseRefs: readonly string[]): Promise<void> {
+    if (caseRefs.length === 0) return;
+    const at = this.clock.now();
+    const waitedFor = await stopPlans(tx, caseRefs);
+    await this.outbox.add(
+      tx,
+      waitedFor.map((followUpId) => attentionCleared(overdueKey(followUpId), at)),
+    );
+  }
+
+  /** They are there after all: the visit that is due is made, and those that are ahead. */
+  async goOn(tx: Tx, caseRefs: readonly string[]): Promise<void> {
+    if (caseRefs.length > 0) await resumePlans(tx, caseRefs, this.clock.now(), true);
+  }
+
+  /** They travel anew: the next arrival has a plan of its own. */
+  async setAside(tx: Tx, caseRefs: readonly string[]): Promise<void> {
+    if (caseRefs.length === 0) return;
+    await this.stop(tx, caseRefs);
+    await setPlansAside(tx, caseRefs);
+  }
+
+  /** Whoever has left is awaited and visited on behalf of the authority that has the case now. */
+  moveToAuthority(tx: Tx, cases: Parameters<typeof moveToAuthority>[1]): Promise<void> {
+    return moveToAuthority(tx, cases);
+  }
+
+  /** CN-05 given again: the visits that would still be ahead are. What fell due while the person wanted none stays undone. */
+  async resume(tx: Tx, caseRefs: readonly string[]): Promise<void> {
+    if (caseRefs.length === 0) return;
+    const at = this.clock.now();
+    const arrived = await acceptMonitoring(tx, caseRefs);
+    await resumePlans(
+      tx,
+      arrived.map(({ caseRef }) => caseRef),
+      at,
+      false,
+    );
+    for (const arrival of arrived) {
+      const { arrivedAt, moreFollowUps } = arrival;
+      const plan = followUpPlan(arrivedAt, moreFollowUps, this.catalogues.catalogue.timers).filter(({ dueAt }) => dueAt > at);
+      await insertPlan(
+        tx,
+        arrival,
+        plan.map((each) => ({ ...each, followUpId: newId() })),
+      );
+    }
+  }
+
+  /** The version of the next event of a case abroad: arrival, visits and concerns are counted together. */
+  countEvent(tx: Tx, caseRef: string, event: { readonly isDanger: boolean }): Promise<number> {
+    return nextEventVersion(tx, caseRef, event);
+  }
+}
