@@ -74,12 +74,8 @@ describe('changes made by a superuser', () => {
     const kept = readSigned(note, log.keys.verifiers);
     if (kept === undefined) throw new Error('not signed');
     expect(await findingsIn([kept])).toEqual([]);
-    const copies = await Promise.all(
-      ['audit_leaf', 'audit_tile', 'audit_checkpoint', 'audit_cosignature'].map(async (table) => {
-        await log.outside.query(`CREATE TABLE kept_${table} AS TABLE ${table}`);
-        return table;
-      }),
-    );
+    const copies = ['audit_leaf', 'audit_tile', 'audit_checkpoint', 'audit_cosignature'];
+    for (const table of copies) await log.outside.query(`CREATE TABLE kept_${table} AS TABLE ${table}`);
     await log.outside.query("UPDATE audit_entry SET actor = 'somebody-else' WHERE audit_entry_id = 7");
     await log.outside.query('DELETE FROM audit_leaf; DELETE FROM audit_tile; DELETE FROM audit_checkpoint; DELETE FROM audit_cosignature');
     await log.outside.query('INSERT INTO audit_pending SELECT audit_entry_id FROM audit_entry');
