@@ -69,7 +69,8 @@ const recruiter =
   (row, cell, column) => {
     if (row.flag(cell, column) !== true) return;
     const so = row.facts['traffickerRelation'] as string | undefined;
-    if (so === undefined || RELATIONS.indexOf(relation) > RELATIONS.indexOf(so)) row.set('traffickerRelation', relation, column);
+    // What is no relation stays, to be refused: it may have meant a closer one.
+    if (so === undefined || RELATIONS.slice(0, RELATIONS.indexOf(relation)).includes(so)) row.set('traffickerRelation', relation, column);
     if (relation === 'family') row.hint('familyInvolved', column, column);
   };
 

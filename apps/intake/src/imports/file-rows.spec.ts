@@ -250,6 +250,17 @@ describe('XLSX', () => {
     expect(await all(xlsxRows(bytes(workbook(SHEET(`<row r="1">${cells}</row>`)))))).toEqual([['#REF!', '#N/A', 'Zoë t="e"']]);
   });
 
+  test('nor is one empty that was never worked out, as scripts save them; one that gave no text is', async () => {
+    const cells = [
+      '<c r="A1"><f>IF(X1,"yes","")</f><v></v></c>',
+      '<c r="B1" t="n"><f t="shared" si="0"/><v /></c>',
+      '<c t="str" r="C1"><f>X1</f></c>',
+      '<c r="D1" t="str"><f>X1</f><v></v></c>',
+      '<c r="E1"/><c r="F1"><f>X1</f><v>2</v></c>',
+    ].join('');
+    expect(await all(xlsxRows(bytes(workbook(SHEET(`<row r="1">${cells}</row>`)))))).toEqual([['#N/A', '#N/A', '#N/A', '', '', '2']]);
+  });
+
   test('a workbook made by hand is read', async () => {
     expect(await all(xlsxRows(bytes(workbook(SHEET(`<row r="1">${CELL('A1', 'x')}${CELL('B1', 'y')}</row>`)))))).toEqual([['x', 'y']]);
   });

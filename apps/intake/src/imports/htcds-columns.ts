@@ -6,7 +6,14 @@ import type { CodeTable } from './import-codes.js';
 import type { Column, ReadCell, RowDraft } from './row-draft.js';
 
 /** Recognised and kept nowhere: not needed here, or about people who work on the case. */
-export const unkept: ReadCell = () => undefined;
+const unkept: ReadCell = () => undefined;
+
+/** Free text about the person is not kept either. It may tell of a danger, so the case says that there is some to read. */
+const notes: ReadCell = (row, _cell, column) => {
+  row.hint('notes', 'not-kept', column);
+};
+
+export const keepsNothing = ({ read }: Column): boolean => read === unkept || read === notes;
 
 const name =
   (part: 'given' | 'family'): ReadCell =>
@@ -186,7 +193,7 @@ export function finishEvent(row: RowDraft): void {
   const { country, region, stage } = row.event;
   const column = 'hte_Country';
   if (country !== undefined && stage !== undefined) row.addPlace({ country, stage, ...(region === undefined ? {} : { region }) }, column);
-  else if (country !== undefined || stage !== undefined) row.hint('traffickingPlaces', 'incomplete', column);
+  else if ((country ?? region ?? stage) !== undefined) row.hint('traffickingPlaces', 'incomplete', column);
 }
 
 const column = (name: string, label: string | undefined, read: ReadCell, aliases: readonly string[] = []): Column => ({
@@ -248,25 +255,24 @@ export const HTCDS_COLUMNS: readonly Column[] = [
   column('vic_TypeOfSexExploitation', 'Type of Sex Exploitation', setOf('exploitationTypes', codes.SEX_EXPLOITATION_TYPES)),
   column('vic_ForcedLabourIndustry', 'Forced Labour Industry', setOf('exploitationTypes', codes.LABOUR_INDUSTRIES)),
   column('vic_Vulnerabilities', 'Vulnerabilities', vulnerabilities),
-  column('vic_DetailsOfVulnerabilities', 'Details Of Vulnerabilities', unkept),
+  column('vic_DetailsOfVulnerabilities', 'Details Of Vulnerabilities', notes),
   column('hte_Country', undefined, eventPart('country')),
   column('hte_State', undefined, eventPart('region')),
   column('hte_Type', undefined, eventPart('stage')),
-  ...['City', 'Street', 'PostalCode', 'Longitude', 'Latitude', 'Date', 'Description'].map((part) =>
-    column(`hte_${part}`, undefined, unkept),
-  ),
+  column('hte_Description', undefined, notes),
+  ...['City', 'Street', 'PostalCode', 'Longitude', 'Latitude', 'Date'].map((part) => column(`hte_${part}`, undefined, unkept)),
   column('cas_CaseOwner', 'Case Owner', unkept),
   column('cas_Status', 'Status', unkept),
   column('cas_ReferringOrganisation', 'Referring Organisation', referralOrganisation('in')),
   column('cas_IncomingReferralDate', 'Incoming Referral Date', referralDate('in')),
   column('cas_ReferringPrimaryCaseWorker', 'Referring Primary Case Worker', unkept),
-  column('cas_ReasonForIncomingReferral', 'Reason for Incoming Referral', unkept),
-  column('cas_IncomingReferralDetails', 'Incoming Referral Details', unkept),
+  column('cas_ReasonForIncomingReferral', 'Reason for Incoming Referral', notes),
+  column('cas_IncomingReferralDetails', 'Incoming Referral Details', notes),
   column('cas_ReferredOrganisation', 'Referred Organisation', referralOrganisation('out')),
   column('cas_ReferredPrimaryCaseWorker', 'Referred Primary Case Worker', unkept),
-  column('cas_ReasonForOutgoingReferral', 'Reason for Outgoing Referral', unkept),
+  column('cas_ReasonForOutgoingReferral', 'Reason for Outgoing Referral', notes),
   column('cas_OutgoingReferralDate', 'Outgoing Referral Date', referralDate('out')),
-  column('cas_OutgoingReferralDetails', 'Outgoing Referral Details', unkept),
+  column('cas_OutgoingReferralDetails', 'Outgoing Referral Details', notes),
   column('cas_ReasonForCaseClosure', 'Reason for Case Closure', unkept),
   column('spl_Type', 'Type', supportPlan),
   ...['Objectives', 'ActionPlan', 'PlannedEndDate', 'ActualEndDate'].map((part) => column(`spl_${part}`, undefined, unkept)),

@@ -10,6 +10,9 @@ export function cellKey(text: string): string {
     .replace(/[^\p{L}\p{N}]+/gu, '');
 }
 
+/** Cells compare without punctuation, but "Not a victim?" is no answer. */
+export const isDoubted = (cell: string): boolean => /[?¿؟？]/.test(cell);
+
 /** Words in one order, so that `Bolivia (Plurinational State of)` is `Bolivia, Plurinational State of`. Equal words only, nothing like. */
 const wordsKey = (text: string): string =>
   withoutAccents(text)
@@ -36,7 +39,7 @@ const ALPHA2_BY_NAME = new Map<string, string>([
 /** ISO 3166-1 by code, by its own name or the usual English one; undefined for everything else, however similar. */
 export function countryOf(cell: string): string | undefined {
   // The word, as an answer to "citizenship?" or "transit?": Norway is `NO`.
-  if (/^[Nn]o$/.test(cell.trim())) return undefined;
+  if (/^[Nn]o$/.test(cell.trim()) || isDoubted(cell)) return undefined;
   const upper = cell.trim().toUpperCase();
   if (isCountryCode(upper)) return upper;
   return ALPHA2_BY_ALPHA3.get(upper) ?? ALPHA2_BY_NAME.get(wordsKey(cell));

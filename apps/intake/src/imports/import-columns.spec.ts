@@ -166,6 +166,17 @@ describe('HTCDS 2.0', () => {
     });
   });
 
+  test.each([
+    ['vic_DetailsOfVulnerabilities', 'Speaks of suicide if sent back', 'notes', 'not-kept'],
+    ['hte_Description', 'Sold by her uncle', 'notes', 'not-kept'],
+    ['vic_LocationOfRecruitment', 'Italy?', 'traffickingPlaces', 'recruitment'],
+    ['hte_State', 'NG-ED', 'traffickingPlaces', 'incomplete'],
+  ])('%s "%s" is no fact, and leaves a hint to ask', (column, cell, fact, says) => {
+    const result = accepted(row({ fileNumber: 'F-1', [column]: cell }));
+    expect(result).toMatchObject({ hints: [{ fact, says }] });
+    expect(result).toHaveProperty('input.facts', {});
+  });
+
   test('hte_* columns make a place with its stage; half of one is a hint', () => {
     expect(accepted(row({ hte_Country: 'Albania', hte_State: 'AL-11', hte_Type: 'Recruitment' }))).toMatchObject({
       input: { facts: { traffickingPlaces: [{ country: 'AL', region: 'AL-11', stage: 'recruitment' }] } },
@@ -184,6 +195,10 @@ describe('HTCDS 2.0', () => {
     [{ prs_Citizenship: 'Atlantis' }, [['prs_Citizenship', 'unknown-value']]],
     [{ prs_Citizenship: 'Kongo' }, [['prs_Citizenship', 'unknown-value']]],
     [{ vic_MethodsOfControl: 'DebtBondage; Hypnosis' }, [['vic_MethodsOfControl', 'unknown-value']]],
+    [{ vic_TraffickingStatus: 'Not a victim of trafficking (?)' }, [['vic_TraffickingStatus', 'unknown-value']]],
+    [{ prs_Citizenship: 'Nigeria?' }, [['prs_Citizenship', 'unknown-value']]],
+    [{ prs_Deceased: 'no?' }, [['prs_Deceased', 'flag']]],
+    [{ traffickerRelation: 'Family', recruiterRelationFriend: '1' }, [['traffickerRelation', 'fact-value']]],
     [{ con_Consent: 'maybe' }, [['con_Consent', 'flag']]],
     [{ prs_Email: 'no address' }, [['prs_Email', 'matches']]],
     [{ travelEarliest: '2026-08-03', travelLatest: '2026-08-01' }, [['travelLatest', 'window-order']]],

@@ -25,6 +25,7 @@ test.each([
   ['prs_FirstName,prs_SecondName,threatsReceived', '"Ada,Example,yes",,', 'prs_FirstName slipped'],
   ['yearOfRegistration,gender,meansThreats', '2020;Woman;1,,', 'yearOfRegistration slipped'],
   ['cas_CaseOwner,prs_FirstName,threatsReceived', 'Olga;Ada Example;yes,,', 'nothing-read'],
+  ['hte_Description,prs_FirstName', 'Ada Example,', 'nothing-read'],
   ['prs_FirstName,cas_Status', ',Open', 'nothing-read'],
   ['vic_MethodsOfControl,prs_FirstName', 'DebtBondage;PhysicalThreats,', 'accepted'],
   ['prs_FirstName,fileNumber', '"Example, Ada","12,4"', 'accepted'],

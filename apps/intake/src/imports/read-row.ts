@@ -4,7 +4,7 @@ import { preparedRegistration } from '../planned-return/new-registration.js';
 import type { ReferredPerson } from '../planned-return/new-registration.js';
 import { readReturn, RETURN_FIELDS } from '../planned-return/read-return.js';
 import type { ReadingContext, ReturnInput } from '../planned-return/read-return.js';
-import { finishEvent, unkept } from './htcds-columns.js';
+import { finishEvent, keepsNothing } from './htcds-columns.js';
 import type { Header } from './import-columns.js';
 import { columnNamed, isSurelyHeader } from './import-columns.js';
 import { RowDraft } from './row-draft.js';
@@ -22,7 +22,7 @@ const MAX_CELL = 2_000;
 const FORMULA_ERROR = /^(#(N\/[ABD]|NV|YOK|Н\/Д|GETTING_DATA)|#[¡¿]?\p{Lu}[\p{Lu}/0_]*[!?]|Err:\d{3})$/u;
 
 const isUnread = (header: Header, cells: readonly string[]): boolean =>
-  header.columns.every(({ column, index }) => column.read === unkept || (cells[index] ?? '').trim() === '');
+  header.columns.every(({ column, index }) => keepsNothing(column) || (cells[index] ?? '').trim() === '');
 
 /** What a formula makes of an empty row. */
 const isIdle = (cell: string): boolean => /^(0|false)$/i.test(cell.trim()) || FORMULA_ERROR.test(cell.trim());

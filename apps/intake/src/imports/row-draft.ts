@@ -1,10 +1,10 @@
 import type { FactName, FactValue, FieldProblem } from '@safeguard/contracts';
-import { cellKey, codesIn } from './import-codes.js';
+import { cellKey, codesIn, isDoubted } from './import-codes.js';
 import type { CodeTable } from './import-codes.js';
 
 /** What a cell says that is no finding: somebody has to ask (domain reference 4.1, import rules: yes or "maybe", never `no`). */
 export interface Hint {
-  readonly fact: FactName | 'referral' | 'services';
+  readonly fact: FactName | 'referral' | 'services' | 'notes';
   /** A code or a date of the file, never free text about the person. */
   readonly says: string;
   readonly column: string;
@@ -84,13 +84,13 @@ export class RowDraft {
   flag(cell: string, column: string): boolean | undefined {
     const key = cellKey(cell);
     if (YES.has(key)) return true;
-    if (NO.has(key)) return false;
+    if (NO.has(key) && !isDoubted(cell)) return false;
     this.refuse(column, 'flag', 'must be yes, no, true, false, 1, 0 or empty');
     return undefined;
   }
 
   code(cell: string, table: CodeTable, column: string): string | undefined {
-    const code = table.get(cellKey(cell));
+    const code = isDoubted(cell) ? undefined : table.get(cellKey(cell));
     if (code === undefined) this.refuse(column, 'unknown-value', 'is no value that this column knows');
     return code;
   }

@@ -16,6 +16,9 @@ const MAX_CHARACTERS = 4 * MAX_UNPACKED;
 const MISREAD_EPOCH = /date1904\s*=\s*["'](?!(0|1|false)["'])/;
 /** The type of a cell whose formula failed (`#N/A`), which the reader would give as empty. */
 const ERROR_CELL = /(<(?:\w+:)?c(?:\s[^<>]*)?\st\s*=\s*)["']e["']/g;
+/** So it would a formula without its result, as scripts save them. An empty value is a result in a cell for text alone. */
+const NO_RESULT = /<((?:\w+:)?)c(\s[^<>]*)>\s*<\1f(?:\s[^<>]*)?(?:\/>|>[^<]*<\/\1f>)\s*(<\1v\s*(?:\/>|><\/\1v>)\s*)?<\/\1c>/g;
+const CELL_TYPE = /\st\s*=\s*["'](\w*)["']/;
 
 const broken = (detail: string): RefusedFile => new RefusedFile('xlsx', detail);
 const tooLarge = (detail: string): RefusedFile => new RefusedFile('xlsx-size', detail);
@@ -24,10 +27,14 @@ const FIRST_SHEET: WorkbookReader = {
   limits: ['--max-old-space-size=224'],
   program: `
 const cell = (value) => value == null ? '' : value instanceof Date ? value.toISOString().replace('T00:00:00.000Z', '') : String(value);
+function notAvailable(whole, prefix, attributes, emptyValue) {
+  if (emptyValue && ${String(CELL_TYPE)}.exec(attributes)?.[1] === 'str') return whole;
+  return '<' + prefix + 'c t="str"' + attributes.replace(${String(CELL_TYPE)}, '') + '><v>#N/A</v></' + prefix + 'c>';
+}
 function prepared(name, part) {
   const text = part.toString('latin1');
   if (name === 'xl/workbook.xml' && ${String(MISREAD_EPOCH)}.test(text)) throw 4;
-  return Buffer.from(text.replace(${String(ERROR_CELL)}, '$1"str"'), 'latin1');
+  return Buffer.from(text.replace(${String(NO_RESULT)}, notAvailable).replace(${String(ERROR_CELL)}, '$1"str"'), 'latin1');
 }
 async function* answers(library, book) {
   let characters = 0;
