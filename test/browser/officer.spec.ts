@@ -421,7 +421,12 @@ describe('an officer in the console', () => {
     'registers returns from a file, and gets back the refused rows with their reasons',
     async () => {
       const page = await consoles.at('olga.officer', '/imports');
-      const rows = ['fileNumber,prs_FirstName,destinationCountry,Shoes', 'F-1,Ada,AL,38', 'F-2,Bo,Atlantis,44', 'F-3,Cy,AL,40'];
+      const rows = [
+        'fileNumber,prs_FirstName,destinationCountry,Shoes,safeHousing,hte_Description',
+        'F-1,Ada,AL,38,no,Sold',
+        'F-2,Bo,Atlantis,44,,',
+        'F-3,Cy,AL,40,,',
+      ];
       await page.getByLabel(/^File/).setInputFiles({ name: 'returns.csv', mimeType: 'text/csv', buffer: Buffer.from(rows.join('\n')) });
       expect(await barriers(page)).toEqual([]);
       await page.getByRole('button', { name: 'Read the file' }).click();
@@ -440,7 +445,7 @@ describe('an officer in the console', () => {
         .split('\r\n');
       expect(refused).toEqual([
         expect.stringContaining('refused because,fileNumber,prs_FirstName,destinationCountry,Shoes'),
-        expect.stringMatching(/destinationCountry.*F-2,Bo,Atlantis,44$/),
+        expect.stringMatching(/destinationCountry.*F-2,Bo,Atlantis,44,,$/),
       ]);
       // Two rows are done before anybody can look: the first is seen being done.
       await page.route('**/api/jobs/intake/*', async (route) => {
@@ -458,6 +463,16 @@ describe('an officer in the console', () => {
       await page.getByText('Finished').waitFor();
       await page.getByRole('link', { name: 'To the returns' }).click();
       await page.getByRole('heading', { name: 'Returns' }).waitFor();
+      // What the file said and no fact holds is before whoever asks.
+      const [hinted] = await consoles.mesh.rows<{ case_ref: string }>(
+        'intake',
+        'SELECT case_ref FROM planned_return JOIN fact_hint USING (return_id)',
+      );
+      await page.goto(new URL(`/returns/${hinted!.case_ref}`, page.url()).href);
+      const hints = page.getByRole('region', { name: saying('case:hints.title') });
+      for (const said of ['Safe place to live: No (safeHousing)', 'Read it in the file (hte_Description)'])
+        await hints.getByText(said).waitFor();
+      expect(await barriers(page)).toEqual([]);
     },
     PATIENCE_MS,
   );

@@ -19,6 +19,7 @@ import { EarlierFiles } from './earlier-files.js';
 import { Facts } from './facts.js';
 import { FileNumbers } from './file-numbers.js';
 import { Headline } from './headline.js';
+import { Hints } from './hints.js';
 import { LeftAnswers } from './left-answers.js';
 import { Objections } from './objections.js';
 import { OtherActs } from './other-acts.js';
@@ -57,6 +58,7 @@ function Submitted({ planned: current, onHandedOver }: SubmittedProps) {
       <Objections planned={planned} />
       <Safeguards planned={planned} />
       <LeftAnswers planned={planned} />
+      <Hints planned={planned} />
       <Questions planned={planned} />
       <Facts planned={planned} />
       <Suspense>
