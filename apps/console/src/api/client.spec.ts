@@ -39,6 +39,8 @@ test.each([
 test.each([
   ['/api/returns/1/stop', { reasons: 'She is afraid.' }, 2],
   ['/api/returns/1/stop/end', { reasons: 'She was heard.' }, 1],
+  ['/api/returns/1/objections', { grounds: 'She is afraid.' }, 2],
+  ['/api/suspensions', { country: 'AL' }, 2],
   ['/api/support-requests/1/bar', { partnerId: '2' }, 2],
   ['/api/returns/1/consents', { given: false }, 2],
   ['/api/returns/1/consents', { given: true }, 1],

@@ -14,10 +14,11 @@ const writeOf = new WeakMap<Request, string>();
 /** Said at the door, by somebody who does not know whether an earlier attempt was done. */
 const TURNED_AWAY = new Set([401, 403, 408, 429]);
 /**
- * A stop, a bar or a no is always said anew. The first may have arrived and been ended since: under its key the second would be answered
- * as done, and halt nothing.
+ * What halts a return is always said anew. The first may have arrived and been ended since: under its key the second would be answered
+ * as done, and halt nothing. Nothing here can tell the two apart, and twice on record is the lesser harm.
  */
-const halts = (url: string, body: string): boolean => /\/(stop|bar)$/.test(url) || /"given":false|"outcome":"fails"/.test(body);
+const halts = (url: string, body: string): boolean =>
+  /\/(stop|bar|objections|suspensions)$/.test(url) || /"given":false|"outcome":"fails"/.test(body);
 
 let csrfToken: string | undefined;
 let onSessionEnded = (): void => undefined;
