@@ -5,6 +5,7 @@ import {
   baselineCase,
   caseOf,
   changedByTwo,
+  confirmed,
   dayFrom,
   firstVisitDue,
   inState,
@@ -524,6 +525,31 @@ describe('what decides who helps at the destination, in the console', () => {
     await again.click();
     await none.waitFor();
     expect(await barriers(partner)).toEqual([]);
+  });
+
+  test('an officer requires further help for an approved return, twice: it waits for a partner and a new decision', async () => {
+    const { mesh } = consoles;
+    const caseRef = await ready(mesh);
+    const approval = { outcome: 'approve', reasons: 'Every safeguard is satisfied and support is confirmed.' };
+    await mesh.send(
+      'olga.officer',
+      'post',
+      `/api/returns/${caseRef}/decision`,
+      approval,
+      (await caseOf(mesh, caseRef)).body.revision as number,
+    );
+    await inState(mesh, caseRef, 'approved');
+    const page = await consoles.at('olga.officer', `/returns/${caseRef}`);
+    for (const service of ['Trauma and mental-health care', 'Specialist treatment and medicine']) {
+      await page.getByLabel('Further help that the person needs').selectOption(service);
+      await page.getByRole('button', { name: 'Require it too' }).click();
+      await page.locator('[aria-labelledby=support]').getByRole('listitem').filter({ hasText: service }).first().waitFor();
+    }
+    expect(await barriers(page)).toEqual([]);
+    expect((await caseOf(mesh, caseRef)).body).toMatchObject({ state: 'suspended', addedServices: ['SV-07', 'SV-06'] });
+    await confirmed(mesh, caseRef);
+    await until(async () => (await caseOf(mesh, caseRef)).body.support.uncovered.length === 0);
+    expect((await caseOf(mesh, caseRef)).body).toMatchObject({ state: 'suspended', turn: { about: 'decision-again' } });
   });
 
   describe('of a mother with her child, whose return is approved', () => {

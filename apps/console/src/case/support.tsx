@@ -7,6 +7,7 @@ import { BEFORE_DEPARTURE, helpStanding } from './planned-return.js';
 import type { PlannedReturn } from './planned-return.js';
 
 const ServiceChoice = lazy(() => import('../support/service-choice.js'));
+const FurtherService = lazy(() => import('../support/further-service.js'));
 const Matching = lazy(() => import('../support/matching.js'));
 const PartnerNotes = lazy(() => import('../support/partner-notes.js'));
 
@@ -41,7 +42,12 @@ export function Support({ planned }: { readonly planned: PlannedReturn }) {
           {(isAuthority(roles) || roles.includes('monitor')) && (
             <Matching caseRef={caseRef} isStuck={support.partnersAsked === 0 && support.uncovered.length > 0} />
           )}
-          {isAuthority(roles) && BEFORE_DEPARTURE.has(state) && <ServiceChoice planned={planned} />}
+          {isAuthority(roles) && BEFORE_DEPARTURE.has(state) && (
+            <>
+              <FurtherService planned={planned} />
+              <ServiceChoice planned={planned} />
+            </>
+          )}
         </Stack>
       </Suspense>
     </section>

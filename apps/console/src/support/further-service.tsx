@@ -1,0 +1,51 @@
+import { Alert, Button, Group, NativeSelect } from '@mantine/core';
+import { SERVICES } from '@safeguard/vocabulary/services';
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { api } from '../api/client.js';
+import type { PlannedReturn } from '../case/planned-return.js';
+import { ProblemNotice } from '../ui/problem-notice.js';
+
+const ALL = Object.keys(SERVICES) as PlannedReturn['addedServices'];
+
+/** An officer may add to what the rules require, and never takes anything off (domain reference 8). */
+export default function FurtherService({ planned }: { readonly planned: PlannedReturn }) {
+  const { caseRef, revision, support, addedServices } = planned;
+  const { t } = useTranslation(['support', 'terms']);
+  const [chosen, setChosen] = useState('');
+  const revise = api.useMutation('patch', '/api/returns/{caseRef}');
+  const asked = [...addedServices, ...(support?.required ?? [])];
+  const others = ALL.filter((code) => !asked.includes(code));
+  return (
+    <form
+      onSubmit={(event) => {
+        event.preventDefault();
+        revise.mutate(
+          { params: { path: { caseRef }, header: { 'If-Match': `"${revision}"` } }, body: { addedServices: [...addedServices, chosen] } },
+          { onSuccess: () => setChosen('') },
+        );
+      }}
+    >
+      <Group align="flex-end">
+        <NativeSelect
+          label={t('further.label')}
+          description={t('further.explained')}
+          required
+          withAsterisk={false}
+          value={chosen}
+          data={[{ value: '', label: '' }, ...others.map((value) => ({ value, label: t(`terms:${value}`) }))]}
+          onChange={({ currentTarget }) => setChosen(currentTarget.value)}
+        />
+        <Button type="submit" variant="default" loading={revise.isPending}>
+          {t('further.save')}
+        </Button>
+      </Group>
+      {revise.isSuccess && (
+        <Alert color="green" role="status" mt="xs">
+          {t('further.done')}
+        </Alert>
+      )}
+      {revise.error !== null && <ProblemNotice error={revise.error} isWrite />}
+    </form>
+  );
+}
