@@ -9,6 +9,7 @@ import {
   PURPOSE_OF,
   RELATIONS,
   relationsOf,
+  SEE_INCIDENTS,
   SEPARATIONS,
   SIDES,
   VIEWS,
@@ -134,6 +135,10 @@ ${table(
 )}
 
 ${table(['who looks at a case', 'for what'], Object.entries(PURPOSE_OF))}
+
+## What is shown of a country
+
+Its incident marks (harm after a return, in fives and by quarter) to: ${SEE_INCIDENTS.join(', ')}. All else of a profile to whoever may read it.
 
 ## What a partner is told of a request for support
 

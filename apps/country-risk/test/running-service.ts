@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { messageOf, ReturnSubmitted, RiskReviewStandingQuestion, StandingAnswer } from '@safeguard/contracts';
-import type { Facts, FactsOnRecord, RiskReviewCompleted, RiskReviewsRenewed } from '@safeguard/contracts';
+import type { AttentionRaised, Facts, FactsOnRecord, RiskReviewCompleted, RiskReviewsRenewed } from '@safeguard/contracts';
 import type { DemoUserName } from '@safeguard/identity';
 import { EVENTS_EXCHANGE, Outbox, RabbitMqClient } from '@safeguard/messaging';
 import type { NestFastifyApplication } from '@nestjs/platform-fastify';
@@ -105,6 +105,18 @@ export class RunningService {
     return service;
   }
 
+  /** The alerts that are raised from now on. */
+  async alerts(): Promise<AttentionRaised[]> {
+    const raised: AttentionRaised[] = [];
+    const channel = await this.broker.createChannel();
+    const { queue } = await channel.assertQueue('', { exclusive: true });
+    await channel.bindQueue(queue, EVENTS_EXCHANGE, 'attention.raised');
+    await channel.consume(queue, (message) => message && raised.push(JSON.parse(message.content.toString()) as AttentionRaised), {
+      noAck: true,
+    });
+    return raised;
+  }
+
   /** Starts the process, with the rulebook it ships or another one. */
   async run(rulebook?: Rulebook, settings: Readonly<Record<string, string>> = {}): Promise<void> {
     const config = loadConfig(CountryRiskConfig, {
@@ -163,6 +175,11 @@ export class RunningService {
     await intake.answerFor('intake', { same: false });
     for (const analyst of by) expect((await this.enter(`/api/country-events/${eventId}/end`, { reason }, analyst)).status).toBe(200);
     await intake.close();
+  }
+
+  async read(user: DemoUserName, path: string): Promise<request.Response> {
+    const token = await this.issuer.token(user);
+    return request(this.app.getHttpServer()).get(path).set('authorization', `Bearer ${token}`);
   }
 
   async asMonitor(method: 'get' | 'post', path: string): Promise<request.Response> {

@@ -57,6 +57,8 @@ export class FollowUpRecorded extends AboutArrival {
   @IsOptional() @IsBoolean() notReached?: boolean;
   /** More is known than that nobody answered: others may say what became of somebody who cannot be reached. */
   @IsOptional() @IsBoolean() signsOfDanger?: boolean;
+  /** Harm, a threat, contact by traffickers or signs of re-trafficking: more than that nobody knows. Marks the destination. */
+  @IsOptional() @IsBoolean() harm?: boolean;
   /** The plan has no further follow-up. */
   @IsBoolean() last!: boolean;
   /** The person ended monitoring (CN-05). */
@@ -81,6 +83,8 @@ export class ConcernRaised extends AboutArrival {
   /** Whose word it is: whom to ask what happened. */
   @IsString() @Length(1, 64) organisation!: string;
   @IsIn(DANGERS) safety!: (typeof DANGERS)[number];
+  /** Harm, a threat, contact by traffickers or signs of re-trafficking: more than that nobody knows. Marks the destination. */
+  @IsOptional() @IsBoolean() harm?: boolean;
 }
 
 /** Asked when somebody is to have all that is known of them (GDPR 15): the support that was sought, and what was found after the return. */

@@ -142,7 +142,17 @@ export const CONSUMERS: Readonly<Record<ServiceName, readonly MessageClass[]>> =
     ConcernRaised,
     OrganisationCalendarArranged,
   ],
-  'country-risk': [ReturnSubmitted, ReturnRevised, ReturnWithdrawn, ReturnClosed, ReturnReopened, ReturnDeparted, ReturnErased],
+  'country-risk': [
+    ReturnSubmitted,
+    ReturnRevised,
+    ReturnWithdrawn,
+    ReturnClosed,
+    ReturnReopened,
+    ReturnDeparted,
+    ReturnErased,
+    FollowUpRecorded,
+    ConcernRaised,
+  ],
   'reintegration-partner': [
     ReturnSubmitted,
     ReturnRevised,

@@ -106,3 +106,6 @@ export function toldToPartner<T extends object>(moment: keyof typeof PARTNER_SEE
   const told: readonly string[] = PARTNER_SEES[moment];
   return Object.fromEntries(Object.entries(view).filter(([field]) => told.includes(field))) as Partial<T>;
 }
+
+/** Who is shown the incident marks of a profile. A partner or an authority that knows of one return to a country would know whose harm it is. */
+export const SEE_INCIDENTS: readonly Role[] = ['analyst', 'monitor'];

@@ -17,6 +17,7 @@ test.each([
   ['monitor', DISCLOSED, { case: `/returns/${caseRef}` }],
   ['partner-liaison', { ...DISCLOSED, code: 'AL-15' }, { case: `/requests?case=${caseRef}` }],
   ['analyst', EVENT, { country: '/countries/AL' }],
+  ['analyst', { ...EVENT, code: 'AL-42' }, { country: '/countries/AL' }],
   ['partner-coordinator', EVENT, {}],
   ['auditor', STALLED, { record: '/record?log=issuer' }],
   ['auditor', REPLAYED, { record: '/record?log=country-risk' }],

@@ -29,7 +29,7 @@ export function leadsOf(alert: Alert, roles: readonly Role[]): Leads {
   const service = particularsOf(alert)[0]?.what ?? 'country-risk';
   return {
     ...(ofCase !== undefined && { case: ofCase }),
-    ...(code === 'AL-08' && country !== null && opens(WORLD) && { country: `/countries/${country}` }),
+    ...((code === 'AL-08' || code === 'AL-42') && country !== null && opens(WORLD) && { country: `/countries/${country}` }),
     ...(code === 'AL-23' && opens(RECORD) && { record: `/record?log=${service}` }),
     ...(code === 'AL-23' && opens(OPERATOR) && { system: '/system' }),
     ...(code === 'AL-33' && opens(OPERATOR) && { 'dead-letters': `/dead-letters?service=${service}` }),

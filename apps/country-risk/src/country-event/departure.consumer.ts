@@ -3,6 +3,7 @@ import { EventPattern, Payload } from '@nestjs/microservices';
 import { ReturnDeparted } from '@safeguard/contracts';
 import { Inbox } from '@safeguard/messaging';
 import type { Received } from '@safeguard/messaging';
+import { IncidentService } from '../country/incident.service.js';
 import { ReviewService } from '../review/review.service.js';
 import { EventAlerts } from './event-alerts.service.js';
 
@@ -13,6 +14,7 @@ export class DepartureConsumer {
     private readonly inbox: Inbox,
     private readonly reviews: ReviewService,
     private readonly alerts: EventAlerts,
+    private readonly incidents: IncidentService,
   ) {}
 
   @EventPattern<string>(ReturnDeparted.type)
@@ -23,6 +25,7 @@ export class DepartureConsumer {
         tx,
         fresh.map(({ caseRef }) => caseRef),
       );
+      await this.incidents.noteDepartures(tx, fresh);
     });
   }
 }

@@ -1,6 +1,7 @@
 import { Controller, Get, Param, Query } from '@nestjs/common';
 import { ApiOkResponse, ApiTags } from '@nestjs/swagger';
-import { Allows } from '@safeguard/identity';
+import { Allows, CurrentCaller } from '@safeguard/identity';
+import type { Caller } from '@safeguard/identity';
 import { ApiProblems } from '@safeguard/platform';
 import { CountryListView, CountryQuery, CountryView, LevelHistoryView } from './country.dto.js';
 import { CountryService } from './country.service.js';
@@ -23,8 +24,8 @@ export class CountryController {
   @Allows('country.read')
   @ApiOkResponse({ type: CountryView })
   @ApiProblems('not-found', 'invalid-fields')
-  read(@Param('code') code: string, @Query() query: CountryQuery): Promise<CountryView> {
-    return this.countries.read(code, query);
+  read(@CurrentCaller() caller: Caller, @Param('code') code: string, @Query() query: CountryQuery): Promise<CountryView> {
+    return this.countries.read(caller, code, query);
   }
 
   /** The days on which the level of the whole country became another, the latest first, as the rulebook in force reads them. */

@@ -90,6 +90,11 @@ class LevelChangeView implements LevelChange {
 export class LevelHistoryView {
   @ApiProperty({ type: [LevelChangeView] }) items!: readonly LevelChangeView[];
 }
+export class IncidentsView {
+  @ApiProperty({ description: 'Returns after which a partner reported harm or threats, rounded up to fives' }) casesUpTo!: number;
+  @ApiProperty({ type: String, nullable: true, example: '2026-Q3', description: 'When the latest of them was first reported' })
+  latestQuarter!: string | null;
+}
 export class CountryView extends CountryListItem {
   @ApiProperty({ type: String, nullable: true }) region!: string | null;
   @ApiProperty({ format: 'date' }) asOf!: string;
@@ -107,6 +112,12 @@ export class CountryView extends CountryListItem {
     description: 'Notes against the country or a region, until a later one on just that answers them',
   })
   regionWarnings!: RegionWarningView[];
+  @ApiProperty({
+    type: IncidentsView,
+    required: false,
+    description: 'For analysts and monitors. Of the whole country and of whole quarters; no level counts it',
+  })
+  incidents?: IncidentsView;
 }
 
 export function countryListItem(country: string, snapshot: ProfileSnapshot, reading: DestinationReading): CountryListItem {

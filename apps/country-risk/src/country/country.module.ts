@@ -2,6 +2,8 @@ import { Module } from '@nestjs/common';
 import { RulebookModule } from '../rulebook/rulebook.module.js';
 import { CountryController } from './country.controller.js';
 import { CountryService } from './country.service.js';
+import { IncidentConsumer } from './incident.consumer.js';
+import { IncidentService } from './incident.service.js';
 import { ProfileChangeService } from './profile-change.service.js';
 import { ProfileService } from './profile.service.js';
 import { RegionOverrideController } from './region-override.controller.js';
@@ -11,8 +13,16 @@ import { SettlementRecordService } from './settlement-record.service.js';
 
 @Module({
   imports: [RulebookModule],
-  controllers: [CountryController, RegionOverrideController],
-  providers: [CountryService, ProfileService, ProfileChangeService, RegionOverrideService, SecondAnalystService, SettlementRecordService],
-  exports: [ProfileService, ProfileChangeService, SecondAnalystService, SettlementRecordService],
+  controllers: [CountryController, IncidentConsumer, RegionOverrideController],
+  providers: [
+    CountryService,
+    IncidentService,
+    ProfileService,
+    ProfileChangeService,
+    RegionOverrideService,
+    SecondAnalystService,
+    SettlementRecordService,
+  ],
+  exports: [IncidentService, ProfileService, ProfileChangeService, SecondAnalystService, SettlementRecordService],
 })
 export class CountryModule {}

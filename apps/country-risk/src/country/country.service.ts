@@ -1,10 +1,13 @@
 import { Injectable } from '@nestjs/common';
 import { COUNTRIES, isCountryCode, whyNotReviewed } from '@safeguard/contracts';
+import { SEE_INCIDENTS } from '@safeguard/identity';
+import type { Caller } from '@safeguard/identity';
 import { SYSTEM, Transactions } from '@safeguard/persistence';
 import { Clock, dayOf, FieldProblems, Problem } from '@safeguard/platform';
 import { RulebookService } from '../rulebook/rulebook.service.js';
 import { countryListItem, countryView } from './country.dto.js';
 import type { CountryListView, CountryQuery, CountryView, LevelHistoryView } from './country.dto.js';
+import { IncidentService } from './incident.service.js';
 import { levelHistory } from './level-history.js';
 import { latestDays } from './profile.queries.js';
 import { readProfile, UNKNOWN_DESTINATION } from './profile.js';
@@ -25,6 +28,7 @@ export class CountryService {
     private readonly transactions: Transactions,
     private readonly rulebooks: RulebookService,
     private readonly profiles: ProfileService,
+    private readonly incidents: IncidentService,
     private readonly clock: Clock,
   ) {}
 
@@ -49,7 +53,7 @@ export class CountryService {
     });
   }
 
-  async read(code: string, query: CountryQuery): Promise<CountryView> {
+  async read(caller: Caller, code: string, query: CountryQuery): Promise<CountryView> {
     const country = countryCode(code);
     const region = query.region ?? null;
     const detail = whyNotReviewed(region);
@@ -62,7 +66,9 @@ export class CountryService {
       const { destination } = (await this.rulebooks.inForce(tx)).content;
       const end = query.asOf === undefined ? this.clock.now() : new Date(`${query.asOf}T23:59:59.999Z`);
       const snapshot = await this.profiles.at(tx, country, end);
-      return countryView(country, snapshot, readProfile(snapshot, destination, today, region), destination, { region, today });
+      const view = countryView(country, snapshot, readProfile(snapshot, destination, today, region), destination, { region, today });
+      if (caller.roles.some((role) => SEE_INCIDENTS.includes(role))) view.incidents = await this.incidents.of(tx, country, today);
+      return view;
     });
   }
 }

@@ -1,10 +1,12 @@
 import { randomUUID } from 'node:crypto';
-import { messageOf, ReturnErased, ReturnRevised } from '@safeguard/contracts';
+import { ConcernRaised, FollowUpRecorded, messageOf, ReturnDeparted, ReturnErased, ReturnRevised } from '@safeguard/contracts';
 import type { LeftOfCase } from '@safeguard/contracts';
 import { Outbox } from '@safeguard/messaging';
 import { SYSTEM, Transactions } from '@safeguard/persistence';
 import { until } from '@safeguard/testing';
+import type { QueryRunner } from 'typeorm';
 import { onRecord, RunningService, TODAY } from '../../test/running-service.js';
+import { IncidentMarks1780100000000 } from '../migrations/1780100000000-incident-marks.js';
 import { ReplayService } from '../review/replay.service.js';
 import { ErasureWorker } from './erasure.worker.js';
 
@@ -16,13 +18,15 @@ afterAll(() => service.stop());
 
 const at = `${TODAY}T09:00:00.000Z`;
 const say = (...messages: object[]) => service.app.get(Transactions).run(SYSTEM, (tx) => service.app.get(Outbox).add(tx, messages));
-/** As intake tells it; heard once `times` more messages have their mark. */
-async function told(caseRef: string, left: LeftOfCase, times = 1): Promise<void> {
+/** Heard once each has its mark in the inbox. */
+async function heard(...messages: object[]): Promise<void> {
   const marks = async () => (await service.rows<{ n: number }>('SELECT count(*)::int AS n FROM inbox'))[0]!.n;
   const before = await marks();
-  await say(...Array.from({ length: times }, () => messageOf(ReturnErased, { caseRef, left, at })));
-  await until(async () => ((await marks()) >= before + times ? true : undefined));
+  await say(...messages);
+  await until(async () => ((await marks()) >= before + messages.length ? true : undefined));
 }
+const told = (caseRef: string, left: LeftOfCase, times = 1) =>
+  heard(...Array.from({ length: times }, () => messageOf(ReturnErased, { caseRef, left, at })));
 async function aMomentLater(): Promise<void> {
   service.clock.set(new Date(service.clock.now().getTime() + 120_000));
   await service.app.get(ErasureWorker).runDue();
@@ -98,4 +102,92 @@ test('a service that stopped after it was told reduces the case when it runs aga
   expect(await rowsOf(message.caseRef)).not.toEqual([]);
   await aMomentLater();
   expect(await rowsOf(message.caseRef)).toEqual([]);
+});
+
+describe('3.4: the mark that harm after a return leaves on the destination', () => {
+  const on = (day: string) => `2026-${day}T08:00:00.000Z`;
+  const left = (caseRef: string, destinationCountry: string, day = '05-01', version = 2) =>
+    messageOf(ReturnDeparted, {
+      ...{ caseRef, version, revision: 1, authority: 'authority-north', destinationCountry, at },
+      ...{ departedAt: on(day), scheduledArrivalAt: null, outside: true, child: false, level: null },
+    });
+  const about = (caseRef: string, day: string) => ({ caseRef, version: 2, partnerId: randomUUID(), at: on(day) });
+  const concern = (caseRef: string, day = '08-10', found: Pick<ConcernRaised, 'safety' | 'harm'> = { safety: 'harmed' }) =>
+    messageOf(ConcernRaised, { ...about(caseRef, day), organisation: 'ngo-harbour', ...found });
+  const visit = (caseRef: string, harm: boolean) =>
+    messageOf(FollowUpRecorded, {
+      ...about(caseRef, '08-10'),
+      followUpId: randomUUID(),
+      month: 3,
+      adverse: true,
+      harm,
+      last: false,
+      stopped: false,
+    });
+  const marks = async (country: string): Promise<unknown> =>
+    (await service.read('ana.analyst', `/api/countries/${country}`)).body.incidents;
+  const NONE = { casesUpTo: 0, latestQuarter: null };
+  const FEW = { casesUpTo: 5, latestQuarter: '2026-Q3' };
+
+  test('is for analysts and monitors, in fives, once a case, and changes nothing else', async () => {
+    const [caseRef, alerts] = [randomUUID(), await service.alerts()];
+    const others = () =>
+      Promise.all(
+        (['sara.senior', 'carla.coordinator'] as const).map(async (user) => (await service.read(user, '/api/countries/GE')).body as object),
+      );
+    const before = await others();
+    await heard(left(caseRef, 'GE'), visit(caseRef, false), concern(caseRef, '08-10', { safety: 'unknown' }));
+    expect(await marks('GE')).toEqual(NONE);
+    await heard(visit(caseRef, true));
+    await heard(...['10-01', '10-01', '10-02', '10-03', '10-04', '10-05'].map((day) => concern(caseRef, day)));
+    expect((await service.asMonitor('get', '/api/countries/GE')).body).toEqual({ ...before[0], incidents: FEW });
+    expect(await others()).toEqual(before);
+    // Asking day by day does not find the day.
+    expect([await marks('GE?asOf=2026-06-30'), await marks('GE?asOf=2026-07-01')]).toEqual([NONE, FEW]);
+
+    for (const ref of Array.from({ length: 5 }, () => randomUUID())) await heard(left(ref, 'GE'), concern(ref));
+    const raised = () => alerts.filter(({ dedupeKey }) => dedupeKey.startsWith('AL-42'));
+    await until(() => raised().some(({ dedupeKey }) => dedupeKey.endsWith(':10')));
+    const alert = { caseRef: null, country: 'GE', audience: [{ role: 'analyst' }] };
+    expect(raised()).toMatchObject([5, 10].map((cases) => ({ ...alert, dedupeKey: `AL-42:GE:2026-Q3:${String(cases)}` })));
+  });
+
+  test.each([
+    ['in order', 'MD', false],
+    ['backwards', 'RO', true],
+  ])('is on the country that she had been taken to by then, told %s', async (_, country, isBackwards) => {
+    const [caseRef, alerts] = [randomUUID(), await service.alerts()];
+    const story = [
+      concern(caseRef, '03-01'),
+      left(caseRef, 'AL', '04-01'),
+      left(caseRef, country, '05-01', 4),
+      messageOf(ReturnRevised, onRecord({ caseRef, revision: 2, destinationCountry: 'AL', destinationRegion: null })),
+      concern(caseRef, '08-10', { safety: 'unknown', harm: true }),
+      left(caseRef, 'AL', '09-01', 7),
+    ];
+    for (const message of isBackwards ? story.toReversed() : story) await heard(message);
+    expect([await marks(country), await marks('AL')]).toEqual([FEW, NONE]);
+    await until(() => alerts.some(({ dedupeKey }) => dedupeKey === `AL-42:${country}:2026-Q3:5`));
+  });
+
+  test('is left by somebody who departed before the upgrade', async () => {
+    const [caseRef, migration] = [randomUUID(), new IncidentMarks1780100000000()];
+    await heard(left(caseRef, 'AM'));
+    const db = { query: (sql: string) => service.rows(sql) } as QueryRunner;
+    await migration.down(db);
+    await migration.up(db);
+    await heard(concern(caseRef));
+    expect(await marks('AM')).toEqual(FEW);
+  });
+
+  test('goes with the erasure, and does not come again', async () => {
+    const caseRef = randomUUID();
+    await heard(left(caseRef, 'NG'), concern(caseRef));
+    expect(await marks('NG')).toEqual(FEW);
+    await told(caseRef, 'facts');
+    await aMomentLater();
+    await heard(left(caseRef, 'NG'), concern(caseRef));
+    for (const table of ['taken_to', 'harm_report'])
+      expect(await service.rows(`SELECT FROM ${table} WHERE case_ref = $1`, [caseRef])).toEqual([]);
+  });
 });

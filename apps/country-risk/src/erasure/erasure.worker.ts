@@ -5,7 +5,7 @@ import { forgetAnswers } from '@safeguard/persistence';
 import { Clock, DueTasks } from '@safeguard/platform';
 import { DataSource } from 'typeorm';
 import { EventAlerts } from '../country-event/event-alerts.service.js';
-import { reduceReviews } from './erasure.queries.js';
+import { forgetIncidents, reduceReviews } from './erasure.queries.js';
 
 const EVERY_MS = 15_000;
 
@@ -19,6 +19,7 @@ export class ErasureWorker extends DueTasks {
         run: () =>
           erased.reduceDue(async (tx, caseRefs, left) => {
             await reduceReviews(tx, caseRefs, left, clock.now());
+            await forgetIncidents(tx, caseRefs);
             await events.clearOf(tx, caseRefs);
           }),
       },

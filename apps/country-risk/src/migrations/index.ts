@@ -24,6 +24,7 @@ import { SparedOnceTwoAgree1779100000100 } from './1779100000100-spared-once-two
 import { EventsOutlastFeeds1779200000100 } from './1779200000100-events-outlast-feeds.js';
 import { UnconfirmedOnce1779200000200 } from './1779200000200-unconfirmed-once.js';
 import { EndRequestsLapse1779400000000 } from './1779400000000-end-requests-lapse.js';
+import { IncidentMarks1780100000000 } from './1780100000000-incident-marks.js';
 
 export const MIGRATIONS: MigrationClass[] = [
   CountryRisk1764000000001,
@@ -55,4 +56,5 @@ export const MIGRATIONS: MigrationClass[] = [
   EventsOutlastFeeds1779200000100,
   UnconfirmedOnce1779200000200,
   EndRequestsLapse1779400000000,
+  IncidentMarks1780100000000,
 ];

@@ -241,7 +241,11 @@ describe('a shelter without an account beside the partner that leads', () => {
     const said = await service.call(liaison, 'post', `/api/returns/${caseRef}/concern`, { safety: 'harmed', partnerId: shelter, told });
     expect(said.status).toBe(201);
     expect((await alarm(caseRef, 'AL-19', 'critical')).audience.map(({ role }) => role)).toEqual(['monitor', 'identifier', 'officer']);
-    expect(await service.expectLeft(ConcernRaised, about(caseRef))).toMatchObject({ organisation: 'ngo-village', safety: 'harmed' });
+    expect(await service.expectLeft(ConcernRaised, about(caseRef))).toMatchObject({
+      organisation: 'ngo-village',
+      safety: 'harmed',
+      harm: true,
+    });
   });
 
   test('is not asked whether she arrived: its word would count as that of whoever was to meet her', async () => {
@@ -859,7 +863,10 @@ describe('follow-ups', () => {
       severity: 'critical',
       audience: [{ role: 'partner-coordinator', organisation: 'ngo-harbour' }, { role: 'monitor' }, { role: 'identifier' }],
     });
-    expect(await service.expectLeft(FollowUpRecorded, about(caseRef))).toMatchObject({ adverse: true });
+    expect(await service.expectLeft(FollowUpRecorded, about(caseRef))).toMatchObject({
+      adverse: true,
+      harm: !Object.values(body).includes('unknown'),
+    });
   });
 
   test('that she was taken is heard on any visit, also from others than herself', async () => {
@@ -867,7 +874,7 @@ describe('follow-ups', () => {
     const taken = { contact: 'not-reached', safety: 'unknown', retrafficking: 'suspected' };
     expect((await report((await followUps(caseRef))[3]?.id ?? '', taken)).body.adverse).toBe(true);
     await alarm(caseRef, 'AL-19');
-    expect(await service.expectLeft(FollowUpRecorded, about(caseRef))).toMatchObject({ notReached: true, signsOfDanger: true });
+    expect(await service.expectLeft(FollowUpRecorded, about(caseRef))).toMatchObject({ notReached: true, signsOfDanger: true, harm: true });
   });
 
   test('danger that is told before its time uses up no visit: she is still seen, and missed', async () => {

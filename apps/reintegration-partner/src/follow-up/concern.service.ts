@@ -10,6 +10,7 @@ import { answersFor, attentionRaised } from '../support-request/support-messages
 import type { ConcernDto, ConcernView } from './concern.dto.js';
 import { followUnawaited, followedCase, insertConcern, whoPromised } from './concern.queries.js';
 import type { FollowedCase, Reporter } from './concern.queries.js';
+import { tellsOfHarm } from './follow-up-findings.js';
 import { nextEventVersion } from './follow-up.queries.js';
 
 /** "Not safe": does not wait for the next follow-up, and never for a form to be complete. */
@@ -52,8 +53,9 @@ export class ConcernService {
     const partner = whose.isOut ? [] : answersFor(whose);
     const version = await asSystem(tx, () => nextEventVersion(tx, followed.caseRef, { isDanger: true }));
     const about = { caseRef: followed.caseRef, version, at: at.toISOString() };
+    const harm = tellsOfHarm({ safety, retrafficking });
     await this.outbox.add(tx, [
-      messageOf(ConcernRaised, { ...about, partnerId: whose.partnerId, organisation: whose.organisation, safety }),
+      messageOf(ConcernRaised, { ...about, partnerId: whose.partnerId, organisation: whose.organisation, safety, harm }),
       attentionRaised(
         {
           code: 'AL-19',

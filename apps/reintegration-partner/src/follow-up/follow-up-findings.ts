@@ -39,3 +39,8 @@ export function tellsOfDanger(findings: Findings): boolean {
   const isSilence = wasNotReached(findings) && safety === 'unknown' && (retrafficking === 'none' || retrafficking === 'unknown');
   return isAdverse(findings) && !isSilence;
 }
+
+/** Something was found. That nobody knows how she is raises the alarm too, but says nothing of the destination. */
+export function tellsOfHarm({ safety, retrafficking }: Pick<Findings, 'safety' | 'retrafficking'>): boolean {
+  return (safety !== 'safe' && safety !== 'unknown') || retrafficking === 'suspected' || retrafficking === 'confirmed';
+}

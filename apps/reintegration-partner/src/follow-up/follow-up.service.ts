@@ -12,7 +12,7 @@ import { attentionCleared } from '../support-request/support-messages.js';
 import { ConcernService } from './concern.service.js';
 import { reportableFrom } from './due-dates.js';
 import { adverseAlarm, missedKey, overdueKey, overdueMessages, twoMissedAlarm } from './follow-up-alarms.js';
-import { contradiction, isAdverse, tellsOfDanger, wasNotReached } from './follow-up-findings.js';
+import { contradiction, isAdverse, tellsOfDanger, tellsOfHarm, wasNotReached } from './follow-up-findings.js';
 import { hasDeclined, insertPlan, positionBesidePlan, remaining } from './follow-up-plan.queries.js';
 import { FollowUpPlanService } from './follow-up-plan.service.js';
 import type { FollowUpPage, FollowUpReportDto, FollowUpReportView } from './follow-up.dto.js';
@@ -125,6 +125,7 @@ export class FollowUpService {
           notReached,
           // Of whoever was reached, `adverse` says it all.
           ...(notReached ? { signsOfDanger: tellsOfDanger(dto) } : {}),
+          harm: tellsOfHarm(dto),
           last,
           stopped,
         }),

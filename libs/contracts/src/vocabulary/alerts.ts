@@ -316,6 +316,13 @@ export const ALERTS = {
     acknowledgeWithin: { workingDays: 1 },
     escalatesTo: 'authority-head',
   },
+  'AL-42': {
+    trigger: 'harm or threats after a return have marked a destination',
+    severity: 'high',
+    audience: ['analyst'],
+    acknowledgeWithin: { workingDays: 1 },
+    escalatesTo: 'monitor',
+  },
 } as const satisfies Record<`AL-${string}`, AlertDeclaration>;
 
 export type AlertCode = keyof typeof ALERTS;

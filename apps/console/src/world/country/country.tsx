@@ -79,6 +79,20 @@ function Events({ entries: all }: { readonly entries: Profile['flagEntries'] }) 
   );
 }
 
+function Incidents({ incidents }: { readonly incidents: Profile['incidents'] }) {
+  const { t } = useTranslation('world');
+  const format = useFormat();
+  if (incidents?.latestQuarter == null) return null;
+  return (
+    <section aria-labelledby="incidents">
+      <Title order={2} id="incidents" mb="xs">
+        {t('incidents')}
+      </Title>
+      <Text>{t('incidents.reported', { most: format.number(incidents.casesUpTo), quarter: format.quarter(incidents.latestQuarter) })}</Text>
+    </section>
+  );
+}
+
 function Judgements({ judgements }: { readonly judgements: Profile['regionOverrides'] }) {
   const { nameOf } = useFacts();
   const { t } = useTranslation(['world', 'terms']);
@@ -113,7 +127,7 @@ export function Screen() {
   return (
     <Page title={found.data === undefined ? code : format.country(found.data.country)}>
       <Loaded query={found}>
-        {({ country, level, asOf: readOn, changesOn, dimensions, flagEntries, regionOverrides, regionWarnings }) => (
+        {({ country, level, asOf: readOn, changesOn, dimensions, flagEntries, regionOverrides, regionWarnings, incidents }) => (
           <Stack gap="lg">
             <Group>
               <LevelBadge level={level} />
@@ -129,6 +143,7 @@ export function Screen() {
               onChange={({ currentTarget }) => setAsOf(currentTarget.value)}
             />
             <Events entries={flagEntries} />
+            <Incidents incidents={incidents} />
             <Dimensions dimensions={dimensions} />
             <Judgements judgements={regionOverrides} />
             <Levels code={country} show={setAsOf} />

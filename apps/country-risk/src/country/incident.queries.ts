@@ -1,0 +1,55 @@
+import type { ReturnDeparted } from '@safeguard/contracts';
+import type { Tx } from '@safeguard/persistence';
+
+export interface HarmReport {
+  readonly caseRef: string;
+  readonly at: string;
+}
+
+export interface IncidentCount {
+  readonly country: string;
+  readonly cases: number;
+  readonly latestQuarter: string;
+}
+
+const NOT_ERASED = 'NOT EXISTS (SELECT FROM erased_case e WHERE e.case_ref = n.case_ref)';
+
+/** Until the commit: a departure and a report that are taken at once would not see each other, and nobody would be told. */
+export async function lockIncidents(tx: Tx): Promise<void> {
+  await tx.query(`SELECT pg_advisory_xact_lock(hashtextextended('incident marks', 0))`);
+}
+
+export async function insertDepartures(tx: Tx, departures: readonly ReturnDeparted[]): Promise<void> {
+  await tx.query(
+    `INSERT INTO taken_to (case_ref, version, country, departed_at)
+     SELECT * FROM unnest($1::uuid[], $2::int[], $3::text[], $4::timestamptz[]) AS n (case_ref) WHERE ${NOT_ERASED} ON CONFLICT DO NOTHING`,
+    (['caseRef', 'version', 'destinationCountry', 'departedAt'] as const).map((field) => departures.map((one) => one[field])),
+  );
+}
+
+export async function insertReports(tx: Tx, reports: readonly HarmReport[]): Promise<void> {
+  await tx.query(
+    `INSERT INTO harm_report (case_ref, reported_at)
+     SELECT * FROM unnest($1::uuid[], $2::timestamptz[]) AS n (case_ref) WHERE ${NOT_ERASED} ON CONFLICT DO NOTHING`,
+    [reports.map(({ caseRef }) => caseRef), reports.map(({ at }) => at)],
+  );
+}
+
+export async function isAnyReported(tx: Tx, caseRefs: readonly string[]): Promise<boolean> {
+  return (await tx.query<unknown[]>('SELECT FROM harm_report WHERE case_ref = ANY ($1) LIMIT 1', [caseRefs])).length > 0;
+}
+
+/**
+ * A case counts once: by its first report after a departure, for where the last departure before that led. Of the quarters that had begun
+ * by `day`, and these whole: else asking day by day would find the day.
+ */
+export function countIncidents(tx: Tx, day = 'infinity'): Promise<IncidentCount[]> {
+  return tx.query(
+    `SELECT country, count(*)::int AS cases, to_char(max(quarter), 'YYYY-"Q"Q') AS "latestQuarter" FROM (
+       SELECT DISTINCT ON (h.case_ref) t.country, date_trunc('quarter', h.reported_at AT TIME ZONE 'UTC') AS quarter
+       FROM harm_report h JOIN taken_to t ON t.case_ref = h.case_ref AND t.departed_at <= h.reported_at
+       ORDER BY h.case_ref, h.reported_at, t.version DESC) mark
+     WHERE country IS NOT NULL AND quarter <= $1::date GROUP BY country`,
+    [day],
+  );
+}
