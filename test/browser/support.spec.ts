@@ -355,6 +355,10 @@ describe('what decides who helps at the destination, in the console', () => {
     const reasons = page.getByLabel('We cannot keep it any more').locator('option:not([value=""])');
     expect(await reasons.getAttribute('value')).toBe('conflict-of-interest');
     expect(await barriers(page)).toEqual([]);
+
+    const profile = await consoles.at('ana.analyst', '/countries/AL');
+    await profile.getByText(/^Cases that partners reported: up to 5, the latest in /).waitFor();
+    expect(await barriers(profile)).toEqual([]);
   });
 
   test('an officer reads in the history which consent was taken back, and by which figures two reviews differ', async () => {

@@ -357,6 +357,7 @@ test('V-0 from registration to closing: approved, told, waited for, checked, reb
   expect((await mesh.send('carla.coordinator', 'post', `/api/returns/${caseRef}/concern`, { safety: 'threatened' })).status).toBe(201);
   const danger = await until(async () => (await timeline()).entries.find(({ kind }) => kind === 'arrival-concern'));
   expect(danger).toMatchObject({ changed: { safety: 'threatened', organisation: 'ngo-harbour' } });
+  await told('ana.analyst', 'AL-42');
   await act(
     'sara.senior',
     'closing',

@@ -21,7 +21,8 @@ const rowOf = (kind: ArrivalRow['kind'], { caseRef, version, partnerId, at, ...d
   kind,
   partnerId,
   at,
-  detail,
+  // `harm` is for country-risk: here it would outlast the erasure.
+  detail: { ...detail, harm: undefined },
 });
 
 /** What partners report from the destination: arrivals, follow-ups, their absence, and danger. */

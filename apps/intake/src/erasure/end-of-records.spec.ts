@@ -150,7 +150,15 @@ test('nor does it stay who looked after her, what they found, when she was to la
   const partnerId = randomUUID();
   const said = async ({ caseRef }: CaseFile, version: number): Promise<void> => {
     const at = intake.clock.now();
-    const concern = { caseRef, version, partnerId, at: at.toISOString(), organisation: 'ngo-harbour', safety: 'harmed' } as const;
+    const concern = {
+      caseRef,
+      version,
+      partnerId,
+      at: at.toISOString(),
+      organisation: 'ngo-harbour',
+      safety: 'harmed',
+      harm: true,
+    } as const;
     await intake.app.get(ArrivalService).other('concern', [received(messageOf(ConcernRaised, concern))]);
     await intake.app.get(RiskReviewService).record([received(reviewMessage(caseRef, at, { version, profileVersion: 4711 }))]);
   };
