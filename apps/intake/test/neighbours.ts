@@ -2,36 +2,13 @@ import { Controller, Injectable, Module } from '@nestjs/common';
 import { EventPattern, MessagePattern, Payload } from '@nestjs/microservices';
 import type { NestFastifyApplication } from '@nestjs/platform-fastify';
 import {
-  AttentionCleared,
-  AttentionRaised,
-  CountryRiskChanged,
-  BarsChanged,
-  EvidenceLetterDue,
+  CONSUMERS,
   FindingsQuestion,
-  LetterDue,
   LetterQuestion,
   MOST_ON_RECORD,
-  OrganisationCalendarArranged,
   PartnerNameQuestion,
-  ReturnApproved,
-  ReturnClosed,
-  ReturnDeparted,
-  ReturnErased,
-  ReturnHourChanged,
-  ReturnHandedOver,
-  ReturnInvited,
-  ReturnObjectionLodged,
-  ReturnObjectionResolved,
-  ReturnRefused,
-  ReturnRelated,
-  ReturnReopened,
-  ReturnRevised,
-  ReturnStatusChanged,
-  ReturnSubmitted,
-  ReturnSuspended,
-  ReturnWithdrawn,
-  RiskReviewReasonsQuestion,
   ReviewsQuestion,
+  RiskReviewReasonsQuestion,
   RiskReviewStandingQuestion,
   SupportStandingQuestion,
 } from '@safeguard/contracts';
@@ -94,28 +71,12 @@ export class Neighbour {
   }
 }
 
+const eventsOf = (service: keyof typeof CONSUMERS): string[] => CONSUMERS[service].map(({ type }) => type);
+
 @Controller()
 class CountryRiskConsumer {
   constructor(readonly neighbour: Neighbour) {}
-  @EventPattern<string>(ReturnSubmitted.type) submitted(@Payload() batch: Received<ReturnSubmitted>[]): void {
-    this.neighbour.heard(batch);
-  }
-  @EventPattern<string>(ReturnRevised.type) revised(@Payload() batch: Received<ReturnRevised>[]): void {
-    this.neighbour.heard(batch);
-  }
-  @EventPattern<string>(ReturnWithdrawn.type) withdrawn(@Payload() batch: Received<ReturnWithdrawn>[]): void {
-    this.neighbour.heard(batch);
-  }
-  @EventPattern<string>(ReturnClosed.type) closed(@Payload() batch: Received<ReturnClosed>[]): void {
-    this.neighbour.heard(batch);
-  }
-  @EventPattern<string>(ReturnReopened.type) reopened(@Payload() batch: Received<ReturnReopened>[]): void {
-    this.neighbour.heard(batch);
-  }
-  @EventPattern<string>(ReturnDeparted.type) departed(@Payload() batch: Received<ReturnDeparted>[]): void {
-    this.neighbour.heard(batch);
-  }
-  @EventPattern<string>(ReturnErased.type) erased(@Payload() batch: Received<ReturnErased>[]): void {
+  @EventPattern<string[]>(eventsOf('country-risk')) heard(@Payload() batch: Received<object>[]): void {
     this.neighbour.heard(batch);
   }
   @MessagePattern<string>(RiskReviewStandingQuestion.type) answer(@Payload() question: RiskReviewStandingQuestion): Promise<object> {
@@ -133,43 +94,7 @@ class CountryRiskConsumer {
 @Controller()
 class PartnerConsumer {
   constructor(readonly neighbour: Neighbour) {}
-  @EventPattern<string>(ReturnSubmitted.type) submitted(@Payload() batch: Received<ReturnSubmitted>[]): void {
-    this.neighbour.heard(batch);
-  }
-  @EventPattern<string>(ReturnRevised.type) revised(@Payload() batch: Received<ReturnRevised>[]): void {
-    this.neighbour.heard(batch);
-  }
-  @EventPattern<string>(ReturnApproved.type) approved(@Payload() batch: Received<ReturnApproved>[]): void {
-    this.neighbour.heard(batch);
-  }
-  @EventPattern<string>(ReturnRefused.type) refused(@Payload() batch: Received<ReturnRefused>[]): void {
-    this.neighbour.heard(batch);
-  }
-  @EventPattern<string>(ReturnSuspended.type) suspended(@Payload() batch: Received<ReturnSuspended>[]): void {
-    this.neighbour.heard(batch);
-  }
-  @EventPattern<string>(ReturnWithdrawn.type) withdrawn(@Payload() batch: Received<ReturnWithdrawn>[]): void {
-    this.neighbour.heard(batch);
-  }
-  @EventPattern<string>(ReturnClosed.type) closed(@Payload() batch: Received<ReturnClosed>[]): void {
-    this.neighbour.heard(batch);
-  }
-  @EventPattern<string>(ReturnReopened.type) reopened(@Payload() batch: Received<ReturnReopened>[]): void {
-    this.neighbour.heard(batch);
-  }
-  @EventPattern<string>(ReturnDeparted.type) departed(@Payload() batch: Received<ReturnDeparted>[]): void {
-    this.neighbour.heard(batch);
-  }
-  @EventPattern<string>(ReturnErased.type) erased(@Payload() batch: Received<ReturnErased>[]): void {
-    this.neighbour.heard(batch);
-  }
-  @EventPattern<string>(ReturnRelated.type) related(@Payload() batch: Received<ReturnRelated>[]): void {
-    this.neighbour.heard(batch);
-  }
-  @EventPattern<string>(ReturnHourChanged.type) hourChanged(@Payload() batch: Received<ReturnHourChanged>[]): void {
-    this.neighbour.heard(batch);
-  }
-  @EventPattern<string>(OrganisationCalendarArranged.type) calendar(@Payload() batch: Received<OrganisationCalendarArranged>[]): void {
+  @EventPattern<string[]>(eventsOf('reintegration-partner')) heard(@Payload() batch: Received<object>[]): void {
     this.neighbour.heard(batch);
   }
   @MessagePattern<string>(SupportStandingQuestion.type) answer(@Payload() question: SupportStandingQuestion): Promise<object> {
@@ -192,40 +117,7 @@ class PartnerConsumer {
 @Controller()
 class NotificationConsumer {
   constructor(readonly neighbour: Neighbour) {}
-  @EventPattern<string>(AttentionRaised.type) raised(@Payload() batch: Received<AttentionRaised>[]): void {
-    this.neighbour.heard(batch);
-  }
-  @EventPattern<string>(AttentionCleared.type) cleared(@Payload() batch: Received<AttentionCleared>[]): void {
-    this.neighbour.heard(batch);
-  }
-  @EventPattern<string>(ReturnInvited.type) invited(@Payload() batch: Received<ReturnInvited>[]): void {
-    this.neighbour.heard(batch);
-  }
-  @EventPattern<string>(BarsChanged.type) barsChanged(@Payload() batch: Received<BarsChanged>[]): void {
-    this.neighbour.heard(batch);
-  }
-  @EventPattern<string>(ReturnHandedOver.type) handedOver(@Payload() batch: Received<ReturnHandedOver>[]): void {
-    this.neighbour.heard(batch);
-  }
-  @EventPattern<string>(LetterDue.type) letterDue(@Payload() batch: Received<LetterDue>[]): void {
-    this.neighbour.heard(batch);
-  }
-  @EventPattern<string>(EvidenceLetterDue.type) evidenceLetterDue(@Payload() batch: Received<EvidenceLetterDue>[]): void {
-    this.neighbour.heard(batch);
-  }
-  @EventPattern<string>(ReturnStatusChanged.type) changed(@Payload() batch: Received<ReturnStatusChanged>[]): void {
-    this.neighbour.heard(batch);
-  }
-  @EventPattern<string>(ReturnObjectionLodged.type) lodged(@Payload() batch: Received<ReturnObjectionLodged>[]): void {
-    this.neighbour.heard(batch);
-  }
-  @EventPattern<string>(ReturnObjectionResolved.type) resolved(@Payload() batch: Received<ReturnObjectionResolved>[]): void {
-    this.neighbour.heard(batch);
-  }
-  @EventPattern<string>(ReturnErased.type) erased(@Payload() batch: Received<ReturnErased>[]): void {
-    this.neighbour.heard(batch);
-  }
-  @EventPattern<string>(CountryRiskChanged.type) profileChanged(@Payload() batch: Received<CountryRiskChanged>[]): void {
+  @EventPattern<string[]>(eventsOf('notification')) heard(@Payload() batch: Received<object>[]): void {
     this.neighbour.heard(batch);
   }
 }

@@ -2,6 +2,8 @@ import { Catch, Controller, Injectable, UseFilters, UseGuards, UseInterceptors, 
 import type { CanActivate, ExceptionFilter, ExecutionContext, NestInterceptor, PipeTransform } from '@nestjs/common';
 import { Ctx, EventPattern, MessagePattern, Payload } from '@nestjs/microservices';
 import {
+  ConcernRaised,
+  FollowUpRecorded,
   messageOf,
   ReturnClosed,
   ReturnDeparted,
@@ -111,7 +113,7 @@ class Consumer {
     return undefined;
   }
 
-  @EventPattern<string>(ReturnErased.type) onErased(): void {
+  @EventPattern<string[]>([ReturnErased.type, FollowUpRecorded.type, ConcernRaised.type]) onOthers(): void {
     return undefined;
   }
 

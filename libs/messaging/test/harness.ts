@@ -4,6 +4,8 @@ import { Controller, Injectable, Module } from '@nestjs/common';
 import { EventPattern, MessagePattern, Payload } from '@nestjs/microservices';
 import type { NestFastifyApplication } from '@nestjs/platform-fastify';
 import {
+  ConcernRaised,
+  FollowUpRecorded,
   messageOf,
   ReturnClosed,
   ReturnDeparted,
@@ -80,7 +82,7 @@ export class CountryRiskConsumer {
     return undefined;
   }
 
-  @EventPattern<string>(ReturnErased.type) onErased(): void {
+  @EventPattern<string[]>([ReturnErased.type, FollowUpRecorded.type, ConcernRaised.type]) onOthers(): void {
     return undefined;
   }
 

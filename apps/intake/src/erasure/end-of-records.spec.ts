@@ -192,7 +192,7 @@ test('nor does it stay who looked after her, what they found, when she was to la
     [since, 2],
   ] as const) {
     const { body } = await intake.get('mona.monitor', `/api/returns/${file.caseRef}/timeline`);
-    expect(JSON.stringify(body.entries)).not.toMatch(/ngo-harbour|harmed/);
+    expect(JSON.stringify(body.entries)).not.toMatch(/ngo-harbour|harm/);
     const { rows } = await intake.outside.query(
       `SELECT ARRAY(SELECT DISTINCT partner_id FROM arrival_event WHERE return_id = $1) AS partners,
               ARRAY(SELECT profile_version::int FROM risk_review WHERE return_id = $1) AS profiles,
