@@ -70,14 +70,14 @@ export async function expectArrivals(tx: Tx, rows: readonly Expected[]): Promise
 }
 
 /** The journey was another than was known when the person was reported as not met: the report stands, the last alarm counts from the new hour. */
-export async function keepNotMet(tx: Tx, rows: readonly Expected[]): Promise<void> {
+export async function keepNotMet(tx: Tx, rows: readonly (Expected & { readonly reportedAt?: Date })[]): Promise<void> {
   if (rows.length === 0) return;
   await tx.query(
     `UPDATE arrival a SET authority = r.authority, country = r.country, departed_at = r."departedAt", outside = r.outside,
        scheduled_arrival_at = r."scheduledArrivalAt", more_follow_ups = r."moreFollowUps", due_at = r."dueAt", warned = 1,
-       state = 'not-met'
+       state = 'not-met', reported_at = coalesce(r."reportedAt", a.reported_at)
      FROM jsonb_to_recordset($1::jsonb) AS r ("caseRef" uuid, authority text, country text, "departedAt" timestamptz, outside boolean,
-       "scheduledArrivalAt" timestamptz, "moreFollowUps" boolean, "dueAt" timestamptz)
+       "scheduledArrivalAt" timestamptz, "moreFollowUps" boolean, "dueAt" timestamptz, "reportedAt" timestamptz)
      WHERE a.case_ref = r."caseRef"`,
     [JSON.stringify(rows)],
   );

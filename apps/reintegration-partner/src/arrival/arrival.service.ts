@@ -103,9 +103,9 @@ export class ArrivalService {
   /** She had not been met when the wait was called off, for a death or an abort, and had been on the way after all. */
   private async missAgain(tx: Tx, before: readonly ArrivalBefore[], rows: readonly Expected[]): Promise<void> {
     const reported = new Map(before.filter(({ state }) => state === 'called-off').map((each) => [each.caseRef, each.reportedAt]));
-    const missed = rows.filter(({ caseRef, departedAt }) => {
-      const reportedAt = reported.get(caseRef) ?? null;
-      return reportedAt !== null && reportedAt >= new Date(departedAt);
+    const missed = rows.flatMap((row) => {
+      const reportedAt = reported.get(row.caseRef) ?? null;
+      return reportedAt !== null && reportedAt >= new Date(row.departedAt) ? [{ ...row, reportedAt }] : [];
     });
     await keepNotMet(tx, missed);
     await this.outbox.add(

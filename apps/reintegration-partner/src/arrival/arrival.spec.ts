@@ -452,6 +452,11 @@ describe('no alarm is lost', () => {
     await service.send(departed(caseRef, said(caseRef, 9)));
     expect(await stateOf(caseRef)).toBe('not-met');
     expect(service.left<AttentionRaised>(AttentionRaised, about(caseRef)).filter(({ code }) => code === 'AL-17')).toHaveLength(2);
+    await service.send(messageOf(ReturnClosed, said(caseRef, 10)));
+    expect(await stateOf(caseRef)).toBe('called-off');
+    await service.send(departed(caseRef, said(caseRef, 11)));
+    expect(await stateOf(caseRef)).toBe('not-met');
+    expect((await liveAnswer(caseRef)).arrivals).toMatchObject([{ version: 1, confirmed: false }]);
   });
 
   test.each(['safe', 'concern'])('where the authority says that she never left, and the partner has met her: %s', async (condition) => {

@@ -36,7 +36,8 @@ export async function reportsFromAbroad(
   { caseRef, related = [] }: SupportStandingQuestion,
 ): Promise<Pick<SupportStandingAnswer, 'dangers' | 'arrivals'>> {
   const rows = await tx.query<{ ref: string; version: number; danger: number | null; confirmed: boolean; at: Date | null }[]>(
-    `SELECT case_ref AS ref, version, danger_version AS danger, state = 'confirmed' AS confirmed, coalesce(arrived_at, reported_at) AS at
+    `SELECT case_ref AS ref, version, danger_version AS danger, state = 'confirmed' AS confirmed,
+            CASE state WHEN 'confirmed' THEN arrived_at WHEN 'not-met' THEN greatest(reported_at, departed_at) ELSE reported_at END AS at
        FROM arrival WHERE case_ref = ANY ($1)`,
     [[caseRef, ...related]],
   );
