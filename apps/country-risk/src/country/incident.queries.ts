@@ -21,9 +21,10 @@ export async function lockIncidents(tx: Tx): Promise<void> {
 
 export async function insertDepartures(tx: Tx, departures: readonly ReturnDeparted[]): Promise<void> {
   await tx.query(
-    `INSERT INTO taken_to (case_ref, version, country, departed_at)
-     SELECT * FROM unnest($1::uuid[], $2::int[], $3::text[], $4::timestamptz[]) AS n (case_ref) WHERE ${NOT_ERASED} ON CONFLICT DO NOTHING`,
-    (['caseRef', 'version', 'destinationCountry', 'departedAt'] as const).map((field) => departures.map((one) => one[field])),
+    `INSERT INTO taken_to (case_ref, version, country, departed_at, outside)
+     SELECT * FROM unnest($1::uuid[], $2::int[], $3::text[], $4::timestamptz[], $5::boolean[]) AS n (case_ref)
+      WHERE ${NOT_ERASED} ON CONFLICT DO NOTHING`,
+    (['caseRef', 'version', 'destinationCountry', 'departedAt', 'outside'] as const).map((field) => departures.map((one) => one[field])),
   );
 }
 
@@ -40,15 +41,15 @@ export async function isAnyReported(tx: Tx, caseRefs: readonly string[]): Promis
 }
 
 /**
- * A case counts once: by its first report after a departure, for where the last departure before that led. Of the quarters that had begun
- * by `day`, and these whole: else asking day by day would find the day.
+ * A case counts once: by its first report after a departure, for where the last departure before that led. A removal may be dated when it
+ * became known, so after the report. Of the quarters that had begun by `day`, and these whole: else asking day by day would find the day.
  */
 export function countIncidents(tx: Tx, day = 'infinity'): Promise<IncidentCount[]> {
   return tx.query(
     `SELECT country, count(*)::int AS cases, to_char(max(quarter), 'YYYY-"Q"Q') AS "latestQuarter" FROM (
        SELECT DISTINCT ON (h.case_ref) t.country, date_trunc('quarter', h.reported_at AT TIME ZONE 'UTC') AS quarter
-       FROM harm_report h JOIN taken_to t ON t.case_ref = h.case_ref AND t.departed_at <= h.reported_at
-       ORDER BY h.case_ref, h.reported_at, t.version DESC) mark
+       FROM harm_report h JOIN taken_to t ON t.case_ref = h.case_ref AND (t.departed_at <= h.reported_at OR t.outside)
+       ORDER BY h.case_ref, h.reported_at, greatest(t.departed_at, h.reported_at), t.version DESC) mark
      WHERE country IS NOT NULL AND quarter <= $1::date GROUP BY country`,
     [day],
   );

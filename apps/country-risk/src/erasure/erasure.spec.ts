@@ -106,10 +106,10 @@ test('a service that stopped after it was told reduces the case when it runs aga
 
 describe('3.4: the mark that harm after a return leaves on the destination', () => {
   const on = (day: string) => `2026-${day}T08:00:00.000Z`;
-  const left = (caseRef: string, destinationCountry: string, day = '05-01', version = 2) =>
+  const left = (caseRef: string, destinationCountry: string, day = '05-01', version = 2, outside = false) =>
     messageOf(ReturnDeparted, {
       ...{ caseRef, version, revision: 1, authority: 'authority-north', destinationCountry, at },
-      ...{ departedAt: on(day), scheduledArrivalAt: null, outside: true, child: false, level: null },
+      ...{ departedAt: on(day), scheduledArrivalAt: null, outside, child: false, level: null },
     });
   const about = (caseRef: string, day: string) => ({ caseRef, version: 2, partnerId: randomUUID(), at: on(day) });
   const concern = (caseRef: string, day = '08-10', found: Pick<ConcernRaised, 'safety' | 'harm'> = { safety: 'harmed' }) =>
@@ -168,6 +168,12 @@ describe('3.4: the mark that harm after a return leaves on the destination', () 
     for (const message of isBackwards ? story.toReversed() : story) await heard(message);
     expect([await marks(country), await marks('AL')]).toEqual([FEW, NONE]);
     await until(() => alerts.some(({ dedupeKey }) => dedupeKey === `AL-42:${country}:2026-Q3:5`));
+  });
+
+  test('is left where her removal is dated when it became known, and stays there at the next', async () => {
+    const caseRef = randomUUID();
+    await heard(concern(caseRef), left(caseRef, 'GH', '08-11', 2, true), left(caseRef, 'TG', '10-01', 5, true));
+    expect([await marks('GH'), await marks('TG')]).toEqual([FEW, NONE]);
   });
 
   test('is left by somebody who departed before the upgrade', async () => {

@@ -6,7 +6,8 @@ export class IncidentMarks1780100000000 implements MigrationInterface {
 
   async up(db: QueryRunner): Promise<void> {
     await db.query(`
-CREATE TABLE taken_to (case_ref uuid, version integer, country text, departed_at timestamptz NOT NULL, PRIMARY KEY (case_ref, version));
+CREATE TABLE taken_to (case_ref uuid, version integer, country text, departed_at timestamptz NOT NULL,
+  outside boolean NOT NULL DEFAULT false, PRIMARY KEY (case_ref, version));
 CREATE TABLE harm_report (case_ref uuid, reported_at timestamptz, PRIMARY KEY (case_ref, reported_at));
 INSERT INTO taken_to SELECT case_ref, event_version, country, departed_at FROM reviewed_return WHERE departed_at IS NOT NULL;
 ALTER TABLE taken_to ENABLE ROW LEVEL SECURITY;
