@@ -422,10 +422,10 @@ describe('an officer in the console', () => {
     async () => {
       const page = await consoles.at('olga.officer', '/imports');
       const rows = [
-        'fileNumber,prs_FirstName,destinationCountry,Shoes,safeHousing,hte_Description',
-        'F-1,Ada,AL,38,no,Sold',
-        'F-2,Bo,Atlantis,44,,',
-        'F-3,Cy,AL,40,,',
+        'fileNumber,prs_FirstName,destinationCountry,Shoes,safeHousing,hte_Description,con_Consent,vic_Vulnerabilities',
+        'F-1,Ada,AL,38,no,Sold,yes,Addiction',
+        'F-2,Bo,Atlantis,44,,,,',
+        'F-3,Cy,AL,40,,,,',
       ];
       await page.getByLabel(/^File/).setInputFiles({ name: 'returns.csv', mimeType: 'text/csv', buffer: Buffer.from(rows.join('\n')) });
       expect(await barriers(page)).toEqual([]);
@@ -445,7 +445,7 @@ describe('an officer in the console', () => {
         .split('\r\n');
       expect(refused).toEqual([
         expect.stringContaining('refused because,fileNumber,prs_FirstName,destinationCountry,Shoes'),
-        expect.stringMatching(/destinationCountry.*F-2,Bo,Atlantis,44,,$/),
+        expect.stringMatching(/destinationCountry.*F-2,Bo,Atlantis,44,,,,$/),
       ]);
       // Two rows are done before anybody can look: the first is seen being done.
       await page.route('**/api/jobs/intake/*', async (route) => {
@@ -472,6 +472,7 @@ describe('an officer in the console', () => {
       const hints = page.getByRole('region', { name: saying('case:hints.title') });
       for (const said of ['Safe place to live: No (safeHousing)', 'Read it in the file (hte_Description)'])
         await hints.getByText(said).waitFor();
+      expect(await hints.innerText()).not.toMatch(/consent|Addiction/i);
       expect(await barriers(page)).toEqual([]);
     },
     PATIENCE_MS,

@@ -550,6 +550,7 @@ describe('what decides who helps at the destination, in the console', () => {
       await page.locator('[aria-labelledby=support]').getByRole('listitem').filter({ hasText: service }).first().waitFor();
     }
     expect(await barriers(page)).toEqual([]);
+    expect(await page.getByLabel('Further help that the person needs').innerText()).not.toMatch(/tracing|guardian|Trauma/i);
     expect((await caseOf(mesh, caseRef)).body).toMatchObject({ state: 'suspended', addedServices: ['SV-07', 'SV-06'] });
     await confirmed(mesh, caseRef);
     await until(async () => (await caseOf(mesh, caseRef)).body.support.uncovered.length === 0);

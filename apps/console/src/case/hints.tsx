@@ -9,7 +9,9 @@ const NOTHING_TO_ASK = ['referral', 'services'];
 export function Hints({ planned }: { readonly planned: PlannedReturn }) {
   const { t } = useTranslation('case');
   const { nameOf, answerOf } = useFacts();
-  const hints = planned.hints.filter(({ fact }) => !NOTHING_TO_ASK.includes(fact));
+  // Her consent to an interview would read as one to pass data on.
+  const hints = planned.hints.filter(({ fact, says }) => !NOTHING_TO_ASK.includes(fact) && says !== 'interview-consent');
+  const isReadable = (says: string): boolean => /^\d+$/.test(says) || answerOf(says) !== says;
   if (hints.length === 0) return null;
   return (
     <section aria-labelledby="hints">
@@ -21,7 +23,7 @@ export function Hints({ planned }: { readonly planned: PlannedReturn }) {
         {hints.map(({ fact, says, column }) => (
           <List.Item key={`${fact} ${says} ${column}`}>
             {fact === 'notes' ? t('hints.notes') : nameOf(fact)}
-            {fact !== 'notes' && says !== column && `: ${answerOf(says)}`} (<bdi>{column}</bdi>)
+            {isReadable(says) && `: ${answerOf(says)}`} (<bdi>{column}</bdi>)
           </List.Item>
         ))}
       </List>

@@ -6,7 +6,12 @@ import { api } from '../api/client.js';
 import type { PlannedReturn } from '../case/planned-return.js';
 import { ProblemNotice } from '../ui/problem-notice.js';
 
-const ALL = Object.keys(SERVICES) as PlannedReturn['addedServices'];
+/**
+ * These follow from the answers alone. By a slip, a child's service or a competence would keep an adult waiting for good, and family tracing
+ * is never imposed on her (domain reference 8.1; IC 48).
+ */
+const BY_RULE_ONLY = ['SV-12', 'SV-13', 'SV-14', 'SV-15', 'SV-25'];
+const OFFERED = Object.keys(SERVICES).filter((code) => !BY_RULE_ONLY.includes(code)) as PlannedReturn['addedServices'];
 
 /** An officer may add to what the rules require, and never takes anything off (domain reference 8). */
 export default function FurtherService({ planned }: { readonly planned: PlannedReturn }) {
@@ -15,7 +20,7 @@ export default function FurtherService({ planned }: { readonly planned: PlannedR
   const [chosen, setChosen] = useState('');
   const revise = api.useMutation('patch', '/api/returns/{caseRef}');
   const asked = [...addedServices, ...(support?.required ?? [])];
-  const others = ALL.filter((code) => !asked.includes(code));
+  const others = OFFERED.filter((code) => !asked.includes(code));
   return (
     <form
       onSubmit={(event) => {
