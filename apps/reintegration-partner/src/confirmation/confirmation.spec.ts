@@ -1196,6 +1196,11 @@ describe('on behalf of a partner without an account (8.2)', () => {
     const migration = new NotesOnBehalf1767000011000();
     await migration.down(service.db as unknown as QueryRunner);
     await migration.up(service.db as unknown as QueryRunner);
+    // It ends by the clock of the database, which may be ahead of this test's.
+    await service.db.query(
+      `UPDATE confirmation SET valid_until = $1, due_at = $1 WHERE due_at = valid_until AND due_at BETWEEN now() - interval '1 minute' AND now()`,
+      [service.clock.now()],
+    );
     await service.due();
     await service.expectLeft(SupportLapsed, about(message.caseRef));
   });
