@@ -1,15 +1,6 @@
 import type { Tx } from '@safeguard/persistence';
 import { IS_LET_GO, MUST_LET_GO } from '../support-request/must-let-go.js';
-
-/** Who looks after somebody that travels or has arrived. */
-export interface FollowedCase {
-  readonly caseRef: string;
-  readonly authority: string;
-  readonly country: string | null;
-  readonly partnerId: string | null;
-  readonly organisation: string | null;
-  readonly byLiaison: boolean;
-}
+import type { FollowedCase } from './followed-case.js';
 
 export async function followedCase(tx: Tx, caseRef: string): Promise<FollowedCase | undefined> {
   const rows = await tx.query<FollowedCase[]>(

@@ -9,9 +9,10 @@ import { isOfPartner, looksAfter } from '../arrival/looks-after.js';
 import { answersFor, attentionRaised } from '../support-request/support-messages.js';
 import type { ConcernDto, ConcernView } from './concern.dto.js';
 import { followUnawaited, followedCase, insertConcern, whoPromised } from './concern.queries.js';
-import type { FollowedCase, Reporter } from './concern.queries.js';
+import type { Reporter } from './concern.queries.js';
 import { tellsOfHarm } from './follow-up-findings.js';
 import { nextEventVersion } from './follow-up.queries.js';
+import type { FollowedCase } from './followed-case.js';
 
 /** "Not safe": does not wait for the next follow-up, and never for a form to be complete. */
 @Injectable()

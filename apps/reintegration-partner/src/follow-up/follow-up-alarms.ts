@@ -1,15 +1,10 @@
 import { FollowUpOverdue, messageOf } from '@safeguard/contracts';
 import type { Audience } from '@safeguard/contracts';
 import { answersFor, attentionRaised } from '../support-request/support-messages.js';
+import type { FollowedCase } from './followed-case.js';
 
-interface Visit {
+interface Visit extends FollowedCase {
   readonly followUpId: string;
-  readonly caseRef: string;
-  readonly authority: string;
-  readonly country: string | null;
-  readonly partnerId: string | null;
-  readonly organisation: string | null;
-  readonly byLiaison: boolean;
   readonly dueAt: Date;
 }
 

@@ -1,18 +1,10 @@
 import type { Tx } from '@safeguard/persistence';
 import type { PlannedFollowUp } from './due-dates.js';
-
-export interface PlanOwner {
-  readonly caseRef: string;
-  readonly authority: string;
-  readonly country: string | null;
-  readonly partnerId: string | null;
-  readonly organisation: string | null;
-  readonly byLiaison: boolean;
-}
+import type { FollowedCase } from './followed-case.js';
 
 export async function insertPlan(
   tx: Tx,
-  owner: PlanOwner,
+  owner: FollowedCase,
   plan: readonly (PlannedFollowUp & { readonly followUpId: string })[],
 ): Promise<void> {
   if (plan.length === 0) return;
@@ -72,8 +64,8 @@ export async function stopPlans(tx: Tx, caseRefs: readonly string[]): Promise<st
 export async function acceptMonitoring(
   tx: Tx,
   caseRefs: readonly string[],
-): Promise<(PlanOwner & { readonly arrivedAt: Date; readonly moreFollowUps: boolean })[]> {
-  const [accepted] = await tx.query<[(PlanOwner & { arrivedAt: Date; moreFollowUps: boolean; state: string })[], number]>(
+): Promise<(FollowedCase & { readonly arrivedAt: Date; readonly moreFollowUps: boolean })[]> {
+  const [accepted] = await tx.query<[(FollowedCase & { arrivedAt: Date; moreFollowUps: boolean; state: string })[], number]>(
     `UPDATE arrival SET monitoring_declined = false WHERE case_ref = ANY ($1::uuid[]) AND monitoring_declined
      RETURNING case_ref AS "caseRef", authority, country, partner_id AS "partnerId", organisation, by_liaison AS "byLiaison",
        arrived_at AS "arrivedAt", more_follow_ups AS "moreFollowUps", state`,

@@ -15,8 +15,8 @@ import {
   setPlansAside,
   stopPlans,
 } from './follow-up-plan.queries.js';
-import type { PlanOwner } from './follow-up-plan.queries.js';
 import { nextEventVersion } from './follow-up.queries.js';
+import type { FollowedCase } from './followed-case.js';
 
 /** Which visits and calls are to be made after an arrival (T-11), as journey and consent change. */
 @Injectable()
@@ -30,7 +30,7 @@ export class FollowUpPlanService {
   /** Plans the follow-ups of an arrival, none where monitoring was declined; returns when they are due. */
   async plan(
     tx: Tx,
-    arrival: PlanOwner & { readonly arrivedAt: Date; readonly moreFollowUps: boolean; readonly monitoringDeclined: boolean },
+    arrival: FollowedCase & { readonly arrivedAt: Date; readonly moreFollowUps: boolean; readonly monitoringDeclined: boolean },
   ): Promise<Date[]> {
     if (arrival.monitoringDeclined) return [];
     const plan = followUpPlan(arrival.arrivedAt, arrival.moreFollowUps, this.catalogues.catalogue.timers);

@@ -3,16 +3,10 @@ import type { ServiceCode } from '@safeguard/contracts';
 import { changeOne } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { IS_LIVE } from '../support-request/support-case.js';
+import type { FollowedCase } from './followed-case.js';
 
-export interface FollowUpRow {
+export interface FollowUpRow extends FollowedCase {
   readonly followUpId: string;
-  readonly caseRef: string;
-  readonly authority: string;
-  readonly country: string | null;
-  /** null: nobody leads the person's case at present. */
-  readonly partnerId: string | null;
-  readonly organisation: string | null;
-  readonly byLiaison: boolean;
   readonly position: number;
   readonly month: number;
   readonly dueAt: Date;
