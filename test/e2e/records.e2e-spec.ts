@@ -44,12 +44,16 @@ test('records of a register go in, are reviewed, asked for, and refused or appro
   expect((await imported(csv)).rows).toMatchObject({ known: ROWS });
   expect(await count('planned_return')).toBe(ROWS);
 
-  const cases = await mesh.rows<{ case_ref: string; destination: string }>(
+  const cases = await mesh.rows<{ case_ref: string; destination: string; recruiter: string | null }>(
     'intake',
-    'SELECT p.case_ref, r.destination_country AS destination FROM planned_return p JOIN return_revision r USING (return_id, revision) ORDER BY p.case_ref',
+    `SELECT p.case_ref, r.destination_country AS destination, r.facts ->> 'traffickerRelation' AS recruiter
+       FROM planned_return p JOIN return_revision r USING (return_id, revision) ORDER BY p.case_ref`,
   );
   // For some the file is completed by the people who can; those become approvable once a partner confirms.
-  const inReach = cases.filter(({ destination }) => ['AL', 'GE'].includes(destination)).slice(0, COMPLETED);
+  // Who was recruited by a relative is not among them: V-0 says that no family is involved.
+  const inReach = cases
+    .filter(({ destination, recruiter }) => ['AL', 'GE'].includes(destination) && recruiter !== 'family')
+    .slice(0, COMPLETED);
   for (const { case_ref: caseRef } of inReach) {
     const persons = (await mesh.get('olga.officer', `/api/returns/${caseRef}`)).body.persons as { personRef: string }[];
     const completed = await mesh.send(

@@ -40,17 +40,18 @@ const CTDC_COLUMNS = {
 };
 const CTDC_ROWS = 3_000;
 
-/** No row is another's twin: which cells are empty follows the number of the row. */
-function inventedRecords(): string {
+/** No row is empty, or another's twin: the first cells with a value spell its number in binary. */
+export function inventedCtdcRecords(): string {
   const values = Object.values(CTDC_COLUMNS);
-  const rows = Array.from({ length: CTDC_ROWS }, (_, row) =>
-    values.map((value, column) => (((row >> (column % 12)) + column) % 2 === 0 ? value : '')).join(','),
-  );
+  const rows = Array.from({ length: CTDC_ROWS }, (_, row) => {
+    let digit = 0;
+    return values.map((value) => (value !== '' && ((row + 1) >> (digit++ % 12)) % 2 === 1 ? value : '')).join(',');
+  });
   return [Object.keys(CTDC_COLUMNS).join(','), ...rows].join('\n');
 }
 
 /** 3,000 of CTDC's synthetic records (no real persons; cited in the docs), or as many invented ones in the same columns where its file is not there. */
 export function ctdcRecords(): string {
   const file = publishersFile('ctdc/ctdc_v2025_north_america_reexpanded_3000.csv');
-  return file === undefined ? inventedRecords() : readFileSync(file, 'utf8');
+  return file === undefined ? inventedCtdcRecords() : readFileSync(file, 'utf8');
 }
