@@ -1,7 +1,9 @@
+import { once } from 'node:events';
 import { messageOf, RiskReviewStandingQuestion, StandingAnswer } from '@safeguard/contracts';
 import { newId, ReadinessChecks } from '@safeguard/platform';
 import { testDatabase, testVhost, until } from '@safeguard/testing';
 import type { TestDatabase, TestVhost } from '@safeguard/testing';
+import type { Channel } from 'amqplib';
 import pg from 'pg';
 import {
   CountryRiskConsumer,
@@ -17,6 +19,7 @@ import { BrokerConnection } from './connection.js';
 import { declareTopology, Inbox, RabbitMqClient, RabbitMqServer, Reject } from './index.js';
 import { KeptChannel } from './kept-channel.js';
 import { Publisher } from './publisher.js';
+import { within } from './within.js';
 
 let vhost: TestVhost;
 let database: TestDatabase;
@@ -25,13 +28,14 @@ let risk: ServiceUnderTest;
 let db: pg.Pool;
 let probe: Probe;
 
-const start = (): Promise<ServiceUnderTest> =>
+const start = (tuning = {}): Promise<ServiceUnderTest> =>
   serviceUnderTest({
     service: 'country-risk',
     amqpUrl: proxy.url,
     databaseUrl: database.ownerUrl,
     controllers: [CountryRiskConsumer],
     consuming: true,
+    tuning,
   });
 
 beforeAll(async () => {
@@ -82,7 +86,7 @@ test('a connection that breaks comes back, with its consumers, and nothing is lo
 
 test('not ready while it does not consume, ready again when every queue has answered', async () => {
   const readiness = risk.app.get(ReadinessChecks);
-  expect((await readiness.run()).checks).toMatchObject({ messaging: 'up' });
+  await until(async () => (await readiness.run()).checks['messaging'] === 'up');
   proxy.refuse();
   await until(async () => (await readiness.run()).checks['messaging'] === 'down');
   proxy.mend();
@@ -131,13 +135,17 @@ test('a channel that dies alone is opened again', async () => {
 
 /** One channel on a connection and a line of its own; `prepare` is told which time it is. */
 async function withOneChannel(
-  prepare: (time: number, line: Proxy) => Promise<void>,
+  prepare: (time: number, line: Proxy, channel: Channel) => Promise<void>,
   work: (channel: KeptChannel, line: Proxy) => Promise<void>,
 ): Promise<void> {
   const line = await proxyTo(vhost.url);
   const connection = new BrokerConnection(line.url, 'one channel');
   let times = 0;
-  const channel = new KeptChannel(connection, { name: 'one', prepare: () => prepare((times += 1), line), lost: () => undefined });
+  const channel = new KeptChannel(connection, {
+    name: 'one',
+    prepare: (opened) => prepare((times += 1), line, opened),
+    lost: () => undefined,
+  });
   connection.start().catch(() => undefined);
   try {
     await until(() => channel.current);
@@ -170,13 +178,24 @@ test('a channel that dies on a new connection is opened again, also while a try 
     return time > 1 && time <= 4 ? Promise.reject(new Error('its queue has no leader')) : Promise.resolve();
   };
   await withOneChannel(failingAWhile, async (channel, line) => {
-    channel.renew();
+    await channel.current?.close();
     await until(() => tries >= 4);
     line.cut();
     const first = await until(() => channel.current);
-    channel.renew();
+    await channel.current?.close();
     await until(() => channel.current !== undefined && channel.current !== first);
     expect(tries).toBeGreaterThanOrEqual(6);
+  });
+});
+
+test('a consumer that is cancelled in the moment of subscribing subscribes again', async () => {
+  const cancelledAtFirst = async (time: number, _: Proxy, channel: Channel): Promise<void> => {
+    await channel.assertQueue('short-lived');
+    await channel.consume('short-lived', () => undefined);
+    if (time === 1) await Promise.all([once(channel, 'cancel'), probe.channel.deleteQueue('short-lived')]);
+  };
+  await withOneChannel(cancelledAtFirst, async (channel) => {
+    expect(await channel.current?.checkQueue('short-lived')).toMatchObject({ consumerCount: 1 });
   });
 });
 
@@ -282,6 +301,52 @@ test('a stop waits no longer than its grace; what was not finished is delivered 
   await until(async () => (await probe.depth('country-risk.events')) === 1);
   risk = await start();
   await until(async () => (await probe.depth('country-risk.events')) === 0);
+});
+
+test('a connection that comes back during a stop brings no new work', async () => {
+  await risk.app.close();
+  risk = await start({ graceMs: 60_000 });
+  const inHand = await new Promise<() => void>((started) => {
+    risk.script.events = () => new Promise<void>((finish) => started(finish));
+    void probe.sendEvent(submitted());
+  });
+  risk.script.events = () => Promise.resolve();
+  const server = risk.app.get(RabbitMqServer);
+  const stopping = risk.app.close();
+  await until(async () => (await consumers('country-risk.dead')) === 0);
+  proxy.refuse();
+  await until(() => !server.consuming);
+  proxy.mend();
+  await until(() => server.consuming);
+  const subscribed = await consumers('country-risk.dead');
+  inHand();
+  await stopping;
+  risk = await start();
+  expect(subscribed).toBe(0);
+});
+
+test('a stop ends although the broker answers nothing', async () => {
+  await until(() => risk.app.get(Publisher).ready);
+  proxy.freeze();
+  const stopped = await within(
+    BEFORE_HEARTBEATS_FAIL_MS,
+    risk.app.close().then(() => true),
+  );
+  proxy.cut();
+  risk = await start();
+  expect(stopped).toBe(true);
+});
+
+test('not ready while it consumes and can publish nothing, since the queue of another service contradicts what is declared', async () => {
+  await risk.app.close();
+  await probe.channel.deleteQueue('notification.events');
+  await probe.channel.assertQueue('notification.events');
+  risk = await start();
+  const readiness = risk.app.get(ReadinessChecks);
+  const refused = [isConsuming(), (await readiness.run()).ready];
+  await probe.channel.deleteQueue('notification.events');
+  expect(refused).toEqual([true, false]);
+  await until(async () => (await readiness.run()).ready);
 });
 
 test('a service that starts before the broker waits for it and then consumes', async () => {

@@ -1,6 +1,8 @@
+import type { Duplex } from 'node:stream';
 import { Logger } from '@nestjs/common';
 import { connect } from 'amqplib';
-import type { ChannelModel, RecoveringChannelModel } from 'amqplib';
+import type { Channel, ChannelModel, RecoveringChannelModel } from 'amqplib';
+import { LAST_WORD_MS, within } from './within.js';
 
 /** What lives on a connection and is opened again with it. */
 export interface Kept {
@@ -17,8 +19,11 @@ function withHeartbeat(url: string): string {
   return parsed.toString();
 }
 
-/** amqplib would close it too before it tries anew, but waits for ever for the answer of a broker that goes meanwhile. */
-function ended(model: ChannelModel): Promise<unknown> {
+/** amqplib has no public way to it. */
+export const socketOf = ({ connection }: Channel | ChannelModel): Duplex => (connection as unknown as { stream: Duplex }).stream;
+
+/** Closes a connection. By itself amqplib waits for ever for the answer of a broker that goes meanwhile. */
+export function ended(model: ChannelModel): Promise<unknown> {
   return new Promise((resolve) => {
     model.once('close', resolve);
     model.close().catch(resolve);
@@ -126,10 +131,13 @@ export class BrokerConnection {
 
   /** Ends also what is just being opened: a queue declared while its virtual host goes leaves the broker with half of it. */
   async close(): Promise<void> {
+    const { model } = this;
     this.closing = true;
     this.model = undefined;
     await this.beingSetUp?.catch(() => undefined);
     await Promise.all(this.channels.map((channel) => channel.close()));
-    await this.recovering?.close().catch(() => undefined);
+    await within(LAST_WORD_MS, this.recovering?.close()).catch(() => undefined);
+    // Only an error makes amqplib give up a line on which nobody answers.
+    if (model !== undefined && socketOf(model).writable) socketOf(model).destroy(new Error('The broker did not answer the close'));
   }
 }

@@ -13,7 +13,6 @@ import { Session } from './delivery.js';
 import { claimedId, claimedType, failuresOf } from './envelope.js';
 import { DEATH_REASONS, isInfrastructureFailure } from './failure.js';
 import type { DeathReason } from './failure.js';
-import type { KeptChannel } from './kept-channel.js';
 import type { Messaging } from './messaging.options.js';
 import { pause } from './pause.js';
 import { DEATH } from './settlement.js';
@@ -32,7 +31,6 @@ export class DeadLetterCollector {
   private readonly logger = new Logger('DeadLetterCollector');
   private readonly stop = new AbortController();
   private session: Session | undefined;
-  private consumerTag: string | undefined;
   private waiting: ConsumeMessage[] = [];
   private working: Promise<void> | undefined;
 
@@ -43,19 +41,17 @@ export class DeadLetterCollector {
     private readonly clock: Clock,
   ) {}
 
-  async consume(channel: ConfirmChannel, kept: () => KeptChannel): Promise<void> {
+  async consume(channel: ConfirmChannel): Promise<string> {
     const session = new Session(channel);
     this.session = session;
     await channel.prefetch(AT_A_TIME);
     const { consumerTag } = await channel.consume(deadQueue(this.messaging.service), (message) => {
-      if (message === null) kept().renew();
-      else {
-        session.delivered(message);
-        this.waiting.push(message);
-        this.pump();
-      }
+      if (message === null) return;
+      session.delivered(message);
+      this.waiting.push(message);
+      this.pump();
     });
-    this.consumerTag = consumerTag;
+    return consumerTag;
   }
 
   lost(channel: Channel): void {
@@ -65,8 +61,7 @@ export class DeadLetterCollector {
     this.waiting = [];
   }
 
-  async drain(channel: Channel | undefined, graceMs: number): Promise<void> {
-    if (this.consumerTag !== undefined) await channel?.cancel(this.consumerTag).catch(() => undefined);
+  async drain(graceMs: number): Promise<void> {
     await within(graceMs, this.working);
     this.stop.abort();
   }

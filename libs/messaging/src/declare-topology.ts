@@ -1,5 +1,6 @@
 import { connect } from 'amqplib';
 import type { Channel } from 'amqplib';
+import { ended } from './connection.js';
 import { DEFAULT_TUNING } from './messaging.options.js';
 import type { MessagingTuning } from './messaging.options.js';
 import { topologyOf } from './topology.js';
@@ -23,8 +24,7 @@ export async function declareTopology(url: string, tuning: Partial<MessagingTuni
     const channel = await connection.createChannel();
     channel.on('error', () => undefined);
     await declareOn(channel, topologyOf({ ...DEFAULT_TUNING, ...tuning }));
-    await channel.close();
   } finally {
-    await connection.close().catch(() => undefined);
+    await ended(connection);
   }
 }

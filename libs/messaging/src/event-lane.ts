@@ -7,7 +7,6 @@ import type { Received } from './delivery.js';
 import { Session } from './delivery.js';
 import { exhaustedBy, failureText, isInfrastructureFailure, isRefusedInput, Reject, TimedOut } from './failure.js';
 import type { DeathReason } from './failure.js';
-import type { KeptChannel } from './kept-channel.js';
 import type { Messaging } from './messaging.options.js';
 import type { MessagingMetrics } from './messaging.metrics.js';
 import { pause } from './pause.js';
@@ -47,7 +46,6 @@ export class EventLane {
   private readonly waiting = new Map<string, Delivery[]>();
   private readonly stop = new AbortController();
   private session: Session | undefined;
-  private consumerTag: string | undefined;
   private arrivals = 0;
   private running = 0;
   private moving = 0;
@@ -62,7 +60,7 @@ export class EventLane {
   ) {}
 
   /** Subscribes on a fresh channel; resolves with the broker's consume-ok. */
-  async consume(channel: ConfirmChannel, kept: () => KeptChannel): Promise<void> {
+  async consume(channel: ConfirmChannel): Promise<string> {
     const { batchSize, parallelBatches } = this.messaging.tuning;
     const session = new Session(channel);
     this.session = session;
@@ -70,14 +68,11 @@ export class EventLane {
     const { consumerTag } = await channel.consume(
       this.queue,
       (message) => {
-        if (message === null) {
-          this.logger.warn({ queue: this.queue }, 'the broker cancelled the consumer: subscribing again');
-          kept().renew();
-        } else this.arrived(session, message);
+        if (message !== null) this.arrived(session, message);
       },
       { noAck: false },
     );
-    this.consumerTag = consumerTag;
+    return consumerTag;
   }
 
   lost(channel: Channel): void {
@@ -87,10 +82,8 @@ export class EventLane {
     this.waiting.clear();
   }
 
-  /** Takes nothing new, finishes what was delivered; true when all of it ended within the grace. */
-  async drain(channel: Channel | undefined, graceMs: number): Promise<boolean> {
-    const cancelled = this.consumerTag === undefined ? undefined : channel?.cancel(this.consumerTag);
-    await cancelled?.catch(() => undefined);
+  /** Finishes what was delivered, within the grace. */
+  async drain(graceMs: number): Promise<void> {
     if (!this.isIdle()) {
       const ended = new Promise<void>((resolve) => {
         this.idle = resolve;
@@ -98,7 +91,6 @@ export class EventLane {
       await within(graceMs, ended);
     }
     this.stop.abort();
-    return this.running + this.moving === 0;
   }
 
   private isIdle(): boolean {

@@ -85,7 +85,7 @@ test('a message seen before is not handed to the work, and a batch of only those
 test('the same message twice in one batch counts once, in the order it came first', async () => {
   const [one, two] = [received(), received()];
   const seen: string[] = [];
-  await inbox.batch([two, one, two, one, { ...one, id: one.id.toUpperCase() }], (_, __, fresh) => {
+  await inbox.batch([two, one, two, one, { ...one, id: one.id.toUpperCase() }, two], (_, __, fresh) => {
     seen.push(...fresh.map(({ id }) => id));
     return Promise.resolve();
   });

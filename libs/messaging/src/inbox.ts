@@ -25,15 +25,13 @@ export class Inbox {
     work: (tx: Tx, fresh: T[], freshReceived: readonly Received<T>[]) => Promise<void>,
   ): Promise<void> {
     if (received.length === 0) return;
-    const byId = new Map(received.toReversed().map((message) => [message.id.toLowerCase(), message]));
+    const byId = new Map<string, Received<T>>();
+    for (const message of received) if (!byId.has(message.id.toLowerCase())) byId.set(message.id.toLowerCase(), message);
     await this.transactions.run(SYSTEM, async (tx) => {
       // In order of id: two batches that share messages wait for each other instead of dying of each other.
       const result: unknown = await tx.query(MARK, [[...byId.keys()].sort(), this.clock.now()]);
       const marked = new Set((result as { message_id: string }[]).map((row) => row.message_id));
-      const fresh = [...byId]
-        .filter(([id]) => marked.has(id))
-        .map(([, message]) => message)
-        .toReversed();
+      const fresh = [...byId].filter(([id]) => marked.has(id)).map(([, message]) => message);
       if (fresh.length > 0)
         await work(
           tx,

@@ -2,7 +2,7 @@ import { randomInt } from 'node:crypto';
 import { Logger } from '@nestjs/common';
 import type { Channel, ChannelModel, ConfirmChannel } from 'amqplib';
 import type { BrokerConnection, Kept } from './connection.js';
-import { within } from './within.js';
+import { LAST_WORD_MS, within } from './within.js';
 
 export interface ChannelUse {
   readonly name: string;
@@ -14,9 +14,8 @@ export interface ChannelUse {
 
 const FIRST_DELAY_MS = 100;
 const LONGEST_DELAY_MS = 5_000;
-const CLOSE_WITHIN_MS = 2_000;
 
-/** A channel that is opened again when it dies alone; amqplib's recovery brings back connections only. */
+/** A channel that is opened again when it dies alone, or the broker cancels its consumer; amqplib's recovery brings back connections only. */
 export class KeptChannel implements Kept {
   private readonly logger = new Logger('KeptChannel');
   private open_: ConfirmChannel | undefined;
@@ -37,9 +36,14 @@ export class KeptChannel implements Kept {
 
   async open(model: ChannelModel): Promise<void> {
     const channel = await model.createConfirmChannel();
-    const state = { isGone: false };
+    const state = { isGone: false, isCancelled: false };
     channel.on('error', (error) => {
       this.logger.warn({ channel: this.use.name, err: error }, 'channel closed by the broker');
+    });
+    channel.on('cancel', () => {
+      this.logger.warn({ channel: this.use.name }, 'the broker cancelled the consumer: subscribing again');
+      state.isCancelled = true;
+      if (this.open_ === channel) channel.close().catch(() => undefined);
     });
     channel.on('close', () => {
       state.isGone = true;
@@ -51,6 +55,8 @@ export class KeptChannel implements Kept {
     const isGone = (): boolean => state.isGone;
     try {
       await this.use.prepare(channel);
+      // Consume-ok and the cancel can come in one read.
+      if (state.isCancelled) throw new Error('The consumer was cancelled while it subscribed');
     } catch (error) {
       if (!isGone()) channel.close().catch(() => undefined);
       throw error;
@@ -60,18 +66,13 @@ export class KeptChannel implements Kept {
     this.failures = 0;
   }
 
-  /** Gives the channel up and opens another: after a cancel by the broker, or when what it needs is missing. */
-  renew(): void {
-    this.open_?.close().catch(() => undefined);
-  }
-
   /** Closed for good, and what was written to it before (acknowledgements) has arrived. */
   async close(): Promise<void> {
     clearTimeout(this.timer);
     const channel = this.open_;
     this.open_ = undefined; // so that nobody opens it again
     await within(
-      CLOSE_WITHIN_MS,
+      LAST_WORD_MS,
       channel?.close().catch(() => undefined),
     );
   }

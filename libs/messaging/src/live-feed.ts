@@ -83,18 +83,14 @@ export class LiveFeed {
     await channel.consume(
       queue,
       (message) => {
-        this.deliver(message);
+        if (message !== null) this.deliver(message);
       },
       { noAck: true },
     );
     for (const listener of this.listeners) listener.live();
   }
 
-  private deliver(delivered: ConsumeMessage | null): void {
-    if (delivered === null) {
-      this.channel.renew();
-      return;
-    }
+  private deliver(delivered: ConsumeMessage): void {
     const envelope = readEnvelope(delivered);
     if (typeof envelope === 'string') return;
     const messageClass = this.classes.get(envelope.type);

@@ -1,4 +1,11 @@
-import { AlertRaised, messageOf, ReturnSubmitted, RiskReviewStandingQuestion, SERVICES_OF_THE_MESH } from '@safeguard/contracts';
+import {
+  AlertRaised,
+  messageOf,
+  ReturnSubmitted,
+  RiskReviewStandingQuestion,
+  SERVICES_OF_THE_MESH,
+  StandingAnswer,
+} from '@safeguard/contracts';
 import { SYSTEM, Transactions } from '@safeguard/persistence';
 import { currentTrace, newId, runInTrace, traceFrom } from '@safeguard/platform';
 import { testDatabase, testVhost, until } from '@safeguard/testing';
@@ -7,7 +14,7 @@ import type { ConsumeMessage } from 'amqplib';
 import pg from 'pg';
 import { Probe, proxyTo, serviceUnderTest, submitted, TestTables1700000000000 } from '../test/harness.js';
 import type { Proxy, ServiceUnderTest } from '../test/harness.js';
-import { EVENTS_EXCHANGE, LIVE_EXCHANGE, Outbox, QueueDepth } from './index.js';
+import { EVENTS_EXCHANGE, LIVE_EXCHANGE, Outbox, QueueDepth, RabbitMqClient } from './index.js';
 import { DEFAULT_TUNING } from './messaging.options.js';
 import { Publisher } from './publisher.js';
 import { eventsQueue } from './topology.js';
@@ -236,6 +243,9 @@ test('while the broker blocks publishers, nothing is pushed at it and nothing is
   expect(await rows()).toBe(50);
   expect(tapped).toHaveLength(0);
   expect(await first.app.get(QueueDepth).whoIsBehind()).toBe('broker');
+  const question = messageOf(RiskReviewStandingQuestion, { caseRef: newId(), revision: 1, reviewId: newId() });
+  const asking = first.app.get(RabbitMqClient).ask(question, StandingAnswer, { timeoutMs: 1_000 });
+  await expect(asking).rejects.toMatchObject({ reason: 'disconnected' });
   proxy.inject(CONNECTION_UNBLOCKED);
   await empty();
   expect(tapped).toHaveLength(50);

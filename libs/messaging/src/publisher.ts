@@ -1,5 +1,5 @@
-import type { Duplex } from 'node:stream';
 import type { Channel, ConfirmChannel, Message, Options } from 'amqplib';
+import { socketOf } from './connection.js';
 import type { BrokerConnection } from './connection.js';
 import { declareOn } from './declare-topology.js';
 import { KeptChannel } from './kept-channel.js';
@@ -49,9 +49,13 @@ export class Publisher {
     });
   }
 
+  get isOpen(): boolean {
+    return this.channel.current !== undefined;
+  }
+
   /** Connected, and the broker takes messages. */
   get ready(): boolean {
-    return this.channel.current !== undefined && !this.connection.blocked;
+    return this.isOpen && !this.connection.blocked;
   }
 
   /** Sends all and waits until each is confirmed, returned, refused or given up; never longer than the deadline. */
@@ -142,7 +146,7 @@ function propertiesOf(message: Outgoing): Options.Publish {
  * socket in the next `setImmediate`, hence two of them.
  */
 function corked(channel: Channel): () => void {
-  const { stream } = channel.connection as unknown as { stream: Duplex };
+  const stream = socketOf(channel);
   stream.cork();
   return () => {
     setImmediate(() => {

@@ -29,7 +29,7 @@ export class RabbitMqClient {
 
   constructor(
     private readonly messaging: Messaging,
-    connection: BrokerConnection,
+    private readonly connection: BrokerConnection,
     private readonly clock: Clock,
     private readonly metrics: MessagingMetrics,
   ) {
@@ -65,8 +65,7 @@ export class RabbitMqClient {
     await channel.consume(
       REPLY_TO,
       (message) => {
-        if (message === null) this.channel.renew();
-        else this.pending.get(String(message.properties.correlationId))?.answered(message);
+        if (message !== null) this.pending.get(String(message.properties.correlationId))?.answered(message);
       },
       { noAck: true },
     );
@@ -75,6 +74,8 @@ export class RabbitMqClient {
   private exchange(questions: MessageClass, question: object, content: Buffer, timeoutMs: number): Promise<ConsumeMessage> {
     const channel = this.channel.current;
     if (channel === undefined) return Promise.reject(new NoAnswer('disconnected', 'There is no connection to the broker.'));
+    // It would wait in memory, and be answered long after whoever asked has given up: its expiry begins in the queue.
+    if (this.connection.blocked) return Promise.reject(new NoAnswer('disconnected', 'The broker takes no messages now.'));
     const id = newId();
     return new Promise((resolve, reject) => {
       const end = (): void => {

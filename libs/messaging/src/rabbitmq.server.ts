@@ -4,7 +4,6 @@ import { Server } from '@nestjs/microservices';
 import type { CustomTransportStrategy, MessageHandler } from '@nestjs/microservices';
 import { CONSUMERS, QUESTIONS } from '@safeguard/contracts';
 import { Clock, ReadinessChecks, runInTrace, traceFrom } from '@safeguard/platform';
-import type { Channel, ConfirmChannel } from 'amqplib';
 import { isObservable, lastValueFrom } from 'rxjs';
 import { BrokerConnection } from './connection.js';
 import { DeadLetterAlerts } from './dead-letter-alerts.service.js';
@@ -12,30 +11,17 @@ import { DeadLetterCollector } from './dead-letter.collector.js';
 import { keepCauses } from './delivery-error.filter.js';
 import { DeliveryContext } from './delivery.js';
 import type { Received } from './delivery.js';
-import { declareOn } from './declare-topology.js';
 import type { Envelope } from './envelope.js';
 import { EventLane } from './event-lane.js';
-import { KeptChannel } from './kept-channel.js';
 import { Messaging } from './messaging.options.js';
 import { MessagingMetrics } from './messaging.metrics.js';
 import { OutboxRelay } from './outbox.relay.js';
 import { Publisher } from './publisher.js';
 import { RequestLane } from './request-lane.js';
 import { Settlement } from './settlement.js';
+import { Subscription } from './subscription.js';
 import { deadQueue, lanesOf, requestsQueue, topologyOf } from './topology.js';
 import { runWithCauses } from './cause.js';
-
-/** Takes from one queue, on whatever channel is open for it. */
-interface Consumer {
-  consume(channel: ConfirmChannel, kept: () => KeptChannel): Promise<void>;
-  lost?(channel: Channel): void;
-  drain(channel: Channel | undefined, graceMs: number): Promise<unknown>;
-}
-
-interface Subscription {
-  readonly consumer: Consumer;
-  readonly channel: KeptChannel;
-}
 
 /**
  * The transport of a service: `@EventPattern` handlers get batches of their type, `@MessagePattern` handlers one question.
@@ -72,29 +58,21 @@ export class RabbitMqServer extends Server implements CustomTransportStrategy {
     const events = (queue: string): EventLane =>
       new EventLane(queue, messaging, settlement, metrics, (type, batch) => this.handleBatch(queue, type, batch));
     const requests = new RequestLane(service, (envelope, question) => this.answer(envelope, question));
+    const topology = topologyOf(messaging.tuning, [service]);
     this.subscriptions = [
-      ...lanesOf(service).map((queue) => this.keep(consumes, queue, events(queue))),
-      this.keep(answers, requestsQueue(service), requests),
-      this.keep(consumes, deadQueue(service), collector),
+      ...lanesOf(service).map((queue) => new Subscription(consumes, topology, queue, events(queue))),
+      new Subscription(answers, topology, requestsQueue(service), requests),
+      new Subscription(consumes, topology, deadQueue(service), collector),
     ];
-    readiness.register('messaging', () => (this.consuming ? Promise.resolve() : Promise.reject(new Error('not consuming'))));
-  }
-
-  private keep(connection: BrokerConnection, queue: string, consumer: Consumer): Subscription {
-    const channel: KeptChannel = new KeptChannel(connection, {
-      name: queue,
-      prepare: async (opened) => {
-        await declareOn(opened, topologyOf(this.messaging.tuning, [this.messaging.service]));
-        await consumer.consume(opened, () => channel);
-      },
-      lost: (gone) => consumer.lost?.(gone),
-    });
-    return { consumer, channel };
+    // The publisher declares the queues of all services, so the broker may refuse it alone: no alert would leave.
+    readiness.register('messaging', () =>
+      this.consuming && publisher.isOpen ? Promise.resolve() : Promise.reject(new Error('not connected')),
+    );
   }
 
   /** Every queue has answered consume-ok. */
   get consuming(): boolean {
-    return this.subscriptions.every(({ channel }) => channel.current !== undefined);
+    return this.subscriptions.every(({ isOpen }) => isOpen);
   }
 
   /** Calls back when every consumer is subscribed. A service whose handlers are not what the contracts say does not start. */
@@ -113,7 +91,7 @@ export class RabbitMqServer extends Server implements CustomTransportStrategy {
   /** Stop consuming, finish what is in hand within the grace, flush the outbox, close. */
   async close(): Promise<void> {
     const { graceMs } = this.messaging.tuning;
-    await Promise.all(this.subscriptions.map(({ consumer, channel }) => consumer.drain(channel.current, graceMs)));
+    await Promise.all(this.subscriptions.map((subscription) => subscription.end(graceMs)));
     await this.relay.stop();
     await Promise.all(this.connections.map((connection) => connection.close()));
   }

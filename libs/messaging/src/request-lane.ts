@@ -3,7 +3,6 @@ import type { Channel, ConfirmChannel, ConsumeMessage } from 'amqplib';
 import { readEnvelope } from './envelope.js';
 import type { Envelope } from './envelope.js';
 import { failureText } from './failure.js';
-import type { KeptChannel } from './kept-channel.js';
 import { readMessage } from './read-message.js';
 import { questionClass, requestsQueue } from './topology.js';
 import { within } from './within.js';
@@ -20,7 +19,6 @@ export class RequestLane {
   private readonly logger = new Logger('RequestLane');
   private readonly queue: string;
   private readonly open = new Set<Promise<void>>();
-  private consumerTag: string | undefined;
 
   constructor(
     service: string,
@@ -29,21 +27,19 @@ export class RequestLane {
     this.queue = requestsQueue(service);
   }
 
-  async consume(channel: ConfirmChannel, kept: () => KeptChannel): Promise<void> {
+  async consume(channel: ConfirmChannel): Promise<string> {
     await channel.prefetch(AT_A_TIME);
     const { consumerTag } = await channel.consume(
       this.queue,
       (message) => {
-        if (message === null) kept().renew();
-        else this.arrived(channel, message);
+        if (message !== null) this.arrived(channel, message);
       },
       { noAck: false },
     );
-    this.consumerTag = consumerTag;
+    return consumerTag;
   }
 
-  async drain(channel: Channel | undefined, graceMs: number): Promise<void> {
-    if (this.consumerTag !== undefined) await channel?.cancel(this.consumerTag).catch(() => undefined);
+  async drain(graceMs: number): Promise<void> {
     await within(graceMs, Promise.all(this.open));
   }
 

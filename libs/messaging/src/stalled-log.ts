@@ -33,14 +33,12 @@ export class StalledLog {
   /** Asked once a minute: what waited the last time and still does has waited too long. Never rejects. */
   async look(): Promise<void> {
     try {
-      await this.transactions.run(SYSTEM, async (tx) => {
-        const first = await firstWaiting(tx);
-        if (first !== null && first === this.waiting && first !== this.told) {
-          await this.outbox.add(tx, [this.alert(first)]);
-          this.told = first;
-        }
-        this.waiting = first;
-      });
+      const first = await this.transactions.run(SYSTEM, firstWaiting);
+      if (first !== null && first === this.waiting && first !== this.told) {
+        await this.transactions.run(SYSTEM, (tx) => this.outbox.add(tx, [this.alert(first)]));
+        this.told = first;
+      }
+      this.waiting = first;
     } catch (error) {
       this.logger.error({ err: error }, 'whether the audit log goes on is not known');
     }
