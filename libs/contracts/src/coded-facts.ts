@@ -22,7 +22,7 @@ function isPlace(value: unknown): boolean {
   const { country, region, stage, ...rest } = value as Record<string, unknown>;
   return (
     Object.keys(rest).length === 0 &&
-    isCountryCode(country) &&
+    (isCountryCode(country) || (country === 'unknown' && region === undefined)) &&
     (region === undefined || isRegionCode(region)) &&
     STAGES.includes(stage as string)
   );

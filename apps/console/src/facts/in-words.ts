@@ -21,7 +21,7 @@ export function useInWords(): (fact: string, answer: unknown) => string {
   const wordOf = (kind: string | undefined, said: unknown): string => {
     if (isPlace(said)) {
       const region = said.region === undefined ? '' : comma() + regionName(said.region);
-      return `${t(`stage.${said.stage}`)}: ${format.country(said.country)}${region}`;
+      return `${t(`stage.${said.stage}`)}: ${wordOf('country', said.country)}${region}`;
     }
     const code = String(said);
     if (code !== 'unknown' && kind?.startsWith('countr') === true) return format.country(code);

@@ -176,6 +176,7 @@ describe('F-TX-12 recruitedInReturnRegion', () => {
     [places('AL-02'), 'no'],
     [places(undefined), undefined],
     [places(undefined, 'IT'), 'no'],
+    [places(undefined, 'unknown'), undefined],
     [places('AL-11', 'AL', 'transit'), undefined],
     [{ ...places('RS-28', 'RS'), destinationCountry: 'XK', destinationRegion: 'unknown' }, undefined],
     [{ ...places('RS-00', 'RS'), destinationCountry: 'XK', destinationRegion: 'unknown' }, 'no'],

@@ -161,6 +161,7 @@ function recruitedInReturnRegion(stated: Stated): Tri {
   if (!Array.isArray(places) || country === 'unknown') return 'unknown';
   const recruited = (places as readonly TraffickingPlace[]).filter((place) => place.stage === 'recruitment');
   const answers = recruited.map((place): Tri => {
+    if (place.country === 'unknown') return 'unknown';
     if (place.country !== country && (place.region === undefined || countryOfRegion(place.region) !== country)) return 'no';
     return place.region === undefined || region === 'unknown' ? 'unknown' : regionContains(region, place.region);
   });

@@ -194,6 +194,19 @@ export function finishEvent(row: RowDraft): void {
   const column = 'hte_Country';
   if (country !== undefined && stage !== undefined) row.addPlace({ country, stage, ...(region === undefined ? {} : { region }) }, column);
   else if ((country ?? region ?? stage) !== undefined) row.hint('traffickingPlaces', 'incomplete', column);
+  keepUnreadRecruitment(row);
+}
+
+/** Alone on the list, the places of recruitment that could be read would show that she is not sent back to one (F-TX-12). */
+function keepUnreadRecruitment(row: RowDraft): void {
+  const isEventOfIt = (row.event.stage ?? 'recruitment') === 'recruitment';
+  const isEventPlaced = row.event.country !== undefined && row.event.stage !== undefined;
+  const unread = row.hints.find(
+    ({ fact, says }) =>
+      fact === 'traffickingPlaces' && (says === 'recruitment' || (says !== 'exploitation' && isEventOfIt && !isEventPlaced)),
+  );
+  if (unread !== undefined && row.places.some(({ stage }) => stage === 'recruitment'))
+    row.addPlace({ country: 'unknown', stage: 'recruitment' }, unread.column);
 }
 
 const column = (name: string, label: string | undefined, read: ReadCell, aliases: readonly string[] = []): Column => ({

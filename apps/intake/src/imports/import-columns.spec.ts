@@ -2,7 +2,7 @@ import { createReadStream } from 'node:fs';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { FACTS } from '@safeguard/contracts';
-import { ctdcRecords, publishersFile } from '@safeguard/testing';
+import { ctdcRecords, inventedCtdcRecords, publishersFile } from '@safeguard/testing';
 import { csvRows } from './csv-rows.loader.js';
 import { codesIn, countryOf } from './import-codes.js';
 import { CONTROL_METHODS, EDUCATION_LEVELS, EXPLOITATION_TYPES, LABOUR_INDUSTRIES, SEX_EXPLOITATION_TYPES } from './htcds-codes.js';
@@ -177,6 +177,20 @@ describe('HTCDS 2.0', () => {
     expect(result).toHaveProperty('input.facts', {});
   });
 
+  test.each([
+    [{ vic_LocationOfRecruitment: 'her home town', hte_Country: 'Italy', hte_Type: 'Recruitment' }, ['IT', 'unknown']],
+    [{ vic_LocationOfRecruitment: 'Italy', hte_Country: 'Albania' }, ['IT', 'unknown']],
+    [{ vic_LocationOfRecruitment: 'Italy', hte_State: 'Edo' }, ['IT', 'unknown']],
+    [{ vic_LocationOfRecruitment: 'Italy', hte_State: 'Edo', hte_Type: 'Transit' }, ['IT']],
+    [{ vic_LocationOfRecruitment: 'Italy', vic_LocationOfExploitation: 'a farm' }, ['IT']],
+    [{ hte_Country: 'Italy', hte_State: 'Sicily', hte_Type: 'Recruitment' }, ['IT']],
+  ])('%j: recruited in %j, since a place that cannot be read may be where she is sent', (cells, countries) => {
+    expect(accepted(row(cells))).toHaveProperty(
+      'input.facts.traffickingPlaces',
+      countries.map((country) => ({ country, stage: 'recruitment' })),
+    );
+  });
+
   test('hte_* columns make a place with its stage; half of one is a hint', () => {
     expect(accepted(row({ hte_Country: 'Albania', hte_State: 'AL-11', hte_Type: 'Recruitment' }))).toMatchObject({
       input: { facts: { traffickingPlaces: [{ country: 'AL', region: 'AL-11', stage: 'recruitment' }] } },
@@ -237,8 +251,11 @@ describe('HTCDS 2.0', () => {
 });
 
 describe('CTDC', () => {
-  test('the first 3,000 rows are all accepted, ages and hints as recorded, no fact says no', async () => {
-    const rows = await all(csvRows(Readable.from([Buffer.from(ctdcRecords())]), 'utf-8'));
+  test.each([
+    ['its first', ctdcRecords],
+    ['our invented', inventedCtdcRecords],
+  ])('%s 3,000 rows are all accepted, ages and hints as recorded, no fact says no', async (_, records) => {
+    const rows = await all(csvRows(Readable.from([Buffer.from(records())]), 'utf-8'));
     const read = header(rows[0]!);
     expect([read.columns.length, read.warnings]).toEqual([28, []]);
     const results = rows.slice(1).map((cells) => readTableRow(read, cells, context));

@@ -67,8 +67,12 @@ export class RowDraft {
     this.set(name, [...new Set([...(Array.isArray(so) ? (so as FactValue[]) : []), ...values])], column);
   }
 
+  get places(): readonly Place[] {
+    return (this.facts['traffickingPlaces'] ?? []) as Place[];
+  }
+
   addPlace(place: Place, column: string): void {
-    this.facts['traffickingPlaces'] = [...((this.facts['traffickingPlaces'] ?? []) as Place[]), place];
+    this.facts['traffickingPlaces'] = [...this.places, place];
     this.from('/facts/traffickingPlaces', column);
   }
 

@@ -433,7 +433,7 @@ export type FactName = keyof typeof FACTS;
 export const FACT_NAMES = Object.keys(FACTS) as FactName[];
 
 export type Tri = 'yes' | 'no' | 'unknown';
-/** One stage of the trafficking, coded: country ISO 3166-1, region ISO 3166-2. */
+/** One stage of the trafficking, coded: country ISO 3166-1 (`unknown`: there is a place that nobody has located), region ISO 3166-2. */
 export interface TraffickingPlace {
   readonly country: string;
   readonly region?: string;
