@@ -13,6 +13,8 @@ import type { PlannedReturn } from '../case/planned-return.js';
 type Choice = components['schemas']['ServiceChoiceDto'];
 
 const CHOICES = ['accepted', 'declined-after-counselling', 'undecided'] as const;
+/** Her yes alone asks partners for it. */
+const FAMILY_TRACING: Choice['service'] = 'SV-15';
 const ALL = Object.keys(SERVICES) as readonly Choice['service'][];
 
 /**
@@ -21,13 +23,14 @@ const ALL = Object.keys(SERVICES) as readonly Choice['service'][];
  */
 export default function ServiceChoice({ planned: { caseRef, revision, support } }: { readonly planned: PlannedReturn }) {
   const { t } = useTranslation(['support', 'terms']);
-  const services = support?.required ?? ALL;
+  const services = support ? [...new Set([...support.required, FAMILY_TRACING])] : ALL;
   const [service, setService] = useState(services[0]);
   const [choice, setChoice] = useState<Choice['choice']>('accepted');
   const [document, setDocument] = useState('');
   const record = api.useMutation('post', '/api/returns/{caseRef}/service-choices');
-  /** An authority does not vouch by itself for what spares it a confirmation. */
-  const needsDocument = isAuthority(useMe().roles) && choice === 'declined-after-counselling';
+  const startsTracing = choice === 'accepted' && service === FAMILY_TRACING;
+  /** An authority does not vouch by itself for what spares it a confirmation, or sends somebody to her family. */
+  const needsDocument = isAuthority(useMe().roles) && (choice === 'declined-after-counselling' || startsTracing);
   const said = record.variables?.body;
   const isKeptOpen = said?.choice === 'declined-after-counselling' && support?.uncovered.includes(said.service) === true;
   if (service === undefined) return null;
@@ -72,6 +75,11 @@ export default function ServiceChoice({ planned: { caseRef, revision, support } 
           {t('choice.save')}
         </Button>
       </Group>
+      {startsTracing && (
+        <Alert color="yellow" mt="xs">
+          {t('choice.tracing')}
+        </Alert>
+      )}
       {record.isSuccess && (
         <Alert color="green" role="status" mt="xs">
           {t('choice.done')} {isKeptOpen && t('choice.kept-open')}

@@ -2,6 +2,7 @@ import type { CodedPerson, EvidenceRecord, FieldProblem } from '@safeguard/contr
 import type { EvidenceInput } from '../evidence/read-evidence.js';
 import type { PersonStated } from '../facts/derived-facts.js';
 import type { PersonInput } from '../person/read-persons.js';
+import { addedServicesProblems } from './added-services.js';
 import { prepareRevision } from './prepare-revision.js';
 import type { PreparedRevision } from './prepare-revision.js';
 import type { ReturnInput } from './read-return.js';
@@ -86,7 +87,8 @@ export function preparedRegistration(
       ? []
       : [{ pointer: `/persons/${String(index)}/personRef`, rule: 'person-new', detail: 'is given by the system' }],
   );
-  return { prepared: revision, evidence: referred.evidence, problems: [...referred.problems, ...given, ...problems] };
+  const added = addedServicesProblems([], input.addedServices, revision.facts);
+  return { prepared: revision, evidence: referred.evidence, problems: [...referred.problems, ...given, ...added, ...problems] };
 }
 
 export interface PersonAnswer {

@@ -9,6 +9,7 @@ import { isPersonOnFile, isSamePerson, mayBeAgain } from '../facts/same-person.j
 import type { BeforeCorrection } from '../facts/same-person.js';
 import type { Identity } from '../person/identity.js';
 import type { PersonInput } from '../person/read-persons.js';
+import { addedServicesProblems, withTracing } from './added-services.js';
 import { isForPlan } from './made-for-place.js';
 import type { MadeForPlan } from './made-for-place.js';
 import { codedRecord, referredEvidence, statedPerson } from './new-registration.js';
@@ -268,12 +269,10 @@ export function nextRevision(
     },
     { facts: patch.facts, persons: patch.persons === undefined ? [] : stated.persons },
   );
-  const addedServices = patch.addedServices ?? file.addedServices;
-  // What the person does not want is recorded as their choice (8.2), not taken off the list by the authority.
-  if (!file.addedServices.every((service) => addedServices.includes(service))) {
-    problems.push({ pointer: '/addedServices', rule: 'only-adds', detail: 'must keep the services that were added before' });
-  }
   const { facts, persons: codedPersons, disclosures } = prepared;
+  const listed = patch.addedServices ?? file.addedServices;
+  problems.push(...addedServicesProblems(file.addedServices, listed, facts));
+  const addedServices = withTracing(listed, isAnother ? false : patch.wantsTracing);
   for (const [index, name] of patch.asked.entries()) {
     if (name in facts)
       problems.push({ pointer: `/asked/${String(index)}`, rule: 'contradiction', detail: 'contradicts the answer on record' });

@@ -167,13 +167,17 @@ describe('registration', () => {
     expect(JSON.stringify(row)).not.toMatch(/lgbti/);
   });
 
-  test('whoever keeps the audit log from growing is noticed within two minutes, and told of once (AL-23)', async () => {
+  test('whoever keeps the audit log from growing is noticed within two minutes, and told of once, also after a failed commit (AL-23)', async () => {
     const log = intake.app.get(StalledLog);
     const lock = `hashtext('return-safeguard-audit-log')`;
     await intake.outside.query(`SELECT pg_advisory_lock(${lock})`);
     await registered();
     await intake.forget();
     await log.look();
+    await intake.outside.query(`CREATE FUNCTION no_commit() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RAISE EXCEPTION ''lost''; END';
+      CREATE CONSTRAINT TRIGGER no_commit AFTER INSERT ON outbox INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION no_commit()`);
+    await log.look();
+    await intake.outside.query('DROP FUNCTION no_commit CASCADE');
     expect(await intake.said('attention.raised')).toEqual([]);
     await log.look();
     await log.look();
@@ -595,6 +599,74 @@ describe('revision', () => {
     expect((await patch(caseRef, 1, { addedServices: ['SV-18', 'SV-22'] })).status).toBe(200);
     const fewer = await patch(caseRef, 2, { addedServices: ['SV-22'] });
     expect([fewer.status, fewer.body.errors]).toEqual([422, [expect.objectContaining({ pointer: '#/addedServices', rule: 'only-adds' })]]);
+  });
+
+  test.each([
+    ['SV-12', 'no-child'],
+    ['SV-15', 'choice-of-the-person'],
+    ['SV-25', 'choice-of-the-person'],
+  ])('no officer adds %s for an adult who travels alone (%s)', async (service, rule) => {
+    const added = { addedServices: ['SV-18', service] };
+    const { caseRef } = await registered();
+    for (const { status, body } of [await register(baseline(added)), await patch(caseRef, 1, added)])
+      expect([status, body.errors]).toMatchObject([422, [{ pointer: '#/addedServices/1', rule }]]);
+  });
+
+  test('a service for children is taken off once it is known that none travels, and not before', async () => {
+    const { caseRef } = await registered(baseline({ companionsKnown: false, addedServices: ['SV-13'] }));
+    expect((await patch(caseRef, 1, { addedServices: [] })).status).toBe(422);
+    expect((await patch(caseRef, 1, { addedServices: [], persons: [{ role: 'principal' }] })).status).toBe(200);
+  });
+
+  describe('her family is sought (SV-15)', () => {
+    const YES = { choice: 'accepted', document: 'Form 7 of the file' };
+    const NO = { choice: 'declined-after-counselling', document: 'Form 8 of the file' };
+    const act = async (caseRef: string, path: string, body: object, user: DemoUserName = 'olga.officer') => {
+      const [{ revision } = {}] = await rows('SELECT revision FROM planned_return WHERE case_ref = $1', [caseRef]);
+      return http
+        .post(`/api/returns/${caseRef}/${path}`)
+        .set({ ...(await as(user)), 'if-match': `"${String(revision)}"` })
+        .send(body);
+    };
+    const chooses = (caseRef: string, word: object, user?: DemoUserName) =>
+      act(caseRef, 'service-choices', { service: 'SV-15', ...word }, user);
+    const retracts = (caseRef: string, { body }: supertest.Response) =>
+      act(caseRef, 'retraction', { actId: body.actId, reason: 'wrong-case', explanation: 'It was meant for another case of the day.' });
+    const askedOfPartners = async () => (await intake.said('return.revised')).map(({ body }) => body['addedServices']);
+
+    test('on her signed yes, until she tells anybody otherwise', async () => {
+      const { caseRef } = await registered(baseline({ addedServices: ['SV-18'] }));
+      await invite(caseRef, 'konrad.counsellor', 'counsellor');
+      expect((await chooses(caseRef, { choice: 'accepted' })).body.errors).toMatchObject([{ rule: 'document-required' }]);
+      expect((await chooses(caseRef, YES)).body).toMatchObject({ revision: 2 });
+      expect((await patch(caseRef, 2, { addedServices: ['SV-18'] })).body.errors).toMatchObject([{ rule: 'only-adds' }]);
+      expect((await chooses(caseRef, { choice: 'undecided' }, 'konrad.counsellor')).body).toMatchObject({ revision: 3 });
+      expect(await askedOfPartners()).toEqual([['SV-18', 'SV-15'], ['SV-18']]);
+    });
+
+    test('not on a yes from before her no, even when that no is taken back', async () => {
+      const { caseRef } = await registered();
+      const happenedAt = new Date(intake.clock.now().getTime() - 1_000).toISOString();
+      const no = await chooses(caseRef, NO);
+      expect((await chooses(caseRef, { ...YES, happenedAt })).body).toMatchObject({ revision: 1 });
+      expect((await retracts(caseRef, no)).body).toMatchObject({ revision: 1 });
+    });
+
+    test('not on a yes that is taken back', async () => {
+      const { caseRef } = await registered();
+      await retracts(caseRef, await chooses(caseRef, YES));
+      expect(await askedOfPartners()).toEqual([['SV-15'], []]);
+    });
+
+    test('not for somebody who takes her place', async () => {
+      const named = (given: string, family: string) => ({
+        persons: [{ role: 'principal', ageBand: '21-29', identity: { names: [{ given, family }] } }],
+      });
+      const { caseRef } = await registered(baseline(named('Wanda', 'Traced')));
+      await chooses(caseRef, YES);
+      expect((await patch(caseRef, 2, named('Ifeoma', 'Unasked'), 'sara.senior')).body).toMatchObject({ revision: 3 });
+      expect(await askedOfPartners()).toEqual([['SV-15'], []]);
+    });
   });
 
   test('neither a first name nor a changed fact is an additive revision: nobody decided on whoever is named later', async () => {

@@ -27,6 +27,8 @@ export interface ReturnPatch {
   readonly act: ActStated;
   /** Somebody no longer agrees to the return: whose word it is (empty: everybody's) and the day it was said. */
   readonly consentTakenBack?: { readonly saidOn: string; readonly persons: readonly string[] };
+  /** Whether the person wants her family to be sought; it comes from her recorded choice, never from a request. */
+  readonly wantsTracing?: boolean;
 }
 
 const FIELDS = ['facts', 'asked', 'travelWindow', 'persons', 'companionsKnown', 'addedServices', 'placesOfRisk', 'evidence', 'act'];
