@@ -1,6 +1,6 @@
-import { Client } from 'pg';
 import type { QueryConfig } from 'pg';
 import type { Tx } from './transactions.js';
+import { WatchedClient } from './watched-client.js';
 
 /** Texts are constants of the code; should one ever be built per call, it must not fill the memory of a connection. */
 const MOST_STATEMENTS = 500;
@@ -9,16 +9,16 @@ const MOST_STATEMENTS = 500;
  * A connection that prepares every statement with parameters once and then only executes it. Reading and planning a set-wise
  * statement of a dozen parts took the database longer than running it.
  */
-export class PreparingClient extends Client {
+export class PreparingClient extends WatchedClient {
   private readonly names = new Map<string, string>();
 
   override query(...args: unknown[]): never {
     const [text, values, ...rest] = args;
     if (typeof text === 'string' && Array.isArray(values) && values.length > 0) {
       const name = this.nameOf(text);
-      if (name !== undefined) return this.passed({ name, text, values } satisfies QueryConfig, ...rest);
+      if (name !== undefined) return super.query({ name, text, values } satisfies QueryConfig, ...rest);
     }
-    return this.passed(...args);
+    return super.query(...args);
   }
 
   private nameOf(text: string): string | undefined {
@@ -27,11 +27,6 @@ export class PreparingClient extends Client {
     const name = `statement_${String(this.names.size + 1)}`;
     this.names.set(text, name);
     return name;
-  }
-
-  /** The overloads of `query` differ only in what they take. */
-  private passed(...args: unknown[]): never {
-    return (super.query as (...args: unknown[]) => never).apply(this, args);
   }
 }
 

@@ -1,0 +1,75 @@
+import { once } from 'node:events';
+import { connect, createServer } from 'node:net';
+import type { AddressInfo, Server, Socket } from 'node:net';
+import { Test } from '@nestjs/testing';
+import type { TestingModule } from '@nestjs/testing';
+import { isUnavailable } from '@safeguard/platform';
+import { testDatabase } from '@safeguard/testing';
+import type { TestDatabase } from '@safeguard/testing';
+import { DataSource } from 'typeorm';
+import { SYSTEM } from './access-context.js';
+import { PersistenceModule } from './persistence.module.js';
+import { Transactions } from './transactions.js';
+
+let database: TestDatabase;
+let module: TestingModule;
+let network: Server;
+const answering: Socket[] = [];
+
+beforeAll(async () => {
+  database = await testDatabase('notification', []);
+  const url = new URL(database.ownerUrl);
+  const { hostname, port } = url;
+  network = createServer((near) => {
+    const far = connect(Number(port || 5432), hostname).on('error', () => near.destroy());
+    near.on('error', () => far.destroy()).on('close', () => far.destroy());
+    near.pipe(far).pipe(near);
+    answering.push(far);
+  }).listen(0, '127.0.0.1');
+  await once(network, 'listening');
+  url.host = `127.0.0.1:${String((network.address() as AddressInfo).port)}`;
+  url.searchParams.set('statement_timeout', '1500');
+  module = await Test.createTestingModule({ imports: [PersistenceModule.forRoot({ url: url.href, entities: [], poolSize: 1 })] }).compile();
+});
+afterAll(async () => {
+  await module.close();
+  network.close();
+  await database.drop();
+});
+
+const alone = (sql: string): Promise<unknown> => module.get(DataSource).query(sql);
+const inTransaction = (sql: string): Promise<unknown> => module.get(Transactions).run(SYSTEM, (tx) => tx.query(sql));
+
+describe.each([
+  ['alone', alone],
+  ['in a transaction', inTransaction],
+])('a statement %s', (_, run) => {
+  test('that is refused as read-only ends its connection: the next one writes', async () => {
+    await alone('SET default_transaction_read_only = on');
+    await expect(run('CREATE TEMP TABLE written ()')).rejects.toMatchObject({ code: '25006' });
+    await run('CREATE TEMP TABLE written ()');
+  });
+
+  test('that gets no answer fails as unavailable, and the next has another connection', async () => {
+    await run('SELECT');
+    for (const far of answering) far.unpipe();
+    const error = await run('SELECT').catch((thrown: unknown) => thrown);
+    expect([error, isUnavailable(error)]).toMatchObject([{ code: 'ETIMEDOUT' }, true]);
+    expect(await run('SELECT 1 AS one')).toEqual([{ one: 1 }]);
+  });
+});
+
+test('a connection is kept after an error, while idle, and while statements stand behind each other for longer than one may take', async () => {
+  const { options } = module.get(DataSource);
+  const idle = await new DataSource(options).initialize();
+  const before: unknown = await idle.query('SELECT pg_backend_pid()');
+  await expect(idle.query('SELECT 1 / 0')).rejects.toThrow('division by zero');
+  await module.get(Transactions).run(SYSTEM, (tx) => {
+    const keepBusy = async (): Promise<void> => {
+      for (let time = 0; time < 10; time += 1) await tx.query('SELECT pg_sleep(0.1)');
+    };
+    return Promise.all([keepBusy(), keepBusy()]);
+  });
+  expect(await idle.query('SELECT pg_backend_pid()')).toEqual(before);
+  await idle.destroy();
+});
