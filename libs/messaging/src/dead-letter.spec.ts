@@ -1,6 +1,6 @@
-import { AttentionCleared, AttentionRaised, messageOf, ReturnErased } from '@safeguard/contracts';
+import { AttentionCleared, AttentionRaised, messageOf, ReturnErased, RiskReviewsRenewed } from '@safeguard/contracts';
 import { IdentityModule } from '@safeguard/identity';
-import { PersistenceModule } from '@safeguard/persistence';
+import { PersistenceModule, SYSTEM, Transactions } from '@safeguard/persistence';
 import { createService, newId } from '@safeguard/platform';
 import { baselineEvidence, baselineFacts, testDatabase, testIssuer, testVhost, until } from '@safeguard/testing';
 import type { TestDatabase, TestIssuer, TestUser, TestVhost } from '@safeguard/testing';
@@ -9,6 +9,7 @@ import type { ConsumeMessage } from 'amqplib';
 import pg from 'pg';
 import request from 'supertest';
 import { CountryRiskConsumer, FAST, Probe, Script, submitted, TestTables1700000000000, plain } from '../test/harness.js';
+import { DeadLetterAlerts } from './dead-letter-alerts.service.js';
 import { MessagingModule, RabbitMqServer, Reject } from './index.js';
 
 let vhost: TestVhost;
@@ -452,6 +453,21 @@ test('a dead letter with headers nobody can store, or a body that names nobody, 
     { message_id: usual, attempts: 0, queue: 'unknown' },
   ]);
   await until(async () => (await db.query('SELECT FROM dead_letter WHERE alert_key IS NOT NULL')).rowCount === 2);
+});
+
+test('renewals that are nested without end lie by case like others: shown, replayed, and erased with their person', async () => {
+  const [erased, other] = [newId(), newId()];
+  const deep = `${'['.repeat(10_000)}${']'.repeat(10_000)}`;
+  const content = Buffer.from(`{"more":${deep},"cases":[{"caseRef":"${erased}","revision":${deep}},{"caseRef":"${other}"}]}`);
+  await probe.sendEvent(Object.assign(new RiskReviewsRenewed(), { cases: [] }), { exchange: '', key: 'country-risk.dead', content });
+  for (const { deadLetterId } of await open(2)) {
+    await http().get(`${PATH}/${deadLetterId}`).set(operator).expect(200);
+    await settle(deadLetterId, 'replay');
+  }
+  await open(2);
+  await app.get(Transactions).run(SYSTEM, (tx) => app.get(DeadLetterAlerts).forget(tx, [erased]));
+  const { rows } = await db.query(`SELECT DISTINCT headers ->> 'cloudEvents:subject' AS subject FROM dead_letter`);
+  expect(rows).toEqual([{ subject: other }]);
 });
 
 test('a dead letter waits in its queue while the database is away, and is stored once', async () => {
