@@ -363,6 +363,17 @@ test('who tries what they have no right to is on record, in few entries however 
   ]);
 });
 
+test('a refusal that could not be put on record is made up for by the next', async () => {
+  const { caseRef } = await registered([]);
+  const attempt = async () => (await intake.get('oskar.officer', `/api/returns/${caseRef}`)).status;
+  await intake.outside.query(`ALTER TABLE audit_entry ADD CONSTRAINT failing CHECK (action <> 'access.refuse') NOT VALID`);
+  const first = await attempt();
+  await intake.outside.query('ALTER TABLE audit_entry DROP CONSTRAINT failing');
+  expect([first, await attempt(), await attempt()]).toEqual([404, 404, 404]);
+  const recorded = `SELECT detail -> 'times' AS times FROM audit_entry WHERE action = 'access.refuse' AND subject = $1`;
+  expect((await intake.outside.query(recorded, [caseRef])).rows).toEqual([{ times: 2 }]);
+});
+
 test('an operator sends a dead letter again, in the name of nobody but on record', async () => {
   const letter = randomUUID();
   await intake.outside.query(

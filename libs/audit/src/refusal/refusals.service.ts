@@ -34,7 +34,8 @@ export class Refusals implements OnModuleInit {
     if (attempt === undefined || problem === undefined || !isRefusal(problem)) return;
     const { caller, act } = attempt;
     const reference = referenceIn(request)?.toLowerCase();
-    const counted = this.repetitions.count(caller.userId, `${act} ${reference ?? ''}`);
+    const what = `${act} ${reference ?? ''}`;
+    const counted = this.repetitions.count(caller.userId, what);
     if (counted === undefined) return;
     const { times, isSummary } = counted;
     const detail = isSummary ? { refusal: 'many', times } : { refusal: problem.slug, act, times };
@@ -42,6 +43,7 @@ export class Refusals implements OnModuleInit {
     try {
       await this.transactions.run(caller, (tx) => recordAudit(tx, { action: 'access.refuse', caller, subject, detail }, this.clock.now()));
     } catch (error) {
+      this.repetitions.unrecorded(caller.userId, what, counted);
       this.logger.error({ err: error, act }, 'a refusal could not be put on record');
     }
   }

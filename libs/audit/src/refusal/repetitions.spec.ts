@@ -18,3 +18,12 @@ test('whoever tries ten thousand things leaves a hundred entries and two that sa
     { times: 10_000, isSummary: true },
   ]);
 });
+
+test('entries that were not written use up none of the hundred, and a summary is made up for too', () => {
+  const repetitions = new Repetitions();
+  for (let time = 0; time < 150; time += 1) repetitions.unrecorded('olga', 'a', repetitions.count('olga', 'a')!);
+  expect(repetitions.count('olga', 'a')).toEqual({ times: 151, isSummary: false });
+  for (let at = 2; at < 1_000; at += 1) repetitions.count('olga', String(at));
+  repetitions.unrecorded('olga', 'b', repetitions.count('olga', 'b')!);
+  expect([repetitions.count('olga', 'c'), repetitions.count('olga', 'd')]).toEqual([{ times: 1_001, isSummary: true }, undefined]);
+});

@@ -22,14 +22,24 @@ const isRound = (times: number): boolean => Number.isInteger(Math.log10(times));
  */
 export class Repetitions {
   private readonly counts = new LRUCache<string, number>({ ...roomFor(REMEMBERED), ttl: HOUR_MS, noUpdateTTL: true });
+  /** Counts whose entry could not be written. */
+  private readonly owed = new LRUCache<string, true>(roomFor(REMEMBERED));
 
   /** undefined for what is not worth an entry. `account` is refused `what`. */
   count(account: string, what: string): Counted | undefined {
-    const times = this.next(`${account} ${what}`);
-    if (!isRound(times)) return undefined;
+    const key = `${account} ${what}`;
+    const times = this.next(key);
+    if (!this.owed.delete(key) && !isRound(times)) return undefined;
     const entries = this.next(account);
     if (entries <= MOST_ENTRIES) return { times, isSummary: false };
-    return isRound(entries) ? { times: entries, isSummary: true } : undefined;
+    return this.owed.delete(account) || isRound(entries) ? { times: entries, isSummary: true } : undefined;
+  }
+
+  /** The entry was not written: the next such refusal makes up for it, and it uses up none of the account's. */
+  unrecorded(account: string, what: string, { isSummary }: Counted): void {
+    this.owed.set(isSummary ? account : `${account} ${what}`, true);
+    const entries = this.counts.get(account) ?? 0;
+    if (!isSummary && entries > 0) this.counts.set(account, entries - 1);
   }
 
   private next(key: string): number {
