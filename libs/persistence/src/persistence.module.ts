@@ -4,6 +4,7 @@ import { getDataSourceToken, TypeOrmModule } from '@nestjs/typeorm';
 import { DataSource } from 'typeorm';
 import type { EntityTarget, ObjectLiteral } from 'typeorm';
 import { AS_SERVICES_CONNECT } from './preparing-client.js';
+import { sameDatabaseCheck } from './same-database.js';
 import { Transactions } from './transactions.js';
 
 export interface PersistenceOptions {
@@ -13,6 +14,8 @@ export interface PersistenceOptions {
   readonly poolSize?: number;
   /** A service with several database roles has one module for each, by name. */
   readonly name?: string;
+  /** For a command that reads and ends: a standby will do. */
+  readonly takesAnyCopy?: boolean;
 }
 
 /** Injection token of the `Transactions` of a named role; without a name the class itself is the token. */
@@ -52,6 +55,7 @@ export class PersistenceModule {
           applicationName: name ?? 'return-safeguard',
           extra: {
             ...AS_SERVICES_CONNECT,
+            ...(options.takesAnyCopy === true ? {} : { onConnect: sameDatabaseCheck() }),
             statement_timeout: MAX_STATEMENT_MS,
             idle_in_transaction_session_timeout: MAX_STATEMENT_MS,
             connectionTimeoutMillis: 10_000,

@@ -6,11 +6,25 @@ import { createService } from './service.js';
 import type { ServiceOptions } from './service.js';
 import { ServiceConfig } from './service.config.js';
 
+let ownsProcess = false;
+
+/**
+ * What the service remembers is not true any more: it ends at once, since work in hand would go by that. Returns only where the process is
+ * not the service's own, as in tests.
+ */
+export function startAnew(why: string, fields: Readonly<Record<string, string>>): void {
+  if (!ownsProcess) return;
+  new Logger('Service').fatal(fields, `${why}: the process ends and is started anew`);
+  Logger.flush(); // lines are held back during the start
+  process.exit(1);
+}
+
 /**
  * Runs a service until it is told to stop. A configuration that is not usable, or any failure at start, ends the process
  * with 1; so options that read the configuration are given as a function.
  */
 export async function startService(service: ServiceOptions | (() => ServiceOptions)): Promise<void> {
+  ownsProcess = true;
   try {
     const options = typeof service === 'function' ? service() : service;
     const config = loadConfig(ServiceConfig);

@@ -19,7 +19,10 @@ class ReadingModule {
   static forRoot(): { module: typeof ReadingModule; imports: object[]; providers: object[] } {
     return {
       module: ReadingModule,
-      imports: [PlatformModule, PersistenceModule.forRoot({ url: loadConfig(DatabaseConfig).DATABASE_URL, entities: [], poolSize: 2 })],
+      imports: [
+        PlatformModule,
+        PersistenceModule.forRoot({ url: loadConfig(DatabaseConfig).DATABASE_URL, entities: [], poolSize: 2, takesAnyCopy: true }),
+      ],
       providers: [{ provide: SHIPPED_RULEBOOK, useFactory: () => loadRulebook() }, RulebookService, ProfileService, ImpactService],
     };
   }

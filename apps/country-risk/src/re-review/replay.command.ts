@@ -20,7 +20,10 @@ class ReplayConfig {
 
 /** Only what reads: nothing of a replay writes or sends. */
 @Module({
-  imports: [PlatformModule, PersistenceModule.forRoot({ url: loadConfig(ReplayConfig).DATABASE_URL, entities: [], poolSize: 2 })],
+  imports: [
+    PlatformModule,
+    PersistenceModule.forRoot({ url: loadConfig(ReplayConfig).DATABASE_URL, entities: [], poolSize: 2, takesAnyCopy: true }),
+  ],
   providers: [{ provide: SHIPPED_RULEBOOK, useFactory: () => loadRulebook() }, RulebookService, ProfileService, ReplayService],
 })
 class ReplayModule {}
