@@ -1,29 +1,53 @@
 /**
- * Software bill of materials (CycloneDX) of what runs in production. npm writes that of everything and we take out what only builds and
- * tests: its own `--omit dev` loses packages that both need.
+ * Software bill of materials (CycloneDX) of what runs in production, from the lock file. Debian's npm has no `npm sbom`, and with
+ * `--omit dev` that of others loses packages which production needs too.
  */
-import { execFileSync } from 'node:child_process';
+import { randomUUID } from 'node:crypto';
 import { readFileSync } from 'node:fs';
-import { fileURLToPath } from 'node:url';
 
-const root = fileURLToPath(new URL('../../', import.meta.url));
-const { name, packages } = JSON.parse(readFileSync(`${root}package-lock.json`, 'utf8'));
-const shipped = new Set(
-  Object.entries(packages)
-    .filter(([path, { dev, link }]) => path !== '' && !dev && !link)
-    .map(([path, { version }]) => `${path.slice(path.lastIndexOf('node_modules/') + 13)}@${version}`),
-);
+const { packages } = JSON.parse(readFileSync(new URL('../../package-lock.json', import.meta.url), 'utf8'));
+const shipped = Object.keys(packages).filter((path) => !packages[path].dev && !packages[path].link);
 
-const all = JSON.parse(
-  execFileSync('npm', ['sbom', '--package-lock-only', '--sbom-format', 'cyclonedx', '--sbom-type', 'application'], {
-    cwd: root,
-    maxBuffer: 1 << 28,
-  }),
-);
-const components = all.components.filter((component) => shipped.has(`${component.name}@${component.version}`));
-const application = { ...all.metadata.component, name };
-const refs = new Set([application['bom-ref'], ...components.map((component) => component['bom-ref'])]);
-const dependencies = all.dependencies
-  .filter(({ ref }) => refs.has(ref))
-  .map(({ ref, dependsOn }) => ({ ref, dependsOn: dependsOn.filter((other) => refs.has(other)) }));
-console.log(JSON.stringify({ ...all, metadata: { ...all.metadata, component: application }, components, dependencies }, null, 2));
+const nameOf = (path) => packages[path].name ?? path.split('node_modules/').at(-1);
+const refOf = (path) => `${nameOf(path)}@${packages[path].version}`;
+
+function component(path) {
+  const { version, license, integrity = '' } = packages[path];
+  const [, digest] = /sha512-(\S+)/.exec(integrity) ?? [];
+  return {
+    'bom-ref': refOf(path),
+    type: path === '' ? 'application' : 'library',
+    name: nameOf(path),
+    version,
+    purl: `pkg:npm/${refOf(path).replace(/^@/, '%40')}`,
+    hashes: digest && [{ alg: 'SHA-512', content: Buffer.from(digest, 'base64').toString('hex') }],
+    licenses: license && [{ expression: license }],
+  };
+}
+
+/** Where Node finds a package from `path`: in the nearest `node_modules` that has it. */
+function found(path, name) {
+  if (path === '') return `node_modules/${name}`;
+  const below = `${path}/node_modules/${name}`;
+  return below in packages ? below : found(path.split('/node_modules/').slice(0, -1).join('/node_modules/'), name);
+}
+
+function neededBy(path) {
+  const { dependencies, optionalDependencies, peerDependencies } = packages[path];
+  const paths = Object.keys({ ...dependencies, ...optionalDependencies, ...peerDependencies }).map((name) => found(path, name));
+  return paths.filter((each) => shipped.includes(each)).map(refOf);
+}
+
+/** One version may lie in several places. The project itself comes first. */
+const copies = [...new Set(shipped.map(refOf))].map((ref) => shipped.filter((path) => refOf(path) === ref));
+const [application, ...components] = copies.map(([path]) => component(path));
+const bom = {
+  bomFormat: 'CycloneDX',
+  specVersion: '1.5',
+  serialNumber: `urn:uuid:${randomUUID()}`,
+  version: 1,
+  metadata: { timestamp: new Date().toISOString(), component: application },
+  components,
+  dependencies: copies.map((paths) => ({ ref: refOf(paths[0]), dependsOn: [...new Set(paths.flatMap(neededBy))] })),
+};
+console.log(JSON.stringify(bom, null, 2));

@@ -57,6 +57,8 @@ test('npm run sbom: CycloneDX that names everything that runs in production, wit
   expect(wrong.map(({ name }) => name)).toEqual([]);
   const leadNowhere = bom.dependencies.flatMap(({ dependsOn }) => dependsOn).filter((ref) => !refs.includes(ref));
   expect(leadNowhere).toEqual([]);
+  const needed = new Set(bom.dependencies.flatMap(({ dependsOn }) => dependsOn));
+  expect(refs.filter((ref) => !needed.has(ref))).toEqual([]);
 });
 
 test('ASVS 11.2.1: cryptography is that of Node, and of these', () => {
