@@ -2,7 +2,7 @@
  * The browser of the browser tests: `$CHROMIUM`, else one on the PATH, else Debian's, unpacked into the cache of this machine. Without a
  * window it draws no frames that nobody sees, which takes a third of the processor time.
  */
-import { accessSync, constants, existsSync } from 'node:fs';
+import { accessSync, constants, existsSync, writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { librariesIn, unpackedPackages } from './debian-packages.mjs';
 
@@ -22,6 +22,14 @@ function onPath(env) {
   return undefined;
 }
 
+/** For a machine without any font: those that came along. Found by FONTCONFIG_SYSROOT, Chromium draws no letter of them. */
+function fontSettings(root) {
+  const file = join(root, 'fonts.conf');
+  const settings = '<dir prefix="relative">usr/share/fonts</dir><cachedir prefix="xdg">fontconfig</cachedir>';
+  if (!existsSync(file)) writeFileSync(file, `<fontconfig>${settings}</fontconfig>`);
+  return file;
+}
+
 /** Program and environment to start Chromium with. */
 export async function chromium({ onProgress = () => undefined, env = process.env } = {}) {
   const found = env.CHROMIUM || onPath(env);
@@ -35,10 +43,12 @@ export async function chromium({ onProgress = () => undefined, env = process.env
       complete: (unpacked) => accessSync(inside(unpacked), constants.X_OK),
     },
     { onProgress, env },
-  );
+  ).catch((cause) => {
+    // Ubuntu has it as a snap only.
+    throw new Error(`${cause.message}\nInstall Chrome or Chromium, or name its program in CHROMIUM.`, { cause });
+  });
   return {
     executablePath: inside(root),
-    // A machine without any font has no settings for them either: those that came along are taken with their own root.
-    env: { LD_LIBRARY_PATH: librariesIn(root), ...(existsSync('/etc/fonts/fonts.conf') ? {} : { FONTCONFIG_SYSROOT: root }) },
+    env: { LD_LIBRARY_PATH: librariesIn(root), ...(existsSync('/etc/fonts/fonts.conf') ? {} : { FONTCONFIG_FILE: fontSettings(root) }) },
   };
 }

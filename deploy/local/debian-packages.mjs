@@ -61,7 +61,7 @@ export async function unpackedPackages({ name, title, packages, withDependencies
     for (const file of readdirSync(archives).filter((entry) => entry.endsWith('.deb'))) {
       await runToEnd('dpkg', ['-x', join(archives, file), root]);
     }
-    complete(root);
+    complete?.(root);
     for (const file of readdirSync(work)) if (file !== 'root') rmSync(join(work, file), { recursive: true, force: true });
     writeFileSync(join(work, 'complete'), packages.join('\n'));
     rmSync(`${home}.incomplete`, { recursive: true, force: true });
@@ -101,7 +101,9 @@ async function works(command, args) {
 
 /** With the machine's package lists; without any (or with stale ones) with lists of our own, which needs no root either. */
 async function download(work, { title, packages, withDependencies, env }) {
-  const quiet = { cwd: work, env: { ...env, LC_ALL: 'C', DEBIAN_FRONTEND: 'noninteractive' } };
+  // npm reads a proxy in capitals too, apt does not.
+  const proxies = { http_proxy: env.HTTP_PROXY, https_proxy: env.HTTPS_PROXY, no_proxy: env.NO_PROXY };
+  const quiet = { cwd: work, env: { ...proxies, ...env, LC_ALL: 'C', DEBIAN_FRONTEND: 'noninteractive' } };
   const apt = join(work, 'apt');
   for (const folder of ['state', 'lists/partial', 'cache/archives/partial']) mkdirSync(join(apt, folder), { recursive: true });
   // `install` stops before it installs anything, and locks nothing of the machine's.

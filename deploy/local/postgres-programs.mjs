@@ -8,6 +8,7 @@ import { alreadyUnpacked, librariesIn, NotFetched, unpackedPackages } from './de
 
 const OLDEST = 15;
 const NAME = 'postgresql';
+const CACHE_OF_ROOT = '/var/cache/return-safeguard';
 
 /** Newest first; a client alone is not enough. */
 function versionsIn(root, env = {}) {
@@ -29,8 +30,9 @@ function versionOf(dataDir) {
 /** Folder of the programs, and the environment they need, for the data in `dataDir` (none yet: the newest version there is). */
 export async function postgresPrograms(dataDir, { onProgress = () => undefined, env: given = process.env } = {}) {
   // As root the server runs as user `postgres`, whom a cache in root's home would be closed to.
-  const env = process.getuid?.() === 0 ? { ...given, SAFEGUARD_CACHE: '/var/cache/return-safeguard' } : given;
+  const env = process.getuid?.() === 0 ? { ...given, SAFEGUARD_CACHE: CACHE_OF_ROOT } : given;
   const unpacked = alreadyUnpacked(NAME, env);
+  if (env !== given) chmodSync(CACHE_OF_ROOT, 0o755); // whatever the umask
   const here = [...versionsIn('/'), ...(unpacked ? versionsUnpackedIn(unpacked) : [])];
   const wanted = versionOf(dataDir);
   const found = (here.length > 0 ? here : await fetched({ onProgress, env })).find(({ version }) => version === (wanted ?? version));

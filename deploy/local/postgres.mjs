@@ -1,5 +1,5 @@
 /**
- * A PostgreSQL of our own: loopback only, its socket inside its folder, ended with its parent.
+ * A PostgreSQL of our own: loopback only, ended with its parent.
  */
 import { spawn } from 'node:child_process';
 import { randomBytes, createHash } from 'node:crypto';
@@ -36,6 +36,8 @@ const THROW_AWAY = {
   max_connections: '300',
 };
 
+const DATA_OF_ROOT = '/var/lib/return-safeguard';
+
 const isRoot = () => process.getuid?.() === 0;
 
 /** PostgreSQL refuses to run as root: it then runs as system user `postgres`, made when missing. */
@@ -45,9 +47,9 @@ async function identity() {
   try {
     return { uid: await id('-u'), gid: await id('-g') };
   } catch {
-    await runToEnd('groupadd', ['--system', '--force', 'postgres']);
+    await runToEnd('/usr/sbin/groupadd', ['--system', '--force', 'postgres']);
     const add = ['--system', '--gid', 'postgres', '--no-create-home', '--shell', '/usr/sbin/nologin', 'postgres'];
-    await runToEnd('useradd', add).catch(() => undefined); // somebody else was faster, or the next line says what is missing
+    await runToEnd('/usr/sbin/useradd', add).catch(() => undefined); // somebody else was faster, or the next line says what is missing
     return { uid: await id('-u'), gid: await id('-g') };
   }
 }
@@ -81,7 +83,7 @@ function letPassTemporary(path) {
 export function dataFolder(wanted) {
   if (!isRoot() || closedFolder(wanted) === undefined) return resolve(wanted);
   const digest = createHash('sha256').update(resolve(wanted)).digest('hex').slice(0, 16);
-  return join('/var/lib/return-safeguard', digest);
+  return join(DATA_OF_ROOT, digest);
 }
 
 async function initialise(programs, dataDir, who, password) {
@@ -130,6 +132,7 @@ export async function startPostgres({
   const programs = await postgresPrograms(dataDir, { onProgress });
   const who = await identity();
   mkdirSync(dirname(dataDir), { recursive: true, mode: 0o711 });
+  if (dirname(dataDir) === DATA_OF_ROOT) chmodSync(DATA_OF_ROOT, 0o711); // whatever the umask
   await endLeftoverPostgres(dataDir);
   if (!existsSync(join(dataDir, 'PG_VERSION'))) {
     mkdirSync(dataDir, { recursive: true, mode: 0o700 });
@@ -148,7 +151,7 @@ export async function startPostgres({
     ...(durable ? DURABLE : THROW_AWAY),
     ...settings,
     listen_addresses: '127.0.0.1',
-    unix_socket_directories: socketFolder(dataDir),
+    unix_socket_directories: '',
     timezone: 'UTC',
   };
   const log = join(dataDir, 'server.log');
@@ -177,9 +180,6 @@ export async function startPostgres({
     },
   };
 }
-
-/** A socket's path may have 107 characters; a longer folder gets none (connections are over TCP anyway). */
-const socketFolder = (dataDir) => (dataDir.length < 80 ? dataDir : '');
 
 /** `postmaster.pid` says `ready` in its eighth line once connections are taken. */
 async function untilReady(server, dataDir, log) {

@@ -1,10 +1,9 @@
 import { spawnSync } from 'node:child_process';
-import { resolve } from 'node:path';
 
 /** What the terminal shows of one step. */
 function shown(work: string): string {
   const code = `
-    import { step } from ${JSON.stringify(resolve('deploy/local/progress.mjs'))};
+    import { step } from ${JSON.stringify(new URL('./progress.mjs', import.meta.url))};
     await step('Baking', ${work}).catch(({ message }) => console.log('raised', message));`;
   return spawnSync(process.execPath, ['--input-type=module', '-e', code], { encoding: 'utf8' }).stdout;
 }

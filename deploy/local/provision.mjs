@@ -14,7 +14,7 @@ import 'reflect-metadata';
 import pg from 'pg';
 import { DATABASE_ROLES, DATABASES } from './mesh.mjs';
 
-const DIST = fileURLToPath(new URL('../../dist/', import.meta.url));
+const DIST = new URL('../../dist/', import.meta.url).href;
 const KEY_STORE = DATABASES.find(({ service }) => service === 'intake-keys');
 
 /** The same server, another database and role. */

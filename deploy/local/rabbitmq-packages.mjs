@@ -1,7 +1,8 @@
 /** RabbitMQ without installing it. */
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { NotFetched, unpackedPackages } from './debian-packages.mjs';
+import { librariesIn, NotFetched, unpackedPackages } from './debian-packages.mjs';
+import { runToEnd } from './processes.mjs';
 
 const PACKAGES = [
   'rabbitmq-server',
@@ -40,15 +41,31 @@ function programs(root) {
 export async function brokerPrograms({ onProgress = () => undefined, env = process.env } = {}) {
   const complete = (root) => {
     makeRelocatable(join(root, 'usr/lib/erlang/bin/erl'));
-    programs(root);
+    bearSpaces(join(programs(root).sbin, 'rabbitmq-env'));
   };
-  return programs(
-    await unpackedPackages({ name: 'rabbitmq', title: 'RabbitMQ (about 32 MB)', packages: PACKAGES, complete }, { onProgress, env }),
+  const root = await unpackedPackages(
+    { name: 'rabbitmq', title: 'RabbitMQ (about 32 MB)', packages: PACKAGES, complete },
+    { onProgress, env },
   );
+  return { ...programs(root), env: await withOpenSsl(root, { onProgress, env }) };
+}
+
+/** The environment in which Erlang finds OpenSSL, the one library it needs that a minimal Debian 12 lacks. */
+async function withOpenSsl(root, options) {
+  const crypto = join(one(join(root, 'usr/lib/erlang/lib'), /^crypto-/), 'priv/lib/crypto.so');
+  if (!(await runToEnd('ldd', [crypto])).includes('not found')) return {};
+  const openSsl = { name: 'openssl', title: 'OpenSSL (about 2 MB)', packages: ['libssl3'], withDependencies: true };
+  return { LD_LIBRARY_PATH: librariesIn(await unpackedPackages(openSsl, options)) };
 }
 
 /** Debian's `erl` insists on /usr/lib/erlang; this one line lets the folder lie, and later move, anywhere. */
 function makeRelocatable(erl) {
   const script = readFileSync(erl, 'utf8');
   writeFileSync(erl, script.replace(/^( *)ROOTDIR=\/usr\/lib\/erlang/gm, '$1ROOTDIR="$dyn_rootdir"'), { mode: 0o755 });
+}
+
+/** Made for /usr/lib, the script leaves its own place unquoted; the name of a home folder may have a space. */
+function bearSpaces(script) {
+  const unquoted = /(?<=dirname )\$SCRIPT_PATH|(?<=^\. )\$\{RABBITMQ_SCRIPTS_DIR\}/gm;
+  writeFileSync(script, readFileSync(script, 'utf8').replace(unquoted, '"$&"'));
 }

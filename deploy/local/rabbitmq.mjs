@@ -123,6 +123,7 @@ function environment(programs, dataDir, ports) {
   const clean = Object.fromEntries(Object.entries(process.env).filter(([name]) => !/^(RABBITMQ_|ERL_|NOTIFY_SOCKET)/.test(name)));
   return {
     ...clean,
+    ...programs.env,
     HOME: dataDir,
     PATH: `${programs.erlangBin}:${process.env.PATH}`,
     LC_ALL: 'C.UTF-8',

@@ -31,8 +31,10 @@ const CHECKS = [
 const PUBLISHERS_FILES = join(REPOSITORY, '../shared/data');
 const NO_FILES = 'there are no files of publishers in ../shared/data: what reads them was tested on invented rows, or not at all';
 
+/** A later Node does not know this option, and would not start. */
+const LATER_OPTIMISED = process.versions.node.startsWith('20.') ? ['--interrupt-budget=1000000'] : [];
 /** Most code of checks and tests runs too seldom to repay being optimised, and leaves much short-lived garbage. Workers inherit these. */
-const FOR_SHORT_RUNS = ['--interrupt-budget=1000000', '--max-semi-space-size=64'];
+const FOR_SHORT_RUNS = [...LATER_OPTIMISED, '--max-semi-space-size=64'];
 
 const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'];
 let stopped = false;

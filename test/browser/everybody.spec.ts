@@ -22,8 +22,9 @@ const isSeen = (screen: number, look: number): boolean => IS_FULL || screen % 8 
 /** Name and date of birth of whoever these tests register. */
 const OF_A_PERSON = /Invented|2001-05-06/;
 const COPY = Buffer.concat([Buffer.from('%PDF-1.7\n'), Buffer.alloc(4_000, 32)]);
+const LAST_YEAR = new Date().getUTCFullYear() - 1;
 const TABLE = `country,region,indicator,value,publisher,edition,reference_period,reference_end,licence,source
-GE,,ucdp-deaths,5000,invented,invented,2025,2025-12-31,none: invented,invented
+GE,,ucdp-deaths,5000,invented,invented,${LAST_YEAR},${LAST_YEAR}-12-31,none: invented,invented
 `;
 
 /** One click opens the form, another one does it. */

@@ -87,13 +87,15 @@ describe('npm start', () => {
     }
   });
 
-  test('the commands it tells to try work as they stand', () => {
+  test('the commands it tells to try work as they stand', async () => {
     const told = /curl -s -H .*\/api\/returns$/m.exec(system.terminal())?.[0] ?? '';
-    const tried = spawnSync('sh', ['-c', told.replace('curl -s', "curl -s -o /dev/null -w '%{http_code}'")], {
+    // A bare machine has no curl: the shell says what it would have been given.
+    const tried = spawnSync('sh', ['-c', told.replace('curl -s -H', "printf '%s\\n'")], {
       env: { ...process.env, NODE_OPTIONS: '', SAFEGUARD_DATA: folder },
       encoding: 'utf8',
     });
-    expect(tried.stdout).toBe('200');
+    const [header = '', url = ''] = tried.stdout.split('\n');
+    expect((await fetch(url, { headers: [header.split(': ') as [string, string]] })).status).toBe(200);
   });
 
   test('secrets and data are for their owner’s eyes only', () => {

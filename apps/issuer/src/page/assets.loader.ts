@@ -2,6 +2,7 @@ import { Injectable } from '@nestjs/common';
 import { PAGE_STYLE } from '@safeguard/pages';
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
+import { pathToFileURL } from 'node:url';
 
 export interface Asset {
   readonly type: string;
@@ -14,7 +15,7 @@ const own = (name: string): string => readFileSync(new URL(`./assets/${name}`, i
 /** The library's build for browsers lies beside the module that it gives to Node. */
 function webauthn(): string {
   const module = createRequire(import.meta.url).resolve('@simplewebauthn/browser');
-  return readFileSync(new URL('../dist/bundle/index.umd.min.js', `file://${module}`), 'utf8');
+  return readFileSync(new URL('../dist/bundle/index.umd.min.js', pathToFileURL(module)), 'utf8');
 }
 
 /** Read once, at the start. */
