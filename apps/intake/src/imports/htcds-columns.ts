@@ -197,7 +197,7 @@ export function finishEvent(row: RowDraft): void {
   keepUnreadRecruitment(row);
 }
 
-/** Alone on the list, the places of recruitment that could be read would show that she is not sent back to one (F-TX-12). */
+/** Alone on the list, the places of recruitment that could be read, or are added later, would show that she is not sent back to one (F-TX-12). */
 function keepUnreadRecruitment(row: RowDraft): void {
   const isEventOfIt = (row.event.stage ?? 'recruitment') === 'recruitment';
   const isEventPlaced = row.event.country !== undefined && row.event.stage !== undefined;
@@ -205,7 +205,8 @@ function keepUnreadRecruitment(row: RowDraft): void {
     ({ fact, says }) =>
       fact === 'traffickingPlaces' && (says === 'recruitment' || (says !== 'exploitation' && isEventOfIt && !isEventPlaced)),
   );
-  if (unread !== undefined && row.places.some(({ stage }) => stage === 'recruitment'))
+  const isRecruited = row.hints.some(({ fact, says }) => fact === 'traffickingPlaces' && says === 'recruitment');
+  if (unread !== undefined && (isRecruited || row.event.stage === 'recruitment' || row.places.some(({ stage }) => stage === 'recruitment')))
     row.addPlace({ country: 'unknown', stage: 'recruitment' }, unread.column);
 }
 

@@ -169,7 +169,6 @@ describe('HTCDS 2.0', () => {
   test.each([
     ['vic_DetailsOfVulnerabilities', 'Speaks of suicide if sent back', 'notes', 'not-kept'],
     ['hte_Description', 'Sold by her uncle', 'notes', 'not-kept'],
-    ['vic_LocationOfRecruitment', 'Italy?', 'traffickingPlaces', 'recruitment'],
     ['hte_State', 'NG-ED', 'traffickingPlaces', 'incomplete'],
   ])('%s "%s" is no fact, and leaves a hint to ask', (column, cell, fact, says) => {
     const result = accepted(row({ fileNumber: 'F-1', [column]: cell }));
@@ -178,6 +177,8 @@ describe('HTCDS 2.0', () => {
   });
 
   test.each([
+    [{ vic_LocationOfRecruitment: 'Italy?' }, ['unknown']],
+    [{ hte_State: 'Edo', hte_Type: 'Recruitment' }, ['unknown']],
     [{ vic_LocationOfRecruitment: 'her home town', hte_Country: 'Italy', hte_Type: 'Recruitment' }, ['IT', 'unknown']],
     [{ vic_LocationOfRecruitment: 'Italy', hte_Country: 'Albania' }, ['IT', 'unknown']],
     [{ vic_LocationOfRecruitment: 'Italy', hte_State: 'Edo' }, ['IT', 'unknown']],
@@ -456,7 +457,8 @@ test.each([
 
 test('"NA", "No", "NR" and "DK" may say that nothing is known: nobody was recruited in a country by them', () => {
   const read = (place: string) => accepted(row({ vic_LocationOfRecruitment: place }));
-  for (const place of ['NA', 'No', 'NR', 'dk']) expect(read(place)).not.toHaveProperty('input.facts.traffickingPlaces');
+  for (const place of ['NA', 'No', 'NR', 'dk'])
+    expect(read(place)).toHaveProperty('input.facts.traffickingPlaces', [{ country: 'unknown', stage: 'recruitment' }]);
   expect(read('Namibia')).toHaveProperty('input.facts.traffickingPlaces', [{ country: 'NA', stage: 'recruitment' }]);
   // There they are among the publisher's choices.
   expect(accepted(row({ prs_Citizenship: 'DK NR' }))).toHaveProperty('input.facts.nationalities', ['DK', 'NR']);
