@@ -65,6 +65,7 @@ import { SupportCaseService } from './support-request/support-case.service.js';
 import { SupportRequestConsumer } from './support-request/support-request.consumer.js';
 import { SupportRequestController } from './support-request/support-request.controller.js';
 import { SupportRequestService } from './support-request/support-request.service.js';
+import { TracingEndService } from './support-request/tracing-end.service.js';
 import { NoteController } from './thread/note.controller.js';
 import { NoteService } from './thread/note.service.js';
 import { DueWorker } from './timer/due.worker.js';
@@ -130,6 +131,7 @@ export class ReintegrationPartnerModule {
         BarredPartnerService,
         IntakeFactsService,
         MovedDatesService,
+        TracingEndService,
         SupportRequestService,
         DueSupportService,
         DirectoryChangeService,

@@ -46,6 +46,7 @@ test.each([
   ['partner-coordinator', 'person-removed', ['person-removed']],
   ['partner-coordinator', 'handover-over', ['handover-over']],
   ['partner-liaison', 'CN-04', ['CN-04', 'pass-on']],
+  ['partner-liaison', 'tracing-over', ['tracing-over', 'pass-on']],
   ['partner-liaison', 'CN-01', ['pass-on']],
   ['officer', 'CN-04', []],
 ] as const)('what a %s has to do when %s is withdrawn: %j', (role, consent, tasks) => {

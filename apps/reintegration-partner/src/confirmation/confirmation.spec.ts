@@ -1694,3 +1694,78 @@ test('an officer, a caseworker and somebody unknown answer nothing', async () =>
     expect((await service.confirm(user, requestId)).status).toBe(403);
   }
 });
+
+describe('family tracing that is over', () => {
+  const NINE = [...EIGHT, 'SV-15'];
+  const stop = (caseRef: string) => service.expectLeft(AttentionRaised, (alert) => alert.caseRef === caseRef && alert.code === 'AL-15');
+  const without = (message: ReturnSubmitted) => service.requested(messageOf(ReturnRevised, { ...message, revision: 2, addedServices: [] }));
+  const promises = () => service.rows('SELECT state, services FROM confirmation ORDER BY organisation');
+
+  async function promised({ isApart = false, isAbroad = false } = {}) {
+    await service.partner('ngo-harbour', { services: isApart ? EIGHT : NINE });
+    if (isApart) await service.partner('ngo-lighthouse', { services: ['SV-15'] });
+    const message = facts({ addedServices: ['SV-15'] });
+    const { requestId } = await service.requested(message);
+    const { body } = await service.confirm(COORDINATOR, requestId, { services: isApart ? EIGHT : NINE });
+    if (isApart) expect((await service.confirm(OTHER, requestId, { services: ['SV-15'] })).status).toBe(201);
+    if (isAbroad) {
+      const at = '2027-03-22T09:00:00.000Z';
+      service.clock.set(at);
+      await service.send(
+        messageOf(ReturnDeparted, {
+          ...event(message, 5),
+          departedAt: at,
+          scheduledArrivalAt: at,
+          outside: false,
+          child: false,
+          level: null,
+        }),
+      );
+      await until(async () => (await service.rows('SELECT FROM arrival')).length === 1);
+    }
+    return { message, caseRef: message.caseRef, lead: String(body.confirmationId) };
+  }
+
+  test.each([false, true])('the partner is told to stop, sees it no more, and keeps the rest (abroad: %s)', async (isAbroad) => {
+    const { message, caseRef, lead } = await promised({ isAbroad });
+    const { requestId } = await without(message);
+    expect(await stop(caseRef)).toMatchObject({
+      reasons: ['tracing-over'],
+      country: null,
+      audience: [{ role: 'officer' }, { role: 'partner-coordinator', organisation: 'ngo-harbour' }],
+    });
+    const told = await service.expectLeft(SupportConfirmed, ({ confirmationId, version }) => confirmationId === lead && version === 2);
+    expect(told).toMatchObject({ services: EIGHT, lead: true });
+    const { body } = await service.call(COORDINATOR, 'get', `/api/support-requests/${requestId}`);
+    expect(body.confirmation).toMatchObject({ state: 'standing', lead: true });
+    expect(JSON.stringify(body)).not.toContain('SV-15');
+    expect([await held('SV-15'), await held('SV-23')]).toEqual([0, 1]);
+  });
+
+  test.each([false, true])(
+    'who promised nothing else is told through its liaison and let go, which is no loss (abroad: %s)',
+    async (isAbroad) => {
+      const { message, caseRef } = await promised({ isApart: true, isAbroad });
+      await service.db.query(`UPDATE offer SET by_liaison = true WHERE organisation = 'ngo-lighthouse'`);
+      const { requestId } = await without(message);
+      expect((await stop(caseRef)).audience).toContainEqual({ role: 'partner-liaison' });
+      expect(await service.expectLeft(SupportLapsed, about(caseRef))).toMatchObject({ services: ['SV-15'] });
+      expect(await promises()).toMatchObject([{ state: 'standing', services: EIGHT }, { state: 'released' }]);
+      expect((await service.call(OTHER, 'get', `/api/support-requests/${requestId}`)).status).toBe(404);
+      expect(await service.rows('SELECT FROM support_case WHERE case_ref = $1 AND support_lost', [caseRef])).toEqual([]);
+    },
+  );
+
+  test('it is promised anew when she wants it again', async () => {
+    const { message } = await promised();
+    await without(message);
+    const { requestId } = await service.requested(messageOf(ReturnRevised, { ...message, revision: 3 }));
+    expect((await service.confirm(COORDINATOR, requestId, { services: ['SV-15'] })).status).toBe(201);
+  });
+
+  test('a refusal of the return says stop too: her no after it makes no revision', async () => {
+    const { message, caseRef } = await promised();
+    await service.send(messageOf(ReturnRefused, event(message, 3)));
+    expect(await stop(caseRef)).toMatchObject({ reasons: ['tracing-over'] });
+  });
+});

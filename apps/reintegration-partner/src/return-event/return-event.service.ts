@@ -9,6 +9,7 @@ import { MovedDatesService } from '../support-request/moved-dates.service.js';
 import { SupportCaseService } from '../support-request/support-case.service.js';
 import { isClosed, isLeading } from '../support-request/support-case.js';
 import type { CasePhase, SupportCase } from '../support-request/support-case.js';
+import { TracingEndService } from '../support-request/tracing-end.service.js';
 
 /** What every event about a return says of it. */
 export interface ReturnEvent {
@@ -26,6 +27,7 @@ export class ReturnEventService {
     private readonly arrivals: ArrivalService,
     private readonly movedDates: MovedDatesService,
     private readonly hours: ArrivalHourService,
+    private readonly tracing: TracingEndService,
     private readonly clock: Clock,
   ) {}
 
@@ -44,6 +46,8 @@ export class ReturnEventService {
     await this.cases.noteLeaving(tx, back);
     const revisions = new Map(newest.map(({ caseRef, revision }) => [caseRef.toLowerCase(), revision]));
     const onRecord = [...(await this.cases.lock(tx, turned)).values()];
+    const ended = new Set(of((now, before) => isClosed(now) && !isClosed(before)));
+    for (const each of onRecord) if (ended.has(each.caseRef)) await this.tracing.tellToStop(tx, each, this.clock.now());
     // Facts that are still to come are planned for when they are here.
     const current = onRecord.filter(({ caseRef, phase: now, revision }) => isClosed(now) || revision >= (revisions.get(caseRef) ?? 0));
     if (current.length > 0) await this.cases.replan(tx, current, this.clock.now());

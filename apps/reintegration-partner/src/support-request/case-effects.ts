@@ -33,6 +33,8 @@ export type Plan = RequestPlan<ConfirmationRow, OfferRow> & {
 export interface Step {
   readonly of: Pick<SupportCase, 'caseRef' | 'authority' | 'phase' | 'requestId' | 'supportLost' | 'need' | 'offers' | 'barred'>;
   readonly plan: Plan;
+  /** Promises that end besides, and are no loss to her. */
+  readonly needless?: readonly ConfirmationRow[];
   /** Confirmations taken back by their partner, with the reason; the others that end lapse. */
   readonly withdrawn?: ReadonlyMap<string, DeclineReason>;
   /** The loss is nobody's decision at the authority: AL-10 (domain reference 9). */
@@ -138,6 +140,8 @@ export function effectsOf(steps: readonly Step[], at: Date, around: Surroundings
   };
   for (const step of steps) {
     endings(step, at, around, effects);
+    const { needless = [] } = step;
+    if (needless.length > 0) endings({ ...step, plan: { ...step.plan, ended: needless }, lossIsNews: false }, at, around, effects);
     moves(step, around.catalogue, effects);
     offers(step, at, around.answerTimesAt, effects);
     losses(step, at, around, effects);

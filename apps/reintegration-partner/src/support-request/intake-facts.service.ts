@@ -11,10 +11,11 @@ import type { Step } from './case-effects.js';
 import { MovedDatesService } from './moved-dates.service.js';
 import { moveOffers } from './offer.queries.js';
 import { partnersAsked } from './plan-request.js';
-import type { SupportCase } from './support-case.js';
+import type { ConfirmationRow, SupportCase } from './support-case.js';
 import { SupportCaseService } from './support-case.service.js';
 import { insertRequests, readCases, upsertCases } from './support-case.queries.js';
 import { supportRequested } from './support-messages.js';
+import { TracingEndService } from './tracing-end.service.js';
 
 /** Asks for support when facts are on record: one request for each revision, whole batches at a time. */
 @Injectable()
@@ -26,6 +27,7 @@ export class IntakeFactsService {
     private readonly movedDates: MovedDatesService,
     private readonly followUps: FollowUpPlanService,
     private readonly barring: BarredPartnerService,
+    private readonly tracing: TracingEndService,
     private readonly clock: Clock,
   ) {}
 
@@ -87,11 +89,14 @@ export class IntakeFactsService {
       ),
     );
     const toWrite: string[] = [];
+    const needlessIn = new Map<string, ConfirmationRow[]>();
     for (const { caseRef, phase } of revised) {
       const [known, need] = [before.get(caseRef), needs.get(caseRef)];
       if (known === undefined || need === undefined) continue;
-      const { confirmations, asked } = await this.movedDates.follow(tx, known, need, phase, at);
-      before.set(caseRef, { ...known, confirmations });
+      const { rest, needless } = await this.tracing.follow(tx, known, need, at);
+      needlessIn.set(caseRef, needless);
+      const { confirmations, asked } = await this.movedDates.follow(tx, rest, need, phase, at);
+      before.set(caseRef, { ...rest, confirmations });
       toWrite.push(...asked);
     }
     const asked = current.map(({ record, caseRef, requestId, requestVersion, phase, supportLost, barred, arrivesBy }) => {
@@ -101,7 +106,7 @@ export class IntakeFactsService {
       const { authority, revision } = record;
       const of = { caseRef, authority, phase, requestId, supportLost, need, offers: known.offers, barred };
       // Before departure the authority sees what its change undoes: nobody leaves without. Afterwards somebody is left alone by it.
-      const step: Step = { plan, of, lossIsNews: phase === 'departed', endedBy: 'revised' };
+      const step: Step = { plan, of, needless: needlessIn.get(caseRef) ?? [], lossIsNews: phase === 'departed', endedBy: 'revised' };
       const { nobodyFor } = plan;
       return {
         step,

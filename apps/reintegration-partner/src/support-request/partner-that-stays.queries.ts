@@ -8,6 +8,12 @@ import type { ConfirmationRow, ToldPromise } from './support-case.js';
  * case. Its promise is over, holds nothing and covers nothing: its validity ended with it (`valid_until = ended_at`) until it is let go.
  */
 
+/** Of `confirmation k`: a `ToldPromise`. */
+export const TOLD = `k.confirmation_id AS "confirmationId", k.version, k.case_ref AS "caseRef", k.support_request_id AS "requestId", k.revision,
+       k.partner_id AS "partnerId", k.organisation, k.services, k.covers_from::text AS "coversFrom", k.covers_to::text AS "coversTo", k.country,
+       k.region, k.lead, k.conditions, k.others_conditions AS "othersConditions",
+       k.accepted_arrival_at AS "acceptedArrivalAt", k.site_id AS "siteId"`;
+
 /** Of promises that ended at this moment, those whose partner stays; their validity ends now. */
 export async function goOnWithout(tx: Tx, ended: readonly string[], abroad: readonly string[], at: Date): Promise<ToldPromise[]> {
   if (ended.length === 0 || abroad.length === 0) return [];
@@ -15,10 +21,7 @@ export async function goOnWithout(tx: Tx, ended: readonly string[], abroad: read
     `UPDATE confirmation k SET version = k.version + 1, valid_until = k.ended_at FROM arrival a
      WHERE k.confirmation_id = ANY ($1) AND k.case_ref = ANY ($2) AND k.ended_at = $3
        AND a.case_ref = k.case_ref AND a.partner_id = k.partner_id AND a.state <> 'called-off'
-     RETURNING k.confirmation_id AS "confirmationId", k.version, k.case_ref AS "caseRef", k.support_request_id AS "requestId", k.revision,
-       k.partner_id AS "partnerId", k.organisation, k.services, k.covers_from::text AS "coversFrom", k.covers_to::text AS "coversTo", k.country,
-       k.region, k.lead, k.conditions, k.others_conditions AS "othersConditions",
-       k.accepted_arrival_at AS "acceptedArrivalAt", k.site_id AS "siteId"`,
+     RETURNING ${TOLD}`,
     [ended, abroad, at],
   );
   return rows;

@@ -125,7 +125,7 @@ export const ALERTS = {
     escalatesTo: 'supervisory-authority',
   },
   'AL-15': {
-    trigger: 'consent withdrawn, or a partner is to delete what it needs no more',
+    trigger: 'consent withdrawn, or a partner is to delete data or to stop tracing',
     severity: 'high',
     audience: ['officer', 'counsellor', 'partner-coordinator'],
     acknowledgeWithin: { hours: 4 },

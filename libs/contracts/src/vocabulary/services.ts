@@ -45,3 +45,6 @@ export const SERVICE_CODES = Object.keys(SERVICES) as ServiceCode[];
 
 /** Whether it is a place to live: with another partner, or at another site of the same, that takes a new decision (domain reference 3.4). */
 export const isHousing = (code: ServiceCode): boolean => ['SV-03', 'SV-04', 'SV-12'].includes(code);
+
+/** Her family may be who sold her: beyond what the rules ask for a child, it is sought only at her wish (domain reference 8.1; IC 48). */
+export const FAMILY_TRACING = 'SV-15';

@@ -1,0 +1,36 @@
+import { FAMILY_TRACING } from '@safeguard/contracts';
+import type { Tx } from '@safeguard/persistence';
+import type { Freed } from './confirmation-ending.queries.js';
+import { TOLD } from './partner-that-stays.queries.js';
+import { GOES_ON, IS_LIVE } from './support-case.js';
+import type { ToldPromise } from './support-case.js';
+
+/** Also those that are over: their partners may be searching still. Not one that was never called back, whose partner knows no case. */
+export function promisesToTrace(tx: Tx, caseRef: string): Promise<{ confirmationId: string; organisation: string }[]> {
+  return tx.query(
+    `SELECT confirmation_id AS "confirmationId", organisation FROM confirmation
+     WHERE case_ref = $1 AND $2 = ANY (services) AND (said_by IS NULL OR called_back_by IS NOT NULL)`,
+    [caseRef, FAMILY_TRACING],
+  );
+}
+
+/** `isTold`: intake has it as standing. */
+type Narrowed = ToldPromise & { readonly validUntil: Date; readonly isTold: boolean };
+
+/** Out of every offer, and of the promises that hold something else too. */
+export async function takeTracingOut(tx: Tx, caseRef: string): Promise<{ narrowed: Narrowed[]; freed: Freed[] }> {
+  const values = [caseRef, FAMILY_TRACING];
+  await tx.query('UPDATE offer SET services = array_remove(services, $2) WHERE case_ref = $1 AND $2 = ANY (services)', values);
+  const [narrowed] = await tx.query<[Narrowed[], number]>(
+    `UPDATE confirmation k SET services = array_remove(k.services, $2), version = k.version + 1
+     WHERE k.case_ref = $1 AND $2 = ANY (k.services) AND cardinality(k.services) > 1 AND (k.${IS_LIVE} OR ${GOES_ON})
+     RETURNING ${TOLD}, k.valid_until AS "validUntil", k.state NOT IN ('awaiting-call-back', 'moved') AS "isTold"`,
+    values,
+  );
+  const [freed] = await tx.query<[Freed[], number]>(
+    `UPDATE reservation SET released = true WHERE case_ref = $1 AND code = $2 AND NOT released
+     RETURNING partner_service_id AS "serviceId", units, held_from::text AS from, held_until::text AS until`,
+    values,
+  );
+  return { narrowed, freed };
+}

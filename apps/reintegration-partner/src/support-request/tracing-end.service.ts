@@ -1,0 +1,51 @@
+import { Injectable } from '@nestjs/common';
+import { FAMILY_TRACING } from '@safeguard/contracts';
+import { Outbox } from '@safeguard/messaging';
+import { afterCommit } from '@safeguard/persistence';
+import type { Tx } from '@safeguard/persistence';
+import type { SupportNeed } from '../need/support-need.js';
+import { PartnerDirectory } from '../partner/partner-directory.service.js';
+import type { ConfirmationRow, SupportCase } from './support-case.js';
+import { readCases } from './support-case.queries.js';
+import { answersIn, attentionRaised, supportConfirmed } from './support-messages.js';
+import { promisesToTrace, takeTracingOut } from './tracing-end.queries.js';
+
+const asksForTracing = ({ services }: SupportNeed): boolean => services.some(({ code }) => code === FAMILY_TRACING);
+const traces = ({ services }: ConfirmationRow): boolean => services.includes(FAMILY_TRACING);
+const hasTracing = ({ need, confirmations }: SupportCase): boolean => asksForTracing(need) || confirmations.some(traces);
+
+/** Any other service that is no longer needed does no harm by staying promised. This one may lead to who sold her. */
+@Injectable()
+export class TracingEndService {
+  constructor(
+    private readonly directory: PartnerDirectory,
+    private readonly outbox: Outbox,
+  ) {}
+
+  /** The case as its new need finds it: the rest of a promise stands, and one of tracing alone is `needless`, for the caller to end. */
+  async follow(tx: Tx, before: SupportCase, need: SupportNeed, at: Date): Promise<{ rest: SupportCase; needless: ConfirmationRow[] }> {
+    if (asksForTracing(need) || !hasTracing(before)) return { rest: before, needless: [] };
+    await this.tellToStop(tx, before, at);
+    const { narrowed, freed } = await takeTracingOut(tx, before.caseRef);
+    afterCommit(tx, () => {
+      this.directory.moved(freed.map((each) => ({ ...each, units: -each.units })));
+    });
+    await this.outbox.add(tx, narrowed.filter(({ isTold }) => isTold).map(supportConfirmed));
+    const after = (await readCases(tx, [before.caseRef], true)).get(before.caseRef);
+    if (after === undefined) throw new Error('a locked case vanished from its own transaction');
+    const { confirmations } = after;
+    return { rest: { ...after, confirmations: confirmations.filter((each) => !traces(each)) }, needless: confirmations.filter(traces) };
+  }
+
+  /** Without why, and without the country, since some may be former partners; the officer sees that it is done. */
+  async tellToStop(tx: Tx, of: SupportCase, at: Date): Promise<void> {
+    if (!hasTracing(of)) return;
+    const { caseRef, authority } = of;
+    const stop = { code: 'AL-15', severity: 'high', caseRef, authority, country: null, reasons: ['tracing-over'] } as const;
+    const alerts = (await promisesToTrace(tx, caseRef)).map(({ confirmationId, organisation }) => {
+      const audience = [{ role: 'officer', organisation: authority }, ...answersIn(of, organisation)];
+      return attentionRaised({ ...stop, dedupeKey: `AL-15:tracing:${confirmationId}`, audience }, at);
+    });
+    await this.outbox.add(tx, alerts);
+  }
+}
