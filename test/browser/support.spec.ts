@@ -557,6 +557,31 @@ describe('what decides who helps at the destination, in the console', () => {
     expect((await caseOf(mesh, caseRef)).body).toMatchObject({ state: 'suspended', turn: { about: 'decision-again' } });
   });
 
+  test('her family is sought on her yes; on her no from abroad the partner is told to stop, and still looks after her', async () => {
+    const { mesh } = consoles;
+    const caseRef = await ready(mesh);
+    const page = await consoles.at('olga.officer', `/returns/${caseRef}`);
+    const form = page.getByRole('form', { name: 'The person decides about each service' });
+    await form.getByLabel('Service').selectOption('SV-15');
+    await form.getByLabel('Where is what the person signed filed?').fill('Form 7 of the file');
+    await form.getByRole('button', { name: 'Record the choice' }).click();
+    await until(async () => (await caseOf(mesh, caseRef)).body.support?.uncovered.includes('SV-15'));
+    await confirmed(mesh, caseRef);
+    await takenAway(mesh, caseRef);
+    const handed = async () => (await mesh.get('carla.coordinator', `/api/returns/${caseRef}/handover`)).body.services as string[];
+    await until(async () => (await handed()).includes('SV-15'));
+
+    await page.reload();
+    expect(await form.getByLabel('What does the person want?').innerText()).not.toContain('Wants it');
+    await form.getByRole('button', { name: 'Record the choice' }).click();
+    await form.getByText(/This ends the search/).waitFor();
+    expect(await barriers(page)).toEqual([]);
+    await until(async () => !(await handed()).includes('SV-15'));
+    expect(await handed()).toContain('SV-23');
+    const partner = await consoles.at('carla.coordinator', '/alerts');
+    await inLongList(partner.getByText(saying('alerts:do.tracing-over')), 'waitFor');
+  });
+
   describe('of a mother with her child, whose return is approved', () => {
     const reasons = 'Every safeguard is satisfied and support is confirmed.';
     let caseRef: string;

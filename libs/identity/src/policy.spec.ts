@@ -86,12 +86,13 @@ test('who must be independent of the authority or of the partner is nobody on it
   expect(on('guardian', [], ['guardian'])).toEqual(['guardian']);
 });
 
-test('nothing is decided, lifted or chosen once somebody is on the way, and a draft is nothing yet', () => {
+test('nothing is decided or lifted once somebody is on the way, and a draft is nothing yet', () => {
   for (const state of RETURN_STATES) {
     const gone = ['draft', 'closed', 'withdrawn', 'in-follow-up', 'arrived', 'departed', 'departed-outside'].includes(state);
-    for (const act of ['return.decide', 'return.second-approve', 'return.lift', 'return.service-choice', 'return.object'] as const)
+    for (const act of ['return.decide', 'return.second-approve', 'return.lift', 'return.object'] as const)
       if (gone) expect({ state, act, refused: refusedDuring(act, state) !== undefined }).toEqual({ state, act, refused: true });
   }
+  expect(refusedDuring('return.service-choice', 'closed')).toBe('case-ended');
   expect(refusedDuring('return.stop', 'departed')).toBeUndefined();
   expect(refusedDuring('return.read', 'draft')).toBeUndefined();
 });

@@ -10311,7 +10311,7 @@ export interface paths {
                         "application/json": components["schemas"]["ActAnswerDto"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/not-before-departure`, `/problems/revision-changed`, `/problems/invalid-fields` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/not-before-departure`, `/problems/case-ended`, `/problems/word-of-the-person`, `/problems/revision-changed`, `/problems/invalid-fields` */
                 default: {
                     headers: {
                         [name: string]: unknown;

@@ -11,8 +11,19 @@ const FurtherService = lazy(() => import('../support/further-service.js'));
 const Matching = lazy(() => import('../support/matching.js'));
 const PartnerNotes = lazy(() => import('../support/partner-notes.js'));
 
-/** What the person needs at the destination, and what of it a partner confirmed for the planned dates. */
+/** The form stands apart from the request: her word on tracing makes a revision, which has none until partners were asked. */
 export function Support({ planned }: { readonly planned: PlannedReturn }) {
+  const takesChoices = isAuthority(useMe().roles) && planned.state !== 'closed' && planned.state !== 'draft';
+  return (
+    <>
+      <Requested planned={planned} />
+      <Suspense>{takesChoices && <ServiceChoice key={planned.caseRef} planned={planned} />}</Suspense>
+    </>
+  );
+}
+
+/** What the person needs at the destination, and what of it a partner confirmed for the planned dates. */
+function Requested({ planned }: { readonly planned: PlannedReturn }) {
   const { caseRef, support, state, facts } = planned;
   const isSpokenWith = Array.isArray(facts['languages']) && facts['languages'].length > 0;
   const { roles } = useMe();
@@ -42,12 +53,7 @@ export function Support({ planned }: { readonly planned: PlannedReturn }) {
           {(isAuthority(roles) || roles.includes('monitor')) && (
             <Matching caseRef={caseRef} isStuck={support.partnersAsked === 0 && support.uncovered.length > 0} />
           )}
-          {isAuthority(roles) && BEFORE_DEPARTURE.has(state) && (
-            <>
-              <FurtherService planned={planned} />
-              <ServiceChoice planned={planned} />
-            </>
-          )}
+          {isAuthority(roles) && BEFORE_DEPARTURE.has(state) && <FurtherService planned={planned} />}
         </Stack>
       </Suspense>
     </section>

@@ -6,7 +6,7 @@ import { useMe } from '../app/person.js';
 import { ReviewsOnDemand } from '../history/reviews-on-demand.js';
 import { Answer } from '../case/answer.js';
 import { Headline } from '../case/headline.js';
-import { BEFORE_DEPARTURE, OVER } from '../case/planned-return.js';
+import { OVER } from '../case/planned-return.js';
 import type { PlannedReturn } from '../case/planned-return.js';
 import { Safeguards } from '../case/safeguards.js';
 import { Stop } from '../case/stop.js';
@@ -82,7 +82,7 @@ export function Screen() {
               </Suspense>
             )}
             <Suspense>{roles.includes('counsellor') && <LastWord planned={planned} />}</Suspense>
-            {standsBy && BEFORE_DEPARTURE.has(planned.state) && (
+            {standsBy && planned.state !== 'closed' && (
               <Suspense>
                 <ServiceChoice planned={planned} />
               </Suspense>

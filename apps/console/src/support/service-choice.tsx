@@ -1,5 +1,5 @@
 import { Alert, Button, Group, NativeSelect, TextInput, Title } from '@mantine/core';
-import { SERVICES } from '@safeguard/vocabulary/services';
+import { FAMILY_TRACING, SERVICES } from '@safeguard/vocabulary/services';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { api } from '../api/client.js';
@@ -8,30 +8,35 @@ import { useMe } from '../app/person.js';
 import { isAuthority } from '../officer/worklist-filter.js';
 import { fieldError } from '../refusals/refusal.js';
 import { ProblemNotice } from '../ui/problem-notice.js';
+import { BEFORE_DEPARTURE } from '../case/planned-return.js';
 import type { PlannedReturn } from '../case/planned-return.js';
 
 type Choice = components['schemas']['ServiceChoiceDto'];
 
 const CHOICES = ['accepted', 'declined-after-counselling', 'undecided'] as const;
-/** Her yes alone asks partners for it. */
-const FAMILY_TRACING: Choice['service'] = 'SV-15';
 const ALL = Object.keys(SERVICES) as readonly Choice['service'][];
 
 /**
  * Support is offered, not imposed: what the person wants of it is recorded service by service. A counsellor, who is not told what this
- * person needs, finds all there are.
+ * person needs, finds all there are. Once she has left, or does not go, she can still say no to the search for her family.
  */
-export default function ServiceChoice({ planned: { caseRef, revision, support } }: { readonly planned: PlannedReturn }) {
+export default function ServiceChoice({ planned: { caseRef, revision, state, support } }: { readonly planned: PlannedReturn }) {
   const { t } = useTranslation(['support', 'terms']);
-  const services = support ? [...new Set([...support.required, FAMILY_TRACING])] : ALL;
-  const [service, setService] = useState(services[0]);
-  const [choice, setChoice] = useState<Choice['choice']>('accepted');
+  const isPlanned = BEFORE_DEPARTURE.has(state);
+  const offered = support ? [...new Set([...support.required, FAMILY_TRACING] as const)] : ALL;
+  const services = isPlanned ? offered : ([FAMILY_TRACING] as const);
+  const choices = CHOICES.filter((each) => isPlanned || each !== 'accepted');
+  const [pickedService, setService] = useState(services[0]);
+  const [pickedChoice, setChoice] = useState<Choice['choice']>('accepted');
+  const service = services.find((each) => each === pickedService) ?? services[0];
+  const choice = choices.includes(pickedChoice) ? pickedChoice : 'declined-after-counselling';
   const [document, setDocument] = useState('');
   const record = api.useMutation('post', '/api/returns/{caseRef}/service-choices');
-  const startsTracing = choice === 'accepted' && service === FAMILY_TRACING;
+  const isTracing = service === FAMILY_TRACING;
   /** An authority does not vouch by itself for what spares it a confirmation, or sends somebody to her family. */
-  const needsDocument = isAuthority(useMe().roles) && (choice === 'declined-after-counselling' || startsTracing);
+  const needsDocument = isAuthority(useMe().roles) && choice === (isTracing ? 'accepted' : 'declined-after-counselling');
   const said = record.variables?.body;
+  const endedTracing = said?.service === FAMILY_TRACING && said.choice !== 'accepted';
   const isKeptOpen = said?.choice === 'declined-after-counselling' && support?.uncovered.includes(said.service) === true;
   if (service === undefined) return null;
   return (
@@ -58,7 +63,7 @@ export default function ServiceChoice({ planned: { caseRef, revision, support } 
         <NativeSelect
           label={t('choice.choice')}
           value={choice}
-          data={CHOICES.map((value) => ({ value, label: t(`choice.${value}`) }))}
+          data={choices.map((value) => ({ value, label: t(`choice.${value}`) }))}
           onChange={({ currentTarget }) => setChoice(currentTarget.value as typeof choice)}
         />
         {needsDocument && (
@@ -75,14 +80,14 @@ export default function ServiceChoice({ planned: { caseRef, revision, support } 
           {t('choice.save')}
         </Button>
       </Group>
-      {startsTracing && (
+      {isTracing && choice === 'accepted' && (
         <Alert color="yellow" mt="xs">
           {t('choice.tracing')}
         </Alert>
       )}
       {record.isSuccess && (
         <Alert color="green" role="status" mt="xs">
-          {t('choice.done')} {isKeptOpen && t('choice.kept-open')}
+          {t('choice.done')} {endedTracing ? t('choice.no-tracing') : isKeptOpen && t('choice.kept-open')}
         </Alert>
       )}
       {record.error !== null && <ProblemNotice error={record.error} isWrite />}

@@ -12,6 +12,7 @@ import type { DerivedCase } from '../planned-return/case-state.service.js';
 import type { CaseStanding } from '../planned-return/case-standing.js';
 import type { Announcement } from '../planned-return/state-change.js';
 import { deriveState } from '../planned-return/return-state.js';
+import { TracingEndService } from '../service-choice/tracing-end.service.js';
 import { findCase, partyOf, personRole, sealedOf, travellers } from './case.queries.js';
 import { notFound, requireRolesOnCase } from './roles-on-case.service.js';
 import { waitEnded } from './wait-ended.js';
@@ -64,6 +65,7 @@ export class CaseActService {
     private readonly transactions: Transactions,
     private readonly states: CaseStateService,
     private readonly vault: IdentityVault,
+    private readonly tracing: TracingEndService,
     private readonly clock: Clock,
   ) {}
 
@@ -117,6 +119,9 @@ export class CaseActService {
     const { state: before } = deriveState(standing, now);
     const { result, announcements = [], alerts = [] } = await work(tx, standing, now);
     await this.states.announce(tx, alerts);
+    // A retraction or a removal lets the return go on without a revision, and partners are asked again.
+    if (before === 'refused' || before === 'closed')
+      await this.tracing.endIfUnwanted(tx, standing.returnId, { caller, right: of.right }, now);
     const [derived] = await this.states.rederive(tx, [standing.returnId], now, announcements);
     if (derived === undefined) throw new Error('a locked return vanished from its own transaction');
     await this.states.announce(tx, waitEnded(standing, derived.standing, now));

@@ -226,6 +226,7 @@ import { SurvivorsHandedOver1780000000200 } from './1780000000200-survivors-hand
 import { NoShows1780000000210 } from './1780000000210-no-shows.js';
 import { HaltForWhereabouts1780100000000 } from './1780100000000-halt-for-whereabouts.js';
 import { HaltForRelatedCases1780200000000 } from './1780200000000-halt-for-related-cases.js';
+import { HerNoToTracing1780300000150 } from './1780300000150-her-no-to-tracing.js';
 
 /** Intake's schema, oldest first. */
 
@@ -455,6 +456,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   NoShows1780000000210,
   HaltForWhereabouts1780100000000,
   HaltForRelatedCases1780200000000,
+  HerNoToTracing1780300000150,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

@@ -1,7 +1,5 @@
+import { FAMILY_TRACING } from '@safeguard/contracts';
 import type { Facts, FieldProblem, ServiceCode } from '@safeguard/contracts';
-
-/** Her family may be who sold her: beyond what the rules ask for a child, it is sought only at her wish (domain reference 8.1; IC 48). */
-export const FAMILY_TRACING = 'SV-15';
 
 const FOR_CHILDREN: readonly ServiceCode[] = ['SV-12', 'SV-13', 'SV-14'];
 

@@ -648,8 +648,38 @@ describe('revision', () => {
       const { caseRef } = await registered();
       const happenedAt = new Date(intake.clock.now().getTime() - 1_000).toISOString();
       const no = await chooses(caseRef, NO);
-      expect((await chooses(caseRef, { ...YES, happenedAt })).body).toMatchObject({ revision: 1 });
+      expect((await chooses(caseRef, { ...YES, happenedAt }, 'sara.senior')).body).toMatchObject({ revision: 1 });
       expect((await retracts(caseRef, no)).body).toMatchObject({ revision: 1 });
+    });
+
+    test('not after a no that is recorded later than her yes, whenever she said it', async () => {
+      const { caseRef } = await registered();
+      await chooses(caseRef, YES);
+      await chooses(caseRef, { ...NO, happenedAt: new Date(intake.clock.now().getTime() - 60_000).toISOString() });
+      expect(await askedOfPartners()).toEqual([['SV-15'], []]);
+    });
+
+    const OVERRULES = { status: 409, type: '/problems/word-of-the-person' };
+
+    test('after a no to her counsellor only on a yes to her own side, of which monitors hear', async () => {
+      const { caseRef } = await registered();
+      await invite(caseRef, 'konrad.counsellor', 'counsellor');
+      await chooses(caseRef, NO, 'konrad.counsellor');
+      for (const user of ['olga.officer', 'sara.senior'] as const)
+        expect((await chooses(caseRef, YES, user)).body).toMatchObject(OVERRULES);
+      expect((await chooses(caseRef, YES, 'konrad.counsellor')).body).toMatchObject({ revision: 2 });
+      const told = (await intake.said('attention.raised')).filter(({ body }) => body['code'] === 'AL-35');
+      expect(told).toMatchObject([{ body: { caseRef, reasons: ['SV-15'] } }]);
+    });
+
+    test.each([
+      ['olga.officer', 'olga.officer', OVERRULES],
+      ['sara.senior', 'sara.senior', OVERRULES],
+      ['olga.officer', 'sara.senior', { revision: 2 }],
+    ] as const)('with nobody at her side, after a no to %s that was retracted, on a yes to %s: %j', async (first, second, answer) => {
+      const { caseRef } = await registered();
+      expect((await retracts(caseRef, await chooses(caseRef, NO, first))).status).toBe(200);
+      expect((await chooses(caseRef, YES, second)).body).toMatchObject(answer);
     });
 
     test('not on a yes that is taken back', async () => {

@@ -1,5 +1,6 @@
 import type { Tx } from '@safeguard/persistence';
 import { dayOf } from '@safeguard/platform';
+import { withTracing } from './added-services.js';
 import type { CaseStanding } from './case-standing.js';
 import { loadCurrentCase, raiseRevision } from './current-case.queries.js';
 import { factsOnRecord } from './facts-on-record.js';
@@ -18,25 +19,26 @@ export interface RepeatedRevision {
 
 /**
  * What is on record, unchanged, as a revision of its own for another authority: what was answered for the one before (by another State's
- * law, to other people) counts no more. Needs no key: what is sealed stays where it is.
+ * law, to other people) counts no more. Or, with `endsTracing`, unchanged but for that. Needs no key: what is sealed stays where it is.
  */
 export async function repeatedRevision(
   tx: Tx,
   { returnId, caseRef, revision: before }: CaseStanding,
-  of: { readonly authority: string; readonly actId: string; readonly at: Date },
+  of: { readonly authority: string; readonly actId: string; readonly at: Date; readonly endsTracing?: boolean },
 ): Promise<RepeatedRevision> {
   const file = await loadCurrentCase(tx, returnId);
   if (file === undefined) throw new Error('a locked return vanished from its own transaction');
-  const { actId, at, authority } = of;
+  const { actId, at, authority, endsTracing = false } = of;
   const revision = before + 1;
-  const { facts, persons, travelWindow, addedServices, excludedPlaces } = file;
+  const { facts, persons, travelWindow, excludedPlaces } = file;
+  const addedServices = endsTracing ? withTracing(file.addedServices, false) : file.addedServices;
   // No name is opened: whoever came after somebody with a finding had left may be that one.
   const evidence = evidenceOnFile({ ...file, identities: new Map() });
   const prepared = { facts, persons, disclosures: {}, evidenceEnds: evidenceEnds(evidence, dayOf(at)) };
   const contents = { prepared, travelWindow, addedServices, excludedPlaces };
   return {
     revision,
-    row: revisionRow({ returnId, revision, actId, at }, { ...contents, additive: true }),
+    row: revisionRow({ returnId, revision, actId, at }, { ...contents, additive: !endsTracing }),
     message: factsOnRecord({ ...contents, caseRef, revision, recordedAt: at, authority, evidence }),
   };
 }

@@ -1,4 +1,5 @@
 import { Injectable, Logger } from '@nestjs/common';
+import { FAMILY_TRACING } from '@safeguard/contracts';
 import type { FieldProblem } from '@safeguard/contracts';
 import { mayDoPart } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
@@ -11,6 +12,8 @@ import { notFound } from '../act/roles-on-case.service.js';
 import type { Statement } from '../facts/warnings.js';
 import { withConsentTakenBack } from '../person/consent-taken-back.js';
 import type { PersonInput } from '../person/read-persons.js';
+import { TracingEndService } from '../service-choice/tracing-end.service.js';
+import { withTracing } from './added-services.js';
 import { CaseFileService } from './case-file.service.js';
 import type { CaseStanding } from './case-standing.js';
 import { loadCurrentCase, originsOf } from './current-case.queries.js';
@@ -42,6 +45,7 @@ export class RevisionService {
     private readonly cases: CaseActService,
     private readonly files: CaseFileService,
     private readonly records: RevisionRecordService,
+    private readonly tracing: TracingEndService,
   ) {}
 
   /** `not-found` 404, `revision-changed` 412, `senior-required` 403, `case-ended` and `word-of-the-person` 409, `invalid-fields` 422. */
@@ -88,7 +92,10 @@ export class RevisionService {
     }
     if (retracts.length > 0) refuseTakingBack(caller, standing, await originsOf(tx, standing.returnId, retracts));
     const today = dayOf(now);
-    const asked = { returnId: standing.returnId, file: opened.file, patch: stated, retracts, today };
+    // Her no on a refused return made no revision. It comes with the next, and is no reason for one.
+    const endsTracing = opened.file.addedServices.includes(FAMILY_TRACING) && (await this.tracing.isUnwanted(tx, standing.returnId));
+    const wished = endsTracing ? { ...stated, wantsTracing: false } : stated;
+    const asked = { returnId: standing.returnId, file: opened.file, patch: wished, retracts, today };
     const isOfAuthority = caller.roles.some((role) => AUTHORITY.includes(role));
     const outsider = isOfAuthority ? null : caller.userId;
     const ofChildren = await meantForChildren(tx, asked, outsider);
@@ -97,12 +104,12 @@ export class RevisionService {
     // Whoever says no is always heard.
     if (next.after.evidence.length > MAX_RECORDS && next.added.some(({ outcome }) => outcome === 'favourable'))
       throw new Problem('too-much-evidence', 409, 'Take back what no longer counts first.');
-    const { before, after } = next;
+    const before = endsTracing ? { ...next.before, addedServices: withTracing(opened.file.addedServices, false) } : next.before;
     refuseLeavingSomebodyOut(caller, opened, next);
     const unsaid = revising.isAfterNo === true ? [] : await overruling(tx, { caller, revising, outsider }, asked, next);
     const repeated =
       isOfAuthority || revising.right === 'return.consent' ? [] : await repeatedWarnings(tx, asked, caller.userId, ofChildren);
-    const isSame = next.identified.length === 0 && repeated.length === 0 && !next.overcounted && isSameRecord(before, after);
+    const isSame = next.identified.length === 0 && repeated.length === 0 && !next.overcounted && isSameRecord(before, next.after);
     const recorded = isSame
       ? { result: { persons: personAnswers(next.persons), evidenceIds: [], changed: false } }
       : await this.records.record(tx, { caller, standing, revising, patch, opened, next, repeated, unsaid }, now);

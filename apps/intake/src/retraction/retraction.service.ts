@@ -12,7 +12,7 @@ import { awaitingAnswer } from '../objection/objection.service.js';
 import type { CaseStanding } from '../planned-return/case-standing.js';
 import { CaseStateService } from '../planned-return/case-state.service.js';
 import { arrivalOf, endOf } from '../planned-return/return-state.js';
-import { ServiceChoiceService } from '../service-choice/service-choice.service.js';
+import { TracingEndService } from '../service-choice/tracing-end.service.js';
 import { StopService } from '../stop/stop.service.js';
 import { refusalTo } from './retractable.service.js';
 import type { RetractionDto } from './retraction.dto.js';
@@ -38,7 +38,7 @@ export class RetractionService {
     private readonly acts: ActService,
     private readonly states: CaseStateService,
     private readonly stops: StopService,
-    private readonly choices: ServiceChoiceService,
+    private readonly tracing: TracingEndService,
   ) {}
 
   /** `not-retractable`, `already-retracted` 409, `not-own-side`, `senior-required` 403. What rested on the act is judged without it. */
@@ -59,8 +59,7 @@ export class RetractionService {
         payload: { reason: dto.reason, act: act.kind },
         retracts: act.actId,
       });
-      if (act.kind === 'choose-service')
-        return { result: { actId: recorded.actId }, alerts: await this.choices.retracted(tx, { caller, standing, now }, act.actId) };
+      if (act.kind === 'choose-service') await this.tracing.endIfUnwanted(tx, standing.returnId, { caller, right: 'return.retract' }, now);
       const { departure } = standing;
       // The yes from before counts again, with no new paper or telling: nobody leaves on that before somebody else has looked.
       const frees = act.isNo && caller.organisation === standing.organisation && departure === null;

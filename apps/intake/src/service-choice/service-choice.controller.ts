@@ -19,7 +19,7 @@ export class ServiceChoiceController {
   @Allows('return.service-choice')
   @Idempotent()
   @ApiOkResponse({ type: ActAnswerDto })
-  @ApiProblems('not-found', 'not-before-departure', 'revision-changed', 'invalid-fields')
+  @ApiProblems('not-found', 'not-before-departure', 'case-ended', 'word-of-the-person', 'revision-changed', 'invalid-fields')
   choose(
     @CurrentCaller() caller: Caller,
     @Param('caseRef', ParseUUIDPipe) caseRef: string,

@@ -1,21 +1,17 @@
-import type { ServiceCode } from '@safeguard/contracts';
+import { FAMILY_TRACING } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
 
-interface RecordedChoice {
-  readonly service: ServiceCode;
-  readonly isAccepted: boolean;
-  /** No later choice about the same service stands. */
-  readonly isNewest: boolean;
+/** A no of hers to family tracing that no yes has ended. */
+export async function hasNoToTracing(tx: Tx, returnId: string): Promise<boolean> {
+  return (await tx.query<unknown[]>('SELECT FROM words_against_tracing($1) WHERE is_no', [returnId])).length > 0;
 }
 
-/** The choice that an act recorded, if it recorded one. */
-export async function choiceOf(tx: Tx, returnId: string, actId: string): Promise<RecordedChoice | undefined> {
-  const [choice] = await tx.query<RecordedChoice[]>(
-    `SELECT c.service, c.choice = 'accepted' AS "isAccepted", NOT EXISTS (
-              SELECT FROM service_choice x WHERE x.return_id = c.return_id AND x.service = c.service AND x.chosen_at > c.chosen_at
-                 AND NOT EXISTS (SELECT FROM act r WHERE r.return_id = x.return_id AND r.retracts = x.act_id)) AS "isNewest"
-       FROM service_choice c WHERE c.return_id = $1 AND c.act_id = $2`,
-    [returnId, actId],
+/** The current revision adds family tracing, and her yes to it no longer stands. */
+export async function addsUnwantedTracing(tx: Tx, returnId: string): Promise<boolean> {
+  const rows = await tx.query<unknown[]>(
+    `SELECT FROM planned_return p JOIN return_revision v USING (return_id, revision)
+      WHERE p.return_id = $1 AND $2 = ANY (v.added_services) AND EXISTS (SELECT FROM words_against_tracing($1))`,
+    [returnId, FAMILY_TRACING],
   );
-  return choice;
+  return rows.length > 0;
 }

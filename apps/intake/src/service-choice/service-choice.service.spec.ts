@@ -106,3 +106,67 @@ test('who may record it, and how', async () => {
   expect((await act('oskar.officer', DECLINED)).status).toBe(404);
   expect(await intake.count('service_choice', file)).toBe(0);
 });
+
+describe('family tracing (SV-15)', () => {
+  const YES = { service: 'SV-15', choice: 'accepted', document: 'Form 7 of the file' };
+  const NO = { service: 'SV-15', choice: 'declined-after-counselling' };
+  const REMOVED = { by: 'police', knownThrough: 'carrier', account: 'Put on the plane.' };
+  const SLIP = { reason: 'wrong-case', explanation: 'It was meant for another case of the day.' };
+
+  async function traced() {
+    const { body: file } = await intake.post('olga.officer', '/api/returns', { persons: [{ ageBand: '21-29' }] });
+    const path = `/api/returns/${String(file.caseRef)}`;
+    const read = async () => (await intake.get('olga.officer', path)).body;
+    const act = async (what: string, body: object) =>
+      (await intake.post('sara.senior', `${path}/${what}`, body, { revision: (await read()).revision })).body;
+    expect(await act('service-choices', YES)).toMatchObject({ revision: 2 });
+    return { read, act, patch: (body: object) => intake.send('patch', 'olga.officer', path, body, { revision: 2 }) };
+  }
+
+  test('her yes is kept while a rule requires it anyway', async () => {
+    const { body: file } = await intake.post('olga.officer', '/api/returns', { persons: [{ ageBand: '16-17' }] });
+    const { rows } = await intake.outside.query('SELECT return_id FROM planned_return WHERE case_ref = $1', [file.caseRef]);
+    await addRequest(intake.projections, rows[0].return_id, 1, [...EIGHT, 'SV-15']);
+    expect((await intake.act('olga.officer', file, 'service-choices', YES)).body).toMatchObject({ revision: 2 });
+  });
+
+  test('abroad her no is taken, without a paper, and no other choice', async () => {
+    const { act, read } = await traced();
+    await act('departure-outside', REMOVED);
+    for (const other of [YES, DECLINED]) expect((await act('service-choices', other)).type).toBe('/problems/not-before-departure');
+    await act('service-choices', NO);
+    expect(await read()).toMatchObject({ state: 'departed-outside', addedServices: [] });
+  });
+
+  test('her no ends it while the key store is away, and is taken where there is nothing to end', async () => {
+    const { act, read } = await traced();
+    const signed = { ...NO, document: 'Form 8 of the file' };
+    await intake.keys.whileAway(async () => {
+      expect([await act('service-choices', signed), await act('service-choices', signed)]).toMatchObject([
+        { revision: 3 },
+        { revision: 3 },
+      ]);
+    });
+    expect((await read()).addedServices).toEqual([]);
+  });
+
+  test.each(['revision', 'retraction', 'removal'])('her no leaves a refused return refused, and holds after a %s', async (how) => {
+    const { act, read, patch } = await traced();
+    await act('decision', { outcome: 'refuse', reasons: 'She would not be safe there at present.' });
+    const { rows } = await intake.outside.query(`SELECT act_id FROM act WHERE kind = 'refuse' ORDER BY act_id DESC LIMIT 1`);
+    expect(await act('service-choices', NO)).toMatchObject({ state: 'refused' });
+    expect((await patch({ addedServices: ['SV-15'] })).body).toMatchObject({ state: 'refused' });
+    if (how === 'revision') await patch({ facts: { destinationCountry: 'AL' } });
+    if (how === 'retraction') await act('retraction', { ...SLIP, actId: rows[0].act_id });
+    if (how === 'removal') await act('departure-outside', REMOVED);
+    expect(await read()).toMatchObject({ revision: 3, addedServices: [] });
+  });
+
+  test('the newest yes that is retracted ends it, whatever stands before, and any new yes starts it', async () => {
+    const { act, read } = await traced();
+    await act('retraction', { ...SLIP, actId: (await act('service-choices', YES)).actId });
+    expect((await read()).addedServices).toEqual([]);
+    await act('service-choices', YES);
+    expect((await read()).addedServices).toEqual(['SV-15']);
+  });
+});

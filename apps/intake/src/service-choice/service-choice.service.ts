@@ -1,28 +1,26 @@
 import { Injectable } from '@nestjs/common';
+import { FAMILY_TRACING } from '@safeguard/contracts';
 import { rolesFor } from '@safeguard/identity';
-import type { Act, Caller } from '@safeguard/identity';
+import type { Caller } from '@safeguard/identity';
 import type { Tx } from '@safeguard/persistence';
-import { FieldProblems, newId } from '@safeguard/platform';
+import { FieldProblems, newId, Problem } from '@safeguard/platform';
 import { ActService } from '../act/act.service.js';
 import { actingRole } from '../act/acting-role.js';
 import { CaseActService } from '../act/case-act.service.js';
 import type { CaseAnswer } from '../act/case-act.service.js';
-import { FAMILY_TRACING } from '../planned-return/added-services.js';
+import { raised } from '../act/raised.js';
+import { isBeforeDeparture } from '../planned-return/attention.js';
 import type { CaseStanding } from '../planned-return/case-standing.js';
 import { NO_PATCH } from '../planned-return/read-patch.js';
+import { deriveState } from '../planned-return/return-state.js';
 import { RevisionService } from '../planned-return/revision.service.js';
 import type { ServiceChoiceDto } from './service-choice.dto.js';
-import { choiceOf } from './service-choice.queries.js';
+import { hasNoToTracing } from './service-choice.queries.js';
+import { TracingEndService } from './tracing-end.service.js';
 
 /** An authority does not vouch by itself for what spares it a confirmation, or sends somebody to her family. */
 const needsSignature = ({ service, choice }: ServiceChoiceDto): boolean =>
-  choice === 'declined-after-counselling' || (choice === 'accepted' && service === FAMILY_TRACING);
-
-interface Acting {
-  readonly caller: Caller;
-  readonly standing: CaseStanding;
-  readonly now: Date;
-}
+  choice === (service === FAMILY_TRACING ? 'accepted' : 'declined-after-counselling');
 
 /**
  * Which of the services kept open the person takes (domain reference 8.2, Meaning). What is declined after counselling counts as
@@ -35,9 +33,10 @@ export class ServiceChoiceService {
     private readonly cases: CaseActService,
     private readonly acts: ActService,
     private readonly revisions: RevisionService,
+    private readonly tracing: TracingEndService,
   ) {}
 
-  /** The person's own act, whoever records it; the newest for a service counts. `not-before-departure` 409. */
+  /** The person's own act, whoever records it; the newest for a service counts. `not-before-departure`, `word-of-the-person` 409. */
   choose(caller: Caller, caseRef: string, revision: number, dto: ServiceChoiceDto): Promise<{ readonly actId: string } & CaseAnswer> {
     const role = actingRole(caller.roles, rolesFor('return.service-choice'));
     if ((role === 'officer' || role === 'senior-officer') && needsSignature(dto) && dto.document === undefined) {
@@ -47,12 +46,19 @@ export class ServiceChoiceService {
     }
     return this.cases.perform(caller, { caseRef, revision, right: 'return.service-choice' }, async (tx, standing, now) => {
       const { service, choice } = dto;
+      const startsTracing = service === FAMILY_TRACING && choice === 'accepted';
+      const endsTracing = service === FAMILY_TRACING && !startsTracing;
+      const { state } = deriveState(standing, now);
+      if (!endsTracing && !isBeforeDeparture(state))
+        throw new Problem('not-before-departure', 409, `This is not done while a return is ${state}.`, { state });
+      const followsNo = startsTracing && (await hasNoToTracing(tx, standing.returnId));
       const recorded = await this.acts.record(tx, standing, {
         kind: 'choose-service',
         caller,
         right: 'return.service-choice',
         details: dto,
         whose: 'person',
+        urgent: endsTracing,
         payload: { service, choice },
       });
       await this.acts.effect(tx, standing, recorded, 'service_choice', {
@@ -62,28 +68,17 @@ export class ServiceChoiceService {
         // A choice from a clock that is ahead would outrank that of the next minute.
         chosen_at: recorded.happenedAt > recorded.recordedAt ? recorded.recordedAt : recorded.happenedAt,
       });
-      const alerts = service === FAMILY_TRACING ? await this.followChoice(tx, { caller, standing, now }, recorded.actId) : [];
-      return { result: { actId: recorded.actId }, alerts };
+      const { actId } = recorded;
+      if (endsTracing) await this.tracing.endIfUnwanted(tx, standing.returnId, { caller, right: 'return.service-choice' }, now);
+      const turned = followsNo ? [raised('AL-35', standing, { at: now, subject: actId.slice(-12), reasons: [service] })] : [];
+      return { result: { actId }, alerts: startsTracing ? [...(await this.startTracing(tx, caller, standing, now)), ...turned] : [] };
     });
   }
 
-  /** Tracing ends with the yes that is taken back. A no that is taken back starts none: she is asked again. Answers the alerts. */
-  async retracted(tx: Tx, acting: Acting, actId: string): Promise<readonly object[]> {
-    const choice = await choiceOf(tx, acting.standing.returnId, actId);
-    return choice?.service === FAMILY_TRACING && choice.isAccepted && choice.isNewest
-      ? this.setTracing(tx, acting, 'return.retract', false)
-      : [];
-  }
-
-  private async followChoice(tx: Tx, acting: Acting, actId: string): Promise<readonly object[]> {
-    const choice = await choiceOf(tx, acting.standing.returnId, actId);
-    return choice?.isNewest === true ? this.setTracing(tx, acting, 'return.service-choice', choice.isAccepted) : [];
-  }
-
-  private async setTracing(tx: Tx, { caller, standing, now }: Acting, right: Act, wantsTracing: boolean): Promise<readonly object[]> {
-    const isAsked = standing.supportRequest?.services.includes(FAMILY_TRACING) === true;
-    if (standing.closedAt !== null || (wantsTracing && isAsked)) return [];
-    const revising = { right, kind: 'revise', saysNo: !wantsTracing } as const;
-    return (await this.revisions.change(tx, caller, standing, revising, { ...NO_PATCH, wantsTracing }, now)).alerts ?? [];
+  /** Also where a rule requires it already: her yes outlasts the rule. One from before her no starts nothing. */
+  private async startTracing(tx: Tx, caller: Caller, standing: CaseStanding, now: Date): Promise<readonly object[]> {
+    if (await hasNoToTracing(tx, standing.returnId)) return [];
+    const revising = { right: 'return.service-choice', kind: 'revise' } as const;
+    return (await this.revisions.change(tx, caller, standing, revising, { ...NO_PATCH, wantsTracing: true }, now)).alerts ?? [];
   }
 }
