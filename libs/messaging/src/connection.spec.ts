@@ -3,7 +3,7 @@ import { messageOf, RiskReviewStandingQuestion, StandingAnswer } from '@safeguar
 import { newId, ReadinessChecks } from '@safeguard/platform';
 import { testDatabase, testVhost, until } from '@safeguard/testing';
 import type { TestDatabase, TestVhost } from '@safeguard/testing';
-import type { Channel } from 'amqplib';
+import type { Channel, ChannelModel } from 'amqplib';
 import pg from 'pg';
 import {
   CountryRiskConsumer,
@@ -188,6 +188,26 @@ test('a channel that dies on a new connection is opened again, also while a try 
   });
 });
 
+test('a connection is closed although the broker falls silent while it is set up', async () => {
+  const line = await proxyTo(vhost.url);
+  const connection = new BrokerConnection(line.url, 'falls silent');
+  await new Promise<void>((frozen) => {
+    const open = async (model: ChannelModel): Promise<void> => {
+      line.freeze();
+      frozen();
+      await model.createChannel();
+    };
+    connection.keep({ open, close: () => Promise.resolve() });
+    connection.start().catch(() => undefined);
+  });
+  const closed = await within(
+    BEFORE_HEARTBEATS_FAIL_MS,
+    connection.close().then(() => true),
+  );
+  await line.close();
+  expect(closed).toBe(true);
+});
+
 test('a consumer that is cancelled in the moment of subscribing subscribes again', async () => {
   const cancelledAtFirst = async (time: number, _: Proxy, channel: Channel): Promise<void> => {
     await channel.assertQueue('short-lived');
@@ -238,7 +258,7 @@ test('what was delivered on a channel that is gone is settled on no other: its t
 });
 
 /** A frozen line is given up after that, and a new one would hide what it held up. */
-const BEFORE_HEARTBEATS_FAIL_MS = 20_000;
+const BEFORE_HEARTBEATS_FAIL_MS = 25_000;
 
 test('a broker that stops reading from whoever publishes is still relieved of its messages, after an answer and behind failures', async () => {
   await until(() => isConsuming() && risk.app.get(Publisher).ready);

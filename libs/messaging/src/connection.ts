@@ -11,6 +11,8 @@ export interface Kept {
 }
 
 const HEARTBEAT_SECONDS = 15;
+/** How long a stop waits for what is being declared. */
+const SET_UP_WITHIN_MS = 10_000;
 
 /** noDelay always: without it every hop can wait 40 ms. A heartbeat finds a peer that is gone without a word. */
 function withHeartbeat(url: string): string {
@@ -134,7 +136,7 @@ export class BrokerConnection {
     const { model } = this;
     this.closing = true;
     this.model = undefined;
-    await this.beingSetUp?.catch(() => undefined);
+    await within(SET_UP_WITHIN_MS, this.beingSetUp).catch(() => undefined);
     await Promise.all(this.channels.map((channel) => channel.close()));
     await within(LAST_WORD_MS, this.recovering?.close()).catch(() => undefined);
     // Only an error makes amqplib give up a line on which nobody answers.
