@@ -1,5 +1,6 @@
 import { Module } from '@nestjs/common';
 import { CaseStateModule } from '../planned-return/case-state.module.js';
+import { RelatedCasesService } from '../same-person/related-cases.service.js';
 import { TracingEndService } from '../service-choice/tracing-end.service.js';
 import { ActService } from './act.service.js';
 import { CaseActService } from './case-act.service.js';
@@ -7,7 +8,7 @@ import { CaseActService } from './case-act.service.js';
 /** The frame of human acts, for every capability that records one. */
 @Module({
   imports: [CaseStateModule],
-  providers: [ActService, CaseActService, TracingEndService],
-  exports: [ActService, CaseActService, TracingEndService],
+  providers: [ActService, CaseActService, RelatedCasesService, TracingEndService],
+  exports: [ActService, CaseActService, RelatedCasesService, TracingEndService],
 })
 export class CaseActModule {}

@@ -682,6 +682,15 @@ describe('revision', () => {
       expect((await chooses(caseRef, YES, second)).body).toMatchObject(answer);
     });
 
+    test('no more by a revision that names her relatives, like any other: their bars count for her', async () => {
+      const sister = await registered(baseline({ party: { kind: 'family' } }));
+      const [party] = await rows('SELECT party_id AS "partyId" FROM planned_return WHERE case_ref = $1', [sister.caseRef]);
+      const { caseRef } = await registered(baseline({ party }));
+      await chooses(caseRef, YES);
+      await chooses(caseRef, NO);
+      expect((await intake.said('return.revised')).at(-1)?.body).toMatchObject({ addedServices: [], related: [sister.caseRef] });
+    });
+
     test('not on a yes that is taken back', async () => {
       const { caseRef } = await registered();
       await retracts(caseRef, await chooses(caseRef, YES));

@@ -13,7 +13,6 @@ import { ConsentService } from '../person/consent.service.js';
 import { EndedVisitsService } from '../person/ended-visits.service.js';
 import { EndedVisitsWorker } from '../person/ended-visits.worker.js';
 import { PersonController } from '../person/person.controller.js';
-import { RelatedCasesService } from '../same-person/related-cases.service.js';
 import { WorklistController } from '../worklist/worklist.controller.js';
 import { WorklistService } from '../worklist/worklist.service.js';
 import { AgeingService } from './ageing.service.js';
@@ -43,7 +42,6 @@ import { RevisionService } from './revision.service.js';
     RegistrationService,
     RevisionService,
     RevisionRecordService,
-    RelatedCasesService,
     CaseFileService,
     ReturnListService,
     ReturnViewService,
@@ -59,6 +57,6 @@ import { RevisionService } from './revision.service.js';
     AgeingWorker,
     WorklistService,
   ],
-  exports: [AgeingService, RegistrationService, RelatedCasesService, RevisionService, ReturnViewService],
+  exports: [AgeingService, RegistrationService, RevisionService, ReturnViewService],
 })
 export class RegistrationModule {}

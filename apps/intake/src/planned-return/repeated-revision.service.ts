@@ -1,3 +1,4 @@
+import type { FactsOnRecord } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
 import { dayOf } from '@safeguard/platform';
 import { withTracing } from './added-services.js';
@@ -14,7 +15,7 @@ export interface RepeatedRevision {
   readonly revision: number;
   readonly row: Row;
   /** For whoever judges the case and looks for support. */
-  readonly message: object;
+  readonly message: FactsOnRecord;
 }
 
 /**

@@ -7,6 +7,7 @@ import { CaseStateService } from '../planned-return/case-state.service.js';
 import { loggedRecord } from '../planned-return/recorded-digest.js';
 import { putOnRecord, repeatedRevision } from '../planned-return/repeated-revision.service.js';
 import { deriveState } from '../planned-return/return-state.js';
+import { RelatedCasesService } from '../same-person/related-cases.service.js';
 import { addsUnwantedTracing } from './service-choice.queries.js';
 
 /** Takes family tracing off a return whose person no longer wants it. Needs no key and judges no fact: neither may undo her no. */
@@ -15,6 +16,7 @@ export class TracingEndService {
   constructor(
     private readonly acts: ActService,
     private readonly states: CaseStateService,
+    private readonly related: RelatedCasesService,
   ) {}
 
   isUnwanted(tx: Tx, returnId: string): Promise<boolean> {
@@ -34,6 +36,7 @@ export class TracingEndService {
     const payload = { revision, changed: ['addedServices'] };
     await this.acts.record(tx, { ...standing, revision }, { ...by, actId, kind: 'revise', payload, logged: loggedRecord(row, []) });
     await putOnRecord(tx, standing, repeated);
+    await this.related.nameIn(tx, [{ returnId, facts: message }]);
     await this.states.announce(tx, [message]);
   }
 }

@@ -10,7 +10,7 @@ const MAX_REASONS = 20;
 /** Reason of a service that is required whatever the facts. */
 const ALWAYS = 'always';
 /** Reason of a service that the officer added to those of the rules (domain reference 8: may add, never remove). */
-const ADDED = 'added';
+export const ADDED = 'added';
 
 /**
  * Whether a favourable record can spare a service. Hearsay cannot: what is required is behind an absolute bar (SG-34, ADR 0011). Nor can a

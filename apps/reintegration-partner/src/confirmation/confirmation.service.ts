@@ -1,4 +1,5 @@
 import { Injectable } from '@nestjs/common';
+import { FAMILY_TRACING } from '@safeguard/contracts';
 import type { ServiceCode } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
 import { runWithCauses } from '@safeguard/messaging';
@@ -17,7 +18,7 @@ import { PartnerDirectory } from '../partner/partner-directory.service.js';
 import type { TakenPlaces } from '../partner/partner-directory.service.js';
 import { SupportCaseService } from '../support-request/support-case.service.js';
 import type { OfferRow, SupportCase } from '../support-request/support-case.js';
-import { callBackAwaited, supportConfirmed } from '../support-request/support-messages.js';
+import { attentionCleared, callBackAwaited, supportConfirmed, tracingKey } from '../support-request/support-messages.js';
 import { validityOf } from '../support-request/validity.js';
 import { confirmationOf, liveOf } from './accepted-answer.js';
 import type { ConfirmationWrite, ReservationWrite } from './accepted-answer.js';
@@ -224,6 +225,8 @@ export class ConfirmationService {
         ? supportConfirmed({ ...write, version: 1, othersConditions: null, validUntil: new Date(write.validUntil) })
         : callBackAwaited(write, write.country, at),
     );
+    // Who promises to trace her family is no longer to stop that.
+    const tracing = accepted.filter(({ write }) => write.services.includes(FAMILY_TRACING));
     const confirmed = [...new Set(accepted.map((each) => each.desk))].flatMap((desk) => {
       const before = cases.get(desk.caseRef);
       return before === undefined ? [] : [{ before, confirmations: desk.confirmations, offers: desk.offers }];
@@ -233,7 +236,7 @@ export class ConfirmationService {
       confirmed,
       accepted.map(({ offer }) => offer),
       at,
-      messages,
+      [...messages, ...tracing.map(({ write }) => attentionCleared(tracingKey(write), at))],
     );
     const counting = accepted.filter(({ write }) => write.state === 'standing').map(({ write }) => write.caseRef);
     if (counting.length > 0) await this.hours.askLeads(tx, counting, at);

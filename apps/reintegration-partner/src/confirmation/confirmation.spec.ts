@@ -8,6 +8,7 @@ import {
   OrganisationCalendarArranged,
   PartnerBarred,
   ReturnApproved,
+  ReturnClosed,
   ReturnDeparted,
   ReturnSubmitted,
   ReturnHourChanged,
@@ -1756,11 +1757,54 @@ describe('family tracing that is over', () => {
     },
   );
 
-  test('it is promised anew when she wants it again', async () => {
-    const { message } = await promised();
+  test('it is promised anew when she wants it again, which ends the order to stop', async () => {
+    const { message, caseRef } = await promised();
     await without(message);
+    const order = await stop(caseRef);
+    service.clock.advance({ minutes: 1 });
     const { requestId } = await service.requested(messageOf(ReturnRevised, { ...message, revision: 3 }));
     expect((await service.confirm(COORDINATOR, requestId, { services: ['SV-15'] })).status).toBe(201);
+    await service.expectLeft(AttentionCleared, ({ dedupeKey, at }) => dedupeKey === order.dedupeKey && at > order.at);
+  });
+
+  test.each([
+    ['has a conflict of interest', `UPDATE offer SET state = 'declined', decline_reason = 'conflict-of-interest'`, ['officer']],
+    [
+      'is to be called back, as after the dates moved',
+      `UPDATE confirmation SET state = 'moved', said_by = 'Somebody', number_called = '+37322000000'`,
+      ['officer', 'partner-liaison'],
+    ],
+  ])('of a partner that %s others are told', async (_, since, roles) => {
+    const { message, caseRef } = await promised();
+    await service.db.query(since);
+    await without(message);
+    expect((await stop(caseRef)).audience.map(({ role }) => role)).toEqual(roles);
+  });
+
+  const orders = async (caseRef: string) => {
+    await service.settled();
+    return service.left(AttentionRaised, (alert) => alert.caseRef === caseRef && alert.code === 'AL-15');
+  };
+
+  test.each([
+    ['by the rule', [], 0],
+    ['by a wish that is taken back', ['SV-15' as const], 1],
+  ])('a child’s family was sought %s (%j), is found and supportive: %i orders to keep away from it', async (_, addedServices, count) => {
+    const services = [...NINE, 'SV-14'];
+    await service.partner('ngo-harbour', { services, partner: { childLicensed: true, childPolicy: true, childStaffVetted: true } });
+    const child = { ...facts().facts, isChild: 'yes', childSituation: 'with-parent', familySupport: 'supportive' };
+    const message = facts({ facts: { ...child, familyTraced: 'no' }, addedServices });
+    const { requestId } = await service.requested(message);
+    expect((await service.confirm(COORDINATOR, requestId, { services })).status).toBe(201);
+    const evidence = [...message.evidence, { ...message.evidence[0]!, kind: 'EV-04' as const, issuerRole: 'partner' as const }];
+    await without(facts({ ...message, evidence, facts: { ...child, familyTraced: 'yes' } }));
+    expect([await held('SV-15'), (await orders(message.caseRef)).length]).toEqual([0, count]);
+  });
+
+  test('a case that is closed abroad orders nobody away from her family', async () => {
+    const { message, caseRef } = await promised({ isAbroad: true });
+    await service.send(messageOf(ReturnClosed, event(message, 8)));
+    expect(await orders(caseRef)).toEqual([]);
   });
 
   test('a refusal of the return says stop too: her no after it makes no revision', async () => {

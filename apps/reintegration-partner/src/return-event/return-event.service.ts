@@ -46,7 +46,8 @@ export class ReturnEventService {
     await this.cases.noteLeaving(tx, back);
     const revisions = new Map(newest.map(({ caseRef, revision }) => [caseRef.toLowerCase(), revision]));
     const onRecord = [...(await this.cases.lock(tx, turned)).values()];
-    const ended = new Set(of((now, before) => isClosed(now) && !isClosed(before)));
+    // Whose case is closed abroad may be living with her family.
+    const ended = new Set(of((now, before) => isClosed(now) && !isClosed(before) && before !== 'departed'));
     for (const each of onRecord) if (ended.has(each.caseRef)) await this.tracing.tellToStop(tx, each, this.clock.now());
     // Facts that are still to come are planned for when they are here.
     const current = onRecord.filter(({ caseRef, phase: now, revision }) => isClosed(now) || revision >= (revisions.get(caseRef) ?? 0));

@@ -90,10 +90,10 @@ export class IntakeFactsService {
     );
     const toWrite: string[] = [];
     const needlessIn = new Map<string, ConfirmationRow[]>();
-    for (const { caseRef, phase } of revised) {
+    for (const { caseRef, phase, record } of revised) {
       const [known, need] = [before.get(caseRef), needs.get(caseRef)];
       if (known === undefined || need === undefined) continue;
-      const { rest, needless } = await this.tracing.follow(tx, known, need, at);
+      const { rest, needless } = await this.tracing.follow(tx, known, { need, facts: record.facts }, at);
       needlessIn.set(caseRef, needless);
       const { confirmations, asked } = await this.movedDates.follow(tx, rest, need, phase, at);
       before.set(caseRef, { ...rest, confirmations });

@@ -143,6 +143,8 @@ export const silenceKeys = (offerId: string): { readonly reminder: string; reado
 
 export const silenceOver = (offerId: string, at: Date): AttentionCleared[] =>
   Object.values(silenceKeys(offerId)).map((key) => attentionCleared(key, at));
+export const tracingKey = ({ caseRef, partnerId }: Pick<ToldPromise, 'caseRef' | 'partnerId'>): string =>
+  `AL-15:tracing:${caseRef}:${partnerId}`;
 export const noteKey = (noteId: string): string => `AL-09:note:${noteId}`;
 export const reaffirmKey = (confirmationId: string): string => `AL-09:reaffirm:${confirmationId}`;
 export const callBackKey = (confirmationId: string): string => `AL-32:${confirmationId}`;

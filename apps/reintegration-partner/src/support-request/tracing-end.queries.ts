@@ -1,15 +1,25 @@
 import { FAMILY_TRACING } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
 import type { Freed } from './confirmation-ending.queries.js';
+import { MUST_LET_GO } from './must-let-go.js';
 import { TOLD } from './partner-that-stays.queries.js';
 import { GOES_ON, IS_LIVE } from './support-case.js';
 import type { ToldPromise } from './support-case.js';
 
-/** Also those that are over: their partners may be searching still. Not one that was never called back, whose partner knows no case. */
-export function promisesToTrace(tx: Tx, caseRef: string): Promise<{ confirmationId: string; organisation: string }[]> {
+interface Tracer {
+  readonly partnerId: string;
+  readonly organisation: string;
+  readonly isOut: boolean;
+  /** Its word was taken down for it and no call-back stands: it may know no case, or have been searching before the dates moved. */
+  readonly isUnchecked: boolean;
+}
+
+/** Also by promises that are over: their partners may be searching still. */
+export function whoPromisedToTrace(tx: Tx, caseRef: string): Promise<Tracer[]> {
   return tx.query(
-    `SELECT confirmation_id AS "confirmationId", organisation FROM confirmation
-     WHERE case_ref = $1 AND $2 = ANY (services) AND (said_by IS NULL OR called_back_by IS NOT NULL)`,
+    `SELECT a.partner_id AS "partnerId", a.organisation, ${MUST_LET_GO} AS "isOut",
+            bool_and(a.said_by IS NOT NULL AND a.called_back_by IS NULL) AS "isUnchecked"
+       FROM confirmation a WHERE a.case_ref = $1 AND $2 = ANY (a.services) GROUP BY a.case_ref, a.partner_id, a.organisation`,
     [caseRef, FAMILY_TRACING],
   );
 }

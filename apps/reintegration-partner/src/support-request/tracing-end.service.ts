@@ -1,18 +1,27 @@
 import { Injectable } from '@nestjs/common';
 import { FAMILY_TRACING } from '@safeguard/contracts';
+import type { Facts } from '@safeguard/contracts';
 import { Outbox } from '@safeguard/messaging';
 import { afterCommit } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
+import { ADDED } from '../catalogue/required-services.js';
 import type { SupportNeed } from '../need/support-need.js';
 import { PartnerDirectory } from '../partner/partner-directory.service.js';
 import type { ConfirmationRow, SupportCase } from './support-case.js';
 import { readCases } from './support-case.queries.js';
-import { answersIn, attentionRaised, supportConfirmed } from './support-messages.js';
-import { promisesToTrace, takeTracingOut } from './tracing-end.queries.js';
+import { answersIn, attentionRaised, supportConfirmed, tracingKey } from './support-messages.js';
+import { takeTracingOut, whoPromisedToTrace } from './tracing-end.queries.js';
 
 const asksForTracing = ({ services }: SupportNeed): boolean => services.some(({ code }) => code === FAMILY_TRACING);
 const traces = ({ services }: ConfirmationRow): boolean => services.includes(FAMILY_TRACING);
 const hasTracing = ({ need, confirmations }: SupportCase): boolean => asksForTracing(need) || confirmations.some(traces);
+
+/** The rule alone asked for it, and the child's family is found and wants it: the partner is not to keep away from those who receive it. */
+const hasSucceeded = ({ services }: SupportNeed, { isChild, familyTraced, familySupport }: Facts): boolean =>
+  isChild === 'yes' &&
+  familyTraced === 'yes' &&
+  familySupport === 'supportive' &&
+  !services.some(({ code, reasons }) => code === FAMILY_TRACING && reasons.includes(ADDED));
 
 /** Any other service that is no longer needed does no harm by staying promised. This one may lead to who sold her. */
 @Injectable()
@@ -23,9 +32,14 @@ export class TracingEndService {
   ) {}
 
   /** The case as its new need finds it: the rest of a promise stands, and one of tracing alone is `needless`, for the caller to end. */
-  async follow(tx: Tx, before: SupportCase, need: SupportNeed, at: Date): Promise<{ rest: SupportCase; needless: ConfirmationRow[] }> {
+  async follow(
+    tx: Tx,
+    before: SupportCase,
+    { need, facts }: { need: SupportNeed; facts: Facts },
+    at: Date,
+  ): Promise<{ rest: SupportCase; needless: ConfirmationRow[] }> {
     if (asksForTracing(need) || !hasTracing(before)) return { rest: before, needless: [] };
-    await this.tellToStop(tx, before, at);
+    if (!hasSucceeded(before.need, facts)) await this.tellToStop(tx, before, at);
     const { narrowed, freed } = await takeTracingOut(tx, before.caseRef);
     afterCommit(tx, () => {
       this.directory.moved(freed.map((each) => ({ ...each, units: -each.units })));
@@ -42,9 +56,10 @@ export class TracingEndService {
     if (!hasTracing(of)) return;
     const { caseRef, authority } = of;
     const stop = { code: 'AL-15', severity: 'high', caseRef, authority, country: null, reasons: ['tracing-over'] } as const;
-    const alerts = (await promisesToTrace(tx, caseRef)).map(({ confirmationId, organisation }) => {
-      const audience = [{ role: 'officer', organisation: authority }, ...answersIn(of, organisation)];
-      return attentionRaised({ ...stop, dedupeKey: `AL-15:tracing:${confirmationId}`, audience }, at);
+    const alerts = (await whoPromisedToTrace(tx, caseRef)).map(({ partnerId, organisation, isOut, isUnchecked }) => {
+      const partner = isUnchecked ? [{ role: 'partner-liaison' }] : answersIn(of, organisation);
+      const audience = [{ role: 'officer', organisation: authority }, ...(isOut ? [] : partner)];
+      return attentionRaised({ ...stop, dedupeKey: tracingKey({ caseRef, partnerId }), audience }, at);
     });
     await this.outbox.add(tx, alerts);
   }
