@@ -32,21 +32,30 @@ class AuditCommandConfig {
   @IsOptional() @IsString() readonly AUDIT_TOKEN?: string;
 }
 
-const { values, positionals } = parseArgs({
-  allowPositionals: true,
-  options: {
-    url: { type: 'string' },
-    database: { type: 'string' },
-    folder: { type: 'string' },
-    to: { type: 'string' },
-    key: { type: 'string', multiple: true },
-    witness: { type: 'string', multiple: true },
-    kept: { type: 'string', multiple: true },
-    port: { type: 'string', default: '8089' },
-    name: { type: 'string' },
-    'witness-key': { type: 'string' },
-  },
-});
+const OPTIONS = {
+  url: { type: 'string' },
+  database: { type: 'string' },
+  folder: { type: 'string' },
+  to: { type: 'string' },
+  key: { type: 'string', multiple: true },
+  witness: { type: 'string', multiple: true },
+  kept: { type: 'string', multiple: true },
+  port: { type: 'string', default: '8089' },
+  name: { type: 'string' },
+  'witness-key': { type: 'string' },
+} as const;
+
+/** Left to Node, a mistyped option would end with 1, which says that the log was changed. */
+function readArguments() {
+  try {
+    return parseArgs({ allowPositionals: true, options: OPTIONS });
+  } catch (error) {
+    process.stderr.write(`${(error as Error).message}\n${USAGE}`);
+    return process.exit(2);
+  }
+}
+
+const { values, positionals } = readArguments();
 
 const keysOf = (given: readonly string[] = []): VerifierKey[] =>
   given
