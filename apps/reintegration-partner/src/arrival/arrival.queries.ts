@@ -1,4 +1,5 @@
 import { changeOne } from '@safeguard/persistence';
+import type { FollowedCase } from '../follow-up/followed-case.js';
 import type { Tx } from '@safeguard/persistence';
 import type { HandedOver, Led } from '../support-request/case-effects.js';
 import { IS_LET_GO, MUST_LET_GO } from '../support-request/must-let-go.js';
@@ -24,13 +25,7 @@ const COLUMNS = `case_ref AS "caseRef", version, authority, country, partner_id 
   departed_at AS "departedAt", scheduled_arrival_at AS "scheduledArrivalAt", more_follow_ups AS "moreFollowUps",
   monitoring_declined AS "monitoringDeclined", outside, state, warned`;
 
-export interface Expected {
-  readonly caseRef: string;
-  readonly authority: string;
-  readonly country: string | null;
-  readonly partnerId: string | null;
-  readonly organisation: string | null;
-  readonly byLiaison: boolean;
+export interface Expected extends FollowedCase {
   readonly departedAt: string;
   readonly scheduledArrivalAt: string | null;
   readonly outside: boolean;
