@@ -1,20 +1,12 @@
 import { once } from 'node:events';
 import { messageOf, RiskReviewStandingQuestion, StandingAnswer } from '@safeguard/contracts';
 import { newId, ReadinessChecks } from '@safeguard/platform';
-import { testDatabase, testVhost, until } from '@safeguard/testing';
-import type { TestDatabase, TestVhost } from '@safeguard/testing';
+import { proxyTo, testDatabase, testVhost, until } from '@safeguard/testing';
+import type { Proxy, TestDatabase, TestVhost } from '@safeguard/testing';
 import type { Channel, ChannelModel } from 'amqplib';
 import pg from 'pg';
-import {
-  CountryRiskConsumer,
-  Probe,
-  proxyTo,
-  RECORD_EFFECT,
-  serviceUnderTest,
-  submitted,
-  TestTables1700000000000,
-} from '../test/harness.js';
-import type { Proxy, ServiceUnderTest } from '../test/harness.js';
+import { CountryRiskConsumer, Probe, RECORD_EFFECT, serviceUnderTest, submitted, TestTables1700000000000 } from '../test/harness.js';
+import type { ServiceUnderTest } from '../test/harness.js';
 import { BrokerConnection } from './connection.js';
 import { declareTopology, Inbox, RabbitMqClient, RabbitMqServer, Reject } from './index.js';
 import { KeptChannel } from './kept-channel.js';

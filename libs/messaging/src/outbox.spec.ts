@@ -8,12 +8,12 @@ import {
 } from '@safeguard/contracts';
 import { SYSTEM, Transactions } from '@safeguard/persistence';
 import { currentTrace, newId, runInTrace, traceFrom } from '@safeguard/platform';
-import { testDatabase, testVhost, until } from '@safeguard/testing';
-import type { TestDatabase, TestVhost } from '@safeguard/testing';
+import { proxyTo, testDatabase, testVhost, until } from '@safeguard/testing';
+import type { Proxy, TestDatabase, TestVhost } from '@safeguard/testing';
 import type { ConsumeMessage } from 'amqplib';
 import pg from 'pg';
-import { Probe, proxyTo, serviceUnderTest, submitted, TestTables1700000000000 } from '../test/harness.js';
-import type { Proxy, ServiceUnderTest } from '../test/harness.js';
+import { Probe, serviceUnderTest, submitted, TestTables1700000000000 } from '../test/harness.js';
+import type { ServiceUnderTest } from '../test/harness.js';
 import { EVENTS_EXCHANGE, LIVE_EXCHANGE, Outbox, QueueDepth, RabbitMqClient } from './index.js';
 import { DEFAULT_TUNING } from './messaging.options.js';
 import { Publisher } from './publisher.js';

@@ -1,9 +1,9 @@
 import { messageOf, RiskReviewStandingQuestion, StandingAnswer, SupportStandingQuestion } from '@safeguard/contracts';
 import { newId } from '@safeguard/platform';
-import { testDatabase, testVhost, until } from '@safeguard/testing';
-import type { TestDatabase, TestVhost } from '@safeguard/testing';
-import { CountryRiskConsumer, Probe, proxyTo, serviceUnderTest, submitted, TestTables1700000000000, plain } from '../test/harness.js';
-import type { Proxy, ServiceUnderTest } from '../test/harness.js';
+import { proxyTo, testDatabase, testVhost, until } from '@safeguard/testing';
+import type { Proxy, TestDatabase, TestVhost } from '@safeguard/testing';
+import { CountryRiskConsumer, Probe, serviceUnderTest, submitted, TestTables1700000000000, plain } from '../test/harness.js';
+import type { ServiceUnderTest } from '../test/harness.js';
 import { envelopeHeaders } from './envelope.js';
 import { NoAnswer, RabbitMqClient } from './index.js';
 import { Publisher } from './publisher.js';

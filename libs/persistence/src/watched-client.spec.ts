@@ -1,11 +1,8 @@
-import { once } from 'node:events';
-import { connect, createServer } from 'node:net';
-import type { AddressInfo, Server, Socket } from 'node:net';
 import { Test } from '@nestjs/testing';
 import type { TestingModule } from '@nestjs/testing';
 import { isUnavailable } from '@safeguard/platform';
-import { testDatabase } from '@safeguard/testing';
-import type { TestDatabase } from '@safeguard/testing';
+import { proxyTo, testDatabase } from '@safeguard/testing';
+import type { Proxy, TestDatabase } from '@safeguard/testing';
 import { DataSource } from 'typeorm';
 import { SYSTEM } from './access-context.js';
 import { PersistenceModule } from './persistence.module.js';
@@ -13,27 +10,20 @@ import { Transactions } from './transactions.js';
 
 let database: TestDatabase;
 let module: TestingModule;
-let network: Server;
-const answering: Socket[] = [];
+let network: Proxy;
 
 beforeAll(async () => {
   database = await testDatabase('notification', []);
-  const url = new URL(database.ownerUrl);
-  const { hostname, port } = url;
-  network = createServer((near) => {
-    const far = connect(Number(port || 5432), hostname).on('error', () => near.destroy());
-    near.on('error', () => far.destroy()).on('close', () => far.destroy());
-    near.pipe(far).pipe(near);
-    answering.push(far);
-  }).listen(0, '127.0.0.1');
-  await once(network, 'listening');
-  url.host = `127.0.0.1:${String((network.address() as AddressInfo).port)}`;
+  const server = new URL(database.ownerUrl);
+  server.port ||= '5432';
+  network = await proxyTo(server.href);
+  const url = new URL(network.url);
   url.searchParams.set('statement_timeout', '1500');
   module = await Test.createTestingModule({ imports: [PersistenceModule.forRoot({ url: url.href, entities: [], poolSize: 1 })] }).compile();
 });
 afterAll(async () => {
   await module.close();
-  network.close();
+  await network.close();
   await database.drop();
 });
 
@@ -52,7 +42,7 @@ describe.each([
 
   test('that gets no answer fails as unavailable, and the next has another connection', async () => {
     await run('SELECT');
-    for (const far of answering) far.unpipe();
+    network.freeze();
     const error = await run('SELECT').catch((thrown: unknown) => thrown);
     expect([error, isUnavailable(error)]).toMatchObject([{ code: 'ETIMEDOUT' }, true]);
     expect(await run('SELECT 1 AS one')).toEqual([{ one: 1 }]);

@@ -10,6 +10,7 @@ export * from './local-issuer.js';
 export * from './locks.js';
 export * from './pages-read.js';
 export * from './mail-host.js';
+export * from './proxy.js';
 export * from './publishers-files.js';
 export * from './software-authenticator.js';
 export * from './until.js';
