@@ -35,7 +35,7 @@ export class AuditLogWorker extends DueTasks {
   constructor(sequencer: Sequencer, retention: EntryRetention, everyMs: number) {
     super(everyMs, [
       { name: 'audit log', run: () => sequencer.sequence() },
-      { name: 'end of audit entries', run: atMostEvery(RETENTION_EVERY_MS, () => retention.endAll()) },
+      { name: 'end of audit entries', run: atMostEvery(RETENTION_EVERY_MS, () => retention.endOldest()) },
     ]);
   }
 }

@@ -23,20 +23,11 @@ export class EntryRetention {
     private readonly clock: Clock,
   ) {}
 
-  /** All that are due, each tile in a transaction of its own. */
-  async endAll(): Promise<number> {
-    for (let total = 0; ;) {
-      const ended = await this.endOldest();
-      if (ended === 0) return total;
-      total += ended;
-    }
-  }
-
   /**
    * Returns how many ended. The log itself says so, signed: else nobody could tell it from a removal. Entries that are not those the tree
    * holds stay where they are, or an old date written into a young one would make it vanish.
    */
-  private async endOldest(): Promise<number> {
+  async endOldest(): Promise<number> {
     return this.transactions.run(SYSTEM, async (tx) => {
       if (!(await tryLockLog(tx))) return 0;
       const now = this.clock.now();

@@ -51,17 +51,17 @@ describe('entries whose ten years are over', () => {
   test('a young entry that was given an old date keeps all of them: they are not what was signed', async () => {
     await log.outside.query('CREATE TABLE kept_entry AS SELECT * FROM audit_entry');
     await quietly("UPDATE audit_entry SET recorded_at = recorded_at - interval '1 year' WHERE audit_entry_id = 200");
-    await expect(retention.endAll()).rejects.toThrow('not those it was signed over');
+    await expect(retention.endOldest()).rejects.toThrow('not those it was signed over');
     expect(await leavesFrom()).toBe(0);
     await quietly('UPDATE audit_entry e SET recorded_at = k.recorded_at FROM kept_entry k WHERE k.audit_entry_id = e.audit_entry_id');
   });
 
   test('end by full tiles; the log says so, and everything about the others is still proven', async () => {
     const whileThere = await service.consistency(AUDITOR, 100, 300);
-    expect(await retention.endAll()).toBe(512);
+    expect([await retention.endOldest(), await retention.endOldest()]).toEqual([256, 256]);
     expect(await leavesFrom()).toBe(512);
     expect(await log.rows('SELECT FROM audit_entry WHERE audit_entry_id <= 512')).toEqual([]);
-    expect(await retention.endAll()).toBe(0);
+    expect(await retention.endOldest()).toBe(0);
     await log.sequence();
     expect(await findings()).toEqual([]);
     const proof = parseTlogProof(await service.proof(AUDITOR, '700', undefined));
