@@ -1,7 +1,9 @@
 import { ALERT_CODES, messageOf, ReturnDeparted } from '@safeguard/contracts';
 import type { DemoUserName } from '@safeguard/identity';
+import { StalledWork } from '@safeguard/messaging';
 import { SIGNED, until } from '@safeguard/testing';
 import { Probe } from '../../libs/messaging/test/harness.js';
+import { ErasureWorker } from '../../apps/country-risk/src/erasure/erasure.worker.js';
 import { AbsenceService } from '../../apps/notification/src/presence/absence.service.js';
 import { baselineCase, caseOf, confirmed, dayFrom, flightToTirana, inState, ready, readyHigh, registered, requestFor } from './cases.js';
 import { Mesh } from './mesh.js';
@@ -211,6 +213,16 @@ test('alerts go from their cause to the list of somebody they are for', async ()
   await probe.sendEvent(unread);
   await probe.close();
   await told('olga.officer', 'AL-33', outside);
+
+  // Due work that has failed for ten minutes.
+  const risk = mesh.within('country-risk');
+  await mesh.rows('country-risk', 'ALTER TABLE erased_case RENAME told_at TO mislaid');
+  for (let minute = 0; minute <= 11; minute += 1) {
+    await risk.get(ErasureWorker).runDue();
+    await risk.get(StalledWork).look();
+  }
+  await mesh.rows('country-risk', 'ALTER TABLE erased_case RENAME mislaid TO told_at');
+  await told('otto.operator', 'AL-43');
 
   // A partner without an account says yes by telephone.
   const toVillage = { destinationCountry: 'GE', destinationRegion: 'GE-TB', languages: ['ka', 'en'] } as const;

@@ -1,6 +1,7 @@
 import { LEFT_OF_CASE } from '@safeguard/contracts';
 import type { LeftOfCase } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
+import type { Portion } from '@safeguard/platform';
 
 /** For a migration of a service that holds something of cases; its functions `acts_for_the_system` are there. */
 export const erasedCasesSql = (role: string): string => `
@@ -28,11 +29,15 @@ export async function noteErased(tx: Tx, cases: readonly (readonly [string, Left
   );
 }
 
-export function dueCases(tx: Tx, toldBefore: Date, limit: number): Promise<{ readonly caseRef: string; readonly left: LeftOfCase }[]> {
+export function dueCases(
+  tx: Tx,
+  toldBefore: Date,
+  { limit, except }: Portion,
+): Promise<{ readonly caseRef: string; readonly left: LeftOfCase }[]> {
   return tx.query(
-    `SELECT case_ref AS "caseRef", left_of_case AS left FROM erased_case WHERE reduced_at IS NULL AND told_at <= $1
+    `SELECT case_ref AS "caseRef", left_of_case AS left FROM erased_case WHERE reduced_at IS NULL AND told_at <= $1 AND case_ref <> ALL ($3)
       ORDER BY told_at LIMIT $2 FOR UPDATE SKIP LOCKED`,
-    [toldBefore, limit],
+    [toldBefore, limit, except],
   );
 }
 

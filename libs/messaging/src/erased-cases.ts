@@ -4,6 +4,7 @@ import type { LeftOfCase, ReturnErased } from '@safeguard/contracts';
 import { recordAudit, SYSTEM, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { Clock } from '@safeguard/platform';
+import type { Portions } from '@safeguard/platform';
 import { DeadLetterAlerts } from './dead-letter-alerts.service.js';
 import { dueCases, forgetCases, isLess, markReduced, noteErased } from './erased-cases.queries.js';
 
@@ -39,10 +40,10 @@ export class ErasedCases {
   }
 
   /** Reduces a batch of what is due, each with its audit entry in the same commit. Returns how many. */
-  reduceDue(reduce: ReduceCases): Promise<number> {
+  reduceDue(portions: Portions, reduce: ReduceCases): Promise<number> {
     return this.transactions.run(SYSTEM, async (tx) => {
       const at = this.clock.now();
-      const due = await dueCases(tx, new Date(at.getTime() - SETTLED_AFTER_MS), BATCH);
+      const due = await portions.take(BATCH, (portion) => dueCases(tx, new Date(at.getTime() - SETTLED_AFTER_MS), portion));
       for (const left of LEFT_OF_CASE) {
         const caseRefs = due.filter((one) => one.left === left).map(({ caseRef }) => caseRef);
         if (caseRefs.length > 0) await reduce(tx, caseRefs, left);

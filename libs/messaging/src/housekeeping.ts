@@ -4,6 +4,7 @@ import type { DataSource } from 'typeorm';
 import type { DeadLetterAlerts } from './dead-letter-alerts.service.js';
 import type { MessagingTuning } from './messaging.options.js';
 import type { StalledLog } from './stalled-log.js';
+import type { StalledWork } from './stalled-work.js';
 
 const EVERY_MS = 60_000;
 const STEP = 2_000;
@@ -17,7 +18,7 @@ const PURGE_DEAD_LETTERS = `
        acts AS (DELETE FROM dead_letter_act WHERE dead_letter_id IN (SELECT dead_letter_id FROM old))
   DELETE FROM dead_letter WHERE dead_letter_id IN (SELECT dead_letter_id FROM old)`;
 
-/** Keeps the tables bounded, in steps small enough that nobody waits for them, and tells of dead letters that were not told of yet and of an audit log that stands still. */
+/** Keeps the tables bounded, in steps small enough that nobody waits for them, and tells of dead letters that were not told of yet and of an audit log or due work that stands still. */
 export class Housekeeping {
   private readonly logger = new Logger('Housekeeping');
   private timer: NodeJS.Timeout | undefined;
@@ -28,6 +29,7 @@ export class Housekeeping {
     private readonly dataSource: DataSource,
     private readonly alerts: DeadLetterAlerts,
     private readonly log: StalledLog,
+    private readonly work: StalledWork,
     private readonly clock: Clock,
     private readonly tuning: Pick<MessagingTuning, 'inboxDays' | 'deadLetterDays'>,
   ) {}
@@ -40,6 +42,7 @@ export class Housekeeping {
         })
         .then(() => this.alerts.raise())
         .then(() => this.log.look())
+        .then(() => this.work.look())
         .finally(() => {
           this.working = undefined;
         });

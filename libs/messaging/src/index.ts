@@ -23,5 +23,6 @@ export { QueueDepth } from './queue-depth.service.js';
 export { RabbitMqClient } from './rabbitmq.client.js';
 export { RabbitMqServer } from './rabbitmq.server.js';
 export { StalledLog } from './stalled-log.js';
+export { StalledWork } from './stalled-work.js';
 export { DEAD_LETTER_ALERTS_SQL, MESSAGING_TABLES_DROP_SQL, MESSAGING_TABLES_SQL } from './tables.js';
 export { EVENTS_EXCHANGE, LIVE_EXCHANGE } from './topology.js';

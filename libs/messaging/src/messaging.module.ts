@@ -1,5 +1,6 @@
 import { Global, Inject, Injectable, Logger, Module } from '@nestjs/common';
 import type { DynamicModule, OnApplicationBootstrap, OnApplicationShutdown, Provider } from '@nestjs/common';
+import { ModulesContainer } from '@nestjs/core';
 import { getDataSourceToken } from '@nestjs/typeorm';
 import { transactionsToken } from '@safeguard/persistence';
 import type { Transactions } from '@safeguard/persistence';
@@ -25,6 +26,7 @@ import { queuesController } from './queues.controller.js';
 import { RabbitMqClient } from './rabbitmq.client.js';
 import { RabbitMqServer } from './rabbitmq.server.js';
 import { StalledLog } from './stalled-log.js';
+import { StalledWork } from './stalled-work.js';
 import { topologyOf } from './topology.js';
 
 /** The database the library's tables lie in, as the role given by `transactions`. */
@@ -131,10 +133,16 @@ function providersOf(options: MessagingModuleOptions): Provider[] {
       useFactory: (own: Transactions, outbox: Outbox, clock: Clock) => new StalledLog(options.service, own, outbox, clock),
     },
     {
+      provide: StalledWork,
+      inject: [ModulesContainer, transactionsToken(transactions), Outbox, Clock],
+      useFactory: (modules: ModulesContainer, own: Transactions, outbox: Outbox, clock: Clock) =>
+        new StalledWork(options.service, modules, own, outbox, clock),
+    },
+    {
       provide: Housekeeping,
-      inject: [TABLES, DeadLetterAlerts, StalledLog, Clock, Messaging],
-      useFactory: (tables: DataSource, alerts: DeadLetterAlerts, log: StalledLog, clock: Clock, { tuning }: Messaging) =>
-        new Housekeeping(tables, alerts, log, clock, tuning),
+      inject: [TABLES, DeadLetterAlerts, StalledLog, StalledWork, Clock, Messaging],
+      useFactory: (tables: DataSource, alerts: DeadLetterAlerts, log: StalledLog, work: StalledWork, clock: Clock, { tuning }: Messaging) =>
+        new Housekeeping(tables, alerts, log, work, clock, tuning),
     },
     OtherEyes,
     Outbox,

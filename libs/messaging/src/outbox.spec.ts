@@ -7,7 +7,7 @@ import {
   StandingAnswer,
 } from '@safeguard/contracts';
 import { SYSTEM, Transactions } from '@safeguard/persistence';
-import { currentTrace, newId, runInTrace, traceFrom } from '@safeguard/platform';
+import { currentTrace, newId, Portions, runInTrace, traceFrom } from '@safeguard/platform';
 import { proxyTo, testDatabase, testVhost, until } from '@safeguard/testing';
 import type { Proxy, TestDatabase, TestVhost } from '@safeguard/testing';
 import type { ConsumeMessage } from 'amqplib';
@@ -225,7 +225,7 @@ test('due work waits after a portion for a service that is behind, but not for e
   await Promise.all(Array.from({ length: 300 }, () => probe.send('', 'intake.bulk', Buffer.from('{}'), {})));
   await until(async () => (await queues.whoIsBehind()) === 'intake');
   const after = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms, 'still waiting'));
-  const waiting = portion();
+  const waiting = portion(new Portions());
   expect(await Promise.race([waiting, after(200)])).toBe('still waiting');
   expect(await waiting).toBe(100);
   await probe.channel.purgeQueue('intake.bulk');

@@ -1,5 +1,6 @@
 import { SERVICES_OF_THE_MESH } from '@safeguard/contracts';
 import type { ServiceName } from '@safeguard/contracts';
+import type { DueTask } from '@safeguard/platform';
 import type { DataSource } from 'typeorm';
 import type { BrokerConnection } from './connection.js';
 import { KeptChannel } from './kept-channel.js';
@@ -52,9 +53,9 @@ export class QueueDepth {
    * For due work of which there may be thousands of cases at once: after a portion it waits while somebody is behind, but for two
    * seconds at most. Its backlog then stays in its table, where nothing stands behind it, and no service that is down stops it.
    */
-  unhurried(portion: () => Promise<number>): () => Promise<number> {
-    return async () => {
-      const done = await portion();
+  unhurried(run: DueTask['run']): DueTask['run'] {
+    return async (portions) => {
+      const done = await run(portions);
       const until = performance.now() + LONGEST_WAIT_MS;
       while (done > 0 && performance.now() < until && (await this.whoIsBehind()) !== undefined) await pause(LOOK_EVERY_MS);
       return done;

@@ -1,4 +1,4 @@
-import { collectDefaultMetrics, Histogram, Registry } from 'prom-client';
+import { collectDefaultMetrics, Counter, Histogram, Registry } from 'prom-client';
 
 /** The registry behind `/metrics`. Labels are closed sets: no ids, no organisations. */
 export const metrics = new Registry();
@@ -10,5 +10,12 @@ export const httpDuration = new Histogram({
   help: 'Time from the head of a request to the end of its answer, by route.',
   labelNames: ['method', 'route', 'status'] as const,
   buckets: [0.002, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 10],
+  registers: [metrics],
+});
+
+export const dueWorkFailures = new Counter({
+  name: 'due_work_failures_total',
+  help: 'Portions of due work that failed, and cases that were set aside, by task.',
+  labelNames: ['task'] as const,
   registers: [metrics],
 });

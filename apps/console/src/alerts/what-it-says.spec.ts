@@ -28,6 +28,7 @@ test.each([
   ['AL-07', ['SG-23'], {}],
   ['AL-23', ['issuer', 'audit-log'], { service: 'issuer' }],
   ['AL-23', ['replay'], {}],
+  ['AL-43', ['intake', 'state'], { service: 'intake' }],
   ['AL-28', ['nobody-told', 'authority-', 'north'], { organisation: 'authority-north' }],
   ['AL-28', ['nobody-told'], {}],
   ['AL-33', ['intake', 'follow-up-recorded'], { service: 'intake', message: 'follow-up-recorded' }],

@@ -44,7 +44,7 @@ export function particularsOf({ code, reasons }: Cause): Particular[] {
   // SG-23 is the safeguard that the consent to the return itself satisfies.
   const consent = reasons.includes('SG-23') ? 'CN-01' : reasons.find((reason) => reason.startsWith('CN-'));
   if (code === 'AL-15') return of('consent', consent);
-  if (code === 'AL-23' && rest.includes('audit-log')) return of('service', first);
+  if (code === 'AL-43' || (code === 'AL-23' && rest.includes('audit-log'))) return of('service', first);
   // An organisation's id may be longer than a reason, and comes in pieces.
   if (code === 'AL-28' && first === 'nobody-told') return of('organisation', rest.join(''));
   if (code === 'AL-37') {

@@ -16,8 +16,8 @@ export class ErasureWorker extends DueTasks {
     super(EVERY_MS, [
       {
         name: 'erased persons',
-        run: () =>
-          erased.reduceDue(async (tx, caseRefs, left) => {
+        run: (portions) =>
+          erased.reduceDue(portions, async (tx, caseRefs, left) => {
             await reduceReviews(tx, caseRefs, left, clock.now());
             await forgetIncidents(tx, caseRefs);
             await events.clearOf(tx, caseRefs);

@@ -1,4 +1,5 @@
 import type { Tx } from '@safeguard/persistence';
+import type { Portion } from '@safeguard/platform';
 import type { Outdated } from '../review/outdated.js';
 import type { OutdatedGroup } from './outdated-group.js';
 
@@ -34,7 +35,8 @@ export async function takeOutdated(
     today,
     only,
     limit,
-  }: { readonly rulebookDigest: string; readonly today: string; readonly only: string | null; readonly limit: number },
+    except,
+  }: Portion & { readonly rulebookDigest: string; readonly today: string; readonly only: string | null },
 ): Promise<Outdated[]> {
   const take = async (condition: string, values: readonly unknown[], inOrder: string): Promise<Outdated[]> => {
     const rows = await tx.query<Row[]>(
@@ -43,16 +45,19 @@ export async function takeOutdated(
     );
     return rows.map(outdatedOf);
   };
+  // Named ones are never passed over: their destination would be taken for settled.
+  const first = (column: string, comparison: string, value: string): Promise<Outdated[]> =>
+    take(`${column} ${comparison} $2 AND case_ref::text <> ALL ($3)`, [value, except], `ORDER BY ${column} ${PASSING_OVER_LOCKED}`);
   switch (group.cause) {
     case 'expired':
-      return take('due_on <= $2', [today], `ORDER BY due_on ${PASSING_OVER_LOCKED}`);
+      return first('due_on', '<=', today);
     case 'profile-changed':
       return take('case_ref = ANY ($2::uuid[]) AND profile_version < $3', [group.caseRefs, group.version], WAITING);
     case 'crisis-on-the-way':
       return take('case_ref = ANY ($2::uuid[])', [group.caseRefs], WAITING);
     case 'rulebook-changed': {
-      const before = await take('rulebook_digest < $2', [rulebookDigest], `ORDER BY rulebook_digest ${PASSING_OVER_LOCKED}`);
-      return before.length > 0 ? before : take('rulebook_digest > $2', [rulebookDigest], `ORDER BY rulebook_digest ${PASSING_OVER_LOCKED}`);
+      const before = await first('rulebook_digest', '<', rulebookDigest);
+      return before.length > 0 ? before : first('rulebook_digest', '>', rulebookDigest);
     }
     default:
       return group satisfies never;

@@ -1,6 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { SYSTEM, Transactions } from '@safeguard/persistence';
 import { Clock, dayOf } from '@safeguard/platform';
+import type { Portions } from '@safeguard/platform';
 import { SettlementRecordService } from '../country/settlement-record.service.js';
 import { RulebookService } from '../rulebook/rulebook.service.js';
 import { outdatedGroups } from './outdated.queries.js';
@@ -9,8 +10,13 @@ import { SettlementService } from './settlement.service.js';
 
 /** Steps at a time: while one is in the database, another thinks. */
 const LANES = 2;
-/** Does a step of what is to be done again. @returns how much it was. */
-type Work = () => Promise<number>;
+
+interface Work {
+  /** What is set aside when it fails. */
+  readonly subject: string;
+  /** Does a step of what is to be done again. @returns how much it was. */
+  readonly step: () => Promise<number>;
+}
 
 /**
  * Reviews again what is no longer current: made for another profile or rulebook than is in force, or near its end (T-02). Whoever writes
@@ -27,18 +33,29 @@ export class ReReviewService {
     private readonly clock: Clock,
   ) {}
 
-  /** Until nothing is outdated, or all that is is in other hands. @returns how much was done. */
-  async drain(isStopping: () => boolean = () => false): Promise<number> {
-    let total = 0;
-    while (!isStopping()) {
-      const done = await this.round(await this.due(), isStopping);
-      total += done;
-      if (done === 0) break;
-    }
-    return total;
+  /** One step of everything that is outdated, so that a new event does not wait until a large import is through. @returns how much was done. */
+  async round(portions: Portions, isStopping: () => boolean): Promise<number> {
+    const { except } = portions;
+    const due = (await this.due(portions)).filter(({ subject }) => !except.includes(subject));
+    const [first] = due;
+    const waiting = first !== undefined && due.length < LANES ? Array<Work>(LANES).fill(first) : due;
+    const lane = async (): Promise<number> => {
+      let done = 0;
+      for (let work = waiting.shift(); work !== undefined && (await this.renewing.hasRoom(isStopping)); work = waiting.shift()) {
+        try {
+          done += await work.step();
+        } catch (error) {
+          portions.setAside(work.subject, error);
+        }
+      }
+      return done;
+    };
+    const lanes = Array.from({ length: LANES }, lane);
+    await Promise.allSettled(lanes); // none goes on into the next round, or past a stop
+    return (await Promise.all(lanes)).reduce((sum, done) => sum + done);
   }
 
-  private async due(): Promise<Work[]> {
+  private async due(portions: Portions): Promise<Work[]> {
     const today = dayOf(this.clock.now());
     const { groups, unsettled } = await this.transactions.run(SYSTEM, async (tx) => ({
       groups: await outdatedGroups(tx, await this.rulebooks.digestInForce(tx), today),
@@ -46,23 +63,12 @@ export class ReReviewService {
     }));
     const destinations = await this.settlements.settleThoseWithoutReturns(unsettled);
     return [
-      ...groups.map((group) => async () => (await this.renewing.step(group)).cases),
-      ...destinations.map((destination) => () => this.settlements.step(destination)),
+      ...groups.map((group) => ({ subject: group.cause, step: async () => (await this.renewing.step(group, portions)).cases })),
+      // With its version: a new crisis there does not wait for the end of a rest.
+      ...destinations.map((each) => ({
+        subject: `${each.country} ${String(each.version)}`,
+        step: () => this.settlements.step(each, portions),
+      })),
     ];
-  }
-
-  /** One step of each, so that a new event does not wait until a large import is through. */
-  private async round(due: readonly Work[], isStopping: () => boolean): Promise<number> {
-    const [first] = due;
-    const waiting = first !== undefined && due.length < LANES ? Array<Work>(LANES).fill(first) : [...due];
-    let total = 0;
-    const lane = async (): Promise<void> => {
-      for (let work = waiting.shift(); work !== undefined; work = waiting.shift()) {
-        if (!(await this.renewing.hasRoom(isStopping))) return;
-        total += await work();
-      }
-    };
-    await Promise.all(Array.from({ length: LANES }, lane));
-    return total;
   }
 }

@@ -133,6 +133,22 @@ test('one case that cannot be reviewed holds up no other, and nobody is approved
   await service.rows('DELETE FROM risk_review WHERE case_ref = $1', [broken.caseRef]);
 });
 
+test('destinations that cannot be settled keep no other from its reviews, and follow when they can', async () => {
+  const cases = ['BA-BIH', 'KG-GB', 'UZ-TK'].map((region) =>
+    onRecord({ destinationCountry: region.slice(0, 2), destinationRegion: region }),
+  );
+  await service.submit(cases);
+  await service.settled();
+  await service.rows(`CREATE FUNCTION too_slow() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN RAISE query_canceled; END $$`);
+  await service.rows(
+    `CREATE TRIGGER too_slow BEFORE UPDATE ON reviewed_return FOR EACH ROW WHEN (NEW.country IN ('BA', 'KG')) EXECUTE FUNCTION too_slow()`,
+  );
+  for (const country of ['BA', 'KG', 'UZ']) await crisis(country, null);
+  const renewed = ({ caseRef }: { caseRef: string }) => service.reviewOf(caseRef, ({ version }) => version === 2);
+  await renewed(cases[2]!).finally(() => service.rows('DROP FUNCTION too_slow CASCADE'));
+  await Promise.all(cases.map(renewed));
+});
+
 test('a new rulebook makes new reviews for open returns and leaves the old ones; only other outcomes are told', async () => {
   const plain = onRecord({ destinationCountry: 'GE', destinationRegion: 'GE-TB' });
   const threatened = onRecord({ destinationCountry: 'GE', destinationRegion: 'GE-TB' }, { threatsReceived: 'yes' });

@@ -1,8 +1,9 @@
 import { setTimeout as pause } from 'node:timers/promises';
-import { Injectable, Logger } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { Outbox } from '@safeguard/messaging';
 import { SYSTEM, Transactions } from '@safeguard/persistence';
-import { Clock, dayOf, isUnavailable } from '@safeguard/platform';
+import { Clock, dayOf, isOutage } from '@safeguard/platform';
+import type { Portion, Portions } from '@safeguard/platform';
 import { RenewalService } from '../review/renewal.service.js';
 import { RulebookService } from '../rulebook/rulebook.service.js';
 import type { OutdatedGroup } from './outdated-group.js';
@@ -24,8 +25,6 @@ export interface Renewed {
 /** Reviews a step of outdated cases again, in one transaction. */
 @Injectable()
 export class RenewingService {
-  private readonly logger = new Logger('ReReview');
-
   constructor(
     private readonly transactions: Transactions,
     private readonly rulebooks: RulebookService,
@@ -43,36 +42,35 @@ export class RenewingService {
     return false;
   }
 
-  async step(group: OutdatedGroup): Promise<Renewed> {
+  async step(group: OutdatedGroup, portions: Portions): Promise<Renewed> {
     const taken: string[] = [];
     try {
-      return { cases: await this.renew(group, STEP, null, taken), isIncomplete: false };
+      return { cases: await this.renew(group, { limit: STEP, except: portions.except }, null, taken), isIncomplete: false };
     } catch (error) {
-      if (isUnavailable(error) || taken.length === 0) throw error;
-      return this.oneByOne(group, taken);
+      if (isOutage(error) || taken.length === 0) throw error;
+      return this.oneByOne(group, taken, portions);
     }
   }
 
   /** One case that cannot be reviewed holds up no other: it stays outdated, so that nobody is approved by its old review. */
-  private async oneByOne(group: OutdatedGroup, caseRefs: readonly string[]): Promise<Renewed> {
+  private async oneByOne(group: OutdatedGroup, caseRefs: readonly string[], portions: Portions): Promise<Renewed> {
     let cases = 0;
     let isIncomplete = false;
     for (const caseRef of caseRefs) {
       try {
-        cases += await this.renew(group, 1, caseRef, []);
+        cases += await this.renew(group, { limit: 1, except: [] }, caseRef, []);
       } catch (error) {
-        if (isUnavailable(error)) throw error;
+        portions.setAside(caseRef, error);
         isIncomplete = true;
-        this.logger.error({ err: error, caseRef }, 'a case could not be reviewed again');
       }
     }
     return { cases, isIncomplete };
   }
 
-  private async renew(group: OutdatedGroup, limit: number, only: string | null, taken: string[]): Promise<number> {
+  private async renew(group: OutdatedGroup, portion: Portion, only: string | null, taken: string[]): Promise<number> {
     return this.transactions.run(SYSTEM, async (tx) => {
       const digest = await this.rulebooks.digestInForce(tx);
-      const outdated = await takeOutdated(tx, group, { rulebookDigest: digest, today: dayOf(this.clock.now()), only, limit });
+      const outdated = await takeOutdated(tx, group, { rulebookDigest: digest, today: dayOf(this.clock.now()), only, ...portion });
       taken.splice(0, taken.length, ...outdated.map(({ caseRef }) => caseRef));
       if (outdated.length > 0) await this.renewals.renew(tx, outdated, group.cause);
       return outdated.length;

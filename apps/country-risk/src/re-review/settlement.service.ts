@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { SYSTEM, Transactions } from '@safeguard/persistence';
+import type { Portions } from '@safeguard/platform';
 import { SettlementRecordService } from '../country/settlement-record.service.js';
 import type { Unsettled } from '../country/settlement.js';
 import { ComparisonService } from './comparison.service.js';
@@ -48,8 +49,8 @@ export class SettlementService {
     return destinations.filter(({ country }) => !settled.has(country));
   }
 
-  /** Takes the next part of it. @returns how much was done; 0 = it is in other hands, or has a case that cannot be reviewed. */
-  async step(destination: Unsettled): Promise<number> {
+  /** Takes the next part of it. @returns how much was done; 0 = it is in other hands. Throws after the last part where a case could not be reviewed. */
+  async step(destination: Unsettled, portions: Portions): Promise<number> {
     const { country } = destination;
     const settling = this.begun(destination);
     settling.underWay += 1;
@@ -58,13 +59,13 @@ export class SettlementService {
       const { parts, until } = await settling.compared;
       const part = parts.shift();
       if (part !== undefined) {
-        const { cases, isIncomplete } = await this.renewing.step(part);
+        const { cases, isIncomplete } = await this.renewing.step(part, portions);
         done = cases;
         settling.isIncomplete ||= isIncomplete;
       }
       if (parts.length > 0 || settling.underWay > 1 || this.settling.get(country) !== settling) return done;
       this.settling.delete(country);
-      if (settling.isIncomplete) return done;
+      if (settling.isIncomplete) throw new Error('a destination stays unsettled for a case that could not be reviewed again');
       await this.transactions.run(SYSTEM, (tx) => this.record.settle(tx, destination, until));
       return done + 1;
     } catch (error) {

@@ -38,6 +38,7 @@ import { SamePersonController } from '../same-person/same-person.controller.js';
 import { PartnerBarredConsumer } from '../same-person/partner-barred.consumer.js';
 import { SamePersonService } from '../same-person/same-person.service.js';
 import { SamePersonWorker } from '../same-person/same-person.worker.js';
+import { SecondLookService } from '../same-person/second-look.service.js';
 import { ServiceChoiceController } from '../service-choice/service-choice.controller.js';
 import { ServiceChoiceService } from '../service-choice/service-choice.service.js';
 import { StopController } from '../stop/stop.controller.js';
@@ -89,6 +90,7 @@ import { CaseActModule } from './case-act.module.js';
     StopService,
     SamePersonService,
     SamePersonWorker,
+    SecondLookService,
     WithdrawalService,
     NotifiedService,
     LetterService,

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import type { DemoUserName } from '@safeguard/identity';
+import { Portions } from '@safeguard/platform';
 import { ActingIntake, APPROVE, REFUSE } from '../../test/acting-intake.js';
 import { addConfirmation, addPerson, addRequest, addReview, becomes, OLGA, revise } from '../../test/case-file.js';
 import type { CaseFile } from '../../test/case-file.js';
@@ -184,7 +185,7 @@ class Life {
         return this.retract(step.who, step.back);
       case 'wait':
         await intake.clock.advance({ days: step.days });
-        await intake.app.get(DueService).deriveDue();
+        await intake.app.get(DueService).deriveDue(new Portions());
         return;
       default:
         return this.answer(step);
@@ -239,7 +240,7 @@ class Life {
     if (w.told.length === 0) await this.take({ does: 'tell', understood: true });
     const evening = new Date(Date.parse(`${this.window.earliest}T00:00:00Z`) - 6 * 3_600_000);
     if (intake.clock.now() < evening) await intake.clock.moveTo(evening);
-    await intake.app.get(DueService).deriveDue();
+    await intake.app.get(DueService).deriveDue(new Portions());
     const times = {
       departsLocal: `${this.window.earliest}T10:00`,
       departsZone: 'UTC',

@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import type { OnModuleInit } from '@nestjs/common';
+import { Portions } from '@safeguard/platform';
 import { dumpOf, until } from '@safeguard/testing';
 import pg from 'pg';
 import { ActingIntake, REFUSE } from '../../test/acting-intake.js';
@@ -59,7 +60,7 @@ test('after the restore of such a dump everybody is known again, by what was cor
   const [ended, open] = [await register(named('Twice', '1989-01-01')), await register(named('Twice', '1989-01-01'))];
   await intake.act('sara.senior', ended, 'closing', { reason: 'registered-in-error', explanation: 'The plan was given up.' });
   await intake.post('dina.dpo', `/api/returns/${ended.caseRef}/erasure`, { reasons: 'She has asked for it in writing.' });
-  await intake.app.get(ErasureService).eraseDue();
+  await intake.app.get(ErasureService).eraseDue(new Portions());
   await until(async () => (await rows('SELECT FROM person_token WHERE token < 0')).length === 2);
   expect(await found('Olena Twice')).toEqual([open.caseRef]);
   const [before, stops] = [await tokens(), await rows('SELECT stop_id FROM stop')];

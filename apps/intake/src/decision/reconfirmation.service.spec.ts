@@ -12,6 +12,7 @@ import {
   SupportDeclined,
 } from '@safeguard/contracts';
 import type { ServiceCode } from '@safeguard/contracts';
+import { Portions } from '@safeguard/platform';
 import { until } from '@safeguard/testing';
 import { ActingIntake, APPROVE, REFUSE } from '../../test/acting-intake.js';
 import {
@@ -624,7 +625,9 @@ describe('danger that a partner reports', () => {
     const son = await intake.given({ partyId });
     expect(await decide(son)).toEqual([]);
     await intake.clock.advance({ hours: 2 });
-    await until(async () => (await intake.app.get(DueService).deriveDue()) === 0 && (await view(son)).halts.includes('not-safe'));
+    await until(
+      async () => (await intake.app.get(DueService).deriveDue(new Portions())) === 0 && (await view(son)).halts.includes('not-safe'),
+    );
     expect(await decide(daughter)).toEqual(['not-safe']);
     await intake.act('selim.senior', daughter, 'stop/end', REASONS);
     await missed('no-answer')(mother, actId);

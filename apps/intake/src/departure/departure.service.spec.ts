@@ -14,6 +14,7 @@ import {
   USUAL_CALENDAR,
 } from '@safeguard/contracts';
 import type { DemoUserName } from '@safeguard/identity';
+import { Portions } from '@safeguard/platform';
 import { until } from '@safeguard/testing';
 import { ActingIntake, APPROVE, REFUSE } from '../../test/acting-intake.js';
 import { addPaper, addPerson, addRequest, addReview, agreedElsewhere, approve, becomes, OLGA, revise } from '../../test/case-file.js';
@@ -715,7 +716,7 @@ describe('a family', () => {
     const read =
       'SELECT attention, next_change_at <= guard_now() AS due FROM planned_return WHERE return_id = ANY ($1) ORDER BY array_position($1, return_id)';
     const settled = await until(async () => {
-      await intake.app.get(DueService).deriveDue();
+      await intake.app.get(DueService).deriveDue(new Portions());
       const { rows } = await intake.outside.query<{ attention: string[]; due: boolean | null }>(read, [ids]);
       return rows.every(({ due }) => due !== true) && rows;
     });
@@ -855,7 +856,7 @@ describe('a family', () => {
     expect((await intake.act('sara.senior', file, 'closing', { reason, explanation: REASONS.reasons })).body.state).toBe('closed');
     expect((await intake.post('dina.dpo', `/api/returns/${file.caseRef}/erasure`, REASONS)).status).toBe(202);
     await until(async () => {
-      await intake.app.get(ErasureService).eraseDue();
+      await intake.app.get(ErasureService).eraseDue(new Portions());
       return (await intake.count('erasure', file, `part = 'file' AND key_destroyed_at IS NOT NULL`)) === 1;
     });
   };
@@ -1553,7 +1554,7 @@ describe('no alarm is lost', () => {
     const calledFor = (file: CaseFile) => intake.count('planned_return', file, `'AL-17:unrecorded' = ANY (attention)`);
     await intake.clock.moveTo(new Date(`${travelDay}T18:00:00Z`));
     await until(async () => {
-      await intake.app.get(DueService).deriveDue();
+      await intake.app.get(DueService).deriveDue(new Portions());
       return (await calledFor(removed)) + (await calledFor(rebooked)) === 2;
     });
     expect(await intake.alert('AL-17', removed)).toMatchObject({ reasons: ['departure-unrecorded'] });

@@ -1,4 +1,5 @@
 import { randomInt } from 'node:crypto';
+import { Portions } from '@safeguard/platform';
 import { until } from '@safeguard/testing';
 import { ActingIntake, APPROVE } from '../../test/acting-intake.js';
 import { act, addPaper, addPerson, becomes, insertApproval, OLGA, OMAR, revise } from '../../test/case-file.js';
@@ -259,7 +260,7 @@ async function erase(file: CaseFile): Promise<void> {
   await intake.act('sara.senior', file, 'closing', { reason: 'registered-in-error', explanation: 'The plan was given up.' });
   await intake.post('dina.dpo', `/api/returns/${file.caseRef}/erasure`, { reasons: 'She has asked for it in writing.' });
   await until(async () => {
-    await intake.app.get(ErasureService).eraseDue();
+    await intake.app.get(ErasureService).eraseDue(new Portions());
     return (await intake.count('erasure', file, `part = 'file' AND key_destroyed_at IS NOT NULL`)) === 1;
   });
 }

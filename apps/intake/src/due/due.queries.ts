@@ -1,21 +1,27 @@
 import type { Tx } from '@safeguard/persistence';
+import type { Portion } from '@safeguard/platform';
 
-const DUE = `
-  SELECT return_id FROM planned_return WHERE next_change_at <= $1 ORDER BY next_change_at, return_id LIMIT $2 FOR UPDATE SKIP LOCKED`;
+/** The second is the condition of the index `planned_return_due_travelling`. */
+const AMONG = { everybody: 'true', travellers: "state IN ('approved', 'suspended', 'departed', 'departed-outside')" };
+export type Among = keyof typeof AMONG;
 
 /** Returns whose time has come, locked; what somebody else is handling at this moment is passed over. */
-export async function takeDueReturns(tx: Tx, now: Date, limit: number): Promise<string[]> {
-  const rows: unknown = await tx.query(DUE, [now, limit]);
-  return (rows as { return_id: string }[]).map(({ return_id }) => return_id);
+export function takeDueReturns(
+  tx: Tx,
+  among: Among,
+  now: Date,
+  { limit, except }: Portion,
+): Promise<{ returnId: string; caseRef: string }[]> {
+  return tx.query(
+    `SELECT return_id AS "returnId", case_ref AS "caseRef" FROM planned_return
+      WHERE next_change_at <= $1 AND ${AMONG[among]} AND case_ref <> ALL ($3) ORDER BY next_change_at LIMIT $2 FOR UPDATE SKIP LOCKED`,
+    [now, limit, except],
+  );
 }
 
 /** Halts the families of those of them who are overdue (T-10); who is halted falls due. */
 export async function holdForSilence(tx: Tx, returnIds: readonly string[]): Promise<void> {
   await tx.query('SELECT hold_for_whereabouts(id) FROM unnest($1::uuid[]) id', [returnIds]);
-}
-
-export async function putOff(tx: Tx, returnId: string, until: Date): Promise<void> {
-  await tx.query('UPDATE planned_return SET next_change_at = $2 WHERE return_id = $1', [returnId, until]);
 }
 
 /** A draft asks for nothing and sends nothing; idle for long it is erased with everything that came with it (domain reference 4.0). */

@@ -1,4 +1,5 @@
 import { randomUUID } from 'node:crypto';
+import { Portions } from '@safeguard/platform';
 import { until } from '@safeguard/testing';
 import type pg from 'pg';
 import { act, approve, givenCase } from '../../test/case-file.js';
@@ -45,7 +46,7 @@ const dueNow = (files: readonly CaseFile[]): Promise<unknown> =>
 /** By whoever comes first: this test or the worker that runs beside it. */
 const settled = async (file: CaseFile, state: string): Promise<void> => {
   await until(async () => {
-    await due.deriveDue();
+    await due.deriveDue(new Portions());
     return (await rowOf(file)).state === state;
   });
 };
@@ -80,11 +81,11 @@ test('a review not there after T-01 alerts the operator once, and clears when it
   await dueNow([file]);
   await intake.moveTo(new Date(Date.now() + 2 * 3_600_000));
   await until(async () => {
-    await due.deriveDue();
+    await due.deriveDue(new Portions());
     return (await rowOf(file)).attention.includes('AL-26');
   });
   await dueNow([file]);
-  await due.deriveDue();
+  await due.deriveDue(new Portions());
   const raised = (await intake.said('attention.raised')).filter(({ body }) => body['caseRef'] === file.caseRef);
   expect(raised.map(({ body }) => body['code'])).toEqual(['AL-26']);
   expect(raised[0]!.body['audience']).toEqual([{ role: 'operator' }]);
@@ -114,7 +115,7 @@ test('what the database suspended by itself is announced by the next round', asy
   );
   await intake.moveTo(new Date(Date.now() + 60_000));
   const announced = await until(async () => {
-    await due.deriveDue();
+    await due.deriveDue(new Portions());
     return (await intake.said('return.suspended')).find(({ body }) => body['caseRef'] === file.caseRef);
   });
   expect(announced.body['causes']).toContain('G-08');
@@ -140,16 +141,34 @@ test('after a stop the worker catches up, in batches, and two of them never take
   expect(new Set(changes).size).toBe(changes.length);
 });
 
-test('one case that cannot be derived is put off and holds up nobody', async () => {
+test('one case that cannot be derived stays due and holds up nobody', async () => {
   const [bad, good] = [await givenCase(acts, projections), await givenCase(acts, projections)];
   // The database and the service disagree: the guard's clock is ahead, the review has expired for it alone.
   await approve(acts, bad);
   await intake.outside.query(`UPDATE planned_return SET state = 'under-review' WHERE return_id = $1`, [bad.returnId]);
   await intake.outside.query(`UPDATE guard_clock SET "offset" = '29 days'`);
   await dueNow([bad, good]);
-  await settled(good, 'ready-for-decision');
-  await until(async () => (await rowOf(bad)).next_change_at! > intake.clock.now());
-  expect((await rowOf(bad)).state).toBe('under-review');
+  await until(async () => (await rowOf(good)).next_change_at! > intake.clock.now());
+  expect([(await rowOf(good)).state, (await rowOf(bad)).state]).toEqual(['ready-for-decision', 'under-review']);
+  await intake.moveTo(new Date());
+  await until(async () => (await rowOf(bad)).state === 'approved');
+});
+
+test('somebody who is cleared to travel does not wait for all that fell due before', async () => {
+  const traveller = await givenCase(acts, projections);
+  await approve(acts, traveller);
+  await dueNow([traveller]);
+  await settled(traveller, 'approved');
+  const backlog = `organisation = 'authority-with-backlog'`;
+  await intake.outside.query(
+    `WITH hers AS (UPDATE planned_return SET next_change_at = now() - interval '1 minute', announced_state = 'ready-for-decision' WHERE return_id = $1)
+     INSERT INTO planned_return (return_id, case_ref, organisation, revision, state, announced_state, state_as_of, state_since, registered_at, submitted_at, next_change_at)
+     SELECT gen_random_uuid(), gen_random_uuid(), 'authority-with-backlog', 1, 'under-review', 'under-review', now(), now(), now(), now(), now() - interval '1 day' FROM generate_series(1, 500)`,
+    [traveller.returnId],
+  );
+  const after = `SELECT FROM planned_return WHERE ${backlog} AND age(xmin) < (SELECT age(xmin) FROM planned_return WHERE return_id = $1)`;
+  await until(async () => (await intake.outside.query('SELECT FROM planned_return WHERE next_change_at <= now()')).rowCount === 0);
+  expect((await intake.outside.query(after, [traveller.returnId])).rowCount).toBeGreaterThanOrEqual(300);
 });
 
 test('a draft idle for thirty days is erased with its persons and keys; a younger one and a submitted case stay', async () => {

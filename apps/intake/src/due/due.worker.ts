@@ -14,7 +14,9 @@ const HOUSEKEEPING_EVERY_MS = 3_600_000;
 export class DueWorker extends DueTasks {
   constructor(due: DueService, queues: QueueDepth, @InjectDataSource('worker') dataSource: DataSource) {
     super(EVERY_MS, [
-      { name: 'state', run: queues.unhurried(() => due.deriveDue()) },
+      // That somebody has not arrived does not wait for the reviews of a whole import to end.
+      { name: 'state of travellers', run: queues.unhurried((portions) => due.deriveDue(portions, 'travellers')) },
+      { name: 'state', run: queues.unhurried((portions) => due.deriveDue(portions)) },
       { name: 'idle drafts', run: atMostEvery(HOUSEKEEPING_EVERY_MS, () => due.eraseDrafts()) },
       forgetAnswers(dataSource),
     ]);

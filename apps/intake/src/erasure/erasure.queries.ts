@@ -1,6 +1,7 @@
 import { FACTS_LEFT_UNLINKED } from '@safeguard/contracts';
 import type { LeftOfCase } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
+import type { Portion } from '@safeguard/platform';
 
 export interface PendingErasure {
   readonly erasureId: string;
@@ -48,13 +49,14 @@ export const planRetention = (
   ]);
 
 /** What somebody asked for, and what goes at closing, before all that a year has brought together. */
-export function pendingErasures(tx: Tx, limit: number): Promise<PendingErasure[]> {
+export function pendingErasures(tx: Tx, { limit, except }: Portion): Promise<PendingErasure[]> {
   return tx.query<PendingErasure[]>(
     `SELECT e.erasure_id AS "erasureId", e.return_id AS "returnId", p.case_ref AS "caseRef", e.part, e.cause, p.organisation,
             ARRAY(SELECT n.person_ref FROM person n WHERE n.return_id = e.return_id
                    AND (e.part = 'file' OR e.part = 'person' AND n.person_ref = e.person_ref) ORDER BY n.person_ref) AS persons
-       FROM erasure e JOIN planned_return p USING (return_id) WHERE e.key_destroyed_at IS NULL ORDER BY e.cause = 'retention', e.asked_at, e.erasure_id LIMIT $1`,
-    [limit],
+       FROM erasure e JOIN planned_return p USING (return_id) WHERE e.key_destroyed_at IS NULL AND p.case_ref <> ALL ($2)
+      ORDER BY e.cause = 'retention', e.asked_at, e.erasure_id LIMIT $1`,
+    [limit, except],
   );
 }
 

@@ -4,9 +4,10 @@ import type { LeftOfCase } from '@safeguard/contracts';
 import { DeadLetterAlerts, Outbox } from '@safeguard/messaging';
 import { InjectTransactions, recordAudit, SYSTEM, Transactions } from '@safeguard/persistence';
 import { Clock } from '@safeguard/platform';
+import type { Portions } from '@safeguard/platform';
 import { retentionOver } from '../handover/handed-over.service.js';
 import { keyCommitment, readCaseKeys, renewed } from '../identity-vault/case-keys.js';
-import { isPassing, isUnreadable, KeyStore } from '../key-store/key-store.service.js';
+import { isUnreadable, KeyStore } from '../key-store/key-store.service.js';
 import {
   endRecords,
   eraseContents,
@@ -69,17 +70,15 @@ export class ErasureService {
   }
 
   /** Erases a portion of what was planned or asked for, and what was disclosed in cases that closed. Returns how many were erased. */
-  async eraseDue(): Promise<number> {
+  async eraseDue(portions: Portions): Promise<number> {
     await this.transactions.run(SYSTEM, (tx) => planDisclosureErasures(tx, this.clock.now(), BATCH));
-    const pending = await this.transactions.run(SYSTEM, (tx) => pendingErasures(tx, BATCH));
+    const pending = await this.transactions.run(SYSTEM, (tx) => portions.take(BATCH, (portion) => pendingErasures(tx, portion)));
     let erased = 0;
     for (const each of pending) {
       try {
         if (await this.erase(each)) erased += 1;
       } catch (error) {
-        if (isPassing(error)) throw error;
-        // It is the first in line each time: everybody behind it would wait for ever.
-        this.logger.error({ err: error, caseRef: each.caseRef, part: each.part }, 'an erasure cannot be finished');
+        portions.setAside(each.caseRef, error);
       }
     }
     return erased;

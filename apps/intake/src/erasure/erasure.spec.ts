@@ -1,6 +1,7 @@
 import { createDecipheriv, randomUUID } from 'node:crypto';
 import { AttentionRaised, ConcernRaised, FollowUpRecorded, messageOf } from '@safeguard/contracts';
 import type { DemoUserName } from '@safeguard/identity';
+import { Portions } from '@safeguard/platform';
 import { baselineEvidence, dumpOf, until, untilWaitingForLock } from '@safeguard/testing';
 import pg from 'pg';
 import { ActingIntake } from '../../test/acting-intake.js';
@@ -25,7 +26,7 @@ beforeEach(() => becomes(intake.acts, OLGA));
 /** What the retention rules ask for, too: a service plans it once an hour. */
 const eraseDue = async (): Promise<void> => {
   await erasures.planRetention();
-  await erasures.eraseDue();
+  await erasures.eraseDue(new Portions());
 };
 
 const DPO: DemoUserName = 'dina.dpo';
@@ -113,7 +114,7 @@ test('after an erasure nothing opens: not in the database, not in a dump made be
   await closed(file);
   const asked = await intake.post(DPO, `/api/returns/${file.caseRef}/erasure`, { reasons: REASONS });
   expect(asked.status).toBe(202);
-  while ((await erasures.eraseDue()) > 0);
+  while ((await erasures.eraseDue(new Portions())) > 0);
   expect(opened(dump, await keysOf(file, other), places)).toEqual([]);
   // A file number would lead to the person again, under a key that nobody destroys.
   const number = { system: 'own', number: 'V-1' };
@@ -194,7 +195,7 @@ test('one person of a family is erased: no dump and no key that is left says who
   expect((await erase(file.returnId)).status).toBe(404);
   const asked = await erase(file.child);
   expect([asked.status, (await erase(file.child)).body.type]).toEqual([202, '/problems/already-erased']);
-  while ((await erasures.eraseDue()) > 0);
+  while ((await erasures.eraseDue(new Portions())) > 0);
   expect(await names()).toEqual(['Mother Voltolini']);
   expect(await intake.count('person_token', file, `person_ref = '${file.child}'`)).toBe(0);
   const commitment = keyCommitment(file.child, key);
@@ -226,7 +227,7 @@ test('one person of a family is erased: no dump and no key that is left says who
 
   // With the last one goes what was written about both.
   await erase(file.mother);
-  while ((await erasures.eraseDue()) > 0);
+  while ((await erasures.eraseDue(new Portions())) > 0);
   expect([await names(), await intake.count('case_key', file), await intake.count('erasure', file, `part = 'file'`)]).toEqual([[], 0, 1]);
 });
 
@@ -256,7 +257,7 @@ test('what was written in acts goes with the key, also from a dump made before, 
   expect(await shown()).toBeNull();
   await intake.app.get(KeyStore).keep([{ id: file.returnId, bytes: keys! }]);
   await intake.post(DPO, `/api/returns/${file.caseRef}/erasure`, { reasons: REASONS });
-  while ((await erasures.eraseDue()) > 0);
+  while ((await erasures.eraseDue(new Portions())) > 0);
   expect(opened(dump, await keysOf(file), places)).toEqual([]);
   expect([await shown(), await intake.count('act', file, 'sealed IS NOT NULL')]).toEqual([null, 0]);
 });
@@ -321,7 +322,7 @@ test('who was taken off a journey is not on it again when the one who stayed on 
   const erase = async (file: CaseFile): Promise<void> => {
     await closed(file);
     await intake.post(DPO, `/api/returns/${file.caseRef}/erasure`, { reasons: REASONS });
-    while ((await erasures.eraseDue()) > 0);
+    while ((await erasures.eraseDue(new Portions())) > 0);
   };
   const takenOff = async () => {
     const { files, journeyId } = await onOneJourney();
@@ -350,7 +351,7 @@ test('who waits on a journey is erased with the last person who travels on it', 
     expect((await intake.get('olga.officer', `/api/journeys/${journeyId}?purpose=support`)).body).toMatchObject({ legs });
     await closed(file);
     await intake.post(DPO, `/api/returns/${file.caseRef}/erasure`, { reasons: REASONS });
-    while ((await erasures.eraseDue()) > 0);
+    while ((await erasures.eraseDue(new Portions())) > 0);
     found.push(await keysFound());
   }
   expect(found).toEqual([2, 1, 0]);

@@ -10,7 +10,7 @@ export class ErasureWorker extends DueTasks {
   constructor(erasures: ErasureService) {
     super(EVERY_MS, [
       { name: 'retention', run: atMostEvery(HOUR_MS, () => erasures.planRetention()) },
-      { name: 'erasures', run: () => erasures.eraseDue() },
+      { name: 'erasures', run: (portions) => erasures.eraseDue(portions) },
       { name: 'ends of records', run: () => erasures.endRecords() },
     ]);
   }

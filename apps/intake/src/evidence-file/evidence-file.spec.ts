@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { crc32 } from 'node:zlib';
 import type { DemoUserName } from '@safeguard/identity';
+import { Portions } from '@safeguard/platform';
 import { until } from '@safeguard/testing';
 import request from 'supertest';
 import type { Response } from 'supertest';
@@ -408,17 +409,17 @@ test('a health report goes half a year after arrival, beyond any backup; the res
   const outside = { by: 'person', knownThrough: 'person', account: 'Left alone.', happenedAt };
   expect((await intake.act('olga.officer', file, 'departure-outside', outside, {})).status).toBe(200);
   await erasures.planRetention();
-  await erasures.eraseDue();
+  await erasures.eraseDue(new Portions());
   expect((await read('olga.officer', file, report)).status).toBe(200);
   await arrived('7 months');
   await erasures.planRetention();
-  await erasures.eraseDue();
+  await erasures.eraseDue(new Portions());
   // Filed after that half year was over, it has one of its own; filed within it, not.
   expect((await read('olga.officer', file, report)).status).toBe(200);
   const filed = `UPDATE act SET recorded_at = guard_now() - interval '2 months', happened_at = guard_now() - interval '2 months' WHERE payload ->> 'fileId' = $1`;
   await rows(filed, [report]);
   await erasures.planRetention();
-  await erasures.eraseDue();
+  await erasures.eraseDue(new Portions());
   expect([(await read('olga.officer', file, report)).status, (await read('olga.officer', file, opinion)).status]).toEqual([404, 200]);
   // Before the file itself is removed, or where it stays for another case: the archive of the person is whole without it.
   const archive = unzipped((await bytesAt('dina.dpo', `/api/returns/${file.caseRef}/subject-export/archive`)).body as Buffer);
@@ -449,7 +450,7 @@ test('a health report goes half a year after arrival, beyond any backup; the res
       [again.body.fileId, ago],
     );
     await erasures.planRetention();
-    await erasures.eraseDue();
+    await erasures.eraseDue(new Portions());
     expect([ago, (await read('olga.officer', file, again.body.fileId)).status]).toEqual([ago, status]);
   }
   // So has a copy, also where no report is on the case.
@@ -460,7 +461,7 @@ test('a health report goes half a year after arrival, beyond any backup; the res
   ] as const) {
     await suppliedAgo(late, ago);
     await erasures.planRetention();
-    await erasures.eraseDue();
+    await erasures.eraseDue(new Portions());
     expect([ago, await copyOf(late)]).toEqual([ago, status]);
   }
 
@@ -476,7 +477,7 @@ test('a health report goes half a year after arrival, beyond any backup; the res
   expect(await copyOf(older)).toBe(200);
   await suppliedAgo(older, '7 months');
   await erasures.planRetention();
-  await erasures.eraseDue();
+  await erasures.eraseDue(new Portions());
   expect([await copyOf(older), await copyOf(otherCopy)]).toEqual([404, 200]);
 });
 

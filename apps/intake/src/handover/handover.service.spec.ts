@@ -1,4 +1,5 @@
 import { AttentionRaised, messageOf, ReturnApproved, SupportConfirmed } from '@safeguard/contracts';
+import { Portions } from '@safeguard/platform';
 import { baselineFacts, SIGNED, until } from '@safeguard/testing';
 import type pg from 'pg';
 import { ActingIntake, APPROVE } from '../../test/acting-intake.js';
@@ -909,7 +910,7 @@ test('whoever has read the handover of somebody who left deletes it when the tim
   await intake.clock.advance({ days: 367 });
   const erasures = intake.app.get(ErasureService);
   await erasures.planRetention();
-  while ((await erasures.eraseDue()) > 0);
+  while ((await erasures.eraseDue(new Portions())) > 0);
   await until(() => toldToDelete(abroad).length > 0);
   const over = { reasons: ['handover-over'], ...TO_DELETE };
   expect([stayed, abroad].map(toldToDelete)).toMatchObject([[over], [over]]);

@@ -227,6 +227,7 @@ import { NoShows1780000000210 } from './1780000000210-no-shows.js';
 import { HaltForWhereabouts1780100000000 } from './1780100000000-halt-for-whereabouts.js';
 import { HaltForRelatedCases1780200000000 } from './1780200000000-halt-for-related-cases.js';
 import { HerNoToTracing1780300000150 } from './1780300000150-her-no-to-tracing.js';
+import { CatchUp1780400000000 } from './1780400000000-catch-up.js';
 
 /** Intake's schema, oldest first. */
 
@@ -457,6 +458,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   HaltForWhereabouts1780100000000,
   HaltForRelatedCases1780200000000,
   HerNoToTracing1780300000150,
+  CatchUp1780400000000,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

@@ -1,7 +1,7 @@
-import { Injectable, Logger } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { InjectTransactions, SYSTEM, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
-import { Problem } from '@safeguard/platform';
+import type { Portions } from '@safeguard/platform';
 import { CaseActService } from '../act/case-act.service.js';
 import { forOrganisation } from '../planned-return/ageing.service.js';
 import type { ConsentDto } from './consent.dto.js';
@@ -16,8 +16,6 @@ const PAGE = 50;
  */
 @Injectable()
 export class EndedVisitsService {
-  private readonly logger = new Logger('Consent');
-
   constructor(
     @InjectTransactions('worker') private readonly worker: Transactions,
     private readonly transactions: Transactions,
@@ -26,8 +24,8 @@ export class EndedVisitsService {
   ) {}
 
   /** Returns how many were recorded. */
-  async record(): Promise<number> {
-    const ended = await this.worker.run(SYSTEM, (tx) => endedVisits(tx, PAGE));
+  async record(portions: Portions): Promise<number> {
+    const ended = await this.worker.run(SYSTEM, (tx) => portions.take(PAGE, (portion) => endedVisits(tx, portion)));
     let recorded = 0;
     for (const { caseRef, organisation, personRef, at, givenAgain } of ended) {
       const caller = forOrganisation(organisation, 'visits');
@@ -42,8 +40,7 @@ export class EndedVisitsService {
         await this.cases.withKeys(caller, { caseRef, right: 'return.consent' }, () => this.transactions.run(caller, record));
         recorded += 1;
       } catch (error) {
-        if (!(error instanceof Problem)) throw error;
-        this.logger.warn({ caseRef, problem: error.slug }, 'the end of visits could not be put on record');
+        portions.setAside(caseRef, error);
       }
     }
     return recorded;

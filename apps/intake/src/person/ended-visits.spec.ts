@@ -1,5 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { ArrivalConfirmed, FollowUpRecorded, messageOf, ReturnRevised } from '@safeguard/contracts';
+import { Portions } from '@safeguard/platform';
 import { SIGNED, until } from '@safeguard/testing';
 import { ActingIntake } from '../../test/acting-intake.js';
 import { addPerson } from '../../test/case-file.js';
@@ -33,7 +34,7 @@ async function stopped() {
 test('who tells the partner to end the visits takes CN-05 back, so that the word given anew is told to the partner', async () => {
   const { file, personRef, told } = await stopped();
   const visits = intake.app.get(EndedVisitsService);
-  expect([await visits.record(), await visits.record()]).toEqual([1, 0]);
+  expect([await visits.record(new Portions()), await visits.record(new Portions())]).toEqual([1, 0]);
   await until(() => told().includes('declined'));
   await intake.clock.advance({ days: 3 });
   const counsellor = { userId: `${intake.issuer.issuers[0]?.issuer ?? ''}|konrad.counsellor`, role: 'counsellor' };
@@ -41,7 +42,7 @@ test('who tells the partner to end the visits takes CN-05 back, so that the word
   const again = await intake.act('konrad.counsellor', file, 'consents', { personRef, code: 'CN-05', given: true }, {});
   expect(again.status).toBe(201);
   await until(() => told().at(-1) === 'accepted');
-  expect(await visits.record()).toBe(0);
+  expect(await visits.record(new Portions())).toBe(0);
   const { body } = await intake.get('olga.officer', `/api/returns/${file.caseRef}`);
   const closing = { reason: 'monitoring-declined', explanation: 'She once told the partner to stay away.' };
   const closed = await intake.act('olga.officer', file, 'closing', closing, { revision: body.revision });
@@ -53,7 +54,7 @@ test('CN-05 given anew before the end of the visits is on record here is told al
   await intake.clock.advance({ minutes: 1 });
   expect((await intake.act('olga.officer', file, 'consents', { personRef, code: 'CN-05', given: true, ...SIGNED }, {})).status).toBe(201);
   const visits = intake.app.get(EndedVisitsService);
-  expect([await visits.record(), await visits.record()]).toEqual([1, 0]);
+  expect([await visits.record(new Portions()), await visits.record(new Portions())]).toEqual([1, 0]);
   await until(() => told().length >= 2);
   expect(told().slice(-2).sort()).toEqual(['accepted', 'declined']);
   const { body } = await intake.get('olga.officer', `/api/returns/${file.caseRef}`);
@@ -65,6 +66,6 @@ test('visits outlast a closing, and so does their end: no later revision tells t
   const closing = { reason: 'transferred', explanation: 'Another State has taken the case over.' };
   expect((await intake.act('sara.senior', file, 'closing', closing)).body).toMatchObject({ state: 'closed' });
   const visits = intake.app.get(EndedVisitsService);
-  expect([await visits.record(), await visits.record()]).toEqual([1, 0]);
+  expect([await visits.record(new Portions()), await visits.record(new Portions())]).toEqual([1, 0]);
   await until(() => told().includes('declined'));
 });

@@ -7,6 +7,6 @@ const EVERY_MS = 60_000;
 @Injectable()
 export class EndedVisitsWorker extends DueTasks {
   constructor(visits: EndedVisitsService) {
-    super(EVERY_MS, [{ name: 'ended visits', run: () => visits.record() }]);
+    super(EVERY_MS, [{ name: 'ended visits', run: (portions) => visits.record(portions) }]);
   }
 }

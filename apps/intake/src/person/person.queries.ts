@@ -1,4 +1,5 @@
 import type { Tx } from '@safeguard/persistence';
+import type { Portion } from '@safeguard/platform';
 import type { Access } from './access.js';
 import type { ConsentCode } from './consent-facts.js';
 
@@ -91,7 +92,7 @@ export interface EndedVisits {
 }
 
 /** Who told a partner to end the visits, which is not on record here yet. */
-export function endedVisits(tx: Tx, limit: number): Promise<EndedVisits[]> {
+export function endedVisits(tx: Tx, { limit, except }: Portion): Promise<EndedVisits[]> {
   return tx.query<EndedVisits[]>(
     `SELECT p.case_ref AS "caseRef", p.organisation, n.person_ref AS "personRef", e.at,
             (SELECT jsonb_strip_nulls(jsonb_build_object('happenedAt', c.at, 'textVersion', c.text_version, 'language', c.language)) FROM consent c
@@ -102,8 +103,9 @@ export function endedVisits(tx: Tx, limit: number): Promise<EndedVisits[]> {
         AND (p.state <> 'closed' OR ${IS_KEPT} AND NOT EXISTS (
               SELECT FROM consent c WHERE c.return_id = e.return_id AND c.person_ref = n.person_ref AND c.code = 'CN-05' AND c.at >= e.at))
         AND NOT EXISTS (SELECT FROM consent c WHERE c.return_id = e.return_id AND c.person_ref = n.person_ref AND c.code = 'CN-05' AND c.at >= e.at AND NOT c.given)
+        AND p.case_ref <> ALL ($2)
       ORDER BY e.at LIMIT $1`,
-    [limit],
+    [limit, except],
   );
 }
 

@@ -1,4 +1,5 @@
 import type { DemoUserName } from '@safeguard/identity';
+import { Portions } from '@safeguard/platform';
 import { ActingIntake, APPROVE, REFUSE } from '../../test/acting-intake.js';
 import { addConfirmation, addPerson, becomes, OLGA } from '../../test/case-file.js';
 import type { CaseFile } from '../../test/case-file.js';
@@ -54,7 +55,7 @@ const workOut = async ({ returnId }: CaseFile): Promise<void> => {
   await intake.outside.query(`UPDATE planned_return SET next_change_at = guard_now() - interval '1 second' WHERE return_id = $1`, [
     returnId,
   ]);
-  await intake.app.get(DueService).deriveDue();
+  await intake.app.get(DueService).deriveDue(new Portions());
   // The service's own worker may have been quicker to take it, and still be at it.
   await intake.outside.query('SELECT FROM planned_return WHERE return_id = $1 FOR SHARE', [returnId]);
 };

@@ -1,4 +1,5 @@
 import type { Tx } from '@safeguard/persistence';
+import type { Portion } from '@safeguard/platform';
 import type { NamedFile, RelatedFile } from './earlier-file.js';
 
 export function relatedFiles(tx: Tx, returnId: string): Promise<RelatedFile[]> {
@@ -51,13 +52,28 @@ export async function insertFileReviews(
   );
 }
 
-/** The returns of the acts between these ids. */
-export async function returnsActedOn(tx: Tx, firstId: string, lastId: string): Promise<string[]> {
-  const [{ ids }] = await tx.query<[{ ids: string[] }]>(
-    'SELECT ARRAY(SELECT DISTINCT a.return_id FROM act a WHERE a.act_id BETWEEN $1 AND $2 ORDER BY 1) AS ids',
-    [firstId, lastId],
+/** The first acts after one id, up to another. */
+export function actsBetween(
+  tx: Tx,
+  afterId: string,
+  lastId: string,
+  { limit, except }: Portion,
+): Promise<{ actId: string; returnId: string; caseRef: string }[]> {
+  return tx.query(
+    `SELECT a.act_id AS "actId", a.return_id AS "returnId", p.case_ref AS "caseRef" FROM act a JOIN planned_return p USING (return_id)
+      WHERE a.act_id > $1 AND a.act_id <= $2 AND p.case_ref <> ALL ($4) ORDER BY a.act_id LIMIT $3`,
+    [afterId, lastId, limit, except],
   );
-  return ids;
+}
+
+/** When the last second look began that came to its end. */
+export async function lastSecondLook(tx: Tx): Promise<Date> {
+  const [{ at }] = await tx.query<[{ at: Date }]>('SELECT begun_at AS at FROM second_look');
+  return at;
+}
+
+export async function noteSecondLook(tx: Tx, begunAt: Date): Promise<void> {
+  await tx.query('UPDATE second_look SET begun_at = $1', [begunAt]);
 }
 
 /** Looks at these again: two at the same moment did not see each other. Returns how many were halted. */

@@ -1,26 +1,13 @@
 import { Injectable } from '@nestjs/common';
 import type { Caller } from '@safeguard/identity';
-import { Outbox } from '@safeguard/messaging';
-import { InjectTransactions, SYSTEM, Transactions } from '@safeguard/persistence';
-import { Clock, newId, Problem } from '@safeguard/platform';
+import { newId, Problem } from '@safeguard/platform';
 import { ActService } from '../act/act.service.js';
 import { CaseActService } from '../act/case-act.service.js';
 import type { CaseAnswer } from '../act/case-act.service.js';
 import { refuseOwnHalt } from '../decision/own-decision.service.js';
-import { refusedElsewhere } from '../handover/handed-over.service.js';
 import { isAsShown, unnamedFiles } from './earlier-file.js';
 import type { EarlierFilesReviewDto } from './same-person.dto.js';
-import {
-  holdForEarlierFiles,
-  insertFileReviews,
-  isRegisteredBy,
-  relatedFiles,
-  returnsActedOn,
-  standingHolds,
-} from './same-person.queries.js';
-
-/** Longer than any act takes to commit. */
-const LOOK_BACK_MS = 120_000;
+import { insertFileReviews, isRegisteredBy, relatedFiles, standingHolds } from './same-person.queries.js';
 
 /**
  * Whoever has an open, refused or suspended return and is registered again waits for a senior officer (G-08), so that a refusal is not
@@ -31,9 +18,6 @@ export class SamePersonService {
   constructor(
     private readonly cases: CaseActService,
     private readonly acts: ActService,
-    @InjectTransactions('worker') private readonly worker: Transactions,
-    private readonly outbox: Outbox,
-    private readonly clock: Clock,
   ) {}
 
   /** `nothing-held` 409; `outcomes-not-named` 409 names the files that are missing or changed since they were read; `separation-of-duties` 403. */
@@ -69,21 +53,4 @@ export class SamePersonService {
       return { result: { actId } };
     });
   }
-
-  /** Links once more what was registered or acted on in the last minutes; a draft is as old as it likes when it is submitted. */
-  async holdRecent(): Promise<number> {
-    const now = this.clock.now().getTime();
-    const recent = await this.worker.run(SYSTEM, (tx) => returnsActedOn(tx, firstIdAt(now - LOOK_BACK_MS), firstIdAt(now + LOOK_BACK_MS)));
-    if (recent.length === 0) return 0;
-    const held = await this.worker.run(SYSTEM, (tx) => holdForEarlierFiles(tx, recent));
-    // A no and a link of the same moment did not see each other. Apart, so that no halt waits for it.
-    await this.worker.run(SYSTEM, async (tx) => this.outbox.add(tx, await refusedElsewhere(tx, recent, this.clock.now())));
-    return held;
-  }
-}
-
-/** Ids begin with the time (RFC 9562, version 7). */
-function firstIdAt(milliseconds: number): string {
-  const hex = milliseconds.toString(16).padStart(12, '0');
-  return `${hex.slice(0, 8)}-${hex.slice(8)}-7000-8000-000000000000`;
 }

@@ -8,6 +8,7 @@ import {
   ReturnRevised,
   ReturnSubmitted,
 } from '@safeguard/contracts';
+import { Portions } from '@safeguard/platform';
 import { SIGNED, until } from '@safeguard/testing';
 import type pg from 'pg';
 import { ActingIntake, APPROVE, REFUSE } from '../../test/acting-intake.js';
@@ -24,7 +25,7 @@ import { NotLeftOnTheOldFile1775000000400 } from '../migrations/1775000000400-no
 import { UnfitOnAnotherFile1776300000200 } from '../migrations/1776300000200-unfit-on-another-file.js';
 import { ErasureFreesNoFile1778300000300 } from '../migrations/1778300000300-erasure-frees-no-file.js';
 import { FoundOfWhoWasTakenOff1778500000200 } from '../migrations/1778500000200-found-of-who-was-taken-off.js';
-import { SamePersonService } from './same-person.service.js';
+import { SamePersonWorker } from './same-person.worker.js';
 
 let intake: ActingIntake;
 let south: pg.Client;
@@ -244,9 +245,12 @@ test('two registered at the same moment do not see each other: whoever signs doe
   expect(
     (await intake.act('olga.officer', other, 'access', { userId: 'https://id.example|lawyer', role: 'representative' }, {})).status,
   ).toBe(201);
-  expect(await intake.app.get(SamePersonService).holdRecent()).toBe(1);
-  expect(await intake.count('stop', other)).toBe(1);
-  expect(await intake.app.get(SamePersonService).holdRecent()).toBe(0);
+  // Intake was stopped for an hour before it had looked.
+  for (const hours of [1, -1]) {
+    await intake.clock.advance({ hours });
+    await intake.app.get(SamePersonWorker).runDue();
+    expect(await intake.count('stop', other)).toBe(1);
+  }
 });
 
 test('an objection that comes in while a senior officer writes is answered by nobody who did not read it, at a prompt neither', async () => {
@@ -522,7 +526,7 @@ describe('a look that failed on a file without an approval', () => {
     if (former === 'erased') {
       const { rows } = await intake.outside.query('SELECT person_ref FROM person_token WHERE token = $1', [token]);
       await intake.post('dina.dpo', `/api/returns/${file.caseRef}/erasure`, { reasons: 'She has asked.', personRef: rows[0].person_ref });
-      await intake.app.get(ErasureService).eraseDue();
+      await intake.app.get(ErasureService).eraseDue(new Portions());
     }
     await intake.acts.query('UPDATE person SET left_at = now() WHERE return_id = $1 AND left_at IS NULL', [file.returnId]);
     await intake.acts.query(
@@ -732,7 +736,7 @@ describe('a question that opens later on a file without a year of birth halts he
     const facts = { realRiskOfHarm: 'yes' };
     const { status } = await intake.send('patch', 'olga.officer', `/api/returns/${unborn.caseRef}`, { facts }, { revision: 1 });
     await busy.query('COMMIT');
-    await intake.app.get(SamePersonService).holdRecent();
+    await intake.app.get(SamePersonWorker).runDue();
     expect([status, (await view(other)).halts]).toEqual([200, ['same-person']]);
   });
 
@@ -976,7 +980,7 @@ test('nor by erasing who was taken off, however often she is entered again', asy
     await intake.acts.query('UPDATE person SET left_at = now() WHERE person_ref = $1', [personRef]);
     companion = await addPerson(intake.acts, file, token);
     await intake.post('dina.dpo', `/api/returns/${file.caseRef}/erasure`, { reasons: 'She was entered twice.', personRef });
-    await intake.app.get(ErasureService).eraseDue();
+    await intake.app.get(ErasureService).eraseDue(new Portions());
     expect([await intake.count('person_token', file, `person_ref = '${personRef}'`), await against(file)]).toEqual([0, ['SG-23']]);
   }
   expect(await agrees(file, companion)).toEqual([]);
@@ -986,7 +990,7 @@ async function erase(file: CaseFile, personRef?: string): Promise<void> {
   await intake.act('sara.senior', file, 'closing', { reason: 'registered-in-error', explanation: 'The plan was given up.' });
   await intake.post('dina.dpo', `/api/returns/${file.caseRef}/erasure`, { reasons: 'She has asked for it in writing.', personRef });
   await until(async () => {
-    await intake.app.get(ErasureService).eraseDue();
+    await intake.app.get(ErasureService).eraseDue(new Portions());
     return (await intake.count('erasure', file, `cause = 'request' AND key_destroyed_at IS NOT NULL`)) === 1;
   });
 }

@@ -56,6 +56,7 @@ const TABLE: readonly (readonly [code: AlertCode, severity: Severity, audience: 
   ['AL-40', 'high', 'monitor', '4', 'oversight-body'], // ours
   ['AL-41', 'high', 'senior-officer', '1w', 'authority-head'], // ours
   ['AL-42', 'high', 'analyst', '1w', 'monitor'], // ours
+  ['AL-43', 'high', 'operator', '4', 'monitor'], // ours
 ];
 
 test.each(TABLE)('%s (%s) is for %s, to be acknowledged within %s, and goes up to %s', (code, severity, audience, within, to) => {

@@ -39,7 +39,7 @@ export class DueWorker extends DueTasks {
       { name: 'escalation', run: () => escalations.escalateDue() },
       { name: 'digest', run: () => digests.collectDue() },
       { name: 'delivery', run: () => sender.begin() },
-      { name: 'erased persons', run: () => erasures.reduceDue() },
+      { name: 'erased persons', run: (portions) => erasures.reduceDue(portions) },
       { name: 'absences', run: atMostEvery(NOTIFICATION_DUE_POLL_MS === 0 ? 0 : HOUR_MS, () => absences.look()) },
       { name: 'forget deliveries', run: atMostEvery(HOUR_MS, () => digests.forget()) },
       { name: 'calendars', run: atMostEvery(HOUR_MS, () => organisations.sayCalendars()) },

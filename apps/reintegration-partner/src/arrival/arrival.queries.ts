@@ -1,6 +1,7 @@
 import { changeOne } from '@safeguard/persistence';
 import type { FollowedCase } from '../follow-up/followed-case.js';
 import type { Tx } from '@safeguard/persistence';
+import type { Portion } from '@safeguard/platform';
 import type { HandedOver, Led } from '../support-request/case-effects.js';
 import { IS_LET_GO, MUST_LET_GO } from '../support-request/must-let-go.js';
 
@@ -155,11 +156,11 @@ export async function recordArrival(tx: Tx, caseRef: string, recorded: Recorded)
 }
 
 /** Arrivals whose T-10 has passed; locked, some at a time, others left to other replicas. */
-export function takeDueArrivals(tx: Tx, at: Date, limit: number): Promise<ArrivalRow[]> {
-  return tx.query<ArrivalRow[]>(`SELECT ${COLUMNS} FROM arrival WHERE due_at <= $1 ORDER BY due_at LIMIT $2 FOR UPDATE SKIP LOCKED`, [
-    at,
-    limit,
-  ]);
+export function takeDueArrivals(tx: Tx, at: Date, { limit, except }: Portion): Promise<ArrivalRow[]> {
+  return tx.query<ArrivalRow[]>(
+    `SELECT ${COLUMNS} FROM arrival WHERE due_at <= $1 AND case_ref <> ALL ($3) ORDER BY due_at LIMIT $2 FOR UPDATE SKIP LOCKED`,
+    [at, limit, except],
+  );
 }
 
 export async function markWarned(tx: Tx, caseRef: string, state: string, warned: number, dueAt: Date | null): Promise<void> {

@@ -5,6 +5,7 @@ import { Outbox } from '@safeguard/messaging';
 import { SYSTEM, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { Clock } from '@safeguard/platform';
+import type { Portions } from '@safeguard/platform';
 import { CatalogueService } from '../catalogue/catalogue.service.js';
 import { FollowUpPlanService } from '../follow-up/follow-up-plan.service.js';
 import type { HandedOver, Led } from '../support-request/case-effects.js';
@@ -130,10 +131,10 @@ export class ArrivalService {
   }
 
   /** T-10: nobody has spoken. High after the first, critical after the second time; returns how many were due. */
-  async raiseDue(): Promise<number> {
+  async raiseDue(portions: Portions): Promise<number> {
     return this.transactions.run(SYSTEM, async (tx) => {
       const at = this.clock.now();
-      const due = await takeDueArrivals(tx, at, DUE_BATCH);
+      const due = await portions.take(DUE_BATCH, (portion) => takeDueArrivals(tx, at, portion));
       const messages: object[] = [];
       for (const arrival of due) {
         const criticalAt = arrivalDue(arrival, 1, this.catalogues.catalogue.timers.arrival);

@@ -20,6 +20,7 @@ import {
 } from '@safeguard/contracts';
 import { newId } from '@safeguard/platform';
 import { until } from '@safeguard/testing';
+import { whileBroken } from '../../test/broken-case.js';
 import { COORDINATOR, EIGHT, facts, OPERATOR, OTHER, PartnerHarness } from '../../test/harness.js';
 import { StandingService } from '../confirmation/standing.service.js';
 import type { PartnerView } from '../support-request/offer-view.js';
@@ -280,6 +281,13 @@ test('AL-33: a bar that did not reach her family is told to the authority, altho
   // What is lost may be the very word that another authority has the case.
   await lost(departed(caseRef, { authority: 'authority-south' }));
   expect((await alarm(caseRef, 'AL-33', 'critical')).audience).toContainEqual({ role: 'officer', organisation: 'authority-south' });
+});
+
+test('T-10: a case that cannot be written keeps nobody else from being missed', async () => {
+  const [broken, other] = [await onTheWay(), await onTheWay()];
+  service.clock.set('2027-03-24T02:00:00.000Z');
+  await whileBroken(service, 'arrival', broken, () => service.due());
+  await alarm(other, 'AL-17', 'high');
 });
 
 test('T-10: silence is high after 12 hours, critical after 24; a late word closes both', async () => {

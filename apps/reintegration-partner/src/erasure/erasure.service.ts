@@ -1,6 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { ErasedCases } from '@safeguard/messaging';
 import type { Tx } from '@safeguard/persistence';
+import type { Portions } from '@safeguard/platform';
 import { ReturnEventService } from '../return-event/return-event.service.js';
 import type { ReturnEvent } from '../return-event/return-event.service.js';
 import { StatisticsService } from '../statistics/statistics.service.js';
@@ -14,8 +15,8 @@ export class ErasureService {
     private readonly events: ReturnEventService,
   ) {}
 
-  reduceDue(): Promise<number> {
-    return this.erased.reduceDue(async (tx, caseRefs, left) => {
+  reduceDue(portions: Portions): Promise<number> {
+    return this.erased.reduceDue(portions, async (tx, caseRefs, left) => {
       if (left === 'facts') await this.endRunning(tx, caseRefs);
       else await this.statistics.keep(tx, caseRefs);
       await tx.query('UPDATE offer_note SET on_behalf = NULL WHERE case_ref = ANY ($1)', [caseRefs]);

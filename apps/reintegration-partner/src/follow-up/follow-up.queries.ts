@@ -2,6 +2,7 @@ import { MOST_ON_RECORD } from '@safeguard/contracts';
 import type { ServiceCode } from '@safeguard/contracts';
 import { changeOne } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
+import type { Portion } from '@safeguard/platform';
 import { IS_LIVE } from '../support-request/support-case.js';
 import type { FollowedCase } from './followed-case.js';
 
@@ -66,10 +67,10 @@ export async function recordReport(
 }
 
 /** Cases with a follow-up past its grace; some at a time. */
-export function dueFollowUps(tx: Tx, at: Date, limit: number): Promise<{ followUpId: string; caseRef: string }[]> {
+export function dueFollowUps(tx: Tx, at: Date, { limit, except }: Portion): Promise<{ followUpId: string; caseRef: string }[]> {
   return tx.query<{ followUpId: string; caseRef: string }[]>(
-    `SELECT follow_up_id AS "followUpId", case_ref AS "caseRef" FROM follow_up WHERE wake_at <= $1 ORDER BY wake_at, follow_up_id LIMIT $2`,
-    [at, limit],
+    `SELECT follow_up_id AS "followUpId", case_ref AS "caseRef" FROM follow_up WHERE wake_at <= $1 AND case_ref <> ALL ($3) ORDER BY wake_at, follow_up_id LIMIT $2`,
+    [at, limit, except],
   );
 }
 

@@ -5,7 +5,7 @@ import { Outbox } from '@safeguard/messaging';
 import { asSystem, decodePosition, encodeCursor, recordAudit, recordList, SYSTEM, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { Clock, FieldProblems, newId, NotYours, Problem } from '@safeguard/platform';
-import type { PageQuery } from '@safeguard/platform';
+import type { PageQuery, Portions } from '@safeguard/platform';
 import { isOfPartner, looksAfter } from '../arrival/looks-after.js';
 import { numberOf } from '../support-request/offer-view.js';
 import { attentionCleared } from '../support-request/support-messages.js';
@@ -188,10 +188,10 @@ export class FollowUpService {
   }
 
   /** T-12: nobody reported. AL-18, and AL-19 when it is the second in a row; returns how many were due. */
-  async raiseDue(): Promise<number> {
+  async raiseDue(portions: Portions): Promise<number> {
     return this.transactions.run(SYSTEM, async (tx) => {
       const at = this.clock.now();
-      const due = await dueFollowUps(tx, at, DUE_BATCH);
+      const due = await portions.take(DUE_BATCH, (portion) => dueFollowUps(tx, at, portion));
       const messages: object[] = [];
       for (const { followUpId, caseRef } of due.toSorted((a, b) => (a.caseRef < b.caseRef ? -1 : a.caseRef > b.caseRef ? 1 : 0))) {
         const version = await nextEventVersion(tx, caseRef);

@@ -1,4 +1,5 @@
 import type { Tx } from '@safeguard/persistence';
+import type { Portion } from '@safeguard/platform';
 import type { ConfirmationEnd, ValidityMove } from './case-effects.js';
 import { IS_LIVE } from './support-case.js';
 
@@ -48,10 +49,10 @@ export async function moveValidity(tx: Tx, rows: readonly ValidityMove[]): Promi
 }
 
 /** Cases with a confirmation that may have to lapse. */
-export function dueConfirmationCases(tx: Tx, at: Date, limit: number): Promise<{ caseRef: string }[]> {
+export function dueConfirmationCases(tx: Tx, at: Date, { limit, except }: Portion): Promise<{ caseRef: string }[]> {
   return tx.query<{ caseRef: string }[]>(
-    'SELECT DISTINCT case_ref AS "caseRef" FROM (SELECT case_ref FROM confirmation WHERE due_at <= $1 ORDER BY due_at LIMIT $2) k',
-    [at, limit],
+    'SELECT DISTINCT case_ref AS "caseRef" FROM (SELECT case_ref FROM confirmation WHERE due_at <= $1 AND case_ref <> ALL ($3) ORDER BY due_at LIMIT $2) k',
+    [at, limit, except],
   );
 }
 

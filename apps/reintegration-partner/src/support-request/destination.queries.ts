@@ -1,5 +1,6 @@
 import type { ServiceCode } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
+import type { Portion } from '@safeguard/platform';
 
 export interface DestinationNote {
   readonly authority: string;
@@ -47,12 +48,12 @@ export function unservedCases(
   countries: readonly string[],
   today: string,
   after: string,
-  limit: number,
+  { limit, except }: Portion,
 ): Promise<{ caseRef: string }[]> {
   return tx.query<{ caseRef: string }[]>(
     `SELECT c.case_ref AS "caseRef" FROM support_request r JOIN support_case c USING (case_ref, support_request_id)
      WHERE r.country = ANY ($1) AND r.nobody_for <> '{}' AND (r.latest >= $2 OR ${IS_LEFT_ALONE}) AND c.phase NOT IN ('refused', 'withdrawn')
-       AND r.case_ref > $3 AND c.case_ref > $3 ORDER BY c.case_ref LIMIT $4`,
-    [countries, today, after, limit],
+       AND r.case_ref > $3 AND c.case_ref > $3 AND c.case_ref <> ALL ($5) ORDER BY c.case_ref LIMIT $4`,
+    [countries, today, after, limit, except],
   );
 }

@@ -3,6 +3,7 @@ import { Outbox } from '@safeguard/messaging';
 import { SYSTEM, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { Clock, dayOf } from '@safeguard/platform';
+import type { Portions } from '@safeguard/platform';
 import { partnerObstacles } from '../matching/partner-obstacles.js';
 import { PartnerDirectory } from '../partner/partner-directory.service.js';
 import { clearDestinations, unservedCases } from './destination.queries.js';
@@ -20,7 +21,7 @@ const PORTION = 100;
  */
 @Injectable()
 export class DirectoryChangeService {
-  /** The version and the day for which nobody holds anything without ground. */
+  /** The version and the day for which nobody holds anything without ground, and the cases that were set aside then. */
   private followed = '';
   private readonly asking = new Sweep(() => this.directory.takeChanged());
   private readonly checking = new Sweep(() => this.directory.takeChangedPartners());
@@ -34,21 +35,21 @@ export class DirectoryChangeService {
   ) {}
 
   /** Partners that may not work any more, or moved near a place of risk, lose what they hold and what they are asked. Returns in how many cases. */
-  async endIneligible(): Promise<number> {
+  async endIneligible(portions: Portions): Promise<number> {
     const { now, found } = await this.transactions.run(SYSTEM, async (tx) => {
       const at = this.clock.now();
       await this.directory.refresh(tx, []);
-      const current = `${this.directory.currentVersion} ${dayOf(at)}`;
-      return { now: current, found: current === this.followed ? 0 : await this.endSome(tx, at) };
+      const current = `${this.directory.currentVersion} ${dayOf(at)} ${portions.except.join()}`;
+      return { now: current, found: current === this.followed ? 0 : await this.endSome(tx, at, portions) };
     });
-    if (found < PORTION) this.followed = now;
+    if (!portions.mayBeMore) this.followed = now;
     return found;
   }
 
-  private async endSome(tx: Tx, at: Date): Promise<number> {
+  private async endSome(tx: Tx, at: Date, portions: Portions): Promise<number> {
     const partners = this.directory.all().filter((partner) => partnerObstacles(partner, dayOf(at)).length > 0);
     const ids = [...new Set(partners.map((partner) => partner.partnerId))];
-    const found = await casesWithoutGround(tx, ids, PORTION);
+    const found = await portions.take(PORTION, (portion) => casesWithoutGround(tx, ids, portion));
     const refs = [...new Set(found.map((row) => row.caseRef))];
     const cases = [...(await this.cases.lock(tx, refs)).values()];
     const theirs = cases.flatMap((each) => each.offers.filter((offer) => ids.includes(offer.partnerId)));
@@ -65,34 +66,40 @@ export class DirectoryChangeService {
   }
 
   /** A partner that takes fewer people than it did loses those it cannot take, now and not at the gate. Returns 1 for a portion, 0 for none. */
-  endOutgrown(): Promise<number> {
-    return this.checking.next((partnerIds, after) => this.transactions.run(SYSTEM, (tx) => this.checkSome(tx, partnerIds, after)));
+  endOutgrown(portions: Portions): Promise<number> {
+    return this.checking.next(portions, (partnerIds, after) =>
+      this.transactions.run(SYSTEM, (tx) => this.checkSome(tx, partnerIds, after, portions)),
+    );
   }
 
   /** Returns after which case there may be more. */
-  private async checkSome(tx: Tx, partnerIds: readonly string[], after: string): Promise<string | undefined> {
+  private async checkSome(tx: Tx, partnerIds: readonly string[], after: string, portions: Portions): Promise<string | undefined> {
     const at = this.clock.now();
     await this.directory.refresh(tx, []);
-    const refs = (await casesHeldBy(tx, partnerIds, after, PORTION)).map((row) => row.caseRef);
+    const refs = (await portions.take(PORTION, (portion) => casesHeldBy(tx, partnerIds, after, portion))).map((row) => row.caseRef);
     const outgrown = [...(await this.cases.read(tx, refs)).values()]
       .filter((each) => each.confirmations.some((promise) => !this.cases.canKeep(promise, each, dayOf(at))))
       .map(({ caseRef }) => caseRef);
     if (outgrown.length > 0) await this.cases.replan(tx, [...(await this.cases.lock(tx, outgrown)).values()], at);
-    return refs.length === PORTION ? refs.at(-1) : undefined;
+    return portions.mayBeMore ? refs.at(-1) : undefined;
   }
 
   /** Somebody new may serve a destination where nobody could: its open requests are looked at again. Returns 1 for a portion, 0 for none. */
-  askNewPartners(): Promise<number> {
-    return this.asking.next((countries, after) => this.transactions.run(SYSTEM, (tx) => this.askSome(tx, countries, after)));
+  askNewPartners(portions: Portions): Promise<number> {
+    return this.asking.next(portions, (countries, after) =>
+      this.transactions.run(SYSTEM, (tx) => this.askSome(tx, countries, after, portions)),
+    );
   }
 
   /** Returns after which case there may be more. */
-  private async askSome(tx: Tx, countries: readonly string[], after: string): Promise<string | undefined> {
+  private async askSome(tx: Tx, countries: readonly string[], after: string, portions: Portions): Promise<string | undefined> {
     const at = this.clock.now();
     await this.directory.refresh(tx, []);
-    const refs = (await unservedCases(tx, countries, dayOf(at), after, PORTION)).map((row) => row.caseRef);
+    const refs = (await portions.take(PORTION, (portion) => unservedCases(tx, countries, dayOf(at), after, portion))).map(
+      (row) => row.caseRef,
+    );
     await this.cases.replan(tx, [...(await this.cases.lock(tx, refs)).values()], at);
-    if (refs.length === PORTION) return refs.at(-1);
+    if (portions.mayBeMore) return refs.at(-1);
     const cleared = await clearDestinations(tx, dayOf(at));
     await this.outbox.add(
       tx,

@@ -1,5 +1,7 @@
 import type { Tx } from '@safeguard/persistence';
+import { Portions } from '@safeguard/platform';
 import { pagesReadBy, until } from '@safeguard/testing';
+import { whileBroken } from '../../test/broken-case.js';
 import { COORDINATOR, facts, PartnerHarness, TODAY } from '../../test/harness.js';
 import { wantedPartners } from '../partner/wanted-partner.queries.js';
 import { clearDestinations } from './destination.queries.js';
@@ -29,7 +31,7 @@ test('a suspended partner loses its cases a portion at a time, first those in wh
   expect((await service.confirm(COORDINATOR, requestId)).status).toBe(201);
   await service.db.query(`UPDATE partner SET status = 'suspended' WHERE partner_id = $1`, [partnerId]);
 
-  await service.app.get(DirectoryChangeService).endIneligible();
+  await service.app.get(DirectoryChangeService).endIneligible(new Portions());
   expect(await service.rows('SELECT state FROM confirmation')).toEqual([{ state: 'lapsed' }]);
   expect(await offersThatAre('open')).toBeGreaterThan(0);
   await service.due();
@@ -49,6 +51,21 @@ test('a new partner is asked for everybody who waits for one, also when the firs
   await service.due();
   expect(await offersThatAre('open')).toBe(MANY);
   expect(await service.rows('SELECT FROM destination_without_partner')).toEqual([]);
+});
+
+test('a case that cannot be written keeps no other from a new partner or with a suspended one, and follows when it can', async () => {
+  const cases = [facts(), facts(), facts()] as const;
+  for (const each of cases) await service.requested(each);
+  const reaches = async (state: string, change: () => Promise<unknown>): Promise<void> => {
+    await whileBroken(service, 'offer', cases[0].caseRef, async () => {
+      await change();
+      await service.due();
+      expect(await offersThatAre(state)).toBe(2);
+    });
+    await until(() => service.due().then(async () => (await offersThatAre(state)) === 3));
+  };
+  await reaches('open', () => service.partner('ngo-harbour'));
+  await reaches('released', () => service.db.query(`UPDATE partner SET status = 'suspended'`));
 });
 
 test('where partners are wanted is known without reading the cases that do not', async () => {

@@ -3,6 +3,7 @@ import { Outbox } from '@safeguard/messaging';
 import { SYSTEM, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { Clock } from '@safeguard/platform';
+import type { Portions } from '@safeguard/platform';
 import { awaitReaffirmation, dueConfirmationCases, dueConfirmations, endDue } from './confirmation-ending.queries.js';
 import type { DueConfirmation } from './confirmation-ending.queries.js';
 import { dueOfferCases, takeDueOffers } from './offer.queries.js';
@@ -23,10 +24,10 @@ export class DueSupportService {
   ) {}
 
   /** Reminds partners, and asks others once T-04 has passed; returns how many cases were due. */
-  async passOnSilence(): Promise<number> {
+  async passOnSilence(portions: Portions): Promise<number> {
     return this.transactions.run(SYSTEM, async (tx) => {
       const at = this.clock.now();
-      const due = (await dueOfferCases(tx, at, DUE_BATCH)).map((row) => row.caseRef);
+      const due = (await portions.take(DUE_BATCH, (portion) => dueOfferCases(tx, at, portion))).map((row) => row.caseRef);
       if (due.length === 0) return 0;
       const before = await this.cases.lock(tx, due);
       const taken = await takeDueOffers(tx, due, at);
@@ -43,10 +44,10 @@ export class DueSupportService {
   }
 
   /** Confirmations past their validity, or not re-affirmed in time, end by themselves (domain reference 8.2). */
-  async lapse(): Promise<number> {
+  async lapse(portions: Portions): Promise<number> {
     return this.transactions.run(SYSTEM, async (tx) => {
       const at = this.clock.now();
-      const refs = (await dueConfirmationCases(tx, at, DUE_BATCH)).map((row) => row.caseRef);
+      const refs = (await portions.take(DUE_BATCH, (portion) => dueConfirmationCases(tx, at, portion))).map((row) => row.caseRef);
       if (refs.length === 0) return 0;
       const cases = await this.cases.lock(tx, refs);
       const due = await dueConfirmations(tx, refs, at);

@@ -1,4 +1,5 @@
 import type { Tx } from '@safeguard/persistence';
+import type { Portion } from '@safeguard/platform';
 import type { OfferSettled, OfferWrite } from './case-effects.js';
 import { MUST_LET_GO } from './must-let-go.js';
 import { IS_LIVE } from './support-case.js';
@@ -84,10 +85,10 @@ const NEAR_RISK = `r.excluded_places <> '{}' AND (pl.premises = '{}' OR EXISTS (
 const SERVES_ELSEWHERE = `pl.regions <> '{}' AND (r.region = ANY (pl.regions)) IS NOT TRUE AND NOT EXISTS (SELECT FROM unnest(pl.regions) AS served WHERE region_contains(served, r.region) = 'yes')`;
 
 /** Cases with an offer whose reminder or answer is due; some at a time. */
-export function dueOfferCases(tx: Tx, at: Date, limit: number): Promise<{ caseRef: string }[]> {
+export function dueOfferCases(tx: Tx, at: Date, { limit, except }: Portion): Promise<{ caseRef: string }[]> {
   return tx.query<{ caseRef: string }[]>(
-    'SELECT DISTINCT case_ref AS "caseRef" FROM (SELECT case_ref FROM offer WHERE due_at <= $1 ORDER BY due_at LIMIT $2) o',
-    [at, limit],
+    'SELECT DISTINCT case_ref AS "caseRef" FROM (SELECT case_ref FROM offer WHERE due_at <= $1 AND case_ref <> ALL ($3) ORDER BY due_at LIMIT $2) o',
+    [at, limit, except],
   );
 }
 
@@ -110,10 +111,16 @@ export async function takeDueOffers(
 }
 
 /** Cases in which one of these partners holds something, after a position; some at a time. */
-export function casesHeldBy(tx: Tx, partnerIds: readonly string[], after: string, limit: number): Promise<{ caseRef: string }[]> {
+export function casesHeldBy(
+  tx: Tx,
+  partnerIds: readonly string[],
+  after: string,
+  { limit, except }: Portion,
+): Promise<{ caseRef: string }[]> {
   return tx.query<{ caseRef: string }[]>(
-    `SELECT DISTINCT case_ref AS "caseRef" FROM confirmation WHERE partner_id = ANY ($1) AND ${IS_LIVE} AND case_ref > $2 ORDER BY 1 LIMIT $3`,
-    [partnerIds, after, limit],
+    `SELECT DISTINCT case_ref AS "caseRef" FROM confirmation WHERE partner_id = ANY ($1) AND ${IS_LIVE} AND case_ref > $2 AND case_ref <> ALL ($4)
+     ORDER BY 1 LIMIT $3`,
+    [partnerIds, after, limit, except],
   );
 }
 
@@ -122,9 +129,10 @@ export function casesHeldBy(tx: Tx, partnerIds: readonly string[], after: string
  * would be received near a place of risk, since a partner may have moved there, or said no longer where it is; then those in which the same
  * is true of who is only asked, or who is asked serves the region no more. A case may come twice: so reading ends when there are enough.
  */
-export function casesWithoutGround(tx: Tx, partnerIds: readonly string[], limit: number): Promise<{ caseRef: string }[]> {
+export function casesWithoutGround(tx: Tx, partnerIds: readonly string[], { limit, except }: Portion): Promise<{ caseRef: string }[]> {
   return tx.query<{ caseRef: string }[]>(
-    `SELECT a.case_ref AS "caseRef" FROM arrival a JOIN support_case s USING (case_ref)
+    `SELECT case_ref AS "caseRef" FROM (
+     SELECT a.case_ref FROM arrival a JOIN support_case s USING (case_ref)
      WHERE a.partner_id = ANY ($1) AND a.state <> 'called-off' AND s.phase = 'departed' AND ${MUST_LET_GO}
      UNION ALL SELECT case_ref FROM confirmation WHERE partner_id = ANY ($1) AND ${IS_LIVE}
      UNION ALL SELECT k.case_ref FROM support_request r JOIN support_case s USING (case_ref, support_request_id)
@@ -135,7 +143,7 @@ export function casesWithoutGround(tx: Tx, partnerIds: readonly string[], limit:
      WHERE ${NEAR_RISK} AND o.state IN ('open', 'silent')
      UNION ALL SELECT o.case_ref FROM partner_place pl JOIN offer o USING (partner_place_id) JOIN support_request r USING (support_request_id)
      WHERE ${SERVES_ELSEWHERE} AND o.state IN ('open', 'silent')
-     LIMIT $2`,
-    [partnerIds, limit],
+     ) found WHERE case_ref <> ALL ($3) LIMIT $2`,
+    [partnerIds, limit, except],
   );
 }

@@ -1,6 +1,7 @@
 import type { ServiceCode, SupportCondition } from '@safeguard/contracts';
 import { changeOne } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
+import type { Portion } from '@safeguard/platform';
 import { IS_LIVE } from '../support-request/support-case.js';
 import type { NoteAnswer, Question, Told } from './note.js';
 
@@ -95,6 +96,7 @@ export async function answerNote(tx: Tx, noteId: string, answer: NoteAnswer, by:
 
 /** An accepted counter-offer whose case now fits it, or never will. */
 export interface Honourable {
+  readonly caseRef: string;
   readonly noteId: string;
   readonly requestId: string;
   readonly organisation: string;
@@ -109,9 +111,9 @@ export interface Honourable {
 }
 
 /** Accepted counter-offers to decide on now: the case asks for no more than they promise, or they are past. */
-export function honourable(tx: Tx, today: string, limit: number): Promise<Honourable[]> {
+export function honourable(tx: Tx, today: string, { limit, except }: Portion): Promise<Honourable[]> {
   return tx.query<Honourable[]>(
-    `SELECT n.offer_note_id AS "noteId", r.support_request_id AS "requestId", o.organisation, n.asked_by AS "askedBy", n.channel,
+    `SELECT n.offer_note_id AS "noteId", n.case_ref AS "caseRef", r.support_request_id AS "requestId", o.organisation, n.asked_by AS "askedBy", n.channel,
        n.on_behalf AS "onBehalf", o.services, n.covers_from::text AS "coversFrom", n.covers_to::text AS "coversTo",
        now.fits AND NOT now.past AND (n.on_behalf IS NOT NULL OR n.channel IN ('account', 'link'))
          AND coalesce(o.services <@ n.services, false) AND (r.country, r.region) IS NOT DISTINCT FROM (seen.country, seen.region) AS fits
@@ -120,9 +122,9 @@ export function honourable(tx: Tx, today: string, limit: number): Promise<Honour
        JOIN support_request seen ON seen.support_request_id = n.support_request_id,
        LATERAL (SELECT r.earliest >= n.covers_from AND r.latest <= n.covers_to AND r.persons <= n.persons AS fits,
          o.state NOT IN ('open', 'silent') OR n.covers_to < $1 AS past) now
-     WHERE n.state = 'accepted' AND (now.fits OR now.past)
+     WHERE n.state = 'accepted' AND (now.fits OR now.past) AND n.case_ref <> ALL ($3)
      ORDER BY n.asked_at LIMIT $2`,
-    [today, limit],
+    [today, limit, except],
   );
 }
 

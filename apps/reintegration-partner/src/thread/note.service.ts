@@ -5,6 +5,7 @@ import { Outbox } from '@safeguard/messaging';
 import { asSystem, recordAudit, SYSTEM, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { Clock, dayOf, newId, NotYours, Problem } from '@safeguard/platform';
+import type { Portions } from '@safeguard/platform';
 import { answerableOffer } from '../confirmation/answer-access.js';
 import { refuseSuperseded } from '../confirmation/asked-case.service.js';
 import { ConfirmationService } from '../confirmation/confirmation.service.js';
@@ -137,8 +138,10 @@ export class NoteService {
    * asking the partner again, if the places are there; what a liaison heard awaits the call-back of a second person, as every yes
    * does that was told so. Otherwise it lapses, and the partner has its open offer. Returns how many.
    */
-  async honour(): Promise<number> {
-    const due = await this.transactions.run(SYSTEM, (tx) => honourable(tx, dayOf(this.clock.now()), DUE_BATCH));
+  async honour(portions: Portions): Promise<number> {
+    const due = await this.transactions.run(SYSTEM, (tx) =>
+      portions.take(DUE_BATCH, (portion) => honourable(tx, dayOf(this.clock.now()), portion)),
+    );
     for (const each of due) {
       const state = each.fits && (await this.confirm(each)) ? 'honoured' : 'lapsed';
       await this.transactions.run(SYSTEM, (tx) => endNote(tx, each.noteId, state));

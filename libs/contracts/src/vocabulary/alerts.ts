@@ -323,6 +323,13 @@ export const ALERTS = {
     acknowledgeWithin: { workingDays: 1 },
     escalatesTo: 'monitor',
   },
+  'AL-43': {
+    trigger: 'due work of a service keeps failing or hangs',
+    severity: 'high',
+    audience: ['operator'],
+    acknowledgeWithin: { hours: 4 },
+    escalatesTo: 'monitor',
+  },
 } as const satisfies Record<`AL-${string}`, AlertDeclaration>;
 
 export type AlertCode = keyof typeof ALERTS;

@@ -1,11 +1,11 @@
-import { Logger } from '@nestjs/common';
 import type { OnApplicationBootstrap, OnModuleDestroy } from '@nestjs/common';
-import { isUnavailable } from './problem/failure.js';
+import type { Portions } from './portions.js';
+import { WatchedTask } from './watched-task.js';
 
 /** Does one portion of what is due and says how much; 0 means that nothing is left. It locks what it takes, so replicas share the work. */
 export interface DueTask {
   readonly name: string;
-  readonly run: () => Promise<number>;
+  readonly run: (portions: Portions) => Promise<number>;
 }
 
 /** Turns of one round at most: then there is a pause, even for a task that never ends. */
@@ -16,18 +16,20 @@ const TURNS = 50;
  * it starts, and what failed stays due. Ends before consumers and connections do.
  */
 export abstract class DueTasks implements OnApplicationBootstrap, OnModuleDestroy {
-  private readonly logger = new Logger('Due');
+  private readonly tasks: readonly WatchedTask[];
   private timer: NodeJS.Timeout | undefined;
   private running: Promise<void> = Promise.resolve();
-  private stopped = false;
+  protected stopped = false;
 
   /** `everyMs` between two rounds; 0 leaves them to `runDue`. */
   constructor(
     private readonly everyMs: number,
-    private readonly tasks: readonly DueTask[],
-  ) {}
+    tasks: readonly DueTask[],
+  ) {
+    this.tasks = tasks.map(({ name, run }) => new WatchedTask(name, run));
+  }
 
-  onApplicationBootstrap(): void {
+  onApplicationBootstrap(): Promise<void> | void {
     if (this.everyMs > 0) this.schedule();
   }
 
@@ -40,27 +42,22 @@ export abstract class DueTasks implements OnApplicationBootstrap, OnModuleDestro
   /** Does what is due now, a portion of each task in turn: one deadline never waits for thousands of another kind. */
   async runDue(): Promise<void> {
     // A round may take minutes: what failed is left out for as long as the pause between two.
-    const leftOutUntil = new Map<DueTask, number>();
+    const leftOutUntil = new Map<WatchedTask, number>();
     for (let turn = 0, done = 1; turn < TURNS && done > 0; turn += 1) {
       done = 0;
       for (const task of this.tasks) {
         if (this.stopped) return;
         if (performance.now() < (leftOutUntil.get(task) ?? 0)) continue;
-        const portion = await this.attempt(task);
+        const portion = await task.attempt();
         if (portion === 'failed') leftOutUntil.set(task, this.everyMs === 0 ? Infinity : performance.now() + this.everyMs);
         else done += portion;
       }
     }
   }
 
-  private async attempt({ name, run }: DueTask): Promise<number | 'failed'> {
-    try {
-      return await run();
-    } catch (error) {
-      if (isUnavailable(error)) this.logger.warn({ task: name }, 'due work waits for the database');
-      else this.logger.error({ task: name, err: error }, 'due work failed');
-      return 'failed';
-    }
+  /** Asked once a minute: the tasks that have been failing or hanging for ten. */
+  lookForStalled(): string[] {
+    return this.tasks.filter((task) => task.look()).map(({ name }) => name);
   }
 
   private schedule(): void {

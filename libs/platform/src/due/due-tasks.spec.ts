@@ -60,7 +60,7 @@ test('rounds follow each other until the stop, which waits for the one under way
       },
     },
   ]);
-  tasks.onApplicationBootstrap();
+  await tasks.onApplicationBootstrap();
   await reached;
   await tasks.onModuleDestroy();
   expect({ underWay, rounds }).toEqual({ underWay: false, rounds: 2 });
@@ -94,5 +94,32 @@ describe('what is due once in a while', () => {
     expect(await daily()).toBe(0);
     now += 60_000;
     await expect(daily()).rejects.toThrow('away');
+  });
+});
+
+describe('in the course of half an hour', () => {
+  const MINUTES = Array.from({ length: 30 }, (_, minute) => minute);
+
+  test.each([
+    ['that fails every five minutes is stalled after ten', [0, 5, 10, 15], '23514', [10, 15]],
+    ['that always takes too long for the database is stalled', MINUTES, '57014', MINUTES.slice(10)],
+    ['that fails for some minutes, and once much later, is not', [0, 1, 2, 3, 20], '23514', []],
+    ['that waits for the database is not', MINUTES, '57P03', []],
+  ])('a task %s', async (_title, failsIn, code, expected) => {
+    let minute = 0;
+    const run = () => (failsIn.includes(minute) ? Promise.reject(Object.assign(new Error('refused'), { code })) : Promise.resolve(0));
+    const tasks = new Tasks(0, [{ name: 'arrival', run }]);
+    const stalled: number[] = [];
+    for (minute of MINUTES) {
+      await tasks.runDue();
+      if (tasks.lookForStalled().includes('arrival')) stalled.push(minute);
+    }
+    expect(stalled).toEqual(expected);
+  });
+
+  test('a task that hangs is stalled', () => {
+    const tasks = new Tasks(0, [{ name: 'arrival', run: () => new Promise(() => undefined) }]);
+    void tasks.runDue();
+    expect(MINUTES.findIndex(() => tasks.lookForStalled().length > 0)).toBe(11);
   });
 });
