@@ -24,17 +24,25 @@ export class StalledWork {
 
   /** Asked once a minute. Never rejects. */
   async look(): Promise<void> {
-    const provided = new Set(
-      [...this.modules.values()].flatMap(({ providers }) => [...providers.values()].map(({ instance }) => instance)),
-    );
-    const stalled = [...provided].flatMap((each) => (each instanceof DueTasks ? each.lookForStalled() : []));
-    if (stalled.length === 0) return;
     try {
-      const alerts = stalled.map((task) => this.alert(task.replace(/[^a-z]+/gi, '-').slice(0, LONGEST_REASON)));
-      await this.transactions.run(SYSTEM, (tx) => this.outbox.add(tx, alerts));
+      // Looked for inside, so that minutes in which the database is away for everybody count against no task.
+      await this.transactions.run(SYSTEM, (tx) =>
+        this.outbox.add(
+          tx,
+          this.stalled().map((task) => this.alert(task)),
+        ),
+      );
     } catch (error) {
-      this.logger.error({ err: error, stalled }, 'nobody could be told that due work stands still');
+      this.logger.warn({ err: error }, 'whether due work goes on is not known');
     }
+  }
+
+  /** Names of tasks, as reasons are written. */
+  private stalled(): string[] {
+    const provided = [...this.modules.values()].flatMap(({ providers }) => [...providers.values()].map(({ instance }) => instance));
+    return [...new Set(provided)]
+      .flatMap((each) => (each instanceof DueTasks ? each.lookForStalled() : []))
+      .map((task) => task.replace(/[^a-z]+/gi, '-').slice(0, LONGEST_REASON));
   }
 
   /** One a day for a task, however often and by however many replicas it is said. */

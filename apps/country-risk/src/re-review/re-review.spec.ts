@@ -145,7 +145,8 @@ test('destinations that cannot be settled keep no other from its reviews, and fo
   );
   for (const country of ['BA', 'KG', 'UZ']) await crisis(country, null);
   const renewed = ({ caseRef }: { caseRef: string }) => service.reviewOf(caseRef, ({ version }) => version === 2);
-  await renewed(cases[2]!).finally(() => service.rows('DROP FUNCTION too_slow CASCADE'));
+  await renewed(cases[2]!);
+  await service.rows('DROP FUNCTION too_slow CASCADE');
   await Promise.all(cases.map(renewed));
 });
 

@@ -2,7 +2,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { Injectable } from '@nestjs/common';
 import { Outbox } from '@safeguard/messaging';
 import { SYSTEM, Transactions } from '@safeguard/persistence';
-import { Clock, dayOf, isOutage } from '@safeguard/platform';
+import { Clock, dayOf, isUnavailable } from '@safeguard/platform';
 import type { Portion, Portions } from '@safeguard/platform';
 import { RenewalService } from '../review/renewal.service.js';
 import { RulebookService } from '../rulebook/rulebook.service.js';
@@ -47,7 +47,7 @@ export class RenewingService {
     try {
       return { cases: await this.renew(group, { limit: STEP, except: portions.except }, null, taken), isIncomplete: false };
     } catch (error) {
-      if (isOutage(error) || taken.length === 0) throw error;
+      if (isUnavailable(error) || taken.length === 0) throw error;
       return this.oneByOne(group, taken, portions);
     }
   }
@@ -61,6 +61,8 @@ export class RenewingService {
         cases += await this.renew(group, { limit: 1, except: [] }, caseRef, []);
       } catch (error) {
         portions.setAside(caseRef, error);
+        // Every other destination waits for this step: not for a timeout of each of its cases.
+        if (isUnavailable(error)) throw error;
         isIncomplete = true;
       }
     }

@@ -26,7 +26,7 @@ export class SecondLookService {
     private readonly clock: Clock,
   ) {}
 
-  /** Returns 1 while there may be more, 0 at the end of a look. A case that is set aside is linked at its next act or signature. */
+  /** Returns 1 while there may be more, 0 at the end of a look. One that left a case out is made again. */
   async next(portions: Portions): Promise<number> {
     const look = (this.look ??= await this.begin());
     const lastId = firstIdAt(look.begunAt.getTime() + LOOK_BACK_MS);
@@ -36,7 +36,7 @@ export class SecondLookService {
       look.afterId = acts.at(-1)?.actId ?? look.afterId;
       return 1;
     }
-    await this.worker.run(SYSTEM, (tx) => noteSecondLook(tx, look.begunAt));
+    if (portions.except.length === 0) await this.worker.run(SYSTEM, (tx) => noteSecondLook(tx, look.begunAt));
     this.look = undefined;
     return 0;
   }

@@ -104,7 +104,8 @@ describe('in the course of half an hour', () => {
     ['that fails every five minutes is stalled after ten', [0, 5, 10, 15], '23514', [10, 15]],
     ['that always takes too long for the database is stalled', MINUTES, '57014', MINUTES.slice(10)],
     ['that fails for some minutes, and once much later, is not', [0, 1, 2, 3, 20], '23514', []],
-    ['that waits for the database is not', MINUTES, '57P03', []],
+    ['that fails twice is not', [0, 11], '23514', []],
+    ['that never gets a connection is stalled', MINUTES, '53300', MINUTES.slice(10)],
   ])('a task %s', async (_title, failsIn, code, expected) => {
     let minute = 0;
     const run = () => (failsIn.includes(minute) ? Promise.reject(Object.assign(new Error('refused'), { code })) : Promise.resolve(0));

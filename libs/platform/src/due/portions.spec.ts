@@ -40,8 +40,17 @@ test.each([[['0']], [['70']], [['0', '1', '99', '100', '249']]])('%j fail, and n
 test('a case is tried again after a second, then more seldom, and at least every five minutes', async () => {
   const tried: number[] = [];
   const { line, drain } = inLine(1, (portion) => portion.length > 0 && tried.push(line.now / 1_000) > 0 && failing('23514'));
-  for (; line.now < 1_000_000; line.now += 1_000) await drain();
+  for (; line.now < 1_000_000; line.now += 1_000) await drain().then(drain);
   expect(tried).toEqual([0, 1, 5, 21, 85, 341, 641, 941]);
+});
+
+test('cases that take a minute to fail are not tried again before the others', async () => {
+  const { line, drain } = inLine(20, (portion) => {
+    if (line.now > 3_600_000) return failing('57P03');
+    return portion.some((each) => Number(each) < 8) && (line.now += 60_000) > 0 && failing('57014');
+  });
+  await drain().catch(() => undefined);
+  expect(line.due).toHaveLength(8);
 });
 
 test('what takes too long at once is done in smaller portions', async () => {

@@ -22,8 +22,7 @@ export class WatchedTask {
     try {
       return await this.portions.next(this.run);
     } catch (error) {
-      if (isOutage(error)) this.logger.warn({ task: this.name }, 'due work waits for the database');
-      else this.failed(error);
+      this.failed(error);
       return 'failed';
     } finally {
       this.underWay = undefined;
@@ -38,7 +37,8 @@ export class WatchedTask {
   }
 
   private failed(error: unknown, subject?: string): void {
-    this.logger.error({ task: this.name, subject, err: error }, 'due work failed');
+    if (isOutage(error)) this.logger.warn({ task: this.name }, 'due work waits for the database');
+    else this.logger.error({ task: this.name, subject, err: error }, 'due work failed');
     dueWorkFailures.inc({ task: this.name });
     this.trouble.happened();
   }
