@@ -27,7 +27,7 @@ umask 077
   echo "ISSUER_SIGN_IN_ID=demonstration"
   echo "OIDC_ISSUERS='[{\"issuer\":\"http://issuer.localhost:8085\",\"audience\":\"safeguard\",\"jwksUri\":\"http://issuer:8085/jwks\",\"signIn\":{\"id\":\"demonstration\",\"label\":\"Demonstration\",\"clientId\":\"safeguard-gateway\"}}]'"
   echo "GATEWAY_PUBLIC_URL=http://localhost:8080"
-  echo "NOTIFICATION_SMTP_URL=smtp://mail:8025"
+  echo "NOTIFICATION_SMTP_URL=smtp://mail:8025?requireTLS=false"
   echo "NOTIFICATION_MAIL_FROM=return-safeguard@localhost.localdomain"
 } >"$file.new"
 mv "$file.new" "$file"

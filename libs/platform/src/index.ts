@@ -36,6 +36,7 @@ export { isSmall, partsOf, roundedUp, shareOf } from './small-cells.js';
 export type { Share } from './small-cells.js';
 export * from './service.js';
 export * from './service.config.js';
+export * from './smtp-host.js';
 export * from './start-service.js';
 export { charsetAt, LINE_ENDS } from './table-text.js';
 export * from './trace.js';

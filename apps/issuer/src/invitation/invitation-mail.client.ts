@@ -1,6 +1,6 @@
 import { Injectable, Logger } from '@nestjs/common';
 import type { Language } from '@safeguard/pages';
-import { Problem } from '@safeguard/platform';
+import { Problem, smtpHost } from '@safeguard/platform';
 import { createTransport } from 'nodemailer';
 import { IssuerConfig } from '../issuer.config.js';
 import { CATALOGUES } from '../page/text/catalogues.js';
@@ -18,7 +18,7 @@ export class InvitationMail {
   async send(address: string, link: string, language: Language): Promise<void> {
     const { ISSUER_SMTP_URL: url, ISSUER_MAIL_FROM: from } = this.config;
     const timeouts = { connectionTimeout: TIMEOUT_MS, greetingTimeout: TIMEOUT_MS, socketTimeout: TIMEOUT_MS };
-    const transport = createTransport({ url, ...timeouts, disableFileAccess: true, disableUrlAccess: true } as never);
+    const transport = createTransport({ ...smtpHost(url), ...timeouts, disableFileAccess: true, disableUrlAccess: true } as never);
     const { mailSubject, mailText, linkAskAgain } = CATALOGUES[language];
     try {
       await transport.sendMail({

@@ -2,6 +2,8 @@ import { oidcIssuers, TokenVerifier } from '@safeguard/identity';
 import { AdjustableClock, Browser, SoftwareAuthenticator, until } from '@safeguard/testing';
 import { IssuerWorld } from '../../test/issuer-world.js';
 import type { Tokens } from '../../test/issuer-world.js';
+import { IssuerConfig } from '../issuer.config.js';
+import { InvitationMail } from './invitation-mail.client.js';
 
 const CASE = '0191f3a0-0000-7000-8000-000000000000';
 const EMAIL = 'lea@ngo.example';
@@ -185,6 +187,15 @@ describe('an invitation', () => {
     world.mail.refusing = null;
     expect(await world.rows('SELECT invitation_id FROM invitation')).toEqual(before);
     expect((await world.ask('carla.coordinator', 'POST', '/api/invitations', COLLEAGUE, 'later')).status).toBe(201);
+  });
+
+  test('no link goes in clear to a host that is not on loopback, unless its URL says so', async () => {
+    const send = (query: string) => {
+      const settings = { ISSUER_SMTP_URL: world.mail.url.replace('127.0.0.1', '0.0.0.0') + query, ISSUER_MAIL_FROM: EMAIL };
+      return new InvitationMail(Object.assign(new IssuerConfig(), settings)).send('far@ngo.example', 'link', 'en');
+    };
+    await expect(send('')).rejects.toMatchObject({ status: 503 });
+    await send('?requireTLS=false');
   });
 
   test('a mail host that hangs keeps nobody from signing in', async () => {

@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import type { OnApplicationShutdown } from '@nestjs/common';
+import { smtpHost } from '@safeguard/platform';
 import { createTransport } from 'nodemailer';
 import type { Transporter } from 'nodemailer';
 import { NotificationConfig } from '../notification.config.js';
@@ -32,7 +33,7 @@ export class MailClient implements OnApplicationShutdown {
   ) {
     this.application = config.NOTIFICATION_PUBLIC_URL.replace(/\/$/, '');
     this.transport = createTransport({
-      url: config.NOTIFICATION_SMTP_URL,
+      ...smtpHost(config.NOTIFICATION_SMTP_URL),
       pool: true,
       maxConnections: 3,
       connectionTimeout: TIMEOUT_MS,
