@@ -1,4 +1,4 @@
-import { IsBoolean, IsEmail, IsString, IsUUID, Length, Matches, ValidateIf } from 'class-validator';
+import { IsBoolean, IsEmail, IsOptional, IsString, IsUUID, Length, Matches, ValidateIf } from 'class-validator';
 
 /**
  * There is something to write to somebody outside. Names the letter and nothing of it: what it says, and to whom, is asked for when
@@ -44,4 +44,7 @@ export class LetterText {
   @isWanted @IsString() @Length(1, 200) subject?: string;
   @isWanted @IsString() @Length(1, 20_000) text?: string;
   @isWanted @IsString() @Length(1, 60_000) html?: string;
+  /** The case that it is about, and whose officers are told if it cannot be delivered. Neither is sent with it. */
+  @IsOptional() @IsUUID() caseRef?: string;
+  @IsOptional() @IsString() @Length(1, 64) authority?: string;
 }

@@ -51,6 +51,7 @@ export class EvidenceLetterService {
     const { email, persons } = vault.open(`request:${link.requestId}`, request.sealed);
     if ((await obstacleToAsking(tx, request, persons)) !== null) return undefined;
     const language = isLanguage(request.language) ? request.language : 'en';
-    return { wanted: true, address: email, language, ...letterText(language, request, this.links.pathOf(link)) };
+    const { caseRef, authority } = request;
+    return { wanted: true, address: email, language, caseRef, authority, ...letterText(language, request, this.links.pathOf(link)) };
   }
 }

@@ -530,7 +530,7 @@ test('the link reaches the issuer alone: not whoever asks, not a repetition, not
   expect(Object.keys(first.body).sort()).toEqual(['caseRef', 'expiresAt', 'reasons', 'requestId', 'revision', 'state']);
   expect([second.status, second.body]).toEqual([201, first.body]);
   const letter = await letterOf(first.body.requestId);
-  expect(letter).toMatchObject({ wanted: true, address: ASK.email, language: 'fr' });
+  expect(letter).toMatchObject({ wanted: true, address: ASK.email, language: 'fr', caseRef: of.caseRef, authority: 'authority-north' });
   expect(letter.text).not.toMatch(/EV-17|Aptitude|patient/);
   const signature = linkIn(letter).split('.').at(-1) ?? '';
   expect(signature).toHaveLength(64);

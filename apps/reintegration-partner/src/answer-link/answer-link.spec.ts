@@ -62,6 +62,8 @@ test('an offer is written to the partner, in its language and without anything o
   expect(letter).toMatchObject({
     wanted: true,
     address: 'desk@harbour.example',
+    caseRef: message.caseRef,
+    authority: message.authority,
     language: 'ro',
     subject: expect.stringMatching(/^\[safeguard\] SR-\d{6}$/),
   });

@@ -11,6 +11,8 @@ const HELD = `(k.${IS_LIVE} OR ${GOES_ON})`;
 export interface LetterOnRecord {
   readonly journey: Journey;
   readonly offerId: string;
+  readonly caseRef: string;
+  readonly authority: string;
   readonly kind: LetterKind;
   readonly organisation: string;
   readonly address: string | null;
@@ -26,6 +28,7 @@ export interface LetterOnRecord {
 export async function readLetter(tx: Tx, letterId: string, at: Date): Promise<LetterOnRecord | undefined> {
   const rows = await tx.query<LetterOnRecord[]>(
     `SELECT l.offer_id AS "offerId", l.kind, o.organisation, p.contact_email AS address, p.languages,
+       o.case_ref AS "caseRef", (SELECT c.authority FROM support_case c WHERE c.case_ref = o.case_ref) AS authority,
        l.used_at IS NULL AND l.expires_at > $2
          AND CASE l.kind WHEN 'kept' THEN promised.live ELSE l.offered_at = o.offered_at AND o.state IN ('open', 'silent') END AS open,
        l.used_at IS NOT NULL OR CASE l.kind WHEN 'kept' THEN promised.withdrawn

@@ -32,7 +32,8 @@ export class LetterService {
       if (view === undefined) return Object.assign(new LetterText(), UNWANTED);
       const language = firstOfOurs(letter.languages) ?? 'en';
       const said = letterText(letter, view, language, this.links.tokenOf(letterId));
-      return Object.assign(new LetterText(), { wanted: true, address: letter.address, language, ...said });
+      const { address, caseRef, authority } = letter;
+      return Object.assign(new LetterText(), { wanted: true, address, language, caseRef, authority, ...said });
     });
   }
 }
