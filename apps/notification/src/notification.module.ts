@@ -27,6 +27,7 @@ import { DeliveryService } from './delivery/delivery.service.js';
 import { DigestService } from './delivery/digest.service.js';
 import { EventConsumer } from './delivery/event.consumer.js';
 import { EventDeliveryService } from './delivery/event-delivery.service.js';
+import { Leases } from './delivery/leases.service.js';
 import { Receivers } from './delivery/receivers.service.js';
 import { Sender } from './delivery/sender.service.js';
 import { Wake } from './delivery/wake.service.js';
@@ -108,6 +109,7 @@ export class NotificationModule {
         LetterClient,
         SmsClient,
         WebhookClient,
+        Leases,
         Receivers,
         Sender,
         Wake,

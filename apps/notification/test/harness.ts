@@ -105,6 +105,7 @@ export class NotificationHarness extends ServiceHarness {
   async reset(): Promise<void> {
     this.clock.set(NOW);
     this.mail.refusing = null;
+    this.mail.toEveryAddress = null;
     this.mail.mails.length = 0;
     await this.empty();
   }

@@ -10,6 +10,8 @@ export class MailHost {
   readonly mails: ParsedMail[] = [];
   /** Answers every mail with this SMTP reply code; null = takes it. That there is no such mailbox (550) it says of the address. */
   refusing: number | null = null;
+  /** Answers every address with this reply, such as `550 relay not permitted`. */
+  toEveryAddress: string | null = null;
   /** Greets nobody until this is settled. */
   hanging: Promise<void> | null = null;
   connections = 0;
@@ -32,8 +34,9 @@ export class MailHost {
         });
       },
       onRcptTo: ({ address }, _session, callback) => {
-        if (address.endsWith('@barred.example')) {
-          callback(Object.assign(new Error('5.7.1 Relay access denied'), { responseCode: 554 }));
+        const reply = address.endsWith('@barred.example') ? '554 5.7.1 Relay access denied' : box.host?.toEveryAddress;
+        if (typeof reply === 'string') {
+          callback(Object.assign(new Error(reply.slice(4)), { responseCode: Number(reply.slice(0, 3)) }));
           return;
         }
         callback(box.host?.refusing === NO_MAILBOX ? Object.assign(new Error('no such mailbox'), { responseCode: NO_MAILBOX }) : null);

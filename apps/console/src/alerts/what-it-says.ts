@@ -17,7 +17,7 @@ const TITLED = {
   'AL-19': ['not-safe', 'arrival-concern', 'adverse-follow-up', 'two-missed'],
   'AL-23': ['audit-log'],
   'AL-27': ['hour-refused', 'diverted', 'left-unplanned'],
-  'AL-28': ['nobody-told'],
+  'AL-28': ['nobody-told', 'evidence-letter', 'partner-letter'],
   'AL-36': ['without-parent', 'child-stays', 'another-destination'],
 } as const;
 type Title = Alert['code'] | (typeof TITLED)[keyof typeof TITLED][number];

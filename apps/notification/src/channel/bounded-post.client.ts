@@ -31,8 +31,8 @@ export async function boundedPost({ url, headers, body, dispatcher }: Post): Pro
     const { code, name, cause } = error as { code?: unknown; name?: string; cause?: { code?: unknown } };
     if (cause instanceof SendFailure) throw cause;
     const reason = typeof code === 'string' ? code : typeof cause?.code === 'string' ? cause.code : (name ?? 'failed');
-    throw new SendFailure(status === undefined ? reason : `HTTP ${status} ${reason}`, { isOfReceiver: true });
+    throw new SendFailure(status === undefined ? reason : `HTTP ${status} ${reason}`, { of: 'host' });
   }
   if (status >= 200 && status < 300) return;
-  throw new SendFailure(`HTTP ${status}`, { isOfReceiver: true, isGone: status === 410 });
+  throw new SendFailure(`HTTP ${status}`, { of: 'host', isGone: status === 410 });
 }

@@ -22,12 +22,13 @@ const TECHNICAL: readonly (readonly [RegExp, FailureReason])[] = [
   [/^address not allowed$/, 'not-public'],
   [/^no provider$/, 'no-provider'],
   [/^no text/, 'no-text'],
+  [/^ETLS/, 'certificate'],
   [/^(?:HTTP|answer) 3\d\d$/, 'redirects'],
   [/^(?:HTTP|answer) 4\d\d$|^EAUTH|^E[A-Z]+ 5\d\d$/, 'refuses'],
   [/^(?:HTTP|answer) |^E[A-Z]+ 4\d\d$/, 'fails'],
   [/^(?:ENOTFOUND|EAI_AGAIN|EDNS)$/, 'unknown-host'],
   [/TIMED?OUT/i, 'too-slow'],
-  [/CERT|SIGNATURE|_TLS_|_SSL_|^ETLS$|^EPROTO$/, 'certificate'],
+  [/CERT|SIGNATURE|_TLS_|_SSL_|^EPROTO$/, 'certificate'],
   [/^(?:E[A-Z]+|UND_ERR_\w+)$/, 'no-connection'],
 ];
 

@@ -1,14 +1,12 @@
 import { Injectable } from '@nestjs/common';
-import { EvidenceLetterDue, EvidenceLetterQuestion, LetterQuestion, LetterText, messageOf } from '@safeguard/contracts';
+import { EvidenceLetterQuestion, LetterQuestion, LetterText, messageOf } from '@safeguard/contracts';
 import { NoAnswer, RabbitMqClient } from '@safeguard/messaging';
 import { MailClient } from './mail.client.js';
-import type { Content } from '../text/notice.js';
+import { isOfIntake } from './outgoing.js';
 import type { Outgoing } from './outgoing.js';
 import { SendFailure } from './send-failure.js';
 
 const TIMEOUT_MS = 10_000;
-
-const isOfIntake = (content: Content): boolean => content.kind === 'event' && content.code === EvidenceLetterDue.type;
 
 /** Letters that another service writes: asks for the text at the moment of sending and hands it to the mail server. Keeps nothing. */
 @Injectable()
@@ -19,11 +17,16 @@ export class LetterClient {
   ) {}
 
   async send({ deliveryId, content }: Outgoing): Promise<void> {
-    const { wanted, address, language, subject, text, html } = await this.ask(
+    const { wanted, address, language, subject, text, html, caseRef, authority } = await this.ask(
       messageOf(isOfIntake(content) ? EvidenceLetterQuestion : LetterQuestion, { letterId: deliveryId }),
     );
     if (!wanted || address === undefined || language === undefined) return;
-    await this.mail.carry({ id: deliveryId, address, language, subject: subject ?? '', text: text ?? '', html: html ?? '' });
+    try {
+      await this.mail.carry({ id: deliveryId, address, language, subject: subject ?? '', text: text ?? '', html: html ?? '' });
+    } catch (error) {
+      if (!(error instanceof SendFailure) || caseRef === undefined || authority === undefined) throw error;
+      throw new SendFailure(error.failure, error.meaning, { caseRef, authority });
+    }
   }
 
   private async ask(question: LetterQuestion): Promise<LetterText> {
@@ -31,7 +34,7 @@ export class LetterClient {
       return await this.client.ask(question, LetterText, { timeoutMs: TIMEOUT_MS });
     } catch (error) {
       // Whoever wrote it is away: its other letters can wait as well.
-      if (error instanceof NoAnswer) throw new SendFailure('no-text', { isOfReceiver: true });
+      if (error instanceof NoAnswer) throw new SendFailure('no-text', { of: 'host' });
       throw error;
     }
   }

@@ -7,9 +7,11 @@ import { NotificationConfig } from '../notification.config.js';
 import { SecretBox } from '../secret/secret-box.service.js';
 import { mailText } from '../text/mail-text.js';
 import type { Outgoing } from './outgoing.js';
-import { SendFailure } from './send-failure.js';
+import { smtpFailure } from './smtp-failure.js';
 
 const TIMEOUT_MS = 15_000;
+/** A host that scans a mail before it answers has it already: hanging up makes a copy. The ten minutes of RFC 5321 no alert can wait. */
+const ANSWER_MS = 120_000;
 
 interface Mail {
   /** Stable over attempts. */
@@ -38,7 +40,8 @@ export class MailClient implements OnApplicationShutdown {
       maxConnections: 3,
       connectionTimeout: TIMEOUT_MS,
       greetingTimeout: TIMEOUT_MS,
-      socketTimeout: TIMEOUT_MS,
+      socketTimeout: ANSWER_MS,
+      idleTimeout: TIMEOUT_MS,
       disableFileAccess: true,
       disableUrlAccess: true,
     } as never);
@@ -70,7 +73,7 @@ export class MailClient implements OnApplicationShutdown {
         headers: { 'Auto-Submitted': 'auto-generated', 'Content-Language': language, ...headers },
       });
     } catch (error) {
-      throw failureOf(error);
+      throw smtpFailure(error);
     }
   }
 
@@ -82,18 +85,4 @@ export class MailClient implements OnApplicationShutdown {
 /** RFC 2369 and, so that a mail program's own button works without a page, RFC 8058. */
 function oneClick(link: string | null): Record<string, string> {
   return link === null ? {} : { 'List-Unsubscribe': `<${link}>`, 'List-Unsubscribe-Post': 'List-Unsubscribe=One-Click' };
-}
-
-/**
- * A mailbox that is refused by itself is about this mail, and for good where it does not exist (RFC 5321, 4.2.1). Everything else is
- * about the host: no reply, a password that ran out, a sender that it blocks (RFC 3463, x.7.x), which it would answer to every mail.
- */
-function failureOf(error: unknown): SendFailure {
-  const { code, responseCode, command, response } = error as Readonly<Partial<Record<string, string>>> & { responseCode?: number };
-  const failure = `${code ?? 'failed'}${responseCode === undefined ? '' : ` ${responseCode}`}`;
-  if (command === 'API') return new SendFailure(failure, { isFinal: true }); // no address at all
-  const isOfAddress = command === 'RCPT TO' && responseCode !== undefined;
-  const isOfMailbox = isOfAddress && responseCode !== 554 && !/^5\d\d[ -]5\.7\./.test(response ?? '');
-  const answers = responseCode !== undefined;
-  return new SendFailure(failure, { isFinal: isOfMailbox && responseCode >= 550, isOfReceiver: !isOfMailbox, answers, isOfAddress });
 }

@@ -1,3 +1,4 @@
+import { EvidenceLetterDue } from '@safeguard/contracts';
 import type { Reading } from '../text/notice-lines.js';
 import type { Content } from '../text/notice.js';
 
@@ -17,3 +18,6 @@ export interface Outgoing {
   readonly content: Content;
   readonly createdAt: Date;
 }
+
+/** Of a letter: it asks for a record; the others go to partners. */
+export const isOfIntake = (content: Content): boolean => content.kind === 'event' && content.code === EvidenceLetterDue.type;

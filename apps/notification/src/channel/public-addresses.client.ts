@@ -40,7 +40,7 @@ export function isPublicAddress(address: string): boolean {
   return version !== 0 && !special[family].check(address, family);
 }
 
-const refused = (): SendFailure => new SendFailure('not-public', { isOfReceiver: true });
+const refused = (): SendFailure => new SendFailure('not-public', { of: 'host' });
 
 /**
  * Looks a name up at the moment of connecting and hands on only what was checked: no second answer can slip in between.
@@ -52,7 +52,7 @@ export const publicLookup =
     void Promise.allSettled([resolver.resolve4(hostname), resolver.resolve6(hostname)]).then((answers) => {
       const found = answers.flatMap((answer) => (answer.status === 'fulfilled' ? answer.value : []));
       const addresses = found.map((address) => ({ address, family: isIP(address) }));
-      if (addresses[0] === undefined) callback(new SendFailure('unknown-host', { isOfReceiver: true }), '');
+      if (addresses[0] === undefined) callback(new SendFailure('unknown-host', { of: 'host' }), '');
       else if (!found.every(isPublicAddress)) callback(refused(), '');
       else if (options.all === true) callback(null, addresses);
       else callback(null, addresses[0].address, addresses[0].family);

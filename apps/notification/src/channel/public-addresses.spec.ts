@@ -72,7 +72,7 @@ test.each([
   ['both.example', 'not-public'],
   ['none.example', 'unknown-host'],
 ])('the name %s is refused when it is connected to, not only when it was registered: %s', async (name, failure) => {
-  expect(await lookUp(name)).toMatchObject({ failure, meaning: { isOfReceiver: true } });
+  expect(await lookUp(name)).toMatchObject({ failure, meaning: { of: 'host' } });
 });
 
 test('names whose server never answers hold up no other', async () => {

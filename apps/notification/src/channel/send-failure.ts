@@ -1,20 +1,23 @@
+export interface FailureMeaning {
+  /**
+   * `host`: it takes nothing now, so that everything for it waits. `address`: there is none such, and trying again is no use.
+   * `message`: this one was not taken. The next may be, so none waits; or none may be, so it is kept, and counts against the host.
+   */
+  readonly of: 'host' | 'address' | 'message';
+  /** Of a message: the answer was no, not "later". */
+  readonly isRefused?: boolean;
+  /** Of a host: it said that it is gone for good. */
+  readonly isGone?: boolean;
+}
+
 /** Why something was not delivered: a `FailureReason`, or the code that came from outside; never what the other side sent. */
 export class SendFailure extends Error {
   override readonly name = 'SendFailure';
   constructor(
     readonly failure: string,
-    readonly meaning: {
-      /** Trying again is no use: no such mailbox. */
-      readonly isFinal?: boolean;
-      /** The receiver as a whole does not take anything now, so that everything for it waits. */
-      readonly isOfReceiver?: boolean;
-      /** It says no, but it answers: the next may be taken, so nothing waits for long. */
-      readonly answers?: boolean;
-      /** It was said of one address, and may be true of that alone: the others are tried without a pause. */
-      readonly isOfAddress?: boolean;
-      /** The receiver said that it is gone for good. */
-      readonly isGone?: boolean;
-    },
+    readonly meaning: FailureMeaning,
+    /** Of a letter: the case that waits for its answer. */
+    readonly waiting?: { readonly caseRef: string; readonly authority: string },
   ) {
     super(failure);
   }

@@ -31,14 +31,14 @@ export class SmsClient implements OnApplicationShutdown {
 
   async send({ deliveryId, address, reading, content }: Outgoing): Promise<void> {
     const url = this.config.NOTIFICATION_SMS_URL;
-    if (url === undefined) throw new SendFailure('no-provider', { isOfReceiver: true });
+    if (url === undefined) throw new SendFailure('no-provider', { of: 'host' });
     const text = smsText(content, reading, this.config.NOTIFICATION_PUBLIC_URL.replace(/\/$/, ''));
     const body = JSON.stringify(filled(this.template, { to: address, text, id: deliveryId }));
     try {
       await boundedPost({ url, headers: { ...this.headers, 'content-type': 'application/json' }, body, dispatcher: this.dispatcher });
     } catch (error) {
       // All numbers share one provider: a number that it refuses must not make the officer on duty wait.
-      if (error instanceof SendFailure && OF_ONE_MESSAGE.includes(error.failure)) throw new SendFailure(error.failure, { isFinal: true });
+      if (error instanceof SendFailure && OF_ONE_MESSAGE.includes(error.failure)) throw new SendFailure(error.failure, { of: 'address' });
       throw error;
     }
   }

@@ -48,8 +48,8 @@ export class WebhookClient implements OnApplicationShutdown {
   }
 
   async send({ deliveryId, address, webhookId, content, createdAt }: Outgoing): Promise<void> {
-    if (content.kind === 'digest' || webhookId === null) throw new SendFailure('not-sent', { isFinal: true });
-    if (this.objectionTo(address) !== null) throw new SendFailure('not-public', { isOfReceiver: true });
+    if (content.kind === 'digest' || webhookId === null) throw new SendFailure('not-sent', { of: 'address' });
+    if (this.objectionTo(address) !== null) throw new SendFailure('not-public', { of: 'host' });
     const body = JSON.stringify(payloadOf(content, createdAt));
     const at = this.clock.now();
     const keys = await this.secrets.usable(webhookId, at);

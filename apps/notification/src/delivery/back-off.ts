@@ -1,25 +1,54 @@
+import type { Outgoing } from '../channel/outgoing.js';
+import type { FailureMeaning } from '../channel/send-failure.js';
+import { URGENCY, urgencyOf } from './urgency.js';
+
 const SECOND = 1_000;
 const MINUTE = 60 * SECOND;
 /** Growing waits between attempts; the last one repeats. */
 const WAITS_MS: readonly number[] = [10 * SECOND, MINUTE, 5 * MINUTE, 15 * MINUTE, 60 * MINUTE, 4 * 60 * MINUTE];
 /** About three days: then nobody expects it to arrive any more, and the delivery says so. */
-export const MOST_ATTEMPTS = 22;
+const MOST_ATTEMPTS = 22;
 
 const waitAfter = (failures: number): number => WAITS_MS[Math.min(failures, WAITS_MS.length) - 1] ?? MINUTE;
 
-/** When to try again after `attempts` failures. */
-export function nextAttempt(attempts: number, at: Date): Date {
-  return new Date(at.getTime() + waitAfter(attempts));
+/** Urgent mail and text messages: every minute for an hour, then every quarter of an hour for three days. */
+const URGENT_ATTEMPTS = { quick: 60, most: 60 + 3 * 24 * 4 };
+/** Longer than greylisting or a restart takes. */
+const UNHEARD_AFTER_MS = 15 * MINUTE;
+
+export interface Attempted extends Pick<Outgoing, 'channel' | 'content' | 'createdAt'> {
+  readonly attempts: number;
+  /** Its receiver took nothing the last time. */
+  readonly failing: boolean;
 }
 
-/** A receiver that is back is found within the hour, however long it was away. */
+/** When to try again what has just failed; null: never. */
+export function nextAttempt({ channel, content, attempts, failing }: Attempted, { of }: FailureMeaning, at: Date): Date | null {
+  if (of === 'address') return null;
+  const isShared = channel !== 'webhook';
+  const isUrgent = isShared && urgencyOf(content) !== URGENCY.usual;
+  // Asking every minute whether a host is back must not use up what waits for it.
+  const isProbe = isShared && of === 'host' && failing;
+  if (!isProbe && attempts >= (isUrgent ? URGENT_ATTEMPTS.most : MOST_ATTEMPTS)) return null;
+  const urgentWait = attempts < URGENT_ATTEMPTS.quick ? MINUTE : 15 * MINUTE;
+  return new Date(at.getTime() + Math.min(waitAfter(attempts), isUrgent ? urgentWait : Infinity));
+}
+
+/** Whether nobody should count any more on what has just failed, though it is tried again. */
+export function isInDoubt({ channel, attempts, createdAt }: Attempted, { of, isRefused = false }: FailureMeaning, at: Date): boolean {
+  // A host that is away is one alert for operators, not one for every letter.
+  if (channel === 'webhook' || (channel === 'letter' && of === 'host')) return false;
+  return isRefused || (attempts > 1 && at.getTime() - createdAt.getTime() >= UNHEARD_AFTER_MS);
+}
+
+/** A webhook that is back is found within the hour, however long it was away. */
 const LONGEST_BLOCK_MS = 60 * MINUTE;
 
-/** A sender that has not said by then what became of its deliveries is taken for dead. */
+/** A sender that has not said by then what became of its deliveries, or that it still has them, is taken for dead. */
 export const LEASE_MS = 2 * MINUTE;
 
-/** How long a receiver that failed so often is left alone; one that answers may take the next of what waits. */
-export const blockMs = (failures: number, answers: boolean): number => Math.min(waitAfter(failures), answers ? MINUTE : LONGEST_BLOCK_MS);
+/** How long a receiver that failed so often is left alone; one that everybody shares, a minute at most. */
+export const blockMs = (failures: number, isShared: boolean): number => Math.min(waitAfter(failures), isShared ? MINUTE : LONGEST_BLOCK_MS);
 
 /** A receiver that takes nothing for so long is dead: somebody is told through another channel. */
 export const DEAD_AFTER_MS = 60 * MINUTE;

@@ -1,10 +1,12 @@
-import { PARTNER_DUTIES, PARTNER_ROLES } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
-import type { AlertHead } from '../alert/alert-messages.js';
-import { BEYOND_PARTNERS } from '../alert/audience.js';
 import type { Outgoing, PushChannel } from '../channel/outgoing.js';
 import type { Language } from '../text/catalogue.js';
 import type { Content, Notice } from '../text/notice.js';
+import type { Attempted } from './back-off.js';
+import { URGENCY, urgencyOf } from './urgency.js';
+
+/** SQL. Each is named, so that the index is entered at each and never read through what is not due yet. */
+const URGENCIES = `ARRAY[${Object.values(URGENCY).join(', ')}]`;
 
 export interface DeliveryWrite {
   readonly deliveryId: string;
@@ -38,17 +40,18 @@ export async function insertDeliveries(
   if (rows.length === 0) return new Set();
   const written = await tx.query<{ deliveryId: string; attempts: number }[]>(
     `INSERT INTO delivery (delivery_id, subscription_id, webhook_id, recipient, occasion, channel, lane, address, language, time_zone,
-       called_as, content, state, created_at, attempts, attempt_at)
+       called_as, content, urgency, state, created_at, attempts, attempt_at)
      SELECT "deliveryId", "subscriptionId", "webhookId", recipient, occasion, channel, lane, address, language, "timeZone",
-       "calledAs", content, state, $2, CASE WHEN is_lent THEN 1 ELSE 0 END, CASE WHEN is_lent THEN $4 ELSE "attemptAt" END
+       "calledAs", content, urgency, state, $2, CASE WHEN is_lent THEN 1 ELSE 0 END, CASE WHEN is_lent THEN $4 ELSE "attemptAt" END
      FROM jsonb_to_recordset($1::jsonb) AS r ("deliveryId" uuid, "subscriptionId" uuid, "webhookId" uuid, recipient text, occasion text,
-       channel text, lane text, address text, language text, "timeZone" text, "calledAs" jsonb, content jsonb, state text, "attemptAt" timestamptz),
+       channel text, lane text, address text, language text, "timeZone" text, "calledAs" jsonb, content jsonb, urgency smallint,
+       state text, "attemptAt" timestamptz),
        LATERAL (SELECT "deliveryId" = ANY ($3::uuid[]) AND NOT EXISTS (SELECT FROM receiver f WHERE f.lane = r.lane AND f.failures > 0) AS is_lent) l
      WHERE ("subscriptionId" IS NULL OR EXISTS (SELECT FROM subscription s WHERE s.subscription_id = r."subscriptionId"))
        AND ("webhookId" IS NULL OR EXISTS (SELECT FROM webhook w WHERE w.webhook_id = r."webhookId"))
      ON CONFLICT ON CONSTRAINT delivery_once DO NOTHING
      RETURNING delivery_id AS "deliveryId", attempts`,
-    [JSON.stringify(rows), at, lent, until],
+    [JSON.stringify(rows.map((row) => ({ ...row, urgency: urgencyOf(row.content) }))), at, lent, until],
   );
   return new Set(written.filter(({ attempts }) => attempts > 0).map(({ deliveryId }) => deliveryId));
 }
@@ -74,7 +77,8 @@ export async function dueLanes(tx: Tx, at: Date, except: readonly string[], limi
        FROM each WHERE each.lane IS NOT NULL),
      due AS (SELECT lane FROM each LEFT JOIN receiver r USING (lane)
        WHERE lane IS NOT NULL AND lane <> ALL ($2) AND (r.blocked_until IS NULL OR r.blocked_until <= $1)
-         AND EXISTS (SELECT FROM delivery d WHERE d.lane = each.lane AND d.state = 'pending' AND d.attempt_at <= $1)),
+         AND EXISTS (SELECT FROM unnest(${URGENCIES}) AS u (urgency) WHERE $1 >= (SELECT attempt_at FROM delivery d
+           WHERE d.lane = each.lane AND d.state = 'pending' AND d.urgency = u.urgency ORDER BY attempt_at LIMIT 1))),
      hook AS (SELECT 'webhook:' || webhook_id AS lane, organisation FROM webhook)
      SELECT lane FROM due WHERE lane NOT LIKE 'webhook:%' UNION (SELECT lane FROM due WHERE lane LIKE 'webhook:%' LIMIT $3)
      UNION SELECT min(lane) FROM due JOIN hook USING (lane)
@@ -84,27 +88,42 @@ export async function dueLanes(tx: Tx, at: Date, except: readonly string[], limi
   return rows.map((row) => row.lane);
 }
 
-export interface TakenDelivery extends Outgoing {
+export interface TakenDelivery extends Outgoing, Attempted {
   readonly lane: string;
-  readonly attempts: number;
-  /** Its receiver took nothing the last time. */
-  readonly failing: boolean;
+  /** Nobody counts on it any more, and that was acted on. */
+  readonly isUnheard: boolean;
 }
 
-/** Takes what is due for one receiver and lends it out until `until`: a sender that dies gives it back by that. One at a time while it fails. */
+/**
+ * Takes what is due for one receiver, the most urgent first, and lends it out until `until`: a sender that dies gives it back by that.
+ * While the receiver fails, one of each urgency: an urgent one that it chokes on would else be all that is ever tried.
+ */
 export async function takeDeliveries(tx: Tx, lane: string, at: Date, until: Date, limit: number): Promise<TakenDelivery[]> {
   const [rows] = await tx.query<[(Omit<TakenDelivery, 'reading'> & TakenDelivery['reading'])[], number]>(
     `UPDATE delivery SET attempt_at = $3, attempts = attempts + 1
-     WHERE delivery_id = ANY (ARRAY(SELECT delivery_id FROM delivery WHERE lane = $1 AND state = 'pending' AND attempt_at <= $2
-       AND NOT EXISTS (SELECT FROM receiver r WHERE r.lane = $1 AND r.blocked_until > $2)
-       ORDER BY attempt_at LIMIT CASE WHEN EXISTS (SELECT FROM receiver r WHERE r.lane = $1 AND r.failures > 0) THEN 1 ELSE $4 END
-       FOR UPDATE SKIP LOCKED))
+     WHERE delivery_id = ANY (ARRAY(SELECT delivery_id FROM unnest(${URGENCIES}) AS u (urgency),
+       LATERAL (SELECT delivery_id, attempt_at FROM delivery d WHERE lane = $1 AND state = 'pending' AND d.urgency = u.urgency AND attempt_at <= $2
+         ORDER BY attempt_at LIMIT CASE WHEN EXISTS (SELECT FROM receiver r WHERE r.lane = $1 AND r.failures > 0) THEN 1 ELSE $4::int END
+         FOR UPDATE SKIP LOCKED) due
+       WHERE NOT EXISTS (SELECT FROM receiver r WHERE r.lane = $1 AND r.blocked_until > $2)
+       ORDER BY urgency, attempt_at LIMIT $4))
      RETURNING delivery_id AS "deliveryId", subscription_id AS "subscriptionId", webhook_id AS "webhookId", channel, lane, address,
-       language, time_zone AS "timeZone", content, attempts, created_at AS "createdAt",
+       language, time_zone AS "timeZone", content, attempts, is_unheard AS "isUnheard", created_at AS "createdAt",
        EXISTS (SELECT FROM receiver r WHERE r.lane = $1 AND r.failures > 0) AS failing`,
     [lane, at, until, limit],
   );
-  return rows.map(({ language, timeZone, ...row }) => ({ ...row, reading: { language, timeZone } }));
+  return rows
+    .map(({ language, timeZone, ...row }) => ({ ...row, reading: { language, timeZone } }))
+    .sort((a, b) => urgencyOf(a.content) - urgencyOf(b.content));
+}
+
+/** What is locked is being settled. */
+export async function renewLeases(tx: Tx, deliveryIds: readonly string[], until: Date): Promise<void> {
+  await tx.query(
+    `UPDATE delivery SET attempt_at = $2 WHERE delivery_id = ANY (ARRAY(
+       SELECT delivery_id FROM delivery WHERE delivery_id = ANY ($1) AND state = 'pending' FOR UPDATE SKIP LOCKED))`,
+    [deliveryIds, until],
+  );
 }
 
 export async function markSent(tx: Tx, deliveryIds: readonly string[], at: Date): Promise<void> {
@@ -121,40 +140,6 @@ export async function markFailed(tx: Tx, deliveryId: string, failure: string, ne
     `UPDATE delivery SET last_failure = $2, attempt_at = $3, state = CASE WHEN $3::timestamptz IS NULL THEN 'failed' ELSE state END
      WHERE delivery_id = $1 AND state = 'pending'`,
     [deliveryId, failure, next],
-  );
-}
-
-const OF_PARTNERS = [...PARTNER_ROLES, ...PARTNER_DUTIES];
-
-/**
- * SQL: delivery `d` has arrived or still may, and is not for a partner alone ($3) whom alert `a` is beyond ($2): that it knows helps nobody.
- * As in `reaches`, nobody reads what waits for a webhook that is switched off, or goes to somebody who was not here since $4.
- */
-const TELLS = `d.state NOT IN ('failed', 'cancelled')
-  AND (d.state = 'sent' OR NOT EXISTS (SELECT FROM webhook w WHERE w.webhook_id = d.webhook_id AND w.state = 'disabled'))
-  AND NOT EXISTS (SELECT FROM subscription s JOIN account_presence p USING (user_id, organisation)
-    WHERE s.subscription_id = d.subscription_id AND p.seen_on < $4::date)
-  AND NOT (a.code = ANY ($2) AND coalesce(
-  (SELECT s.roles <@ $3::text[] FROM subscription s WHERE s.subscription_id = d.subscription_id),
-  (SELECT bool_and(c.role = ANY ($3)) FROM jsonb_to_recordset(d.called_as) AS c (role text)), false))`;
-
-/** An alert that reached none of those who were to be told goes up at once, not when its time is over. */
-export async function passOnUntold(tx: Tx, alertId: string, hereOn: string, at: Date): Promise<void> {
-  await tx.query(
-    `UPDATE alert a SET acknowledge_by = $5 WHERE alert_id = $1 AND state = 'open' AND acknowledge_by > $5
-       AND NOT EXISTS (SELECT FROM delivery d WHERE d.occasion = 'raised:' || $1::text AND ${TELLS})`,
-    [alertId, BEYOND_PARTNERS, OF_PARTNERS, hereOn, at],
-  );
-}
-
-/** The alert, if it is open and nothing that was written when it was raised or went up has arrived or still may. */
-export function readUntold(tx: Tx, alertId: string, hereOn: string): Promise<AlertHead[]> {
-  return tx.query<AlertHead[]>(
-    `SELECT alert_id AS "alertId", version, code, severity, case_ref AS "caseRef", country, audience FROM alert a
-     WHERE alert_id = $1 AND state = 'open' AND NOT EXISTS (SELECT FROM delivery d WHERE ${TELLS}
-       AND d.occasion = ANY (ARRAY(SELECT concat_ws(':', 'escalated', a.alert_id, step) FROM generate_series(1, a.escalations) step
-                                   UNION ALL SELECT 'raised:' || a.alert_id)))`,
-    [alertId, BEYOND_PARTNERS, OF_PARTNERS, hereOn],
   );
 }
 

@@ -2,6 +2,7 @@ import { Injectable } from '@nestjs/common';
 import { afterCommit } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { newId } from '@safeguard/platform';
+import { isOfIntake } from '../channel/outgoing.js';
 import type { PushChannel } from '../channel/outgoing.js';
 import type { Subscription } from '../subscription/match-subscriptions.js';
 import type { Reading } from '../text/notice-lines.js';
@@ -71,6 +72,9 @@ export class DeliveryService {
 
   /** Letters of other services. Nothing is known here but their ids, which are the deliveries' too, and the type that says whose they are. */
   async writeLetters(tx: Tx, letterIds: readonly string[], code: string, at: Date): Promise<void> {
+    const content = { ...LETTER, code };
+    // A service that is away, and gives no texts, holds up its own letters alone.
+    const lane = isOfIntake(content) ? 'letter:intake' : 'letter';
     await this.insert(
       tx,
       letterIds.map((letterId) => ({
@@ -80,11 +84,11 @@ export class DeliveryService {
         recipient: 'letter',
         occasion: `letter:${letterId}`,
         channel: 'letter' as const,
-        lane: laneOf('letter', null),
+        lane,
         address: '',
         language: 'en',
         timeZone: 'UTC',
-        content: { ...LETTER, code },
+        content,
         state: 'pending' as const,
         attemptAt: at,
       })),
@@ -117,10 +121,11 @@ export class DeliveryService {
     });
   }
 
-  /** As many for each receiver as can be sent as soon as they are committed. */
+  /** As many for each webhook as can be sent as soon as they are committed. The rest waits in the table, where what is urgent overtakes. */
   private lend(due: readonly DeliveryWrite[]): string[] {
     const room = new Map<string, number>();
-    return due.flatMap(({ lane, deliveryId }) => {
+    return due.flatMap(({ channel, lane, deliveryId }) => {
+      if (channel !== 'webhook') return [];
       const left = room.get(lane) ?? this.wake.room(lane);
       room.set(lane, left - 1);
       return left > 0 ? [deliveryId] : [];
@@ -134,6 +139,7 @@ const takenOf = ({ language, timeZone, ...row }: DeliveryWrite, createdAt: Date)
   createdAt,
   attempts: 1,
   failing: false,
+  isUnheard: false,
 });
 
 /** Whoever may have left learns that there is something, and nothing of the case before they sign in. */
@@ -142,7 +148,7 @@ const withoutCase = (notice: Notice): Notice => ({ ...notice, caseRef: null, cou
 function writeOf({ occasion, notice }: Occasion, subscription: Occasion['to'][number], at: Date): DeliveryWrite[] {
   const { subscriptionId, channel, address, webhookId, language, timeZone, isAway = false } = subscription;
   if (channel === 'in-app' || address === null) return [];
-  const timing = timingOf(notice.severity, at, subscription);
+  const timing = timingOf(notice, at, subscription);
   return [
     {
       deliveryId: newId(),

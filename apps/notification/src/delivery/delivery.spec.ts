@@ -1,9 +1,12 @@
-import { messageOf, ReturnStatusChanged } from '@safeguard/contracts';
+import { EvidenceLetterDue, LetterDue, messageOf, ReturnStatusChanged } from '@safeguard/contracts';
 import type { ReturnState } from '@safeguard/contracts';
 import { SYSTEM, Transactions } from '@safeguard/persistence';
 import { newId } from '@safeguard/platform';
 import { until } from '@safeguard/testing';
 import { attention, NotificationHarness } from '../../test/harness.js';
+import { MailClient } from '../channel/mail.client.js';
+import { NotificationConfig } from '../notification.config.js';
+import { SecretBox } from '../secret/secret-box.service.js';
 import type { Content } from '../text/notice.js';
 import { markFailed } from './delivery.queries.js';
 import { Receivers } from './receivers.service.js';
@@ -160,6 +163,97 @@ test('what reached nobody because the only mailbox is gone goes up at once, not 
   expect(await service.rows(`SELECT escalations FROM alert WHERE code = 'AL-02'`)).toEqual([{ escalations: 1 }]);
 });
 
+const escalations = () => service.rows(`SELECT escalations FROM alert WHERE code <> 'AL-28'`);
+const after = async (minutes: number) => {
+  service.clock.advance({ minutes });
+  await service.due();
+  await service.due();
+};
+
+test.each([
+  ['550 relay not permitted', 1],
+  ['451 4.3.0 Temporary lookup failure', 0],
+  ['421 4.7.0 Try later', 0],
+])('%s to every address: the alert goes up, operators hear, and nothing is lost', async (reply, atOnce) => {
+  await subscribe('mona.monitor', {});
+  service.mail.toEveryAddress = reply;
+  await service.send(attention());
+  await after(0);
+  expect(await escalations()).toEqual([{ escalations: atOnce }]);
+  for (const minutes of [15, 45]) {
+    await after(minutes);
+    expect(await escalations()).toEqual([{ escalations: 1 }]);
+  }
+  await service.settled();
+  expect(await service.rows(`SELECT reasons FROM alert WHERE code = 'AL-28'`)).toContainEqual({ reasons: ['not-delivering'] });
+  service.mail.toEveryAddress = null;
+  await after(1);
+  await service.settled();
+  expect(service.mail.mails.map((mail) => mail.subject)).toContain('[safeguard] AL-02');
+});
+
+test('a mail that a filter refuses holds up no other', async () => {
+  await subscribe('mona.monitor', {});
+  for (const refusing of [554, null]) {
+    service.mail.refusing = refusing;
+    await service.send(attention({ code: 'AL-01', severity: 'info' }));
+    await service.due();
+  }
+  expect(service.mail.mails).toHaveLength(1);
+});
+
+test('a digest that is given up told nobody of its alerts', async () => {
+  await subscribe('mona.monitor', { digest: 'hourly' });
+  service.mail.refusing = 550;
+  await service.send(attention());
+  await after(60);
+  await service.settled();
+  expect(await escalations()).toEqual([{ escalations: 1 }]);
+});
+
+test('a digest that comes after the time to take an alert on is nobody who was told', async () => {
+  await subscribe('mona.monitor', { digest: 'daily' });
+  await subscribe('olga.officer', {});
+  service.mail.refusing = 550;
+  await service.send(attention({ code: 'AL-07' }));
+  await after(0);
+  await service.settled();
+  expect(await escalations()).toEqual([{ escalations: 1 }]);
+});
+
+const LETTER = { address: 'ada@practice.example', language: 'en', subject: 'Request', text: 'link', html: 'link' };
+
+test('officers hear of a letter that is refused, until it has left; a service that gives no texts holds up its own alone', async () => {
+  const caseRef = newId();
+  await service.probe.answerFor('intake', { wanted: true, ...LETTER, caseRef, authority: 'authority-north' });
+  await service.probe.answerFor('reintegration-partner', {});
+  const listed = async () => {
+    await service.due();
+    await service.settled();
+    return (await service.call('olga.officer', 'get', '/api/alerts')).body.items as object[];
+  };
+  await service.send(messageOf(LetterDue, { letterId: newId() }));
+  await service.due();
+  expect(await service.rows('SELECT last_failure FROM delivery')).toEqual([{ last_failure: 'no-text' }]);
+  service.mail.toEveryAddress = '550 no';
+  await service.send(messageOf(EvidenceLetterDue, { letterId: newId() }));
+  expect(await listed()).toMatchObject([{ code: 'AL-28', caseRef, reasons: ['evidence-letter'] }]);
+  service.mail.toEveryAddress = null;
+  service.clock.advance({ minutes: 1 });
+  expect(await listed()).toEqual([]);
+  service.mail.refusing = 550;
+  await service.send(messageOf(EvidenceLetterDue, { letterId: newId() }));
+  expect(await listed()).toHaveLength(1);
+});
+
+test('nothing goes in clear to a host that is not on loopback', async () => {
+  const far = { NOTIFICATION_SMTP_URL: service.mail.url.replace('127.0.0.1', '0.0.0.0'), NOTIFICATION_MAIL_FROM: 'a@example.org' };
+  const client = new MailClient(Object.assign(new NotificationConfig(), far), service.app.get(SecretBox));
+  const failure = await client.carry({ id: newId(), ...LETTER }).catch((error: unknown) => error);
+  client.onApplicationShutdown();
+  expect(failure).toMatchObject({ failure: expect.stringMatching(/^ETLS/), meaning: { of: 'host' } });
+});
+
 test('an address that the host refuses as it would refuse a sender holds up no other', async () => {
   await subscribe('mona.monitor', { address: 'm@barred.example', topics: ['AL-02'] });
   await subscribe('olga.officer', { topics: ['AL-17'] });
@@ -169,7 +263,9 @@ test('an address that the host refuses as it would refuse a sender holds up no o
   await service.send(attention({ code: 'AL-17', severity: 'critical' }));
   await service.due();
   expect(service.mail.mails.map((mail) => mail.subject)).toEqual(['[safeguard] AL-17']);
-  expect(await service.rows(`SELECT FROM delivery WHERE state = 'pending' AND last_failure LIKE '% 554'`)).toHaveLength(3);
+  expect(
+    await service.rows(`SELECT FROM delivery WHERE state = 'pending' AND last_failure LIKE '% 554' AND occasion LIKE 'raised:%'`),
+  ).toHaveLength(3);
 });
 
 test('a host that refuses every address so is told of all the same', async () => {
@@ -179,7 +275,7 @@ test('a host that refuses every address so is told of all the same', async () =>
   service.clock.advance({ hours: 1 });
   await service.due();
   await service.settled();
-  expect(await service.rows(`SELECT reasons FROM alert WHERE code = 'AL-28'`)).toEqual([{ reasons: ['not-delivering'] }]);
+  expect(await service.rows(`SELECT reasons FROM alert WHERE code = 'AL-28'`)).toContainEqual({ reasons: ['not-delivering'] });
 });
 
 test.each([

@@ -23,7 +23,7 @@ test.each([
   ['daily', '2027-03-01T09:20:00Z', '2027-03-02T07:00:00.000Z'],
   ['daily', '2027-03-01T02:20:00Z', '2027-03-01T07:00:00.000Z'],
 ] as const)('%s digest of what came at %s leaves at %s', (digest, instant, expected) => {
-  const timing = timingOf('high', at(instant), { timeZone: 'Europe/Berlin', quiet: null, digest });
+  const timing = timingOf({ kind: 'raised', severity: 'high' }, at(instant), { timeZone: 'Europe/Berlin', quiet: null, digest });
   expect([timing.isCollected, timing.at.toISOString()]).toEqual([true, expected]);
 });
 
@@ -36,7 +36,7 @@ test('nothing critical ever waits; nothing else is ever told in quiet hours or b
   fc.assert(
     fc.property(fc.constantFrom(...SEVERITIES, null), seconds, zone, quiet, digest, (severity, second, timeZone, hours, rhythm) => {
       const now = new Date(second * 1_000);
-      const timing = timingOf(severity, now, { timeZone, quiet: hours, digest: rhythm });
+      const timing = timingOf({ kind: 'raised', severity }, now, { timeZone, quiet: hours, digest: rhythm });
       if (severity === 'critical') expect(timing).toEqual({ at: now, isCollected: false });
       expect(timing.at.getTime()).toBeGreaterThanOrEqual(now.getTime());
       // A clock that is put forward or back may move the end by the hour it moves.

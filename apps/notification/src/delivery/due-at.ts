@@ -1,5 +1,5 @@
 import { instantOf, localTime, nextDay } from '@safeguard/contracts';
-import type { Severity } from '@safeguard/contracts';
+import type { Notice } from '../text/notice.js';
 
 /** Minutes of the day on the reader's clock; over midnight when `to` is before `from`. */
 export interface QuietHours {
@@ -26,9 +26,9 @@ const HOUR_MS = 3_600_000;
 /** Daily digests come when a working day begins. */
 const DIGEST_MINUTE = 8 * 60;
 
-/** When something may be told. What is critical is told now, whatever the hour and whatever was asked for. */
-export function timingOf(severity: Severity | null, at: Date, wishes: Wishes): Timing {
-  if (severity === 'critical') return { at, isCollected: false };
+/** When something may be told. What is critical, or high and not taken on in time, is told now, whatever was asked for. */
+export function timingOf({ kind, severity }: Pick<Notice, 'kind' | 'severity'>, at: Date, wishes: Wishes): Timing {
+  if (severity === 'critical' || (severity === 'high' && kind === 'escalated')) return { at, isCollected: false };
   if (wishes.digest === 'immediate') return { at: quietUntil(at, wishes) ?? at, isCollected: false };
   const due = wishes.digest === 'hourly' ? new Date((Math.floor(at.getTime() / HOUR_MS) + 1) * HOUR_MS) : nextMorning(at, wishes.timeZone);
   return { at: quietUntil(due, wishes) ?? due, isCollected: true };

@@ -41,7 +41,7 @@ interface ListedReceiver {
   readonly lastFailure: string | null;
 }
 
-/** What was attempted waits longer than what was not, so its failure is found first. */
+/** Each with the failure of what is due last. Reads all that waits for it, as the counts beside it do. */
 export function failingReceivers(tx: Tx): Promise<ListedReceiver[]> {
   return tx.query(
     `SELECT lane AS receiver, failures, failing_since AS "failingSince",

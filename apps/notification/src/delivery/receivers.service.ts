@@ -10,8 +10,10 @@ import { stillHereOn } from '../presence/presence.service.js';
 import type { Content } from '../text/notice.js';
 import { WebhookState } from '../webhook/webhook-state.service.js';
 import { blockMs, DEAD_AFTER_MS, DISABLED_AFTER_MS } from './back-off.js';
-import { passOnUntold, readUntold } from './delivery.queries.js';
+import type { TakenDelivery } from './delivery.queries.js';
 import { blockReceiver, countFailure, endFailure } from './receiver.queries.js';
+import { letterSent, letterUnsent } from './unsent-letter.js';
+import { markUnheard, passOnUntold, readUntold } from './untold.queries.js';
 
 const CODE = 'AL-28' as const;
 
@@ -30,7 +32,7 @@ export class Receivers {
   async failed(
     tx: Tx,
     { lane, webhookId }: { readonly lane: string; readonly webhookId: string | null },
-    { isGone = false, answers = false, isOfAddress = false }: SendFailure['meaning'],
+    { of, isGone = false }: SendFailure['meaning'],
     begunAt: Date,
   ): Promise<void> {
     const at = this.clock.now();
@@ -43,17 +45,35 @@ export class Receivers {
       await this.raise(tx, lane, webhookId, 'webhook-disabled', at);
       return;
     }
-    await blockReceiver(tx, lane, new Date(at.getTime() + (isOfAddress ? 0 : blockMs(failing.failures, answers))));
+    await blockReceiver(tx, lane, new Date(at.getTime() + (of === 'host' ? blockMs(failing.failures, webhookId === null) : 0)));
     if (failingMs >= DEAD_AFTER_MS) await this.raise(tx, lane, webhookId, 'not-delivering', at);
+  }
+
+  /** It is given up, or nobody should wait for it: whoever can do something else is told. */
+  async unheard(tx: Tx, delivery: TakenDelivery, failure: SendFailure, at: Date): Promise<void> {
+    await markUnheard(
+      tx,
+      delivery.deliveryId,
+      alertsIn(delivery.content).map(({ alertId }) => alertId),
+    );
+    if (delivery.channel === 'letter') await this.outbox.add(tx, [letterUnsent(delivery, failure, at)]);
+    else await this.givenUp(tx, delivery.content, at);
+  }
+
+  /** Ends the alerts of letters that left after all, or are not needed any more. */
+  async arrived(tx: Tx, sent: readonly TakenDelivery[], at: Date): Promise<void> {
+    const late = sent.filter(({ channel, isUnheard }) => channel === 'letter' && isUnheard).map((letter) => letterSent(letter, at));
+    if (late.length > 0) await this.outbox.add(tx, late);
   }
 
   /** An address counted as somebody who is told, and was none. Where there was no other the alert goes up; where it has, operators hear. */
   async givenUp(tx: Tx, content: Content, at: Date): Promise<void> {
-    if (content.kind === 'digest' || content.alertId === null) return;
-    // Two that are given up side by side would each count on the other.
-    await lockName(tx, `given-up:${content.alertId}`);
-    if (content.kind === 'raised') await passOnUntold(tx, content.alertId, stillHereOn(at), at);
-    else await this.outbox.add(tx, nobodyTold(await readUntold(tx, content.alertId, stillHereOn(at)), at));
+    for (const { kind, alertId } of alertsIn(content)) {
+      // Two that are given up side by side would each count on the other.
+      await lockName(tx, `given-up:${alertId}`);
+      if (kind === 'raised') await passOnUntold(tx, alertId, stillHereOn(at), at);
+      else await this.outbox.add(tx, nobodyTold(await readUntold(tx, alertId, stillHereOn(at)), at));
+    }
   }
 
   async succeeded(tx: Tx, lane: string): Promise<void> {
@@ -78,3 +98,9 @@ export class Receivers {
 }
 
 const keyOf = (lane: string, reason: string): string => `${CODE}:${lane}:${reason}`;
+
+/** In the order in which they are locked. */
+const alertsIn = (content: Content) =>
+  (content.kind === 'digest' ? content.items : [content])
+    .flatMap(({ kind, alertId }) => (alertId === null ? [] : [{ kind, alertId }]))
+    .sort((a, b) => a.alertId.localeCompare(b.alertId));

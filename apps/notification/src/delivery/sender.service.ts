@@ -7,9 +7,10 @@ import { MailClient } from '../channel/mail.client.js';
 import { SendFailure } from '../channel/send-failure.js';
 import { SmsClient } from '../channel/sms.client.js';
 import { WebhookClient } from '../channel/webhook.client.js';
-import { LEASE_MS, MOST_ATTEMPTS, nextAttempt } from './back-off.js';
+import { isInDoubt, LEASE_MS, nextAttempt } from './back-off.js';
 import { dueLanes, giveBack, markFailed, markSent, takeDeliveries } from './delivery.queries.js';
 import type { TakenDelivery } from './delivery.queries.js';
+import { Leases } from './leases.service.js';
 import { Receivers } from './receivers.service.js';
 import { Wake } from './wake.service.js';
 import type { Sending } from './wake.service.js';
@@ -41,6 +42,7 @@ export class Sender implements BeforeApplicationShutdown, Sending {
   constructor(
     private readonly transactions: Transactions,
     private readonly receivers: Receivers,
+    private readonly leases: Leases,
     private readonly mail: MailClient,
     private readonly sms: SmsClient,
     private readonly webhooks: WebhookClient,
@@ -55,6 +57,7 @@ export class Sender implements BeforeApplicationShutdown, Sending {
   /** Begins with every receiver that something is due for; waits for none. Returns 0: one round begins all. */
   async begin(): Promise<number> {
     if (this.isStopping) return 0;
+    await this.leases.renew();
     const free = Math.max(0, MOST_LANES - this.serving.size);
     const serving = [...this.serving.keys()];
     const lanes = await this.transactions.run(SYSTEM, (tx) => dueLanes(tx, this.clock.now(), serving, free));
@@ -73,6 +76,7 @@ export class Sender implements BeforeApplicationShutdown, Sending {
 
   /** Right after the commit, so that nobody waits for the next look; rounds follow each other and never run side by side. */
   woken(lent: readonly TakenDelivery[], lanes: readonly string[]): void {
+    this.leases.hold(lent);
     for (const delivery of lent) {
       const waiting = this.lent.get(delivery.lane);
       if (waiting === undefined) this.lent.set(delivery.lane, [delivery]);
@@ -127,8 +131,16 @@ export class Sender implements BeforeApplicationShutdown, Sending {
       else this.logger.error({ lane, err: error }, 'deliveries failed');
     }
     // In the same step as the last look: whoever is woken from now on begins anew. What is still in hand is due again with its lease.
-    this.lent.delete(lane);
+    this.letGo(lane);
     this.serving.delete(lane);
+  }
+
+  /** Of what was handed over and not attempted; answers the ids. */
+  private letGo(lane: string): string[] {
+    const lent = this.lent.get(lane) ?? [];
+    this.lent.delete(lane);
+    this.leases.release(lent);
+    return lent.map(({ deliveryId }) => deliveryId);
   }
 
   /** Notes what arrived and takes what is next, in one commit: two would make everybody wait twice. */
@@ -139,6 +151,7 @@ export class Sender implements BeforeApplicationShutdown, Sending {
       const ids = sent.map(({ deliveryId }) => deliveryId);
       if (ids.length > 0) await markSent(tx, ids, at);
       if (sent.some(({ failing }) => failing)) await this.receivers.succeeded(tx, lane);
+      await this.receivers.arrived(tx, sent, at);
       return most === 0 ? [] : takeDeliveries(tx, lane, at, new Date(at.getTime() + LEASE_MS), most);
     });
     if (due.length === most && most > 0) this.behind.add(lane);
@@ -147,14 +160,15 @@ export class Sender implements BeforeApplicationShutdown, Sending {
 
   /** A receiver that takes nothing is left alone, and so is the rest of what was handed over for it. */
   private async giveBack(lane: string, at: Date): Promise<void> {
-    const ids = (this.lent.get(lane) ?? []).map(({ deliveryId }) => deliveryId);
-    this.lent.delete(lane);
+    const ids = this.letGo(lane);
     if (ids.length > 0) await this.transactions.run(SYSTEM, (tx) => giveBack(tx, ids, at));
   }
 
   /** Answers those that arrived; each failure is noted by itself. */
   private async send(due: readonly TakenDelivery[], begunAt: Date): Promise<readonly TakenDelivery[]> {
+    this.leases.hold(due);
     const attempts = await Promise.all(due.map(async (delivery) => ({ delivery, failure: await this.attempt(delivery) })));
+    this.leases.release(due);
     for (const { delivery, failure } of attempts) if (failure !== null) await this.failed(delivery, failure, begunAt);
     return attempts.flatMap(({ delivery, failure }) => (failure === null ? [delivery] : []));
   }
@@ -167,7 +181,7 @@ export class Sender implements BeforeApplicationShutdown, Sending {
     } catch (error) {
       if (error instanceof SendFailure) return error;
       this.logger.error({ deliveryId: delivery.deliveryId, err: error }, 'a delivery could not be attempted');
-      return new SendFailure('not-sent', {});
+      return new SendFailure('not-sent', { of: 'message' });
     }
   }
 
@@ -190,13 +204,15 @@ export class Sender implements BeforeApplicationShutdown, Sending {
     const { deliveryId, attempts } = delivery;
     const { failure, meaning } = error;
     const at = this.clock.now();
-    const isOver = meaning.isFinal === true || attempts >= MOST_ATTEMPTS;
-    if (isOver) this.logger.error({ deliveryId, failure, attempts }, 'a delivery is given up');
+    const next = nextAttempt(delivery, meaning, at);
+    const isUnheard = next === null || isInDoubt(delivery, meaning, at);
+    if (next === null) this.logger.error({ deliveryId, failure, attempts }, 'a delivery is given up');
     await this.transactions.run(SYSTEM, async (tx) => {
-      await markFailed(tx, deliveryId, failure, isOver ? null : nextAttempt(attempts, at));
-      if (meaning.isOfReceiver === true) await this.receivers.failed(tx, delivery, meaning, begunAt);
+      await markFailed(tx, deliveryId, failure, next);
+      if (meaning.of !== 'address') await this.receivers.failed(tx, delivery, meaning, begunAt);
+      if (isUnheard && !delivery.isUnheard) await this.receivers.unheard(tx, delivery, error, at);
       // A webhook that is gone is switched off by now: what it keeps tells nobody.
-      if (isOver || meaning.isGone === true) await this.receivers.givenUp(tx, delivery.content, at);
+      if (meaning.isGone === true) await this.receivers.givenUp(tx, delivery.content, at);
     });
   }
 }

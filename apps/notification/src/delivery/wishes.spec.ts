@@ -1,7 +1,9 @@
 import type { AlertCode } from '@safeguard/contracts';
+import { until } from '@safeguard/testing';
 import request from 'supertest';
 import { attention, NotificationHarness } from '../../test/harness.js';
 import { answers, Receiver, takes } from '../../test/receiver.js';
+import { Sender } from './sender.service.js';
 
 let service: NotificationHarness;
 let provider: Receiver;
@@ -123,6 +125,61 @@ test('a number that the provider refuses holds up no other', async () => {
   await service.send(attention());
   await service.due();
   expect(await service.rows(`SELECT FROM delivery WHERE state = 'sent' AND occasion LIKE 'raised:%'`)).toHaveLength(1);
+});
+
+test('a high alert that goes up waits for neither quiet hours nor a digest', async () => {
+  await settings({ quietHours: { from: '08:00', to: '20:00' } });
+  await subscribe({ digest: 'daily' });
+  await service.send(attention({ code: 'AL-07' }));
+  service.clock.advance({ hours: 4 });
+  await service.due();
+  expect(subjects()).toEqual(['[safeguard] Escalated: AL-07']);
+});
+
+const texted = () => provider.received.map(({ body }) => /AL-\d+/.exec(body)?.[0]);
+
+test('what is urgent overtakes what has waited longer', async () => {
+  await subscribe({ channel: 'sms', address: '+37360123456' });
+  await service.send(...Array.from({ length: 30 }, (_, index) => attention({ severity: index < 15 ? 'info' : 'warning' })));
+  service.clock.advance({ minutes: 1 });
+  await service.send(attention({ code: 'AL-07' }), attention({ code: 'AL-19', severity: 'critical' }));
+  await service.upgrade('UrgentFirst');
+  await service.send(attention({ code: 'AL-20', severity: 'critical' }));
+  await service.due();
+  expect(texted().slice(0, 20)).toEqual(expect.arrayContaining(['AL-07', 'AL-19', 'AL-20']));
+});
+
+test('a provider that is back is found within a minute, also where it chokes on what is most urgent', async () => {
+  await subscribe({ channel: 'sms', address: '+37360123456' });
+  provider.behaviour = answers(502);
+  await service.send(attention({ code: 'AL-19', severity: 'critical' }), attention());
+  for (const minutes of [0, 1, 1, 5]) {
+    service.clock.advance({ minutes });
+    await service.due();
+  }
+  provider.behaviour = (...got) => {
+    (texted().at(-1) === 'AL-19' ? answers(502) : takes)(...got);
+  };
+  service.clock.advance({ minutes: 1 });
+  await service.due();
+  expect(await service.rows(`SELECT content ->> 'code' AS code FROM delivery WHERE state = 'sent'`)).toEqual([{ code: 'AL-02' }]);
+});
+
+test('what a slow provider has not answered yet is due for no other replica', async () => {
+  await subscribe({ channel: 'sms', address: '+37360123456' });
+  let held: Parameters<typeof takes> | undefined;
+  provider.behaviour = (...got) => {
+    held = got;
+  };
+  await service.send(attention());
+  const done = service.due();
+  const got = await until(() => held);
+  service.clock.advance({ minutes: 1 });
+  await service.app.get(Sender).begin();
+  const leases = await service.rows('SELECT attempt_at FROM delivery');
+  takes(...got);
+  await done;
+  expect(leases).toEqual([{ attempt_at: new Date('2027-03-01T09:03:00Z') }]);
 });
 
 test('a provider of text messages that is dead is told of by mail', async () => {

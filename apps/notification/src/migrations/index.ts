@@ -26,6 +26,7 @@ import { CalledAs1770700000203 } from './1770700000203-called-as.js';
 import { OwnIdentifiers1771000000100 } from './1771000000100-own-identifiers.js';
 import { NoCountryInKeys1773000000402 } from './1773000000402-no-country-in-keys.js';
 import { StillToldToDelete1776100000400 } from './1776100000400-still-told-to-delete.js';
+import { UrgentFirst1780400000300 } from './1780400000300-urgent-first.js';
 
 export const MIGRATIONS: MigrationClass[] = [
   Alerts1764000000001,
@@ -59,4 +60,5 @@ export const MIGRATIONS: MigrationClass[] = [
   OwnIdentifiers1771000000100,
   NoCountryInKeys1773000000402,
   StillToldToDelete1776100000400,
+  UrgentFirst1780400000300,
 ];

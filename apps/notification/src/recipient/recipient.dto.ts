@@ -18,7 +18,7 @@ export class RecipientDto {
   @ApiPropertyOptional({ enum: LANGUAGES }) @IsOptional() @IsIn(LANGUAGES) language?: Language;
   /** IANA name, `Europe/Chisinau`. */
   @ApiPropertyOptional() @IsOptional() @IsString() @Length(1, 64) timeZone?: string;
-  /** Nothing but what is critical is sent then; null = never quiet. */
+  /** Nothing but what is critical, or high and escalated, is sent then; null = never quiet. */
   @ApiPropertyOptional({ type: QuietHoursDto, nullable: true })
   @ValidateIf((dto: RecipientDto) => dto.quietHours !== undefined && dto.quietHours !== null)
   @IsObject()

@@ -35,7 +35,7 @@ export class SubscriptionDto {
   @ApiPropertyOptional() @IsOptional() @IsString() @Length(3, 254) address?: string;
   /** For `webhook`, and only there. */
   @ApiPropertyOptional({ format: 'uuid' }) @IsOptional() @IsUUID() webhookId?: string;
-  /** Of `email`: told together once an hour or once a day. What is critical is always told at once. */
+  /** Of `email`: told together once an hour or once a day. What is critical, or high and escalated, is always told at once. */
   @ApiPropertyOptional({ enum: DIGESTS, default: 'immediate' }) @IsOptional() @IsIn(DIGESTS) digest?: DigestRhythm;
 }
 
