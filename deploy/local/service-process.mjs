@@ -77,7 +77,7 @@ export function serviceProcess({ name, file, env, logs, cwd }) {
     return {
       process: child,
       ended: gone,
-      stop: () => stopChild(child, { graceMs: 15_000 }),
+      stop: () => stopChild(child, { graceMs: 30_000 }), // beyond the service's own STOP_GRACE_SECONDS
       kill: () => stopChild(child, { signal: 'SIGKILL' }),
     };
   };

@@ -75,7 +75,7 @@ export async function startMesh({ layout, secrets, ports, undo, goOn, databaseUr
 
 async function startService(service, { layout, world, undo, at, goOn }) {
   const file = join(DIST, `apps/${service}/src/main.js`);
-  const env = { STOP_GRACE_SECONDS: '10', ...environmentOf(service, world), ...operatorsSettings(service, process.env) };
+  const env = { ...environmentOf(service, world), ...operatorsSettings(service, process.env) };
   const { keeper, crashes } = keep(service, { file, env, logs: layout.logs }, undo);
   await keeper.up();
   await untilHealthy(service, `${at(service)}/health/ready`, { gaveUp: () => hopeless(crashes, goOn, layout, service) });

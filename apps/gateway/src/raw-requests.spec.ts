@@ -2,10 +2,12 @@ import type { NestFastifyApplication } from '@nestjs/platform-fastify';
 import { createService, loadConfig } from '@safeguard/platform';
 import { testIssuer, until } from '@safeguard/testing';
 import type { TestIssuer } from '@safeguard/testing';
+import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { IncomingMessage, Server, ServerResponse } from 'node:http';
 import { connect } from 'node:net';
 import type { AddressInfo, Socket } from 'node:net';
+import { text } from 'node:stream/consumers';
 import { GatewayConfig } from './gateway.config.js';
 import { gatewayOptions } from './gateway.service-options.js';
 import { sessionStore } from '../test/session-store.js';
@@ -17,6 +19,7 @@ describe('raw requests', () => {
   let sessions: SessionStore;
   let upstream: Server;
   let gateway: NestFastifyApplication;
+  let config: GatewayConfig;
   let token: string;
   const reached: { line: string; body: string; headers: IncomingMessage['headers'] }[] = [];
   const endless = new Set<ServerResponse>();
@@ -65,7 +68,7 @@ describe('raw requests', () => {
     });
     await new Promise<void>((resolve) => upstream.listen(0, '127.0.0.1', resolve));
     const address = `http://127.0.0.1:${String((upstream.address() as AddressInfo).port)}`;
-    const config = loadConfig(GatewayConfig, {
+    config = loadConfig(GatewayConfig, {
       INTAKE_URL: address,
       COUNTRY_RISK_URL: address,
       REINTEGRATION_PARTNER_URL: address,
@@ -265,5 +268,25 @@ describe('raw requests', () => {
     );
     expect(statuses(answer)).toHaveLength(21);
     await until(() => reached.length === 21);
+  });
+
+  test('a stop answers what is in hand, and waits for no connection that is merely kept open', async () => {
+    const app = await createService(gatewayOptions(config));
+    await app.listen(0, '127.0.0.1');
+    const server = app.getHttpServer();
+    const open = () => connect((server.address() as AddressInfo).port, '127.0.0.1');
+    const [unused, reading, writing] = [open(), open(), open()];
+    const answers = Promise.all([unused, reading, writing].map((socket) => text(socket)));
+    reading.write(head('GET /api/returns/endless'));
+    await until(() => reading.bytesRead > 0);
+    writing.write(head('POST /api/returns', 'content-type: application/json', 'content-length: 2') + '{');
+    await once(upstream, 'request');
+    const closed = app.close();
+    await until(() => !server.listening);
+    writing.write('}');
+    for (const response of endless) response.end('}');
+    await until(() => unused.closed && reading.closed && writing.closed, 5_000).finally(() => server.closeAllConnections());
+    await closed;
+    expect(await answers).toEqual(['', expect.stringContaining('}\r\n0\r\n'), expect.stringMatching(/200 OK[^]*connection: close/)]);
   });
 });

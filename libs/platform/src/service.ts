@@ -10,6 +10,7 @@ import { loadConfig } from './config.js';
 import { registerOperations } from './health/operations.js';
 import { answerClientError } from './http/client-error.js';
 import { registerBodyParsers } from './http/body-parsers.js';
+import { closeConnectionsAtStop } from './http/close-connections.js';
 import { refuseUnknownMethods } from './http/known-methods.js';
 import { observeRequests } from './http/observe-requests.js';
 import { answerOneAfterAnother } from './http/one-after-another.js';
@@ -97,6 +98,7 @@ export async function createService(options: ServiceOptions, overrides: readonly
   observeRequests(fastify, options.traceContext ?? true);
   registerBodyParsers(fastify, options.streamedRoutes ?? []);
   readOnBeforeAnswers(fastify, options.streamedRoutes ?? []);
+  closeConnectionsAtStop(fastify);
   refuseUnknownMethods(fastify);
   const strategy = options.strategy?.(app);
   if (strategy !== undefined) app.connectMicroservice(strategy, { inheritAppConfig: true });
