@@ -484,6 +484,13 @@ describe('the gateway', () => {
     await direct.close();
     const behindProxy = await startGateway({ GATEWAY_REFUSALS_PER_MINUTE: '2', GATEWAY_TRUSTED_PROXIES: '127.0.0.1,::1' });
     expect(await statuses(behindProxy)).toEqual([401, 401, 401, 401]);
+    for (const [hops, network] of [
+      ['203.0.113.9:4001', '203.0.113.0/24'],
+      ['192.0.2.1, [2001:db8::7]:4002, 127.0.0.1:80', '2001:db8:0::/48'],
+    ] as const) {
+      const { body } = await http(behindProxy).get('/api/returns').set(bearer(officer)).set('x-forwarded-for', hops);
+      expect(body.headers['x-client-network']).toBe(network);
+    }
     await behindProxy.close();
   });
 

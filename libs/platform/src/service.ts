@@ -11,6 +11,7 @@ import { registerOperations } from './health/operations.js';
 import { answerClientError } from './http/client-error.js';
 import { registerBodyParsers } from './http/body-parsers.js';
 import { closeConnectionsAtStop } from './http/close-connections.js';
+import { dropForwardedPorts } from './http/forwarded-ports.js';
 import { refuseUnknownMethods } from './http/known-methods.js';
 import { observeRequests } from './http/observe-requests.js';
 import { answerOneAfterAnother } from './http/one-after-another.js';
@@ -95,6 +96,7 @@ export async function createService(options: ServiceOptions, overrides: readonly
   app.useGlobalPipes(problemValidationPipe());
   const fastify = app.getHttpAdapter().getInstance();
   answerOneAfterAnother(fastify);
+  if (options.trustedProxies !== undefined) dropForwardedPorts(fastify);
   observeRequests(fastify, options.traceContext ?? true);
   registerBodyParsers(fastify, options.streamedRoutes ?? []);
   readOnBeforeAnswers(fastify, options.streamedRoutes ?? []);

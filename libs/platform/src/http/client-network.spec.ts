@@ -13,7 +13,8 @@ test.each([
 });
 
 test('the gateway says where somebody comes from; what is no network is not written down', () => {
-  expect(clientNetwork('203.0.113.0/24', '10.0.0.1')).toBe('203.0.113.0/24');
-  expect(clientNetwork('<script>', '10.0.0.1')).toBe('10.0.0.0/24');
-  expect(clientNetwork('203.0.113.0/24', '198.51.100.7')).toBe('198.51.100.0/24');
+  expect(clientNetwork({ 'x-client-network': '203.0.113.0/24' }, '10.0.0.1')).toBe('203.0.113.0/24');
+  expect(clientNetwork({ 'x-client-network': '<script>' }, '10.0.0.1')).toBe('10.0.0.0/24');
+  expect(clientNetwork({ 'x-client-network': '203.0.113.0/24' }, '198.51.100.7')).toBe('198.51.100.0/24');
+  expect(clientNetwork({ 'x-client-network': '203.0.113.0/24', 'x-forwarded-for': '10.1.2.3' }, '10.1.2.3')).toBe('10.1.2.0/24');
 });

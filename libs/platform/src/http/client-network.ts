@@ -23,7 +23,11 @@ export function networkOf(address: string | undefined): string | undefined {
     .join(':')}::/48`;
 }
 
-/** Where a request comes from: as the gateway says it, or where it comes from when nobody is in between. Only what is inside speaks for others. */
-export function clientNetwork(header: unknown, address: string | undefined): string | undefined {
-  return typeof header === 'string' && NETWORK.test(header) && isFromInside(address, {}) ? header : networkOf(address);
+/**
+ * Where a request comes from: as the gateway says it, or where it comes from when nobody is in between. Only what is inside speaks for
+ * others, and whoever comes through a proxy is not inside, whatever their address.
+ */
+export function clientNetwork(headers: Readonly<Record<string, unknown>>, address: string | undefined): string | undefined {
+  const said = headers[CLIENT_NETWORK_HEADER];
+  return typeof said === 'string' && NETWORK.test(said) && isFromInside(address, headers) ? said : networkOf(address);
 }

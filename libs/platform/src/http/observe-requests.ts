@@ -4,7 +4,7 @@ import { httpDuration } from '../metrics.js';
 import { problemOfStatus } from '../problem/problem-of.js';
 import { runInTrace, traceFrom } from '../trace.js';
 import type { Trace } from '../trace.js';
-import { CLIENT_NETWORK_HEADER, clientNetwork } from './client-network.js';
+import { clientNetwork } from './client-network.js';
 
 declare module 'fastify' {
   interface FastifyRequest {
@@ -24,7 +24,7 @@ function announcesBody({ headers }: IncomingMessage): boolean {
 export function observeRequests(fastify: FastifyInstance, inContext: boolean): void {
   fastify.decorateRequest('trace');
   fastify.addHook('onRequest', (request, reply, done) => {
-    const client = clientNetwork(request.headers[CLIENT_NETWORK_HEADER], request.ip);
+    const client = clientNetwork(request.headers, request.ip);
     request.trace = { ...traceFrom(request.headers['traceparent']), client };
     reply.header('x-request-id', request.trace.traceId);
     // A connection that was reset has no address any more, by which it could be counted or recorded.
