@@ -75,7 +75,10 @@ export class Door {
   private async callerOf(request: FastifyRequest): Promise<Caller> {
     const caller = await this.tokens.verify(bearerToken(request.headers.authorization));
     if (!isStolen(request, caller)) return caller;
-    await this.record.recordRefusal(caller, 'The token came without the certificate that it belongs to.');
+    await this.record.recordRefusal(
+      { ...caller, client: networkOf(request.ip) },
+      'The token came without the certificate that it belongs to.',
+    );
     throw invalidToken();
   }
 

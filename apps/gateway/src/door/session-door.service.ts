@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { Problem } from '@safeguard/platform';
+import { networkOf, Problem } from '@safeguard/platform';
 import type { FastifyRequest } from 'fastify';
 import { GatewayConfig } from '../gateway.config.js';
 import { isFromOwnPage } from '../session/same-origin.js';
@@ -47,7 +47,7 @@ export class SessionDoor {
     const secret = secretIn(request.headers.cookie, this.cookies.session);
     if (secret === undefined) return undefined;
     if (!SAFE_METHODS.has(request.method)) this.refuseForgery(request, secret);
-    return this.sessions.open(secret);
+    return { ...(await this.sessions.open(secret)), client: networkOf(request.ip) };
   }
 
   private refuseForgery({ headers }: FastifyRequest, secret: string): void {

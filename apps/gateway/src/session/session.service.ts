@@ -17,8 +17,14 @@ export interface Tokens {
   readonly refreshToken?: string;
 }
 
+/** Handed on, where services read it from their trace: once a trace is entered, Node 20 slows every request of the process. */
+export interface From {
+  /** Network of the request, for the record. */
+  readonly client?: string | undefined;
+}
+
 /** Who begins a session, and with what. */
-export interface Beginning {
+export interface Beginning extends From {
   readonly caller: Caller;
   readonly issuerSession: string | undefined;
   readonly tokens: Tokens;
@@ -30,7 +36,7 @@ export interface Beginning {
 }
 
 /** A session that counts, with what it holds; for the record it is its person. */
-export interface OpenSession extends Omit<SessionRow, 'sealed'>, AccessContext {
+export interface OpenSession extends Omit<SessionRow, 'sealed'>, AccessContext, From {
   readonly secret: string;
   readonly hash: Buffer;
   readonly tokens: Tokens;
@@ -60,12 +66,12 @@ export const sessionEnded = (): Problem =>
 /** Names a session on record; whoever reads it cannot find its row by it, and much less its cookie. */
 const markOf = (hash: Buffer): string => createHash('sha256').update(hash).digest('hex').slice(0, 16);
 
-const endsOf = (by: AccessContext, cause: Cause, ended: readonly EndedSession[]): AuditEntry[] =>
+const endsOf = (by: AccessContext & From, cause: Cause, ended: readonly EndedSession[]): AuditEntry[] =>
   ended.map(({ hash, userId }) => ({
     action: 'account.sign-out',
     caller: by,
     subject: userId,
-    detail: { session: markOf(hash), cause },
+    detail: { session: markOf(hash), cause, client: by.client },
   }));
 
 /** Browsers' sessions, in the gateway's own database, so that every replica knows them. How each began and ended is on record. */
@@ -86,7 +92,10 @@ export class Sessions {
    * A new session under a new id, in the place of the one the browser had (its hash): no id survives a sign-in. None, undefined, for
    * who signed out everywhere since they proved who they are.
    */
-  async begin({ caller, tokens, provedAt, isStepUp, ...told }: Beginning, previous: Buffer | undefined): Promise<string | undefined> {
+  async begin(
+    { caller, tokens, provedAt, isStepUp, client, ...told }: Beginning,
+    previous: Buffer | undefined,
+  ): Promise<string | undefined> {
     const secret = newSecret();
     const hash = hashOf(secret);
     const now = this.clock.now();
@@ -107,8 +116,8 @@ export class Sessions {
       if (await queries.isSignedOutSince(tx, userId, provedAt)) return undefined;
       const ended = previous === undefined ? [] : await queries.deleteSession(tx, previous);
       await queries.insertSession(tx, row);
-      const begun = { action, caller, subject: userId, detail: { session: markOf(hash), acr } };
-      await recordAudit(tx, [...endsOf(caller, 'next-sign-in', ended), begun], now);
+      const begun = { action, caller, subject: userId, detail: { session: markOf(hash), acr, client } };
+      await recordAudit(tx, [...endsOf({ ...caller, client }, 'next-sign-in', ended), begun], now);
       return secret;
     });
   }
@@ -177,7 +186,7 @@ export class Sessions {
     );
   }
 
-  private ending(by: AccessContext, cause: Cause, remove: (tx: Tx) => Promise<EndedSession[]>): Promise<Buffer[]> {
+  private ending(by: AccessContext & From, cause: Cause, remove: (tx: Tx) => Promise<EndedSession[]>): Promise<Buffer[]> {
     return this.transactions.run(by, async (tx) => {
       const ended = await remove(tx);
       await recordAudit(tx, endsOf(by, cause, ended), this.clock.now());
@@ -186,8 +195,8 @@ export class Sessions {
   }
 
   /** Somebody we know was not let in. `subject`: in whose place they came, where that is another account. */
-  async recordRefusal(who: AccessContext, reason: string, subject = who.userId): Promise<void> {
-    const entry = { action: 'account.refuse', caller: who, subject, detail: { reason } };
+  async recordRefusal(who: AccessContext & From, reason: string, subject = who.userId): Promise<void> {
+    const entry = { action: 'account.refuse', caller: who, subject, detail: { reason, client: who.client } };
     await this.transactions.run(who, (tx) => recordAudit(tx, entry, this.clock.now()));
   }
 

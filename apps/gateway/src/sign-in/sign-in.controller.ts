@@ -2,7 +2,7 @@ import { Controller, Get, Param, Query, Req, Res, UseFilters } from '@nestjs/com
 import { ApiFoundResponse, ApiOkResponse, ApiQuery } from '@nestjs/swagger';
 import { Public } from '@safeguard/identity';
 import { chosenNow, languageCookie } from '@safeguard/pages';
-import { ApiProblems, FieldProblems } from '@safeguard/platform';
+import { ApiProblems, FieldProblems, networkOf } from '@safeguard/platform';
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import { SessionDoor } from '../door/session-door.service.js';
 import { GatewayConfig } from '../gateway.config.js';
@@ -100,7 +100,7 @@ export class SignInController {
   ): Promise<void> {
     const browser = secretIn(request.headers.cookie, this.cookies.signIn);
     if (browser === undefined || typeof state !== 'string') throw signInOver();
-    const finished = await this.signIn.finish(issuer, new URL(request.url, this.config.publicOrigin), browser);
+    const finished = await this.signIn.finish(issuer, new URL(request.url, this.config.publicOrigin), browser, networkOf(request.ip));
     if ('askedAnew' in finished) {
       await this.go(reply, browser, finished.askedAnew);
       return;

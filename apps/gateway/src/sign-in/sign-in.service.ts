@@ -8,7 +8,7 @@ import type { JWTPayload } from 'jose';
 import * as oidc from 'openid-client';
 import { GatewayConfig } from '../gateway.config.js';
 import { Sessions } from '../session/session.service.js';
-import type { OpenSession } from '../session/session.service.js';
+import type { From, OpenSession } from '../session/session.service.js';
 import { issuerIsAway, SignInIssuers } from './issuers.client.js';
 import type { SignInIssuer } from './issuers.client.js';
 import { PendingSignIns } from './pending.service.js';
@@ -75,9 +75,9 @@ export class SignIn {
   }
 
   /** What the issuer sent the browser back with becomes a session. */
-  async finish(issuerId: string, address: URL, browser: string): Promise<Finished> {
+  async finish(issuerId: string, address: URL, browser: string, client: From['client']): Promise<Finished> {
     const issuer = this.issuers.byId(issuerId);
-    const pending = await this.pending.take(address.searchParams.get('state') ?? '', browser, issuerId);
+    const pending = { ...(await this.pending.take(address.searchParams.get('state') ?? '', browser, issuerId)), client };
     const answer = await this.onRecord(this.exchange(issuer, address, pending), pending.again, pending);
     const identity: JWTPayload & { readonly auth_time?: number } = answer.claims() ?? {};
     const { sub, sid, auth_time: provedAt } = identity;
@@ -87,6 +87,7 @@ export class SignIn {
     const secret = await this.sessions.begin(
       {
         caller,
+        client,
         issuerSession: typeof sid === 'string' ? sid : undefined,
         tokens: { accessToken: answer.access_token, ...(answer.refresh_token === undefined ? {} : { refreshToken: answer.refresh_token }) },
         tokenExpiresAt: new Date(this.clock.now().getTime() + lifeMs),
@@ -129,12 +130,12 @@ export class SignIn {
   }
 
   /** A refusal leaves an entry where it is known whose account was refused. */
-  private async onRecord<T>(judged: Promise<T>, account: string | undefined, { again }: PendingSignIn): Promise<T> {
+  private async onRecord<T>(judged: Promise<T>, account: string | undefined, { again, client }: PendingSignIn & From): Promise<T> {
     try {
       return await judged;
     } catch (error) {
       if (account !== undefined && error instanceof Problem && error.status === 403)
-        await this.sessions.recordRefusal({ userId: account, organisation: '', roles: [] }, error.detail, again);
+        await this.sessions.recordRefusal({ userId: account, organisation: '', roles: [], client }, error.detail, again);
       throw error;
     }
   }

@@ -473,6 +473,7 @@ describe('signing in with a browser', () => {
         begun,
       ].map((entry) => ({ ...entry, detail: expect.objectContaining(entry.detail) as object })),
     );
+    for (const { actor, detail } of told) if (actor !== 'system') expect(detail).toMatchObject({ client: '127.0.0.0/24' });
     const witnessed = await reader.open(`${world.address}/api/audit/gateway/checkpoints/1/cosignatures`, {
       method: 'POST',
       headers: { origin: world.address, 'x-csrf-token': csrf, 'content-type': 'application/json' },
