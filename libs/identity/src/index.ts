@@ -7,6 +7,7 @@ export * from './declared-handlers.js';
 export * from './demo-users.js';
 export { Directories } from './directories.js';
 export * from './identity.module.js';
+export { KeySet } from './key-sets.js';
 export * from './oidc-issuer.js';
 export * from './policy.js';
 export * from './policy-parts.js';

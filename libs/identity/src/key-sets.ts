@@ -1,12 +1,18 @@
-import { createRemoteJWKSet } from 'jose';
+import { Logger } from '@nestjs/common';
+import { SystemClock } from '@safeguard/platform';
+import type { Clock } from '@safeguard/platform';
+import { createRemoteJWKSet, errors } from 'jose';
 import type { JWTVerifyGetKey } from 'jose';
+import { setTimeout as pause } from 'node:timers/promises';
 import type { OidcIssuer } from './oidc-issuer.js';
 
 const TIMEOUT_MS = 3_000;
-/** How long an issuer may forget to be reachable: its keys are read again after this. */
-const MAX_AGE_MS = 10 * 60_000;
-/** An unknown key id makes us look again, at most this often: forged tokens must not become load on the issuer. */
-const COOLDOWN_MS = 10_000;
+/** Keys are read again after this, so that one that was withdrawn ends soon. */
+const FRESH_MS = 5 * 60_000;
+/** While they cannot be read they serve for this long: an issuer that is away must keep no officer from stopping a return. */
+const USABLE_MS = 60 * 60_000;
+/** Between two readings, failed ones too: forged tokens must not become load on the issuer. */
+const COOLDOWN_MS = 1_000;
 
 async function discoverKeys(issuer: string): Promise<URL> {
   const address = `${issuer.replace(/\/$/, '')}/.well-known/openid-configuration`;
@@ -18,23 +24,71 @@ async function discoverKeys(issuer: string): Promise<URL> {
   return new URL(document['jwks_uri']);
 }
 
-/** The signing keys of one issuer; a failed discovery is tried again by the next token. */
+/** The signing keys of one issuer. */
 export class KeySet {
-  private keys: Promise<JWTVerifyGetKey> | undefined;
+  private readonly logger = new Logger('Identity');
+  private remote: ReturnType<typeof createRemoteJWKSet> | undefined;
+  private reading: Promise<JWTVerifyGetKey> | undefined;
+  /** When the last reading began, and the last that succeeded. */
+  private triedAt = -Infinity;
+  private readAt = -Infinity;
+  private isAway = false;
 
-  constructor(private readonly issuer: OidcIssuer) {}
+  constructor(
+    private readonly issuer: Pick<OidcIssuer, 'issuer' | 'jwksUri'>,
+    private readonly clock: Clock = new SystemClock(),
+  ) {}
 
-  load(): Promise<JWTVerifyGetKey> {
-    this.keys ??= this.discover().catch((error: unknown) => {
-      this.keys = undefined;
-      throw error;
-    });
-    return this.keys;
+  /** A key is unknown only by a reading that began after its token came: the issuer may have made it a moment ago. */
+  readonly keyOf: JWTVerifyGetKey = async (header, token) => {
+    const askedAt = this.now();
+    try {
+      return await (
+        await this.current()
+      )(header, token);
+    } catch (error) {
+      if (!(error instanceof errors.JWKSNoMatchingKey)) throw error;
+      const keys = await this.read();
+      return (this.readAt < askedAt ? await this.read() : keys)(header, token);
+    }
+  };
+
+  private async current(): Promise<JWTVerifyGetKey> {
+    const age = this.now() - this.readAt;
+    if (this.remote === undefined || age >= USABLE_MS) return this.read();
+    if (age >= FRESH_MS) {
+      const tried = this.read().catch(() => undefined);
+      if (!this.isAway) await tried;
+    }
+    return this.remote;
   }
 
-  private async discover(): Promise<JWTVerifyGetKey> {
+  private read(): Promise<JWTVerifyGetKey> {
+    this.reading ??= this.readInTurn().finally(() => (this.reading = undefined));
+    return this.reading;
+  }
+
+  private async readInTurn(): Promise<JWTVerifyGetKey> {
+    const early = Math.min(COOLDOWN_MS, this.triedAt + COOLDOWN_MS - this.now());
+    if (early > 0) await pause(early);
+    this.triedAt = this.now();
     const { jwksUri, issuer } = this.issuer;
-    const address = jwksUri === undefined ? await discoverKeys(issuer) : new URL(jwksUri);
-    return createRemoteJWKSet(address, { timeoutDuration: TIMEOUT_MS, cacheMaxAge: MAX_AGE_MS, cooldownDuration: COOLDOWN_MS });
+    try {
+      // The library reads only when it is told to.
+      const options = { timeoutDuration: TIMEOUT_MS, cacheMaxAge: Infinity, cooldownDuration: Infinity };
+      this.remote ??= createRemoteJWKSet(jwksUri === undefined ? await discoverKeys(issuer) : new URL(jwksUri), options);
+      await this.remote.reload();
+      this.readAt = this.triedAt;
+      this.isAway = false;
+      return this.remote;
+    } catch (error) {
+      this.isAway = true;
+      this.logger.warn({ err: error, issuer }, 'the keys of an issuer are out of reach');
+      throw error;
+    }
+  }
+
+  private now(): number {
+    return this.clock.now().getTime();
   }
 }

@@ -71,7 +71,7 @@ export class TokenVerifier {
 
   private async verifySignature(token: string, issuer: OidcIssuer, keys: KeySet): Promise<JWTPayload> {
     try {
-      const { payload } = await jwtVerify(token, await keys.load(), {
+      const { payload } = await jwtVerify(token, keys.keyOf, {
         issuer: issuer.issuer,
         audience: issuer.audience,
         algorithms: ALGORITHMS,
@@ -81,7 +81,7 @@ export class TokenVerifier {
       return payload;
     } catch (error) {
       if (isTokensFault(error)) throw invalidToken();
-      this.logger.warn({ err: error }, 'the keys of an issuer are out of reach');
+      this.logger.warn({ err: error }, 'a token cannot be checked');
       throw new Problem('service-unavailable', 503, 'Your sign-in cannot be checked now. Try again later.');
     }
   }
