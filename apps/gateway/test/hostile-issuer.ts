@@ -3,6 +3,7 @@ import type { CryptoKey, JWK, JWTPayload } from 'jose';
 import { createServer } from 'node:http';
 import type { Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
+import { text } from 'node:stream/consumers';
 
 /** What is wrong with an id token, or with the access token beside it. */
 export interface Lie {
@@ -22,6 +23,12 @@ export class HostileIssuer {
   lie: Lie = {};
   /** Of the sign-in under way; an honest issuer repeats it. */
   nonce = '';
+  /** The name under which it publishes its key, and signs. */
+  kid = 'own';
+  /** Paths that answer 503. */
+  away: readonly string[] = [];
+  /** The one that serves, once; undefined = it gives none. */
+  refreshToken: string | undefined;
   private constructor(
     private readonly server: Server,
     readonly address: string,
@@ -35,46 +42,63 @@ export class HostileIssuer {
     const server = createServer();
     await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
     const address = `http://127.0.0.1:${String((server.address() as AddressInfo).port)}`;
-    const jwk = { ...(await exportJWK(publicKey)), kid: 'own', alg: ALGORITHM, use: 'sig' };
+    const jwk = { ...(await exportJWK(publicKey)), alg: ALGORITHM, use: 'sig' };
     const issuer = new HostileIssuer(server, address, jwk, { own: privateKey, foreign, publicPem: await exportSPKI(publicKey) });
     server.on('request', (request, response) => {
-      void issuer
-        .answer(request.url ?? '')
-        .then((body) => response.setHeader('content-type', 'application/json').end(JSON.stringify(body)));
+      const { url = '' } = request;
+      if (issuer.away.includes(url)) response.writeHead(503).end();
+      else
+        void text(request)
+          .then((form) => issuer.answer(url, new URLSearchParams(form)))
+          .then((body) =>
+            response.writeHead('error' in body ? 400 : 200, { 'content-type': 'application/json' }).end(JSON.stringify(body)),
+          );
     });
     return issuer;
   }
 
-  private async answer(url: string): Promise<object> {
-    if (url === '/jwks') return { keys: [this.jwk] };
+  private async answer(url: string, form: URLSearchParams): Promise<object> {
+    if (url === '/jwks') return { keys: [{ ...this.jwk, kid: this.kid }] };
     if (url === '/token') {
+      if (form.has('refresh_token')) {
+        if (form.get('refresh_token') !== this.refreshToken) return { error: 'invalid_grant' };
+        this.refreshToken += '+';
+      }
       const base = { iss: this.address, sub: 'olga', iat: seconds(), exp: seconds() + 600, auth_time: seconds(), acr: 'phr' };
       const access = { ...base, aud: 'safeguard', organisation: 'authority-north', roles: ['officer'], name: 'Olga', ...this.lie.access };
       const idToken = await this.sign({ ...base, aud: 'safeguard-gateway', nonce: this.nonce, ...this.lie.id }, this.lie.signature);
-      return { access_token: await this.sign(access), id_token: idToken, token_type: 'Bearer', expires_in: 600 };
+      return {
+        access_token: await this.sign(access),
+        id_token: idToken,
+        token_type: 'Bearer',
+        expires_in: 600,
+        refresh_token: this.refreshToken,
+      };
     }
     return {
       issuer: this.address,
       authorization_endpoint: `${this.address}/auth`,
       token_endpoint: `${this.address}/token`,
+      revocation_endpoint: `${this.address}/revoke`,
+      end_session_endpoint: `${this.address}/end`,
       jwks_uri: `${this.address}/jwks`,
       id_token_signing_alg_values_supported: [ALGORITHM],
     };
   }
 
-  private sign(claims: JWTPayload, signature?: Lie['signature']): Promise<string> {
+  sign(claims: JWTPayload, signature?: Lie['signature']): Promise<string> {
     const token = new SignJWT(claims);
     switch (signature) {
       case 'none':
-        return Promise.resolve(`${encode({ alg: 'none', kid: 'own' })}.${encode(claims)}.`);
+        return Promise.resolve(`${encode({ alg: 'none', kid: this.kid })}.${encode(claims)}.`);
       case 'hmac-of-public-key':
-        return token.setProtectedHeader({ alg: 'HS256', kid: 'own' }).sign(Buffer.from(this.keys.publicPem));
+        return token.setProtectedHeader({ alg: 'HS256', kid: this.kid }).sign(Buffer.from(this.keys.publicPem));
       case 'foreign-key':
-        return token.setProtectedHeader({ alg: ALGORITHM, kid: 'own' }).sign(this.keys.foreign);
+        return token.setProtectedHeader({ alg: ALGORITHM, kid: this.kid }).sign(this.keys.foreign);
       case 'unknown-key':
         return token.setProtectedHeader({ alg: ALGORITHM, kid: 'other' }).sign(this.keys.own);
       case undefined:
-        return token.setProtectedHeader({ alg: ALGORITHM, kid: 'own' }).sign(this.keys.own);
+        return token.setProtectedHeader({ alg: ALGORITHM, kid: this.kid }).sign(this.keys.own);
       default:
         return signature satisfies never;
     }

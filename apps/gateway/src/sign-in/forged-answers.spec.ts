@@ -25,6 +25,9 @@ describe('answers of an issuer that are not what they should be', () => {
     await Promise.all([hostile.close(), entra.close()]);
   });
   beforeEach(() => {
+    hostile.kid = 'own';
+    hostile.away = [];
+    hostile.refreshToken = undefined;
     hostile.lie = {};
   });
 
@@ -148,5 +151,18 @@ describe('answers of an issuer that are not what they should be', () => {
     expect((await browser.open(`${world.address}/api/returns`)).status).toBe(200);
     world.clock.advance({ minutes: 2 });
     expect(await typeOf(await browser.open(`${world.address}/api/returns`))).toBe('401 /problems/session-ended');
+  });
+
+  test('a logout counts though the issuer’s clock is ahead, or its key is new', async () => {
+    const tell = async (aheadSeconds: number): Promise<number> => {
+      const events = { 'http://schemas.openid.net/event/backchannel-logout': {} };
+      const iat = Math.floor(Date.now() / 1_000) + aheadSeconds;
+      const token = await hostile.sign({ iss: hostile.address, aud: 'safeguard-gateway', sub: 'olga', jti: 'j', iat, events });
+      const body = new URLSearchParams({ logout_token: token });
+      return (await fetch(`${world.address}/auth/back-channel-logout/hostile`, { method: 'POST', body })).status;
+    };
+    expect([await tell(30), await tell(600)]).toEqual([200, 400]);
+    hostile.kid = 'next';
+    expect(await tell(0)).toBe(200);
   });
 });

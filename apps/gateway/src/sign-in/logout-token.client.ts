@@ -1,27 +1,27 @@
 import { Injectable } from '@nestjs/common';
-import { isTokensFault } from '@safeguard/identity';
+import { isTokensFault, KeySet } from '@safeguard/identity';
 import { Problem } from '@safeguard/platform';
-import { createRemoteJWKSet, jwtVerify } from 'jose';
-import type { JWTPayload, JWTVerifyGetKey } from 'jose';
+import { jwtVerify } from 'jose';
+import type { JWTPayload } from 'jose';
 import type { Ended } from '../session/session.service.js';
-import { issuerIsAway, SignInIssuers } from './issuers.client.js';
+import { issuerIsAway } from './issuers.client.js';
 import type { SignInIssuer } from './issuers.client.js';
 
 const EVENT = 'http://schemas.openid.net/event/backchannel-logout';
 const ALGORITHMS = ['RS256', 'ES256', 'EdDSA', 'Ed25519'];
 const MAX_AGE = '5m';
+/** Wider than for access tokens: a refusal is final, and leaves a session open. */
+const CLOCK_TOLERANCE_S = 60;
 /** Issuers may leave the type out, or name the general one; a token of another type is none for us. */
 const TYPES = new Set([undefined, 'jwt', 'logout+jwt']);
 
 /** Reads logout tokens as OpenID Connect Back-Channel Logout 1.0, 2.6 asks for it. */
 @Injectable()
 export class LogoutTokens {
-  private readonly keys = new Map<string, JWTVerifyGetKey>();
-
-  constructor(private readonly issuers: SignInIssuers) {}
+  private readonly keys = new Map<string, KeySet>();
 
   async read(issuer: SignInIssuer, token: string): Promise<Ended> {
-    const keys = await this.keysOf(issuer);
+    const keys = this.keysOf(issuer).keyOf;
     let claims: JWTPayload;
     let type: string | undefined;
     try {
@@ -29,7 +29,7 @@ export class LogoutTokens {
       ({
         payload: claims,
         protectedHeader: { typ: type },
-      } = await jwtVerify(token, keys, { ...options, requiredClaims: ['jti'] }));
+      } = await jwtVerify(token, keys, { ...options, clockTolerance: CLOCK_TOLERANCE_S, requiredClaims: ['jti'] }));
     } catch (cause) {
       // Keys out of reach say nothing of the token, and an issuer sends again only what failed for now (2.5).
       throw isTokensFault(cause) ? Object.assign(logoutRefused(), { cause }) : issuerIsAway(cause);
@@ -43,11 +43,8 @@ export class LogoutTokens {
     throw logoutRefused();
   }
 
-  private async keysOf(issuer: SignInIssuer): Promise<JWTVerifyGetKey> {
-    const known = this.keys.get(issuer.issuer);
-    if (known !== undefined) return known;
-    const { jwks_uri: address } = (await this.issuers.configuration(issuer)).serverMetadata();
-    const keys = createRemoteJWKSet(new URL(issuer.jwksUri ?? address ?? ''));
+  private keysOf(issuer: SignInIssuer): KeySet {
+    const keys = this.keys.get(issuer.issuer) ?? new KeySet(issuer);
     this.keys.set(issuer.issuer, keys);
     return keys;
   }
