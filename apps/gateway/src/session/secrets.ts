@@ -18,6 +18,8 @@ export function isSame(one: string, other: string): boolean {
 export interface CookieJar {
   readonly session: string;
   readonly signIn: string;
+  /** Id of the issuer of the last sign-in: of a session that is over nothing else is left. */
+  readonly issuer: string;
   readonly attributes: string;
 }
 
@@ -28,16 +30,22 @@ export function cookieNames(publicUrl: string): CookieJar {
   return {
     session: `${prefix}safeguard-session`,
     signIn: `${prefix}safeguard-sign-in`,
+    issuer: `${prefix}safeguard-issuer`,
     attributes: `Path=/; HttpOnly${isSecure ? '; Secure' : ''}`,
   };
 }
 
-/** The secret in a cookie; none when it is not there, is not one of ours, or two of them claim the name. */
-export function secretIn(header: string | undefined, name: string): string | undefined {
+/** None when it is not there, or two of them claim the name. */
+export function cookieIn(header: string | undefined, name: string): string | undefined {
   const values = (header ?? '').split(';').flatMap((pair) => {
     const [key = '', ...value] = pair.trim().split('=');
     return key === name ? [value.join('=')] : [];
   });
-  const [value] = values;
-  return value !== undefined && values.length === 1 && SECRET.test(value) ? value : undefined;
+  return values.length === 1 ? values[0] : undefined;
+}
+
+/** The secret in a cookie; none when it is not one of ours. */
+export function secretIn(header: string | undefined, name: string): string | undefined {
+  const value = cookieIn(header, name);
+  return value !== undefined && SECRET.test(value) ? value : undefined;
 }

@@ -63,6 +63,8 @@ export const sessionEnded = (): Problem =>
     'www-authenticate': 'Bearer realm="safeguard"',
   });
 
+export const isSessionEnded = (error: unknown): boolean => error instanceof Problem && error.slug === 'session-ended';
+
 /** Names a session on record; whoever reads it cannot find its row by it, and much less its cookie. */
 const markOf = (hash: Buffer): string => createHash('sha256').update(hash).digest('hex').slice(0, 16);
 

@@ -165,4 +165,21 @@ describe('answers of an issuer that are not what they should be', () => {
     hostile.kid = 'next';
     expect(await tell(0)).toBe(200);
   });
+
+  test.each([
+    ['takes no token back', 0],
+    ['has outlived our session', 31],
+  ])('who signs out is sent to sign out at an issuer that %s', async (_, minutes) => {
+    hostile.refreshToken = 'r';
+    const browser = new Browser();
+    await comeBack(browser);
+    const session = { browser, csrf: (await world.me(browser)).csrfToken };
+    hostile.away = ['/revoke'];
+    world.clock.advance({ minutes });
+    expect((await world.post({ browser, csrf: 'x' }, '/auth/sign-out')).status).toBe(403);
+    const response = await world.post(session, '/auth/sign-out');
+    expect(await response.json()).toEqual({ endSession: expect.stringContaining(`${hostile.address}/end?`) });
+    expect(response.headers.get('clear-site-data')).toBe('"storage"');
+    expect((await world.post(session, '/auth/sign-out')).status).toBe(401);
+  });
 });

@@ -5,8 +5,8 @@ import { ApiProblems, Seal } from '@safeguard/platform';
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import { SessionDoor } from '../door/session-door.service.js';
 import { GatewayConfig } from '../gateway.config.js';
-import { cookieNames, csrfTokenOf } from '../session/secrets.js';
-import { sessionEnded, Sessions } from '../session/session.service.js';
+import { cookieIn, cookieNames, csrfTokenOf } from '../session/secrets.js';
+import { isSessionEnded, sessionEnded, Sessions } from '../session/session.service.js';
 import type { OpenSession } from '../session/session.service.js';
 import { SignInIssuers } from './issuers.client.js';
 import { organisationNames } from './organisation-names.config.js';
@@ -22,7 +22,8 @@ const SIGNED_OUT = { 'cache-control': 'no-store', 'clear-site-data': '"storage"'
 /** What a page asks about its session, and how it ends it. Each looks at the session by itself: there is no act to allow. */
 @Controller('auth')
 export class SessionController {
-  private readonly gone: string;
+  private readonly gone: string[];
+  private readonly issuerCookie: string;
   private readonly organisationNames: Readonly<Record<string, string>>;
 
   constructor(
@@ -37,7 +38,8 @@ export class SessionController {
   ) {
     const cookies = cookieNames(config.GATEWAY_PUBLIC_URL);
     this.organisationNames = organisationNames(config.GATEWAY_ORGANISATION_NAMES);
-    this.gone = `${cookies.session}=; ${cookies.attributes}; SameSite=Strict; Max-Age=0`;
+    this.gone = [cookies.session, cookies.issuer].map((name) => `${name}=; ${cookies.attributes}; SameSite=Strict; Max-Age=0`);
+    this.issuerCookie = cookies.issuer;
   }
 
   /** Who is signed in, and for how long. Asking is no activity: a page may ask as often as it likes. */
@@ -72,7 +74,15 @@ export class SessionController {
   @ApiOkResponse({ type: SignedOutDto })
   @ApiProblems('session-ended', 'csrf-token-required', 'foreign-page')
   async here(@Req() request: FastifyRequest, @Res({ passthrough: true }) reply: FastifyReply): Promise<SignedOutDto> {
-    const endSession = await this.signOut.end(await this.sessionOf(request));
+    const session = await this.door.sessionOf(request).catch((error: unknown) => {
+      if (isSessionEnded(error)) return 'over' as const;
+      throw error;
+    });
+    // Without a cookie nothing shows that a page of ours asks.
+    if (session === undefined) throw sessionEnded();
+    const endSession = await (session === 'over'
+      ? this.signOut.exitOf(cookieIn(request.headers.cookie, this.issuerCookie))
+      : this.signOut.end(session));
     reply.headers({ ...SIGNED_OUT, 'set-cookie': this.gone });
     return endSession === undefined ? {} : { endSession };
   }

@@ -107,6 +107,7 @@ export class SignInController {
     }
     await reply
       .header('set-cookie', `${this.cookies.session}=${finished.secret}; ${this.cookies.attributes}; SameSite=Strict`)
+      .header('set-cookie', `${this.cookies.issuer}=${issuer}; ${this.cookies.attributes}; SameSite=Strict`)
       .header('cache-control', 'no-store')
       .redirect(finished.returnTo, 303);
   }

@@ -5,6 +5,7 @@ import { LiveStreams } from '../live/live-streams.service.js';
 import { Sessions } from '../session/session.service.js';
 import type { Ended, OpenSession } from '../session/session.service.js';
 import { SignInIssuers } from './issuers.client.js';
+import type { SignInIssuer } from './issuers.client.js';
 
 const names = (hashes: readonly Buffer[]): string[] => hashes.map((hash) => hash.toString('base64url'));
 
@@ -50,20 +51,30 @@ export class SignOut {
     }
   }
 
-  /** Its tokens are given back as far as it takes them; whoever signs out does not wait for an issuer that is away. */
+  /** Where an issuer's own session ends, if it has such an address. It outlives ours, and lets in whoever sits down next. */
+  async exitOf(issuerId: string | undefined): Promise<string | undefined> {
+    const issuer = this.issuers.all().find(({ signIn }) => signIn.id === issuerId);
+    return issuer === undefined ? undefined : this.leave(issuer, undefined);
+  }
+
   private async leaveIssuer({ issuer: url, tokens }: OpenSession): Promise<string | undefined> {
     const issuer = this.issuers.byUrl(url);
-    if (issuer === undefined) return undefined;
+    return issuer === undefined ? undefined : this.leave(issuer, tokens.refreshToken);
+  }
+
+  /** Its token is given back as far as it takes it; the browser goes there in any case. */
+  private async leave(issuer: SignInIssuer, refreshToken: string | undefined): Promise<string | undefined> {
+    let exit: string | undefined;
     try {
       const configuration = await this.issuers.configuration(issuer);
       const { revocation_endpoint: revocation, end_session_endpoint: end } = configuration.serverMetadata();
-      if (revocation !== undefined && tokens.refreshToken !== undefined) await oidc.tokenRevocation(configuration, tokens.refreshToken);
-      if (end === undefined) return undefined;
       // Without id_token_hint: tokens stay here, so the issuer asks its person once more.
-      return oidc.buildEndSessionUrl(configuration, { post_logout_redirect_uri: `${this.config.publicOrigin}/` }).href;
+      if (end !== undefined)
+        exit = oidc.buildEndSessionUrl(configuration, { post_logout_redirect_uri: `${this.config.publicOrigin}/` }).href;
+      if (revocation !== undefined && refreshToken !== undefined) await oidc.tokenRevocation(configuration, refreshToken);
     } catch (error) {
       this.logger.warn({ err: error, issuer: issuer.signIn.id }, 'an issuer was not told of a sign-out');
-      return undefined;
     }
+    return exit;
   }
 }
