@@ -182,4 +182,16 @@ describe('answers of an issuer that are not what they should be', () => {
     expect(response.headers.get('clear-site-data')).toBe('"storage"');
     expect((await world.post(session, '/auth/sign-out')).status).toBe(401);
   });
+
+  test('a session outlasts a renewal whose new key is out of reach, though a refresh token serves once', async () => {
+    hostile.refreshToken = 'r';
+    const browser = new Browser();
+    await comeBack(browser);
+    world.clock.advance({ minutes: 11 });
+    hostile.kid = 'next';
+    hostile.away = ['/jwks'];
+    expect((await browser.open(`${world.address}/auth/me`)).status).toBe(503);
+    hostile.away = [];
+    expect((await browser.open(`${world.address}/auth/me`)).status).toBe(200);
+  });
 });

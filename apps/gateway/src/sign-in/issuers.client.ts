@@ -13,6 +13,11 @@ export type SignInIssuer = OidcIssuer & { readonly signIn: BrowserSignIn };
 
 const hasSignIn = (issuer: OidcIssuer): issuer is SignInIssuer => issuer.signIn !== undefined;
 
+function plainHttpFor(issuer: string): ((configuration: oidc.Configuration) => void)[] {
+  // eslint-disable-next-line @typescript-eslint/no-deprecated -- not deprecated, only marked; http is for an issuer on loopback
+  return new URL(issuer).protocol === 'http:' ? [oidc.allowInsecureRequests] : [];
+}
+
 async function clientAuthentication({ clientSecretFile, clientKeyFile }: BrowserSignIn): Promise<oidc.ClientAuth> {
   if (clientSecretFile !== undefined) return oidc.ClientSecretPost((await readFile(clientSecretFile, 'utf8')).trim());
   if (clientKeyFile === undefined) return oidc.None();
@@ -59,12 +64,23 @@ export class SignInIssuers {
     return configuration;
   }
 
+  /**
+   * The same without the check of an id token's signature. A renewal does not use that token, and where the check failed for want of
+   * keys, the new refresh token would be lost with the answer.
+   */
+  async forRenewal(issuer: SignInIssuer): Promise<oidc.Configuration> {
+    const { signIn } = issuer;
+    const server = (await this.configuration(issuer)).serverMetadata() as oidc.ServerMetadata;
+    const configuration = new oidc.Configuration(server, signIn.clientId, undefined, await clientAuthentication(signIn));
+    configuration.timeout = TIMEOUT_S;
+    for (const allow of plainHttpFor(issuer.issuer)) allow(configuration);
+    return configuration;
+  }
+
   private async discover({ issuer, signIn }: SignInIssuer): Promise<oidc.Configuration> {
-    // eslint-disable-next-line @typescript-eslint/no-deprecated -- not deprecated, only marked; http is for an issuer on loopback
-    const plain = new URL(issuer).protocol === 'http:' ? [oidc.allowInsecureRequests] : [];
     return oidc.discovery(new URL(issuer), signIn.clientId, undefined, await clientAuthentication(signIn), {
       timeout: TIMEOUT_S,
-      execute: [...plain, oidc.enableNonRepudiationChecks],
+      execute: [...plainHttpFor(issuer), oidc.enableNonRepudiationChecks],
     });
   }
 }

@@ -9,7 +9,9 @@ import { SignInIssuers } from './issuers.client.js';
 
 /** A token is renewed while it still serves, so that requests under way need not wait. */
 const AHEAD_MS = 60_000;
-const LEASE_MS = 10_000;
+/** Longer than discovery, grant and the reading of keys may take together: an issuer takes a second use of a refresh token for theft. */
+const LEASE_MS = 30_000;
+const WAIT_MS = 10_000;
 const LOOK_AGAIN_MS = 250;
 
 /** Keeps a session's access token valid, by its refresh token, while the session lives. */
@@ -29,7 +31,8 @@ export class TokenRenewal {
     const { accessToken, refreshToken } = session.tokens;
     const left = this.msLeft(session);
     if (left > AHEAD_MS || (left > 0 && refreshToken === undefined)) return accessToken;
-    if (await this.sessions.claimRefresh(session, LEASE_MS)) return this.renew(session);
+    // Read anew: who held the lease before may have left another refresh token.
+    if (await this.sessions.claimRefresh(session, LEASE_MS)) return this.renew(await this.sessions.open(session.secret));
     return left > 0 ? accessToken : this.renewedByAnother(session);
   }
 
@@ -41,19 +44,23 @@ export class TokenRenewal {
     const { accessToken, refreshToken } = session.tokens;
     const issuer = this.issuers.byUrl(session.issuer);
     if (refreshToken === undefined || issuer === undefined) return this.end(session);
+    let next: string | undefined;
     try {
-      const answer = await oidc.refreshTokenGrant(await this.issuers.configuration(issuer), refreshToken);
+      const answer = await oidc.refreshTokenGrant(await this.issuers.forRenewal(issuer), refreshToken);
+      next = answer.refresh_token;
       const caller = await this.tokens.verify(answer.access_token);
       if (caller.userId !== session.userId) return await this.end(session);
       const expiresAt = new Date(this.clock.now().getTime() + (answer.expires_in ?? 60) * 1_000);
-      const renewed = { accessToken: answer.access_token, refreshToken: answer.refresh_token ?? refreshToken };
+      const renewed = { accessToken: answer.access_token, refreshToken: next ?? refreshToken };
       await this.sessions.storeTokens(session, renewed, expiresAt, caller);
       return renewed.accessToken;
     } catch (error) {
       // The issuer answered, and said no: the account is closed, or the person signed out there.
       const isRefused = error instanceof oidc.ResponseBodyError && error.error === 'invalid_grant';
       if (isRefused || (error instanceof Problem && error.status === 401)) return this.end(session);
-      await this.sessions.releaseRefresh(session);
+      // Where the issuer gave a new refresh token the old one is spent, though the access token could not be checked.
+      if (next === undefined) await this.sessions.releaseRefresh(session);
+      else await this.sessions.storeTokens(session, { accessToken, refreshToken: next }, session.tokenExpiresAt, session);
       this.logger.warn({ err: error }, 'an issuer does not renew a token now');
       if (this.msLeft(session) > 0) return accessToken;
       throw new Problem('service-unavailable', 503, 'Your sign-in cannot be renewed now. Try again later.');
@@ -65,9 +72,9 @@ export class TokenRenewal {
     throw sessionEnded();
   }
 
-  /** Somebody else holds the lease; as long as that lasts, look whether they are done. */
+  /** Somebody else holds the lease; for a while, look whether they are done. */
   private async renewedByAnother({ secret }: OpenSession): Promise<string> {
-    for (let waited = 0; waited < LEASE_MS; waited += LOOK_AGAIN_MS) {
+    for (let waited = 0; waited < WAIT_MS; waited += LOOK_AGAIN_MS) {
       await pause(LOOK_AGAIN_MS);
       const session = await this.sessions.open(secret);
       if (this.msLeft(session) > 0) return session.tokens.accessToken;
