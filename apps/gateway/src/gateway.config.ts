@@ -31,7 +31,7 @@ export class GatewayConfig extends AuditLogConfig {
   @Type(() => Number) @IsInt() @Min(1) readonly GATEWAY_MACHINE_RATE_PER_MINUTE: number = 600_000;
   /** Requests of one address a minute to what is open to everybody. */
   @Type(() => Number) @IsInt() @Min(1) readonly GATEWAY_OPEN_RATE_PER_MINUTE: number = 600;
-  /** Refused tokens of one address a minute, after which it waits. */
+  /** Refused tokens of one address a minute, after which its bad ones get 429 and its cookies are looked up in turn. */
   @Type(() => Number) @IsInt() @Min(1) readonly GATEWAY_REFUSALS_PER_MINUTE: number = 300;
   /** How long a service may think before it begins to answer. */
   @Type(() => Number) @IsInt() @Min(1) @Max(600) readonly GATEWAY_UPSTREAM_TIMEOUT_SECONDS: number = 30;

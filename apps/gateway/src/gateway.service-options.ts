@@ -16,8 +16,9 @@ import { Proxy } from './proxy/proxy.service.js';
 const INNER = new Set(['/metrics', '/openapi.json']);
 /** Who comes in where the gateway answers itself; the routes of services look for themselves. */
 const WAYS_IN = [
-  [/^\/api\/audit\/gateway\//, 'admit'],
-  [/^\/api\/(?:alerts\/stream|health)(?:$|\/)/, 'greetCaller'],
+  [/^\/api\/(?:audit\/gateway|alerts\/stream|health)(?:$|\/)/, 'admit'],
+  [/^\/auth\/(?:me|step-up)$/, 'greetSession'],
+  [/^\/auth\/sign-out(?:-everywhere)?$/, 'seeOut'],
   [/^(?:\/api\/(?:openapi\.json|docs)|\/auth)(?:$|\/)/, 'greet'],
 ] as const satisfies readonly (readonly [RegExp, keyof Door])[];
 

@@ -432,14 +432,7 @@ describe('the gateway', () => {
     const machine = await issuer.forgedToken(system, { claims: { machine: true } });
     expect(await statuses(9, machine)).toEqual([...Array<number>(8).fill(200), 429]);
     expect(await statuses(5, 'forged')).toEqual([401, 401, 401, 429, 429]);
-    // Whoever guesses from an address waits; the address is then closed for good tokens too, for the rest of the minute.
-    expect(
-      (
-        await http(limited)
-          .get('/api/returns')
-          .set(bearer(await issuer.token('sara.senior')))
-      ).status,
-    ).toBe(429);
+    expect(await statuses(1, await issuer.token('sara.senior'))).toEqual([200]);
     await limited.close();
   });
 

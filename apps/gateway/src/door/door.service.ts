@@ -5,7 +5,8 @@ import { networkOf, Problem, refuseEmbedded } from '@safeguard/platform';
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import type { GatewayConfig } from '../gateway.config.js';
 import { isStolen } from './client-certificate.guard.js';
-import { Sessions } from '../session/session.service.js';
+import { isSessionEnded, Sessions } from '../session/session.service.js';
+import type { OpenSession } from '../session/session.service.js';
 import { SessionDoor } from './session-door.service.js';
 
 type Limiter = ReturnType<FastifyInstance['createRateLimit']>;
@@ -18,6 +19,8 @@ const SEATS = 16;
 declare module 'fastify' {
   interface FastifyRequest {
     caller?: Caller;
+    /** The account whose rate this request uses. */
+    countedAs?: string | undefined;
   }
 }
 
@@ -28,6 +31,7 @@ export class Door {
   private refusals: Limiter | undefined;
   private visitors: Limiter | undefined;
   private readonly seated = new Map<string, number>();
+  private suspects: Promise<unknown> = Promise.resolve();
 
   constructor(
     private readonly tokens: TokenVerifier,
@@ -42,7 +46,7 @@ export class Door {
     this.callers = fastify.createRateLimit({
       max: (request) => (request.caller?.machine === true ? machines : people),
       timeWindow: WINDOW_MS,
-      keyGenerator: (request) => request.caller?.userId ?? request.ip,
+      keyGenerator: (request) => request.countedAs ?? request.ip,
     });
     // By the library's own key: an address, and of IPv6 its /64, since whoever has one of those has them all.
     const ofAddresses = (max: number): Limiter => fastify.createRateLimit({ max, timeWindow: WINDOW_MS });
@@ -50,42 +54,73 @@ export class Door {
     this.visitors = ofAddresses(this.config.GATEWAY_OPEN_RATE_PER_MINUTE);
   }
 
-  /** Checks token or session before anything of the body is read; sets `request.caller`. */
+  /**
+   * Checks token or session before anything of the body is read; sets `request.caller`. A whole authority may have one address: what
+   * was refused from there shuts out nobody whose own token is good.
+   */
   async admit(request: FastifyRequest): Promise<void> {
     refuseEmbedded(request.headers);
-    await count(this.refusals, request, false);
+    if (request.headers.authorization === undefined) await this.findSession(request);
+    await this.sessions.present(request);
     try {
-      await this.sessions.present(request);
       request.caller = await this.callerOf(request);
     } catch (error) {
       // Who shows nothing guesses nothing, and any page can send a browser here so.
-      if (error instanceof Problem && error.status === 401 && error.slug !== 'token-required') await count(this.refusals, request, true);
+      if (error instanceof Problem && error.slug === 'invalid-token') await count(this.refusals, request);
       throw error;
     }
-    await count(this.callers, request, true);
+    request.countedAs = request.caller.userId;
+    await count(this.callers, request);
   }
 
-  /** For what the gateway answers itself: its guard looks at the token that stands for the session. */
-  async greetCaller(request: FastifyRequest): Promise<void> {
-    await this.greet(request);
-    await this.sessions.present(request);
-    if (request.headers.authorization !== undefined) await this.callerOf(request);
+  /** For what is asked about a session, which needs no token. Without one the handler refuses, in its own way. */
+  async greetSession(request: FastifyRequest): Promise<void> {
+    refuseEmbedded(request.headers);
+    request.countedAs = (await this.findSession(request))?.userId;
+    if (request.countedAs !== undefined) await count(this.callers, request);
+  }
+
+  /** Not counted: whoever stole a session could use up its person's rate, and keep her from ending it. */
+  async seeOut(request: FastifyRequest): Promise<void> {
+    refuseEmbedded(request.headers);
+    await this.findSession(request);
+  }
+
+  /**
+   * Only the database tells a cookie from a guess. Addresses that were refused too often ask it one after another, so that they hold one
+   * of its connections between them. Why there is no session, whoever asks `SessionDoor` next is told.
+   */
+  private async findSession(request: FastifyRequest): Promise<OpenSession | undefined> {
+    const find = () =>
+      this.sessions.sessionOf(request).catch(async (error: unknown) => {
+        if (isSessionEnded(error)) await this.refusals?.(request);
+        return undefined;
+      });
+    if (!(await this.isSuspect(request))) return find();
+    const found = this.suspects.then(() => (request.socket.destroyed ? Promise.reject(tooMany(1)) : find()));
+    this.suspects = found.catch(() => undefined);
+    return found;
+  }
+
+  private async isSuspect(request: FastifyRequest): Promise<boolean> {
+    const limit = await this.refusals?.(request, { increment: false });
+    return limit?.isAllowed === false && limit.remaining === 0;
   }
 
   private async callerOf(request: FastifyRequest): Promise<Caller> {
     const caller = await this.tokens.verify(bearerToken(request.headers.authorization));
     if (!isStolen(request, caller)) return caller;
-    await this.record.recordRefusal(
-      { ...caller, client: networkOf(request.ip) },
-      'The token came without the certificate that it belongs to.',
-    );
+    const thief = { ...caller, client: networkOf(request.ip) };
+    // Or one stolen token would fill the record.
+    if (!(await this.isSuspect(request)))
+      await this.record.recordRefusal(thief, 'The token came without the certificate that it belongs to.');
     throw invalidToken();
   }
 
   /** What is open to everybody is still not open without end. */
   async greet(request: FastifyRequest): Promise<void> {
     refuseEmbedded(request.headers);
-    await count(this.visitors, request, true);
+    await count(this.visitors, request);
   }
 
   /** The same for what is passed on to a service. A few requests that never end cost no rate, and would shut out every physician. */
@@ -103,10 +138,10 @@ export class Door {
   }
 }
 
-async function count(limiter: Limiter | undefined, request: FastifyRequest, increment: boolean): Promise<void> {
+async function count(limiter: Limiter | undefined, request: FastifyRequest): Promise<void> {
   if (limiter === undefined) throw new Error('the door is not prepared');
-  const limit = await limiter(request, { increment });
-  if (!limit.isAllowed && (limit.isExceeded || (!increment && limit.remaining === 0))) {
+  const limit = await limiter(request);
+  if (!limit.isAllowed && limit.isExceeded) {
     throw tooMany(Math.max(1, limit.ttlInSeconds));
   }
 }

@@ -23,6 +23,7 @@ const WITHOUT_ANYBODY = /^\/api\/alerts\/stream(?:$|[?/])/;
 @Injectable()
 export class SessionDoor {
   private readonly cookies;
+  private readonly found = new WeakMap<FastifyRequest, Promise<OpenSession | undefined>>();
 
   constructor(
     private readonly sessions: Sessions,
@@ -43,7 +44,13 @@ export class SessionDoor {
   }
 
   /** The session a request came with; none without its cookie. 403 for a write that no page of ours made, 401 when it ended. */
-  async sessionOf(request: FastifyRequest): Promise<OpenSession | undefined> {
+  sessionOf(request: FastifyRequest): Promise<OpenSession | undefined> {
+    const session = this.found.get(request) ?? this.find(request);
+    this.found.set(request, session);
+    return session;
+  }
+
+  private async find(request: FastifyRequest): Promise<OpenSession | undefined> {
     const secret = secretIn(request.headers.cookie, this.cookies.session);
     if (secret === undefined) return undefined;
     if (!SAFE_METHODS.has(request.method)) this.refuseForgery(request, secret);

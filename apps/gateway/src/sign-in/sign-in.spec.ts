@@ -306,6 +306,30 @@ describe('signing in with a browser', () => {
     expect(await problem(await new Browser().open(`${world.address}/auth/step-up`))).toBe('401 /problems/session-ended');
   });
 
+  test('who is signed in is counted by herself, whatever her neighbours do, and can always sign out', async () => {
+    const { browser, csrf } = await world.signIn('olga.officer');
+    const app = await world.startGateway({
+      GATEWAY_RATE_PER_MINUTE: '4',
+      GATEWAY_REFUSALS_PER_MINUTE: '1',
+      GATEWAY_OPEN_RATE_PER_MINUTE: '1',
+    });
+    const statuses = async (secret: string, paths: string[], method = 'GET'): Promise<number[]> => {
+      const headers = { cookie: `${SESSION}=${secret}`, origin: world.address, 'x-csrf-token': csrf };
+      const seen: number[] = [];
+      for (const path of paths) {
+        const response = await fetch(`${await app.getUrl()}${path}`, { method, headers, redirect: 'manual' });
+        await response.body?.cancel();
+        seen.push(response.status);
+      }
+      return seen;
+    };
+    const neighbour = await statuses(newSecret(), ['/auth/issuers', '/auth/issuers', '/api/returns', '/auth/me']);
+    const own = await statuses(secretOf(browser), ['/api/returns', '/auth/me', '/api/alerts/stream', '/auth/step-up', '/auth/me']);
+    const out = await statuses(secretOf(browser), ['/auth/sign-out'], 'POST');
+    await app.close();
+    expect({ neighbour, own, out }).toEqual({ neighbour: [200, 429, 401, 401], own: [200, 200, 200, 302, 429], out: [200] });
+  });
+
   test('signing out ends this session and no other', async () => {
     const one = await world.signIn('olga.officer');
     const other = await world.signIn('olga.officer');
