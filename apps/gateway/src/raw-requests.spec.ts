@@ -289,4 +289,33 @@ describe('raw requests', () => {
     await closed;
     expect(await answers).toEqual(['', expect.stringContaining('}\r\n0\r\n'), expect.stringMatching(/200 OK[^]*connection: close/)]);
   });
+
+  test('what waits for a connection is not sent once its reader has left, and waits only so long', async () => {
+    const narrow = Object.assign(new GatewayConfig(), config, { GATEWAY_UPSTREAM_CONNECTIONS: 1, GATEWAY_UPSTREAM_TIMEOUT_SECONDS: 1 });
+    const app = await createService(gatewayOptions(narrow));
+    await app.listen(0, '127.0.0.1');
+    const server = app.getHttpServer();
+    const ask = (line: string, more: string[] = [], body = ''): Socket => {
+      const socket = connect((server.address() as AddressInfo).port, '127.0.0.1');
+      socket.write(head(line, 'connection: close', ...more) + body);
+      return socket;
+    };
+    const json = ['content-type: application/json', 'content-length: 2'];
+    try {
+      ask('GET /api/returns/imports/never').resume();
+      const [, held] = (await once(upstream, 'request')) as [unknown, ServerResponse];
+      expect(statuses(await text(ask('POST /api/returns/late', json, '{}')))).toEqual([503]);
+      for (const begin of [() => ask('GET /api/returns/left'), () => ask('POST /api/returns/half', json, '{')]) {
+        const leaving = begin();
+        const [{ socket }] = (await once(server, 'request')) as [IncomingMessage];
+        leaving.destroy();
+        await until(() => socket.closed);
+      }
+      held.end();
+      expect(statuses(await text(ask('GET /api/returns/next')))).toEqual([200]);
+      expect(reached.map(({ line }) => line)).toEqual(['GET /api/returns/imports/never', 'GET /api/returns/next']);
+    } finally {
+      await app.close();
+    }
+  }, 15_000);
 });

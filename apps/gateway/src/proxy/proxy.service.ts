@@ -99,7 +99,12 @@ export class Proxy {
   ): Promise<Dispatcher.ResponseData> {
     const { socket, raw, caller } = asker;
     try {
-      return await this.upstreams.request(service, options, caller?.organisation ?? STRANGERS);
+      return await this.upstreams.request(
+        service,
+        options,
+        caller?.organisation ?? STRANGERS,
+        options.method === 'GET' ? socket : undefined,
+      );
     } catch (error) {
       if (error instanceof Problem) throw error;
       const isBrokenOff = socket.destroyed && !raw.complete;

@@ -2,9 +2,11 @@ import { Injectable } from '@nestjs/common';
 import type { OnApplicationShutdown } from '@nestjs/common';
 import type { AnsweringService } from '@safeguard/contracts';
 import { Problem } from '@safeguard/platform';
+import type { Socket } from 'node:net';
 import { Pool } from 'undici';
 import type { Dispatcher } from 'undici';
 import type { GatewayConfig } from '../gateway.config.js';
+import { WaitingLine } from './waiting-line.js';
 
 const URLS = {
   intake: 'INTAKE_URL',
@@ -22,6 +24,14 @@ const CONNECT_TIMEOUT_MS = 2_000;
 /** An answer that began must go on: this long between two pieces of it. */
 export const BODY_TIMEOUT_MS = 60_000;
 
+interface Connections {
+  readonly pool: Pool;
+  readonly line: WaitingLine;
+}
+
+const notSent = (service: AnsweringService): Problem =>
+  new Problem('service-unavailable', 503, 'A part of the system is too busy; nothing was changed. Try again later.', { service });
+
 /** Connections to the services, kept open. */
 @Injectable()
 export class Upstreams implements OnApplicationShutdown {
@@ -29,9 +39,9 @@ export class Upstreams implements OnApplicationShutdown {
    * Each organisation has connections of its own, and so have strangers: a body that a guest never finishes, or an answer that she never
    * reads, must keep no officer from stopping a return.
    */
-  private readonly pools = new Map<string, Pool>();
+  private readonly pools = new Map<string, Connections>();
   private readonly origins: ReadonlyMap<AnsweringService, string>;
-  private readonly options: Pool.Options;
+  private readonly options: Pool.Options & { connections: number; headersTimeout: number };
 
   constructor(config: GatewayConfig) {
     this.options = {
@@ -50,17 +60,35 @@ export class Upstreams implements OnApplicationShutdown {
     return [...this.origins.keys()];
   }
 
-  request(service: AnsweringService, options: Dispatcher.RequestOptions, asker = GATEWAY): Promise<Dispatcher.ResponseData> {
+  /** 503 where no connection comes free in time. `reader`: once that is closed, what still waits is not sent. */
+  async request(
+    service: AnsweringService,
+    options: Dispatcher.RequestOptions,
+    asker = GATEWAY,
+    reader?: Socket,
+  ): Promise<Dispatcher.ResponseData> {
     const origin = this.origins.get(service);
     if (origin === undefined) throw new Problem('not-found', 404, 'This installation has no such service.');
     const name = `${service} ${asker}`;
-    const pool = this.pools.get(name) ?? new Pool(origin, this.options);
-    this.pools.set(name, pool);
-    return pool.request(options);
+    const { pool, line } = this.pools.get(name) ?? this.open(name, origin);
+    if (!(await line.enter())) throw notSent(service);
+    try {
+      if (reader?.destroyed === true) throw notSent(service);
+      return await pool.request(options);
+    } finally {
+      line.leave();
+    }
+  }
+
+  private open(name: string, origin: string): Connections {
+    const { connections, headersTimeout } = this.options;
+    const opened = { pool: new Pool(origin, this.options), line: new WaitingLine(connections, headersTimeout) };
+    this.pools.set(name, opened);
+    return opened;
   }
 
   /** The server has stopped and answered what it had in hand; what is still open here belongs to nobody. */
   async onApplicationShutdown(): Promise<void> {
-    await Promise.all([...this.pools.values()].map((pool) => pool.destroy()));
+    await Promise.all([...this.pools.values()].map(({ pool }) => pool.destroy()));
   }
 }
