@@ -208,6 +208,8 @@ describe('docker-compose.yml', () => {
     prepareKeys(env);
     expect([keys(), new Set(first).size]).toEqual([first, SERVICES.length]);
     expect(readdirSync(join(root, 'audit-key/issuer'))).toEqual(['audit-issuer.key']);
+    const [ofIssuer = '', ofGateway = ''] = read('deploy/docker/make-env.sh').match(/[\w/-]+\.secret/g) ?? [];
+    expect(read(join(root, ofGateway))).toBe(read(join(root, ofIssuer)));
     rmSync(join(root, 'audit-keys/audit-intake.key'));
     expect(() => prepareKeys(env)).toThrow('audit-intake.key is gone');
     rmSync(root, { recursive: true });

@@ -4,19 +4,25 @@ import { copyFileSync, existsSync, renameSync, rmSync, writeFileSync } from 'nod
 import { dirname, join } from 'node:path';
 import { auditKeyFile, auditKeyFiles, LOGS, makeAuditKey, makeAuditKeys } from '../local/audit-keys.mjs';
 
+/** By which the issuer knows the gateway. */
+const CLIENT_SECRET = 'gateway-client.secret';
+
 /** Makes what a new installation lacks, and hands each service its audit key. Throws where only some were restored from a backup. */
 export function prepareKeys({ INTAKE_PERSON_KEY_FILE, GATEWAY_SESSION_KEY_FILE, ISSUER_KEY_FILE, AUDIT_KEYS, AUDIT_KEY_COPIES }) {
   const lost = existsSync(INTAKE_PERSON_KEY_FILE) && [...auditKeyFiles(AUDIT_KEYS), ISSUER_KEY_FILE].find((file) => !existsSync(file));
   if (lost) throw new Error(`There is a key of persons, but ${lost} is gone. Restore it from your backup.`);
   makeAuditKeys(AUDIT_KEYS, 0o400);
   makeAuditKey(auditKeyFile(dirname(GATEWAY_SESSION_KEY_FILE), 'gateway'), 0o400);
+  const clientSecret = join(dirname(ISSUER_KEY_FILE), CLIENT_SECRET);
   // That of persons last: it says that all others were there.
-  for (const file of [GATEWAY_SESSION_KEY_FILE, ISSUER_KEY_FILE, INTAKE_PERSON_KEY_FILE])
+  for (const file of [clientSecret, GATEWAY_SESSION_KEY_FILE, ISSUER_KEY_FILE, INTAKE_PERSON_KEY_FILE])
     if (!existsSync(file)) writeFileSync(file, `${randomBytes(32).toString('base64')}\n`, { mode: 0o400, flag: 'wx' });
-  for (const service of LOGS) {
-    const copy = auditKeyFile(join(AUDIT_KEY_COPIES, service), service);
-    rmSync(`${copy}.new`, { force: true });
-    copyFileSync(auditKeyFile(AUDIT_KEYS, service), `${copy}.new`);
-    renameSync(`${copy}.new`, copy);
-  }
+  for (const service of LOGS) handOut(auditKeyFile(AUDIT_KEYS, service), auditKeyFile(join(AUDIT_KEY_COPIES, service), service));
+  handOut(clientSecret, join(dirname(GATEWAY_SESSION_KEY_FILE), CLIENT_SECRET));
+}
+
+function handOut(file, copy) {
+  rmSync(`${copy}.new`, { force: true });
+  copyFileSync(file, `${copy}.new`);
+  renameSync(`${copy}.new`, copy);
 }

@@ -22,6 +22,7 @@ export function dataLayout(env = process.env) {
     personKeyFile: at('secrets/intake-person.key'),
     sessionKeyFile: at('secrets/gateway-session.key'),
     issuerKeyFile: at('secrets/issuer.key'),
+    clientSecretFile: at('secrets/gateway-client.secret'),
     demoMachineKeyFile: at('secrets/demo-machine-key.json'),
     startedWithFile: at('started-with'),
     postgres: at('postgres'),
@@ -69,7 +70,7 @@ export function secretsOf(layout) {
   // Data from before the gateway kept a record has no key of it. With one in the place of a lost one it does not start, and says so.
   makeAuditKey(auditKeyFile(layout.secrets, 'gateway'));
   // The key of sessions, lost, signs everybody out and no more.
-  for (const file of [layout.personKeyFile, layout.issuerKeyFile, layout.sessionKeyFile])
+  for (const file of [layout.personKeyFile, layout.issuerKeyFile, layout.sessionKeyFile, layout.clientSecretFile])
     if (!existsSync(file)) writeFileSync(file, `${randomBytes(32).toString('base64')}\n`, { mode: 0o600, flag: 'wx' });
   const missing = ['postgres', 'broker', 'notification-keys', ...DATABASE_ROLES].filter((name) => !known[name]);
   if (missing.length > 0) {

@@ -180,13 +180,14 @@ export function environmentOf(
       };
     case 'issuer': {
       const { AMQP_URL: _takesNoMessages, ...without } = common;
-      const id = issuers.find(({ issuer }) => issuer === issuerUrl)?.signIn?.id ?? 'invited';
+      const { id = 'invited', clientSecretFile = '' } = issuers.find(({ issuer }) => issuer === issuerUrl)?.signIn ?? {};
       return {
         ...without,
         DATABASE_URL: database('issuer_app'),
         AUDIT_KEY_FILE: auditKeyFile(service),
         ISSUER_URL: issuerUrl,
         ISSUER_KEY_FILE: issuerKeyFile,
+        ISSUER_CLIENT_SECRET_FILE: clientSecretFile,
         ISSUER_REDIRECT_URIS: `${publicUrl}/auth/callback/${id}`,
         ISSUER_BACK_CHANNEL_LOGOUT_URI: `${at('gateway')}/auth/back-channel-logout/${id}`,
         ISSUER_INTAKE_URL: at('intake'),

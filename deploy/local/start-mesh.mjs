@@ -34,6 +34,7 @@ function keep(name, options, undo) {
 export async function startMesh({ layout, secrets, ports, undo, goOn, databaseUrl: adminUrl, amqpUrl }) {
   const at = addressesAt(ports);
   const { own, trusted, demonstration } = issuersAt(ports);
+  const clientSecretFile = process.env.ISSUER_CLIENT_SECRET_FILE || layout.clientSecretFile;
   const mail = await startMailSink({
     port: ports.mail,
     folder: layout.mail,
@@ -48,7 +49,7 @@ export async function startMesh({ layout, secrets, ports, undo, goOn, databaseUr
     ports,
     at,
     amqpUrl,
-    issuers: trusted,
+    issuers: trusted.map((each) => (each.issuer === own && each.signIn ? { ...each, signIn: { clientSecretFile, ...each.signIn } } : each)),
     demonstration,
     issuerUrl: own,
     issuerKeyFile: layout.issuerKeyFile,

@@ -3,7 +3,7 @@ import type { SpawnSyncReturns } from 'node:child_process';
 import { appendFileSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { until } from '@safeguard/testing';
+import { Browser, until } from '@safeguard/testing';
 import { dataFolder, newPassword, startPostgres } from '../../deploy/local/postgres.mjs';
 import { ended, isAlive } from '../../deploy/local/processes.mjs';
 import { createVhost, startBroker } from '../../deploy/local/rabbitmq.mjs';
@@ -96,6 +96,16 @@ describe('npm start', () => {
     });
     const [header = '', url = ''] = tried.stdout.split('\n');
     expect((await fetch(url, { headers: [header.split(': ') as [string, string]] })).status).toBe(200);
+  });
+
+  test('a browser signs in: gateway and issuer were given one secret, without which nobody gets its tokens', async () => {
+    const browser = new Browser();
+    const { url } = await browser.navigate(`${system.address}/auth/sign-in?issuer=demonstration`);
+    const chosen = await browser.open(url, { method: 'POST', body: new URLSearchParams({ user: 'olga.officer' }) });
+    await browser.navigate(chosen.headers.get('location') ?? '');
+    expect((await browser.open(`${system.address}/api/returns`)).status).toBe(200);
+    const body = new URLSearchParams({ client_id: 'safeguard-gateway', grant_type: 'refresh_token', refresh_token: 'any' });
+    expect((await fetch(new URL('/token', url), { method: 'POST', body })).status).toBe(401);
   });
 
   test('secrets and data are for their owner’s eyes only', () => {

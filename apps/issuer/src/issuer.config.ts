@@ -18,7 +18,7 @@ export class IssuerConfig extends AuditLogConfig {
   @IsString() @Length(1, 2_000) readonly ISSUER_REDIRECT_URIS!: string;
   /** Where the gateway is told that somebody signed out here. */
   @IsOptional() @IsUrl(HTTP) readonly ISSUER_BACK_CHANNEL_LOGOUT_URI?: string;
-  /** The gateway's secret; without it the gateway proves itself by PKCE alone. */
+  /** The gateway's secret, as in its `signIn.clientSecretFile`. Only the demonstration signs people in without one. */
   @IsOptional() @IsString() @Length(1, 1_024) readonly ISSUER_CLIENT_SECRET_FILE?: string;
   /** Where cases are kept: it decides who may let somebody into one. */
   @IsUrl(HTTP) readonly ISSUER_INTAKE_URL!: string;

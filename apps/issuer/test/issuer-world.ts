@@ -3,9 +3,11 @@ import type { AdjustableClock, LocalIssuer, TestIssuer, TestUser } from '@safegu
 import type { DemoUserName } from '@safeguard/identity';
 import { Clock } from '@safeguard/platform';
 import { createHash, randomBytes, randomUUID } from 'node:crypto';
+import { writeFile } from 'node:fs/promises';
 import { createServer } from 'node:http';
 import type { Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
+import { join } from 'node:path';
 import pg from 'pg';
 
 /** What intake was asked, by whom; it plays no judge here: `test/e2e/invited-lawyer` asks the real one. */
@@ -20,7 +22,8 @@ export interface Answer {
   readonly body: Record<string, never>;
 }
 
-const REDIRECT = 'http://127.0.0.1:8080/auth/callback/outside';
+const CLIENT_SECRET = randomUUID();
+export const REDIRECT = 'http://127.0.0.1:8080/auth/callback/outside';
 
 const SAID: Readonly<Record<number, object>> = {
   403: { type: '/problems/senior-required', title: 'Senior required', status: 403, detail: 'A senior officer does this.' },
@@ -86,7 +89,10 @@ export class IssuerWorld {
         mailDomains: ['ministry.example'],
       },
     ];
+    const secretFile = join(world.issuer.folder, 'gateway-client.secret');
+    await writeFile(secretFile, CLIENT_SECRET);
     world.settings = {
+      ISSUER_CLIENT_SECRET_FILE: secretFile,
       OIDC_ISSUERS: JSON.stringify(trusted),
       ISSUER_SMTP_URL: world.mail.url,
       ISSUER_CLOSED_ORGANISATIONS: 'authority-north,operations',
@@ -218,7 +224,9 @@ export class IssuerWorld {
   }
 
   async token(form: Readonly<Record<string, string>>): Promise<Tokens> {
-    const body = new URLSearchParams({ client_id: 'safeguard-gateway', ...form });
+    const body = new URLSearchParams(
+      'client_id' in form ? form : { client_id: 'safeguard-gateway', client_secret: CLIENT_SECRET, ...form },
+    );
     const response = await fetch(`${this.issuer.address}/token`, { method: 'POST', body });
     return { status: response.status, ...((await response.json()) as object) } as Tokens;
   }

@@ -1,22 +1,22 @@
 import { Injectable } from '@nestjs/common';
-import { SCOPES } from '@safeguard/identity';
+import { oidcIssuers, SCOPES } from '@safeguard/identity';
 import { Transactions } from '@safeguard/persistence';
-import { Clock, Seal } from '@safeguard/platform';
+import { Clock, ConfigError, Seal } from '@safeguard/platform';
 import type { JWK } from 'jose';
 import { readFile } from 'node:fs/promises';
 import { errors } from 'oidc-provider';
 import type { ClientMetadata, Configuration, KoaContextWithOIDC, Provider, ResourceServer } from 'oidc-provider';
 import { Accounts } from '../account/accounts.service.js';
+import { newSecret } from '../credential/secrets.js';
 import { DEMO_USER_GRANT, Demonstration } from '../demonstration/demonstration.service.js';
 import { IssuerConfig } from '../issuer.config.js';
 import { Pages } from '../page/pages.service.js';
 import { ACR } from '../sign-in/acr.js';
 import { Systems } from '../system/systems.service.js';
-import { ProviderRecords } from './provider-records.store.js';
+import { ProviderRecords, SESSION_S } from './provider-records.store.js';
 
 export const RESOURCE = 'urn:safeguard:api';
 export const SCOPE = 'api';
-const SESSION_S = 8 * 3_600;
 
 /** What this issuer is, in the terms of oidc-provider. */
 @Injectable()
@@ -68,6 +68,8 @@ export class ProviderConfiguration {
         RefreshToken: SESSION_S,
       },
       issueRefreshToken: (_ctx, client) => client.grantTypeAllowed('refresh_token'),
+      // The library would do so for a client without a secret only.
+      rotateRefreshToken: true,
       // Its one call goes to the gateway, beside it: the library's own fetch refuses loopback and private addresses.
       fetch: (url, options) => fetch(url, Object.assign({ ...options }, { dispatcher: undefined }) as object),
       features: {
@@ -117,19 +119,31 @@ export class ProviderConfiguration {
   }
 
   private async gateway(): Promise<ClientMetadata> {
-    const { redirectUris, ISSUER_BACK_CHANNEL_LOGOUT_URI: logoutUri, ISSUER_CLIENT_SECRET_FILE: secretFile } = this.config;
+    const { redirectUris, ISSUER_BACK_CHANNEL_LOGOUT_URI: logoutUri } = this.config;
+    const secret = await this.gatewaySecret();
     return {
       client_id: 'safeguard-gateway',
       application_type: 'web',
-      ...(secretFile === undefined
+      ...(secret === undefined
         ? { token_endpoint_auth_method: 'none' }
-        : { token_endpoint_auth_method: 'client_secret_post', client_secret: (await readFile(secretFile, 'utf8')).trim() }),
+        : { token_endpoint_auth_method: 'client_secret_post', client_secret: secret }),
       grant_types: ['authorization_code', 'refresh_token'],
       response_types: ['code'],
       redirect_uris: redirectUris,
       post_logout_redirect_uris: redirectUris.map((uri) => new URL('/', uri).href),
       ...(logoutUri === undefined ? {} : { backchannel_logout_uri: logoutUri, backchannel_logout_session_required: true }),
     };
+  }
+
+  /** Without one, whoever has a browser's cookie gets tokens past the gateway, which alone knows who signed out everywhere. */
+  private async gatewaySecret(): Promise<string | undefined> {
+    const { ISSUER_CLIENT_SECRET_FILE: file, ISSUER_URL: own, OIDC_ISSUERS: trusted } = this.config;
+    if (file !== undefined) return (await readFile(file, 'utf8')).trim();
+    if (this.demonstration.isOn) return undefined;
+    if (oidcIssuers(trusted).some(({ issuer, signIn }) => issuer === own && signIn !== undefined))
+      throw new ConfigError(['ISSUER_CLIENT_SECRET_FILE must hold the secret that the gateway has in signIn.clientSecretFile']);
+    // No person is meant to sign in here: one that nobody knows.
+    return newSecret();
   }
 
   /** Over https each cookie is Secure and, where its path allows, of this host alone. */

@@ -1,5 +1,6 @@
 import { SYSTEM } from '@safeguard/persistence';
 import type { Transactions, Tx } from '@safeguard/persistence';
+import { SystemClock } from '@safeguard/platform';
 import type { Clock, Seal } from '@safeguard/platform';
 import { errors } from 'oidc-provider';
 import type { Adapter, AdapterPayload } from 'oidc-provider';
@@ -8,6 +9,8 @@ import { digestOf } from '../credential/secrets.js';
 import * as queries from './provider-record.queries.js';
 import type { ProviderRecord } from './provider-record.queries.js';
 
+/** From the proof of who somebody is. */
+export const SESSION_S = 8 * 3_600;
 const PURPOSE = 'provider-record';
 const END_WITH_GRANT = new Set(['AccessToken', 'AuthorizationCode', 'RefreshToken']);
 
@@ -16,6 +19,9 @@ const END_WITH_GRANT = new Set(['AccessToken', 'AuthorizationCode', 'RefreshToke
  * Their names are what browsers and the gateway show to be let in: only digests are stored, and the rest is sealed.
  */
 export class ProviderRecords implements Adapter {
+  // Real time, as the provider counts it.
+  private readonly providersClock = new SystemClock();
+
   constructor(
     private readonly model: string,
     private readonly transactions: Transactions,
@@ -71,6 +77,8 @@ export class ProviderRecords implements Adapter {
   private async opened(record: ProviderRecord | undefined): Promise<AdapterPayload | undefined> {
     if (record === undefined) return undefined;
     const payload = (await this.seal.open(PURPOSE, '', record.sealed)) as AdapterPayload;
+    // The provider gives a session its whole life again whenever it is shown.
+    if (payload.loginTs !== undefined && (payload.loginTs + SESSION_S) * 1_000 <= this.providersClock.now().getTime()) return undefined;
     // Deleting them is not enough: a request under way writes its session back, and a sign-in that was held back begins a new one.
     const { accountId, ts } =
       this.model === 'Session' ? { accountId: payload.accountId, ts: payload.loginTs } : (payload.result?.login ?? {});

@@ -1,10 +1,12 @@
+import { Seal } from '@safeguard/platform';
 import { AdjustableClock, Browser, until } from '@safeguard/testing';
 import type { SoftwareAuthenticator } from '@safeguard/testing';
 import { decodeJwt } from 'jose';
-import { IssuerWorld } from '../../test/issuer-world.js';
+import { join } from 'node:path';
+import { IssuerWorld, REDIRECT } from '../../test/issuer-world.js';
 import type { Tokens } from '../../test/issuer-world.js';
 
-describe('whoever has a lost device, once its person has set the account up anew', () => {
+describe('whoever has a lost device', () => {
   let world: IssuerWorld;
   let lost: SoftwareAuthenticator;
   let recovery: string;
@@ -59,5 +61,41 @@ describe('whoever has a lost device, once its person has set the account up anew
     expect(decodeJwt(own.access_token).sub).toBe(decodeJwt(stolen.access_token).sub);
     expect(await listStatusOf(own)).toBe(200);
     expect((await world.token({ grant_type: 'refresh_token', refresh_token: own.refresh_token })).status).toBe(200);
+  });
+
+  test('is asked to sign in eight hours after the last proof, however often he has shown the session', async () => {
+    const browser = new Browser();
+    await world.signInWith(lost, browser);
+    const seal = new Seal({ file: join(world.issuer.folder, 'issuer.key'), variable: 'ISSUER_KEY_FILE', context: 'safeguard:issuer' });
+    seal.onModuleInit();
+    // The provider takes no clock: the proof is moved back instead.
+    const pass = async (hours: number): Promise<void> => {
+      for (const { sealed } of await world.rows(`SELECT sealed FROM provider_record WHERE model = 'Session'`)) {
+        const session = (await seal.open('provider-record', '', String(sealed))) as { loginTs: number };
+        const older = await seal.seal('provider-record', '', { ...session, loginTs: session.loginTs - hours * 3_600 });
+        await world.rows('UPDATE provider_record SET sealed = $2 WHERE sealed = $1', [sealed, older]);
+      }
+    };
+    await pass(7);
+    expect(await isAskedToSignIn(browser)).toBe(false);
+    await pass(1);
+    expect(await isAskedToSignIn(browser)).toBe(true);
+    expect((await world.signInWith(lost, browser)).status).toBe(200);
+  });
+
+  test('gets no token past the gateway, also where nobody gave that a secret', async () => {
+    const browser = new Browser();
+    await world.signInWith(lost, browser);
+    const without = { ...world.settings, ISSUER_CLIENT_SECRET_FILE: '' };
+    const signIn = { id: 'outside', label: 'By invitation', clientId: 'safeguard-gateway' };
+    const OIDC_ISSUERS = JSON.stringify([{ issuer: world.issuer.address, audience: 'safeguard', signIn }]);
+    await expect(world.issuer.restart({ ...without, OIDC_ISSUERS })).rejects.toThrow('ISSUER_CLIENT_SECRET_FILE');
+    for (const settings of [without, world.settings]) {
+      await world.issuer.restart(settings);
+      const { page, verifier } = await world.beginSignIn(browser);
+      const code = new URL(page.url).searchParams.get('code') ?? '';
+      const form = { grant_type: 'authorization_code', code, code_verifier: verifier, redirect_uri: REDIRECT, client_secret: '' };
+      expect(await world.token(form)).toMatchObject({ status: 401, error: 'invalid_client' });
+    }
   });
 });
