@@ -178,6 +178,10 @@ function signInOf(ctx: KoaContextWithOIDC, token: object, now: Date): Record<str
 async function grantOwnApi(ctx: KoaContextWithOIDC): Promise<InstanceType<Provider['Grant']> | undefined> {
   const { client, session, provider } = ctx.oidc;
   if (client === undefined || session?.accountId === undefined) return undefined;
+  // A new grant voids the gateway's refresh token, and any page can link here: only a new proof, whose session lasts longer, gets one.
+  const grantId = ctx.oidc.result?.login === undefined ? session.grantIdFor(client.clientId) : undefined;
+  const given = grantId === undefined ? undefined : await provider.Grant.find(grantId);
+  if (given !== undefined) return given;
   const grant = new provider.Grant({ clientId: client.clientId, accountId: session.accountId });
   grant.addOIDCScope('openid profile');
   grant.addResourceScope(RESOURCE, SCOPE);

@@ -229,6 +229,14 @@ describe('signing in at our own issuer', () => {
     await world.issuer.restart(world.settings);
   });
 
+  test('a link to the sign-in, from any page, signs nobody out', async () => {
+    const browser = new Browser();
+    const { refresh_token } = (await world.signInWith(device, browser)) as Tokens;
+    await world.beginSignIn(browser);
+    await world.beginSignIn(browser, { prompt: 'login' });
+    expect((await world.token({ grant_type: 'refresh_token', refresh_token })).status).toBe(200);
+  });
+
   test('step-up: whoever is signed in is asked again when the gateway wants a fresh proof', async () => {
     const browser = new Browser();
     expect((await world.signInWith(device, browser)).status).toBe(200);
