@@ -77,10 +77,15 @@ test('a lawyer whom no directory knows: from a link that only she is sent to an 
   expect(await mesh.send('sara.senior', 'post', end)).toMatchObject({ status: 409, body: { type: '/problems/let-in-elsewhere' } });
   expect((await browser.open(`${mesh.address}/api/returns/${caseRef}`)).status).toBe(200);
   expect((await mesh.send('sara.senior', 'post', `/api/returns/${another}/access/end`, lea)).status).toBe(200);
-  expect((await mesh.send('sara.senior', 'post', end)).status).toBe(200);
+  // Nor unheard, by the key under which she was shown out once before.
+  const access = `/api/returns/${caseRef}/access`;
+  const asJson = { 'idempotency-key': 'shown-out-before', 'content-type': 'application/json' };
+  expect((await mesh.raw('sara.senior', 'post', `${access}/end`, JSON.stringify(lea), asJson)).status).toBe(200);
+  expect((await mesh.send('olga.officer', 'post', access, lea)).status).toBe(201);
+  expect((await mesh.raw('sara.senior', 'post', end, '{}', asJson)).status).toBe(200);
   expect((await browser.open(`${mesh.address}/api/returns/${caseRef}`)).status).toBe(404);
   const alerts = `/api/alerts?code=AL-31&caseRef=${caseRef}`;
-  await until(async () => ((await mesh.get('mona.monitor', alerts)).body as { items: object[] }).items.length === 1, 30_000, alerts);
+  await until(async () => ((await mesh.get('mona.monitor', alerts)).body as { items: object[] }).items.length === 2, 30_000, alerts);
 
   // Nobody who works on a case lets themselves into it from the other side.
   const { items } = (await mesh.get('olga.officer', '/api/invitations')).body as { items: { invitedBy: string }[] };

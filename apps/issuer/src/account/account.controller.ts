@@ -3,7 +3,7 @@ import { ApiOkResponse, ApiTags } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
-import { ApiProblems, IdempotencyKey, PageQuery } from '@safeguard/platform';
+import { ApiProblems, PageQuery } from '@safeguard/platform';
 import { AccountPageDto, EndedAccountDto } from './account.dto.js';
 import { Accounts } from './accounts.service.js';
 
@@ -34,9 +34,8 @@ export class AccountController {
   end(
     @CurrentCaller() caller: Caller,
     @Headers('authorization') authorization: string,
-    @IdempotencyKey() idempotencyKey: string,
     @Param('accountId', ParseUUIDPipe) accountId: string,
   ): Promise<EndedAccountDto> {
-    return this.accounts.end(caller, { authorization, idempotencyKey }, accountId);
+    return this.accounts.end(caller, { authorization }, accountId);
   }
 }

@@ -1,5 +1,6 @@
 import { Injectable, Logger } from '@nestjs/common';
 import { Problem } from '@safeguard/platform';
+import { randomUUID } from 'node:crypto';
 import { IssuerConfig } from '../issuer.config.js';
 import type { InvitedRole } from './may-invite.js';
 
@@ -8,7 +9,6 @@ const TIMEOUT_MS = 10_000;
 /** Whose request it is: intake sees the same token, and decides as if they had asked it themselves. */
 export interface OnBehalfOf {
   readonly authorization: string;
-  readonly idempotencyKey: string;
 }
 
 export interface CaseAccess {
@@ -49,10 +49,11 @@ export class CaseAccessClient {
     }
   }
 
+  /** Never under a key that the caller knows: intake would answer as it did once before, and do nothing. Both writes bear repeating. */
   private async write(path: string, { caseRef, userId, role }: CaseAccess, who: OnBehalfOf): Promise<void> {
     await this.ask(caseRef, path, {
       method: 'POST',
-      headers: { authorization: who.authorization, 'idempotency-key': who.idempotencyKey, 'content-type': 'application/json' },
+      headers: { authorization: who.authorization, 'idempotency-key': randomUUID(), 'content-type': 'application/json' },
       body: JSON.stringify({ userId, role }),
     });
   }

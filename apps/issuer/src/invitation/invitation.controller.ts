@@ -25,7 +25,7 @@ export class InvitationController {
     @IdempotencyKey() idempotencyKey: string,
     @Body() dto: NewInvitationDto,
   ): Promise<AccountInvitationDto> {
-    return this.invitations.invite(caller, { authorization, idempotencyKey }, dto);
+    return this.invitations.invite(caller, { authorization }, idempotencyKey, dto);
   }
 
   /** Invitations of the caller's organisation, and those it sent; never their links. */
@@ -47,10 +47,9 @@ export class InvitationController {
   release(
     @CurrentCaller() caller: Caller,
     @Headers('authorization') authorization: string,
-    @IdempotencyKey() idempotencyKey: string,
     @Param('invitationId', ParseUUIDPipe) invitationId: string,
   ): Promise<AccountInvitationDto> {
-    return this.invitations.release(caller, { authorization, idempotencyKey }, invitationId);
+    return this.invitations.release(caller, { authorization }, invitationId);
   }
 
   /** Takes back a link that nobody has used. */
@@ -63,9 +62,8 @@ export class InvitationController {
   revoke(
     @CurrentCaller() caller: Caller,
     @Headers('authorization') authorization: string,
-    @IdempotencyKey() idempotencyKey: string,
     @Param('invitationId', ParseUUIDPipe) invitationId: string,
   ): Promise<AccountInvitationDto> {
-    return this.invitations.revoke(caller, { authorization, idempotencyKey }, invitationId);
+    return this.invitations.revoke(caller, { authorization }, invitationId);
   }
 }

@@ -50,14 +50,14 @@ export class Invitations {
   ) {}
 
   /** 403 `not-yours-to-invite` says which rule forbids it; of a case intake decides, in the inviter's name. */
-  async invite(caller: Caller, who: OnBehalfOf, dto: NewInvitationDto): Promise<AccountInvitationDto> {
+  async invite(caller: Caller, who: OnBehalfOf, idempotencyKey: string, dto: NewInvitationDto): Promise<AccountInvitationDto> {
     const refusal = invitationRefusal(caller, dto, this.closed);
     if (refusal !== null) throw new Problem('not-yours-to-invite', 403, 'You may not send this invitation.', { refusal });
     if (this.directories.have(dto.email)) {
       const detail = 'must not be an address of an authority whose people sign in themselves';
       throw new FieldProblems([{ pointer: '#/email', rule: 'address-outside', detail }]);
     }
-    const accountId = accountIdOf(caller, who.idempotencyKey);
+    const accountId = accountIdOf(caller, idempotencyKey);
     const access = this.accessOf({ accountId, roles: dto.roles, caseRef: dto.caseRef ?? null });
     if (access !== undefined) await this.cases.look(access, who);
     const end = await this.sending.take();
