@@ -712,6 +712,16 @@ describe('everybody around an officer, in the console', () => {
     await page.getByLabel('Where the link is sent').fill('nora@new.example');
     await page.getByRole('button', { name: 'Invite' }).click();
     await page.getByText('Nobody else is shown it.').waitFor();
+    const second = await consoles.at('odile.operator', '/people');
+    const release = async (email: string): Promise<void> => {
+      await second.getByLabel('E-mail address that the partner gave you').fill(email);
+      await second.getByRole('button', { name: 'Release it' }).click();
+    };
+    await release('head@new.example');
+    await second.getByText('The link did not go to this address.').first().waitFor();
+    expect(await barriers(second)).toEqual([]);
+    await release('nora@new.example');
+    await second.getByText('Not answered yet').waitFor();
     await page.getByRole('button', { name: 'Take it back' }).click();
     await page.getByText('Taken back').waitFor();
   });

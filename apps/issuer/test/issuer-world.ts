@@ -150,11 +150,11 @@ export class IssuerWorld {
   async invite(
     dto: object = { roles: ['partner-caseworker'], organisation: 'ngo-harbour' },
     by: DemoUserName = 'carla.coordinator',
-  ): Promise<{ readonly body: Answer['body']; readonly link: string }> {
+  ): Promise<{ readonly body: Answer['body']; readonly link: string; readonly email: string }> {
     const email = `${randomUUID()}@invited.example`;
     const { status, body } = await this.ask(by, 'POST', '/api/invitations', { ...dto, email });
     if (status !== 201) throw new Error(`not invited: ${JSON.stringify(body)}`);
-    return { body, link: /\S+\/invitation\/\S+/.exec(await this.mail.textTo(email))?.[0] ?? '' };
+    return { body, email, link: /\S+\/invitation\/\S+/.exec(await this.mail.textTo(email))?.[0] ?? '' };
   }
 
   /** The link of a new invitation, of a partner's caseworker unless said otherwise. */

@@ -14,6 +14,7 @@ import { ProblemNotice } from '../ui/problem-notice.js';
 import { ProveIdentity } from '../ui/prove-identity.js';
 import { SureButton } from '../ui/sure-button.js';
 import { InviteForm } from './invite-form.js';
+import { ReleaseForm } from './release-form.js';
 
 const OnePerson = lazy(() => import('../directory/one-person.js'));
 
@@ -33,9 +34,7 @@ function InvitationCard({ invitation, invitedBy, mayRelease }: InvitationProps) 
   const called = useOrganisations();
   const { invitationId, organisation, roles, state, expiresAt } = invitation;
   const params = { path: { invitationId } };
-  const release = api.useMutation('post', '/api/invitations/{invitationId}/release');
   const revoke = api.useMutation('post', '/api/invitations/{invitationId}/revocation');
-  const error = release.error ?? revoke.error;
   const isOpen = state === 'waiting' || state === 'open';
   return (
     <Paper withBorder p="sm" mb="xs">
@@ -52,19 +51,15 @@ function InvitationCard({ invitation, invitedBy, mayRelease }: InvitationProps) 
           {t(`invitation.${state}`)}
         </Badge>
       </Group>
+      {state === 'waiting' && mayRelease && <ReleaseForm invitationId={invitationId} />}
       {isOpen && (
         <Group mt="xs">
-          {state === 'waiting' && mayRelease && (
-            <Button size="xs" loading={release.isPending} onClick={() => release.mutate({ params })}>
-              {t('invitation.release')}
-            </Button>
-          )}
           <Button size="xs" variant="default" loading={revoke.isPending} onClick={() => revoke.mutate({ params })}>
             {t('invitation.revoke')}
           </Button>
         </Group>
       )}
-      {error !== null && <ProblemNotice error={error} isWrite />}
+      {revoke.error !== null && <ProblemNotice error={revoke.error} isWrite />}
     </Paper>
   );
 }

@@ -4,7 +4,7 @@ import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
 import { ApiProblems, IdempotencyKey, PageQuery } from '@safeguard/platform';
-import { AccountInvitationDto, InvitationPageDto, NewInvitationDto } from './invitation.dto.js';
+import { AccountInvitationDto, InvitationPageDto, InvitationReleaseDto, NewInvitationDto } from './invitation.dto.js';
 import { Invitations } from './invitation.service.js';
 
 /** Lets people in whom no directory knows. */
@@ -37,19 +37,20 @@ export class InvitationController {
     return this.invitations.list(caller, page);
   }
 
-  /** A second operator confirms an invitation that an operator sent. */
+  /** A second operator confirms an invitation that an operator sent, by naming the address that it went to. */
   @Post(':invitationId/release')
   @HttpCode(200)
   @Allows('account.invite')
   @Idempotent()
   @ApiOkResponse({ type: AccountInvitationDto })
-  @ApiProblems('not-found', 'not-yours-to-invite', 'invitation-over', 'service-unavailable')
+  @ApiProblems('not-found', 'not-yours-to-invite', 'invitation-over', 'invalid-fields', 'service-unavailable')
   release(
     @CurrentCaller() caller: Caller,
     @Headers('authorization') authorization: string,
     @Param('invitationId', ParseUUIDPipe) invitationId: string,
+    @Body() dto: InvitationReleaseDto,
   ): Promise<AccountInvitationDto> {
-    return this.invitations.release(caller, { authorization }, invitationId);
+    return this.invitations.release(caller, { authorization }, invitationId, dto.email);
   }
 
   /** Takes back a link that nobody has used. */

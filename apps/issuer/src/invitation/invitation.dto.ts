@@ -46,6 +46,11 @@ export class NewInvitationDto {
   @ApiPropertyOptional({ enum: LANGUAGES, default: 'en' }) @IsOptional() @IsIn(LANGUAGES) language?: Language;
 }
 
+export class InvitationReleaseDto {
+  /** Address of whoever is to be let in, as the partner itself gave it to the second operator. */
+  @ApiProperty({ format: 'email', maxLength: 254 }) @IsEmail() @Length(3, 254) email!: string;
+}
+
 export class AccountInvitationDto {
   @ApiProperty({ format: 'uuid' }) invitationId!: string;
   /** Their user id (`issuer|subject`), known before they accept. */

@@ -25,6 +25,7 @@ import {
   noteRevoked,
   revokeUnused,
 } from './invitation.queries.js';
+import type { InvitationRow } from './invitation.queries.js';
 import { invitationRefusal, looksAfter } from './may-invite.js';
 
 export const INVITATION = 'invitation';
@@ -105,14 +106,14 @@ export class Invitations {
     };
     await insertInvitation(tx, digestOf(secret), {
       ...invitation,
-      sealed: await this.seal.seal(INVITATION, '', dto.name === undefined ? {} : { name: dto.name }),
+      sealed: await this.seal.seal(INVITATION, '', { name: dto.name, address: invitation.needsRelease ? markOf(dto.email) : undefined }),
     });
     await this.record(tx, caller, 'account.invite', invitation);
     return this.view(caller, { ...invitation, releasedBy: null, acceptedAt: null, revokedAt: null });
   }
 
-  /** By an operator who did not send it, with any account. */
-  async release(caller: Caller, who: OnBehalfOf, invitationId: string): Promise<AccountInvitationDto> {
+  /** By an operator who did not send it, with any account, and who knows from the partner whom it must be for. */
+  async release(caller: Caller, who: OnBehalfOf, invitationId: string, email: string): Promise<AccountInvitationDto> {
     const sent = await this.transactions.run(caller, (tx) => this.lock(tx, caller, invitationId));
     const isSecond = caller.roles.includes('operator') && (await this.people.areTwo(sent, caller, who));
     return this.transactions.answer(caller, async (tx) => {
@@ -120,6 +121,9 @@ export class Invitations {
       if (!isSecond)
         throw new Problem('not-yours-to-invite', 403, 'A second operator confirms this invitation.', { refusal: 'second-operator' });
       if (stateOf(invitation, this.clock.now()) !== 'waiting') throw this.isOver(invitation);
+      const { address } = (await this.seal.open(INVITATION, '', invitation.sealed)) as { readonly address?: string };
+      if (address !== markOf(email))
+        throw new FieldProblems([{ pointer: '#/email', rule: 'address-invited', detail: 'must be the address that the link was sent to' }]);
       await noteReleased(tx, invitationId, caller.userId);
       await this.record(tx, caller, 'account.release', invitation);
       return this.view(caller, { ...invitation, releasedBy: caller.userId });
@@ -180,7 +184,7 @@ export class Invitations {
     if (access !== undefined) await this.cases.end(access, who);
   }
 
-  private async lock(tx: Tx, caller: Caller, invitationId: string): Promise<Invitation> {
+  private async lock(tx: Tx, caller: Caller, invitationId: string): Promise<InvitationRow> {
     const invitation = await lockInvitation(tx, invitationId);
     if (invitation === undefined || invitation.renews || !looksAfter(caller, invitation))
       throw new Problem('not-found', 404, 'There is no such invitation that you look after.');
@@ -227,6 +231,9 @@ export class Invitations {
     };
   }
 }
+
+/** Only plain letters are alike in both cases: the Kelvin sign would become a k, and is another mailbox. */
+const markOf = (email: string): string => digestOf(email.replace(/[A-Z]/g, (letter) => letter.toLowerCase())).toString('base64url');
 
 /** The same request, repeated, is about the same person: intake then lets nobody in twice. */
 function accountIdOf(caller: Caller, idempotencyKey: string): string {

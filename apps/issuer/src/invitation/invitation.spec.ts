@@ -133,18 +133,21 @@ describe('an invitation', () => {
 
   test('into a partner an operator alone lets nobody, not even the first: a second one confirms, and not the same', async () => {
     const dto = { roles: ['partner-coordinator'], organisation: 'ngo-new' };
-    const { body, link } = await world.invite(dto, 'otto.operator');
+    const { body, link, email } = await world.invite(dto, 'otto.operator');
     expect(body).toMatchObject({ state: 'waiting' });
     expect((await world.open(link)).status).toBe(410);
     const alone = `UPDATE invitation SET needs_release = false WHERE invitation_id = '${String(body['invitationId'])}'`;
     await expect(world.rows(alone)).rejects.toThrow('invitation_into_partner_released');
     const release = `/api/invitations/${String(body['invitationId'])}/release`;
-    expect((await world.ask('otto.operator', 'POST', release)).status).toBe(403);
+    expect((await world.ask('otto.operator', 'POST', release, { email })).status).toBe(403);
     expect((await world.open(link)).status).toBe(410);
     world.isSamePerson = true; // as the operators linked their accounts
-    expect((await world.ask(OTTO, 'POST', release)).status).toBe(403);
+    expect((await world.ask(OTTO, 'POST', release, { email })).status).toBe(403);
     world.isSamePerson = false;
-    expect((await world.ask(OTTO, 'POST', release)).body).toMatchObject({ state: 'open' });
+    expect((await world.ask(OTTO, 'POST', release, {})).status).toBe(422);
+    expect((await world.ask(OTTO, 'POST', release, { email: EMAIL })).body).toMatchObject({ errors: [{ rule: 'address-invited' }] });
+    expect((await world.open(link)).status).toBe(410);
+    expect((await world.ask(OTTO, 'POST', release, { email: email.toUpperCase() })).body).toMatchObject({ state: 'open' });
     expect((await world.accept(link)).page.status).toBe(200);
   });
 
