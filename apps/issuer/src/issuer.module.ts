@@ -7,6 +7,7 @@ import { PersistenceModule } from '@safeguard/persistence';
 import { Seal } from '@safeguard/platform';
 import { AccountController } from './account/account.controller.js';
 import { Accounts } from './account/accounts.service.js';
+import { ActingAccount } from './account/acting-account.service.js';
 import { LivingAccount } from './account/living-account.interceptor.js';
 import { Ceremonies } from './credential/ceremonies.service.js';
 import { Credentials } from './credential/credentials.service.js';
@@ -53,6 +54,7 @@ export class IssuerModule {
         { provide: IssuerConfig, useValue: config },
         { provide: Seal, useFactory: () => sealOf(config) },
         Accounts,
+        ActingAccount,
         { provide: APP_INTERCEPTOR, useClass: LivingAccount },
         Assets,
         CaseAccessClient,

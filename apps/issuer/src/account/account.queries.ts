@@ -49,6 +49,11 @@ export async function isEndedOrRenewedSince(tx: Tx, accountId: string, provedAt:
   return rows.length > 0;
 }
 
+/** Nobody ends it or sets it up anew until the transaction ends. */
+export async function holdAccount(tx: Tx, accountId: string): Promise<void> {
+  await tx.query('SELECT FROM account WHERE account_id = $1 FOR SHARE', [accountId]);
+}
+
 /** False when it had ended before. */
 export async function endAccount(tx: Tx, accountId: string, by: string, at: Date): Promise<boolean> {
   const [, count] = await tx.query<[object[], number]>(

@@ -6,6 +6,7 @@ import type { Tx } from '@safeguard/persistence';
 import { Clock, FieldProblems, newId, Problem, Seal, Turns } from '@safeguard/platform';
 import { createHash } from 'node:crypto';
 import { ACCOUNT_ID } from '../account/account.js';
+import { ActingAccount } from '../account/acting-account.service.js';
 import { digestOf, newSecret } from '../credential/secrets.js';
 import { IssuerConfig } from '../issuer.config.js';
 import { CaseAccessClient } from './case-access.client.js';
@@ -48,6 +49,7 @@ export class Invitations {
     private readonly people: PeopleClient,
     private readonly mail: InvitationMail,
     private readonly directories: Directories,
+    private readonly sender: ActingAccount,
   ) {}
 
   /** 403 `not-yours-to-invite` says which rule forbids it; of a case intake decides, in the inviter's name. */
@@ -67,6 +69,8 @@ export class Invitations {
       const before = await findOfAccount(tx, accountId);
       if (before !== undefined) return this.view(caller, before);
       const invited = await this.send(tx, caller, accountId, dto);
+      // After the mail: a host that hangs must not delay the end of an account.
+      await this.sender.hold(tx, caller);
       // Only now: a lawyer whom no mail reached would stand on the case as one who can object.
       if (access !== undefined) await this.cases.grant(access, who);
       return invited;

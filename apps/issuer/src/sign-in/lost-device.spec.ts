@@ -63,6 +63,24 @@ describe('whoever has a lost device', () => {
     expect((await world.token({ grant_type: 'refresh_token', refresh_token: own.refresh_token })).status).toBe(200);
   });
 
+  test.each(['ended', 'set up anew'])('comes back by no invitation that was being mailed while the account was %s', async (how) => {
+    const { access_token: token } = (await world.signInWith(lost)) as Tokens;
+    const before = world.mail.connections;
+    const email = `thief${String(before)}@home.example`;
+    let greet = (): void => undefined;
+    world.mail.hanging = new Promise((resolve) => (greet = resolve));
+    const answer = fetch(`${world.issuer.address}/api/invitations`, {
+      method: 'POST',
+      headers: { authorization: `Bearer ${token}`, 'idempotency-key': 'k', 'content-type': 'application/json' },
+      body: JSON.stringify({ roles: ['partner-coordinator'], organisation: 'ngo-harbour', email }),
+    });
+    await until(() => world.mail.connections > before);
+    await (how === 'ended' ? world.ask('carla.coordinator', 'POST', `/api/accounts/${String(decodeJwt(token).sub)}/end`) : setUpAnew());
+    greet();
+    expect((await answer).status).toBe(401);
+    expect((await world.open(/\S+\/invitation\/\S+/.exec(await world.mail.textTo(email))?.[0] ?? '')).status).toBe(410);
+  });
+
   test('is asked to sign in eight hours after the last proof, however often he has shown the session', async () => {
     const browser = new Browser();
     await world.signInWith(lost, browser);
