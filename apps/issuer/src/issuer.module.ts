@@ -22,6 +22,7 @@ import { Enrolment } from './invitation/enrolment.service.js';
 import { InvitationMail } from './invitation/invitation-mail.client.js';
 import { InvitationController } from './invitation/invitation.controller.js';
 import { PeopleClient } from './invitation/people.client.js';
+import { SendingLimits } from './invitation/sending-limits.service.js';
 import { Invitations } from './invitation/invitation.service.js';
 import { IssuerConfig } from './issuer.config.js';
 import { OpenSessions } from './oidc/open-sessions.service.js';
@@ -65,6 +66,7 @@ export class IssuerModule {
         Enrolment,
         InvitationMail,
         Invitations,
+        SendingLimits,
         IssuerDoor,
         OneTimeCodes,
         OpenSessions,

@@ -66,6 +66,16 @@ export function listInvitations(tx: Tx, of: string | null, before: string | null
   );
 }
 
+/** Sent by this organisation; `by` one of its people, null = by any. */
+export async function countSent(tx: Tx, organisation: string, by: string | null, since: Date): Promise<number> {
+  const [{ sent }] = await tx.query<[{ sent: number }]>(
+    `SELECT count(*)::int AS sent FROM invitation
+      WHERE invited_organisation = $1 AND invited_by = coalesce($2, invited_by) AND invited_at > $3 AND NOT renews`,
+    [organisation, by, since],
+  );
+  return sent;
+}
+
 export async function noteAccepted(tx: Tx, invitationId: string, at: Date): Promise<void> {
   await tx.query('UPDATE invitation SET accepted_at = $2 WHERE invitation_id = $1', [invitationId, at]);
 }

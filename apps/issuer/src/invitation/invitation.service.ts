@@ -3,7 +3,7 @@ import { Directories, purposeOf } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { decodeCursor, encodeCursor, recordAudit, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
-import { Clock, FieldProblems, newId, Problem, Seal, Turns } from '@safeguard/platform';
+import { Clock, FieldProblems, newId, Problem, Seal } from '@safeguard/platform';
 import { createHash } from 'node:crypto';
 import { ACCOUNT_ID } from '../account/account.js';
 import { ActingAccount } from '../account/acting-account.service.js';
@@ -28,6 +28,7 @@ import {
 } from './invitation.queries.js';
 import type { InvitationRow } from './invitation.queries.js';
 import { invitationRefusal, looksAfter } from './may-invite.js';
+import { SendingLimits } from './sending-limits.service.js';
 
 export const INVITATION = 'invitation';
 const PAGE = 50;
@@ -36,9 +37,6 @@ const HOUR_MS = 3_600_000;
 /** Lets people in whom no directory knows: by a link, for what the inviter may give, until it is used, ended or over. */
 @Injectable()
 export class Invitations {
-  /** Each holds a database connection until its mail is taken: a mail host that hangs would leave none for signing in. */
-  private readonly sending = new Turns('Other invitations are being sent; nobody was invited. Try again later.');
-
   constructor(
     private readonly transactions: Transactions,
     private readonly seal: Seal,
@@ -50,6 +48,7 @@ export class Invitations {
     private readonly mail: InvitationMail,
     private readonly directories: Directories,
     private readonly sender: ActingAccount,
+    private readonly limits: SendingLimits,
   ) {}
 
   /** 403 `not-yours-to-invite` says which rule forbids it; of a case intake decides, in the inviter's name. */
@@ -63,19 +62,19 @@ export class Invitations {
     const accountId = accountIdOf(caller, idempotencyKey);
     const access = this.accessOf({ accountId, roles: dto.roles, caseRef: dto.caseRef ?? null });
     if (access !== undefined) await this.cases.look(access, who);
-    const end = await this.sending.take();
-    const answer = this.transactions.answer(caller, async (tx) => {
+    const inviteOnce = async (tx: Tx): Promise<AccountInvitationDto> => {
       // The same request, repeated: it is answered as before, and nobody is written to twice.
       const before = await findOfAccount(tx, accountId);
       if (before !== undefined) return this.view(caller, before);
+      await this.limits.refuseTooMany(tx, caller);
       const invited = await this.send(tx, caller, accountId, dto);
       // After the mail: a host that hangs must not delay the end of an account.
       await this.sender.hold(tx, caller);
       // Only now: a lawyer whom no mail reached would stand on the case as one who can object.
       if (access !== undefined) await this.cases.grant(access, who);
       return invited;
-    });
-    return answer.finally(end);
+    };
+    return this.limits.inTurn(caller, () => this.transactions.answer(caller, inviteOnce));
   }
 
   /**

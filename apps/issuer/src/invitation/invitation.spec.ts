@@ -201,7 +201,7 @@ describe('an invitation', () => {
     await send('?requireTLS=false');
   });
 
-  test('a mail host that hangs keeps nobody from signing in', async () => {
+  test('a mail host that hangs keeps nobody from signing in, and one partner’s queue no lawyer out', async () => {
     const { device } = await world.accept(await world.link());
     const [before, answered] = [world.mail.connections, [] as number[]];
     let greet = (): void => undefined;
@@ -211,8 +211,11 @@ describe('an invitation', () => {
     });
     try {
       await until(() => answered.length > 0 && world.mail.connections > before, 5_000);
+      const lawyer = world.ask('olga.officer', 'POST', '/api/invitations', LAWYER);
       expect(await world.signInWith(device)).toHaveProperty('access_token');
       expect(answered).toEqual([503]);
+      greet();
+      expect((await lawyer).status).toBe(201);
     } finally {
       greet();
       await Promise.all(invitations);
@@ -339,6 +342,29 @@ describe('an invitation', () => {
       expect(actions).toContain(action);
     expect(JSON.stringify(entries)).not.toMatch(/Lawyer|Vrubel/);
   });
+
+  test.each([
+    ['celia.coordinator', 'partner-coordinator', 'ngo-lighthouse', { ...COLLEAGUE, organisation: 'ngo-lighthouse' }, 409],
+    ['olga.officer', 'officer', 'authority-north', LAWYER, 201],
+  ] as const)(
+    '%s sends a hundred a day; only at a partner they count for colleagues too',
+    async (by, role, organisation, dto, ofColleague) => {
+      clock.advance({ days: 1 });
+      const { body } = await world.invite(dto, by);
+      await world.rows(
+        `INSERT INTO invitation SELECT copy.* FROM invitation i, generate_series(1, 98) n, jsonb_populate_record(i, jsonb_build_object(
+           'invitation_id', md5(n || sealed), 'account_id', md5(n || sealed), 'secret_hash', md5(n || sealed))) copy WHERE i.invitation_id = $1`,
+        [body['invitationId']],
+      );
+      await world.invite(dto, by);
+      const mails = world.mail.mails.length;
+      expect((await world.ask(by, 'POST', '/api/invitations', dto)).body).toMatchObject({ type: '/problems/too-many-invitations' });
+      expect(world.mail.mails).toHaveLength(mails);
+      expect((await world.ask({ sub: role, organisation, roles: [role] }, 'POST', '/api/invitations', dto)).status).toBe(ofColleague);
+      clock.advance({ days: 1 });
+      await world.invite(dto, by);
+    },
+  );
 });
 
 const subOf = (token: string): string =>
