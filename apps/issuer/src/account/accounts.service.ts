@@ -3,7 +3,7 @@ import { purposeOf } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { asSystem, decodeCursor, encodeCursor, recordAudit, SYSTEM, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
-import { Clock, Problem, Seal, SystemClock } from '@safeguard/platform';
+import { CannotOpen, Clock, Problem, Seal, SystemClock } from '@safeguard/platform';
 import type { OnBehalfOf } from '../invitation/case-access.client.js';
 import { Invitations } from '../invitation/invitation.service.js';
 import { looksAfter } from '../invitation/may-invite.js';
@@ -80,7 +80,7 @@ export class Accounts {
         await recordAudit(tx, { action: 'account.read', caller, subject: caller.organisation, detail }, this.clock.now());
       return found;
     });
-    const items = await Promise.all(rows.slice(0, limit).map((row) => this.opened(row)));
+    const items = await Promise.all(rows.slice(0, limit).map((row) => this.listed(row)));
     const last = items.at(-1);
     return { items, next: rows.length > limit && last !== undefined ? encodeCursor([last.accountId]) : null };
   }
@@ -107,6 +107,16 @@ export class Accounts {
     const row = await findAccount(tx, accountId);
     if (row === undefined || !looksAfter(caller, row)) throw noSuchAccount();
     return row;
+  }
+
+  /** One whose key is lost goes by its id: it has to be found to be ended. */
+  private async listed({ sealed, ...row }: AccountRow): Promise<Account> {
+    try {
+      return await this.opened({ sealed, ...row });
+    } catch (error) {
+      if (error instanceof CannotOpen) return { ...row, name: row.accountId };
+      throw error;
+    }
   }
 
   private async opened({ sealed, ...row }: AccountRow): Promise<Account> {

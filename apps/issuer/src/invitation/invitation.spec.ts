@@ -1,5 +1,8 @@
 import { oidcIssuers, TokenVerifier } from '@safeguard/identity';
 import { AdjustableClock, Browser, SoftwareAuthenticator, until } from '@safeguard/testing';
+import { randomBytes } from 'node:crypto';
+import { readFile, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
 import { IssuerWorld } from '../../test/issuer-world.js';
 import type { Tokens } from '../../test/issuer-world.js';
 import { IssuerConfig } from '../issuer.config.js';
@@ -365,6 +368,20 @@ describe('an invitation', () => {
       await world.invite(dto, by);
     },
   );
+
+  test('after the loss of the key, what the manual says lets people in anew, and old accounts are found and ended', async () => {
+    const { device } = await world.accept(await world.link());
+    const old = subOf(((await world.signInWith(device)) as Tokens).access_token);
+    const unused = await world.link();
+    await writeFile(join(world.issuer.folder, 'issuer.key'), randomBytes(32).toString('base64'));
+    await world.rows(/TRUNCATE signing_key[^`]+/.exec(await readFile('docs/operators.md', 'utf8'))?.[0] ?? '');
+    await world.issuer.restart(world.settings);
+    expect([(await world.signInWith(device)).status, (await world.open(unused)).status]).toEqual([403, 410]);
+    expect((await world.signInWith((await world.accept(await world.link())).device)).status).toBe(200);
+    const { body } = await world.ask('carla.coordinator', 'GET', '/api/accounts?limit=200');
+    for (const name of [old, 'Lea Lawyer']) expect(body['items']).toContainEqual(expect.objectContaining({ name }));
+    expect((await world.ask('carla.coordinator', 'POST', `/api/accounts/${old}/end`)).status).toBe(200);
+  });
 });
 
 const subOf = (token: string): string =>
