@@ -5221,7 +5221,7 @@ export interface paths {
                         "application/json": components["schemas"]["AccountInvitationDto"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-yours-to-invite`, `/problems/not-found`, `/problems/invalid-fields`, `/problems/service-unavailable` */
+                /** @description Problem (RFC 9457): `/problems/not-yours-to-invite`, `/problems/not-found`, `/problems/too-many-invitations`, `/problems/invalid-fields`, `/problems/service-unavailable` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -5256,7 +5256,11 @@ export interface paths {
                 };
                 cookie?: never;
             };
-            requestBody?: never;
+            requestBody: {
+                content: {
+                    "application/json": components["schemas"]["InvitationReleaseDto"];
+                };
+            };
             responses: {
                 200: {
                     headers: {
@@ -5266,7 +5270,7 @@ export interface paths {
                         "application/json": components["schemas"]["AccountInvitationDto"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/not-yours-to-invite`, `/problems/invitation-over`, `/problems/service-unavailable` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/not-yours-to-invite`, `/problems/invitation-over`, `/problems/invalid-fields`, `/problems/service-unavailable` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -15108,6 +15112,10 @@ export interface components {
         InvitationPageDto: {
             items: components["schemas"]["AccountInvitationDto"][];
             next: string | null;
+        };
+        InvitationReleaseDto: {
+            /** Format: email */
+            email: string;
         };
         IssuerBody: {
             name?: string;
