@@ -319,6 +319,8 @@ describe('what decides who helps at the destination, in the console', () => {
     }
     await danger.getByText(/^Nobody has been called yet/).waitFor();
     expect(await barriers(page)).toEqual([]);
+    // A proxy that answers in the gateway's place has delivered nothing.
+    await page.route('**/concern', (route) => route.fulfill({ status: 502, headers: { 'content-length': '0' } }), { times: 2 });
     await page.context().setOffline(false);
     await danger.getByText('It is on record, and help is called.').waitFor();
     const said = await mesh.rows('reintegration-partner', 'SELECT safety FROM concern WHERE case_ref = $1 ORDER BY safety', [caseRef]);

@@ -1,4 +1,6 @@
-const statuses: number[] = [];
+import { ask } from './asked.js';
+
+const statuses: (number | Response)[] = [];
 const keys = new Set<string | null>();
 let post: (path: string, request: { body: object }) => Promise<unknown>;
 
@@ -7,9 +9,10 @@ beforeAll(async () => {
   Object.assign(globalThis, {
     location: { origin: 'https://console.example' },
     addEventListener: () => undefined,
-    fetch: ({ headers }: Request) => {
-      keys.add(headers.get('idempotency-key'));
-      return Promise.resolve(Response.json({}, { status: statuses.shift() ?? 500 }));
+    fetch: (request: Request | string) => {
+      if (typeof request !== 'string') keys.add(request.headers.get('idempotency-key'));
+      const status = statuses.shift() ?? 500;
+      return Promise.resolve(typeof status === 'number' ? Response.json({}, { status }) : status);
     },
   });
   post = (await import('./client.js')).client.POST as typeof post;
@@ -48,4 +51,23 @@ test.each([
   ['/api/returns/1/rechecks', { outcome: 'holds' }, 1],
 ])('after a lost answer a no is said anew, and a yes is not: %s %j', async (path, body, acts) => {
   expect(await actsOf(path, body, [504, 201])).toBe(acts);
+});
+
+const EMPTY = { 'content-length': '0' };
+
+test.each([
+  ['a failure without a body', () => new Response(null, { status: 502, headers: EMPTY })],
+  ['the same of no known length', () => new Response(null, { status: 503 })],
+  ['the same called JSON', () => new Response(null, { status: 503, headers: { ...EMPTY, 'content-type': 'application/json' } })],
+  ['the page of a portal', () => new Response('<p>Welcome', { headers: { 'content-type': 'text/html' } })],
+  ['what comes from elsewhere', () => Object.defineProperty(Response.json({}), 'redirected', { value: true })],
+])('%s is no answer, to a write or to what was asked ahead', async (_, foreign) => {
+  keys.clear();
+  statuses.push(foreign(), 201, foreign());
+  await expect(post('/api/returns/1/concern', { body: {} })).rejects.toThrow('not an answer');
+  await post('/api/returns/1/concern', { body: {} });
+  expect(keys.size).toBe(1);
+  const { client } = await import('./client.js');
+  await ask('/auth/me', {}, 1);
+  await expect(client.GET('/auth/me')).rejects.toThrow('not an answer');
 });

@@ -33,12 +33,24 @@ export function useSessionOf(session: { readonly csrfToken: string | undefined; 
   onSessionEnded = session.onEnded;
 }
 
+/**
+ * What a proxy or the portal of a network says in the gateway's place fails like a lost connection. The library would give a failure
+ * without a body as no error at all: a stop would be shown as done, and a report of danger be deleted as sent.
+ */
+function refuseForeign({ ok, status, redirected, headers }: Response, parseAs = 'json'): void {
+  const type = headers.get('content-type');
+  const isJson = type?.includes('json') === true;
+  const isOurs = ok ? isJson || type === null || parseAs !== 'json' : isJson && headers.get('content-length') !== '0';
+  if (redirected || !isOurs) throw new Error(`not an answer of the gateway: ${status}`);
+}
+
 const session: Middleware = {
-  async onRequest({ request }) {
+  async onRequest({ request, options }) {
     if (Date.now() - lastInput > ATTENDED_MS) request.headers.set('x-unattended', '1');
     const answer = await answerTo(request);
     // No answer that comes from here is shown to `onResponse`.
     if (answer?.status === 401) onSessionEnded();
+    if (answer !== undefined) refuseForeign(answer, options.parseAs);
     if (SAFE.has(request.method)) return answer;
     // What somebody wrote earlier names their own session: it must not go out as whoever signed in since.
     if (csrfToken !== undefined && !request.headers.has('x-csrf-token')) request.headers.set('x-csrf-token', csrfToken);
@@ -51,11 +63,12 @@ const session: Middleware = {
     request.headers.set('idempotency-key', key);
     return undefined;
   },
-  onResponse({ request, response }) {
+  onResponse({ request, response, options }) {
     const write = writeOf.get(request);
     if (write !== undefined) forgetAsked();
-    if (write !== undefined && response.status < 500 && !TURNED_AWAY.has(response.status)) unanswered.delete(write);
     if (response.status === 401) onSessionEnded();
+    refuseForeign(response, options.parseAs);
+    if (write !== undefined && response.status < 500 && !TURNED_AWAY.has(response.status)) unanswered.delete(write);
   },
 };
 
