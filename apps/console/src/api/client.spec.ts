@@ -71,3 +71,20 @@ test.each([
   await ask('/auth/me', {}, 1);
   await expect(client.GET('/auth/me')).rejects.toThrow('not an answer');
 });
+
+test.each([
+  ['/api/returns/2/consents', '/api/returns/2/consents', 201, 3],
+  ['/api/returns/2/consents', '/api/returns/2/retraction', 504, 3],
+  ['/api/subscriptions/duty', '/api/subscriptions/duty', 200, 3],
+  ['/api/returns/2/consents', '/api/returns/2/consents', 422, 2],
+  ['/api/returns/2/consents', '/api/returns/3/consents', 201, 2],
+  ['/api/returns', '/api/returns', 201, 2],
+  ['/api/returns', '/api/returns/search', 200, 2],
+])('%s lost, something else to %s answered %i, and the first again are %i acts', async (path, between, status, acts) => {
+  keys.clear();
+  statuses.push(504, status, 201);
+  await post(path, { body: { said: 'one' } });
+  await post(between, { body: { said: 'another' } });
+  await post(path, { body: { said: 'one' } });
+  expect(keys.size).toBe(acts);
+});

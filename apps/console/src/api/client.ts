@@ -9,7 +9,7 @@ const SAFE = new Set(['GET', 'HEAD']);
 const ATTENDED_MS = 60_000;
 
 /** Keys of writes whose answer never came: the same write sent again is the same act, and is not done twice. */
-const unanswered = new Map<string, string>();
+const unanswered = new Map<string, { readonly key: string; readonly url: string }>();
 const writeOf = new WeakMap<Request, string>();
 /** Said at the door, by somebody who does not know whether an earlier attempt was done. */
 const TURNED_AWAY = new Set([401, 403, 408, 429]);
@@ -19,6 +19,22 @@ const TURNED_AWAY = new Set([401, 403, 408, 429]);
  */
 const halts = (url: string, body: string): boolean =>
   /\/(stop|bar|objections|suspensions)$/.test(url) || /"given":false|"outcome":"fails"/.test(body);
+
+/** `/api/returns/<caseRef>`, `/api/subscriptions/duty`; none for what adds to a whole collection. */
+const subjectOf = (url: string): string | undefined => /\/api\/[^/?]+\/[^/?]+/.exec(url)?.[0];
+
+/**
+ * A write that may have been done can have undone an earlier one about the same thing. Who then says the earlier one again means a new
+ * act: under its old key it would be answered as done, and change nothing.
+ */
+function supersedeBy(request: Request): void {
+  const [own, subject] = [writeOf.get(request), subjectOf(request.url)];
+  if (own === undefined || subject === undefined) return;
+  for (const [write, { url }] of unanswered) {
+    const isUndone = subjectOf(url) === subject || (request.method === 'DELETE' && request.url.startsWith(`${url}/`));
+    if (write !== own && isUndone) unanswered.delete(write);
+  }
+}
 
 let csrfToken: string | undefined;
 let onSessionEnded = (): void => undefined;
@@ -57,8 +73,8 @@ const session: Middleware = {
     if (request.headers.has('idempotency-key')) return undefined;
     const body = await request.clone().text();
     const write = `${request.method} ${request.url} ${body}`;
-    const key = unanswered.get(write) ?? crypto.randomUUID();
-    if (!halts(request.url, body)) unanswered.set(write, key);
+    const key = unanswered.get(write)?.key ?? crypto.randomUUID();
+    if (!halts(request.url, body)) unanswered.set(write, { key, url: request.url });
     writeOf.set(request, write);
     request.headers.set('idempotency-key', key);
     return undefined;
@@ -66,10 +82,12 @@ const session: Middleware = {
   onResponse({ request, response, options }) {
     const write = writeOf.get(request);
     if (write !== undefined) forgetAsked();
+    if (response.ok || response.status >= 500) supersedeBy(request);
     if (response.status === 401) onSessionEnded();
     refuseForeign(response, options.parseAs);
     if (write !== undefined && response.status < 500 && !TURNED_AWAY.has(response.status)) unanswered.delete(write);
   },
+  onError: ({ request }) => supersedeBy(request),
 };
 
 /** The whole public API, typed from docs/openapi.json. For calls outside of React; screens use `api`. */
