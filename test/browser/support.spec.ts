@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import type { DemoUserName } from '@safeguard/identity';
 import { SIGNED, until } from '@safeguard/testing';
+import type { Page } from 'playwright-core';
 import {
   baselineCase,
   caseOf,
@@ -24,6 +25,13 @@ async function left(mesh: Mesh): Promise<string> {
   const caseRef = await ready(mesh);
   await takenAway(mesh, caseRef);
   return caseRef;
+}
+
+/** A colleague changes the case while something is typed on this page, whose reader then goes on. */
+async function changedBeside(mesh: Mesh, page: Page, caseRef: string, body: object): Promise<void> {
+  const { revision } = (await caseOf(mesh, caseRef)).body;
+  expect((await mesh.send('sara.senior', 'patch', `/api/returns/${caseRef}`, body, revision as number)).status).toBe(200);
+  await page.getByRole('button', { name: 'I have read it: go on' }).click();
 }
 
 describe('what decides who helps at the destination, in the console', () => {
@@ -127,11 +135,15 @@ describe('what decides who helps at the destination, in the console', () => {
     await danger.getByLabel('Why?').fill('Her brother-in-law has a bar there.');
     await danger.getByRole('button', { name: 'Add the place' }).click();
     expect(await barriers(page)).toEqual([]);
+    await changedBeside(mesh, page, caseRef, {
+      placesOfRisk: [{ place: 'AL-03', reason: 'The recruiter.' }],
+      facts: { transitCountries: ['ME'] },
+    });
     await save();
-    expect((await mesh.get('olga.officer', `/api/returns/${caseRef}`)).body.excludedPlaces).toEqual(['AL-02']);
+    expect((await mesh.get('olga.officer', `/api/returns/${caseRef}`)).body.excludedPlaces.toSorted()).toEqual(['AL-02', 'AL-03']);
     expect(await factsNow()).toMatchObject({
       exploitationTypes: ['F_Construction'],
-      transitCountries: ['RS'],
+      transitCountries: expect.arrayContaining(['ME', 'RS']) as unknown,
       traffickingPlaces: expect.arrayContaining([{ country: 'AL', region: 'AL-11', stage: 'recruitment' }]) as unknown,
       exposedGroup: 'yes',
     });
@@ -213,10 +225,19 @@ describe('what decides who helps at the destination, in the console', () => {
     await who.getByLabel('Date or year of birth').fill('1990');
     await who.getByLabel('Telephone').fill('+1 555 0177');
     await who.getByLabel('How to reach them without putting them in danger').fill('Message, never call.');
+    const identity = { names: [{ given: 'Ada', family: 'Example' }], contact: { address: '1 Shelter Street' } };
+    const moved = (travelling as { personRef: string; role: string }[]).map(({ personRef, role }) => ({
+      personRef,
+      role,
+      ...(role === 'principal' && { identity }),
+    }));
+    await changedBeside(mesh, page, caseRef, { persons: moved });
+    await who.getByText('1 Shelter Street').waitFor();
     expect(await barriers(page)).toEqual([]);
     await who.getByRole('button', { name: 'Save' }).click();
     await until(async () => (await caseNow()).facts.ageBand === '30-59');
     await who.getByText('Message, never call.').waitFor();
+    expect(await who.first().innerText()).toContain('1 Shelter Street');
   });
 
   test('what is refused reads in the language of the page, beside the field and above the button', async () => {

@@ -7,6 +7,7 @@ import { useAccountName } from '../history/account.js';
 import { companionsOf, OF_EACH } from '../travellers/who-travels.js';
 import { useFormat } from '../ui/format.js';
 import { useKept } from '../ui/kept.js';
+import { written } from '../ui/typed-over.js';
 import type { Step } from './easiest-ways.js';
 import { ASKED, FactField } from './fact-field.js';
 import type { FactName, Facts, SayFacts } from './fact-field.js';
@@ -153,12 +154,6 @@ interface Answer {
 }
 type Answers = Readonly<Record<string, Answer>>;
 const NONE: Answers = {};
-
-/** The database keeps the parts of a place in an order of its own. */
-const written = (value: unknown): string =>
-  JSON.stringify(value, (_, part: unknown) =>
-    typeof part === 'object' && part !== null && !Array.isArray(part) ? Object.fromEntries(Object.entries(part).sort()) : part,
-  );
 
 const meantBy = ({ said, inVain }: Answer): Facts[string] => (inVain === true ? 'unknown' : said);
 

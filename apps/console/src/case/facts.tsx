@@ -6,6 +6,7 @@ import { fieldError } from '../refusals/refusal.js';
 import { factsOfPrincipal } from '../travellers/who-travels.js';
 import { useKept } from '../ui/kept.js';
 import { ProblemNotice } from '../ui/problem-notice.js';
+import { factsOver, listOver } from '../ui/typed-over.js';
 import { FactField } from './fact-field.js';
 import type { Facts as Stated } from './fact-field.js';
 import { PlacesOfRisk } from './places-of-risk.js';
@@ -21,10 +22,20 @@ interface Typed {
 }
 const NOTHING: Typed = { facts: {} };
 
+const placesOf = ({ excludedPlaces }: PlannedReturn): readonly PlaceOfRisk[] => excludedPlaces.map((place) => ({ place }));
+
+/** Lists are sent whole: as they were typed, they would take away a place of risk that a colleague has added since. */
+function useTypedOver(planned: PlannedReturn) {
+  const [{ typed, was }, keep, forget] = useKept(`facts ${planned.caseRef}`, { typed: NOTHING, was: planned });
+  const placesOfRisk = typed.placesOfRisk && listOver(placesOf(was), typed.placesOfRisk, placesOf(planned), ({ place }) => place);
+  const over: Typed = { ...typed, facts: factsOver(was.facts, typed.facts, planned.facts), ...(placesOfRisk && { placesOfRisk }) };
+  return [over, (next: Typed) => keep({ typed: next, was: planned }), forget] as const;
+}
+
 function FactsForm({ planned, onDone }: { readonly planned: PlannedReturn; readonly onDone: () => void }) {
   const { t } = useTranslation(['case', 'officer']);
   const { caseRef, revision, travelWindow } = planned;
-  const [typed, keep, forget] = useKept(`facts ${caseRef}`, NOTHING);
+  const [typed, keep, forget] = useTypedOver(planned);
   const revise = api.useMutation('patch', '/api/returns/{caseRef}');
   const known = factsOfPrincipal(planned);
   const saidOf = (fact: string): unknown => typed.facts[fact] ?? known[fact] ?? 'unknown';
@@ -70,7 +81,7 @@ function FactsForm({ planned, onDone }: { readonly planned: PlannedReturn; reado
         </SimpleGrid>
         <FactField fact="traffickingPlaces" saidOf={saidOf} say={say} />
         <PlacesOfRisk
-          places={typed.placesOfRisk ?? planned.excludedPlaces.map((place) => ({ place }))}
+          places={typed.placesOfRisk ?? placesOf(planned)}
           destination={String(saidOf('destinationCountry'))}
           say={(placesOfRisk) => keep({ ...typed, placesOfRisk })}
         />

@@ -17,6 +17,7 @@ import { Disclosed, Said } from '../case/said.js';
 import { companionsOf, everybodyOf, factsOfPrincipal, OWN_FACTS, useWho } from '../travellers/who-travels.js';
 import { useKept } from '../ui/kept.js';
 import { ProblemNotice } from '../ui/problem-notice.js';
+import { factsOver } from '../ui/typed-over.js';
 
 interface Typed {
   readonly facts: Facts;
@@ -31,7 +32,9 @@ const isOpen = (fact: string, planned: PlannedReturn): boolean => !(fact in plan
 /** What somebody found, as far as it was typed and not sent. */
 function useFindings(planned: PlannedReturn) {
   const facts = factsOfPrincipal(planned);
-  const [{ facts: typed, inVain }, keep, forget] = useKept(`findings ${planned.caseRef}`, NOTHING);
+  const [{ facts: kept, inVain, was }, keepOver, forget] = useKept(`findings ${planned.caseRef}`, { ...NOTHING, was: facts });
+  const typed = factsOver(was, kept, facts);
+  const keep = (next: Typed): void => keepOver({ ...next, was: facts });
   const isUnknown = (fact: string): boolean => inVain.includes(fact);
   return {
     saidOf: (fact: string): unknown => (isUnknown(fact) ? undefined : typed[fact]) ?? facts[fact] ?? 'unknown',

@@ -3,7 +3,7 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { PlannedReturn } from '../case/planned-return.js';
 import type { Known } from '../oversight/known-person.js';
-import { useKept } from '../ui/kept.js';
+import { useKeptOver } from '../ui/kept-over.js';
 import { EntryForm } from './entry-form.js';
 import { useTravellers } from './who-travels.js';
 
@@ -52,7 +52,7 @@ function numbersOf({ numbers = [] }: Known, { passport }: Typed): readonly objec
 function CorrectForm({ planned, personRef, known, onDone }: Props & { readonly onDone: () => void }) {
   const { t } = useTranslation('travellers');
   const [first = {}, ...others] = known.names ?? [];
-  const [typed, keep, forget] = useKept(`correct ${planned.caseRef} ${personRef}`, asTyped(known));
+  const [typed, keep, forget] = useKeptOver(`correct ${planned.caseRef} ${personRef}`, asTyped(known));
   const { correct, isPending, error } = useTravellers(planned);
   const close = (): void => {
     forget();
