@@ -73,6 +73,9 @@ describe('who gets in, who no longer does, and who is called, in the console', (
     const lost = await consoles.signIn('omar.officer');
     const caseRef = await registered(consoles.mesh, baselineCase(consoles.mesh));
     const page = await consoles.signIn('omar.officer', `/returns/${caseRef}`);
+    const beside = await page.context().newPage();
+    await beside.goto(page.url());
+    await beside.getByRole('heading', { level: 1 }).waitFor();
     await page.getByRole('button', { name: 'Add a file number' }).click();
     await page.getByLabel('Your case system').fill('Register North');
     await page.getByRole('banner').getByRole('button').last().click();
@@ -90,6 +93,23 @@ describe('who gets in, who no longer does, and who is called, in the console', (
     // How somebody reads the page stays as it was.
     await page.getByRole('link', { name: saying('app:session.sign-in', 'fr') }).waitFor();
     expect(questions).toEqual([]);
+    await beside
+      .getByRole('main')
+      .getByRole('link', { name: saying('app:session.sign-in', 'fr') })
+      .waitFor();
+    // On the other device nothing but the notice is read, whether on paper or without a network.
+    const look = "document.dispatchEvent(new Event('visibilitychange', { bubbles: true }))";
+    await lost.evaluate(look);
+    await lost.getByText('Your session has ended').waitFor();
+    await lost.route('**/auth/me', (route) => route.abort());
+    const failed = () =>
+      Promise.all([lost.waitForEvent('requestfailed', (request) => request.url().endsWith('/auth/me')), lost.evaluate(look)]);
+    for (const media of ['print', 'screen'] as const) {
+      await failed();
+      await lost.emulateMedia({ media });
+      expect((await lost.locator('body').innerText()).trim()).toBe((await lost.getByRole('dialog').innerText()).trim());
+    }
+    await lost.unroute('**/auth/me');
     await lost.reload();
     await lost.getByRole('link', { name: 'Sign in' }).waitFor();
   });

@@ -4,12 +4,13 @@ import { useTranslation } from 'react-i18next';
 import { client } from '../api/client.js';
 import { problemOf } from '../api/problem.js';
 import { countUnsent, useKeeping } from '../ui/keeping.js';
-import { forgetAllTyped, isAnythingTyped } from '../ui/kept.js';
+import { isAnythingTyped } from '../ui/kept.js';
 import { useOrganisations } from '../ui/organisations.js';
 import { ProblemNotice } from '../ui/problem-notice.js';
 import { LanguageChoice } from './language-choice.js';
 import { useMe } from './person.js';
 import { keepSettings } from './settings.js';
+import { leaveAllTabs } from './signed-out.js';
 
 const HelpButton = lazy(async () => ({ default: (await import('../shortcuts/help.js')).HelpButton }));
 
@@ -44,9 +45,7 @@ export function PersonChoices({ help }: { readonly help: () => void }) {
     const { data, error } = await keepSettings(() => client.POST(from));
     // A session that has ended already is what was wanted.
     if (error !== undefined && problemOf(error)?.status !== 401) throw error as unknown;
-    // Or the browser asks whether to stay, and the case stands there for whoever comes by.
-    forgetAllTyped();
-    location.replace(data?.endSession ?? '/');
+    leaveAllTabs(data?.endSession ?? '/');
   };
   const leave = (from: Exit) => (): void => {
     signOut(from).catch(setFailure);

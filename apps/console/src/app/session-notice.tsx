@@ -22,6 +22,11 @@ interface Props {
 function Notice({ me, hasEnded, askAgain }: Props) {
   const { t, i18n } = useTranslation();
   const dialog = useRef<HTMLDialogElement>(null);
+  // First, so that the page can be seen again when the focus returns to it.
+  useLayoutEffect(() => {
+    document.body.classList.toggle('ended', hasEnded);
+    return () => document.body.classList.remove('ended');
+  }, [hasEnded]);
   useLayoutEffect(() => {
     const shown = dialog.current;
     shown?.showModal();

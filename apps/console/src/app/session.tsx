@@ -2,13 +2,13 @@ import { useQueryClient } from '@tanstack/react-query';
 import { useEffect, useState } from 'react';
 import { api, useSessionOf } from '../api/client.js';
 import { problemOf } from '../api/problem.js';
-import { forgetAllTyped } from '../ui/kept.js';
 import { Loading } from '../ui/loading.js';
 import { Console } from './console.js';
 import { NotIn } from './not-in.js';
 import { Person } from './person.js';
 import type { Me } from './person.js';
 import { SessionNotice } from './session-notice.js';
+import { beginAnew } from './signed-out.js';
 
 const ASKED_EVERY_MS = 30_000;
 /** While the server is not reached: the page goes on by itself soon after it is. */
@@ -18,17 +18,11 @@ const TRIED_EVERY_MS = 5_000;
 let whoseScreens: Me['keepingKeys'] | undefined;
 
 /** Whoever signs in beside a page of somebody else begins anew, with nothing that the other one saw or typed. */
-function beginAnewForOthers({ keepingKeys }: Me): void {
-  if (whoseScreens?.some((key) => keepingKeys.includes(key)) === false) {
-    forgetAllTyped();
-    location.replace('/');
-  }
-  whoseScreens = keepingKeys;
-}
+const isSomebodyElse = ({ keepingKeys }: Me): boolean => whoseScreens?.some((key) => keepingKeys.includes(key)) === false;
 
 /**
  * Nobody: the way to sign in. Somebody: the console. Somebody whose session ended: the console as it was, with everything
- * typed in it, behind a notice that lets them sign in beside it.
+ * typed in it, hidden behind a notice that lets them sign in beside it.
  */
 export function SignedIn() {
   const queries = useQueryClient();
@@ -53,15 +47,21 @@ export function SignedIn() {
     onEnded: () => void queries.invalidateQueries({ queryKey: ['get', '/auth/me'] }, { cancelRefetch: false }),
   });
   useEffect(() => {
-    if (me !== undefined) beginAnewForOthers(me);
+    if (me === undefined) return;
+    if (isSomebodyElse(me)) beginAnew();
+    else whoseScreens = me.keepingKeys;
   }, [me]);
   /** While it is asked again, it is still the last answer. */
   const [failure, setFailure] = useState<unknown>(null);
   if (session.error !== null && session.error !== failure) setFailure(session.error);
+  // Until somebody is in again: pulling the cable must not bring back what was hidden.
+  const [hasEnded, setEnded] = useState(false);
+  if (hasEnded ? session.isSuccess : problemOf(session.error)?.status === 401) setEnded(!hasEnded);
   if (me === undefined) return failure === null ? <Loading /> : <NotIn because={failure} askAgain={() => void session.refetch()} />;
+  if (isSomebodyElse(me)) return <Loading />;
   return (
     <Person value={me}>
-      <SessionNotice me={me} hasEnded={problemOf(session.error)?.status === 401} askAgain={() => void session.refetch()} />
+      <SessionNotice me={me} hasEnded={hasEnded} askAgain={() => void session.refetch()} />
       <Console />
     </Person>
   );
