@@ -681,7 +681,10 @@ describe('what decides who helps at the destination, in the console', () => {
     const { id } = await requestFor(mesh, caseRef);
     const page = await consoles.visit(`/auth/sign-in?return_to=/requests/${id}`, { width: 360 });
     // Nothing depends on an event: none is sent to whoever is barred.
-    await page.route('**/api/alerts/stream', () => undefined);
+    await page.addInitScript(`globalThis.EventSource = class {
+      addEventListener(kind, hear) { if (kind === 'heartbeat') hear({ data: '{"live":true,"seconds":3600}' }); }
+      close() {}
+    }`);
     await page.clock.install();
     await page.locator('[value="casper.caseworker"]').click();
     await page.getByRole('button', { name: 'Show whom we meet' }).click();
@@ -725,6 +728,26 @@ describe('what decides who helps at the destination, in the console', () => {
     await later();
     await name.waitFor({ state: 'detached' });
     await page.getByText(saying('refusals:not-found')).first().waitFor();
+    await page.context().close();
+  });
+
+  test('a page that no news reaches says so, and still learns of a stop', async () => {
+    const { mesh } = consoles;
+    const caseRef = await ready(mesh);
+    const page = await consoles.visit(`/auth/sign-in?return_to=/returns/${caseRef}`);
+    await page.route('**/api/alerts/stream', (route) => route.fulfill({ status: 429 }));
+    await page.clock.install();
+    await page.locator('[value="olga.officer"]').click();
+    await page.getByLabel('Approve the return').waitFor();
+    await mesh.send('mona.monitor', 'post', `/api/returns/${caseRef}/stop`, { reasons: 'Her uncle waits at the airport.' });
+    await page.clock.fastForward(15_000);
+    const notice = page.getByText(saying('app:not-live'));
+    await notice.waitFor();
+    await page.getByText('Somebody stopped this return.').first().waitFor();
+    expect(await barriers(page)).toEqual([]);
+    await page.unroute('**/api/alerts/stream');
+    await page.clock.fastForward(10_000);
+    await notice.waitFor({ state: 'detached' });
     await page.context().close();
   });
 

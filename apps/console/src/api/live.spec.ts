@@ -1,5 +1,6 @@
 import { QueryClient, QueryObserver } from '@tanstack/react-query';
-import { catchUp, hear } from './live.js';
+import { mock } from 'node:test';
+import { catchUp, hear, listen } from './live.js';
 
 const CASE = '018f0000-0000-7000-8000-000000000001';
 const OTHER = '018f0000-0000-7000-8000-000000000002';
@@ -70,4 +71,62 @@ test('a search, which is on record, is repeated only for a case that it shows', 
   expect(screen.asked).toHaveLength(1);
   await screen.changes(CASE);
   expect(screen.asked).toHaveLength(2);
+});
+
+describe('the stream', () => {
+  let streams: EventTarget[];
+  let fetched: string[];
+  let isLive: boolean;
+  let end: () => void;
+  const beat = (live = true) =>
+    streams.at(-1)?.dispatchEvent(new MessageEvent('heartbeat', { data: JSON.stringify({ live, seconds: 20 }) }));
+  const fail = () => streams.at(-1)?.dispatchEvent(new Event('error'));
+  const after = async (seconds: number) => {
+    for (let second = 0; second < seconds; second += 1) {
+      mock.timers.tick(1_000);
+      await new Promise((resolve) => setImmediate(resolve));
+    }
+    return { isLive, streams: streams.length, fetched: fetched.splice(0) };
+  };
+  const STANDING = ['/api/alerts', '/api/returns/{caseRef}'];
+
+  beforeEach(() => {
+    mock.timers.enable({ apis: ['setTimeout', 'setInterval'] });
+    [streams, fetched] = [[], []];
+    class EventSource extends EventTarget {
+      readonly number = streams.push(this);
+      readonly close = () => undefined;
+    }
+    Object.assign(globalThis, { EventSource });
+    const queries = new QueryClient({ defaultOptions: { queries: { staleTime: Infinity, initialData: 0 } } });
+    for (const path of [...STANDING, '/api/returns/{caseRef}/identity', '/api/returns/search'])
+      new QueryObserver(queries, { queryKey: ['get', path], queryFn: () => fetched.push(path) }).subscribe(() => undefined);
+    end = listen(queries, (said) => (isLive = said));
+    beat();
+  });
+  afterEach(() => {
+    end();
+    mock.timers.reset();
+    Reflect.deleteProperty(globalThis, 'EventSource');
+  });
+
+  test('that falls silent is opened anew; until it beats the page says so, and asks where things stand', async () => {
+    expect(await after(29)).toEqual({ isLive: true, streams: 1, fetched: [] });
+    expect(await after(1)).toEqual({ isLive: false, streams: 2, fetched: STANDING });
+    expect(await after(15)).toEqual({ isLive: false, streams: 3, fetched: STANDING });
+    beat();
+    expect(await after(29)).toEqual({ isLive: true, streams: 3, fetched: [] });
+  });
+
+  test('has a moment to come back, however often it tries', async () => {
+    fail();
+    expect(await after(9)).toMatchObject({ isLive: true });
+    fail();
+    expect(await after(1)).toMatchObject({ isLive: false });
+  });
+
+  test('of a gateway without its broker is kept, and not relied on', async () => {
+    beat(false);
+    expect(await after(1)).toEqual({ isLive: false, streams: 1, fetched: STANDING });
+  });
 });

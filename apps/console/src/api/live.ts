@@ -1,10 +1,14 @@
 import { useQueryClient } from '@tanstack/react-query';
 import type { Query, QueryClient } from '@tanstack/react-query';
-import { useEffect } from 'react';
+import { useEffect, useState } from 'react';
 import { forgetAsked } from './asked.js';
 import { fetchAnew } from './fetch-anew.js';
+import { problemOf } from './problem.js';
 
-const REOPEN_MS = 10_000;
+/** For a stream to open, to come back, or to be late with its heartbeat. */
+const PATIENCE_MS = 10_000;
+/** While no news comes. */
+const ASKED_EVERY_MS = 15_000;
 
 /** Of the gateway's stream: that something changed, not what it says. */
 interface LiveEvent {
@@ -50,29 +54,70 @@ export function catchUp(queries: QueryClient): void {
   void queries.invalidateQueries({ predicate: ({ state }) => state.dataUpdatedAt > 0 });
 }
 
-function open(queries: QueryClient): () => void {
-  let again: ReturnType<typeof setTimeout> | undefined;
+/** Where things stand, and who is called. No names and no searches: each look at those is on record. */
+const STANDING = /^\/api\/(alerts|returns|support-requests|follow-ups)(\/\{\w+\}(\/departure)?)?$/;
+
+function askWhereThingsStand(queries: QueryClient): void {
+  // A tab whose session has ended would be turned away all night.
+  if (problemOf(queries.getQueryState(['get', '/auth/me', {}])?.error)?.status === 401) return;
+  void queries.invalidateQueries({ predicate: ({ queryKey }) => STANDING.test(String(queryKey[1])) });
+}
+
+/** Listens until what it answers is called. Only a heartbeat shows that news would arrive: a dead connection looks like a quiet day. */
+export function listen(queries: QueryClient, sayLive: (isLive: boolean) => void): () => void {
+  let silence: ReturnType<typeof setTimeout> | undefined;
+  let asking: ReturnType<typeof setInterval> | undefined;
   let stream: EventSource | undefined;
+  let isBeating = false;
+  const ask = (): void => askWhereThingsStand(queries);
+  const setLive = (isLive: boolean): void => {
+    sayLive(isLive);
+    if (isLive) {
+      clearInterval(asking);
+      asking = undefined;
+    } else if (asking === undefined) {
+      ask();
+      asking = setInterval(ask, ASKED_EVERY_MS);
+    }
+  };
+  const awaitBeat = (dueInMs = 0): void => {
+    isBeating = dueInMs > 0;
+    clearTimeout(silence);
+    silence = setTimeout(() => {
+      setLive(false);
+      connect();
+    }, dueInMs + PATIENCE_MS);
+  };
   const connect = (): void => {
+    stream?.close();
     stream = new EventSource('/api/alerts/stream');
+    awaitBeat();
     for (const kind of ['alert.raised', 'alert.acknowledged', 'alert.escalated', 'return.status-changed', 'return.updated']) {
       stream.addEventListener(kind, ({ data }: MessageEvent<string>) => void hear(queries, JSON.parse(data) as LiveEvent));
     }
     stream.addEventListener('resync', () => catchUp(queries));
-    // A browser comes back by itself, but not after an answer that was no stream.
+    stream.addEventListener('heartbeat', ({ data }: MessageEvent<string>) => {
+      const { live, seconds } = JSON.parse(data) as { live: boolean; seconds: number };
+      setLive(live);
+      awaitBeat(seconds * 1_000);
+    });
+    // Every stream ends after some minutes, and the browser comes back by itself. Attempts that fail win it no more time.
     stream.addEventListener('error', () => {
-      if (stream?.readyState === EventSource.CLOSED) again = setTimeout(connect, REOPEN_MS);
+      if (isBeating) awaitBeat();
     });
   };
   connect();
   return () => {
-    clearTimeout(again);
+    clearTimeout(silence);
+    clearInterval(asking);
     stream?.close();
   };
 }
 
-/** While somebody is signed in, whatever changes in the mesh is fetched anew where it is shown. */
-export function useLiveUpdates(): void {
+/** While somebody is signed in, whatever changes in the mesh is fetched anew where it is shown. False while news does not arrive. */
+export function useLiveUpdates(): boolean {
   const queries = useQueryClient();
-  useEffect(() => open(queries), [queries]);
+  const [isLive, setLive] = useState(true);
+  useEffect(() => listen(queries, setLive), [queries]);
+  return isLive;
 }

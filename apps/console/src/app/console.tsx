@@ -59,7 +59,7 @@ function useReady(area: Area | undefined): void {
 
 /** The screens of those areas that this person's roles open. */
 export function Console() {
-  useLiveUpdates();
+  const isLive = useLiveUpdates();
   const { roles } = useMe();
   const [path] = useLocation();
   const areas = openTo(roles, WITH_SCREENS);
@@ -68,7 +68,7 @@ export function Console() {
   useReady(areas.find((area) => area.screens[0]?.path === home));
   if (path === '/signed-in') return <SignedInBeside />;
   return (
-    <Shell areas={areas}>
+    <Shell areas={areas} isLive={isLive}>
       <Boundary key={path}>
         <Suspense fallback={<Loading />}>
           <Switch>

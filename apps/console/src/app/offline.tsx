@@ -11,17 +11,26 @@ function watch(changed: () => void): () => void {
   };
 }
 
-/** Says that there is no network, and that nothing typed is lost by it. */
-export function Offline() {
+/** Says that there is no network, and that nothing typed is lost by it; and wherever the page is scrolled to, that news does not arrive. */
+export function Offline({ isLive = true }: { readonly isLive?: boolean }) {
   const { t } = useTranslation();
   const isOnline = useSyncExternalStore(watch, () => navigator.onLine);
   return (
-    <div role="status">
-      {!isOnline && (
-        <Alert color="yellow" mb="md" title={t('offline.title')}>
-          <Text size="sm">{t('offline.explained')}</Text>
-        </Alert>
-      )}
-    </div>
+    <>
+      <div role="status" className="not-live not-on-paper">
+        {!isLive && (
+          <Alert color="yellow" py={4}>
+            {t('not-live')}
+          </Alert>
+        )}
+      </div>
+      <div role="status">
+        {!isOnline && (
+          <Alert color="yellow" mb="md" title={t('offline.title')}>
+            <Text size="sm">{t('offline.explained')}</Text>
+          </Alert>
+        )}
+      </div>
+    </>
   );
 }

@@ -79,7 +79,15 @@ function Menu({ area, entry, onChoose }: MenuProps) {
 }
 
 /** Header, menu and place for a screen. */
-export function Shell({ areas, children }: { readonly areas: readonly Area[]; readonly children: ReactNode }) {
+export function Shell({
+  areas,
+  isLive,
+  children,
+}: {
+  readonly areas: readonly Area[];
+  readonly isLive: boolean;
+  readonly children: ReactNode;
+}) {
   const { t } = useTranslation();
   const [isOpen, { toggle, close }] = useDisclosure();
   const [path] = useLocation();
@@ -130,7 +138,7 @@ export function Shell({ areas, children }: { readonly areas: readonly Area[]; re
         </Stack>
       </AppShell.Navbar>
       <AppShell.Main id="screen" tabIndex={-1}>
-        <Offline />
+        <Offline isLive={isLive} />
         {areas.some(({ worksOffline }) => worksOffline) && (
           <Beside>
             <Unsent />

@@ -32,6 +32,8 @@ export const RESYNC_FRAME = 'event: resync\ndata: {"kind":"resync"}\n\n';
 export const WINDOW_EXCEEDED_FRAME = 'event: resync\ndata: {"kind":"resync","reason":"window-exceeded"}\n\n';
 /** Everything that was missed has been told. */
 export const RESUMED_FRAME = 'event: resumed\ndata: {"kind":"resumed"}\n\n';
-export const HEARTBEAT_FRAME = ': heartbeat\n\n';
+/** An event, since a page sees no comments: whether news reaches this gateway, and within how many seconds that is said again. */
+export const heartbeatFrame = (live: boolean, seconds: number): string =>
+  `event: heartbeat\ndata: ${JSON.stringify({ kind: 'heartbeat', live, seconds })}\n\n`;
 /** How long a client waits before it connects again, in milliseconds. */
 export const RETRY_FRAME = 'retry: 3000\n\n';

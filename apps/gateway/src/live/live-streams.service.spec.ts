@@ -32,7 +32,7 @@ class Watcher {
     response.on('close', () => (this.ended = true));
   }
   get kinds(): string[] {
-    return [...this.text.matchAll(/^event: (.+)$/gm)].map((match) => match[1] ?? '');
+    return [...this.text.matchAll(/^event: (?!heartbeat)(.+)$/gm)].map((match) => match[1] ?? '');
   }
 }
 
@@ -178,7 +178,7 @@ describe('live streams', () => {
       'x-content-type-options': 'nosniff',
     });
     expect(watcher.text).toMatch(/^retry: 3000\n\nevent: resync\n/);
-    await until(() => watcher.text.includes(': heartbeat'));
+    await until(() => watcher.text.split('event: heartbeat\ndata: {"kind":"heartbeat","live":true,"seconds":1}').length > 2);
   });
 
   test('whoever comes back is told what they missed, of what is for them; too late, that they are to fetch', async () => {

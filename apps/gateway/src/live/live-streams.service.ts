@@ -7,7 +7,7 @@ import { metrics, Problem } from '@safeguard/platform';
 import { Gauge } from 'prom-client';
 import type { ServerResponse } from 'node:http';
 import type { GatewayConfig } from '../gateway.config.js';
-import { HEARTBEAT_FRAME, liveEvent, RESUMED_FRAME, RESYNC_FRAME, RETRY_FRAME, WINDOW_EXCEEDED_FRAME } from './live-event.service.js';
+import { heartbeatFrame, liveEvent, RESUMED_FRAME, RESYNC_FRAME, RETRY_FRAME, WINDOW_EXCEEDED_FRAME } from './live-event.service.js';
 import { RecentEvents } from './recent-events.js';
 
 /** A client that reads slower than this is let go: it comes back, and is told to fetch again. */
@@ -60,7 +60,7 @@ export class LiveStreams implements OnApplicationBootstrap, OnModuleDestroy, Bef
       if (!this.isStopping) this.logger.error({ err: error }, 'the broker refuses the live feed');
     });
     this.heartbeat = setInterval(() => {
-      this.writeAll(HEARTBEAT_FRAME);
+      this.writeAll(this.beat());
     }, this.config.GATEWAY_HEARTBEAT_SECONDS * 1_000);
   }
 
@@ -99,7 +99,7 @@ export class LiveStreams implements OnApplicationBootstrap, OnModuleDestroy, Bef
     response.on('error', () => {
       this.drop(stream);
     });
-    this.write(stream, RETRY_FRAME + this.beginning(caller));
+    this.write(stream, RETRY_FRAME + this.beginning(caller) + this.beat());
   }
 
   /** The sessions that are listening. */
@@ -119,6 +119,10 @@ export class LiveStreams implements OnApplicationBootstrap, OnModuleDestroy, Bef
     const missed = this.recent.since(watcher.lastEventId)?.filter((event) => event.mayHear(watcher));
     if (missed === undefined || missed.length > MOST_MISSED) return WINDOW_EXCEEDED_FRAME;
     return missed.map((event) => event.frame).join('') + RESUMED_FRAME;
+  }
+
+  private beat(): string {
+    return heartbeatFrame(this.feed.isLive, this.config.GATEWAY_HEARTBEAT_SECONDS);
   }
 
   private refuseTooMany(caller: Caller): void {

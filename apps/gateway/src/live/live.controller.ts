@@ -24,7 +24,7 @@ export class LiveController {
   @ApiProduces('text/event-stream')
   @ApiOkResponse({
     description:
-      'Server-sent events `alert.raised`, `alert.acknowledged`, `alert.escalated`, `return.status-changed`, `return.updated`, `resync`, `resumed`.',
+      'Server-sent events `alert.raised`, `alert.acknowledged`, `alert.escalated`, `return.status-changed`, `return.updated`, `resync`, `resumed`, `heartbeat`.',
   })
   @ApiProblems('too-many-requests', 'service-unavailable')
   watch(

@@ -54,3 +54,11 @@ test('who left while their token was checked takes no place', async () => {
   streams.onModuleDestroy();
   expect(listening).toEqual([]);
 });
+
+test('a gateway that hears nothing from the broker says so', () => {
+  const streams = new LiveStreams(new FeedByHand(), new GatewayConfig());
+  const reading = client();
+  streams.open({ issuer: 'i', userId: 'i|a', organisation: 'authority-north', roles: ['officer'], name: 'a' }, reading as never, {});
+  streams.onModuleDestroy();
+  expect(String(reading.read())).toContain('"live":false');
+});
