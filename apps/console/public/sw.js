@@ -12,12 +12,16 @@ async function page(request) {
   const kept = await files.match('/');
   try {
     const answer = await fetch(request);
+    // A proxy that speaks for a gateway that is away: as without a network.
+    if (answer.status >= 500 || answer.status === 429) return kept ?? answer;
     const before = await kept?.clone().text();
     const now = await answer.clone().text();
+    // Nor is a refusal, or the portal of a network, a newer console.
+    if (!answer.ok || answer.redirected || !SCRIPT.test(now)) return answer;
     if (before !== undefined && SCRIPT.exec(before)?.[0] !== SCRIPT.exec(now)?.[0]) {
       for (const file of await files.keys()) await files.delete(file);
     }
-    if (answer.ok && !answer.redirected) await files.put('/', answer.clone());
+    await files.put('/', answer.clone());
     return answer;
   } catch (error) {
     if (kept === undefined) throw error;
