@@ -262,6 +262,22 @@ describe('who gets in, who no longer does, and who is called, in the console', (
     await moved.getByRole('button', { name: 'Save the place' }).click();
     await page.getByText('Districts where people are received: Tiranë').waitFor();
     expect(await mesh.rows('reintegration-partner', `SELECT FROM audit_entry WHERE detail ? 'moved'`)).toHaveLength(1);
+    // What was typed before a colleague moved it again does not bring back the old district.
+    await page.getByRole('button', { name: 'Change: House' }).click();
+    await moved.getByRole('checkbox', { name: 'It has moved to another address' }).check();
+    const path = `/api/partners/${String(page.url().split('/').at(-1))}`;
+    const { places, version } = (await mesh.get('otto.operator', path)).body;
+    expect(
+      (await mesh.send('otto.operator', 'patch', path, { places: [{ ...places[0], premises: ['AL-02'] }] }, version as number)).status,
+    ).toBe(200);
+    await moved.getByRole('button', { name: 'Save the place' }).click();
+    await moved.getByText(saying('directory:place-outdated')).waitFor();
+    const [again] = await Promise.all([
+      page.waitForResponse((answer) => answer.request().method() === 'PATCH'),
+      moved.getByRole('button', { name: 'Save the place' }).click(),
+    ]);
+    expect(again.status()).toBe(412);
+    await moved.getByRole('button', { name: 'Cancel' }).click();
 
     await show(page, '/people');
     await page.getByLabel('One account').fill('https://login.example|ada');

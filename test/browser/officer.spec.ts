@@ -379,9 +379,7 @@ describe('an officer in the console', () => {
       await page.getByRole('button', { name: 'I have read it: discard these answers' }).click();
       await left.waitFor({ state: 'detached' });
       await page.getByRole('button', { name: 'Record the decision' }).click();
-      const refusal = page
-        .getByRole('alert')
-        .filter({ hasText: 'Somebody changed this case meanwhile. Read what is new, then send yours again.' });
+      const refusal = page.getByRole('alert').filter({ hasText: 'Read what is new, then send yours again.' });
       await refusal.getByText('Nothing was saved. What you typed is still here.').waitFor();
       expect(await page.getByLabel('Reasons').inputValue()).toBe(typed);
       await page.getByRole('button', { name: 'I have read it: go on' }).click();

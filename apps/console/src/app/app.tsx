@@ -8,7 +8,11 @@ import { SignedIn } from './session.js';
 import { colours, theme } from './theme.js';
 
 /** What somebody wrote may change whatever they see: their own page need not wait for word of it. */
-const mutationCache = new MutationCache({ onSuccess: () => queries.invalidateQueries() });
+const mutationCache = new MutationCache({
+  onSuccess: () => queries.invalidateQueries(),
+  // Who is told to read what is new has to be shown it: of partners, drafts and those on duty no word comes.
+  onError: (error) => (problemOf(error)?.status === 412 ? queries.invalidateQueries() : undefined),
+});
 
 /** A refusal stays one when it is asked again; what was not reached may be there in a moment. */
 const queries: QueryClient = new QueryClient({

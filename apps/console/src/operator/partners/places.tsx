@@ -23,14 +23,16 @@ function PlaceForm({ partner: { partnerId, version }, known = NO_PLACE, onDone }
   const { t } = useTranslation(['operator', 'directory']);
   const { placeId = '' } = known;
   const action = t(placeId === '' ? 'partner.place-add' : 'directory:place-save');
-  const [place, keep, forget] = useKept(`place ${partnerId} ${placeId}`, known);
+  // With the version that was typed over: the whole place is sent, and would undo what a colleague has changed since.
+  const [{ place, over }, keep, forget] = useKept(`place ${partnerId} ${placeId}`, { place: known, over: version });
+  const read = placeId === '' ? version : over;
   const change = api.useMutation('patch', '/api/partners/{id}');
   const close = (): void => {
     forget();
     onDone();
   };
   const send = async (): Promise<void> => {
-    const params = { path: { id: partnerId }, header: { 'If-Match': `"${version}"` } };
+    const params = { path: { id: partnerId }, header: { 'If-Match': `"${read}"` } };
     await change.mutateAsync({ params, body: { places: [place] } });
     close();
   };
@@ -43,8 +45,9 @@ function PlaceForm({ partner: { partnerId, version }, known = NO_PLACE, onDone }
       }}
     >
       <Stack maw={480}>
-        <PlaceFields place={place} say={keep} error={change.error} />
+        <PlaceFields place={place} say={(typed) => keep({ place: typed, over })} error={change.error} />
         {change.error !== null && <ProblemNotice error={change.error} isWrite />}
+        {change.error !== null && read !== version && <Text>{t('directory:place-outdated')}</Text>}
         <Group>
           <Button type="submit" loading={change.isPending}>
             {action}
