@@ -32,6 +32,7 @@ import { Steps } from './steps.js';
 import { Stop } from './stop.js';
 import { Support } from './support.js';
 import { Timeline } from './timeline.js';
+import { Unfiled } from './unfiled.js';
 
 const Travellers = lazy(() => import('../travellers/travellers.js'));
 const Correct = lazy(() => import('../travellers/correct.js'));
@@ -129,6 +130,7 @@ export function Screen() {
         {(planned) => (
           <>
             <Headline planned={planned} />
+            <Unfiled caseRef={caseRef} />
             {planned.state === 'draft' ? (
               <>
                 <Answer planned={planned} />

@@ -15,6 +15,7 @@ import { ProblemNotice } from '../ui/problem-notice.js';
 import { IssuingPartner } from './issuing-partner.js';
 import { useAlsoFrom } from './missing-papers.js';
 import type { PlannedReturn } from './planned-return.js';
+import { useUnfiled } from './unfiled.js';
 
 type Evidence = components['schemas']['EvidenceBody'];
 
@@ -48,6 +49,7 @@ function useRecord({ planned, kind, safeguard, onDone }: Props) {
   const ticked = typed.also.filter((each) => also.includes(each));
   /** On record as it was typed: whoever tries again because the file did not arrive makes no second one. */
   const [recorded, setRecorded] = useState<{ readonly as: typeof typed; readonly evidenceIds: readonly string[] }>();
+  const sayFailed = useUnfiled(caseRef, forget);
   const record = async (): Promise<readonly string[]> => {
     const { outcome, whom, validFrom, validUntil, document, partner, partnerId } = typed;
     const persons = personsOf(whom);
@@ -71,8 +73,12 @@ function useRecord({ planned, kind, safeguard, onDone }: Props) {
   };
   const send = async (file: File | null): Promise<void> => {
     const evidenceIds = recorded?.as === typed ? recorded.evidenceIds : await record();
+    sayFailed(undefined);
     if (file !== null) {
-      await fileDocument(caseRef, file, evidenceIds);
+      await fileDocument(caseRef, file, evidenceIds).catch((error: unknown) => {
+        sayFailed({ file, evidenceIds, error });
+        throw error;
+      });
       // The list of files was fetched when the record was there, and its file was not.
       void queries.invalidateQueries();
     }
@@ -81,6 +87,7 @@ function useRecord({ planned, kind, safeguard, onDone }: Props) {
   };
   const isRecorded = recorded?.as === typed;
   const close = (): void => {
+    sayFailed(undefined);
     if (isRecorded) forget();
     onDone();
   };
@@ -95,6 +102,7 @@ export function EvidenceForm(props: Props) {
   const { add, issuers, issuerRole, mayBeOwn, also, ticked, typed, keep, send, isRecorded, close } = useRecord(props);
   const [file, setFile] = useState<File | null>(null);
   const [error, setError] = useState<unknown>(null);
+  const [isSending, setSending] = useState(false);
   const field = (name: Exclude<keyof typeof EMPTY, 'isOwn' | 'also'>) => ({
     value: typed[name],
     error: fieldError(add.error, `#/evidence/0/${name}`),
@@ -106,7 +114,10 @@ export function EvidenceForm(props: Props) {
       onSubmit={(event) => {
         event.preventDefault();
         setError(null);
-        send(file).catch(setError); // shown below
+        setSending(true);
+        void send(file)
+          .catch(setError)
+          .finally(() => setSending(false));
       }}
     >
       <Stack maw={480}>
@@ -171,7 +182,7 @@ export function EvidenceForm(props: Props) {
         {error !== null && <ProblemNotice error={error} isWrite={!isRecorded} />}
         {error !== null && isRecorded && <Text>{t('evidence.file-refused')}</Text>}
         <Group>
-          <Button type="submit" loading={add.isPending}>
+          <Button type="submit" loading={isSending}>
             {t('evidence.save')}
           </Button>
           <Button variant="default" onClick={close}>

@@ -11,6 +11,7 @@ import type { PlannedReturn } from '../case/planned-return.js';
 import { Safeguards } from '../case/safeguards.js';
 import { Stop } from '../case/stop.js';
 import { Support } from '../case/support.js';
+import { Unfiled } from '../case/unfiled.js';
 import { Timeline } from '../case/timeline.js';
 import { Documents } from '../samples/documents.js';
 import { Loaded } from '../ui/loading.js';
@@ -62,6 +63,7 @@ export function Screen() {
         {(planned) => (
           <>
             <Headline planned={planned} />
+            <Unfiled caseRef={caseRef} />
             <Answer planned={planned} />
             <div className="acts">
               {roles.some((role) => MAY_OBJECT.has(role)) && isContestable(planned) && (

@@ -24,6 +24,14 @@ export function forgetAllTyped(): void {
 /** Whether something about a case was typed and not sent: the names of its forms hold its reference. */
 export const isTypedAbout = (caseRef: string): boolean => [...typed.keys()].some((name) => name.includes(caseRef));
 
+/** For what ends after its form has gone: changes what is kept by then. Undefined is nothing. */
+export function changeKept<T>(name: string, change: (kept: T | undefined) => T | undefined): void {
+  const next = change(typed.get(name) as T | undefined);
+  if (next === undefined) typed.delete(name);
+  else typed.set(name, next);
+  tellForms();
+}
+
 /**
  * State of a form that outlives its screen: whoever looks something up elsewhere finds it as they left it. Forms of one name show the
  * same; where nothing was typed, `initial` as it is now.
