@@ -191,6 +191,12 @@ describe('who gets in, who no longer does, and who is called, in the console', (
     const officer = await consoles.at('olga.officer', '/alerts/duty');
     await officer.getByText('desk@north.example · By e-mail').waitFor();
     expect(await officer.getByRole('button', { name: /^(Remove|Add to the list)/ }).count()).toBe(0);
+    // Whom a colleague has added meanwhile is shown, not taken off.
+    const contacts = [...duty!.body.items[0].contacts, { channel: 'email', address: 'weekend@north.example' }];
+    await mesh.send('sara.senior', 'post', '/api/subscriptions/duty', { role: 'authority-head', contacts });
+    await page.getByRole('button', { name: 'Remove: desk@north.example' }).click();
+    await page.getByText('weekend@north.example · By e-mail').waitFor();
+    await page.getByText('Somebody changed this meanwhile').waitFor();
   });
 
   test('a calendar shows the deadlines of whoever gave it their address, until they end it', async () => {

@@ -16,6 +16,9 @@ import { WorkingDays } from './working-days.js';
 type Contact = components['schemas']['DutyContactDto'];
 const CHANNELS = ['email', 'sms'] as const satisfies readonly Contact['channel'][];
 
+/** A list is sent whole: it names the one that was read, or it would take off whom a colleague has added since. */
+const addressesOf = (contacts: readonly Contact[]): string[] => contacts.map(({ address }) => address);
+
 function useDutyName() {
   const { t, i18n } = useTranslation(['alerts', 'terms']);
   return (role: Duty): string =>
@@ -33,7 +36,8 @@ function Order({ role, contacts, mayChange }: OrderProps) {
   const { t } = useTranslation('alerts');
   const name = api.useMutation('post', '/api/subscriptions/duty');
   const titleOf = useDutyName();
-  const say = (next: readonly Contact[]) => (): void => name.mutate({ body: { role, contacts: [...next] } });
+  const say = (next: readonly Contact[]) => (): void =>
+    name.mutate({ body: { role, contacts: [...next], replaces: addressesOf(contacts) } });
   return (
     <section aria-labelledby={`duty-${role}`}>
       <Title order={2} id={`duty-${role}`} mb="xs">
@@ -103,7 +107,7 @@ function AddContact({ duties, contactsOf }: AddProps) {
       language: typed.language as Language,
       timeZone,
     };
-    await name.mutateAsync({ body: { role, contacts: [...contactsOf(role), contact] } });
+    await name.mutateAsync({ body: { role, contacts: [...contactsOf(role), contact], replaces: addressesOf(contactsOf(role)) } });
     forget();
   };
   return (

@@ -4,7 +4,7 @@ import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
 import { ApiProblems } from '@safeguard/platform';
-import { CalendarDto, DutyDto, DutyList } from './organisation.dto.js';
+import { CalendarDto, DutyDto, DutyList, NameDutyDto } from './organisation.dto.js';
 import { OrganisationService } from './organisation.service.js';
 
 @ApiTags('alerts')
@@ -26,8 +26,8 @@ export class OrganisationController {
   @Allows('duty.name')
   @Idempotent()
   @ApiOkResponse({ type: DutyDto })
-  @ApiProblems('forbidden')
-  name(@CurrentCaller() caller: Caller, @Body() dto: DutyDto): Promise<DutyDto> {
+  @ApiProblems('forbidden', 'revision-changed')
+  name(@CurrentCaller() caller: Caller, @Body() dto: NameDutyDto): Promise<DutyDto> {
     return this.organisations.name(caller, dto);
   }
 

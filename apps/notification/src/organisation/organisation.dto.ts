@@ -41,6 +41,16 @@ export class DutyDto {
   contacts!: DutyContactDto[];
 }
 
+export class NameDutyDto extends DutyDto {
+  /** The addresses as they were read, in their order: 412 where they are others by now. Left out, whatever is there is replaced. */
+  @ApiPropertyOptional({ isArray: true, type: String })
+  @IsOptional()
+  @IsArray()
+  @ArrayMaxSize(10)
+  @IsString({ each: true })
+  replaces?: string[];
+}
+
 export class DutyList {
   @ApiProperty({ isArray: true, type: DutyDto }) items!: readonly DutyDto[];
 }

@@ -6,12 +6,13 @@ import type { Caller } from '@safeguard/identity';
 import { Outbox } from '@safeguard/messaging';
 import { changesBetween, recordAudit, SYSTEM, Transactions } from '@safeguard/persistence';
 import { Clock, FieldProblems, Problem } from '@safeguard/platform';
+import { isDeepStrictEqual } from 'node:util';
 import { NotificationConfig } from '../notification.config.js';
 import { objections } from '../subscription/check-subscription.js';
 import { hasLongBreak, LONGEST_BREAK_DAYS } from './long-break.js';
-import type { CalendarDto, DutyDto, DutyList } from './organisation.dto.js';
+import type { CalendarDto, DutyDto, DutyList, NameDutyDto } from './organisation.dto.js';
 import type { DutyContact } from './organisation.queries.js';
-import { calendarsOf, dutyContactsOf, replaceDutyContacts, writeCalendar } from './organisation.queries.js';
+import { calendarsOf, dutyContactsOf, lockDuty, replaceDutyContacts, writeCalendar } from './organisation.queries.js';
 
 const timeZoneProblem = (pointer: string) => ({ pointer, rule: 'time-zone', detail: 'must be the IANA name of a time zone' });
 const LONG_BREAK = {
@@ -44,7 +45,7 @@ export class OrganisationService {
     return { items };
   }
 
-  name(caller: Caller, { role, contacts }: DutyDto): Promise<DutyDto> {
+  name(caller: Caller, { role, contacts, replaces }: NameDutyDto): Promise<DutyDto> {
     if (!mayName(caller.roles, role)) throw new Problem('forbidden', 403, 'Your roles do not allow you to name contacts for this one.');
     const hasSms = this.config.NOTIFICATION_SMS_URL !== undefined;
     const found = contacts.flatMap(({ channel, address, timeZone }, index) => [
@@ -57,7 +58,10 @@ export class OrganisationService {
       const rows = contacts.map(({ language = 'en', timeZone = 'UTC', ...contact }, index) => {
         return { organisation, role, position: index + 1, ...contact, language, timeZone };
       });
+      await lockDuty(tx, organisation);
       const before = (await dutyContactsOf(tx, organisation)).filter((row) => row.role === role);
+      const named = before.map(({ address }) => address);
+      if (!isDeepStrictEqual(replaces ?? named, named)) throw new Problem('revision-changed', 412, 'The list changed since you read it.');
       await replaceDutyContacts(tx, organisation, role, rows);
       const told = (list: readonly DutyContact[]): object => ({ contacts: list.map((row) => this.commitments.inPlaceOf(row, 'address')) });
       const detail = { role, changes: changesBetween(told(before), told(rows)) };

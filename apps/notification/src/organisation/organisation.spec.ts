@@ -148,6 +148,15 @@ test('who answers for people names their contacts; nobody else does', async () =
   expect(mayName(['monitor'], 'authority-head')).toBe(false);
 });
 
+test('of two who change the list that both have read, the second is refused and takes nobody off it', async () => {
+  const add = (address: string) =>
+    service.call('sara.senior', 'post', '/api/subscriptions/duty', { role: 'officer', contacts: [contact(address)], replaces: [] });
+  const answers = await Promise.all(['night@example.org', 'day@example.org'].map(add));
+  expect(answers.map(({ status }) => status).toSorted()).toEqual([200, 412]);
+  const { items } = (await service.call('sara.senior', 'get', '/api/subscriptions/duty')).body;
+  expect(items).toMatchObject([answers.find(({ status }) => status === 200)?.body]);
+});
+
 test('who looks after one person is a guest: they neither see whom the organisation calls nor say it', async () => {
   await named('carla.coordinator', 'partner-caseworker', 'night@harbour.example');
   for (const role of ['representative', 'guardian', 'counsellor']) {
