@@ -199,6 +199,22 @@ describe('who gets in, who no longer does, and who is called, in the console', (
     await page.getByText('Somebody changed this meanwhile').waitFor();
   });
 
+  test('what a colleague wrote into a draft meanwhile is shown first, and stays in it', async () => {
+    const { mesh } = consoles;
+    const { caseRef } = (await mesh.send('olga.officer', 'post', '/api/returns', { draft: true })).body as { caseRef: string };
+    const page = await consoles.at('olga.officer', `/returns/${caseRef}`);
+    await page.getByLabel(saying('officer:register.given')).fill('Ada');
+    const facts = { destinationCountry: 'AL', threatsReceived: 'yes' };
+    await mesh.send('omar.officer', 'put', `/api/returns/${caseRef}/draft`, { facts });
+    const keep = page.getByRole('button', { name: 'Keep as a draft' });
+    await keep.click();
+    await page.getByText('Somebody changed this meanwhile').waitFor();
+    await keep.click();
+    await keep.waitFor({ state: 'detached' });
+    const { draft } = (await mesh.get('olga.officer', `/api/returns/${caseRef}`)).body;
+    expect(draft).toMatchObject({ facts, persons: [{ identity: { names: [{ given: 'Ada' }] } }] });
+  });
+
   test('a calendar shows the deadlines of whoever gave it their address, until they end it', async () => {
     const page = await consoles.at('mona.monitor', '/alerts/settings');
     await page.getByRole('button', { name: 'Make a new address' }).click();

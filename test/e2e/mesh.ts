@@ -267,7 +267,13 @@ export class Mesh {
   }
 
   /** A write with a fresh Idempotency-Key; `revision` becomes If-Match. */
-  async send(user: DemoUserName, method: 'post' | 'patch' | 'delete', path: string, body?: object, revision?: number): Promise<Answer> {
+  async send(
+    user: DemoUserName,
+    method: 'post' | 'put' | 'patch' | 'delete',
+    path: string,
+    body?: object,
+    revision?: number,
+  ): Promise<Answer> {
     const request = this.agent()
       [method](path)
       .set('authorization', `Bearer ${await this.tokenOf(user)}`)

@@ -9,7 +9,7 @@ import type { PlannedReturn } from './planned-return.js';
 
 /** A draft, to go on with where it was left. */
 export function Draft({
-  planned: { caseRef, draft },
+  planned: { caseRef, draft, draftVersion = '' },
   refetch,
 }: {
   readonly planned: PlannedReturn;
@@ -28,6 +28,8 @@ export function Draft({
     },
   });
   const submit = api.useMutation('post', '/api/returns/{caseRef}/submission');
+  const save = (typed: typeof form.initial) =>
+    replace.mutateAsync({ params: { ...params, query: { draftVersion } }, body: bodyOf(typed, draft) });
   return (
     <>
       <ReturnForm
@@ -35,13 +37,13 @@ export function Draft({
         error={replace.error ?? submit.error ?? discard.error}
         isSending={submit.isPending}
         keep={async (typed) => {
-          await replace.mutateAsync({ params, body: bodyOf(typed, draft) });
+          await save(typed);
           await refetch();
           go('/returns');
         }}
         register={async (typed) => {
-          await replace.mutateAsync({ params, body: bodyOf(typed, draft) });
-          await submit.mutateAsync({ params });
+          const saved = await save(typed);
+          await submit.mutateAsync({ params: { ...params, query: { draftVersion: saved.draftVersion } } });
           await refetch();
         }}
       />

@@ -39,7 +39,7 @@ export async function lockDraft(tx: Tx, caseRef: string): Promise<DraftRow | und
   const rows = await tx.query<DraftRow[]>(
     `SELECT p.return_id AS "returnId", d.key_id AS "keyId", p.case_ref AS "caseRef", d.sealed
        FROM planned_return p JOIN draft d USING (return_id)
-      WHERE p.case_ref = $1 AND p.submitted_at IS NULL FOR UPDATE OF p`,
+      WHERE p.case_ref = $1 AND p.submitted_at IS NULL FOR UPDATE OF p, d`,
     [caseRef],
   );
   return rows[0];

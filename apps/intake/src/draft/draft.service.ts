@@ -4,6 +4,7 @@ import type { Caller } from '@safeguard/identity';
 import { recordAudit, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { Clock, dayOf, newId, Problem } from '@safeguard/platform';
+import { createHash } from 'node:crypto';
 import { seenCase } from '../act/roles-on-case.service.js';
 import { refuseSeniorNotes } from '../evidence/read-evidence.js';
 import { IdentityVault } from '../identity-vault/identity-vault.service.js';
@@ -51,14 +52,16 @@ export class DraftService {
     });
   }
 
-  async replace(caller: Caller, caseRef: string, contents: object): Promise<DraftAnswer> {
+  async replace(caller: Caller, caseRef: string, contents: object, read?: string): Promise<DraftAnswer & { draftVersion: string }> {
     this.read(caller, contents);
     const { vault } = await this.open(caller, caseRef);
     return this.transactions.answer(caller, async (tx) => {
       const draft = await this.lock(tx, caller, caseRef);
-      await replaceDraft(tx, draft.returnId, vault.seal(`draft:${draft.keyId}`, contents), caller.userId, this.clock.now());
+      refuseChanged(draft, read);
+      const sealed = vault.seal(`draft:${draft.keyId}`, contents);
+      await replaceDraft(tx, draft.returnId, sealed, caller.userId, this.clock.now());
       await this.audit(tx, caller, caseRef, 'replace-draft');
-      return answerOf(caseRef);
+      return { ...answerOf(caseRef), draftVersion: versionOf(sealed) };
     });
   }
 
@@ -77,7 +80,7 @@ export class DraftService {
    * The contents of a draft; undefined where the case is no draft, or the caller nobody who registers: it holds all that is known of who the
    * person is, so opening it is on record like reading an identity.
    */
-  async contents(caller: Caller, caseRef: string): Promise<object | undefined> {
+  async contents(caller: Caller, caseRef: string): Promise<{ draft: object; draftVersion: string } | undefined> {
     if (!isAllowedIn('own', caller.roles, 'return.register')) return undefined;
     const draft = await this.transactions.run(caller, async (tx) => {
       const found = await lockDraft(tx, caseRef);
@@ -86,19 +89,21 @@ export class DraftService {
         await recordAudit(tx, { action: 'return.read-identity', caller, subject: caseRef, detail }, this.clock.now());
       return found;
     });
-    return draft && (await this.vault.openPersons([draft.keyId])).open(`draft:${draft.keyId}`, draft.sealed);
+    if (draft === undefined) return undefined;
+    const vault = await this.vault.openPersons([draft.keyId]);
+    return { draft: vault.open(`draft:${draft.keyId}`, draft.sealed), draftVersion: versionOf(draft.sealed) };
   }
 
   /** The draft becomes a return under the same reference. */
-  async submit(caller: Caller, caseRef: string): Promise<RegistrationAnswer> {
+  async submit(caller: Caller, caseRef: string, read?: string): Promise<RegistrationAnswer> {
     const { draft, vault } = await this.open(caller, caseRef);
+    refuseChanged(draft, read);
     const input = this.read(caller, vault.open(`draft:${draft.keyId}`, draft.sealed));
     const { keys, ...registration } = this.registrations.prepare(caller, input, [], { returnId: draft.returnId, caseRef, vault });
     await this.vault.keep(keys);
     const submitted = await this.transactions.answer(caller, async (tx) => {
-      const { sealed } = await this.lock(tx, caller, caseRef);
       // A colleague saved it a moment ago: nothing is submitted that nobody wrote last.
-      if (!sealed.equals(draft.sealed)) throw new Problem('revision-changed', 412, 'The draft changed since you read it.', { revision: 0 });
+      refuseChanged(await this.lock(tx, caller, caseRef), versionOf(draft.sealed));
       await this.registrations.write(tx, [{ ...registration, keys: [] }], 'draft');
       const [answer] = await this.registrations.answers(tx, [{ ...registration, keys: [] }]);
       return answer ?? registration.answer;
@@ -137,3 +142,11 @@ export class DraftService {
 }
 
 const answerOf = (caseRef: string): DraftAnswer => ({ caseRef, revision: 0, state: 'draft' });
+
+/** Of what is sealed, which is another with every save and tells nothing of the contents. */
+const versionOf = (sealed: Buffer): string => createHash('sha256').update(sealed).digest('hex').slice(0, 32);
+
+function refuseChanged({ sealed }: DraftRow, read: string | undefined): void {
+  if (read !== undefined && read !== versionOf(sealed))
+    throw new Problem('revision-changed', 412, 'The draft changed since you read it.', { revision: 0 });
+}

@@ -8,8 +8,8 @@ import type { CaseAnswer } from '../act/case-act.service.js';
 import { DraftService } from '../draft/draft.service.js';
 import type { DraftAnswer } from '../draft/draft.service.js';
 import { FieldReading } from './field-reading.js';
-import { IdentityQuery, ListQuery, PatchBody, RegisterBody, ReturnBody, SearchBody } from './planned-return.dto.js';
-import { IdentityView, RegisteredView, ReturnPage, ReturnView } from './return-view.dto.js';
+import { DraftQuery, IdentityQuery, ListQuery, PatchBody, RegisterBody, ReturnBody, SearchBody } from './planned-return.dto.js';
+import { IdentityView, KeptDraftView, RegisteredView, ReturnPage, ReturnView } from './return-view.dto.js';
 import { readReturn } from './read-return.js';
 import { RegistrationService } from './registration.service.js';
 import type { RegistrationAnswer } from './registration.service.js';
@@ -78,9 +78,7 @@ export class PlannedReturnController {
   async get(@CurrentCaller() caller: Caller, @Param('caseRef', ParseUUIDPipe) caseRef: string): Promise<ReturnView> {
     const view = await this.views.get(caller, caseRef);
     if (view.state !== 'draft') return view;
-    const draft = await this.drafts.contents(caller, caseRef);
-    if (draft !== undefined) view.draft = draft as Record<string, unknown>;
-    return view;
+    return Object.assign(view, await this.drafts.contents(caller, caseRef));
   }
 
   /** Names, numbers, contact, places of risk, issuers: to the case's own side, recorded with its purpose. */
@@ -127,14 +125,15 @@ export class PlannedReturnController {
   @Allows('return.register')
   @Idempotent()
   @ApiBody({ type: ReturnBody })
-  @ApiOkResponse({ description: 'The draft is kept' })
-  @ApiProblems('invalid-fields', 'not-found', 'already-submitted')
+  @ApiOkResponse({ type: KeptDraftView, description: 'The draft is kept' })
+  @ApiProblems('invalid-fields', 'not-found', 'already-submitted', 'revision-changed')
   replaceDraft(
     @CurrentCaller() caller: Caller,
     @Param('caseRef', ParseUUIDPipe) caseRef: string,
     @Body() body: unknown,
-  ): Promise<DraftAnswer> {
-    return this.drafts.replace(caller, caseRef, body as object);
+    @Query() { draftVersion }: DraftQuery,
+  ): Promise<KeptDraftView> {
+    return this.drafts.replace(caller, caseRef, body as object, draftVersion);
   }
 
   /** Discards a draft. What was submitted is never deleted. */
@@ -154,8 +153,12 @@ export class PlannedReturnController {
   @Idempotent()
   @ApiCreatedResponse({ type: RegisteredView })
   @ApiProblems('invalid-fields', 'not-found', 'already-submitted', 'revision-changed', 'reference-taken')
-  submit(@CurrentCaller() caller: Caller, @Param('caseRef', ParseUUIDPipe) caseRef: string): Promise<RegistrationAnswer> {
-    return this.drafts.submit(caller, caseRef);
+  submit(
+    @CurrentCaller() caller: Caller,
+    @Param('caseRef', ParseUUIDPipe) caseRef: string,
+    @Query() { draftVersion }: DraftQuery,
+  ): Promise<RegistrationAnswer> {
+    return this.drafts.submit(caller, caseRef, draftVersion);
   }
 }
 

@@ -207,3 +207,8 @@ export class AddEvidenceBody {
   @ApiProperty({ type: [EvidenceBody] }) evidence!: EvidenceBody[];
   @ApiPropertyOptional({ type: 'object', additionalProperties: true }) act?: object;
 }
+
+export class DraftQuery {
+  /** As it was read: 412 where somebody has saved the draft since. A draft has no revisions for `If-Match` to name. */
+  @ApiPropertyOptional() @IsOptional() @IsString() @Length(1, 64) draftVersion?: string;
+}

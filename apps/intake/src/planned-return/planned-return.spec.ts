@@ -1657,9 +1657,23 @@ describe('drafts', () => {
     const reference = { system: 'drafted', number: 'D-1' };
     const replaced = await http
       .put(`/api/returns/${caseRef}/draft`)
+      .query({ draftVersion: shown.body.draftVersion })
       .set(await as('omar.officer'))
       .send({ ...baseline(), externalReferences: [reference] });
     expect(replaced.status).toBe(200);
+    // Who read it before neither writes over that nor submits it.
+    const stale = { draftVersion: shown.body.draftVersion };
+    await http
+      .put(`/api/returns/${caseRef}/draft`)
+      .query(stale)
+      .set(await as('olga.officer'))
+      .send(baseline())
+      .expect(412);
+    await http
+      .post(`/api/returns/${caseRef}/submission`)
+      .query(stale)
+      .set(await as('olga.officer'))
+      .expect(412);
     // The number that it holds already is not another case's.
     await http
       .put(`/api/returns/${caseRef}/external-references`)

@@ -284,6 +284,15 @@ export class ReturnView {
   @ApiProperty({ type: ApprovalView, nullable: true }) approval!: ApprovalView | null;
   /** Contents of a draft, as they would be submitted. */
   @ApiPropertyOptional(RECORD) draft?: Readonly<Record<string, unknown>>;
+  /** Of those contents, for whoever replaces or submits them. */
+  @ApiPropertyOptional() draftVersion?: string;
+}
+
+export class KeptDraftView {
+  @ApiProperty({ format: 'uuid' }) caseRef!: string;
+  @ApiProperty() revision!: number;
+  @ApiProperty({ enum: ['draft'] }) state!: 'draft';
+  @ApiProperty() draftVersion!: string;
 }
 
 /** Of a draft there is nothing but its reference yet. */

@@ -2,7 +2,7 @@ import { Button, Fieldset, Group, NativeSelect, SimpleGrid, Stack, Text, TextInp
 import { useTranslation } from 'react-i18next';
 import { fieldError } from '../../refusals/refusal.js';
 import { useCountries } from '../../ui/countries.js';
-import { useKept } from '../../ui/kept.js';
+import { useKeptOver } from '../../ui/kept-over.js';
 import { LanguageSelect } from '../../ui/language-select.js';
 import { ProblemNotice } from '../../ui/problem-notice.js';
 import { LISTED } from './typed-return.js';
@@ -22,7 +22,7 @@ interface Props {
 
 export function ReturnForm({ name, initial, error, isSending, register, keep }: Props) {
   const { t } = useTranslation(['officer', 'travellers']);
-  const [typed, type, forget] = useKept(name, initial);
+  const [typed, type, forget] = useKeptOver(name, initial);
   const countries = useCountries();
   const field = (key: Exclude<keyof Typed, 'companions' | 'full'>, pointer: string) => ({
     label: t(`register.${key}`),
