@@ -731,6 +731,27 @@ describe('what decides who helps at the destination, in the console', () => {
     await page.context().close();
   });
 
+  test('what was explained of one decision is not recorded of the next', async () => {
+    const { mesh } = consoles;
+    const caseRef = await ready(mesh);
+    const done = async (user: DemoUserName, what: string, body: object) =>
+      (await mesh.send(user, 'post', `/api/returns/${caseRef}/${what}`, body, (await caseOf(mesh, caseRef)).body.revision as number))
+        .status;
+    const approval = { outcome: 'approve', reasons: 'Every safeguard is satisfied.' };
+    await done('olga.officer', 'decision', approval);
+    const { decidedAt } = (await mesh.get('olga.officer', `/api/returns/${caseRef}/letter?purpose=safeguard-review`)).body;
+    const page = await consoles.at('olga.officer', `/returns/${caseRef}/letter`);
+    const understood = page.getByLabel('They understood it');
+    await understood.check();
+    await done('mona.monitor', 'stop', { reasons: 'Her uncle waits at the airport.' });
+    expect(await done('olga.officer', 'decision', { outcome: 'refuse', reasons: 'Her uncle waits at the airport.' })).toBeLessThan(300);
+    await page.getByRole('button', { name: 'Go on with this decision' }).click();
+    expect(await understood.isChecked()).toBe(false);
+    expect(
+      await done('olga.officer', 'notified', { told: ['person'], language: 'sq', understood: true, copyHandedOver: true, decidedAt }),
+    ).toBe(412);
+  });
+
   test('a page that no news reaches says so, and still learns of a stop', async () => {
     const { mesh } = consoles;
     const caseRef = await ready(mesh);

@@ -19,6 +19,8 @@ export function Decided({ planned }: { readonly planned: PlannedReturn }) {
     return (
       <Suspense>
         <ToldForm
+          key={caseRef}
+          decision={state === 'refused' || approval === null ? planned.since : approval.grantedAt}
           caseRef={caseRef}
           revision={revision}
           written={onlyOne(spokenBy(planned))}

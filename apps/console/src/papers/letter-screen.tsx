@@ -90,6 +90,9 @@ function SideBySide({ content }: { readonly content: Omit<LetterContent, 'about'
       {/* The letter about the journey gives no reasons: who is handed it was not told of the decision. */}
       {mayTell && about === 'decision' && (
         <ToldForm
+          key={caseRef}
+          decision={letter.decidedAt}
+          decidedAt={letter.decidedAt}
           caseRef={caseRef}
           revision={revision}
           written={theirs}

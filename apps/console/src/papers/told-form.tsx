@@ -1,5 +1,5 @@
 import { Alert, Button, Checkbox, Group, Radio, Stack, Text, TextInput, Title } from '@mantine/core';
-import { useState } from 'react';
+import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { api } from '../api/client.js';
 import { ExplainedIn, onlyOne } from '../ui/explained-in.js';
@@ -9,15 +9,7 @@ import { ProblemNotice } from '../ui/problem-notice.js';
 const PARTIES = ['person', 'representative', 'guardian'] as const;
 type Party = (typeof PARTIES)[number];
 
-/** That the person was told: from then on the time to object runs. */
-export function ToldForm({
-  caseRef,
-  revision,
-  written,
-  spoken,
-  isOnHold,
-  stillToTell,
-}: {
+interface Props {
   readonly caseRef: string;
   readonly revision: number;
   /** Language of the letter. */
@@ -28,7 +20,13 @@ export function ToldForm({
   readonly isOnHold: boolean;
   /** As the letter says. Whoever reads none learns it from the answer to what they record. */
   readonly stillToTell?: readonly Party[] | undefined;
-}) {
+  /** Tells this decision from the next on the same case. */
+  readonly decision: string;
+  /** As the letter says, for whoever reads one. */
+  readonly decidedAt?: string;
+}
+
+function Form({ caseRef, revision, written, spoken, isOnHold, stillToTell, decidedAt }: Props) {
   const { t } = useTranslation('papers');
   const notify = api.useMutation('post', '/api/returns/{caseRef}/notified');
   const [told, setTold] = useState<readonly Party[]>(['person']);
@@ -56,7 +54,14 @@ export function ToldForm({
         notify.mutate(
           {
             params: { path: { caseRef }, header: { 'If-Match': `"${revision}"` } },
-            body: { told: [...told], language, understood, copyHandedOver, ...(interpreter === '' ? {} : { interpreter }) },
+            body: {
+              told: [...told],
+              language,
+              understood,
+              copyHandedOver,
+              ...(interpreter === '' ? {} : { interpreter }),
+              ...(decidedAt === undefined ? {} : { decidedAt }),
+            },
           },
           // That one understood says nothing of the next.
           { onSuccess: () => say(null) },
@@ -105,5 +110,24 @@ export function ToldForm({
         </Button>
       </Stack>
     </form>
+  );
+}
+
+/** By case, the decision that was open here. It outlives the screen: a letter is printed, and explained elsewhere. */
+const lastOpen = new Map<string, string>();
+
+/** That the person was told: from then on the time to object runs. Not of a decision that came while another was explained. */
+export function ToldForm(props: Props) {
+  const { t } = useTranslation('papers');
+  const { caseRef, decision, isOnHold } = props;
+  const current = isOnHold ? 'on hold' : decision;
+  const [open, setOpen] = useState(lastOpen.get(caseRef) ?? current);
+  useEffect(() => void lastOpen.set(caseRef, open), [caseRef, open]);
+  if (isOnHold || open === current) return <Form {...props} />;
+  return (
+    <Alert color="yellow" className="not-on-paper">
+      <Text mb="xs">{t('told.changed')}</Text>
+      <Button onClick={() => setOpen(current)}>{t('told.go-on')}</Button>
+    </Alert>
   );
 }

@@ -1655,6 +1655,18 @@ test('no letter says that a return was approved when its approval fell, and it w
   }
 });
 
+test('that another decision was understood is not recorded of this one; that it was not, is', async () => {
+  await intake.clock.moveTo(new Date());
+  const file = await intake.given();
+  await intake.act('olga.officer', file, 'decision', APPROVE);
+  const letter = await intake.get('olga.officer', `/api/returns/${file.caseRef}/letter?purpose=safeguard-review`);
+  const tell = async (decidedAt: unknown, understood: boolean) =>
+    (await intake.act('olga.officer', file, 'notified', { told: ['person'], language: 'sq', copyHandedOver: true, understood, decidedAt }))
+      .status;
+  const earlier = '2020-01-01T00:00:00Z';
+  expect([await tell(earlier, true), await tell(earlier, false), await tell(letter.body.decidedAt, true)]).toEqual([412, 200, 200]);
+});
+
 test('says beforehand when somebody could leave and what is still to be done, and what the letter to the person holds', async () => {
   await intake.clock.moveTo(new Date());
   const file = await intake.given();

@@ -7,6 +7,7 @@ import {
   IsArray,
   IsBoolean,
   IsIn,
+  IsISO8601,
   IsOptional,
   IsString,
   Length,
@@ -52,6 +53,12 @@ export class NotifiedDto extends ActDto {
   @ApiProperty()
   @IsBoolean()
   copyHandedOver!: boolean;
+
+  /** Of the letter that was explained: 412 where another decision has taken its place, which needs no new revision. */
+  @ApiPropertyOptional({ format: 'date-time' })
+  @IsOptional()
+  @IsISO8601({ strict: true })
+  decidedAt?: string;
 }
 
 export class NotifiedAnswerDto extends ActAnswerDto {
