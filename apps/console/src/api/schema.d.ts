@@ -280,7 +280,7 @@ export interface paths {
             };
             requestBody?: never;
             responses: {
-                /** @description Server-sent events `alert.raised`, `alert.acknowledged`, `alert.escalated`, `return.status-changed`, `return.updated`, `resync`, `resumed`. */
+                /** @description Server-sent events `alert.raised`, `alert.acknowledged`, `alert.escalated`, `return.status-changed`, `return.updated`, `resync`, `resumed`, `heartbeat`. */
                 200: {
                     headers: {
                         [name: string]: unknown;
@@ -8675,7 +8675,9 @@ export interface paths {
         get?: never;
         put: {
             parameters: {
-                query?: never;
+                query?: {
+                    draftVersion?: string;
+                };
                 header?: never;
                 path: {
                     caseRef: string;
@@ -8693,9 +8695,11 @@ export interface paths {
                     headers: {
                         [name: string]: unknown;
                     };
-                    content?: never;
+                    content: {
+                        "application/json": components["schemas"]["KeptDraftView"];
+                    };
                 };
-                /** @description Problem (RFC 9457): `/problems/invalid-fields`, `/problems/not-found`, `/problems/already-submitted` */
+                /** @description Problem (RFC 9457): `/problems/invalid-fields`, `/problems/not-found`, `/problems/already-submitted`, `/problems/revision-changed` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -10636,7 +10640,9 @@ export interface paths {
         put?: never;
         post: {
             parameters: {
-                query?: never;
+                query?: {
+                    draftVersion?: string;
+                };
                 header?: never;
                 path: {
                     caseRef: string;
@@ -11606,7 +11612,7 @@ export interface paths {
             };
             requestBody: {
                 content: {
-                    "application/json": components["schemas"]["DutyDto"];
+                    "application/json": components["schemas"]["NameDutyDto"];
                 };
             };
             responses: {
@@ -11618,7 +11624,7 @@ export interface paths {
                         "application/json": components["schemas"]["DutyDto"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/forbidden` */
+                /** @description Problem (RFC 9457): `/problems/forbidden`, `/problems/revision-changed` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -15210,6 +15216,14 @@ export interface components {
             cancelled: boolean;
             returns: string[];
         };
+        KeptDraftView: {
+            /** Format: uuid */
+            caseRef: string;
+            revision: number;
+            /** @enum {string} */
+            state: "draft";
+            draftVersion: string;
+        };
         LabelledServiceDto: {
             /** @enum {string} */
             code: "SV-01" | "SV-02" | "SV-03" | "SV-04" | "SV-05" | "SV-06" | "SV-07" | "SV-08" | "SV-09" | "SV-10" | "SV-11" | "SV-12" | "SV-13" | "SV-14" | "SV-15" | "SV-16" | "SV-17" | "SV-18" | "SV-19" | "SV-20" | "SV-21" | "SV-22" | "SV-23" | "SV-24" | "SV-25" | "SV-26";
@@ -15376,6 +15390,12 @@ export interface components {
             /** @description Services that are usually asked for earlier than this window allows */
             shortNotice: components["schemas"]["ShortNoticeDto"][];
         };
+        NameDutyDto: {
+            /** @enum {string} */
+            role: "officer" | "senior-officer" | "identifier" | "partner-caseworker" | "partner-coordinator" | "partner-liaison" | "monitor" | "representative" | "guardian" | "counsellor" | "analyst" | "operator" | "auditor" | "dpo" | "authority-head" | "monitor-lead" | "oversight-body" | "supervisory-authority" | "leg-contact";
+            contacts: components["schemas"]["DutyContactDto"][];
+            replaces?: string[];
+        };
         NamedFileDto: {
             /** Format: uuid */
             fileRef: string;
@@ -15458,6 +15478,8 @@ export interface components {
             understood: boolean;
             interpreter?: string;
             copyHandedOver: boolean;
+            /** Format: date-time */
+            decidedAt?: string;
         };
         ObjectionAnswerDto: {
             /** Format: uuid */
@@ -16462,6 +16484,7 @@ export interface components {
             draft?: {
                 [key: string]: unknown;
             };
+            draftVersion?: string;
         };
         ReviewListView: {
             items: components["schemas"]["ReviewOfCaseView"][];
