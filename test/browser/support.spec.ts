@@ -238,6 +238,16 @@ describe('what decides who helps at the destination, in the console', () => {
     await until(async () => (await caseNow()).facts.ageBand === '30-59');
     await who.getByText('Message, never call.').waitFor();
     expect(await who.first().innerText()).toContain('1 Shelter Street');
+    // Under another name she is another person, and the first is no longer corrected.
+    const correct = who.getByRole('button', { name: /^Correct or add/ });
+    await correct.first().click();
+    await who.getByLabel(saying('travellers:family')).fill('Married');
+    await who.getByLabel('Date or year of birth').fill('1985');
+    await who.getByRole('button', { name: 'Save' }).click();
+    await who.getByText('Ada Married').waitFor();
+    await who.getByRole('button', { name: 'Save' }).waitFor({ state: 'detached' });
+    await who.getByText('Ada Example').waitFor();
+    await until(async () => (await correct.count()) === 3);
   });
 
   test('what is refused reads in the language of the page, beside the field and above the button', async () => {

@@ -5,7 +5,7 @@ import type { PlannedReturn } from '../case/planned-return.js';
 import type { Known } from '../oversight/known-person.js';
 import { useKeptOver } from '../ui/kept-over.js';
 import { EntryForm } from './entry-form.js';
-import { useTravellers } from './who-travels.js';
+import { everybodyOf, useTravellers } from './who-travels.js';
 
 interface Props {
   readonly planned: PlannedReturn;
@@ -103,6 +103,8 @@ function CorrectForm({ planned, personRef, known, onDone }: Props & { readonly o
 export default function Correct(props: Props) {
   const { t } = useTranslation('travellers');
   const [isOpen, setOpen] = useState(false);
+  // Of somebody who was taken off the return nothing would be sent, and the form would close as if it had been.
+  if (!everybodyOf(props.planned).some(({ personRef }) => personRef === props.personRef)) return null;
   return isOpen ? (
     <CorrectForm {...props} onDone={() => setOpen(false)} />
   ) : (
