@@ -984,6 +984,7 @@ describe('an officer in the console', () => {
     await choose('document');
     // Never a decision: each person is decided on alone.
     const acts = page.getByRole('combobox', { name: 'What do you want to do for the chosen cases?' }).locator('option');
+    await acts.first().waitFor({ state: 'attached' });
     expect(await acts.evaluateAll((all) => all.map((each) => each.getAttribute('value')))).toEqual([
       'assign',
       'document',
