@@ -6,6 +6,8 @@ export interface FailureMeaning {
   readonly of: 'host' | 'address' | 'message';
   /** Of a message: the answer was no, not "later". */
   readonly isRefused?: boolean;
+  /** Of a host: it was reached and did not say how it ended, so the message may have arrived. */
+  readonly isUnanswered?: boolean;
   /** Of a host: it said that it is gone for good. */
   readonly isGone?: boolean;
 }

@@ -24,3 +24,12 @@ test.each([
 ])('%s "%s", before the host was asked, is of the %s', (code, message, of) => {
   expect(smtpFailure({ command: 'API', code, message }).meaning.of).toBe(of);
 });
+
+test.each([
+  ['Timeout', true],
+  ['Connection closed unexpectedly', true],
+  ['Connection timeout', false],
+  ['Greeting never received', false],
+])('after "%s" the mail may have arrived: %s', (message, expected) => {
+  expect(smtpFailure({ command: 'CONN', message }).meaning.isUnanswered ?? false).toBe(expected);
+});

@@ -18,13 +18,21 @@ const UNHEARD_AFTER_MS = 15 * MINUTE;
 
 export interface Attempted extends Pick<Outgoing, 'channel' | 'content' | 'createdAt'> {
   readonly attempts: number;
+  /** How many of the earlier ones may have arrived. */
+  readonly unanswered: number;
   /** Its receiver took nothing the last time. */
   readonly failing: boolean;
 }
 
 /** When to try again what has just failed; null: never. */
-export function nextAttempt({ channel, content, attempts, failing }: Attempted, { of }: FailureMeaning, at: Date): Date | null {
+export function nextAttempt(
+  { channel, content, attempts, unanswered, failing }: Attempted,
+  { of, isUnanswered = false }: FailureMeaning,
+  at: Date,
+): Date | null {
   if (of === 'address') return null;
+  // Each may be a copy, and paid for.
+  if (isUnanswered) return unanswered + 1 >= MOST_ATTEMPTS ? null : new Date(at.getTime() + waitAfter(unanswered + 1));
   const isShared = channel !== 'webhook';
   const isUrgent = isShared && urgencyOf(content) !== URGENCY.usual;
   // Asking every minute whether a host is back must not use up what waits for it.

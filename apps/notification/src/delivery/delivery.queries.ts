@@ -108,7 +108,7 @@ export async function takeDeliveries(tx: Tx, lane: string, at: Date, until: Date
        WHERE NOT EXISTS (SELECT FROM receiver r WHERE r.lane = $1 AND r.blocked_until > $2)
        ORDER BY urgency, attempt_at LIMIT $4))
      RETURNING delivery_id AS "deliveryId", subscription_id AS "subscriptionId", webhook_id AS "webhookId", channel, lane, address,
-       language, time_zone AS "timeZone", content, attempts, is_unheard AS "isUnheard", created_at AS "createdAt",
+       language, time_zone AS "timeZone", content, attempts, unanswered, is_unheard AS "isUnheard", created_at AS "createdAt",
        EXISTS (SELECT FROM receiver r WHERE r.lane = $1 AND r.failures > 0) AS failing`,
     [lane, at, until, limit],
   );
@@ -141,6 +141,10 @@ export async function markFailed(tx: Tx, deliveryId: string, failure: string, ne
      WHERE delivery_id = $1 AND state = 'pending'`,
     [deliveryId, failure, next],
   );
+}
+
+export async function countUnanswered(tx: Tx, deliveryId: string): Promise<void> {
+  await tx.query('UPDATE delivery SET unanswered = unanswered + 1 WHERE delivery_id = $1', [deliveryId]);
 }
 
 export interface CollectedDigest {

@@ -138,6 +138,7 @@ const takenOf = ({ language, timeZone, ...row }: DeliveryWrite, createdAt: Date)
   reading: { language, timeZone },
   createdAt,
   attempts: 1,
+  unanswered: 0,
   failing: false,
   isUnheard: false,
 });

@@ -8,7 +8,7 @@ import { SendFailure } from '../channel/send-failure.js';
 import { SmsClient } from '../channel/sms.client.js';
 import { WebhookClient } from '../channel/webhook.client.js';
 import { isInDoubt, LEASE_MS, nextAttempt } from './back-off.js';
-import { dueLanes, giveBack, markFailed, markSent, takeDeliveries } from './delivery.queries.js';
+import { countUnanswered, dueLanes, giveBack, markFailed, markSent, takeDeliveries } from './delivery.queries.js';
 import type { TakenDelivery } from './delivery.queries.js';
 import { Leases } from './leases.service.js';
 import { Receivers } from './receivers.service.js';
@@ -209,6 +209,7 @@ export class Sender implements BeforeApplicationShutdown, Sending {
     if (next === null) this.logger.error({ deliveryId, failure, attempts }, 'a delivery is given up');
     await this.transactions.run(SYSTEM, async (tx) => {
       await markFailed(tx, deliveryId, failure, next);
+      if (meaning.isUnanswered === true) await countUnanswered(tx, deliveryId);
       if (meaning.of !== 'address') await this.receivers.failed(tx, delivery, meaning, begunAt);
       if (isUnheard && !delivery.isUnheard) await this.receivers.unheard(tx, delivery, error, at);
       // A webhook that is gone is switched off by now: what it keeps tells nobody.

@@ -165,6 +165,23 @@ test('a provider that is back is found within a minute, also where it chokes on 
   expect(await service.rows(`SELECT content ->> 'code' AS code FROM delivery WHERE state = 'sent'`)).toEqual([{ code: 'AL-02' }]);
 });
 
+test('a text message that may have arrived is neither sent every minute nor for ever', async () => {
+  await subscribe({ channel: 'sms', address: '+37360123456' });
+  provider.behaviour = (response) => {
+    response.destroy();
+  };
+  await service.send(attention());
+  for (let minute = 0; minute < 5; minute += 1) {
+    await service.due();
+    service.clock.advance({ minutes: 1 });
+  }
+  expect(provider.received).toHaveLength(3);
+  await service.db.query('UPDATE delivery SET unanswered = 21');
+  service.clock.advance({ minutes: 5 });
+  await service.due();
+  expect(await service.rows(`SELECT state FROM delivery WHERE occasion LIKE 'raised:%'`)).toEqual([{ state: 'failed' }]);
+});
+
 test('what a slow provider has not answered yet is due for no other replica', async () => {
   await subscribe({ channel: 'sms', address: '+37360123456' });
   let held: Parameters<typeof takes> | undefined;

@@ -27,6 +27,7 @@ import { OwnIdentifiers1771000000100 } from './1771000000100-own-identifiers.js'
 import { NoCountryInKeys1773000000402 } from './1773000000402-no-country-in-keys.js';
 import { StillToldToDelete1776100000400 } from './1776100000400-still-told-to-delete.js';
 import { UrgentFirst1780400000300 } from './1780400000300-urgent-first.js';
+import { Unanswered1780400000301 } from './1780400000301-unanswered.js';
 
 export const MIGRATIONS: MigrationClass[] = [
   Alerts1764000000001,
@@ -61,4 +62,5 @@ export const MIGRATIONS: MigrationClass[] = [
   NoCountryInKeys1773000000402,
   StillToldToDelete1776100000400,
   UrgentFirst1780400000300,
+  Unanswered1780400000301,
 ];
