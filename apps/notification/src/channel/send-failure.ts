@@ -1,7 +1,7 @@
 export interface FailureMeaning {
   /**
    * `host`: it takes nothing now, so that everything for it waits. `address`: there is none such, and trying again is no use.
-   * `message`: this one was not taken. The next may be, so none waits; or none may be, so it is kept, and counts against the host.
+   * `message`: this one was not taken. The next may be, so none waits; or none may be, so it is kept, and may count against the host.
    */
   readonly of: 'host' | 'address' | 'message';
   /** Of a message: the answer was no, not "later". */

@@ -49,6 +49,16 @@ export function isInDoubt({ channel, attempts, createdAt }: Attempted, { of, isR
   return isRefused || (attempts > 1 && at.getTime() - createdAt.getTime() >= UNHEARD_AFTER_MS);
 }
 
+/**
+ * A refused message casts doubt on a host that works only the first time, and never if it tells of such doubt. Else one bad mailbox would
+ * raise AL-28 every hour: the mail to operators ends the failure, and the next attempt begins another.
+ */
+export function countsAgainstHost({ content, attempts, failing }: Attempted, { of }: FailureMeaning, tookOthers: boolean): boolean {
+  if (of !== 'message') return of === 'host';
+  const isNews = attempts === 1 && (content.kind === 'digest' || content.code !== 'AL-28');
+  return !tookOthers && (failing || isNews);
+}
+
 /** A webhook that is back is found within the hour, however long it was away. */
 const LONGEST_BLOCK_MS = 60 * MINUTE;
 

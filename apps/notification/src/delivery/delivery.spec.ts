@@ -268,6 +268,22 @@ test('an address that the host refuses as it would refuse a sender holds up no o
   ).toHaveLength(3);
 });
 
+test.each([
+  ['alone', 'AL-03', 1],
+  ['beside one that is taken', 'AL-02', 0],
+])('a mail that is refused %s does not call operators every hour', async (_, topic, count) => {
+  await subscribe('mona.monitor', { address: 'm@barred.example' });
+  await subscribe('olga.officer', { topics: [topic] });
+  await subscribe('otto.operator', {});
+  await subscribe('otto.operator', { address: 'o@barred.example' });
+  await service.send(attention());
+  for (const minutes of [0, 60, 1, 1, 60]) {
+    await after(minutes);
+    await service.settled();
+  }
+  expect(await service.rows(`SELECT FROM alert WHERE dedupe_key = 'AL-28:email:not-delivering'`)).toHaveLength(count);
+});
+
 test('a host that refuses every address so is told of all the same', async () => {
   await subscribe('mona.monitor', { address: 'm@barred.example' });
   await service.send(attention());

@@ -7,7 +7,7 @@ import { MailClient } from '../channel/mail.client.js';
 import { SendFailure } from '../channel/send-failure.js';
 import { SmsClient } from '../channel/sms.client.js';
 import { WebhookClient } from '../channel/webhook.client.js';
-import { isInDoubt, LEASE_MS, nextAttempt } from './back-off.js';
+import { countsAgainstHost, isInDoubt, LEASE_MS, nextAttempt } from './back-off.js';
 import { countUnanswered, dueLanes, giveBack, markFailed, markSent, takeDeliveries } from './delivery.queries.js';
 import type { TakenDelivery } from './delivery.queries.js';
 import { Leases } from './leases.service.js';
@@ -169,7 +169,8 @@ export class Sender implements BeforeApplicationShutdown, Sending {
     this.leases.hold(due);
     const attempts = await Promise.all(due.map(async (delivery) => ({ delivery, failure: await this.attempt(delivery) })));
     this.leases.release(due);
-    for (const { delivery, failure } of attempts) if (failure !== null) await this.failed(delivery, failure, begunAt);
+    const tookOthers = attempts.some(({ failure }) => failure === null);
+    for (const { delivery, failure } of attempts) if (failure !== null) await this.failed(delivery, failure, begunAt, tookOthers);
     return attempts.flatMap(({ delivery, failure }) => (failure === null ? [delivery] : []));
   }
 
@@ -200,7 +201,7 @@ export class Sender implements BeforeApplicationShutdown, Sending {
     }
   }
 
-  private async failed(delivery: TakenDelivery, error: SendFailure, begunAt: Date): Promise<void> {
+  private async failed(delivery: TakenDelivery, error: SendFailure, begunAt: Date, tookOthers: boolean): Promise<void> {
     const { deliveryId, attempts } = delivery;
     const { failure, meaning } = error;
     const at = this.clock.now();
@@ -210,7 +211,7 @@ export class Sender implements BeforeApplicationShutdown, Sending {
     await this.transactions.run(SYSTEM, async (tx) => {
       await markFailed(tx, deliveryId, failure, next);
       if (meaning.isUnanswered === true) await countUnanswered(tx, deliveryId);
-      if (meaning.of !== 'address') await this.receivers.failed(tx, delivery, meaning, begunAt);
+      if (countsAgainstHost(delivery, meaning, tookOthers)) await this.receivers.failed(tx, delivery, meaning, begunAt);
       if (isUnheard && !delivery.isUnheard) await this.receivers.unheard(tx, delivery, error, at);
       // A webhook that is gone is switched off by now: what it keeps tells nobody.
       if (meaning.isGone === true) await this.receivers.givenUp(tx, delivery.content, at);
