@@ -77,6 +77,11 @@ export class MailClient implements OnApplicationShutdown {
     }
   }
 
+  /** What is on its way fails, and so does all that follows. */
+  hangUp(): void {
+    this.transport.close({ force: true });
+  }
+
   onApplicationShutdown(): void {
     this.transport.close();
   }

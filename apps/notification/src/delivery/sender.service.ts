@@ -22,6 +22,8 @@ const AT_ONCE = 20;
 const MOST_LENT = 64;
 /** Receivers served at the same time; each holds a few connections at most. Mail, messages, letters and one webhook of each organisation come on top: anybody may keep webhooks busy. */
 const MOST_LANES = 200;
+/** A mail host may take longer than a stop. A process that is ended meanwhile has not noted what arrived, which would be sent again. */
+const HANG_UP_AFTER_MS = 8_000;
 
 /**
  * Sends what is due, each receiver by itself: one that hangs holds up its own queue and nobody else's. What a process had in
@@ -107,9 +109,17 @@ export class Sender implements BeforeApplicationShutdown, Sending {
     while (this.serving.size > 0) await Promise.all(this.serving.values());
   }
 
-  async beforeApplicationShutdown(): Promise<void> {
+  beforeApplicationShutdown(): Promise<void> {
+    return this.stop(HANG_UP_AFTER_MS);
+  }
+
+  async stop(patienceMs: number): Promise<void> {
     this.isStopping = true;
+    const patience = setTimeout(() => {
+      this.mail.hangUp();
+    }, patienceMs);
     await this.idle();
+    clearTimeout(patience);
   }
 
   private async serve(lane: string): Promise<void> {

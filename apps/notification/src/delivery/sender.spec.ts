@@ -1,6 +1,7 @@
 import { until } from '@safeguard/testing';
 import { attention, NotificationHarness } from '../../test/harness.js';
 import { answers, Receiver, takes } from '../../test/receiver.js';
+import { Sender } from './sender.service.js';
 
 let service: NotificationHarness;
 let receiver: Receiver;
@@ -42,4 +43,16 @@ test('a receiver that fails is left alone: what was in hand for it waits, and ar
   await service.due();
   expect(new Set(receiver.ids).size).toBe(200);
   expect(await service.rows(`SELECT FROM delivery WHERE state <> 'sent'`)).toEqual([]);
+});
+
+// The last: nothing is sent after it.
+test('a stop does not wait for a mail host that hangs, and keeps the mails', async () => {
+  await service.call('olga.officer', 'post', '/api/subscriptions', { channel: 'email', address: 'reader@example.org' });
+  service.mail.hanging = new Promise(() => undefined);
+  await service.send(attention());
+  await until(() => service.mail.connections > 0);
+  await service.app.get(Sender).stop(0);
+  expect(await service.rows(`SELECT state, last_failure FROM delivery WHERE channel = 'email'`)).toEqual([
+    { state: 'pending', last_failure: 'ECONNECTION' },
+  ]);
 });
