@@ -270,14 +270,14 @@ test('an address that the host refuses as it would refuse a sender holds up no o
 
 test.each([
   ['alone', 'AL-03', 1],
-  ['beside one that is taken', 'AL-02', 0],
+  ['beside one that is taken', 'AL-01', 0],
 ])('a mail that is refused %s does not call operators every hour', async (_, topic, count) => {
   await subscribe('mona.monitor', { address: 'm@barred.example' });
   await subscribe('olga.officer', { topics: [topic] });
   await subscribe('otto.operator', {});
   await subscribe('otto.operator', { address: 'o@barred.example' });
-  await service.send(attention());
-  for (const minutes of [0, 60, 1, 1, 60]) {
+  await service.send(attention({ code: 'AL-01', severity: 'info' }));
+  for (const minutes of [0, 60, 1, 5, 60]) {
     await after(minutes);
     await service.settled();
   }
