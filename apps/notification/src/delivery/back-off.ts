@@ -13,6 +13,8 @@ const waitAfter = (failures: number): number => WAITS_MS[Math.min(failures, WAIT
 
 /** Urgent mail and text messages: every minute for an hour, then every quarter of an hour for three days. */
 const URGENT_ATTEMPTS = { quick: 60, most: 60 + 3 * 24 * 4 };
+/** A host that says it failed may send all the same, and be paid for each. */
+const KEPT_FOR_HOST_MS = 7 * 24 * 60 * MINUTE;
 /** Longer than greylisting or a restart takes. */
 const UNHEARD_AFTER_MS = 15 * MINUTE;
 
@@ -26,7 +28,7 @@ export interface Attempted extends Pick<Outgoing, 'channel' | 'content' | 'creat
 
 /** When to try again what has just failed; null: never. */
 export function nextAttempt(
-  { channel, content, attempts, unanswered, failing }: Attempted,
+  { channel, content, attempts, unanswered, failing, createdAt }: Attempted,
   { of, isUnanswered = false }: FailureMeaning,
   at: Date,
 ): Date | null {
@@ -36,16 +38,22 @@ export function nextAttempt(
   const isShared = channel !== 'webhook';
   const isUrgent = isShared && urgencyOf(content) !== URGENCY.usual;
   // Asking every minute whether a host is back must not use up what waits for it.
-  const isProbe = isShared && of === 'host' && failing;
+  const isProbe = isShared && of === 'host' && failing && at.getTime() - createdAt.getTime() < KEPT_FOR_HOST_MS;
   if (!isProbe && attempts >= (isUrgent ? URGENT_ATTEMPTS.most : MOST_ATTEMPTS)) return null;
   const urgentWait = attempts < URGENT_ATTEMPTS.quick ? MINUTE : 15 * MINUTE;
   return new Date(at.getTime() + Math.min(waitAfter(attempts), isUrgent ? urgentWait : Infinity));
 }
 
 /** Whether nobody should count any more on what has just failed, though it is tried again. */
-export function isInDoubt({ channel, attempts, createdAt }: Attempted, { of, isRefused = false }: FailureMeaning, at: Date): boolean {
+export function isInDoubt(
+  { channel, content, attempts, createdAt }: Attempted,
+  { of, isRefused = false }: FailureMeaning,
+  at: Date,
+): boolean {
   // A host that is away is one alert for operators, not one for every letter.
   if (channel === 'webhook' || (channel === 'letter' && of === 'host')) return false;
+  // Nor does it send up what can wait, or the word of its own failure.
+  if (of === 'host' && (content.kind === 'digest' || content.code === 'AL-28' || urgencyOf(content) === URGENCY.usual)) return false;
   return isRefused || (attempts > 1 && at.getTime() - createdAt.getTime() >= UNHEARD_AFTER_MS);
 }
 
