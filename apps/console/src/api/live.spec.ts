@@ -101,6 +101,8 @@ describe('the stream', () => {
     const queries = new QueryClient({ defaultOptions: { queries: { staleTime: Infinity, initialData: 0 } } });
     for (const path of [...STANDING, '/api/returns/{caseRef}/identity', '/api/returns/search'])
       new QueryObserver(queries, { queryKey: ['get', path], queryFn: () => fetched.push(path) }).subscribe(() => undefined);
+    const draft = { queryKey: ['get', '/api/returns/{caseRef}', OTHER], initialData: { state: 'draft' } };
+    new QueryObserver<unknown>(queries, { ...draft, queryFn: () => fetched.push('names in a draft') }).subscribe(() => undefined);
     end = listen(queries, (said) => (isLive = said));
     beat();
   });

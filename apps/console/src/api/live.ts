@@ -57,10 +57,13 @@ export function catchUp(queries: QueryClient): void {
 /** Where things stand, and who is called. No names and no searches: each look at those is on record. */
 const STANDING = /^\/api\/(alerts|returns|support-requests|follow-ups)(\/\{\w+\}(\/departure)?)?$/;
 
+/** A draft comes with its names, and nobody stops one. */
+const isDraft = (data: unknown): boolean => (data as { state?: unknown } | null | undefined)?.state === 'draft';
+
 function askWhereThingsStand(queries: QueryClient): void {
   // A tab whose session has ended would be turned away all night.
   if (problemOf(queries.getQueryState(['get', '/auth/me', {}])?.error)?.status === 401) return;
-  void queries.invalidateQueries({ predicate: ({ queryKey }) => STANDING.test(String(queryKey[1])) });
+  void queries.invalidateQueries({ predicate: ({ queryKey, state }) => STANDING.test(String(queryKey[1])) && !isDraft(state.data) });
 }
 
 /** Listens until what it answers is called. Only a heartbeat shows that news would arrive: a dead connection looks like a quiet day. */
