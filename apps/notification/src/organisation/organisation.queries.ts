@@ -48,11 +48,6 @@ export function allContacts(tx: Tx): Promise<DutyContact[]> {
   return tx.query<DutyContact[]>(`SELECT ${COLUMNS} FROM duty_contact ORDER BY organisation, role, position`);
 }
 
-/** One at a time reads and replaces: an empty list has no row to lock. */
-export async function lockDuty(tx: Tx, organisation: string): Promise<void> {
-  await tx.query(`SELECT pg_advisory_xact_lock(hashtext('duty_contact'), hashtext($1))`, [organisation]);
-}
-
 export async function replaceDutyContacts(tx: Tx, organisation: string, role: string, contacts: readonly DutyContact[]): Promise<void> {
   await tx.query('DELETE FROM duty_contact WHERE organisation = $1 AND role = $2', [organisation, role]);
   await tx.query(

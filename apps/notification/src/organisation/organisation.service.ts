@@ -4,7 +4,7 @@ import { isTimeZone, messageOf, OrganisationCalendarArranged, TOLD_BY_INVITATION
 import { mayName } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Outbox } from '@safeguard/messaging';
-import { changesBetween, recordAudit, SYSTEM, Transactions } from '@safeguard/persistence';
+import { changesBetween, lockName, recordAudit, SYSTEM, Transactions } from '@safeguard/persistence';
 import { Clock, FieldProblems, Problem } from '@safeguard/platform';
 import { isDeepStrictEqual } from 'node:util';
 import { NotificationConfig } from '../notification.config.js';
@@ -12,7 +12,7 @@ import { objections } from '../subscription/check-subscription.js';
 import { hasLongBreak, LONGEST_BREAK_DAYS } from './long-break.js';
 import type { CalendarDto, DutyDto, DutyList, NameDutyDto } from './organisation.dto.js';
 import type { DutyContact } from './organisation.queries.js';
-import { calendarsOf, dutyContactsOf, lockDuty, replaceDutyContacts, writeCalendar } from './organisation.queries.js';
+import { calendarsOf, dutyContactsOf, replaceDutyContacts, writeCalendar } from './organisation.queries.js';
 
 const timeZoneProblem = (pointer: string) => ({ pointer, rule: 'time-zone', detail: 'must be the IANA name of a time zone' });
 const LONG_BREAK = {
@@ -58,7 +58,8 @@ export class OrganisationService {
       const rows = contacts.map(({ language = 'en', timeZone = 'UTC', ...contact }, index) => {
         return { organisation, role, position: index + 1, ...contact, language, timeZone };
       });
-      await lockDuty(tx, organisation);
+      // One at a time reads and replaces: an empty list has no row to lock.
+      await lockName(tx, `duty:${organisation}`);
       const before = (await dutyContactsOf(tx, organisation)).filter((row) => row.role === role);
       const named = before.map(({ address }) => address);
       if (!isDeepStrictEqual(replaces ?? named, named)) throw new Problem('revision-changed', 412, 'The list changed since you read it.');
