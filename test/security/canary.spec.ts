@@ -95,6 +95,7 @@ describe('a full run leaves no personal value anywhere, and no secret', () => {
     bearers.set('csrf', me.csrfToken);
     for (const origin of [system.address, system.issuer])
       for (const [name, value] of browser.cookies(origin)) if (value !== '') bearers.set(origin + name, value);
+    bearers.delete(`${system.address}safeguard-issuer`); // a public id, which lets nobody in
     expect((await browser.open(`${system.address}/api/returns`)).status).toBe(200);
   }
 
