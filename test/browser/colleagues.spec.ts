@@ -72,6 +72,10 @@ describe('who gets in, who no longer does, and who is called, in the console', (
 
   test('somebody who lost a telephone ends every session, from any other device', async () => {
     const lost = await consoles.signIn('omar.officer');
+    await lost.getByRole('banner').getByRole('button').last().click();
+    // It hears of its end only when it has tried the same.
+    const tried = lost.waitForRequest('**/auth/sign-out-everywhere', { timeout: 0 });
+    await lost.route('**/auth/me', (route) => tried.then(() => route.continue()));
     const caseRef = await registered(consoles.mesh, baselineCase(consoles.mesh));
     const page = await consoles.signIn('omar.officer', `/returns/${caseRef}`);
     const beside = await page.context().newPage();
@@ -100,8 +104,9 @@ describe('who gets in, who no longer does, and who is called, in the console', (
       .waitFor();
     // On the other device nothing but the notice is read, whether on paper or without a network.
     const look = "document.dispatchEvent(new Event('visibilitychange', { bubbles: true }))";
-    await lost.evaluate(look);
+    await lost.getByRole('button', { name: 'Sign out on all devices' }).click();
     await lost.getByText('Your session has ended').waitFor();
+    await lost.getByText('Your other devices may still be signed in.').waitFor();
     await lost.route('**/auth/me', (route) => route.abort());
     const failed = () =>
       Promise.all([lost.waitForEvent('requestfailed', (request) => request.url().endsWith('/auth/me')), lost.evaluate(look)]);
@@ -112,7 +117,10 @@ describe('who gets in, who no longer does, and who is called, in the console', (
     }
     await lost.unroute('**/auth/me');
     await lost.reload();
-    await lost.getByRole('link', { name: 'Sign in' }).waitFor();
+    // The issuer knows him there still, and lets a colleague take the desk.
+    await lost.getByRole('link', { name: 'Sign in' }).click();
+    await lost.locator('[value="olga.officer"]').click();
+    await lost.getByRole('banner').getByText('Olga Officer').waitFor();
   });
 
   test('a coordinator invites a colleague on a phone, who joins, and whose account ends when she leaves', async () => {

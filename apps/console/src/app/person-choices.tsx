@@ -10,7 +10,7 @@ import { ProblemNotice } from '../ui/problem-notice.js';
 import { LanguageChoice } from './language-choice.js';
 import { useMe } from './person.js';
 import { keepSettings } from './settings.js';
-import { leaveAllTabs } from './signed-out.js';
+import { everywhere, leaveAllTabs } from './signed-out.js';
 
 const HelpButton = lazy(async () => ({ default: (await import('../shortcuts/help.js')).HelpButton }));
 
@@ -42,9 +42,11 @@ export function PersonChoices({ help }: { readonly help: () => void }) {
       return;
     }
     await keeping.forget(...(await keeping.all()).keys());
+    const isEverywhere = from === '/auth/sign-out-everywhere';
+    if (isEverywhere) everywhere.isOwed = true;
     const { data, error } = await keepSettings(() => client.POST(from));
-    // A session that has ended already is what was wanted.
-    if (error !== undefined && problemOf(error)?.status !== 401) throw error as unknown;
+    // A session that has ended already is what was wanted, but it ends no others.
+    if (error !== undefined && (isEverywhere || problemOf(error)?.status !== 401)) throw error as unknown;
     leaveAllTabs(data?.endSession ?? '/');
   };
   const leave = (from: Exit) => (): void => {

@@ -3,6 +3,7 @@ import { useLayoutEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import { client } from '../api/client.js';
 import type { Me } from './person.js';
+import { everywhere } from './signed-out.js';
 
 /** Time enough to finish a sentence and answer (WCAG 2.2.1). */
 const ANNOUNCED_BEFORE_S = 180;
@@ -63,6 +64,7 @@ function Notice({ me, hasEnded, askAgain }: Props) {
             ? t('session.ended')
             : t('session.ending', { when: new Intl.RelativeTimeFormat(i18n.language).format(minutes, 'minute') })}
         </Text>
+        {everywhere.isOwed && <Text fw={700}>{t('session.others-stay')}</Text>}
         <Text>{canStay ? t('session.stay-explained') : t('session.sign-in-beside')}</Text>
         <Group>
           {canStay ? (
