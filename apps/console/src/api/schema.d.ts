@@ -13197,7 +13197,7 @@ export interface paths {
             };
             requestBody?: never;
             responses: {
-                /** @description To where the sign-in was begun, with a session cookie; or to the issuer, for who signed out everywhere since they signed in there. */
+                /** @description To where the sign-in was begun, with a session cookie; or to the issuer, for who signed in there too long ago, or signed out everywhere since. */
                 302: {
                     headers: {
                         [name: string]: unknown;

@@ -74,12 +74,12 @@ export async function keepSignOut(tx: Tx, userId: string, at: Date): Promise<voi
   );
 }
 
-/** Issuers count whole seconds: a proof within the second of the sign-out counts as earlier, and so does one of no known time. */
-export async function isSignedOutSince(tx: Tx, userId: string, provedAt: number | undefined): Promise<boolean> {
-  const rows = await tx.query<object[]>(
-    'SELECT FROM sign_out WHERE user_id = $1 AND signed_out_at >= coalesce(to_timestamp($2), signed_out_at)',
-    [userId, provedAt ?? null],
-  );
+/** Issuers count whole seconds: a proof within the second of the sign-out counts as earlier. */
+export async function isSignedOutSince(tx: Tx, userId: string, provedAt: number): Promise<boolean> {
+  const rows = await tx.query<object[]>('SELECT FROM sign_out WHERE user_id = $1 AND signed_out_at >= to_timestamp($2)', [
+    userId,
+    provedAt,
+  ]);
   return rows.length > 0;
 }
 

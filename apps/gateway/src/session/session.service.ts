@@ -29,8 +29,8 @@ export interface Beginning extends From {
   readonly issuerSession: string | undefined;
   readonly tokens: Tokens;
   readonly tokenExpiresAt: Date;
-  /** When they proved at their issuer who they are, in seconds since 1970; undefined = it does not say. */
-  readonly provedAt: number | undefined;
+  /** When they proved at their issuer who they are, in seconds since 1970. */
+  readonly provedAt: number;
   /** Somebody who was signed in and proved anew who they are. */
   readonly isStepUp: boolean;
 }

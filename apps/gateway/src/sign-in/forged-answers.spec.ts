@@ -4,6 +4,7 @@ import type { Lie } from '../../test/hostile-issuer.js';
 import { SignInWorld } from '../../test/sign-in-world.js';
 
 const AN_HOUR_AGO = Math.floor(Date.now() / 1_000) - 3_600;
+const A_WHILE_AGO = AN_HOUR_AGO + 2_400;
 
 describe('answers of an issuer that are not what they should be', () => {
   let world: SignInWorld;
@@ -96,8 +97,8 @@ describe('answers of an issuer that are not what they should be', () => {
     expect(await typeOf(response)).toBe('403 /problems/sign-in-refused');
   });
 
-  test('step-up: who signed in an hour ago decides nothing until the issuer says that they did so now', async () => {
-    const stale = { id: { auth_time: AN_HOUR_AGO }, access: { auth_time: AN_HOUR_AGO } };
+  test('step-up: who signed in twenty minutes ago decides nothing until the issuer says that they did so now', async () => {
+    const stale = { id: { auth_time: A_WHILE_AGO }, access: { auth_time: A_WHILE_AGO } };
     const browser = new Browser();
     hostile.lie = stale;
     expect((await comeBack(browser)).status).toBe(303);
@@ -135,13 +136,32 @@ describe('answers of an issuer that are not what they should be', () => {
     });
     const { csrfToken: csrf } = await world.me(browser);
     expect((await world.post({ browser, csrf }, '/auth/sign-out-everywhere')).status).toBe(200);
-    hostile.lie = { id: { ...omar, auth_time: AN_HOUR_AGO }, access: omar };
+    hostile.lie = { id: { ...omar, auth_time: A_WHILE_AGO }, access: omar };
     const anew = askedBy(await comeBack(browser));
     expect(anew).toMatchObject({ prompt: 'login', max_age: '900' });
     expect(anew).not.toHaveProperty('acr_values');
     const ordinary = askedBy(await browser.open(`${world.address}/auth/sign-in?issuer=hostile`));
-    expect(ordinary).toMatchObject({ max_age: '31536000' });
+    expect(ordinary).toMatchObject({ max_age: '1800' });
     expect(ordinary).not.toHaveProperty('prompt');
+  });
+
+  test.each([
+    ['as old as a session that timed out', AN_HOUR_AGO + 1_800],
+    ['of no known time', undefined],
+  ])('a proof %s begins none: a new one is asked for, once', async (_, provedAt) => {
+    const old = { id: { auth_time: provedAt }, access: { auth_time: provedAt } };
+    const browser = new Browser();
+    const askedAnew = async (answer: Lie): Promise<Response> => {
+      hostile.lie = old;
+      const asked = new URL((await comeBack(browser)).headers.get('location') ?? '', world.address).searchParams;
+      expect(asked.get('prompt')).toBe('login');
+      hostile.nonce = asked.get('nonce') ?? '';
+      hostile.lie = answer;
+      return browser.open(`${world.address}/auth/callback/hostile?code=c&state=${asked.get('state') ?? ''}`);
+    };
+    expect(await (await askedAnew(old)).json()).toMatchObject({ status: 403, reason: 'not-proved-now' });
+    expect(browser.received.join()).not.toContain('safeguard-session=');
+    expect((await askedAnew({})).status).toBe(303);
   });
 
   test('without a refresh token a session ends with its token', async () => {

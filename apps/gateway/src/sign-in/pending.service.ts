@@ -16,7 +16,7 @@ export interface PendingSignIn {
   readonly previous?: string;
   /** Who signs in anew for what asks for it; nobody else may come back in their place. */
   readonly again?: string;
-  /** Sent back to the issuer for a sign-in later than their sign-out everywhere: once, then it is refused. */
+  /** Sent back to the issuer for a newer proof: once, then it is refused. */
   readonly isAnew?: boolean;
 }
 

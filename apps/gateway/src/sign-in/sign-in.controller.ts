@@ -89,7 +89,7 @@ export class SignInController {
   @Public()
   @ApiFoundResponse({
     description:
-      'To where the sign-in was begun, with a session cookie; or to the issuer, for who signed out everywhere since they signed in there.',
+      'To where the sign-in was begun, with a session cookie; or to the issuer, for who signed in there too long ago, or signed out everywhere since.',
   })
   @ApiProblems('sign-in-over', 'sign-in-refused', 'service-unavailable')
   async finish(

@@ -2,7 +2,7 @@ import { Injectable, Logger } from '@nestjs/common';
 import { accountMark } from '@safeguard/contracts';
 import { TokenVerifier } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
-import { Clock, Problem } from '@safeguard/platform';
+import { Clock, Problem, SystemClock } from '@safeguard/platform';
 import { decodeJwt } from 'jose';
 import type { JWTPayload } from 'jose';
 import * as oidc from 'openid-client';
@@ -19,12 +19,6 @@ import type { SignInRefusal } from './sign-in-refusal.js';
 /** Used when an issuer does not say how long its token serves. */
 const SHORT_LIFE_S = 60;
 
-/**
- * Older than any session that an issuer keeps, so that nobody is asked for a password by it: some issuers say when their person proved who
- * they are only to whom sends a `max_age`. Not more than this: added to today's seconds it must stay a number of 32 bits.
- */
-const ANY_AGE_S = 31_536_000;
-
 /** A session, and where its browser wanted to go; or the issuer's address, where its person has to prove anew who they are. */
 type Finished = { readonly secret: string; readonly returnTo: string } | { readonly askedAnew: URL };
 
@@ -32,6 +26,8 @@ type Finished = { readonly secret: string; readonly returnTo: string } | { reado
 @Injectable()
 export class SignIn {
   private readonly logger = new Logger('SignIn');
+  // Real time: it is compared with what issuers say.
+  private readonly issuersClock = new SystemClock();
 
   constructor(
     private readonly issuers: SignInIssuers,
@@ -44,7 +40,7 @@ export class SignIn {
 
   /** The issuer's address to which the browser goes. `previous` is the session it has now, if it has one. */
   begin(issuer: SignInIssuer, returnTo: string, browser: string, previous?: OpenSession): Promise<URL> {
-    return this.send(issuer, { returnTo, ...previousOf(previous) }, browser, { max_age: String(ANY_AGE_S) });
+    return this.send(issuer, { returnTo, ...previousOf(previous) }, browser, { max_age: String(this.proofSeconds) });
   }
 
   /** The same for somebody who is signed in and has to prove it anew. */
@@ -80,9 +76,16 @@ export class SignIn {
     const pending = { ...(await this.pending.take(address.searchParams.get('state') ?? '', browser, issuerId)), client };
     const answer = await this.onRecord(this.exchange(issuer, address, pending), pending.again, pending);
     const identity: JWTPayload & { readonly auth_time?: number } = answer.claims() ?? {};
-    const { sub, sid, auth_time: provedAt } = identity;
+    const { sub, sid } = identity;
     const account = `${issuer.issuer}|${String(sub)}`;
     const caller = await this.onRecord(this.callerOf(issuer, answer.access_token, identity, pending), account, pending);
+    const askAnew = async (because: SignInRefusal): Promise<Finished> => ({
+      askedAnew: await this.onRecord(this.askAnew(issuer, pending, browser, because), account, pending),
+    });
+    const provedAt = identity.auth_time ?? caller.authenticatedAt;
+    // Whoever sits at the browser can take `max_age` out of the address.
+    if (provedAt === undefined || this.issuersClock.now().getTime() / 1_000 - provedAt >= this.proofSeconds)
+      return askAnew('not-proved-now');
     const lifeMs = (answer.expires_in ?? SHORT_LIFE_S) * 1_000;
     const secret = await this.sessions.begin(
       {
@@ -91,12 +94,12 @@ export class SignIn {
         issuerSession: typeof sid === 'string' ? sid : undefined,
         tokens: { accessToken: answer.access_token, ...(answer.refresh_token === undefined ? {} : { refreshToken: answer.refresh_token }) },
         tokenExpiresAt: new Date(this.clock.now().getTime() + lifeMs),
-        provedAt: provedAt ?? caller.authenticatedAt,
+        provedAt,
         isStepUp: pending.again !== undefined,
       },
       pending.previous === undefined ? undefined : Buffer.from(pending.previous, 'base64url'),
     );
-    if (secret === undefined) return { askedAnew: await this.onRecord(this.askAnew(issuer, pending, browser), account, pending) };
+    if (secret === undefined) return askAnew('signed-out-since');
     this.logger.log(
       { issuer: issuer.signIn.id, account: accountMark(caller), acr: caller.acr ?? [], again: pending.again !== undefined },
       'signed in',
@@ -104,9 +107,19 @@ export class SignIn {
     return { secret, returnTo: pending.returnTo };
   }
 
-  /** Signed out everywhere since then: a session that a lost device still has at its issuer opens nothing here. */
-  private askAnew(issuer: SignInIssuer, { returnTo, previous, again, isAnew }: PendingSignIn, browser: string): Promise<URL> {
-    if (isAnew === true) return Promise.reject(refused('signed-out-since'));
+  /** How long a proof begins sessions: no longer than one lasts unused, so that none that timed out comes back by the proof it began with. */
+  private get proofSeconds(): number {
+    return Math.min(this.config.GATEWAY_SESSION_IDLE_SECONDS, this.config.GATEWAY_SESSION_ABSOLUTE_SECONDS);
+  }
+
+  /** A session that a lost device or an unattended desk still has at its issuer opens nothing here. */
+  private askAnew(
+    issuer: SignInIssuer,
+    { returnTo, previous, again, isAnew }: PendingSignIn,
+    browser: string,
+    because: SignInRefusal,
+  ): Promise<URL> {
+    if (isAnew === true) return Promise.reject(refused(because));
     const about = { returnTo, isAnew: true, ...(previous === undefined ? {} : { previous }), ...(again === undefined ? {} : { again }) };
     return this.send(issuer, about, browser, again === undefined ? anewAt(issuer) : strongerAt(issuer));
   }
