@@ -389,7 +389,7 @@ describe('an officer in the console', () => {
       await page.getByText('No connection').waitFor();
       await page.getByRole('button', { name: 'Record the decision' }).click();
       const unreached = page.getByRole('alert', { name: 'The server cannot be reached' });
-      await unreached.getByText('It is not certain whether this was saved. Send it again: it is not done twice.').waitFor();
+      await unreached.getByText('It is not certain whether this was saved. Send it again before you do anything else.').waitFor();
       await unreached.getByText('Check your connection, then try again.').waitFor();
       await page.context().setOffline(false);
       await page.getByText('No connection').waitFor({ state: 'detached' });
