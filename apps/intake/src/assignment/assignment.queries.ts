@@ -8,6 +8,15 @@ export async function setResponsible(tx: Tx, returnId: string, officer: string |
   );
 }
 
+/** A deputy stands in for one officer, not for whoever gets the case next. */
+export async function endDeputyUnlessOf(tx: Tx, returnId: string, officer: string): Promise<void> {
+  await tx.query(
+    `UPDATE planned_return SET deputy = NULL, deputy_from = NULL, deputy_until = NULL
+      WHERE return_id = $1 AND deputy IS NOT NULL AND responsible_officer IS DISTINCT FROM $2`,
+    [returnId, officer],
+  );
+}
+
 export async function setDeputy(tx: Tx, returnId: string, deputy: { user: string; from: string; until: string }): Promise<void> {
   await tx.query('UPDATE planned_return SET deputy = $2, deputy_from = $3, deputy_until = $4 WHERE return_id = $1', [
     returnId,

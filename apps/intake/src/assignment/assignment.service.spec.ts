@@ -62,6 +62,11 @@ test('officer, deputy with dates and team are named, with their history', async 
     expect((await put('deputy', { deputy: omar, from: dayFromNow(from), until: dayFromNow(until) })).status).toBe(200);
     expect([from, until, await isOmars()]).toEqual([from, until, standsIn]);
   }
+  await put('deputy', { deputy: omar, from: dayFromNow(0), until: dayFromNow(3) });
+  await put('assignment', { officer: olga });
+  expect(await isOmars()).toBe(true);
+  await put('assignment', { officer: sara });
+  expect(await isOmars()).toBe(false);
 });
 
 describe('one pair of eyes', () => {

@@ -17,7 +17,15 @@ import { putOnRecord, repeatedRevision } from '../planned-return/repeated-revisi
 import { attentionOver } from '../planned-return/state-change.js';
 import { StopService } from '../stop/stop.service.js';
 import type { AssignmentDto, CaseHandOverDto, DeputyDto } from './assignment.dto.js';
-import { attentionOf, knownAuthorities, moveToAuthority, setDeputy, setResponsible, suspendForHandOver } from './assignment.queries.js';
+import {
+  attentionOf,
+  endDeputyUnlessOf,
+  knownAuthorities,
+  moveToAuthority,
+  setDeputy,
+  setResponsible,
+  suspendForHandOver,
+} from './assignment.queries.js';
 import { refuseUnknownOfficers } from './known-officer.service.js';
 
 export interface Assigned {
@@ -53,7 +61,10 @@ export class AssignmentService {
       if (officer !== undefined) await refuseUnknownOfficers(tx, standing.organisation, [officer], '#/officer');
       const kind = officer === undefined ? 'assign-team' : 'assign-officer';
       const recorded = await this.acts.record(tx, standing, { kind, caller, right: 'return.assign', payload: { officer, team } });
-      if (officer !== undefined) await this.keep(tx, standing, recorded, { kind: 'officer', assignee: officer });
+      if (officer !== undefined) {
+        await this.keep(tx, standing, recorded, { kind: 'officer', assignee: officer });
+        await endDeputyUnlessOf(tx, standing.returnId, officer);
+      }
       if (team !== undefined) await this.keep(tx, standing, recorded, { kind: 'team', assignee: team });
       await setResponsible(tx, standing.returnId, officer ?? null, team ?? null);
       return { result: { actId: recorded.actId } };
