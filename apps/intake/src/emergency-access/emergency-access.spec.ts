@@ -312,13 +312,16 @@ test('CN-07: research counts whoever agreed, in fives, and leaves out whoever ta
   const now = intake.clock.now();
   const year = now.getUTCFullYear();
   const files = [];
-  for (let index = 0; index < 6; index += 1) {
+  for (let index = 0; index < 11; index += 1) {
     const file = await registered();
     const body = { personRef: file.personRef, code: 'CN-07', given: true, ...SIGNED };
     // One of them never said so.
     if (index > 0) expect((await intake.post('olga.officer', `/api/returns/${file.caseRef}/consents`, body)).status).toBe(201);
     const ending = { by: 'authority', reasons: 'The plan is given up for the tests.' };
     expect((await intake.act('olga.officer', file, 'withdrawal', ending)).status).toBe(200);
+    // Closed, it is withdrawn still; a duplicate is nobody.
+    const closing = { reason: index < 6 ? 'withdrawn' : 'duplicate', explanation: ending.reasons };
+    if (index > 3) expect((await intake.act('sara.senior', file, 'closing', closing)).status).toBe(200);
     files.push(file);
   }
   expect((await lessons(year)).status).toBe(422);

@@ -228,6 +228,7 @@ import { HaltForWhereabouts1780100000000 } from './1780100000000-halt-for-wherea
 import { HaltForRelatedCases1780200000000 } from './1780200000000-halt-for-related-cases.js';
 import { HerNoToTracing1780300000150 } from './1780300000150-her-no-to-tracing.js';
 import { CatchUp1780400000000 } from './1780400000000-catch-up.js';
+import { LessonsOfClosedFiles1780500000000 } from './1780500000000-lessons-of-closed-files.js';
 
 /** Intake's schema, oldest first. */
 
@@ -459,6 +460,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   HaltForRelatedCases1780200000000,
   HerNoToTracing1780300000150,
   CatchUp1780400000000,
+  LessonsOfClosedFiles1780500000000,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),
