@@ -104,17 +104,17 @@ export class ReturnListService {
     if (query.system !== undefined && query.number !== undefined)
       return { returnIds: await findByFileNumber(tx, caller.organisation, query.system, query.number) };
     if (query.q === undefined) return undefined;
-    const returnIds = await findByReference(tx, query.q);
-    if (purpose === undefined || !isAllowed(caller.roles, 'return.read-identity')) return { returnIds };
+    const referred = await findByReference(tx, query.q);
+    if (purpose === undefined || !isAllowed(caller.roles, 'return.read-identity')) return referred;
     const tokens = this.vault.queryTokens(query.q);
-    if (tokens.length === 0) return { returnIds };
+    if (tokens.length === 0) return referred;
     const wanted = queryCompounds(query.q);
     const { candidates, partial } = await findByTokens(tx, tokens);
     const vault = await this.vault.openPersons(candidates.map(({ personRef }) => personRef));
     const names = ({ personRef, sealed }: SealedCandidate): boolean =>
       searchCompounds(vault.open(`person:${personRef}`, sealed)).some(({ text }) => wanted.includes(text));
     const persons = candidates.filter((each) => vault.knows(each.personRef) && names(each)).map(({ returnId }) => returnId);
-    return { returnIds: [...new Set([...returnIds, ...persons])], persons, partial };
+    return { returnIds: [...new Set([...referred.returnIds, ...persons])], persons, partial: partial || referred.partial };
   }
 }
 

@@ -86,7 +86,7 @@ export class ReturnPage {
   @ApiProperty({ type: [ReturnSummary] }) items!: readonly ReturnSummary[];
   /** Cursor of the next page; null at the end. */
   @ApiProperty({ type: String, nullable: true }) next!: string | null;
-  /** More persons have this name than a search looks at: a date of birth or a number finds the others. */
+  /** More have this name, or a file number that begins so, than a search looks at: a date of birth or a whole number finds the others. */
   @ApiProperty() partial!: boolean;
 }
 

@@ -33,14 +33,14 @@ const MAX_FOUND = 500;
 const MOST_PERSONS = 250;
 
 /** Returns with that case reference or the end of one by which people call it, or of the caller's organisation with a file number that begins so. */
-export async function findByReference(tx: Tx, text: string): Promise<string[]> {
+export async function findByReference(tx: Tx, text: string): Promise<{ readonly returnIds: string[]; readonly partial: boolean }> {
   const rows = await tx.query<{ return_id: string }[]>(
     `SELECT f.return_id FROM find_by_number($1, $2) f (return_id)
-     UNION SELECT s.return_id FROM find_by_short_reference($1, $2) s (return_id)
-     UNION SELECT p.return_id FROM planned_return p WHERE p.case_ref = $3::uuid`,
+     UNION ALL SELECT s.return_id FROM find_by_short_reference($1, $2) s (return_id)
+     UNION ALL SELECT p.return_id FROM planned_return p WHERE p.case_ref = $3::uuid`,
     [text, MAX_FOUND, isUuid(text) ? text : null],
   );
-  return rows.map((row) => row.return_id);
+  return { returnIds: [...new Set(rows.map((row) => row.return_id))], partial: rows.length >= MAX_FOUND };
 }
 
 export async function findByFileNumber(tx: Tx, organisation: string, system: string, number: string): Promise<string[]> {
