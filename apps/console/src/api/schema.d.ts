@@ -15832,7 +15832,6 @@ export interface components {
              */
             asked?: string[];
             persons?: components["schemas"]["PersonBody"][];
-            /** @default true */
             companionsKnown?: boolean;
             evidence?: components["schemas"]["EvidenceBody"][];
             travelWindow?: components["schemas"]["TravelWindowBody"] | null;

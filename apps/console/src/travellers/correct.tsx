@@ -36,7 +36,7 @@ function contactOf({ contact }: Known, { phone, email, address, safeWay }: Typed
     address: said(address),
     safeWay: said(safeWay),
   };
-  return Object.values(given).some((value) => value !== undefined) ? given : undefined;
+  return contact !== undefined || Object.values(given).some((value) => value !== undefined) ? given : undefined;
 }
 
 /** An empty list would make another person of somebody of whom none was on record. */
@@ -93,7 +93,8 @@ function CorrectForm({ planned, personRef, known, onDone }: Props & { readonly o
         <TextInput {...field('email')} type="email" />
         <TextInput {...field('passport')} maxLength={64} />
       </SimpleGrid>
-      <TextInput {...field('safeWay')} maxLength={500} />
+      {/* Emptied it would stay: a warning ends by what holds now. */}
+      <TextInput {...field('safeWay')} maxLength={500} required={known.contact?.safeWay !== undefined} pattern=".*\S.*" />
       <TextInput {...field('address')} maxLength={500} />
     </EntryForm>
   );

@@ -93,10 +93,7 @@ export function useTravellers(planned: PlannedReturn) {
     },
     /** Something of one of them; whether others travel along is said by it to nobody. */
     correct: (person: PersonBody): Promise<void> =>
-      send({
-        persons: named.map((each) => (each.personRef === person.personRef ? { ...each, ...person } : each)),
-        companionsKnown: named.length > 1 || planned.facts['dependentChildren'] === 'no',
-      }),
+      send({ persons: named.map((each) => (each.personRef === person.personRef ? { ...each, ...person } : each)) }),
     /** Of the person concerned, what is asked of each. */
     correctPrincipal: (facts: Readonly<Record<string, string>>): Promise<void> => send({ facts }),
   };

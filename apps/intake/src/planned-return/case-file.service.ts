@@ -3,10 +3,12 @@ import type { Tx } from '@safeguard/persistence';
 import type { BeforeCorrection } from '../facts/same-person.js';
 import { IdentityVault } from '../identity-vault/identity-vault.service.js';
 import type { CaseVault } from '../identity-vault/identity-vault.service.js';
+import { isUnreadable } from '../key-store/key-store.service.js';
 import type { Identity } from '../person/identity.js';
-import { loadCurrentCase, loadCurrentCases } from './current-case.queries.js';
+import { loadCurrentCase, loadCurrentCases, sealedReasons } from './current-case.queries.js';
 import type { StoredCase } from './current-case.queries.js';
 import type { CaseFile } from './next-revision.js';
+import type { PlaceOfRisk } from './read-return.js';
 
 export interface OpenedCase {
   readonly file: CaseFile;
@@ -24,6 +26,21 @@ export class CaseFileService {
     if (stored === undefined) return undefined;
     const vault = stored.isSealed ? await this.vault.openCase(returnId, namedIn(stored)) : undefined;
     return { file: fileOf(returnId, stored, vault), vault };
+  }
+
+  /** Whether a reason is given for a place that the file does not hold, or holds under a key that is lost. */
+  async hasNewReason(tx: Tx, returnId: string, { vault }: OpenedCase, places: readonly PlaceOfRisk[] = []): Promise<boolean> {
+    const stated = places.filter(({ reason }) => reason !== undefined);
+    if (stated.length === 0) return false;
+    const kept = await sealedReasons(tx, returnId);
+    const isKept = ({ place, reason }: PlaceOfRisk): boolean =>
+      kept.some((each) => each.place === place && vault?.open(`place-of-risk:${each.id}`, each.sealed) === reason);
+    try {
+      return !stated.every(isKept);
+    } catch (error) {
+      if (isUnreadable(error)) return true;
+      throw error;
+    }
   }
 
   /** By one statement and one look into the key store; cases without a key are left out. */

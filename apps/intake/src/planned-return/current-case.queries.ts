@@ -181,6 +181,14 @@ export async function leavePersons(tx: Tx, returnId: string, personRefs: readonl
   await tx.query('UPDATE person SET left_at = $3 WHERE return_id = $1 AND person_ref = ANY ($2::uuid[])', [returnId, personRefs, at]);
 }
 
+/** Why the present places of risk are such, where somebody said it. */
+export function sealedReasons(tx: Tx, returnId: string): Promise<{ id: string; place: string; sealed: Buffer }[]> {
+  return tx.query(
+    'SELECT place_of_risk_id AS id, place_id AS place, sealed FROM place_of_risk WHERE return_id = $1 AND removed_by IS NULL AND sealed IS NOT NULL',
+    [returnId],
+  );
+}
+
 export async function removePlaces(tx: Tx, returnId: string, actId: string, except: readonly string[]): Promise<void> {
   await tx.query('UPDATE place_of_risk SET removed_by = $2 WHERE return_id = $1 AND removed_by IS NULL AND place_id <> ALL ($3)', [
     returnId,

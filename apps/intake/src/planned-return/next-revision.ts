@@ -7,6 +7,7 @@ import { leadsToOwnCountry } from '../facts/contradictions.js';
 import { FACTS_PER_PERSON, statedFacts } from '../facts/derived-facts.js';
 import { isPersonOnFile, isSamePerson, mayBeAgain } from '../facts/same-person.js';
 import type { BeforeCorrection } from '../facts/same-person.js';
+import { correctedIdentity } from '../person/corrected-identity.js';
 import type { Identity } from '../person/identity.js';
 import type { PersonInput } from '../person/read-persons.js';
 import { addedServicesProblems, withTracing } from './added-services.js';
@@ -119,8 +120,9 @@ function nextPersons(
       });
     }
     if (of === undefined) return { personRef: refAt(index), input: person };
-    if (isPersonOnFile(of.input.identity, person.identity, file.beforeCorrection.get(of.personRef)?.names))
-      return { personRef: of.personRef, input: over(of.input, person) };
+    const identity = person.identity && correctedIdentity(of.input.identity ?? {}, person.identity);
+    if (isPersonOnFile(of.input.identity, identity, file.beforeCorrection.get(of.personRef)?.names))
+      return { personRef: of.personRef, input: { ...over(of.input, person), ...(identity && { identity }) } };
     // Somebody else: whoever was on file leaves the return, with every paper, consent and finding that is hers or his.
     const { personRef: _former, ...input } = person;
     return { personRef: refAt(index), input };
@@ -238,7 +240,7 @@ export function nextRevision(
   };
   const added = referred.evidence.map(codedRecord);
   const evidence = [...evidenceOnFile(counting, added), ...added];
-  const companionsKnown = patch.companionsKnown ?? (file.persons.length > 1 || file.facts.dependentChildren === 'no');
+  const companionsKnown = patch.companionsKnown ?? (persons.length > 1 || file.persons.length > 1 || file.facts.dependentChildren === 'no');
   const excludedPlaces =
     patch.placesOfRisk === undefined ? file.excludedPlaces : [...new Set(patch.placesOfRisk.map(({ place }) => place))];
   const stated = {
@@ -290,7 +292,7 @@ export function nextRevision(
       derivedDiffer: !isDeepStrictEqual(file.facts, facts) || !isDeepStrictEqual(file.persons, codedPersons),
       overcounted: isOvercounted(file, before.evidence, today),
       setAside: setAside.map(({ evidenceId }) => evidenceId),
-      identified: persons.filter(({ personRef, input }) => input.identity !== file.identities.get(personRef)),
+      identified: persons.filter(({ personRef, input }) => !isDeepStrictEqual(input.identity, file.identities.get(personRef))),
     },
   };
 }

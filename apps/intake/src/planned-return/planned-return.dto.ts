@@ -191,9 +191,10 @@ export class PatchBody {
   @ApiPropertyOptional({ type: 'object', additionalProperties: true }) facts?: object;
   /** Facts that somebody was asked for and nobody knows: they stay unknown, and no revision is made for it. */
   @ApiPropertyOptional({ type: [String], example: ['threatsReceived'] }) asked?: string[];
+  /** An `identity` with a name, birth date or number replaces the one on file, but for `contact.safeWay` and `inDoubt`, which stay. */
   @ApiPropertyOptional({ type: [PersonBody] }) persons?: PersonBody[];
-  /** `false`, where only the person is named: nobody has said yet who travels along, so children may. */
-  @ApiPropertyOptional({ default: true }) companionsKnown?: boolean;
+  /** Where only the person is named: `true`, nobody travels along; `false`, children may. Left out, it stays as it is. */
+  @ApiPropertyOptional() companionsKnown?: boolean;
   @ApiPropertyOptional({ type: [EvidenceBody] }) evidence?: EvidenceBody[];
   @ApiPropertyOptional({ type: TravelWindowBody, nullable: true }) travelWindow?: TravelWindowBody | null;
   @ApiPropertyOptional({ type: [String] }) addedServices?: string[];

@@ -615,7 +615,7 @@ describe('revision', () => {
   test('a service for children is taken off once it is known that none travels, and not before', async () => {
     const { caseRef } = await registered(baseline({ companionsKnown: false, addedServices: ['SV-13'] }));
     expect((await patch(caseRef, 1, { addedServices: [] })).status).toBe(422);
-    expect((await patch(caseRef, 1, { addedServices: [], persons: [{ role: 'principal' }] })).status).toBe(200);
+    expect((await patch(caseRef, 1, { addedServices: [], persons: [{ role: 'principal' }], companionsKnown: true })).status).toBe(200);
   });
 
   describe('her family is sought (SV-15)', () => {
@@ -727,6 +727,9 @@ describe('revision', () => {
     ]);
   });
 
+  const identityOf = async (caseRef: string) =>
+    (await http.get(`/api/returns/${caseRef}/identity?purpose=safeguard-review`).set(await as('olga.officer'))).body;
+
   test('another name, birth date or number is another person: no approval is carried on to one', async () => {
     const identity = { names: [{ full: 'Somebody' }], birthDate: '1999-01-01', contact: { phones: ['+1 555 0100'] } };
     const { caseRef, persons } = await registered(baseline({ persons: [{ role: 'principal', identity }] }));
@@ -741,6 +744,22 @@ describe('revision', () => {
       [caseRef],
     );
     expect(found.map(({ additive }) => additive)).toEqual([false, true, false, false]);
+  });
+
+  test('a system that sends her again changes nothing, and with a new telephone ends neither the safe way to her nor a doubt', async () => {
+    const who = { names: [{ full: 'Sent Again' }], birthDate: '1999-01-01' };
+    const [safeWay, phones] = ['Message, never call', ['+1 555 0100']];
+    const stating = (identity: object) => ({ persons: [{ role: 'principal', identity }] });
+    const { caseRef } = await registered(baseline(stating({ ...who, inDoubt: true, contact: { phones, safeWay } })));
+    const after = async (revision: number, identity: object): Promise<unknown> => {
+      expect((await patch(caseRef, revision, stating(identity))).status).toBe(200);
+      return (await identityOf(caseRef)).persons[0].identity;
+    };
+    expect((await patch(caseRef, 1, stating({ ...who, contact: { phones } }))).body.changed).toBe(false);
+    expect(await after(1, who)).toEqual({ ...who, inDoubt: true, contact: { safeWay } });
+    expect(await after(2, { contact: { phones } })).toEqual({ ...who, inDoubt: true, contact: { phones, safeWay } });
+    const ended = { inDoubt: false, contact: { safeWay: 'Any way' } };
+    expect(await after(3, ended)).toEqual({ ...who, ...ended });
   });
 
   test('only a senior officer puts somebody else on a file, and the papers of the first say nothing about the second', async () => {
@@ -777,17 +796,18 @@ describe('revision', () => {
     ['Alina', 'AB 1234'],
     ['Olena', 'CD 5678'],
   ])('nor by a like name in one step and another passport in another: by way of %s, %s', async (between, passport) => {
-    const as = (given: string, number: string) => {
+    const as = (given: string, number: string, birthPlace = 'Town') => {
       const documents = [{ kind: 'passport', number }];
-      return { persons: [{ role: 'principal', identity: { names: [{ given, family: 'Stepwise' }], birthDate: '1999-01-01', documents } }] };
+      const identity = { names: [{ given, family: 'Stepwise' }], birthDate: '1999-01-01', birthPlace, documents };
+      return { persons: [{ role: 'principal', identity }] };
     };
     const { caseRef, persons } = await registered(baseline(as('Olena', 'AB 1234')));
     // Twice: a correction that takes nothing off forgets nothing.
-    for (const revision of [1, 2]) expect((await patch(caseRef, revision, as(between, passport))).status).toBe(200);
+    for (const revision of [1, 2]) expect((await patch(caseRef, revision, as(between, passport, `Town ${revision}`))).status).toBe(200);
     expect((await patch(caseRef, 3, as('Alina', 'CD 5678'))).body).toMatchObject({ status: 403, type: '/problems/senior-required' });
     // A senior officer answers for it: she keeps her papers, and officers go on working on her file.
     expect((await patch(caseRef, 3, as('Alina', 'CD 5678'), 'sara.senior')).body).toMatchObject({ revision: 4, persons });
-    expect((await patch(caseRef, 4, as('Alina', 'CD 5678'))).status).toBe(200);
+    expect((await patch(caseRef, 4, as('Alina', 'CD 5678', 'Village'))).status).toBe(200);
   });
 
   test('somebody is taken off a return by a senior officer only, and a revision that only claims to answer is none', async () => {
@@ -894,14 +914,12 @@ describe('revision', () => {
   test('a place of risk that is named again keeps its reason; one that is not is none any more', async () => {
     const { caseRef } = await registered(baseline({ placesOfRisk: [{ place: 'AL-02', reason: 'His brother' }, { place: 'AL-03' }] }));
     expect((await patch(caseRef, 1, { placesOfRisk: [{ place: 'AL-02' }, { place: 'AL-11', reason: 'His bar' }] })).status).toBe(200);
-    const identity = await http
-      .get(`/api/returns/${caseRef}/identity`)
-      .query({ purpose: 'safeguard-review' })
-      .set(await as('olga.officer'));
-    expect(identity.body.placesOfRisk).toEqual([
-      { place: 'AL-02', reason: 'His brother' },
-      { place: 'AL-11', reason: 'His bar' },
-    ]);
+    const brother = { place: 'AL-02', reason: 'His brother' };
+    expect((await identityOf(caseRef)).placesOfRisk).toEqual([brother, { place: 'AL-11', reason: 'His bar' }]);
+    const placesOfRisk = [brother, { place: 'AL-11', reason: 'He is released and lives there' }];
+    expect((await patch(caseRef, 2, { placesOfRisk })).body.changed).toBe(true);
+    expect((await identityOf(caseRef)).placesOfRisk).toEqual(placesOfRisk);
+    expect((await patch(caseRef, 3, { placesOfRisk })).body.changed).toBe(false);
   });
 
   test('who only says who the person is has not said that no child travels along', async () => {
@@ -911,8 +929,8 @@ describe('revision', () => {
     const spouse = [...persons, { role: 'accompanying', relation: 'spouse', ageBand: '30-59' }];
     const doubted = await patch(caseRef, 1, { persons: spouse, companionsKnown: false });
     expect(doubted.body.errors).toEqual([expect.objectContaining({ pointer: '#/companionsKnown', rule: 'companions' })]);
-    await patch(caseRef, 1, { facts: { detained: 'yes' } });
-    await patch(caseRef, 2, { persons: [{ role: 'principal' }] });
+    await patch(caseRef, 1, { persons: [{ role: 'principal', identity: { contact: { phones: ['+1 555 0100'] } } }] });
+    await patch(caseRef, 2, { persons: [{ role: 'principal' }], companionsKnown: true });
     const said = [...(await intake.said('return.submitted')), ...(await intake.said('return.revised'))];
     expect(said.map(({ body }) => (body['facts'] as Record<string, unknown>)['dependentChildren'])).toEqual([undefined, undefined, 'no']);
   });
@@ -1960,6 +1978,9 @@ describe('reading', () => {
       SELECT t.token, t.return_id, gen_random_uuid(), false FROM person_token t JOIN planned_return p USING (return_id), generate_series(1, 250)
       WHERE p.case_ref = '${caseRef}'`);
     expect(await isPartial('exampleska anna')).toBe(true);
+    await rows(`INSERT INTO external_reference (organisation, system, number, return_id)
+      SELECT organisation, 'files', 'MANY/' || n, return_id FROM planned_return, generate_series(1, 501) n WHERE case_ref = '${caseRef}'`);
+    expect([await isPartial('MANY/'), await isPartial('MANY/1')]).toEqual([true, false]);
   });
 
   test('a search says what it is for, and its entry what it showed, never what was looked for', async () => {

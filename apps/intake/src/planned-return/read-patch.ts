@@ -19,7 +19,7 @@ export interface ReturnPatch {
   readonly asked: readonly FactName[];
   readonly travelWindow?: TravelWindow | null;
   readonly persons?: readonly PersonInput[];
-  /** With `persons`: whether they are everybody who travels. */
+  /** With `persons`: whether they are everybody who travels. Who only corrects a name has not said so. */
   readonly companionsKnown?: boolean;
   readonly addedServices?: readonly ServiceCode[];
   readonly placesOfRisk?: readonly PlaceOfRisk[];
@@ -92,7 +92,8 @@ export function readPatch(
     ...(reading.field(fields, 'facts', '', (facts, at) => splitFacts(reading, facts, at, context)) ?? { facts: {}, unknown: [] }),
     asked: [...new Set(reading.field(fields, 'asked', '', (list, at) => readAsked(reading, list, at, context)))],
     ...(travelWindow === undefined ? {} : { travelWindow }),
-    ...(persons === undefined ? {} : { persons, companionsKnown }),
+    ...(persons === undefined ? {} : { persons }),
+    ...(typeof fields['companionsKnown'] === 'boolean' ? { companionsKnown } : {}),
     ...(addedServices === undefined ? {} : { addedServices }),
     ...(placesOfRisk === undefined ? {} : { placesOfRisk }),
     evidence: reading.field(fields, 'evidence', '', (list, at) => readEvidence(reading, list, at, { ...context, latestTravel })) ?? [],
