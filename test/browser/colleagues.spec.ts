@@ -188,6 +188,10 @@ describe('who gets in, who no longer does, and who is called, in the console', (
     await page.getByLabel('Another holiday').fill('2027-05-01');
     await page.getByRole('button', { name: 'Add the day' }).click();
     expect(await barriers(page)).toEqual([]);
+    const ofColleague = { timeZone: 'UTC', weekend: [6, 7], holidays: ['2027-01-06'] };
+    await mesh.send('sara.senior', 'post', '/api/subscriptions/working-days', ofColleague);
+    await page.getByRole('button', { name: 'Save' }).click();
+    await page.getByRole('button', { name: /^Remove: .*Jan/ }).waitFor();
     await page.getByRole('button', { name: 'Save' }).click();
     await page.getByText('Saved.').waitFor();
     const [duty, work] = await Promise.all(['duty', 'working-days'].map((path) => mesh.get('omar.officer', `/api/subscriptions/${path}`)));
@@ -195,7 +199,7 @@ describe('who gets in, who no longer does, and who is called, in the console', (
       'night@north.example',
       'desk@north.example',
     ]);
-    expect(work!.body.holidays).toEqual(['2027-05-01']);
+    expect(work!.body.holidays).toEqual(['2027-01-06', '2027-05-01']);
     const officer = await consoles.at('olga.officer', '/alerts/duty');
     await officer.getByText('desk@north.example · By e-mail').waitFor();
     expect(await officer.getByRole('button', { name: /^(Remove|Add to the list)/ }).count()).toBe(0);

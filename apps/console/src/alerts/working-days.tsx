@@ -8,6 +8,7 @@ import { useFormat } from '../ui/format.js';
 import { useKept } from '../ui/kept.js';
 import { Loaded } from '../ui/loading.js';
 import { ProblemNotice } from '../ui/problem-notice.js';
+import { fieldsOver, listOver } from '../ui/typed-over.js';
 
 type Calendar = components['schemas']['CalendarDto'];
 
@@ -64,9 +65,16 @@ function Holidays({ days, say }: { readonly days: readonly string[]; readonly sa
   );
 }
 
+/** It is sent whole: as it was typed, it would take away a holiday that a colleague has added since. */
+function useTypedOver(now: Calendar) {
+  const [{ was, typed }, keep, forget] = useKept('working days', { was: now, typed: now });
+  const over = { ...fieldsOver(was, typed, now), holidays: listOver(was.holidays, typed.holidays, now.holidays).toSorted() };
+  return [over, (next: Calendar) => keep({ was: now, typed: next }), forget] as const;
+}
+
 function CalendarForm({ arranged, refetch }: { readonly arranged: Calendar; readonly refetch: () => Promise<unknown> }) {
   const { t, i18n } = useTranslation('alerts');
-  const [typed, type, forget] = useKept('working days', arranged);
+  const [typed, type, forget] = useTypedOver(arranged);
   const arrange = api.useMutation('post', '/api/subscriptions/working-days', {
     onSuccess: async () => {
       await refetch();
@@ -80,7 +88,7 @@ function CalendarForm({ arranged, refetch }: { readonly arranged: Calendar; read
       aria-labelledby="work"
       onSubmit={(event) => {
         event.preventDefault();
-        arrange.mutate({ body: typed });
+        arrange.mutate({ body: { ...typed, replaces: arranged.holidays } });
       }}
     >
       <Stack maw={560}>

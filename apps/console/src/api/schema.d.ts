@@ -11760,7 +11760,7 @@ export interface paths {
             };
             requestBody: {
                 content: {
-                    "application/json": components["schemas"]["CalendarDto"];
+                    "application/json": components["schemas"]["ArrangeCalendarDto"];
                 };
             };
             responses: {
@@ -11772,7 +11772,7 @@ export interface paths {
                         "application/json": components["schemas"]["CalendarDto"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/forbidden` */
+                /** @description Problem (RFC 9457): `/problems/forbidden`, `/problems/revision-changed` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -13634,6 +13634,12 @@ export interface components {
             /** Format: date-time */
             grantedAt: string;
             suspendedBecause: string[] | null;
+        };
+        ArrangeCalendarDto: {
+            timeZone: string;
+            weekend: number[];
+            holidays: string[];
+            replaces?: string[];
         };
         ArrivalDto: {
             /** @enum {string} */

@@ -4,7 +4,7 @@ import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
 import { ApiProblems } from '@safeguard/platform';
-import { CalendarDto, DutyDto, DutyList, NameDutyDto } from './organisation.dto.js';
+import { ArrangeCalendarDto, CalendarDto, DutyDto, DutyList, NameDutyDto } from './organisation.dto.js';
 import { OrganisationService } from './organisation.service.js';
 
 @ApiTags('alerts')
@@ -44,8 +44,8 @@ export class OrganisationController {
   @Allows('calendar.arrange')
   @Idempotent()
   @ApiOkResponse({ type: CalendarDto })
-  @ApiProblems('forbidden')
-  arrange(@CurrentCaller() caller: Caller, @Body() dto: CalendarDto): Promise<CalendarDto> {
+  @ApiProblems('forbidden', 'revision-changed')
+  arrange(@CurrentCaller() caller: Caller, @Body() dto: ArrangeCalendarDto): Promise<CalendarDto> {
     return this.organisations.arrange(caller, dto);
   }
 }

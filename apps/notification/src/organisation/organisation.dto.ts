@@ -75,3 +75,13 @@ export class CalendarDto {
   @ValidateBy({ name: 'isDay', validator: { validate: isDay, defaultMessage: () => 'must be days as 2027-12-25' } }, { each: true })
   holidays!: string[];
 }
+
+export class ArrangeCalendarDto extends CalendarDto {
+  /** The holidays as they were read: 412 where they are others by now. Left out, whatever is there is replaced. */
+  @ApiPropertyOptional({ isArray: true, type: String, format: 'date' })
+  @IsOptional()
+  @IsArray()
+  @ArrayMaxSize(500)
+  @IsString({ each: true })
+  replaces?: string[];
+}

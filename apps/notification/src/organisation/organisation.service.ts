@@ -10,7 +10,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { NotificationConfig } from '../notification.config.js';
 import { objections } from '../subscription/check-subscription.js';
 import { hasLongBreak, LONGEST_BREAK_DAYS } from './long-break.js';
-import type { CalendarDto, DutyDto, DutyList, NameDutyDto } from './organisation.dto.js';
+import type { ArrangeCalendarDto, CalendarDto, DutyDto, DutyList, NameDutyDto } from './organisation.dto.js';
 import type { DutyContact } from './organisation.queries.js';
 import { calendarsOf, dutyContactsOf, replaceDutyContacts, writeCalendar } from './organisation.queries.js';
 
@@ -77,16 +77,21 @@ export class OrganisationService {
     return { timeZone, weekend: [...weekend], holidays: [...holidays].toSorted() };
   }
 
-  arrange(caller: Caller, calendar: CalendarDto): Promise<CalendarDto> {
+  arrange(caller: Caller, { replaces, ...calendar }: ArrangeCalendarDto): Promise<CalendarDto> {
     if (!isTimeZone(calendar.timeZone)) throw new FieldProblems([timeZoneProblem('#/timeZone')]);
     if (hasLongBreak(calendar)) throw new FieldProblems([LONG_BREAK]);
     return this.transactions.answer(caller, async (tx) => {
       const { timeZone, weekend, holidays } = calendar;
-      const [before = {}] = await calendarsOf(tx, [caller.organisation]);
+      await lockName(tx, `calendar:${caller.organisation}`);
+      const [before] = await calendarsOf(tx, [caller.organisation]);
+      // A holiday that is lost is a day less to object.
+      const kept = before?.holidays ?? [];
+      if (!isDeepStrictEqual(new Set(replaces ?? kept), new Set(kept)))
+        throw new Problem('revision-changed', 412, 'The holidays changed since you read them.');
       const calendarVersion = await writeCalendar(tx, { organisation: caller.organisation, timeZone, weekend, holidays });
       const said = { organisation: caller.organisation, calendarVersion, timeZone, weekend, holidays };
       await this.outbox.add(tx, [messageOf(OrganisationCalendarArranged, said)]);
-      const detail = { changes: changesBetween(before, calendar) };
+      const detail = { changes: changesBetween(before ?? {}, calendar) };
       await recordAudit(tx, { action: 'calendar.arrange', caller, subject: caller.organisation, detail }, this.clock.now());
       return calendar;
     });

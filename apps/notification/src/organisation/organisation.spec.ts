@@ -111,8 +111,10 @@ test('other services are told when an organisation works, at once and again for 
   const seen = await service.probe.tap('safeguard.events', OrganisationCalendarArranged.type);
   const said = () => seen.map((message) => JSON.parse(message.content.toString()) as OrganisationCalendarArranged);
   const calendar = { timeZone: 'Europe/Chisinau', weekend: [7], holidays: ['2027-08-27'] };
-  for (const holidays of [[], calendar.holidays])
-    await service.call('carla.coordinator', 'post', '/api/subscriptions/working-days', { ...calendar, holidays });
+  const arrange = (holidays: string[]) =>
+    service.call('carla.coordinator', 'post', '/api/subscriptions/working-days', { ...calendar, holidays, replaces: [] });
+  for (const holidays of [[], calendar.holidays]) await arrange(holidays);
+  expect((await arrange(['2027-08-31'])).status).toBe(412); // it would take away a colleague's holiday
   const latest = { ...calendar, organisation: 'ngo-harbour', calendarVersion: 2 };
   await until(() => said()[1], 10_000, 'both calendars');
   expect(said()).toContainEqual(latest);
