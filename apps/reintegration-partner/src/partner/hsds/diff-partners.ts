@@ -73,6 +73,17 @@ export function diffPartners(
   return { partners, refused, write };
 }
 
+/** A file may be older than the partner's word that a house is mixed or closed, or have no term for it. */
+function withRestrictions(given: ExchangedService, before: ExchangedService): ExchangedService {
+  return {
+    ...given,
+    genders: given.genders.length > 0 ? given.genders : before.genders,
+    mixed: before.mixed || given.mixed,
+    excludes: [...new Set([...before.excludes, ...given.excludes])],
+    active: before.active && given.active,
+  };
+}
+
 class Known {
   private readonly partner: ReadonlyMap<string, KnownDirectory['partners'][number]>;
   private readonly organisation: Map<string, Entry>;
@@ -143,9 +154,10 @@ class Known {
         sorted(excludes),
         active,
       ];
-      if (isSame(essence(before), essence(given))) return [];
+      const after = withRestrictions(given, before);
+      if (isSame(essence(before), essence(after))) return [];
       if (given.places < before.held) refuse('capacity-below-held', `${String(before.held)} places of ${given.code} are held`);
-      return [{ ...given, partnerId, serviceId: before.serviceId }];
+      return [{ ...after, partnerId, serviceId: before.serviceId }];
     });
   }
 }

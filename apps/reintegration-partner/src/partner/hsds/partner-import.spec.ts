@@ -165,6 +165,17 @@ test('changes are named before they are made, what is held is not undercut, and 
   expect((await send(await exported())).body).toMatchObject({ unchanged: 1, problems: [] });
 });
 
+test('an older file does not unsay that a house is mixed, closed, or not for everybody', async () => {
+  await service.partner('ngo-harbour', { services: ['SV-03'] });
+  await service.rows(`UPDATE partner_service SET genders = '{}'`);
+  const file = await exported();
+  await service.rows(`UPDATE partner_service SET places = 1, genders = '{male}', mixed = true, excludes = '{disability}', active = false`);
+  expect((await apply((await send(file)).body.importId)).body).toMatchObject({ changed: 1 });
+  expect(await service.rows('SELECT genders, mixed, excludes, active FROM partner_service')).toEqual([
+    { genders: ['male'], mixed: true, excludes: ['disability'], active: false },
+  ]);
+});
+
 test('no file says where requests to a vetted partner go: two operators do', async () => {
   await service.partner('ngo-harbour', { partner: { contactEmail: 'a@example.org' } });
   const file = await exported();
