@@ -50,6 +50,13 @@ export async function insertPartner(tx: Tx, partnerId: string, organisation: str
   );
 }
 
+/** As the system: a partner itself changes no wish of an operator. */
+export async function dropWishedConflicts(tx: Tx, partnerId: string): Promise<void> {
+  await tx.query(`UPDATE partner SET proposed = nullif(proposed - 'conflicts', '{}') WHERE partner_id = $1 AND proposed ? 'conflicts'`, [
+    partnerId,
+  ]);
+}
+
 /** Changes the version that was read; answers the new one, or null when it is not the current one. */
 export async function updatePartner(tx: Tx, partnerId: string, version: number, fields: PartnerFields, at: Date): Promise<number | null> {
   const { columns, values } = assignments(fields);

@@ -5,7 +5,7 @@ import { Commitments } from '@safeguard/audit';
 import { messageOf, PartnerOut } from '@safeguard/contracts';
 import type { PartnerNameAnswer, PartnerNameQuestion } from '@safeguard/contracts';
 import { OtherEyes, Outbox } from '@safeguard/messaging';
-import { changesBetween, decodeCursor, encodeCursor, recordAudit, SYSTEM, Transactions } from '@safeguard/persistence';
+import { asSystem, changesBetween, decodeCursor, encodeCursor, recordAudit, SYSTEM, Transactions } from '@safeguard/persistence';
 import type { Changes, Tx } from '@safeguard/persistence';
 import { Clock, dayOf, FieldProblems, newId, Problem } from '@safeguard/platform';
 import { addDays } from '../calendar/days.js';
@@ -15,6 +15,7 @@ import { partnerView, serviceView } from './partner-view.js';
 import type { PartnerPlace, ServiceShown, Vetted } from './partner-view.js';
 import type { ConflictDeclarationDto, PartnerChangeDto, PartnerDto, PartnerPageDto, ServiceChangeDto, ServiceDto } from './partner.dto.js';
 import {
+  dropWishedConflicts,
   firstWordOn,
   followPlaces,
   insertPartner,
@@ -172,6 +173,8 @@ export class PartnerService {
       const conflicts = [...new Set([...before.conflicts, ...dto.conflicts])].sort();
       const fields = { conflicts, conflictDeclaredOn: dayOf(at) };
       if ((await updatePartner(tx, partnerId, before.version, fields, at)) === null) throw changed(before.version);
+      // Declared again it may be a new inquiry, of which whoever wished the first one ended knew nothing.
+      if (dto.conflicts.length > 0) await asSystem(tx, () => dropWishedConflicts(tx, partnerId));
       await this.outbox.add(tx, wentOutOrBack(before, { ...before, conflicts }, at));
       const detail = { conflicts: dto.conflicts, changes: changesBetween({ conflicts: before.conflicts }, { conflicts }) };
       await recordAudit(tx, { action: 'partner.declare-conflicts', caller, subject: partnerId, detail }, at);

@@ -187,16 +187,26 @@ test('trust in a vetted partner is widened by two operators; what narrows it cou
   expect((await say(OPERATOR, 9, { proposed: { childLicensed: true } })).status).toBe(422);
 });
 
-test('a wish that waits does not wipe out a conflict that was declared after it', async () => {
+test.each(PARTNER_CONFLICTS.slice(0, 2))('a wish that waits does not wipe out a conflict that was declared after it: %s', async (later) => {
   const { partnerId } = await service.partner('ngo-harbour');
   const path = `/api/partners/${partnerId}`;
-  const [first, later] = PARTNER_CONFLICTS;
+  const [first] = PARTNER_CONFLICTS;
   await service.call(OPERATOR, 'patch', path, { conflicts: [first] }, { 'if-match': '1' });
   await service.call(OPERATOR, 'patch', path, { conflicts: [], childLicensed: false, contactPhone: '+373 22 000000' }, { 'if-match': '2' });
   const declared = await service.call(COORDINATOR, 'post', `${path}/conflict-declaration`, { conflicts: [later] });
   expect(declared.body.proposed).toEqual({ contactPhone: '+373 22 000000' });
   const agreed = await service.call(SECOND, 'patch', path, { status: 'vetted' }, { 'if-match': '4' });
-  expect(agreed.body).toMatchObject({ conflicts: [first, later].sort(), contactPhone: '+373 22 000000' });
+  expect(agreed.body).toMatchObject({ conflicts: [...new Set([first, later])].sort(), contactPhone: '+373 22 000000' });
+});
+
+test('nor what was stated again after it; a new conflict does not wait for the end of an old one', async () => {
+  const { partnerId } = await service.partner('ngo-harbour');
+  const [first, later] = PARTNER_CONFLICTS;
+  const say = async (version: number, body: object) =>
+    (await service.call(OPERATOR, 'patch', `/api/partners/${partnerId}`, body, { 'if-match': String(version) })).body;
+  expect((await say(1, { conflicts: [first], childLicensed: true })).proposed).toEqual({ childLicensed: true });
+  const { conflicts, proposed } = await say(2, { conflicts: [later], childLicensed: false });
+  expect([conflicts, proposed]).toEqual([[first, later], { conflicts: [later] }]);
 });
 
 test('nor a district that was entered after it', async () => {

@@ -48,12 +48,16 @@ function widens(before: Trusted, name: FieldName, value: unknown): boolean {
 
 /**
  * A change of a vetted partner in two parts: what one operator says alone, and what waits for a second one. A place that leaves a
- * district receives people in both until then: nobody is sent near a place of risk on one person's word.
+ * district receives people in both until then: nobody is sent near a place of risk on one person's word. So a new conflict
+ * counts at once, also beside the end of another.
  */
 export function inTwoParts(before: Trusted, { places, ...fields }: PartnerChange): { now: PartnerChange; waits: Proposed } {
   const entries = Object.entries(fields) as [FieldName, unknown][];
   const waiting = entries.filter(([name, value]) => widens(before, name, value));
-  const now = Object.fromEntries(entries.filter((entry) => !waiting.includes(entry))) as PartnerChange;
+  const now: PartnerChange = {
+    ...(fields.conflicts && { conflicts: [...new Set([...before.conflicts, ...fields.conflicts])] }),
+    ...Object.fromEntries(entries.filter((entry) => !waiting.includes(entry))),
+  };
   const left = (places ?? []).flatMap(({ placeId, premises }) => {
     if (premises == null) return [];
     const known = before.places.find((place) => place.placeId === placeId);
@@ -68,17 +72,18 @@ export function inTwoParts(before: Trusted, { places, ...fields }: PartnerChange
   return { now, waits: { ...Object.fromEntries(waiting), ...(moves.length === 0 ? {} : { places: moves }) } };
 }
 
-/** What still waits after a change. A move that was wished before its place got a further district would wipe that one out. */
+/** What still waits after a change: no wish about a field that it states. A move that was wished before its place got a further district would wipe that one out. */
 export function notOvertaken(
   { places: known }: Trusted,
   proposed: Proposed | null,
-  { places: stated = [] }: PartnerChange,
+  { places: stated = [], ...statedFields }: PartnerChange,
 ): Proposed | null {
   const isNew = (placeId: string, district: string): boolean =>
     !known.some((place) => place.placeId === placeId && place.premises.includes(district));
   const grows = (placeId: string): boolean =>
     stated.some((place) => place.placeId === placeId && (place.premises ?? []).some((district) => isNew(placeId, district)));
-  const { places: wished = [], ...fields } = proposed ?? {};
+  const { places: wished = [], ...wishes } = proposed ?? {};
+  const fields = Object.fromEntries(Object.entries(wishes).filter(([name]) => statedFields[name as FieldName] === undefined));
   const places = wished.filter(({ placeId }) => !grows(placeId));
   if (places.length > 0) return { ...fields, places };
   return Object.keys(fields).length === 0 ? null : fields;
