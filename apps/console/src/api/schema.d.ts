@@ -6769,7 +6769,7 @@ export interface paths {
                         "application/json": components["schemas"]["CapacityView"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/revision-changed` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -14828,6 +14828,7 @@ export interface components {
             from?: string;
             /** Format: date */
             to?: string;
+            seen?: number;
         };
         FundingDto: {
             payer: string;

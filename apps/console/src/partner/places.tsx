@@ -25,8 +25,9 @@ function Days({ partnerId, serviceId }: { readonly partnerId: string; readonly s
   const counted = api.useQuery('get', '/api/partners/{id}/services/{serviceId}/free-places', {
     params: { ...params, query: { days: DAYS } },
   });
-  const count = api.useMutation('post', '/api/partners/{id}/services/{serviceId}/free-places', { onSuccess: () => void counted.refetch() });
-  const say = (day: string, free: number) => () => count.mutate({ params, body: { free, from: day } });
+  // Pending until the new number is shown: the next tap counts from it.
+  const count = api.useMutation('post', '/api/partners/{id}/services/{serviceId}/free-places', { onSuccess: () => counted.refetch() });
+  const say = (day: string, seen: number, by: number) => () => count.mutate({ params, body: { free: seen + by, seen, from: day } });
   return (
     <Loaded query={counted}>
       {({ days }) => (
@@ -49,7 +50,7 @@ function Days({ partnerId, serviceId }: { readonly partnerId: string; readonly s
                       variant="default"
                       disabled={free === 0 || count.isPending}
                       aria-label={t('places.fewer', { day: format.day(day) })}
-                      onClick={say(day, free - 1)}
+                      onClick={say(day, free, -1)}
                     >
                       −
                     </ActionIcon>
@@ -58,7 +59,7 @@ function Days({ partnerId, serviceId }: { readonly partnerId: string; readonly s
                       variant="default"
                       disabled={count.isPending}
                       aria-label={t('places.more', { day: format.day(day) })}
-                      onClick={say(day, free + 1)}
+                      onClick={say(day, free, 1)}
                     >
                       +
                     </ActionIcon>

@@ -32,7 +32,7 @@ export class CapacityController {
   @Allows('partner.write')
   @Idempotent()
   @ApiOkResponse({ type: CapacityView })
-  @ApiProblems('not-found')
+  @ApiProblems('not-found', 'revision-changed')
   setFree(
     @CurrentCaller() caller: Caller,
     @Param('id', ParseUUIDPipe) id: string,

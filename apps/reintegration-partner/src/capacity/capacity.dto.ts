@@ -13,6 +13,8 @@ export class FreePlacesDto {
   @ApiPropertyOptional({ format: 'date' }) @IfNamed('from') @IsDay() from?: string;
   /** Last day; absent = only the first. */
   @ApiPropertyOptional({ format: 'date' }) @IfNamed('to') @IsDay() to?: string;
+  /** How many were shown as free on the first day; 412 where that is so no more. */
+  @ApiPropertyOptional({ minimum: 0 }) @IsOptional() @IsInt() @Min(0) seen?: number;
 }
 
 export class DaysQueryDto {

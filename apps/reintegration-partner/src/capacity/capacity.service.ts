@@ -71,6 +71,9 @@ export class CapacityService {
       checkSpan(dto, today);
       const days = [from ?? today, to ?? addDays(today, 30)] as const;
       const before = await this.view(tx, service, ...days);
+      // Places that were promised since the number was shown would be free a second time.
+      if (typeof dto.seen === 'number' && dto.seen !== before.days[0]?.free)
+        throw new Problem('revision-changed', 412, 'The number changed since you read it.');
       if (isOfToday) await shiftFree(tx, service, free, today, at);
       else if (from === undefined || to === undefined) await setFree(tx, service.serviceId, free, today, at);
       else await setFreeDays(tx, service.serviceId, free, monthsOf(from, to), at);

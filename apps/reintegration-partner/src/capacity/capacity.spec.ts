@@ -22,8 +22,11 @@ test('a coordinator says in one call how many beds of a night are free; what is 
   expect((await service.confirm(COORDINATOR, requestId, { services: SHELTER })).status).toBe(201);
   const [second, third] = [await service.requested(homeless()), await service.requested(homeless())];
 
+  const stale = await service.call(COORDINATOR, 'post', path, { free: 2, seen: 3, from: '2027-03-30' });
+  expect(stale.body).toMatchObject({ status: 412, type: '/problems/revision-changed' });
+
   // Others came in from the street: one night in the middle of everybody's stay is full.
-  const counted = await service.call(COORDINATOR, 'post', path, { free: 0, from: '2027-03-30' });
+  const counted = await service.call(COORDINATOR, 'post', path, { free: 0, seen: 2, from: '2027-03-30' });
   expect(counted.status).toBe(200);
   expect(counted.body.days).toEqual([{ day: '2027-03-30', places: 1, held: 1, free: 0 }]);
   const refused = await service.confirm(COORDINATOR, second.requestId, { services: SHELTER });
