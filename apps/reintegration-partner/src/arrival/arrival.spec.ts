@@ -981,6 +981,20 @@ describe('follow-ups', () => {
     expect(service.left(FollowUpRecorded, about(caseRef))).toMatchObject([{ stopped: true, adverse: true }]);
   });
 
+  test('her no alone is heard from the partner before too, unless that must keep away from her', async () => {
+    const caseRef = await arrived();
+    const id = (await followUps(caseRef))[0]?.id ?? '';
+    expect((await report(id, { wish: 'stop' }, OTHER)).status).toBe(404);
+    for (const table of ['arrival', 'follow_up']) await service.db.query(`UPDATE ${table} SET organisation = 'ngo-lighthouse'`);
+    await service.db.query('UPDATE support_case SET barred_partners = ARRAY (SELECT partner_id FROM partner)');
+    expect((await report(id, { wish: 'stop' })).status).toBe(404);
+    await service.db.query(`UPDATE support_case SET barred_partners = '{}'`);
+    expect((await report(id, { wish: 'stop' })).body).toEqual({ followUpId: id, adverse: false, last: true, stopped: true });
+    expect(await states(caseRef)).toBe('stopped,stopped,stopped,stopped');
+    expect(service.left(FollowUpRecorded, about(caseRef))).toMatchObject([{ stopped: true, adverse: false }]);
+    expect(service.left(ConcernRaised, about(caseRef))).toEqual([]);
+  });
+
   test('CN-05 taken back at the authority stops the visits too, at home or still on the way, and nobody is reminded of one', async () => {
     const declined = (caseRef: string) => {
       const { facts: known, ...more } = facts();

@@ -84,6 +84,11 @@ export class ConcernService {
     );
     return { concernId, partnerId: whose.partnerId };
   }
+
+  /** The partner whose word the caller's would be; undefined: of none that is heard about this case. */
+  heardAs(tx: Tx, caller: Caller, caseRef: string): Promise<Reporter | undefined> {
+    return asSystem(tx, async () => whoseWord(tx, caller, { caseRef, ...(await followedCase(tx, caseRef)) }, undefined));
+  }
 }
 
 /** Of which partner the caller is, or for which they speak; undefined: of none that may say anything about this case. */

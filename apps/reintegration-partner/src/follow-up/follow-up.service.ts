@@ -90,7 +90,11 @@ export class FollowUpService {
       if (planned === undefined || partnerId === null || !looksAfter(caller, planned)) {
         // It may have waited for a network while another partner took over.
         if (tellsOfDanger(dto)) return this.asConcern(tx, caller, { caseRef, followUpId }, dto);
-        throw notFound;
+        const former = dto.wish === 'stop' ? await this.concerns.heardAs(tx, caller, caseRef) : undefined;
+        if (former === undefined) throw notFound;
+        checkTold(caller, former, dto);
+        await this.endVisitsOfAll(tx, caller, { caseRef, followUpId, partnerId: former.partnerId, adverse: false });
+        return { followUpId, adverse: false, last: true, stopped: true };
       }
       const isAnyLeft = (await remaining(tx, caseRef)) > 0;
       if (!isAnyLeft && tellsOfDanger(dto)) return this.asConcern(tx, caller, { caseRef, followUpId, partnerId }, dto);
@@ -98,9 +102,7 @@ export class FollowUpService {
       const isUrgent = isAnyLeft && (tellsOfDanger(dto) || dto.wish === 'stop');
       const refusal = outOfTurn(planned, at);
       if (refusal !== null && !isUrgent) throw refusal;
-      if (!isOfPartner(caller, planned) && dto.told === undefined) {
-        throw new FieldProblems([{ pointer: '#/told', rule: 'on-behalf', detail: 'says who of the partner told it, and how' }]);
-      }
+      checkTold(caller, planned, dto);
       const followUp = refusal !== null ? await asSystem(tx, () => extraBeside(tx, planned, at)) : planned;
       const { told, ...report } = dto;
       const adverse = isAdverse(dto);
@@ -155,7 +157,7 @@ export class FollowUpService {
     } as const;
     const { concernId, partnerId } = await this.concerns.raiseWithin(tx, caller, caseRef, concern);
     const stopped = wish === 'stop';
-    if (stopped) await this.endVisitsOfAll(tx, caller, { caseRef, followUpId, partnerId });
+    if (stopped) await this.endVisitsOfAll(tx, caller, { caseRef, followUpId, partnerId, adverse: true });
     return { concernId, followUpId, adverse: true, last: true, stopped };
   }
 
@@ -163,14 +165,15 @@ export class FollowUpService {
   private async endVisitsOfAll(
     tx: Tx,
     caller: Caller,
-    about: Pick<FollowUpRecorded, 'caseRef' | 'followUpId' | 'partnerId'>,
+    about: Pick<FollowUpRecorded, 'caseRef' | 'followUpId' | 'partnerId' | 'adverse'>,
   ): Promise<void> {
-    const { caseRef, followUpId } = about;
+    const { caseRef, followUpId, adverse } = about;
     const at = this.clock.now();
+    // First, for its lock.
+    const version = await asSystem(tx, () => nextEventVersion(tx, caseRef));
     if (await asSystem(tx, () => hasDeclined(tx, caseRef))) return;
     await asSystem(tx, () => this.plans.decline(tx, [caseRef]));
-    const version = await asSystem(tx, () => nextEventVersion(tx, caseRef));
-    const found = { month: 0, adverse: true, stopped: true };
+    const found = { month: 0, adverse, stopped: true };
     await this.outbox.add(tx, [messageOf(FollowUpRecorded, { ...about, ...found, version, at: at.toISOString(), last: true })]);
     await recordAudit(tx, { action: 'follow-up.record', caller, subject: caseRef, detail: { followUpId, ...found } }, at);
   }
@@ -202,6 +205,11 @@ export class FollowUpService {
       return due.length;
     });
   }
+}
+
+function checkTold(caller: Caller, partner: Parameters<typeof isOfPartner>[1], { told }: FollowUpReportDto): void {
+  if (isOfPartner(caller, partner) || told !== undefined) return;
+  throw new FieldProblems([{ pointer: '#/told', rule: 'on-behalf', detail: 'says who of the partner told it, and how' }]);
 }
 
 /** Why this visit cannot be reported now; null: it can. */
