@@ -400,6 +400,26 @@ test('the offer says who pays, up to what and when, as it was when it was made',
   expect(page).toContain('Fund North pays up to €5,000 in all, for 6 months after arrival, within 30 days of your invoice.');
 });
 
+const TERMS = { payer: 'Fund North', currency: 'EUR', most: 4000, months: 6, paidWithinDays: 30 };
+
+test.each([
+  [{ most: 500 }, 'lapsed', 'open'],
+  [{ paidWithinDays: 90 }, 'lapsed', 'open'],
+  [{ most: 10_000 }, 'honoured', 'confirmed'],
+])('other dates that were proposed before the terms became %j are %s', async (change, note, offer) => {
+  await service.call('sara.senior', 'post', '/api/funding-terms', TERMS);
+  await service.partner('ngo-harbour');
+  const message = facts();
+  const path = `/api/support-requests/${(await service.requested(message)).requestId}`;
+  const { noteId } = (await service.call(COORDINATOR, 'post', `${path}/counter-offers`, OTHER_DATES)).body;
+  await service.call('olga.officer', 'post', `${path}/notes/${noteId as string}/answer`, { answer: 'accepted' });
+  await service.call('sara.senior', 'post', '/api/funding-terms', { ...TERMS, ...change });
+  const travelWindow = { earliest: '2027-04-06', latest: '2027-04-08' };
+  await service.requested(messageOf(ReturnRevised, { ...message, revision: 2, travelWindow }));
+  await service.due();
+  expect(await service.rows('SELECT n.state AS note, o.state AS offer FROM offer_note n, offer o')).toEqual([{ note, offer }]);
+});
+
 test('who said yes by letter gets one to keep: it still stands, or it does not, and others are asked', async () => {
   await service.partner('ngo-harbour', written('en'));
   const message = facts({ travelWindow: { earliest: '2027-05-03', latest: '2027-05-05' } });

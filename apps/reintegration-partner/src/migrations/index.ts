@@ -56,6 +56,7 @@ import { ConcernsByTelephone1770700000700 } from './1770700000700-concerns-by-te
 import { WhenRevised1775000000000 } from './1775000000000-when-revised.js';
 import { WhenOut1779600000000 } from './1779600000000-when-out.js';
 import { LastDanger1780000000000 } from './1780000000000-last-danger.js';
+import { TermsProposedOn1780500000100 } from './1780500000100-terms-proposed-on.js';
 
 export const MIGRATIONS: MigrationClass[] = [
   PartnerDirectory1764000000001,
@@ -119,4 +120,5 @@ export const MIGRATIONS: MigrationClass[] = [
   WhenRevised1775000000000,
   WhenOut1779600000000,
   LastDanger1780000000000,
+  TermsProposedOn1780500000100,
 ];

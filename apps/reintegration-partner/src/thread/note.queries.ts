@@ -23,8 +23,9 @@ export interface NoteWrite {
 export async function insertNote(tx: Tx, note: NoteWrite, at: Date): Promise<void> {
   await tx.query(
     `INSERT INTO offer_note (offer_note_id, offer_id, case_ref, support_request_id, kind, question, covers_from, covers_to, persons,
-       asked_by, channel, on_behalf, asked_at, services)
-     VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, (SELECT o.services FROM offer o WHERE o.offer_id = $2))`,
+       asked_by, channel, on_behalf, asked_at, services, funding)
+     VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, (SELECT o.services FROM offer o WHERE o.offer_id = $2),
+       (SELECT o.funding FROM offer o WHERE o.offer_id = $2))`,
     [
       note.noteId,
       note.offerId,
@@ -106,16 +107,21 @@ export interface Honourable {
   readonly services: readonly ServiceCode[];
   readonly coversFrom: string;
   readonly coversTo: string;
-  /** The offer is open, the case asks for no more than was proposed, at the same place, and what a liaison heard says who said it. */
+  /** The offer is open, the case asks for no more than was proposed, at the same place, on no worse terms, and what a liaison heard says who said it. */
   readonly fits: boolean;
 }
+
+/** The revision that fits the proposal makes the offer anew, on the terms of that day. */
+const PAID_NO_WORSE = `(n.funding IS NULL OR o.funding -> 'payer' = n.funding -> 'payer' AND o.funding -> 'currency' = n.funding -> 'currency'
+  AND o.funding -> 'most' >= n.funding -> 'most' AND o.funding -> 'months' >= n.funding -> 'months'
+  AND o.funding -> 'paidWithinDays' <= n.funding -> 'paidWithinDays') IS TRUE`;
 
 /** Accepted counter-offers to decide on now: the case asks for no more than they promise, or they are past. */
 export function honourable(tx: Tx, today: string, { limit, except }: Portion): Promise<Honourable[]> {
   return tx.query<Honourable[]>(
     `SELECT n.offer_note_id AS "noteId", n.case_ref AS "caseRef", r.support_request_id AS "requestId", o.organisation, n.asked_by AS "askedBy", n.channel,
        n.on_behalf AS "onBehalf", o.services, n.covers_from::text AS "coversFrom", n.covers_to::text AS "coversTo",
-       now.fits AND NOT now.past AND (n.on_behalf IS NOT NULL OR n.channel IN ('account', 'link'))
+       now.fits AND NOT now.past AND (n.on_behalf IS NOT NULL OR n.channel IN ('account', 'link')) AND ${PAID_NO_WORSE}
          AND coalesce(o.services <@ n.services, false) AND (r.country, r.region) IS NOT DISTINCT FROM (seen.country, seen.region) AS fits
      FROM offer_note n JOIN offer o USING (offer_id) JOIN support_case c ON c.case_ref = n.case_ref
        JOIN support_request r ON r.support_request_id = c.support_request_id
