@@ -420,6 +420,25 @@ test.each([
   expect(await service.rows('SELECT n.state AS note, o.state AS offer FROM offer_note n, offer o')).toEqual([{ note, offer }]);
 });
 
+test('after a hand-over nobody says yes on the terms of the authority before; a promise stands on those it was given on', async () => {
+  await service.call('sara.senior', 'post', '/api/funding-terms', TERMS);
+  await service.partner('ngo-harbour', written('en'));
+  const [asked, promised] = [facts(), facts()];
+  const { requestId } = await service.requested(asked);
+  await service.confirm(COORDINATOR, (await service.requested(promised)).requestId);
+  const old = await linkOf(asked.caseRef);
+  service.clock.advance({ days: 1 });
+  for (const each of [asked, promised])
+    await service.requested(messageOf(ReturnRevised, { ...each, revision: 2, authority: 'authority-south' }));
+  expect(await service.rows('SELECT state, funding FROM offer ORDER BY 1')).toEqual([
+    { state: 'confirmed', funding: TERMS },
+    { state: 'open', funding: null },
+  ]);
+  expect((await service.confirm(COORDINATOR, requestId)).status).toBe(412);
+  expect((await answer(old, { act: 'confirm' })).status).toBe(410);
+  expect((await answer(await linkOf(asked.caseRef), { act: 'confirm' })).status).toBe(200);
+});
+
 test('who said yes by letter gets one to keep: it still stands, or it does not, and others are asked', async () => {
   await service.partner('ngo-harbour', written('en'));
   const message = facts({ travelWindow: { earliest: '2027-05-03', latest: '2027-05-05' } });

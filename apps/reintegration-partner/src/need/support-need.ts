@@ -22,6 +22,8 @@ export interface Heads {
 
 /** What a revision needs at its destination. Nothing else of its facts is kept by this service (design 10, ruling 6). */
 export interface SupportNeed {
+  /** Who asks, and so who pays: what another authority asks is asked anew, on its terms. */
+  readonly authority?: string;
   readonly country: string | null;
   readonly region: string | null;
   readonly window: Window | null;
@@ -66,6 +68,7 @@ export function needOf(record: FactsOnRecord, services: readonly NeededService[]
   const gender = facts.gender ?? principal?.gender ?? 'unknown';
   const grownUps = persons.filter((person) => isAccompanying(person) && !UNDER_18.includes(person.ageBand));
   return {
+    authority: record.authority,
     country: record.destinationCountry ?? null,
     region: record.destinationRegion ?? null,
     window: record.travelWindow === null ? null : { earliest: record.travelWindow.earliest, latest: record.travelWindow.latest },
@@ -84,7 +87,7 @@ export function needOf(record: FactsOnRecord, services: readonly NeededService[]
 
 const isAccompanying = (person: CodedPerson): boolean => person.role === 'accompanying';
 
-/** Same place, days, services and people: whoever was asked or said yes need not be asked again. */
+/** Same authority, place, days, services and people: whoever was asked or said yes need not be asked again. */
 export function isSameNeed(a: SupportNeed, b: SupportNeed): boolean {
   return needKey(a) === needKey(b);
 }

@@ -93,7 +93,7 @@ export async function recordPhases(tx: Tx, events: readonly PhaseEvent[]): Promi
   return new Map(changed.map(({ caseRef, phase }) => [caseRef, { phase, before: phases.get(caseRef) ?? 'open' }]));
 }
 
-export const NEED = `jsonb_build_object('country', r.country, 'region', r.region,
+export const NEED = `jsonb_build_object('authority', r.authority, 'country', r.country, 'region', r.region,
   'window', CASE WHEN r.earliest IS NULL THEN NULL ELSE jsonb_build_object('earliest', r.earliest, 'latest', r.latest) END,
   'services', r.services, 'heads', jsonb_build_object('persons', r.persons, 'children', r.children, 'adults', r.adults),
   'ageBand', r.age_band, 'gender', r.gender, 'companionGenders', r.companion_genders, 'languages', r.languages, 'childCapable', r.child_capable,
