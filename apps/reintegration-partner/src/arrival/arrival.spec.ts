@@ -995,6 +995,26 @@ describe('follow-ups', () => {
     expect(service.left(ConcernRaised, about(caseRef))).toEqual([]);
   });
 
+  test('whoever was not reached and is found after all is on record for that month, once, and not after her no', async () => {
+    const caseRef = await arrived();
+    const ids = (await followUps(caseRef)).map(({ id }) => id);
+    const silence = { contact: 'not-reached', safety: 'unknown', retrafficking: 'unknown' };
+    service.clock.set('2028-03-23T09:00:00.000Z');
+    for (const id of ids) await report(id, silence);
+    service.clock.advance({ days: 2 });
+    expect((await report(ids[3]!, silence)).status).toBe(409);
+    expect((await report(ids[3]!)).status).toBe(201);
+    const found = await service.expectLeft<FollowUpRecorded>(
+      FollowUpRecorded,
+      (each) => each.caseRef === caseRef && each.notReached === false,
+    );
+    expect(found).toMatchObject({ month: 12, last: true, adverse: false });
+    expect(await service.rows('SELECT FROM follow_up WHERE not_reached')).toHaveLength(4);
+    expect((await report(ids[3]!)).status).toBe(409);
+    expect((await report(ids[2]!, { wish: 'stop' })).body).toMatchObject({ stopped: true });
+    expect((await report(ids[1]!)).status).toBe(409);
+  });
+
   test('CN-05 taken back at the authority stops the visits too, at home or still on the way, and nobody is reminded of one', async () => {
     const declined = (caseRef: string) => {
       const { facts: known, ...more } = facts();

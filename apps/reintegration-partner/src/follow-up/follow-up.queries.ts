@@ -103,6 +103,18 @@ export async function missedBefore(tx: Tx, followUpId: string): Promise<boolean>
   return rows[0]?.missed ?? false;
 }
 
+/** Nobody was reached at this visit of the plan, it was not made up for, and visits have not been ended since. */
+export async function canBeMadeUp(tx: Tx, followUpId: string): Promise<boolean> {
+  const rows = await tx.query<object[]>(
+    `SELECT FROM follow_up f JOIN arrival a USING (case_ref)
+     WHERE f.follow_up_id = $1 AND f.not_reached AND f.position > 0 AND a.state = 'confirmed' AND NOT a.monitoring_declined
+       AND NOT EXISTS (SELECT FROM follow_up l WHERE l.case_ref = f.case_ref AND (l.position > f.position AND l.state = 'stopped'
+         OR l.month = f.month AND NOT l.not_reached AND l.reported_at >= f.reported_at))`,
+    [followUpId],
+  );
+  return rows.length > 0;
+}
+
 /** Follow-ups of a case at which nobody was reached, or that nobody made; a handful. */
 export async function missedOnes(tx: Tx, caseRef: string): Promise<string[]> {
   const rows = await tx.query<{ id: string }[]>(

@@ -17,6 +17,7 @@ import { hasDeclined, insertPlan, positionBesidePlan, remaining } from './follow
 import { FollowUpPlanService } from './follow-up-plan.service.js';
 import type { FollowUpPage, FollowUpReportDto, FollowUpReportView } from './follow-up.dto.js';
 import {
+  canBeMadeUp,
   caseOfFollowUp,
   dueFollowUps,
   findingsOf,
@@ -101,9 +102,11 @@ export class FollowUpService {
       // Danger and a no are always heard.
       const isUrgent = isAnyLeft && (tellsOfDanger(dto) || dto.wish === 'stop');
       const refusal = outOfTurn(planned, at);
-      if (refusal !== null && !isUrgent) throw refusal;
+      // Found after all. It counts for its month: without the twelfth, follow-up is never complete.
+      const isMadeUp = refusal !== null && !wasNotReached(dto) && (await asSystem(tx, () => canBeMadeUp(tx, followUpId)));
+      if (refusal !== null && !isUrgent && !isMadeUp) throw refusal;
       checkTold(caller, planned, dto);
-      const followUp = refusal !== null ? await asSystem(tx, () => extraBeside(tx, planned, at)) : planned;
+      const followUp = refusal !== null ? await asSystem(tx, () => extraBeside(tx, planned, isMadeUp ? planned.month : 0, at)) : planned;
       const { told, ...report } = dto;
       const adverse = isAdverse(dto);
       const notReached = wasNotReached(dto);
@@ -224,8 +227,8 @@ function outOfTurn(followUp: FollowUpRow, at: Date): Problem | null {
 }
 
 /** What is told out of its turn is an extra visit: else whoever is in danger would lose the one that was planned, and nobody would miss her. */
-async function extraBeside(tx: Tx, planned: FollowUpRow, at: Date): Promise<FollowUpRow> {
-  const extra = { followUpId: newId(), position: await positionBesidePlan(tx, planned.caseRef), month: 0, dueAt: at };
+async function extraBeside(tx: Tx, planned: FollowUpRow, month: number, at: Date): Promise<FollowUpRow> {
+  const extra = { followUpId: newId(), position: await positionBesidePlan(tx, planned.caseRef), month, dueAt: at };
   await insertPlan(tx, planned, [{ ...extra, overdueAt: at }]);
   return { ...planned, ...extra, state: 'planned' };
 }
