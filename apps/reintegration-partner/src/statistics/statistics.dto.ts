@@ -21,7 +21,7 @@ export class DestinationStatisticsDto {
   @ApiProperty({ type: ShareDto }) metInTime!: ShareDto;
   /** Follow-ups, and those reported within T-12 (M-12). */
   @ApiProperty({ type: ShareDto }) followedInTime!: ShareDto;
-  /** Follow-ups, and those that found harm or signs of re-trafficking (M-13). */
+  /** Follow-ups, made or not, and those at or before which harm or signs of re-trafficking were told (M-13): the least there was. */
   @ApiProperty({ type: ShareDto }) adverse!: ShareDto;
 }
 

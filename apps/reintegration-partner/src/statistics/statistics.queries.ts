@@ -15,9 +15,12 @@ export interface DestinationCounts {
 }
 
 const IN_TIME = '(f.reported_at <= f.overdue_at) IS TRUE';
-/** That nobody answered is no finding; what others say of somebody who cannot be reached is. */
-const ADVERSE = `(f.adverse AND (NOT f.not_reached OR f.report ->> 'safety' <> 'unknown'
-  OR f.report ->> 'retrafficking' IN ('suspected', 'confirmed'))) IS TRUE`;
+/** As `tellsOfHarm`: that nobody knows is no finding; what others say of somebody who cannot be reached is. */
+const harm = (safety: string, signs: string): string => `(${safety} NOT IN ('safe', 'unknown') OR ${signs} IN ('suspected', 'confirmed'))`;
+/** Harm that is told between visits counts for the next: with a total of its own, the difference of two totals would tell of one person. */
+const AFTER_HARM = `SELECT DISTINCT ON (c.concern_id) n.follow_up_id FROM concern c JOIN follow_up n USING (case_ref)
+  WHERE ${harm('c.safety', 'c.retrafficking')} AND n.state <> 'stopped' AND n.overdue_at >= c.recorded_at ORDER BY c.concern_id, n.overdue_at`;
+const ADVERSE = `(${harm(`f.report ->> 'safety'`, `f.report ->> 'retrafficking'`)} OR f.follow_up_id IN (TABLE after_harm)) IS TRUE`;
 const peopleWith = (condition: string): string => `count(DISTINCT f.case_ref) FILTER (WHERE ${condition})`;
 
 /** What became of support, arrivals and follow-ups of a period, by destination (M-10 to M-13). */
@@ -30,6 +33,7 @@ export function destinationCounts(tx: Tx, from: string, before: string): Promise
      arrivals AS (
        SELECT a.country, count(*) AS total, count(*) FILTER (WHERE a.state = 'confirmed' AND a.warned = 0) AS in_time
        FROM arrival a WHERE a.departed_at >= $1 AND a.departed_at < $2 AND a.state <> 'called-off' AND a.country IS NOT NULL GROUP BY 1),
+     after_harm AS (${AFTER_HARM}),
      follow_ups AS (
        SELECT f.country, count(*) AS total, count(*) FILTER (WHERE ${IN_TIME}) AS in_time, count(*) FILTER (WHERE ${ADVERSE}) AS adverse,
          jsonb_build_object('all', count(DISTINCT f.case_ref), 'inTime', ${peopleWith(IN_TIME)}, 'late', ${peopleWith(`NOT ${IN_TIME}`)},

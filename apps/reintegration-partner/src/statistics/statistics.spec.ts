@@ -34,7 +34,8 @@ async function outcomes(partnerId: string, country: string, inTime: number, late
     `INSERT INTO follow_up (follow_up_id, case_ref, authority, country, partner_id, organisation, by_liaison, position, month, due_at,
        overdue_at, state, report, adverse, not_reached, reported_at)
      SELECT "followUpId", "caseRef", 'authority-north', $2, $3, 'ngo-harbour', false, 1, 1, '2027-02-05T12:00Z', '2027-02-15T12:00Z',
-       'recorded', '{"services": [{"service": "SV-05", "delivered": "partly"}]}', adverse, false, '2027-02-06T12:00Z' FROM ${r}`,
+       'recorded', '{"services": [{"service": "SV-05", "delivered": "partly"}]}'::jsonb
+         || jsonb_build_object('safety', CASE WHEN adverse THEN 'harmed' ELSE 'safe' END), adverse, false, '2027-02-06T12:00Z' FROM ${r}`,
     [JSON.stringify(cases), country, partnerId],
   );
 }
@@ -96,6 +97,20 @@ test('two people who were visited often are not told of, and harm counts whoever
     { country: 'RO', followedInTime: { total: 36, count: 36 }, adverse: { total: 36, count: null, rate: null } },
     { country: 'UA', followedInTime: hidden, adverse: hidden },
   ]);
+});
+
+test('harm that is told between visits counts, and that nobody knows does not', async () => {
+  service.clock.set('2027-10-02T09:00:00.000Z');
+  const { partnerId } = await service.partner('ngo-harbour');
+  await outcomes(partnerId, 'MD', 20, 0, 14);
+  await service.db.query(
+    `UPDATE follow_up SET overdue_at = '2027-08-15T12:00Z';
+     UPDATE follow_up SET report = '{"safety": "safe", "retrafficking": "unknown"}' WHERE adverse;
+     INSERT INTO concern (concern_id, case_ref, safety, retrafficking, recorded_by, recorded_at)
+     SELECT gen_random_uuid(), case_ref, CASE WHEN adverse THEN 'unknown' ELSE 'harmed' END, 'unknown', 'casper', '2027-07-20T12:00Z'
+     FROM follow_up, generate_series(1, 2)`,
+  );
+  expect((await quarter('2027-Q3')).body.items).toMatchObject([{ adverse: { total: 20, count: 6 } }]);
 });
 
 test('promises kept move a partner in the ranking, once there are enough of them', async () => {
