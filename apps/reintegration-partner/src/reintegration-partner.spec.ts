@@ -50,8 +50,8 @@ test('demonstration partners are loaded when told to, once, with enough for ever
   const client = new pg.Client({ connectionString: database.superUrl });
   await client.connect();
   try {
-    for (let start = 1; start <= 2; start += 1) {
-      const app = await createService(reintegrationPartnerOptions(config), [[Clock, new AdjustableClock('2027-03-01T09:00:00Z')]]);
+    for (const start of ['2027-03-01T09:00:00Z', '2028-03-01T09:00:00Z']) {
+      const app = await createService(reintegrationPartnerOptions(config), [[Clock, new AdjustableClock(start)]]);
       await app.startAllMicroservices();
       await until(() => app.get(RabbitMqServer).consuming);
       await app.close();
@@ -62,6 +62,8 @@ test('demonstration partners are loaded when told to, once, with enough for ever
       { organisation: 'ngo-lighthouse', status: 'vetted' },
       { organisation: 'ngo-village', status: 'vetted' },
     ]);
+    const declared = await client.query('SELECT DISTINCT conflict_declared_on::text AS day FROM partner');
+    expect(declared.rows).toEqual([{ day: '2028-03-01' }]);
     const services = await client.query(
       'SELECT country, count(DISTINCT code)::int AS services FROM partner_service JOIN partner_place USING (partner_place_id) GROUP BY 1 ORDER BY 1',
     );

@@ -4,13 +4,14 @@ import type { OnApplicationBootstrap } from '@nestjs/common';
 import { SERVICE_CODES } from '@safeguard/contracts';
 import type { ServiceCode } from '@safeguard/contracts';
 import { recordAudit, SYSTEM, Transactions } from '@safeguard/persistence';
+import type { Tx } from '@safeguard/persistence';
 import { Clock, dayOf, newId } from '@safeguard/platform';
 import { parse } from 'yaml';
 import { addDays } from '../calendar/days.js';
 import { dataFile } from '../catalogue/catalogue.loader.js';
 import { ReintegrationPartnerConfig } from '../reintegration-partner.config.js';
-import { insertPartner, insertPlaces, insertServices, listPartners } from './partner.queries.js';
-import type { PartnerFields } from './partner.queries.js';
+import { insertPartner, insertPlaces, insertServices, listPartners, updatePartner } from './partner.queries.js';
+import type { PartnerFields, PartnerRow } from './partner.queries.js';
 
 interface DemonstrationPlace {
   readonly country: string;
@@ -28,6 +29,7 @@ interface DemonstrationPartner extends PartnerFields {
 
 /** How long invented registrations hold, so that a demonstration does not go stale on the shelf. */
 const VALID_DAYS = 3_650;
+const DECLARED_ANEW_DAYS = 30;
 
 /** Loads the invented partners of `embedded/demonstration-partners.yaml`, once, and only when told to. */
 @Injectable()
@@ -51,9 +53,9 @@ export class DemonstrationService implements OnApplicationBootstrap {
 
   private async load({ organisation, placesEach, places, ...fields }: DemonstrationPartner): Promise<void> {
     await this.transactions.run(SYSTEM, async (tx) => {
-      const known = await listPartners(tx, { country: null, status: null, declaredBefore: null, organisation }, null, 1);
-      if (known.length > 0) return;
+      const [known] = await listPartners(tx, { country: null, status: null, declaredBefore: null, organisation }, null, 1);
       const at = this.clock.now();
+      if (known !== undefined) return declareAnew(tx, known, at);
       const today = dayOf(at);
       const until = addDays(today, VALID_DAYS);
       const partnerId = newId();
@@ -85,4 +87,13 @@ export class DemonstrationService implements OnApplicationBootstrap {
       );
     });
   }
+}
+
+/** A declaration of interests holds for a year and cannot be dated ahead; an invented partner has nobody to renew it. */
+async function declareAnew(tx: Tx, { partnerId, version, conflictDeclaredOn }: PartnerRow, at: Date): Promise<void> {
+  const today = dayOf(at);
+  if (conflictDeclaredOn === null || today < addDays(conflictDeclaredOn, DECLARED_ANEW_DAYS)) return;
+  const declared = { conflictDeclaredOn: today };
+  if ((await updatePartner(tx, partnerId, version, declared, at)) === null) return;
+  await recordAudit(tx, { action: 'partner.change', caller: SYSTEM, subject: partnerId, detail: { ...declared, demonstration: true } }, at);
 }
