@@ -434,6 +434,12 @@ test.each([
   expect(await service.rows('SELECT FROM partner')).toEqual([]);
 });
 
+test('the list goes on after the longest name, in any script', async () => {
+  await service.call(OPERATOR, 'post', '/api/partners', { ...NEW, name: '𞤀'.repeat(160) });
+  const { nextCursor } = (await service.call(OPERATOR, 'get', '/api/partners?limit=1')).body;
+  expect((await service.call(OPERATOR, 'get', `/api/partners?cursor=${nextCursor as string}`)).body).toEqual({ items: [] });
+});
+
 test('bad ids and cursors get 4xx', async () => {
   expect((await service.call(OPERATOR, 'get', '/api/partners/x')).status).toBe(400);
   expect((await service.call(OPERATOR, 'get', `/api/partners/${newId()}`)).status).toBe(404);

@@ -2,6 +2,9 @@ import { ApiPropertyOptional } from '@nestjs/swagger';
 import { Type } from 'class-transformer';
 import { IsInt, IsOptional, IsString, Length, Max, Min } from 'class-validator';
 
+/** A cursor may hold a name: 160 characters of several bytes each, in base64. */
+const LONGEST_CURSOR = 2_000;
+
 /** How much of a list, and after what: every list is read so. */
 export class PageQuery {
   @ApiPropertyOptional({ minimum: 1, maximum: 200, default: 50 })
@@ -12,5 +15,5 @@ export class PageQuery {
   @Max(200)
   limit?: number;
   /** As the page before gave it. */
-  @ApiPropertyOptional() @IsOptional() @IsString() @Length(1, 400) cursor?: string;
+  @ApiPropertyOptional() @IsOptional() @IsString() @Length(1, LONGEST_CURSOR) cursor?: string;
 }
