@@ -14819,7 +14819,7 @@ export interface components {
             /** Format: date-time */
             reportableFrom: string;
             /** @enum {string} */
-            state: "planned" | "overdue";
+            state: "planned" | "overdue" | "not-reached";
             services: ("SV-01" | "SV-02" | "SV-03" | "SV-04" | "SV-05" | "SV-06" | "SV-07" | "SV-08" | "SV-09" | "SV-10" | "SV-11" | "SV-12" | "SV-13" | "SV-14" | "SV-15" | "SV-16" | "SV-17" | "SV-18" | "SV-19" | "SV-20" | "SV-21" | "SV-22" | "SV-23" | "SV-24" | "SV-25" | "SV-26")[];
         };
         FreePlacesDto: {

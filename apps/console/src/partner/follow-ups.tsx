@@ -9,7 +9,7 @@ import { Page } from '../ui/page.js';
 
 /** Who is to be asked how they fare, earliest first. */
 export function Screen() {
-  const { t } = useTranslation('partner');
+  const { t } = useTranslation(['partner', 'terms']);
   const format = useFormat();
   const due = api.useInfiniteQuery('get', '/api/follow-ups', {}, BY_CURSOR);
   return (
@@ -37,9 +37,9 @@ export function Screen() {
                       {month > 0 && ` · ${t('follow-up', { time: format.span(month, 'month') })}`}
                     </Text>
                   </div>
-                  {state === 'overdue' && (
+                  {state !== 'planned' && (
                     <Badge color="red" variant="dot" tt="none">
-                      {t('overdue')}
+                      {t(state === 'overdue' ? 'overdue' : 'terms:contact.not-reached')}
                     </Badge>
                   )}
                 </Group>

@@ -1001,9 +1001,14 @@ describe('follow-ups', () => {
     const silence = { contact: 'not-reached', safety: 'unknown', retrafficking: 'unknown' };
     service.clock.set('2028-03-23T09:00:00.000Z');
     for (const id of ids) await report(id, silence);
-    service.clock.advance({ days: 2 });
+    const listed = async (): Promise<unknown> => (await service.call(CASEWORKER, 'get', '/api/follow-ups')).body.items;
+    service.clock.set('2028-06-22T09:00:00.000Z');
+    expect(await listed()).toEqual([]);
+    service.clock.set('2028-03-25T09:00:00.000Z');
+    expect(await listed()).toMatchObject([{ followUpId: ids[3], state: 'not-reached' }]);
     expect((await report(ids[3]!, silence)).status).toBe(409);
     expect((await report(ids[3]!)).status).toBe(201);
+    expect(await listed()).toEqual([]);
     const found = await service.expectLeft<FollowUpRecorded>(
       FollowUpRecorded,
       (each) => each.caseRef === caseRef && each.notReached === false,

@@ -56,7 +56,8 @@ export class FollowUpView {
   @ApiProperty({ format: 'date-time' }) dueAt!: Date;
   /** Before it only danger and the wish for no more visits are taken. */
   @ApiProperty({ format: 'date-time' }) reportableFrom!: Date;
-  @ApiProperty({ enum: ['planned', 'overdue'] }) state!: string;
+  /** `not-reached`: the last one, for 90 days after that report, to say that the person was found after all. */
+  @ApiProperty({ enum: ['planned', 'overdue', 'not-reached'] }) state!: string;
   /** What the partner has promised: whether it was given is asked too. */
   @ApiProperty({ enum: SERVICE_CODES, isArray: true }) services!: readonly ServiceCode[];
 }

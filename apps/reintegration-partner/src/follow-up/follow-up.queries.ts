@@ -103,15 +103,14 @@ export async function missedBefore(tx: Tx, followUpId: string): Promise<boolean>
   return rows[0]?.missed ?? false;
 }
 
-/** Nobody was reached at this visit of the plan, it was not made up for, and visits have not been ended since. */
+/** Nobody was reached at the visit `f` of the plan, it was not made up for, and visits have not been ended since. */
+const CAN_BE_MADE_UP = `f.not_reached AND f.position > 0
+  AND (SELECT a.state = 'confirmed' AND NOT a.monitoring_declined FROM arrival a WHERE a.case_ref = f.case_ref)
+  AND NOT EXISTS (SELECT FROM follow_up l WHERE l.case_ref = f.case_ref AND (l.position > f.position AND l.state = 'stopped'
+    OR l.month = f.month AND NOT l.not_reached AND l.reported_at >= f.reported_at))`;
+
 export async function canBeMadeUp(tx: Tx, followUpId: string): Promise<boolean> {
-  const rows = await tx.query<object[]>(
-    `SELECT FROM follow_up f JOIN arrival a USING (case_ref)
-     WHERE f.follow_up_id = $1 AND f.not_reached AND f.position > 0 AND a.state = 'confirmed' AND NOT a.monitoring_declined
-       AND NOT EXISTS (SELECT FROM follow_up l WHERE l.case_ref = f.case_ref AND (l.position > f.position AND l.state = 'stopped'
-         OR l.month = f.month AND NOT l.not_reached AND l.reported_at >= f.reported_at))`,
-    [followUpId],
-  );
+  const rows = await tx.query<object[]>(`SELECT FROM follow_up f WHERE f.follow_up_id = $1 AND ${CAN_BE_MADE_UP}`, [followUpId]);
   return rows.length > 0;
 }
 
@@ -131,12 +130,16 @@ type OpenFollowUp = FollowUpRow & {
   readonly requestNumber: string | null;
 };
 
-/** Follow-ups the caller is to make, by due date; row-level security shows no others. */
+/**
+ * Follow-ups the caller is to make, by due date; row-level security shows no others. The twelfth month's stays while somebody who was not
+ * reached at it is looked for (T-14): there is no later one at which to say that she was found.
+ */
 export function openFollowUps(
   tx: Tx,
   organisation: string | null,
   after: { readonly at: string; readonly id: string } | null,
   limit: number,
+  now: Date,
 ): Promise<OpenFollowUp[]> {
   return tx.query<OpenFollowUp[]>(
     `SELECT ${COLUMNS}, "supportRequestId", "requestNumber", ARRAY (SELECT unnest(k.services) FROM confirmation k WHERE k.case_ref = f.case_ref AND k.partner_id = f.partner_id
@@ -144,9 +147,10 @@ export function openFollowUps(
      FROM follow_up f LEFT JOIN LATERAL (SELECT r.support_request_id AS "supportRequestId", r.request_number::text AS "requestNumber"
        FROM offer o JOIN support_request r USING (support_request_id) WHERE o.case_ref = f.case_ref AND o.partner_id = f.partner_id) r ON true
      WHERE ${organisation === null ? 'by_liaison AND $1::text IS NULL' : 'organisation = $1'}
-       AND state IN ('planned', 'overdue') AND (due_at, follow_up_id) > ($2::timestamptz, $3::uuid)
+       AND (state IN ('planned', 'overdue') OR month >= 12 AND reported_at > $5::timestamptz - interval '90 days' AND ${CAN_BE_MADE_UP})
+       AND (due_at, follow_up_id) > ($2::timestamptz, $3::uuid)
      ORDER BY due_at, follow_up_id LIMIT $4`,
-    [organisation, after?.at ?? '-infinity', after?.id ?? '00000000-0000-0000-0000-000000000000', limit],
+    [organisation, after?.at ?? '-infinity', after?.id ?? '00000000-0000-0000-0000-000000000000', limit, now],
   );
 }
 

@@ -55,7 +55,7 @@ export class FollowUpService {
     const isLiaison = caller.roles.includes('partner-liaison') && !caller.roles.includes('partner-coordinator');
     const after = page.cursor === undefined ? null : decodePosition(page.cursor);
     const rows = await this.transactions.run(caller, async (tx) => {
-      const open = await openFollowUps(tx, isLiaison ? null : caller.organisation, after, limit);
+      const open = await openFollowUps(tx, isLiaison ? null : caller.organisation, after, limit, this.clock.now());
       const shown = open.map(({ caseRef }) => caseRef);
       await recordList(tx, { action: 'follow-up.read', caller, shown, purpose: 'arrival-and-follow-up' }, this.clock.now());
       return open;
@@ -69,7 +69,7 @@ export class FollowUpService {
       month,
       dueAt,
       reportableFrom: reportableFrom({ month, dueAt }),
-      state,
+      state: state === 'recorded' ? 'not-reached' : state,
       services,
     }));
     const last = rows.length === limit ? rows.at(-1) : undefined;

@@ -57,6 +57,7 @@ import { WhenRevised1775000000000 } from './1775000000000-when-revised.js';
 import { WhenOut1779600000000 } from './1779600000000-when-out.js';
 import { LastDanger1780000000000 } from './1780000000000-last-danger.js';
 import { TermsProposedOn1780500000100 } from './1780500000100-terms-proposed-on.js';
+import { StillLookedFor1780500000150 } from './1780500000150-still-looked-for.js';
 
 export const MIGRATIONS: MigrationClass[] = [
   PartnerDirectory1764000000001,
@@ -121,4 +122,5 @@ export const MIGRATIONS: MigrationClass[] = [
   WhenOut1779600000000,
   LastDanger1780000000000,
   TermsProposedOn1780500000100,
+  StillLookedFor1780500000150,
 ];
