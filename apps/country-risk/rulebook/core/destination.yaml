@@ -270,6 +270,9 @@ level:
 notesSpeakNarrowly: true
 # That a place is not affected says nothing of a crisis that was entered for a smaller place in it, nor of those that nobody looks for.
 sparesNarrowly: true
+# An entry that is not a no, and what raises a region, counts so many days before its first: a departure is recorded up to 12 hours
+# ahead, and a journey takes up to 72.
+againstAheadDays: 4
 # Where nothing is said of a flag it is no while all of `watchedBy` are current, and unknown otherwise. An entered no is a look of its
 # day, and lasts as long as one (`noLastsMonths`).
 flags:

@@ -1,4 +1,4 @@
-import { DESTINATION_LEVELS } from '@safeguard/contracts';
+import { DESTINATION_LEVELS, LONGEST_JOURNEY_HOURS } from '@safeguard/contracts';
 import type { DestinationLevel } from '@safeguard/contracts';
 import fc from 'fast-check';
 import { loadRulebook } from '../rulebook/load-rulebook.js';
@@ -251,13 +251,43 @@ describe('flags of a profile', () => {
     expect(flags([entry({ flag: 'nonReturnAdvisory', value: 'unknown' })]).flags['nonReturnAdvisory']).toBe('unknown');
     expect(flags([entry({ value: 'no' }), entry({ value: 'unknown' })]).flags['crisisEvent']).toBe('unknown');
   });
-  test('an entry holds from its first to its last day, and the profile says when it turns', () => {
+  test('an entry holds from four days before its first to its last day, and the profile says when it turns', () => {
     const during = entry({ until: '2026-03-01' });
     expect(flags([during]).flags['crisisEvent']).toBe('yes');
     expect(flags([during]).changesOn).toBe('2026-03-02');
     expect(flags([during], '2026-03-02').flags['crisisEvent']).toBe('no');
-    expect(flags([during], '2026-01-31').flags['crisisEvent']).toBe('no');
-    expect(flags([during], '2026-01-31').changesOn).toBe('2026-02-01');
+    expect(flags([during], '2026-01-27').flags['crisisEvent']).toBe('no');
+    expect(flags([during], '2026-01-27').changesOn).toBe('2026-01-28');
+  });
+  test.each(['crisisEvent', 'nonReturnAdvisory', 'returnsSuspended'])('%s holds who could arrive on its first day; a no waits', (flag) => {
+    const read = (value: FlagEntry['value']) => flags([entry({ flag, value })], '2026-01-28').flags[flag];
+    expect([read('yes'), read('unknown')]).toEqual(['yes', 'unknown']);
+    expect(flags([entry({ flag, value: 'no' })], '2026-01-31', 'GE-TB', []).flags[flag]).toBe('unknown');
+    const { againstAheadDays = 0, ...older } = rules;
+    expect(againstAheadDays * 24).toBeGreaterThan(LONGEST_JOURNEY_HOURS);
+    const profile: ProfileSnapshot = { country: 'GE', version: 1, indicators: WATCHED, flags: [entry({ flag })], notes: [] };
+    expect(readProfile(profile, older, '2026-01-31', 'GE-TB')).toMatchObject({ flags: { [flag]: 'no' }, changesOn: '2026-02-01' });
+  });
+  test('a crisis to come overtakes assessments up to its own day, and no place is spared before it', () => {
+    expect(flags([entry({}), entry({ flag: 'regionAffected' })], '2026-01-28').crisisSince).toBe('2026-02-01');
+    const spared = entry({ flag: 'regionAffected', value: 'no', from: '2026-01-29' });
+    expect(flags([entry({}), spared], '2026-01-30').flags['regionAffected']).toBe('unknown');
+  });
+  test('what raises a region counts ahead too', () => {
+    const raise = {
+      region: 'GE-TB',
+      dimension: 'D1',
+      effect: 'raise',
+      level: 'extreme',
+      source: '',
+      from: '2026-02-01',
+      until: null,
+    } as const;
+    const on = (day: string, madeOn = '2026-01-20') =>
+      readProfile({ country: 'GE', version: 1, indicators: [], flags: [], notes: [], overrides: [raise], madeOn }, rules, day, 'GE-TB');
+    expect(on('2026-01-27')).toMatchObject({ dimensions: { D1: 'unknown' }, changesOn: '2026-01-28' });
+    expect(on('2026-01-28')).toMatchObject({ dimensions: { D1: 'extreme' }, worseSince: '2026-01-28' });
+    expect(on('2026-02-02', '2026-01-31').worseSince).toBe('2026-02-01');
   });
   test('whether a region is affected is unknown until somebody says so; of an unknown region only bad news counts', () => {
     expect(flags([entry({})]).flags['regionAffected']).toBe('unknown');

@@ -52,9 +52,13 @@ export interface RegionNote {
   readonly record: EvidenceRecord;
 }
 
-/** The day on which the latest crisis anywhere in a country began: who passes it may meet it (EV-01, domain reference 4.2). */
-export function crisisOnTheWay({ flags }: ProfileSnapshot, today: string): string | null {
-  const begun = flags.filter(({ flag, value, from }) => flag === 'crisisEvent' && value === 'yes' && from <= today);
+/** Who is cleared today arrives days later: bad news counts ahead of its first day, good news waits for it. */
+const aheadOf = (day: string, { againstAheadDays = 0 }: DestinationRules): string => daysAfter(day, -againstAheadDays);
+const countsFrom = ({ value, from }: FlagEntry, rules: DestinationRules): string => (value === 'no' ? from : aheadOf(from, rules));
+
+/** The day on which the latest crisis anywhere in a country began, or is about to: who passes it may meet it (EV-01, domain reference 4.2). */
+export function crisisOnTheWay({ flags }: ProfileSnapshot, rules: DestinationRules, today: string): string | null {
+  const begun = flags.filter((one) => one.flag === 'crisisEvent' && one.value === 'yes' && countsFrom(one, rules) <= today);
   return latest(begun.map(({ from }) => from));
 }
 
@@ -82,7 +86,7 @@ export interface DestinationReading {
   readonly worseAt?: string;
   /** First day on which this reading would differ by the passing of time alone; null = none known. */
   readonly changesOn: string | null;
-  /** Day of the latest crisis that touches region or route: assessments dated before it fall (EV-01). */
+  /** Day of the latest crisis that touches region or route, which may be to come: assessments dated before it fall (EV-01). */
   readonly crisisSince: string | null;
   /** Day on which the latest crisis or advisory in force there, or maybe in force, began: what was noted before it says nothing of it (EV-06). */
   readonly crisisNow: string | null;
@@ -96,7 +100,8 @@ const WARNED = 'placeWarned';
 const readsWarnings = ({ flags }: DestinationRules): boolean => flags.some(({ code }) => code === WARNED);
 
 const CAUTION: readonly Tri[] = ['no', 'unknown', 'yes'];
-const isInForce = (entry: FlagEntry, today: string): boolean => entry.from <= today && (entry.until === null || today <= entry.until);
+const isInForce = (entry: FlagEntry, rules: DestinationRules, today: string): boolean =>
+  countsFrom(entry, rules) <= today && (entry.until === null || today <= entry.until);
 const latest = (days: readonly (string | null)[]): string | null =>
   days
     .filter((day) => day !== null)
@@ -211,7 +216,7 @@ function isLastWordAgainst({ notes, warnings = [] }: Pick<DestinationReading, 'n
  */
 function crisisSince(said: readonly FlagEntry[], rules: DestinationRules, today: string): string | null {
   const begun = (code: string, wanted: Tri): FlagEntry[] =>
-    said.filter(({ flag, value, from }) => flag === code && value === wanted && from <= today);
+    said.filter((one) => one.flag === code && one.value === wanted && countsFrom(one, rules) <= today);
   const touched = begun('regionAffected', 'yes');
   const spared = begun('regionAffected', 'no');
   const within = (day: string, { until }: FlagEntry): boolean => until === null || day <= until;
@@ -239,13 +244,13 @@ function worseSince(
   { worsened = {} }: ProfileSnapshot,
   region: string | null,
   turned: readonly { readonly day: string; readonly region: string | null }[],
-  readOn: (day: string, at: string | null) => readonly ReadDimension[],
+  turnsWorse: (day: string, at: string | null) => boolean,
 ): Pick<DestinationReading, 'worseSince' | 'worseAt'> {
   const written = region === null ? latest(Object.values(worsened)) : (worsened[region in worsened ? region : ELSEWHERE] ?? null);
   const later = [...new Set(turned.map(({ day }) => day))].filter((day) => written === null || day > written).sort();
   const placesOf = (day: string): (string | null)[] =>
     region === null ? [null, ...new Set(turned.flatMap((turn) => (turn.day === day ? (turn.region ?? ELSEWHERE) : [])))] : [region];
-  const byTime = later.findLast((day) => placesOf(day).some((at) => isWorse(readOn(daysAfter(day, -1), at), readOn(day, at))));
+  const byTime = later.findLast((day) => placesOf(day).some((at) => turnsWorse(day, at)));
   if (byTime !== undefined) return { worseSince: byTime, worseAt: `${byTime}T00:00:00.000Z` };
   return written === null
     ? {}
@@ -260,13 +265,17 @@ export function readProfile(snapshot: ProfileSnapshot, rules: DestinationRules, 
   const noted = notesFor(snapshot.notes, region, rules);
   const lowers = !readsWarnings(rules) || !isLastWordAgainst(noted);
   const overrides = (snapshot.overrides ?? []).filter(({ effect }) => effect === 'raise' || lowers);
-  const readOn = (day: string, at: string | null): ReadDimension[] => readRegion(snapshot.indicators, overrides, rules, day, at);
+  const ahead = overrides.map((one) => (one.effect === 'raise' ? { ...one, from: aheadOf(one.from, rules) } : one));
+  const readOn = (day: string, at: string | null, by = ahead): ReadDimension[] => readRegion(snapshot.indicators, by, rules, day, at);
+  // On its own day too: a version that was made under a rulebook which did not look ahead has not written the rise down.
+  const turnsWorse = (day: string, at: string | null): boolean =>
+    [ahead, overrides].some((by) => isWorse(readOn(daysAfter(day, -1), at, by), readOn(day, at, by)));
   const read = readOn(today, region);
   const dimensions = Object.fromEntries(read.map(({ code, level }) => [code, level]));
   const said = snapshot.flags
     .map((entry) => aged(entry, rules))
     .filter((entry) => concerns({ region: entry.region, isWorrying: entry.value !== 'no' }, region));
-  const entries = said.filter((entry) => isInForce(entry, today));
+  const entries = said.filter((entry) => isInForce(entry, rules, today));
   const indicators = read.flatMap((dimension) => dimension.indicators);
   const flags = readFlags(entries, rules, indicators);
   flags['profileIncomplete'] = read.some(({ level }) => level === 'unknown') ? 'yes' : 'no';
@@ -275,9 +284,10 @@ export function readProfile(snapshot: ProfileSnapshot, rules: DestinationRules, 
   if (readsWarnings(rules)) flags[WARNED] = isWarned ? 'yes' : 'no';
   const levelTurns = [
     ...indicators.map((one) => ({ day: one.staleOn, region: one.value.region })),
-    ...overrides.flatMap((one) => turnsOf(one).map((day) => ({ day, region: one.region }))),
+    ...[...ahead, ...overrides].flatMap((one) => turnsOf(one).map((day) => ({ day, region: one.region }))),
   ];
-  const turns = [...levelTurns.map(({ day }) => day), ...said.flatMap(turnsOf)].filter((day) => day > today);
+  const flagTurns = said.flatMap((entry) => turnsOf({ ...entry, from: countsFrom(entry, rules) }));
+  const turns = [...levelTurns.map(({ day }) => day), ...flagTurns].filter((day) => day > today);
   // Days before the version were lived with other figures: one that was stale when it came never turned so here.
   const turned = levelTurns.filter(({ day }) => day <= today && day > (snapshot.madeOn ?? ''));
   return {
@@ -289,7 +299,7 @@ export function readProfile(snapshot: ProfileSnapshot, rules: DestinationRules, 
     changesOn: turns.sort()[0] ?? null,
     crisisSince: crisisSince(said, rules, today),
     ...inForceSince(entries, rules),
-    ...worseSince(snapshot, region, turned, readOn),
+    ...worseSince(snapshot, region, turned, turnsWorse),
   };
 }
 

@@ -67,7 +67,8 @@ test('later versions keep the day, also of a region that they no longer name', (
 test('time alone makes worse: a judgement that begins or ends, a figure that turns stale, also once it is replaced', () => {
   const raised = profile([deaths('low')], judged('raise', 'PH-13', TODAY));
   const lowered = profile([deaths('extreme')], judged('lower', 'PH-13', '2026-01-01', '2026-02-09'));
-  for (const one of [raised, lowered]) expect([since(one, 'PH-13', '2026-02-09'), since(one, 'PH-13')]).toEqual([undefined, TODAY]);
+  for (const one of [raised, lowered])
+    expect([since(one, 'PH-13', one === raised ? '2026-02-05' : '2026-02-09'), since(one, 'PH-13')]).toEqual([undefined, TODAY]);
   const rule = rules.dimensions.flatMap(({ indicators }) => indicators).find(({ code }) => code === 'ucdp-deaths');
   const stale = staleOn('2025-12-31', rule!.staleAfterMonths);
   const aged = profile([deaths('high')]);
@@ -77,7 +78,7 @@ test('time alone makes worse: a judgement that begins or ends, a figure that tur
 
 test('for an unknown region, what time does to one is not hidden by another that is extreme already', () => {
   const hidden = profile([deaths('low'), deaths('extreme', 'PH-01')], judged('raise', 'PH-13', TODAY));
-  expect([since(hidden, null, '2026-02-09'), since(hidden, null)]).toEqual([undefined, TODAY]);
+  expect([since(hidden, null, '2026-02-05'), since(hidden, null)]).toEqual([undefined, TODAY]);
 });
 
 test('a figure that is stale when it comes opens no gap that was there before, and hides none that time has opened', () => {

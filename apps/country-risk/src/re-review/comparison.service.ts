@@ -64,7 +64,7 @@ export class ComparisonService {
       const whole = this.profiles.reading(profile, rulebook, today, null);
       return {
         leadingThere: await this.comingOutOtherwise(tx, groups, new Map(kinds), rulebook, today),
-        passing: await returnsPassing(tx, country, crisisOnTheWay(profile, today)),
+        passing: await returnsPassing(tx, country, crisisOnTheWay(profile, rulebook.content.destination, today)),
         until: [whole, ...readings].flatMap(({ changesOn }) => (changesOn === null ? [] : [changesOn])).sort()[0] ?? null,
       };
     });

@@ -60,10 +60,10 @@ test('a crisis entered by mistake and taken back the same day gives the assessme
   expect(await service.ask(first!)).toEqual({ stands: true, reasons: [] });
 });
 
-test('a crisis that is known to begin later counts from its day on', async () => {
+test('a crisis that is known to begin later counts as soon as who sets out could meet it', async () => {
   const passing = through(['RO']);
   const [first] = await service.submit([passing]);
-  expect((await crisis('RO', { from: '2026-11-23' })).status).toBe(201);
+  expect((await crisis('RO', { from: '2026-11-27' })).status).toBe(201);
   await service.settled();
   expect(await service.ask(first!)).toEqual({ stands: true, reasons: [] });
   service.clock.advance({ days: 3 });

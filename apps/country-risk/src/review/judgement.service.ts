@@ -31,7 +31,7 @@ export class JudgementService {
     return {
       at: ({ country, region, transit }, today) => {
         const profile = profiles.get(country ?? '') ?? unknown;
-        const crises = transit.map((passed) => crisisOnTheWay(profiles.get(passed) ?? unknown, today));
+        const crises = transit.map((passed) => crisisOnTheWay(profiles.get(passed) ?? unknown, rulebook.content.destination, today));
         const routeCrisis = crises.reduce((one, other) => ((other ?? '') > (one ?? '') ? other : one), null);
         const destination = reachedPast(this.profiles.reading(profile, rulebook, today, region), routeCrisis);
         return { profileVersion: profile.version, routeCrisis, destination, rulebook, today };

@@ -167,4 +167,6 @@ export interface DestinationRules {
   readonly notesSpeakNarrowly?: boolean;
   /** Absent in rulebooks that let "not affected" answer a crisis in a smaller place, and those that nobody looks for. */
   readonly sparesNarrowly?: boolean;
+  /** Absent in rulebooks that let an event, or what raises a region, wait for its first day. */
+  readonly againstAheadDays?: number;
 }
