@@ -229,6 +229,7 @@ import { HaltForRelatedCases1780200000000 } from './1780200000000-halt-for-relat
 import { HerNoToTracing1780300000150 } from './1780300000150-her-no-to-tracing.js';
 import { CatchUp1780400000000 } from './1780400000000-catch-up.js';
 import { LessonsOfClosedFiles1780500000000 } from './1780500000000-lessons-of-closed-files.js';
+import { FiledAfterHerNo1780500000300 } from './1780500000300-filed-after-her-no.js';
 
 /** Intake's schema, oldest first. */
 
@@ -461,6 +462,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   HerNoToTracing1780300000150,
   CatchUp1780400000000,
   LessonsOfClosedFiles1780500000000,
+  FiledAfterHerNo1780500000300,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

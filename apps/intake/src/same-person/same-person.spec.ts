@@ -412,6 +412,25 @@ test('whoever has said no is not registered once more and returned by the old co
   await intake.clock.moveTo(new Date());
 });
 
+test.each(['ends another plan', 'signs it on another file', 'signs it on this file'])(
+  'a consent that was dated ahead does not answer the no of who then %s',
+  async (how) => {
+    const token = newToken();
+    const other = await identify(intake.acts, await intake.given(), token);
+    const file = await identify(intake.acts, await intake.given(), token);
+    await recordsWord(file, 'favourable', dayFromNow(1), []);
+    if (how === 'ends another plan')
+      await intake.act('olga.officer', other, 'withdrawal', { by: 'person', reasons: 'She stays, she said.' });
+    else await recordsWord(how === 'signs it on this file' ? file : other, 'adverse', dayFromNow(0), []);
+    await intake.clock.advance({ days: 1 });
+    const byTheOld = await against(file);
+    await recordsWord(file, 'favourable', dayFromNow(1), []);
+    const byTheNew = await against(file);
+    await intake.clock.moveTo(new Date());
+    expect([byTheOld, byTheNew]).toEqual([['SG-23'], []]);
+  },
+);
+
 test('nor on a file that is approved already, older or newer; but nobody is held up by the no of somebody else', async () => {
   const withdraw = (file: CaseFile) =>
     intake.act('olga.officer', file, 'withdrawal', { by: 'person', reasons: 'She has changed her mind and stays.' });
