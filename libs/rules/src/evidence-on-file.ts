@@ -12,6 +12,8 @@ export interface EvidenceRules {
   readonly againstAtOnce: boolean;
   /** Somebody's word that things have changed answers no adverse finding. */
   readonly answeredByPaperOnly: boolean;
+  /** A paper that was dated ahead is overtaken as one of the day on which it was filed. */
+  readonly overtakenAsFiled?: boolean;
 }
 
 export interface EvidenceQuestion {
@@ -116,6 +118,11 @@ export class DatedEvidence implements EvidenceOnFile {
     return earlier(record.validUntil, typeof days === 'number' ? daysAfter(record.validFrom, days) : null);
   }
 
+  /** Last day of which a paper can know. */
+  madeOn({ validFrom, writtenAt = validFrom }: EvidenceRecord): string {
+    return this.rules.overtakenAsFiled === true && writtenAt < validFrom ? writtenAt.slice(0, 10) : validFrom;
+  }
+
   private find(kind: string, safeguard: string | null): ConsultedEvidence {
     const named = safeguard !== null && this.rules.namesSafeguards.has(kind);
     const { overtakenBy } = this.question;
@@ -154,11 +161,11 @@ export class DatedEvidence implements EvidenceOnFile {
       else if (basis !== 'stated' || !this.rules.answeredByPaperOnly) lastAnswer = validFrom > lastAnswer ? validFrom : lastAnswer;
     }
     if (lastAdverse !== '' && lastAnswer <= lastAdverse) return ADVERSE;
-    const notBefore = overtaken > lastAdverse ? overtaken : lastAdverse;
     let best: Found | undefined;
     if (this.question.lastDay !== null || !this.rules.boundToWindow.has(kind)) {
       for (const record of records) {
-        if (record.outcome !== 'favourable' || record.validFrom <= notBefore || !concerns(record.persons, person)) continue;
+        if (record.outcome !== 'favourable' || record.validFrom <= lastAdverse || !concerns(record.persons, person)) continue;
+        if (this.madeOn(record) <= overtaken) continue;
         const until = this.lastDayOf(record);
         if (until !== null && until < this.through) continue;
         const found: Found = { state: record.basis === 'stated' ? 'stated' : 'holds', until };

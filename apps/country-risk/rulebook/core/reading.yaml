@@ -63,6 +63,8 @@ evidence:
     EV-24: EV-32
   # Falls with a later crisis event once the region is affected, or with one in a transit country.
   fallsWithCrisis: [EV-01]
+  # A paper that was dated ahead knows no more than one of the day on which it was filed, and falls as that does.
+  overtakenAsFiled: true
   # Dated before a crisis in force at the place, it does not count while that crisis lasts.
   saysNothingOfLaterCrisis: [EV-06]
   # Dated before a non-return advisory in force was known, these do not count within those safeguards: nobody can have spoken of it.

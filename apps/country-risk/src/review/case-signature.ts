@@ -151,7 +151,7 @@ export function signatureOf(review: ReviewCase, rulebook: Rulebook, today: strin
   const falls = rulebook.content.reading.evidence.fallsWithCrisis;
   const assessed = review.evidence
     .filter(({ kind, outcome, validFrom }) => outcome === 'favourable' && validFrom <= today && falls.includes(kind))
-    .map(({ validFrom }) => validFrom)
+    .map((record) => evidence.madeOn(record))
     .sort();
   const content = JSON.stringify([
     digest,

@@ -5,7 +5,7 @@ import type { ProfileSnapshot } from '../country/profile.js';
 import { compileRulebook } from '../rulebook/compile-rulebook.js';
 import { loadRulebook } from '../rulebook/load-rulebook.js';
 import { evidenceOf } from './case-readings.js';
-import { seenOf, signatureOf } from './case-signature.js';
+import { seenOf, signatureOf, verdictKey } from './case-signature.js';
 import { evaluateReview } from './evaluate-review.js';
 import { compactTrace, outcomeDigest } from './outcome-digest.js';
 import { canonicalCase } from './review-case.js';
@@ -229,6 +229,20 @@ describe('canonical form and digests', () => {
   ])('worse at noon: %s with a note of %s, written at %s, is %s', (code, noted, writtenAt, status) => {
     const stored = JSON.parse(canonicalCase(answering(code, noted, writtenAt))) as ReviewCase;
     expect(safeguardOf(code, worse, stored)?.status).toBe(status);
+  });
+
+  test('an assessment that was dated ahead falls with a crisis of the day it was filed, and shares no verdict with one that holds', () => {
+    const paper = { ...record('EV-01', '2026-05-01'), validFrom: '2026-03-07' };
+    const files = [of({}, [{ ...paper, writtenAt: MORNING }]), of({}, [paper])];
+    const states = (crisisSince: string, by = rulebook) =>
+      files.map((file) => evidenceOf(file, { ...destination, crisisSince }, by, '2026-03-10').state('EV-01', null));
+    expect(states('2026-03-06')).toEqual(['missing', 'holds']);
+    expect(states('2026-03-05')).toEqual(['holds', 'holds']);
+    const hit = { ...destination, crisisSince: '2026-03-06' };
+    expect(new Set(files.map((file) => verdictKey(signatureOf(file, rulebook, '2026-03-10'), hit, rulebook, '2026-03-10'))).size).toBe(2);
+    const { overtakenAsFiled: _, ...evidence } = rulebook.content.reading.evidence;
+    const older = compileRulebook({ ...rulebook.content, reading: { ...rulebook.content.reading, evidence } });
+    expect(states('2026-03-06', older)).toEqual(['holds', 'holds']);
   });
 
   test('notes and worsenings of one day share no verdict, and an older rulebook goes by the day', () => {

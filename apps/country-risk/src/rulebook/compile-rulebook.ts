@@ -170,6 +170,7 @@ function compileOne(content: RulebookContent, places: Places): Rulebook {
       boundToWindow: new Set(boundToWindow),
       namesSafeguards: new Set(namesSafeguards),
       againstAtOnce,
+      overtakenAsFiled: content.reading.evidence.overtakenAsFiled === true,
       answeredByPaperOnly,
     },
     ofStates: new Map(),

@@ -17,6 +17,10 @@ export interface RevisionOnRecord {
 
 const textOr = (value: unknown): string | null => (typeof value === 'string' && value !== 'unknown' ? value : null);
 
+/** Papers whose date does not tell what their writer can have known: a senior note, and an assessment that is dated ahead. */
+const needsMoment = ({ kind, validFrom }: EvidenceRecord, at: Date): boolean =>
+  kind === 'EV-34' || (kind === 'EV-01' && validFrom > at.toISOString().slice(0, 10));
+
 /** `return.submitted` for the first revision, `return.revised` for every later one. */
 export function factsOnRecord(of: RevisionOnRecord): ReturnSubmitted | ReturnRevised {
   const { facts, persons } = of.prepared;
@@ -30,8 +34,10 @@ export function factsOnRecord(of: RevisionOnRecord): ReturnSubmitted | ReturnRev
     travelWindow: of.travelWindow,
     persons: [...persons],
     facts,
-    // A senior note that does not say when it was written comes with this revision.
-    evidence: of.evidence.map((record) => (record.kind === 'EV-34' ? { writtenAt: of.recordedAt.toISOString(), ...record } : record)),
+    // Such a paper that does not say when it was written comes with this revision.
+    evidence: of.evidence.map((record) =>
+      needsMoment(record, of.recordedAt) ? { writtenAt: of.recordedAt.toISOString(), ...record } : record,
+    ),
     addedServices: [...of.addedServices],
     excludedPlaces: [...of.excludedPlaces],
   };

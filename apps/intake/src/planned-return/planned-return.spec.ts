@@ -1079,6 +1079,17 @@ describe('evidence', () => {
     expect(written).toEqual([[recordedAt], [recordedAt]]);
   });
 
+  test('so does an assessment that was dated ahead', async () => {
+    const { caseRef } = await registered();
+    const validFrom = new Date(intake.clock.now().getTime() + 86_400_000).toISOString().slice(0, 10);
+    expect((await add(caseRef, record({ kind: 'EV-01', issuerRole: 'assessor', validFrom }))).status).toBe(201);
+    intake.clock.set(new Date(intake.clock.now().getTime() + 1_000).toISOString());
+    await add(caseRef, record());
+    const revised = (await intake.said('return.revised')).map(({ body }) => body as unknown as FactsOnRecord);
+    const { recordedAt } = revised.find(({ revision }) => revision === 2)!;
+    expect(revised.map(({ evidence }) => evidence.flatMap(({ writtenAt }) => writtenAt ?? []))).toEqual([[recordedAt], [recordedAt]]);
+  });
+
   test('a stale If-Match is refused where one is given', async () => {
     const { caseRef } = await registered();
     await add(caseRef, record());

@@ -232,7 +232,7 @@ export interface EvidenceRecord {
   readonly validUntil: string | null;
   /** EV-34 only: the safeguards the note answers. */
   readonly safeguards?: readonly string[];
-  /** EV-34 only: when intake recorded it, ISO 8601 in UTC. Older messages do not say. */
+  /** EV-34, and an EV-01 that was dated ahead: when intake recorded it, ISO 8601 in UTC. Older messages do not say. */
   readonly writtenAt?: string;
   /** The persons it concerns, where not all of them. */
   readonly persons?: readonly string[];
