@@ -1,10 +1,18 @@
 import { DataSource } from 'typeorm';
 import type { MigrationInterface } from 'typeorm';
+import { UtcClient } from './utc-client.js';
 
 export type MigrationClass = new () => MigrationInterface;
 
 function sourceOf(url: string, migrations: readonly MigrationClass[]): DataSource {
-  return new DataSource({ type: 'postgres', url, migrations: [...migrations], migrationsTableName: 'migration', entities: [] });
+  return new DataSource({
+    type: 'postgres',
+    url,
+    migrations: [...migrations],
+    migrationsTableName: 'migration',
+    entities: [],
+    extra: { Client: UtcClient },
+  });
 }
 
 /** Brings a database up to date as its owner, each migration in a transaction of its own; returns the names applied. */

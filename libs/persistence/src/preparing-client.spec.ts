@@ -2,7 +2,10 @@ import { testDatabase } from '@safeguard/testing';
 import type { TestDatabase } from '@safeguard/testing';
 import { Test } from '@nestjs/testing';
 import { DataSource } from 'typeorm';
+import type { QueryRunner } from 'typeorm';
+import { runMigrations } from './migrations.js';
 import { PersistenceModule } from './persistence.module.js';
+import { AS_SERVICES_CONNECT } from './preparing-client.js';
 
 let database: TestDatabase;
 let dataSource: DataSource;
@@ -50,4 +53,22 @@ test('a statement that has to read a whole table is not compiled first, which wo
   await dataSource.query('CREATE TABLE heap AS SELECT generate_series(1, 3) AS id');
   const plan: unknown = await dataSource.query('EXPLAIN ANALYZE SELECT FROM heap WHERE id > 1');
   expect(JSON.stringify(plan)).not.toContain('JIT');
+});
+
+test('services and migrations count and write days in UTC and ISO 8601, even where the address prefers otherwise', async () => {
+  const url = new URL(database.ownerUrl);
+  url.searchParams.set('options', '-c TimeZone=America/New_York -c DateStyle=German');
+  const text = `SELECT at::date::text AS day, at + interval '1 day' AS next FROM (SELECT timestamptz '2026-03-08T01:00Z' AS at) t`;
+  const service = await new DataSource({ type: 'postgres', url: url.href, extra: AS_SERVICES_CONNECT }).initialize();
+  const read: unknown[] = [await service.query(text)];
+  await service.destroy();
+  class Reads1780500000300 {
+    async up(db: QueryRunner): Promise<void> {
+      read.push(await db.query(text));
+    }
+    down = (): Promise<void> => Promise.resolve();
+  }
+  await runMigrations(url.href, [Reads1780500000300]);
+  const inUtc = [{ day: '2026-03-08', next: new Date('2026-03-09T01:00Z') }];
+  expect(read).toEqual([inUtc, inUtc]);
 });

@@ -1,5 +1,5 @@
-import { Client } from 'pg';
 import type { ClientConfig, DatabaseError } from 'pg';
+import { UtcClient } from './utc-client.js';
 
 /** Times `statement_timeout`: a server that is alive ends a slow statement first, and says so. */
 const PATIENCE = 1.25;
@@ -9,7 +9,7 @@ const READ_ONLY = '25006';
  * A connection that ends itself, and so leaves its pool, when its server is silent or writes no more. The `query_timeout` of `pg` would
  * hand the stuck connection to the next who asks. The deadline is fixed on connecting: `SET statement_timeout` does not move it.
  */
-export class WatchedClient extends Client {
+export class WatchedClient extends UtcClient {
   /** Options and address together, as `pg` read them. */
   declare private readonly connectionParameters: { readonly statement_timeout: number | string | false };
   private deadline: NodeJS.Timeout | undefined;
