@@ -3,6 +3,7 @@ import type { Caller } from '@safeguard/identity';
 import { recordAudit, Transactions } from '@safeguard/persistence';
 import type { AccessContext, Tx } from '@safeguard/persistence';
 import { Clock, dayOf, FieldProblems, newId, Problem } from '@safeguard/platform';
+import { daysAfter } from '@safeguard/rules';
 import { countryCode } from '../country/country.service.js';
 import { ProfileChangeService } from '../country/profile-change.service.js';
 import { SecondAnalystService } from '../country/second-analyst.service.js';
@@ -35,7 +36,8 @@ export class RegionNoteService {
     const { outcome, dated, summary, source } = stated;
     return this.transactions.answer(caller, async (tx) => {
       const [at, noteId] = [this.clock.now(), newId()];
-      if (dated > dayOf(at)) throw wrongDate('day', 'must not be in the future');
+      // East of Greenwich a warning of today bears tomorrow's date. A favourable note with it would answer warnings yet to come.
+      if (dated > daysAfter(dayOf(at), outcome === 'adverse' ? 1 : 0)) throw wrongDate('day', 'must not be in the future');
       const note = { noteId, country, region, outcome, dated, summary, source };
       await this.profiles.change(tx, [country], { cause: 'note', by: caller }, async () => {
         if (outcome === 'adverse' && (await isAnswered(tx, note)))

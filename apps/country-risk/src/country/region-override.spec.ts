@@ -1,9 +1,10 @@
 import { randomUUID } from 'node:crypto';
 import type { NestFastifyApplication } from '@nestjs/platform-fastify';
-import { Clock, createService, loadConfig } from '@safeguard/platform';
+import { Clock, createService, dayOf, loadConfig } from '@safeguard/platform';
 import type { DemoUserName } from '@safeguard/identity';
 import { declareTopology } from '@safeguard/messaging';
 import { SYSTEM, Transactions } from '@safeguard/persistence';
+import { daysAfter } from '@safeguard/rules';
 import { AdjustableClock, testAuditKeyFile, testDatabase, testIssuer, testVhost, until } from '@safeguard/testing';
 import type { TestDatabase, TestIssuer, TestVhost } from '@safeguard/testing';
 import fc from 'fast-check';
@@ -441,6 +442,15 @@ describe('over HTTP', () => {
     post('region-notes', { region, outcome, dated, summary: 'Invented for this test.', source: 'invented' });
   const retract = (noteId: string, user?: DemoUserName) =>
     post(`region-notes/${noteId}/retraction`, { reason: 'It was meant for another region.' }, user);
+
+  test("a warning may bear tomorrow's date, as it does east of Greenwich, and counts at once; a favourable note may not", async () => {
+    const noted = async (outcome: string, days: number) => (await noteOn('MX-TLA', outcome, daysAfter(dayOf(clock.now()), days))).status;
+    expect([await noted('favourable', 1), await noted('adverse', 2), await noted('adverse', 1)]).toEqual([422, 422, 201]);
+    const { body } = await request(app.getHttpServer())
+      .get('/api/countries/MX?region=MX-TLA')
+      .set(await as('ana.analyst'));
+    expect(body.flagValues.placeWarned).toBe('yes');
+  });
 
   test('a warning is not taken with a date at which it counts as answered; a note that was a mistake is read and taken back', async () => {
     const get = async (path: string, user: 'ana.analyst' | 'olga.officer' = 'ana.analyst') =>
