@@ -44,17 +44,21 @@ function beganLater({ notBefore }: ReportedEvent, last: EarlierReport): boolean 
   return notBefore !== undefined && notBefore > last.from;
 }
 
-/** No file dates an event back: assessments and notes from before it would count as made after it. */
-function firstDay(event: ReportedEvent, last: EarlierReport | undefined): string | null {
+/**
+ * No file dates an event back: assessments and notes from before it would count as made after it. Nor does one that grows worse keep
+ * its first day: what was assessed under an orange alert knew nothing of the red.
+ */
+function firstDay(event: ReportedEvent, last: EarlierReport | undefined, today: string): string | null {
   const { value, from } = event;
   if (last === undefined || from === null) return from;
   if (value === null && last.value === 'yes' && !beganLater(event, last)) return null;
-  return from < last.from ? last.from : from;
+  const earliest = value === 'yes' && last.value === 'unknown' && today > last.from ? today : last.from;
+  return from < earliest ? earliest : from;
 }
 
 /** What is ended on its first day is taken for a mistake: it runs until a file of a later day says that it is over. */
 function isOverTooSoon(event: ReportedEvent, last: EarlierReport | undefined, today: string): boolean {
-  return event.value === null && event.from !== null && (firstDay(event, last) ?? last?.from) === today;
+  return event.value === null && event.from !== null && (firstDay(event, last, today) ?? last?.from) === today;
 }
 
 /** The reports of one file. `isOvertaken`: a newer file of its source was applied. */
@@ -81,7 +85,7 @@ export function diffEvents(
     const last = known.get(keyOf(event));
     const open = last?.isOpen === true ? last : undefined;
     const value = isOverTooSoon(event, last, today) ? 'yes' : event.value;
-    const since = firstDay({ ...event, value }, last);
+    const since = firstDay({ ...event, value }, last, today);
     const changes =
       open === undefined ? since !== null : (open.value !== value || beganLater(event, open)) && (!isOvertaken || value === 'yes');
     return changes ? [{ country, flag, key, text, from: open?.value ?? null, to: value, since, ends: open?.eventId ?? null }] : [];

@@ -146,10 +146,10 @@ describe('imports and the returns they touch', () => {
     ).rejects.toMatchObject({ constraint: 'flag_entry_outlasts_its_feed' });
   });
 
-  test('a Red takes the place of an Orange at once, and cannot date it back to before an assessment', async () => {
+  test('a Red takes the place of an Orange at once, from today: no assessment under the Orange knew of it', async () => {
     await imported('first', newest(feed('Haiti', 'Orange')));
     await imported('raised', newest(feed('Haiti', 'Red').replace('Thu, 19 Nov', 'Thu, 01 Jan')));
-    expect(await eventsOf('HT')).toMatchObject([{ value: 'yes', from: '2026-11-19' }]);
+    expect(await eventsOf('HT')).toMatchObject([{ value: 'yes', from: '2026-11-20' }]);
   });
 
   test.each([
