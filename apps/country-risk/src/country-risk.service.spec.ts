@@ -334,6 +334,17 @@ describe('country-risk', () => {
     ).toBe(true);
     expect(reviewsOf(ended)).toHaveLength(1);
 
+    // Without a crisis there and then, that a region is affected would hold nobody.
+    for (const without of [
+      { country: 'IS', from: TODAY },
+      { country: 'AM', from: '2020-01-01', until: '2020-01-31' },
+    ]) {
+      const refused = await http()
+        .post('/api/country-events')
+        .set(await as('ana.analyst'))
+        .send({ ...without, flag: 'regionAffected', value: 'yes', source: 'field report, demonstration' });
+      expect(refused.body.errors).toMatchObject([{ pointer: '#/flag', rule: 'crisis-first' }]);
+    }
     // The analyst shows that the region is not affected, and writes the region note: EV-06 joins the review without a revision.
     const spared = await http()
       .post('/api/country-events')

@@ -99,3 +99,13 @@ export async function flagsOf(tx: Tx, country: string | null, openOnly: boolean,
     [at, country, openOnly],
   );
 }
+
+/** Where crises are on record, sure or not, for any of these days; null: the whole country. */
+export async function regionsInCrisis(tx: Tx, country: string, from: string, until: string | null): Promise<(string | null)[]> {
+  const rows = await tx.query<{ region: string | null }[]>(
+    `SELECT DISTINCT region FROM flag_entry WHERE country = $1 AND flag = 'crisisEvent' AND value <> 'no'
+       AND (from_day > $3::date OR least(until_day, ended_at::date - 1) < $2::date) IS NOT TRUE`,
+    [country, from, until],
+  );
+  return rows.map(({ region }) => region);
+}

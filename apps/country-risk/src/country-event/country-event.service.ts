@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { whyNoRegionOf } from '@safeguard/contracts';
+import { regionContains, whyNoRegionOf } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
 import { recordAudit, SYSTEM, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
@@ -10,7 +10,16 @@ import { SecondAnalystService } from '../country/second-analyst.service.js';
 import { ReviewService } from '../review/review.service.js';
 import { RulebookService } from '../rulebook/rulebook.service.js';
 import type { CountryEventDto, CountryEventListView, CountryEventView } from './country-event.dto.js';
-import { askForEnd, confirmFlag, countriesAwaitingSecond, endFlag, flagById, flagsOf, insertFlag } from './country-event.queries.js';
+import {
+  askForEnd,
+  confirmFlag,
+  countriesAwaitingSecond,
+  endFlag,
+  flagById,
+  flagsOf,
+  insertFlag,
+  regionsInCrisis,
+} from './country-event.queries.js';
 import type { SignedFlag } from './country-event.queries.js';
 import { EventAlerts } from './event-alerts.service.js';
 
@@ -52,6 +61,7 @@ export class CountryEventService {
       const eventId = newId();
       let stands = false;
       await this.profiles.change(tx, [country], { cause: 'event', by: caller }, async () => {
+        if (flag === 'regionAffected' && value !== 'no') await requireCrisis(tx, event);
         stands = await insertFlag(tx, { eventId, country, region, flag, value, source, from, until }, caller, at);
       });
       const affectedReturns = await this.reviews.countOpen(tx, country);
@@ -123,4 +133,13 @@ async function awaitedFlag(tx: Tx, eventId: string, at: Date): Promise<SignedFla
 export function checkRegion(country: string, region: string | null): void {
   const detail = region === null ? null : whyNoRegionOf(country, region);
   if (detail !== null) throw new FieldProblems([{ pointer: '#/region', rule: 'region', detail }]);
+}
+
+/** Without a crisis no region counts as affected (domain reference 6): the entry would be listed, raise its alert, and hold nobody. */
+async function requireCrisis(tx: Tx, { country, region, from, until }: CountryEventDto): Promise<void> {
+  const inCrisis = await regionsInCrisis(tx, country, from, until ?? null);
+  if (inCrisis.some((each) => each === null || region == null || regionContains(each, region) !== 'no')) return;
+  throw new FieldProblems([
+    { pointer: '#/flag', rule: 'crisis-first', detail: 'needs a crisisEvent for this place and these days: enter that first' },
+  ]);
 }
