@@ -14,6 +14,7 @@ import { OversightModule } from './document-sample/oversight.module.js';
 import { DueModule } from './due/due.module.js';
 import { ErasureModule } from './erasure/erasure.module.js';
 import { erasedAmong } from './erasure/erasure.queries.js';
+import { outlastsErasure } from './erasure/outlasts-erasure.js';
 import { EvidenceFileModule } from './evidence-file/evidence-file.module.js';
 import { EvidenceRequestModule } from './evidence-request/evidence-request.module.js';
 import { HandoverModule } from './handover/handover.module.js';
@@ -40,7 +41,14 @@ export class IntakeModule {
         PersistenceModule.forRoot({ url: config.DATABASE_URL, entities: [] }),
         PersistenceModule.forRoot({ name: 'projections', url: config.INTAKE_PROJECTIONS_DATABASE_URL, entities: [] }),
         PersistenceModule.forRoot({ name: 'worker', url: config.INTAKE_WORKER_DATABASE_URL, entities: [], poolSize: 2 }),
-        MessagingModule.forRoot({ service: 'intake', url: config.AMQP_URL, transactions: 'projections', authoritiesOf, erasedAmong }),
+        MessagingModule.forRoot({
+          service: 'intake',
+          url: config.AMQP_URL,
+          transactions: 'projections',
+          authoritiesOf,
+          erasedAmong,
+          outlastsErasure,
+        }),
         AuditLogModule.forRoot({ service: 'intake', config, sequencer: 'worker' }),
         KeyStoreModule.forRoot(config),
         IdentityVaultModule,

@@ -2,6 +2,7 @@ import { Module } from '@nestjs/common';
 import type { DynamicModule } from '@nestjs/common';
 import { APP_INTERCEPTOR } from '@nestjs/core';
 import { AuditLogModule } from '@safeguard/audit';
+import { AttentionRaised } from '@safeguard/contracts';
 import { IdentityModule, oidcIssuers } from '@safeguard/identity';
 import { erasedAmong, ErasedCases, ErasedCasesConsumer, MessagingModule } from '@safeguard/messaging';
 import { ANSWER_SEAL, PersistenceModule } from '@safeguard/persistence';
@@ -10,6 +11,7 @@ import { AlertController } from './alert/alert.controller.js';
 import { AlertTelling } from './alert/alert-telling.service.js';
 import { AlertService } from './alert/alert.service.js';
 import { EscalationService } from './alert/escalation.service.js';
+import { outlastsErasure } from './alert/outlasts-erasure.js';
 import { BarService } from './alert/bar.service.js';
 import { ClearingService } from './alert/clearing.service.js';
 import { HandOverService } from './alert/hand-over.service.js';
@@ -74,7 +76,13 @@ export class NotificationModule {
       imports: [
         PersistenceModule.forRoot({ url: config.DATABASE_URL, entities: [] }),
         // One batch after the other: two at a time would wait for the same counters of storms, each with half the messages.
-        MessagingModule.forRoot({ service: 'notification', url: config.AMQP_URL, erasedAmong, tuning: { parallelBatches: 1 } }),
+        MessagingModule.forRoot({
+          service: 'notification',
+          url: config.AMQP_URL,
+          erasedAmong,
+          outlastsErasure: (type, fields) => type === AttentionRaised.type && outlastsErasure(fields),
+          tuning: { parallelBatches: 1 },
+        }),
         AuditLogModule.forRoot({ service: 'notification', config }),
         IdentityModule.forRoot(oidcIssuers(config.OIDC_ISSUERS)),
       ],

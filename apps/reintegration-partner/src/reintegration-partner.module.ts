@@ -1,6 +1,7 @@
 import { Module } from '@nestjs/common';
 import type { DynamicModule } from '@nestjs/common';
 import { AuditLogModule } from '@safeguard/audit';
+import { ReturnRelated } from '@safeguard/contracts';
 import { IdentityModule, oidcIssuers } from '@safeguard/identity';
 import { erasedAmong, ErasedCases, ErasedCasesConsumer, MessagingModule } from '@safeguard/messaging';
 import { PersistenceModule } from '@safeguard/persistence';
@@ -85,6 +86,8 @@ export class ReintegrationPartnerModule {
           url: config.AMQP_URL,
           authoritiesOf,
           erasedAmong,
+          // It keeps a partner from her family and her other files.
+          outlastsErasure: (type) => type === ReturnRelated.type,
           tuning: { parallelBatches: 1 },
         }),
         AuditLogModule.forRoot({ service: 'reintegration-partner', config }),

@@ -68,6 +68,13 @@ export function lettersAfter(
   );
 }
 
+export function unsettledAmong(tx: Tx, deadLetterIds: readonly string[]): Promise<Pick<UntoldLetter, 'deadLetterId' | 'type' | 'body'>[]> {
+  return tx.query(
+    'SELECT dead_letter_id AS "deadLetterId", type, body FROM dead_letter WHERE dead_letter_id = ANY ($1::uuid[]) AND settled_at IS NULL',
+    [deadLetterIds],
+  );
+}
+
 export async function deleteLetters(tx: Tx, deadLetterIds: readonly string[]): Promise<void> {
   await tx.query('DELETE FROM dead_letter_act WHERE dead_letter_id = ANY ($1::uuid[])', [deadLetterIds]);
   await tx.query('DELETE FROM dead_letter WHERE dead_letter_id = ANY ($1::uuid[])', [deadLetterIds]);

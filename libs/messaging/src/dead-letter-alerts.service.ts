@@ -4,7 +4,7 @@ import { asSystem, SYSTEM } from '@safeguard/persistence';
 import type { Transactions, Tx } from '@safeguard/persistence';
 import type { Clock } from '@safeguard/platform';
 import { isUUID } from 'class-validator';
-import { alertKeyOf, lostMessageAlert, matterOf } from './dead-letter-alert.js';
+import { alertKeyOf, fieldsOf, lostMessageAlert, matterOf } from './dead-letter-alert.js';
 import {
   deleteLetters,
   endLetters,
@@ -13,6 +13,7 @@ import {
   lockAlerts,
   markTold,
   standingAlerts,
+  unsettledAmong,
   untoldLetters,
 } from './dead-letter-alerts.queries.js';
 import type { UntoldLetter } from './dead-letter-alerts.queries.js';
@@ -92,18 +93,22 @@ export class DeadLetterAlerts {
     return letters.length < LOOKED_AT ? BEFORE_ALL : (letters.at(-1)?.deadLetterId ?? BEFORE_ALL);
   }
 
-  private async remove(tx: Tx, deadLetterIds: readonly string[]): Promise<void> {
-    if (deadLetterIds.length === 0) return;
-    await this.end(tx, deadLetterIds);
-    await deleteLetters(tx, deadLetterIds);
+  /** Of these letters about erased persons, those that protect nobody; answers with them. */
+  private async remove(tx: Tx, deadLetterIds: readonly string[]): Promise<ReadonlySet<string>> {
+    const gone = new Set(deadLetterIds);
+    if (gone.size === 0) return gone;
+    for (const { deadLetterId, type, body } of await unsettledAmong(tx, deadLetterIds))
+      if (this.messaging.outlastsErasure(type, fieldsOf(body))) gone.delete(deadLetterId);
+    await this.end(tx, [...gone]);
+    await deleteLetters(tx, [...gone]);
+    return gone;
   }
 
   private async raiseSome(tx: Tx): Promise<number> {
     await lockAlerts(tx);
     const { service, authoritiesOf } = this.messaging;
     const untold = (await untoldLetters(tx, AT_A_TIME)).map((letter) => ({ ...letter, matter: matterOf(letter) }));
-    const late = await this.lateAmong(tx, untold);
-    await this.remove(tx, [...late]);
+    const late = await this.remove(tx, await this.lateAmong(tx, untold));
     const letters = untold
       .filter(({ deadLetterId }) => !late.has(deadLetterId))
       .map((letter) => ({ ...letter, key: alertKeyOf(service, letter.type, letter.matter) }));
@@ -130,10 +135,10 @@ export class DeadLetterAlerts {
   }
 
   /** What died of a case after its person was erased; but for word of an erasure, which still has to be heard. */
-  private async lateAmong(tx: Tx, letters: readonly (UntoldLetter & { readonly matter: LostMatter })[]): Promise<ReadonlySet<string>> {
+  private async lateAmong(tx: Tx, letters: readonly (UntoldLetter & { readonly matter: LostMatter })[]): Promise<string[]> {
     const refs = letters.flatMap(({ type, matter }) => (type === ReturnErased.type ? [] : (matter.caseRef ?? [])));
     const erased = refs.length === 0 ? new Set<string>() : await this.messaging.erasedAmong(tx, refs);
     const late = letters.filter(({ type, matter }) => type !== ReturnErased.type && erased.has(matter.caseRef ?? ''));
-    return new Set(late.map(({ deadLetterId }) => deadLetterId));
+    return late.map(({ deadLetterId }) => deadLetterId);
   }
 }

@@ -49,6 +49,9 @@ export type AuthoritiesOf = (tx: Tx, caseRefs: readonly string[]) => Promise<Rea
 /** Those of the cases whose person was erased. */
 export type ErasedAmong = (tx: Tx, caseRefs: readonly string[]) => Promise<ReadonlySet<string>>;
 
+/** Nothing says that the `fields` are what they should be: the message may have been given up because they are not. */
+export type OutlastsErasure = (type: string, fields: Readonly<Record<string, unknown>>) => boolean;
+
 export interface MessagingModuleOptions {
   readonly service: ServiceName;
   /** amqp:// or amqps://, with the virtual host as path. */
@@ -59,6 +62,8 @@ export interface MessagingModuleOptions {
   readonly authoritiesOf?: AuthoritiesOf;
   /** For a service that is sent messages about cases: none of an erased one stays among its dead letters. */
   readonly erasedAmong?: ErasedAmong;
+  /** But for these, which still protect somebody: they stay until they are replayed or discarded. */
+  readonly outlastsErasure?: OutlastsErasure;
   readonly tuning?: Partial<MessagingTuning>;
 }
 
@@ -68,6 +73,7 @@ export class Messaging {
   readonly url: string;
   readonly authoritiesOf: AuthoritiesOf;
   readonly erasedAmong: ErasedAmong;
+  readonly outlastsErasure: OutlastsErasure;
   readonly tuning: MessagingTuning;
 
   constructor(options: MessagingModuleOptions) {
@@ -75,6 +81,7 @@ export class Messaging {
     this.url = options.url;
     this.authoritiesOf = options.authoritiesOf ?? (() => Promise.resolve(new Map()));
     this.erasedAmong = options.erasedAmong ?? (() => Promise.resolve(new Set()));
+    this.outlastsErasure = options.outlastsErasure ?? (() => false);
     this.tuning = { ...DEFAULT_TUNING, ...options.tuning };
   }
 }

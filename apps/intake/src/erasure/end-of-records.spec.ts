@@ -99,6 +99,19 @@ test('what nobody could deal with goes with the person it was about, also when i
   expect([await lettersOf(file), await lettersOf(other)]).toEqual([1, 1]);
 });
 
+test('what may protect her family stays, and is told of, until somebody has dealt with it', async () => {
+  const file = await closed(await registered('60-plus'));
+  await lost(file, 'concern.raised');
+  await erased(file);
+  await lost(file, 'support.partner-barred');
+  await intake.app.get(DeadLetterAlerts).raise();
+  const standing = `alert_key LIKE '%${file.caseRef}'`;
+  expect((await intake.outside.query(`SELECT FROM dead_letter WHERE ${standing}`)).rowCount).toBe(2);
+  await intake.outside.query(`UPDATE dead_letter SET settled_at = now(), settled_as = 'replayed', body = NULL WHERE ${standing}`);
+  await intake.app.get(DeadLetterAlerts).raise();
+  expect(await lettersOf(file)).toBe(0);
+});
+
 test('a message about many cases that is given up lies as one for each: to be told of, erased and sent again by itself', async () => {
   const [gone, one, two] = [await closed(await registered('60-plus')), await registered('60-plus'), await registered('60-plus')];
   await intake.countryRisk.say(renewalMessage([gone, one, two, { caseRef: randomUUID() }], intake.clock.now(), 1));

@@ -24,6 +24,7 @@ import { acknowledgeBy } from './escalation.js';
 import { forInvitedNow } from './invited.queries.js';
 import { goneUp, withThoseAbove } from './gone-up.js';
 import type { Course } from './gone-up.js';
+import { outlastsErasure } from './outlasts-erasure.js';
 import { acknowledgeMembers } from './storm.queries.js';
 import { quietSince, StormService } from './storm.service.js';
 
@@ -31,13 +32,6 @@ const PAGE = 50;
 /** Calendar programs fetch everything every time. */
 const MOST_DEADLINES = 500;
 const notFound = (): Problem => new Problem('not-found', 404, 'There is no such alert for you.');
-
-/**
- * All that is kept of what comes after the erasure of its person: that word of it was lost somewhere, that a partner has to delete too, and
- * that a partner says she is not safe, which has been answered that the alarm is raised.
- */
-const outlastsErasure = ({ code, reasons }: AttentionRaised): boolean =>
-  code === 'AL-33' || (code === 'AL-15' && reasons.includes('handover-over')) || (code === 'AL-19' && reasons.includes('not-safe'));
 
 /** Keeps alerts: one a cause, for those it is addressed to, until it is acknowledged or its cause is gone. Derives nothing. */
 @Injectable()

@@ -19,8 +19,8 @@ async function told(caseRef: string, left: LeftOfCase): Promise<void> {
 const alerts = (caseRef: string) => harness.rows('SELECT code, country, reasons FROM alert WHERE case_ref = $1', [caseRef]);
 
 /** An alert that cannot be read, and is given up; its own key does not say whose it is. */
-async function lost(caseRef: string): Promise<void> {
-  const alert = attention({ caseRef, dedupeKey: `AL-10:${newId()}` });
+async function lost(caseRef: string, more: Parameters<typeof attention>[0] = {}): Promise<void> {
+  const alert = attention({ caseRef, dedupeKey: `AL-10:${newId()}`, ...more });
   await harness.probe.sendEvent(alert, { content: Buffer.from(JSON.stringify({ ...alert, severity: 'unheard-of' })) });
 }
 const lettersOf = (caseRef: string) => harness.rows(`SELECT FROM dead_letter WHERE position($1::bytea IN body) > 0`, [caseRef]);
@@ -38,6 +38,16 @@ test('alerts that were given up go with their person too, also those that come l
   await lost(last); // after it in the queue
   await isTold(last);
   expect(await lettersOf(caseRef)).toEqual([]);
+});
+
+test('but not that she is in danger, or that a partner has to delete', async () => {
+  const caseRef = newId();
+  await lost(caseRef, { code: 'AL-19', reasons: ['not-safe'] });
+  await lost(caseRef, { code: 'AL-15', reasons: ['handover-over'] });
+  await until(async () => (await lettersOf(caseRef)).length === 2);
+  await isTold(caseRef);
+  await told(caseRef, 'codes');
+  expect(await lettersOf(caseRef)).toHaveLength(2);
 });
 
 test('an alert that comes after the erasure of its person is not kept', async () => {

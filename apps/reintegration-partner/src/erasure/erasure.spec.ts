@@ -1,4 +1,4 @@
-import { messageOf, ReturnErased, SupportRequested } from '@safeguard/contracts';
+import { messageOf, ReturnErased, ReturnRelated, SupportRequested } from '@safeguard/contracts';
 import type { LeftOfCase } from '@safeguard/contracts';
 import { until } from '@safeguard/testing';
 import { COORDINATOR, EIGHT, facts, PartnerHarness, TODAY } from '../../test/harness.js';
@@ -90,4 +90,22 @@ test('facts that come after the erasure of their person ask nobody for support',
   await later(1);
   await later(366);
   expect(await tablesNaming(message.caseRef)).toEqual([]);
+});
+
+test('a bar that was given up on its way reaches her child after her own case has gone', async () => {
+  const [{ caseRef }, child] = [facts(), facts()];
+  const { partnerId } = (await harness.rows<{ partnerId: string }>('SELECT partner_id AS "partnerId" FROM partner'))[0]!;
+  await harness.rows(`INSERT INTO support_case (case_ref, authority, admitted_partners) VALUES ($1, '', $2)`, [child.caseRef, [partnerId]]);
+  const bar = messageOf(ReturnRelated, { caseRef, partnerId, related: [child.caseRef] });
+  await harness.probe.sendEvent(bar, { exchange: '', key: 'reintegration-partner.dead' });
+  await until(async () => (await harness.rows('SELECT FROM dead_letter WHERE alert_key IS NOT NULL'))[0]);
+  await told(caseRef, 'codes');
+  await later();
+  const all = { type: ReturnRelated.type, why: 'what it failed by is mended' };
+  expect((await harness.call('otto.operator', 'post', '/api/dead-letters/reintegration-partner/replays', all)).body).toEqual({
+    replayed: 1,
+  });
+  const barred = 'SELECT case_ref FROM support_case WHERE $1 = ANY (barred_partners)';
+  expect(await until(async () => (await harness.rows(barred, [partnerId]))[0])).toEqual({ case_ref: child.caseRef });
+  expect(await tablesNaming(caseRef)).toEqual(['erased_case']);
 });

@@ -20,7 +20,7 @@ import {
 } from './matching.queries.js';
 import type { NewBar } from './matching.queries.js';
 
-type WithRelated = Pick<FactsOnRecord, 'caseRef' | 'related'>;
+type WithRelated = Pick<FactsOnRecord, 'caseRef' | 'related'> & Pick<ReturnRelated, 'partnerId'>;
 
 /**
  * A partner that the person names as linked to her traffickers, or as her creditor, employer or landlord, is out of her case (domain reference
@@ -68,7 +68,9 @@ export class BarredPartnerService {
   }
 
   private async takeOver(tx: Tx, cases: readonly WithRelated[]): Promise<NewBar[]> {
-    const groups = cases.flatMap(({ caseRef, related = [] }) => (related.length === 0 ? [] : [[caseRef, ...related]]));
+    const groups = cases.flatMap(({ caseRef, partnerId, related = [] }) =>
+      related.length === 0 ? [] : [[{ caseRef, partnerId }, ...related.map((other) => ({ caseRef: other }))]],
+    );
     const lacking = groups.length === 0 ? [] : await barsToPassOn(tx, groups);
     if (lacking.length === 0) return [];
     const locked = new Set(lacking.map(({ caseRef }) => caseRef));

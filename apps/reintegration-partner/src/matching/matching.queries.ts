@@ -35,7 +35,8 @@ export async function forgetAdmission(tx: Tx, bar: NewBar, related: readonly str
   await tx.query(
     `UPDATE support_case SET admitted_partners = array_remove(admitted_partners, $2)
       WHERE case_ref = ANY ($3) AND $2 = ANY (admitted_partners)
-        AND EXISTS (SELECT FROM support_case s WHERE s.case_ref = $1 AND $2 = ANY (${KEPT_AWAY}))`,
+        AND coalesce((SELECT $2 = ANY (${KEPT_AWAY}) FROM support_case s WHERE s.case_ref = $1),
+                     EXISTS (SELECT FROM erased_case e WHERE e.case_ref = $1))`,
     [bar.caseRef, bar.partnerId, related],
   );
 }
@@ -54,17 +55,29 @@ export interface NewBar {
   readonly partnerId: string;
 }
 
-/** Partners that are kept from one case of a group and not yet from another, also from one whose facts are still on their way. */
-export function barsToPassOn(tx: Tx, groups: readonly (readonly string[])[]): Promise<NewBar[]> {
+/**
+ * Partners that are kept from one case of a group and not yet from another, also from one whose facts are still on their way. A member's
+ * `partnerId` is a bar that a message tells of: it is believed where the case has gone with its erasure, and its bars with it.
+ */
+export function barsToPassOn(
+  tx: Tx,
+  groups: readonly (readonly { readonly caseRef: string; readonly partnerId?: string | undefined }[])[],
+): Promise<NewBar[]> {
+  const members = groups.flat();
   return tx.query(
     `WITH member AS MATERIALIZED (
-       SELECT m.of_group, m.case_ref, c.kept_away, c.kept_away || c.admitted_partners AS decided
-         FROM unnest($1::int[], $2::uuid[]) m (of_group, case_ref)
+       SELECT m.of_group, m.case_ref, c.kept_away || c.admitted_partners AS decided,
+              coalesce(c.kept_away, (SELECT ARRAY[m.told] FROM erased_case e WHERE e.case_ref = m.case_ref AND m.told IS NOT NULL)) AS kept_away
+         FROM unnest($1::int[], $2::uuid[], $3::uuid[]) m (of_group, case_ref, told)
          LEFT JOIN LATERAL (SELECT ${KEPT_AWAY} AS kept_away, s.admitted_partners FROM support_case s WHERE s.case_ref = m.case_ref LIMIT 1) c ON true)
      SELECT DISTINCT m.case_ref AS "caseRef", b.id AS "partnerId"
        FROM member m JOIN (SELECT DISTINCT of_group, unnest(kept_away) AS id FROM member) b USING (of_group)
       WHERE coalesce(b.id <> ALL (m.decided), NOT EXISTS (SELECT FROM erased_case e WHERE e.case_ref = m.case_ref))`,
-    [groups.flatMap((refs, index) => refs.map(() => index)), groups.flat()],
+    [
+      groups.flatMap((refs, index) => refs.map(() => index)),
+      members.map(({ caseRef }) => caseRef),
+      members.map(({ partnerId }) => partnerId ?? null),
+    ],
   );
 }
 
