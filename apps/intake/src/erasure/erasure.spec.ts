@@ -276,6 +276,31 @@ test('what a paper is called lies sealed, of a record as of an order about no ca
   expect(items).toContainEqual(expect.objectContaining({ document, reasons: order.reasons, endReasons: null }));
 });
 
+test('a no on an erased file is taken, from her lawyer too, and brings back nothing that was erased', async () => {
+  const file = await registered();
+  const access = { userId: `${intake.issuer.issuers[0]!.issuer}|rita.representative`, role: 'representative' };
+  expect((await intake.act('olga.officer', file, 'access', access, {})).status).toBe(201);
+  const [{ personRef }] = (await intake.get('olga.officer', `/api/returns/${file.caseRef}`)).body.persons;
+  await intake.post(DPO, `/api/returns/${(await closed(file)).caseRef}/erasure`, { reasons: REASONS });
+  await eraseDue();
+  const no = {
+    personRef,
+    code: 'CN-02',
+    given: false,
+    document: 'Her letter',
+    interpreter: 'Ion',
+    language: 'ro',
+    onBehalfOf: 'a-shelter',
+  };
+  for (const user of ['olga.officer', 'rita.representative'] as const) {
+    const { status, body } = await intake.post(user, `/api/returns/${file.caseRef}/consents`, no);
+    expect([user, status, body.errors, body.revision]).toEqual([user, 201, undefined, 1]);
+  }
+  expect(await intake.count('consent', file, 'NOT given AND language IS NULL')).toBe(2);
+  expect(await intake.count('act', file, 'on_behalf_of IS NOT NULL')).toBe(0);
+  expect(await keysOf(file)).toEqual([]);
+});
+
 test('a case whose key was lost goes on with another one: what is written from then on can be read', async () => {
   const file = await registered();
   const object = (grounds: string) => intake.act('mona.monitor', file, 'objections', { grounds });

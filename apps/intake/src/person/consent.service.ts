@@ -24,6 +24,7 @@ import {
   isAfterNo,
   isConsentMissing,
   isErased,
+  isEverybodyErased,
   isNewestWord,
   isRefusedElsewhere,
   suspendWithoutConsent,
@@ -47,6 +48,12 @@ function refuseOwnYes({ roles }: Caller, { given, whose, document = '' }: Consen
       : []),
   ];
   if (problems.length > 0) throw new FieldProblems(problems);
+}
+
+/** Nothing comes back that the erasure took. A no counts on her other files, so it is taken without the words that no key could seal. */
+function onErasedFile({ onBehalfOf: _for, language: _in, ...word }: ConsentDto): ConsentDto {
+  const { document: _document, interpreter: _interpreter, ...bare } = word;
+  return word.given ? word : bare;
 }
 
 /** Consents CN-01 to CN-07: any time, in any way, separately; a withdrawal is a word of its own, never an edit (domain reference 10). */
@@ -78,7 +85,8 @@ export class ConsentService {
     { isFollowed = false }: { readonly isFollowed?: boolean } = {},
   ): Promise<CaseAnswer & { readonly consentId: string }> {
     return this.cases.performWithin(tx, caller, { caseRef, right: 'return.consent' }, async (_, standing, now) => {
-      const { personRef, code, given, textVersion, language, interpreter, ...details } = dto;
+      const isGone = standing.closedAt !== null && (await isEverybodyErased(tx, standing.returnId));
+      const { personRef, code, given, textVersion, language, interpreter, ...details } = isGone ? onErasedFile(dto) : dto;
       const role = await this.cases.roleOf(tx, standing, personRef);
       if (role === undefined) throw new Problem('not-found', 404, 'There is no such person on this case.');
       const right = 'return.consent';
@@ -113,7 +121,7 @@ export class ConsentService {
       const patch = { ...NO_PATCH, ...(await this.said(tx, row, role, standing, counts)), act: details };
       const saysNothing = Object.keys(patch.facts).length === 0 && patch.consentTakenBack === undefined;
       // Of an erased case no facts are kept up, and no key is made for them.
-      const isSilent = saysNothing || (!given && standing.closedAt !== null && (await isErased(tx, standing.returnId)));
+      const isSilent = saysNothing || (!given && standing.closedAt !== null && (isGone || (await isErased(tx, standing.returnId))));
       const change = [
         tx,
         caller,

@@ -6,6 +6,13 @@ import type { ConsentCode } from './consent-facts.js';
 /** Of `planned_return p`. */
 const IS_KEPT = `NOT EXISTS (SELECT FROM erasure x WHERE x.return_id = p.return_id AND x.part = 'file')`;
 
+/** The erasure of the file can lapse no more. Unlike the erasure itself, whoever was let into the case sees this too. */
+export async function isEverybodyErased(tx: Tx, returnId: string): Promise<boolean> {
+  return (
+    (await tx.query<object[]>('SELECT FROM person WHERE return_id = $1 HAVING bool_and(erased_at IS NOT NULL)', [returnId])).length > 0
+  );
+}
+
 export async function isErased(tx: Tx, returnId: string): Promise<boolean> {
   return (await tx.query<object[]>(`SELECT FROM planned_return p WHERE p.return_id = $1 AND ${IS_KEPT}`, [returnId])).length === 0;
 }
