@@ -145,7 +145,10 @@ export class ErasureService {
     });
   }
 
-  /** null where there is no key, or none that anybody can open: it is destroyed all the same. */
+  /**
+   * null where there is no key, or none that anybody can open. That of a file or a person is destroyed all the same. That of a part is not,
+   * and its erasure stays open: it is wrapped together with the key of the file, which may yet be restored.
+   */
   private async commitment(erasure: PendingErasure): Promise<string | null> {
     const { returnId, part, caseRef, persons } = erasure;
     try {
@@ -158,7 +161,7 @@ export class ErasureService {
     } catch (error) {
       // Away for now is no reason: then the erasure waits.
       if (!isUnreadable(error)) throw error;
-      this.logger.warn({ caseRef, problem: error.slug }, 'a key is destroyed that could not be opened');
+      this.logger.warn({ caseRef, problem: error.slug }, 'a key whose erasure is due cannot be opened');
       return null;
     }
   }

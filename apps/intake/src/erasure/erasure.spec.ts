@@ -589,6 +589,23 @@ test('an erasure that cannot be finished holds up nobody else’s', async () => 
   expect(await intake.count('erasure', other, `part = 'file' AND key_destroyed_at IS NOT NULL`)).toBe(1);
 });
 
+test('with a damaged key what she disclosed is deleted, and nothing is said to be destroyed before the key is restored', async () => {
+  const file = await registered();
+  const store = new pg.Client({ connectionString: intake.keys.superUrl });
+  await store.connect();
+  const flip = () =>
+    store.query('UPDATE case_key SET wrapped = set_byte(wrapped, 20, get_byte(wrapped, 20) # 1) WHERE return_id = $1', [file.returnId]);
+  await closed(file);
+  await flip();
+  await eraseDue();
+  const meanwhile = [await intake.count('return_disclosure', file), await entry(file)];
+  await flip();
+  await store.end();
+  expect(meanwhile).toEqual([0, []]);
+  await eraseDue();
+  expect(await entry(file)).toMatchObject([{ detail: { part: 'disclosures', commitment: expect.any(String) } }]);
+});
+
 test('a service that died half way goes on where it stopped, and says what it destroyed', async () => {
   const file = await closed(await registered());
   const [key, , , person] = await keysOf(file);
