@@ -77,6 +77,10 @@ test('support of an erased person goes, gives its places back, and still counts 
   expect(await harness.rows(`SELECT detail FROM audit_entry WHERE action = 'case.reduce' AND subject = $1`, [message.caseRef])).toEqual([
     { detail: { left: 'codes' } },
   ]);
+  // Danger is still heard, and not who told of it.
+  const concern = { safety: 'harmed', told: { saidBy: 'Canary Voltolini', channel: 'phone' } };
+  expect((await harness.call(COORDINATOR, 'post', `/api/returns/${common.caseRef}/concern`, concern)).status).toBe(201);
+  expect(await harness.rows('SELECT recorded_for FROM concern')).toEqual([{ recorded_for: null }]);
 });
 
 test('facts that come after the erasure of their person ask nobody for support', async () => {

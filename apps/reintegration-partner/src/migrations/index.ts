@@ -58,6 +58,7 @@ import { WhenOut1779600000000 } from './1779600000000-when-out.js';
 import { LastDanger1780000000000 } from './1780000000000-last-danger.js';
 import { TermsProposedOn1780500000100 } from './1780500000100-terms-proposed-on.js';
 import { StillLookedFor1780500000150 } from './1780500000150-still-looked-for.js';
+import { NoTellerOfErased1780500000200 } from './1780500000200-no-teller-of-erased.js';
 
 export const MIGRATIONS: MigrationClass[] = [
   PartnerDirectory1764000000001,
@@ -123,4 +124,5 @@ export const MIGRATIONS: MigrationClass[] = [
   LastDanger1780000000000,
   TermsProposedOn1780500000100,
   StillLookedFor1780500000150,
+  NoTellerOfErased1780500000200,
 ];
