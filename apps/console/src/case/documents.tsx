@@ -61,7 +61,8 @@ function useIssuers(planned: PlannedReturn) {
   const { partners, failure } = useDirectory(planned, isAsked);
   const issuerOf = (evidenceId: string, role: string): string => {
     if (!isAsked || found.data === undefined) return '';
-    const { organisation, name, partnerId } = found.data.issuers.find((each) => each['evidenceId'] === evidenceId) ?? {};
+    const { organisation, name, partnerId, unreadable } = found.data.issuers.find((each) => each['evidenceId'] === evidenceId) ?? {};
+    if (unreadable === true) return ` · ${whoOf(role)}: ${t('documents.unreadable')}`;
     const listed = partners.find((each) => each.partnerId === partnerId);
     const named = [listed?.label, organisation === listed?.name ? undefined : organisation, name]
       .filter((part) => typeof part === 'string')
@@ -132,10 +133,10 @@ export function Documents({ planned }: { readonly planned: PlannedReturn }) {
             {t('documents.files')}
           </Text>
           <List size="sm">
-            {files.map(({ fileId, name, filedAt }) => (
+            {files.map(({ fileId, name, filedAt, unreadable }) => (
               <List.Item key={fileId}>
                 <Anchor href={`/api/returns/${caseRef}/files/${fileId}?purpose=safeguard-review&show=true`} target="_blank" size="sm">
-                  {name ?? t('documents.no-name')}
+                  {name ?? t(unreadable === true ? 'documents.unreadable' : 'documents.no-name')}
                 </Anchor>{' '}
                 · {format.time(filedAt)}
               </List.Item>

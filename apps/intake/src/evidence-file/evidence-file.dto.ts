@@ -66,6 +66,8 @@ export class FileViewDto {
   @ApiProperty({ format: 'date-time' }) filedAt!: string;
   @ApiProperty({ type: [String] }) evidenceIds!: readonly string[];
   @ApiProperty({ type: String, nullable: true }) name!: string | null;
+  /** The key that it was filed under is lost: it is filed anew. */
+  @ApiPropertyOptional() unreadable?: boolean;
 }
 
 export class FileListDto {

@@ -8,6 +8,7 @@ import { Clock, newId, Problem } from '@safeguard/platform';
 import { actingRole } from '../act/acting-role.js';
 import { CaseActService } from '../act/case-act.service.js';
 import { notFound, seenCase } from '../act/roles-on-case.service.js';
+import { unlessLost } from '../identity-vault/identity-vault.service.js';
 import type { CaseVault } from '../identity-vault/identity-vault.service.js';
 import { CaseVaults } from './case-vaults.service.js';
 import {
@@ -292,8 +293,9 @@ function byCaller(caller: Caller): FiledBy & AccessContext {
 }
 
 function viewOf({ sealed, isApart, filedAt, ...file }: FiledFile, vault: CaseVault | undefined): FileView {
-  const name = sealed === null || vault === undefined ? null : (vault.open(placeOf(file.fileId, isApart), sealed).name ?? null);
-  return { ...file, filedAt: filedAt.toISOString(), name };
+  const name =
+    sealed === null || vault === undefined ? null : unlessLost(() => vault.open(placeOf(file.fileId, isApart), sealed).name ?? null);
+  return { ...file, filedAt: filedAt.toISOString(), ...(name === undefined ? { name: null, unreadable: true } : { name }) };
 }
 
 const damaged = (cause: unknown): Problem =>

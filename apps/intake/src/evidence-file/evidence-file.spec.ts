@@ -17,6 +17,7 @@ import { EICAR, pdf, testClamd } from '../../test/file-services.js';
 import type { TestClamd } from '../../test/file-services.js';
 import { ErasureService } from '../erasure/erasure.service.js';
 import { IdentityVault } from '../identity-vault/identity-vault.service.js';
+import { KeyStore } from '../key-store/key-store.service.js';
 import { CopiesOfReports1774000000300 } from '../migrations/1774000000300-copies-of-reports.js';
 import { EvidenceFileService } from './evidence-file.service.js';
 import { newFileKey, sealFile } from './file-seal.js';
@@ -615,4 +616,41 @@ test('a damaged document keeps nobody from the others on record about them: the 
       ?.toString()
       .match(/Damaged: /g),
   ).toHaveLength(2);
+});
+
+test('after the keys of a case were lost, each thing that they sealed says so, and keeps nobody from the rest', async () => {
+  const persons = [{ role: 'principal', identity: { names: [{ full: 'Lost Keys' }] } }];
+  const paper = { kind: 'EV-17', outcome: 'favourable', basis: 'shown', issuerRole: 'physician', validFrom: '2026-01-01' };
+  const { body: file } = await intake.post('olga.officer', '/api/returns', {
+    facts: { destinationCountry: 'AL', lgbti: 'yes' },
+    persons,
+    placesOfRisk: [{ place: 'AL-11', reason: 'Her uncle lives there' }],
+    evidence: [{ ...paper, document: 'A letter', issuer: { name: 'A physician', organisation: 'A practice' } }],
+  });
+  expect(file.errors).toBeUndefined();
+  const path = `/api/returns/${file.caseRef}`;
+  await upload('olga.officer', file, pdf('before'));
+  const { rows } = await intake.outside.query('SELECT return_id FROM planned_return WHERE case_ref = $1', [file.caseRef]);
+  await intake.app.get(KeyStore).destroy([rows[0].return_id]);
+  await upload('olga.officer', file, pdf('since'));
+  const lost = { unreadable: true };
+  const sealed = { placesOfRisk: [lost], issuers: [lost], disclosures: lost };
+  expect((await intake.get('olga.officer', `${path}/identity?purpose=support`)).body).toMatchObject({ persons, ...sealed });
+  const entries = unzipped((await bytesAt('dina.dpo', `${path}/subject-export/archive`)).body as Buffer);
+  expect(JSON.parse(String(entries.get('record.json'))).files).toMatchObject([
+    { ...sealed, case: { evidence: [lost] }, revisions: [lost], documents: [lost, { name: 'report.pdf' }] },
+  ]);
+
+  // No revision passes over what she disclosed, until a closing has put on record that it was something.
+  await intake.app.get(KeyStore).destroy([file.persons[0].personRef]);
+  const anew = async () => {
+    const { revision } = (await intake.get('olga.officer', path)).body;
+    return (await intake.send('patch', 'olga.officer', path, { persons }, { revision })).status;
+  };
+  expect(await anew()).toBe(503);
+  const reasons = 'The keys of this case were lost.';
+  const { body: closing } = await intake.act('sara.senior', file, 'closing', { reason: 'registered-in-error', explanation: reasons });
+  await intake.app.get(ErasureService).eraseDue(new Portions());
+  await intake.act('sara.senior', file, `acts/${closing.actId}/retraction`, { reasons });
+  expect(await anew()).toBe(200);
 });

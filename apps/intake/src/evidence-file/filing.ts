@@ -52,6 +52,8 @@ export interface FileView {
   readonly evidenceIds: readonly string[];
   /** null for whoever may not open it. */
   readonly name: string | null;
+  /** The key that it was filed under is lost. */
+  readonly unreadable?: true;
 }
 
 export interface FilePage {

@@ -7,7 +7,7 @@ import type { ActText, SealedText } from '../act/act-text.js';
 import type { FileSecret } from '../evidence-file/filing.js';
 import type { SealedRequest } from '../evidence-request/request-status.js';
 import type { Issuer } from '../evidence/read-evidence.js';
-import { KeyStore } from '../key-store/key-store.service.js';
+import { isUnreadable, KeyStore } from '../key-store/key-store.service.js';
 import type { PlainKey } from '../key-store/key-wrapper.js';
 import type { Identity, PersonName, PersonNumber } from '../person/identity.js';
 import { CannotOpen, derivedKey, keyedDigest, openBytes, sealBytes, searchToken } from './case-cipher.js';
@@ -95,6 +95,16 @@ function opened<T>(open: () => T): T {
     return open();
   } catch (error) {
     if (error instanceof CannotOpen) throw unreadable('The sealed identity does not open with the key of its case.');
+    throw error;
+  }
+}
+
+/** undefined where it was sealed under a key that is lost: one such item keeps nobody from the rest. Whoever shows the rest says so. */
+export function unlessLost<T>(open: () => T): T | undefined {
+  try {
+    return open();
+  } catch (error) {
+    if (isUnreadable(error)) return undefined;
     throw error;
   }
 }

@@ -307,6 +307,7 @@ export class RegisteredView {
   @ApiPropertyOptional({ enum: ['same-person'], isArray: true }) warnings?: readonly string[];
 }
 
+/** What was sealed under a key that is lost says `unreadable` in the place of its contents. */
 export class IdentityView {
   @ApiProperty({ format: 'uuid' }) caseRef!: string;
   @ApiProperty({ type: 'array', items: RECORD }) persons!: readonly {
@@ -316,8 +317,16 @@ export class IdentityView {
     readonly erased: boolean;
     /** Names and contact alone for a counsellor. null: nobody recorded it, or it was erased. */
     readonly identity: Identity | null;
+    readonly unreadable?: true;
   }[];
-  @ApiProperty({ type: 'array', items: RECORD }) placesOfRisk!: readonly { readonly place: string; readonly reason: string | null }[];
-  @ApiProperty({ type: 'array', items: RECORD }) issuers!: readonly ({ readonly evidenceId: string; readonly kind: string } & Issuer)[];
-  @ApiProperty(RECORD) disclosures!: Facts;
+  @ApiProperty({ type: 'array', items: RECORD }) placesOfRisk!: readonly {
+    readonly place: string;
+    readonly reason: string | null;
+    readonly unreadable?: true;
+  }[];
+  @ApiProperty({ type: 'array', items: RECORD }) issuers!: readonly ({ readonly evidenceId: string; readonly kind: string } & (
+    | Issuer
+    | { readonly unreadable: true }
+  ))[];
+  @ApiProperty(RECORD) disclosures!: Facts | { readonly unreadable: true };
 }

@@ -9,7 +9,7 @@ import type { ActText } from '../act/act-text.js';
 import { notFound, seenCase } from '../act/roles-on-case.service.js';
 import { standingObjections } from '../clearance/clearance.js';
 import { factsOfTheirs, personOfTheirs } from '../facts/who-may-set.js';
-import { IdentityVault } from '../identity-vault/identity-vault.service.js';
+import { IdentityVault, unlessLost } from '../identity-vault/identity-vault.service.js';
 import { retractableBy } from '../retraction/retractable.service.js';
 import type { CaseStanding, Halt } from './case-standing.js';
 import { NAMES_AND_CONTACT, partsOf } from '../person/identity.js';
@@ -93,25 +93,27 @@ export class ReturnViewService {
         isShown('identity.birth-and-papers', roles) ? whole : partsOf(whole, NAMES_AND_CONTACT);
       const places = isShown('identity.places-of-risk', roles) ? sealed.places : null;
       const issuers = isShown('identity.issuers', roles) ? sealed.issuers : null;
+      const disclosures =
+        disclosure === null || disclosureRevision === null || !isShown('identity.disclosures', roles)
+          ? {}
+          : unlessLost(() => vault.open(`disclosure:${found.returnId}:${String(disclosureRevision)}`, disclosure));
       return {
         caseRef,
-        persons: sealed.persons.map(({ personRef, role, erased, sealed: text }) => ({
-          ...{ personRef, role, erased },
-          identity: text === null ? null : shown(vault.open(`person:${personRef}`, bytes(text))),
-        })),
-        placesOfRisk: (places ?? []).map(({ id, place, sealed: text }) => ({
-          place,
-          reason: text === null ? null : vault.open(`place-of-risk:${id}`, bytes(text)),
-        })),
+        persons: sealed.persons.map(({ takenOff, sealed: text, ...person }) => {
+          const open = () => ({ ...person, identity: text === null ? null : shown(vault.open(`person:${person.personRef}`, bytes(text))) });
+          // Whoever is on the return is put on record anew: no paper is made without her name.
+          return takenOff ? (unlessLost(open) ?? { ...person, identity: null, unreadable: true }) : open();
+        }),
+        placesOfRisk: (places ?? []).map(({ id, place, sealed: text }) => {
+          const reason = text === null ? null : unlessLost(() => vault.open(`place-of-risk:${id}`, bytes(text)));
+          return reason === undefined ? { place, reason: null, unreadable: true } : { place, reason };
+        }),
         issuers: (issuers ?? []).map(({ evidenceId, kind, sealed: text }) => ({
           evidenceId,
           kind,
-          ...vault.open(`issuer:${evidenceId}`, bytes(text)),
+          ...(unlessLost(() => vault.open(`issuer:${evidenceId}`, bytes(text))) ?? { unreadable: true }),
         })),
-        disclosures:
-          disclosure === null || disclosureRevision === null || !isShown('identity.disclosures', roles)
-            ? {}
-            : vault.open(`disclosure:${found.returnId}:${String(disclosureRevision)}`, disclosure),
+        disclosures: disclosures ?? { unreadable: true },
       };
     });
   }

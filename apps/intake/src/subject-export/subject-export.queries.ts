@@ -62,6 +62,8 @@ export interface KeptRow {
   readonly evidenceTakenBack: readonly { readonly evidenceId: string; readonly persons: readonly string[] | null }[];
   readonly formerPlaces: readonly { readonly id: string; readonly place: string; readonly sealed: string | null }[];
   readonly requests: readonly { readonly requestId: string; readonly sealed: string }[];
+  /** What the papers are called. */
+  readonly titles: readonly { readonly evidenceId: string; readonly sealed: string }[];
   readonly consents: readonly object[];
   readonly acts: readonly { readonly actId: string; readonly onBehalfOf: string | null; readonly sealed: string | null }[];
   /** Last checks of somebody else, and papers of nobody but others that were filed or taken back. */
@@ -107,6 +109,10 @@ export async function keptOf(tx: Tx, returnId: string, { personRef, since }: Sub
          FROM evidence_request q WHERE q.return_id = $1 AND q.asked_at >= $3`,
         'x."requestId"',
       )} AS requests,
+      ${all(
+        'SELECT e.evidence_id AS "evidenceId", e.document AS sealed FROM evidence e WHERE e.return_id = $1 AND e.document IS NOT NULL',
+        'x."evidenceId"',
+      )} AS titles,
       ${all(
         `SELECT c.person_ref AS "personRef", c.code, c.given, c.at, c.text_version AS "textVersion", c.language FROM consent c
           WHERE c.return_id = $1 AND c.person_ref = $2`,

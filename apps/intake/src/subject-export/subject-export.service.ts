@@ -117,8 +117,8 @@ export class SubjectExportService {
   private async file(caller: Caller, caseRef: string, subject: Subject, named: readonly string[]) {
     const { yourTurn: _, haltsForOthers: _barred, lateRefusalPossible: _offer, ...view } = await this.views.get(caller, caseRef, RIGHT);
     const { persons, placesOfRisk, issuers, disclosures } = await this.views.identity(caller, caseRef, 'legal-claim', RIGHT);
-    const seen = caseOf(subject, view, placesOfRisk);
-    const own = new Set(seen.evidence.map(({ evidenceId }) => evidenceId));
+    const shown = caseOf(subject, view, placesOfRisk);
+    const own = new Set(shown.evidence.map(({ evidenceId }) => evidenceId));
     const identity = persons.filter(({ personRef }) => personRef === subject.personRef);
     const ofOthers = subject.isAlone && subject.since === null ? [] : [LEFT_OUT['left-out-others']];
     const lists = this.lists(caller, caseRef, subject, own);
@@ -129,7 +129,11 @@ export class SubjectExportService {
       const records = await this.records.of(tx, { returnId, caseRef }, subject);
       return async () => ({ leftOut: [...leftOut, ...ofOthers], ...(await records()) });
     });
-    const opened = await open();
+    const { lostTitles, ...opened } = await open();
+    const seen = {
+      ...shown,
+      evidence: shown.evidence.map(({ ...each }) => (lostTitles.includes(each.evidenceId) ? { ...each, unreadable: true } : each)),
+    };
     if (!subject.isPrincipal)
       return { caseRef, record: { leftOut: ofOthers, case: seen, identity, ...ofCompanion(subject, opened, history) }, lists };
     const { words, actsAboutOthers, actsAboutNobodyElse: _own, leftOut, ...records } = opened;
@@ -220,7 +224,7 @@ export class SubjectExportService {
 
   /**
    * Each document as it was filed, then the record to carry elsewhere, and the same to read: only then it is known which documents are
-   * damaged, and there as far as they can be read. One that was erased is only named.
+   * damaged, and there as far as they can be read. One that was erased, or whose key is lost, is only named.
    */
   async archive(caller: Caller, caseRef: string, asked: Asked, language?: Language): Promise<AsyncIterable<ArchivedFile>> {
     return this.archived(caller, await this.export(caller, caseRef, asked), language);
@@ -230,7 +234,7 @@ export class SubjectExportService {
     const damaged = new Set<string>();
     for (const { caseRef, lists } of all.files)
       for await (const page of lists.documents())
-        for (const { fileId, name } of page.filter(({ state }) => state !== 'erased'))
+        for (const { fileId, name } of page.filter(({ state, unreadable }) => state !== 'erased' && unreadable !== true))
           yield {
             // By its id: two documents may have one name.
             name: `documents/${caseRef.slice(0, 8)}/${fileId} ${name ?? ''}`.trim(),

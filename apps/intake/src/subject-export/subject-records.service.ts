@@ -3,7 +3,7 @@ import type { Facts } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
 import type { ActText } from '../act/act-text.js';
 import type { BeforeCorrection } from '../facts/same-person.js';
-import { IdentityVault } from '../identity-vault/identity-vault.service.js';
+import { IdentityVault, unlessLost } from '../identity-vault/identity-vault.service.js';
 import type { CaseVault } from '../identity-vault/identity-vault.service.js';
 import { JourneyService } from '../journey/journey.service.js';
 import type { ReturnView } from '../planned-return/return-view.dto.js';
@@ -26,14 +26,19 @@ interface SubjectRecords {
   /** Every word on them; the newest of each counts. */
   readonly consents: readonly object[];
   readonly journeys: readonly object[];
+  /** Records of which it cannot be read any more what their paper is called. */
+  readonly lostTitles: readonly string[];
   readonly actsAboutOthers: KeptRow['actsAboutOthers'];
   readonly actsAboutNobodyElse: KeptRow['actsAboutNobodyElse'];
   /** All that was written in an act and for whom it was recorded, by the act. */
   readonly words: ReadonlyMap<string, ActText & { readonly onBehalfOf?: string }>;
 }
 
-/** null where there is nothing, and for what nobody can open any more: its key was lost or destroyed. */
-type Open = <T>(sealed: string | null, how: (vault: CaseVault, sealed: Buffer) => T) => T | null;
+/** null where there is nothing; undefined for what nobody can open any more: its key was lost or destroyed. */
+type Open = <T>(sealed: string | null, how: (vault: CaseVault, sealed: Buffer) => T) => T | null | undefined;
+
+/** What is missing is told from what was never there. */
+const marked = (...opened: readonly unknown[]) => (opened.includes(undefined) ? { unreadable: true } : {});
 
 /** What is on record of a case and no view of it shows: what was so before, and what people wrote besides their reasons. */
 @Injectable()
@@ -56,18 +61,25 @@ export class SubjectRecordsService {
   private async opened(returnId: string, kept: KeptRow, subject: Subject): Promise<Omit<SubjectRecords, 'journeys'>> {
     const { draft } = kept;
     const open = await this.opener(returnId, [...kept.persons, ...(draft === null ? [] : [draft.keyId])]);
+    const written = (id: string, text: string | null) => open(text, (vault, sealed) => vault.open(`act:${id}`, sealed));
     return {
       ...formerOf(returnId, kept, subject, open),
-      draft: draft === null ? null : open(draft.sealed, (vault, sealed) => ofPrincipal(vault.open(`draft:${draft.keyId}`, sealed))),
+      draft:
+        draft === null
+          ? null
+          : (open(draft.sealed, (vault, sealed) => ofPrincipal(vault.open(`draft:${draft.keyId}`, sealed))) ?? { unreadable: true }),
+      lostTitles: kept.titles
+        .filter(({ evidenceId, sealed }) => written(evidenceId, sealed) === undefined)
+        .map(({ evidenceId }) => evidenceId),
       evidenceRequests: kept.requests.flatMap((request) => requestOf(request, subject, open)),
       consents: kept.consents,
       actsAboutOthers: kept.actsAboutOthers,
       actsAboutNobodyElse: kept.actsAboutNobodyElse,
       words: new Map(
-        kept.acts.map(({ actId, onBehalfOf, sealed: text }) => [
-          actId,
-          { ...open(text, (vault, sealed) => vault.open(`act:${actId}`, sealed)), ...(onBehalfOf === null ? {} : { onBehalfOf }) },
-        ]),
+        kept.acts.map(({ actId, onBehalfOf, sealed }) => {
+          const text = written(actId, sealed);
+          return [actId, { ...text, ...marked(text), ...(onBehalfOf === null ? {} : { onBehalfOf }) }];
+        }),
       ),
     };
   }
@@ -75,14 +87,7 @@ export class SubjectRecordsService {
   private async opener(returnId: string, own: readonly string[]): Promise<Open> {
     // Nothing was ever sealed of some cases.
     const vault = (await this.vault.openCases([returnId])).has(returnId) ? await this.vault.openCase(returnId, own) : undefined;
-    return (sealed, how) => {
-      if (sealed === null || vault === undefined) return null;
-      try {
-        return how(vault, Buffer.from(sealed, 'base64'));
-      } catch {
-        return null;
-      }
-    };
+    return (sealed, how) => (sealed === null ? null : vault && unlessLost(() => how(vault, Buffer.from(sealed, 'base64'))));
   }
 }
 
@@ -95,17 +100,17 @@ function formerOf(
   const names = open(firstNames, (vault, sealed) => ({ names: vault.open(`names:${String(subject.personRef)}`, sealed) }));
   const numbers = open(formerNumbers, (vault, sealed) => ({ numbers: vault.open(`numbers:${String(subject.personRef)}`, sealed) }));
   return {
-    beforeCorrection: names === null ? numbers : { ...names, ...numbers },
-    revisions: revisions.map(({ disclosed, persons, ...revision }) => ({
-      ...revision,
-      persons: persons.filter(({ personRef }) => personRef === subject.personRef),
-      disclosed: open(disclosed, (vault, sealed) => vault.open(`disclosure:${returnId}:${String(revision.revision)}`, sealed)),
-    })),
+    beforeCorrection: names === null && numbers === null ? null : { ...names, ...numbers, ...marked(names, numbers) },
+    revisions: revisions.map(({ disclosed: text, persons, ...revision }) => {
+      const disclosed = open(text, (vault, sealed) => vault.open(`disclosure:${returnId}:${String(revision.revision)}`, sealed));
+      const own = persons.filter(({ personRef }) => personRef === subject.personRef);
+      return { ...revision, persons: own, disclosed: disclosed ?? null, ...marked(disclosed) };
+    }),
     evidenceTakenBack,
-    formerPlacesOfRisk: formerPlaces.map(({ id, place, sealed: reason }) => ({
-      place,
-      reason: open(reason, (vault, sealed) => vault.open(`place-of-risk:${id}`, sealed)),
-    })),
+    formerPlacesOfRisk: formerPlaces.map(({ id, place, sealed: text }) => {
+      const reason = open(text, (vault, sealed) => vault.open(`place-of-risk:${id}`, sealed));
+      return { place, reason: reason ?? null, ...marked(reason) };
+    }),
   };
 }
 
@@ -130,11 +135,11 @@ function requestOf({ requestId, sealed: text, ...request }: KeptRow['requests'][
   if (!isAbout(subject, named)) return [];
   const own = persons.filter(({ personRef }) => personRef === subject.personRef);
   const about = own.map(({ personRef, label }) => open(label, (vault, sealed) => vault.open(`label:${personRef}`, sealed)));
-  return [{ ...request, sentTo: asked?.email ?? null, about }];
+  return [{ ...request, sentTo: asked?.email ?? null, about, ...marked(asked, ...about) }];
 }
 
 /** Of these records, and of what happened, what is about somebody who goes along and nobody else. */
-export function ofCompanion(subject: Subject, records: SubjectRecords, history: readonly TimelineEntry[]): object {
+export function ofCompanion(subject: Subject, records: Omit<SubjectRecords, 'lostTitles'>, history: readonly TimelineEntry[]): object {
   const own = history.filter(({ id, changed }) => changed['personRef'] === subject.personRef || records.actsAboutNobodyElse.includes(id));
   return {
     beforeCorrection: records.beforeCorrection,
