@@ -342,6 +342,32 @@ async function onOneJourney() {
   return { files, legs, journeyId: planned.body.journeyId as string };
 }
 
+test('her record has every journey that was planned for her, nobody else who is on it, and says where the key of one is lost', async () => {
+  const { files, legs, journeyId } = await onOneJourney();
+  const [stays, other] = files;
+  const journeysOf = async ({ caseRef }: CaseFile) =>
+    (await intake.get(DPO, `/api/returns/${caseRef}/subject-export`)).body.files[0].journeys;
+  await intake.app.get(KeyStore).destroy([stays.returnId]);
+  const change = { legs, returns: [stays.caseRef] };
+  expect((await intake.send('patch', 'olga.officer', `/api/journeys/${journeyId}`, change, { revision: 1 })).status).toBe(200);
+  expect(await journeysOf(stays)).toMatchObject([
+    { superseded: false, legs },
+    { superseded: true, unreadable: true },
+  ]);
+  expect(await journeysOf(other)).toMatchObject([
+    { version: 1, returns: [other.caseRef], legs: [{ to: 'LOS', contact: { name: null, phone: null } }] },
+  ]);
+  await intake.act(
+    'olga.officer',
+    other,
+    'departure-outside',
+    { by: 'person', knownThrough: 'own-record', account: 'She took that flight.' },
+    {},
+  );
+  await intake.outside.query('UPDATE departure SET journey_id = $2 WHERE return_id = $1', [other.returnId, journeyId]);
+  expect(await journeysOf(other)).toMatchObject([{ superseded: true, legs }]);
+});
+
 test('who was taken off a journey is not on it again when the one who stayed on it is erased', async () => {
   const [owner, migration] = [await intake.connectionOfOwner(), new ErasedOneOfAFamily1773100000300()];
   const erase = async (file: CaseFile): Promise<void> => {

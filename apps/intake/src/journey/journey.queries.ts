@@ -58,6 +58,27 @@ export function journeyTaken(tx: Tx, returnId: string, journeyId: string): Promi
   );
 }
 
+export interface JourneyVersion extends StoredJourney {
+  readonly superseded: boolean;
+  /** It serves the return now, or is what `journeyTaken` says of a departure. */
+  readonly counts: boolean;
+}
+
+/** Every version that named the return, newest first. Of those from before `since`, which were somebody else's, only what counts. */
+export function versionsOf(tx: Tx, returnId: string, since: Date | null): Promise<JourneyVersion[]> {
+  return tx.query<JourneyVersion[]>(
+    `WITH own AS (${journey('AND r.return_id = $1')}
+       WHERE EXISTS (SELECT FROM journey_return r WHERE r.journey_id = j.journey_id AND r.version = j.version AND r.return_id = $1))
+     SELECT v.*, n.superseded, c.counts FROM own v,
+       LATERAL (SELECT v.version <> newest_version(v."journeyId") AS superseded) n,
+       LATERAL (SELECT NOT v.cancelled AND (NOT n.superseded
+         OR v.version = (SELECT max(o.version) FROM own o WHERE o."journeyId" = v."journeyId" AND NOT o.cancelled)
+            AND EXISTS (SELECT FROM departure d WHERE d.return_id = $1 AND d.journey_id = v."journeyId" AND d.recorded_at >= $2)) AS counts) c
+      WHERE c.counts OR v."recordedAt" >= $2 ORDER BY v."recordedAt" DESC, v."journeyId" DESC, v.version DESC`,
+    [returnId, since ?? '-infinity'],
+  );
+}
+
 /** When the other journeys leave that serve these returns now. */
 export function departuresBeside(
   tx: Tx,

@@ -5,12 +5,12 @@ import { recordAudit, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { Clock } from '@safeguard/platform';
 import { notFound, seenCase } from '../act/roles-on-case.service.js';
-import { IdentityVault } from '../identity-vault/identity-vault.service.js';
+import { IdentityVault, unlessLost } from '../identity-vault/identity-vault.service.js';
 import type { CaseVault } from '../identity-vault/identity-vault.service.js';
 import type { CaseStanding } from '../planned-return/case-standing.js';
 import { storedLeg, withoutReceiver } from './itinerary.js';
 import type { StoredLeg, ToldLeg } from './itinerary.js';
-import { findJourney, journeysOf, journeyTaken, travelFactsOf } from './journey.queries.js';
+import { findJourney, journeysOf, journeyTaken, travelFactsOf, versionsOf } from './journey.queries.js';
 import type { StoredJourney } from './journey.queries.js';
 import type { ReviewedPlan, Route } from './route.js';
 
@@ -93,6 +93,20 @@ export class JourneyService {
       if (journeys.length === 0) return [];
       const vault = await this.vault.openCase(returnId);
       return journeys.map((journey) => ({ ...hoursOf(journey), legs: this.legsIn(vault, journey) }));
+    };
+  }
+
+  /** All that was ever planned for her, opened as by `serving`. Who would have waited on a way that she does not go is not named. */
+  async everPlanned(tx: Tx, returnId: string, since: Date | null): Promise<() => Promise<object[]>> {
+    const versions = await versionsOf(tx, returnId, since);
+    return async () => {
+      if (versions.length === 0) return [];
+      const vault = await this.vault.openCase(returnId);
+      return versions.map(({ superseded, counts, ...journey }) => {
+        const legs = unlessLost(() => this.legsIn(vault, journey));
+        const told = legs === undefined ? { legs: [], unreadable: true } : { legs: counts ? legs : legs.map(withoutReceiver) };
+        return { ...hoursOf(journey), superseded, ...told };
+      });
     };
   }
 

@@ -50,7 +50,7 @@ export class SubjectRecordsService {
 
   /** Loads them, and answers what opens them: the key service is asked once the transaction is over. */
   async of(tx: Tx, of: { readonly returnId: string; readonly caseRef: string }, subject: Subject): Promise<() => Promise<SubjectRecords>> {
-    const [kept, journeys] = [await keptOf(tx, of.returnId, subject), await this.journeys.serving(tx, of.returnId)];
+    const [kept, journeys] = [await keptOf(tx, of.returnId, subject), await this.journeys.everPlanned(tx, of.returnId, subject.since)];
     return async () => ({
       ...(await this.opened(of.returnId, kept, subject)),
       // Others may be on the same journey: they are nobody's to know.
