@@ -169,6 +169,8 @@ export function caseOf(
     consents: view.consents.filter(({ personRef }) => personRef === subject.personRef),
     evidence: view.evidence.filter(({ persons, recordedAt }) => isAbout(subject, persons) && isSince(subject, recordedAt)),
   };
+  // He may have been taken off because he must not know whether and when she travels.
+  if (subject.until !== null) return { caseRef, authority, facts: {}, ...own };
   if (!subject.isPrincipal) return { caseRef, authority, revision, state, registeredAt, submittedAt, travelWindow, facts: {}, ...own };
   return {
     ...view,
