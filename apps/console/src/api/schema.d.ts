@@ -14736,6 +14736,7 @@ export interface components {
             filedAt: string;
             evidenceIds: string[];
             name: string | null;
+            unreadable?: boolean;
         };
         FindingsQuestion: Record<string, never>;
         FirstSignatureView: {
@@ -15876,6 +15877,7 @@ export interface components {
             identity: {
                 [key: string]: unknown;
             } | null;
+            takenOff?: boolean;
         };
         PlaceChangeDto: {
             country: string;
