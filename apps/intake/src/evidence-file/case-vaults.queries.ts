@@ -6,6 +6,10 @@ export async function sealedCases(tx: Tx, returnIds: readonly string[]): Promise
   return rows.map((row) => row.return_id);
 }
 
+/** A case whose key was lost has its note already. */
 export async function noteSealed(tx: Tx, returnIds: readonly string[], at: Date): Promise<void> {
-  await tx.query('INSERT INTO case_key (return_id, created_at) SELECT r, $2 FROM unnest($1::uuid[]) AS x (r)', [returnIds, at]);
+  await tx.query(
+    'INSERT INTO case_key (return_id, created_at) SELECT r, $2 FROM unnest($1::uuid[]) AS x (r) WHERE NOT EXISTS (SELECT FROM case_key k WHERE k.return_id = r)',
+    [returnIds, at],
+  );
 }

@@ -651,6 +651,6 @@ test('after the keys of a case were lost, each thing that they sealed says so, a
   const reasons = 'The keys of this case were lost.';
   const { body: closing } = await intake.act('sara.senior', file, 'closing', { reason: 'registered-in-error', explanation: reasons });
   await intake.app.get(ErasureService).eraseDue(new Portions());
-  await intake.act('sara.senior', file, `acts/${closing.actId}/retraction`, { reasons });
+  await intake.act('sara.senior', file, 'retraction', { actId: closing.actId, reason: 'wrong-case', explanation: reasons }, {});
   expect(await anew()).toBe(200);
 });
