@@ -1,9 +1,8 @@
 import { Injectable } from '@nestjs/common';
 import type { Tx } from '@safeguard/persistence';
 import type { BeforeCorrection } from '../facts/same-person.js';
-import { IdentityVault } from '../identity-vault/identity-vault.service.js';
+import { IdentityVault, unlessLost } from '../identity-vault/identity-vault.service.js';
 import type { CaseVault } from '../identity-vault/identity-vault.service.js';
-import { isUnreadable } from '../key-store/key-store.service.js';
 import type { Identity } from '../person/identity.js';
 import { loadCurrentCase, loadCurrentCases, sealedReasons } from './current-case.queries.js';
 import type { StoredCase } from './current-case.queries.js';
@@ -35,12 +34,7 @@ export class CaseFileService {
     const kept = await sealedReasons(tx, returnId);
     const isKept = ({ place, reason }: PlaceOfRisk): boolean =>
       kept.some((each) => each.place === place && vault?.open(`place-of-risk:${each.id}`, each.sealed) === reason);
-    try {
-      return !stated.every(isKept);
-    } catch (error) {
-      if (isUnreadable(error)) return true;
-      throw error;
-    }
+    return unlessLost(() => stated.every(isKept)) !== true;
   }
 
   /** By one statement and one look into the key store; cases without a key are left out. */
