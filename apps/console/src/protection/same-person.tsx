@@ -21,13 +21,9 @@ function Persons({ persons, chosen, onChoose }: PersonsProps) {
   return (
     <Radio.Group label={t('export.whose')} value={chosen ?? null} onChange={onChoose}>
       <Stack gap="xs">
-        {persons.map(({ personRef, identity, takenOff }, index) => (
+        {persons.map(({ personRef, identity }, index) => (
           <div key={personRef}>
-            <Radio
-              value={personRef}
-              label={t('export.person', { number: index + 1 })}
-              description={takenOff === true ? t('export.taken-off') : undefined}
-            />
+            <Radio value={personRef} label={t('export.person', { number: index + 1 })} />
             {known(identity)}
           </div>
         ))}

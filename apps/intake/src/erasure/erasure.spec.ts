@@ -342,21 +342,18 @@ async function onOneJourney() {
   return { files, legs, journeyId: planned.body.journeyId as string };
 }
 
-test('her record has every journey that was planned for her, nobody else who is on it, and says where the key of one is lost', async () => {
+test('her record has the journey that she left on, none that she was taken off, and says where the key of one is lost', async () => {
   const { files, legs, journeyId } = await onOneJourney();
   const [stays, other] = files;
   const journeysOf = async ({ caseRef }: CaseFile) =>
     (await intake.get(DPO, `/api/returns/${caseRef}/subject-export`)).body.files[0].journeys;
   await intake.app.get(KeyStore).destroy([stays.returnId]);
+  await intake.app.get(IdentityVault).vaultOf(stays.returnId);
+  expect(await journeysOf(stays)).toMatchObject([{ unreadable: true }]);
   const change = { legs, returns: [stays.caseRef] };
   expect((await intake.send('patch', 'olga.officer', `/api/journeys/${journeyId}`, change, { revision: 1 })).status).toBe(200);
-  expect(await journeysOf(stays)).toMatchObject([
-    { superseded: false, legs },
-    { superseded: true, unreadable: true },
-  ]);
-  expect(await journeysOf(other)).toMatchObject([
-    { version: 1, returns: [other.caseRef], legs: [{ to: 'LOS', contact: { name: null, phone: null } }] },
-  ]);
+  expect(await journeysOf(stays)).toMatchObject([{ legs }]);
+  expect(await journeysOf(other)).toEqual([]);
   await intake.act(
     'olga.officer',
     other,
@@ -365,7 +362,7 @@ test('her record has every journey that was planned for her, nobody else who is 
     {},
   );
   await intake.outside.query('UPDATE departure SET journey_id = $2 WHERE return_id = $1', [other.returnId, journeyId]);
-  expect(await journeysOf(other)).toMatchObject([{ superseded: true, legs }]);
+  expect(await journeysOf(other)).toMatchObject([{ returns: [other.caseRef], legs }]);
 });
 
 test('who was taken off a journey is not on it again when the one who stayed on it is erased', async () => {

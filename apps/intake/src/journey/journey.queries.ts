@@ -48,6 +48,16 @@ export function journeysOf(tx: Tx, returnId: string): Promise<StoredJourney[]> {
   );
 }
 
+/** The journey of the last departure that was recorded since `since`, if it names one. */
+export async function lastLeftOn(tx: Tx, returnId: string, since: Date | null): Promise<string | null> {
+  const [last] = await tx.query<{ journeyId: string | null }[]>(
+    `SELECT journey_id AS "journeyId" FROM departure d WHERE return_id = $1 AND recorded_at >= $2
+        AND NOT EXISTS (SELECT FROM act x WHERE x.return_id = $1 AND x.retracts = d.act_id) ORDER BY recorded_at DESC LIMIT 1`,
+    [returnId, since ?? '-infinity'],
+  );
+  return last?.journeyId ?? null;
+}
+
 /** The journey as it last served somebody who left on it: it may have been cancelled or changed since, for others who did not. */
 export function journeyTaken(tx: Tx, returnId: string, journeyId: string): Promise<StoredJourney[]> {
   return tx.query<StoredJourney[]>(
@@ -55,27 +65,6 @@ export function journeyTaken(tx: Tx, returnId: string, journeyId: string): Promi
         AND EXISTS (SELECT FROM journey_return r WHERE r.journey_id = j.journey_id AND r.version = j.version AND r.return_id = $1)
       ORDER BY j.version DESC LIMIT 1`,
     [returnId, journeyId],
-  );
-}
-
-export interface JourneyVersion extends StoredJourney {
-  readonly superseded: boolean;
-  /** It serves the return now, or is what `journeyTaken` says of a departure. */
-  readonly counts: boolean;
-}
-
-/** Every version that named the return, newest first. Of those from before `since`, which were somebody else's, only what counts. */
-export function versionsOf(tx: Tx, returnId: string, since: Date | null): Promise<JourneyVersion[]> {
-  return tx.query<JourneyVersion[]>(
-    `WITH own AS (${journey('AND r.return_id = $1')}
-       WHERE EXISTS (SELECT FROM journey_return r WHERE r.journey_id = j.journey_id AND r.version = j.version AND r.return_id = $1))
-     SELECT v.*, n.superseded, c.counts FROM own v,
-       LATERAL (SELECT v.version <> newest_version(v."journeyId") AS superseded) n,
-       LATERAL (SELECT NOT v.cancelled AND (NOT n.superseded
-         OR v.version = (SELECT max(o.version) FROM own o WHERE o."journeyId" = v."journeyId" AND NOT o.cancelled)
-            AND EXISTS (SELECT FROM departure d WHERE d.return_id = $1 AND d.journey_id = v."journeyId" AND d.recorded_at >= $2)) AS counts) c
-      WHERE c.counts OR v."recordedAt" >= $2 ORDER BY v."recordedAt" DESC, v."journeyId" DESC, v.version DESC`,
-    [returnId, since ?? '-infinity'],
   );
 }
 

@@ -10,7 +10,7 @@ import type { CaseVault } from '../identity-vault/identity-vault.service.js';
 import type { CaseStanding } from '../planned-return/case-standing.js';
 import { storedLeg, withoutReceiver } from './itinerary.js';
 import type { StoredLeg, ToldLeg } from './itinerary.js';
-import { findJourney, journeysOf, journeyTaken, travelFactsOf, versionsOf } from './journey.queries.js';
+import { findJourney, journeysOf, journeyTaken, lastLeftOn, travelFactsOf } from './journey.queries.js';
 import type { StoredJourney } from './journey.queries.js';
 import type { ReviewedPlan, Route } from './route.js';
 
@@ -96,16 +96,20 @@ export class JourneyService {
     };
   }
 
-  /** All that was ever planned for her, opened as by `serving`. Who would have waited on a way that she does not go is not named. */
-  async everPlanned(tx: Tx, returnId: string, since: Date | null): Promise<() => Promise<object[]>> {
-    const versions = await versionsOf(tx, returnId, since);
+  /**
+   * For her record, opened as by `serving`: the journeys that serve her, and the one that she left on. None that she was taken off:
+   * whoever was may be the one who must not know when the others travel.
+   */
+  async onRecord(tx: Tx, returnId: string, since: Date | null): Promise<() => Promise<object[]>> {
+    const [planned, leftOn] = [await journeysOf(tx, returnId), await lastLeftOn(tx, returnId, since)];
+    const taken = leftOn === null ? [] : await journeyTaken(tx, returnId, leftOn);
+    const journeys = [...taken, ...planned.filter(({ journeyId }) => journeyId !== leftOn)];
     return async () => {
-      if (versions.length === 0) return [];
+      if (journeys.length === 0) return [];
       const vault = await this.vault.openCase(returnId);
-      return versions.map(({ superseded, counts, ...journey }) => {
+      return journeys.map((journey) => {
         const legs = unlessLost(() => this.legsIn(vault, journey));
-        const told = legs === undefined ? { legs: [], unreadable: true } : { legs: counts ? legs : legs.map(withoutReceiver) };
-        return { ...hoursOf(journey), superseded, ...told };
+        return { ...hoursOf(journey), ...(legs === undefined ? { legs: [], unreadable: true } : { legs }) };
       });
     };
   }

@@ -208,14 +208,14 @@ export interface SealedRow {
 /**
  * Everything sealed of a case that the caller may read; no row where there is no key, or none for this caller. Without who issued what
  * was taken back: a consent of the wrong case is issued by somebody else, by name. `former`: with whoever is not on the return any more, and
- * what was recorded while somebody else was its person. `besides`: who is named all the same.
+ * what was recorded while somebody else was its person.
  */
-export async function loadSealed(tx: Tx, returnId: string, former: boolean, besides: readonly string[]): Promise<SealedRow | undefined> {
+export async function loadSealed(tx: Tx, returnId: string, former: boolean): Promise<SealedRow | undefined> {
   const rows = await tx.query<SealedRow[]>(
     `SELECT (SELECT coalesce(json_agg(json_build_object('personRef', n.person_ref, 'role', n.role, 'erased', n.erased_at IS NOT NULL,
                       'takenOff', n.left_at IS NOT NULL, 'sealed', encode(i.sealed, 'base64')) ORDER BY n.role DESC, n.person_ref), '[]')
                FROM person n LEFT JOIN person_identity i USING (person_ref)
-              WHERE n.return_id = k.return_id AND ($2 OR n.left_at IS NULL OR n.person_ref = ANY ($3::uuid[]))) AS persons,
+              WHERE n.return_id = k.return_id AND ($2 OR n.left_at IS NULL)) AS persons,
             (SELECT json_agg(json_build_object('id', x.place_of_risk_id, 'place', x.place_id, 'sealed', encode(x.sealed, 'base64')))
                FROM place_of_risk x WHERE x.return_id = k.return_id AND x.removed_by IS NULL AND ($2 OR x.recorded_at >= s.since)) AS places,
             (SELECT json_agg(json_build_object('evidenceId', e.evidence_id, 'kind', e.kind, 'sealed', e.issuer) ORDER BY e.kind)
@@ -227,7 +227,7 @@ export async function loadSealed(tx: Tx, returnId: string, former: boolean, besi
        LEFT JOIN LATERAL (SELECT x.revision, x.sealed FROM return_disclosure x WHERE x.return_id = k.return_id AND ($2 OR ${revisedAt('x')} >= s.since)
                            ORDER BY x.revision DESC LIMIT 1) d ON true
       WHERE k.return_id = $1`,
-    [returnId, former, besides],
+    [returnId, former],
   );
   return rows[0];
 }

@@ -78,20 +78,12 @@ export class ReturnViewService {
     return viewWith(await this.vault.openReadableTexts(returnId, sealed));
   }
 
-  /**
-   * Class A of a case: to its own side only, what each role is shown of it, and every reading is recorded with its purpose.
-   * `besides`: persons whom the caller may read even if they were taken off it.
-   */
-  identity(
-    caller: Caller,
-    caseRef: string,
-    purpose: string,
-    { right = 'return.read-identity', besides = [] }: { readonly right?: Act; readonly besides?: readonly string[] } = {},
-  ): Promise<IdentityView> {
+  /** Class A of a case: to its own side only, what each role is shown of it, and every reading is recorded with its purpose. */
+  identity(caller: Caller, caseRef: string, purpose: string, right: Act = 'return.read-identity'): Promise<IdentityView> {
     return this.transactions.run(caller, async (tx) => {
       const found = await seenCase(tx, caller, caseRef, right);
       const roles = right === 'person.export' ? ALL_THERE_IS : found.roles;
-      const sealed = await loadSealed(tx, found.returnId, isShown('identity.former-persons', roles), besides);
+      const sealed = await loadSealed(tx, found.returnId, isShown('identity.former-persons', roles));
       await recordAudit(tx, { action: 'return.read-identity', caller, subject: caseRef, detail: { purpose } }, this.clock.now());
       if (sealed === undefined) return { caseRef, persons: [], placesOfRisk: [], issuers: [], disclosures: {} };
       const personRefs = sealed.persons.map(({ personRef }) => personRef);

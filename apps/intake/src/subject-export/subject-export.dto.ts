@@ -34,8 +34,6 @@ export class PersonToCompare {
   @ApiProperty({ format: 'uuid' }) personRef!: string;
   /** Names, birth and numbers, as far as they are known; null: nobody recorded it, or it was erased. */
   @ApiProperty({ type: 'object', additionalProperties: true, nullable: true }) identity!: Omit<Identity, 'contact'> | null;
-  /** Not on the return any more: shown to the data protection officer alone. */
-  @ApiPropertyOptional() takenOff?: boolean;
 }
 
 export class FileToCompare {

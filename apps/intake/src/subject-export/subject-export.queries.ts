@@ -24,17 +24,12 @@ export async function accessesTo(tx: Tx, caseRef: string, before: string | null)
   return { items, next: rows.length < ACCESSES ? null : (rows.at(-1)?.entry ?? null) };
 }
 
-/** Who is on the return now, and since when its principal is who it is. `former`: and who was taken off it, and is not erased. */
-export async function personsOnFile(
-  tx: Tx,
-  returnId: string,
-  former: boolean,
-): Promise<{ readonly persons: PersonOnFile[]; readonly since: Date | null }> {
+/** Who is on the return now, and since when its principal is who it is. */
+export async function personsOnFile(tx: Tx, returnId: string): Promise<{ readonly persons: PersonOnFile[]; readonly since: Date | null }> {
   const [row] = await tx.query<{ persons: PersonOnFile[]; since: Date | null }[]>(
-    `SELECT (SELECT coalesce(json_agg(json_build_object('personRef', n.person_ref, 'role', n.role, 'leftAt', n.left_at) ORDER BY n.role DESC, n.person_ref), '[]')
-               FROM person n WHERE n.return_id = $1 AND (n.left_at IS NULL OR $2 AND n.erased_at IS NULL)) AS persons,
-            nullif(${presentSince('$1')}, '-infinity') AS since`,
-    [returnId, former],
+    `SELECT (SELECT coalesce(json_agg(json_build_object('personRef', n.person_ref, 'role', n.role) ORDER BY n.role DESC, n.person_ref), '[]')
+               FROM person n WHERE n.return_id = $1 AND n.left_at IS NULL) AS persons, nullif(${presentSince('$1')}, '-infinity') AS since`,
+    [returnId],
   );
   return row ?? { persons: [], since: null };
 }

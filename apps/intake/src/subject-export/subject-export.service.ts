@@ -66,7 +66,7 @@ export class SubjectExportService {
     const named = [...new Set([caseRef, ...also])];
     const subjects = new Map<string, Subject>();
     for (const each of named) subjects.set(each, await this.subject(caller, each, persons));
-    // Whoever is not on any of them is somebody else than those who are.
+    // Whoever is not on any of them, or not any more, is somebody else than those who are.
     if (!persons.every((person) => [...subjects.values()].some(({ personRef }) => personRef === person))) throw notFound();
     const files = [];
     for (const [each, subject] of subjects) files.push(await this.file(caller, each, subject, named));
@@ -89,27 +89,23 @@ export class SubjectExportService {
       const look = { action: 'return.read', caller, subject: caseRef, detail: { purpose: 'legal-claim' } };
       await recordAudit(tx, look, this.clock.now());
       const others = await linkedCases(tx, returnId);
-      return others.length === 0 && (await whomToName(tx, caller, caseRef)).persons.length <= 1 ? [] : [caseRef, ...others];
+      return others.length === 0 && (await personsOnFile(tx, returnId)).persons.length <= 1 ? [] : [caseRef, ...others];
     });
     const files = [];
     for (const each of compared) {
-      const onFile = await this.transactions.run(caller, (tx) => whomToName(tx, caller, each));
-      const besides = onFile.persons.flatMap(({ personRef, leftAt }) => (leftAt === null ? [] : [personRef]));
-      const { persons } = await this.views.identity(caller, each, 'legal-claim', { right: RIGHT, besides });
+      const { persons } = await this.views.identity(caller, each, 'legal-claim', RIGHT);
       files.push({
         caseRef: each,
-        persons: persons.map(({ personRef, identity }) => ({
-          personRef,
-          identity: identity && partsOf(identity, TOLD_APART_BY),
-          ...(besides.includes(personRef) ? { takenOff: true } : {}),
-        })),
+        persons: persons.map(({ personRef, identity }) => ({ personRef, identity: identity && partsOf(identity, TOLD_APART_BY) })),
       });
     }
     return files;
   }
 
   private async subject(caller: Caller, caseRef: string, named: readonly string[]): Promise<Subject> {
-    const { persons, since } = await this.transactions.run(caller, (tx) => whomToName(tx, caller, caseRef));
+    const { persons, since } = await this.transactions.run(caller, async (tx) =>
+      personsOnFile(tx, (await seenCase(tx, caller, caseRef, RIGHT)).returnId),
+    );
     const subject = subjectAmong(persons, named, since);
     if (subject !== undefined) return subject;
     throw new FieldProblems([
@@ -120,8 +116,7 @@ export class SubjectExportService {
   /** Of whoever goes along only what is about nobody else: the rest tells where the principal lives, what happened to her, and who knows. */
   private async file(caller: Caller, caseRef: string, subject: Subject, named: readonly string[]) {
     const { yourTurn: _, haltsForOthers: _barred, lateRefusalPossible: _offer, ...view } = await this.views.get(caller, caseRef, RIGHT);
-    const reading = { right: RIGHT, besides: subject.personRef === null ? [] : [subject.personRef] } as const;
-    const { persons, placesOfRisk, issuers, disclosures } = await this.views.identity(caller, caseRef, 'legal-claim', reading);
+    const { persons, placesOfRisk, issuers, disclosures } = await this.views.identity(caller, caseRef, 'legal-claim', RIGHT);
     const shown = caseOf(subject, view, placesOfRisk);
     const own = new Set(shown.evidence.map(({ evidenceId }) => evidenceId));
     const identity = persons.filter(({ personRef }) => personRef === subject.personRef);
@@ -179,7 +174,7 @@ export class SubjectExportService {
     };
     const accesses = async (tx: Tx, before: string | null): Promise<Page<object>> => {
       const { items, next } = await accessesTo(tx, caseRef, before);
-      return { items: items.filter(({ at }) => isSince(subject, at) && (subject.until === null || new Date(at) < subject.until)), next };
+      return { items: items.filter(({ at }) => isSince(subject, at)), next };
     };
     return {
       documents: () => this.pages(caller, caseRef, documents),
@@ -267,12 +262,6 @@ export class SubjectExportService {
       damaged.add(fileId);
     }
   }
-}
-
-/** Whoever was taken off a return is no client of its lawyer: the data protection officer alone answers her. */
-async function whomToName(tx: Tx, caller: Caller, caseRef: string) {
-  const { returnId, roles } = await seenCase(tx, caller, caseRef, RIGHT);
-  return personsOnFile(tx, returnId, roles.includes('dpo'));
 }
 
 /** From its beginning, or from a later part on. */

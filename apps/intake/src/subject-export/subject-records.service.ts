@@ -50,7 +50,7 @@ export class SubjectRecordsService {
 
   /** Loads them, and answers what opens them: the key service is asked once the transaction is over. */
   async of(tx: Tx, of: { readonly returnId: string; readonly caseRef: string }, subject: Subject): Promise<() => Promise<SubjectRecords>> {
-    const [kept, journeys] = [await keptOf(tx, of.returnId, subject), await this.journeys.everPlanned(tx, of.returnId, subject.since)];
+    const [kept, journeys] = [await keptOf(tx, of.returnId, subject), await this.journeys.onRecord(tx, of.returnId, subject.since)];
     return async () => ({
       ...(await this.opened(of.returnId, kept, subject)),
       // Others may be on the same journey: they are nobody's to know.
@@ -169,8 +169,6 @@ export function caseOf(
     consents: view.consents.filter(({ personRef }) => personRef === subject.personRef),
     evidence: view.evidence.filter(({ persons, recordedAt }) => isAbout(subject, persons) && isSince(subject, recordedAt)),
   };
-  // He may have been taken off because he must not know whether and when she travels.
-  if (subject.until !== null) return { caseRef, authority, facts: {}, ...own };
   if (!subject.isPrincipal) return { caseRef, authority, revision, state, registeredAt, submittedAt, travelWindow, facts: {}, ...own };
   return {
     ...view,

@@ -76,13 +76,6 @@ test('whoever was on the file by mistake is nobody’s client there: the side of
   });
   const former = `/api/returns/${caseRef}/subject-export?persons=${persons[0]?.personRef ?? ''}`;
   expect((await intake.get('rita.representative', former)).status).toBe(404);
-  expect(await textAt('rita.representative', `${caseRef}/subject-export/others`)).toBe('[]');
-  // Her own record she has from the data protection officer, and nothing of what became of the return.
-  const [compared] = JSON.parse(await textAt('dina.dpo', `${caseRef}/subject-export/others`));
-  expect(compared.persons).toContainEqual(expect.objectContaining({ personRef: persons[0]?.personRef, takenOff: true }));
-  const { text: hers } = await intake.get('dina.dpo', former);
-  expect(hers).toMatch(/Berta street.*Berta-text/);
-  expect(hers).not.toMatch(/Anna|AL-02|lgbti|travelWindow|law-firm/);
 
   // Whatever statement asks.
   const client = await intake.connectionsOf('law-firm');

@@ -3,8 +3,6 @@ import type { TimelineEntry } from '../timeline/timeline-entry.js';
 export interface PersonOnFile {
   readonly personRef: string;
   readonly role: 'principal' | 'accompanying';
-  /** When she or he was taken off the return. */
-  readonly leftAt: string | null;
 }
 
 /** The one person whom an export tells of. What is on record of a return is about its principal; of whoever goes along there is less. */
@@ -15,27 +13,15 @@ export interface Subject {
   readonly isAlone: boolean;
   /** When the principal took the place of somebody else, whose record the one before is. Whoever goes along stays who he was. */
   readonly since: Date | null;
-  /** When she or he was taken off the return: what became of it is the others'. */
-  readonly until: Date | null;
 }
 
 /** undefined: several are on the file, and nobody, or more than one of them, was named. */
 export function subjectAmong(persons: readonly PersonOnFile[], named: readonly string[], since: Date | null): Subject | undefined {
-  const present = persons.filter(({ leftAt }) => leftAt === null);
-  const chosen = persons.filter(({ personRef }) => named.includes(personRef));
-  const [person, ...others] = chosen.length === 0 ? present : chosen;
-  if (others.length > 0) return undefined;
-  // Also a former principal: where a name was typed on the wrong file, the facts beside it are those of whoever is on it now.
-  if (person !== undefined && person.leftAt !== null)
-    return { personRef: person.personRef, isPrincipal: false, isAlone: false, since: null, until: new Date(person.leftAt) };
+  const isAlone = persons.length <= 1;
+  const [person, ...others] = persons.filter(({ personRef }) => isAlone || named.includes(personRef));
+  if ((person === undefined && !isAlone) || others.length > 0) return undefined;
   const isPrincipal = person?.role !== 'accompanying';
-  return {
-    personRef: person?.personRef ?? null,
-    isPrincipal,
-    isAlone: present.length <= 1,
-    since: isPrincipal ? since : null,
-    until: null,
-  };
+  return { personRef: person?.personRef ?? null, isPrincipal, isAlone, since: isPrincipal ? since : null };
 }
 
 /** `at`: when it was recorded. */
