@@ -1,4 +1,5 @@
 import type { Tri } from '@safeguard/contracts';
+import { daysAfter } from '@safeguard/rules';
 
 /** What a publisher reports of an event or advisory; value null: it has ended. */
 export interface ReportedEvent {
@@ -52,7 +53,8 @@ function firstDay(event: ReportedEvent, last: EarlierReport | undefined, today: 
   const { value, from } = event;
   if (last === undefined || from === null) return from;
   if (value === null && last.value === 'yes' && !beganLater(event, last)) return null;
-  const earliest = value === 'yes' && last.value === 'unknown' && today > last.from ? today : last.from;
+  const lastSure = value === null ? daysAfter(today, -1) : today;
+  const earliest = value !== 'unknown' && last.value === 'unknown' && lastSure > last.from ? lastSure : last.from;
   return from < earliest ? earliest : from;
 }
 

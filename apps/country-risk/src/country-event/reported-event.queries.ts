@@ -32,14 +32,23 @@ export interface NewReport {
   readonly from: string;
 }
 
-/** Enters the reports and remembers which entry stands for which event, in one statement. */
+/**
+ * Enters the reports and remembers which entry stands for which event, in one statement. A crisis that has become sure is so for its earlier
+ * days too: where it touched a region only then, assessments from before it fall all the same.
+ */
 export async function insertReports(tx: Tx, source: string, reports: readonly NewReport[], by: string, at: Date): Promise<void> {
   const column = (pick: (report: NewReport) => string): string[] => reports.map(pick);
   await tx.query(
     `WITH report AS (SELECT * FROM unnest($2::uuid[], $3::text[], $4::text[], $5::text[], $6::text[], $7::text[], $8::date[])
                        AS r (flag_entry_id, event_key, country, flag, value, said, from_day)),
           entered AS (INSERT INTO flag_entry (flag_entry_id, country, flag, value, source, from_day, recorded_at, recorded_by)
-                      SELECT flag_entry_id, country, flag, value, said, from_day, $9::timestamptz, $10 FROM report)
+                      SELECT flag_entry_id, country, flag, value, said, from_day, $9::timestamptz, $10 FROM report),
+          earlier AS (INSERT INTO flag_entry (flag_entry_id, country, flag, value, source, from_day, recorded_at, recorded_by,
+                        ended_at, ended_by, end_reason, end_reported)
+                      SELECT gen_random_uuid(), r.country, r.flag, r.value, r.said, f.from_day, $9, $10, $9, $10, 'Its days before it was sure', true
+                      FROM report r JOIN reported_event e ON e.source = $1 AND (e.event_key, e.country, e.flag) = (r.event_key, r.country, r.flag)
+                      JOIN flag_entry f ON f.flag_entry_id = e.flag_entry_id
+                      WHERE r.flag = 'crisisEvent' AND r.value = 'yes' AND f.value = 'unknown' AND f.from_day < r.from_day)
      INSERT INTO reported_event (source, event_key, country, flag, flag_entry_id)
      SELECT $1, event_key, country, flag, flag_entry_id FROM report
      ON CONFLICT (source, event_key, country, flag) DO UPDATE SET flag_entry_id = EXCLUDED.flag_entry_id`,

@@ -150,12 +150,15 @@ describe('imports and the returns they touch', () => {
     await imported('first', newest(feed('Haiti', 'Orange')));
     await imported('raised', newest(feed('Haiti', 'Red').replace('Thu, 19 Nov', 'Thu, 01 Jan')));
     expect(await eventsOf('HT')).toMatchObject([{ value: 'yes', from: '2026-11-20' }]);
+    const sure = await service.rows(`SELECT from_day::text AS day FROM flag_entry WHERE country = 'HT' AND value = 'yes' ORDER BY 1`);
+    expect(sure).toEqual([{ day: '2026-11-19' }, { day: '2026-11-20' }]); // a region may have been touched on its first day alone
   });
 
   test.each([
+    ['Guyana', 'Thu, 12 Nov 2026 12', { to: null, since: '2026-11-19' }],
     ['Belize', 'Thu, 19 Nov 2026 12', { to: null, since: '2026-11-19' }],
     ['Panama', 'Fri, 20 Nov 2026 02', { to: 'yes', since: '2026-11-20' }],
-  ])('nor can a Red that is over: %s, Orange since %s', async (country, began, entered) => {
+  ])('a Red that is over does so from its last possible day: %s, Orange since %s', async (country, began, entered) => {
     await imported('first', newest(feed(country, 'Orange').replace('Thu, 19 Nov 2026 12', began)));
     const forged = newest(over(country, 'Red').replace('Thu, 19 Nov', 'Thu, 01 Oct'));
     expect([await imported('forged', forged), await imported('again', forged)]).toMatchObject([[entered], []]);
