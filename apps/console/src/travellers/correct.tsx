@@ -42,6 +42,9 @@ function contactOf({ contact }: Known, { phone, email, address, safeWay }: Typed
 /** An empty list would make another person of somebody of whom none was on record. */
 const unlessEmpty = <T,>(list: readonly T[]): readonly T[] | undefined => (list.length === 0 ? undefined : list);
 
+const saysWho = ({ names, birthDate, numbers }: Partial<Record<'names' | 'birthDate' | 'numbers', unknown>>): boolean =>
+  (names ?? birthDate ?? numbers) !== undefined;
+
 function numbersOf({ numbers = [] }: Known, { passport }: Typed): readonly object[] {
   const before = numbers.find(isPassport);
   const number = said(passport);
@@ -66,16 +69,11 @@ function CorrectForm({ planned, personRef, known, onDone }: Props & { readonly o
       Object.entries({ ...first, ...parts, full: isSplit ? undefined : first.full }).filter(([, value]) => value !== undefined),
     );
     const isNamed = ['given', 'family', 'full'].some((part) => part in name);
-    await correct({
-      personRef,
-      identity: {
-        ...known,
-        names: unlessEmpty([...(isNamed ? [name] : []), ...others]),
-        birthDate: said(typed.birthDate),
-        contact: contactOf(known, typed),
-        numbers: unlessEmpty(numbersOf(known, typed)),
-      },
-    });
+    const names = unlessEmpty([...(isNamed ? [name] : []), ...others]);
+    const who = { names, birthDate: said(typed.birthDate), numbers: unlessEmpty(numbersOf(known, typed)) };
+    // With no word of who it is, what was emptied would stay on file.
+    const isEmptied = !saysWho(who) && saysWho(known);
+    await correct({ personRef, identity: { ...known, ...who, ...(isEmptied && { names: [] }), contact: contactOf(known, typed) } });
     close();
   };
   const field = (name: keyof typeof typed) => ({
