@@ -15877,7 +15877,6 @@ export interface components {
             identity: {
                 [key: string]: unknown;
             } | null;
-            takenOff?: boolean;
         };
         PlaceChangeDto: {
             country: string;
