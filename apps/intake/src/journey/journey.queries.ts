@@ -48,16 +48,6 @@ export function journeysOf(tx: Tx, returnId: string): Promise<StoredJourney[]> {
   );
 }
 
-/** The journey of the last departure that was recorded since `since`, if it names one. */
-export async function lastLeftOn(tx: Tx, returnId: string, since: Date | null): Promise<string | null> {
-  const [last] = await tx.query<{ journeyId: string | null }[]>(
-    `SELECT journey_id AS "journeyId" FROM departure d WHERE return_id = $1 AND recorded_at >= $2
-        AND NOT EXISTS (SELECT FROM act x WHERE x.return_id = $1 AND x.retracts = d.act_id) ORDER BY recorded_at DESC LIMIT 1`,
-    [returnId, since ?? '-infinity'],
-  );
-  return last?.journeyId ?? null;
-}
-
 /** The journey as it last served somebody who left on it: it may have been cancelled or changed since, for others who did not. */
 export function journeyTaken(tx: Tx, returnId: string, journeyId: string): Promise<StoredJourney[]> {
   return tx.query<StoredJourney[]>(

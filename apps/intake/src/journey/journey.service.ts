@@ -10,7 +10,7 @@ import type { CaseVault } from '../identity-vault/identity-vault.service.js';
 import type { CaseStanding } from '../planned-return/case-standing.js';
 import { storedLeg, withoutReceiver } from './itinerary.js';
 import type { StoredLeg, ToldLeg } from './itinerary.js';
-import { findJourney, journeysOf, journeyTaken, lastLeftOn, travelFactsOf } from './journey.queries.js';
+import { findJourney, journeysOf, journeyTaken, travelFactsOf } from './journey.queries.js';
 import type { StoredJourney } from './journey.queries.js';
 import type { ReviewedPlan, Route } from './route.js';
 
@@ -100,8 +100,8 @@ export class JourneyService {
    * For her record, opened as by `serving`: the journeys that serve her, and the one that she left on. None that she was taken off:
    * whoever was may be the one who must not know when the others travel.
    */
-  async onRecord(tx: Tx, returnId: string, since: Date | null): Promise<() => Promise<object[]>> {
-    const [planned, leftOn] = [await journeysOf(tx, returnId), await lastLeftOn(tx, returnId, since)];
+  async onRecord(tx: Tx, returnId: string, leftOn: string | null): Promise<() => Promise<object[]>> {
+    const planned = await journeysOf(tx, returnId);
     const taken = leftOn === null ? [] : await journeyTaken(tx, returnId, leftOn);
     const journeys = [...taken, ...planned.filter(({ journeyId }) => journeyId !== leftOn)];
     return async () => {

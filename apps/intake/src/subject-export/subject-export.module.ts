@@ -7,6 +7,7 @@ import { EmergencyAccessService } from '../emergency-access/emergency-access.ser
 import { IdentityAccessController } from '../identity-access/identity-access.controller.js';
 import { IdentityAccessService } from '../identity-access/identity-access.service.js';
 import { RegistrationModule } from '../planned-return/registration.module.js';
+import { CaseStateModule } from '../planned-return/case-state.module.js';
 import { SubjectExportController } from './subject-export.controller.js';
 import { SubjectExportService } from './subject-export.service.js';
 import { SubjectRecordsService } from './subject-records.service.js';
@@ -18,7 +19,7 @@ export class SubjectExportModule {
   static with(files: DynamicModule): DynamicModule {
     return {
       module: SubjectExportModule,
-      imports: [CaseActModule, HumanActsModule, RegistrationModule, files],
+      imports: [CaseStateModule, CaseActModule, HumanActsModule, RegistrationModule, files],
       controllers: [SubjectExportController, EmergencyAccessController, IdentityAccessController],
       providers: [SubjectExportService, SubjectRecordsService, EmergencyAccessService, IdentityAccessService],
     };

@@ -166,8 +166,11 @@ export class SubjectExportService {
 
   /** `own`: records of the person, which a document stands behind; behind none it is about the return. */
   private lists(caller: Caller, caseRef: string, subject: Subject, own: ReadonlySet<string>): Export['files'][number]['lists'] {
+    // One scan of the papers of a family would give hers to whoever goes along.
+    const areOwn = (ids: readonly string[]): boolean =>
+      subject.isPrincipal ? ids.some((id) => own.has(id)) : ids.every((id) => own.has(id));
     const isOwn = ({ evidenceIds, filedAt }: FileView): boolean =>
-      isSince(subject, filedAt) && (evidenceIds.length === 0 ? isAbout(subject, null) : evidenceIds.some((id) => own.has(id)));
+      isSince(subject, filedAt) && (evidenceIds.length === 0 ? isAbout(subject, null) : areOwn(evidenceIds));
     const documents = async (tx: Tx, returnId: string, after: string | null): Promise<Page<FileView>> => {
       const { items, next } = await this.documents.page(tx, returnId, { takenBack: false, named: true, after });
       return { items: items.filter(isOwn), next };

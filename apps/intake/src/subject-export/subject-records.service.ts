@@ -6,6 +6,7 @@ import type { BeforeCorrection } from '../facts/same-person.js';
 import { IdentityVault, unlessLost } from '../identity-vault/identity-vault.service.js';
 import type { CaseVault } from '../identity-vault/identity-vault.service.js';
 import { JourneyService } from '../journey/journey.service.js';
+import { CaseStateService } from '../planned-return/case-state.service.js';
 import type { ReturnView } from '../planned-return/return-view.dto.js';
 import type { TimelineEntry } from '../timeline/timeline-entry.js';
 import { keptOf } from './subject-export.queries.js';
@@ -46,11 +47,14 @@ export class SubjectRecordsService {
   constructor(
     private readonly vault: IdentityVault,
     private readonly journeys: JourneyService,
+    private readonly states: CaseStateService,
   ) {}
 
   /** Loads them, and answers what opens them: the key service is asked once the transaction is over. */
   async of(tx: Tx, of: { readonly returnId: string; readonly caseRef: string }, subject: Subject): Promise<() => Promise<SubjectRecords>> {
-    const [kept, journeys] = [await keptOf(tx, of.returnId, subject), await this.journeys.onRecord(tx, of.returnId, subject.since)];
+    const [standing] = await this.states.load(tx, [of.returnId]);
+    const leftOn = standing?.departure?.journeyId ?? null;
+    const [kept, journeys] = [await keptOf(tx, of.returnId, subject), await this.journeys.onRecord(tx, of.returnId, leftOn)];
     return async () => ({
       ...(await this.opened(of.returnId, kept, subject)),
       // Others may be on the same journey: they are nobody's to know.

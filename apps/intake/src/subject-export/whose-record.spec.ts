@@ -1,13 +1,22 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import type { DemoUserName } from '@safeguard/identity';
 import { SIGNED } from '@safeguard/testing';
+import request from 'supertest';
 import { ActingIntake } from '../../test/acting-intake.js';
 import { dayFromNow } from '../../test/case-file.js';
+import { pdf } from '../../test/file-services.js';
 
 let intake: ActingIntake;
+const folder = mkdtempSync(join(tmpdir(), 'files-'));
 beforeAll(async () => {
-  intake = await ActingIntake.start();
+  intake = await ActingIntake.start({ INTAKE_FILES_FOLDER: folder });
 });
-afterAll(() => intake.stop());
+afterAll(async () => {
+  await intake.stop();
+  rmSync(folder, { recursive: true });
+});
 
 const personOf = (name: string, born: string) => ({
   names: [{ given: name, family: `${name}-family` }],
@@ -129,7 +138,25 @@ test('of a family each is given what is about nobody else, and nobody anything b
   expect(hers).toContain('Carla has recovered');
   const ofBoth = { evidence: [paperOf('Both', { persons: [she, he] })], act: { reasons: 'Carla was there too' } };
   expect((await intake.act('olga.officer', { caseRef }, 'evidence', ofBoth, { revision: 3 })).status).toBe(201);
+  const { evidence } = JSON.parse(await textAt('olga.officer', caseRef)) as { evidence: { evidenceId: string; persons: string[] }[] };
+  for (const [name, whose] of [
+    ['passport.pdf', he],
+    ['Carla-and-him.pdf', he],
+    ['Carla-and-him.pdf', she],
+  ] as const) {
+    await request(intake.app.getHttpServer())
+      .post(`/api/returns/${caseRef}/files`)
+      .query({ evidence: evidence.find((each) => each.persons.join() === whose)?.evidenceId })
+      .set({
+        authorization: `Bearer ${await intake.issuer.token('olga.officer')}`,
+        'content-disposition': `attachment; filename="${name}"`,
+      })
+      .type('application/pdf')
+      .send(pdf(name))
+      .expect(201);
+  }
   const his = await textAt('dina.dpo', `${caseRef}/subject-export?persons=${he}`);
+  expect(his).toContain('passport.pdf');
   expect([his.includes('Dario street'), /Carla|AL-11|debtOutstanding/.test(his), his.includes(she)]).toEqual([true, false, false]);
   expect(JSON.parse(his).files[0].case).toMatchObject({ consents: [{ personRef: he }], evidence: [{ persons: [he] }, { persons: [he] }] });
   expect(await textAt('dina.dpo', `${caseRef}/subject-export/page?persons=${he}&language=en`)).toContain('somebody else on this return');
