@@ -63,6 +63,7 @@ test('records of a register go in, are reviewed, asked for, and refused or appro
       {
         facts: baselineFacts({ languages: ['en'] }),
         persons: [{ personRef: persons[0]!.personRef, role: 'principal', ageBand: '21-29' }],
+        companionsKnown: true,
         evidence: baselineEvidence(dayFrom(mesh, 0)),
       },
       1,
