@@ -7,7 +7,7 @@ import type { DestinationRules, KnownLevel } from '../rulebook/rulebook-content.
 
 export interface LoweredLevel {
   readonly country: string;
-  /** null: the country; its regions are named only where it stays as it is. */
+  /** null: the country; its regions are named unless it falls too, at least as low. */
   readonly region: string | null;
   readonly dimension: string;
   readonly from: KnownLevel;
@@ -42,5 +42,7 @@ export function loweredLevels(
   };
   const whole = loweredIn(null);
   const regions = [...new Set(next.flatMap(({ region }) => region ?? []))];
-  return [...whole, ...regions.flatMap(loweredIn).filter(({ dimension }) => !whole.some((one) => one.dimension === dimension))];
+  const isTold = ({ dimension, to }: LoweredLevel): boolean =>
+    whole.some((one) => one.dimension === dimension && worst([one.to, to]) === to);
+  return [...whole, ...regions.flatMap(loweredIn).filter((region) => !isTold(region))];
 }

@@ -220,6 +220,12 @@ describe('imports of publishers', () => {
     expect(JSON.stringify(await shan())).not.toContain('countryThen');
     expect(await events(900)).toContainEqual(expect.objectContaining({ region: 'MM-17', from: 'high', to: 'low' }));
     expect((await shan()).level).toBe('low');
+    // The fall of the country tells that of Kachin, not the deeper one of Shan.
+    await year(90_000);
+    const lowered = await events(600);
+    expect(lowered).toContainEqual(expect.objectContaining({ region: null, from: 'extreme', to: 'high' }));
+    expect(lowered).toContainEqual(expect.objectContaining({ region: 'MM-17', to: 'low' }));
+    expect(lowered).not.toContainEqual(expect.objectContaining({ region: 'MM-11' }));
   });
 
   test('no text fails in the database: an emoji is taken wherever it is cut, a NUL is refused by its row', async () => {
