@@ -6,8 +6,9 @@ import { isCountryCode } from '@safeguard/contracts';
 import { ProfileChangeService } from '../country/profile-change.service.js';
 import { canonicalJson, digestOf } from '../rulebook/canonical.js';
 import { RulebookService } from '../rulebook/rulebook.service.js';
-import { expectedOf, readValue } from './indicator-value.js';
+import { expectedOf, isCounted, readValue } from './indicator-value.js';
 import type { EnteredView, IndicatorEntryDto } from './indicator-entry.dto.js';
+import { A_COUNT, isCount } from './source/cell.js';
 
 /** Values entered one by one, each with its source. */
 @Injectable()
@@ -28,6 +29,7 @@ export class IndicatorEntryService {
       const value = rule === undefined ? null : readValue(rule, entry.value);
       const problems: { pointer: string; rule: string; detail: string }[] = [];
       if (rule === undefined) problems.push({ pointer: '#/indicator', rule: 'indicator', detail: 'is no indicator of the rulebook' });
+      else if (isCounted(rule) && !isCount(entry.value)) problems.push({ pointer: '#/value', rule: 'count', detail: `must be ${A_COUNT}` });
       else if (value === null) problems.push({ pointer: '#/value', rule: 'value', detail: `must be ${expectedOf(rule)}` });
       if (entry.referenceEnd > dayOf(at)) problems.push({ pointer: '#/referenceEnd', rule: 'day', detail: 'must not be in the future' });
       if (rule === undefined || value === null || problems.length > 0) throw new FieldProblems(problems);

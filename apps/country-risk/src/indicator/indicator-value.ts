@@ -6,6 +6,9 @@ export type IndicatorRules = ReadonlyMap<string, IndicatorRule>;
 export const indicatorRules = (rules: DestinationRules): IndicatorRules =>
   new Map(rules.dimensions.flatMap((dimension) => dimension.indicators.map((rule) => [rule.code, rule])));
 
+/** Told by the unit, so that it holds under every rulebook that is in force already. */
+export const isCounted = ({ unit }: IndicatorRule): boolean => ['deaths', 'inhabitants', 'treaties'].includes(unit);
+
 /** What a text is as a value of an indicator: one of the publisher's classes, or a number in its range; null: no value of it. */
 export function readValue(rule: IndicatorRule, text: string): number | string | null {
   if (rule.classes !== undefined) return Object.hasOwn(rule.classes, text) ? text : null;

@@ -228,6 +228,25 @@ describe('imports of publishers', () => {
     expect(lowered).not.toContainEqual(expect.objectContaining({ region: 'MM-11' }));
   });
 
+  test.each([
+    ['1.200', 'count'],
+    ['5.000', 'count'],
+    ['12.0', 'taken'],
+  ])('%s persons in a table, in a sum and entered by hand: %s', async (value, expected) => {
+    const origin = { publisher: 'x', edition: 'x', referencePeriod: '2025', referenceEnd: '2025-12-31', licence: 'x', source: 'invented' };
+    const header = sampleOf('analyst-table').split('\n', 1).join();
+    const answers = [
+      await send('source=ucdp-country-years&edition=x', `country_id,year,type_of_violence,best_deaths\n339,2025,1,${value}\n`),
+      await send('source=unhcr-figures&edition=x', `Year,Country of Origin ISO,Refugees,Asylum-seekers\n2025,ALB,7,${value}\n`),
+      await send('source=analyst-table', `${header}\nAL,,ucdp-deaths,${value},${Object.values(origin).join()}\n`),
+      await request(app.getHttpServer())
+        .post('/api/countries/AL/indicators')
+        .set({ ...(await analyst()), 'idempotency-key': randomUUID() })
+        .send({ ...origin, indicator: 'ucdp-deaths', value }),
+    ];
+    expect(answers.map(({ ok, body }) => (ok ? 'taken' : (body.errors[0].rule as string)))).toEqual(Array(4).fill(expected));
+  });
+
   test('no text fails in the database: an emoji is taken wherever it is cut, a NUL is refused by its row', async () => {
     const named = (name: string, status = 'ongoing') => {
       const data = [{ id: '1', fields: { name: `${name} - Jan 2026`, status, country: [{ iso3: 'mli' }] } }];

@@ -32,6 +32,10 @@ export function numberOf(text: string): number | null {
   return Number.isFinite(value) ? value : null;
 }
 
+/** A whole number, also as programs write it (12.0). Judged by its text: 5.000 is five thousand in half of the world. */
+export const isCount = (text: string): boolean => /^\d+(?:\.0+)?$/.test(text) && !/^[1-9]\d{0,2}\.000$/.test(text);
+export const A_COUNT = 'a whole number that is not negative, without a thousands separator';
+
 export function monthNumber(name: string): number {
   const at = MONTHS.findIndex((month) => month === name || month.slice(0, 3) === name);
   return at + 1;

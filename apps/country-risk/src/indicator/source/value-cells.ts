@@ -1,4 +1,6 @@
-import { numberOf } from './cell.js';
+import type { IndicatorRule } from '../../rulebook/rulebook-content.js';
+import { isCounted } from '../indicator-value.js';
+import { isCount, numberOf } from './cell.js';
 import type { SourceDescription, ValueRule } from './source-description.js';
 import type { SourceRow } from './source-row.js';
 
@@ -11,15 +13,20 @@ export interface ValueCell {
 
 export const isMissing = (source: SourceDescription, text: string): boolean => (source.missing ?? []).includes(text);
 
+/** Whether its cells are counts: so is what is set against a population, but not what is given in millions or in words. */
+export const readsCounts = (rule: ValueRule, indicator: IndicatorRule): boolean =>
+  rule.times === undefined && rule.classes === undefined && (rule.per !== undefined || isCounted(indicator));
+
 /** The cells of a row that a rule reads: one, the sum of several, or one for each year. */
-export function valueCells(source: SourceDescription, rule: ValueRule, row: SourceRow): readonly ValueCell[] {
+export function valueCells(source: SourceDescription, rule: ValueRule, indicator: IndicatorRule, row: SourceRow): readonly ValueCell[] {
   if (rule.columns !== undefined) {
     const texts = rule.columns.map((column) => row.text(column));
     const first = rule.columns[0] ?? '';
     const isHidden = (text: string | undefined): boolean => text !== undefined && isMissing(source, text);
     if (texts.every(isHidden)) return [{ text: source.missing?.[0] ?? '', at: row.at(first), heading: '' }];
+    const summand = (text: string): number | null => (readsCounts(rule, indicator) && !isCount(text) ? null : numberOf(text));
     // What is known of a row counts: left out for one hidden cell, all of it would be missing from the sum of its country.
-    const numbers = texts.map((text) => (isHidden(text) ? 0 : numberOf(text ?? '')));
+    const numbers = texts.map((text) => (isHidden(text) ? 0 : summand(text ?? '')));
     const broken = numbers.findIndex((value) => value === null || value < 0);
     if (broken >= 0) return [{ text: texts[broken], at: row.at(rule.columns[broken] ?? first), heading: '' }];
     const at = rule.columns.map((column) => row.at(column)).join(' + ');

@@ -4,7 +4,7 @@ import type { ImportProblem, ParsedValue } from '../import-format.js';
 import { expectedOf, readValue } from '../indicator-value.js';
 import type { IndicatorRules } from '../indicator-value.js';
 import { HOLDS_NUL } from '../storable-text.js';
-import { numberOf, shown } from './cell.js';
+import { A_COUNT, isCount, numberOf, shown } from './cell.js';
 import { Collected, SOMEWHERE } from './collected.js';
 import type { Observation } from './collected.js';
 import { Parties } from './parties.js';
@@ -14,7 +14,7 @@ import type { Period, Release } from './read-period.js';
 import type { ReadingContext } from './reading-context.js';
 import type { Said, SourceDescription, ValueRule } from './source-description.js';
 import type { SourceRow } from './source-row.js';
-import { isMissing, valueCells } from './value-cells.js';
+import { isMissing, readsCounts, valueCells } from './value-cells.js';
 import type { ValueCell } from './value-cells.js';
 
 export interface Told {
@@ -55,7 +55,7 @@ export class ValueReader {
         this.told.problem({ pointer: at, rule: 'indicator', detail: `${shown(code)} is no indicator of the rulebook` });
         continue;
       }
-      for (const cell of valueCells(this.source, rule, row)) this.readCell(rule, indicator, row, countries, cell);
+      for (const cell of valueCells(this.source, rule, indicator, row)) this.readCell(rule, indicator, row, countries, cell);
     }
   }
 
@@ -147,6 +147,10 @@ export class ValueReader {
   private valueOf(rule: ValueRule, indicator: IndicatorRule, row: SourceRow, { text, at }: ValueCell): number | string | null {
     if (rule.whenEmpty !== undefined && text !== undefined) return this.worstOf(rule, indicator, row, rule.whenEmpty, at);
     const given = text ?? '';
+    if (readsCounts(rule, indicator) && !isCount(given)) {
+      this.told.problem({ pointer: at, rule: 'count', detail: `${shown(given)} must be ${A_COUNT}` });
+      return null;
+    }
     const classes = rule.classes;
     const mapped = classes === undefined ? given : Object.hasOwn(classes, given) ? classes[given] : undefined;
     // What is divided at the end, or a summand, is checked against the indicator's range then.
