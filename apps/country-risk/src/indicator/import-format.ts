@@ -56,6 +56,8 @@ export interface ParsedEdition {
   readonly notes: readonly string[];
   readonly values: readonly ParsedValue[];
   readonly flags: readonly ParsedFlag[];
+  /** Of values whose rows say when they were changed: the newest moment of the file, and of each country. */
+  readonly changed?: { readonly at: string; readonly in: Readonly<Record<string, string>> };
   /** Of a source of events or advisories. */
   readonly lookedUp?: {
     /** The day it was looked up, and the indicator that says so. */

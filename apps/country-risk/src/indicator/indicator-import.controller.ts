@@ -72,7 +72,7 @@ export class IndicatorImportController {
   @Allows('indicator.import')
   @Idempotent()
   @ApiOkResponse({ type: AppliedView })
-  @ApiProblems('not-found', 'already-applied', 'import-outdated')
+  @ApiProblems('not-found', 'already-applied', 'import-outdated', 'import-refused')
   apply(@CurrentCaller() caller: Caller, @Param('importId', ParseUUIDPipe) importId: string): Promise<AppliedView> {
     return this.imports.apply(caller, importId);
   }

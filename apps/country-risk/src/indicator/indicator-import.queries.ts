@@ -72,6 +72,21 @@ export async function isOvertaken(tx: Tx, { source, importId, parsed }: StoredIm
   return rows.length > 0;
 }
 
+/**
+ * Countries of a file with a change applied that the file is too old to know: its row is older, and no other row is newer. The row alone
+ * does not tell, for a publisher dates the same advice differently in its list and on its page. Time zones aside, no change was applied
+ * before it was made, so few files are read.
+ */
+export async function laterChanges(tx: Tx, source: string, { changed, values }: ParsedEdition): Promise<{ country: string; at: string }[]> {
+  if (changed === undefined) return [];
+  const applied = await tx.query<{ country: string; at: string }[]>(
+    `SELECT key AS country, max(value) AS at FROM indicator_import, jsonb_each_text(parsed #> '{changed,in}')
+     WHERE source = $1 AND applied_at >= $2::timestamptz - interval '2 days' AND key = ANY($3) GROUP BY key ORDER BY key`,
+    [source, changed.at, values.map(({ country }) => country)],
+  );
+  return applied.filter(({ country, at }) => at >= changed.at && at > (changed.in[country] ?? ''));
+}
+
 export async function markApplied(tx: Tx, importId: string, by: string, at: Date): Promise<void> {
   await tx.query(`UPDATE indicator_import SET status = 'applied', applied_at = $2, applied_by = $3 WHERE import_id = $1`, [
     importId,

@@ -14,8 +14,9 @@ import { openReturnsByCountry } from './affected-returns.queries.js';
 import { diffEditions } from './diff-editions.js';
 import type { ValueDifference } from './diff-editions.js';
 import { RefusedImport } from './import-format.js';
+import type { ImportProblem, ParsedEdition } from './import-format.js';
 import { ImportJobService } from './import-job.service.js';
-import { isOvertaken, lockImport, markApplied, newestImports, readImport, storePreview } from './indicator-import.queries.js';
+import { isOvertaken, laterChanges, lockImport, markApplied, newestImports, readImport, storePreview } from './indicator-import.queries.js';
 import type { ImportSummary, StoredImport } from './indicator-import.queries.js';
 import { indicatorRules, readValue } from './indicator-value.js';
 import { isLook, lookUps } from './look-ups.js';
@@ -40,6 +41,15 @@ async function reportsOf(tx: Tx, stored: StoredImport): Promise<Reports> {
   return { source: stored.source, events: stored.parsed.flags, isOvertaken: await isOvertaken(tx, stored) };
 }
 
+/** The day of a file is its sender's word: an old copy would replace newer advice, and count as fresh. */
+async function whyTooOld(tx: Tx, source: string, parsed: ParsedEdition): Promise<ImportProblem[]> {
+  const [later] = await laterChanges(tx, source, parsed);
+  if (later === undefined) return [];
+  return [{ pointer: 'file', rule: 'older', detail: `is older than what is applied for ${later.country}, of ${later.at}: fetch it again` }];
+}
+
+const REFUSED = 'The file breaks rules and changes nothing.';
+
 /** Imports are previewed, then applied as a whole or not at all; a bad file changes nothing and says which row and column. */
 @Injectable()
 export class IndicatorImportService {
@@ -61,6 +71,8 @@ export class IndicatorImportService {
         job.progress(progress);
       });
       const preview = await this.transactions.run(caller, async (tx) => {
+        const errors = await whyTooOld(tx, source, read.parsed);
+        if (errors.length > 0) throw new RefusedImport(errors);
         const stored = await this.store(tx, source, read, caller.userId);
         await this.record(tx, caller, 'indicator.preview', stored, { values: read.parsed.values.length, events: read.parsed.flags.length });
         await job.previewed(tx, stored.importId, read.parsed.rowsRead);
@@ -70,7 +82,7 @@ export class IndicatorImportService {
     } catch (error) {
       await job.ended(error instanceof RefusedImport ? error.problems : null);
       if (!(error instanceof RefusedImport)) throw error;
-      throw new Problem('import-refused', 422, 'The file breaks rules and changes nothing.', { errors: error.problems, jobId: job.jobId });
+      throw new Problem('import-refused', 422, REFUSED, { errors: error.problems, jobId: job.jobId });
     }
   }
 
@@ -126,6 +138,9 @@ export class IndicatorImportService {
     });
     const countries = [...new Set([...values, ...parsed.flags].map(({ country }) => country))];
     const changedCountries = await this.changes.change(tx, countries, { cause: 'import', by: caller }, async () => {
+      // Again, now that the profiles are locked: a newer file may have been applied since the preview.
+      const errors = await whyTooOld(tx, source, parsed);
+      if (errors.length > 0) throw new Problem('import-refused', 422, REFUSED, { errors });
       await this.changes.addIndicators(tx, values, caller);
       await this.events.report(tx, await reportsOf(tx, stored), parsed.publisher, caller);
       await markApplied(tx, importId, caller.userId, this.clock.now());

@@ -247,6 +247,32 @@ describe('imports of publishers', () => {
     expect(answers.map(({ ok, body }) => (ok ? 'taken' : (body.errors[0].rule as string)))).toEqual(Array(4).fill(expected));
   });
 
+  test('travel advice older than that applied for its country is refused, whatever day it is said to be of', async () => {
+    const page = (name: string, updated: string, statuses: string[] = [], asOf = '2026-02-01') => {
+      const file = JSON.stringify({ updated_at: updated, details: { country: { name }, alert_status: statuses } });
+      return send(`source=travel-uk&edition=x&asOf=${asOf}`, Buffer.from(file), 'application/octet-stream');
+    };
+    const warning = (asOf: string) => page('Kenya', '2026-01-30T10:00:00Z', ['avoid_all_travel_to_whole_country'], asOf);
+    const early = await page('Kenya', '2025-03-01T10:00:00Z');
+    expect((await apply((await warning('2026-01-31')).body.importId)).status).toBe(200);
+    expect((await apply(early.body.importId)).body.errors).toMatchObject([{ rule: 'older' }]);
+    expect((await page('Kenya', '2026-01-30T10:30:00+01:00')).body.errors).toMatchObject([{ rule: 'older' }]);
+    for (const { body } of [
+      await warning('2026-02-01'),
+      await page('Peru', '2025-03-01T10:00:00Z'),
+      await page('Kenya', '2026-01-30T11:00:00Z'),
+    ])
+      expect((await apply(body.importId)).status).toBe(200);
+  });
+
+  test('a list of advice that lacks a change is an old copy, unless it holds a later one', async () => {
+    const list = (kenya: string, peru: string) =>
+      send('source=travel-ca&edition=x&asOf=2026-02-01', `destination,risk_level,last_updated\nKenya,3,${kenya}\nPeru,1,${peru}\n`);
+    await apply((await list('2026-01-30', '2026-01-30')).body.importId);
+    expect((await list('2026-01-29', '2026-01-30')).body.errors).toMatchObject([{ rule: 'older' }]);
+    expect((await list('2026-01-29', '2026-01-31')).body.status).toBe('previewed');
+  });
+
   test('no text fails in the database: an emoji is taken wherever it is cut, a NUL is refused by its row', async () => {
     const named = (name: string, status = 'ongoing') => {
       const data = [{ id: '1', fields: { name: `${name} - Jan 2026`, status, country: [{ iso3: 'mli' }] } }];

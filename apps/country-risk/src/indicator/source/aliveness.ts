@@ -4,11 +4,20 @@ import type { SourceRow } from './source-row.js';
 
 const DAY_MS = 86_400_000;
 
+/** An hour without a zone is taken as UTC: it is only compared with others of its publisher. */
+function momentOf(text: string, day: string): string {
+  const [, hour, zone = 'Z'] = /^[\d-]{10}[T ](\d\d:\d\d:\d\d)(?:\.\d+)?(Z|[+-]\d\d:\d\d)?$/.exec(text) ?? [];
+  const moment = Date.parse(/^\w+, .* \d\d:\d\d:\d\d GMT$/.test(text) ? text : `${day}T${hour ?? '00:00:00'}${zone}`);
+  return new Date(Number.isNaN(moment) ? day : moment).toISOString();
+}
+
 /** Whether a source that keeps arriving still says something new (domain reference 6, Staleness). */
 export class Aliveness {
   private newest = '';
   /** The newest moment that a row names, ISO 8601 in UTC; of a row that names no hour the beginning of its day. */
   changedAt = '';
+  /** The same of the rows of each country. */
+  readonly changedIn: Record<string, string> = {};
   private readonly column: string;
 
   constructor(
@@ -19,14 +28,14 @@ export class Aliveness {
   }
 
   /** @returns what is wrong with the day that a row names, of a month its first; null = nothing. */
-  see(row: SourceRow): ImportProblem | null {
+  see(row: SourceRow, countries: readonly string[]): ImportProblem | null {
     const text = row.text(this.column) ?? '';
     if (text === '') return null;
     const day = dayFrom(text, 'day') ?? dayFrom(text, 'http-date') ?? dayFrom(text, 'month-name')?.replace(/\d\d$/, '01') ?? null;
     if (day === null) return { pointer: row.at(this.column), rule: 'day', detail: `${shown(text)} is no day` };
     if (day > this.newest) this.newest = day;
-    const moment = /^\w+, .* \d\d:\d\d:\d\d GMT$/.test(text) ? Date.parse(text) : Number.NaN;
-    const at = new Date(Number.isNaN(moment) ? day : moment).toISOString();
+    const at = momentOf(text, day);
+    for (const country of countries) if (at > (this.changedIn[country] ?? '')) this.changedIn[country] = at;
     if (at > this.changedAt) this.changedAt = at;
     return null;
   }

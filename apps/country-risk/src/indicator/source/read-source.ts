@@ -69,7 +69,7 @@ export class SourceReader {
     this.checkOnce(row);
     const countries = this.countriesOf(row);
     // A storm at sea is of no country, and shows that the source lives all the same.
-    const undated = this.alive?.see(row) ?? null;
+    const undated = this.alive?.see(row, countries ?? []) ?? null;
     if (undated !== null) this.problem(undated);
     if (countries === null) return;
     for (const check of this.checks) for (const found of check.row(row, this.codeOf(row))) this.problem(found);
@@ -114,6 +114,7 @@ export class SourceReader {
       values: read.values,
       flags: [...this.flags.values()],
       ...this.lookedUp(),
+      ...(this.alive === null || read.values.length === 0 ? {} : { changed: { at: this.alive.changedAt, in: this.alive.changedIn } }),
     };
   }
 
