@@ -578,6 +578,15 @@ describe('everybody around an officer, in the console', () => {
     await page.getByRole('button', { name: 'Apply all of it' }).click();
     await page.getByText(/^Applied. Countries that changed/).waitFor();
 
+    await show(page, '/imports');
+    await page.getByLabel('Publisher').selectOption('reliefweb');
+    await page.getByLabel('Edition').fill('list');
+    await page.getByLabel('Day the file was fetched').fill('2024-08-20');
+    await reads('id,name,status,glide,primary_country-iso3,date-event\n1,Beryl - Jul 2024,ongoing,,vct,\n2,Cyclone at sea,alert,,,\n');
+    await page.getByText('Left out: without a country (1)').waitFor();
+    await page.getByRole('note').getByText('Cyclone at sea').waitFor();
+    await page.getByText(/It names only the main country/).waitFor();
+
     await show(page, '/rulebook');
     const rules = page.getByRole('main').getByRole('listitem').getByRole('link');
     await rules.first().waitFor();

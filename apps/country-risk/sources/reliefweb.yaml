@@ -6,7 +6,8 @@ publisher: UN OCHA ReliefWeb
 licence: free with attribution
 address: https://api.reliefweb.int/v2/disasters
 edition: given
-looksUp: { indicator: disasters-looked-up, leastCountries: 40 }
+# The primary country and the GLIDE number name one country of a hurricane's five. Ask with fields[include][]=country.iso3.
+looksUp: { indicator: disasters-looked-up, leastCountries: 40, allCountriesIn: countries }
 period: { given: true }
 # Every month has disasters, and every form of the list has it in their names. An old list would count as a look at every country.
 alive: { column: month, withinDays: 75 }
@@ -19,6 +20,7 @@ layouts:
       status: fields.status
       glide: { from: fields.glide, optional: true }
       iso3: { from: [fields.country.*.iso3, fields.primary_country.iso3], optional: true }
+      countries: { from: fields.country.*.iso3, optional: true }
       date: { from: [fields.date.event, fields.date.created], optional: true }
       month: { from: fields.name, extract: &month '((?:Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec) \d{4})$', optional: true }
   - format: csv
@@ -28,6 +30,7 @@ layouts:
       status: ['#status+name', status]
       glide: ['#crisis+code', glide]
       iso3: ['#country+code', country-iso3, '#country+primary+code', primary_country-iso3]
+      countries: { from: ['#country+code', country-iso3], optional: true }
       date: ['#date+event', date-event]
       month: { from: ['#crisis+name', name], extract: *month, optional: true }
 country:
@@ -36,6 +39,8 @@ country:
     - { column: glide, scheme: alpha3, extract: '-([A-Z]{3})$' }
   # GLIDE numbers keep withdrawn codes.
   codes: { TMP: TL, ROM: RO, ZAR: CD, YUG: RS }
+  # "World" stands among its countries.
+  leaveOut: ['^WLD$']
   many: ','
   leaveOutEmpty: true
 flags:

@@ -10,6 +10,7 @@ import { Page } from '../ui/page.js';
 import { ProblemNotice } from '../ui/problem-notice.js';
 import { useRegionName } from '../ui/region-names.js';
 import { Differences, EventDifferences } from './differences.js';
+import { LeftOut } from './left-out.js';
 
 type Import = components['schemas']['ImportView'];
 
@@ -104,13 +105,14 @@ export function Screen() {
             <Text size="sm" c="dimmed">
               {t('import.licence', { licence: file.licence })}
             </Text>
+            <LeftOut found={file} />
             {file.status === 'previewed' && (
               <>
                 <Touched found={file} />
                 <Lowered lowered={file.lowered} />
                 {file.isLook === false && (
                   <Alert color="yellow" role="note">
-                    {t('import.no-look')}
+                    {t('import.no-look')} {file.lacksCountries && t('import.lacks-countries')}
                   </Alert>
                 )}
                 {apply.error !== null && <ProblemNotice error={apply.error} isWrite />}

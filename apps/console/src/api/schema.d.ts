@@ -5144,7 +5144,7 @@ export interface paths {
                         "application/json": components["schemas"]["AppliedView"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/already-applied`, `/problems/import-outdated` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/already-applied`, `/problems/import-outdated`, `/problems/import-refused` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -15032,6 +15032,10 @@ export interface components {
             lowered: components["schemas"]["LoweredLevelView"][];
             /** @description Whether it counts as a look at every country; null: no file of its source does */
             isLook: boolean | null;
+            /** @description It tells only the main country of an event, and is therefore no look */
+            lacksCountries: boolean;
+            /** @description Events that hold, or may, and are entered for no country */
+            unplaced: components["schemas"]["UnplacedEventsView"];
         };
         IncidentsView: {
             /** @description Returns after which a partner reported harm or threats, rounded up to fives */
@@ -17105,6 +17109,11 @@ export interface components {
             whose: string;
             sentence: string;
             codes: string[];
+        };
+        UnplacedEventsView: {
+            count: number;
+            /** @description The first 100 */
+            names: string[];
         };
         ValueDifferenceView: {
             country: string;

@@ -52,6 +52,10 @@ export interface ParsedEdition {
   readonly missing: number;
   /** Rows of aggregates, parts of countries and unfinished years, by what they say. */
   readonly leftOut: Readonly<Record<string, number>>;
+  /** Events among them that hold, or may: how many, and the first by name. */
+  readonly unplaced?: { readonly count: number; readonly names: readonly string[] };
+  /** It tells only the main country of an event, so its silence about others means nothing. */
+  readonly lacksCountries?: boolean;
   /** What could not be worked out, and why. */
   readonly notes: readonly string[];
   readonly values: readonly ParsedValue[];

@@ -78,6 +78,10 @@ class AffectedCountryView {
   @ApiProperty() country!: string;
   @ApiProperty() returns!: number;
 }
+class UnplacedEventsView {
+  @ApiProperty() count!: number;
+  @ApiProperty({ type: [String], description: 'The first 100' }) names!: readonly string[];
+}
 export class ImportView extends ImportSummaryView {
   @ApiProperty() rowsRead!: number;
   @ApiProperty({ description: 'Cells the publisher marks as not available, and figures that could not be worked out' }) missing!: number;
@@ -106,6 +110,9 @@ export class ImportView extends ImportSummaryView {
     description: 'Whether it counts as a look at every country; null: no file of its source does',
   })
   isLook!: boolean | null;
+  @ApiProperty({ description: 'It tells only the main country of an event, and is therefore no look' }) lacksCountries!: boolean;
+  @ApiProperty({ type: UnplacedEventsView, description: 'Events that hold, or may, and are entered for no country' })
+  unplaced!: UnplacedEventsView;
 }
 export class AppliedView {
   @ApiProperty() importId!: string;
@@ -173,5 +180,7 @@ export function importView({ stored, differences, events, lowered, isLook, affec
     eventDifferences: events.slice(0, MOST_SHOWN),
     lowered,
     isLook,
+    lacksCountries: parsed.lacksCountries === true,
+    unplaced: parsed.unplaced ?? { count: 0, names: [] },
   };
 }

@@ -1,5 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import type { NestFastifyApplication } from '@nestjs/platform-fastify';
+import { COUNTRIES } from '@safeguard/contracts';
 import { Clock, createService, loadConfig } from '@safeguard/platform';
 import { AdjustableClock, testAuditKeyFile, testDatabase, testIssuer, testVhost, until } from '@safeguard/testing';
 import type { TestDatabase, TestIssuer, TestVhost } from '@safeguard/testing';
@@ -271,6 +272,35 @@ describe('imports of publishers', () => {
     await apply((await list('2026-01-30', '2026-01-30')).body.importId);
     expect((await list('2026-01-29', '2026-01-30')).body.errors).toMatchObject([{ rule: 'older' }]);
     expect((await list('2026-01-29', '2026-01-31')).body.status).toBe('previewed');
+  });
+
+  test('a list of disasters is a look only if it tells all countries of each', async () => {
+    const codes = ['wld', ...COUNTRIES.slice(0, 45).map(([, alpha3]) => alpha3.toLowerCase())];
+    const name = 'Storm - Jan 2026';
+    const json = (place: (iso3: string) => object) =>
+      JSON.stringify({ data: codes.map((id) => ({ id, fields: { name, status: 'ongoing', ...place(id) } })) });
+    const csv = (column: string) =>
+      [`id,name,status,glide,${column},date-event`, ...codes.map((id) => `${id},${name},ongoing,,${id},`)].join('\n');
+    for (const [file, isLook] of [
+      [json((iso3) => ({ country: [{ iso3 }] })), true],
+      [json((iso3) => ({ primary_country: { iso3 } })), false],
+      [json((iso3) => ({ glide: `TC-2026-000001-${iso3.toUpperCase()}` })), false],
+      [csv('country-iso3'), true],
+      [csv('primary_country-iso3'), false],
+    ] as const) {
+      const { body } = await send(
+        'source=reliefweb&edition=x&asOf=2026-02-01&wholeWorld=true',
+        Buffer.from(file),
+        'application/octet-stream',
+      );
+      expect(body).toMatchObject({ events: 45, isLook, lacksCountries: !isLook, unplaced: { names: [name] } });
+    }
+  });
+
+  test('the first hundred events of no country are named, unless they are green', async () => {
+    const xml = feed(item(1, '', 'Green'), item(2, '', 'Red'), item(3, '', 'Orange').repeat(100));
+    const { body } = await send('source=gdacs&edition=x&asOf=2026-02-01', xml, 'application/rss+xml');
+    expect(body.unplaced).toEqual({ count: 101, names: ['Red alert', ...Array<string>(99).fill('Orange alert')] });
   });
 
   test('no text fails in the database: an emoji is taken wherever it is cut, a NUL is refused by its row', async () => {

@@ -62,7 +62,8 @@ function usedColumns(source: SourceDescription): string[] {
   ]);
   const flags = (source.flags ?? []).flatMap((flag) => [...flag.values.map(({ column }) => column), ...flag.key, ...flag.text]);
   const region = source.region === undefined ? [] : [source.region.column, ...Object.keys(source.region.where ?? {})];
-  return [...said, ...values, ...flags, ...region, ...(source.once ?? []), ...(source.alive === undefined ? [] : [source.alive.column])];
+  const single = [source.alive?.column, source.looksUp?.allCountriesIn].filter((column) => column !== undefined);
+  return [...said, ...values, ...flags, ...region, ...(source.once ?? []), ...single];
 }
 
 function checkColumns(file: string, source: SourceDescription): void {

@@ -29,6 +29,10 @@ function outcomeOf(rule: FlagRule, row: SourceRow): FlagOutcome | ImportProblem 
   return UNCERTAIN_FIRST.find((outcome) => outcomes.includes(outcome)) ?? problem(row, first, 'class', 'says nothing');
 }
 
+/** Copied: a slice keeps the whole of its text in memory. */
+const textOf = (rule: FlagRule, row: SourceRow): string =>
+  structuredClone(beginning(rule.text.map((column) => row.text(column) ?? '').join(' '), 200));
+
 type Began = Pick<ParsedFlag, 'notBefore'> & { readonly from: string };
 
 function dayOfFlag(rule: FlagRule, row: SourceRow, today: string, asOf: string | undefined): Began | ImportProblem {
@@ -48,6 +52,12 @@ function dayOfFlag(rule: FlagRule, row: SourceRow, today: string, asOf: string |
   return problem(row, first !== undefined && 'column' in first ? first.column : '', 'day', 'there is no day');
 }
 
+/** What a row calls its event, unless it says that it is over or none. */
+export function openEventOf(rule: FlagRule, row: SourceRow): string | null {
+  const outcome = outcomeOf(rule, row);
+  return outcome === 'ended' || outcome === 'over' ? null : textOf(rule, row);
+}
+
 /** What a row says of an event or an advisory in a country, or what is wrong with it. */
 export function readFlag(
   rule: FlagRule,
@@ -65,9 +75,7 @@ export function readFlag(
   const damaged = [...rule.key, ...rule.text].find((column) => row.text(column)?.includes('\0') === true);
   if (damaged !== undefined) return problem(row, damaged, 'text', HOLDS_NUL);
   const key = rule.key.map((column) => row.text(column) ?? '').join(' ');
-  const whole = rule.text.map((column) => row.text(column) ?? '').join(' ');
-  // Copied: a slice keeps the whole of its text in memory.
-  const text = structuredClone(beginning(whole, 200));
+  const text = textOf(rule, row);
   if (outcome === 'ended') return { flag: rule.flag, country, key, value: null, text, from: null };
   // The archive of a list is not entered, nor what is past and tells no day: it did not begin when the file was fetched.
   const longAgo = daysAfter(today, -KEPT_DAYS);

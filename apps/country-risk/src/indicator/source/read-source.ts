@@ -10,7 +10,7 @@ import { checksOf } from './checks.js';
 import type { OtherSheets } from './checks.js';
 import { patternOf } from './pattern.js';
 import { readPlace } from './places.js';
-import { readFlag } from './read-flag.js';
+import { openEventOf, readFlag } from './read-flag.js';
 import { readRelease } from './read-period.js';
 import type { Release } from './read-period.js';
 import type { ReadingContext } from './reading-context.js';
@@ -36,6 +36,8 @@ export class SourceReader {
   private readonly checks;
   private readonly values: ValueReader;
   private readonly alive: Aliveness | null;
+  private readonly unplaced = { count: 0, names: [] as string[] };
+  private lacksCountries = false;
   private keyCharacters = 0;
   private last: SourceRow | undefined;
   rowsRead = 0;
@@ -71,7 +73,12 @@ export class SourceReader {
     // A storm at sea is of no country, and shows that the source lives all the same.
     const undated = this.alive?.see(row, countries ?? []) ?? null;
     if (undated !== null) this.problem(undated);
-    if (countries === null) return;
+    if (countries === null) {
+      this.nameUnplaced(row);
+      return;
+    }
+    const all = this.source.looksUp?.allCountriesIn;
+    if (all !== undefined && (row.text(all) ?? '') === '') this.lacksCountries = true;
     for (const check of this.checks) for (const found of check.row(row, this.codeOf(row))) this.problem(found);
     this.values.read(row, countries);
     for (const country of countries) this.readFlags(row, country);
@@ -110,6 +117,8 @@ export class SourceReader {
       rowsRead: this.rowsRead,
       missing: this.values.missing,
       leftOut: Object.fromEntries(this.leftOut),
+      ...(this.unplaced.count === 0 ? {} : { unplaced: this.unplaced }),
+      ...(this.lacksCountries ? { lacksCountries: true } : {}),
       notes: read.notes,
       values: read.values,
       flags: [...this.flags.values()],
@@ -123,8 +132,16 @@ export class SourceReader {
     if (on === undefined || this.source.looksUp === undefined) return {};
     const { indicator, leastCountries } = this.source.looksUp;
     const named = new Set([...this.flags.values()].map(({ country }) => country));
-    const isOfWorld = wholeWorld === true && named.size >= leastCountries;
+    const isOfWorld = wholeWorld === true && named.size >= leastCountries && !this.lacksCountries;
     return { lookedUp: { on, indicator, isOfWorld, ...(this.alive === null ? {} : { changedAt: this.alive.changedAt }) } };
+  }
+
+  /** A cyclone that is still at sea is entered nowhere: only an analyst can say where it is heading. */
+  private nameUnplaced(row: SourceRow): void {
+    for (const name of (this.source.flags ?? []).flatMap((rule) => openEventOf(rule, row) ?? [])) {
+      this.unplaced.count += 1;
+      if (this.unplaced.names.length < MOST_LEFT_OUT) this.unplaced.names.push(printable(name));
+    }
   }
 
   private readFlags(row: SourceRow, country: string): void {

@@ -165,7 +165,9 @@ realFile('GDACS: four green events of seven countries, which end what was said o
 realFile('ReliefWeb: 1 000 disasters, 80 in progress, 3 reported by others, 917 over', async () => {
   const given = { edition: 'answer of August 2024', asOf: '2024-08-20', wholeWorld: true };
   const list = await readAs('reliefweb', 'reliefweb/v1-disasters-appname-vocabulary-preset-external-limit-1000.json', given);
-  expect(list).toMatchObject({ rowsRead: 1_000, lookedUp: { isOfWorld: true } });
+  // Fetched without its countries: Hurricane Beryl is of one island, and Grenada would read as calm.
+  expect(list.flags.filter(({ text }) => text.includes('Hurricane Beryl'))).toMatchObject([{ country: 'VC' }]);
+  expect(list).toMatchObject({ rowsRead: 1_000, lacksCountries: true, lookedUp: { isOfWorld: false }, unplaced: { count: 1 } });
   // The pandemic is of no country: it is left out, and said so.
   expect(list.leftOut).toEqual({ 'names no country': 1 });
   expect(countBy(list.flags, ({ value }) => value)).toEqual({ yes: 73 + 7, unknown: 3 - 1, null: 813 + 104 });

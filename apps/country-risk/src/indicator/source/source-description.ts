@@ -22,7 +22,12 @@ export interface SourceDescription {
   readonly values?: readonly ValueRule[];
   readonly flags?: readonly FlagRule[];
   /** The indicator which says that somebody looked up what this source reports, also where it is silent; a file of fewer countries is no look. */
-  readonly looksUp?: { readonly indicator: string; readonly leastCountries: number };
+  readonly looksUp?: {
+    readonly indicator: string;
+    readonly leastCountries: number;
+    /** The column that names every country of an event, where others name only the first. */
+    readonly allCountriesIn?: string;
+  };
   readonly checks?: readonly CheckRule[];
   /** A source that keeps arriving but whose newest date or variety of values stands still is stale (domain reference 6). */
   readonly alive?: { readonly column: string; readonly withinDays: number; readonly values?: number };
