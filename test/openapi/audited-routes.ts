@@ -75,6 +75,7 @@ export const AUDITED: Readonly<Record<string, readonly string[]>> = {
   'POST /api/suspensions/{suspensionId}/end': ['suspension.end'],
   'POST /api/returns/{caseRef}/service-choices': ['return.service-choice'],
   'POST /api/returns/{caseRef}/family': ['return.tie-family'],
+  'POST /api/returns/{caseRef}/family/removal': ['return.untie-family'],
   'POST /api/returns/{caseRef}/separation': ['return.separate'],
   'POST /api/returns/{caseRef}/rechecks': ['return.recheck'],
   'POST /api/returns/{caseRef}/departure': ['return.depart'],

@@ -89,6 +89,16 @@ export const CONSTRAINT_PROBLEMS: Readonly<Record<string, ConstraintProblem>> = 
   planned_return_family_together: {
     slug: 'family-together',
     status: 409,
-    detail: 'An approved return leaves its family only by a separation decision.',
+    detail: 'A return leaves its family only by the recorded decision of a senior officer.',
+  },
+  act_no_shared_journey: {
+    slug: 'shared-journey',
+    status: 409,
+    detail: 'That return shares a coming journey with one of the family: take it off the journey first.',
+  },
+  planned_return_tied_again: {
+    slug: 'senior-required',
+    status: 403,
+    detail: 'A senior officer ties a return that was taken out of a family.',
   },
 };

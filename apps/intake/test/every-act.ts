@@ -224,6 +224,7 @@ export async function everyAct(intake: ActingIntake): Promise<readonly Line[]> {
     line('tie a family', 'olga.officer', on(apart, '/family'), { with: indebted.caseRef, ...WHY }, null),
     line('name a parent', 'sara.senior', on(apart, '/separation'), { parent: indebted.caseRef, separates: false, ...WHY }),
     line('let a family travel apart', 'sara.senior', on(apart, '/separation'), WHY),
+    line('take somebody out of a family', 'sara.senior', on(apart, '/family/removal'), { remove: indebted.caseRef, ...WHY }),
     read('read the later file', 'sara.senior', on(later)),
     line('look at the earlier file', 'sara.senior', on(later, '/earlier-files/review'), (said) => ({
       files: said['read the later file'].relatedFiles.map(({ fileRef, outcome, questions }: Answer) => ({ fileRef, outcome, questions })),

@@ -109,6 +109,7 @@ export const POLICY = {
     who: AUTHORITY,
     during: { states: [...BEFORE_DEPARTURE, 'refused', 'withdrawn'], refusal: 'not-before-departure' },
   },
+  'return.untie-family': { who: SENIOR, during: allBut('case-ended', 'closed'), human: true },
   'return.separate': { who: SENIOR, human: true },
   'return.depart': { who: AUTHORITY, human: true },
   'return.stop': { who: { ...AUTHORITY, ...MONITOR, ...SIDE, ...SUPPORTING }, during: allBut('nothing-to-stop', 'closed', 'withdrawn') },

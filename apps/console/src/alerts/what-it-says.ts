@@ -19,6 +19,7 @@ const TITLED = {
   'AL-27': ['hour-refused', 'diverted', 'left-unplanned'],
   'AL-28': ['nobody-told', 'evidence-letter', 'partner-letter'],
   'AL-36': ['without-parent', 'child-stays', 'another-destination'],
+  'AL-37': ['family-untied', 'family-tied-again'],
 } as const;
 type Title = Alert['code'] | (typeof TITLED)[keyof typeof TITLED][number];
 

@@ -9329,7 +9329,59 @@ export interface paths {
                         "application/json": components["schemas"]["ActAnswerDto"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/not-submitted`, `/problems/not-before-departure`, `/problems/invalid-fields` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/not-submitted`, `/problems/not-before-departure`, `/problems/senior-required`, `/problems/invalid-fields` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/returns/{caseRef}/family/removal": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post: {
+            parameters: {
+                query?: never;
+                header: {
+                    /** @description The revision that was read, as "3". */
+                    "If-Match": string;
+                };
+                path: {
+                    caseRef: string;
+                };
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": components["schemas"]["FamilyRemovalDto"];
+                };
+            };
+            responses: {
+                200: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["ActAnswerDto"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/no-family`, `/problems/case-ended`, `/problems/shared-journey`, `/problems/revision-changed`, `/problems/invalid-fields` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -14710,6 +14762,12 @@ export interface components {
             /** Format: uuid */
             with: string;
             reasons: string;
+        };
+        FamilyRemovalDto: {
+            /** Format: uuid */
+            remove: string;
+            reasons: string;
+            guardianHeard?: string;
         };
         FileListDto: {
             items: components["schemas"]["FileViewDto"][];

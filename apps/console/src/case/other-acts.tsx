@@ -8,7 +8,7 @@ import { EntryDetail, kindOf } from '../history/entry.js';
 import type { Entry } from '../history/entry.js';
 import { useKinds } from '../history/kinds.js';
 import { useReasons } from '../reasons/reasons.js';
-import { Family, usePossibleParents } from '../travellers/family.js';
+import { Family, useFamilyAdults } from '../travellers/family.js';
 import { useFormat } from '../ui/format.js';
 import { useKept } from '../ui/kept.js';
 import { TextForm } from '../ui/text-form.js';
@@ -84,7 +84,7 @@ function Mistake({ planned: { caseRef, authority }, details, tell }: Omit<MorePr
 function More({ act, planned, details, tell }: MoreProps) {
   const { t } = useTranslation(['case', 'journey', 'travellers']);
   const { whoOf } = useFacts();
-  const parents = usePossibleParents(planned);
+  const adults = useFamilyAdults(planned);
   const named = (values: readonly string[]) => values.map((value) => ({ value, label: whoOf(value) }));
   const field = (name: keyof Details) => ({
     value: details[name],
@@ -122,9 +122,25 @@ function More({ act, planned, details, tell }: MoreProps) {
               label={t('other.parent')}
               required={act === 'name-parent'}
               maw={560}
-              data={[{ value: '', label: '' }, ...parents]}
+              data={[{ value: '', label: '' }, ...adults]}
             />
           )}
+          <Text size="sm">{t('other.lawyer-reads')}</Text>
+        </>
+      );
+    case 'untie':
+      return (
+        <>
+          <Alert color="yellow">{t('other.untie-means')}</Alert>
+          <NativeSelect
+            {...field('remove')}
+            label={t('other.untie-whom')}
+            required
+            maw={560}
+            data={[{ value: '', label: '' }, ...adults]}
+          />
+          <TextInput {...field('guardianHeard')} label={t('other.guardian')} maxLength={400} maw={560} />
+          <Text size="sm">{t('other.lawyer-reads')}</Text>
         </>
       );
     case 'mistake':

@@ -15,6 +15,7 @@ const ACTS = {
   family: [...BEFORE, ...ENDED],
   'name-parent': BEFORE,
   separation: BEFORE,
+  untie: [...BEFORE, ...ON_THE_WAY, ...ARRIVED, ...ENDED],
   outside: [...BEFORE, ...ENDED, 'closed'],
   diverted: ON_THE_WAY,
   aborted: ON_THE_WAY,
@@ -32,7 +33,7 @@ const ACTS = {
 export type Act = keyof typeof ACTS;
 
 /** These make a case vanish from the work of others, or decide who leaves with whom. */
-const OF_SENIORS: readonly Act[] = ['duplicate', 'registered-in-error', 'name-parent', 'separation'];
+const OF_SENIORS: readonly Act[] = ['duplicate', 'registered-in-error', 'name-parent', 'separation', 'untie'];
 
 type Standing = Pick<PlannedReturn, 'state' | 'lateRefusalPossible' | 'party' | 'facts'>;
 
@@ -42,6 +43,7 @@ export function possibleActs({ state, lateRefusalPossible, party, facts }: Stand
       ((ACTS[act] as readonly State[]).includes(state) || (act === 'entry-refused' && lateRefusalPossible)) &&
       (isSenior || !OF_SENIORS.includes(act)) &&
       (act !== 'separation' || party?.kind === 'family') &&
+      (act !== 'untie' || (party?.adults ?? []).length > 0) &&
       (act !== 'name-parent' || (party?.kind === 'family' && facts['childSituation'] === 'with-parent')),
   );
 }

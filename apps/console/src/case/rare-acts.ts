@@ -18,6 +18,7 @@ export const NO_DETAILS = {
   guardianHeard: '',
   parent: '',
   relative: '',
+  remove: '',
   actId: '',
   wrong: 'wrong-details',
 };
@@ -42,6 +43,7 @@ export function useRareActs({ caseRef, revision }: PlannedReturn) {
   const stop = api.useMutation('post', '/api/returns/{caseRef}/stop');
   const find = api.useMutation('get', '/api/returns');
   const tie = api.useMutation('post', '/api/returns/{caseRef}/family');
+  const untie = api.useMutation('post', '/api/returns/{caseRef}/family/removal');
   const separate = api.useMutation('post', '/api/returns/{caseRef}/separation');
   const retract = api.useMutation('post', '/api/returns/{caseRef}/retraction');
   const close = api.useMutation('post', '/api/returns/{caseRef}/closing');
@@ -64,6 +66,11 @@ export function useRareActs({ caseRef, revision }: PlannedReturn) {
         return stop.mutateAsync({ params, body: { reasons, cause: 'person-missing' } });
       case 'family':
         return tieTo(details.relative.trim(), reasons);
+      case 'untie':
+        return untie.mutateAsync({
+          params: asRead,
+          body: { remove: details.remove, reasons, ...(guardianHeard === '' ? {} : { guardianHeard }) },
+        });
       case 'name-parent':
       case 'separation':
         return separate.mutateAsync({

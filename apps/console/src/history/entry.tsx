@@ -55,6 +55,7 @@ function useChanges() {
   return ({ changed }: Entry): string[] => {
     const [level, revision, outcome, check] = [changed['level'], changed['revision'], changed['outcome'], changed['kind']].map(textOf);
     const parent = textOf(changed['parentReturn']);
+    const removed = textOf(changed['removedReturn']);
     const people = [changed['officer'], changed['deputy'], changed['team']].flatMap((who) => textOf(who) ?? []);
     return [
       ...consentIn(changed),
@@ -69,6 +70,7 @@ function useChanges() {
       ...people.map((who) => accountName(who)),
       ...[...listOf(changed['changed']), ...listOf(changed['asked'])].map((fact) => nameOf(fact)),
       ...(parent === undefined ? [] : [t('parent', { reference: parent.slice(-8) })]),
+      ...(removed === undefined ? [] : [removed.slice(-8)]),
       ...(revision === undefined ? [] : [t('revision', { revision })]),
     ];
   };

@@ -8,8 +8,8 @@ import { useFacts } from '../facts/facts.js';
 const othersOfFamily = ({ party, caseRef }: PlannedReturn): string[] =>
   party?.kind === 'family' ? party.members.map((member) => member.caseRef).filter((other) => other !== caseRef) : [];
 
-/** Who can be named as a child's parent, and what tells them apart. No names: these are read with a purpose, which a case page has not. */
-export function usePossibleParents({ party }: PlannedReturn): { value: string; label: string }[] {
+/** Who can be named as a child's parent or taken out, and what tells them apart. No names: these are read with a purpose, which a case page has not. */
+export function useFamilyAdults({ party }: PlannedReturn): { value: string; label: string }[] {
   const { t } = useTranslation('terms');
   const { nameOf, answerOf } = useFacts();
   return (party?.adults ?? []).map(({ caseRef, state, ageBand, gender }) => ({

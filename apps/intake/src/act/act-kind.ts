@@ -45,6 +45,7 @@ export const ACT_KINDS = {
   'change-journey': { retractable: 'never' },
   'cancel-journey': { retractable: 'never' },
   'tie-family': { retractable: 'never' },
+  'untie-family': { retractable: 'never' },
   'separate-family': { retractable: 'senior' },
   'name-parent': { retractable: 'senior' },
   depart: { retractable: 'senior' },

@@ -18,7 +18,7 @@ import type { ActKind } from './act-kind.js';
 import { needsDocument } from './plausible-record.js';
 
 /** Parts of a payload that end with the person: the log, which stays, holds commitments to them where the case is open. */
-const ENDING = ['journeyId', 'place', 'scheduledArrivalAt', 'knownThrough', 'language', 'parentReturn'];
+const ENDING = ['journeyId', 'place', 'scheduledArrivalAt', 'knownThrough', 'language', 'parentReturn', 'removedReturn'];
 
 /** The same few words on many cases are nothing to wonder at. */
 const SHORTEST_MARKED = 20;

@@ -12,6 +12,7 @@ import type { AfterDepartureDto, DiversionDto, SeparationDto } from './departure
 import { departureCutShort, isDivertedSince } from './departure.queries.js';
 import { departedAnnouncement, refuseTooLong } from './departure.service.js';
 import { familyAdults } from './family.js';
+import { requireGuardianHeard } from './family.service.js';
 
 export type Return = 'aborted' | 'turned-back' | 'entry-refused';
 
@@ -104,12 +105,7 @@ export class AfterDepartureService {
       if (partyId === null) throw new Problem('no-family', 409, 'This return belongs to no family.');
       if (standing.departure !== null) throw new Problem('already-departed', 409, 'A departure is on record.');
       const party = await this.cases.party(tx, standing);
-      const child = party.some(({ review }) => review?.child ?? true);
-      if (child && dto.guardianHeard === undefined) {
-        throw new FieldProblems([
-          { pointer: '#/guardianHeard', rule: 'guardian-heard', detail: 'must say how the guardian was heard: a child is concerned' },
-        ]);
-      }
+      requireGuardianHeard(party, dto);
       const parent = dto.parent ?? null;
       const separates = dto.separates ?? true;
       if (parent === null ? !separates : !familyAdults(standing, party).includes(parent))

@@ -31,6 +31,7 @@ const RECORD: DepartureRecord = {
   namedParent: null,
   parentInDoubt: false,
   adultAlong: false,
+  leavesChildOfFormerFamily: false,
   rechecks: RECHECK_KINDS.map((kind) => ({
     kind,
     outcome: 'holds',

@@ -71,6 +71,8 @@ export interface DepartureRecord {
   readonly parentInDoubt: boolean;
   /** Somebody travels along who is not known to be a child. */
   readonly adultAlong: boolean;
+  /** Was taken out of a family whose child is still here, and reviewed as if nobody stayed (SG-27). */
+  readonly leavesChildOfFormerFamily: boolean;
   readonly rechecks: readonly Recheck[];
   /** When somebody of the return last came back: would not board, was turned back, was refused entry. */
   readonly cameBackAt: Date | null;
@@ -256,7 +258,7 @@ export function departureObstacles(
   const withoutParent = record.parentInDoubt || (alone.length === 0 && isWithoutParent(record));
   // A separation that was meant for a brother frees the mother from everybody: to leave her child, it is taken off the journey.
   const childStays = alone.length === 0 && record.family.some(({ stranded }) => stranded === true);
-  const childLeft = alone.length === 0 && !childStays && leavesChildUnassessed(standing, record);
+  const childLeft = alone.length === 0 && !childStays && (record.leavesChildOfFormerFamily || leavesChildUnassessed(standing, record));
   // A departure is recorded up to half a day before the journey leaves, which lengthens no approval.
   const leavesAt = record.departsAt !== null && record.departsAt > now ? record.departsAt : now;
   const expired = standing.approval !== null && dueAt('T-16', standing.approval.grantedAt) < leavesAt;

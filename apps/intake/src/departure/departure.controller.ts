@@ -6,7 +6,15 @@ import { Idempotent } from '@safeguard/persistence';
 import { ApiProblems, IfMatch } from '@safeguard/platform';
 import { ActAnswerDto } from '../act/case-answer.dto.js';
 import { AfterDepartureService } from './after-departure.service.js';
-import { AfterDepartureDto, DepartureDto, DepartureOutsideDto, DiversionDto, FamilyDto, SeparationDto } from './departure.dto.js';
+import {
+  AfterDepartureDto,
+  DepartureDto,
+  DepartureOutsideDto,
+  DiversionDto,
+  FamilyDto,
+  FamilyRemovalDto,
+  SeparationDto,
+} from './departure.dto.js';
 import { DepartureProspectView } from './departure-prospect.dto.js';
 import { DepartureProspectService } from './departure-prospect.service.js';
 import { DepartureService } from './departure.service.js';
@@ -129,9 +137,25 @@ export class DepartureController {
   @Allows('return.tie-family')
   @Idempotent()
   @ApiOkResponse({ type: ActAnswerDto })
-  @ApiProblems('not-found', 'not-submitted', 'not-before-departure', 'invalid-fields')
+  @ApiProblems('not-found', 'not-submitted', 'not-before-departure', 'senior-required', 'invalid-fields')
   tie(@CurrentCaller() caller: Caller, @Param('caseRef', ParseUUIDPipe) caseRef: string, @Body() dto: FamilyDto): Promise<ActAnswerDto> {
     return this.families.tie(caller, caseRef, dto);
+  }
+
+  /** Takes another adult's return out of this one's family, and halts those who stay. Nothing is recorded on that return. */
+  @Post('family/removal')
+  @HttpCode(200)
+  @Allows('return.untie-family')
+  @Idempotent()
+  @ApiOkResponse({ type: ActAnswerDto })
+  @ApiProblems('not-found', 'no-family', 'case-ended', 'shared-journey', 'revision-changed', 'invalid-fields')
+  untie(
+    @CurrentCaller() caller: Caller,
+    @Param('caseRef', ParseUUIDPipe) caseRef: string,
+    @IfMatch() revision: number,
+    @Body() dto: FamilyRemovalDto,
+  ): Promise<ActAnswerDto> {
+    return this.families.untie(caller, caseRef, revision, dto);
   }
 
   /** A family travels apart by a reasoned decision (G-14); with `separates: false` a child's parent is named and nobody is parted. */

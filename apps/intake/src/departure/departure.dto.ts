@@ -95,3 +95,23 @@ export class FamilyDto {
   @IsReasons(20, 4000)
   reasons!: string;
 }
+
+export class FamilyRemovalDto {
+  /** The reference of the return that is taken out: an adult's, with no child on it. */
+  @ApiProperty({ format: 'uuid' })
+  @IsUUID()
+  remove!: string;
+
+  /** Kept on this file alone. */
+  @ApiProperty({ minLength: 20, maxLength: 4000 })
+  @IsString()
+  @IsReasons(20, 4000)
+  reasons!: string;
+
+  /** How the guardian was heard, where a child is or may be of the family. */
+  @ApiPropertyOptional({ minLength: 3, maxLength: 400 })
+  @IsOptional()
+  @IsString()
+  @IsReasons(3, 400)
+  guardianHeard?: string;
+}

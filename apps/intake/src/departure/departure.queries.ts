@@ -15,6 +15,7 @@ export interface StoredDepartureRecord {
   readonly namedParent: string | null;
   readonly parentInDoubt: boolean;
   readonly adultAlong: boolean;
+  readonly leavesChildOfFormerFamily: boolean;
   readonly rechecks: readonly Recheck[];
   readonly cameBackAt: Date | null;
   readonly plannedArrivals: readonly Date[];
@@ -54,7 +55,7 @@ export async function departureRecord(
   const [rest] = await tx.query<Omit<StoredDepartureRecord, 'rechecks' | 'notifications'>[]>(
     `SELECT ARRAY(SELECT n.person_ref::text FROM person n WHERE n.return_id = $1 AND n.left_at IS NULL) AS persons, names_everybody($1) AS identified,
             has_parent_elsewhere($1) AS "parentElsewhere", named_parent($1) AS "namedParent", is_parent_in_doubt($1) AS "parentInDoubt",
-            has_adult_along($1) AS "adultAlong",
+            has_adult_along($1) AS "adultAlong", leaves_child_of_former_family($1) AS "leavesChildOfFormerFamily",
             EXISTS (SELECT FROM planned_return p JOIN return_revision v USING (return_id, revision) JOIN person n USING (return_id)
                      WHERE p.return_id = $1 AND v.facts ->> 'shareWithPartner' = 'yes' AND n.role = 'principal' AND n.left_at IS NULL
                        AND NOT consent_stands($1, n.person_ref, 'CN-02')) AS "unnamedToPartner",
@@ -99,6 +100,15 @@ export function childrenOf(tx: Tx, returnId: string): Promise<{ readonly caseRef
 export async function partyKind(tx: Tx, partyId: string): Promise<string | undefined> {
   const rows = await tx.query<{ kind: string }[]>('SELECT kind FROM party WHERE party_id = $1', [partyId]);
   return rows[0]?.kind;
+}
+
+/** Those of these returns that were taken out of a family. */
+export async function wasUntied(tx: Tx, returnIds: readonly string[]): Promise<string[]> {
+  const rows = await tx.query<{ return_id: string }[]>(
+    'SELECT return_id FROM planned_return WHERE return_id = ANY ($1) AND former_parties IS NOT NULL',
+    [returnIds],
+  );
+  return rows.map((row) => row.return_id);
 }
 
 /** Makes the family where it is new. */

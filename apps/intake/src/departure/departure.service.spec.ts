@@ -1163,7 +1163,7 @@ describe('a family', () => {
     expect(await shown('sara.senior', child)).toEqual([
       { caseRef: mother.caseRef, state: expect.any(String), ageBand: '21-29', gender: 'feminine' },
     ]);
-    expect([await shown('olga.officer', child), await shown('sara.senior', mother)]).toEqual([undefined, undefined]);
+    expect([await shown('olga.officer', child), await shown('sara.senior', mother)]).toEqual([undefined, expect.any(Array)]);
     expect((await intake.outside.query('SELECT is_parent_in_doubt($1) AS is', [child.returnId])).rows).toEqual([{ is: true }]);
   });
 
@@ -1243,6 +1243,65 @@ describe('a family', () => {
     await intake.clock.advance({ minutes: 1 });
     expect((await tie(son, mother)).status).toBe(200);
     expect(codes((await depart(mother)).body)).toEqual([son.caseRef]);
+  });
+
+  describe('an adult who is taken out of the family', () => {
+    const HEARD = { guardianHeard: 'In person, minutes on file.' };
+    const untie = (hers: CaseFile, { caseRef }: CaseFile, more: object = {}, by: DemoUserName = 'sara.senior') =>
+      intake.act(by, hers, 'family/removal', { remove: caseRef, ...REASONS, ...more });
+    const history = async ({ caseRef }: CaseFile) => (await intake.get('mona.monitor', `/api/returns/${caseRef}/timeline`)).body.entries;
+    const alerts = ({ caseRef }: CaseFile) => intake.notification.neighbour.of(AttentionRaised, caseRef);
+
+    test('learns nothing, halts her no more, is nobody’s parent, and is tied again by a senior officer only', async () => {
+      const [hers, child, his] = (await givenTravellers(3, { partyId: await family() }, { aboard: 2, rechecks: [] })) as [
+        CaseFile,
+        CaseFile,
+        CaseFile,
+      ];
+      await isWithParent(child);
+      await names(child, his);
+      const before = await history(his);
+      expect((await untie(hers, his, {}, 'olga.officer')).status).toBe(403);
+      expect((await untie(hers, his)).body).toMatchObject({ state: 'suspended' });
+      expect([await intake.stateOf(child), await intake.stateOf(his)]).toEqual(['suspended', 'approved']);
+      expect(await intake.alert('AL-37', hers)).toMatchObject({ reasons: ['family-untied'], audience: [{ role: 'monitor' }] });
+      expect(await history(hers)).toContainEqual(expect.objectContaining({ kind: 'untie-family', ...REASONS }));
+      const asked = 'SELECT is_parent_in_doubt($1) AS doubt, ARRAY(SELECT related_cases($2)) AS related';
+      expect((await intake.outside.query(asked, [child.returnId, his.returnId])).rows).toEqual([{ doubt: true, related: [] }]);
+
+      const missing = (file: CaseFile) => intake.act('olga.officer', file, 'stop', { cause: 'person-missing', ...REASONS }, {});
+      await missing(hers);
+      expect(await history(his)).toEqual(before);
+      await missing(his);
+      expect(await intake.count('stop', hers, `cause = 'not-safe'`)).toBe(1);
+
+      const tie = (by: DemoUserName) => intake.act(by, his, 'family', { with: hers.caseRef, ...REASONS }, {});
+      expect((await tie('olga.officer')).body).toMatchObject({ type: '/problems/senior-required' });
+      expect((await tie('selim.senior')).status).toBe(200);
+      await until(() => alerts(hers).some(({ reasons }) => String(reasons) === 'family-tied-again'));
+      expect(alerts(his).map(({ code }) => code)).not.toContain('AL-37');
+    });
+
+    test('is no child, and leaves none behind more easily than by a separation', async () => {
+      const partyId = await family();
+      const mother = await givenTraveller({ partyId });
+      const [child, unknown] = [await intake.given({ partyId, child: true }), await intake.given({ partyId, review: false })];
+      for (const other of [mother, child, unknown])
+        expect((await untie(mother, other, HEARD)).body.errors).toMatchObject([{ pointer: '#/remove' }]);
+      expect((await untie(child, mother)).body.errors).toMatchObject([{ rule: 'guardian-heard' }]);
+      expect((await untie(child, mother, HEARD)).status).toBe(200);
+      expect([codes((await depart(mother)).body), await guarded(mother)]).toEqual([['child-left-behind'], ['child-left-behind']]);
+      await isAssessed(mother);
+      expect((await depart(mother)).body).toMatchObject({ state: 'departed' });
+    });
+
+    test('is taken off their journey first; once they are on the way, people are called', async () => {
+      const [adult, child] = await withMother();
+      expect((await untie(child, adult)).body).toMatchObject({ status: 409, type: '/problems/shared-journey' });
+      for (const file of [adult, child]) await depart(file);
+      expect((await untie(child, adult)).body).toMatchObject({ state: 'departed' });
+      expect(await calledFor(0, child, adult)).toEqual([['AL-36:not-safe', 'AL-36:without-parent'], []]);
+    });
   });
 
   test('G-14: a child whose return was given up before anybody knew of her mother is tied to her all the same', async () => {

@@ -2,18 +2,33 @@ import { Injectable } from '@nestjs/common';
 import type { Caller } from '@safeguard/identity';
 import { Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
-import { FieldProblems, newId } from '@safeguard/platform';
+import { Clock, FieldProblems, newId, Problem } from '@safeguard/platform';
 import { ActService } from '../act/act.service.js';
 import { CaseActService } from '../act/case-act.service.js';
 import type { CaseAnswer } from '../act/case-act.service.js';
+import { raised } from '../act/raised.js';
 import type { CaseStanding } from '../planned-return/case-standing.js';
+import { CaseStateService } from '../planned-return/case-state.service.js';
 import { RelatedCasesService } from '../same-person/related-cases.service.js';
-import type { FamilyDto } from './departure.dto.js';
-import { joinFamily, partyKind } from './departure.queries.js';
+import type { FamilyDto, FamilyRemovalDto } from './departure.dto.js';
+import { joinFamily, partyKind, wasUntied } from './departure.queries.js';
+import { familyAdults } from './family.js';
 
 const RIGHT = 'return.tie-family';
 
 const refusal = (detail: string): FieldProblems => new FieldProblems([{ pointer: '#/with', rule: 'party', detail }]);
+
+/** Not to her lawyer, as AL-37 goes otherwise: a couple often has the same one. */
+const toMonitors = (standing: CaseStanding, reason: string, at: Date): object =>
+  raised('AL-37', standing, { at, subject: newId().slice(-12), reasons: [reason], audience: [{ role: 'monitor' }] });
+
+/** Whoever is not reviewed yet may be a child. */
+export function requireGuardianHeard(party: readonly CaseStanding[], { guardianHeard }: { readonly guardianHeard?: string }): void {
+  if (guardianHeard !== undefined || party.every(({ review }) => review?.child === false)) return;
+  throw new FieldProblems([
+    { pointer: '#/guardianHeard', rule: 'guardian-heard', detail: 'must say how the guardian was heard: a child is concerned' },
+  ]);
+}
 
 /** Returns that belong together depart together (G-14), also where that is found out after they were registered (domain reference 4.0). */
 @Injectable()
@@ -23,9 +38,11 @@ export class FamilyService {
     private readonly cases: CaseActService,
     private readonly acts: ActService,
     private readonly related: RelatedCasesService,
+    private readonly states: CaseStateService,
+    private readonly clock: Clock,
   ) {}
 
-  /** On record in both cases, and undone by a separation only. `not-found` 404 for either; 422 where both have a family already. */
+  /** On record in both cases, and never retracted. `not-found` 404 for either; 422 where both have a family already. */
   tie(caller: Caller, caseRef: string, dto: FamilyDto): Promise<{ readonly actId: string } & CaseAnswer> {
     const own = { caseRef: caseRef.toLowerCase(), right: RIGHT } as const;
     // Also who went ahead: danger to her halts those who would follow.
@@ -39,7 +56,17 @@ export class FamilyService {
     const tie = async (tx: Tx) => {
       const standings: CaseStanding[] = [];
       for (const of of both) standings.push(await this.cases.lock(tx, caller, of));
+      const untied = await wasUntied(
+        tx,
+        standings.map(({ returnId }) => returnId),
+      );
       await this.join(tx, caller, standings);
+      // On the file of whom he joins, not on his.
+      const joined = standings.filter(({ returnId }) => untied.some((id) => id !== returnId));
+      await this.states.announce(
+        tx,
+        joined.map((each) => toMonitors(each, 'family-tied-again', this.clock.now())),
+      );
       await this.related.announce(tx, { caseRef: own.caseRef });
       await this.cases.performWithin(tx, caller, other, record);
       return this.cases.performWithin(tx, caller, own, record);
@@ -49,6 +76,41 @@ export class FamilyService {
       () => Promise.resolve(both),
       () => this.transactions.answer(caller, tie),
     );
+  }
+
+  /** On record in this case alone. Upon the act the database takes the other out and halts who stays (`untie_family`), or refuses: `shared-journey` 409. */
+  untie(caller: Caller, caseRef: string, revision: number, dto: FamilyRemovalDto): Promise<{ readonly actId: string } & CaseAnswer> {
+    const right = 'return.untie-family';
+    const removedReturn = dto.remove.toLowerCase();
+    return this.cases.perform(caller, { caseRef, revision, right, wholeParty: true }, async (tx, standing, now) => {
+      if (standing.partyId === null || (await partyKind(tx, standing.partyId)) !== 'family')
+        throw new Problem('no-family', 409, 'This return belongs to no family.');
+      const party = await this.cases.party(tx, standing);
+      // A child on his return would go out of the family with him.
+      const childless = party.filter(({ review }) => review?.child === false);
+      if (!familyAdults(standing, childless).includes(removedReturn)) {
+        const detail = 'must be the return of another adult of this family, with no child on it';
+        throw new FieldProblems([{ pointer: '#/remove', rule: 'party', detail }]);
+      }
+      requireGuardianHeard(party, dto);
+      const { actId } = await this.acts.record(tx, standing, {
+        kind: 'untie-family',
+        caller,
+        right,
+        reasons: dto.reasons,
+        text: { guardianHeard: dto.guardianHeard },
+        payload: { removedReturn, guardianHeard: dto.guardianHeard !== undefined },
+      });
+      const staying = party.filter((each) => each.caseRef !== removedReturn && each.submittedAt !== null);
+      const others = staying.map(({ returnId }) => returnId).filter((returnId) => returnId !== standing.returnId);
+      await this.states.rederive(tx, others, now);
+      // No halt keeps back who has left: somebody has to look after each of them.
+      const watched = staying.filter(
+        (each) => each.returnId === standing.returnId || (each.departure !== null && each.stored.state !== 'closed'),
+      );
+      const alerts = watched.map((each) => toMonitors(each, 'family-untied', now));
+      return { result: { actId }, alerts };
+    });
   }
 
   private async join(tx: Tx, { organisation }: Caller, standings: readonly CaseStanding[]): Promise<void> {

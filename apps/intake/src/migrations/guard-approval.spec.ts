@@ -777,16 +777,41 @@ describe('with the role that records acts', () => {
     await expect(act(acts, file.returnId, 'retract', foreign)).rejects.toThrow(/act_retracts_own_case/);
   });
 
-  test('an approved member does not leave the family by an update', async () => {
+  test('nobody leaves a family but an adult, by the reasoned act of a senior officer on another of its returns', async () => {
     const partyId = randomUUID();
     await acts.query(`INSERT INTO party (party_id, organisation, kind, created_at) VALUES ($1, 'authority-north', 'family', now())`, [
       partyId,
     ]);
-    const file = await given({ partyId });
-    await approve(acts, file);
-    await expect(acts.query('UPDATE planned_return SET party_id = NULL WHERE return_id = $1', [file.returnId])).rejects.toThrow(
-      /separation/,
-    );
+    const [hers, his, child] = [await given({ partyId }), await given({ partyId }), await given({ partyId, child: true })];
+    const stranger = await given();
+    const update = (set: string) => acts.query(`UPDATE planned_return SET ${set} WHERE return_id = $1`, [his.returnId]);
+    const untie = (on: CaseFile, { caseRef }: CaseFile, guardianHeard = true, sealed: Buffer | null = Buffer.alloc(80, 1)) =>
+      acts.query(
+        `INSERT INTO act (act_id, return_id, kind, whose, recorded_by, organisation, channel, happened_at, recorded_at, payload, sealed)
+         VALUES (gen_random_uuid(), $1, 'untie-family', 'officer', current_setting('app.user_id'), 'authority-north', 'account', now(), now(), $2, $3)`,
+        [on.returnId, { removedReturn: caseRef, guardianHeard }, sealed],
+      );
+    const together = { constraint: 'planned_return_family_together' };
+    await acts.query(`BEGIN; SET LOCAL app.roles = 'officer'`);
+    await expect(untie(hers, his)).rejects.toMatchObject(together);
+    await acts.query('ROLLBACK');
+    await becomes(acts, SARA);
+    await expect(update('party_id = NULL')).rejects.toMatchObject(together);
+    await expect(update('party_id = NULL, former_parties = ARRAY[party_id]')).rejects.toThrow(/permission denied/);
+    const wrong: Parameters<typeof untie>[] = [
+      [his, his],
+      [stranger, his],
+      [hers, stranger],
+      [hers, child],
+      [hers, his, false],
+      [hers, his, true, null],
+    ];
+    for (const each of wrong) await expect(untie(...each)).rejects.toMatchObject(together);
+    await untie(hers, his);
+    await update(`party_id = '${partyId}'`);
+    await expect(update('party_id = NULL')).rejects.toMatchObject(together);
+    await untie(hers, his);
+    expect((await outside.query('SELECT FROM stop WHERE return_id = $1', [child.returnId])).rowCount).toBe(2);
   });
 });
 

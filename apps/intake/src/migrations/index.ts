@@ -230,6 +230,7 @@ import { HerNoToTracing1780300000150 } from './1780300000150-her-no-to-tracing.j
 import { CatchUp1780400000000 } from './1780400000000-catch-up.js';
 import { LessonsOfClosedFiles1780500000000 } from './1780500000000-lessons-of-closed-files.js';
 import { FiledAfterHerNo1780500000300 } from './1780500000300-filed-after-her-no.js';
+import { OutOfTheFamily1780500000500 } from './1780500000500-out-of-the-family.js';
 
 /** Intake's schema, oldest first. */
 
@@ -463,6 +464,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   CatchUp1780400000000,
   LessonsOfClosedFiles1780500000000,
   FiledAfterHerNo1780500000300,
+  OutOfTheFamily1780500000500,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

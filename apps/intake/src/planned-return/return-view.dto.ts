@@ -161,7 +161,7 @@ export class PartyView {
   @ApiProperty({ format: 'uuid' }) partyId!: string;
   @ApiProperty() kind!: string;
   @ApiProperty({ type: [PartyMemberView] }) members!: readonly PartyMemberView[];
-  /** Whom a separation accepts as `parent`. For a senior officer, on the return of a child that is `with-parent`. */
+  /** For a senior officer, who names one of them as `parent` or takes one out of the family. */
   @ApiPropertyOptional({ type: [FamilyAdultView] }) adults?: readonly FamilyAdultView[];
 }
 

@@ -192,7 +192,7 @@ async function haltsBarredTo(tx: Tx, { returnId, halts }: CaseStanding, userId: 
 /** What is in the files of the others is told only where a parent may have to be named among them. */
 async function partyView(tx: Tx, returnId: string, detail: DetailRow | undefined, roles: readonly Role[]): Promise<ReturnView['party']> {
   const party = detail?.party ?? null;
-  const mayName = detail?.facts['childSituation'] === 'with-parent' && isShown('return.family-adults', roles);
+  const mayName = isShown('return.family-adults', roles);
   return party?.kind === 'family' && mayName ? { ...party, adults: await loadFamilyAdults(tx, returnId) } : party;
 }
 

@@ -249,6 +249,7 @@ test('3.3 notified: being told of the decision changes no state, and T-08 runs f
       namedParent: null,
       parentInDoubt: false,
       adultAlong: false,
+      leavesChildOfFormerFamily: false,
       rechecks: [],
       cameBackAt: null,
       journeyChangedAt: null,

@@ -81,6 +81,7 @@ const REASONED_DECISIONS: readonly ActKind[] = [
   'object',
   'resolve-objection',
   'end-stop',
+  'untie-family',
   'separate-family',
   'name-parent',
 ];
