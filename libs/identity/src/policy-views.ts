@@ -23,6 +23,8 @@ export const VIEWS = {
   'return.file-name': WHOLE_FILE,
   /** Name and number of whoever receives the person at the end of a leg; others read the organisation. Read with a purpose. */
   'journey.receiver': WHOLE_FILE,
+  /** Beside a case, which returns share its journey: for whoever changes it for all of them. */
+  'journey.returns': ['officer', 'senior-officer'],
   /** Others see the facts that are theirs to establish, and where the return leads. */
   'return.all-facts': CASE,
   'return.review': CASE,
@@ -42,6 +44,8 @@ export const VIEWS = {
   'timeline.reasons': WHOLE_FILE,
   /** Reasons of decisions, objections and what ended them: written for the person concerned and for whoever oversees. */
   'timeline.reasons-of-decisions': CASE,
+  /** Why a journey was changed or called off: one text in the file of everybody on it, also of whom another must be kept from. */
+  'timeline.reasons-of-journeys': ['officer', 'senior-officer'],
 } as const satisfies Record<string, readonly Role[]>;
 
 export type Part = keyof typeof VIEWS;

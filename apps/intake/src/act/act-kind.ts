@@ -64,3 +64,6 @@ export const ACT_KINDS = {
 
 export type ActKind = keyof typeof ACT_KINDS;
 export const ACT_KIND_CODES = Object.keys(ACT_KINDS) as ActKind[];
+
+/** Acts whose words go into every return on a journey, whichever of them they are about. */
+export const isSaidOfJourney = (kind: string): boolean => kind === 'change-journey' || kind === 'cancel-journey';

@@ -122,6 +122,7 @@ export class JourneyDto {
 }
 
 export class JourneyChangeDto extends PartialType(JourneyDto) {
+  /** Goes into the history of every return concerned, where officers alone read it. */
   @ApiPropertyOptional({ maxLength: 400 })
   @IsOptional()
   @IsString()

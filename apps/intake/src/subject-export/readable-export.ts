@@ -90,7 +90,7 @@ class Page {
   private said(text: string, field: string): string | Html {
     const time = this.words.ofTime(text);
     if (time !== undefined) return html`<time datetime="${text}">${time}</time>`;
-    if (field === 'leftOut') return this.text(`page.${text === LEFT_OUT['left-out'] ? 'left-out' : 'left-out-others'}`);
+    if (field === 'leftOut') return this.text(`page.${Object.entries(LEFT_OUT).find(([, why]) => why === text)?.[0] ?? 'left-out-others'}`);
     const code = field === 'expression' ? (LOOKED_AT.exec(text)?.[1] ?? text) : text;
     const words = this.words.ofCode(code, field);
     if (words === undefined) return html`<bdi>${text}</bdi>`;

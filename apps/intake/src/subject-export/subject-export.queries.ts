@@ -65,7 +65,12 @@ export interface KeptRow {
   /** What the papers are called. */
   readonly titles: readonly { readonly evidenceId: string; readonly sealed: string }[];
   readonly consents: readonly object[];
-  readonly acts: readonly { readonly actId: string; readonly onBehalfOf: string | null; readonly sealed: string | null }[];
+  readonly acts: readonly {
+    readonly actId: string;
+    readonly kind: string;
+    readonly onBehalfOf: string | null;
+    readonly sealed: string | null;
+  }[];
   /** Last checks of somebody else, and papers of nobody but others that were filed or taken back. */
   readonly actsAboutOthers: readonly string[];
   /** Last checks of the person, and papers that were filed together, name nobody else and still count. */
@@ -119,7 +124,7 @@ export async function keptOf(tx: Tx, returnId: string, { personRef, since }: Sub
         'x.at',
       )} AS consents,
       ${all(
-        `SELECT a.act_id AS "actId", a.on_behalf_of AS "onBehalfOf", encode(a.sealed, 'base64') AS sealed FROM act a
+        `SELECT a.act_id AS "actId", a.kind, a.on_behalf_of AS "onBehalfOf", encode(a.sealed, 'base64') AS sealed FROM act a
           WHERE a.return_id = $1 AND (a.sealed IS NOT NULL OR a.on_behalf_of IS NOT NULL)`,
         'x."actId"',
       )} AS acts,

@@ -136,9 +136,9 @@ export class SubjectExportService {
     };
     if (!subject.isPrincipal)
       return { caseRef, record: { leftOut: ofOthers, case: seen, identity, ...ofCompanion(subject, opened, history) }, lists };
-    const { words, actsAboutOthers, actsAboutNobodyElse: _own, leftOut, ...records } = opened;
+    const { words, actsAboutOthers, actsAboutNobodyElse: _own, hasJourneyReasons, leftOut, ...records } = opened;
     const record = {
-      leftOut,
+      leftOut: [...leftOut, ...(hasJourneyReasons ? [LEFT_OUT['left-out-journeys']] : [])],
       // That there is a file of somebody with a name like this is nobody else's to know.
       case: { ...seen, relatedFiles: view.relatedFiles.filter((file) => file.caseRef !== null && named.includes(file.caseRef)) },
       identity,

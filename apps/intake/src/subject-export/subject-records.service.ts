@@ -1,6 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import type { Facts } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
+import { isSaidOfJourney } from '../act/act-kind.js';
 import type { ActText } from '../act/act-text.js';
 import type { BeforeCorrection } from '../facts/same-person.js';
 import { IdentityVault, unlessLost } from '../identity-vault/identity-vault.service.js';
@@ -33,6 +34,8 @@ interface SubjectRecords {
   readonly actsAboutNobodyElse: KeptRow['actsAboutNobodyElse'];
   /** All that was written in an act and for whom it was recorded, by the act. */
   readonly words: ReadonlyMap<string, ActText & { readonly onBehalfOf?: string }>;
+  /** Somebody wrote why a journey was changed or called off, which is not among `words`. */
+  readonly hasJourneyReasons: boolean;
 }
 
 /** null where there is nothing; undefined for what nobody can open any more: its key was lost or destroyed. */
@@ -79,9 +82,10 @@ export class SubjectRecordsService {
       consents: kept.consents,
       actsAboutOthers: kept.actsAboutOthers,
       actsAboutNobodyElse: kept.actsAboutNobodyElse,
+      hasJourneyReasons: kept.acts.some(({ kind, sealed }) => isSaidOfJourney(kind) && sealed !== null),
       words: new Map(
-        kept.acts.map(({ actId, onBehalfOf, sealed }) => {
-          const text = written(actId, sealed);
+        kept.acts.map(({ actId, kind, onBehalfOf, sealed }) => {
+          const text = isSaidOfJourney(kind) ? null : written(actId, sealed);
           return [actId, { ...text, ...marked(text), ...(onBehalfOf === null ? {} : { onBehalfOf }) }];
         }),
       ),

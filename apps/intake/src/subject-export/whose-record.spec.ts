@@ -189,6 +189,35 @@ test('nor is she told who else is of her party and how their returns stand', asy
   expect(JSON.parse(taken).files[0].case.party).toMatchObject({ kind: 'companions', members: [{ caseRef }] });
 });
 
+test('why a journey was changed or called off is for officers: it is written into the file of everybody on it', async () => {
+  const day = dayFromNow(21);
+  const register = async () => {
+    const planned = { facts: { destinationCountry: 'AL' }, travelWindow: { earliest: day, latest: day } };
+    return (await intake.post('olga.officer', '/api/returns', planned)).body.caseRef as string;
+  };
+  const [hers, his] = [await register(), await register()];
+  await invite(his, 'rita.representative');
+  const leg = {
+    ...{ from: 'VIE', fromCountry: 'AT', departsLocal: `${day}T08:00`, departsZone: 'Europe/Vienna', carrier: 'XX 1' },
+    ...{ to: 'TIA', toCountry: 'AL', arrivesLocal: `${day}T10:00`, arrivesZone: 'Europe/Tirane' },
+    contact: { name: 'Duty desk', organisation: 'ngo-harbour', phone: '+1 555 0100' },
+  };
+  const { body } = await intake.post('olga.officer', '/api/journeys', { legs: [leg], returns: [hers, his] });
+  expect(body).toMatchObject({ version: 1 });
+  expect(JSON.parse(await textAt('dina.dpo', `${his}/subject-export`)).files[0].leftOut).toEqual([]);
+  const path = `/api/journeys/${body.journeyId}`;
+  await intake.send('patch', 'olga.officer', path, { reason: 'Hana fears him' }, { revision: 1 });
+  await intake.send('delete', 'olga.officer', path, { reason: 'Hana flies on Friday' }, { revision: 2 });
+  expect(await textAt('olga.officer', `${his}/timeline`)).toMatch(/Hana fears him.*Hana flies on Friday/);
+  expect(await textAt('rita.representative', `${his}/timeline`)).not.toContain('Hana');
+  for (const user of ['rita.representative', 'dina.dpo'] as const) {
+    const taken = await textAt(user, `${his}/subject-export`);
+    expect(taken).not.toContain('Hana');
+    expect(JSON.parse(taken).files[0].leftOut).toEqual([expect.stringContaining('why a journey')]);
+  }
+  expect(await textAt('dina.dpo', `${his}/subject-export/page?language=en`)).toContain('Why a journey was changed');
+});
+
 test('she is given the name that she was first registered under, since it is kept', async () => {
   const called = (full: string) => ({ persons: [{ role: 'principal', identity: { names: [{ full }], birthDate: '1999-01-01' } }] });
   const { caseRef } = (await intake.post('olga.officer', '/api/returns', called('Leena Invented'))).body;

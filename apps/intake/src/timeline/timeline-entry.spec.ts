@@ -38,6 +38,13 @@ test('the monitor sees reasons of decisions, no other free text and no accounts 
   });
 });
 
+test.each(['representative', 'guardian', 'counsellor', 'dpo'] as const)(
+  'why a journey changed is kept from the authority’s own %s',
+  (role) => {
+    expect(visibleEntry({ ...entry, kind: 'change-journey' }, reader('authority-north', role)).reasons).toBeNull();
+  },
+);
+
 test('the representative sees the file, a counsellor only what was done', () => {
   expect(visibleEntry(entry, reader('legal-aid', 'representative'))).toMatchObject({ reasons: 'free text', recordedBy: null });
   expect(visibleEntry(entry, reader('legal-aid', 'counsellor'))).toMatchObject({ reasons: null, document: null, kind: 'stop' });

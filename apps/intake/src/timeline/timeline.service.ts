@@ -4,6 +4,7 @@ import { isShown, purposeOf } from '@safeguard/identity';
 import type { Act, Caller } from '@safeguard/identity';
 import { decodePosition, encodeCursor, recordAudit, Transactions } from '@safeguard/persistence';
 import { Clock } from '@safeguard/platform';
+import { isSaidOfJourney } from '../act/act-kind.js';
 import type { ActKind } from '../act/act-kind.js';
 import { seenCase } from '../act/roles-on-case.service.js';
 import { IdentityVault } from '../identity-vault/identity-vault.service.js';
@@ -87,6 +88,8 @@ const REASONED_DECISIONS: readonly ActKind[] = [
 ];
 /** Whether what somebody wrote in an act is opened for this reader. */
 function readsText({ organisation, kind }: Pick<TimelineEntry, 'organisation' | 'kind'>, reader: TimelineReader): boolean {
+  // By role alone: a guardian, or whoever makes an export, may have an account of the authority.
+  if (isSaidOfJourney(kind)) return isShown('timeline.reasons-of-journeys', reader.roles);
   const reasons = (REASONED_DECISIONS as readonly string[]).includes(kind) ? 'timeline.reasons-of-decisions' : 'timeline.reasons';
   return organisation === reader.organisation || isShown(reasons, reader.roles);
 }
