@@ -15974,6 +15974,7 @@ export interface components {
             departsAt: string;
             /** Format: date-time */
             arrivesAt: string;
+            returns?: string[];
         };
         /** @description RFC 9457. `type` is explained in docs/problems.md; further members depend on it. */
         Problem: {

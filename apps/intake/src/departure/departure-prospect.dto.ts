@@ -1,4 +1,4 @@
-import { ApiProperty } from '@nestjs/swagger';
+import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
 import { LegView } from '../journey/journey.dto.js';
 import { RECHECK_KINDS } from '../recheck/recheck-kind.js';
 import type { RecheckKind } from '../recheck/recheck-kind.js';
@@ -38,6 +38,8 @@ export class PlannedJourneyView {
   @ApiProperty({ type: [LegView] }) legs!: readonly LegView[];
   @ApiProperty({ type: String, format: 'date-time' }) departsAt!: string;
   @ApiProperty({ type: String, format: 'date-time' }) arrivesAt!: string;
+  /** All that it serves; for officers alone. */
+  @ApiPropertyOptional({ type: [String] }) returns?: readonly string[];
 }
 
 export class DepartureObstacleView {

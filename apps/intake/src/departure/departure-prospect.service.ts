@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { purposeOf } from '@safeguard/identity';
+import { isShown, purposeOf } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { recordAudit, Transactions } from '@safeguard/persistence';
 import { Clock } from '@safeguard/platform';
@@ -46,7 +46,7 @@ export class DepartureProspectService {
   ) {}
 
   async read(caller: Caller, caseRef: string): Promise<DepartureProspectView> {
-    const { openJourneys, ...prospect } = await this.transactions.run(caller, async (tx) => {
+    const { openJourneys, seesOthers, ...prospect } = await this.transactions.run(caller, async (tx) => {
       const { returnId, roles } = await seenCase(tx, caller, caseRef, 'return.read');
       const [standing] = await this.states.load(tx, [returnId]);
       if (standing === undefined) throw notFound();
@@ -55,7 +55,8 @@ export class DepartureProspectService {
       await recordAudit(tx, { action: 'return.read', caller, subject: caseRef, detail }, now);
       const derived = deriveState(standing, now);
       const openJourneys = await this.journeys.serving(tx, returnId);
-      if (!isBeforeDeparture(derived.state)) return { earliest: null, obstacles: [], lastLooks: [], openJourneys };
+      const seesOthers = isShown('journey.returns', roles);
+      if (!isBeforeDeparture(derived.state)) return { earliest: null, obstacles: [], lastLooks: [], openJourneys, seesOthers };
       const taken = await this.journeys.takenBy(tx, returnId);
       const record = await this.departures.recordOf(tx, standing, taken[0], { now });
       const times = {
@@ -74,15 +75,17 @@ export class DepartureProspectService {
         obstacles: toldObstacles(obstacles, derived.clearance),
         lastLooks: looksBefore(taken[0]?.departsAt, standing.current?.ownWish ?? false, record, now),
         openJourneys,
+        seesOthers,
       };
     });
-    // After the transaction: the case is not locked while a key service thinks. Who else travels is nobody's business here.
-    const journeys = (await openJourneys()).map(({ journeyId, version, legs, departsAt, arrivesAt }) => ({
+    // After the transaction: the case is not locked while a key service thinks.
+    const journeys = (await openJourneys()).map(({ journeyId, version, legs, departsAt, arrivesAt, returns }) => ({
       journeyId,
       version,
       legs: legs.map(withoutReceiver),
       departsAt,
       arrivesAt,
+      ...(seesOthers && { returns }),
     }));
     return { ...prospect, journeys };
   }

@@ -27,9 +27,20 @@ export class JourneyNoticeService {
   ) {}
 
   /** A journey that is over is called off for who stayed: it is no news for those who flew. */
-  async tellOfChange(tx: Tx, affected: readonly CaseStanding[], before: StoredJourney, saved: SavedVersion, now: Date): Promise<void> {
+  async tellOfChange(
+    tx: Tx,
+    affected: readonly CaseStanding[],
+    before: StoredJourney,
+    saved: SavedVersion & Pick<StoredJourney, 'returns'>,
+    now: Date,
+  ): Promise<void> {
     const concerned = affected.filter(({ departure }) => departure === null || before.arrivesAt > now);
-    await this.outbox.add(tx, alertsOf(concerned, saved.journeyId, saved.version, [before.departsAt, saved.departsAt], now));
+    const alerts = concerned.flatMap((standing) => {
+      // To the side of who was taken off, a critical alert would say that the others now leave within three days.
+      const departures = [before.departsAt, ...(saved.returns.includes(standing.caseRef) ? [saved.departsAt] : [])];
+      return alertsOf([standing], saved.journeyId, saved.version, departures, now);
+    });
+    await this.outbox.add(tx, alerts);
   }
 
   /** A second journey can be taken in the place of the first, and may end at another airport at the same hour: it is a change too. */

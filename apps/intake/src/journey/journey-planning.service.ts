@@ -37,6 +37,8 @@ interface Planned {
   readonly reason: string | undefined;
   /** The one of `returns` for which it is cancelled, if not for all. */
   readonly noShow?: string | undefined;
+  /** Somebody is taken off, and nothing else changes. */
+  readonly onlyTakesOff?: boolean;
 }
 
 const KEY_BYTES = 32;
@@ -69,7 +71,8 @@ export class JourneyPlanningService {
   change(caller: Caller, journeyId: string, version: number, dto: JourneyChangeDto): Promise<JourneyHours> {
     return this.rewrite(caller, journeyId, version, dto.returns, async (before) => {
       const { legs = await this.journeys.legsOf(before), returns = before.returns, reason } = dto;
-      return { kind: 'change-journey', before, legs, returns, reason };
+      const areFewer = returns.length < before.returns.length && returns.every((caseRef) => before.returns.includes(caseRef));
+      return { kind: 'change-journey', before, legs, returns, reason, onlyTakesOff: areFewer && dto.legs === undefined };
     });
   }
 
@@ -124,7 +127,9 @@ export class JourneyPlanningService {
     const returns = planned.returns.filter((caseRef) => !goesOn || caseRef !== noShow);
     const served = returns.flatMap((caseRef) => standings.get(caseRef) ?? []);
     const route = kind === 'cancel-journey' ? (before?.route ?? null) : routeOf(legs);
-    if (kind !== 'cancel-journey') await this.refuseFor(tx, route && { ...route, lastDay: lastDayOf(route, hours.departsAt) }, served, now);
+    // Nobody is kept on a journey because another could not be booked on it today: that is judged again when the other leaves.
+    const judged = planned.onlyTakesOff === true ? served.filter(({ departure }) => departure !== null) : served;
+    if (kind !== 'cancel-journey') await this.refuseFor(tx, route && { ...route, lastDay: lastDayOf(route, hours.departsAt) }, judged, now);
     const version = (before?.version ?? 0) + 1;
     const row = { journeyId, version, organisation: caller.organisation, ...hours, cancelled: kind === 'cancel-journey' && !goesOn };
     const vaults = await this.vault.vaultsOf([...standings.values()].map(({ returnId }) => returnId));
@@ -157,7 +162,7 @@ export class JourneyPlanningService {
     await this.notices.askWhoWaits(tx, affected, { journeyId, legs }, now);
     if (before === undefined) await this.notices.tellOfSecond(tx, served, row, now);
     else {
-      await this.notices.tellOfChange(tx, affected, before, row, now);
+      await this.notices.tellOfChange(tx, affected, before, { ...row, returns }, now);
       await this.cases.wakeFamily(tx, [...standings.values()]);
     }
     // Its end is watched from now on, or no more (AL-17).

@@ -51,6 +51,9 @@ test('serves many returns, moves freely inside the window without a revision, an
   expect((await intake.get('mona.monitor', `${path}?purpose=oversight`)).body).toMatchObject({ version: 2, legs: untold });
   const prospect = await intake.get('olga.officer', `/api/returns/${files[0]?.caseRef ?? ''}/departure`);
   expect(prospect.body.journeys[0].legs).toEqual(untold);
+  expect(prospect.body.journeys[0].returns).toEqual(planned.body.returns);
+  const overseen = await intake.get('mona.monitor', `/api/returns/${files[0]?.caseRef ?? ''}/departure`);
+  expect(overseen.body.journeys[0]).not.toHaveProperty('returns');
   expect((await intake.get('olga.officer', path)).status).toBe(422);
   const { rows } = await intake.outside.query<{ said: string; subject: string }>(
     `SELECT concat_ws(' ', split_part(actor, '|', 2), action, detail ->> 'purpose') AS said, subject FROM audit_entry WHERE detail @> '{"what": "journey"}'`,
@@ -190,6 +193,39 @@ test('who is taken off a journey is told too', async () => {
     [goes.returnId],
   );
   expect(rows).toEqual([{ serves: 'false' }]);
+});
+
+test('the side of who is taken off learns nothing of the new hours, not even that they are near', async () => {
+  const given = () => intake.given({ window: [dayFromNow(2), dayFromNow(5)] });
+  const [she, he] = [await given(), await given()];
+  const access = { userId: `${intake.issuer.issuers[0]?.issuer ?? ''}|rita.representative`, role: 'representative' };
+  await intake.act('olga.officer', he, 'access', access, {});
+  const { journeyId, arrivesAt } = (await plan([she, he], { legs: legs(dayFromNow(5)) })).body;
+  const journey = () => intake.get('rita.representative', `/api/journeys/${journeyId}?purpose=legal-claim`);
+  expect((await journey()).body.returns).toEqual([he.caseRef]);
+  const moved = (await change(journeyId, { returns: [she.caseRef], legs: legs(dayFromNow(2)) }, 1)).body;
+  expect((await journey()).status).toBe(404);
+  for (const part of ['', '/timeline', '/departure']) {
+    const { status, text } = await intake.get('rita.representative', `/api/returns/${he.caseRef}${part}`);
+    expect([part, status]).toEqual([part, 200]);
+    for (const hour of [moved.departsAt, moved.arrivesAt]) expect(text).not.toContain(hour);
+  }
+  await until(async () => (await intake.heard(intake.partner, ReturnHourChanged, he))['cancelled'] === true);
+  expect(await intake.heard(intake.partner, ReturnHourChanged, he)).toMatchObject({ arrivesAt });
+  expect(await intake.alert('AL-27', she)).toMatchObject({ severity: 'critical' });
+  expect(await intake.alert('AL-27', he)).toMatchObject({ severity: 'warning' });
+});
+
+test('she gets off a journey that another could not be booked on any more, and on one of her own', async () => {
+  const [she, he] = [await intake.given(), await intake.given()];
+  const { journeyId } = (await plan([she, he])).body;
+  await intake.outside.query(`UPDATE return_revision SET facts = facts || '{"travelFitness": "unfit"}' WHERE return_id = $1`, [
+    he.returnId,
+  ]);
+  const returns = [he.caseRef];
+  expect((await change(journeyId, { returns, legs: legs(dayFromNow(22)) }, 1)).body).toMatchObject({ type: '/problems/unfit-to-travel' });
+  expect((await change(journeyId, { returns }, 1)).body).toMatchObject({ version: 2, returns });
+  expect((await plan([she])).body).toMatchObject({ returns: [she.caseRef] });
 });
 
 test('a yes on conditions holds the first hour until it is accepted, also when an earlier version speaks of it again', async () => {
