@@ -1230,6 +1230,22 @@ describe('everybody around an officer, in the console', () => {
     await page.getByRole('button', { name: 'Call the journey off' }).click();
     await page.getByText(/YY 9/).waitFor({ state: 'detached' });
 
+    // Whoever shares her journey would learn of a rebooking: she is taken off it, and he stays.
+    const his = await registered(mesh, baselineCase(mesh));
+    expect((await mesh.send('olga.officer', 'post', '/api/journeys', { legs, returns: [approved, his] })).status).toBe(201);
+    await page.reload();
+    const journey = page.getByRole('region', { name: 'Journey', exact: true });
+    await journey.getByRole('link', { name: his.slice(-8) }).waitFor();
+    const takeOff = journey.getByRole('button', { name: 'Take this return off the journey' });
+    await takeOff.click();
+    await journey.getByText(/^The others keep this journey/).waitFor();
+    expect(await barriers(page)).toEqual([]);
+    await takeOff.click();
+    await journey.getByRole('button', { name: 'Plan the journey' }).waitFor();
+    await show(page, `/returns/${his}`);
+    await journey.getByText(/XX 123/).waitFor();
+    expect(await takeOff.count()).toBe(0);
+
     const caseworker = await consoles.at('casper.caseworker', `/requests/${id}`, PHONE);
     await stops(caseworker);
     await caseworker.getByText('The return is stopped.').waitFor();

@@ -7,6 +7,7 @@ import { JourneyForm } from './journey-form.js';
 import type { Destination } from './journey-form.js';
 import { Legs } from './legs.js';
 import type { Journey } from './legs.js';
+import { Others, TakeOff } from './shared.js';
 
 function CallOff({
   journey: { journeyId, version, departsAt },
@@ -76,7 +77,11 @@ export function Planned({
 }) {
   const { t } = useTranslation('journey');
   const [isOpen, setOpen] = useState(false);
-  const [doing, setDoing] = useState<'change' | 'call-off'>();
+  const [doing, setDoing] = useState<'change' | 'call-off' | 'take-off'>();
+  const [shownAt] = useState(() => Date.now());
+  const others = (journey.returns ?? []).filter((other) => other !== caseRef);
+  // Once it has left, it is called off for a no-show.
+  const canTakeOff = others.length > 0 && Date.parse(journey.departsAt) > shownAt;
   const isDone = (): void => {
     setDoing(undefined);
     setOpen(false);
@@ -89,6 +94,7 @@ export function Planned({
   return (
     <Stack gap="xs">
       <Legs journey={whole ?? journey} />
+      <Others others={others} canChange={canChange} />
       {isOpen && opened.error !== null && <ProblemNotice error={opened.error} retry={() => void opened.refetch()} />}
       {form === undefined && (
         <Group>
@@ -98,7 +104,7 @@ export function Planned({
             </Button>
           )}
           {canChange &&
-            (['change', 'call-off'] as const).map((act) => (
+            (['change', 'call-off', ...(canTakeOff ? (['take-off'] as const) : [])] as const).map((act) => (
               <Button
                 key={act}
                 size="xs"
@@ -115,6 +121,7 @@ export function Planned({
       )}
       {form === 'change' && whole !== undefined && <JourneyForm journey={whole} returns={[]} destination={destination} onDone={isDone} />}
       {form === 'call-off' && <CallOff journey={journey} caseRef={caseRef} onDone={isDone} />}
+      {form === 'take-off' && <TakeOff journey={journey} others={others} onDone={isDone} />}
     </Stack>
   );
 }
