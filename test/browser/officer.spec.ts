@@ -758,7 +758,7 @@ describe('an officer in the console', () => {
   );
 
   inFullRun(
-    'names the parent among the adults of a family, told apart by age, and the history says whom',
+    'names the parent among the adults of a family, told apart by age, which the history says, and takes her out of it',
     async () => {
       const { mesh } = consoles;
       const childOf = (ageBand: string) =>
@@ -788,6 +788,14 @@ describe('an officer in the console', () => {
         .getByText(`Return of the parent: ${mother.slice(-8)}`)
         .first()
         .waitFor();
+      await page.getByLabel('What happened?').selectOption('untie');
+      await page.getByLabel(saying('case:other.untie-whom')).selectOption(mother);
+      await page.getByLabel(saying('case:other.guardian')).fill('In person, today.');
+      await page.getByLabel('Say what happened, and why').fill('The birth certificate is forged, and the child fears her.');
+      expect(await barriers(page)).toEqual([]);
+      await page.getByRole('button', { name: 'Record it' }).click();
+      await page.getByRole('link', { name: mother.slice(-8) }).waitFor({ state: 'detached' });
+      expect((await mesh.get('olga.officer', `/api/returns/${mother}`)).body.party).toBeNull();
       // Their requests would push the next journey's off the first screen of the partner's phone.
       const ended = { by: 'authority', reasons: 'No longer planned by anybody.' };
       for (const caseRef of [mother, sister, child])

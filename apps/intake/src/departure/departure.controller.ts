@@ -142,7 +142,7 @@ export class DepartureController {
     return this.families.tie(caller, caseRef, dto);
   }
 
-  /** Takes another adult's return out of this one's family, and halts those who stay. Nothing is recorded on that return. */
+  /** Takes another adult's return out of this one's family, and halts all of them. On that return the halt alone is recorded. */
   @Post('family/removal')
   @HttpCode(200)
   @Allows('return.untie-family')

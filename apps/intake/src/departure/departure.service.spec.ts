@@ -1252,7 +1252,7 @@ describe('a family', () => {
     const history = async ({ caseRef }: CaseFile) => (await intake.get('mona.monitor', `/api/returns/${caseRef}/timeline`)).body.entries;
     const alerts = ({ caseRef }: CaseFile) => intake.notification.neighbour.of(AttentionRaised, caseRef);
 
-    test('learns nothing, halts her no more, is nobody’s parent, and is tied again by a senior officer only', async () => {
+    test('is halted without a word of why, halts her no more, is nobody’s parent, and is tied again by a senior officer only', async () => {
       const [hers, child, his] = (await givenTravellers(3, { partyId: await family() }, { aboard: 2, rechecks: [] })) as [
         CaseFile,
         CaseFile,
@@ -1260,11 +1260,13 @@ describe('a family', () => {
       ];
       await isWithParent(child);
       await names(child, his);
-      const before = await history(his);
       expect((await untie(hers, his, {}, 'olga.officer')).status).toBe(403);
       expect((await untie(hers, his)).body).toMatchObject({ state: 'suspended' });
-      expect([await intake.stateOf(child), await intake.stateOf(his)]).toEqual(['suspended', 'approved']);
-      expect(await intake.alert('AL-37', hers)).toMatchObject({ reasons: ['family-untied'], audience: [{ role: 'monitor' }] });
+      expect([await intake.stateOf(child), await intake.stateOf(his)]).toEqual(['suspended', 'suspended']);
+      const before = await history(his);
+      expect(JSON.stringify(before)).not.toMatch(new RegExp(`untie|${hers.caseRef}|${REASONS.reasons}`));
+      for (const file of [hers, his])
+        expect(await intake.alert('AL-37', file)).toMatchObject({ reasons: ['family-untied'], audience: [{ role: 'monitor' }] });
       expect(await history(hers)).toContainEqual(expect.objectContaining({ kind: 'untie-family', ...REASONS }));
       const asked = 'SELECT is_parent_in_doubt($1) AS doubt, ARRAY(SELECT related_cases($2)) AS related';
       expect((await intake.outside.query(asked, [child.returnId, his.returnId])).rows).toEqual([{ doubt: true, related: [] }]);
@@ -1279,7 +1281,6 @@ describe('a family', () => {
       expect((await tie('olga.officer')).body).toMatchObject({ type: '/problems/senior-required' });
       expect((await tie('selim.senior')).status).toBe(200);
       await until(() => alerts(hers).some(({ reasons }) => String(reasons) === 'family-tied-again'));
-      expect(alerts(his).map(({ code }) => code)).not.toContain('AL-37');
     });
 
     test('is no child, and leaves none behind more easily than by a separation', async () => {
@@ -1290,9 +1291,10 @@ describe('a family', () => {
         expect((await untie(mother, other, HEARD)).body.errors).toMatchObject([{ pointer: '#/remove' }]);
       expect((await untie(child, mother)).body.errors).toMatchObject([{ rule: 'guardian-heard' }]);
       expect((await untie(child, mother, HEARD)).status).toBe(200);
-      expect([codes((await depart(mother)).body), await guarded(mother)]).toEqual([['child-left-behind'], ['child-left-behind']]);
+      expect(codes((await depart(mother)).body)).toContain('child-left-behind');
+      expect(await guarded(mother)).toContain('child-left-behind');
       await isAssessed(mother);
-      expect((await depart(mother)).body).toMatchObject({ state: 'departed' });
+      expect(await guarded(mother)).not.toContain('child-left-behind');
     });
 
     test('is taken off their journey first; once they are on the way, people are called', async () => {
@@ -1300,7 +1302,7 @@ describe('a family', () => {
       expect((await untie(child, adult)).body).toMatchObject({ status: 409, type: '/problems/shared-journey' });
       for (const file of [adult, child]) await depart(file);
       expect((await untie(child, adult)).body).toMatchObject({ state: 'departed' });
-      expect(await calledFor(0, child, adult)).toEqual([['AL-36:not-safe', 'AL-36:without-parent'], []]);
+      expect(await calledFor(0, child, adult)).toEqual([['AL-36:not-safe', 'AL-36:without-parent'], ['AL-36:not-safe']]);
     });
   });
 

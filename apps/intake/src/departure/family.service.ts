@@ -78,7 +78,7 @@ export class FamilyService {
     );
   }
 
-  /** On record in this case alone. Upon the act the database takes the other out and halts who stays (`untie_family`), or refuses: `shared-journey` 409. */
+  /** On record in this case alone. Upon the act the database takes the other out and halts all (`untie_family`), or refuses: `shared-journey` 409. */
   untie(caller: Caller, caseRef: string, revision: number, dto: FamilyRemovalDto): Promise<{ readonly actId: string } & CaseAnswer> {
     const right = 'return.untie-family';
     const removedReturn = dto.remove.toLowerCase();
@@ -101,12 +101,12 @@ export class FamilyService {
         text: { guardianHeard: dto.guardianHeard },
         payload: { removedReturn, guardianHeard: dto.guardianHeard !== undefined },
       });
-      const staying = party.filter((each) => each.caseRef !== removedReturn && each.submittedAt !== null);
-      const others = staying.map(({ returnId }) => returnId).filter((returnId) => returnId !== standing.returnId);
+      const halted = party.filter(({ submittedAt }) => submittedAt !== null);
+      const others = halted.map(({ returnId }) => returnId).filter((returnId) => returnId !== standing.returnId);
       await this.states.rederive(tx, others, now);
       // No halt keeps back who has left: somebody has to look after each of them.
-      const watched = staying.filter(
-        (each) => each.returnId === standing.returnId || (each.departure !== null && each.stored.state !== 'closed'),
+      const watched = halted.filter(
+        (each) => [standing.caseRef, removedReturn].includes(each.caseRef) || (each.departure !== null && each.stored.state !== 'closed'),
       );
       const alerts = watched.map((each) => toMonitors(each, 'family-untied', now));
       return { result: { actId }, alerts };

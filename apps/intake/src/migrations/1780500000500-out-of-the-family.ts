@@ -17,7 +17,7 @@ DECLARE
                             WHERE p.return_id = NEW.return_id AND f.kind = 'family' AND p.organisation = NEW.organisation);
   members CONSTANT uuid[] := ARRAY(SELECT p.return_id FROM public.planned_return p WHERE p.party_id = family ORDER BY p.return_id FOR UPDATE);
   removed CONSTANT uuid := (SELECT p.return_id FROM public.planned_return p
-                             WHERE p.return_id = ANY (members) AND p.case_ref::text = NEW.payload ->> 'removedReturn');
+                             WHERE p.return_id = ANY (members) AND p.organisation = NEW.organisation AND p.case_ref::text = NEW.payload ->> 'removedReturn');
   staying CONSTANT uuid[] := array_remove(members, removed);
 BEGIN
   IF (public.app_has_role('senior-officer') AND NEW.sealed IS NOT NULL AND NEW.return_id = ANY (staying)
@@ -35,9 +35,10 @@ BEGIN
     ${refuse('act_no_shared_journey', 'They share a coming journey')}
   END IF;
   UPDATE public.planned_return p SET party_id = NULL, former_parties = p.former_parties || family WHERE p.return_id = removed;
-  -- They were assessed with him as family. Each alone, so that it reaches no file of his; under a version that no report or earlier halt has.
+  -- All were assessed as one family. Who is taken out is halted too, or a wife could be sent ahead by an act that her lawyer never sees.
+  -- Under a version that no report or earlier halt has.
   PERFORM public.hold_for_danger(p.return_id, -1 - p.guard_version::integer, NULL, p.return_id)
-     FROM public.planned_return p WHERE p.return_id = ANY (staying);
+     FROM public.planned_return p WHERE p.return_id = ANY (members);
   RETURN NULL;
 END $$;
 CREATE TRIGGER act_unties_family AFTER INSERT ON act FOR EACH ROW WHEN (NEW.kind = 'untie-family') EXECUTE FUNCTION untie_family();

@@ -783,7 +783,9 @@ describe('with the role that records acts', () => {
       partyId,
     ]);
     const [hers, his, child] = [await given({ partyId }), await given({ partyId }), await given({ partyId, child: true })];
-    const stranger = await given();
+    const [stranger, handedOver] = [await given(), await given({ partyId })];
+    await outside.query(`BEGIN; SET LOCAL session_replication_role = replica;
+      UPDATE planned_return SET organisation = 'authority-south' WHERE return_id = '${handedOver.returnId}'; COMMIT`);
     const update = (set: string) => acts.query(`UPDATE planned_return SET ${set} WHERE return_id = $1`, [his.returnId]);
     const untie = (on: CaseFile, { caseRef }: CaseFile, guardianHeard = true, sealed: Buffer | null = Buffer.alloc(80, 1)) =>
       acts.query(
@@ -802,6 +804,7 @@ describe('with the role that records acts', () => {
       [his, his],
       [stranger, his],
       [hers, stranger],
+      [hers, handedOver],
       [hers, child],
       [hers, his, false],
       [hers, his, true, null],
