@@ -193,7 +193,7 @@ describe('who gets in, who no longer does, and who is called, in the console', (
     await page.getByRole('button', { name: 'Save' }).click();
     await page.getByRole('button', { name: /^Remove: .*Jan/ }).waitFor();
     await page.getByRole('button', { name: 'Save' }).click();
-    await page.getByText('Saved.').waitFor();
+    await page.getByText('Saved.', { exact: true }).waitFor();
     const [duty, work] = await Promise.all(['duty', 'working-days'].map((path) => mesh.get('omar.officer', `/api/subscriptions/${path}`)));
     expect(duty!.body.items[0].contacts.map(({ address }: { address: string }) => address)).toEqual([
       'night@north.example',
