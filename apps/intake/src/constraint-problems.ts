@@ -94,7 +94,7 @@ export const CONSTRAINT_PROBLEMS: Readonly<Record<string, ConstraintProblem>> = 
   act_no_shared_journey: {
     slug: 'shared-journey',
     status: 409,
-    detail: 'That return shares a coming journey with one of the family: take it off the journey first.',
+    detail: 'That return shares a coming journey with one of the family: take those in danger off it first.',
   },
   planned_return_tied_again: {
     slug: 'senior-required',
