@@ -30,7 +30,7 @@ BEGIN
   IF (public.live_departure(removed)).departure_id IS NULL AND EXISTS (
     SELECT FROM public.journey_return his JOIN public.journey j USING (journey_id, version) JOIN public.journey_return hers USING (journey_id, version)
      WHERE his.return_id = removed AND hers.return_id = ANY (staying) AND NOT j.cancelled AND j.arrives_at > public.guard_now()
-       AND j.version = (SELECT max(n.version) FROM public.journey n WHERE n.journey_id = j.journey_id)
+       AND j.version = public.newest_version(j.journey_id)
        AND (public.live_departure(hers.return_id)).departure_id IS NULL) THEN
     ${refuse('act_no_shared_journey', 'They share a coming journey')}
   END IF;
