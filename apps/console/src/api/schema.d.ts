@@ -14764,10 +14764,10 @@ export interface components {
             reasons: string;
         };
         FamilyRemovalDto: {
-            /** Format: uuid */
-            remove: string;
             reasons: string;
             guardianHeard?: string;
+            /** Format: uuid */
+            remove: string;
         };
         FileListDto: {
             items: components["schemas"]["FileViewDto"][];

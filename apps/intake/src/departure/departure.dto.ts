@@ -1,4 +1,4 @@
-import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
+import { ApiProperty, ApiPropertyOptional, PickType } from '@nestjs/swagger';
 import { IsInstant, IsReasons } from '@safeguard/platform';
 import { IsBoolean, IsIn, IsOptional, IsString, IsUUID, Length } from 'class-validator';
 import { ActDto } from '../act/act.dto.js';
@@ -96,22 +96,10 @@ export class FamilyDto {
   reasons!: string;
 }
 
-export class FamilyRemovalDto {
+/** Its reasons are kept on this file alone. */
+export class FamilyRemovalDto extends PickType(SeparationDto, ['reasons', 'guardianHeard'] as const) {
   /** The reference of the return that is taken out: an adult's, with no child on it. */
   @ApiProperty({ format: 'uuid' })
   @IsUUID()
   remove!: string;
-
-  /** Kept on this file alone. */
-  @ApiProperty({ minLength: 20, maxLength: 4000 })
-  @IsString()
-  @IsReasons(20, 4000)
-  reasons!: string;
-
-  /** How the guardian was heard, where a child is or may be of the family. */
-  @ApiPropertyOptional({ minLength: 3, maxLength: 400 })
-  @IsOptional()
-  @IsString()
-  @IsReasons(3, 400)
-  guardianHeard?: string;
 }
