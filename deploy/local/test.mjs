@@ -74,6 +74,12 @@ function verdict(files) {
   return { passed, failed: tests.length - passed + didNotRun.length };
 }
 
+/** Jest reports what `-t` leaves out as skipped. */
+function askedFor(files, args) {
+  if (!args.some((arg) => /^(-t|--testNamePattern)(=|$)/.test(arg))) return files;
+  return files.map((file) => ({ ...file, assertionResults: file.assertionResults.filter(({ status }) => status !== 'pending') }));
+}
+
 /** Where the time goes: the first place to look when a run grows too long. */
 function slowest(files) {
   const times = files.map(({ name, startTime, endTime }) => ({
@@ -132,7 +138,7 @@ async function runTests(args) {
   const failing = files.filter(({ status }) => status === 'failed');
   const paths = failing.map(({ name }) => name);
   const mayRunAgain = failing.length > 0 && failing.length <= AT_MOST_AGAIN && !paths.some((path) => NO_SECOND_CHANCE.test(path));
-  if (!mayRunAgain || stopped || args.length > 0) return { ...verdict(files), unsteady: [] };
+  if (!mayRunAgain || stopped || args.length > 0) return { ...verdict(askedFor(files, args)), unsteady: [] };
   say(`\nOnce more, alone: ${paths.map((path) => relative(REPOSITORY, path)).join(', ')}`);
   const alone = await jest(['--runInBand', '--runTestsByPath', ...paths]);
   if (!alone || verdict(alone).failed > 0) return { ...verdict(files), unsteady: [] };
