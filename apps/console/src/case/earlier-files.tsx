@@ -34,6 +34,7 @@ export function EarlierFiles({ planned }: { readonly planned: PlannedReturn }) {
       </Title>
       <Text mb="xs">{t(mayReview && waiting.length > 0 ? 'earlier.explained' : 'earlier.waits')}</Text>
       {mayReview && waiting.length > 0 && <Text mb="xs">{t('earlier.left-behind', { where: t('facts.open') })}</Text>}
+      {mayReview && waiting.length > 0 && <Text mb="xs">{t('earlier.parted')}</Text>}
       <Stack>
         <List spacing="xs">
           {(waiting.length > 0 ? waiting : relatedFiles).map(({ fileRef, authority, caseRef: other, named, questions }) => (

@@ -1200,16 +1200,64 @@ describe('a family', () => {
     expect(await guarded(child)).toContain('without-parent');
   });
 
+  /** Gives the person of the second file the passport number of the first. */
+  const sharesNumber = (one: CaseFile, other: CaseFile) =>
+    intake.outside.query(
+      `INSERT INTO person_token (token, return_id, person_ref, identifying)
+       SELECT t.token, $2, n.person_ref, true FROM person_token t, person n WHERE t.return_id = $1 AND t.identifying AND n.return_id = $2 LIMIT 1`,
+      [one.returnId, other.returnId],
+    );
+  async function givenUp(file: CaseFile): Promise<void> {
+    await intake.act('olga.officer', file, 'withdrawal', { by: 'authority', ...REASONS });
+    expect((await intake.act('olga.officer', file, 'closing', { reason: 'withdrawn', explanation: REASONS.reasons })).status).toBe(200);
+  }
+  async function somebodyOf(given: Given): Promise<CaseFile> {
+    await becomes(intake.acts, OLGA);
+    const file = await intake.given(given);
+    await addPerson(intake.acts, file);
+    return file;
+  }
+
   test('G-14: whoever has another file in the family is not left behind by the one that was closed', async () => {
     const [mother, child, before] = (await givenTravellers(3, { partyId: await family() })) as [CaseFile, CaseFile, CaseFile];
-    await intake.outside.query(
-      `INSERT INTO person_token (token, return_id, person_ref, identifying)
-       SELECT t.token, $2, n.person_ref, true FROM person_token t, person n WHERE t.return_id = $1 AND n.return_id = $2 LIMIT 1`,
-      [child.returnId, before.returnId],
-    );
-    await intake.act('olga.officer', before, 'withdrawal', { by: 'authority', ...REASONS });
-    expect((await intake.act('olga.officer', before, 'closing', { reason: 'withdrawn', explanation: REASONS.reasons })).status).toBe(200);
+    await sharesNumber(child, before);
+    await givenUp(before);
     expect((await depart(mother)).body).toMatchObject({ state: 'departed' });
+  });
+
+  test('G-14: a child on her passport is not she, nor is a husband under the same number', async () => {
+    const partyId = await family();
+    const mother = await givenTraveller({ partyId });
+    const [child, husband] = [await somebodyOf({ partyId, child: true }), await somebodyOf({ partyId })];
+    await intake.outside.query(
+      'INSERT INTO person_token (token, return_id, person_ref, identifying) SELECT 1, return_id, person_ref, false FROM person WHERE return_id = $1',
+      [husband.returnId],
+    );
+    for (const file of [child, husband]) {
+      await givenUp(file);
+      await sharesNumber(mother, file);
+    }
+    expect(new Set(codes((await depart(mother)).body))).toEqual(new Set([child.caseRef, husband.caseRef]));
+    expect(await guarded(mother)).toEqual(['G-14']);
+  });
+
+  test.each([false, true])('SG-27 is asked for the child of her other file; that one was taken out of the family: %s', async (isOut) => {
+    const [mother, partyId] = [await givenTraveller(), await family()];
+    const [before, child] = [await somebodyOf({ partyId }), await somebodyOf({ partyId, child: true })];
+    const removal = { remove: before.caseRef, ...HEARD };
+    if (isOut) expect((await intake.act('sara.senior', child, 'family/removal', removal)).status).toBe(200);
+    await givenUp(before);
+    await sharesNumber(mother, before);
+    expect(codes((await depart(mother)).body)).toContain('child-left-behind');
+    expect(await guarded(mother)).toContain('child-left-behind');
+    if (isOut) await isAssessed(mother);
+    else {
+      const anew = await somebodyOf({ child: true });
+      await sharesNumber(child, anew);
+      await intake.act('olga.officer', mother, 'family', { with: anew.caseRef, ...REASONS }, {});
+    }
+    expect(codes((await depart(mother)).body)).not.toContain('child-left-behind');
+    expect((await intake.outside.query('SELECT leaves_child_of_former_family($1) AS is', [mother.returnId])).rows).toEqual([{ is: false }]);
   });
 
   test('G-14: a separation covers nobody who came into the family after it', async () => {

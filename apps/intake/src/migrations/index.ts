@@ -231,6 +231,7 @@ import { CatchUp1780400000000 } from './1780400000000-catch-up.js';
 import { LessonsOfClosedFiles1780500000000 } from './1780500000000-lessons-of-closed-files.js';
 import { FiledAfterHerNo1780500000300 } from './1780500000300-filed-after-her-no.js';
 import { OutOfTheFamily1780500000500 } from './1780500000500-out-of-the-family.js';
+import { FamilyOfTheOldFile1780600000000 } from './1780600000000-family-of-the-old-file.js';
 
 /** Intake's schema, oldest first. */
 
@@ -465,6 +466,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   LessonsOfClosedFiles1780500000000,
   FiledAfterHerNo1780500000300,
   OutOfTheFamily1780500000500,
+  FamilyOfTheOldFile1780600000000,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

@@ -25,6 +25,7 @@ import { NotLeftOnTheOldFile1775000000400 } from '../migrations/1775000000400-no
 import { UnfitOnAnotherFile1776300000200 } from '../migrations/1776300000200-unfit-on-another-file.js';
 import { ErasureFreesNoFile1778300000300 } from '../migrations/1778300000300-erasure-frees-no-file.js';
 import { FoundOfWhoWasTakenOff1778500000200 } from '../migrations/1778500000200-found-of-who-was-taken-off.js';
+import { FamilyOfTheOldFile1780600000000 } from '../migrations/1780600000000-family-of-the-old-file.js';
 import { SamePersonWorker } from './same-person.worker.js';
 
 let intake: ActingIntake;
@@ -591,7 +592,7 @@ describe('a look that failed on a file without an approval', () => {
   });
 });
 
-let born = 1940;
+let born = 1920;
 /** Somebody whom no other test knows, as a request names her. */
 const somebody = () => ({ names: [{ given: 'Nadia', family: 'Once-Invented' }], birthDate: `${String((born += 2))}-03-04` });
 const register = async (body: object): Promise<CaseFile> => {
@@ -707,6 +708,54 @@ test('the upgrade halts a file that denies the threats of an earlier one, or lac
   await migration.up(owner as never);
   for (const later of buildingOnIt) await later.up(owner as never);
   expect([before, await halts()]).toEqual([[], ['same-person', 'same-person']]);
+});
+
+describe('a family is not parted by registering one of it anew', () => {
+  const along = (identity: object) => ({ role: 'accompanying', relation: 'child', identity });
+  const halts = async (body: object) => (await view(await register(body))).halts;
+  async function givenUp(body: object): Promise<CaseFile> {
+    const file = await register(body);
+    expect((await intake.act('olga.officer', file, 'withdrawal', GIVEN_UP)).status).toBe(200);
+    return file;
+  }
+  /** Her return is withdrawn, that of her child is open. */
+  async function tied() {
+    const [persons, child] = [[{ identity: somebody() }], somebody()];
+    const party = { partyId: (await view(await register({ persons: [{ identity: child }], party: { kind: 'family' } }))).party.partyId };
+    await givenUp({ persons, party });
+    return { persons, party };
+  }
+
+  test('outside the family she waits for a senior officer, once; within it she does not', async () => {
+    expect(await halts(await tied())).toEqual([]);
+    const alone = await register({ persons: (await tied()).persons });
+    const { halts: before, relatedFiles } = await view(alone);
+    expect([before, relatedFiles]).toMatchObject([['same-person'], [{ outcome: 'suspended' }]]);
+    await review('sara.senior', alone, relatedFiles);
+    await intake.send('patch', 'olga.officer', `/api/returns/${alone.caseRef}`, { facts: { stateless: 'no' } }, { revision: 1 });
+    expect((await view(alone)).halts).toEqual([]);
+  });
+
+  test.each<[string, (mother: object, child: object) => object[], string[]]>([
+    ['both', (mother, child) => [{ identity: mother }, along(child)], []],
+    ['the mother', (mother) => [{ identity: mother }], ['same-person']],
+    ['the child', (_, child) => [{ identity: child }], ['same-person']],
+    ['the mother and another child', (mother) => [{ identity: mother }, along(somebody())], ['same-person']],
+  ])('of a mother with a child on her passport: %s', async (_, anew, expected) => {
+    const numbers = [{ kind: 'passport', number: `FE1234${String(newToken())}` }];
+    const [mother, child] = [somebody(), somebody()].map((identity) => ({ ...identity, numbers })) as [object, object];
+    await givenUp({ persons: [{ identity: mother }, along(child)] });
+    expect(await halts({ persons: anew(mother, child) })).toEqual(expected);
+  });
+
+  test('the upgrade halts who was registered so before', async () => {
+    const [owner, migration] = [await intake.connectionOfOwner(), new FamilyOfTheOldFile1780600000000()];
+    await migration.down(owner as never);
+    const alone = await register({ persons: (await tied()).persons });
+    const before = (await view(alone)).halts;
+    await migration.up(owner as never);
+    expect([before, (await view(alone)).halts]).toEqual([[], ['same-person']]);
+  });
 });
 
 describe('a question that opens later on a file without a year of birth halts her other file', () => {
