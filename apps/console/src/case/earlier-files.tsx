@@ -33,8 +33,13 @@ export function EarlierFiles({ planned }: { readonly planned: PlannedReturn }) {
         {t('earlier.title')}
       </Title>
       <Text mb="xs">{t(mayReview && waiting.length > 0 ? 'earlier.explained' : 'earlier.waits')}</Text>
-      {mayReview && waiting.length > 0 && <Text mb="xs">{t('earlier.left-behind', { where: t('facts.open') })}</Text>}
-      {mayReview && waiting.length > 0 && <Text mb="xs">{t('earlier.parted')}</Text>}
+      {mayReview && waiting.length > 0 && (
+        <>
+          <Text mb="xs">{t('earlier.left-behind', { where: t('facts.open') })}</Text>
+          <Text mb="xs">{t('earlier.parted')}</Text>
+          <Text mb="xs">{t('earlier.stood-by')}</Text>
+        </>
+      )}
       <Stack>
         <List spacing="xs">
           {(waiting.length > 0 ? waiting : relatedFiles).map(({ fileRef, authority, caseRef: other, named, questions }) => (

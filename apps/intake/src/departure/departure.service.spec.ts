@@ -1225,6 +1225,25 @@ describe('a family', () => {
     expect((await depart(mother)).body).toMatchObject({ state: 'departed' });
   });
 
+  test('G-14: a closed file is not replaced by one that lacks its companion', async () => {
+    const partyId = await family();
+    const mother = await givenTraveller({ partyId });
+    const before = await somebodyOf({ partyId });
+    await sharesNumber(mother, before);
+    await addPerson(intake.acts, before);
+    await givenUp(before);
+    expect(await guarded(mother)).toContain('G-14');
+  });
+
+  test('G-12: the lawyer on her other file is told too', async () => {
+    const file = await givenTraveller({}, { notified: { ...NOTIFIED, told: ['person'] } });
+    const before = await somebodyOf({});
+    await intake.act('olga.officer', before, 'access', { userId: 'https://id.example|hers', role: 'representative' }, {});
+    await givenUp(before);
+    await sharesNumber(file, before);
+    expect(codes((await depart(file)).body)).toContain('not-told');
+  });
+
   test('G-14: a child on her passport is not she, nor is a husband under the same number', async () => {
     const partyId = await family();
     const mother = await givenTraveller({ partyId });

@@ -3,20 +3,21 @@ import { changed, undone } from './sql-text.js';
 import type { Change } from './sql-text.js';
 
 const SETTINGS = 'LANGUAGE plpgsql SET search_path = public, pg_temp SET plan_cache_mode = force_generic_plan';
-const FUNCTIONS = 'is_one_person, shared_persons, family_of, stays_behind, is_parted_by_another_file, leaves_child_of_another_file';
+const FUNCTIONS =
+  'is_one_person, shared_persons, files_here, family_of, stays_behind, is_parted_by_another_file, leaves_child_of_another_file';
 const isHere = (file: string): string => `(public.live_departure(${file})).departure_id IS NULL`;
-const namesOf = (person: string): string => `ARRAY(
-    SELECT t.token FROM public.person n JOIN public.person_token t USING (return_id, person_ref) WHERE n.person_ref = ${person} AND NOT t.identifying)`;
+const tokensOf = (person: string, which: string): string => `ARRAY(
+    SELECT t.token FROM public.person n JOIN public.person_token t USING (return_id, person_ref) WHERE n.person_ref = ${person} AND ${which} ORDER BY 1)`;
 
 const CREATE = `
 -- Of two who share a token. That is enough to halt, but not to free: children are on their mother's passport, spouses under one file number.
--- So names and birth date of the one are all among the other's. Of somebody erased only the link is left.
+-- So names and day of birth are the same, and years and numbers of the one are among the other's. Of somebody erased only the link is left.
 CREATE FUNCTION is_one_person(one uuid, other uuid) RETURNS boolean ${SETTINGS} AS $$
 DECLARE
-  ones CONSTANT bigint[] := ${namesOf('one')};
-  others CONSTANT bigint[] := ${namesOf('other')};
+  ones CONSTANT bigint[] := ${tokensOf('one', 't.token >= 0')};
+  others CONSTANT bigint[] := ${tokensOf('other', 't.token >= 0')};
 BEGIN
-  RETURN ones = others OR ones && others AND (ones <@ others OR others <@ ones)
+  RETURN (ones <@ others OR others <@ ones) AND ${tokensOf('one', 'NOT t.identifying')} = ${tokensOf('other', 'NOT t.identifying')}
       OR EXISTS (SELECT FROM public.person n WHERE n.person_ref IN (one, other) AND n.erased_at IS NOT NULL);
 END $$;
 
@@ -29,6 +30,15 @@ BEGIN
     JOIN public.person_token y ON y.token = x.token AND y.return_id <> of_return AND y.identifying
     JOIN public.person b ON b.person_ref = y.person_ref AND b.left_at IS NULL
    WHERE x.return_id = of_return AND x.identifying;
+END $$;
+
+-- Other files of its people on which nobody has left. Within one authority: another is never told what is in a file.
+CREATE FUNCTION files_here(of_return uuid) RETURNS TABLE (file_id uuid, there uuid) ${SETTINGS} AS $$
+BEGIN
+  RETURN QUERY
+  SELECT s.file_id, s.there FROM public.shared_persons(of_return) s
+   WHERE (SELECT count(DISTINCT p.organisation) FROM public.planned_return p WHERE p.return_id IN (of_return, s.file_id)) = 1
+     AND ${isHere('s.file_id')} AND public.is_one_person(s.here, s.there);
 END $$;
 
 -- The other returns of its family.
@@ -70,8 +80,7 @@ END $$;
 -- An adult of this return is, or was, in a family with a child that stays: on another file.
 CREATE FUNCTION leaves_child_of_another_file(of_return uuid) RETURNS boolean ${SETTINGS} AS $$
 DECLARE
-  files CONSTANT uuid[] := ARRAY(
-    SELECT s.file_id FROM public.shared_persons(of_return) s WHERE public.is_one_person(s.here, s.there) AND ${isHere('s.file_id')});
+  files CONSTANT uuid[] := ARRAY(SELECT s.file_id FROM public.files_here(of_return) s);
   families uuid[];
 BEGIN
   IF files = '{}' OR NOT (public.is_reviewed_as_adult(of_return) OR public.has_adult_along(of_return)) THEN RETURN false; END IF;
@@ -96,7 +105,11 @@ const CHANGES = Object.entries<Change[]>({
   is_replaced_file: [
     [
       BY_A_TOKEN,
-      'n.return_id IN (SELECT s.file_id FROM public.shared_persons(of_return) s WHERE s.as_principals AND public.is_one_person(s.here, s.there))',
+      `n.return_id IN (SELECT s.file_id FROM public.shared_persons(of_return) s WHERE s.as_principals AND public.is_one_person(s.here, s.there))
+         AND NOT EXISTS (
+           SELECT c.person_ref FROM public.person c WHERE c.return_id = of_return AND c.left_at IS NULL
+           EXCEPT SELECT s.here FROM public.shared_persons(of_return) s JOIN public.planned_return o ON o.return_id = s.file_id
+                   WHERE o.party_id = p.party_id AND o.state <> 'closed' AND public.is_one_person(s.here, s.there))`,
     ],
   ],
   has_left_family: [

@@ -232,6 +232,8 @@ import { LessonsOfClosedFiles1780500000000 } from './1780500000000-lessons-of-cl
 import { FiledAfterHerNo1780500000300 } from './1780500000300-filed-after-her-no.js';
 import { OutOfTheFamily1780500000500 } from './1780500000500-out-of-the-family.js';
 import { FamilyOfTheOldFile1780600000000 } from './1780600000000-family-of-the-old-file.js';
+import { NotShedWithTheOldFile1780600000001 } from './1780600000001-not-shed-with-the-old-file.js';
+import { DeclineNotRevived1780600000002 } from './1780600000002-decline-not-revived.js';
 
 /** Intake's schema, oldest first. */
 
@@ -467,6 +469,8 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   FiledAfterHerNo1780500000300,
   OutOfTheFamily1780500000500,
   FamilyOfTheOldFile1780600000000,
+  NotShedWithTheOldFile1780600000001,
+  DeclineNotRevived1780600000002,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

@@ -26,6 +26,7 @@ import { UnfitOnAnotherFile1776300000200 } from '../migrations/1776300000200-unf
 import { ErasureFreesNoFile1778300000300 } from '../migrations/1778300000300-erasure-frees-no-file.js';
 import { FoundOfWhoWasTakenOff1778500000200 } from '../migrations/1778500000200-found-of-who-was-taken-off.js';
 import { FamilyOfTheOldFile1780600000000 } from '../migrations/1780600000000-family-of-the-old-file.js';
+import { NotShedWithTheOldFile1780600000001 } from '../migrations/1780600000001-not-shed-with-the-old-file.js';
 import { SamePersonWorker } from './same-person.worker.js';
 
 let intake: ActingIntake;
@@ -518,6 +519,17 @@ describe('a look that failed on a file without an approval', () => {
     expect((await view(await registeredAgainAfter(kind))).halts).toEqual(halts);
   });
 
+  test('is not taken back and the next file signed by one person', async () => {
+    const token = newToken();
+    const first = await identify(intake.acts, await intake.given(), token);
+    const { actId } = (await intake.act('olga.officer', first, 'rechecks', { kind: 'fitness', outcome: 'fails' })).body;
+    expect((await intake.act('sara.senior', first, 'retraction', { actId, reason: 'wrong-case', explanation: REASONS })).status).toBe(200);
+    await intake.act('olga.officer', first, 'withdrawal', GIVEN_UP);
+    const file = await identify(intake.acts, await intake.given(), token);
+    expect((await intake.act('sara.senior', file, 'decision', APPROVE)).body.type).toBe('/problems/separation-of-duties');
+    expect((await intake.act('selim.senior', file, 'decision', APPROVE)).body.state).toBe('approved');
+  });
+
   test('suspends her other file, which is approved', async () => {
     const token = newToken();
     const first = await identify(intake.acts, await intake.given(), token);
@@ -592,7 +604,7 @@ describe('a look that failed on a file without an approval', () => {
   });
 });
 
-let born = 1920;
+let born = 1910;
 /** Somebody whom no other test knows, as a request names her. */
 const somebody = () => ({ names: [{ given: 'Nadia', family: 'Once-Invented' }], birthDate: `${String((born += 2))}-03-04` });
 const register = async (body: object): Promise<CaseFile> => {
@@ -650,6 +662,7 @@ test.each([
   [{ pregnancy: 'late' }, { pregnancy: 'early' }],
   [{ shareWithPartner: 'no' }, { shareWithPartner: 'yes' }],
   [{ lgbti: 'yes' }, {}],
+  [{ familySupport: 'none' }, { familySupport: 'supportive' }],
 ])('%j on a plan that is ended halts a next file that says %j', async (before, facts) => {
   const persons = [{ identity: somebody() }];
   await intake.act('olga.officer', await register({ persons, facts: before }), 'withdrawal', GIVEN_UP);
@@ -691,11 +704,12 @@ const buildingOnIt = [
   new NotLeftOnTheOldFile1775000000400(),
   new UnfitOnAnotherFile1776300000200(),
   new FoundOfWhoWasTakenOff1778500000200(),
+  new NotShedWithTheOldFile1780600000001(),
 ];
 
 test('the upgrade halts a file that denies the threats of an earlier one, or lacks its place of risk', async () => {
   const [owner, migration] = [await intake.connectionOfOwner(), new NotBegunAnew1771000000200()];
-  for (const later of buildingOnIt) await later.down(owner as never);
+  for (const later of buildingOnIt.toReversed()) await later.down(owner as never);
   await migration.down(owner as never);
   const persons = [{ identity: somebody() }];
   await intake.act('olga.officer', await register({ persons, facts: { threatsReceived: 'yes' } }), 'withdrawal', GIVEN_UP);
@@ -708,6 +722,35 @@ test('the upgrade halts a file that denies the threats of an earlier one, or lac
   await migration.up(owner as never);
   for (const later of buildingOnIt) await later.up(owner as never);
   expect([before, await halts()]).toEqual([[], ['same-person', 'same-person']]);
+});
+
+test.each([
+  ['representative', 'olga.officer', ['same-person']],
+  ['guardian', 'olga.officer', ['same-person']],
+  // Any officer shows a counsellor out.
+  ['counsellor', 'olga.officer', []],
+  ['representative', 'oskar.officer', []],
+] as const)('her %s is on a plan that is ended: a next file by %s is halted by %j', async (role, user, halts) => {
+  const persons = [{ identity: somebody() }];
+  const first = await register({ persons });
+  expect((await intake.act('olga.officer', first, 'access', { userId: 'https://id.example|hers', role }, {})).status).toBe(201);
+  await intake.act('olga.officer', first, 'withdrawal', GIVEN_UP);
+  const { caseRef } = (await intake.post(user, '/api/returns', { persons })).body;
+  expect((await intake.get(user, `/api/returns/${caseRef as string}`)).body.halts).toEqual(halts);
+});
+
+test('what an upheld objection has changed is not changed back by a next file', async () => {
+  const planned = { persons: [{ identity: somebody() }], facts: { destinationCountry: 'AL' } };
+  const first = await register(planned);
+  const { objectionId } = (
+    await intake.act('mona.monitor', first, 'objections', { grounds: 'The person told us of threats that the file does not hold.' }, {})
+  ).body;
+  const resolve = (body: object) => intake.post('sara.senior', `/api/objections/${objectionId}/resolution`, { ...body, reasons: REASONS });
+  await resolve({ outcome: 'upheld', about: ['destinationCountry'] });
+  await intake.send('patch', 'olga.officer', `/api/returns/${first.caseRef}`, { facts: { destinationCountry: 'MD' } }, { revision: 1 });
+  expect((await resolve({ outcome: 'answered' })).status).toBe(200);
+  expect((await intake.act('olga.officer', first, 'withdrawal', GIVEN_UP, { revision: 2 })).status).toBe(200);
+  expect((await view(await register(planned))).halts).toEqual(['same-person']);
 });
 
 describe('a family is not parted by registering one of it anew', () => {
@@ -746,6 +789,15 @@ describe('a family is not parted by registering one of it anew', () => {
     const [mother, child] = [somebody(), somebody()].map((identity) => ({ ...identity, numbers })) as [object, object];
     await givenUp({ persons: [{ identity: mother }, along(child)] });
     expect(await halts({ persons: anew(mother, child) })).toEqual(expected);
+  });
+
+  test.each(['1980', undefined])('a father, born %s, is not his son who bears his name', async (birthDate) => {
+    const numbers = [{ kind: 'passport', number: `FE1234${String(newToken())}` }];
+    const full = birthDate === undefined ? 'Ahmed Hassan' : 'Karim Mansour';
+    const father = { identity: { names: [{ full }], birthDate, numbers } };
+    const son = { names: [{ full: birthDate === undefined ? `Omar ${full}` : full }], birthDate: '2015', numbers };
+    await givenUp({ persons: [father, along(son)] });
+    expect(await halts({ persons: [father] })).toEqual(['same-person']);
   });
 
   test('the upgrade halts who was registered so before', async () => {
@@ -1119,7 +1171,7 @@ test('the upgrade suspends what an erasure had freed', async () => {
 
 test('the upgrade suspends what was approved after such a companion was entered again', async () => {
   const [owner, migration] = [await intake.connectionOfOwner(), new NotBegunAnew1771000000200()];
-  for (const later of buildingOnIt) await later.down(owner as never);
+  for (const later of buildingOnIt.toReversed()) await later.down(owner as never);
   await migration.down(owner as never);
   const [token, file] = [newToken(), await intake.given()];
   await addPerson(intake.acts, file);
@@ -1227,6 +1279,7 @@ test('a finding against one child is not answered by a paper about another, nor 
   await determined('favourable', sister, 1);
   await intake.act('olga.officer', file, 'withdrawal', { by: 'authority', reasons: 'The plan is given up and made anew.' });
   const next = await identify(intake.acts, await intake.given(), one);
+  await addPerson(intake.acts, next, other);
   expect((await view(next)).relatedFiles).toMatchObject([{ outcome: 'suspended', named: false }]);
   await expect(approve(intake.acts, next)).rejects.toThrow(/not cleared: G-08/);
 

@@ -2,6 +2,8 @@ import { randomUUID } from 'node:crypto';
 import { ActingIntake, APPROVE } from '../../test/acting-intake.js';
 import { addRequest, addReview, becomes, OLGA, revise } from '../../test/case-file.js';
 import { EIGHT, safeguards } from '../../test/standing.js';
+import { DeclineNotRevived1780600000002 } from '../migrations/1780600000002-decline-not-revived.js';
+import { AgeingWorker } from '../planned-return/ageing.worker.js';
 
 let intake: ActingIntake;
 beforeAll(async () => {
@@ -56,6 +58,34 @@ test.each([
   if (counts || country !== 'NG') return;
   const again = await intake.act('olga.officer', file, 'service-choices', DECLINED, { revision: 2 });
   expect(again.body).toMatchObject({ state: 'ready-for-decision' });
+});
+
+async function withYesRetracted() {
+  const file = await intake.given({ confirmed: WITHOUT_LAWYER });
+  await intake.act('olga.officer', file, 'service-choices', DECLINED);
+  const { body } = await intake.act('olga.officer', file, 'service-choices', { service: 'SV-16', choice: 'accepted' });
+  const retraction = { actId: body.actId, reason: 'wrong-case', explanation: 'It was meant for another case of the day.' };
+  expect((await intake.act('olga.officer', file, 'retraction', retraction, {})).status).toBe(200);
+  return file;
+}
+
+test('taking back her later yes does not bring back her no: that is recorded anew', async () => {
+  const file = await withYesRetracted();
+  expect(await intake.stateOf(file)).toBe('awaiting-support');
+  const { rows } = await intake.outside.query('SELECT uncovered FROM support_cover($1, guard_now())', [file.returnId]);
+  expect(rows).toEqual([{ uncovered: ['SV-16'] }]);
+  expect((await intake.act('olga.officer', file, 'service-choices', DECLINED)).body).toMatchObject({ state: 'ready-for-decision' });
+});
+
+test('the upgrade suspends what was approved on such a no', async () => {
+  const [owner, migration] = [await intake.connectionOfOwner(), new DeclineNotRevived1780600000002()];
+  await migration.down(owner as never);
+  const file = await withYesRetracted();
+  const { body } = await intake.act('olga.officer', file, 'decision', APPROVE);
+  await migration.up(owner as never);
+  await intake.clock.advance({ seconds: 1 });
+  await intake.app.get(AgeingWorker).runDue();
+  expect([body.state, await intake.stateOf(file)]).toEqual(['approved', 'suspended']);
 });
 
 test('taking the record back brings the need back', async () => {
