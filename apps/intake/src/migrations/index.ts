@@ -234,6 +234,7 @@ import { OutOfTheFamily1780500000500 } from './1780500000500-out-of-the-family.j
 import { FamilyOfTheOldFile1780600000000 } from './1780600000000-family-of-the-old-file.js';
 import { NotShedWithTheOldFile1780600000001 } from './1780600000001-not-shed-with-the-old-file.js';
 import { DeclineNotRevived1780600000002 } from './1780600000002-decline-not-revived.js';
+import { BackAfterAReturn1780600000003 } from './1780600000003-back-after-a-return.js';
 
 /** Intake's schema, oldest first. */
 
@@ -471,6 +472,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   FamilyOfTheOldFile1780600000000,
   NotShedWithTheOldFile1780600000001,
   DeclineNotRevived1780600000002,
+  BackAfterAReturn1780600000003,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

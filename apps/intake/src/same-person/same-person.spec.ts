@@ -3,6 +3,7 @@ import {
   ArrivalConfirmed,
   ArrivalMissed,
   ConcernRaised,
+  FollowUpOverdue,
   FollowUpRecorded,
   messageOf,
   ReturnRevised,
@@ -899,6 +900,8 @@ describe('what a partner reported after her first return', () => {
   const missed = (file: CaseFile) => messageOf(ArrivalMissed, { ...about(file, 1), cause: 'not-met' });
   const visited = (file: CaseFile, adverse: boolean) =>
     messageOf(FollowUpRecorded, { ...about(file, 3), followUpId: randomUUID(), month: 1, adverse, last: false, stopped: false });
+  const overdue = (file: CaseFile, version: number, secondInARow: boolean) =>
+    messageOf(FollowUpOverdue, { ...about(file, version), followUpId: randomUUID(), dueAt: new Date().toISOString(), secondInARow });
   async function reports(file: CaseFile, messages: readonly object[]): Promise<void> {
     const before = await intake.count('arrival_event', file);
     for (const message of messages) await intake.partner.say(message);
@@ -916,6 +919,9 @@ describe('what a partner reported after her first return', () => {
     ['a concern at her arrival', (file) => [arrived(file, 'concern')], ['same-person']],
     ['an adverse visit', (file) => [arrived(file), visited(file, true)], ['same-person']],
     ['that she was never met', (file) => [missed(file)], ['same-person']],
+    ['nothing, once', (file) => [arrived(file), overdue(file, 3, false)], []],
+    ['nothing, twice', (file) => [arrived(file), visited(file, false), overdue(file, 4, true)], ['same-person']],
+    ['nothing, twice, and then that she is well', (file) => [overdue(file, 1, true), arrived(file), visited(file, false)], []],
     ['that she came late, and is well', (file) => [missed(file), arrived(file), visited(file, false)], []],
   ])('%s', async (_, said, halts) => {
     const token = newToken();
@@ -942,6 +948,29 @@ describe('what a partner reported after her first return', () => {
     const first = await leaves(await withoutHer(token, found));
     await reports(first, [arrived(first)]);
     expect((await view(await identify(intake.acts, await intake.given(), token))).halts).toEqual(halts);
+  });
+
+  test.each([
+    [{ facts: { interimMeasure: 'yes' } }, ['same-person']],
+    [{ placesOfRisk: [{ place: 'AL-11' }] }, ['same-person']],
+    [{}, []],
+  ])('a safe arrival does not answer %j for the file of somebody who is here again', async (known, halts) => {
+    const persons = [{ identity: { numbers: [{ kind: 'passport', number: `C${String(1_000_000 + newToken())}` }] } }];
+    const first = await leaves(await register({ persons, ...known }));
+    await reports(first, [arrived(first)]);
+    expect((await view(await register({ persons }))).halts).toEqual(halts);
+  });
+
+  test('nor that she could not be found afterwards', async () => {
+    const token = newToken();
+    const first = await returned(token);
+    await reports(first, [arrived(first)]);
+    await intake.acts.query(
+      `INSERT INTO closing (closing_id, return_id, reason, attempts, closed_at, recorded_at, act_id)
+       VALUES (gen_random_uuid(), $1, 'untraceable', '[]', now(), now(), $2)`,
+      [first.returnId, await act(intake.acts, first.returnId, 'close')],
+    );
+    expect((await view(await identify(intake.acts, await intake.given(), token))).halts).toEqual(['same-person']);
   });
 
   test('suspends the second return where it comes after its approval, until a senior officer has looked', async () => {
