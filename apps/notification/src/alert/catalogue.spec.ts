@@ -57,6 +57,7 @@ const TABLE: readonly (readonly [code: AlertCode, severity: Severity, audience: 
   ['AL-41', 'high', 'senior-officer', '1w', 'authority-head'], // ours
   ['AL-42', 'high', 'analyst', '1w', 'monitor'], // ours
   ['AL-43', 'high', 'operator', '4', 'monitor'], // ours
+  ['AL-44', 'high', 'monitor', '1w', 'oversight-body'], // ours
 ];
 
 test.each(TABLE)('%s (%s) is for %s, to be acknowledged within %s, and goes up to %s', (code, severity, audience, within, to) => {

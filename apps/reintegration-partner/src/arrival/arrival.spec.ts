@@ -935,6 +935,20 @@ describe('follow-ups', () => {
     expect(await twoMissed(caseRef)).toHaveLength(1);
   });
 
+  test('monitors hear once that visits end early (AL-44), which does not end the alarm of two missed ones', async () => {
+    const [early, last] = [await arrived(), await arrived()];
+    service.clock.set('2028-03-25T09:00:00.000Z');
+    await service.due();
+    const [[first], [, , , twelfth]] = [await followUps(early), await followUps(last)];
+    for (const visit of [first, twelfth]) expect((await report(visit?.id ?? '', { wish: 'stop' })).status).toBe(201);
+    await report(first?.id ?? '', { wish: 'stop', safety: 'threatened' });
+    await service.settled();
+    const told = service.left<AttentionRaised>(AttentionRaised, ({ code }) => code === 'AL-44');
+    expect(told).toMatchObject([{ caseRef: early, audience: [{ role: 'monitor' }] }]);
+    expect(await twoMissed(early)).not.toEqual([]);
+    expect(service.left<AttentionCleared>(AttentionCleared, ({ dedupeKey }) => dedupeKey.endsWith(':missed'))).toEqual([]);
+  });
+
   test('the person who wants no more visits gets none (CN-05)', async () => {
     const caseRef = await arrived();
     const plan = await followUps(caseRef);
@@ -1042,7 +1056,7 @@ describe('follow-ups', () => {
     expect((await arrive(travelling, { condition: 'safe', at: LANDS })).body.followUps).toEqual([]);
   });
 
-  test('CN-05 given again resumes the visits that are still ahead, also where there never was a plan', async () => {
+  test('CN-05 given again resumes the visit that is due and those ahead, these also where there never was a plan', async () => {
     const says = (caseRef: string, revision: number, monitoringChoice: string) => {
       const { facts: known, ...more } = facts();
       return messageOf(ReturnRevised, { ...more, caseRef, revision, facts: { ...known, monitoringChoice } });
@@ -1059,7 +1073,8 @@ describe('follow-ups', () => {
     await service.send(says(caseRef, 3, 'accepted'));
     await service.send(says(travelling, 2, 'accepted'));
     await until(async () => (await states(caseRef)).includes('planned') && (await states(travelling)).length > 0);
-    expect(await states(caseRef)).toEqual(['stopped', 'planned', 'planned', 'planned']);
+    expect(await states(caseRef)).toEqual(['planned', 'planned', 'planned', 'planned']);
+    expect(await alarm(caseRef, 'AL-44')).toMatchObject({ audience: [{ role: 'monitor' }] });
     expect(await states(travelling)).toEqual(['planned', 'planned', 'planned']);
     const [, second] = await followUps(caseRef);
     service.clock.set('2027-06-20T09:00:00.000Z');

@@ -15,6 +15,12 @@ export const missedKey = (followUpId: string): string => `AL-19:${followUpId}:mi
 export const adverseAlarm = (of: Visit, at: Date): object => criticalAlarm(of, `AL-19:${of.followUpId}`, ['adverse-follow-up'], at);
 export const twoMissedAlarm = (of: Visit, at: Date): object => criticalAlarm(of, missedKey(of.followUpId), ['two-missed', 'T-12'], at);
 
+/** AL-44. Whoever wants her forgotten says that she wants no visits. It is followed all the same; nothing clears it, a monitor takes it on. */
+export function visitsEndedAlarm(of: Pick<FollowedCase, 'caseRef' | 'authority' | 'country'>, at: Date): object {
+  const dedupeKey = `AL-44:${of.caseRef}:${at.getTime().toString(36)}`;
+  return attentionRaised({ ...of, code: 'AL-44', severity: 'high', dedupeKey, audience: [{ role: 'monitor' }], reasons: ['CN-05'] }, at);
+}
+
 /** T-12: word for the file, AL-18, and AL-19 for the second in a row. */
 export function overdueMessages(overdue: Visit & { readonly missedBefore: boolean }, version: number, at: Date): object[] {
   const { caseRef, followUpId, partnerId, authority, country, dueAt } = overdue;

@@ -35,9 +35,15 @@ export async function moveToAuthority(tx: Tx, cases: readonly { readonly caseRef
     );
 }
 
-/** The persons said that they want no more visits. */
-export async function declineMonitoring(tx: Tx, caseRefs: readonly string[]): Promise<void> {
-  await tx.query('UPDATE arrival SET monitoring_declined = true WHERE case_ref = ANY ($1::uuid[])', [caseRefs]);
+/** The persons said that they want no more visits. Answers those of whom that is news, and whose last visit was still to come. */
+export function declineMonitoring(tx: Tx, caseRefs: readonly string[]): Promise<Pick<FollowedCase, 'caseRef' | 'authority' | 'country'>[]> {
+  return tx.query(
+    `WITH declined AS (UPDATE arrival SET monitoring_declined = true WHERE case_ref = ANY ($1::uuid[]) AND NOT monitoring_declined
+                       RETURNING case_ref, authority, country)
+     SELECT d.case_ref AS "caseRef", d.authority, d.country FROM declined d
+      WHERE NOT EXISTS (SELECT FROM follow_up f WHERE f.case_ref = d.case_ref AND f.position > 0 AND f.month >= 12 AND f.state = 'recorded')`,
+    [caseRefs],
+  );
 }
 
 export async function hasDeclined(tx: Tx, caseRef: string): Promise<boolean> {
@@ -74,14 +80,14 @@ export async function acceptMonitoring(
   return accepted.filter(({ state }) => state === 'confirmed');
 }
 
-/** Plans anew what was stopped and is still ahead, for whoever has not declined it; `withDue`: also the last one that has fallen due. */
-export async function resumePlans(tx: Tx, caseRefs: readonly string[], at: Date, withDue: boolean): Promise<void> {
+/** Plans anew what was stopped and is still ahead, and the last one that has fallen due, for whoever has not declined it. */
+export async function resumePlans(tx: Tx, caseRefs: readonly string[], at: Date): Promise<void> {
   await tx.query(
     `UPDATE follow_up f SET state = 'planned', wake_at = overdue_at FROM arrival a
      WHERE a.case_ref = ANY ($1::uuid[]) AND NOT a.monitoring_declined
-       AND f.case_ref = a.case_ref AND f.state = 'stopped' AND f.position > 0 AND (f.due_at > $2 OR $3 AND NOT EXISTS (
+       AND f.case_ref = a.case_ref AND f.state = 'stopped' AND f.position > 0 AND (f.due_at > $2 OR NOT EXISTS (
          SELECT FROM follow_up l WHERE l.case_ref = f.case_ref AND l.position > f.position AND (l.due_at <= $2 OR l.state = 'recorded')))`,
-    [caseRefs, at, withDue],
+    [caseRefs, at],
   );
 }
 

@@ -5,7 +5,7 @@ import { Clock, newId } from '@safeguard/platform';
 import { CatalogueService } from '../catalogue/catalogue.service.js';
 import { attentionCleared } from '../support-request/support-messages.js';
 import { followUpPlan } from './due-dates.js';
-import { overdueKey } from './follow-up-alarms.js';
+import { overdueKey, visitsEndedAlarm } from './follow-up-alarms.js';
 import {
   acceptMonitoring,
   declineMonitoring,
@@ -45,7 +45,11 @@ export class FollowUpPlanService {
   /** CN-05 taken back after the departure, here or at the authority: visits stop, and nobody is reminded of one. What was alarming before stays so. */
   async decline(tx: Tx, caseRefs: readonly string[]): Promise<void> {
     if (caseRefs.length === 0) return;
-    await declineMonitoring(tx, caseRefs);
+    const unwatched = await declineMonitoring(tx, caseRefs);
+    await this.outbox.add(
+      tx,
+      unwatched.map((each) => visitsEndedAlarm(each, this.clock.now())),
+    );
     await this.stop(tx, caseRefs);
   }
 
@@ -62,7 +66,7 @@ export class FollowUpPlanService {
 
   /** They are there after all: the visit that is due is made, and those that are ahead. */
   async goOn(tx: Tx, caseRefs: readonly string[]): Promise<void> {
-    if (caseRefs.length > 0) await resumePlans(tx, caseRefs, this.clock.now(), true);
+    if (caseRefs.length > 0) await resumePlans(tx, caseRefs, this.clock.now());
   }
 
   /** They travel anew: the next arrival has a plan of its own. */
@@ -77,7 +81,7 @@ export class FollowUpPlanService {
     return moveToAuthority(tx, cases);
   }
 
-  /** CN-05 given again: the visits that would still be ahead are. What fell due while the person wanted none stays undone. */
+  /** CN-05 given again: the visits go on, with the one that is due. Else a false no would cost her half a year, or the last visit. */
   async resume(tx: Tx, caseRefs: readonly string[]): Promise<void> {
     if (caseRefs.length === 0) return;
     const at = this.clock.now();
@@ -86,7 +90,6 @@ export class FollowUpPlanService {
       tx,
       arrived.map(({ caseRef }) => caseRef),
       at,
-      false,
     );
     for (const arrival of arrived) {
       const { arrivedAt, moreFollowUps } = arrival;

@@ -116,7 +116,7 @@ export class FollowUpService {
       if (stopped) await this.plans.decline(tx, [caseRef]);
       const last = (await remaining(tx, caseRef)) === 0;
       // A partner does not see the visits of the one before it.
-      const messages = await asSystem(tx, () => this.saidBy(tx, followUp, { adverse, notReached }, at));
+      const messages = await asSystem(tx, () => this.saidBy(tx, followUp, { adverse, notReached, stopped }, at));
       const { month } = followUp;
       messages.push(
         messageOf(FollowUpRecorded, {
@@ -181,11 +181,18 @@ export class FollowUpService {
     await recordAudit(tx, { action: 'follow-up.record', caller, subject: caseRef, detail: { followUpId, ...found } }, at);
   }
 
-  private async saidBy(tx: Tx, followUp: FollowUpRow, found: { adverse: boolean; notReached: boolean }, at: Date): Promise<object[]> {
+  private async saidBy(
+    tx: Tx,
+    followUp: FollowUpRow,
+    found: Record<'adverse' | 'notReached' | 'stopped', boolean>,
+    at: Date,
+  ): Promise<object[]> {
     const { caseRef, followUpId } = followUp;
     const messages: object[] = [];
     if (followUp.state === 'overdue') messages.push(attentionCleared(overdueKey(followUpId), at));
     if (found.adverse) messages.push(adverseAlarm(followUp, at));
+    // One word does not end both the alarm of her silence and every visit that could bear it out.
+    if (found.stopped) return messages;
     if (!found.notReached) {
       const silent = [followUpId, ...(await missedOnes(tx, caseRef))];
       messages.push(...silent.map((each) => attentionCleared(missedKey(each), at)));

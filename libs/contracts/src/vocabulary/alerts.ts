@@ -330,6 +330,13 @@ export const ALERTS = {
     acknowledgeWithin: { hours: 4 },
     escalatesTo: 'monitor',
   },
+  'AL-44': {
+    trigger: 'visits to somebody abroad end early, on the word that she wants none',
+    severity: 'high',
+    audience: ['monitor'],
+    acknowledgeWithin: { workingDays: 1 },
+    escalatesTo: 'oversight-body',
+  },
 } as const satisfies Record<`AL-${string}`, AlertDeclaration>;
 
 export type AlertCode = keyof typeof ALERTS;
