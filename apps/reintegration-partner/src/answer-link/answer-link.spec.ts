@@ -543,7 +543,7 @@ test('whoever promised by letter reads that the person is on the way, and can ra
 
 /** A promise by link to somebody who has left since; with the link of its last letter. */
 async function promisedAbroad(scheduledArrivalAt: string | null = null, persons = [person()]) {
-  await service.partner('ngo-harbour', { ...written('en'), services: [...EIGHT, 'SV-09'] });
+  const { partnerId } = await service.partner('ngo-harbour', { ...written('en'), services: [...EIGHT, 'SV-09'] });
   const message = facts({ persons });
   await service.requested(message);
   await answer(await linkOf(message.caseRef), { act: 'confirm' });
@@ -553,7 +553,7 @@ async function promisedAbroad(scheduledArrivalAt: string | null = null, persons 
   const event = { caseRef, revision: 1, version: 7, authority, destinationCountry: 'MD', at, departedAt: at, scheduledArrivalAt };
   await service.send(messageOf(ReturnDeparted, { ...event, outside: false, child: false, level: 'standard' }));
   await until(async () => (await service.rows('SELECT FROM arrival')).length === 1);
-  return { message, link: await linkOf(caseRef) };
+  return { message, partnerId, link: await linkOf(caseRef) };
 }
 
 test.each(['concern', 'not-met'])(
@@ -625,6 +625,22 @@ test('whoever withdraws and stays keeps the alarm of its link, and with a later 
   expect((await service.confirm(COORDINATOR, requestId)).status).toBe(201);
   expect((await answer(link, { act: 'withdraw', reason: 'funding' })).status).toBe(410);
   expect((await answer(await linkOf(message.caseRef), { act: 'arrived', condition: 'concern' })).status).toBe(200);
+});
+
+test.each(['has met her', 'only stays'])('a partner that %s can raise the alarm from its new address, and again', async (how) => {
+  const { message, partnerId, link } = await promisedAbroad();
+  const { caseRef } = message;
+  const safe = { condition: 'safe', at: service.clock.now().toISOString() };
+  if (how === 'only stays') await answer(link, { act: 'withdraw', reason: 'funding' });
+  else await service.call(COORDINATOR, 'post', `/api/returns/${caseRef}/arrival`, safe);
+  await service.probe.answerFor('intake', { same: false });
+  const second = { sub: 'odile.operator', organisation: 'operations', roles: ['operator'] } as const;
+  await service.call(OPERATOR, 'patch', `/api/partners/${partnerId}`, { contactEmail: 'new@harbour.example' }, { 'if-match': '1' });
+  await service.call(second, 'patch', `/api/partners/${partnerId}`, { status: 'vetted' }, { 'if-match': '2' });
+  expect((await look(link)).status).toBe(410);
+  expect((await letters(caseRef)).filter(({ wanted }) => wanted)).toMatchObject([{ address: 'new@harbour.example' }]);
+  const worry = async () => (await answer(await linkOf(caseRef), { act: 'arrived', condition: 'concern' })).status;
+  expect([await worry(), await worry()]).toEqual([200, 200]);
 });
 
 test('a silent partner is reminded by letter as well', async () => {

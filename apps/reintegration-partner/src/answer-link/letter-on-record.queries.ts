@@ -1,12 +1,9 @@
 import type { ServiceCode } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
 import type { Alarming } from '../arrival/arrival-condition.js';
-import { GOES_ON, IS_LIVE } from '../support-request/support-case.js';
+import { GOES_ON, HELD } from '../support-request/support-case.js';
 import type { LetterKind } from '../support-request/support-case.js';
 import type { Journey } from './journey.js';
-
-/** Also by whoever stays with somebody abroad until another partner leads: it says from its letter that they came. */
-const HELD = `(k.${IS_LIVE} OR ${GOES_ON})`;
 
 export interface LetterOnRecord {
   readonly journey: Journey;

@@ -1,6 +1,6 @@
 import { LetterDue, messageOf } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
-import { IS_LIVE } from './support-case.js';
+import { HELD } from './support-case.js';
 import type { LetterKind } from './support-case.js';
 
 export const letterDue = (letterId: string): LetterDue => messageOf(LetterDue, { letterId });
@@ -16,7 +16,7 @@ export async function insertLetters(tx: Tx, offerIds: readonly string[], kind: L
      SELECT gen_random_uuid(), o.offer_id, $2, o.offered_at, $3::timestamptz + CASE $2 WHEN 'kept' THEN interval '120 days' ELSE interval '14 days' END
      FROM offer o JOIN partner p USING (partner_id)
      WHERE o.offer_id = ANY ($1) AND p.contact_email IS NOT NULL AND CASE $2 WHEN 'kept'
-       THEN EXISTS (SELECT FROM confirmation k WHERE k.case_ref = o.case_ref AND k.partner_id = o.partner_id AND k.${IS_LIVE})
+       THEN EXISTS (SELECT FROM confirmation k WHERE k.case_ref = o.case_ref AND k.partner_id = o.partner_id AND ${HELD})
        ELSE o.state IN ('open', 'silent') END
      RETURNING letter_id AS "letterId"`,
     [offerIds, kind, at],
@@ -24,11 +24,11 @@ export async function insertLetters(tx: Tx, offerIds: readonly string[], kind: L
   return letters.map(({ letterId }) => letterId);
 }
 
-/** For a partner with a new address: a letter for everything it is asked, and for what it has promised to somebody who has not arrived yet. */
+/** For a partner with a new address: a letter for everything it is asked, and for everybody it may have to raise the alarm about. */
 export async function writeAnew(tx: Tx, partnerId: string, at: Date): Promise<string[]> {
   const offers = await tx.query<{ offerId: string }[]>(
-    `SELECT o.offer_id AS "offerId" FROM offer o WHERE o.partner_id = $1 AND o.state IN ('open', 'silent', 'confirmed')
-       AND NOT EXISTS (SELECT FROM arrival a WHERE a.case_ref = o.case_ref AND a.state = 'confirmed' AND o.state = 'confirmed')`,
+    `SELECT o.offer_id AS "offerId" FROM offer o JOIN support_case c USING (case_ref)
+     WHERE o.partner_id = $1 AND c.phase NOT IN ('refused', 'withdrawn')`,
     [partnerId],
   );
   const ids = offers.map(({ offerId }) => offerId);

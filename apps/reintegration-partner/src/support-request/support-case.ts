@@ -38,6 +38,9 @@ export const IS_LIVE = `state IN (${LIVE_STATES.map((state) => `'${state}'`).joi
 export const GOES_ON = `(k.lead AND k.valid_until = k.ended_at AND EXISTS (SELECT FROM arrival s
   WHERE s.case_ref = k.case_ref AND s.partner_id = k.partner_id AND s.state <> 'called-off'))`;
 
+/** In SQL, of `confirmation k`: its partner has somebody to answer for, by a promise or because it stays. */
+export const HELD = `(k.${IS_LIVE} OR ${GOES_ON})`;
+
 export interface ConfirmationRow extends LiveConfirmation {
   readonly version: number;
   readonly requestId: string;
