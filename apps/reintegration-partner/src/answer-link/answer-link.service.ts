@@ -1,8 +1,9 @@
 import { Injectable } from '@nestjs/common';
+import { purposeOf } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { chooseLanguage, languageOfKnown } from '@safeguard/pages';
 import type { Asking, Language } from '@safeguard/pages';
-import { asSystem, SYSTEM, Transactions } from '@safeguard/persistence';
+import { asSystem, recordAudit, SYSTEM, Transactions } from '@safeguard/persistence';
 import { Clock, Problem } from '@safeguard/platform';
 import { ArrivalReportService } from '../arrival/arrival-report.service.js';
 import { AnswerService } from '../confirmation/answer.service.js';
@@ -27,6 +28,14 @@ const CHANNEL = 'link';
 const NONE = '00000000-0000-0000-0000-000000000000';
 /** Later it is another worry, and whoever has it must not believe that it was heard. */
 const PRESSED_TWICE_MS = 10 * 60_000;
+
+const holderOf = (letterId: string, organisation: string): Caller => ({
+  issuer: '',
+  userId: `link:${letterId}`,
+  name: '',
+  organisation,
+  roles: ['partner-coordinator'],
+});
 
 const unheard = (status: number, language: Language): Page => ({
   status,
@@ -122,6 +131,9 @@ export class AnswerLinkService {
         return isAlarm && !wasHeard ? unheard(410, language) : spent(letter, language);
       }
       const { organisation, offerId, journey, kind, promised } = letter;
+      const caller = holderOf(letterId, organisation);
+      const detail = { purpose: purposeOf(caller.roles), act: 'open-link', supportRequestId: view.supportRequestId };
+      await recordAudit(tx, { action: 'support-request.read', caller, subject: letter.caseRef, detail }, this.clock.now());
       const opened = { letterId, offerId, journey, organisation, language };
       if (kind !== 'kept') return { ...opened, isPromise: false, view };
       // The page names services in its own language.
@@ -146,7 +158,7 @@ export class AnswerLinkService {
    * can be affirmed again, so there the link is spent in the same commit.
    */
   private async carryOut({ letterId, offerId, organisation, view }: Opened, answer: LinkAnswer): Promise<void> {
-    const caller: Caller = { issuer: '', userId: `link:${letterId}`, name: '', organisation, roles: ['partner-coordinator'] };
+    const caller = holderOf(letterId, organisation);
     const { supportRequestId, plannedWeeks, caseRef = NONE } = view;
     const by = {
       channel: CHANNEL,

@@ -643,6 +643,14 @@ test.each(['has met her', 'only stays'])('a partner that %s can raise the alarm 
   expect([await worry(), await worry()]).toEqual([200, 200]);
 });
 
+test('reading behind a link is on record', async () => {
+  const { message, link } = await promisedAbroad();
+  const sql = `SELECT action FROM audit_entry WHERE subject = $1 AND detail ->> 'act' = 'open-link'`;
+  const before = await service.db.query(sql, [message.caseRef]);
+  await look(link);
+  expect((await service.db.query(sql, [message.caseRef])).rows).toEqual([...before.rows, { action: 'support-request.read' }]);
+});
+
 test('a silent partner is reminded by letter as well', async () => {
   await service.partner('ngo-harbour', written('en'));
   const message = facts();
