@@ -22,7 +22,7 @@ class PageQueryDto {
 export class AnswerLinkController {
   constructor(private readonly links: AnswerLinkService) {}
 
-  /** The request behind the link of a letter, with every way to answer; changes nothing. */
+  /** The request behind the link of a letter, with every way to answer; answers nothing. */
   @Get(':token')
   @Public()
   @Header('content-type', 'text/html; charset=utf-8')

@@ -17,11 +17,11 @@ import { TEXTS } from './all-texts.js';
 import { readAnswer } from './answer-form.js';
 import type { LinkAnswer } from './answer-form.js';
 import { AnswerLinks } from './answer-links.service.js';
-import { answerPage, promisePage, saidPage } from './answer-page.js';
+import { answerPage, promisePage, saidPage, supersededPage } from './answer-page.js';
 import type { Page } from './answer-page.js';
 import { CountLinkService } from './count-link.service.js';
 import type { Journey } from './journey.js';
-import { hasRaised, readLetter, useLetter } from './letter-on-record.queries.js';
+import { hasRaised, noteOpened, readLetter, useLetter } from './letter-on-record.queries.js';
 import type { LetterOnRecord } from './letter-on-record.queries.js';
 
 const CHANNEL = 'link';
@@ -48,7 +48,7 @@ function spent(letter: LetterOnRecord | undefined, language: Language): Page {
   return { status: 410, html: saidPage(language, letter?.kind === 'kept' ? `${why} ${said.telephone}` : why) };
 }
 
-interface Opened {
+interface Opened extends Pick<LetterOnRecord, 'isSuperseded' | 'hasOtherWay'> {
   readonly letterId: string;
   readonly offerId: string;
   readonly journey: Journey;
@@ -60,7 +60,7 @@ interface Opened {
 }
 
 /**
- * Answers from a letter, without an account. Looking changes nothing, since mail scanners follow links; a link that was used, is
+ * Answers from a letter, without an account. Looking answers nothing, since mail scanners follow links; a link that was used, is
  * too old, or belongs to an offer that is over does nothing and says so.
  */
 @Injectable()
@@ -84,6 +84,7 @@ export class AnswerLinkService {
     if (count !== undefined) return count;
     const opened = await this.open(token, reader);
     if ('html' in opened) return opened;
+    if (opened.isSuperseded) return { status: 200, html: supersededPage(opened.view, opened.language, !opened.hasOtherWay) };
     const page = opened.isPromise ? promisePage : answerPage;
     return { status: 200, html: page(opened.view, opened.language, opened.journey) };
   }
@@ -98,6 +99,8 @@ export class AnswerLinkService {
     const said = TEXTS[language];
     const isOfPromise = answer !== null && ['reaffirm', 'withdraw', 'arrived'].includes(answer.act);
     if (answer === null || isOfPromise !== opened.isPromise) return { status: 422, html: saidPage(language, said.unclear) };
+    if ((answer.act === 'reaffirm' && opened.isSuperseded) || (answer.act === 'withdraw' && opened.hasOtherWay))
+      return { status: 410, html: saidPage(language, `${said.unheard} ${said.superseded}`) };
     // The days may have moved since the page was shown: nobody stands by days that they have not seen.
     if (answer.act === 'reaffirm' && form.get('seen') !== String(opened.view.version))
       return { status: 409, html: promisePage(opened.view, language, opened.journey) };
@@ -130,11 +133,12 @@ export class AnswerLinkService {
         const wasHeard = answer?.act === 'arrived' && (await hasRaised(tx, letterId, answer.condition, since));
         return isAlarm && !wasHeard ? unheard(410, language) : spent(letter, language);
       }
-      const { organisation, offerId, journey, kind, promised } = letter;
+      const { organisation, offerId, journey, kind, promised, isSuperseded, hasOtherWay } = letter;
+      if (kind === 'kept') await noteOpened(tx, letterId, this.clock.now());
       const caller = holderOf(letterId, organisation);
-      const detail = { purpose: purposeOf(caller.roles), act: 'open-link', supportRequestId: view.supportRequestId };
+      const detail = { purpose: purposeOf(caller.roles), act: 'open-link', supportRequestId: view.supportRequestId, isSuperseded };
       await recordAudit(tx, { action: 'support-request.read', caller, subject: letter.caseRef, detail }, this.clock.now());
-      const opened = { letterId, offerId, journey, organisation, language };
+      const opened = { letterId, offerId, journey, organisation, language, isSuperseded, hasOtherWay };
       if (kind !== 'kept') return { ...opened, isPromise: false, view };
       // The page names services in its own language.
       const held: PartnerView = { ...view, state: 'confirmed', services: promised.map((code) => ({ code, title: code })) };

@@ -547,13 +547,14 @@ async function promisedAbroad(scheduledArrivalAt: string | null = null, persons 
   const message = facts({ persons });
   await service.requested(message);
   await answer(await linkOf(message.caseRef), { act: 'confirm' });
+  const first = await linkOf(message.caseRef);
   service.clock.set('2027-03-23T08:00:00.000Z');
   const at = service.clock.now().toISOString();
   const { caseRef, authority } = message;
   const event = { caseRef, revision: 1, version: 7, authority, destinationCountry: 'MD', at, departedAt: at, scheduledArrivalAt };
   await service.send(messageOf(ReturnDeparted, { ...event, outside: false, child: false, level: 'standard' }));
   await until(async () => (await service.rows('SELECT FROM arrival')).length === 1);
-  return { message, partnerId, link: await linkOf(caseRef) };
+  return { message, partnerId, first, link: await linkOf(caseRef) };
 }
 
 test.each(['concern', 'not-met'])(
@@ -649,6 +650,27 @@ test('reading behind a link is on record', async () => {
   const before = await service.db.query(sql, [message.caseRef]);
   await look(link);
   expect((await service.db.query(sql, [message.caseRef])).rows).toEqual([...before.rows, { action: 'support-request.read' }]);
+});
+
+test('an old link of a promise serves until a later one is opened; then it shows nothing and takes alarms only', async () => {
+  const { first, link } = await promisedAbroad('2027-03-23T14:00:00.000Z');
+  for (const each of [first, link]) expect((await look(each)).text).toContain('14:00');
+  const { text } = await look(first);
+  expect(text).toMatch(/newest letter.*value="concern".*value="not-met"/s);
+  expect(text).not.toMatch(/14:00|<dl>|on the way|value="withdraw"/);
+  for (const form of [{ act: 'reaffirm' }, { act: 'withdraw', reason: 'conflict-of-interest' }])
+    expect(await answer(first, form)).toMatchObject({ status: 410, text: expect.stringMatching(/not passed on.*telephone/) });
+  for (const condition of ['not-met', 'concern']) expect((await answer(first, { act: 'arrived', condition })).status).toBe(200);
+  // The letter that this brought about locks nobody out.
+  expect((await look(link)).text).toContain('14:00');
+});
+
+test('where the later link is spent and the next letter does not come, the old one still takes a withdrawal', async () => {
+  const { first, link } = await promisedAbroad('2027-03-23T14:00:00.000Z');
+  await answer(link, { act: 'arrived', condition: 'concern' });
+  const { text } = await look(first);
+  expect([text.includes('14:00'), text.includes('value="withdraw"')]).toEqual([false, true]);
+  expect((await answer(first, { act: 'withdraw', reason: 'safety' })).status).toBe(200);
 });
 
 test('a silent partner is reminded by letter as well', async () => {

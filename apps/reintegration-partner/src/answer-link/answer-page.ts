@@ -79,9 +79,23 @@ export function promisePage(view: PartnerView, language: Language, journey: Jour
   );
 }
 
+/** Behind an old letter, which may be in other hands by now: the same before and after the departure, and nothing that the mail did not say. */
+export function supersededPage(view: PartnerView, language: Language, mayWithdraw: boolean): string {
+  const said = TEXTS[language];
+  return pageOf(
+    view,
+    language,
+    view.number,
+    html`<p>${said.superseded}</p>
+      ${alarm('concern', said.worried)} ${alarm('not-met', said.arrivals['not-met'])}
+      ${mayWithdraw ? folded(said.gone, form('withdraw', said.send, choices('reason', 'radio', said.reasons))) : undefined}`,
+  );
+}
+
+const alarm = (condition: string, button: string): Html =>
+  form('arrived', button, html`<input type="hidden" name="condition" value="${condition}" />`);
+
 function alarms(view: PartnerView, said: Texts): Html {
-  const alarm = (condition: string, button: string): Html =>
-    form('arrived', button, html`<input type="hidden" name="condition" value="${condition}" />`);
   if (!meets(view)) return alarm('concern', said.worried);
   return html`${ALARMING.map((condition) => alarm(condition, said.arrivals[condition]))}
     <p>${said.safe}</p>`;

@@ -18,6 +18,13 @@ export interface LetterOnRecord {
   readonly open: boolean;
   /** Why it answers no more: what it was written for has been said, here or in another way. */
   readonly answered: boolean;
+  /**
+   * A later letter about the promise has arrived: its link was followed. That it was written is not enough: mail fails, and whoever holds
+   * an old link can have one written.
+   */
+  readonly isSuperseded: boolean;
+  /** Such a link is still unspent: the partner does not need this one to withdraw. */
+  readonly hasOtherWay: boolean;
   /** Everything its partner holds for these people now, whatever it is asked besides. */
   readonly promised: readonly ServiceCode[];
 }
@@ -30,7 +37,7 @@ export async function readLetter(tx: Tx, letterId: string, at: Date): Promise<Le
          AND CASE l.kind WHEN 'kept' THEN promised.live ELSE l.offered_at = o.offered_at AND o.state IN ('open', 'silent') END AS open,
        l.used_at IS NOT NULL OR CASE l.kind WHEN 'kept' THEN promised.withdrawn
          ELSE l.offered_at = o.offered_at AND o.state IN ('confirmed', 'declined', 'withdrawn') END AS answered,
-       promised.services AS promised,
+       promised.services AS promised, later.arrived > 0 AS "isSuperseded", later.unspent > 0 AS "hasOtherWay",
        jsonb_build_object('arrivesAt', a.scheduled_arrival_at, 'timeZone', h.time_zone, 'state',
          CASE WHEN a.state <> 'called-off' AND promised.counts THEN 'left'
            WHEN a.state = 'called-off' AND a.partner_id = o.partner_id THEN 'called-off' END) AS journey
@@ -40,11 +47,19 @@ export async function readLetter(tx: Tx, letterId: string, at: Date): Promise<Le
        LATERAL (SELECT coalesce(bool_or(${HELD}), false) AS live, coalesce(bool_or(k.state = 'withdrawn'), false) AS withdrawn,
            bool_or(k.state = 'standing' OR ${GOES_ON}) AS counts,
            coalesce(jsonb_agg(DISTINCT code) FILTER (WHERE ${HELD}), '[]') AS services
-         FROM confirmation k, unnest(k.services) AS code WHERE k.case_ref = o.case_ref AND k.partner_id = o.partner_id) promised
+         FROM confirmation k, unnest(k.services) AS code WHERE k.case_ref = o.case_ref AND k.partner_id = o.partner_id) promised,
+       -- All live equally long, so the later one ends later, unless it was ended.
+       LATERAL (SELECT count(*) AS arrived, count(*) FILTER (WHERE n.used_at IS NULL) AS unspent FROM letter n
+         WHERE n.offer_id = l.offer_id AND l.kind = 'kept' AND n.kind = 'kept' AND n.expires_at > l.expires_at
+           AND coalesce(n.opened_at, n.used_at) IS NOT NULL) later
      WHERE l.letter_id = $1`,
     [letterId, at],
   );
   return rows[0];
+}
+
+export async function noteOpened(tx: Tx, letterId: string, at: Date): Promise<void> {
+  await tx.query('UPDATE letter SET opened_at = $2 WHERE letter_id = $1 AND opened_at IS NULL', [letterId, at]);
 }
 
 /** Whether this was its first use; the row lock decides between two at the same moment. */

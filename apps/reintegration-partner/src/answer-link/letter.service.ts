@@ -27,7 +27,8 @@ export class LetterService {
       const count = await this.counts.text(tx, letterId);
       if (count !== undefined) return count;
       const letter = await readLetter(tx, letterId, this.clock.now());
-      if (letter === undefined || !letter.open || letter.address === null) return Object.assign(new LetterText(), UNWANTED);
+      if (letter === undefined || !letter.open || letter.isSuperseded || letter.address === null)
+        return Object.assign(new LetterText(), UNWANTED);
       const view = await this.requests.ofOffer(tx, letter.offerId);
       if (view === undefined) return Object.assign(new LetterText(), UNWANTED);
       const language = firstOfOurs(letter.languages) ?? 'en';

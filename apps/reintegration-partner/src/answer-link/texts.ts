@@ -63,6 +63,7 @@ export interface Texts {
   /** To whoever sends again, or follows the link afterwards: the first time was heard. */
   readonly answered: string;
   readonly over: string;
+  readonly superseded: string;
   readonly invalid: string;
   readonly unclear: string;
   readonly full: string;

@@ -59,6 +59,7 @@ import { LastDanger1780000000000 } from './1780000000000-last-danger.js';
 import { TermsProposedOn1780500000100 } from './1780500000100-terms-proposed-on.js';
 import { StillLookedFor1780500000150 } from './1780500000150-still-looked-for.js';
 import { NoTellerOfErased1780500000200 } from './1780500000200-no-teller-of-erased.js';
+import { LettersOpened1780600000100 } from './1780600000100-letters-opened.js';
 
 export const MIGRATIONS: MigrationClass[] = [
   PartnerDirectory1764000000001,
@@ -125,4 +126,5 @@ export const MIGRATIONS: MigrationClass[] = [
   TermsProposedOn1780500000100,
   StillLookedFor1780500000150,
   NoTellerOfErased1780500000200,
+  LettersOpened1780600000100,
 ];

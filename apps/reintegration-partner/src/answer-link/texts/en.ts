@@ -91,6 +91,8 @@ export const en: Texts = {
   },
   answered: 'What you sent has reached us. Nothing was changed this time.',
   over: 'This link was used already, or is out of date. Nothing was changed.',
+  superseded:
+    'Please use the link in our newest letter about this request. If you do not have it, telephone the authority or your liaison at once.',
   invalid: 'This link is not valid. Nothing was changed.',
   unclear: 'Something is missing. Go back and choose. Nothing was changed.',
   full: 'There are not enough free places for this. Nothing was reserved.',

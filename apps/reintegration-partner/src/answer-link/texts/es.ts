@@ -94,6 +94,8 @@ export const es: Texts = {
   },
   answered: 'Lo que envió nos ha llegado. Esta vez no se ha cambiado nada.',
   over: 'Este enlace ya se usó o ha caducado. No se ha cambiado nada.',
+  superseded:
+    'Usen el enlace de nuestro mensaje más reciente sobre esta solicitud. Si no lo tienen, llamen de inmediato a la autoridad o a su persona de enlace.',
   invalid: 'Este enlace no es válido. No se ha cambiado nada.',
   unclear: 'Falta algo. Vuelva atrás y elija. No se ha cambiado nada.',
   full: 'No hay suficientes plazas libres. No se ha reservado nada.',

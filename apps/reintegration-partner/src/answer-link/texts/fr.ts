@@ -97,6 +97,8 @@ export const fr: Texts = {
   },
   answered: 'Ce que vous avez envoyé nous est parvenu. Rien n’a été modifié cette fois.',
   over: 'Ce lien a déjà été utilisé ou n’est plus valable. Rien n’a été modifié.',
+  superseded:
+    'Utilisez le lien de notre dernier message sur cette demande. Si vous ne l’avez pas, téléphonez tout de suite à l’autorité ou à votre agent de liaison.',
   invalid: 'Ce lien n’est pas valable. Rien n’a été modifié.',
   unclear: 'Il manque quelque chose. Revenez en arrière et choisissez. Rien n’a été modifié.',
   full: 'Il n’y a pas assez de places libres. Rien n’a été réservé.',

@@ -97,6 +97,8 @@ export const ro: Texts = {
   },
   answered: 'Am primit ce ne-ați trimis. De data aceasta nu s-a schimbat nimic.',
   over: 'Acest link a fost deja folosit sau a expirat. Nu s-a schimbat nimic.',
+  superseded:
+    'Folosiți linkul din cel mai nou mesaj al nostru despre această cerere. Dacă nu îl aveți, sunați imediat autoritatea sau persoana de legătură.',
   invalid: 'Acest link nu este valabil. Nu s-a schimbat nimic.',
   unclear: 'Lipsește ceva. Mergeți înapoi și alegeți. Nu s-a schimbat nimic.',
   full: 'Nu sunt destule locuri libere. Nu s-a rezervat nimic.',

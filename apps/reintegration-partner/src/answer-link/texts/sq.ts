@@ -91,6 +91,8 @@ export const sq: Texts = {
   },
   answered: 'Ajo që dërguat na ka mbërritur. Kësaj here nuk u ndryshua asgjë.',
   over: 'Kjo lidhje është përdorur tashmë ose ka skaduar. Asgjë nuk u ndryshua.',
+  superseded:
+    'Përdorni lidhjen në mesazhin tonë më të fundit për këtë kërkesë. Nëse nuk e keni, telefononi menjëherë autoritetin ose ndërlidhësin tuaj.',
   invalid: 'Kjo lidhje nuk është e vlefshme. Asgjë nuk u ndryshua.',
   unclear: 'Mungon diçka. Kthehuni prapa dhe zgjidhni. Asgjë nuk u ndryshua.',
   full: 'Nuk ka mjaft vende të lira. Asgjë nuk u rezervua.',

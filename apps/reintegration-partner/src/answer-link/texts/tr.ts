@@ -91,6 +91,8 @@ export const tr: Texts = {
   },
   answered: 'Gönderdiğiniz bize ulaştı. Bu kez hiçbir şey değişmedi.',
   over: 'Bu bağlantı daha önce kullanıldı veya süresi doldu. Hiçbir şey değişmedi.',
+  superseded:
+    'Lütfen bu taleple ilgili en son iletimizdeki bağlantıyı kullanın. Elinizde yoksa hemen yetkili makamı veya irtibat kişinizi telefonla arayın.',
   invalid: 'Bu bağlantı geçerli değil. Hiçbir şey değişmedi.',
   unclear: 'Eksik bir şey var. Geri dönüp seçin. Hiçbir şey değişmedi.',
   full: 'Yeterli boş yer yok. Hiçbir yer ayrılmadı.',
