@@ -8,6 +8,12 @@ import { ProblemNotice } from '../ui/problem-notice.js';
 
 type Request = components['schemas']['EvidenceRequestView'];
 
+function standingOf(request: Request) {
+  if (request.partnerOut) return 'partner-out';
+  if (request.shownOut) return 'shown-out';
+  return request.status;
+}
+
 /** One paper that somebody was asked for. A new link takes the place of the one before; one taken back opens nothing any more. */
 function Asked({ caseRef, request }: { readonly caseRef: string; readonly request: Request }) {
   const { t } = useTranslation('case');
@@ -23,8 +29,7 @@ function Asked({ caseRef, request }: { readonly caseRef: string; readonly reques
     <List.Item>
       <Text size="sm">{what}</Text>
       <Text size="sm">
-        {t('ask.asked', { asked: format.day(askedAt), due: format.day(dueOn) })}{' '}
-        {t(request.partnerOut ? 'ask.partner-out' : `ask.${status}`)}
+        {t('ask.asked', { asked: format.day(askedAt), due: format.day(dueOn) })} {t(`ask.${standingOf(request)}`)}
       </Text>
       {status !== 'answered' && status !== 'ended' && (
         <Group gap="xs">

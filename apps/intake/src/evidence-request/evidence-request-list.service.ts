@@ -32,9 +32,9 @@ export class EvidenceRequestList {
 }
 
 function viewOf(request: EvidenceRequest, now: Date): EvidenceRequestView {
-  const { requestId, kinds, issuerRole, askedAt, dueOn, linkExpiresAt, linkNumber, evidenceIds, partnerOut } = request;
+  const { requestId, kinds, issuerRole, askedAt, dueOn, linkExpiresAt, linkNumber, evidenceIds, partnerOut, shownOut } = request;
   return {
-    ...{ requestId, kinds, issuerRole, dueOn, partnerOut },
+    ...{ requestId, kinds, issuerRole, dueOn, partnerOut, shownOut },
     status: statusOf(request, now),
     askedAt: askedAt.toISOString(),
     linkExpiresAt: linkExpiresAt.toISOString(),

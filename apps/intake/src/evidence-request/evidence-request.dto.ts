@@ -81,6 +81,8 @@ export class EvidenceRequestView {
   @ApiProperty({ enum: REQUEST_STATUSES }) status!: RequestStatus;
   /** It ended because a partner of the case, not always this one, was barred, suspended or in a conflict of interest: any other is asked anew. */
   @ApiProperty() partnerOut!: boolean;
+  /** It ended with the access of somebody who issues in this role, not always the one who was asked: any other is asked anew. */
+  @ApiProperty() shownOut!: boolean;
   @ApiProperty({ enum: LINKED_KINDS, isArray: true }) kinds!: readonly LinkedKind[];
   @ApiProperty({ enum: LINKED_ROLES }) issuerRole!: LinkedRole;
   @ApiProperty({ format: 'date-time' }) askedAt!: string;

@@ -199,6 +199,19 @@ test('so does a promise that ends because its partner is suspended or in a confl
   expect(files).toMatchObject([[{ status: 'open', partnerOut: false }], out, out]);
 });
 
+test('a lawyer who is shown out loses the link to that case, and the officer sees why', async () => {
+  const [of, other] = [await somebodyNew(), await somebodyNew()];
+  const ofLawyer = { kinds: ['EV-11'], issuerRole: 'lawyer' };
+  const [lawyer, physician, elsewhere] = [await ask(of, ofLawyer), await ask(of), await ask(other, ofLawyer)];
+  const access = { userId: `${intake.issuer.issuers[0]!.issuer}|rita.representative`, role: 'representative' };
+  await intake.act('olga.officer', of, 'access', access, {});
+  expect((await intake.act('sara.senior', of, 'access/end', access, {})).status).toBe(200);
+  expect((await fill(lawyer.link, signed(of))).status).toBe(410);
+  expect((await intake.act('olga.officer', of, `evidence-requests/${lawyer.requestId}/reminder`, {}, {})).status).toBe(409);
+  for (const { link } of [physician, elsewhere]) expect((await show(link)).status).toBe(200);
+  expect(await requests(of)).toMatchObject([{ shownOut: false }, { status: 'ended', shownOut: true }]);
+});
+
 test('a partner that is out may have been asked where it promised nothing: links end in all returns to its country', async () => {
   const ofPartner = { kinds: ['EV-03'], issuerRole: 'partner', persons: [] };
   const links = [];

@@ -42,6 +42,8 @@ export interface EvidenceRequest {
   readonly endedAt: Date | null;
   /** It ended because a partner must keep away from the case. */
   readonly partnerOut: boolean;
+  /** It ended with the access of somebody who issues in its role. */
+  readonly shownOut: boolean;
   /** The return is closed or withdrawn. */
   readonly isCaseOver: boolean;
 }

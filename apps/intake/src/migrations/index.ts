@@ -235,6 +235,7 @@ import { FamilyOfTheOldFile1780600000000 } from './1780600000000-family-of-the-o
 import { NotShedWithTheOldFile1780600000001 } from './1780600000001-not-shed-with-the-old-file.js';
 import { DeclineNotRevived1780600000002 } from './1780600000002-decline-not-revived.js';
 import { BackAfterAReturn1780600000003 } from './1780600000003-back-after-a-return.js';
+import { LinksOfWhoIsOut1780600000100 } from './1780600000100-links-of-who-is-out.js';
 
 /** Intake's schema, oldest first. */
 
@@ -473,6 +474,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   NotShedWithTheOldFile1780600000001,
   DeclineNotRevived1780600000002,
   BackAfterAReturn1780600000003,
+  LinksOfWhoIsOut1780600000100,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

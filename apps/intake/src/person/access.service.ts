@@ -1,4 +1,5 @@
 import { Injectable } from '@nestjs/common';
+import { OWN_ACCOUNT } from '@safeguard/contracts';
 import { mayDoPart } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Transactions } from '@safeguard/persistence';
@@ -10,7 +11,7 @@ import type { CaseAnswer } from '../act/case-act.service.js';
 import { seenCase } from '../act/roles-on-case.service.js';
 import { CaseStateService } from '../planned-return/case-state.service.js';
 import type { InvitationDto } from './access.dto.js';
-import { endAccess, grantAccess, isLetInElsewhere, listAccess } from './person.queries.js';
+import { endAccess, endRequestsTo, grantAccess, isLetInElsewhere, listAccess } from './person.queries.js';
 import type { Access } from './access.js';
 
 /** Who speaks for the person against the authority. */
@@ -61,13 +62,14 @@ export class AccessService {
       if (!(await endAccess(tx, standing.returnId, userId, role, now))) {
         throw new Problem('not-found', 404, 'There is no such invitation to this case.');
       }
+      const endedRequests = await endRequestsTo(tx, standing.returnId, OWN_ACCOUNT[role] ?? [], now);
       const { actId } = await this.acts.record(tx, standing, {
         kind: 'end-invitation',
         caller,
         right: 'return.invite',
         details,
         payload: { role },
-        logged: { account: userId },
+        logged: { account: userId, endedRequests },
       });
       await this.states.announceInvited(tx, standing.caseRef, now);
       return { result: {}, alerts: speaksForThem ? [raised('AL-31', standing, { at: now, subject: actId.slice(-12) })] : [] };

@@ -134,6 +134,16 @@ export async function endAccess(tx: Tx, returnId: string, userId: string, role: 
   return ended[1] > 0;
 }
 
+/** A request goes to an address, not to an account: any that was made of these roles may be with whoever is shown out. Answers those it ended. */
+export async function endRequestsTo(tx: Tx, returnId: string, issuerRoles: readonly string[], at: Date): Promise<string[]> {
+  const [ended] = await tx.query<[{ requestId: string }[], number]>(
+    `UPDATE evidence_request SET ended_at = $3, shown_out = true
+      WHERE return_id = $1 AND issuer_role = ANY ($2) AND answered_at IS NULL AND ended_at IS NULL RETURNING evidence_request_id AS "requestId"`,
+    [returnId, issuerRoles, at],
+  );
+  return ended.map(({ requestId }) => requestId);
+}
+
 export async function listAccess(tx: Tx, returnId: string): Promise<Access[]> {
   return tx.query<Access[]>(
     `SELECT user_id AS "userId", role, granted_at AS "grantedAt", has_come_in(return_id, user_id) AS "hasComeIn"
