@@ -11,7 +11,7 @@ type Request = components['schemas']['EvidenceRequestView'];
 function standingOf(request: Request) {
   if (request.partnerOut) return 'partner-out';
   if (request.shownOut) return 'shown-out';
-  return request.status;
+  return request.handedOver && ['open', 'overdue'].includes(request.status) ? 'handed-over' : request.status;
 }
 
 /** One paper that somebody was asked for. A new link takes the place of the one before; one taken back opens nothing any more. */
@@ -37,6 +37,7 @@ function Asked({ caseRef, request }: { readonly caseRef: string; readonly reques
             size="compact-xs"
             variant="default"
             loading={remind.isPending}
+            disabled={request.handedOver}
             aria-label={`${t('ask.again')}: ${what}`}
             onClick={() => remind.mutate({ params })}
           >

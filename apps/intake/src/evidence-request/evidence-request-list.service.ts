@@ -6,7 +6,7 @@ import { Clock } from '@safeguard/platform';
 import { seenCase } from '../act/roles-on-case.service.js';
 import type { EvidenceRequestView } from './evidence-request.dto.js';
 import { requestsOfCase } from './evidence-request.queries.js';
-import { statusOf } from './request-status.js';
+import { isHandedOver, statusOf } from './request-status.js';
 import type { EvidenceRequest } from './request-status.js';
 
 const MAX_SHOWN = 200;
@@ -35,6 +35,7 @@ function viewOf(request: EvidenceRequest, now: Date): EvidenceRequestView {
   const { requestId, kinds, issuerRole, askedAt, dueOn, linkExpiresAt, linkNumber, evidenceIds, partnerOut, shownOut } = request;
   return {
     ...{ requestId, kinds, issuerRole, dueOn, partnerOut, shownOut },
+    handedOver: isHandedOver(request),
     status: statusOf(request, now),
     askedAt: askedAt.toISOString(),
     linkExpiresAt: linkExpiresAt.toISOString(),

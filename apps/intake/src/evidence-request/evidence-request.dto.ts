@@ -83,6 +83,8 @@ export class EvidenceRequestView {
   @ApiProperty() partnerOut!: boolean;
   /** It ended with the access of somebody who issues in this role, not always the one who was asked: any other is asked anew. */
   @ApiProperty() shownOut!: boolean;
+  /** An authority that had the case before has asked: the link takes an adverse answer only, and the record is asked for anew. */
+  @ApiProperty() handedOver!: boolean;
   @ApiProperty({ enum: LINKED_KINDS, isArray: true }) kinds!: readonly LinkedKind[];
   @ApiProperty({ enum: LINKED_ROLES }) issuerRole!: LinkedRole;
   @ApiProperty({ format: 'date-time' }) askedAt!: string;

@@ -7,7 +7,8 @@ const REQUEST = `
   SELECT r.evidence_request_id AS "requestId", r.return_id AS "returnId", p.case_ref AS "caseRef", p.organisation AS authority, r.kinds,
          r.issuer_role AS "issuerRole", r.language, r.sealed, r.asked_at AS "askedAt", r.due_on::text AS "dueOn", r.link_number AS "linkNumber",
          r.link_expires_at AS "linkExpiresAt", r.answered_at AS "answeredAt", r.evidence_ids AS "evidenceIds", r.ended_at AS "endedAt",
-         r.partner_out AS "partnerOut", r.shown_out AS "shownOut", p.state IN ('closed', 'withdrawn') AS "isCaseOver"
+         r.partner_out AS "partnerOut", r.shown_out AS "shownOut", p.state IN ('closed', 'withdrawn') AS "isCaseOver",
+         (SELECT a.organisation FROM act a WHERE a.act_id = r.act_id) AS "askingAuthority"
     FROM evidence_request r JOIN planned_return p USING (return_id)`;
 
 export interface NewRequest {

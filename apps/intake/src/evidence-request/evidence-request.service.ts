@@ -16,7 +16,7 @@ import { AskedPartnerService } from './asked-partner.service.js';
 import type { AskedEvidenceDto, AskEvidenceDto, ConcernedPersonDto } from './evidence-request.dto.js';
 import { countPersons, endRequest, findRequest, insertRequest, obstacleToAsking, renewLink } from './evidence-request.queries.js';
 import { notIssuedBy } from './linked-kind.js';
-import { linkEnd, statusOf } from './request-status.js';
+import { isHandedOver, linkEnd, statusOf } from './request-status.js';
 import type { EvidenceRequest } from './request-status.js';
 import { isForAnotherPlace } from './another-place.js';
 
@@ -74,6 +74,7 @@ export class EvidenceRequestService {
   /** Sends the issuer a new link; the one before does nothing any more. `request-outdated`, `origin-not-consented`, `asylum-open` 409. */
   remind(caller: Caller, caseRef: string, requestId: string): Promise<AskedEvidenceDto> {
     return this.onOpen<AskedEvidenceDto>(caller, caseRef, requestId, async (tx, request, now, standing) => {
+      if (isHandedOver(request)) throw new Problem('request-outdated', 409, 'This was asked by an authority that had the case before.');
       const vault = (await this.vaults.open(tx, [request.returnId])).get(request.returnId);
       const asked = vault?.open(`request:${requestId}`, request.sealed);
       const hoped = request.kinds.map((kind) => ({ kind, outcome: 'favourable' }));

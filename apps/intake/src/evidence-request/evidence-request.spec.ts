@@ -199,6 +199,27 @@ test('so does a promise that ends because its partner is suspended or in a confl
   expect(files).toMatchObject([[{ status: 'open', partnerOut: false }], out, out]);
 });
 
+test('after a hand-over a link names the authority that asked, and takes only what speaks against the return', async () => {
+  const of = await somebodyNew();
+  const { requestId, link } = await ask(of);
+  const sql = `SELECT json_array_length(asked_about(return_id) -> 'requests') AS awaited FROM planned_return WHERE case_ref = $1`;
+  expect((await intake.outside.query(sql, [of.caseRef])).rows).toEqual([{ awaited: 1 }]);
+  await intake.get('oskar.officer', '/api/returns');
+  const handOver = { to: 'authority-south', reasons: 'She has moved to a shelter in the south.' };
+  expect((await intake.act('sara.senior', of, 'hand-over', handOver, { revision: 1 })).status).toBe(200);
+  expect((await intake.outside.query(sql, [of.caseRef])).rows).toEqual([{ awaited: 0 }]);
+  const page = await show(`${link}?lang=en`);
+  for (const { text } of [page, await letterOf(requestId)]) expect(text?.match(/authority-\w+/g)).toEqual(['authority-north']);
+  expect(page.text).toContain(REQUEST_TEXTS.en.adverseOnly);
+  const listed = await intake.get('oskar.officer', `/api/returns/${of.caseRef}/evidence-requests`);
+  expect(listed.body.items).toMatchObject([{ status: 'open', handedOver: true }]);
+  const reminded = await intake.act('oskar.officer', of, `evidence-requests/${requestId}/reminder`, {}, {});
+  expect(reminded.body.type).toBe('/problems/request-outdated');
+  expect((await fill(link, signed(of))).status).toBe(410);
+  expect((await fill(link, { ...signed(of), outcome: 'adverse' })).status).toBe(200);
+  expect(await evidenceOf(of)).toMatchObject([{ outcome: 'adverse' }]);
+});
+
 test('a lawyer who is shown out loses the link to that case, and the officer sees why', async () => {
   const [of, other] = [await somebodyNew(), await somebodyNew()];
   const ofLawyer = { kinds: ['EV-11'], issuerRole: 'lawyer' };

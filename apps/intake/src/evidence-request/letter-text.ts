@@ -9,12 +9,12 @@ const isolated = (text: string): string => `\u2068${text}\u2069`;
 /** A mail passes many hands: it says who asks and until when. What is asked, and about whom, stands behind the link. */
 export function letterText(
   language: Language,
-  { authority, caseRef, linkExpiresAt }: Pick<EvidenceRequest, 'authority' | 'caseRef' | 'linkExpiresAt'>,
+  { askingAuthority, caseRef, linkExpiresAt }: Pick<EvidenceRequest, 'askingAuthority' | 'caseRef' | 'linkExpiresAt'>,
   path: string,
 ): { readonly subject: string; readonly text: string; readonly html: string } {
   const texts = REQUEST_TEXTS[language];
   const plain = directionOf(language) === 'rtl' ? isolated : (text: string): string => text;
-  const asks = texts.letter.replace('{authority}', () => plain(authority));
+  const asks = texts.letter.replace('{authority}', () => plain(askingAuthority));
   const until = texts.until.replace('{date}', () => plain(linkExpiresAt.toISOString().slice(0, 10)));
   const subject = `[safeguard] ${texts.title} (${caseRef.slice(0, 8)})`;
   const link = `{application}${path}?language=${language}`;

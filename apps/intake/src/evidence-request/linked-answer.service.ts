@@ -23,7 +23,7 @@ import { readForm } from './posted-form.loader.js';
 import type { PostedForm } from './posted-form.loader.js';
 import { messagePage, requestPage } from './request-page.js';
 import type { AskedRecord, FieldMessage, FilledIn, PageField, PageMessage } from './request-page.js';
-import { linkRefusal } from './request-status.js';
+import { isHandedOver, linkRefusal } from './request-status.js';
 import type { LinkedRequest, SealedRequest } from './request-status.js';
 import { linked, SignedLinks } from './signed-links.service.js';
 
@@ -90,8 +90,9 @@ export class LinkedAnswerService {
         if ('mistakes' in read) return { status: 422, html: requestPage(open.language, open.asked, read) };
         isKept = await this.record(open, read.evidence, file).catch(async (error: unknown) => {
           // Of answers that come at once, one closes the case to the others: they are told why.
-          await this.authorityBehind(open.link);
-          throw error;
+          const authority = await this.authorityBehind(open.link);
+          // Handed over while the form was on its way: sent again, a danger is heard.
+          throw authority === open.caller.organisation ? error : new LinkOver('later');
         });
         return said(open.language, 'done');
       } finally {
@@ -134,7 +135,8 @@ export class LinkedAnswerService {
       const sealed = vault.open(`request:${link.requestId}`, request.sealed);
       const persons = await this.namesOf(sealed);
       if ((await obstacleToAsking(tx, request, persons)) !== null) throw new LinkOver('revoked');
-      const asked = { authority, reference: caseRef.slice(0, 8), kinds, issuerRole, persons, expiresAt, today: dayOf(now) };
+      const by = { authority: request.askingAuthority, isAdverseOnly: isHandedOver(request) };
+      const asked = { ...by, reference: caseRef.slice(0, 8), kinds, issuerRole, persons, expiresAt, today: dayOf(now) };
       const language = languageOfKnown(reader, [request.language]);
       return { link, caller, language, asked, caseRef, sealed };
     });
@@ -180,8 +182,10 @@ export class LinkedAnswerService {
       { caseRef, right: 'return.evidence' },
       async (tx, standing, now) => {
         const request = await findRequest(tx, link.requestId);
-        const refusal = request === undefined ? 'revoked' : linkRefusal(request, link.linkNumber, now);
+        if (request?.authority !== caller.organisation) throw new LinkOver('revoked');
+        const refusal = linkRefusal(request, link.linkNumber, now);
         if (refusal !== null) throw new LinkOver(refusal);
+        if (isHandedOver(request) && answered.some(({ outcome }) => outcome !== 'adverse')) throw new LinkOver('revoked');
         const travelling = await this.cases.travellers(tx, standing);
         if (isForAnotherPlace(answered, sealed, standing)) throw new LinkOver('revoked');
         const evidence = answered.map((each) => aboutWhoWasAsked(each, sealed.onFile ?? [], travelling));

@@ -8,6 +8,7 @@ import type { RequestTexts } from './texts/request-texts.js';
 /** What the issuer must know, and nothing else: who asks, for what, until when, and whom by a name that only the two of them know. */
 export interface AskedRecord {
   readonly authority: string;
+  readonly isAdverseOnly: boolean;
   readonly reference: string;
   readonly kinds: readonly LinkedKind[];
   readonly issuerRole: LinkedRole;
@@ -116,6 +117,7 @@ export function requestPage(language: Language, asked: AskedRecord, filled?: Fil
         ${withPart(texts.asks, 'authority', html`<b><bdi>${asked.authority}</bdi></b>`)}
         ${withPart(texts.until, 'date', html`<bdi>${until}</bdi>`)}
       </p>
+      ${asked.isAdverseOnly ? html`<p class="alert">${texts.adverseOnly}</p>` : undefined}
       ${filled && html`<p role="alert" class="alert">${texts.correct}</p>`}
       <p>${texts.reference}: <bdi>${asked.reference}</bdi></p>
       <h2>${texts.records}</h2>

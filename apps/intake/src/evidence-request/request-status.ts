@@ -27,7 +27,10 @@ export interface EvidenceRequest {
   readonly requestId: string;
   readonly returnId: string;
   readonly caseRef: string;
+  /** Has the case now. */
   readonly authority: string;
+  /** The only one that the issuer is told of: another would say where the person has gone. */
+  readonly askingAuthority: string;
   readonly kinds: readonly LinkedKind[];
   readonly issuerRole: LinkedRole;
   readonly language: string;
@@ -47,6 +50,9 @@ export interface EvidenceRequest {
   /** The return is closed or withdrawn. */
   readonly isCaseOver: boolean;
 }
+
+/** The authority that answers for the case has not chosen this issuer, and cannot see the address: a danger is heard, and nothing else. */
+export const isHandedOver = ({ authority, askingAuthority }: EvidenceRequest): boolean => authority !== askingAuthority;
 
 type Times = Pick<EvidenceRequest, 'answeredAt' | 'endedAt' | 'dueOn' | 'linkExpiresAt'>;
 export type LinkTimes = Times & Pick<EvidenceRequest, 'linkNumber'>;

@@ -236,6 +236,7 @@ import { NotShedWithTheOldFile1780600000001 } from './1780600000001-not-shed-wit
 import { DeclineNotRevived1780600000002 } from './1780600000002-decline-not-revived.js';
 import { BackAfterAReturn1780600000003 } from './1780600000003-back-after-a-return.js';
 import { LinksOfWhoIsOut1780600000100 } from './1780600000100-links-of-who-is-out.js';
+import { AskedByTheFormer1780600000101 } from './1780600000101-asked-by-the-former.js';
 
 /** Intake's schema, oldest first. */
 
@@ -475,6 +476,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   DeclineNotRevived1780600000002,
   BackAfterAReturn1780600000003,
   LinksOfWhoIsOut1780600000100,
+  AskedByTheFormer1780600000101,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

@@ -10,6 +10,8 @@ export const EN: RequestTexts = {
   outcome: 'Your finding',
   favourable: 'It confirms what is asked',
   adverse: 'It does not confirm it, or speaks against it',
+  adverseOnly:
+    'This link no longer takes a confirmation. If your finding does not confirm what is asked, or speaks against it, please still send it.',
   date: 'Date of the record',
   validUntil: 'Valid until',
   validUntilHint: 'Leave empty for the usual time.',

@@ -10,6 +10,8 @@ export const ES: RequestTexts = {
   outcome: 'Su conclusión',
   favourable: 'Confirma lo que se pregunta',
   adverse: 'No lo confirma o se opone a ello',
+  adverseOnly:
+    'Este enlace ya no admite una confirmación. Si su conclusión no confirma lo solicitado o se opone a ello, envíela de todos modos.',
   date: 'Fecha del documento',
   validUntil: 'Válido hasta',
   validUntilHint: 'Déjelo vacío para el plazo habitual.',

@@ -10,6 +10,8 @@ export const FR: RequestTexts = {
   outcome: 'Votre conclusion',
   favourable: 'Elle confirme ce qui est demandé',
   adverse: 'Elle ne le confirme pas ou s’y oppose',
+  adverseOnly:
+    'Ce lien n’accepte plus de confirmation. Si votre conclusion ne confirme pas ce qui est demandé ou s’y oppose, merci de l’envoyer tout de même.',
   date: 'Date du document',
   validUntil: 'Valable jusqu’au',
   validUntilHint: 'Laissez vide pour la durée habituelle.',

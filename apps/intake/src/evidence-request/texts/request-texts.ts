@@ -11,6 +11,7 @@ export interface RequestTexts {
   readonly outcome: string;
   readonly favourable: string;
   readonly adverse: string;
+  readonly adverseOnly: string;
   readonly date: string;
   readonly validUntil: string;
   readonly validUntilHint: string;

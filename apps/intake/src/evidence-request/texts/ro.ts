@@ -10,6 +10,8 @@ export const RO: RequestTexts = {
   outcome: 'Concluzia dumneavoastră',
   favourable: 'Confirmă ceea ce se cere',
   adverse: 'Nu confirmă sau este împotrivă',
+  adverseOnly:
+    'Acest link nu mai acceptă o confirmare. Dacă concluzia dumneavoastră nu confirmă ce se cere sau este împotrivă, vă rugăm să o trimiteți totuși.',
   date: 'Data documentului',
   validUntil: 'Valabil până la',
   validUntilHint: 'Lăsați gol pentru durata obișnuită.',

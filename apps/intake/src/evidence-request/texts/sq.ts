@@ -10,6 +10,8 @@ export const SQ: RequestTexts = {
   outcome: 'Përfundimi juaj',
   favourable: 'E vërteton atë që kërkohet',
   adverse: 'Nuk e vërteton ose flet kundër',
+  adverseOnly:
+    'Kjo lidhje nuk pranon më konfirmim. Nëse përfundimi juaj nuk e vërteton atë që kërkohet ose flet kundër, ju lutemi dërgojeni gjithsesi.',
   date: 'Data e dokumentit',
   validUntil: 'I vlefshëm deri më',
   validUntilHint: 'Lëreni bosh për afatin e zakonshëm.',

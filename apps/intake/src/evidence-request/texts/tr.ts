@@ -10,6 +10,7 @@ export const TR: RequestTexts = {
   outcome: 'Vardığınız sonuç',
   favourable: 'Sorulanı doğruluyor',
   adverse: 'Doğrulamıyor veya aleyhine',
+  adverseOnly: 'Bu bağlantı artık doğrulama kabul etmiyor. Tespitiniz isteneni doğrulamıyorsa veya aleyhineyse lütfen yine de gönderin.',
   date: 'Belgenin tarihi',
   validUntil: 'Geçerlilik sonu',
   validUntilHint: 'Olağan süre için boş bırakın.',
