@@ -14675,6 +14675,8 @@ export interface components {
             /** @enum {string} */
             status: "open" | "overdue" | "expired" | "answered" | "ended";
             partnerOut: boolean;
+            shownOut: boolean;
+            handedOver: boolean;
             kinds: ("EV-01" | "EV-02" | "EV-03" | "EV-04" | "EV-05" | "EV-07" | "EV-08" | "EV-09" | "EV-10" | "EV-11" | "EV-13" | "EV-15" | "EV-16" | "EV-17" | "EV-18" | "EV-19" | "EV-20" | "EV-21" | "EV-23" | "EV-24" | "EV-25" | "EV-26" | "EV-27" | "EV-31" | "EV-32" | "EV-33" | "EV-35")[];
             /** @enum {string} */
             issuerRole: "assessor" | "counsellor" | "partner" | "child-protection-authority" | "lawyer" | "competent-authority" | "asylum-authority" | "registry" | "guardian" | "physician" | "panel" | "court" | "prosecutor" | "witness-protection-unit" | "nrm-lead" | "specialist";
