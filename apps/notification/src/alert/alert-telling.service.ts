@@ -31,7 +31,7 @@ export class AlertTelling {
 
   /**
    * Of alerts that were just raised. What is critical, was sent to nobody who is here and is for nobody who was here lately goes up now, not
-   * when its time is over; the partner it is about does not count.
+   * when its time is over; whom it is about does not count.
    */
   async tellRaised(tx: Tx, alerts: readonly NewAlert[], at: Date): Promise<void> {
     const told = await this.tell(tx, alerts, at);

@@ -600,10 +600,14 @@ test.each(['AL-13', 'AL-37'] as const)('%s stays with the monitor when the lawye
 });
 
 test.each([
-  ['AL-30', 'mona.monitor', { role: 'monitor' }],
-  ['AL-14', 'sara.senior', { role: 'senior-officer', organisation: 'authority-north' }],
-] as const)('%s goes up although %s takes it on: it may be about what she did', async (code, user, told) => {
-  await service.send(attention({ code, audience: [told, { role: 'dpo', organisation: 'authority-north' }] }));
+  ['AL-30', 'monitor'],
+  ['AL-14', 'senior-officer'],
+  ['AL-21', 'senior-officer'],
+  ['AL-23', 'operator'],
+  ['AL-36', 'officer'],
+] as const)('%s goes up although a %s takes it on: it may be about what she did', async (code, role) => {
+  const user = { sub: 'somebody', organisation: 'authority-north', roles: [role] };
+  await service.send(attention({ code, audience: [{ role }, { role: 'dpo', organisation: 'authority-north' }] }));
   const [alert] = await alerts(user);
   const path = `/api/alerts/${alert?.alertId ?? ''}/acknowledgement`;
   expect((await service.call(user, 'post', path)).body.state).toBe('open');

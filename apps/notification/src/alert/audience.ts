@@ -1,4 +1,4 @@
-import { accountMark, INVITED_AS, PARTNER_ROLES, TOLD_BY_INVITATION } from '@safeguard/contracts';
+import { accountMark, INVITED_AS, PARTNER_DUTIES, PARTNER_ROLES, TOLD_BY_INVITATION } from '@safeguard/contracts';
 import type { AlertCode } from '@safeguard/contracts';
 
 /** Who is to be told: a role, everywhere or in one organisation, or one account in it. */
@@ -39,9 +39,25 @@ export function isAddressed(audience: readonly AudienceEntry[], who: Addressee):
  * A suspended approval, an event in a country, a consent taken back: no partner can hold anybody back. Support that fell away, somebody who
  * did not arrive, danger or silence afterwards: these are about the partner.
  */
-export const BEYOND_PARTNERS: readonly AlertCode[] = ['AL-07', 'AL-08', 'AL-10', 'AL-15', 'AL-17', 'AL-19'];
+const BEYOND_PARTNERS: readonly AlertCode[] = ['AL-07', 'AL-08', 'AL-10', 'AL-15', 'AL-17', 'AL-19'];
 
 const isBeyondPartners = (code: AlertCode): boolean => BEYOND_PARTNERS.includes(code);
+
+/** An alert does not say who did it, and whoever did must not be the one to end it: so nobody in that role does. */
+const MAY_BE_ABOUT: Partial<Record<AlertCode, string>> = {
+  'AL-14': 'senior-officer', // told the country of origin
+  'AL-16': 'officer', // recorded what it contradicts
+  'AL-21': 'senior-officer', // recorded the death
+  'AL-23': 'operator', // has the database
+  'AL-30': 'monitor', // opened the name
+  'AL-36': 'officer', // carries out the return that is to halt
+};
+
+/** By code, the roles that do not count where it is asked whether anybody was reached. */
+export const TOLD_IN_VAIN: Readonly<Record<string, readonly string[]>> = {
+  ...Object.fromEntries(BEYOND_PARTNERS.map((code) => [code, [...PARTNER_ROLES, ...PARTNER_DUTIES]])),
+  ...Object.fromEntries(Object.entries(MAY_BE_ABOUT).map(([code, role]) => [code, [role]])),
+};
 
 /** A liaison only passes on, and can do no more than the partner could. */
 const isOfPartner = (role: string): boolean => PARTNER_ROLES.some((each) => each === role);
@@ -49,14 +65,10 @@ const isOfPartner = (role: string): boolean => PARTNER_ROLES.some((each) => each
 /** By these a monitor learns what the authority has set aside. It chooses whom it lets in as the lawyer, who must not end them. */
 const FOR_OVERSIGHT: readonly AlertCode[] = ['AL-13', 'AL-37'];
 
-/** Whether somebody is told of it and cannot see to it: a partner, a lawyer, or an identifier who is not of the case's authority. */
+/** Whether somebody is told of it and cannot see to it: whom it may be about, a partner, a lawyer, or an identifier from outside. */
 export function isOnlyTold(who: Addressee, { code, authority }: { readonly code: AlertCode; readonly authority: string | null }): boolean {
   if (FOR_OVERSIGHT.includes(code)) return !who.roles.includes('monitor');
-  // These do not say who opened the name, or who told the country of origin, and whoever did must not be the one to end it.
-  if (code === 'AL-30') return who.roles.includes('monitor');
-  if (code === 'AL-14') return who.roles.includes('senior-officer');
-  // It contradicts what an officer has recorded.
-  if (code === 'AL-16' && who.roles.includes('officer')) return true;
+  if (who.roles.some((role) => role === MAY_BE_ABOUT[code])) return true;
   const isOutside = authority !== null && authority !== who.organisation;
   return who.roles.every((role) => (isOfPartner(role) ? isBeyondPartners(code) : role === 'identifier' && isOutside));
 }
@@ -73,6 +85,5 @@ export function withoutThoseItIsAbout(alert: {
   readonly audience: readonly AudienceEntry[];
 }): readonly AudienceEntry[] {
   const { code, audience } = alert;
-  if (code === 'AL-16') return audience.filter(({ role }) => role !== 'officer');
-  return isBeyondPartners(code) ? audience.filter(({ role }) => !isOfPartner(role)) : audience;
+  return audience.filter(({ role }) => TOLD_IN_VAIN[code]?.includes(role) !== true);
 }

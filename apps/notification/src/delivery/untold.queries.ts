@@ -1,30 +1,29 @@
-import { PARTNER_DUTIES, PARTNER_ROLES } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
 import type { AlertHead } from '../alert/alert-messages.js';
-import { BEYOND_PARTNERS } from '../alert/audience.js';
+import { TOLD_IN_VAIN } from '../alert/audience.js';
 
-const OF_PARTNERS = [...PARTNER_ROLES, ...PARTNER_DUTIES];
+const IN_VAIN = JSON.stringify(TOLD_IN_VAIN);
 
 /**
- * SQL: delivery `d` has arrived or still may, and is not for a partner alone ($3) whom alert `a` is beyond ($2): that it knows helps nobody.
- * As in `reaches`, nobody reads what waits for a webhook that is switched off, or goes to somebody who was not here since $4.
+ * SQL: delivery `d` has arrived or still may, and is not for those alone who cannot end alert `a` ($2): that they know helps nobody.
+ * As in `reaches`, nobody reads what waits for a webhook that is switched off, or goes to somebody who was not here since $3.
  * What quiet hours or a digest hold back until the alert's time is over comes too late.
  */
 const TELLS = `d.state NOT IN ('failed', 'cancelled') AND (d.state = 'sent' OR NOT d.is_unheard)
   AND (d.attempts = 0 AND d.attempt_at > a.acknowledge_by) IS NOT TRUE
   AND (d.state = 'sent' OR NOT EXISTS (SELECT FROM webhook w WHERE w.webhook_id = d.webhook_id AND w.state = 'disabled'))
   AND NOT EXISTS (SELECT FROM subscription s JOIN account_presence p USING (user_id, organisation)
-    WHERE s.subscription_id = d.subscription_id AND p.seen_on < $4::date)
-  AND NOT (a.code = ANY ($2) AND coalesce(
-  (SELECT s.roles <@ $3::text[] FROM subscription s WHERE s.subscription_id = d.subscription_id),
-  (SELECT bool_and(c.role = ANY ($3)) FROM jsonb_to_recordset(d.called_as) AS c (role text)), false))`;
+    WHERE s.subscription_id = d.subscription_id AND p.seen_on < $3::date)
+  AND NOT coalesce(($2::jsonb -> a.code) @> coalesce(
+    (SELECT to_jsonb(s.roles) FROM subscription s WHERE s.subscription_id = d.subscription_id),
+    (SELECT jsonb_agg(c.role) FROM jsonb_to_recordset(d.called_as) AS c (role text))), false)`;
 
 /** An alert that reached none of those who were to be told goes up at once, not when its time is over. */
 export async function passOnUntold(tx: Tx, alertId: string, hereOn: string, at: Date): Promise<void> {
   await tx.query(
-    `UPDATE alert a SET acknowledge_by = $5 WHERE alert_id = $1 AND state = 'open' AND acknowledge_by > $5
+    `UPDATE alert a SET acknowledge_by = $4 WHERE alert_id = $1 AND state = 'open' AND acknowledge_by > $4
        AND NOT EXISTS (SELECT FROM delivery d WHERE d.occasion = 'raised:' || $1::text AND ${TELLS})`,
-    [alertId, BEYOND_PARTNERS, OF_PARTNERS, hereOn, at],
+    [alertId, IN_VAIN, hereOn, at],
   );
 }
 
@@ -35,7 +34,7 @@ export function readUntold(tx: Tx, alertId: string, hereOn: string): Promise<Ale
      WHERE alert_id = $1 AND state = 'open' AND NOT EXISTS (SELECT FROM delivery d WHERE ${TELLS}
        AND d.occasion = ANY (ARRAY(SELECT concat_ws(':', 'escalated', a.alert_id, step) FROM generate_series(1, a.escalations) step
                                    UNION ALL SELECT 'raised:' || a.alert_id)))`,
-    [alertId, BEYOND_PARTNERS, OF_PARTNERS, hereOn],
+    [alertId, IN_VAIN, hereOn],
   );
 }
 
