@@ -59,7 +59,6 @@ export function AlertCard({ alert }: { readonly alert: Alert }) {
   const called = useOrganisations();
   const acknowledge = api.useMutation('post', '/api/alerts/{id}/acknowledgement');
   const { alertId, severity, state, raisedAt, acknowledgeBy, acknowledgedOrganisation, escalatedTo } = alert;
-  const { organisation } = useMe();
   const title = t(titleOf(alert));
   const waits = state === 'open' && acknowledgeBy !== null;
   return (
@@ -86,10 +85,10 @@ export function AlertCard({ alert }: { readonly alert: Alert }) {
           )}
           {state === 'open' && escalatedTo !== null && <Text size="sm">{t('escalated')}</Text>}
           {acknowledgedOrganisation !== null && (
-            <Text size="sm">{t('acknowledged', { organisation: called(acknowledgedOrganisation) })}</Text>
+            <Text size="sm">{t(state === 'open' ? 'noted' : 'acknowledged', { organisation: called(acknowledgedOrganisation) })}</Text>
           )}
         </Stack>
-        {waits && acknowledgedOrganisation !== organisation && (
+        {waits && alert.mayAcknowledge && (
           <Button
             variant="light"
             loading={acknowledge.isPending}

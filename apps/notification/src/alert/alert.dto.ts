@@ -46,6 +46,8 @@ export class AlertView {
   @ApiProperty({ format: 'date-time', nullable: true, type: String }) acknowledgeBy!: Date | null;
   @ApiProperty({ format: 'date-time', nullable: true, type: String }) acknowledgedAt!: Date | null;
   @ApiProperty({ nullable: true, type: String }) acknowledgedOrganisation!: string | null;
+  /** It is open, and the caller can take it on; or can only note it, and the last note is not of their organisation. */
+  @ApiProperty() mayAcknowledge!: boolean;
   @ApiProperty({ format: 'date-time', nullable: true, type: String }) closedAt!: Date | null;
   /** Who was told when nobody acknowledged in time. */
   @ApiProperty({ nullable: true, type: String }) escalatedTo!: string | null;

@@ -106,7 +106,7 @@ export const COLUMNS = `a.alert_id AS "alertId", a.version, a.code, a.severity, 
   a.is_group AS "isGroup", a.group_id AS "groupId",
   CASE WHEN a.is_group THEN members_not_closed(a.alert_id) ELSE 1 END AS count`;
 
-interface AlertOfAuthority extends AlertRow {
+export interface AlertOfAuthority extends AlertRow {
   readonly authority: string | null;
 }
 
@@ -175,9 +175,9 @@ export function listMembers(
   groupId: string,
   before: { readonly at: string; readonly id: string } | null,
   limit: number,
-): Promise<AlertRow[]> {
-  return tx.query<AlertRow[]>(
-    `SELECT ${COLUMNS} FROM alert a WHERE a.group_id = $1 AND (a.raised_at, a.alert_id) < ($2::timestamptz, $3::uuid)
+): Promise<AlertOfAuthority[]> {
+  return tx.query<AlertOfAuthority[]>(
+    `SELECT ${COLUMNS}, a.authority FROM alert a WHERE a.group_id = $1 AND (a.raised_at, a.alert_id) < ($2::timestamptz, $3::uuid)
      ORDER BY a.raised_at DESC, a.alert_id DESC LIMIT $4`,
     [groupId, before?.at ?? 'infinity', before?.id ?? 'ffffffff-ffff-ffff-ffff-ffffffffffff', limit],
   );

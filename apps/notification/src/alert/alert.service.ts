@@ -15,7 +15,7 @@ import { alertRaised, alertSettled } from './alert-messages.js';
 import { AlertTelling } from './alert-telling.service.js';
 import type { AlertPage, AlertPageDto, AlertView } from './alert.dto.js';
 import { acknowledge, closeHandedOver, listAlerts, listDeadlines, listMembers, raiseAlerts, readAlert } from './alert.queries.js';
-import type { AlertRow } from './alert.queries.js';
+import type { AlertOfAuthority, AlertRow } from './alert.queries.js';
 import type { AlertWrite } from './alert-write.js';
 import { isOnlyTold, tagOf, tagsOf } from './audience.js';
 import type { Addressee } from './audience.js';
@@ -165,7 +165,7 @@ function latestTimes(said: readonly { readonly dedupeKey: string; readonly at: s
   return latest;
 }
 
-function pageOf(caller: Caller, rows: readonly AlertRow[], last: AlertRow | undefined): AlertPage {
+function pageOf(caller: Caller, rows: readonly AlertOfAuthority[], last: AlertRow | undefined): AlertPage {
   const items = rows.map((row) => viewOf(caller, row));
   return last === undefined ? { items } : { items, nextCursor: encodeCursor([last.raisedAt.toISOString(), last.alertId]) };
 }
@@ -204,10 +204,11 @@ function reasonsFor({ roles, organisation }: Caller, { code, reasons }: AlertRow
   return code === 'AL-07' ? [] : reasons.filter((reason) => !/^(SG|RF)-/.test(reason));
 }
 
-function viewOf(caller: Caller, alert: AlertRow): AlertView {
+function viewOf(caller: Caller, alert: AlertOfAuthority): AlertView {
   const { alertId, version, code, severity, state, caseRef, country, dueAt, raisedAt, acknowledgeBy: by } = alert;
   const reasons = reasonsFor(caller, alert);
   const { acknowledgedAt, acknowledgedOrganisation, closedAt, escalatedTo, count, groupId } = alert;
   const head = { alertId, version, code, severity, state, caseRef, country, dueAt, reasons, raisedAt };
-  return { ...head, acknowledgeBy: by, acknowledgedAt, acknowledgedOrganisation, closedAt, escalatedTo, count, groupId };
+  const mayAcknowledge = state === 'open' && !(isOnlyTold(caller, alert) && acknowledgedOrganisation === caller.organisation);
+  return { ...head, mayAcknowledge, acknowledgeBy: by, acknowledgedAt, acknowledgedOrganisation, closedAt, escalatedTo, count, groupId };
 }

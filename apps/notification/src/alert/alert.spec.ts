@@ -610,7 +610,8 @@ test.each([
   await service.send(attention({ code, audience: [{ role }, { role: 'dpo', organisation: 'authority-north' }] }));
   const [alert] = await alerts(user);
   const path = `/api/alerts/${alert?.alertId ?? ''}/acknowledgement`;
-  expect((await service.call(user, 'post', path)).body.state).toBe('open');
+  expect((await service.call(user, 'post', path)).body).toMatchObject({ state: 'open', mayAcknowledge: false });
+  expect(await alerts('dina.dpo')).toMatchObject([{ acknowledgedOrganisation: 'authority-north', mayAcknowledge: true }]);
   expect((await service.call('dina.dpo', 'post', path)).body.state).toBe('acknowledged');
 });
 
