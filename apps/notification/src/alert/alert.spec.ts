@@ -471,6 +471,15 @@ describe('a case that is handed over', () => {
     expect(await alerts('oskar.officer')).toEqual([]);
   });
 
+  test.each(['AL-14', 'AL-30'] as const)('leaves %s with the authority that has to answer for it', async (code) => {
+    const [caseRef, authority] = [newId(), 'authority-north'];
+    await service.sendInOrder(
+      attention({ caseRef, code, authority, audience: [{ role: 'senior-officer', organisation: authority }] }),
+      handed(caseRef, authority, 'authority-south', '09:30'),
+    );
+    expect(await service.rows('SELECT state, authority FROM alert')).toEqual([{ state: 'open', authority }]);
+  });
+
   const saidAnew = (caseRef: string) =>
     Object.assign(alarm(caseRef, 'AL-15'), {
       authority: 'authority-south',

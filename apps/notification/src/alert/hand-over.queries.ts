@@ -10,6 +10,9 @@ export const OF_THE_CASE: readonly string[] = ['officer', 'senior-officer', 'ide
 /** A crisis on the way, support that is lost, somebody who did not arrive or is in danger, a message that lies unread: not over by being taken on. */
 export const LASTING: readonly AlertCode[] = ['AL-08', 'AL-10', 'AL-17', 'AL-19', 'AL-33'];
 
+/** What was disclosed or opened while an authority had the case is for it to answer, and for its supervisory authority to hear. */
+const STAYING: readonly AlertCode[] = ['AL-14', 'AL-30'];
+
 export async function noteHandOvers(tx: Tx, messages: readonly ReturnHandedOver[], now: Date): Promise<void> {
   await tx.query(
     `INSERT INTO hand_over (case_ref, former, authority, said_at, recorded_at)
@@ -38,14 +41,14 @@ export async function closeLeftBehind(tx: Tx, now: Date): Promise<LeftAlert[]> {
   const [closed] = await tx.query<[LeftAlert[], number]>(
     `WITH h AS (SELECT case_ref, (array_agg(authority ORDER BY said_at DESC))[1] AS authority, array_agg(former) AS formers FROM hand_over GROUP BY 1),
        locked AS (SELECT a.alert_id, h.authority FROM h JOIN alert a USING (case_ref)
-         WHERE (a.state = 'open' OR a.state = 'acknowledged' AND a.code = ANY ($1))
+         WHERE (a.state = 'open' OR a.state = 'acknowledged' AND a.code = ANY ($1)) AND a.code <> ALL ($4)
            AND EXISTS (SELECT FROM jsonb_to_recordset(a.audience) AS e (role text, organisation text)
                         WHERE e.role = ANY ($2) AND e.organisation = ANY (h.formers) AND e.organisation <> h.authority)
          ORDER BY a.dedupe_key FOR UPDATE OF a)
      UPDATE alert a SET state = 'closed', closed_at = $3, version = a.version + 1 FROM locked l WHERE a.alert_id = l.alert_id
      RETURNING ${COLUMNS}, a.dedupe_key AS "dedupeKey", l.authority, coalesce(a.still_at, a.raised_at) AS "stillAt",
        a.said_again AS "saidAgain", ${COURSE}`,
-    [LASTING, OF_THE_CASE, now],
+    [LASTING, OF_THE_CASE, now, STAYING],
   );
   return closed;
 }
