@@ -2,6 +2,7 @@ import { Type } from 'class-transformer';
 import {
   ArrayMaxSize,
   IsArray,
+  IsBoolean,
   IsIn,
   IsInt,
   IsISO8601,
@@ -38,6 +39,8 @@ export class AttentionRaised {
   @IsIn(SEVERITIES) severity!: Severity;
   /** Same key = same alert; a second raise changes nothing while it is open. */
   @IsString() @Length(1, 120) dedupeKey!: string;
+  /** A new report of the same: an alert that was taken on is raised anew, unless it is only minutes old. */
+  @IsOptional() @IsBoolean() callsAgain?: boolean;
   @IsOptional() @IsUUID() caseRef!: string | null;
   @IsOptional() @IsCountryCode() country!: string | null;
   @IsOptional() @IsISO8601() dueAt!: string | null;

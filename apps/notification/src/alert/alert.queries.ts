@@ -39,14 +39,14 @@ export async function raiseAlerts(tx: Tx, rows: readonly AlertWrite[], quietSinc
   return new Map(raised.map((row) => [row.alertId, row.groupId]));
 }
 
-const HEAD = `alert_id AS "alertId", version, code, severity, case_ref AS "caseRef", country, audience`;
+export const HEAD = `alert_id AS "alertId", version, code, severity, case_ref AS "caseRef", country, audience`;
 
 /** SQL, for the statement that closes `a`: a subquery still sees it as it was. Of a member of a group, the group has the time and goes up. */
 export const COURSE = `(SELECT jsonb_build_object('escalations', greatest(o.escalations, g.escalations),
     'acknowledgeBy', CASE WHEN o.state = 'open' THEN coalesce(o.acknowledge_by, g.acknowledge_by) END)
   FROM alert o LEFT JOIN alert g ON g.alert_id = o.group_id WHERE o.alert_id = a.alert_id) AS course`;
 
-type ClosedAlert = AlertHead & { readonly dedupeKey: string; readonly course: Course };
+export type ClosedAlert = AlertHead & { readonly dedupeKey: string; readonly course: Course };
 
 /** Closes what the authority was told that had the case before: its alert would keep the new one from being told. */
 export async function closeHandedOver(tx: Tx, rows: readonly AlertWrite[], now: Date): Promise<ClosedAlert[]> {

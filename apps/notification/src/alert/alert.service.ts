@@ -20,6 +20,7 @@ import type { AlertWrite } from './alert-write.js';
 import { isOnlyTold, tagOf, tagsOf } from './audience.js';
 import type { Addressee } from './audience.js';
 import { withoutBarred } from './bar.queries.js';
+import { closeToCallAgain } from './call-again.queries.js';
 import { acknowledgeBy } from './escalation.js';
 import { forInvitedNow } from './invited.queries.js';
 import { goneUp, withThoseAbove } from './gone-up.js';
@@ -68,7 +69,7 @@ export class AlertService {
       ...writeOf(attention, at, this.duty.calendarsOf(attention.audience)),
       stillAt: stillAt.get(attention.dedupeKey) ?? attention.at,
     }));
-    const over = await closeHandedOver(tx, fresh, at);
+    const over = [...(await closeHandedOver(tx, fresh, at)), ...(await closeToCallAgain(tx, raised, at))];
     // A raise for the new authority may overtake the word of the hand-over, which then finds nothing to take along.
     const overtaken = new Map(over.map(({ dedupeKey, course }) => [dedupeKey, course]));
     const rows = fresh.map((row) => goneUp(row, courses?.get(row.dedupeKey) ?? overtaken.get(row.dedupeKey)));

@@ -585,6 +585,21 @@ test.each([
   expect(await service.rows('SELECT state FROM alert')).toEqual([{ state }]);
 });
 
+test('a new report calls again once the alert was taken on, but not within minutes, and leaves an open one its course', async () => {
+  const first = attention({ code: 'AL-17', at: '2027-03-01T08:00:00.000Z' });
+  const after = async (time: string, callsAgain = true) => {
+    await service.send(attention({ ...first, callsAgain, at: `2027-03-01T${time}:00.000Z` }));
+    return alerts('olga.officer');
+  };
+  const [alert] = await after('08:00');
+  await service.call('olga.officer', 'post', `/api/alerts/${alert?.alertId ?? ''}/acknowledgement`);
+  expect(await after('08:14')).toMatchObject([{ state: 'acknowledged' }]);
+  expect(await after('08:20', false)).toMatchObject([{ state: 'acknowledged' }]);
+  const again = await after('08:21');
+  expect(again).toMatchObject([{ state: 'open' }]);
+  expect(await after('08:50')).toEqual(again);
+});
+
 test('identifiers come last in an audience: however many are let in, they crowd out neither monitor nor counsellor', async () => {
   const counsellor = { role: 'counsellor', account: service.markOf('clara') };
   const identifiers = Array.from({ length: 25 }, (_, index) => ({ role: 'identifier', account: service.markOf(`ines-${index}`) }));

@@ -1,5 +1,5 @@
 import { ALERTS, OF_THE_AUTHORITY } from '@safeguard/contracts';
-import type { Audience } from '@safeguard/contracts';
+import type { AttentionRaised, Audience } from '@safeguard/contracts';
 import { answersFor, attentionCleared, attentionRaised } from '../support-request/support-messages.js';
 import { arrivalKeys } from './arrival-due.js';
 
@@ -24,7 +24,12 @@ function audienceOf(
 }
 
 /** AL-17. */
-export function missedAlarm(arrival: Awaited, which: keyof ReturnType<typeof arrivalKeys>, reasons: readonly string[], at: Date): object {
+export function missedAlarm(
+  arrival: Awaited,
+  which: keyof ReturnType<typeof arrivalKeys>,
+  reasons: readonly string[],
+  at: Date,
+): AttentionRaised {
   const { caseRef, authority, country } = arrival;
   const dedupeKey = arrivalKeys(caseRef)[which];
   const severity = which === 'high' ? 'high' : 'critical';
@@ -35,8 +40,8 @@ export function missedAlarm(arrival: Awaited, which: keyof ReturnType<typeof arr
 }
 
 export function missedNoMore(caseRef: string, at: Date, isStillNotMet = false): object[] {
-  const { high, critical, notMet } = arrivalKeys(caseRef);
-  return [high, critical, ...(isStillNotMet ? [] : [notMet])].map((key) => attentionCleared(key, at));
+  const { high, critical, ...reported } = arrivalKeys(caseRef);
+  return [high, critical, ...(isStillNotMet ? [] : Object.values(reported))].map((key) => attentionCleared(key, at));
 }
 
 /** AL-19, of each `report` by itself: whoever took on the first has not heard of the next. */

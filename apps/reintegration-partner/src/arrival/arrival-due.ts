@@ -14,10 +14,12 @@ export function arrivalDue(
 }
 
 /** Alerts of an arrival: each is one of its own, or it would change nothing while the first is open, or taken on. */
-export const arrivalKeys = (caseRef: string): { readonly high: string; readonly critical: string; readonly notMet: string } => ({
+export const arrivalKeys = (caseRef: string) => ({
   high: `AL-17:${caseRef}`,
   critical: `AL-17:${caseRef}:critical`,
-  notMet: `AL-17:${caseRef}:not-met`,
+  'not-met': `AL-17:${caseRef}:not-met`,
+  'handover-refused': `AL-17:${caseRef}:handover-refused`,
+  'met-too-early': `AL-17:${caseRef}:met-too-early`,
 });
 
 /** A flight lands early by minutes, and she is met after the border. */

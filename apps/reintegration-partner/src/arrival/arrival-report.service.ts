@@ -105,6 +105,8 @@ export class ArrivalReportService {
     const recordedFor = dto.told ?? null;
     const ifMet = dto.handoverAccepted === false ? 'handover-refused' : 'met-too-early';
     const reason = dto.condition === 'not-met' ? 'not-met' : ifMet;
+    // A report that is sent once more tells of an hour before it was first heard.
+    const isNewer = arrival.reportedAt !== null && arrival.reportedAt < new Date(dto.at);
     await recordArrival(tx, caseRef, {
       state: 'not-met',
       condition: 'not-met',
@@ -117,7 +119,7 @@ export class ArrivalReportService {
     });
     await this.outbox.add(tx, [
       ...(await this.unconfirmed(tx, arrival, reason === 'handover-refused' ? reason : 'not-met', dto, now)),
-      missedAlarm(arrival, 'notMet', [reason], now),
+      Object.assign(missedAlarm(arrival, reason, [reason], now), isNewer && { callsAgain: true }),
     ]);
     await this.audit(tx, caller, caseRef, dto, now);
     return { caseRef, state: 'not-met', condition: 'not-met', at: dto.at, followUps: [] };

@@ -20,11 +20,12 @@ export interface ArrivalRow {
   readonly monitoringDeclined: boolean;
   readonly state: 'expected' | 'missed' | 'not-met' | 'confirmed' | 'called-off';
   readonly warned: number;
+  readonly reportedAt: Date | null;
 }
 
 const COLUMNS = `case_ref AS "caseRef", version, authority, country, partner_id AS "partnerId", organisation, by_liaison AS "byLiaison",
   departed_at AS "departedAt", scheduled_arrival_at AS "scheduledArrivalAt", more_follow_ups AS "moreFollowUps",
-  monitoring_declined AS "monitoringDeclined", outside, state, warned`;
+  monitoring_declined AS "monitoringDeclined", outside, state, warned, reported_at AS "reportedAt"`;
 
 export interface Expected extends FollowedCase {
   readonly departedAt: string;
@@ -35,14 +36,13 @@ export interface Expected extends FollowedCase {
   readonly dueAt: Date;
 }
 
-export type ArrivalBefore = ArrivalRow & { readonly arrivedAt: Date | null; readonly reportedAt: Date | null };
+export type ArrivalBefore = ArrivalRow & { readonly arrivedAt: Date | null };
 
 /** What was on record before these departures; locked in one order. */
 export function arrivalsBefore(tx: Tx, caseRefs: readonly string[]): Promise<ArrivalBefore[]> {
-  return tx.query(
-    `SELECT ${COLUMNS}, arrived_at AS "arrivedAt", reported_at AS "reportedAt" FROM arrival WHERE case_ref = ANY ($1) ORDER BY case_ref FOR UPDATE`,
-    [caseRefs],
-  );
+  return tx.query(`SELECT ${COLUMNS}, arrived_at AS "arrivedAt" FROM arrival WHERE case_ref = ANY ($1) ORDER BY case_ref FOR UPDATE`, [
+    caseRefs,
+  ]);
 }
 
 /** Somebody is on the way, and awaited anew. */

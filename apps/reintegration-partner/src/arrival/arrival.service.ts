@@ -111,7 +111,7 @@ export class ArrivalService {
     await keepNotMet(tx, missed);
     await this.outbox.add(
       tx,
-      missed.map((row) => missedAlarm(row, 'notMet', ['not-met'], this.clock.now())),
+      missed.map((row) => missedAlarm(row, 'not-met', ['not-met'], this.clock.now())),
     );
   }
 

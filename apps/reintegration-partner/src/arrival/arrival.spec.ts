@@ -424,6 +424,23 @@ describe('no alarm is lost', () => {
     return caseRef;
   }
 
+  test('to an earlier report that somebody took on: a later one calls again, one of another kind by itself, a retry not', async () => {
+    const caseRef = await notMet();
+    const at = '2027-03-23T15:30:00Z';
+    for (const said of [{ condition: 'not-met' }, { condition: 'not-met' }, { condition: 'safe', handoverAccepted: false }])
+      await arrive(caseRef, { ...said, at });
+    await arrive(caseRef, { condition: 'safe', at });
+    await service.settled();
+    const raised = service.left<AttentionRaised>(AttentionRaised, about(caseRef));
+    expect(raised.map(({ dedupeKey, callsAgain }) => [dedupeKey.split(':')[2], callsAgain])).toEqual([
+      ['not-met', undefined],
+      ['not-met', true],
+      ['not-met', undefined],
+      ['handover-refused', undefined],
+    ]);
+    for (const { dedupeKey } of raised) await service.expectLeft(AttentionCleared, (each) => each.dedupeKey === dedupeKey);
+  });
+
   test('to an arrival that is confirmed while she cannot be there yet; a worry is heard at any hour', async () => {
     const [caseRef, removed] = [await onTheWay(), await onTheWay({ outside: true })];
     expect((await arrive(caseRef, { condition: 'safe', at: DEPARTED })).body.type).toBe('/problems/arrival-too-early');
