@@ -16,6 +16,8 @@ export interface Attention {
   readonly severity: Severity;
   readonly reasons: readonly string[];
   readonly dueAt: Date | null;
+  /** Where it is for fewer than its code is. */
+  readonly roles?: readonly string[];
 }
 
 export function isBeforeDeparture(state: ReturnState): boolean {
@@ -99,12 +101,19 @@ function ofTime(standing: CaseStanding, state: ReturnState, judged: Clearance, a
   ];
 }
 
+/** The alert of the order names no case, and anybody's officer ends it: this one is for those who can hold her or turn her back. */
+const suspendedOnTheWay = (scope: string): Attention => ({
+  ...raise('AL-08', ['G-08'], { subject: scope, severity: 'critical' }),
+  roles: ['officer', 'monitor'],
+});
+
 function ofJourney({ departure, halts }: CaseStanding, state: ReturnState, at: Date): Attention[] {
   if (departure === null || (state !== 'departed' && state !== 'departed-outside')) return [];
   return [
     // Critical: had the partner spoken, the alert would be there already and this one change nothing; so nobody may be waiting at all.
     ...(silentFrom(departure) <= at ? [raise('AL-17', ['T-10'], { severity: 'critical' })] : []),
     ...(halts.includes('not-safe') ? [raise('AL-36', ['not-safe'], { subject: 'not-safe' })] : []),
+    ...halts.filter((halt) => halt === 'authority' || halt === 'destination').map(suspendedOnTheWay),
   ];
 }
 

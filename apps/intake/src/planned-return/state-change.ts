@@ -87,7 +87,7 @@ function attentionMessages(standing: CaseStanding, wanted: readonly Attention[],
   const raised = wanted.filter(({ key }) => !stored.attention.includes(key));
   const cleared = stored.attention.filter((key) => !wanted.some((attention) => attention.key === key) && !isLeftToPartners(key, standing));
   return [
-    ...raised.map(({ code, key, severity, reasons, dueAt }) =>
+    ...raised.map(({ code, key, severity, reasons, dueAt, roles }) =>
       messageOf(AttentionRaised, {
         code,
         severity,
@@ -95,7 +95,7 @@ function attentionMessages(standing: CaseStanding, wanted: readonly Attention[],
         caseRef,
         country: current?.destinationCountry ?? null,
         dueAt: dueAt?.toISOString() ?? null,
-        audience: audienceOf(code, standing),
+        audience: audienceOf(code, standing).filter(({ role }) => roles?.includes(role) ?? true),
         authority: standing.organisation,
         reasons: [...reasons],
         at: at.toISOString(),

@@ -1,7 +1,9 @@
-import { AttentionRaised } from '@safeguard/contracts';
+import { AttentionCleared, AttentionRaised } from '@safeguard/contracts';
+import { Portions } from '@safeguard/platform';
 import { until } from '@safeguard/testing';
 import { ActingIntake, APPROVE } from '../../test/acting-intake.js';
 import { becomes, OLGA } from '../../test/case-file.js';
+import { DueService } from '../due/due.service.js';
 import { RestoreService } from './restore.service.js';
 import { RestoreWorker } from './restore.worker.js';
 
@@ -103,6 +105,27 @@ test('AL-08 is critical where somebody is on the way', async () => {
   expect(await severityOf()).toBe('high');
   await intake.act('olga.officer', file, 'departure-outside', { by: 'person', knownThrough: 'person', account: 'Left alone.' }, {});
   expect(await severityOf()).toBe('critical');
+});
+
+test('the authority of whoever is on the way is told which case it is, until the suspension ends', async () => {
+  const file = await intake.given();
+  await intake.act('olga.officer', file, 'departure-outside', { by: 'person', knownThrough: 'person', account: 'Left alone.' }, {});
+  const { country } = await intake.alert('AL-16', file);
+  const { suspensionId } = (await order('mona.monitor', { source: 'monitor', country })).body;
+  await intake.app.get(DueService).deriveDue(new Portions());
+  const alert = await intake.alert('AL-08', file);
+  await end('mona.monitor', suspensionId);
+  await intake.app.get(DueService).deriveDue(new Portions());
+  expect(alert).toMatchObject({
+    severity: 'critical',
+    authority: 'authority-north',
+    audience: [{ role: 'officer', organisation: 'authority-north' }, { role: 'monitor' }],
+  });
+  await until(() =>
+    intake.notification.neighbour.events.some(
+      ({ type, data }) => type === AttentionCleared.type && data['dedupeKey'] === alert['dedupeKey'],
+    ),
+  );
 });
 
 test('a start on a restored dump suspends every authority, once, until a monitor from outside ends that', async () => {
