@@ -74,8 +74,18 @@ function ofReview(standing: CaseStanding, judged: Clearance): Attention[] {
   ];
 }
 
+const stillLost = ({ lostServices }: CaseStanding, { cover }: Clearance): string[] =>
+  cover.uncovered.filter((service) => lostServices.includes(service));
+
+/** The critical AL-10 is intake's alone and ends with the departure: the loss goes on under the key that reintegration-partner clears. */
+export function leftWithoutSupport(standing: CaseStanding, judged: Clearance): Attention[] {
+  if (standing.departure === null || !standing.stored.attention.includes('AL-10:critical')) return [];
+  const lost = stillLost(standing, judged);
+  return lost.length === 0 ? [] : [raise('AL-10', lost, { severity: 'critical' })];
+}
+
 function ofSupport(standing: CaseStanding, judged: Clearance, at: Date): Attention[] {
-  const lost = judged.cover.uncovered.filter((service) => standing.lostServices.includes(service));
+  const lost = stillLost(standing, judged);
   if (lost.length === 0) return [];
   const earliest = standing.current?.window?.earliest;
   const near = earliest !== undefined && startOf(earliest).getTime() - at.getTime() <= CRITICAL_BEFORE_TRAVEL_HOURS * HOUR_MS;

@@ -1,11 +1,11 @@
-import { AttentionCleared, ReturnUpdated } from '@safeguard/contracts';
+import { ReturnUpdated } from '@safeguard/contracts';
 import { validateSync } from 'class-validator';
 import { NOW, readyCase } from '../../test/standing.js';
 import { raised } from '../act/raised.js';
 import { waitEnded } from '../act/wait-ended.js';
 import type { CaseStanding } from './case-standing.js';
 import { deriveState } from './return-state.js';
-import { stateChange } from './state-change.js';
+import { attentionOver, stateChange } from './state-change.js';
 
 test('whoever has a case open hears of an act, and of other reasons, that leave its state as it was; nothing else is said twice', () => {
   const ready = readyCase();
@@ -27,14 +27,21 @@ test('whoever has a case open hears of an act, and of other reasons, that leave 
 test('who left without support is not out of it: that alert is ended by whoever finds partners', () => {
   const ready = readyCase();
   const departure = { departedAt: NOW, scheduledArrivalAt: NOW } as NonNullable<typeof ready.departure>;
-  const cleared = (standing: typeof ready): unknown[] => {
-    const stored = { ...standing.stored, attention: ['AL-10', 'AL-10:critical', 'AL-25'] };
+  const gone: CaseStanding = { ...ready, departure, confirmations: [], lostServices: ['SV-23'] };
+  const said = (standing: CaseStanding, key: string): unknown[] => {
+    const stored = { ...standing.stored, attention: [key] };
     const { messages } = stateChange({ ...standing, stored }, deriveState(standing, NOW), NOW);
-    return messages.filter((message) => message instanceof AttentionCleared).map(({ dedupeKey }) => dedupeKey.slice(0, 5));
+    return messages.filter((message) => 'dedupeKey' in message);
   };
-  expect(cleared(ready)).toEqual(['AL-10', 'AL-10', 'AL-25']);
+  const over = (key: string) => attentionOver(key, ready.caseRef, NOW);
+  expect(said(ready, 'AL-10')).toEqual([over('AL-10')]);
+  expect(said(gone, 'AL-10')).toEqual([]);
   // The critical one is intake's alone: nobody else would end it.
-  expect(cleared({ ...ready, departure })).toEqual(['AL-10', 'AL-25']);
+  expect(said(gone, 'AL-10:critical')).toMatchObject([
+    { dedupeKey: `AL-10:${ready.caseRef}`, severity: 'critical', reasons: ['SV-23'] },
+    over('AL-10:critical'),
+  ]);
+  expect(said({ ...ready, departure }, 'AL-10:critical')).toEqual([over('AL-10:critical')]);
 });
 
 test('word of a changed journey can be sent however many partners share a case, and each of them hears', () => {

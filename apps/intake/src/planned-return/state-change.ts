@@ -15,6 +15,7 @@ import {
   ReturnUpdated,
 } from '@safeguard/contracts';
 import type { MessageClass, ReturnState } from '@safeguard/contracts';
+import { leftWithoutSupport } from './attention.js';
 import type { Attention } from './attention.js';
 import type { CaseStanding } from './case-standing.js';
 import type { DerivedState } from './return-state.js';
@@ -152,7 +153,7 @@ export function stateChange(standing: CaseStanding, derived: DerivedState, at: D
     messages.push(messageOf(ReturnUpdated, said(Math.max(1, eventVersion))));
   }
   const attention = derived.attention.map(({ key }) => key).sort();
-  messages.push(...attentionMessages(standing, derived.attention, at));
+  messages.push(...attentionMessages(standing, [...derived.attention, ...leftWithoutSupport(standing, derived.clearance)], at));
   return {
     returnId: standing.returnId,
     state,
