@@ -1430,17 +1430,20 @@ describe('at the same moment', () => {
 });
 
 describe('what happens on the way', () => {
-  test('a stop comes too late for the guard, and calls people at once; again when its end is taken back', async () => {
-    const file = await givenTraveller();
-    await depart(file);
-    await intake.act('mona.monitor', file, 'stop', { reasons: 'A court has just ordered that she stays.' }, {});
-    expect(await intake.alert('AL-36', file)).toMatchObject({ severity: 'critical', reasons: ['G-08'] });
-    const { actId } = (await intake.act('selim.senior', file, 'stop/end', REASONS)).body;
-    const back = { actId, reason: 'wrong-case', explanation: 'It was another order that the court lifted.' };
-    expect((await intake.act('selim.senior', file, 'retraction', back, {})).body).toMatchObject({ state: 'departed' });
-    const calls = () => intake.notification.neighbour.of(AttentionRaised, file.caseRef).filter(({ code }) => code === 'AL-36');
-    await until(() => new Set(calls().map(({ dedupeKey }) => dedupeKey)).size === 2);
-  });
+  test.each(['stop', 'person-missing'])(
+    '%s comes too late for the guard, and calls people; again when its end is undone',
+    async (cause) => {
+      const file = await givenTraveller();
+      await depart(file);
+      await intake.act('mona.monitor', file, 'stop', { cause, reasons: 'Her lawyer has just telephoned about her.' }, {});
+      expect(await intake.alert('AL-36', file)).toMatchObject({ severity: 'critical', reasons: ['G-08'] });
+      const { actId } = (await intake.act('selim.senior', file, 'stop/end', REASONS)).body;
+      const back = { actId, reason: 'wrong-case', explanation: 'It was another order that the court lifted.' };
+      expect((await intake.act('selim.senior', file, 'retraction', back, {})).body).toMatchObject({ state: 'departed' });
+      const calls = () => intake.notification.neighbour.of(AttentionRaised, file.caseRef).filter(({ code }) => code === 'AL-36');
+      await until(() => new Set(calls().map(({ dedupeKey }) => dedupeKey)).size === 2);
+    },
+  );
 
   test('a partner is barred while she is on the way: turned back, she does not leave on its papers a second time', async () => {
     const file = await givenTraveller();

@@ -48,16 +48,17 @@ export class StopService {
       });
       return {
         result: { stopId, actId: recorded.actId },
-        alerts: cause === 'person-missing' ? [missing(standing, stopId, now)] : haltedOnTheWay(standing, ['G-08'], now),
+        // Officers get no AL-20, lest it be taken for absconding; that a journey of theirs is stopped they hear as of any stop.
+        alerts: [...(cause === 'person-missing' ? [missing(standing, stopId, now)] : []), ...haltedOnTheWay(standing, ['G-08'], now)],
       };
     });
   }
 
-  /** Once more: AL-20 for every time the person was reported missing and not found, AL-36 where another stop finds her on the way. */
+  /** Once more: AL-20 for every time the person was reported missing and not found, AL-36 where a stop finds her on the way. */
   async standingAgain(tx: Tx, standing: CaseStanding, at: Date): Promise<object[]> {
     const stops = await standingStops(tx, standing.returnId);
     const searches = stops.filter(({ cause }) => cause === 'person-missing').map(({ stopId }) => missing(standing, stopId, at));
-    return [...searches, ...(stops.length > searches.length ? haltedOnTheWay(standing, ['G-08'], at) : [])];
+    return [...searches, ...(stops.length > 0 ? haltedOnTheWay(standing, ['G-08'], at) : [])];
   }
 
   /** Ends every stop that stands. `nothing-stopped`, `several-stops` 409, `separation-of-duties` 403. The approval stays suspended until somebody re-confirms it. */
