@@ -192,6 +192,23 @@ test.each([
   expect(service.mail.mails.map((mail) => mail.subject)).toContain('[safeguard] AL-02');
 });
 
+test.each(['is refused', 'was never asked for'])(
+  'that only whom it is about was told helps nobody, when the other mail %s',
+  async (how) => {
+    await subscribe('olga.officer', {});
+    if (how === 'is refused') await subscribe('mona.monitor', {});
+    const audience = [{ role: 'officer' }, { role: how === 'is refused' ? 'monitor' : 'auditor' }];
+    service.mail.refusing = 550;
+    await service.send(attention({ code: 'AL-36', severity: 'critical', audience }));
+    await service.rows(
+      `UPDATE delivery SET state = 'sent', sent_at = now()
+      WHERE subscription_id IN (SELECT subscription_id FROM subscription WHERE 'officer' = ANY (roles))`,
+    );
+    await after(0);
+    expect(await escalations()).toEqual([{ escalations: 1 }]);
+  },
+);
+
 test('a mail that a filter refuses holds up no other', async () => {
   await subscribe('mona.monitor', {});
   for (const refusing of [554, null]) {
