@@ -13659,6 +13659,7 @@ export interface components {
             /** Format: date-time */
             acknowledgedAt: string | null;
             acknowledgedOrganisation: string | null;
+            mayAcknowledge: boolean;
             /** Format: date-time */
             closedAt: string | null;
             escalatedTo: string | null;
