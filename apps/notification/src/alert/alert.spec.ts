@@ -567,6 +567,17 @@ test.each(['AL-17', 'AL-08', 'AL-07', 'AL-15'] as const)(
   },
 );
 
+test('AL-18: a partner that takes on its overdue visit and makes none does not keep that from the monitor', async () => {
+  await service.send(attention({ code: 'AL-18', audience: [{ role: 'partner-coordinator', organisation: 'ngo-harbour' }] }));
+  const [alert] = await alerts('carla.coordinator');
+  await service.call('carla.coordinator', 'post', `/api/alerts/${alert?.alertId ?? ''}/acknowledgement`);
+  await service.due();
+  expect(await alerts('mona.monitor')).toEqual([]);
+  service.clock.advance({ days: 6 });
+  await service.due();
+  expect(await alerts('mona.monitor')).toContainEqual(expect.objectContaining({ code: 'AL-18', state: 'open' }));
+});
+
 test.each([
   ['a liaison, who speaks for a partner', { organisation: 'operations', roles: ['partner-liaison'] }, 'open'],
   ['an identifier of another authority who was let in', { organisation: 'authority-south', roles: ['identifier'] }, 'open'],

@@ -41,7 +41,8 @@ export function isAddressed(audience: readonly AudienceEntry[], who: Addressee):
  */
 const BEYOND_PARTNERS: readonly AlertCode[] = ['AL-07', 'AL-08', 'AL-10', 'AL-15', 'AL-17', 'AL-19'];
 
-const isBeyondPartners = (code: AlertCode): boolean => BEYOND_PARTNERS.includes(code);
+/** A visit that is overdue is the partner's to make, so it is not told in vain; but it ends that alert by its report alone. */
+const isBeyondPartners = (code: AlertCode): boolean => BEYOND_PARTNERS.includes(code) || code === 'AL-18';
 
 /** An alert does not say who did it, and whoever did must not be the one to end it: so nobody in that role does. */
 const MAY_BE_ABOUT: Partial<Record<AlertCode, string>> = {
