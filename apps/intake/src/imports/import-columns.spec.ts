@@ -140,7 +140,7 @@ describe('HTCDS 2.0', () => {
     ]);
   });
 
-  test('con_Consent is never consent to return, and a no is no answer', () => {
+  test('con_Consent is never consent to return, and a reassuring no is no answer', () => {
     for (const cell of ['TRUE', 'FALSE', '1', 'No']) {
       const result = accepted(row({ con_Consent: cell, vic_AgreementToManagePersonalData: cell })) as { input: { facts: object } };
       expect(result.input.facts).toEqual({});
@@ -152,6 +152,11 @@ describe('HTCDS 2.0', () => {
         { fact: 'pregnancy', says: 'no' },
       ],
     });
+  });
+
+  test('a no that refuses or warns is kept, as in a single registration', () => {
+    const facts = { shareWithPartner: 'no', stateProtection: 'no', legalAidGiven: 'no', incomePlan: 'no' };
+    expect(accepted(row({ ...facts, threatsReceived: 'no' }))).toMatchObject({ input: { facts }, hints: [{ fact: 'threatsReceived' }] });
   });
 
   test('prs_Deceased stops that row', () => {

@@ -1,4 +1,4 @@
-import { FACTS } from '@safeguard/contracts';
+import { FACTS, WARNINGS } from '@safeguard/contracts';
 import type { FactDeclaration, FactName } from '@safeguard/contracts';
 import { countryOf } from './import-codes.js';
 import type { Column, ReadCell } from './row-draft.js';
@@ -28,11 +28,14 @@ function valueOf(declaration: FactDeclaration, cell: string): unknown {
   }
 }
 
-/** A fact of the vocabulary as a column of its own. A `no` of a file is a hint: files never answer a question with no. */
+/** Her refusal, or something that she lacks. An income rests on no paper, so the warnings do not list it. */
+const warnsByNo = (name: FactName): boolean => name === 'incomePlan' || WARNINGS.get(name)?.includes('no') === true;
+
+/** A fact of the vocabulary as a column of its own. A `no` that would reassure is only a hint: it may be a box that nobody ticked. */
 const fact =
   (name: FactName): ReadCell =>
   (row, cell, column) => {
-    if (cell === 'no') row.hint(name, 'no', column);
+    if (cell === 'no' && !warnsByNo(name)) row.hint(name, 'no', column);
     else if (cell !== 'unknown') row.fact(name, valueOf(FACTS[name], cell), column);
   };
 
