@@ -194,7 +194,7 @@ export const NOT_AUDITED: Readonly<Record<string, string>> = {
   'GET /api/jobs/intake/overview': 'how many jobs run',
   'GET /api/jobs/intake/{jobId}': 'an import of the caller’s own, counted',
   'GET /api/jobs/intake/{jobId}/refusals': 'which rows of the caller’s own file were refused, and by which rule',
-  'POST /api/returns/imports': 'a preview: the job says whose it is, and applying it is on record',
+  'POST /api/returns/imports': 'a preview: only its sender applies it, which is on record',
   'POST /api/jobs/intake/{jobId}/cancellation': 'ends a preview or an import of the caller’s own; what was registered before is on record',
   'POST /api/returns/saved-filters': 'how the caller likes to see a list; says nothing about a case',
   'DELETE /api/returns/saved-filters/{savedFilterId}': 'how the caller likes to see a list; says nothing about a case',

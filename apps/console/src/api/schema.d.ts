@@ -5632,7 +5632,7 @@ export interface paths {
                         "application/json": components["schemas"]["JobDto"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/not-previewed`, `/problems/rows-refused` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/not-own-file`, `/problems/not-previewed`, `/problems/rows-refused` */
                 default: {
                     headers: {
                         [name: string]: unknown;

@@ -67,7 +67,7 @@ export class ImportController {
   @Allows('return.import')
   @Idempotent()
   @ApiAcceptedResponse({ type: JobDto, description: 'The job, being applied' })
-  @ApiProblems('not-found', 'not-previewed', 'rows-refused')
+  @ApiProblems('not-found', 'not-own-file', 'not-previewed', 'rows-refused')
   async apply(
     @CurrentCaller() caller: Caller,
     @Param('jobId', ParseUUIDPipe) jobId: string,

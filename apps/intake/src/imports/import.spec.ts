@@ -237,7 +237,7 @@ test('nor is a row passed as on file whose number somebody registered by hand, b
   expect(await refusals(job.jobId)).toEqual([2, 3].map((row) => [row, 'fileNumber', 'registered-by-hand']));
 });
 
-test('a file holds no senior note: it would become that of a colleague who applies it', async () => {
+test('a file holds no senior note', async () => {
   const note = { kind: 'EV-34', outcome: 'favourable', basis: 'issued', issuerRole: 'senior-officer', validFrom: '2026-01-01' };
   const line = JSON.stringify({ evidence: [{ ...note, safeguards: ['SG-10'] }] });
   const { body: job } = await upload(line, 'application/x-ndjson', { source: 'hers' }, await as('sara.senior'));
@@ -487,6 +487,12 @@ test('what a dump holds of a waiting file opens with a key that goes when the fi
   expect((await ended(job.jobId)).status).toBe('done');
   const refusal = await until(() => open().then(() => undefined, (error: unknown) => error)); // prettier-ignore
   expect(refusal).toMatchObject({ slug: 'identity-unreadable' });
+});
+
+test('no colleague applies a file: its papers would be his, and their author free to decide on them', async () => {
+  const { body: job } = await upload('fileNumber\nOMAR-1', 'text/csv', {}, await as('omar.officer'));
+  const { status, body } = await apply(job.jobId);
+  expect([status, body.type]).toEqual([403, '/problems/not-own-file']);
 });
 
 test('a job belongs to its organisation', async () => {

@@ -4,7 +4,7 @@ import type { Job, JobOptions, JobStatus, WaitedFor } from './job.js';
 
 const COLUMNS = `job_id AS "jobId", organisation, kind, status, file_digest AS "fileDigest", options, read_count AS read,
   accepted_count AS accepted, refused_count AS refused, known_count AS known, applied_count AS applied, failure,
-  waits_for AS "waitsFor", waits_since AS "waitsSince", created_at AS "createdAt", changed_at AS "changedAt"`;
+  waits_for AS "waitsFor", waits_since AS "waitsSince", created_by AS "createdBy", created_at AS "createdAt", changed_at AS "changedAt"`;
 
 export async function findJob(tx: Tx, jobId: string): Promise<Job | undefined> {
   const rows = await tx.query<Job[]>(`SELECT ${COLUMNS} FROM job WHERE job_id = $1`, [jobId]);

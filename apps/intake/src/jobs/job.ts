@@ -40,6 +40,7 @@ export interface Job {
   readonly failure: string | null;
   readonly waitsFor: WaitedFor | null;
   readonly waitsSince: Date | null;
+  readonly createdBy: string;
   readonly createdAt: Date;
   readonly changedAt: Date;
 }
