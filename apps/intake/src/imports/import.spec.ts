@@ -512,8 +512,12 @@ test('a job belongs to its organisation', async () => {
 
 test('cancelled: what waits is emptied, and nothing is applied any more', async () => {
   const { body: job } = await upload('prs_FirstName\nCancelia', 'text/csv');
-  const cancelled = await http.post(`/api/jobs/intake/${job.jobId}/cancellation`).set(await as());
+  const cancelled = await http.post(`/api/jobs/intake/${job.jobId}/cancellation`).set(await as('omar.officer'));
   expect([cancelled.status, cancelled.body.status]).toEqual([200, 'cancelled']);
+  const detail = { status: 'previewed', createdBy: expect.stringContaining('olga.officer'), accepted: job.rows.accepted, applied: 0 };
+  expect((await intake.outside.query('SELECT * FROM audit_entry WHERE subject = $1', [job.jobId])).rows).toMatchObject([
+    { action: 'return.cancel-import', actor: expect.stringContaining('omar.officer'), detail },
+  ]);
   expect((await intake.outside.query('SELECT 1 FROM job_row WHERE job_id = $1', [job.jobId])).rows).toEqual([]);
   await expect(intake.app.get(IdentityVault).jobKey(job.jobId)).rejects.toMatchObject({ slug: 'identity-unreadable' });
   expect((await apply(job.jobId)).status).toBe(409);

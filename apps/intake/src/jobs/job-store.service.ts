@@ -1,6 +1,6 @@
 import { Injectable, Logger } from '@nestjs/common';
 import type { AccessContext, Tx } from '@safeguard/persistence';
-import { InjectTransactions, SYSTEM, Transactions } from '@safeguard/persistence';
+import { InjectTransactions, recordAudit, SYSTEM, Transactions } from '@safeguard/persistence';
 import { Clock, Problem } from '@safeguard/platform';
 import type { JobsOfStatus } from '@safeguard/platform';
 import { IdentityVault } from '../identity-vault/identity-vault.service.js';
@@ -116,6 +116,9 @@ export class JobStore {
       if (ENDED.includes(job.status)) throw jobEnded(job);
       await dropRows(tx, jobId);
       await this.changeIn(tx, jobId, { status: 'cancelled', leasedUntil: null });
+      const { status, createdBy, accepted, refused, known, applied } = job;
+      const detail = { status, createdBy, accepted, refused, known, applied };
+      await recordAudit(tx, { action: 'return.cancel-import', caller, subject: jobId, detail }, this.clock.now());
       return this.required(tx, jobId);
     });
     await this.vault.forget([jobId]).catch((error: unknown) => {
