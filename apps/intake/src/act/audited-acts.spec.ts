@@ -59,6 +59,17 @@ async function findings(): Promise<string[]> {
   return found;
 }
 
+/** The findings while `sql` is in force. */
+async function findingsAfter(sql: string): Promise<string[]> {
+  await intake.outside.query('BEGIN; SET LOCAL session_replication_role = replica');
+  try {
+    await intake.outside.query(sql);
+    return await findings();
+  } finally {
+    await intake.outside.query('ROLLBACK');
+  }
+}
+
 test('the audit log says what each act was about: invitation, consent, objection, evidence', async () => {
   const file = await registered([EVIDENCE]);
   expect(await logged(file, 'submit')).toMatchObject({ evidence: ['EV-01 adverse'], recorded: expect.stringMatching(/^[0-9a-f]{64}$/) });
@@ -113,6 +124,15 @@ test('whoever changes the record of a case behind the log is found by the verifi
       SELECT gen_random_uuid(), return_id, 'approve', 'officer', 'x', organisation, 'account', now() + interval '1 day', now() + interval '1 day' FROM planned_return WHERE return_id = $1`),
   ).toEqual([expect.stringMatching(/is approve, of which the log holds nothing$/)]);
   await until(async () => (await findings()).length === 0);
+});
+
+test('a verifier that cannot see every case fails instead of finding nothing', async () => {
+  await registered([]);
+  const logAlone = 'GRANT USAGE ON SCHEMA public TO pg_monitor; GRANT SELECT ON audit_entry TO pg_monitor; SET LOCAL ROLE pg_monitor';
+  await expect(findingsAfter(`ALTER TABLE audit_entry DISABLE ROW LEVEL SECURITY; ${logAlone}`)).rejects.toMatchObject({ code: '42501' });
+  await expect(findingsAfter('SET LOCAL ROLE pg_read_all_data')).rejects.toThrow(/row-level security/);
+  await expect(findingsAfter('ALTER TABLE return_revision RENAME salt TO pepper')).rejects.toThrow(/salt/);
+  expect(await findingsAfter('SET LOCAL ROLE intake_owner')).toEqual([]);
 });
 
 test('an erasure that waits for the key store is no change behind the log; other words in the place of the erased are', async () => {

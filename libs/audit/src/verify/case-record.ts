@@ -95,13 +95,18 @@ const changedEffects = ([table, acts]: [string, (typeof EFFECTS)[string]]): stri
 
 /**
  * Compares the cases of intake, as its tables hold them now, with what its log says of each act: who changed a table and not the log is
- * found as well. A database without cases has nothing to compare.
+ * found as well. A database without cases has nothing to compare. To be called in a transaction; throws where the role does not see
+ * every row.
  */
 export async function* changedRecords(client: pg.ClientBase): AsyncIterable<Finding> {
+  // Not information_schema, which hides what the role may not read. The log tells of cases also where the column was renamed.
   const { rows } = await client.query<{ has: boolean }>(
-    `SELECT EXISTS (SELECT FROM information_schema.columns WHERE table_name = 'return_revision' AND column_name = 'salt') AS has`,
+    `SELECT EXISTS (SELECT FROM pg_attribute a JOIN pg_class c ON c.oid = a.attrelid WHERE c.relname = 'return_revision' AND a.attname = 'salt')
+         OR EXISTS (SELECT FROM audit_entry WHERE action = 'return.register' AND detail ? 'recorded') AS has`,
   );
   if (rows[0]?.has !== true) return;
+  // Lifts no policy: a query that one would filter fails instead.
+  await client.query('SET LOCAL row_security = off');
   for (const query of [
     CHANGED_ACTS,
     UNLOGGED_ACTS,
