@@ -135,6 +135,26 @@ test('a verifier that cannot see every case fails instead of finding nothing', a
   expect(await findingsAfter('SET LOCAL ROLE intake_owner')).toEqual([]);
 });
 
+test('an end or an erasure that somebody wrote into the log is named, and hides no change of a live case', async () => {
+  const { caseRef, returnId } = await registered([]);
+  const its = `WHERE return_id = '${returnId}'`;
+  const forged = (action: string): string => `INSERT INTO audit_entry (recorded_at, action, actor, organisation, roles, subject, detail)
+    VALUES (now(), '${action}', 'system', 'authority-north', '{system}', '${caseRef}', '{"part": "file"}')`;
+  const erasure = `INSERT INTO erasure (erasure_id, return_id, part, cause, asked_by, asked_at, contents_erased_at, key_destroyed_at)
+    VALUES (gen_random_uuid(), '${returnId}', 'file', 'retention', 'system', now(), now(), now())`;
+  for (const [sql, named] of [
+    [forged('record.end'), 'is still there'],
+    [`${forged('person.erase')}; ${erasure}`, 'was not closed and erased'],
+  ] as const) {
+    expect(await findingsAfter(`${sql}; UPDATE return_revision SET facts = facts - 'yearsAway', salt = NULL ${its}`)).toEqual([
+      expect.stringContaining(named),
+      expect.stringMatching(/facts.* were changed$/),
+    ]);
+  }
+  const deleted = await findingsAfter(`${forged('record.end')}; DELETE FROM planned_return ${its}`);
+  expect(deleted).toEqual([expect.stringContaining('was deleted before its time')]);
+});
+
 test('an erasure that waits for the key store is no change behind the log; other words in the place of the erased are', async () => {
   const file = await registered([EVIDENCE]);
   await intake.act('olga.officer', file, 'departure-outside', { by: 'police', knownThrough: 'partner', account: REASONS }, {});

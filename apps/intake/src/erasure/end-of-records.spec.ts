@@ -1,4 +1,5 @@
 import { randomUUID } from 'node:crypto';
+import { changedRecords } from '@safeguard/audit';
 import { ConcernRaised, messageOf, ReturnErased } from '@safeguard/contracts';
 import type { DemoUserName } from '@safeguard/identity';
 import { DeadLetterAlerts } from '@safeguard/messaging';
@@ -63,6 +64,11 @@ const told = (file: CaseFile) =>
   Promise.all([intake.countryRisk, intake.partner, intake.notification].map((by) => intake.heard(by, ReturnErased, file)));
 const entries = async ({ caseRef }: CaseFile, action: string) =>
   (await intake.outside.query('SELECT detail FROM audit_entry WHERE subject = $1 AND action = $2', [caseRef, action])).rows;
+async function findingsOn({ caseRef }: CaseFile): Promise<string[]> {
+  const faults: string[] = [];
+  for await (const { place, fault } of changedRecords(intake.outside)) if (place.includes(caseRef)) faults.push(fault);
+  return faults;
+}
 /** Every table that names a return, whoever adds one. */
 async function tablesNaming({ returnId }: CaseFile): Promise<string[]> {
   const { rows } = await intake.outside.query<{ name: string }>(
@@ -137,6 +143,7 @@ test('of a person whom few others are like only codes stay, and the other servic
   expect(JSON.stringify(await newest(file))).not.toMatch(/GE|threats|60-plus|feminine/);
   expect(await told(file)).toEqual(Array(3).fill(expect.objectContaining({ caseRef: file.caseRef, left: 'codes' })));
   expect(await entries(file, 'person.erase')).toContainEqual({ detail: expect.objectContaining({ part: 'file', left: 'codes' }) });
+  expect(await findingsOn(file)).toEqual([]);
   const view = await intake.get('olga.officer', `/api/returns/${file.caseRef}`);
   expect([view.status, view.body.state]).toEqual([200, 'closed']);
   const { rows } = await intake.outside.query(`SELECT act_id FROM act WHERE return_id = $1 AND kind = 'close'`, [file.returnId]);
@@ -243,6 +250,7 @@ test('where five went to one place in one month and look alike, their facts stay
   await erased(file);
   expect(await newest(file)).toMatchObject({ destination_country: 'GE', facts: expect.objectContaining({ threatsReceived: 'yes' }) });
   expect(await told(file)).toEqual(Array(3).fill(expect.objectContaining({ left: 'facts' })));
+  expect(await findingsOn(file)).toEqual([]);
 });
 
 test('ten years after its closing the whole record goes by itself; what is open, or held, stays', async () => {
@@ -265,5 +273,6 @@ test('ten years after its closing the whole record goes by itself; what is open,
   expect(await entries(file, 'record.end')).toHaveLength(1);
   expect(await entries(file, 'person.erase')).toHaveLength(1);
   expect(await told(file)).toEqual(Array(3).fill(expect.objectContaining({ left: 'nothing' })));
+  expect(await findingsOn(file)).toEqual([]);
   for (const kept of [held, open]) expect(await tablesNaming(kept)).toEqual(expect.arrayContaining(['person', 'return_revision']));
 });

@@ -1,6 +1,6 @@
 import { changedEffect } from './case-decisions.js';
 import type { Effect } from './case-decisions.js';
-import { isKnown, LOGGED, PLACE } from './logged-acts.js';
+import { ENDED, isKnown, LOGGED, PLACE } from './logged-acts.js';
 
 /** The database itself halts for an earlier file, the papers of a partner that is out, and danger; its entries name the case, not the act. */
 const HOLDERS = `('system|same-person', 'system|papers-in-doubt', 'system|not-safe')`;
@@ -48,9 +48,9 @@ const CHANGED_ENDS = `WITH ${LOGGED}
       WHEN 'review-earlier-files' THEN s.cause = 'same-person' AND s.stopped_at <= t.ended_at ELSE false END
    WHERE l.act_id IS NULL AND ${isKnown('t', 'ended_at')}`;
 
-const CHANGED_HOLDS = `WITH
+const CHANGED_HOLDS = `WITH ${ENDED},
   said AS (SELECT e.subject, e.detail ->> 'cause' AS cause, count(*) AS times FROM audit_entry e WHERE e.action = 'return.stop' AND e.actor IN ${HOLDERS}
-     AND NOT EXISTS (SELECT FROM audit_entry x WHERE x.subject = e.subject AND x.action = 'record.end') GROUP BY 1, 2),
+     AND NOT EXISTS (SELECT FROM ended x WHERE x.subject = e.subject) GROUP BY 1, 2),
   held AS (SELECT p.case_ref::text AS subject, t.cause, count(*) AS times FROM stop t JOIN act a USING (act_id) JOIN planned_return p ON p.return_id = t.return_id
      WHERE ${isHold('a')} GROUP BY 1, 2)
   SELECT concat('case ', subject) AS place,
@@ -61,10 +61,10 @@ const CHANGED_HOLDS = `WITH
  * An approval that was suspended counts again where nothing says so any more, or where another one carries it on. The database carries on the
  * newest alone, by no act, and never one that is suspended.
  */
-const CHANGED_SUSPENSIONS = `WITH
+const CHANGED_SUSPENSIONS = `WITH ${ENDED},
   said AS (SELECT e.audit_entry_id AS entry, e.subject, (e.detail ->> 'approvalId')::uuid AS approval_id, e.detail -> 'causes' AS causes
      FROM audit_entry e WHERE e.action = 'approval.suspend'
-      AND NOT EXISTS (SELECT FROM audit_entry x WHERE x.subject = e.subject AND x.action = 'record.end')),
+      AND NOT EXISTS (SELECT FROM ended x WHERE x.subject = e.subject)),
   since AS (SELECT min(recorded_at) AS at FROM audit_entry WHERE action = 'approval.suspend')
   SELECT concat('approval ', s.approval_id, ' (entry ', s.entry, ', case ', s.subject, ')') AS place,
          CASE WHEN t.approval_id IS NULL THEN 'its suspension was removed'

@@ -1,5 +1,6 @@
 import type pg from 'pg';
 import { DECIDED } from './case-decisions.js';
+import { FALSE_ENDS } from './case-ends.js';
 import { HALTS, isHold } from './case-halts.js';
 import { isKnown, LOGGED, PLACE } from './logged-acts.js';
 import type { Finding } from './log-source.js';
@@ -28,7 +29,7 @@ const CHANGED_ACTS = `WITH ${LOGGED}
    WHERE NOT l.is_ended AND (a.act_id IS NULL OR a.kind <> l.detail ->> 'act' OR NOT a.payload @> coalesce(l.detail -> 'payload', '{}')
       OR a.recorded_by <> l.actor OR p.case_ref::text IS DISTINCT FROM lower(l.subject)
       OR a.retracts::text IS DISTINCT FROM l.detail ->> 'retracts'
-      OR (NOT l.is_erased AND NOT (l.is_being_erased IS TRUE AND a.sealed IS NULL)
+      OR (NOT l.is_erased AND NOT (l.is_being_erased AND a.sealed IS NULL)
           AND l.detail ->> 'words' IS DISTINCT FROM CASE WHEN l.detail ? 'words' THEN coalesce(encode(sha256(a.sealed), 'hex'), '') END))`;
 
 const UNLOGGED_ACTS = `WITH ${LOGGED}
@@ -108,6 +109,7 @@ export async function* changedRecords(client: pg.ClientBase): AsyncIterable<Find
   // Lifts no policy: a query that one would filter fails instead.
   await client.query('SET LOCAL row_security = off');
   for (const query of [
+    FALSE_ENDS,
     CHANGED_ACTS,
     UNLOGGED_ACTS,
     CHANGED_RECORDS,

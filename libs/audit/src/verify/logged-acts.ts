@@ -1,16 +1,27 @@
+/** The log signs whatever entry is inserted, so an end excuses nothing of a case that is still there. */
+export const ENDED = `
+  ended AS (SELECT DISTINCT x.subject FROM audit_entry x
+             WHERE x.action = 'record.end' AND NOT EXISTS (SELECT FROM planned_return p WHERE p.case_ref::text = x.subject))`;
+
+/** Erasures of files that can be true: a closing stood when they were asked for. A removal may have opened the case again since. */
+export const ERASED = `
+  erased AS (
+    SELECT p.case_ref::text AS subject, x.key_destroyed_at IS NOT NULL AS is_done FROM erasure x JOIN planned_return p USING (return_id)
+     WHERE x.part = 'file' AND x.contents_erased_at IS NOT NULL AND EXISTS (SELECT FROM closing c WHERE c.return_id = x.return_id
+       AND NOT EXISTS (SELECT FROM act t WHERE t.retracts = c.act_id AND t.recorded_at < x.asked_at)))`;
+
 /**
  * Entries of acts with the act's row. After an erasure words and facts are gone, and after the end of the record everything: the log says
  * both. Acts of before the log held what they recorded are left out.
  */
-export const LOGGED = `
+export const LOGGED = `${ENDED}, ${ERASED},
   logged AS MATERIALIZED (
     SELECT e.audit_entry_id AS entry, e.subject, e.actor, (e.detail ->> 'actId')::uuid AS act_id, e.detail,
-           EXISTS (SELECT FROM audit_entry x WHERE x.subject = e.subject AND x.action = 'person.erase' AND x.detail ->> 'part' = 'file') AS is_erased,
+           r.is_done IS TRUE
+             AND EXISTS (SELECT FROM audit_entry x WHERE x.subject = e.subject AND x.action = 'person.erase' AND x.detail ->> 'part' = 'file') AS is_erased,
            -- Words go first and the entry comes last, after the key store has answered.
-           e.subject IN (SELECT p.case_ref::text FROM erasure x JOIN planned_return p USING (return_id)
-                          WHERE x.part = 'file' AND x.contents_erased_at IS NOT NULL AND x.key_destroyed_at IS NULL) AS is_being_erased,
-           EXISTS (SELECT FROM audit_entry x WHERE x.subject = e.subject AND x.action = 'record.end') AS is_ended
-      FROM audit_entry e WHERE e.detail ? 'act' AND e.detail ? 'actId'),
+           r.is_done IS FALSE AS is_being_erased, n.subject IS NOT NULL AS is_ended
+      FROM audit_entry e LEFT JOIN erased r USING (subject) LEFT JOIN ended n USING (subject) WHERE e.detail ? 'act' AND e.detail ? 'actId'),
   since AS (SELECT min(recorded_at) AS at FROM audit_entry WHERE detail ? 'recorded'),
   whole AS (SELECT p.return_id FROM planned_return p JOIN logged l ON l.subject = p.case_ref::text
              WHERE l.detail ->> 'act' = 'submit' AND l.detail ? 'recorded')`;
