@@ -20,6 +20,9 @@ import { needsDocument } from './plausible-record.js';
 /** Parts of a payload that end with the person: the log, which stays, holds commitments to them where the case is open. */
 const ENDING = ['journeyId', 'place', 'scheduledArrivalAt', 'knownThrough', 'language', 'parentReturn', 'removedReturn'];
 
+/** Acts of which the latest word counts. Of others the log does not say when they happened: the day of a death would tell who it was. */
+const TIMED: readonly ActKind[] = ['record-consent', 'recheck', 'choose-service', 'notify', 'revise', 'add-evidence'];
+
 /** The same few words on many cases are nothing to wonder at. */
 const SHORTEST_MARKED = 20;
 
@@ -120,6 +123,7 @@ export class ActService {
       ...{ act: act.kind, actId, revision: of.revision, ...loggedPayload(payload, vault) },
       ...(sealed === null ? {} : { words: createHash('sha256').update(sealed).digest('hex') }),
       ...(retracts === undefined ? {} : { retracts }),
+      ...(TIMED.includes(act.kind) ? { happenedAt: happenedAt.toISOString() } : {}),
       ...logged,
     };
     await recordAudit(tx, { action: act.right, caller, subject: of.caseRef, detail }, recordedAt);

@@ -82,6 +82,11 @@ test('the audit log says what each act was about: invitation, consent, objection
   expect(await logged(file, 'invite')).toMatchObject({ payload: { role: 'representative' }, account: 'https://issuer.example|lena' });
   await done('olga.officer', 'consents', { personRef: file.personRef, code: 'CN-06', given: false, whose: 'person' });
   expect(await logged(file, 'record-consent')).toMatchObject({ payload: { code: 'CN-06', given: false, personRef: file.personRef } });
+  for (const ahead of [-3_600_000, 60_000]) {
+    const happenedAt = new Date(intake.clock.now().getTime() + ahead).toISOString();
+    await done('olga.officer', 'consents', { personRef: file.personRef, code: 'CN-06', given: false, whose: 'person', happenedAt });
+    expect(await logged(file, 'record-consent')).toMatchObject({ happenedAt });
+  }
   const { objectionId } = await done('mona.monitor', 'objections', { grounds: REASONS });
   expect(await logged(file, 'object')).toMatchObject({ words: expect.stringMatching(/^[0-9a-f]{64}$/) });
   const resolved = await intake.post('sara.senior', `/api/objections/${String(objectionId)}/resolution`, {
@@ -93,6 +98,7 @@ test('the audit log says what each act was about: invitation, consent, objection
   await done('olga.officer', 'evidence', { evidence: [{ ...EVIDENCE, kind: 'EV-03', outcome: 'favourable' }] });
   expect(await logged(file, 'add-evidence')).toMatchObject({ evidence: ['EV-03 favourable'] });
   expect(await findings()).toEqual([]);
+  expect(await findingsAfter(`UPDATE audit_entry SET detail = detail - 'happenedAt'`)).toEqual([]); // as earlier versions wrote them
 });
 
 test('whoever changes the record of a case behind the log is found by the verifier, which names what was changed', async () => {
@@ -338,6 +344,19 @@ test('a halt, an objection, a lift, or what set one aside, is named when somebod
         WHERE act_id = (SELECT act_id FROM act WHERE retracts IS NOT NULL ORDER BY recorded_at DESC LIMIT 1)`,
       /^act .* takes back another act than the log holds$/,
     ],
+    ...Object.entries({ consent: 'at', recheck: 'checked_at', service_choice: 'chosen_at', notified: 'told_at' }).map(
+      ([table, at]) => [`UPDATE ${table} SET ${at} = ${at} - interval '1 second'`, new RegExp(`its ${table} is dated `)] as const,
+    ),
+    [`UPDATE recheck SET checked_at = checked_at + interval '1 day'`, /its recheck is dated /],
+    [
+      `UPDATE service_choice SET chosen_at = '2020-01-01'; UPDATE act SET happened_at = '2020-01-01' WHERE kind = 'choose-service'`,
+      /: is dated 2020/,
+    ],
+    [`UPDATE act SET happened_at = '2020-01-01' WHERE kind = 'submit'`, /: is dated 2020/],
+    ['UPDATE consent SET person_ref = gen_random_uuid()', /its consent is of another person/],
+    [`UPDATE recheck SET person_ref = gen_random_uuid() WHERE kind = 'fitness'`, /its recheck is of another person/],
+    [`UPDATE recheck SET outcome = 'holds' WHERE kind = 'consent'`, /its recheck says that consent holds$/],
+    removed(`recheck WHERE kind = 'consent' AND outcome = 'fails'`, /its recheck was removed$/),
     slippedIn('withdrawal'),
     slippedIn('stop'),
     slippedIn('stop_end'),

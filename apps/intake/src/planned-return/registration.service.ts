@@ -160,7 +160,7 @@ export class RegistrationService {
         caller,
         subject: caseRef,
         detail: {
-          ...{ act: 'submit', actId: of.actId, revision: 1 },
+          ...{ act: 'submit', actId: of.actId, revision: 1, happenedAt: of.at.toISOString() },
           ...loggedRecord(rows.revisions[0] ?? {}, rows.evidence),
           assigned: rows.assignments.map(({ kind, assignee, starts_on, ends_on }) => ({ kind, assignee, starts_on, ends_on })),
         },

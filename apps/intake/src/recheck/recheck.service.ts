@@ -49,6 +49,7 @@ export class RecheckService {
         right: 'return.recheck',
         details: dto,
         payload: { kind, outcome },
+        logged: { personRef: personRef ?? null },
         countedFrom: true,
       });
       await this.acts.effect(tx, standing, recorded, 'recheck', {

@@ -2,6 +2,7 @@ import type pg from 'pg';
 import { DECIDED } from './case-decisions.js';
 import { FALSE_ENDS } from './case-ends.js';
 import { HALTS, isHold } from './case-halts.js';
+import { CHANGED_WORDS } from './case-words.js';
 import { isKnown, LOGGED, PLACE } from './logged-acts.js';
 import type { Finding } from './log-source.js';
 import { ORDERED } from './suspension-orders.js';
@@ -114,6 +115,7 @@ export async function* changedRecords(client: pg.ClientBase): AsyncIterable<Find
     UNLOGGED_ACTS,
     CHANGED_RECORDS,
     CHANGED_RETRACTIONS,
+    CHANGED_WORDS,
     ...Object.entries(EFFECTS).map(changedEffects),
     ...DECIDED,
     ...HALTS,

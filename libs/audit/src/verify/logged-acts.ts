@@ -16,7 +16,7 @@ export const ERASED = `
  */
 export const LOGGED = `${ENDED}, ${ERASED},
   logged AS MATERIALIZED (
-    SELECT e.audit_entry_id AS entry, e.subject, e.actor, (e.detail ->> 'actId')::uuid AS act_id, e.detail,
+    SELECT e.audit_entry_id AS entry, e.subject, e.actor, e.recorded_at, (e.detail ->> 'actId')::uuid AS act_id, e.detail,
            r.is_done IS TRUE
              AND EXISTS (SELECT FROM audit_entry x WHERE x.subject = e.subject AND x.action = 'person.erase' AND x.detail ->> 'part' = 'file') AS is_erased,
            -- Words go first and the entry comes last, after the key store has answered.
