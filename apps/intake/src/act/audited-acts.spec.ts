@@ -28,6 +28,7 @@ async function registered(evidence: readonly object[]): Promise<CaseFile & { rea
   const response = await intake.post('olga.officer', '/api/returns', {
     facts: { yearsAway: 2, lgbti: 'yes', nationalities: ['AL'], destinationCountry: 'AL' },
     persons: [{ identity: { names: [{ full: 'Canary Voltolini' }], birthDate: '1990' } }],
+    placesOfRisk: [{ place: 'AL-11', reason: 'Her uncle lives there' }],
     evidence,
     responsible: { officer: `${intake.issuer.issuers[0]?.issuer ?? ''}|olga.officer`, team: 'returns-2' },
   });
@@ -123,6 +124,8 @@ test('whoever changes the record of a case behind the log is found by the verifi
     expect.stringMatching(/^act .* gives the case to somebody now, the log holds returns-2$/),
   ]);
   expect(await change(`UPDATE return_revision SET destination_country = 'GE' WHERE return_id = $1`)).toEqual([entry]);
+  for (const set of [`excluded_places = '{}'`, `added_services = '{SV-15}'`, 'additive = true'])
+    expect(await findingsAfter(`UPDATE return_revision SET ${set} WHERE return_id = '${file.returnId}'`)).toEqual([entry]);
   expect(await change(`UPDATE evidence SET valid_from = valid_from + 1 WHERE return_id = $1`)).toEqual([entry]);
   expect(await change(`UPDATE return_revision SET facts = facts || '{"lgbti": "no"}' WHERE return_id = $1`)).toEqual([entry]);
   expect(
@@ -130,6 +133,14 @@ test('whoever changes the record of a case behind the log is found by the verifi
       SELECT gen_random_uuid(), return_id, 'approve', 'officer', 'x', organisation, 'account', now() + interval '1 day', now() + interval '1 day' FROM planned_return WHERE return_id = $1`),
   ).toEqual([expect.stringMatching(/is approve, of which the log holds nothing$/)]);
   await until(async () => (await findings()).length === 0);
+});
+
+test('the digest of an earlier version, which knows no places, still holds', async () => {
+  const { returnId } = await registered([]);
+  const earlier = `UPDATE audit_entry e SET detail = detail || jsonb_build_object('recorded',
+      encode(sha256(convert_to(concat_ws(chr(10), v.salt, v.facts, v.persons, '/'), 'UTF8')), 'hex'))
+    FROM return_revision v WHERE v.return_id = '${returnId}' AND e.detail ->> 'actId' = v.act_id::text`;
+  expect(await findingsAfter(earlier)).toEqual([]);
 });
 
 test('a verifier that cannot see every case fails instead of finding nothing', async () => {
@@ -174,6 +185,10 @@ test('an erasure that waits for the key store is no change behind the log; other
       [erasureId, file.returnId],
     );
     await intake.outside.query('SELECT erase_contents($1, NULL, now())', [erasureId]);
+    // With it her places of risk could be guessed from the log.
+    expect((await intake.outside.query('SELECT salt FROM return_revision WHERE return_id = $1', [file.returnId])).rows).toEqual([
+      { salt: null },
+    ]);
     expect(await findings()).toEqual(before);
     for (const sql of [
       `UPDATE act SET sealed = '\\x01'::bytea || sha256('') WHERE return_id = $1 AND kind = 'close'`,

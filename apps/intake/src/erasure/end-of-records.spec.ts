@@ -41,6 +41,7 @@ async function registered(ageBand: string, facts: object = {}): Promise<CaseFile
       ...facts,
     },
     persons: [{ ageBand }],
+    placesOfRisk: [{ place: 'GE-AJ', reason: 'Her uncle lives there' }],
     travelWindow: { earliest: dayFromNow(20), latest: dayFromNow(20) },
   });
   expect([status, body.errors]).toEqual([201, undefined]);

@@ -237,6 +237,7 @@ import { DeclineNotRevived1780600000002 } from './1780600000002-decline-not-revi
 import { BackAfterAReturn1780600000003 } from './1780600000003-back-after-a-return.js';
 import { LinksOfWhoIsOut1780600000100 } from './1780600000100-links-of-who-is-out.js';
 import { AskedByTheFormer1780600000101 } from './1780600000101-asked-by-the-former.js';
+import { SaltGoesWithPlaces1780600000200 } from './1780600000200-salt-goes-with-places.js';
 
 /** Intake's schema, oldest first. */
 
@@ -477,6 +478,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   BackAfterAReturn1780600000003,
   LinksOfWhoIsOut1780600000100,
   AskedByTheFormer1780600000101,
+  SaltGoesWithPlaces1780600000200,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

@@ -15,8 +15,8 @@ const text = (value: unknown): string => (typeof value === 'string' ? value : ''
 const byText = (a: string, b: string): number => (a < b ? -1 : 1);
 
 /**
- * What the audit log holds of a revision: its evidence by kind and outcome, and one digest over its facts, persons, travel window and
- * evidence, which `npm run audit -- verify` works out from the tables again.
+ * What the audit log holds of a revision: its evidence by kind and outcome, and one digest over its facts, persons, travel window,
+ * evidence, places of risk, added services and whether it only adds, which `npm run audit -- verify` works out from the tables again.
  */
 export function loggedRecord(
   revision: Row,
@@ -32,6 +32,7 @@ export function loggedRecord(
     jsonbText(revision['persons']),
     `${text(revision['window_earliest'])}/${text(revision['window_latest'])}`,
     ...lines.sort(byText),
+    jsonbText([revision['excluded_places'], revision['added_services'], revision['additive']]),
   ];
   const recorded = createHash('sha256').update(written.join('\n')).digest('hex');
   const kinds = evidence.map((row) => `${text(row['kind'])} ${text(row['outcome'])}`).sort(byText);

@@ -44,7 +44,13 @@ const unlogged = (says: string): string => `LEFT JOIN act a ON a.act_id = x.act_
    WHERE l.act_id IS NULL AND (a.act_id IS NULL OR ${isKnown('a', 'recorded_at')})`;
 const IS_RECORDED = `l.detail ? 'recorded' AND l.detail -> 'revision' = to_jsonb(x.revision)`;
 
-/** The same text as `recordedDigest` of intake hashes. */
+/** The same text as `loggedRecord` of intake hashes, and what earlier versions did. */
+const RECORDED_AT_FIRST = `coalesce(v.salt, ''), v.facts::text, v.persons::text,
+  concat(to_char(v.window_earliest, 'YYYY-MM-DD'), '/', to_char(v.window_latest, 'YYYY-MM-DD')), h.lines`;
+const RECORDED = `${RECORDED_AT_FIRST}, jsonb_build_array(v.excluded_places, v.added_services, v.additive)::text`;
+const isDigestOf = (lines: string): string =>
+  `(l.detail ->> 'recorded' IS NOT DISTINCT FROM encode(sha256(convert_to(concat_ws(E'\\n', ${lines}), 'UTF8')), 'hex'))`;
+
 const CHANGED_RECORDS = `WITH ${LOGGED},
   held AS (
     SELECT x.act_id, jsonb_agg(x.kind || ' ' || x.outcome ORDER BY x.kind COLLATE "C", x.outcome COLLATE "C") AS kinds,
@@ -54,15 +60,13 @@ const CHANGED_RECORDS = `WITH ${LOGGED},
   SELECT ${PLACE}, CASE
       WHEN coalesce(h.kinds, '[]') <> coalesce(l.detail -> 'evidence', '[]')
         THEN concat('its evidence is ', coalesce(h.kinds, '[]'), ' now, the log holds ', coalesce(l.detail -> 'evidence', '[]'))
-      ELSE 'facts, persons or travel window, or dates, persons or issuers of its evidence were changed' END AS fault
+      ELSE 'facts, persons, places, services or travel window, or dates, persons or issuers of its evidence were changed' END AS fault
     FROM logged l LEFT JOIN return_revision v USING (act_id) LEFT JOIN held h USING (act_id)
    WHERE l.detail ? 'recorded' AND NOT l.is_ended AND (coalesce(h.kinds, '[]') <> coalesce(l.detail -> 'evidence', '[]')
       -- Guard and suspensions read the place from these columns.
       OR (v.destination_country, v.destination_region) IS DISTINCT FROM
          (nullif(v.facts ->> 'destinationCountry', 'unknown'), nullif(v.facts ->> 'destinationRegion', 'unknown'))
-      OR (v.salt IS NOT NULL OR NOT l.is_erased) AND l.detail ->> 'recorded' IS DISTINCT FROM encode(sha256(convert_to(concat_ws(E'\\n',
-           coalesce(v.salt, ''), v.facts::text, v.persons::text, concat(to_char(v.window_earliest, 'YYYY-MM-DD'), '/', to_char(v.window_latest, 'YYYY-MM-DD')),
-           h.lines), 'UTF8')), 'hex'))
+      OR (v.salt IS NOT NULL OR NOT (l.is_erased OR l.is_being_erased)) AND NOT ${isDigestOf(RECORDED)} AND NOT ${isDigestOf(RECORDED_AT_FIRST)})
   UNION ALL
   SELECT concat('evidence ', x.evidence_id), concat('is ', x.kind, ' ', x.outcome, ', of which the log holds nothing')
     FROM evidence x ${unlogged(IS_RECORDED)}
