@@ -6,7 +6,7 @@ import { changedRecords } from '@safeguard/audit';
 import { until } from '@safeguard/testing';
 import type { Response } from 'supertest';
 import { ActingIntake, APPROVE, REASONS } from '../../test/acting-intake.js';
-import { dayFromNow } from '../../test/case-file.js';
+import { addReview, dayFromNow } from '../../test/case-file.js';
 import type { CaseFile } from '../../test/case-file.js';
 import { everyAct } from '../../test/every-act.js';
 import { keysElsewhere } from '../../test/keys-elsewhere.js';
@@ -241,6 +241,26 @@ test('a decision, an approval, an assignment or a departure that was changed, re
     } finally {
       await intake.outside.query('ROLLBACK');
     }
+  }
+});
+
+test('an approval that was prolonged, or carried on to what nobody signed, is named', async () => {
+  const file = await intake.given();
+  const before = await findings();
+  await intake.act('olga.officer', file, 'decision', APPROVE);
+  const reviewId = await addReview(intake.projections, file, { version: 2 });
+  expect([await intake.count('approval', file), new Set(await findings())]).toEqual([2, new Set(before)]);
+  const carried = (set: string, table = 'approval'): string => `UPDATE ${table} SET ${set} WHERE review_id = '${reviewId}';`;
+  const later = `granted_at = granted_at + interval '1 day', recorded_at = recorded_at + interval '1 day'`;
+  const beyond = /goes beyond the one that it carries on$/;
+  for (const [sql, named] of [
+    [`UPDATE approval SET ${later} WHERE return_id = '${file.returnId}'`, /its approval runs from /],
+    [carried(later), beyond],
+    [carried('review_id = gen_random_uuid()'), beyond],
+    ...['revision = 2', `outcome_digest = 'other'`].map((set) => [carried(set) + carried(set, 'risk_review'), beyond] as const),
+  ] as const) {
+    const found = (await findingsAfter(sql)).filter((finding) => !before.includes(finding));
+    expect([sql, found]).toEqual([sql, [expect.stringMatching(named)]]);
   }
 });
 

@@ -87,4 +87,21 @@ const CHANGED_ASSIGNMENTS = `WITH ${LOGGED},
    WHERE l.act_id IS NULL AND ${isKnown('t', 'assigned_at')}
      AND NOT EXISTS (SELECT FROM logged r WHERE r.act_id = t.act_id AND r.detail ->> 'act' = 'submit' AND NOT r.detail ? 'assigned')`;
 
-export const DECIDED: readonly string[] = [...EFFECTS.map(changedEffect), CHANGED_ASSIGNMENTS];
+/**
+ * An approval runs from its signature, and one that is carried on, by no act, from that of the one before: over revisions that only add, onto
+ * a review that is on file. The database dates it and the service its entry, hence the hour.
+ */
+const STRETCHED_APPROVALS = `WITH ${LOGGED}
+  SELECT ${PLACE}, concat('its approval runs from ', t.granted_at, ' now, the log holds ', l.recorded_at) AS fault
+    FROM logged l JOIN approval t USING (act_id) WHERE t.granted_at <> t.recorded_at OR t.granted_at > l.recorded_at + interval '1 hour'
+  UNION ALL
+  SELECT concat('approval ', t.approval_id), 'goes beyond the one that it carries on'
+    FROM approval t LEFT JOIN approval b ON b.approval_id = t.continues LEFT JOIN risk_review r ON r.review_id = t.review_id
+   WHERE t.act_id IS NULL AND (t.kind = 'carried'
+     AND (t.granted_at, t.decision_revision, t.attempt) = (b.granted_at, b.decision_revision, b.attempt)
+     AND (t.return_id, t.revision, t.outcome_digest, t.level, t.child) = (r.return_id, r.revision, r.outcome_digest, r.overall_level, r.child)
+     AND (t.revision > b.revision OR t.outcome_digest = b.outcome_digest)
+     AND t.revision - b.revision = (SELECT count(*) FROM return_revision v
+       WHERE v.return_id = t.return_id AND v.revision > b.revision AND v.revision <= t.revision AND v.additive)) IS NOT TRUE`;
+
+export const DECIDED: readonly string[] = [...EFFECTS.map(changedEffect), CHANGED_ASSIGNMENTS, STRETCHED_APPROVALS];
