@@ -153,12 +153,15 @@ test('a verifier that cannot see every case fails instead of finding nothing', a
 });
 
 test('an end or an erasure that somebody wrote into the log is named, and hides no change of a live case', async () => {
-  const { caseRef, returnId } = await registered([]);
+  const file = await registered([]);
+  const { caseRef, returnId } = file;
+  const { actId } = (await intake.act('sara.senior', file, 'closing', { reason: 'registered-in-error', explanation: REASONS })).body;
+  await intake.act('sara.senior', file, 'retraction', { actId, reason: 'wrong-case', explanation: REASONS });
   const its = `WHERE return_id = '${returnId}'`;
   const forged = (action: string): string => `INSERT INTO audit_entry (recorded_at, action, actor, organisation, roles, subject, detail)
     VALUES (now(), '${action}', 'system', 'authority-north', '{system}', '${caseRef}', '{"part": "file"}')`;
   const erasure = `INSERT INTO erasure (erasure_id, return_id, part, cause, asked_by, asked_at, contents_erased_at, key_destroyed_at)
-    VALUES (gen_random_uuid(), '${returnId}', 'file', 'retention', 'system', now(), now(), now())`;
+    VALUES (gen_random_uuid(), '${returnId}', 'file', 'retention', 'system', '2020-01-01', now(), now())`;
   for (const [sql, named] of [
     [forged('record.end'), 'is still there'],
     [`${forged('person.erase')}; ${erasure}`, 'was not closed and erased'],

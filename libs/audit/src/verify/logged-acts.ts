@@ -3,12 +3,14 @@ export const ENDED = `
   ended AS (SELECT DISTINCT x.subject FROM audit_entry x
              WHERE x.action = 'record.end' AND NOT EXISTS (SELECT FROM planned_return p WHERE p.case_ref::text = x.subject))`;
 
-/** Erasures of files that can be true: a closing stood when they were asked for. A removal may have opened the case again since. */
+/** Erasures of files that can be true: of a closing that nobody took back. The state does not tell: a removal opens an erased case again. */
 export const ERASED = `
   erased AS (
     SELECT p.case_ref::text AS subject, x.key_destroyed_at IS NOT NULL AS is_done FROM erasure x JOIN planned_return p USING (return_id)
      WHERE x.part = 'file' AND x.contents_erased_at IS NOT NULL AND EXISTS (SELECT FROM closing c WHERE c.return_id = x.return_id
-       AND NOT EXISTS (SELECT FROM act t WHERE t.retracts = c.act_id AND t.recorded_at < x.asked_at)))`;
+       AND NOT EXISTS (SELECT FROM audit_entry t WHERE t.subject = p.case_ref::text AND t.detail ->> 'retracts' = c.act_id::text
+         -- Versions that logged no digest yet let the closing of an erased case be taken back.
+         AND t.audit_entry_id > (SELECT min(audit_entry_id) FROM audit_entry WHERE detail ? 'recorded'))))`;
 
 /**
  * Entries of acts with the act's row. After an erasure words and facts are gone, and after the end of the record everything: the log says
