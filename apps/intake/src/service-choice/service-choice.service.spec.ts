@@ -83,7 +83,7 @@ test('the upgrade suspends what was approved on such a no', async () => {
   const file = await withYesRetracted();
   const { body } = await intake.act('olga.officer', file, 'decision', APPROVE);
   await migration.up(owner as never);
-  await intake.clock.advance({ seconds: 1 });
+  await intake.clock.advance({ minutes: 1 });
   await intake.app.get(AgeingWorker).runDue();
   expect([body.state, await intake.stateOf(file)]).toEqual(['approved', 'suspended']);
 });
