@@ -1801,6 +1801,16 @@ describe('family tracing that is over', () => {
     expect([await held('SV-15'), (await orders(message.caseRef)).length]).toEqual([0, count]);
   });
 
+  test('the search of an earlier plan stops when she goes to another country, though she still wants one', async () => {
+    const { message, caseRef } = await promised();
+    await service.requested(messageOf(ReturnRevised, { ...message, revision: 2 }));
+    expect(await orders(caseRef)).toEqual([]);
+    await service.requested(messageOf(ReturnRevised, { ...message, revision: 3, destinationCountry: 'AL', destinationRegion: null }));
+    expect(await orders(caseRef)).toMatchObject([
+      { reasons: ['tracing-over'], country: null, audience: [{ role: 'officer' }, { organisation: 'ngo-harbour' }] },
+    ]);
+  });
+
   test('a case that is closed abroad orders nobody away from her family', async () => {
     const { message, caseRef } = await promised({ isAbroad: true });
     await service.send(messageOf(ReturnClosed, event(message, 8)));

@@ -38,6 +38,8 @@ export class TracingEndService {
     { need, facts }: { need: SupportNeed; facts: Facts },
     at: Date,
   ): Promise<{ rest: SupportCase; needless: ConfirmationRow[] }> {
+    // A search that she still wants is for the partners of the new country; the promises for the old one end with their place.
+    if (asksForTracing(need) && before.need.country !== null && need.country !== before.need.country) await this.tellToStop(tx, before, at);
     if (asksForTracing(need) || !hasTracing(before)) return { rest: before, needless: [] };
     if (!hasSucceeded(before.need, facts)) await this.tellToStop(tx, before, at);
     const { narrowed, freed } = await takeTracingOut(tx, before.caseRef);
