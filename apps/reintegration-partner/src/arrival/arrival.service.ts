@@ -9,6 +9,7 @@ import type { Portions } from '@safeguard/platform';
 import { CatalogueService } from '../catalogue/catalogue.service.js';
 import { FollowUpPlanService } from '../follow-up/follow-up-plan.service.js';
 import type { HandedOver, Led } from '../support-request/case-effects.js';
+import { aloneAlarm } from '../support-request/left-alone.js';
 import { isLeading } from '../support-request/support-case.js';
 import type { SupportCase } from '../support-request/support-case.js';
 import { aloneKey, attentionCleared } from '../support-request/support-messages.js';
@@ -99,6 +100,19 @@ export class ArrivalService {
       warned.flatMap(({ caseRef }) => missedNoMore(caseRef, this.clock.now(), notMet.includes(caseRef))),
     );
     await this.missAgain(tx, before, rows);
+    // What was kept of the record names the partner of before: while no departure stood, another may have taken the lead, or it had to let go.
+    const partnerBefore = new Map(before.map(({ caseRef, partnerId }) => [caseRef, partnerId]));
+    await handOver(
+      tx,
+      rows.filter(({ caseRef, partnerId }) => partnerId !== null && partnerBefore.has(caseRef)),
+    );
+    const alone = rows.filter(
+      ({ caseRef, partnerId }) => partnerId === null && partnerBefore.get(caseRef) === null && there.includes(caseRef),
+    );
+    await this.outbox.add(
+      tx,
+      alone.map((row) => aloneAlarm(row, this.clock.now())),
+    );
   }
 
   /** She had not been met when the wait was called off, for a death or an abort, and had been on the way after all. */

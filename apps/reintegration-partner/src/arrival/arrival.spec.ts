@@ -550,6 +550,31 @@ describe('no alarm is lost', () => {
   });
 });
 
+describe('the partner of an earlier plan is not told her new country', () => {
+  const elsewhere = (caseRef: string) =>
+    service.requested(messageOf(ReturnRevised, { ...facts(), caseRef, revision: 2, destinationCountry: 'AL', destinationRegion: null }));
+  const toHarbour = expect.arrayContaining([{ role: 'partner-coordinator', organisation: 'ngo-harbour' }]);
+
+  test.each([false, true])('by its own concern, which is heard (she has left: %s)', async (hasLeft) => {
+    await service.partner('ngo-harbour');
+    const message = facts();
+    const { caseRef } = message;
+    await service.confirm(COORDINATOR, (await service.requested(message)).requestId);
+    await elsewhere(caseRef);
+    if (hasLeft) await service.send(departed(caseRef, { revision: 2, destinationCountry: 'AL' }));
+    await service.settled();
+    service.clock.set(LANDS);
+    expect((await service.call(COORDINATOR, 'post', `/api/returns/${caseRef}/concern`, { safety: 'harmed' })).status).toBe(201);
+    expect(await alarm(caseRef, 'AL-19', 'critical')).toMatchObject({ country: null, audience: toHarbour });
+  });
+
+  test('by the alarm that its promise is lost', async () => {
+    const caseRef = await onTheWay();
+    await elsewhere(caseRef);
+    expect(await alarm(caseRef, 'AL-10')).toMatchObject({ country: null, audience: toHarbour });
+  });
+});
+
 test('an arrival that is scheduled years ahead by mistake is awaited as if it were three days', async () => {
   const caseRef = await onTheWay({ scheduledArrivalAt: '2036-03-23T14:00:00.000Z' });
   service.clock.set('2027-03-27T08:00:00.000Z');
@@ -1174,6 +1199,48 @@ describe('follow-ups', () => {
     await alarm(caseRef, 'AL-17', 'high');
     expect((await arrive(caseRef, { condition: 'safe', at: '2027-04-24T20:00:00.000Z' })).status).toBe(201);
     expect(await states(caseRef)).toBe('recorded,stopped,stopped,stopped,planned,planned,planned,planned');
+  });
+
+  test.each(['barred', 'suspended'])('a partner that is %s while the departure is being corrected lets go at once', async (how) => {
+    const { partnerId } = await service.partner('ngo-harbour');
+    const caseRef = await arrived();
+    await service.send(messageOf(ReturnReopened, said(caseRef, 8)));
+    await service.settled();
+    await service.due();
+    const [request] = await service.rows<{ id: string }>('SELECT support_request_id AS id FROM support_case WHERE case_ref = $1', [
+      caseRef,
+    ]);
+    const out = await (how === 'barred'
+      ? service.call('olga.officer', 'post', `/api/support-requests/${request!.id}/bar`, { partnerId })
+      : service.call(OPERATOR, 'patch', `/api/partners/${partnerId}`, { status: 'suspended' }, { 'if-match': '1' }));
+    expect(out.status).toBe(200);
+    await service.due();
+    for (const condition of ['concern', 'safe']) expect((await arrive(caseRef, { condition, at: LANDS })).status).toBe(404);
+    await service.send(departed(caseRef, { version: 9 }));
+    expect(await states(caseRef)).toBe('planned,planned,planned,planned');
+    expect((await service.call(CASEWORKER, 'get', '/api/follow-ups')).body.items).toEqual([]);
+    await service.expectLeft(
+      AttentionRaised,
+      (each) => each.caseRef === caseRef && each.code === 'AL-10' && each.reasons.includes('no-lead-partner'),
+    );
+  });
+
+  test('whoever takes the lead while the departure is being corrected makes the visits', async () => {
+    const { partnerId } = await service.partner('ngo-harbour');
+    const caseRef = await onTheWay();
+    service.clock.set(LANDS);
+    await arrive(caseRef, { condition: 'safe', at: LANDS });
+    await service.partner('ngo-lighthouse');
+    await service.send(messageOf(ReturnReopened, said(caseRef, 8)));
+    await service.settled();
+    await service.call(OPERATOR, 'patch', `/api/partners/${partnerId}`, { registrationExpiresOn: '2027-03-22' }, { 'if-match': '1' });
+    await service.due();
+    const [asked] = (await service.call(OTHER, 'get', '/api/support-requests?open=true')).body.items as PartnerView[];
+    expect((await service.confirm(OTHER, asked?.supportRequestId ?? '')).status).toBe(201);
+    await service.send(departed(caseRef, { version: 9 }));
+    await service.settled();
+    expect((await service.call(CASEWORKER, 'get', '/api/follow-ups')).body.items).toEqual([]);
+    expect((await service.call(OTHER, 'get', '/api/follow-ups')).body.items).toHaveLength(4);
   });
 
   test('whoever is suspended loses whom it looks after: nobody does until another has said yes, and that is an alarm', async () => {

@@ -1,5 +1,6 @@
 import type { Tx } from '@safeguard/persistence';
 import { IS_LET_GO, MUST_LET_GO } from '../support-request/must-let-go.js';
+import { GOES_ON, IS_LIVE } from '../support-request/support-case.js';
 import type { FollowedCase } from './followed-case.js';
 
 export async function followedCase(tx: Tx, caseRef: string): Promise<FollowedCase | undefined> {
@@ -48,6 +49,15 @@ export function whoPromised(tx: Tx, caseRef: string): Promise<Reporter[]> {
        FROM confirmation a LEFT JOIN offer o USING (case_ref, partner_id) WHERE a.case_ref = $1 ORDER BY a.confirmation_id DESC`,
     [caseRef],
   );
+}
+
+/** Whether the partner knows it anyway: it awaits or visits her, or still promises something there. */
+export async function knowsCountry(tx: Tx, { caseRef, country }: FollowedCase, partnerId: string): Promise<boolean> {
+  const rows = await tx.query<object[]>(
+    `SELECT FROM confirmation k WHERE k.case_ref = $1 AND k.partner_id = $2 AND k.country = $3 AND (k.${IS_LIVE} OR ${GOES_ON})`,
+    [caseRef, partnerId, country],
+  );
+  return rows.length > 0;
 }
 
 export async function insertConcern(

@@ -8,7 +8,7 @@ import { Clock, FieldProblems, newId, NotYours } from '@safeguard/platform';
 import { isOfPartner, looksAfter } from '../arrival/looks-after.js';
 import { answersFor, attentionRaised } from '../support-request/support-messages.js';
 import type { ConcernDto, ConcernView } from './concern.dto.js';
-import { followUnawaited, followedCase, insertConcern, whoPromised } from './concern.queries.js';
+import { followUnawaited, followedCase, insertConcern, knowsCountry, whoPromised } from './concern.queries.js';
 import type { Reporter } from './concern.queries.js';
 import { tellsOfHarm } from './follow-up-findings.js';
 import { nextEventVersion } from './follow-up.queries.js';
@@ -52,6 +52,8 @@ export class ConcernService {
     const concernId = newId();
     await insertConcern(tx, { concernId, caseRef: followed.caseRef, safety, retrafficking, by: caller.userId, told: told ?? null }, at);
     const partner = whose.isOut ? [] : answersFor(whose);
+    // No former partner is told a country, also where it is the same: the gap would say that it has changed.
+    const isCountryKnown = await asSystem(tx, () => knowsCountry(tx, followed, whose.partnerId));
     const version = await asSystem(tx, () => nextEventVersion(tx, followed.caseRef, { isDanger: true }));
     const about = { caseRef: followed.caseRef, version, at: at.toISOString() };
     const harm = tellsOfHarm({ safety, retrafficking });
@@ -64,7 +66,7 @@ export class ConcernService {
           dedupeKey: `AL-19:concern:${concernId}`,
           caseRef: followed.caseRef,
           authority: followed.authority,
-          country: followed.country,
+          country: isCountryKnown ? followed.country : null,
           audience: [...partner, { role: 'monitor' }, { role: 'identifier' }, { role: 'officer', organisation: followed.authority }],
           // Which danger is for whoever may open the case.
           reasons: ['not-safe'],

@@ -271,7 +271,8 @@ function losses({ of, plan, lossIsNews, withdrawn }: Step, at: Date, around: Sur
         dedupeKey: isFurther ? furtherLossKey(gone[0]?.confirmationId ?? of.caseRef) : lossKey(of.caseRef),
         caseRef: of.caseRef,
         authority: of.authority,
-        country: of.need.country,
+        // Who promised for another country does not learn where she is.
+        country: told.every(({ country }) => country === of.need.country) ? of.need.country : null,
         audience: [
           { role: 'officer', organisation: of.authority },
           // Whoever is there already has nobody else to notice that nobody looks after them.

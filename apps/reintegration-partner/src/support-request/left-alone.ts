@@ -1,3 +1,4 @@
+import type { FollowedCase } from '../follow-up/followed-case.js';
 import type { HandedOver, Step } from './case-effects.js';
 import { aloneKey, attentionCleared, attentionRaised } from './support-messages.js';
 
@@ -10,9 +11,12 @@ export function leftAlone(steps: readonly Step[], lost: readonly string[], hande
     if (to !== null) return from === null ? [attentionCleared(aloneKey(caseRef), at)] : [];
     const of = steps.find((step) => step.of.caseRef === caseRef)?.of;
     if (of === undefined || (lost.includes(caseRef) && !of.supportLost)) return [];
-    const { authority, need } = of;
-    const audience = [{ role: 'officer', organisation: authority }, { role: 'monitor' }];
-    const about = { caseRef, authority, country: need.country, audience, reasons: ['no-lead-partner'] };
-    return [attentionRaised({ code: 'AL-10', severity: 'critical', dedupeKey: aloneKey(caseRef), ...about }, at)];
+    return [aloneAlarm({ caseRef, authority: of.authority, country: of.need.country }, at)];
   });
+}
+
+export function aloneAlarm({ caseRef, authority, country }: Pick<FollowedCase, 'caseRef' | 'authority' | 'country'>, at: Date): object {
+  const audience = [{ role: 'officer', organisation: authority }, { role: 'monitor' }];
+  const about = { caseRef, authority, country, audience, reasons: ['no-lead-partner'] };
+  return attentionRaised({ code: 'AL-10', severity: 'critical', dedupeKey: aloneKey(caseRef), ...about }, at);
 }

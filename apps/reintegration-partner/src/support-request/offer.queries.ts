@@ -133,7 +133,7 @@ export function casesWithoutGround(tx: Tx, partnerIds: readonly string[], { limi
   return tx.query<{ caseRef: string }[]>(
     `SELECT case_ref AS "caseRef" FROM (
      SELECT a.case_ref FROM arrival a JOIN support_case s USING (case_ref)
-     WHERE a.partner_id = ANY ($1) AND a.state <> 'called-off' AND s.phase = 'departed' AND ${MUST_LET_GO}
+     WHERE a.partner_id = ANY ($1) AND a.state <> 'called-off' AND ${MUST_LET_GO}
      UNION ALL SELECT case_ref FROM confirmation WHERE partner_id = ANY ($1) AND ${IS_LIVE}
      UNION ALL SELECT k.case_ref FROM support_request r JOIN support_case s USING (case_ref, support_request_id)
        JOIN confirmation k ON k.case_ref = s.case_ref JOIN partner_place pl USING (partner_place_id)

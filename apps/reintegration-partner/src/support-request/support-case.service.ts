@@ -168,8 +168,13 @@ export class SupportCaseService {
       const plan = this.plan({ need, confirmations, offers: each.offers }, { ...each, supportLost }, at);
       return { of: each, plan: { ...plan, ended: [...plan.ended, ...gone] }, lossIsNews: !isClosed(each.phase), endedBy: 'time', ...how };
     });
+    // A confirmed arrival outlasts a departure that is taken back. Nobody takes it over then, but who must let go does.
+    const unled = cases
+      .filter(({ phase }) => phase !== 'departed')
+      .map(({ caseRef }) => ({ caseRef, partnerId: null, organisation: null, byLiaison: false }));
     await asSystem(tx, async () => {
       await this.carryOut(tx, steps, at);
+      await this.arrivals.handOver(tx, unled);
       await this.sayWhoIsAsked(tx, cases, steps);
     });
   }
