@@ -1,7 +1,7 @@
 import { ALERTS, AttentionCleared, AttentionRaised, messageOf } from '@safeguard/contracts';
 import type { AlertCode, Severity } from '@safeguard/contracts';
 import type { CaseStanding } from '../planned-return/case-standing.js';
-import { audienceOf } from '../planned-return/state-change.js';
+import { audienceOf, countryFor } from '../planned-return/state-change.js';
 
 export interface Raise {
   /** Tells two alerts of one code and case apart: an objection's id, a journey's. */
@@ -25,14 +25,15 @@ const keyOf = (code: AlertCode, caseRef: string, subject?: string): string =>
  * state; an act is over when it is recorded, so its alert ends by acknowledgement or by an act of its own.
  */
 export function raised(code: AlertCode, standing: CaseStanding, raise: Raise): AttentionRaised {
+  const audience = raise.audience ?? audienceOf(code, standing);
   return messageOf(AttentionRaised, {
     code,
     severity: raise.severity ?? ALERTS[code].severity,
     dedupeKey: keyOf(code, standing.caseRef, raise.subject),
     caseRef: standing.caseRef,
-    country: standing.current?.destinationCountry ?? null,
+    country: countryFor(audience, standing),
     dueAt: raise.dueAt?.toISOString() ?? null,
-    audience: raise.audience ?? audienceOf(code, standing),
+    audience,
     authority: standing.organisation,
     reasons: [...(raise.reasons ?? [])],
     at: raise.at.toISOString(),

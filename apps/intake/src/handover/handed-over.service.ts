@@ -1,7 +1,8 @@
 import type { Tx } from '@safeguard/persistence';
+import { cleared } from '../act/raised.js';
 import { deletionAlert } from '../person/withdrawal-alerts.js';
 import type { CaseStanding } from '../planned-return/case-standing.js';
-import { handedAbroad, handedTo, noteRefusedCopies } from './handover.queries.js';
+import { handedAbroad, handedTo, noteRefusedCopies, readersAmong } from './handover.queries.js';
 
 /** Tells whoever has read the handover to delete it; with `persons`, what it said of these. */
 export async function handoverOver(
@@ -12,6 +13,22 @@ export async function handoverOver(
 ): Promise<object[]> {
   const partners = await handedTo(tx, of.returnId, persons);
   return partners.length === 0 ? [] : [deletionAlert(of, partners, persons === null ? 'handover-over' : 'person-removed', at)];
+}
+
+/**
+ * Who has read the handover and leads no more deletes it, unless it leads again. Told when its own promise ends, which it sees anyway: at
+ * another partner's yes, or at the departure, the alert would tell it how far the new plan is.
+ */
+export async function leadChanged(tx: Tx, confirmationIds: readonly string[], cases: readonly CaseStanding[], at: Date): Promise<object[]> {
+  return (await readersAmong(tx, confirmationIds)).flatMap(({ returnId, partnerId, organisation, hasMet }): object[] => {
+    const of = cases.find((each) => each.returnId === returnId);
+    // The end of a return tells its readers itself.
+    if (of?.withdrawnAt !== null || of.closedAt !== null) return [];
+    const subject = `handover-over.${partnerId}`;
+    if (of.confirmations.some((each) => each.lead && each.organisation === organisation)) return [cleared('AL-15', of, at, subject)];
+    // Abroad it may be all she has, without a promise and also while her departure is being corrected.
+    return of.departure !== null || hasMet ? [] : [deletionAlert(of, [organisation], 'handover-over', at, subject)];
+  });
 }
 
 /** Help abroad outlasts the closing, but no copy outlasts the file. */

@@ -1,11 +1,11 @@
-import { AttentionRaised, messageOf, ReturnApproved, SupportConfirmed } from '@safeguard/contracts';
+import { AttentionCleared, AttentionRaised, messageOf, ReturnApproved, SupportConfirmed } from '@safeguard/contracts';
 import { Portions } from '@safeguard/platform';
 import { baselineFacts, SIGNED, until } from '@safeguard/testing';
 import type pg from 'pg';
 import { ActingIntake, APPROVE } from '../../test/acting-intake.js';
 import { addConfirmation, addPerson, addRequest, addReview, becomes, Connections, dayFromNow, OLGA } from '../../test/case-file.js';
 import type { CaseFile } from '../../test/case-file.js';
-import { confirmationMessage, withdrawalMessage } from '../../test/running-intake.js';
+import { confirmationMessage, lapseMessage, withdrawalMessage } from '../../test/running-intake.js';
 import { EIGHT } from '../../test/standing.js';
 import { BlindIndexService } from '../blind-index/blind-index.service.js';
 import { ErasureService } from '../erasure/erasure.service.js';
@@ -750,6 +750,56 @@ test('whoever has read the handover deletes it when the return is given up, clos
   expect([unread, withdrawn, duplicate, abroad].map(toldToDelete)).toMatchObject([[], [over], [over], [over]]);
   // Not at the closing: help abroad outlasts it.
   expect(String(toldToDelete(abroad)[0]?.['at']) >= at).toBe(true);
+});
+
+describe('the partner of an earlier plan', () => {
+  const promiseOf = ({ caseRef, confirmationId }: CaseFile) =>
+    confirmationMessage(caseRef, [dayFromNow(14), dayFromNow(40)], { confirmationId });
+
+  test('is not told her new country with the end of the approval', async () => {
+    const file = await handedOver();
+    const facts = { destinationCountry: 'GH' };
+    expect((await intake.send('patch', 'sara.senior', `/api/returns/${file.caseRef}`, { facts }, { revision: 1 })).status).toBe(200);
+    await say(file, 'CN-04', false);
+    await until(() => toldToDelete(file).length > 0);
+    const told = intake.notification.neighbour
+      .of(AttentionRaised, file.caseRef)
+      .filter(({ audience }) => JSON.stringify(audience).includes('ngo-harbour'));
+    expect(told).toContainEqual(expect.objectContaining({ code: 'AL-07' }));
+    expect(told.filter(({ country }) => country === 'GH')).toEqual([]);
+  });
+
+  test('deletes what it has read as soon as its own promise ends, unless it leads again', async () => {
+    const [unread, withdrawn, abroad, met, file] = [
+      await registered(),
+      await handedOver(),
+      await handedOver(),
+      await handedOver(),
+      await handedOver(),
+    ];
+    await intake.act('olga.officer', withdrawn, 'withdrawal', { by: 'person', reasons: 'She has decided to stay after all.' });
+    await intake.act('olga.officer', abroad, 'departure-outside', { by: 'person', knownThrough: 'person', account: 'Left alone.' }, {});
+    await intake.outside.query(
+      `INSERT INTO arrival_event (return_id, version, kind, partner_id, at, detail, received_at)
+       SELECT return_id, 1, 'confirmed', partner_id, now(), '{}', now() FROM support_confirmation WHERE return_id = $1`,
+      [met.returnId],
+    );
+    const files = [unread, withdrawn, abroad, met, file];
+    for (const each of files) {
+      await intake.partner.say(lapseMessage(promiseOf(each)));
+      const ended = `SELECT FROM support_confirmation WHERE return_id = $1 AND status = 'lapsed'`;
+      await until(async () => (await intake.outside.query(ended, [each.returnId])).rowCount === 1);
+    }
+    const order = await until(() => toldToDelete(file)[0]);
+    await intake.partner.say(messageOf(SupportConfirmed, { ...promiseOf(file), version: 3 }));
+    await until(() =>
+      intake.notification.neighbour.events.some(
+        ({ type, data }) => type === AttentionCleared.type && data['dedupeKey'] === order['dedupeKey'],
+      ),
+    );
+    const over = { reasons: ['handover-over'], ...TO_DELETE };
+    expect(files.map(toldToDelete)).toMatchObject([[], [over], [], [], [over]]);
+  });
 });
 
 test('what a partner without an account has to hear is told to the liaisons, also after its promise is over', async () => {

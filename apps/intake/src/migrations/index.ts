@@ -238,6 +238,7 @@ import { BackAfterAReturn1780600000003 } from './1780600000003-back-after-a-retu
 import { LinksOfWhoIsOut1780600000100 } from './1780600000100-links-of-who-is-out.js';
 import { AskedByTheFormer1780600000101 } from './1780600000101-asked-by-the-former.js';
 import { SaltGoesWithPlaces1780600000200 } from './1780600000200-salt-goes-with-places.js';
+import { ReadersAmongPartners1780600000400 } from './1780600000400-readers-among-partners.js';
 
 /** Intake's schema, oldest first. */
 
@@ -479,6 +480,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   LinksOfWhoIsOut1780600000100,
   AskedByTheFormer1780600000101,
   SaltGoesWithPlaces1780600000200,
+  ReadersAmongPartners1780600000400,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

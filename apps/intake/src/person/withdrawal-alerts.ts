@@ -37,11 +37,12 @@ export function deletionAlert(
   partnerOrganisations: readonly string[],
   reason: 'handover-over' | 'person-removed' | ConsentCode,
   at: Date,
+  subject = `${reason}.${thisTime(at)}`,
 ): AttentionRaised {
   return messageOf(AttentionRaised, {
     code: 'AL-15',
     severity: ALERTS['AL-15'].severity,
-    dedupeKey: `AL-15:${reason}.${thisTime(at)}:${caseRef}`,
+    dedupeKey: `AL-15:${subject}:${caseRef}`,
     caseRef,
     country: null,
     dueAt: addWorkingDays(at, HISTORY_DELETED_WITHIN).toISOString(),

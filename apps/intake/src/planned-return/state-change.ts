@@ -74,6 +74,13 @@ export function audienceOf(
   return audience.slice(0, MOST_AUDIENCE);
 }
 
+/** After a change of destination the old promises stand here until word of their end comes: their partners do not learn the new one. */
+export function countryFor(audience: AttentionRaised['audience'], { current, confirmations }: CaseStanding): string | null {
+  const destination = current?.destinationCountry ?? null;
+  const elsewhere = confirmations.filter(({ country }) => country !== destination);
+  return elsewhere.some(({ organisation }) => audience.some((each) => each.organisation === organisation)) ? null : destination;
+}
+
 const dedupeKey = (key: string, caseRef: string): string => `${key}:${caseRef}`;
 
 /** reintegration-partner raises the same alert under the same key: of whoever has left, it alone says when support is there again. */
@@ -84,7 +91,7 @@ export const attentionOver = (key: string, caseRef: string, at: Date): Attention
   messageOf(AttentionCleared, { dedupeKey: dedupeKey(key, caseRef), at: at.toISOString() });
 
 function attentionMessages(standing: CaseStanding, wanted: readonly Attention[], at: Date): object[] {
-  const { caseRef, current, stored } = standing;
+  const { caseRef, stored } = standing;
   const raised = wanted.filter(({ key }) => !stored.attention.includes(key));
   const cleared = stored.attention.filter((key) => !wanted.some((attention) => attention.key === key) && !isLeftToPartners(key, standing));
   return [
@@ -94,7 +101,7 @@ function attentionMessages(standing: CaseStanding, wanted: readonly Attention[],
         severity,
         dedupeKey: dedupeKey(key, caseRef),
         caseRef,
-        country: current?.destinationCountry ?? null,
+        country: countryFor(audienceOf(code, standing), standing),
         dueAt: dueAt?.toISOString() ?? null,
         audience: audienceOf(code, standing).filter(({ role }) => roles?.includes(role) ?? true),
         authority: standing.organisation,

@@ -8,11 +8,13 @@ import type {
   SupportRequested,
   SupportWithdrawn,
 } from '@safeguard/contracts';
-import { Inbox } from '@safeguard/messaging';
+import { Inbox, Outbox } from '@safeguard/messaging';
 import type { Received } from '@safeguard/messaging';
 import { InjectTransactions, SYSTEM, Transactions } from '@safeguard/persistence';
 import { Clock } from '@safeguard/platform';
+import { leadChanged } from '../handover/handed-over.service.js';
 import { AnswerService } from '../planned-return/answer.service.js';
+import type { RecordAnswers } from '../planned-return/answer.service.js';
 import { CaseStateService } from '../planned-return/case-state.service.js';
 import { endLinksUntil, followBars, followPartnersBack, followPartnersOut, putOutUnheard } from './partner-out.queries.js';
 import { partnersPapers } from './partners-papers.queries.js';
@@ -29,6 +31,7 @@ export class SupportService {
   constructor(
     private readonly answers: AnswerService,
     private readonly inbox: Inbox,
+    private readonly outbox: Outbox,
     @InjectTransactions('projections') private readonly projections: Transactions,
     private readonly states: CaseStateService,
     private readonly clock: Clock,
@@ -39,7 +42,7 @@ export class SupportService {
   }
 
   confirmed(batch: readonly Received<SupportConfirmed>[]): Promise<void> {
-    return this.answers.record(batch, storeConfirmations);
+    return this.recordPromises(batch, storeConfirmations, ({ lead }) => lead);
   }
 
   declined(batch: readonly Received<SupportDeclined>[]): Promise<void> {
@@ -47,7 +50,20 @@ export class SupportService {
   }
 
   ended(batch: readonly Received<SupportLapsed | SupportWithdrawn>[]): Promise<void> {
-    return this.answers.record(batch, storeEnds);
+    return this.recordPromises(batch, storeEnds, () => true);
+  }
+
+  private recordPromises<T extends Pick<SupportConfirmed, 'caseRef' | 'confirmationId'>>(
+    batch: readonly Received<T>[],
+    write: RecordAnswers<T>,
+    mayBeOfLead: (message: T) => boolean,
+  ): Promise<void> {
+    const ids = batch.flatMap(({ data }) => (mayBeOfLead(data) ? [data.confirmationId] : []));
+    return this.answers.record(batch, write, async (tx, cases) => {
+      const standings = cases.map(({ standing }) => standing);
+      // The time under the lock of the cases: of an alert and its end the later one counts.
+      await this.outbox.add(tx, await leadChanged(tx, ids, standings, this.clock.now()));
+    });
   }
 
   barsChanged(batch: readonly Received<BarsChanged>[]): Promise<void> {

@@ -1,0 +1,27 @@
+import type { MigrationInterface, QueryRunner } from 'typeorm';
+import { PARTNER_LEARNT_NAMES } from './1777000000200-no-emergency-against-her-word.js';
+
+/** A partner whose promise ended before she left kept her name and history until the file was erased. */
+export class ReadersAmongPartners1780600000400 implements MigrationInterface {
+  readonly name = 'ReadersAmongPartners1780600000400';
+
+  async up(db: QueryRunner): Promise<void> {
+    await db.query(`
+CREATE FUNCTION readers_among(promises uuid[]) RETURNS TABLE (return_id uuid, partner_id uuid, organisation text, has_met boolean)
+  LANGUAGE plpgsql STABLE SECURITY DEFINER SET search_path = public, pg_temp SET plan_cache_mode = force_generic_plan AS $$
+BEGIN
+  RETURN QUERY SELECT DISTINCT c.return_id, c.partner_id, c.organisation, EXISTS (
+      SELECT FROM public.arrival_event a WHERE a.return_id = c.return_id AND a.partner_id = c.partner_id AND a.kind IN ('confirmed', 'follow-up'))
+    FROM public.support_confirmation c JOIN public.planned_return p ON p.return_id = c.return_id
+    CROSS JOIN LATERAL (SELECT FROM public.audit_entry e
+      WHERE e.subject = p.case_ref::text AND e.organisation = c.organisation AND ${PARTNER_LEARNT_NAMES} LIMIT 1) has_read
+   WHERE c.confirmation_id = ANY (promises);
+END $$;
+REVOKE ALL ON FUNCTION readers_among FROM PUBLIC;
+GRANT EXECUTE ON FUNCTION readers_among TO intake_projections;`);
+  }
+
+  async down(db: QueryRunner): Promise<void> {
+    await db.query('DROP FUNCTION readers_among');
+  }
+}
