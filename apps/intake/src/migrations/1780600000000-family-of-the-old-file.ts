@@ -3,8 +3,7 @@ import { changed, undone } from './sql-text.js';
 import type { Change } from './sql-text.js';
 
 const SETTINGS = 'LANGUAGE plpgsql SET search_path = public, pg_temp SET plan_cache_mode = force_generic_plan';
-const FUNCTIONS =
-  'is_one_person, shared_persons, files_here, family_of, stays_behind, is_parted_by_another_file, leaves_child_of_another_file';
+const FUNCTIONS = 'is_one_person, shared_persons, files_here, family_of, stays_behind, left_for, leaves_child_of_another_file';
 const isHere = (file: string): string => `(public.live_departure(${file})).departure_id IS NULL`;
 const tokensOf = (person: string, which: string): string => `ARRAY(
     SELECT t.token FROM public.person n JOIN public.person_token t USING (return_id, person_ref) WHERE n.person_ref = ${person} AND ${which} ORDER BY 1)`;
@@ -33,10 +32,10 @@ BEGIN
 END $$;
 
 -- Other files of its people on which nobody has left. Within one authority: another is never told what is in a file.
-CREATE FUNCTION files_here(of_return uuid) RETURNS TABLE (file_id uuid, there uuid) ${SETTINGS} AS $$
+CREATE FUNCTION files_here(of_return uuid) RETURNS TABLE (file_id uuid, there uuid, as_principals boolean) ${SETTINGS} AS $$
 BEGIN
   RETURN QUERY
-  SELECT s.file_id, s.there FROM public.shared_persons(of_return) s
+  SELECT s.file_id, s.there, s.as_principals FROM public.shared_persons(of_return) s
    WHERE (SELECT count(DISTINCT p.organisation) FROM public.planned_return p WHERE p.return_id IN (of_return, s.file_id)) = 1
      AND ${isHere('s.file_id')} AND public.is_one_person(s.here, s.there);
 END $$;
@@ -61,20 +60,27 @@ BEGIN
             WHERE (s.file_id = ANY (along) OR (public.live_departure(s.file_id)).departed_at > since) AND public.is_one_person(s.here, s.there));
 END $$;
 
--- One of its people is to go on another file, without a companion or a relative of this one.
-CREATE FUNCTION is_parted_by_another_file(of_return uuid) RETURNS boolean ${SETTINGS} AS $$
+-- What a file has to ask of one other file alone, on which somebody of it is to go. Asked of all that are linked to it, as its open
+-- questions are, her new file would halt the man who was taken off the old one, and so tell him of it.
+CREATE FUNCTION left_for(of_return uuid, going uuid) RETURNS uuid[] ${SETTINGS} AS $$
 DECLARE
-  together uuid[] := public.family_of(of_return);
+  is_ended CONSTANT boolean := (SELECT p.state IN ('withdrawn', 'closed') FROM public.planned_return p WHERE p.return_id = of_return);
+  goes_on CONSTANT boolean := (SELECT p.state FROM public.planned_return p WHERE p.return_id = going)
+    IN ('under-review', 'blocked', 'awaiting-support', 'ready-for-decision', 'approved', 'suspended');
+  together uuid[];
 BEGIN
-  IF EXISTS (SELECT FROM public.person n WHERE n.return_id = of_return AND n.role = 'accompanying' AND n.left_at IS NULL) THEN
-    together := together || of_return;
+  -- Two files that both go on under one number are, as a rule, those of two relatives.
+  IF NOT goes_on OR NOT ${isHere('of_return')} OR NOT EXISTS (
+    SELECT FROM public.person a JOIN public.person_token x USING (return_id, person_ref), public.person b JOIN public.person_token y USING (return_id, person_ref)
+     WHERE a.return_id = of_return AND b.return_id = going AND a.left_at IS NULL AND b.left_at IS NULL
+       AND x.token = y.token AND x.identifying AND (is_ended OR public.is_one_person(a.person_ref, b.person_ref))) THEN
+    RETURN '{}';
   END IF;
-  IF together = '{}' OR NOT ${isHere('of_return')} THEN RETURN false; END IF;
-  RETURN EXISTS (
-    SELECT FROM (SELECT DISTINCT s.file_id FROM public.shared_persons(of_return) s) other, unnest(together) id
-     WHERE (SELECT p.state FROM public.planned_return p WHERE p.return_id = other.file_id)
-             IN ('under-review', 'blocked', 'awaiting-support', 'ready-for-decision', 'approved', 'suspended')
-       AND (id = of_return OR ${isHere('id')} AND NOT public.has_left_family(id)) AND public.stays_behind(id, other.file_id));
+  together := ARRAY(
+    SELECT id FROM unnest(public.family_of(of_return)) id WHERE ${isHere('id')} AND NOT public.has_left_family(id)
+    UNION SELECT of_return FROM public.person n WHERE n.return_id = of_return AND n.role = 'accompanying' AND n.left_at IS NULL);
+  -- No one act raises the question of who stays behind, so the file stands for it.
+  RETURN ARRAY(SELECT DISTINCT of_return FROM unnest(together) id WHERE public.stays_behind(id, going));
 END $$;
 
 -- An adult of this return is, or was, in a family with a child that stays: on another file.
@@ -93,12 +99,28 @@ END $$;
 REVOKE ALL ON FUNCTION ${FUNCTIONS} FROM PUBLIC;`;
 
 const BY_A_TOKEN = 'public.have_one_principal(n.return_id, of_return)';
-const REFUSAL = 'SELECT d.act_id FROM (SELECT x.act_id, x.outcome';
+const THE_OTHER = 'CASE WHEN NEW.return_id = f.return_id THEN f.earlier_id ELSE f.return_id END';
+/** How a file stands for one other; `OFFSET 0` has each function called once. */
+const judged = (other: string, held: string, outcome: string, questions: string): string => `LATERAL (
+      SELECT CASE WHEN x.own = '{}' OR x.outcome = 'refused' THEN x.outcome ELSE 'suspended' END AS outcome, x.questions || x.own AS questions
+        FROM (SELECT ${outcome} AS outcome, ${questions} AS questions, public.left_for(${other}, ${held}) AS own OFFSET 0) x)`;
 const NO_FORMER = 'IF former IS NULL';
 
 const CHANGES = Object.entries<Change[]>({
-  // No one act raises this question, so the file stands for it.
-  open_questions: [[REFUSAL, `SELECT of_return WHERE public.is_parted_by_another_file(of_return)\n    UNION ${REFUSAL}`]],
+  unnamed_files: [
+    [
+      'JOIN judged o ON o.other = p.other',
+      `JOIN judged j ON j.other = p.other CROSS JOIN ${judged('p.other', 'p.held', 'j.outcome', 'j.questions')} o`,
+    ],
+  ],
+  related_files: [
+    ['questions_mark(public.open_questions(o.return_id))', 'questions_mark(j.questions)'],
+    [
+      'LATERAL (SELECT public.file_outcome(o.return_id) AS outcome)',
+      judged('o.return_id', 'of_return', 'public.file_outcome(o.return_id)', 'public.open_questions(o.return_id)'),
+    ],
+  ],
+  note_questions: [[`open_questions(${THE_OTHER})`, `open_questions(${THE_OTHER}) || public.left_for(${THE_OTHER}, NEW.return_id)`]],
   leaves_child_of_former_family: [
     [NO_FORMER, `IF public.leaves_child_of_another_file(of_return) THEN RETURN true; END IF;\n  ${NO_FORMER}`],
   ],

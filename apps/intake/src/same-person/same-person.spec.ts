@@ -740,6 +740,22 @@ test.each([
   expect((await intake.get(user, `/api/returns/${caseRef as string}`)).body.halts).toEqual(halts);
 });
 
+test('her lawyer is no question for a man who was taken off her return, nor for one who shares her number', async () => {
+  const numbers = [{ kind: 'passport', number: `FE1234${String(newToken())}` }];
+  const named = (full: string) => ({ persons: [{ identity: { names: [{ full }], numbers } }] });
+  const [hers, token] = [await register(named('Halyna Made-Up')), newToken()];
+  const companion = await addPerson(intake.acts, hers, token);
+  const [takenOff, husband] = [await identify(intake.acts, await intake.given(), token), await register(named('Taras Made-Up'))];
+  await intake.outside.query('UPDATE person SET left_at = now() WHERE person_ref = $1', [companion]);
+  await intake.act('olga.officer', hers, 'access', { userId: 'https://id.example|hers', role: 'representative' }, {});
+  expect((await view(husband)).relatedFiles).toMatchObject([{ outcome: 'open' }]);
+  await intake.act('olga.officer', hers, 'withdrawal', GIVEN_UP);
+  expect((await view(await register(named('Halyna Made-Up')))).relatedFiles).toContainEqual(
+    expect.objectContaining({ outcome: 'suspended' }),
+  );
+  expect((await view(takenOff)).relatedFiles).toMatchObject([{ outcome: null }]);
+});
+
 test('what an upheld objection has changed is not changed back by a next file', async () => {
   const planned = { persons: [{ identity: somebody() }], facts: { destinationCountry: 'AL' } };
   const first = await register(planned);
@@ -802,11 +818,12 @@ describe('a family is not parted by registering one of it anew', () => {
   });
 
   test('the upgrade halts who was registered so before', async () => {
-    const [owner, migration] = [await intake.connectionOfOwner(), new FamilyOfTheOldFile1780600000000()];
-    await migration.down(owner as never);
+    const owner = await intake.connectionOfOwner();
+    const migrations = [new FamilyOfTheOldFile1780600000000(), new NotShedWithTheOldFile1780600000001()];
+    for (const migration of migrations.toReversed()) await migration.down(owner as never);
     const alone = await register({ persons: (await tied()).persons });
     const before = (await view(alone)).halts;
-    await migration.up(owner as never);
+    for (const migration of migrations) await migration.up(owner as never);
     expect([before, (await view(alone)).halts]).toEqual([[], ['same-person']]);
   });
 });
