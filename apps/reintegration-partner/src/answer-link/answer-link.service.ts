@@ -161,7 +161,7 @@ export class AnswerLinkService {
    * The offer itself is answered once, under its case's lock, whatever links lead to it; a question leaves it open, and a promise
    * can be affirmed again, so there the link is spent in the same commit.
    */
-  private async carryOut({ letterId, offerId, organisation, view }: Opened, answer: LinkAnswer): Promise<void> {
+  private async carryOut({ letterId, offerId, organisation, view, isSuperseded }: Opened, answer: LinkAnswer): Promise<void> {
     const caller = holderOf(letterId, organisation);
     const { supportRequestId, plannedWeeks, caseRef = NONE } = view;
     const by = {
@@ -183,7 +183,8 @@ export class AnswerLinkService {
         await this.answers.reaffirm(caller, supportRequestId, by.with);
         return;
       case 'arrived':
-        if (answer.condition === 'not-met' && (await this.miss(caller, caseRef))) return;
+        // By an old link it is a worry: tried again and again, the first success would tell the minute of her departure.
+        if (answer.condition === 'not-met' && !isSuperseded && (await this.miss(caller, caseRef))) return;
         // A worry confirms no arrival. Each is a critical alert, so the link is spent, and the next one goes to the partner's own mailbox.
         await this.transactions.run(caller, async (tx) => {
           await by.with(tx);

@@ -660,7 +660,13 @@ test('an old link of a promise serves until a later one is opened; then it shows
   expect(text).not.toMatch(/14:00|<dl>|on the way|value="withdraw"/);
   for (const form of [{ act: 'reaffirm' }, { act: 'withdraw', reason: 'conflict-of-interest' }])
     expect(await answer(first, form)).toMatchObject({ status: 410, text: expect.stringMatching(/not passed on.*telephone/) });
-  for (const condition of ['not-met', 'concern']) expect((await answer(first, { act: 'arrived', condition })).status).toBe(200);
+  // It is heard as a worry, which spends it: nobody can ask by it whether she has left or arrived.
+  expect((await answer(first, { act: 'arrived', condition: 'not-met' })).status).toBe(200);
+  expect([await service.rows('SELECT safety FROM concern'), await service.rows('SELECT state FROM arrival')]).toEqual([
+    [{ safety: 'unknown' }],
+    [{ state: 'expected' }],
+  ]);
+  expect((await look(first)).text).not.toContain('value="not-met"');
   // The letter that this brought about locks nobody out.
   expect((await look(link)).text).toContain('14:00');
 });

@@ -985,10 +985,13 @@ describe('follow-ups', () => {
     for (const visit of [first, twelfth]) expect((await report(visit?.id ?? '', { wish: 'stop' })).status).toBe(201);
     await report(first?.id ?? '', { wish: 'stop', safety: 'threatened' });
     await service.settled();
-    const told = service.left<AttentionRaised>(AttentionRaised, ({ code }) => code === 'AL-44');
+    const told = [early, last]
+      .flatMap((each) => service.left<AttentionRaised>(AttentionRaised, about(each)))
+      .filter(({ code }) => code === 'AL-44');
     expect(told).toMatchObject([{ caseRef: early, audience: [{ role: 'monitor' }] }]);
     expect(await twoMissed(early)).not.toEqual([]);
-    expect(service.left<AttentionCleared>(AttentionCleared, ({ dedupeKey }) => dedupeKey.endsWith(':missed'))).toEqual([]);
+    const keys = (await followUps(early)).map(({ id }) => `AL-19:${id}:missed`);
+    expect(service.left<AttentionCleared>(AttentionCleared, ({ dedupeKey }) => keys.includes(dedupeKey))).toEqual([]);
   });
 
   test('the person who wants no more visits gets none (CN-05)', async () => {
@@ -1111,10 +1114,11 @@ describe('follow-ups', () => {
     service.clock.set('2027-03-23T15:00:00.000Z');
     expect((await arrive(travelling, { condition: 'safe', at: LANDS })).body.followUps).toEqual([]);
 
-    service.clock.set('2027-05-03T14:00:00.000Z'); // the first visit would have been in April
+    service.clock.set('2027-05-10T14:00:00.000Z'); // the first visit would have been in April
     await service.send(says(caseRef, 3, 'accepted'));
     await service.send(says(travelling, 2, 'accepted'));
     await until(async () => (await states(caseRef)).includes('planned') && (await states(travelling)).length > 0);
+    await service.due(); // nobody was to make it, so it is not overdue
     expect(await states(caseRef)).toEqual(['planned', 'planned', 'planned', 'planned']);
     expect(await alarm(caseRef, 'AL-44')).toMatchObject({ audience: [{ role: 'monitor' }] });
     expect(await states(travelling)).toEqual(['planned', 'planned', 'planned']);
