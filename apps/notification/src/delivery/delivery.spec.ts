@@ -79,6 +79,13 @@ test.each([
   expect(service.mail.mails).toHaveLength(count);
 });
 
+test('a subscription to one country gets what is critical and names none', async () => {
+  await subscribe('mona.monitor', { country: 'AL', topics: ['AL-19'] });
+  for (const severity of ['high', 'critical'] as const) await service.send(attention({ code: 'AL-19', severity, country: null }));
+  await service.due();
+  expect(service.mail.mails).toHaveLength(1);
+});
+
 test('a subscription to an authority gets what is about its case and for monitors alone, by mail and in the application', async () => {
   await subscribe('mona.monitor', { organisation: 'authority-north' });
   await service.call('mona.monitor', 'post', '/api/subscriptions', { channel: 'in-app', organisation: 'authority-north' });

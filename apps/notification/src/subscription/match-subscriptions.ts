@@ -48,7 +48,8 @@ export function wantsAlert(subscription: Subscription, alert: AlertOccasion): bo
   return (
     (topics.length === 0 || topics.includes(alert.code)) &&
     SEVERITIES.indexOf(alert.severity) >= SEVERITIES.indexOf(minSeverity) &&
-    (country === null || country === alert.country) &&
+    // A critical alert may leave out its country for the sake of a former partner: it can be of any.
+    (country === null || country === alert.country || (alert.country === null && alert.severity === 'critical')) &&
     (forOrganisation === null ||
       forOrganisation === alert.authority ||
       alert.audience.some((entry) => entry.organisation === forOrganisation)) &&
