@@ -65,14 +65,17 @@ async function make(mesh: Mesh): Promise<Things> {
     if (answer.status >= 300) throw new Error(`${path}: ${JSON.stringify(answer.body)}`);
     return answer.body as Record<string, string>;
   };
-  const own = async (path: string, body: object, asker: Asker = OWNER): Promise<Record<string, string>> => {
+  const own = async (path: string, body: object | string, asker: Asker = OWNER): Promise<Record<string, string>> => {
     const response = await fetch(`${mesh.address}${path}`, {
       method: 'POST',
       headers: {
         authorization: `Bearer ${await mesh.tokenFor({ ...asker, roles: [asker.role] })}`,
-        ...{ 'content-type': 'application/json', 'idempotency-key': `make ${path}`.replaceAll(' ', '-') },
+        ...{
+          'content-type': typeof body === 'string' ? 'text/csv' : 'application/json',
+          'idempotency-key': `make ${path}`.replaceAll(' ', '-'),
+        },
       },
-      body: JSON.stringify(body),
+      body: typeof body === 'string' ? body : JSON.stringify(body),
     });
     if (!response.ok) throw new Error(`${path}: ${await response.text()}`);
     return (await response.json()) as Record<string, string>;
@@ -137,8 +140,7 @@ async function make(mesh: Mesh): Promise<Things> {
   const { journeyId = '' } = await post('olga.officer', '/api/journeys', { legs: [leg], returns: [promised] });
   const { objectionId = '' } = await post('mona.monitor', `/api/returns/${asked}/objections`, { grounds: REASONS });
   const ordered = await post('sara.senior', '/api/suspensions', { source: 'authority', country: 'TL', reasons: REASONS });
-  const file = await mesh.upload('olga.officer', '/api/returns/imports', 'text/csv', 'caseId,destinationCountry\nrights-1,AL\n');
-  const { jobId = '' } = file.body as Record<string, string>;
+  const { jobId = '' } = await own('/api/returns/imports', 'caseId,destinationCountry\nrights-1,AL\n');
   const over = await registered(mesh, baselineCase(mesh));
   await post('sara.senior', `/api/returns/${over}/closing`, { reason: 'duplicate', explanation: REASONS }, 1);
   const { erasureId = '' } = await post('dina.dpo', `/api/returns/${over}/erasure`, { reasons: REASONS });
@@ -188,6 +190,7 @@ async function make(mesh: Mesh): Promise<Things> {
     [/\/journeys/, { of: NORTH, isOfClient: true, at: { journeyId }, body: { legs: [leg], returns: [promised] }, version: 1 }],
     [/\/objections/, { of: NORTH, at: { objectionId } }],
     [/\/suspensions\/\{suspensionId\}/, { of: { authority: 'authority-north' }, at: { suspensionId: ordered['suspensionId'] ?? '' } }],
+    [/\/jobs\/intake.*\/application$/, { of: ofOwner, at: { jobId } }],
     [/\/jobs\/intake/, { of: NORTH, at: { jobId } }],
     [/\/erasures/, { of: NORTH, at: { erasureId } }],
     [/\/returns\/reconfirmations$/, { of: NORTH, at: { caseRef: promised }, body: { returns: [{ caseRef: promised, revision: 1, reasons: REASONS }] } }], // prettier-ignore

@@ -71,6 +71,8 @@ async function registeredAnew(
   };
   await takeBack(first, 'adverse', sara(), about === 'all' ? [] : [refs[about]]);
   await intake.act('olga.officer', first, 'withdrawal', { by: 'authority', reasons: 'The plan is given up and made anew.' });
+  // Else the new file would be halted for leaving the other behind, and nobody could sign it.
+  await intake.outside.query('UPDATE person SET left_at = now() WHERE return_id = $1 AND person_ref <> $2', [first.returnId, refs[was]]);
   const file = await intake.given();
   if (goesAlong) await addPerson(intake.acts, file);
   await addPerson(intake.acts, file, tokens[was]);
