@@ -130,7 +130,8 @@ export class AnswerLinkService {
       const view = letter?.open === true ? await this.requests.ofOffer(tx, letter.offerId) : undefined;
       if (letter === undefined || view === undefined) {
         const since = new Date(this.clock.now().getTime() - PRESSED_TWICE_MS);
-        const wasHeard = answer?.act === 'arrived' && (await hasRaised(tx, letterId, answer.condition, since));
+        const wasHeard =
+          answer?.act === 'arrived' && (await hasRaised(tx, letterId, letter?.isSuperseded === true ? 'concern' : answer.condition, since));
         return isAlarm && !wasHeard ? unheard(410, language) : spent(letter, language);
       }
       const { organisation, offerId, journey, kind, promised, isSuperseded, hasOtherWay } = letter;

@@ -666,7 +666,7 @@ test('an old link of a promise serves until a later one is opened; then it shows
     [{ safety: 'unknown' }],
     [{ state: 'expected' }],
   ]);
-  expect((await look(first)).text).not.toContain('value="not-met"');
+  expect((await answer(first, { act: 'arrived', condition: 'not-met' })).text).toContain('Nothing was changed this time');
   // The letter that this brought about locks nobody out.
   expect((await look(link)).text).toContain('14:00');
 });

@@ -1166,6 +1166,8 @@ describe('follow-ups', () => {
     expect((await service.call(CASEWORKER, 'get', '/api/follow-ups')).body.items).toHaveLength(4);
     const [asked] = (await service.call(COORDINATOR, 'get', '/api/support-requests?open=true')).body.items as PartnerView[];
     expect(asked?.plannedWeeks?.from).toBe('2027-05-03');
+    await service.due(); // no mistake of the authority puts the alarm off
+    expect(await states(caseRef)).toBe('overdue,planned,planned,planned');
   });
 
   test.each([

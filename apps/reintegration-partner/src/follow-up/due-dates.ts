@@ -29,7 +29,7 @@ export function followUpPlan(arrivedAt: Date, more: boolean, timers: Pick<Timers
       position: index + 1,
       month,
       dueAt,
-      overdueAt: new Date(dueAt.getTime() + timers.overdue.graceDays * DAY_MS),
+      overdueAt: overdueFrom(dueAt, timers),
     }));
 }
 
@@ -40,4 +40,9 @@ export function followUpPlan(arrivedAt: Date, more: boolean, timers: Pick<Timers
 export function reportableFrom({ month, dueAt }: Pick<PlannedFollowUp, 'month' | 'dueAt'>): Date {
   const daysEarly = month === 0 ? 3 : Math.min(10 * month, 32);
   return new Date(dueAt.getTime() - daysEarly * DAY_MS);
+}
+
+/** T-12. */
+export function overdueFrom(dueAt: Date, timers: Pick<Timers, 'overdue'>): Date {
+  return new Date(dueAt.getTime() + timers.overdue.graceDays * DAY_MS);
 }

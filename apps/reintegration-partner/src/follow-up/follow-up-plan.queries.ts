@@ -80,14 +80,14 @@ export async function acceptMonitoring(
   return accepted.filter(({ state }) => state === 'confirmed');
 }
 
-/** Plans anew what was stopped and is still ahead, and the last one that has fallen due with its grace anew, for whoever has not declined it. */
-export async function resumePlans(tx: Tx, caseRefs: readonly string[], at: Date): Promise<void> {
+/** Plans anew what was stopped and is still ahead, and the last one that has fallen due, for whoever has not declined it. */
+export async function resumePlans(tx: Tx, caseRefs: readonly string[], at: Date, graceUntil: Date | null = null): Promise<void> {
   await tx.query(
-    `UPDATE follow_up f SET state = 'planned', wake_at = greatest(f.overdue_at, $2::timestamptz + (f.overdue_at - f.due_at)) FROM arrival a
+    `UPDATE follow_up f SET state = 'planned', overdue_at = greatest(f.overdue_at, $3), wake_at = greatest(f.overdue_at, $3) FROM arrival a
      WHERE a.case_ref = ANY ($1::uuid[]) AND NOT a.monitoring_declined
        AND f.case_ref = a.case_ref AND f.state = 'stopped' AND f.position > 0 AND (f.due_at > $2 OR NOT EXISTS (
          SELECT FROM follow_up l WHERE l.case_ref = f.case_ref AND l.position > f.position AND (l.due_at <= $2 OR l.state = 'recorded')))`,
-    [caseRefs, at],
+    [caseRefs, at, graceUntil],
   );
 }
 

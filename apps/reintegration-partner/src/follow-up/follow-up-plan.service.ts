@@ -4,7 +4,7 @@ import type { Tx } from '@safeguard/persistence';
 import { Clock, newId } from '@safeguard/platform';
 import { CatalogueService } from '../catalogue/catalogue.service.js';
 import { attentionCleared } from '../support-request/support-messages.js';
-import { followUpPlan } from './due-dates.js';
+import { followUpPlan, overdueFrom } from './due-dates.js';
 import { overdueKey, visitsEndedAlarm } from './follow-up-alarms.js';
 import {
   acceptMonitoring,
@@ -90,6 +90,7 @@ export class FollowUpPlanService {
       tx,
       arrived.map(({ caseRef }) => caseRef),
       at,
+      overdueFrom(at, this.catalogues.catalogue.timers),
     );
     for (const arrival of arrived) {
       const { arrivedAt, moreFollowUps } = arrival;
