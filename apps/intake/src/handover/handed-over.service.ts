@@ -20,14 +20,14 @@ export async function handoverOver(
  * another partner's yes, or at the departure, the alert would tell it how far the new plan is.
  */
 export async function leadChanged(tx: Tx, confirmationIds: readonly string[], cases: readonly CaseStanding[], at: Date): Promise<object[]> {
-  return (await readersAmong(tx, confirmationIds)).flatMap(({ returnId, partnerId, organisation, hasMet }): object[] => {
+  return (await readersAmong(tx, confirmationIds)).flatMap(({ returnId, partnerId, organisation, mayBeThere }): object[] => {
     const of = cases.find((each) => each.returnId === returnId);
     // The end of a return tells its readers itself.
     if (of?.withdrawnAt !== null || of.closedAt !== null) return [];
     const subject = `handover-over.${partnerId}`;
     if (of.confirmations.some((each) => each.lead && each.organisation === organisation)) return [cleared('AL-15', of, at, subject)];
     // Abroad it may be all she has, without a promise and also while her departure is being corrected.
-    return of.departure !== null || hasMet ? [] : [deletionAlert(of, [organisation], 'handover-over', at, subject)];
+    return of.departure !== null || mayBeThere ? [] : [deletionAlert(of, [organisation], 'handover-over', at, subject)];
   });
 }
 

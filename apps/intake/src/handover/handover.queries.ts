@@ -74,14 +74,15 @@ interface Reader {
   readonly returnId: string;
   readonly partnerId: string;
   readonly organisation: string;
-  readonly hasMet: boolean;
+  readonly mayBeThere: boolean;
 }
 
 /** Those of the partners that gave these promises who have read the handover. */
 export function readersAmong(tx: Tx, confirmationIds: readonly string[]): Promise<Reader[]> {
-  return tx.query('SELECT return_id AS "returnId", partner_id AS "partnerId", organisation, has_met AS "hasMet" FROM readers_among($1)', [
-    confirmationIds,
-  ]);
+  return tx.query(
+    'SELECT return_id AS "returnId", partner_id AS "partnerId", organisation, may_be_there AS "mayBeThere" FROM readers_among($1)',
+    [confirmationIds],
+  );
 }
 
 /** What partners have read of somebody on one file, and a no on another keeps from them now. */

@@ -770,8 +770,9 @@ describe('the partner of an earlier plan', () => {
   });
 
   test('deletes what it has read as soon as its own promise ends, unless it leads again', async () => {
-    const [unread, withdrawn, abroad, met, file] = [
+    const [unread, withdrawn, abroad, met, unawaited, file] = [
       await registered(),
+      await handedOver(),
       await handedOver(),
       await handedOver(),
       await handedOver(),
@@ -781,10 +782,11 @@ describe('the partner of an earlier plan', () => {
     await intake.act('olga.officer', abroad, 'departure-outside', { by: 'person', knownThrough: 'person', account: 'Left alone.' }, {});
     await intake.outside.query(
       `INSERT INTO arrival_event (return_id, version, kind, partner_id, at, detail, received_at)
-       SELECT return_id, 1, 'confirmed', partner_id, now(), '{}', now() FROM support_confirmation WHERE return_id = $1`,
-      [met.returnId],
+       SELECT return_id, 1, 'confirmed', gen_random_uuid(), now(), '{}'::jsonb, now() FROM support_confirmation WHERE return_id = $1
+       UNION ALL SELECT return_id, 1, 'missed', partner_id, now(), '{"cause": "met-unawaited"}', now() FROM support_confirmation WHERE return_id = $2`,
+      [met.returnId, unawaited.returnId],
     );
-    const files = [unread, withdrawn, abroad, met, file];
+    const files = [unread, withdrawn, abroad, met, unawaited, file];
     for (const each of files) {
       await intake.partner.say(lapseMessage(promiseOf(each)));
       const ended = `SELECT FROM support_confirmation WHERE return_id = $1 AND status = 'lapsed'`;
@@ -798,7 +800,7 @@ describe('the partner of an earlier plan', () => {
       ),
     );
     const over = { reasons: ['handover-over'], ...TO_DELETE };
-    expect(files.map(toldToDelete)).toMatchObject([[], [over], [], [], [over]]);
+    expect(files.map(toldToDelete)).toMatchObject([[], [over], [], [], [], [over]]);
   });
 });
 

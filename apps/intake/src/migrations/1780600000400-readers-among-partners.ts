@@ -7,11 +7,12 @@ export class ReadersAmongPartners1780600000400 implements MigrationInterface {
 
   async up(db: QueryRunner): Promise<void> {
     await db.query(`
-CREATE FUNCTION readers_among(promises uuid[]) RETURNS TABLE (return_id uuid, partner_id uuid, organisation text, has_met boolean)
+CREATE FUNCTION readers_among(promises uuid[]) RETURNS TABLE (return_id uuid, partner_id uuid, organisation text, may_be_there boolean)
   LANGUAGE plpgsql STABLE SECURITY DEFINER SET search_path = public, pg_temp SET plan_cache_mode = force_generic_plan AS $$
 BEGIN
   RETURN QUERY SELECT DISTINCT c.return_id, c.partner_id, c.organisation, EXISTS (
-      SELECT FROM public.arrival_event a WHERE a.return_id = c.return_id AND a.partner_id = c.partner_id AND a.kind IN ('confirmed', 'follow-up'))
+      SELECT FROM public.arrival_event a WHERE a.return_id = c.return_id AND (a.kind IN ('confirmed', 'follow-up')
+         OR a.partner_id = c.partner_id AND (a.kind = 'concern' OR a.detail @> '{"cause": "met-unawaited"}')))
     FROM public.support_confirmation c JOIN public.planned_return p ON p.return_id = c.return_id
     CROSS JOIN LATERAL (SELECT FROM public.audit_entry e
       WHERE e.subject = p.case_ref::text AND e.organisation = c.organisation AND ${PARTNER_LEARNT_NAMES} LIMIT 1) has_read
