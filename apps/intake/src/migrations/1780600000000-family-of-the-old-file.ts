@@ -69,11 +69,12 @@ DECLARE
     IN ('under-review', 'blocked', 'awaiting-support', 'ready-for-decision', 'approved', 'suspended');
   together uuid[];
 BEGIN
-  -- Two files that both go on under one number are, as a rule, those of two relatives.
+  -- Two files that both go on and share no more than a number are, as a rule, those of two relatives.
   IF NOT goes_on OR NOT ${isHere('of_return')} OR NOT EXISTS (
     SELECT FROM public.person a JOIN public.person_token x USING (return_id, person_ref), public.person b JOIN public.person_token y USING (return_id, person_ref)
      WHERE a.return_id = of_return AND b.return_id = going AND a.left_at IS NULL AND b.left_at IS NULL
-       AND x.token = y.token AND x.identifying AND (is_ended OR public.is_one_person(a.person_ref, b.person_ref))) THEN
+       AND x.token = y.token GROUP BY a.person_ref, b.person_ref
+    HAVING bool_or(x.identifying) AND (is_ended OR NOT bool_and(x.identifying) OR public.is_one_person(a.person_ref, b.person_ref))) THEN
     RETURN '{}';
   END IF;
   together := ARRAY(

@@ -4,21 +4,27 @@ import type { Change } from './sql-text.js';
 
 /**
  * Who stands by her on the one file and was never let into the other, within one authority: before another they have no mandate. A child
- * that goes along has its guardian on its own file while that goes on. And what an objection had won on a plan that is ended.
+ * that goes along has its guardian on its own file while that goes on.
  */
 const LEFT_ON_FILE = `
     UNION SELECT md5(of_return::text || c.role)::uuid FROM public.case_access c
      WHERE c.return_id = of_return AND c.role IN ('representative', 'guardian') AND c.ended_at IS NULL
        AND NOT EXISTS (SELECT FROM public.case_access t WHERE (t.return_id, t.user_id, t.role) = (going, c.user_id, c.role))
        AND (is_ended OR public.have_one_principal(going, c.return_id))
-       AND (SELECT count(DISTINCT p.organisation) FROM public.planned_return p WHERE p.return_id IN (of_return, going)) = 1
-    UNION SELECT r.act_id FROM public.objection_resolution r WHERE r.return_id = of_return AND r.outcome = 'answered' AND is_ended`;
+       AND (SELECT count(DISTINCT p.organisation) FROM public.planned_return p WHERE p.return_id IN (of_return, going)) = 1`;
+
+/** What an objection had won on a plan that is given up. */
+const WON = `
+    UNION SELECT r.act_id FROM public.objection_resolution r JOIN public.planned_return p USING (return_id)
+           WHERE r.return_id = of_return AND r.outcome = 'answered' AND p.state IN ('withdrawn', 'closed')
+             AND (public.live_departure(r.return_id)).departure_id IS NULL`;
 
 const after = (text: string, added: string): Change => [text, `${text}${added}`];
 
 const CHANGES = Object.entries<Change[]>({
   left_for: [after('WHERE public.stays_behind(id, going)', LEFT_ON_FILE)],
   open_questions: [
+    after('UNION SELECT unnest(public.harm_reported(of_return))', WON),
     // The last of the grave and major risk factors (RF-07, RF-12, RF-13).
     after(
       'JOIN (VALUES ',

@@ -743,21 +743,24 @@ test.each([
 test('her lawyer is no question for a man who was taken off her return, nor for one who shares her number', async () => {
   const numbers = [{ kind: 'passport', number: `FE1234${String(newToken())}` }];
   const named = (full: string) => ({ persons: [{ identity: { names: [{ full }], numbers } }] });
-  const [hers, token] = [await register(named('Halyna Made-Up')), newToken()];
+  const [hers, token] = [await register(named('Halyna Vyhadana')), newToken()];
   const companion = await addPerson(intake.acts, hers, token);
-  const [takenOff, husband] = [await identify(intake.acts, await intake.given(), token), await register(named('Taras Made-Up'))];
+  const [takenOff, husband] = [await identify(intake.acts, await intake.given(), token), await register(named('Taras Vyhadanyi'))];
   await intake.outside.query('UPDATE person SET left_at = now() WHERE person_ref = $1', [companion]);
   await intake.act('olga.officer', hers, 'access', { userId: 'https://id.example|hers', role: 'representative' }, {});
   expect((await view(husband)).relatedFiles).toMatchObject([{ outcome: 'open' }]);
+  const withMiddleName = await view(await register(named('Halyna Ivanivna Vyhadana')));
+  expect(withMiddleName.relatedFiles).toContainEqual(expect.objectContaining({ caseRef: hers.caseRef, outcome: 'suspended' }));
   await intake.act('olga.officer', hers, 'withdrawal', GIVEN_UP);
-  expect((await view(await register(named('Halyna Made-Up')))).relatedFiles).toContainEqual(
+  expect((await view(await register(named('Halyna Vyhadana')))).relatedFiles).toContainEqual(
     expect.objectContaining({ outcome: 'suspended' }),
   );
   expect((await view(takenOff)).relatedFiles).toMatchObject([{ outcome: null }]);
 });
 
 test('what an upheld objection has changed is not changed back by a next file', async () => {
-  const planned = { persons: [{ identity: somebody() }], facts: { destinationCountry: 'AL' } };
+  const names = [{ full: 'Zlata Upheld' }];
+  const planned = { persons: [{ identity: { names, birthDate: '1999-03-04' } }], facts: { destinationCountry: 'AL' } };
   const first = await register(planned);
   const { objectionId } = (
     await intake.act('mona.monitor', first, 'objections', { grounds: 'The person told us of threats that the file does not hold.' }, {})
@@ -767,7 +770,8 @@ test('what an upheld objection has changed is not changed back by a next file', 
   await intake.send('patch', 'olga.officer', `/api/returns/${first.caseRef}`, { facts: { destinationCountry: 'MD' } }, { revision: 1 });
   expect((await resolve({ outcome: 'answered' })).status).toBe(200);
   expect((await intake.act('olga.officer', first, 'withdrawal', GIVEN_UP, { revision: 2 })).status).toBe(200);
-  expect((await view(await register(planned))).halts).toEqual(['same-person']);
+  for (const next of [{ ...planned, persons: [{ identity: { names } }] }, planned])
+    expect((await view(await register(next))).halts).toEqual(['same-person']);
 });
 
 describe('a family is not parted by registering one of it anew', () => {
