@@ -15,7 +15,7 @@ import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { connect } from 'amqplib';
-import { auditKeyFile, makeAuditKeys } from '../../deploy/local/audit-keys.mjs';
+import { auditKeyFile, makeAuditKey } from '../../deploy/local/audit-keys.mjs';
 import { DATABASE_ROLES, DATABASES, environmentOf, NODE_MEMORY_ENV } from '../../deploy/local/mesh.mjs';
 import { newPassword, startPostgres } from '../../deploy/local/postgres.mjs';
 import { databaseUrl, provision } from '../../deploy/local/provision.mjs';
@@ -170,7 +170,7 @@ try {
   const passwords = Object.fromEntries(DATABASE_ROLES.map((role) => [role, newPassword()]));
   const keyFile = join(folder, 'key');
   writeFileSync(keyFile, `${randomBytes(32).toString('base64')}\n`, { mode: 0o600 });
-  makeAuditKeys(folder);
+  for (const service of Object.keys(PORTS)) makeAuditKey(auditKeyFile(folder, service));
   await provision({
     DATABASE_URL: database.url,
     DATABASE_PASSWORDS: JSON.stringify(passwords),
