@@ -420,7 +420,7 @@ describe('an officer in the console', () => {
     async () => {
       const page = await consoles.at('olga.officer', '/imports');
       const rows = [
-        'fileNumber,prs_FirstName,destinationCountry,Shoes,safeHousing,hte_Description,con_Consent,vic_Vulnerabilities',
+        'fileNumber,prs_FirstName,destinationCountry,Shoes,debtOutstanding,hte_Description,con_Consent,vic_Vulnerabilities',
         'F-1,Ada,AL,38,no,Sold,yes,Addiction',
         'F-2,Bo,Atlantis,44,,,,',
         'F-3,Cy,AL,40,,,,',
@@ -468,7 +468,7 @@ describe('an officer in the console', () => {
       );
       await page.goto(new URL(`/returns/${hinted!.case_ref}`, page.url()).href);
       const hints = page.getByRole('region', { name: saying('case:hints.title') });
-      for (const said of ['Safe place to live: No (safeHousing)', 'Read it in the file (hte_Description)'])
+      for (const said of ['Debt claimed by traffickers: No (debtOutstanding)', 'Read it in the file (hte_Description)'])
         await hints.getByText(said).waitFor();
       expect(await hints.innerText()).not.toMatch(/consent|Addiction/i);
       expect(await barriers(page)).toEqual([]);
