@@ -1,6 +1,6 @@
 import type { Tx } from '@safeguard/persistence';
 import { IS_LET_GO, MUST_LET_GO } from '../support-request/must-let-go.js';
-import { GOES_ON, IS_LIVE } from '../support-request/support-case.js';
+import { HELD } from '../support-request/support-case.js';
 import type { FollowedCase } from './followed-case.js';
 
 export async function followedCase(tx: Tx, caseRef: string): Promise<FollowedCase | undefined> {
@@ -54,7 +54,7 @@ export function whoPromised(tx: Tx, caseRef: string): Promise<Reporter[]> {
 /** Whether the partner knows it anyway: it awaits or visits her, or still promises something there. */
 export async function knowsCountry(tx: Tx, { caseRef, country }: FollowedCase, partnerId: string): Promise<boolean> {
   const rows = await tx.query<object[]>(
-    `SELECT FROM confirmation k WHERE k.case_ref = $1 AND k.partner_id = $2 AND k.country = $3 AND (k.${IS_LIVE} OR ${GOES_ON})`,
+    `SELECT FROM confirmation k WHERE k.case_ref = $1 AND k.partner_id = $2 AND k.country = $3 AND ${HELD}`,
     [caseRef, partnerId, country],
   );
   return rows.length > 0;

@@ -3,7 +3,7 @@ import type { Tx } from '@safeguard/persistence';
 import type { Freed } from './confirmation-ending.queries.js';
 import { MUST_LET_GO } from './must-let-go.js';
 import { TOLD } from './partner-that-stays.queries.js';
-import { GOES_ON, IS_LIVE } from './support-case.js';
+import { HELD } from './support-case.js';
 import type { ToldPromise } from './support-case.js';
 
 interface Tracer {
@@ -33,7 +33,7 @@ export async function takeTracingOut(tx: Tx, caseRef: string): Promise<{ narrowe
   await tx.query('UPDATE offer SET services = array_remove(services, $2) WHERE case_ref = $1 AND $2 = ANY (services)', values);
   const [narrowed] = await tx.query<[Narrowed[], number]>(
     `UPDATE confirmation k SET services = array_remove(k.services, $2), version = k.version + 1
-     WHERE k.case_ref = $1 AND $2 = ANY (k.services) AND cardinality(k.services) > 1 AND (k.${IS_LIVE} OR ${GOES_ON})
+     WHERE k.case_ref = $1 AND $2 = ANY (k.services) AND cardinality(k.services) > 1 AND ${HELD}
      RETURNING ${TOLD}, k.valid_until AS "validUntil", k.state NOT IN ('awaiting-call-back', 'moved') AS "isTold"`,
     values,
   );
