@@ -95,20 +95,21 @@ function attentionMessages(standing: CaseStanding, wanted: readonly Attention[],
   const raised = wanted.filter(({ key }) => !stored.attention.includes(key));
   const cleared = stored.attention.filter((key) => !wanted.some((attention) => attention.key === key) && !isLeftToPartners(key, standing));
   return [
-    ...raised.map(({ code, key, severity, reasons, dueAt, roles }) =>
-      messageOf(AttentionRaised, {
+    ...raised.map(({ code, key, severity, reasons, dueAt, roles }) => {
+      const audience = audienceOf(code, standing);
+      return messageOf(AttentionRaised, {
         code,
         severity,
         dedupeKey: dedupeKey(key, caseRef),
         caseRef,
-        country: countryFor(audienceOf(code, standing), standing),
+        country: countryFor(audience, standing),
         dueAt: dueAt?.toISOString() ?? null,
-        audience: audienceOf(code, standing).filter(({ role }) => roles?.includes(role) ?? true),
+        audience: audience.filter(({ role }) => roles?.includes(role) ?? true),
         authority: standing.organisation,
         reasons: [...reasons],
         at: at.toISOString(),
-      }),
-    ),
+      });
+    }),
     ...cleared.map((key) => attentionOver(key, caseRef, at)),
   ];
 }
