@@ -3,10 +3,14 @@
 # Only the gateway and the issuer can be reached from outside, on loopback. docs/operators.md.
 name: return-safeguard
 
+x-logging: &logging
+  driver: local # rotates; the engine's default fills the disk of the database
+
 x-process: &process
   image: return-safeguard:local
   pull_policy: never # provision builds it, once for all
   restart: unless-stopped
+  logging: *logging
   init: true
   read_only: true
   tmpfs: ['/tmp:size=64m,mode=1777']
@@ -40,6 +44,7 @@ x-common: &common
 services:
   postgres:
     image: postgres:18
+    logging: *logging
     restart: unless-stopped
     environment:
       POSTGRES_PASSWORD: ${POSTGRES_PASSWORD:?run deploy/docker/make-env.sh}
@@ -59,6 +64,7 @@ services:
 
   rabbitmq:
     image: rabbitmq:4-management
+    logging: *logging
     hostname: rabbitmq # the node's name, and with it its data, follows the host name
     restart: unless-stopped
     environment:
@@ -69,7 +75,8 @@ services:
     security_opt: ['no-new-privileges:true']
     volumes: ['rabbitmq:/var/lib/rabbitmq']
     healthcheck:
-      test: [CMD, rabbitmq-diagnostics, -q, check_port_connectivity]
+      # Not as root, who might make the cookie first, and lock the server out of it.
+      test: [CMD, gosu, rabbitmq, rabbitmq-diagnostics, -q, check_port_connectivity]
       interval: 10s
       timeout: 10s
       start_period: 60s
@@ -268,7 +275,8 @@ services:
     <<: *process
     profiles: [demo]
     command: [deploy/local/mail-sink.mjs]
-    healthcheck: { disable: true } # speaks SMTP, not HTTP
+    healthcheck: # speaks SMTP, not HTTP; with none at all, `up --wait` of Compose 2 fails
+      test: [CMD, node, -e, "net.connect(process.env.PORT, '127.0.0.1').once('data', () => process.exit(0))"]
     environment: { PORT: '8025', MAIL_FOLDER: /mail }
     volumes: ['mail:/mail']
     networks: [mesh]

@@ -1,10 +1,12 @@
-import { execFileSync } from 'node:child_process';
+import { execFile, execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { promisify } from 'node:util';
 import { getMetadataStorage } from 'class-validator';
 import { validate } from 'dockerfile-utils';
 import { parse } from 'yaml';
+import { startMailSink } from '../local/mail-sink.mjs';
 import { DATABASES, environmentOf, NODE_MEMORY_ENV, operatorsSettings, SERVICES } from '../local/mesh.mjs';
 import { prepareKeys } from './keys.mjs';
 
@@ -25,6 +27,7 @@ interface ComposeService {
   environment?: Record<string, string>;
   depends_on?: Record<string, { condition: string }>;
   healthcheck?: { test?: string[]; disable?: boolean };
+  logging?: { driver: string };
   mem_limit?: string;
   networks?: string[];
 }
@@ -125,11 +128,25 @@ describe('docker-compose.yml', () => {
     expect(service.user).toBeUndefined(); // the image's own, which is not root
   });
 
-  test('everything that stays up has a health check; only job and mail host have none', () => {
+  test('everything that stays up has a health check; only the job has none', () => {
     const without = Object.entries(compose.services).filter(([, service]) => service.healthcheck?.disable === true);
-    expect(without.map(([name]) => name).toSorted()).toEqual(['mail', 'provision']);
+    expect(without.map(([name]) => name).toSorted()).toEqual(['provision']);
     expect(serviceNamed('postgres').healthcheck?.test?.join(' ')).toContain('pg_isready');
-    expect(serviceNamed('rabbitmq').healthcheck?.test?.join(' ')).toContain('rabbitmq-diagnostics');
+    expect(serviceNamed('rabbitmq').healthcheck?.test?.join(' ')).toContain('gosu rabbitmq rabbitmq-diagnostics');
+  });
+
+  test('the mail host is healthy while it greets, and not when it is gone', async () => {
+    const folder = mkdtempSync(join(tmpdir(), 'mail-'));
+    const { port, stop } = await startMailSink({ port: 0, folder });
+    const [, , ...args] = serviceNamed('mail').healthcheck?.test ?? [];
+    const check = () => promisify(execFile)(process.execPath, args, { env: { PORT: String(port) } });
+    await check().finally(stop);
+    await expect(check()).rejects.toThrow('ECONNREFUSED');
+    rmSync(folder, { recursive: true });
+  });
+
+  test('no log grows without a limit', () => {
+    for (const { logging } of Object.values(compose.services)) expect(logging).toEqual({ driver: 'local' });
   });
 
   test('only the gateway and the issuer are published, on loopback', () => {

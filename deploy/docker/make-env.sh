@@ -24,6 +24,7 @@ umask 077
   echo "COMPOSE_PROFILES=demo"
   echo "DEMONSTRATION=true"
   echo "ISSUER_URL=http://issuer.localhost:8085"
+  echo "# The same as signIn.id of that issuer in OIDC_ISSUERS."
   echo "ISSUER_SIGN_IN_ID=demonstration"
   echo "ISSUER_CLIENT_SECRET_FILE=/issuer/gateway-client.secret"
   echo "OIDC_ISSUERS='[{\"issuer\":\"http://issuer.localhost:8085\",\"audience\":\"safeguard\",\"jwksUri\":\"http://issuer:8085/jwks\",\"signIn\":{\"id\":\"demonstration\",\"label\":\"Demonstration\",\"clientId\":\"safeguard-gateway\",\"clientSecretFile\":\"/session-keys/gateway-client.secret\"}}]'"
