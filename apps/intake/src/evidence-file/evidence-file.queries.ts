@@ -52,7 +52,7 @@ export async function recordsOnFile(tx: Tx, returnIds: readonly string[], eviden
 }
 
 /** What a physician writes (F-HE). */
-const HEALTH_REPORTS = EVIDENCE_KIND_CODES.filter((kind) => EVIDENCE_ISSUERS[kind].includes('physician'));
+const HEALTH_REPORTS = EVIDENCE_KIND_CODES.filter((kind) => EVIDENCE_ISSUERS[kind].includes('physician') || kind === 'EV-35');
 
 /** Of these records, those that are health reports. */
 export async function healthReports(

@@ -170,7 +170,9 @@ function readRecord(reading: FieldReading, value: unknown, at: string, context: 
     reading.refuse(`${at}/validFrom`, 'evidence-validFrom', 'must be the date on the document, not one to come');
   }
   if (basis !== undefined && issuerRole !== undefined) checkBasis(reading, basis, issuerRole, at, context);
-  const foreign = issuerRole === undefined ? [] : kinds.filter((kind) => !EVIDENCE_ISSUERS[kind].includes(issuerRole));
+  // Any physician's warning against the journey is heard; that it is safe takes a specialist.
+  const isHeard = (kind: EvidenceKind): boolean => kind === 'EV-35' && issuerRole === 'physician' && outcome === 'adverse';
+  const foreign = issuerRole === undefined ? [] : kinds.filter((kind) => !EVIDENCE_ISSUERS[kind].includes(issuerRole) && !isHeard(kind));
   for (const kind of foreign) {
     reading.refuse(`${at}/issuerRole`, 'evidence-issuerRole', `must be ${EVIDENCE_ISSUERS[kind].join(' or ')} for ${kind}`);
   }

@@ -170,6 +170,12 @@ function recruitedInReturnRegion(stated: Stated): Tri {
   return ofPrincipal(stated, 'EV-07').length > 0 ? 'no' : 'unknown';
 }
 
+/** Where the trafficker is a relative, a no is refused; left open, a grave factor (RF-03) would count one class lower, and SG-45 not apply. */
+function familyInvolved(facts: Facts): string {
+  const value = text(facts, 'familyInvolved');
+  return value === 'unknown' && facts.traffickerRelation === 'family' ? 'yes' : value;
+}
+
 function dependentChildren(accompanying: readonly Tri[], companionsKnown: boolean): Tri {
   if (accompanying.includes('yes')) return 'yes';
   return accompanying.includes('unknown') || !companionsKnown ? 'unknown' : 'no';
@@ -210,6 +216,7 @@ export function deriveFacts(stated: Stated): Derived {
     persons,
     facts: withoutUnknown({
       ...stated.facts,
+      familyInvolved: familyInvolved(stated.facts),
       ageBand: principal?.person.ageBand ?? 'unknown',
       isChild: principal?.child ?? 'unknown',
       dependentChildren: dependentChildren(companions, stated.companionsKnown),

@@ -1,5 +1,5 @@
-import { FACTS, MILD_WARNINGS, WARNINGS } from '@safeguard/contracts';
-import type { CodedPerson, EvidenceRecord, FactDeclaration, FactName, Facts, FieldProblem } from '@safeguard/contracts';
+import { FACTS, MILD_WARNINGS, regionContains, WARNINGS } from '@safeguard/contracts';
+import type { CodedPerson, EvidenceRecord, FactDeclaration, FactName, Facts, FieldProblem, TraffickingPlace } from '@safeguard/contracts';
 import { FACTS_PER_PERSON, statedFacts } from './derived-facts.js';
 
 /** A fact of the return or of whoever returns; with `companion`, of somebody who travels along. */
@@ -26,7 +26,9 @@ export interface SaidByOthers extends Statement {
 
 /** The kind of paper on which the reassuring value of a fact rests. */
 export const paperFor = (name: string): string => (FACTS[name as FactName] as FactDeclaration).evidence ?? '';
-export const isWarning = ({ name, value }: Statement): boolean => WARNINGS.get(name)?.includes(value) === true;
+/** Its value is the list as JSON. */
+export const PLACES = 'traffickingPlaces';
+export const isWarning = ({ name, value }: Statement): boolean => name === PLACES || WARNINGS.get(name)?.includes(value) === true;
 export const isGrave = (one: Statement): boolean => isWarning(one) && MILD_WARNINGS[one.name] !== one.value;
 export const isAboutSame = (one: Statement, other: Statement): boolean => one.name === other.name && one.companion === other.companion;
 
@@ -66,6 +68,20 @@ export function saidAbout(statements: readonly Statement[], said: readonly SaidB
     const companions = statements.filter((one) => one.name === word.name && isAbout(one)).map(({ companion }) => companion);
     return [...new Set(companions)].map((companion) => ({ ...word, companion }));
   });
+}
+
+/** Whether somebody named a place of recruitment that the facts no longer have, not even more precisely (SG-09, RF-12). */
+export function losesRecruitment(said: Statement, { traffickingPlaces }: Facts): boolean {
+  const recruitedIn = (places: unknown): TraffickingPlace[] =>
+    Array.isArray(places)
+      ? (places as TraffickingPlace[]).filter(({ stage, country }) => stage === 'recruitment' && country !== 'unknown')
+      : [];
+  const isKept = (was: TraffickingPlace): boolean =>
+    recruitedIn(traffickingPlaces).some(
+      ({ country, region }) =>
+        country === was.country && (was.region === undefined || (region !== undefined && regionContains(was.region, region) === 'yes')),
+    );
+  return !recruitedIn(JSON.parse(said.value)).every(isKept);
 }
 
 /** As `fact`, or `fact:companion`. */

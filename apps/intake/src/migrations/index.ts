@@ -239,6 +239,7 @@ import { LinksOfWhoIsOut1780600000100 } from './1780600000100-links-of-who-is-ou
 import { AskedByTheFormer1780600000101 } from './1780600000101-asked-by-the-former.js';
 import { SaltGoesWithPlaces1780600000200 } from './1780600000200-salt-goes-with-places.js';
 import { ReadersAmongPartners1780600000400 } from './1780600000400-readers-among-partners.js';
+import { MoreOfAPlace1780700000000 } from './1780700000000-more-of-a-place.js';
 
 /** Intake's schema, oldest first. */
 
@@ -481,6 +482,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   AskedByTheFormer1780600000101,
   SaltGoesWithPlaces1780600000200,
   ReadersAmongPartners1780600000400,
+  MoreOfAPlace1780700000000,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

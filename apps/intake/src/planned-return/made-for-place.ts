@@ -18,11 +18,11 @@ type Made = MadeForPlan & { readonly kind: string; readonly outcome: string };
 
 /** What was assessed, agreed or consented to for one country says nothing about another (domain reference 4.2; SG-02, "for this place"). */
 const OF_A_COUNTRY: readonly string[] = [
-  ...['EV-01', 'EV-02', 'EV-03', 'EV-04', 'EV-05', 'EV-06', 'EV-12', 'EV-18'],
-  ...['EV-20', 'EV-22', 'EV-23', 'EV-24', 'EV-26', 'EV-28', 'EV-31', 'EV-34'],
+  ...['EV-01', 'EV-02', 'EV-03', 'EV-04', 'EV-05', 'EV-06', 'EV-12', 'EV-13', 'EV-18'],
+  ...['EV-20', 'EV-21', 'EV-22', 'EV-23', 'EV-24', 'EV-26', 'EV-28', 'EV-31', 'EV-34', 'EV-35'],
 ];
-/** Risk assessment, safety plan, assessment of the home, region note, a child's care arrangement and travel plan. */
-const OF_A_REGION: readonly string[] = ['EV-01', 'EV-02', 'EV-04', 'EV-06', 'EV-20', 'EV-22'];
+/** Risk assessment, safety plan, assessment of the home, region note, a child's care arrangement, travel plan and treatment in reach. */
+const OF_A_REGION: readonly string[] = ['EV-01', 'EV-02', 'EV-04', 'EV-06', 'EV-20', 'EV-22', 'EV-23'];
 
 const stated = (value: unknown): string | null => (typeof value === 'string' && value !== 'unknown' ? value : null);
 

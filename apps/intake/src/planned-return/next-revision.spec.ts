@@ -103,6 +103,61 @@ describe('what is on file', () => {
     );
   });
 
+  describe('a danger that the papers knew nothing of', () => {
+    const EARLIER = '2026-02-20';
+    const filedOn = (on: string) => onFile.evidence.map((record) => ({ ...record, validFrom: EARLIER, filed: { revision: 1, on } }));
+    const concluded = (patch: Partial<ReturnPatch>, file: Partial<CaseFile> = {}) => {
+      const { facts } = next(patch, { evidence: filedOn(EARLIER), ...file }).after;
+      return [facts.assessmentStatus, facts.travelFitness];
+    };
+    const threats = { facts: { threatsReceived: 'yes' } };
+
+    test.each([
+      [{ threatsReceived: 'yes' }, 'outdated', 'fit'],
+      [{ threatsReceived: 'yes', assessmentStatus: 'done' }, 'outdated', 'fit'],
+      [{ selfHarmRisk: 'yes' }, 'done', 'not-assessed'],
+      [{ pregnancy: 'late' }, 'done', 'not-assessed'],
+      [{ selfHarmRisk: 'yes', travelFitness: 'unfit' }, 'done', 'unfit'],
+      [{ otherDebts: 'yes' }, 'done', 'fit'],
+    ])('%j leaves the assessment %s and the person %s', (facts, ...left) => {
+      expect(concluded({ facts })).toEqual(left);
+    });
+
+    test('so does a child who joins', () => {
+      const persons = [{ role: 'principal' }, { role: 'accompanying', relation: 'sister', ageBand: '0-11' }] as const;
+      expect(concluded({ persons })[0]).toBe('outdated');
+    });
+
+    test('a newer assessment that comes with it stands; the old one once more, or hearsay, does not', () => {
+      const assessment = papers.find(({ kind }) => kind === 'EV-01')!;
+      const brought = [{ validFrom: '2026-02-21' }, { validFrom: EARLIER }, { validFrom: TODAY, basis: 'stated' }] as const;
+      const statuses = brought.map((more) => concluded({ ...threats, evidence: [{ ...assessment, ...more }] })[0]);
+      expect(statuses).toEqual(['done', 'outdated', 'outdated']);
+    });
+
+    test('a blank is filled in from a paper on the day of its filing, and is news afterwards; a no that turns is news at once', () => {
+      const { threatsReceived: _no, ...facts } = onFile.facts;
+      expect(concluded(threats, { facts, evidence: filedOn(TODAY) })[0]).toBe('done');
+      expect(concluded(threats, { facts })[0]).toBe('outdated');
+      expect(concluded(threats, { evidence: filedOn(TODAY) })[0]).toBe('outdated');
+    });
+  });
+
+  test('RF-03: the family is involved where the trafficker is a relative, also if nobody says so', () => {
+    expect(next({ facts: { traffickerRelation: 'family' }, unknown: ['familyInvolved'] }).after.facts.familyInvolved).toBe('yes');
+  });
+
+  test('counselling, a child’s views and an opinion on the journey are for one country, and treatment for one region', () => {
+    const kinds = ['EV-13', 'EV-21', 'EV-23', 'EV-35'] as const;
+    const evidence = kinds.map((kind) => ({ ...onFile.evidence[0]!, kind, madeFor: { country: 'NG', region: 'NG-LA', transit: [] } }));
+    const countingIn = (destinationRegion: string) => {
+      const country = destinationRegion.slice(0, 2);
+      const facts = { destinationCountry: country, destinationRegion, nationalities: [country] };
+      return next({ facts }, { evidence }).after.evidence.map(({ kind }) => kind);
+    };
+    expect(['NG-LA', 'NG-BO', 'GH-AA'].map(countingIn)).toEqual([kinds, ['EV-13', 'EV-21', 'EV-35'], []]);
+  });
+
   describe('SG-03: that no trafficker is at the destination', () => {
     const toTirana = { facts: { ...onFile.facts, destinationCountry: 'AL', destinationRegion: 'AL-11' } };
     const warned = { ...toTirana, excludedPlaces: ['AL-11'] };

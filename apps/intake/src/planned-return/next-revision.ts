@@ -13,6 +13,7 @@ import type { PersonInput } from '../person/read-persons.js';
 import { addedServicesProblems, withTracing } from './added-services.js';
 import { isForPlan } from './made-for-place.js';
 import type { MadeForPlan } from './made-for-place.js';
+import { outdatedByDanger } from './new-danger.js';
 import { codedRecord, referredEvidence, statedPerson } from './new-registration.js';
 import type { ReferredPerson } from './new-registration.js';
 import { evidenceEnds, overtakenFacts, prepareRevision } from './prepare-revision.js';
@@ -259,18 +260,17 @@ export function nextRevision(
     persons: nextPersons(file, undefined, refAt, []).map(statedPerson),
   };
   const unknown = [...askedAnew, ...overtakenFacts({ ...stated, ...asBefore })];
-  const { problems: contradictions, revision: prepared } = prepareRevision(
-    {
-      ...stated,
-      facts: nextFacts(asBefore.facts, patch.facts, [
-        ...unknown,
-        ...(isAnother ? [...FACTS_PER_PERSON, ...agreedIn(file.facts)] : []),
-        ...(isLeftOut ? [SAID_OF_ALL] : []),
-        ...outgrown(file, travelWindow),
-      ]),
-    },
-    { facts: patch.facts, persons: patch.persons === undefined ? [] : stated.persons },
-  );
+  const told = nextFacts(asBefore.facts, patch.facts, [
+    ...unknown,
+    ...(isAnother ? [...FACTS_PER_PERSON, ...agreedIn(file.facts)] : []),
+    ...(isLeftOut ? [SAID_OF_ALL] : []),
+    ...outgrown(file, travelWindow),
+  ]);
+  const statedNow = { facts: patch.facts, persons: patch.persons === undefined ? [] : stated.persons };
+  const asTold = prepareRevision({ ...stated, facts: told }, statedNow);
+  const outdated = outdatedByDanger(file, asTold.revision, added, today);
+  const { problems: contradictions, revision: prepared } =
+    Object.keys(outdated).length === 0 ? asTold : prepareRevision({ ...stated, facts: { ...told, ...outdated } }, statedNow);
   const { facts, persons: codedPersons, disclosures } = prepared;
   const listed = patch.addedServices ?? file.addedServices;
   problems.push(...addedServicesProblems(file.addedServices, listed, facts));

@@ -1169,6 +1169,41 @@ describe('evidence', () => {
       expect(await says(caseRef, safe, 'ida.identifier')).toMatchObject({ changed: true });
     });
 
+    test('threats that she reports outdate the assessment, until there is a new one', async () => {
+      const { caseRef } = await toldBy('konrad.counsellor', { threatsReceived: 'yes' });
+      expect((await viewOf(caseRef)).facts.assessmentStatus).toBe('outdated');
+      const done = { facts: { assessmentStatus: 'done' } };
+      expect(await says(caseRef, done)).toMatchObject(warnedOf('#/facts/assessmentStatus'));
+      await says(caseRef, { ...done, evidence: [record({ kind: 'EV-01', issuerRole: 'assessor' })] });
+      expect((await viewOf(caseRef)).facts).toMatchObject({ assessmentStatus: 'done', threatsReceived: 'yes' });
+    });
+
+    test('where she was recruited is added to and made more precise, and not replaced', async () => {
+      const recruitedIn = (...places: string[]) => ({
+        traffickingPlaces: places.map((place) => ({
+          stage: 'recruitment',
+          country: place.slice(0, 2),
+          ...(place.length > 2 && { region: place }),
+        })),
+      });
+      const { caseRef } = await toldBy('konrad.counsellor', { ...recruitedIn('NG-ED', 'GH'), familySupport: 'none' });
+      const elsewhere = { facts: recruitedIn('NG-LA', 'GH') };
+      for (const body of [elsewhere, { facts: recruitedIn('NG', 'GH') }, { facts: { traffickingPlaces: 'unknown' } }])
+        expect(await says(caseRef, body)).toMatchObject(warnedOf('#/facts/traffickingPlaces'));
+      expect(await says(caseRef, { facts: { familySupport: 'supportive' } })).toMatchObject(warnedOf('#/facts/familySupport'));
+      expect(await says(caseRef, { facts: recruitedIn('NG-ED', 'GH-AA', 'NG-LA') })).toMatchObject({ changed: true });
+      expect(await says(caseRef, elsewhere, 'konrad.counsellor')).toMatchObject({ changed: true });
+      const identified = record({ kind: 'EV-07', issuerRole: 'competent-authority' });
+      expect(await says(caseRef, { facts: recruitedIn('GH'), evidence: [identified] })).toMatchObject({ changed: true });
+    });
+
+    test('any physician warns against the journey, and only a specialist finds it safe', async () => {
+      const { caseRef } = await registered();
+      const opinion = (outcome: string) => add(caseRef, record({ kind: 'EV-35', issuerRole: 'physician', outcome }));
+      expect((await opinion('favourable')).body).toMatchObject({ errors: [{ rule: 'evidence-issuerRole' }] });
+      expect((await opinion('adverse')).status).toBe(201);
+    });
+
     test('is hers also where the officer had written it down first', async () => {
       const said = { interimMeasure: 'yes' };
       const { caseRef } = await toldBy('rita.representative', said, baseline({ facts: baselineFacts(said) }));

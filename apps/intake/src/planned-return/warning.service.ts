@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import { concerns } from '@safeguard/contracts';
 import type { EvidenceRecord, FactName, Facts, FieldProblem } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
@@ -7,9 +8,11 @@ import {
   isAboutSame,
   isGrave,
   isWarning,
+  losesRecruitment,
   nameOf,
   onePerFact,
   paperFor,
+  PLACES,
   saidAbout,
   standingWarnings,
   statementsIn,
@@ -81,11 +84,17 @@ export async function warningsUnsaid(tx: Tx, change: Change, next: NextRevision)
   const isAnybodyGone = personsLeftOut(change.file, next).length > 0;
   const ofOthers = isAnybodyGone ? unsaidBy([], statementsIn(next.after)).filter(({ companion }) => companion !== null) : [];
   const warnings = standingWarnings(await saidOf(tx, change, [...unsaid, ...ofOthers], refsOf(next.after.persons)));
-  return warnings.filter((warning) => {
+  const ofValues = warnings.filter((warning) => {
     const stated = unsaid.filter((one) => isAboutSame(one, warning));
     const isPassedOn = ofOthers.some((one) => isAboutSame(one, warning)) && !warning.among.includes(warning.companion ?? '');
     return isPassedOn || (stated.length > 0 && stated.every(({ value }) => value !== warning.value));
   });
+  return [...ofValues, ...(await placesUnsaid(tx, change, next))];
+}
+
+async function placesUnsaid(tx: Tx, { returnId, file }: Change, { after }: NextRevision): Promise<SaidByOthers[]> {
+  if (isDeepStrictEqual(file.facts[PLACES], after.facts[PLACES])) return [];
+  return standingWarnings(await saidByOthers(tx, returnId, [PLACES])).filter((said) => losesRecruitment(said, after.facts));
 }
 
 /** Of those, the ones that no newer paper answers. */

@@ -277,7 +277,7 @@ export const EVIDENCE_ISSUERS: Readonly<Record<EvidenceKind, readonly IssuerRole
   'EV-32': ['physician', 'specialist'],
   'EV-33': ['prosecutor', 'lawyer'],
   'EV-34': ['senior-officer'],
-  'EV-35': ['specialist', 'physician'],
+  'EV-35': ['specialist'],
 };
 
 /** Which accounts are an issuer's own (basis `issued`); an officer shows what others issued. */

@@ -19,7 +19,7 @@ const AGAINST: Readonly<Partial<Record<string, readonly string[]>>> = {
   returnDecision: ['annulled'],
   residenceOption: ['available'],
   pregnancy: ['early', 'late', 'recent-birth'],
-  familySupport: ['hostile'],
+  familySupport: ['hostile', 'none'],
   familyAssessment: ['negative'],
   childSituation: ['separated', 'unaccompanied'],
   bestInterestsOutcome: ['against-return'],
@@ -36,5 +36,12 @@ export const WARNINGS: ReadonlyMap<string, readonly string[]> = new Map<string, 
   ]),
 );
 
-/** Warnings that bar less than the others of their fact: nobody with protection is kept from going home, nor in an early pregnancy from flying. */
-export const MILD_WARNINGS: Readonly<Partial<Record<string, string>>> = { asylumStatus: 'protected', pregnancy: 'early' };
+/**
+ * Warnings that bar less than the others of their fact: nobody with protection is kept from going home, nor in an early pregnancy from
+ * flying, and a family that is not there does no harm.
+ */
+export const MILD_WARNINGS: Readonly<Partial<Record<string, string>>> = {
+  asylumStatus: 'protected',
+  pregnancy: 'early',
+  familySupport: 'none',
+};
