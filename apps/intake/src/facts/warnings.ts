@@ -70,18 +70,18 @@ export function saidAbout(statements: readonly Statement[], said: readonly SaidB
   });
 }
 
-/** Whether somebody named a place of recruitment that the facts no longer have, not even more precisely (SG-09, RF-12). */
-export function losesRecruitment(said: Statement, { traffickingPlaces }: Facts): boolean {
+/** Whether somebody named a place of recruitment that a change takes off, and does not only make more precise (SG-09, RF-12). */
+export function losesRecruitment(said: Statement, before: Facts, after: Facts): boolean {
   const recruitedIn = (places: unknown): TraffickingPlace[] =>
     Array.isArray(places)
       ? (places as TraffickingPlace[]).filter(({ stage, country }) => stage === 'recruitment' && country !== 'unknown')
       : [];
-  const isKept = (was: TraffickingPlace): boolean =>
+  const has = ({ traffickingPlaces }: Facts, was: TraffickingPlace): boolean =>
     recruitedIn(traffickingPlaces).some(
       ({ country, region }) =>
         country === was.country && (was.region === undefined || (region !== undefined && regionContains(was.region, region) === 'yes')),
     );
-  return !recruitedIn(JSON.parse(said.value)).every(isKept);
+  return recruitedIn(JSON.parse(said.value)).some((place) => has(before, place) && !has(after, place));
 }
 
 /** As `fact`, or `fact:companion`. */

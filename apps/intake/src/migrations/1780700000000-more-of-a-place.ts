@@ -18,6 +18,6 @@ SELECT hold_for_earlier_files(ARRAY(
   }
 
   async down(db: QueryRunner): Promise<void> {
-    await db.query(undone('is_for_place_of', CHANGES));
+    await db.query(changed('is_for_place_of', undone(CHANGES)));
   }
 }

@@ -1194,7 +1194,10 @@ describe('evidence', () => {
       expect(await says(caseRef, { facts: recruitedIn('NG-ED', 'GH-AA', 'NG-LA') })).toMatchObject({ changed: true });
       expect(await says(caseRef, elsewhere, 'konrad.counsellor')).toMatchObject({ changed: true });
       const identified = record({ kind: 'EV-07', issuerRole: 'competent-authority' });
-      expect(await says(caseRef, { facts: recruitedIn('GH'), evidence: [identified] })).toMatchObject({ changed: true });
+      const { evidenceIds } = await says(caseRef, { facts: recruitedIn('GH'), evidence: [identified] });
+      // What is gone already keeps no further place out.
+      await withdraws(caseRef, evidenceIds[0] as string);
+      expect(await says(caseRef, { facts: recruitedIn('GH', 'NG-BO') })).toMatchObject({ changed: true });
     });
 
     test('any physician warns against the journey, and only a specialist finds it safe', async () => {

@@ -94,7 +94,7 @@ export async function warningsUnsaid(tx: Tx, change: Change, next: NextRevision)
 
 async function placesUnsaid(tx: Tx, { returnId, file }: Change, { after }: NextRevision): Promise<SaidByOthers[]> {
   if (isDeepStrictEqual(file.facts[PLACES], after.facts[PLACES])) return [];
-  return standingWarnings(await saidByOthers(tx, returnId, [PLACES])).filter((said) => losesRecruitment(said, after.facts));
+  return standingWarnings(await saidByOthers(tx, returnId, [PLACES])).filter((said) => losesRecruitment(said, file.facts, after.facts));
 }
 
 /** Of those, the ones that no newer paper answers. */
