@@ -1,5 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { messageOf, SamePersonAnswer, SamePersonQuestion } from '@safeguard/contracts';
+import { refuseUnlessPerson } from '@safeguard/identity';
+import type { Caller } from '@safeguard/identity';
 import { Problem } from '@safeguard/platform';
 import { NoAnswer } from './failure.js';
 import { RabbitMqClient } from './rabbitmq.client.js';
@@ -17,8 +19,12 @@ export interface Signer {
 export class OtherEyes {
   constructor(private readonly client: RabbitMqClient) {}
 
-  /** Whether these are two people, by their issuers' word and the operator's. `service-unavailable` 503 while nobody can say so. */
-  async areTwo(one: Signer, other: Signer): Promise<boolean> {
+  /**
+   * Whether these are two people, by their issuers' word and the operator's. `service-unavailable` 503 while nobody can say so;
+   * `human-decision` 403 where the second is a machine: whoever spoke first may hold its key.
+   */
+  async areTwo(one: Signer, other: Signer & Pick<Caller, 'machine' | 'authenticatedAt'>): Promise<boolean> {
+    refuseUnlessPerson(other);
     if (one.userId === other.userId) return false;
     if (typeof one.person === 'string' && one.person === other.person) return false;
     const question = messageOf(SamePersonQuestion, { accounts: [one.userId, other.userId] });

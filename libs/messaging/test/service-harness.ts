@@ -64,6 +64,9 @@ export abstract class ServiceHarness {
   get database(): TestDatabase {
     return this.ground.database;
   }
+  get issuer(): TestIssuer {
+    return this.ground.issuer;
+  }
   get probe(): Probe {
     return this.ground.probe;
   }

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { isAllowedIn } from '@safeguard/identity';
+import { isAllowedIn, refuseUnlessPerson } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Commitments } from '@safeguard/audit';
 import { messageOf, PartnerOut } from '@safeguard/contracts';
@@ -260,12 +260,11 @@ function requireOperator(caller: Caller): void {
   if (!isOperator(caller)) throw new Problem('forbidden', 403, 'The operator keeps the directory.');
 }
 
-/** What one operator alone can say: it stays as it is until a second one agrees. */
-const firstWord = (caller: Caller, status: PartnerStanding['status']): PartnerFields => ({
-  status,
-  checkedBy: caller.userId,
-  checkedPerson: caller.person ?? null,
-});
+/** What one operator alone can say: it stays as it is until a second one agrees. No script says it: who runs it would agree with himself. */
+function firstWord(caller: Caller, status: PartnerStanding['status']): PartnerFields {
+  refuseUnlessPerson(caller);
+  return { status, checkedBy: caller.userId, checkedPerson: caller.person ?? null };
+}
 
 /** What becomes true of a partner by this request: all of it, its part that one operator says alone, or what the first one proposed. */
 function said(

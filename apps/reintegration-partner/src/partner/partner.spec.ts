@@ -16,7 +16,7 @@ let people: { same: boolean };
 beforeAll(async () => {
   service = await PartnerHarness.start();
   people = await service.probe.answerFor('intake', { same: false });
-  const [one, other] = [{ userId: 'one' }, { userId: 'other' }];
+  const [one, other] = [{ userId: 'one' }, { userId: 'other', authenticatedAt: 1 }];
   await until(() => service.app.get(OtherEyes).areTwo(one, other).catch(() => false), 10_000, 'a way to ask intake'); // prettier-ignore
 });
 afterAll(() => service.stop());
@@ -220,6 +220,17 @@ test('nor a district that was entered after it', async () => {
   expect((await say(SECOND, 2, at(['MD-BA', 'MD-CU']))).proposed).toMatchObject({ places: [{ premises: ['MD-CU'] }] });
   await say(OPERATOR, 3, at(['MD-BA', 'MD-CU', 'MD-OR']));
   expect(await say(SECOND, 4, { status: 'vetted' })).toMatchObject({ proposed: null, places: [{ premises: ['MD-BA', 'MD-CU', 'MD-OR'] }] });
+});
+
+test.each([{ claims: { machine: true } }, { without: ['auth_time'] }])('a script is neither of two operators: %j', async (forgery) => {
+  const path = `/api/partners/${(await service.partner('ngo-harbour')).partnerId}`;
+  const authorization = `Bearer ${await service.issuer.forgedToken(SECOND, forgery)}`;
+  const script = async (version: string, body: object) =>
+    (await service.call(SECOND, 'patch', path, body, { authorization, 'if-match': version })).body;
+  expect((await script('1', { childLicensed: true })).type).toBe('/problems/human-decision');
+  await service.call(OPERATOR, 'patch', path, { childLicensed: true }, { 'if-match': '1' });
+  expect((await script('2', { status: 'vetted' })).type).toBe('/problems/human-decision');
+  expect(await script('2', { status: 'suspended' })).toMatchObject({ status: 'suspended', childLicensed: false });
 });
 
 test('the database itself lets no operator alone send letters elsewhere, or say that a shelter has left a district', async () => {
