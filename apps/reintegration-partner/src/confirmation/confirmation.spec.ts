@@ -409,9 +409,14 @@ describe('a shelter whose premises change', () => {
     expect(await stands(promise)).toMatchObject({ stands: expected });
   });
 
+  test('its first districts are no move', async () => {
+    const promise = await housed([]);
+    await move(['MD-BA']);
+    expect(await stands(promise)).toMatchObject({ stands: true });
+  });
+
   test.each([
     ['a move within its district', ['MD-BA'], { premises: ['MD-BA'], moved: true }, false],
-    ['its first districts', [], { premises: ['MD-BA'] }, true],
     ['nothing of its districts', ['MD-BA'], {}, true],
   ])('the operator states %s', async (_, premises, said, expected) => {
     const promise = await housed(premises);

@@ -60,6 +60,7 @@ import { TermsProposedOn1780500000100 } from './1780500000100-terms-proposed-on.
 import { StillLookedFor1780500000150 } from './1780500000150-still-looked-for.js';
 import { NoTellerOfErased1780500000200 } from './1780500000200-no-teller-of-erased.js';
 import { LettersOpened1780600000100 } from './1780600000100-letters-opened.js';
+import { FirstDistrictsByTwo1780700000200 } from './1780700000200-first-districts-by-two.js';
 
 export const MIGRATIONS: MigrationClass[] = [
   PartnerDirectory1764000000001,
@@ -127,4 +128,5 @@ export const MIGRATIONS: MigrationClass[] = [
   StillLookedFor1780500000150,
   NoTellerOfErased1780500000200,
   LettersOpened1780600000100,
+  FirstDistrictsByTwo1780700000200,
 ];

@@ -18,7 +18,11 @@ class ProposedPlaceDto {
 }
 
 class ProposedChangeDto extends PartialType(PartnerFields) {
-  @ApiPropertyOptional({ isArray: true, type: ProposedPlaceDto, description: 'Until it is agreed, old and new districts count' })
+  @ApiPropertyOptional({
+    isArray: true,
+    type: ProposedPlaceDto,
+    description: 'Until it is agreed, old and new districts count; first ones do not',
+  })
   places?: readonly ProposedPlaceDto[];
 }
 

@@ -133,9 +133,18 @@ export class PartnerService {
       const at = this.clock.now();
       const before = await own(tx, partnerId);
       if (dto.status === 'vetted' && before.status !== 'vetted') refuseOpenVetting({ ...before, ...given(dto) }, dayOf(at));
-      const { places = [], ...fields } = said(before, dto, isSecond, caller);
-      await this.settle(tx, partnerId, places);
+      const { added, stated } = furtherPlaces(dto.places ?? []);
+      await insertPlaces(tx, partnerId, added);
+      const { places = [], ...fields } = said(
+        { ...before, places: [...before.places, ...added] },
+        { ...given(dto), places: stated },
+        isSecond,
+        caller,
+      );
+      // The database holds places against the partner as it finds it: with the wish that is agreed to, or vetted no longer.
+      if (isSecond) await this.settle(tx, partnerId, places);
       if ((await updatePartner(tx, partnerId, version, fields, at)) === null) throw changed(before.version);
+      if (!isSecond) await this.settle(tx, partnerId, places);
       const after = await own(tx, partnerId);
       if (after.contactEmail !== before.contactEmail) await this.newAddress.write(tx, partnerId, at);
       await this.outbox.add(tx, wentOutOrBack(before, after, at));
@@ -158,7 +167,6 @@ export class PartnerService {
     );
     if (known.length > 0 && (await updatePlaces(tx, partnerId, known)) !== known.length)
       throw new FieldProblems([{ pointer: '#/places', rule: 'place', detail: 'names a place that this partner does not have there' }]);
-    await insertPlaces(tx, partnerId, places.filter(({ placeId }) => placeId === undefined).map(placeOf));
   }
 
   /**
@@ -269,7 +277,7 @@ function firstWord(caller: Caller, status: PartnerStanding['status']): PartnerFi
 /** What becomes true of a partner by this request: all of it, its part that one operator says alone, or what the first one proposed. */
 function said(
   before: PartnerRow,
-  dto: Omit<PartnerChangeDto, never>,
+  dto: Omit<PartnerChangeDto, 'places'> & Pick<PartnerChange, 'places'>,
   isSecond: boolean,
   caller: Caller,
 ): PartnerFields & Pick<PartnerChange, 'places'> {
@@ -311,6 +319,15 @@ async function service(tx: Tx, partnerId: string, serviceId: string): Promise<Se
 
 function placeOf(place: StatedPlace): PartnerPlace {
   return { placeId: newId(), country: place.country, regions: place.regions ?? [], premises: place.premises ?? [], label: place.label };
+}
+
+/** A further place goes on record without districts, and is given them like any other. */
+function furtherPlaces(places: readonly StatedPlace[]): { added: PartnerPlace[]; stated: StatedPlace[] } {
+  const further = places.filter(({ placeId }) => placeId === undefined).map(placeOf);
+  return {
+    added: further.map((place) => ({ ...place, premises: [] })),
+    stated: [...places.filter(({ placeId }) => placeId !== undefined), ...further],
+  };
 }
 
 /** A DTO has every field of its class; those that were sent are not undefined. */

@@ -233,6 +233,18 @@ test.each([{ claims: { machine: true } }, { without: ['auth_time'] }])('a script
   expect(await script('2', { status: 'suspended' })).toMatchObject({ status: 'suspended', childLicensed: false });
 });
 
+test('the first districts of a place, also of a further one, wait for a second operator, and hold up no suspension', async () => {
+  const path = `/api/partners/${(await service.partner('ngo-harbour', { place: { premises: [] } })).partnerId}`;
+  const [house] = (await service.call(OPERATOR, 'get', path)).body.places as [object];
+  const say = async (user: typeof OPERATOR | typeof SECOND, version: string, body: object) =>
+    (await service.call(user, 'patch', path, body, { 'if-match': version })).body;
+  const further = { country: 'MD', label: 'Other house', premises: ['MD-OR'] };
+  const places = [{ ...house, premises: ['MD-CU'] }, further];
+  expect((await say(OPERATOR, '1', { places })).places).toMatchObject([{ premises: [] }, { premises: [] }]);
+  expect(await say(SECOND, '2', { status: 'vetted' })).toMatchObject({ places, proposed: null });
+  expect((await say(OPERATOR, '3', { status: 'suspended', places: [{ ...further, label: 'Third' }] })).status).toBe('suspended');
+});
+
 test('the database itself lets no operator alone send letters elsewhere, or say that a shelter has left a district', async () => {
   const { partnerId } = await service.partner('ngo-harbour');
   const app = new pg.Client({ connectionString: service.database.url('reintegration_partner_app') });
@@ -253,6 +265,12 @@ test('the database itself lets no operator alone send letters elsewhere, or say 
     }
     const left = app.query(`UPDATE partner_place SET premises = '{}' WHERE partner_id = $1`, [partnerId]);
     await expect(left).rejects.toMatchObject({ constraint: 'partner_place_left_by_two' });
+    await service.db.query(`UPDATE partner_place SET premises = '{}'`);
+    for (const settled of [
+      `UPDATE partner_place SET premises = '{MD-OR}' WHERE partner_id = $1`,
+      `INSERT INTO partner_place (partner_place_id, partner_id, country, label, premises) VALUES (gen_random_uuid(), $1, 'MD', 'Other', '{MD-OR}')`,
+    ])
+      await expect(app.query(settled, [partnerId])).rejects.toMatchObject({ constraint: 'partner_place_settled_by_two' });
   } finally {
     await app.end();
   }

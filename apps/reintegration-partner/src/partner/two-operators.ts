@@ -46,10 +46,13 @@ function widens(before: Trusted, name: FieldName, value: unknown): boolean {
   return name === 'conflicts' && before.conflicts.some((known) => !(value as readonly string[]).includes(known));
 }
 
+const leaves = (before: readonly string[], after: readonly string[]): boolean =>
+  before.length === 0 ? after.length > 0 : before.some((district) => !after.includes(district));
+
 /**
  * A change of a vetted partner in two parts: what one operator says alone, and what waits for a second one. A place that leaves a
- * district receives people in both until then: nobody is sent near a place of risk on one person's word. So a new conflict
- * counts at once, also beside the end of another.
+ * district receives people in both until then: nobody is sent near a place of risk on one person's word. One that names none
+ * is near every place of risk, so its first districts wait too. A new conflict counts at once, also beside the end of another.
  */
 export function inTwoParts(before: Trusted, { places, ...fields }: PartnerChange): { now: PartnerChange; waits: Proposed } {
   const entries = Object.entries(fields) as [FieldName, unknown][];
@@ -61,11 +64,12 @@ export function inTwoParts(before: Trusted, { places, ...fields }: PartnerChange
   const left = (places ?? []).flatMap(({ placeId, premises }) => {
     if (premises == null) return [];
     const known = before.places.find((place) => place.placeId === placeId);
-    return known?.premises.some((district) => !premises.includes(district)) === true ? [{ known, premises }] : [];
+    return known !== undefined && leaves(known.premises, premises) ? [{ known, premises }] : [];
   });
   const both = (placeId: string | undefined): { premises?: string[] } => {
     const moved = left.find(({ known }) => known.placeId === placeId);
-    return moved === undefined ? {} : { premises: [...new Set([...moved.known.premises, ...moved.premises])] };
+    if (moved === undefined) return {};
+    return { premises: moved.known.premises.length === 0 ? [] : [...new Set([...moved.known.premises, ...moved.premises])] };
   };
   if (places !== undefined) now.places = places.map((place) => ({ ...place, ...both(place.placeId) }));
   const moves = left.map(({ known: { placeId }, premises }) => ({ placeId, premises }));
