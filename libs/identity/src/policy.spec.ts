@@ -45,6 +45,7 @@ test('domain reference 2: judgements are human acts of the authority; who runs o
 
 test('what asks for a fresh sign-in is for people', () => {
   const acts = [
+    'return.invite',
     'person.export',
     'identity.emergency',
     'return.decide',

@@ -55,7 +55,7 @@ export class AccessService {
    */
   end(caller: Caller, caseRef: string, dto: InvitationDto): Promise<CaseAnswer> {
     const speaksForThem = SPEAKING_FOR.includes(dto.role);
-    return this.cases.perform(caller, { caseRef, right: 'return.invite' }, async (tx, standing, now) => {
+    return this.cases.perform(caller, { caseRef, right: 'return.end-access' }, async (tx, standing, now) => {
       const { userId, role, ...details } = dto;
       if (speaksForThem && !mayDoPart('show-out', caller.roles))
         throw new Problem('senior-required', 403, 'A senior officer ends the access of a representative or guardian.');
@@ -66,6 +66,7 @@ export class AccessService {
       const { actId } = await this.acts.record(tx, standing, {
         kind: 'end-invitation',
         caller,
+        // The log has one name for every change of access.
         right: 'return.invite',
         details,
         payload: { role },
@@ -78,14 +79,14 @@ export class AccessService {
 
   list(caller: Caller, caseRef: string): Promise<Access[]> {
     return this.transactions.run(caller, async (tx) => {
-      const { returnId } = await seenCase(tx, caller, caseRef, 'return.invite');
+      const { returnId } = await seenCase(tx, caller, caseRef, 'return.read-access');
       return listAccess(tx, returnId);
     });
   }
 
   isElsewhere(caller: Caller, caseRef: string, userId: string): Promise<boolean> {
     return this.transactions.run(caller, async (tx) => {
-      const { returnId } = await seenCase(tx, caller, caseRef, 'return.invite');
+      const { returnId } = await seenCase(tx, caller, caseRef, 'return.read-access');
       return isLetInElsewhere(tx, returnId, userId);
     });
   }

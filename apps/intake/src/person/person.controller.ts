@@ -50,7 +50,7 @@ export class PersonController {
   /** Ends an invitation; that of a representative or guardian by a senior officer only, and the monitor is told. */
   @Post('access/end')
   @HttpCode(200)
-  @Allows('return.invite')
+  @Allows('return.end-access')
   @Idempotent()
   @ApiOkResponse({ type: CaseAnswerDto })
   @ApiProblems('not-found', 'senior-required')
@@ -63,7 +63,7 @@ export class PersonController {
   }
 
   @Get('access')
-  @Allows('return.invite')
+  @Allows('return.read-access')
   @ApiOkResponse({ type: AccessListView })
   @ApiProblems('not-found')
   async invited(@CurrentCaller() caller: Caller, @Param('caseRef', ParseUUIDPipe) caseRef: string): Promise<AccessListView> {
@@ -71,7 +71,7 @@ export class PersonController {
   }
   /** Asked before an account ends: of which other cases, and whose they are, is not told. */
   @Get('access/elsewhere')
-  @Allows('return.invite')
+  @Allows('return.read-access')
   @ApiOkResponse({ type: ElsewhereView })
   @ApiProblems('not-found', 'invalid-fields')
   async elsewhere(

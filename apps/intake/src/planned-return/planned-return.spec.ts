@@ -1634,6 +1634,20 @@ describe('consents and invitations', () => {
     expect(await cameIn()).toEqual([{ counsellor: true }, { guardian: false }]);
   });
 
+  test.each([
+    ['a machine lets nobody in and shows nobody out', { machine: true }, [403, 403, 200]],
+    ['an unattended desk lets nobody in', { auth_time: 1 }, [401, 200, 200]],
+  ])('%s', async (_, claims, expected) => {
+    const { caseRef } = await registered();
+    await invite(caseRef, 'konrad.counsellor', 'counsellor');
+    const authorization = `Bearer ${await intake.issuer.forgedToken('olga.officer', { claims })}`;
+    const konrad = { userId: `${intake.issuer.issuers[0]!.issuer}|konrad.counsellor`, role: 'counsellor' };
+    const path = `/api/returns/${caseRef}/access`;
+    const write = (to: string) => http.post(to).set({ authorization, 'idempotency-key': randomUUID() }).send(konrad);
+    const answers = [await write(path), await write(`${path}/end`), await http.get(path).set({ authorization })];
+    expect(answers.map(({ status }) => status)).toEqual(expected);
+  });
+
   test('invited, a counsellor sees the case and records consents; uninvited again, it is not there', async () => {
     const { caseRef, persons } = await registered();
     const see = async (): Promise<number> => (await http.get(`/api/returns/${caseRef}`).set(await as('konrad.counsellor'))).status;
