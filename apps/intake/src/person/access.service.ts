@@ -17,6 +17,9 @@ import type { Access } from './access.js';
 /** Who speaks for the person against the authority. */
 const SPEAKING_FOR: readonly string[] = ['representative', 'guardian'];
 
+/** An alert is for two such roles at most, and names twenty: more accounts, which may be invented, would crowd the real one out. */
+const MOST_IN_A_ROLE = 8;
+
 /** Who looks after one person comes by invitation to that case and sees no other (design 10, ruling 22). */
 @Injectable()
 export class AccessService {
@@ -27,7 +30,7 @@ export class AccessService {
     private readonly states: CaseStateService,
   ) {}
 
-  /** 403 `separation-of-duties` for whoever names themselves: nobody is on both sides of a case. */
+  /** 403 `separation-of-duties` for whoever names themselves: nobody is on both sides of a case. `too-many-let-in` 409. */
   invite(caller: Caller, caseRef: string, dto: InvitationDto): Promise<CaseAnswer> {
     if (dto.userId === caller.userId) {
       const refusals = ['own-invitation'];
@@ -35,6 +38,9 @@ export class AccessService {
     }
     return this.cases.perform(caller, { caseRef, right: 'return.invite' }, async (tx, standing, now) => {
       const { userId, role, ...details } = dto;
+      const inRole = (await listAccess(tx, standing.returnId)).filter((each) => each.role === role);
+      if (inRole.length >= MOST_IN_A_ROLE && !inRole.some((each) => each.userId === userId))
+        throw new Problem('too-many-let-in', 409, 'The case has as many people in this role as it may. End the access of one first.');
       await this.acts.record(tx, standing, {
         kind: 'invite',
         caller,

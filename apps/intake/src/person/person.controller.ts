@@ -38,7 +38,7 @@ export class PersonController {
   @Allows('return.invite')
   @Idempotent()
   @ApiCreatedResponse({ type: CaseAnswerDto })
-  @ApiProblems('not-found', 'not-submitted', 'separation-of-duties', 'invalid-fields')
+  @ApiProblems('not-found', 'not-submitted', 'separation-of-duties', 'too-many-let-in', 'invalid-fields')
   invite(
     @CurrentCaller() caller: Caller,
     @Param('caseRef', ParseUUIDPipe) caseRef: string,

@@ -1648,6 +1648,22 @@ describe('consents and invitations', () => {
     expect(answers.map(({ status }) => status)).toEqual(expected);
   });
 
+  test('no more are let in than an alert can name, however many are asked for at once; a full role keeps nobody out of another', async () => {
+    const { caseRef } = await registered();
+    const letIn = (n: number, path?: string) => invite(caseRef, `invented-${n}` as DemoUserName, 'counsellor', path);
+    await letIn(0);
+    const answers = await Promise.all([1, 2, 3, 4, 5, 6, 7, 8].map((n) => letIn(n)));
+    expect(answers.filter(({ status }) => status !== 201).map(({ body }) => body.type)).toEqual(['/problems/too-many-let-in']);
+    const later = [
+      await letIn(0),
+      await invite(caseRef, 'gabor.guardian', 'guardian'),
+      await letIn(0, 'access/end'),
+      await letIn(9),
+      await letIn(0),
+    ];
+    expect(later.map(({ status }) => status)).toEqual([201, 201, 200, 201, 409]);
+  });
+
   test('invited, a counsellor sees the case and records consents; uninvited again, it is not there', async () => {
     const { caseRef, persons } = await registered();
     const see = async (): Promise<number> => (await http.get(`/api/returns/${caseRef}`).set(await as('konrad.counsellor'))).status;

@@ -24,7 +24,7 @@ export class CaseAccessClient {
 
   constructor(private readonly config: IssuerConfig) {}
 
-  /** Whether the caller may let anybody into that case; refuses as `grant` would, and changes nothing. */
+  /** Whether that case is the caller's to let anybody into; changes nothing. */
   async look({ caseRef }: CaseAccess, { authorization }: OnBehalfOf): Promise<void> {
     await this.ask(caseRef, 'access', { headers: { authorization } });
   }
