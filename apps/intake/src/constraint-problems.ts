@@ -45,6 +45,11 @@ export const CONSTRAINT_PROBLEMS: Readonly<Record<string, ConstraintProblem>> = 
     status: 409,
     detail: 'You opened as many cases in an emergency today as an account may. Ask a colleague, or the authority.',
   },
+  emergency_access_few_of_partner: {
+    slug: 'too-many-emergencies',
+    status: 409,
+    detail: 'Your organisation opened as many cases in an emergency today as a partner may. Ask the authority, or the monitor.',
+  },
   objection_resolution_by_another: {
     slug: 'separation-of-duties',
     status: 403,

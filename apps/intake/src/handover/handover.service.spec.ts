@@ -925,6 +925,27 @@ describe('whatever statement asks in the name of a partner that keeps support op
     expect((await intake.get('casper.caseworker', emergency)).body).toMatchObject([{ identity: IDENTITY }]);
   });
 
+  test('a partner opens twenty cases a day in an emergency, under however many names', async () => {
+    const files = await Promise.all(Array.from({ length: 21 }, () => registered()));
+    const reasons = 'She has not come to the meeting point, and nobody answers.';
+    const open = ({ caseRef }: CaseFile, n: number) =>
+      intake.post(
+        { sub: `alias-${n}`, organisation: 'ngo-harbour', roles: ['partner-caseworker'] },
+        `/api/returns/${caseRef}/emergency-access`,
+        { reasons },
+      );
+    const aDayPasses = () =>
+      intake.outside.query(
+        `UPDATE emergency_access SET opened_at = opened_at - interval '25 hours', expires_at = expires_at - interval '25 hours'`,
+      );
+    await aDayPasses();
+    const answers = await Promise.all(files.map(open));
+    expect(answers.filter(({ status }) => status !== 201).map(({ body }) => body.type)).toEqual(['/problems/too-many-emergencies']);
+    expect((await open(files[answers.findIndex(({ status }) => status === 201)]!, 0)).status).toBe(201);
+    await aDayPasses();
+    expect((await open(files[answers.findIndex(({ status }) => status === 409)]!, 0)).status).toBe(201);
+  });
+
   test('an emergency goes before the approval, never before her word; what it opened is deleted like a handover', async () => {
     const sibling = {
       role: 'accompanying',

@@ -240,6 +240,7 @@ import { AskedByTheFormer1780600000101 } from './1780600000101-asked-by-the-form
 import { SaltGoesWithPlaces1780600000200 } from './1780600000200-salt-goes-with-places.js';
 import { ReadersAmongPartners1780600000400 } from './1780600000400-readers-among-partners.js';
 import { MoreOfAPlace1780700000000 } from './1780700000000-more-of-a-place.js';
+import { FewEmergenciesOfPartners1780700000200 } from './1780700000200-few-emergencies-of-partners.js';
 
 /** Intake's schema, oldest first. */
 
@@ -483,6 +484,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   SaltGoesWithPlaces1780600000200,
   ReadersAmongPartners1780600000400,
   MoreOfAPlace1780700000000,
+  FewEmergenciesOfPartners1780700000200,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),
