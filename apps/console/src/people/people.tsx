@@ -64,7 +64,7 @@ function InvitationCard({ invitation, invitedBy, mayRelease }: InvitationProps) 
   );
 }
 
-function AccountCard({ account }: { readonly account: Account }) {
+function AccountCard({ account, invitedBy }: { readonly account: Account; readonly invitedBy: string | null }) {
   const { t } = useTranslation(['people', 'terms']);
   const format = useFormat();
   const called = useOrganisations();
@@ -78,6 +78,7 @@ function AccountCard({ account }: { readonly account: Account }) {
           <Text size="sm" c="dimmed">
             {called(organisation)} · {roles.map((role) => t(`terms:who.${role as 'officer'}`)).join(comma())}
           </Text>
+          {invitedBy !== null && <Text size="sm">{t('account.invited-by', { who: invitedBy })}</Text>}
           <Text size="sm">{signedInAt === null ? t('account.never') : t('account.signed-in', { when: format.time(signedInAt) })}</Text>
         </Stack>
         {endedAt === null ? (
@@ -140,11 +141,11 @@ export function Screen() {
             label={t('accounts')}
             items={pages.flatMap((page) => page.items)}
             keyOf={({ accountId }) => accountId}
-            rowHeight={96}
+            rowHeight={118}
             more={accounts}
             empty={t('accounts.none')}
           >
-            {(account) => <AccountCard account={account} />}
+            {(account) => <AccountCard account={account} invitedBy={account.invitedBy && nameOf(account.invitedBy)} />}
           </LongList>
         )}
       </Loaded>

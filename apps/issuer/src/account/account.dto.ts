@@ -8,6 +8,8 @@ export class AccountDto {
   @ApiProperty({ type: String, isArray: true }) roles!: readonly string[];
   /** Whose officer, operator or coordinator let them in. */
   @ApiProperty() invitedOrganisation!: string;
+  /** `issuer|subject` of whoever did: the account outlasts theirs, and may be a second one of their own. */
+  @ApiProperty({ type: String, nullable: true }) invitedBy!: string | null;
   @ApiProperty() name!: string;
   @ApiProperty() createdAt!: Date;
   @ApiProperty({ type: Date, nullable: true }) signedInAt!: Date | null;

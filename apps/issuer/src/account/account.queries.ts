@@ -62,3 +62,12 @@ export async function endAccount(tx: Tx, accountId: string, by: string, at: Date
   );
   return count === 1;
 }
+
+/** Who sent the invitation that made each of them. */
+export async function invitersOf(tx: Tx, accountIds: readonly string[]): Promise<ReadonlyMap<string, string>> {
+  const rows = await tx.query<{ accountId: string; invitedBy: string }[]>(
+    'SELECT account_id AS "accountId", invited_by AS "invitedBy" FROM invitation WHERE account_id = ANY ($1) AND NOT renews',
+    [accountIds],
+  );
+  return new Map(rows.map(({ accountId, invitedBy }) => [accountId, invitedBy]));
+}

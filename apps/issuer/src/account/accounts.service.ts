@@ -10,7 +10,16 @@ import { looksAfter } from '../invitation/may-invite.js';
 import { OpenSessions } from '../oidc/open-sessions.service.js';
 import { ACCOUNT_ID } from './account.js';
 import type { Account } from './account.js';
-import { endAccount, findAccount, insertAccount, isEndedOrRenewedSince, listAccounts, noteRenewal, noteSignIn } from './account.queries.js';
+import {
+  endAccount,
+  findAccount,
+  insertAccount,
+  invitersOf,
+  isEndedOrRenewedSince,
+  listAccounts,
+  noteRenewal,
+  noteSignIn,
+} from './account.queries.js';
 import type { AccountRow } from './account.queries.js';
 
 const PURPOSE = 'account';
@@ -66,21 +75,23 @@ export class Accounts {
   async list(
     caller: Caller,
     { limit = PAGE, cursor }: { limit?: number; cursor?: string },
-  ): Promise<{ items: Account[]; next: string | null }> {
+  ): Promise<{ items: (Account & { readonly invitedBy: string | null })[]; next: string | null }> {
     const after = cursor === undefined ? null : String(decodeCursor(cursor, 1)[0]);
     if (after !== null && !ACCOUNT_ID.test(after))
       throw new Problem('bad-cursor', 400, 'The cursor is not one that a list of this service gave.');
     const of = caller.roles.includes('operator') ? null : caller.organisation;
-    const rows = await this.transactions.run(caller, async (tx) => {
+    const { rows, inviters } = await this.transactions.run(caller, async (tx) => {
       const found = await listAccounts(tx, of, after, limit + 1);
       const accounts = found.slice(0, limit).map(({ accountId }) => accountId);
       // Operators look after no case: they see to it that nobody has an account who should not.
       const detail = { purpose: purposeOf(caller.roles) ?? 'oversight', accounts };
       if (accounts.length > 0)
         await recordAudit(tx, { action: 'account.read', caller, subject: caller.organisation, detail }, this.clock.now());
-      return found;
+      return { rows: found, inviters: await invitersOf(tx, accounts) };
     });
-    const items = await Promise.all(rows.slice(0, limit).map((row) => this.listed(row)));
+    const items = await Promise.all(
+      rows.slice(0, limit).map(async (row) => ({ ...(await this.listed(row)), invitedBy: inviters.get(row.accountId) ?? null })),
+    );
     const last = items.at(-1);
     return { items, next: rows.length > limit && last !== undefined ? encodeCursor([last.accountId]) : null };
   }

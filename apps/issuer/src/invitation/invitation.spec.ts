@@ -236,6 +236,7 @@ describe('an invitation', () => {
     };
     const account = items.find(({ accountId }) => tokens.access_token !== '' && subOf(tokens.access_token) === accountId);
     expect(account?.signedInAt).not.toBeNull();
+    expect(account).toMatchObject({ invitedBy: expect.stringMatching(/\|carla\.coordinator$/) });
     await world.ask('otto.operator', 'GET', '/api/accounts?limit=200');
     const read = await world.rows(`SELECT detail FROM audit_entry WHERE action = 'account.read' ORDER BY audit_entry_id DESC LIMIT 2`);
     const named = expect.arrayContaining([account?.accountId]);
