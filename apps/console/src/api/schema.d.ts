@@ -5221,7 +5221,7 @@ export interface paths {
                         "application/json": components["schemas"]["AccountInvitationDto"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-yours-to-invite`, `/problems/not-found`, `/problems/too-many-invitations`, `/problems/invalid-fields`, `/problems/service-unavailable` */
+                /** @description Problem (RFC 9457): `/problems/not-yours-to-invite`, `/problems/not-found`, `/problems/too-many-invitations`, `/problems/too-many-let-in`, `/problems/invalid-fields`, `/problems/service-unavailable` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -7619,7 +7619,7 @@ export interface paths {
                         "application/json": components["schemas"]["CaseAnswerDto"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/not-submitted`, `/problems/separation-of-duties`, `/problems/invalid-fields` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/not-submitted`, `/problems/separation-of-duties`, `/problems/too-many-let-in`, `/problems/invalid-fields` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -13559,6 +13559,7 @@ export interface components {
             organisation: string;
             roles: string[];
             invitedOrganisation: string;
+            invitedBy: string | null;
             name: string;
             /** Format: date-time */
             createdAt: string;
@@ -16029,7 +16030,7 @@ export interface components {
             contactPhone?: string | null;
             /** @default true */
             hasAccount?: boolean;
-            /** @description Until it is agreed, old and new districts count */
+            /** @description Until it is agreed, old and new districts count; first ones do not */
             places?: components["schemas"]["ProposedPlaceDto"][];
         };
         ProposedPlaceDto: {
