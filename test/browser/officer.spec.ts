@@ -603,7 +603,9 @@ describe('an officer in the console', () => {
     const page = await consoles.at('olga.officer', `/returns/${caseRef}`);
     await page.getByText('Officer: A check before departure failed.').waitFor();
     await page.getByRole('region', { name: 'Decision' }).getByText(saying('reasons:look-failed')).waitFor();
-    await page.getByRole('button', { name: 'Are the papers and the travel plan in order? Yes' }).click();
+    await page
+      .getByRole('button', { name: 'Are the papers and the travel plan in order, and does the person know who will meet them? Yes' })
+      .click();
     await page.getByLabel(saying('case:decision.reconfirm')).waitFor();
   });
 

@@ -40,7 +40,7 @@ const RECORD: DepartureRecord = {
     plannedSince: false,
     awaitsPaper: false,
   })),
-  cameBackAt: null,
+  resumedAt: null,
   journeyChangedAt: after(-2 * DAY),
   departsAt: NOW,
   arrivesAt: after(8 * HOUR),
@@ -217,7 +217,7 @@ test.each<[string, string, Partial<CaseStanding>, Partial<DepartureRecord>, Date
     NOW,
   ],
   ['G-11', 'the journey changed since', {}, { journeyChangedAt: after(-HOUR) }, NOW],
-  ['G-11', 'somebody came back since', {}, { cameBackAt: after(-DAY) }, NOW],
+  ['G-11', 'somebody came back since', {}, { resumedAt: after(-DAY) }, NOW],
   [
     'G-11',
     'what was found at one is answered for everybody',

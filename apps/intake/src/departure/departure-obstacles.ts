@@ -16,7 +16,7 @@ export interface Recheck {
   /** null: everybody of the return. */
   readonly personRef: string | null;
   readonly checkedAt: Date;
-  /** A travel plan or a check of documents came onto the file after it. */
+  /** A travel plan or a check of documents came onto the file after it, or the return was taken off a journey. */
   readonly plannedSince: boolean;
   /** It failed, and what a physician or a court has found is taken back by a new paper only, not by a second look. */
   readonly awaitsPaper: boolean;
@@ -74,8 +74,8 @@ export interface DepartureRecord {
   /** Was taken out of a family whose child is still here, and reviewed as if nobody stayed (SG-27). */
   readonly leavesChildOfFormerFamily: boolean;
   readonly rechecks: readonly Recheck[];
-  /** When somebody of the return last came back: would not board, was turned back, was refused entry. */
-  readonly cameBackAt: Date | null;
+  /** When the approval was last re-confirmed, or somebody of the return came back: would not board, was turned back, was refused entry. */
+  readonly resumedAt: Date | null;
   /** When the journey was last planned or changed; null without one. */
   readonly journeyChangedAt: Date | null;
   /** When it is to leave. */
@@ -150,7 +150,7 @@ export function timeToObject(standing: CaseStanding, record: ToldRecord): DaysTo
 export interface LastLook {
   readonly kind: RecheckKind;
   readonly personRef: string | null;
-  /** null: not answered within the 72 hours before the departure, nor since somebody came back, or the journey or its papers changed. */
+  /** null: not answered within the 72 hours before the departure, nor since `resumedAt`, or since the journey or its papers changed. */
   readonly answer: Recheck | null;
 }
 
@@ -170,7 +170,7 @@ export function lastLooks(ownWish: boolean, record: DepartureRecord, departedAt:
     (record.journeyChangedAt === null || checkedAt > record.journeyChangedAt) && !plannedSince;
   const isFresh = (look: Recheck): boolean =>
     look.checkedAt.getTime() >= earliest &&
-    (record.cameBackAt === null || look.checkedAt > record.cameBackAt) &&
+    (record.resumedAt === null || look.checkedAt > record.resumedAt) &&
     (!OF_ONE_JOURNEY.includes(look.kind) || isOfThisPlan(look));
   const persons: readonly (string | null)[] = record.persons.length === 0 ? [null] : record.persons;
   const looks = record.rechecks.filter(({ checkedAt }) => checkedAt <= departedAt).sort(byTime);

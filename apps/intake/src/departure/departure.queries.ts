@@ -17,7 +17,7 @@ export interface StoredDepartureRecord {
   readonly adultAlong: boolean;
   readonly leavesChildOfFormerFamily: boolean;
   readonly rechecks: readonly Recheck[];
-  readonly cameBackAt: Date | null;
+  readonly resumedAt: Date | null;
   readonly plannedArrivals: readonly Date[];
   readonly acceptedArrivalAt: Date | null;
   readonly ledOnConditions: boolean;
@@ -42,7 +42,8 @@ export async function departureRecord(
     [returnId],
   );
   const notifications = await tx.query<Notification[]>(
-    `SELECT x.told, x.told_at AS "toldAt", x.understood, x.last_day::text AS "lastDay", x.last_day_ends_at AS "end" FROM notified x
+    `SELECT CASE WHEN x.understood THEN still_told(x) ELSE x.told END AS told,
+            x.told_at AS "toldAt", x.understood, x.last_day::text AS "lastDay", x.last_day_ends_at AS "end" FROM notified x
       WHERE x.return_id = $1 AND x.decision_revision = $2 AND x.attempt = $3 AND ${KEPT}
         -- Who was told that the return is on hold was given neither reasons nor a last day.
         AND NOT (x.understood AND was_on_hold($1, $2, $3, x.told_at))
@@ -60,8 +61,8 @@ export async function departureRecord(
                      WHERE p.return_id = $1 AND v.facts ->> 'shareWithPartner' = 'yes' AND n.role = 'principal' AND n.left_at IS NULL
                        AND NOT consent_stands($1, n.person_ref, 'CN-02')) AS "unnamedToPartner",
             (SELECT json_build_object('timeZone', c.time_zone, 'weekend', c.weekend, 'holidays', c.holidays) FROM calendar_of($1) c) AS calendar,
-            (SELECT max(greatest(x.at, d.departed_at)) FROM departure_event x JOIN departure d USING (return_id, departure_id)
-              WHERE x.return_id = $1 AND x.kind <> 'diverted' AND ${KEPT}) AS "cameBackAt",
+            (SELECT greatest(max(x.at), max(d.departed_at), reconfirmed_at($1)) FROM departure_event x JOIN departure d USING (return_id, departure_id)
+              WHERE x.return_id = $1 AND x.kind <> 'diverted' AND ${KEPT}) AS "resumedAt",
             ARRAY(SELECT DISTINCT j.arrives_at FROM journey j JOIN journey_return r USING (journey_id, version) WHERE r.return_id = $1) AS "plannedArrivals",
             (SELECT max(c.accepted_arrival_at) FROM support_confirmation c WHERE c.return_id = $1 AND c.status = 'standing' AND c.lead) AS "acceptedArrivalAt",
             EXISTS (SELECT FROM support_confirmation c WHERE c.return_id = $1 AND c.status = 'standing' AND c.lead AND c.conditional) AS "ledOnConditions",

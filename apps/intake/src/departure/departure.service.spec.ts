@@ -102,6 +102,17 @@ const givenTraveller = async (given: Given = {}, steps: Steps = {}): Promise<Cas
 const yearsAhead = () => new Date(intake.clock.now().getTime() + 1_000 * 86_400_000).toISOString();
 const JOURNEY_TOO_LONG = [{ pointer: '#/scheduledArrivalAt', rule: 'journey-length' }];
 const depart = (file: CaseFile, body: object = {}) => intake.act('olga.officer', file, 'departure', body);
+const windowEnd = async ({ returnId }: CaseFile) =>
+  (await intake.outside.query<{ at: Date | null }>('SELECT objection_window_end($1) AS at', [returnId])).rows[0]!.at;
+async function lookAgain(file: CaseFile): Promise<void> {
+  for (const kind of KINDS) await intake.act('olga.officer', file, 'rechecks', { kind, outcome: 'holds' });
+}
+async function heldFor(hours: number, file: CaseFile): Promise<void> {
+  await intake.act('mona.monitor', file, 'stop', { reasons: 'Her uncle waits at the airport.' }, {});
+  await intake.clock.advance({ hours });
+  await intake.act('selim.senior', file, 'stop/end', REASONS);
+  expect((await intake.act('olga.officer', file, 'reconfirmation', REASONS)).body.state).toBe('approved');
+}
 const family = async () => {
   const partyId = randomUUID();
   await intake.acts.query(`INSERT INTO party (party_id, organisation, kind, created_at) VALUES ($1, 'authority-north', 'family', now())`, [
@@ -140,6 +151,7 @@ describe('a condition that the authority has to meet', () => {
     await intake.partner.say(messageOf(SupportLapsed, { ...ended, at: intake.clock.now().toISOString() }));
     await heard(file, escort.confirmationId, 2);
     await reconfirm();
+    await lookAgain(file);
     expect(codes((await depart(file)).body)).toEqual([MEDICINE]);
     await look(file, MEDICINE);
     expect((await depart(file)).body).toMatchObject({ state: 'departed' });
@@ -199,20 +211,18 @@ describe('a departure is refused, and says why', () => {
 
   test('G-12: who was last told of a refusal is told anew, also when the refusal is taken back', async () => {
     const file = await givenTraveller();
-    const windowEnd = async () => (await intake.outside.query('SELECT objection_window_end($1) AS at', [file.returnId])).rows[0].at;
-    expect(await windowEnd()).not.toBeNull();
+    expect(await windowEnd(file)).not.toBeNull();
     expect((await intake.act('sara.senior', file, 'decision', REFUSE)).body.state).toBe('refused');
     await intake.act('olga.officer', file, 'notified', NOTIFIED);
     const { rows } = await intake.outside.query(`SELECT act_id FROM decision WHERE return_id = $1 AND outcome = 'refuse'`, [file.returnId]);
     await intake.act('sara.senior', file, 'retraction', { actId: rows[0].act_id, reason: 'wrong-case', explanation: REASONS.reasons });
     expect((await intake.act('sara.senior', file, 'reconfirmation', REASONS)).body.state).toBe('approved');
-    expect([codes((await depart(file)).body), await windowEnd()]).toEqual([['not-told'], null]);
+    await lookAgain(file);
+    expect([codes((await depart(file)).body), await windowEnd(file)]).toEqual([['not-told'], null]);
   });
 
   test('G-12: who was told only that the return is on hold is told anew; a telling from before the hold counts, whenever recorded', async () => {
     const [late, early] = (await givenTravellers(2, {}, { notified: null })) as [CaseFile, CaseFile];
-    const windowEnd = async ({ returnId }: CaseFile) =>
-      (await intake.outside.query('SELECT objection_window_end($1) AS at', [returnId])).rows[0].at;
     const beforeTheHold = { ...NOTIFIED, happenedAt: new Date(intake.clock.now().getTime() - 60_000).toISOString() };
     for (const [file, told] of [
       [late, NOTIFIED],
@@ -225,6 +235,7 @@ describe('a departure is refused, and says why', () => {
       await intake.clock.advance({ minutes: 1 });
       await intake.act('selim.senior', file, 'stop/end', REASONS);
       await intake.act('olga.officer', file, 'reconfirmation', REASONS);
+      await lookAgain(file);
     }
     expect([codes((await depart(late)).body), await windowEnd(late)]).toEqual([['not-told'], null]);
     await intake.act('olga.officer', late, 'notified', NOTIFIED);
@@ -232,7 +243,60 @@ describe('a departure is refused, and says why', () => {
       expect([codes((await depart(file)).body), await windowEnd(file)]).toEqual([['T-08'], expect.any(Date)]);
   });
 
-  test('G-12: so is who was told while the approval waited for the review of an addition, when its letter is that of a hold', async () => {
+  test('G-12: a hold that takes more than a day of the time to object, or its end, starts it anew', async () => {
+    const files = (await givenTravellers(3, {}, { notified: null })) as [CaseFile, CaseFile, CaseFile];
+    const [briefly, forLong, atTheEnd] = files;
+    await intake.clock.moveTo(new Date(`${shifted(travelDay, -15)}T12:00:00Z`));
+    for (const file of files) await intake.act('olga.officer', file, 'notified', NOTIFIED);
+    const end = (await windowEnd(briefly))!;
+    await heldFor(23, briefly);
+    await heldFor(25, forLong);
+    await intake.clock.moveTo(new Date(end.getTime() - 3_600_000));
+    await heldFor(2, atTheEnd);
+    // She has had her time.
+    await heldFor(25, briefly);
+    expect(await Promise.all(files.map(windowEnd))).toEqual([end, null, null]);
+    expect(codes((await depart(forLong)).body)).toContain('not-told');
+    await intake.act('olga.officer', forLong, 'notified', NOTIFIED);
+    expect((await windowEnd(forLong))!.getTime()).toBeGreaterThan(end.getTime());
+  });
+
+  test('G-12: a lawyer in the place of the one who was told is told too; a colleague beside her is not waited for', async () => {
+    const file = await givenTraveller({}, { notified: null });
+    const lawyer = (name: string) => ({ userId: `https://id.example|${name}`, role: 'representative' });
+    await intake.act('olga.officer', file, 'access', lawyer('first'), {});
+    await intake.act('olga.officer', file, 'notified', NOTIFIED);
+    await intake.act('olga.officer', file, 'access', lawyer('second'), {});
+    expect(await windowEnd(file)).not.toBeNull();
+    await intake.act('sara.senior', file, 'access/end', lawyer('first'), {});
+    expect([codes((await depart(file)).body), await windowEnd(file)]).toEqual([['not-told'], null]);
+    await intake.act('olga.officer', file, 'notified', { ...NOTIFIED, told: ['representative'] });
+    expect([codes((await depart(file)).body), await windowEnd(file)]).toEqual([['T-08'], expect.any(Date)]);
+  });
+
+  test('G-11: the last looks are made anew after a halt, and that at the plan when another journey is called off', async () => {
+    const file = await givenTraveller();
+    const open = async () => [
+      codes((await depart(file)).body),
+      (await intake.outside.query('SELECT recheck_obstacles($1, guard_now()) AS open', [file.returnId])).rows[0].open,
+    ];
+    await heldFor(0, file);
+    expect(await open()).toEqual([KINDS, ['G-11']]);
+    const other = await intake.post('olga.officer', '/api/journeys', { legs: legs(travelDay, '11:00'), returns: [file.caseRef] });
+    await lookAgain(file);
+    await intake.send(
+      'delete',
+      'olga.officer',
+      `/api/journeys/${String(other.body.journeyId)}`,
+      { reason: 'No seat was left.' },
+      { revision: 1 },
+    );
+    expect(await open()).toEqual([['papers-and-plan'], ['G-11']]);
+    await lookAgain(file);
+    expect((await depart(file)).body).toMatchObject({ state: 'departed' });
+  });
+
+  test('G-12: who was told while the approval waited for the review of an addition is told anew: its letter is that of a hold', async () => {
     await intake.clock.moveTo(new Date());
     const file = await intake.given();
     await intake.act('sara.senior', file, 'decision', APPROVE);
@@ -374,6 +438,7 @@ describe('a departure is refused, and says why', () => {
     expect(codes((await depart(file)).body)).toContain('papers-and-plan');
     await papers('holds');
     await intake.act('omar.officer', file, 'reconfirmation', REASONS);
+    await lookAgain(file);
     expect((await depart(file)).body).toMatchObject({ state: 'departed' });
   });
 
@@ -447,6 +512,7 @@ describe('a departure is refused, and says why', () => {
     expect((await intake.act('sara.senior', file, 'reconfirmation', REASONS)).body).toMatchObject({ refusals: ['freer-decides'] });
     expect((await intake.act('sara.senior', file, 'decision', APPROVE)).body).toMatchObject({ refusals: ['freer-decides'] });
     await intake.act('olga.officer', file, 'reconfirmation', REASONS);
+    await lookAgain(file);
     expect((await depart(file)).body).toMatchObject({ state: 'departed' });
   });
 

@@ -241,6 +241,7 @@ import { SaltGoesWithPlaces1780600000200 } from './1780600000200-salt-goes-with-
 import { ReadersAmongPartners1780600000400 } from './1780600000400-readers-among-partners.js';
 import { MoreOfAPlace1780700000000 } from './1780700000000-more-of-a-place.js';
 import { FewEmergenciesOfPartners1780700000200 } from './1780700000200-few-emergencies-of-partners.js';
+import { AnewAfterAHold1780700000400 } from './1780700000400-anew-after-a-hold.js';
 
 /** Intake's schema, oldest first. */
 
@@ -485,6 +486,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   ReadersAmongPartners1780600000400,
   MoreOfAPlace1780700000000,
   FewEmergenciesOfPartners1780700000200,
+  AnewAfterAHold1780700000400,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

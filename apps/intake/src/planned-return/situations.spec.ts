@@ -251,7 +251,7 @@ test('3.3 notified: being told of the decision changes no state, and T-08 runs f
       adultAlong: false,
       leavesChildOfFormerFamily: false,
       rechecks: [],
-      cameBackAt: null,
+      resumedAt: null,
       journeyChangedAt: null,
       departsAt: null,
       notifications: [],

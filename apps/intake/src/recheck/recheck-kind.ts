@@ -5,7 +5,10 @@ export const RECHECKS = {
   consent: { title: 'consent re-confirmed by the person', safeguard: 'SG-23' },
   fitness: { title: 'fitness to travel re-checked (EV-17, EV-35)', safeguard: 'SG-29' },
   litigation: { title: 'litigation record re-checked (EV-10)', safeguard: 'SG-21' },
-  'papers-and-plan': { title: 'papers (EV-28) and travel plan (EV-22) in order', safeguard: 'SG-35' },
+  'papers-and-plan': {
+    title: 'papers (EV-28) and travel plan (EV-22) in order, and the person knows who will meet them',
+    safeguard: 'SG-35',
+  },
   'interpreter-paid': { title: 'an interpreter is paid for, as a partner asks', safeguard: 'SG-34' },
   'medicine-for-30-days': { title: 'the person has medicine for 30 days, as a partner asks', safeguard: 'SG-34' },
   'escort-to-arrival-point': { title: 'an escort goes to the point of arrival, as a partner asks', safeguard: 'SG-34' },
