@@ -1028,6 +1028,17 @@ describe('a promise that rests on nothing any more', () => {
     ]);
   });
 
+  test('whoever counts as a child at 18 has a child’s place; nobody abroad loses a promise by coming to count so', async () => {
+    const along = [{ ageBand: '0-11' }, { ageBand: '18-20', countsAsChild: 'yes' as const }, { ageBand: '18-20' }];
+    const persons = [person({ ageBand: '18-20' }), ...along.map((each) => person({ role: 'accompanying', ...each }))];
+    const { message } = await promised(facts({ persons, facts: { ...(CHILD as object), ageBand: '18-20' } }));
+    expect(await held('SV-14')).toBe(3);
+    await service.db.query(`UPDATE support_case SET phase = 'departed'`);
+    const all = persons.map((each) => ({ ...each, countsAsChild: 'yes' as const }));
+    await service.requested(messageOf(ReturnRevised, { ...message, revision: 2, persons: all }));
+    expect(await service.rows('SELECT state FROM confirmation')).toEqual([{ state: 'standing' }]);
+  });
+
   test('of somebody whom nobody there can talk to any more: no', async () => {
     const { caseRef, partnerId, id } = await promised();
     const mute = { languages: ['ja'], interpreterPaid: false };

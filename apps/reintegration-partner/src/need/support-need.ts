@@ -14,7 +14,7 @@ export interface Window {
 /** Heads that units are counted in (domain reference 8.2, Units). */
 export interface Heads {
   readonly persons: number;
-  /** Persons under 18, or of whom it is not known. */
+  /** Persons under 18 or who count as children, or of whom it is not known. */
   readonly children: number;
   /** Persons of 18 and over, or of whom it is not known. */
   readonly adults: number;
@@ -50,8 +50,12 @@ export const hasLeftOutside = ({ leftOn = null }: SupportNeed): boolean => leftO
 
 const UNDER_18 = ['0-11', '12-15', '16-17', 'under-18'];
 
-export function headsOf(persons: readonly CodedPerson[]): Heads {
-  const isChild = (person: CodedPerson): boolean => UNDER_18.includes(person.ageBand) || person.ageBand === 'unknown';
+const isChildByBand = ({ ageBand }: CodedPerson): boolean => UNDER_18.includes(ageBand) || ageBand === 'unknown';
+
+/** Age in doubt, and an eighteenth birthday in the process, count as a child (domain reference 3.4). */
+function headsOf({ persons, facts }: FactsOnRecord): Heads {
+  const isChild = (person: CodedPerson): boolean =>
+    isChildByBand(person) || (isAccompanying(person) ? person.countsAsChild === 'yes' : facts.isChild !== 'no');
   const isAdult = (person: CodedPerson): boolean => !UNDER_18.includes(person.ageBand);
   return {
     persons: Math.max(1, persons.length),
@@ -73,16 +77,22 @@ export function needOf(record: FactsOnRecord, services: readonly NeededService[]
     region: record.destinationRegion ?? null,
     window: record.travelWindow === null ? null : { earliest: record.travelWindow.earliest, latest: record.travelWindow.latest },
     services,
-    heads: headsOf(persons),
+    heads: headsOf(record),
     ageBand: child === 'no' ? 'adult' : child === 'yes' ? 'child' : 'unknown',
     gender: typeof gender === 'string' ? gender : 'unknown',
     companionGenders: [...new Set(grownUps.map((person) => person.gender))].sort(),
     languages: Array.isArray(facts.languages) ? (facts.languages as readonly string[]) : [],
-    childCapable: child !== 'no' || (facts.dependentChildren ?? 'unknown') !== 'no' || headsOf(persons.filter(isAccompanying)).children > 0,
+    childCapable: child !== 'no' || (facts.dependentChildren ?? 'unknown') !== 'no' || persons.filter(isAccompanying).some(isChildByBand),
     accessibility: facts.disability === 'yes' ? ['disability'] : [],
     excludedPlaces: record.excludedPlaces,
     monitoringDeclined: facts.monitoringChoice === 'declined',
   };
+}
+
+/** More children end a promise: nobody who has left loses hers because somebody of 18 or over comes to count as one. */
+export function withChildrenAsBefore(need: SupportNeed, { persons }: FactsOnRecord, before: SupportNeed): SupportNeed {
+  const children = Math.max(persons.filter(isChildByBand).length, Math.min(need.heads.children, before.heads.children));
+  return { ...need, heads: { ...need.heads, children } };
 }
 
 const isAccompanying = (person: CodedPerson): boolean => person.role === 'accompanying';

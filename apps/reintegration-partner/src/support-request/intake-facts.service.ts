@@ -5,7 +5,8 @@ import { Clock, newId } from '@safeguard/platform';
 import { CatalogueService } from '../catalogue/catalogue.service.js';
 import { FollowUpPlanService } from '../follow-up/follow-up-plan.service.js';
 import { BarredPartnerService } from '../matching/barred-partner.service.js';
-import { needOf } from '../need/support-need.js';
+import { needOf, withChildrenAsBefore } from '../need/support-need.js';
+import type { SupportNeed } from '../need/support-need.js';
 import { PartnerDirectory } from '../partner/partner-directory.service.js';
 import type { Step } from './case-effects.js';
 import { MovedDatesService } from './moved-dates.service.js';
@@ -68,7 +69,12 @@ export class IntakeFactsService {
       current[0]?.directoryVersion,
     );
     const needs = new Map(
-      current.map(({ record, caseRef, leftOn }) => [caseRef, { ...needOf(record, this.catalogues.required(record)), leftOn }]),
+      current.map(({ record, caseRef, leftOn, phase }) => {
+        const need: SupportNeed = { ...needOf(record, this.catalogues.required(record)), leftOn };
+        const known = before.get(caseRef);
+        const isReceived = phase === 'departed' && known !== undefined && known.confirmations.length > 0;
+        return [caseRef, isReceived ? withChildrenAsBefore(need, record, known.need) : need];
+      }),
     );
     // Also by the first facts that come: the departure may have overtaken them.
     const left = current.filter(({ phase }) => phase === 'departed');
