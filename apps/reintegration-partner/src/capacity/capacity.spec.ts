@@ -50,6 +50,19 @@ test('a coordinator says in one call how many beds of a night are free; what is 
   ]);
 });
 
+test('fewer places in general bound the nights that were counted by hand, and undercut no promise on them', async () => {
+  const { partnerId, serviceIds } = await service.partner('ngo-harbour', { services: SHELTER, places: 5 });
+  const path = `/api/partners/${partnerId}/services/${serviceIds['SV-03']!}`;
+  await service.call(COORDINATOR, 'post', `${path}/free-places`, { free: 4, from: TODAY, to: '2027-05-15' });
+  await service.confirm(COORDINATOR, (await service.requested(homeless())).requestId, { services: SHELTER });
+  const lower = (places: number) => service.call(COORDINATOR, 'patch', path, { places }, { 'if-match': '1' });
+  expect((await lower(0)).body.type).toBe('/problems/capacity-below-held');
+  expect((await lower(2)).status).toBe(200);
+  expect((await service.call(COORDINATOR, 'get', `${path}/free-places?from=2027-03-22&days=1`)).body.days).toMatchObject([
+    { held: 1, free: 1 },
+  ]);
+});
+
 test('without days it is said for every day from now on; what is held stays held', async () => {
   const { partnerId, serviceIds } = await service.partner('ngo-harbour', { places: 5 });
   const { requestId } = await service.requested(facts());

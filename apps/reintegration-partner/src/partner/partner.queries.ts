@@ -244,16 +244,17 @@ export async function updateService(
 
 /**
  * Days that nobody counted by hand follow the usual number of places; fewer than are held on one of them are refused by
- * `capacity_month_capacity`.
+ * `capacity_month_capacity`. Where the number was `lowered`, it bounds those counted by hand too: it is the later word.
  */
-export async function followPlaces(tx: Tx, serviceIds: readonly string[], from: string): Promise<void> {
+export async function followPlaces(tx: Tx, serviceIds: readonly string[], lowered: readonly string[], from: string): Promise<void> {
   await tx.query(
     `UPDATE capacity_month c SET changed_in = pg_current_xact_id(), free = ARRAY(
-       SELECT CASE WHEN d.told OR c.month + d.n::integer - 1 < $2::date THEN d.free ELSE s.places - d.held END
+       SELECT CASE WHEN c.month + d.n::integer - 1 < $2::date THEN d.free WHEN NOT d.told THEN s.places - d.held
+                   WHEN s.partner_service_id = ANY ($3) THEN least(d.free, s.places - d.held) ELSE d.free END
        FROM unnest(c.free, c.held, c.told) WITH ORDINALITY AS d (free, held, told, n) ORDER BY d.n)
      FROM partner_service s
      WHERE s.partner_service_id = ANY ($1) AND c.partner_service_id = s.partner_service_id AND c.month >= date_trunc('month', $2::timestamp)`,
-    [serviceIds, from],
+    [serviceIds, from, lowered],
   );
 }
 

@@ -227,7 +227,7 @@ export class PartnerService {
       await writable(tx, caller, partnerId);
       const before = await service(tx, partnerId, serviceId);
       if ((await updateService(tx, serviceId, version, dto, at)) === null) throw changed(before.version);
-      if (dto.places !== undefined) await followPlaces(tx, [serviceId], dayOf(at));
+      if (dto.places !== undefined) await followPlaces(tx, [serviceId], dto.places < before.places ? [serviceId] : [], dayOf(at));
       const after = await service(tx, partnerId, serviceId);
       const detail = { serviceId, changes: changesBetween(before, after) };
       await recordAudit(tx, { action: 'partner.change-service', caller, subject: partnerId, detail }, at);

@@ -5,6 +5,8 @@ export type Entry = Omit<ExchangedPartner, 'places' | 'services'>;
 export type PlaceOfPartner = ExchangedPlace & { readonly partnerId: string };
 export type ServiceOfPartner = ExchangedService & { readonly partnerId: string };
 
+type ChangedService = ServiceOfPartner & { readonly isLowered?: boolean };
+
 /** What the directory holds of the partners, places and services that a document names. */
 export interface KnownDirectory {
   readonly partners: readonly (Entry & { readonly isVetted: boolean })[];
@@ -24,7 +26,7 @@ export interface PartnerDifference {
 export interface DirectoryWrite {
   readonly partners: readonly Entry[];
   readonly places: readonly PlaceOfPartner[];
-  readonly services: readonly ServiceOfPartner[];
+  readonly services: readonly ChangedService[];
 }
 
 export interface Differences {
@@ -52,7 +54,7 @@ export function diffPartners(
   const known = new Known(directory);
   const partners: PartnerDifference[] = [];
   const refused: DocumentProblem[] = [];
-  const write = { partners: [] as Entry[], places: [] as PlaceOfPartner[], services: [] as ServiceOfPartner[] };
+  const write = { partners: [] as Entry[], places: [] as PlaceOfPartner[], services: [] as ChangedService[] };
   for (const { pointer, partner } of read) {
     const problems: DocumentProblem[] = [];
     const refuse: Refuse = (rule, detail) => void problems.push({ pointer, rule, detail });
@@ -141,7 +143,7 @@ class Known {
   }
 
   /** A service that was entered by hand at the same place is the same one, whatever its id. */
-  changedServices({ partnerId, services }: ExchangedPartner, refuse: Refuse): ServiceOfPartner[] {
+  changedServices({ partnerId, services }: ExchangedPartner, refuse: Refuse): ChangedService[] {
     return services.flatMap((given) => {
       const before = this.serviceAt.get(`${given.placeId} ${given.code}`) ?? this.service.get(given.serviceId);
       if (before === undefined) return [{ ...given, partnerId }];
@@ -157,7 +159,7 @@ class Known {
       const after = withRestrictions(given, before);
       if (isSame(essence(before), essence(after))) return [];
       if (given.places < before.held) refuse('capacity-below-held', `${String(before.held)} places of ${given.code} are held`);
-      return [{ ...after, partnerId, serviceId: before.serviceId }];
+      return [{ ...after, partnerId, serviceId: before.serviceId, isLowered: after.places < before.places }];
     });
   }
 }

@@ -55,8 +55,11 @@ export async function readKnown(tx: Tx, read: readonly ExchangedPartner[], today
   );
   const services = await tx.query<KnownDirectory['services']>(
     `SELECT partner_service_id AS "serviceId", partner_id AS "partnerId", partner_place_id AS "placeId", code, places, genders, mixed,
-       excludes, active, coalesce((SELECT max(d.held) FROM capacity_month c, unnest(c.held, c.told) WITH ORDINALITY AS d (held, told, n)
-         WHERE c.partner_service_id = s.partner_service_id AND c.month + d.n::integer > $3::date AND NOT d.told), 0) AS held
+       excludes, active,
+       -- A day that was counted by hand may hold more than the usual number, and stands only against a lower one.
+       coalesce((SELECT max(CASE WHEN d.told THEN least(d.held, s.places) ELSE d.held END)
+         FROM capacity_month c, unnest(c.held, c.told) WITH ORDINALITY AS d (held, told, n)
+         WHERE c.partner_service_id = s.partner_service_id AND c.month + d.n::integer > $3::date), 0) AS held
      FROM partner_service s WHERE partner_id = ANY ($1) OR partner_service_id = ANY ($2) ORDER BY partner_service_id${lock ? ' FOR NO KEY UPDATE' : ''}`,
     [ids, read.flatMap((partner) => partner.services.map((service) => service.serviceId)), today],
   );

@@ -18,6 +18,8 @@ import { writeOrganization } from './write-organization.js';
 const EXPORT_PAGE = 100;
 const UUID = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/;
 
+const idsOf = (services: readonly { readonly serviceId: string }[]): string[] => services.map(({ serviceId }) => serviceId);
+
 export interface ImportPreview {
   readonly stored: StoredImport;
   readonly differences: Differences;
@@ -64,11 +66,8 @@ export class PartnerImportService {
       const done = { importId: stored.importId, created: count('new'), changed: count('changed') };
       if (write.partners.length > 0) {
         await writeDirectory(tx, write, at);
-        await followPlaces(
-          tx,
-          write.services.map((service) => service.serviceId),
-          dayOf(at),
-        );
+        const lowered = write.services.filter(({ isLowered }) => isLowered === true);
+        await followPlaces(tx, idsOf(write.services), idsOf(lowered), dayOf(at));
       }
       await markApplied(tx, stored.importId, caller.userId, at);
       const detail = { checksum: stored.checksum, created: done.created, changed: done.changed };

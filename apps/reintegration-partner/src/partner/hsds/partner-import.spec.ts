@@ -149,6 +149,7 @@ test('changes are named before they are made, what is held is not undercut, and 
   expect(preview.body.partners).toEqual([expect.objectContaining({ kind: 'changed', changes: ['name', 'SV-01'] })]);
   const hold = (units: number) => service.rows('SELECT hold_places($1, $2, $2, $3)', [serviceIds['SV-01'], '2027-03-22', units]);
   await hold(8);
+  await service.db.query('UPDATE capacity_month SET told[22] = true');
   const late = await service.call(OPERATOR, 'get', `/api/partners/imports/${String(preview.body.importId)}`);
   expect(late.body).toMatchObject({ changed: 0, problems: [{ pointer: '#/contents/0', rule: 'capacity-below-held' }] });
   await hold(-8);
@@ -157,6 +158,7 @@ test('changes are named before they are made, what is held is not undercut, and 
     { name: 'Harbour House', email: 'a@example.org', status: 'vetted' },
   ]);
   expect(await service.rows(`SELECT places FROM partner_service WHERE code = 'SV-01'`)).toEqual([{ places: 7 }]);
+  expect(await service.rows('SELECT free[22] FROM capacity_month')).toEqual([{ free: 7 }]);
 
   // A partner that counted none free besides those that are held has more held than its usual number.
   await hold(1);
