@@ -63,6 +63,18 @@ test('fewer places in general bound the nights that were counted by hand, and un
   ]);
 });
 
+test.each([
+  ['capacity', 0],
+  ['funding', 1],
+])('a bed that is withdrawn for %s leaves %i free for the next', async (reason, free) => {
+  const { partnerId, serviceIds } = await service.partner('ngo-harbour', { services: SHELTER, places: 1 });
+  const { requestId } = await service.requested(homeless());
+  await service.confirm(COORDINATOR, requestId, { services: SHELTER });
+  await service.call(COORDINATOR, 'post', `/api/support-requests/${requestId}/withdrawal`, { reason });
+  const path = `/api/partners/${partnerId}/services/${serviceIds['SV-03']!}/free-places?from=2027-03-21&days=2`;
+  expect((await service.call(COORDINATOR, 'get', path)).body.days).toMatchObject([{ free: 1 }, { held: 0, free }]);
+});
+
 test('without days it is said for every day from now on; what is held stays held', async () => {
   const { partnerId, serviceIds } = await service.partner('ngo-harbour', { places: 5 });
   const { requestId } = await service.requested(facts());

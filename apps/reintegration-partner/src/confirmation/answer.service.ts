@@ -93,7 +93,7 @@ export class AnswerService {
   }
 
   /**
-   * Takes back what this partner has confirmed, at any time; what it held is free, and others are asked at once (T-05). A conflict of
+   * Takes back what this partner has confirmed, at any time; what it held is given back, and others are asked at once (T-05). A conflict of
    * interest needs no promise: whoever only stays with somebody abroad has none, and must be able to let go.
    */
   withdraw(caller: Caller, requestId: string, dto: WithdrawalDto): Promise<{ supportRequestId: string; withdrawn: readonly string[] }> {

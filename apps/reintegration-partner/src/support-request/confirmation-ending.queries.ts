@@ -1,3 +1,5 @@
+import { isHousing } from '@safeguard/contracts';
+import type { ServiceCode } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
 import type { Portion } from '@safeguard/platform';
 import type { ConfirmationEnd, ValidityMove } from './case-effects.js';
@@ -19,12 +21,33 @@ export async function endConfirmations(tx: Tx, ends: readonly ConfirmationEnd[],
      WHERE k.confirmation_id = r."confirmationId"`,
     [JSON.stringify(ends), at],
   );
-  const [freed] = await tx.query<[Freed[], number]>(
+  const [freed] = await tx.query<[(Freed & { code: ServiceCode; confirmationId: string })[], number]>(
     `UPDATE reservation SET released = true WHERE confirmation_id = ANY ($1) AND NOT released
-     RETURNING partner_service_id AS "serviceId", units, held_from::text AS from, held_until::text AS until`,
+     RETURNING partner_service_id AS "serviceId", units, held_from::text AS from, held_until::text AS until,
+       code, confirmation_id AS "confirmationId"`,
     [ends.map((end) => end.confirmationId)],
   );
+  // "No free places" does not say of what: a bed is what nobody must be promised in vain.
+  const full = new Set(ends.filter(({ reason }) => reason === 'capacity').map(({ confirmationId }) => confirmationId));
+  for (const each of freed) {
+    if (full.has(each.confirmationId) && isHousing(each.code)) await withhold(tx, each, { isTold: true });
+  }
   return freed;
+}
+
+/** Takes off what was just given back and is not there: all of it where the partner has told so, else what exceeds its usual number. */
+async function withhold(tx: Tx, { serviceId, units, from, until }: Freed, { isTold }: { isTold: boolean }): Promise<void> {
+  await tx.query(
+    `UPDATE capacity_month c SET changed_in = pg_current_xact_id(), (free, told) = (
+       SELECT array_agg(CASE WHEN NOT i.within THEN d.free WHEN $5 OR d.told THEN greatest(0, d.free - $2)
+                             ELSE greatest(0, d.free - $2, least(d.free, s.places - d.held)) END ORDER BY d.n),
+              array_agg(d.told OR ($5 AND i.within) ORDER BY d.n)
+       FROM unnest(c.free, c.held, c.told) WITH ORDINALITY AS d (free, held, told, n),
+         LATERAL (SELECT c.month + d.n::integer - 1 BETWEEN $3::date AND $4::date) i (within))
+     FROM partner_service s
+     WHERE s.partner_service_id = $1 AND c.partner_service_id = $1 AND c.month BETWEEN date_trunc('month', $3::date::timestamp) AND $4::date`,
+    [serviceId, units, from, until, isTold],
+  );
 }
 
 /** Of promises that led, those whose partner may have been asked about the hour that is planned now. */

@@ -75,7 +75,7 @@ export const en: Texts = {
   done: {
     arrived: 'Thank you. It is on record, and the authority has been told.',
     reaffirm: 'Thank you. Your promise stands.',
-    withdraw: 'Thank you for telling us. The places are free again, and somebody else will be asked.',
+    withdraw: 'Thank you for telling us. Somebody else will be asked.',
     confirm: 'Thank you. The places are reserved. The authority has been told.',
     decline: 'Thank you for your answer. Somebody else will be asked.',
     'counter-offer': 'Thank you. The authority has your proposal. Its answer comes by mail.',

@@ -78,7 +78,7 @@ export const es: Texts = {
   done: {
     arrived: 'Gracias. Ha quedado registrado y se ha informado a la autoridad.',
     reaffirm: 'Gracias. Su compromiso sigue en pie.',
-    withdraw: 'Gracias por avisarnos. Las plazas vuelven a estar libres y se preguntará a otra organización.',
+    withdraw: 'Gracias por avisarnos. Se preguntará a otra organización.',
     confirm: 'Gracias. Las plazas están reservadas. La autoridad ya lo sabe.',
     decline: 'Gracias por su respuesta. Se preguntará a otra organización.',
     'counter-offer': 'Gracias. La autoridad tiene su propuesta. La respuesta llegará por correo.',

@@ -80,7 +80,7 @@ export const fr: Texts = {
   done: {
     arrived: 'Merci. C’est enregistré, et l’autorité est informée.',
     reaffirm: 'Merci. Votre engagement est maintenu.',
-    withdraw: 'Merci de nous l’avoir dit. Les places sont de nouveau libres et une autre organisation sera sollicitée.',
+    withdraw: 'Merci de nous l’avoir dit. Une autre organisation sera sollicitée.',
     confirm: 'Merci. Les places sont réservées. L’autorité est informée.',
     decline: 'Merci de votre réponse. Une autre organisation sera sollicitée.',
     'counter-offer': 'Merci. L’autorité a reçu votre proposition. Sa réponse arrivera par courriel.',

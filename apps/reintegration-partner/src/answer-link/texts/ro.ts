@@ -80,7 +80,7 @@ export const ro: Texts = {
   done: {
     arrived: 'Vă mulțumim. S-a înregistrat, iar autoritatea a fost informată.',
     reaffirm: 'Vă mulțumim. Promisiunea rămâne valabilă.',
-    withdraw: 'Vă mulțumim că ne-ați anunțat. Locurile sunt din nou libere și va fi întrebată altă organizație.',
+    withdraw: 'Vă mulțumim că ne-ați anunțat. Va fi întrebată altă organizație.',
     confirm: 'Vă mulțumim. Locurile sunt rezervate. Autoritatea a fost anunțată.',
     decline: 'Vă mulțumim pentru răspuns. Va fi întrebată altă organizație.',
     'counter-offer': 'Vă mulțumim. Autoritatea are propunerea dumneavoastră. Răspunsul vine prin e-mail.',

@@ -75,7 +75,7 @@ export const sq: Texts = {
   done: {
     arrived: 'Faleminderit. U regjistrua dhe autoriteti u njoftua.',
     reaffirm: 'Faleminderit. Premtimi juaj mbetet në fuqi.',
-    withdraw: 'Faleminderit që na njoftuat. Vendet janë sërish të lira dhe do të pyetet një organizatë tjetër.',
+    withdraw: 'Faleminderit që na njoftuat. Do të pyetet një organizatë tjetër.',
     confirm: 'Faleminderit. Vendet janë rezervuar. Autoriteti është njoftuar.',
     decline: 'Faleminderit për përgjigjen. Do të pyetet një organizatë tjetër.',
     'counter-offer': 'Faleminderit. Autoriteti e ka propozimin tuaj. Përgjigjja vjen me e-mail.',

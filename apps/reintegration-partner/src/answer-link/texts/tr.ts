@@ -75,7 +75,7 @@ export const tr: Texts = {
   done: {
     arrived: 'Teşekkürler. Kaydedildi ve yetkili makama bildirildi.',
     reaffirm: 'Teşekkürler. Sözünüz geçerli.',
-    withdraw: 'Haber verdiğiniz için teşekkürler. Yerler yeniden boş; başka bir kuruluşa sorulacak.',
+    withdraw: 'Haber verdiğiniz için teşekkürler. Başka bir kuruluşa sorulacak.',
     confirm: 'Teşekkürler. Yerler ayrıldı. Yetkili makama bildirildi.',
     decline: 'Yanıtınız için teşekkürler. Başka bir kuruluşa sorulacak.',
     'counter-offer': 'Teşekkürler. Öneriniz yetkili makama ulaştı. Yanıtı e-postayla gelecek.',
