@@ -1089,6 +1089,21 @@ test('other days that a partner proposed are over once it says yes to those plan
   expect(accepted.body.type).toBe('/problems/already-answered');
 });
 
+test('other days that were proposed for a woman are no yes for a man', async () => {
+  await service.partner('ngo-harbour');
+  const message = facts();
+  const path = `/api/support-requests/${(await service.requested(message)).requestId}`;
+  const other = { coversFrom: '2027-04-05', coversTo: '2027-04-11', persons: 1 };
+  const { noteId } = (await service.call(COORDINATOR, 'post', `${path}/counter-offers`, other)).body as { noteId: string };
+  expect((await service.call('olga.officer', 'post', `${path}/notes/${noteId}/answer`, { answer: 'accepted' })).status).toBe(200);
+  const travelWindow = { earliest: '2027-04-06', latest: '2027-04-08' };
+  await service.requested(
+    messageOf(ReturnRevised, { ...message, revision: 2, travelWindow, facts: { ...message.facts, gender: 'masculine' } }),
+  );
+  await service.due();
+  expect(await service.rows('SELECT state FROM offer')).toEqual([{ state: 'open' }]);
+});
+
 describe('on behalf of a partner without an account (8.2)', () => {
   const LIAISON = 'leo.liaison';
   const SECOND = { sub: 'lena.liaison', organisation: 'operations', roles: ['partner-liaison'] };

@@ -107,7 +107,7 @@ export interface Honourable {
   readonly services: readonly ServiceCode[];
   readonly coversFrom: string;
   readonly coversTo: string;
-  /** The offer is open, the case asks for no more than was proposed, at the same place, on no worse terms, and what a liaison heard says who said it. */
+  /** The offer is open, the case asks for no more than was proposed, at the same place, for such a person, on no worse terms, and what a liaison heard says who said it. */
   readonly fits: boolean;
 }
 
@@ -122,7 +122,8 @@ export function honourable(tx: Tx, today: string, { limit, except }: Portion): P
     `SELECT n.offer_note_id AS "noteId", n.case_ref AS "caseRef", r.support_request_id AS "requestId", o.organisation, n.asked_by AS "askedBy", n.channel,
        n.on_behalf AS "onBehalf", o.services, n.covers_from::text AS "coversFrom", n.covers_to::text AS "coversTo",
        now.fits AND NOT now.past AND (n.on_behalf IS NOT NULL OR n.channel IN ('account', 'link')) AND ${PAID_NO_WORSE}
-         AND coalesce(o.services <@ n.services, false) AND (r.country, r.region) IS NOT DISTINCT FROM (seen.country, seen.region) AS fits
+         AND coalesce(o.services <@ n.services, false) AND (r.country, r.region) IS NOT DISTINCT FROM (seen.country, seen.region)
+         AND (r.gender, r.age_band) = (seen.gender, seen.age_band) AND r.accessibility <@ seen.accessibility AS fits
      FROM offer_note n JOIN offer o USING (offer_id) JOIN support_case c ON c.case_ref = n.case_ref
        JOIN support_request r ON r.support_request_id = c.support_request_id
        JOIN support_request seen ON seen.support_request_id = n.support_request_id,
