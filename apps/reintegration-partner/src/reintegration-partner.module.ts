@@ -70,6 +70,7 @@ import { TracingEndService } from './support-request/tracing-end.service.js';
 import { NoteController } from './thread/note.controller.js';
 import { NoteService } from './thread/note.service.js';
 import { DueWorker } from './timer/due.worker.js';
+import { DoubtService } from './support-request/doubt.service.js';
 
 registerConstraintProblems(CONSTRAINT_PROBLEMS);
 
@@ -134,6 +135,7 @@ export class ReintegrationPartnerModule {
         BarredPartnerService,
         IntakeFactsService,
         MovedDatesService,
+        DoubtService,
         TracingEndService,
         SupportRequestService,
         DueSupportService,

@@ -15706,6 +15706,7 @@ export interface components {
             validUntil: string;
             /** Format: date-time */
             reaffirmBy: string | null;
+            inDoubt: boolean;
             caseworker: string | null;
             alternate: string | null;
             conditions: ("arrival-by-day" | "notice-48h" | "interpreter-paid" | "medicine-for-30-days" | "escort-to-arrival-point")[];

@@ -43,19 +43,19 @@ function Stands({ request, givingUp, onDone }: Props) {
         </>
       )}
       {by !== null && (
-        <>
-          <Text size="sm">
-            {t('request.answerBy')} {format.day(by)}
-          </Text>
-          <Button
-            size="md"
-            w="fit-content"
-            loading={stands.isPending}
-            onClick={() => (told === undefined ? stands.mutate({ params }) : toldToStand.mutate({ params: ofOne, body: told }))}
-          >
-            {t('keep.still')}
-          </Button>
-        </>
+        <Text size="sm">
+          {t('request.answerBy')} {format.day(by)}
+        </Text>
+      )}
+      {(by !== null || confirmation?.inDoubt === true) && (
+        <Button
+          size="md"
+          w="fit-content"
+          loading={stands.isPending}
+          onClick={() => (told === undefined ? stands.mutate({ params }) : toldToStand.mutate({ params: ofOne, body: told }))}
+        >
+          {t('keep.still')}
+        </Button>
       )}
       <Choice
         label={t('keep.gone')}
@@ -85,7 +85,8 @@ export function Promised({ mayAnswer, ...props }: Props & { readonly mayAnswer: 
       {confirmation.state === 'staying' && <Alert color="orange">{t('keep.staying')}</Alert>}
       {confirmation.state === 'moved' && <Alert color="orange">{t('keep.moved')}</Alert>}
       {confirmation.state === 'awaiting-call-back' && <Alert color="orange">{t('behalf.awaited')}</Alert>}
-      {confirmation.state === 'standing' && <Alert color="green">{t('promised')}</Alert>}
+      {confirmation.inDoubt && <Alert color="orange">{t('keep.in-doubt')}</Alert>}
+      {confirmation.state === 'standing' && !confirmation.inDoubt && <Alert color="green">{t('promised')}</Alert>}
       {/* What is needed stands below, and may be more: other partners give the rest. */}
       <Text size="sm">{services.map((code) => t(`terms:${code}`)).join(comma())}</Text>
       {named.length > 0 && (

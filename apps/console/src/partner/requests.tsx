@@ -32,7 +32,8 @@ function Row({ request }: { readonly request: SupportRequest }) {
   const hasArrived = request.hasLeft === true && typeof request.scheduledArrivalAt !== 'string';
   const hour = hasArrived ? undefined : request.arrivalHour;
   const unsettled = UNSETTLED[confirmation?.state ?? ''] ?? HOUR_UNSETTLED[hour?.state ?? ''];
-  const due = state !== 'confirmed' ? answerBy : confirmation?.state === 'moved' ? confirmation.reaffirmBy : null;
+  const due =
+    state !== 'confirmed' ? answerBy : confirmation?.state === 'moved' || confirmation?.inDoubt === true ? confirmation.reaffirmBy : null;
   const named = state === 'confirmed' && confirmation !== undefined ? confirmation.services : services.map(({ code }) => code);
   return (
     <Paper component={Link} href={href} withBorder p="sm" mb="xs" display="block" c="inherit" td="none">

@@ -56,7 +56,7 @@ const meaningIn = (alike: typeof ALIKE, rule: string): string =>
 /** The obstacles that no page shows, before or after: they come with the attempt. */
 function unshownObstacle(problem: Problem | undefined): string | undefined {
   const { obstacles = [] } = (problem ?? {}) as { readonly obstacles?: readonly { readonly reasons?: readonly string[] }[] };
-  return ['partner-barred', 'conditions-not-heard', 'other-facts'].find((reason) =>
+  return ['partner-barred', 'conditions-not-heard', 'other-facts', 'promise-in-doubt'].find((reason) =>
     obstacles.some(({ reasons }) => reasons?.includes(reason)),
   );
 }

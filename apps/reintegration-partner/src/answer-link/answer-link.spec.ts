@@ -732,6 +732,50 @@ test('one place fewer today opens no night that is promised already', async () =
   expect(await service.rows(sql, [serviceIds['SV-05']])).toEqual([{ before: 2, promised: 0 }]);
 });
 
+test('a count that leaves a promised night without its place asks about the promise, whose end frees nothing', async () => {
+  const { partnerId, serviceIds } = await service.partner('ngo-harbour', { ...written('en'), places: 2 });
+  const message = facts();
+  await service.confirm(COORDINATOR, (await service.requested(message)).requestId);
+  const caller = { issuer: '', userId: 'link', name: '', organisation: 'ngo-harbour', roles: ['partner-coordinator' as const] };
+  const count = (free: number) =>
+    service.app.get(CapacityService).setFree(caller, partnerId, serviceIds['SV-05']!, { free }, { isOfToday: true });
+  await count(1);
+  expect(await service.rows('SELECT FROM confirmation WHERE in_doubt')).toEqual([]);
+  await count(0);
+  expect((await letters(message.caseRef)).at(-1)?.text).toContain(TEXTS.en.inDoubt);
+  expect((await answer(await linkOf(message.caseRef), { act: 'withdraw', reason: 'other' })).status).toBe(200);
+  const sql = `SELECT free[24], held[24] FROM capacity_month WHERE partner_service_id = $1 AND month = '2027-03-01'`;
+  expect(await service.rows(sql, [serviceIds['SV-05']])).toEqual([{ free: 0, held: 0 }]);
+});
+
+test.each([
+  [true, ['ngo-lighthouse']],
+  [false, ['ngo-harbour', 'ngo-lighthouse']],
+])('removed before the promised days, the lead’s services active: %s; asked whether they are ready: %j', async (active, asked) => {
+  const { partnerId } = await service.partner('ngo-harbour');
+  const services = ['SV-03', 'SV-04'];
+  await service.partner('ngo-lighthouse', { ...written('en'), services });
+  const message = facts({ facts: { ...facts().facts, safeHousing: 'no' } });
+  const { caseRef, authority } = message;
+  const { requestId } = await service.requested(message);
+  await service.confirm(COORDINATOR, requestId);
+  await service.confirm(OTHER, requestId, { services });
+  await service.db.query('UPDATE partner_service SET active = $2 WHERE partner_id = $1', [partnerId, active]);
+  const at = service.clock.now().toISOString();
+  const removal = { at, departedAt: at, scheduledArrivalAt: null, outside: true, child: false, level: 'standard' } as const;
+  await service.send(messageOf(ReturnDeparted, { caseRef, authority, revision: 1, version: 7, destinationCountry: 'MD', ...removal }));
+  const alert = await service.expectLeft(
+    AttentionRaised,
+    (each) => each.caseRef === caseRef && each.audience[0]?.organisation === 'ngo-lighthouse',
+  );
+  expect(alert).toMatchObject({ severity: 'high', reasons: ['promise-in-doubt'] });
+  const sql = `SELECT organisation FROM confirmation WHERE in_doubt AND state = 'standing' ORDER BY 1`;
+  expect(await service.rows(sql)).toEqual(asked.map((organisation) => ({ organisation })));
+  const link = await linkOf(caseRef);
+  expect((await answer(link, await stands(link))).status).toBe(200);
+  expect(await service.rows(sql)).toHaveLength(asked.length - 1);
+});
+
 test('a number that was left alone on an old page sells no place again that has been taken since', async () => {
   await service.partner('ngo-harbour', { ...written('en'), places: 1 });
   await service.confirm(COORDINATOR, (await service.requested(facts())).requestId);

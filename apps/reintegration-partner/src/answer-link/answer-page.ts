@@ -66,15 +66,17 @@ export function promisePage(view: PartnerView, language: Language, journey: Jour
   const isOver = view.confirmation?.state === 'staying';
   const reasons = isOver ? { 'conflict-of-interest': said.reasons['conflict-of-interest'] } : said.reasons;
   const [hasLeft, isMoved] = [journey.state === 'left', view.confirmation?.state === 'moved'];
+  const inDoubt = view.confirmation?.inDoubt === true;
+  const isAsked = inDoubt || !(meets(view) || isOver || (hasLeft && !isMoved));
   const heading = meets(view) ? said.onTheWay : isOver ? said.staying : hasLeft ? said.hasLeft : said.promised;
   return pageOf(
     view,
     language,
     filled(heading, { country: countryName(view.country, language) }),
     html`${journey.state === 'called-off' ? html`<p>${said.calledOff}</p>` : undefined} ${isMoved ? html`<p>${said.moved}</p>` : undefined}
-    ${isOver && meets(view) ? html`<p>${said.staying}</p>` : undefined} ${listed(view, language, journey)}
-    ${journey.state === null ? undefined : alarms(view, said)}
-    ${meets(view) || isOver || (hasLeft && !isMoved) ? undefined : form('reaffirm', said.still, html`<input type="hidden" name="seen" value="${String(view.version)}" />`)}
+    ${inDoubt ? html`<p>${said.inDoubt}</p>` : undefined} ${isOver && meets(view) ? html`<p>${said.staying}</p>` : undefined}
+    ${listed(view, language, journey)} ${journey.state === null ? undefined : alarms(view, said)}
+    ${isAsked ? form('reaffirm', said.still, html`<input type="hidden" name="seen" value="${String(view.version)}" />`) : undefined}
     ${folded(said.gone, form('withdraw', said.send, choices('reason', 'radio', reasons)))}`,
   );
 }

@@ -21,6 +21,7 @@ export interface Texts {
   readonly telephone: string;
   readonly arrivesAt: string;
   readonly dependants: string;
+  readonly inDoubt: string;
   readonly moved: string;
   /** Its promise is over, and nobody else leads yet. */
   readonly staying: string;

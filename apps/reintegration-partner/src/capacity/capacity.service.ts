@@ -22,6 +22,7 @@ import {
 } from './capacity.queries.js';
 import type { CountedService } from './capacity.queries.js';
 import { monthsOf } from './free-days.js';
+import { DoubtService } from '../support-request/doubt.service.js';
 
 /** Days that are set at once. */
 const MOST_DAYS = 92;
@@ -39,6 +40,7 @@ export class CapacityService {
     private readonly transactions: Transactions,
     private readonly directory: PartnerDirectory,
     private readonly outbox: Outbox,
+    private readonly doubts: DoubtService,
     private readonly clock: Clock,
   ) {}
 
@@ -74,8 +76,10 @@ export class CapacityService {
       // Places that were promised since the number was shown would be free a second time.
       if (typeof dto.seen === 'number' && dto.seen !== before.days[0]?.free)
         throw new Problem('revision-changed', 412, 'The number changed since you read it.');
-      if (isOfToday) await shiftFree(tx, service, free, today, at);
-      else if (from === undefined || to === undefined) await setFree(tx, service.serviceId, free, today, at);
+      if (isOfToday) {
+        await this.doubts.askWhoIsShort(tx, service.serviceId, (before.days[0]?.free ?? free) - free, at);
+        await shiftFree(tx, service, free, today, at);
+      } else if (from === undefined || to === undefined) await setFree(tx, service.serviceId, free, today, at);
       else await setFreeDays(tx, service.serviceId, free, monthsOf(from, to), at);
       // Matching is to know at once, and those who found nobody are to be looked at again.
       afterCommit(tx, () => {

@@ -104,6 +104,7 @@ export function liveOf(write: ConfirmationWrite, adults: number, premises: reado
     version: 1,
     premises,
     siteChanged: false,
+    inDoubt: false,
     affirmedAt: at.toISOString(),
     acceptedArrivalAt: null,
     othersConditions: null,

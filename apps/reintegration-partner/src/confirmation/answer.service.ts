@@ -12,7 +12,14 @@ import { ArrivalHourService } from '../hour/arrival-hour.service.js';
 import { SupportCaseService } from '../support-request/support-case.service.js';
 import type { Ending } from '../support-request/support-case.service.js';
 import type { ConfirmationRow, OfferRow, SupportCase } from '../support-request/support-case.js';
-import { attentionCleared, callBackAwaited, callBackKey, reaffirmKey, supportConfirmed } from '../support-request/support-messages.js';
+import {
+  attentionCleared,
+  callBackAwaited,
+  callBackKey,
+  doubtOver,
+  reaffirmKey,
+  supportConfirmed,
+} from '../support-request/support-messages.js';
 import { reaffirmed, validityOf } from '../support-request/validity.js';
 import type { Validity } from '../support-request/validity.js';
 import { askedCase, caseOfRequest, neverAsked, refuseSuperseded } from './asked-case.service.js';
@@ -170,14 +177,17 @@ export class AnswerService {
         const heard = attentionCleared(callBackKey(confirmation.confirmationId), at);
         await this.outbox.add(tx, [supportConfirmed({ ...standing, caseRef: each.caseRef, validUntil }), heard]);
       } else {
-        const next = reaffirmed(validity, confirmation.reaffirmBy, at, this.catalogues.catalogue.confirmation);
+        // The answer to a doubt is a new yes, and not the word of day 30.
+        const next = confirmation.inDoubt
+          ? validity
+          : reaffirmed(validity, confirmation.reaffirmBy, at, this.catalogues.catalogue.confirmation);
         await markAffirmed(tx, confirmation, next, at, caller.userId);
       }
     }
     const ids = confirmations.map(({ confirmationId }) => confirmationId);
     await this.outbox.add(
       tx,
-      ids.map((id) => attentionCleared(reaffirmKey(id), at)),
+      confirmations.flatMap((promise) => [attentionCleared(reaffirmKey(promise.confirmationId), at), ...doubtOver(promise, at)]),
     );
     await this.counts(tx, each, at);
     // With which it can change its mind again, account or not.

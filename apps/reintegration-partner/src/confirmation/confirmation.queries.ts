@@ -168,6 +168,7 @@ export async function markAffirmed(
   await changeOne(
     tx,
     `UPDATE confirmation SET state = $2, version = $3, affirmed_at = $4, valid_until = $5, reaffirm_by = $6, due_at = $7,
+       in_doubt = false, short_of = '{}',
        called_back_by = CASE WHEN said_by IS NOT NULL AND $2 = 'standing' THEN coalesce(called_back_by, $8) ELSE called_back_by END
      WHERE confirmation_id = $1`,
     [confirmationId, state, version, at, validUntil, reaffirmBy, dueAt, heardBy],

@@ -1067,6 +1067,41 @@ describe('a promise that rests on nothing any more', () => {
     await service.expectLeft(SupportLapsed, about(caseRef));
   });
 
+  const housedThen = async (change: object, phase = 'open') => {
+    const { message, caseRef, id } = await promised(facts({ facts: { ...facts().facts, safeHousing: 'no' } }));
+    await service.db.query('UPDATE support_case SET phase = $1', [phase]);
+    const revised = messageOf(ReturnRevised, { ...message, revision: 2, facts: { ...message.facts, ...change } });
+    return { caseRef, id, revised, ...(await service.requested(revised)) };
+  };
+
+  test.each([{ gender: 'masculine' }, { disability: 'yes' }])('of a bed, after %j: no, until the partner says it again', async (change) => {
+    const { caseRef, id, requestId } = await housedThen(change);
+    expect((await stands(caseRef, 2, id)).reasons).toContain('promise-in-doubt');
+    const { dedupeKey } = await service.expectLeft(
+      AttentionRaised,
+      (each) => each.caseRef === caseRef && each.reasons.includes('promise-in-doubt'),
+    );
+    expect((await service.call(COORDINATOR, 'get', '/api/support-requests?open=true')).body.items).toMatchObject([
+      { confirmation: { inDoubt: true } },
+    ]);
+    expect((await service.call(COORDINATOR, 'post', `/api/support-requests/${requestId}/reaffirmation`)).status).toBe(200);
+    expect((await stands(caseRef, 2, id)).reasons).toEqual('disability' in change ? ['SV-11'] : []);
+    await service.expectLeft(AttentionCleared, (each) => each.dedupeKey === dedupeKey);
+  });
+
+  test.each([
+    ['open', 'lapsed'],
+    ['departed', 'standing'],
+  ])('in doubt and unanswered, in a case that is %s: %s, whatever is revised next', async (phase, state) => {
+    const { revised } = await housedThen({ gender: 'masculine' }, phase);
+    await service.requested(
+      messageOf(ReturnRevised, { ...revised, revision: 3, travelWindow: { earliest: '2027-03-23', latest: '2027-03-25' } }),
+    );
+    service.clock.advance({ days: 10 });
+    await service.due();
+    expect(await service.rows('SELECT state, in_doubt FROM confirmation')).toEqual([{ state, in_doubt: true }]);
+  });
+
   test('of a house for women, for somebody who turns out to be no woman: it ends with the revision', async () => {
     const { message, id } = await promised();
     await service.db.query(`UPDATE partner_service SET genders = '{feminine}'`);

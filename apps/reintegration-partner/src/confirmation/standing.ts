@@ -27,7 +27,9 @@ export function standingReasons(
   for (const id of new Set(question.confirmationIds.map((asked) => asked.toLowerCase()))) {
     const confirmation = each.confirmations.find((live) => live.confirmationId === id);
     if (confirmation === undefined || confirmation.state !== 'standing') reasons.add('confirmation-ended');
-    else if (isPast(confirmation.validUntil) || isPast(confirmation.reaffirmBy)) reasons.add('confirmation-lapsed');
+    else if (confirmation.inDoubt && each.phase !== 'departed') reasons.add('promise-in-doubt');
+    else if (isPast(confirmation.validUntil) || (!confirmation.inDoubt && isPast(confirmation.reaffirmBy)))
+      reasons.add('confirmation-lapsed');
     else {
       const against = [...coverageGaps(confirmation, each.need), ...obstaclesOf(confirmation)];
       for (const reason of against) reasons.add(reason);

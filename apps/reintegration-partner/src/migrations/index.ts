@@ -61,6 +61,7 @@ import { StillLookedFor1780500000150 } from './1780500000150-still-looked-for.js
 import { NoTellerOfErased1780500000200 } from './1780500000200-no-teller-of-erased.js';
 import { LettersOpened1780600000100 } from './1780600000100-letters-opened.js';
 import { FirstDistrictsByTwo1780700000200 } from './1780700000200-first-districts-by-two.js';
+import { PromisesInDoubt1780700000100 } from './1780700000100-promises-in-doubt.js';
 
 export const MIGRATIONS: MigrationClass[] = [
   PartnerDirectory1764000000001,
@@ -129,4 +130,5 @@ export const MIGRATIONS: MigrationClass[] = [
   NoTellerOfErased1780500000200,
   LettersOpened1780600000100,
   FirstDistrictsByTwo1780700000200,
+  PromisesInDoubt1780700000100,
 ];

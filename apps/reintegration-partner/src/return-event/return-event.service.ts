@@ -10,6 +10,7 @@ import { SupportCaseService } from '../support-request/support-case.service.js';
 import { isClosed, isLeading } from '../support-request/support-case.js';
 import type { CasePhase, SupportCase } from '../support-request/support-case.js';
 import { TracingEndService } from '../support-request/tracing-end.service.js';
+import { DoubtService } from '../support-request/doubt.service.js';
 
 /** What every event about a return says of it. */
 export interface ReturnEvent {
@@ -28,6 +29,7 @@ export class ReturnEventService {
     private readonly movedDates: MovedDatesService,
     private readonly hours: ArrivalHourService,
     private readonly tracing: TracingEndService,
+    private readonly doubts: DoubtService,
     private readonly clock: Clock,
   ) {}
 
@@ -83,6 +85,9 @@ export class ReturnEventService {
     const alone = [...cases.values()].filter(({ need, confirmations }) => hasLeftOutside(need) || !confirmations.some(isLeading));
     const ended = await this.movedDates.holdSooner(tx, alone, this.clock.now());
     if (alone.length > 0) await this.cases.replan(tx, alone, this.clock.now(), { asked, ended });
+    const leaving = [...cases.values()].filter(({ caseRef }) => changed.get(caseRef)?.before !== 'departed');
+    const unready = leaving.flatMap((each) => this.movedDates.unready(each));
+    await this.doubts.ask(tx, unready, this.clock.now());
     // Whoever is to meet them reads of it in time, and can answer from the letter.
     await this.cases.write(tx, offersOfLeads(cases), 'kept', this.clock.now());
   }

@@ -13,6 +13,7 @@ import {
   attentionCleared,
   attentionRaised,
   callBackKey,
+  doubtOver,
   furtherLossKey,
   hourRefusedKey,
   hourToldOf,
@@ -171,6 +172,7 @@ function endings({ of, plan, withdrawn, lossIsNews, endedBy }: Step, at: Date, {
       effects.leadsEnded.push(confirmation.confirmationId);
       effects.messages.push(attentionCleared(callBackKey(hourToldOf(confirmation.confirmationId)), at));
     }
+    effects.messages.push(...doubtOver(confirmation, at));
     if (confirmation.reaffirmBy !== null) effects.messages.push(attentionCleared(reaffirmKey(confirmation.confirmationId), at));
     if (confirmation.state === 'awaiting-call-back') effects.messages.push(attentionCleared(callBackKey(confirmation.confirmationId), at));
     // One that waited for its call-back was never announced.

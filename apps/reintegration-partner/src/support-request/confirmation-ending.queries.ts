@@ -21,16 +21,18 @@ export async function endConfirmations(tx: Tx, ends: readonly ConfirmationEnd[],
      WHERE k.confirmation_id = r."confirmationId"`,
     [JSON.stringify(ends), at],
   );
-  const [freed] = await tx.query<[(Freed & { code: ServiceCode; confirmationId: string })[], number]>(
+  const [freed] = await tx.query<[(Freed & { code: ServiceCode; confirmationId: string; isShort: boolean })[], number]>(
     `UPDATE reservation SET released = true WHERE confirmation_id = ANY ($1) AND NOT released
      RETURNING partner_service_id AS "serviceId", units, held_from::text AS from, held_until::text AS until,
-       code, confirmation_id AS "confirmationId"`,
+       code, confirmation_id AS "confirmationId",
+       (SELECT partner_service_id = ANY (k.short_of) FROM confirmation k WHERE k.confirmation_id = reservation.confirmation_id) AS "isShort"`,
     [ends.map((end) => end.confirmationId)],
   );
   // "No free places" does not say of what: a bed is what nobody must be promised in vain.
   const full = new Set(ends.filter(({ reason }) => reason === 'capacity').map(({ confirmationId }) => confirmationId));
   for (const each of freed) {
-    if (full.has(each.confirmationId) && isHousing(each.code)) await withhold(tx, each, { isTold: true });
+    const isTold = full.has(each.confirmationId) && isHousing(each.code);
+    if (isTold || each.isShort) await withhold(tx, each, { isTold });
   }
   return freed;
 }
@@ -64,7 +66,9 @@ export function hoursAskedOf(tx: Tx, confirmationIds: readonly string[]): Promis
 export async function moveValidity(tx: Tx, rows: readonly ValidityMove[]): Promise<void> {
   if (rows.length === 0) return;
   await tx.query(
-    `UPDATE confirmation k SET valid_until = r."validUntil", reaffirm_by = r."reaffirmBy", due_at = r."dueAt", version = k.version + 1
+    `UPDATE confirmation k SET valid_until = r."validUntil", version = k.version + 1,
+       reaffirm_by = least(r."reaffirmBy", CASE WHEN k.in_doubt THEN k.reaffirm_by END),
+       due_at = least(r."dueAt", CASE WHEN k.in_doubt THEN k.reaffirm_by END)
      FROM jsonb_to_recordset($1::jsonb) AS r ("confirmationId" uuid, "validUntil" timestamptz, "reaffirmBy" timestamptz, "dueAt" timestamptz)
      WHERE k.confirmation_id = r."confirmationId"`,
     [JSON.stringify(rows)],

@@ -1,3 +1,4 @@
+import { isHousing } from '@safeguard/contracts';
 import type { ServiceCode } from '@safeguard/contracts';
 import type { SupportNeed } from '../need/support-need.js';
 import { isNearExcludedPlace } from '../matching/suitability.js';
@@ -28,6 +29,16 @@ export function coverageGaps(given: Undertaking, need: SupportNeed): string[] {
   if (isNearExcludedPlace(given, need)) gaps.push('place-excluded');
   if (need.heads.persons > given.persons || need.heads.children > given.children) gaps.push('units');
   return gaps;
+}
+
+/** A house may take men, children or wheelchairs, and the bed that it keeps still be in the women's room upstairs. */
+export function mayNeedAnotherBed({ services }: Undertaking, before: SupportNeed, need: SupportNeed): boolean {
+  if (!need.services.some(({ code }) => isHousing(code) && services.includes(code))) return false;
+  return (
+    need.gender !== before.gender ||
+    need.ageBand !== before.ageBand ||
+    need.accessibility.some((word) => !before.accessibility.includes(word))
+  );
 }
 
 /** Required services that none of the confirmed lists holds. */

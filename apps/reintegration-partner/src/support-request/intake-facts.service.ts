@@ -17,6 +17,9 @@ import { SupportCaseService } from './support-case.service.js';
 import { insertRequests, readCases, upsertCases } from './support-case.queries.js';
 import { supportRequested } from './support-messages.js';
 import { TracingEndService } from './tracing-end.service.js';
+import { DoubtService } from './doubt.service.js';
+import { mayNeedAnotherBed } from './coverage.js';
+import type { Doubted } from './doubt.queries.js';
 
 /** Asks for support when facts are on record: one request for each revision, whole batches at a time. */
 @Injectable()
@@ -29,6 +32,7 @@ export class IntakeFactsService {
     private readonly followUps: FollowUpPlanService,
     private readonly barring: BarredPartnerService,
     private readonly tracing: TracingEndService,
+    private readonly doubts: DoubtService,
     private readonly clock: Clock,
   ) {}
 
@@ -95,6 +99,7 @@ export class IntakeFactsService {
       ),
     );
     const toWrite: string[] = [];
+    const doubted: Doubted[] = [];
     const needlessIn = new Map<string, ConfirmationRow[]>();
     for (const { caseRef, phase, record } of revised) {
       const [known, need] = [before.get(caseRef), needs.get(caseRef)];
@@ -104,6 +109,8 @@ export class IntakeFactsService {
       const { confirmations, asked } = await this.movedDates.follow(tx, rest, need, phase, at);
       before.set(caseRef, { ...rest, confirmations });
       toWrite.push(...asked);
+      const beds = confirmations.filter((promise) => mayNeedAnotherBed(promise, known.need, need));
+      doubted.push(...beds.map(({ confirmationId }) => ({ caseRef, confirmationId })));
     }
     const asked = current.map(({ record, caseRef, requestId, requestVersion, phase, supportLost, barred, arrivesBy }) => {
       const need = needs.get(caseRef) ?? needOf(record, []);
@@ -132,6 +139,7 @@ export class IntakeFactsService {
       rows.map(supportRequested),
     );
     await this.cases.write(tx, toWrite, 'kept', at);
+    await this.doubts.ask(tx, doubted, at);
   }
 }
 

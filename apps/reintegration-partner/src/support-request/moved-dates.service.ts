@@ -11,6 +11,7 @@ import type { SupportNeed, Window } from '../need/support-need.js';
 import { PartnerDirectory } from '../partner/partner-directory.service.js';
 import { answerTimes } from './answer-times.js';
 import { coverageGaps } from './coverage.js';
+import type { Doubted } from './doubt.queries.js';
 import { holdFrom, markMoved } from './moved-dates.queries.js';
 import { isClosed } from './support-case.js';
 import type { CasePhase, ConfirmationRow, SupportCase } from './support-case.js';
@@ -65,6 +66,19 @@ export class MovedDatesService {
     return without;
   }
 
+  /**
+   * Promises on which somebody has left although their partners may not be ready: those in doubt, and those needed before their days. Whoever
+   * leads hears of the departure anyway, and is asked only where it has closed a service since.
+   */
+  unready({ caseRef, need: { leftOn = null }, confirmations }: SupportCase): Doubted[] {
+    const hasClosed = ({ placeId, services }: ConfirmationRow): boolean =>
+      this.directory.place(placeId)?.closed.some(({ code }) => services.includes(code)) === true;
+    const isSooner = ({ coversFrom }: ConfirmationRow): boolean => leftOn !== null && leftOn < coversFrom;
+    return confirmations
+      .filter((each) => each.state === 'standing' && (each.inDoubt || (isSooner(each) && (!each.lead || hasClosed(each)))))
+      .map(({ confirmationId }) => ({ caseRef, confirmationId }));
+  }
+
   private async hold(...holding: Parameters<typeof holdFrom>): Promise<boolean> {
     const held = await holdFrom(...holding);
     if (held === null) return false;
@@ -76,6 +90,8 @@ export class MovedDatesService {
 
   private mayMove(confirmation: ConfirmationRow, need: SupportNeed, window: Window, today: string): boolean {
     const place = this.directory.place(confirmation.placeId);
+    // Places that may not be there would be left behind as free.
+    if (confirmation.inDoubt) return false;
     if (confirmation.state === 'awaiting-call-back' || coverageGaps(confirmation, need).join() !== 'date') return false;
     return place !== undefined && partnerObstacles(place, today, window.latest).length === 0;
   }

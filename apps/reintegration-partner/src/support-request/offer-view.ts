@@ -72,6 +72,7 @@ export interface OwnConfirmation {
   readonly state: string;
   readonly validUntil: string;
   readonly reaffirmBy: string | null;
+  readonly inDoubt: boolean;
   readonly caseworker: string | null;
   readonly alternate: string | null;
   readonly conditions: readonly string[];

@@ -58,6 +58,8 @@ export interface ConfirmationRow extends LiveConfirmation {
   readonly state: LiveState;
   readonly validUntil: string;
   readonly reaffirmBy: string | null;
+  /** Its ground has changed, and its partner has not said since that it stands. */
+  readonly inDoubt: boolean;
   /** When the partner last said that it stands. */
   readonly affirmedAt: string;
   readonly recordedBy: string;
@@ -111,6 +113,7 @@ export type ToldPromise = Omit<
   ConfirmationRow,
   | 'validUntil'
   | 'reaffirmBy'
+  | 'inDoubt'
   | 'affirmedAt'
   | 'recordedBy'
   | 'state'

@@ -147,6 +147,17 @@ export const tracingKey = ({ caseRef, partnerId }: Pick<ToldPromise, 'caseRef' |
   `AL-15:tracing:${caseRef}:${partnerId}`;
 export const noteKey = (noteId: string): string => `AL-09:note:${noteId}`;
 export const reaffirmKey = (confirmationId: string): string => `AL-09:reaffirm:${confirmationId}`;
+/** By severity too: whoever was told before the departure is told anew after it. */
+export const doubtKey = (confirmationId: string, to: 'partner' | 'authority', severity: 'warning' | 'high'): string =>
+  `AL-09:doubt:${confirmationId}:${to}:${severity}`;
+export function doubtOver({ confirmationId, inDoubt }: ConfirmationRow, at: Date): AttentionCleared[] {
+  if (!inDoubt) return [];
+  const keys = (['partner', 'authority'] as const).flatMap((to) => [
+    doubtKey(confirmationId, to, 'warning'),
+    doubtKey(confirmationId, to, 'high'),
+  ]);
+  return keys.map((key) => attentionCleared(key, at));
+}
 export const callBackKey = (confirmationId: string): string => `AL-32:${confirmationId}`;
 /** One call-back may be awaited for the promise, another for the hour. */
 export const hourToldOf = (confirmationId: string): string => `hour:${confirmationId}`;

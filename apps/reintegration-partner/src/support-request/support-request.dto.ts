@@ -72,6 +72,8 @@ class OwnConfirmationDto {
   @ApiProperty({ format: 'date-time' }) validUntil!: string;
   /** Lapses then unless it is re-affirmed. */
   @ApiProperty({ format: 'date-time', nullable: true, type: String }) reaffirmBy!: string | null;
+  /** Its places, the day of arrival or the person have changed: it awaits a re-affirmation. */
+  @ApiProperty() inDoubt!: boolean;
   /** Who takes care of the person, and who when they are away. */
   @ApiProperty({ nullable: true, type: String }) caseworker!: string | null;
   @ApiProperty({ nullable: true, type: String }) alternate!: string | null;

@@ -9,7 +9,8 @@ const IS_AWAITED = `state IN ('expected', 'missed', 'not-met')`;
 
 const promise = (state: string): string => `jsonb_build_object('confirmationId', k.confirmation_id, 'services', k.services,
   'coversFrom', k.covers_from, 'coversTo', k.covers_to, 'lead', k.lead, 'state', ${state}, 'validUntil', k.valid_until,
-  'reaffirmBy', k.reaffirm_by, 'caseworker', k.caseworker, 'alternate', k.alternate, 'conditions', k.conditions)`;
+  'reaffirmBy', k.reaffirm_by, 'inDoubt', k.in_doubt AND k.${IS_LIVE},
+  'caseworker', k.caseworker, 'alternate', k.alternate, 'conditions', k.conditions)`;
 
 /** Of `arrival_hour h`, for the lead of `confirmation k`. */
 const HOUR_STATE = `CASE WHEN k.accepted_arrival_at = h.arrives_at THEN 'accepted'
@@ -21,7 +22,7 @@ const hasPromise = (states: string): string => `EXISTS (SELECT FROM confirmation
   WHERE k.case_ref = o.case_ref AND k.partner_id = o.partner_id AND (k.state IN (${states}) OR ${GOES_ON}))`;
 
 /** Of several promises of one partner that one is shown about which something has to be done first. */
-const MOST_PRESSING = `k.state = 'standing', k.state <> 'moved', k.reaffirm_by, k.lead DESC, k.confirmation_id`;
+const MOST_PRESSING = `k.state = 'standing', k.state <> 'moved', NOT k.in_doubt, k.reaffirm_by, k.lead DESC, k.confirmation_id`;
 
 const OFFERED = `SELECT r.support_request_id AS "requestId", r.request_number::text AS "requestNumber", r.version, r.case_ref AS "caseRef",
     o.state, o.offered_at AS "offeredAt", o.answer_due_at AS "answerDueAt", o.partner_id AS "partnerId", o.services AS asked,
@@ -56,9 +57,10 @@ interface Which {
 
 const OPEN = `o.state IN ('open', 'silent')`;
 const PROMISED = `o.state = 'confirmed'`;
-/** What was told by telephone waits for the call-back of another liaison, and what was moved to other days for the partner's word. */
+/** What was told by telephone waits for the call-back of another liaison, and what was moved or is in doubt for the partner's word. */
 const AWAITED = `${PROMISED} AND EXISTS (SELECT FROM confirmation k
-  WHERE k.case_ref = o.case_ref AND k.partner_id = o.partner_id AND k.state IN ('awaiting-call-back', 'moved'))`;
+  WHERE k.case_ref = o.case_ref AND k.partner_id = o.partner_id
+    AND (k.state IN ('awaiting-call-back', 'moved') OR (k.state = 'standing' AND k.in_doubt)))`;
 
 /** An hour of arrival waits for the word of whoever leads, or for its call-back; a changed one also while the person is on the way. */
 const HOUR_AWAITED = `${PROMISED} AND EXISTS (SELECT FROM confirmation k JOIN arrival_hour h USING (case_ref)

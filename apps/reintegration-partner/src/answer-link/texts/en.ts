@@ -16,6 +16,8 @@ export const en: Texts = {
   telephone: 'If somebody is in danger or has not come, telephone the authority or your liaison at once.',
   arrivesAt: 'Expected arrival',
   dependants: 'People who travel along',
+  inDoubt:
+    'Something has changed since your promise: your places, the day of arrival or what is known of the person. Please read the request again and say whether your promise still stands.',
   moved: 'The planned dates have changed. Your places are kept for the new ones until you answer.',
   staying: 'Your promise has ended, and another partner is being looked for. Until one takes over, you look after the person.',
   open: 'Read the request and answer',

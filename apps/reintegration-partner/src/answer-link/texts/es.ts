@@ -19,6 +19,8 @@ export const es: Texts = {
   telephone: 'Si alguien está en peligro o no ha llegado, llamen de inmediato a la autoridad o a su persona de enlace.',
   arrivesAt: 'Llegada prevista',
   dependants: 'Personas que la acompañan',
+  inDoubt:
+    'Algo ha cambiado desde su promesa: sus plazas, el día de llegada o lo que se sabe de la persona. Vuelva a leer la solicitud y diga si su promesa sigue en pie.',
   moved: 'Las fechas previstas han cambiado. Sus plazas quedan reservadas para las nuevas hasta que usted responda.',
   staying: 'Su promesa ha terminado y se busca otra entidad. Hasta que una tome el relevo, ustedes cuidan de la persona.',
   open: 'Leer la solicitud y responder',

@@ -20,6 +20,8 @@ export const fr: Texts = {
   telephone: 'Si une personne est en danger ou n’est pas arrivée, téléphonez tout de suite à l’autorité ou à votre agent de liaison.',
   arrivesAt: 'Arrivée prévue',
   dependants: 'Personnes qui l’accompagnent',
+  inDoubt:
+    'Quelque chose a changé depuis votre promesse : vos places, le jour d’arrivée ou ce que l’on sait de la personne. Relisez la demande et dites si votre promesse tient toujours.',
   moved: 'Les dates prévues ont changé. Vos places sont gardées pour les nouvelles jusqu’à votre réponse.',
   staying:
     'Votre promesse a pris fin et un autre partenaire est recherché. Jusqu’à ce qu’il prenne le relais, vous vous occupez de la personne.',

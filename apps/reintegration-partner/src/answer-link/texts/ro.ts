@@ -19,6 +19,8 @@ export const ro: Texts = {
   telephone: 'Dacă cineva este în pericol sau nu a sosit, sunați imediat autoritatea sau persoana de legătură.',
   arrivesAt: 'Sosire prevăzută',
   dependants: 'Persoane însoțitoare',
+  inDoubt:
+    'Ceva s-a schimbat de la promisiunea dumneavoastră: locurile, ziua sosirii sau ce se știe despre persoană. Citiți din nou cererea și spuneți dacă promisiunea rămâne valabilă.',
   moved: 'Datele planificate s-au schimbat. Locurile dumneavoastră sunt păstrate pentru noile date până când răspundeți.',
   staying:
     'Promisiunea dumneavoastră s-a încheiat și se caută alt partener. Până când acesta preia, dumneavoastră aveți grijă de persoană.',

@@ -16,6 +16,8 @@ export const sq: Texts = {
   telephone: 'Nëse dikush është në rrezik ose nuk ka ardhur, telefononi menjëherë autoritetin ose ndërlidhësin tuaj.',
   arrivesAt: 'Mbërritja e pritshme',
   dependants: 'Persona që udhëtojnë bashkë me të',
+  inDoubt:
+    'Diçka ka ndryshuar që nga premtimi juaj: vendet tuaja, dita e mbërritjes ose ajo që dihet për personin. Lexojeni sërish kërkesën dhe thoni nëse premtimi vlen ende.',
   moved: 'Datat e planifikuara kanë ndryshuar. Vendet tuaja ruhen për datat e reja derisa të përgjigjeni.',
   staying: 'Premtimi juaj ka përfunduar dhe po kërkohet një partner tjetër. Derisa ai ta marrë përsipër, ju kujdeseni për personin.',
   open: 'Lexoni kërkesën dhe përgjigjuni',

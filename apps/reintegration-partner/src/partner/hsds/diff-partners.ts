@@ -5,7 +5,7 @@ export type Entry = Omit<ExchangedPartner, 'places' | 'services'>;
 export type PlaceOfPartner = ExchangedPlace & { readonly partnerId: string };
 export type ServiceOfPartner = ExchangedService & { readonly partnerId: string };
 
-type ChangedService = ServiceOfPartner & { readonly isLowered?: boolean };
+type ChangedService = ServiceOfPartner & { readonly isLowered?: boolean; readonly isClosing?: boolean };
 
 /** What the directory holds of the partners, places and services that a document names. */
 export interface KnownDirectory {
@@ -159,7 +159,15 @@ class Known {
       const after = withRestrictions(given, before);
       if (isSame(essence(before), essence(after))) return [];
       if (given.places < before.held) refuse('capacity-below-held', `${String(before.held)} places of ${given.code} are held`);
-      return [{ ...after, partnerId, serviceId: before.serviceId, isLowered: after.places < before.places }];
+      return [
+        {
+          ...after,
+          partnerId,
+          serviceId: before.serviceId,
+          isLowered: after.places < before.places,
+          isClosing: before.active && !after.active,
+        },
+      ];
     });
   }
 }

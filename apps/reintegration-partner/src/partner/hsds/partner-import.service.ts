@@ -14,6 +14,7 @@ import { exchangedPartners, insertImport, markApplied, readImport, readKnown, wr
 import type { StoredImport } from './partner-import.queries.js';
 import { MOST_ORGANIZATIONS } from './read-organizations.js';
 import { writeOrganization } from './write-organization.js';
+import { DoubtService } from '../../support-request/doubt.service.js';
 
 const EXPORT_PAGE = 100;
 const UUID = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/;
@@ -32,6 +33,7 @@ export class PartnerImportService {
 
   constructor(
     private readonly transactions: Transactions,
+    private readonly doubts: DoubtService,
     private readonly clock: Clock,
   ) {}
 
@@ -68,6 +70,8 @@ export class PartnerImportService {
         await writeDirectory(tx, write, at);
         const lowered = write.services.filter(({ isLowered }) => isLowered === true);
         await followPlaces(tx, idsOf(write.services), idsOf(lowered), dayOf(at));
+        // A partner that closes a service itself takes nobody new; a file may mean that the house is gone.
+        await this.doubts.askHolders(tx, idsOf(write.services.filter(({ isClosing }) => isClosing === true)), at);
       }
       await markApplied(tx, stored.importId, caller.userId, at);
       const detail = { checksum: stored.checksum, created: done.created, changed: done.changed };

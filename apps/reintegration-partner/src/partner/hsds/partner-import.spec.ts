@@ -137,6 +137,15 @@ test('a foreign directory: its organisations become candidates, without address;
   }
 });
 
+test('a service that a file calls defunct has its promises asked about', async () => {
+  await service.partner('ngo-harbour');
+  await service.confirm(COORDINATOR, (await service.requested(facts())).requestId);
+  const file = await exported();
+  for (const each of file.contents[0]!.services) Object.assign(each, { status: 'defunct' });
+  expect((await apply((await send(file)).body.importId)).body).toMatchObject({ changed: 1 });
+  expect(await service.rows('SELECT state, in_doubt FROM confirmation')).toEqual([{ state: 'standing', in_doubt: true }]);
+});
+
 test('changes are named before they are made, what is held is not undercut, and what a file does not say stays', async () => {
   const { serviceIds } = await service.partner('ngo-harbour', { partner: { contactEmail: 'a@example.org' } });
   const file = await exported();
