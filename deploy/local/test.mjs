@@ -13,6 +13,7 @@ import { postgresPrograms } from './postgres-programs.mjs';
 import { abandonPrograms, ended, ProgramFailed, runToEnd } from './processes.mjs';
 import { paint, say, step } from './progress.mjs';
 import { brokerPrograms } from './rabbitmq-packages.mjs';
+import { mayRunAgain } from './second-chance.mjs';
 
 const bin = (path) => join(REPOSITORY, 'node_modules', path);
 
@@ -122,10 +123,6 @@ async function jest(args) {
   }
 }
 
-/** What shows that no return is approved with an open safeguard: one failure is one too many, whatever a second run says. */
-const NO_SECOND_CHANCE = /property|guard-|races|rights|\/security\/|\/model\//;
-const AT_MOST_AGAIN = 3;
-
 /**
  * Two cores run four services, a broker and a database beside each other, and a test may lose its time to its neighbours. Up to
  * three files that failed run once more, alone; what passes then is named in the last lines, so that it is mended, not forgotten.
@@ -137,8 +134,7 @@ async function runTests(args) {
   if (args.length === 0) say(`\nLongest: ${slowest(files)}`);
   const failing = files.filter(({ status }) => status === 'failed');
   const paths = failing.map(({ name }) => name);
-  const mayRunAgain = failing.length > 0 && failing.length <= AT_MOST_AGAIN && !paths.some((path) => NO_SECOND_CHANCE.test(path));
-  if (!mayRunAgain || stopped || args.length > 0) return { ...verdict(askedFor(files, args)), unsteady: [] };
+  if (!mayRunAgain(failing) || stopped || args.length > 0) return { ...verdict(askedFor(files, args)), unsteady: [] };
   say(`\nOnce more, alone: ${paths.map((path) => relative(REPOSITORY, path)).join(', ')}`);
   const alone = await jest(['--runInBand', '--runTestsByPath', ...paths]);
   if (!alone || verdict(alone).failed > 0) return { ...verdict(files), unsteady: [] };

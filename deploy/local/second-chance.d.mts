@@ -1,0 +1,3 @@
+export function mayRunAgain(
+  failing: readonly { name: string; assertionResults: readonly { status: string; fullName: string }[] }[],
+): boolean;
