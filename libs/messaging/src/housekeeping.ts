@@ -6,7 +6,6 @@ import type { MessagingTuning } from './messaging.options.js';
 import type { StalledLog } from './stalled-log.js';
 import type { StalledWork } from './stalled-work.js';
 
-const EVERY_MS = 60_000;
 const STEP = 2_000;
 const DAY_MS = 86_400_000;
 
@@ -31,7 +30,7 @@ export class Housekeeping {
     private readonly log: StalledLog,
     private readonly work: StalledWork,
     private readonly clock: Clock,
-    private readonly tuning: Pick<MessagingTuning, 'inboxDays' | 'deadLetterDays'>,
+    private readonly tuning: Pick<MessagingTuning, 'housekeepEveryMs' | 'inboxDays' | 'deadLetterDays'>,
   ) {}
 
   start(): void {
@@ -46,7 +45,7 @@ export class Housekeeping {
         .finally(() => {
           this.working = undefined;
         });
-    }, EVERY_MS).unref();
+    }, this.tuning.housekeepEveryMs).unref();
   }
 
   async stop(): Promise<void> {

@@ -174,6 +174,23 @@ test('marks are kept seven days and then removed, in steps', async () => {
   expect((await db.query('SELECT 1 FROM inbox')).rowCount).toBe(0);
 });
 
+test('a service removes old marks unasked, again and again', async () => {
+  const replica = await serviceUnderTest({
+    service: 'country-risk',
+    amqpUrl: vhost.url,
+    databaseUrl: database.ownerUrl,
+    tuning: { housekeepEveryMs: 20 },
+  });
+  try {
+    for (const round of ['first', 'second']) {
+      await db.query(`INSERT INTO inbox VALUES (gen_random_uuid(), '2020-01-01')`);
+      await until(async () => (await db.query('SELECT FROM inbox')).rowCount === 0, 20_000, `the ${round} mark to be removed`);
+    }
+  } finally {
+    await replica.app.close();
+  }
+});
+
 test('a settled dead letter is kept ninety days, and as long as an alert stands on it', async () => {
   await db.query(`
     INSERT INTO dead_letter (dead_letter_id, death_key, queue, type, reason, error, attempts, headers, died_at, collected_at, settled_at, settled_as, alert_key)

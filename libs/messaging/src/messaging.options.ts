@@ -22,6 +22,7 @@ export interface MessagingTuning {
   readonly handleWithinMs: number;
   /** A pause for a database that is away is given up after this: messages go back to the queue, uncounted. */
   readonly holdMs: number;
+  readonly housekeepEveryMs: number;
   /** Inbox marks older than this are removed. */
   readonly inboxDays: number;
   /** Settled dead letters are kept this long for the record. */
@@ -39,6 +40,7 @@ export const DEFAULT_TUNING: MessagingTuning = {
   graceMs: 15_000,
   handleWithinMs: 300_000,
   holdMs: 300_000,
+  housekeepEveryMs: 60_000,
   inboxDays: 7,
   deadLetterDays: 90,
 };
