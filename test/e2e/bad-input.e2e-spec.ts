@@ -15,21 +15,25 @@ beforeAll(async () => {
 });
 afterAll(() => mesh.stop());
 
-type Counts = ReadonlyMap<string, string>;
+type Contents = ReadonlyMap<string, string>;
+
+/** A row that was changed leaves the count as it was. */
+const ROWS_AND_DIGEST = `SELECT concat(count(*), ' rows, digest ', sum(hashtextextended(whole::text, 0))) AS n FROM %I whole`;
 
 /**
  * Everything that could have changed: the rows of every table of every service. Tables in which the mesh works by itself do not count, nor who
  * has signed in; of the record of acts, everything but that somebody was refused.
  */
-async function everything(): Promise<Counts> {
+async function everything(): Promise<Contents> {
   const services = ['intake', 'country-risk', 'reintegration-partner', 'notification'] as const;
   const tables = await Promise.all(
     services.map(async (service) => {
       const rows = await mesh.rows<{ name: string; n: string }>(
         service,
-        `SELECT relname AS name, (xpath('/row/n/text()', query_to_xml(format('SELECT count(*) AS n FROM %I', relname), false, true, '')))[1]::text AS n
+        `SELECT relname AS name, (xpath('/row/n/text()', query_to_xml(format($1, relname), false, true, '')))[1]::text AS n
          FROM pg_class WHERE relkind = 'r' AND relnamespace = 'public'::regnamespace AND relname NOT IN ('inbox', 'outbox', 'account') AND relname NOT LIKE 'audit\\_%'
          UNION ALL SELECT 'audit_entry', count(*)::text FROM audit_entry WHERE action <> 'access.refuse'`,
+        [ROWS_AND_DIGEST],
       );
       return rows.map(({ name, n }) => [`${service}.${name}`, n] as const);
     }),
@@ -37,7 +41,7 @@ async function everything(): Promise<Counts> {
   return new Map(tables.flat());
 }
 
-const changes = (before: Counts, after: Counts): string[] =>
+const changes = (before: Contents, after: Contents): string[] =>
   [...after].filter(([table, n]) => before.get(table) !== n).map(([table, n]) => `${table}: ${before.get(table) ?? 'none'} → ${n}`);
 
 /** What the case set off has come to rest: from here on only the requests of the tests could change anything. */

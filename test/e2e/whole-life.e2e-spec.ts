@@ -299,7 +299,8 @@ test('V-0 from registration to closing: approved, told, waited for, checked, reb
   );
   // T-08 is not over: nobody leaves the day after.
   await mesh.advance({ days: 1 });
-  await act('olga.officer', 'departure', {}, { status: 409 });
+  const obstacles = expect.arrayContaining([{ guard: 'G-12', code: 'T-08' }]);
+  await act('olga.officer', 'departure', {}, { status: 409, body: { obstacles } });
 
   const journey = await mesh.send('olga.officer', 'post', '/api/journeys', { legs: [flightToTirana(earliest, 18)], returns: [caseRef] });
   expect(journey.status).toBe(201);

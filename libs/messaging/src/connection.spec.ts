@@ -305,10 +305,11 @@ test('a stop lets running handlers finish, acknowledges them, and takes nothing 
   await until(async () => (await probe.depth('country-risk.events')) === 0);
 });
 
-test('a stop waits no longer than its grace; what was not finished is delivered again', async () => {
-  risk.script.events = () => new Promise(() => undefined);
-  await probe.sendEvent(submitted());
-  await until(async () => (await probe.depth('country-risk.events')) === 0);
+test('a stop waits no longer than its grace; what was not finished was not acknowledged, and is delivered again', async () => {
+  await new Promise<void>((started) => {
+    risk.script.events = () => new Promise(() => started());
+    void probe.sendEvent(submitted());
+  });
   await risk.app.close();
   await until(async () => (await probe.depth('country-risk.events')) === 1);
   risk = await start();

@@ -83,23 +83,6 @@ test('what a handler gets says id, type, subject, time and attempt, and is an in
   expect(seen[0]?.data).toBeInstanceOf(ReturnSubmitted);
 });
 
-test('a message is acknowledged only after its handler has finished', async () => {
-  let finish: () => void = () => undefined;
-  let started = false;
-  risk.script.events = () => {
-    started = true;
-    return new Promise<void>((resolve) => (finish = resolve));
-  };
-  await probe.sendEvent(submitted());
-  await until(() => started);
-  // Unacknowledged: a consumer that goes away gives it back.
-  await probe.channel.purgeQueue('country-risk.events');
-  const { messageCount } = await probe.channel.checkQueue('country-risk.events');
-  expect(messageCount).toBe(0); // it is in hand, not ready, so the purge did not take it
-  finish();
-  await settled();
-});
-
 test('a batch that fails is done again one by one, so that one bad message holds up no other', async () => {
   const bad = submitted();
   const done = new Set<string>();

@@ -1,4 +1,5 @@
 import { Readable } from 'node:stream';
+import { setImmediate } from 'node:timers/promises';
 import { deflateRawSync } from 'node:zlib';
 import writeXlsx from 'write-excel-file/node';
 import { csvRows } from './csv-rows.loader.js';
@@ -93,25 +94,24 @@ describe('CSV', () => {
   test.each([20_000, 300_000])('a record of %i delimiters is refused, not gathered', async (count) => {
     expect(await refusal(csvRows(bytes('a,b\n', ','.repeat(count)), 'utf-8'))).toMatchObject({ rule: 'csv' });
   });
+});
 
-  test('eight megabytes pass with little memory', async () => {
-    const line = Buffer.from(`${'abcdefgh,'.repeat(20)}\n`.repeat(1_000));
-    const rounds = Math.ceil((8 * 1024 * 1024) / line.length);
-    const many = Readable.from(
-      (function* () {
-        for (let round = 0; round < rounds; round += 1) yield line;
-      })(),
-    );
-    const before = process.memoryUsage().rss;
-    let highest = 0;
-    let rows = 0;
-    for await (const row of csvRows(many, 'utf-8')) {
-      rows += row.length > 0 ? 1 : 0;
-      if (rows % 20_000 === 0) highest = Math.max(highest, process.memoryUsage().rss - before);
-    }
-    expect(rows).toBe(rounds * 1_000);
-    expect(highest / 1024 / 1024).toBeLessThan(100);
-  });
+test.each([
+  ['CSV', csvRows],
+  ['JSON lines', jsonLines],
+])('%s: a file is read only a little ahead of the rows that were taken', async (_, rowsOf) => {
+  let [pulled, taken, ahead] = [0, 0, 0];
+  function* oneRowEach(): Generator<Buffer> {
+    for (; pulled < 1_000; pulled += 1) yield Buffer.from(`"${'x'.repeat(2_000)}"\n`);
+  }
+  const rows = rowsOf(Readable.from(oneRowEach()), 'utf-8');
+  while ((await rows.next()).done !== true) {
+    taken += 1;
+    await setImmediate(); // as one who stores them: a reader without back-pressure would run on meanwhile
+    ahead = Math.max(ahead, pulled - taken);
+  }
+  expect(taken).toBe(1_000);
+  expect(ahead).toBeLessThan(200);
 });
 
 describe('JSON lines', () => {
