@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import type { SpawnSyncReturns } from 'node:child_process';
-import { appendFileSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { appendFileSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Browser, until } from '@safeguard/testing';
@@ -11,6 +11,7 @@ import { describeDeaths } from './dies-in-the-middle.js';
 import { listenersOf } from './listeners.js';
 import { RunningSystem } from './running-system.js';
 import type { Part } from './running-system.js';
+import { stopInTurns } from './stop-in-turns.js';
 
 const SERVICES: readonly Part[] = ['gateway', 'intake', 'country-risk', 'reintegration-partner', 'notification', 'issuer'];
 const PARTS: readonly Part[] = [...SERVICES, 'postgres', 'rabbitmq'];
@@ -39,6 +40,16 @@ function typed(program: string, env: NodeJS.ProcessEnv, ...args: string[]): Spaw
   return spawnSync(process.execPath, [`deploy/local/${program}`, ...args], {
     env: { ...process.env, NODE_OPTIONS: '', ...env },
     encoding: 'utf8',
+  });
+}
+
+/** `npm start -- --reset` by somebody who seems to sit at a terminal, and gives this answer. */
+function resetAnswered(answer: string, env: NodeJS.ProcessEnv): SpawnSyncReturns<string> {
+  return spawnSync(process.execPath, ['--import', 'data:text/javascript,process.stdin.isTTY=true', 'deploy/local/start.mjs', '--reset'], {
+    env: { ...process.env, NODE_OPTIONS: '', DATABASE_URL: '', AMQP_URL: '', ...env },
+    input: `${answer}\n`,
+    encoding: 'utf8',
+    timeout: 120_000, // one that starts after all would never return
   });
 }
 
@@ -168,11 +179,21 @@ describe('npm start', () => {
     expect(items.map(({ state }) => state)).toEqual(['refused', 'approved']);
   });
 
-  test('where no broker can be had it names both ways out and leaves nothing running', () => {
+  test('the letter to a partner without an account is kept, and the terminal says where', async () => {
+    const kept = (): string[] => [...system.terminal().matchAll(/^a mail was kept: .* \((.+)\.html\)$/gm)].map(([, name = '']) => name);
+    const file = await until(() => kept().find((name) => /^To: .*village/m.test(readFileSync(`${name}.eml`, 'utf8'))));
+    expect(file).toContain(join(folder, 'mail'));
+    expect(readFileSync(`${file}.html`, 'utf8')).toContain(`href="${system.address}/`);
+  });
+
+  test('--reset deletes on the word; where no broker can be had it names both ways out and leaves nothing running', () => {
     const bare = mkdtempSync(join(tmpdir(), 'safeguard-bare-'));
     writeFileSync(join(bare, 'apt-get'), '#!/bin/sh\nexit 127\n', { mode: 0o755 });
     const env = { SAFEGUARD_DATA: join(bare, 'data'), SAFEGUARD_CACHE: join(bare, 'cache'), PATH: `${bare}:${process.env['PATH'] ?? ''}` };
-    const { status, stdout } = typed('start.mjs', env);
+    mkdirSync(join(bare, 'data/mail'), { recursive: true });
+    writeFileSync(join(bare, 'data/mail/old.eml'), '');
+    const { status, stdout } = resetAnswered('delete', env);
+    expect(existsSync(join(bare, 'data/mail/old.eml'))).toBe(false);
     expect([status, stdout]).toEqual([1, expect.stringMatching(/Two ways out:[^]*docker compose up[^]*DATABASE_URL=\S+[^]* AMQP_URL=/)]);
     expect(processesOf(bare)).toEqual([]);
     for (const path of [dataFolder(join(bare, 'data/postgres')), bare]) rmSync(path, { recursive: true, force: true });
@@ -199,13 +220,16 @@ describe('npm start', () => {
     await system.ready();
   });
 
-  test('Ctrl-C stops everything and leaves no orphan; --reset asks, and deletes nothing unanswered; the second start has the data', async () => {
+  test('Ctrl-C stops everything in order and leaves no orphan; --reset asks, and deletes nothing without the word; the second start has the data', async () => {
     const before = pids();
-    expect(await system.stop()).toBe(130);
+    expect(await stopInTurns(system, SERVICES)).toEqual({ first: ['gateway'], stillThere: ['rabbitmq', 'postgres'], exitCode: 130 });
     expect(before.filter(isAlive)).toEqual([]);
     expect(processesOf(folder)).toEqual([]);
     const unanswered = typed('start.mjs', { SAFEGUARD_DATA: folder }, '--reset');
     expect([unanswered.status, unanswered.stdout]).toEqual([1, expect.stringContaining('without a terminal add --yes')]);
+    const declined = resetAnswered('yes', { SAFEGUARD_DATA: folder });
+    expect(declined.stdout).toContain(`Delete everything in ${folder}?`);
+    expect([declined.status, declined.stdout]).toEqual([1, expect.stringContaining('Nothing was deleted.')]);
     system = await RunningSystem.start({ folder });
     expect(await registered()).toBe(2);
   });

@@ -32,6 +32,7 @@ export class RunningSystem {
     const supervisor = spawn(process.execPath, ['--import', './deploy/local/follow-parent.mjs', 'deploy/local/start.mjs', ...args], {
       env: { ...withoutTests(process.env), SAFEGUARD_DATA: folder, NO_COLOR: '1', LOG_LEVEL: 'warn', ...env },
       stdio: ['ignore', output, output, 'ipc'],
+      detached: true, // a process group of its own, as a shell gives it
     });
     try {
       const { address, issuer } = await until(() => {
@@ -106,9 +107,10 @@ export class RunningSystem {
     return `postgres://postgres:${postgres}@127.0.0.1:${port ?? ''}/${database}`;
   }
 
-  /** As Ctrl-C; the data folder stays. */
+  /** As Ctrl-C, which goes to the whole process group; the data folder stays. */
   async stop(signal: NodeJS.Signals = 'SIGINT'): Promise<number | null> {
-    this.supervisor.kill(signal);
+    const { pid, exitCode, signalCode } = this.supervisor;
+    if (pid !== undefined && exitCode === null && signalCode === null) process.kill(-pid, signal);
     await ended(this.supervisor);
     return this.supervisor.exitCode;
   }
