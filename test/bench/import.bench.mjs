@@ -136,7 +136,7 @@ try {
     const largest = peaks();
     console.log(
       `  largest memory: ${Object.entries(largest)
-        .map(([name, mb]) => `${name} ${mb.toFixed(0)} MB`)
+        .map(([name, mb]) => (Number.isNaN(mb) ? `${name} ENDED` : `${name} ${mb.toFixed(0)} MB`))
         .join(', ')} (at most ${String(limitMb)} MB)`,
     );
     holds &&= Object.values(largest).every((mb) => mb <= limitMb);

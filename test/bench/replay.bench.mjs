@@ -54,7 +54,7 @@ function replay(url, env) {
     let out = '';
     let peakMb = 0;
     const timer = setInterval(() => {
-      peakMb = Math.max(peakMb, residentMb(command.pid));
+      peakMb = Math.max(peakMb, residentMb(command.pid) || 0); // it is meant to end
     }, 100);
     command.stdout.on('data', (chunk) => (out += chunk));
     command.on('exit', (code) => {

@@ -22,7 +22,7 @@ async function printIdleMemory() {
   for (const service of SERVICES) {
     const used = residentMb(Number(readFileSync(join(folder, `logs/${service}.pid`), 'utf8')));
     console.log(`${service} idle: ${used.toFixed(0)} MB, ${(used / ASKED_MB).toFixed(2)} of the ${ASKED_MB} MB asked`);
-    if (used === 0 || used >= ASKED_MB) process.exitCode = 1;
+    if (!(used < ASKED_MB)) process.exitCode = 1;
   }
 }
 
