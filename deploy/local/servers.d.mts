@@ -1,0 +1,7 @@
+import type { Keeper } from './keeper.mjs';
+import type { Broker, BrokerControl } from './rabbitmq.mjs';
+
+export function ownBroker(
+  layout: { rabbitmq: string },
+  password: string,
+): Promise<{ keeper: Keeper<Broker>; url: string; control: BrokerControl }>;

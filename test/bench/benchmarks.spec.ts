@@ -1,0 +1,44 @@
+import { spawn } from 'node:child_process';
+import { existsSync, readFileSync } from 'node:fs';
+import { text } from 'node:stream/consumers';
+
+const PATIENCE_MS = 900_000;
+/** Sizes at which the figures mean nothing, and the last that each prints. */
+const BENCHMARKS: [name: string, sizes: NodeJS.ProcessEnv, end: RegExp][] = [
+  ['review', { REVIEW_CASES: '100', REVIEW_ROUNDS: '1' }, /under 100 µs a review$/],
+  ['re-review', { REREVIEW_RETURNS: '1000', REREVIEW_PER_SECOND: '2' }, /of every destination: [^]*CPU, s: .*$/],
+  ['suspensions', { SUSPENSIONS_CASES: '5' }, /the last after \d.*\n.*CPU, s: .*$/],
+  ['alerts', { ALERTS_PER_SECOND: '5', ALERTS_SECONDS: '1', ALERTS_STREAMS: '10', ALERTS_OPEN: '20' }, /20 open streams: \d+ MB$/],
+  ['import', { IMPORT_ROWS: '40' }, /\nholds$/],
+  ['audit', { AUDIT_LEAVES: '1000', AUDIT_SECONDS: '1', AUDIT_TURNS: '1', AUDIT_CASES: '5' }, /the lightest act: the log costs .*$/],
+  ['saga', { SAGA_WARM_UP: '5', SAGA_CASES: '20', SAGA_SECONDS: '1' }, /ready at 100\/s: \d.*$/],
+  ['identity', { IDENTITY_PERSONS: '1000' }, /sealed \/ clear: [\d.]+$/],
+  ['matching', { MATCHING_PARTNERS: '100', MATCHING_CASES: '20' }, /Execution Time: .*$/],
+  ['replay', { REPLAY_REVIEWS: '100' }, /America\/Los_Angeles.*exit 0, \d+ MB$/],
+  ['console', { CONSOLE_RETURNS: '200', CONSOLE_RUNS: '1', CONSOLE_CHANGES: '1' }, /is seen, .*\n +the longest .*$/],
+  ['start', {}, /gateway idle: \d+ MB.*$/],
+];
+const { scripts } = JSON.parse(readFileSync('package.json', 'utf8')) as { scripts: Record<string, string> };
+/** The file to import lies beside the clone; the last lines of a run say when it does not. */
+const runnable = BENCHMARKS.filter(([name]) => name !== 'import' || existsSync('../shared/data'));
+
+test('no benchmark is left out', () => {
+  const offered = Object.keys(scripts).filter((name) => name.startsWith('bench:'));
+  expect(BENCHMARKS.map(([name]) => `bench:${name}`).sort()).toEqual(offered.sort());
+});
+
+test.each(runnable)(
+  'bench:%s reaches its last line',
+  async (name, sizes, end) => {
+    const program = scripts[`bench:${name}`]?.split(' ').at(-1) ?? '';
+    const env = { ...process.env, NODE_ENV: undefined, DATABASE_URL: undefined, AMQP_URL: undefined, ...sizes };
+    const { stdout, stderr } = spawn(process.execPath, [program], { env, timeout: PATIENCE_MS });
+    const [said, complained] = await Promise.all([text(stdout), text(stderr)]);
+    // The exit code cannot tell: 1 also stands for a figure that was missed.
+    expect({ said: said.trimEnd(), complained }).toEqual({
+      said: expect.stringMatching(end),
+      complained: expect.not.stringMatching(/^\s+at /m),
+    });
+  },
+  PATIENCE_MS + 60_000,
+);
