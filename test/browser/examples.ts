@@ -10,9 +10,11 @@ export type Examples = Readonly<Record<string, string>>;
 
 const STAND_BY = { 'rita.representative': 'representative', 'gabor.guardian': 'guardian', 'konrad.counsellor': 'counsellor' } as const;
 
+/** Older values would be stale, and change no level. */
+const LAST_YEAR = String(new Date().getUTCFullYear() - 1);
 const INDICATORS = `country,region,indicator,value,publisher,edition,reference_period,reference_end,licence,source
-GE,,ucdp-deaths,5000,Invented institute,2026,2025,2025-12-31,none: invented,invented
-AL,,ucdp-deaths,12,Invented institute,2026,2025,2025-12-31,none: invented,invented
+GE,,ucdp-deaths,5000,Invented institute,${LAST_YEAR},${LAST_YEAR},${LAST_YEAR}-12-31,none: invented,invented
+AL,,ucdp-deaths,12,Invented institute,${LAST_YEAR},${LAST_YEAR},${LAST_YEAR}-12-31,none: invented,invented
 `;
 
 function answered({ status, body }: Answer): Answer['body'] {

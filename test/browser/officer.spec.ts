@@ -942,6 +942,9 @@ describe('an officer in the console', () => {
     'takes a return from an empty form to the departure with the keyboard alone; a partner goes on without a network',
     async () => {
       const { mesh } = consoles;
+      // From a morning on: windows and flights are counted from today, which must not end in between.
+      await mesh.advance({ minutes: (Date.parse(`${dayFrom(mesh, 1)}T08:00:00Z`) - mesh.clock.now().getTime()) / 60_000 });
+      await consoles.leaveAll();
       const typed = await prepared(false);
       const tapped = await prepared(true);
       const several = await severalAtOnce();

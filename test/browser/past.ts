@@ -17,7 +17,9 @@ export async function letTimePass(mesh: Mesh): Promise<void> {
   };
   await mesh.rows(
     'intake',
-    `INSERT INTO quarter_figures (quarter, figures, closed_at) VALUES ('2026-Q1', $1, now()) ON CONFLICT DO NOTHING`,
+    // The worker may have closed it already, empty.
+    `INSERT INTO quarter_figures (quarter, figures, closed_at) VALUES ('2026-Q1', $1, now())
+     ON CONFLICT (quarter) DO UPDATE SET figures = excluded.figures`,
     [JSON.stringify(figures)],
   );
   const people = { all: 60, inTime: 52, late: 12, adverse: 8, notAdverse: 55 };

@@ -18,7 +18,16 @@ export const SARA: Signer = { user: 'sara.senior', role: 'senior-officer' };
 export const SELIM: Signer = { user: 'selim.senior', role: 'senior-officer' };
 
 export const DIGEST = 'd'.repeat(64);
-const day = (offset: number): string => new Date(Date.now() + offset * 86_400_000).toISOString().slice(0, 10);
+
+/** By spec file: a worker loads this module once for all that it runs. */
+const firstAskedAt = new Map<string | undefined, number>();
+/** Counted from one moment, so that a window and the flight inside it agree also when midnight passes between them. */
+function day(offset: number): string {
+  const { testPath } = expect.getState();
+  const moment = firstAskedAt.get(testPath) ?? Date.now();
+  firstAskedAt.set(testPath, moment);
+  return new Date(moment + offset * 86_400_000).toISOString().slice(0, 10);
+}
 export const dayFromNow = day;
 
 /** A case as rows of the database: written like the services write them, one connection per role, like psql. */
