@@ -244,8 +244,8 @@ describe('a departure is refused, and says why', () => {
   });
 
   test('G-12: a hold that takes more than a day of the time to object, or its end, starts it anew', async () => {
-    const files = (await givenTravellers(3, {}, { notified: null })) as [CaseFile, CaseFile, CaseFile];
-    const [briefly, forLong, atTheEnd] = files;
+    const files = (await givenTravellers(4, {}, { notified: null })) as [CaseFile, CaseFile, CaseFile, CaseFile];
+    const [briefly, forLong, atTheEnd, inHerLawyersTime] = files;
     await intake.clock.moveTo(new Date(`${shifted(travelDay, -15)}T12:00:00Z`));
     for (const file of files) await intake.act('olga.officer', file, 'notified', NOTIFIED);
     const end = (await windowEnd(briefly))!;
@@ -253,9 +253,11 @@ describe('a departure is refused, and says why', () => {
     await heldFor(25, forLong);
     await intake.clock.moveTo(new Date(end.getTime() - 3_600_000));
     await heldFor(2, atTheEnd);
+    await intake.act('olga.officer', inHerLawyersTime, 'notified', { ...NOTIFIED, told: ['representative'] });
+    await heldFor(25, inHerLawyersTime);
     // She has had her time.
     await heldFor(25, briefly);
-    expect(await Promise.all(files.map(windowEnd))).toEqual([end, null, null]);
+    expect(await Promise.all(files.map(windowEnd))).toEqual([end, null, null, null]);
     expect(codes((await depart(forLong)).body)).toContain('not-told');
     await intake.act('olga.officer', forLong, 'notified', NOTIFIED);
     expect((await windowEnd(forLong))!.getTime()).toBeGreaterThan(end.getTime());
@@ -270,6 +272,8 @@ describe('a departure is refused, and says why', () => {
     expect(await windowEnd(file)).not.toBeNull();
     await intake.act('sara.senior', file, 'access/end', lawyer('first'), {});
     expect([codes((await depart(file)).body), await windowEnd(file)]).toEqual([['not-told'], null]);
+    await intake.act('olga.officer', file, 'access', lawyer('first'), {});
+    expect(await windowEnd(file)).toBeNull();
     await intake.act('olga.officer', file, 'notified', { ...NOTIFIED, told: ['representative'] });
     expect([codes((await depart(file)).body), await windowEnd(file)]).toEqual([['T-08'], expect.any(Date)]);
   });

@@ -4,6 +4,17 @@ import type { Change } from './sql-text.js';
 
 const OWN = 'LANGUAGE plpgsql SECURITY DEFINER SET search_path = public, pg_temp SET plan_cache_mode = force_generic_plan';
 
+const SHOWN_OUT = `
+ALTER TABLE case_access ADD last_ended_at timestamptz;
+COMMENT ON COLUMN case_access.last_ended_at IS 'Of one who was let in again: that revives no telling, and shortens no time that was promised since';
+CREATE FUNCTION remember_end_of_access() RETURNS trigger ${OWN} AS $$
+BEGIN
+  NEW.last_ended_at := greatest(OLD.last_ended_at, OLD.ended_at);
+  RETURN NEW;
+END $$;
+REVOKE ALL ON FUNCTION remember_end_of_access FROM PUBLIC;
+CREATE TRIGGER case_access_end_remembered BEFORE UPDATE ON case_access FOR EACH ROW EXECUTE FUNCTION remember_end_of_access();`;
+
 const FUNCTIONS = `
 -- Read from the act, whose clock is that of a look.
 CREATE FUNCTION reconfirmed_at(of_return uuid) RETURNS timestamptz ${OWN} AS $$
@@ -16,21 +27,25 @@ END $$;
 -- hold says that there is no time limit. No role that has passed to somebody else since.
 CREATE FUNCTION still_told(n notified) RETURNS text[] ${OWN} AS $$
 BEGIN
+  IF (public.live_departure(n.return_id)).departure_id IS NOT NULL THEN RETURN n.told; END IF;
+  -- Her time lasts as long as that of whoever was told last.
   IF EXISTS (
     SELECT FROM public.approval a JOIN public.approval_suspension s USING (return_id, approval_id)
+      JOIN public.notified anybody USING (return_id, decision_revision, attempt)
      WHERE a.return_id = n.return_id AND a.decision_revision = n.decision_revision AND a.attempt = n.attempt
-       AND s.suspended_at >= n.told_at AND s.suspended_at < n.last_day_ends_at
-       AND least(s.suspended_at + interval '24 hours', n.last_day_ends_at) < (
-             SELECT min(t.recorded_at) FROM public.approval b JOIN public.act t USING (return_id, act_id)
+       AND anybody.understood AND NOT public.is_retracted(n.return_id, anybody.act_id)
+       AND s.suspended_at >= greatest(n.told_at, anybody.told_at) AND s.suspended_at < anybody.last_day_ends_at
+       AND least(s.suspended_at + interval '24 hours', anybody.last_day_ends_at) < (
+             SELECT coalesce(min(t.recorded_at), public.guard_now()) FROM public.approval b JOIN public.act t USING (return_id, act_id)
               WHERE b.return_id = n.return_id AND b.seq > a.seq)) THEN
     RETURN '{}';
   END IF;
   RETURN ARRAY(
     SELECT party FROM unnest(n.told) party
-     WHERE EXISTS (SELECT FROM public.case_access stays
-                    WHERE stays.return_id = n.return_id AND stays.role = party AND stays.granted_at <= n.told_at AND stays.ended_at IS NULL)
+     WHERE EXISTS (SELECT FROM public.case_access stays WHERE stays.return_id = n.return_id AND stays.role = party
+                      AND greatest(stays.granted_at, stays.last_ended_at) <= n.told_at AND stays.ended_at IS NULL)
         OR NOT EXISTS (SELECT FROM public.case_access former JOIN public.case_access successor USING (return_id, role)
-                        WHERE former.return_id = n.return_id AND former.role = party AND former.ended_at > n.told_at
+                        WHERE former.return_id = n.return_id AND former.role = party AND greatest(former.ended_at, former.last_ended_at) > n.told_at
                           AND successor.granted_at > greatest(n.told_at, former.granted_at)));
 END $$;
 REVOKE ALL ON FUNCTION reconfirmed_at, still_told FROM PUBLIC;
@@ -59,11 +74,12 @@ export class AnewAfterAHold1780700000400 implements MigrationInterface {
   readonly name = 'AnewAfterAHold1780700000400';
 
   async up(db: QueryRunner): Promise<void> {
-    await db.query(`${FUNCTIONS}${CHANGES.map(([name, change]) => changed(name, [change])).join('')}`);
+    await db.query(`${SHOWN_OUT}${FUNCTIONS}${CHANGES.map(([name, change]) => changed(name, [change])).join('')}`);
   }
 
   async down(db: QueryRunner): Promise<void> {
     await db.query(`${CHANGES.map(([name, change]) => changed(name, undone([change]))).join('')}
-DROP FUNCTION still_told, reconfirmed_at;`);
+DROP FUNCTION still_told, reconfirmed_at, remember_end_of_access CASCADE;
+ALTER TABLE case_access DROP last_ended_at;`);
   }
 }
