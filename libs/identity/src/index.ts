@@ -9,7 +9,7 @@ export { Directories } from './directories.js';
 export * from './identity.module.js';
 export { KeySet } from './key-sets.js';
 export * from './oidc-issuer.js';
-export { refuseUnlessPerson } from './person-only.js';
+export { isPerson, refuseUnlessPerson } from './person-only.js';
 export * from './policy.js';
 export * from './policy-parts.js';
 export * from './policy-sides.js';

@@ -50,6 +50,14 @@ export class PartnerViewDto extends PartnerFields {
   standsUntil!: string | null;
   @ApiProperty({ isArray: true, type: PlaceViewDto }) places!: readonly PlaceViewDto[];
 }
+export class ChangedPartnerDto extends PartnerViewDto {
+  @ApiPropertyOptional({
+    isArray: true,
+    type: String,
+    description: 'Fields in which a machine would widen the trust: that much of them is neither taken nor proposed',
+  })
+  notTaken?: readonly string[];
+}
 export class PartnerListDto {
   @ApiProperty({ isArray: true, type: PartnerViewDto }) items!: readonly PartnerViewDto[];
   /** Absent on the last page. */

@@ -4,7 +4,14 @@ import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
 import { ApiProblems, IfMatch } from '@safeguard/platform';
-import { PartnerListDto, PartnerViewDto, ServiceListDto, ServiceViewDto, WantedPartnerListDto } from './partner-view.dto.js';
+import {
+  ChangedPartnerDto,
+  PartnerListDto,
+  PartnerViewDto,
+  ServiceListDto,
+  ServiceViewDto,
+  WantedPartnerListDto,
+} from './partner-view.dto.js';
 import { ConflictDeclarationDto, PartnerChangeDto, PartnerDto, PartnerPageDto, ServiceChangeDto, ServiceDto } from './partner.dto.js';
 import { PartnerService } from './partner.service.js';
 
@@ -51,7 +58,7 @@ export class PartnerController {
 
   /** Vets, suspends, corrects. `If-Match` names the version that was read. */
   @Patch(':id')
-  @ApiOkResponse({ type: PartnerViewDto })
+  @ApiOkResponse({ type: ChangedPartnerDto })
   @Allows('partner.write')
   @Idempotent()
   @ApiProblems('not-found', 'forbidden', 'revision-changed', 'vetting-incomplete')

@@ -57,6 +57,11 @@ export async function dropWishedConflicts(tx: Tx, partnerId: string): Promise<vo
   ]);
 }
 
+/** Before any of its places, by whoever changes both. */
+export async function lockPartner(tx: Tx, partnerId: string): Promise<void> {
+  await tx.query('SELECT FROM partner WHERE partner_id = $1 FOR NO KEY UPDATE', [partnerId]);
+}
+
 /** Changes the version that was read; answers the new one, or null when it is not the current one. */
 export async function updatePartner(tx: Tx, partnerId: string, version: number, fields: PartnerFields, at: Date): Promise<number | null> {
   const { columns, values } = assignments(fields);

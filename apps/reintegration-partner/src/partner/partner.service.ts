@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { isAllowedIn, refuseUnlessPerson } from '@safeguard/identity';
+import { isAllowedIn, isPerson, refuseUnlessPerson } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Commitments } from '@safeguard/audit';
 import { messageOf, PartnerOut } from '@safeguard/contracts';
@@ -23,6 +23,7 @@ import {
   insertServices,
   listPartners,
   listServices,
+  lockPartner,
   readPartner,
   mayComeNear,
   updatePartner,
@@ -51,6 +52,9 @@ const NEW_PARTNER: PartnerStanding = {
 };
 
 type PartnerShown = Vetted<PartnerRow>;
+interface NotTaken {
+  readonly notTaken?: readonly string[];
+}
 
 const notFound = (): Problem => new Problem('not-found', 404, 'There is no such partner that you may see.');
 const changed = (revision: number): Problem => new Problem('revision-changed', 412, 'It changed since you read it.', { revision });
@@ -126,32 +130,31 @@ export class PartnerService {
    * `vetted`, and what widens the trust in a vetted partner, is said by two operators, the second of whom changes nothing along with
    * it: people are handed to whoever it is said of.
    */
-  async change(caller: Caller, partnerId: string, version: number, dto: PartnerChangeDto): Promise<PartnerShown> {
+  async change(caller: Caller, partnerId: string, version: number, dto: PartnerChangeDto): Promise<PartnerShown & NotTaken> {
     requireOperator(caller);
     const isSecond = isVettedOnly(dto) && (await this.isSecond(caller, partnerId, version));
     return this.transactions.answer(caller, async (tx) => {
       const at = this.clock.now();
+      await lockPartner(tx, partnerId);
       const before = await own(tx, partnerId);
       if (dto.status === 'vetted' && before.status !== 'vetted') refuseOpenVetting({ ...before, ...given(dto) }, dayOf(at));
       const { added, stated } = furtherPlaces(dto.places ?? []);
-      await insertPlaces(tx, partnerId, added);
-      const { places = [], ...fields } = said(
-        { ...before, places: [...before.places, ...added] },
-        { ...given(dto), places: stated },
-        isSecond,
-        caller,
-      );
+      const {
+        places = [],
+        notTaken,
+        ...fields
+      } = said({ ...before, places: [...before.places, ...added] }, { ...given(dto), places: stated }, isSecond, caller);
       // The database holds places against the partner as it finds it: with the wish that is agreed to, or vetted no longer.
       if (isSecond) await this.settle(tx, partnerId, places);
       if ((await updatePartner(tx, partnerId, version, fields, at)) === null) throw changed(before.version);
-      if (!isSecond) await this.settle(tx, partnerId, places);
+      if (!isSecond) await this.settleWithFurther(tx, partnerId, places, added);
       const after = await own(tx, partnerId);
       if (after.contactEmail !== before.contactEmail) await this.newAddress.write(tx, partnerId, at);
       await this.outbox.add(tx, wentOutOrBack(before, after, at));
       // A stated move changes nothing that is shown, and ends promises all the same.
       const detail = { changes: this.changes(before, after), ...(places.some(({ moved }) => moved === true) ? { moved: true } : {}) };
       await recordAudit(tx, { action: 'partner.change', caller, subject: partnerId, detail }, at);
-      return this.shown(caller, after);
+      return { ...this.shown(caller, after), ...(notTaken && { notTaken }) };
     });
   }
 
@@ -159,6 +162,15 @@ export class PartnerService {
   private async isSecond(caller: Caller, partnerId: string, version: number): Promise<boolean> {
     const first = await this.transactions.run(caller, (tx) => firstWordOn(tx, partnerId, version));
     return first !== undefined && (await this.eyes.areTwo(first, caller));
+  }
+
+  /** Those on record first: a further place may take the label that one of them gives up. */
+  private async settleWithFurther(tx: Tx, partnerId: string, places: readonly StatedPlace[], added: PartnerPlace[]): Promise<void> {
+    const further = places.filter(({ placeId }) => added.some((place) => place.placeId === placeId));
+    const known = places.filter((place) => !further.includes(place));
+    await this.settle(tx, partnerId, known);
+    await insertPlaces(tx, partnerId, added);
+    await this.settle(tx, partnerId, further);
   }
 
   private async settle(tx: Tx, partnerId: string, places: NonNullable<PartnerChange['places']>): Promise<void> {
@@ -280,13 +292,16 @@ function said(
   dto: Omit<PartnerChangeDto, 'places'> & Pick<PartnerChange, 'places'>,
   isSecond: boolean,
   caller: Caller,
-): PartnerFields & Pick<PartnerChange, 'places'> {
+): PartnerFields & Pick<PartnerChange, 'places'> & NotTaken {
   if (before.status !== 'vetted') return dto.status === 'vetted' && !isSecond ? { ...dto, ...firstWord(caller, before.status) } : dto;
   if (isSecond) return { ...agreedChange(before, before.proposed ?? {}), proposed: null };
   if (dto.status !== undefined && dto.status !== 'vetted') return dto;
   const { now, waits } = inTwoParts(before, dto);
   const earlier = notOvertaken(before, before.proposed, now);
   if (Object.keys(waits).length === 0) return { proposed: earlier, ...given(now) };
+  const saysMore = Object.keys(now).some((name) => (name === 'places' ? now.places?.length !== 0 : name !== 'status'));
+  // A refusal changes nothing, and would lose a new conflict along with the wish that a script may not utter.
+  if (!isPerson(caller) && saysMore) return { proposed: earlier, ...now, notTaken: Object.keys(waits) };
   const proposed = joined(before.firstWordIsYours ? earlier : null, waits);
   return { ...now, ...firstWord(caller, 'vetted'), proposed };
 }

@@ -1,6 +1,6 @@
 import { OtherEyes } from '@safeguard/messaging';
 import { newId } from '@safeguard/platform';
-import { until } from '@safeguard/testing';
+import { until, untilWaitingForLock } from '@safeguard/testing';
 import pg from 'pg';
 import { COORDINATOR, EIGHT, facts, OPERATOR, OTHER, PartnerHarness, WINDOW } from '../../test/harness.js';
 import { PARTNER_CONFLICTS } from '../matching/partner-obstacles.js';
@@ -230,7 +230,34 @@ test.each([{ claims: { machine: true } }, { without: ['auth_time'] }])('a script
   expect((await script('1', { childLicensed: true })).type).toBe('/problems/human-decision');
   await service.call(OPERATOR, 'patch', path, { childLicensed: true }, { 'if-match': '1' });
   expect((await script('2', { status: 'vetted' })).type).toBe('/problems/human-decision');
-  expect(await script('2', { status: 'suspended' })).toMatchObject({ status: 'suspended', childLicensed: false });
+  const conflicts = [PARTNER_CONFLICTS[0]];
+  const mixed = await script('2', { conflicts, contactEmail: 'b@accomplice.example' });
+  expect(mixed).toMatchObject({ conflicts, notTaken: ['contactEmail'], proposed: { childLicensed: true }, firstWordIsYours: false });
+  expect(JSON.stringify(mixed)).not.toContain('accomplice');
+  const both = PARTNER_CONFLICTS.slice(0, 2);
+  expect(await script('3', { conflicts: both.slice(1) })).toMatchObject({ conflicts: both, notTaken: ['conflicts'] });
+  expect(await script('4', { status: 'suspended' })).toMatchObject({ status: 'suspended', childLicensed: false });
+});
+
+test('a further place takes the label that another gives up; whoever agrees holds no place while waiting for the partner', async () => {
+  const path = `/api/partners/${(await service.partner('ngo-harbour')).partnerId}`;
+  const [house] = (await service.call(OPERATOR, 'get', path)).body.places as [{ label: string }];
+  const places = [
+    { ...house, label: 'Former' },
+    { country: 'MD', label: house.label, premises: ['MD-OR'] },
+  ];
+  expect((await service.call(OPERATOR, 'patch', path, { places }, { 'if-match': '1' })).status).toBe(200);
+  const other = await service.db.connect();
+  try {
+    await other.query('BEGIN; SELECT FROM partner FOR NO KEY UPDATE');
+    const [agreed] = await Promise.all([
+      service.call(SECOND, 'patch', path, { status: 'vetted' }, { 'if-match': '2' }),
+      untilWaitingForLock(service.db).then(() => other.query('SELECT FROM partner_place FOR UPDATE NOWAIT; COMMIT')),
+    ]);
+    expect(agreed.body).toMatchObject({ places });
+  } finally {
+    other.release(true);
+  }
 });
 
 test('the first districts of a place, also of a further one, wait for a second operator, and hold up no suspension', async () => {
