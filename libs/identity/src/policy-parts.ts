@@ -27,7 +27,7 @@ export const PARTS = {
     what: 'take back an adverse finding of the authority, or a favourable record that came by a signed link',
     who: SENIOR,
   },
-  'show-out': { of: 'return.end-access', what: 'end the access of a representative or guardian', who: SENIOR },
+  'show-out': { of: 'return.end-access', what: 'end the access of a representative or guardian (never a machine)', who: SENIOR },
   'close-the-file': {
     of: 'return.close',
     what: 'close a case as duplicate, registered in error or transferred, or after a report of danger',

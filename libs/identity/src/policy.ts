@@ -75,7 +75,7 @@ export const POLICY = {
   'return.check-disclosure': { who: { dpo: 'own' }, during: allBut('case-ended', 'closed', 'withdrawn'), human: true },
   'return.consent': { who: { ...AUTHORITY, ...SIDE } },
   'return.invite': { who: AUTHORITY, human: true, fresh: true },
-  'return.end-access': { who: AUTHORITY, human: true },
+  'return.end-access': { who: AUTHORITY },
   'return.read-access': { who: AUTHORITY },
   'return.assign': { who: AUTHORITY },
   'return.journey': { who: AUTHORITY },

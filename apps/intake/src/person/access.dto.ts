@@ -31,4 +31,6 @@ class AccessView {
 }
 export class AccessListView {
   @ApiProperty({ type: [AccessView] }) items!: readonly AccessView[];
+  @ApiProperty({ enum: INVITED_ROLES, isArray: true, description: 'Roles in which nobody more is let in' }) fullRoles!: readonly string[];
+  @ApiProperty({ description: 'Nobody is let into a draft' }) isDraft!: boolean;
 }

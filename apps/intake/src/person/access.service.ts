@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { OWN_ACCOUNT } from '@safeguard/contracts';
-import { mayDoPart } from '@safeguard/identity';
+import { mayDoPart, refuseUnlessPerson } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Transactions } from '@safeguard/persistence';
 import { Problem } from '@safeguard/platform';
@@ -10,9 +10,9 @@ import { CaseActService } from '../act/case-act.service.js';
 import type { CaseAnswer } from '../act/case-act.service.js';
 import { seenCase } from '../act/roles-on-case.service.js';
 import { CaseStateService } from '../planned-return/case-state.service.js';
-import type { InvitationDto } from './access.dto.js';
+import { INVITED_ROLES } from './access.dto.js';
+import type { AccessListView, InvitationDto } from './access.dto.js';
 import { endAccess, endRequestsTo, grantAccess, isLetInElsewhere, listAccess } from './person.queries.js';
-import type { Access } from './access.js';
 
 /** Who speaks for the person against the authority. */
 const SPEAKING_FOR: readonly string[] = ['representative', 'guardian'];
@@ -57,12 +57,13 @@ export class AccessService {
 
   /**
    * `not-found` 404 where there is no such invitation. Who speaks for the person is shown out by a senior officer only (`senior-required`
-   * 403), and the monitor is told (AL-31).
+   * 403), by no machine (`human-decision` 403), and the monitor is told (AL-31).
    */
   end(caller: Caller, caseRef: string, dto: InvitationDto): Promise<CaseAnswer> {
     const speaksForThem = SPEAKING_FOR.includes(dto.role);
     return this.cases.perform(caller, { caseRef, right: 'return.end-access' }, async (tx, standing, now) => {
       const { userId, role, ...details } = dto;
+      if (speaksForThem) refuseUnlessPerson(caller);
       if (speaksForThem && !mayDoPart('show-out', caller.roles))
         throw new Problem('senior-required', 403, 'A senior officer ends the access of a representative or guardian.');
       if (!(await endAccess(tx, standing.returnId, userId, role, now))) {
@@ -83,10 +84,12 @@ export class AccessService {
     });
   }
 
-  list(caller: Caller, caseRef: string): Promise<Access[]> {
+  list(caller: Caller, caseRef: string): Promise<AccessListView> {
     return this.transactions.run(caller, async (tx) => {
-      const { returnId } = await seenCase(tx, caller, caseRef, 'return.read-access');
-      return listAccess(tx, returnId);
+      const { returnId, state } = await seenCase(tx, caller, caseRef, 'return.read-access');
+      const items = await listAccess(tx, returnId);
+      const fullRoles = INVITED_ROLES.filter((role) => items.filter((each) => each.role === role).length >= MOST_IN_A_ROLE);
+      return { items, fullRoles, isDraft: state === 'draft' };
     });
   }
 

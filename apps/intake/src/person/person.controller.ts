@@ -53,7 +53,7 @@ export class PersonController {
   @Allows('return.end-access')
   @Idempotent()
   @ApiOkResponse({ type: CaseAnswerDto })
-  @ApiProblems('not-found', 'senior-required')
+  @ApiProblems('not-found', 'senior-required', 'human-decision')
   endInvitation(
     @CurrentCaller() caller: Caller,
     @Param('caseRef', ParseUUIDPipe) caseRef: string,
@@ -66,8 +66,8 @@ export class PersonController {
   @Allows('return.read-access')
   @ApiOkResponse({ type: AccessListView })
   @ApiProblems('not-found')
-  async invited(@CurrentCaller() caller: Caller, @Param('caseRef', ParseUUIDPipe) caseRef: string): Promise<AccessListView> {
-    return { items: await this.access.list(caller, caseRef) };
+  invited(@CurrentCaller() caller: Caller, @Param('caseRef', ParseUUIDPipe) caseRef: string): Promise<AccessListView> {
+    return this.access.list(caller, caseRef);
   }
   /** Asked before an account ends: of which other cases, and whose they are, is not told. */
   @Get('access/elsewhere')

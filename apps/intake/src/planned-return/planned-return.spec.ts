@@ -1635,13 +1635,15 @@ describe('consents and invitations', () => {
   });
 
   test.each([
-    ['a machine lets nobody in and shows nobody out', { machine: true }, [403, 403, 200]],
-    ['an unattended desk lets nobody in', { auth_time: 1 }, [401, 200, 200]],
-  ])('%s', async (_, claims, expected) => {
+    ['a machine lets nobody in, and shows a counsellor out', { machine: true }, 'counsellor', [403, 200, 200]],
+    ['a machine shows no lawyer out', { machine: true }, 'representative', [403, 403, 200]],
+    ['a machine shows no guardian out', { machine: true }, 'guardian', [403, 403, 200]],
+    ['an unattended desk lets nobody in', { auth_time: 1 }, 'guardian', [401, 200, 200]],
+  ])('%s', async (_, claims, role, expected) => {
     const { caseRef } = await registered();
-    await invite(caseRef, 'konrad.counsellor', 'counsellor');
-    const authorization = `Bearer ${await intake.issuer.forgedToken('olga.officer', { claims })}`;
-    const konrad = { userId: `${intake.issuer.issuers[0]!.issuer}|konrad.counsellor`, role: 'counsellor' };
+    await invite(caseRef, 'konrad.counsellor', role);
+    const authorization = `Bearer ${await intake.issuer.forgedToken('sara.senior', { claims })}`;
+    const konrad = { userId: `${intake.issuer.issuers[0]!.issuer}|konrad.counsellor`, role };
     const path = `/api/returns/${caseRef}/access`;
     const write = (to: string) => http.post(to).set({ authorization, 'idempotency-key': randomUUID() }).send(konrad);
     const answers = [await write(path), await write(`${path}/end`), await http.get(path).set({ authorization })];
@@ -1662,6 +1664,10 @@ describe('consents and invitations', () => {
       await letIn(0),
     ];
     expect(later.map(({ status }) => status)).toEqual([201, 201, 200, 201, 409]);
+    expect((await http.get(`/api/returns/${caseRef}/access`).set(await as('olga.officer'))).body).toMatchObject({
+      fullRoles: ['counsellor'],
+      isDraft: false,
+    });
   });
 
   test('invited, a counsellor sees the case and records consents; uninvited again, it is not there', async () => {
@@ -1741,6 +1747,7 @@ describe('drafts', () => {
     expect(await intake.said()).toEqual([]);
     const shown = await http.get(`/api/returns/${caseRef}`).set(await as('omar.officer'));
     expect(shown.body).toMatchObject({ state: 'draft', draft: { facts: { stateless: 'yes' } } });
+    expect((await http.get(`/api/returns/${caseRef}/access`).set(await as('olga.officer'))).body.isDraft).toBe(true);
     expect((await http.get(`/api/returns/${caseRef}`).set(await as('mona.monitor'))).status).toBe(404);
     // Whoever identifies victims sees the case and not who it is about; whoever opens it is on record.
     expect(JSON.stringify((await http.get(`/api/returns/${caseRef}`).set(await as('ida.identifier'))).body)).not.toContain('Draftia');
