@@ -68,6 +68,8 @@ export class IssuerWorld {
   intakeAnswers = 200;
   /** What intake says of any account: whether another case needs it. */
   isElsewhere = false;
+  /** What intake says of any case: who is let in, and who cannot be. */
+  accessList = (): object => ({});
   /** What intake says of any two accounts. */
   isSamePerson = false;
   private intake!: Server;
@@ -120,7 +122,7 @@ export class IssuerWorld {
         }
         response
           .writeHead(this.intakeAnswers, { 'content-type': 'application/json' })
-          .end(JSON.stringify(SAID[this.intakeAnswers] ?? { isElsewhere: this.isElsewhere }));
+          .end(JSON.stringify(SAID[this.intakeAnswers] ?? { isElsewhere: this.isElsewhere, ...this.accessList() }));
       });
     });
     await new Promise<void>((resolve) => this.intake.listen(0, '127.0.0.1', resolve));

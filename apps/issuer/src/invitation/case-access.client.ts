@@ -17,6 +17,14 @@ export interface CaseAccess {
   readonly role: InvitedRole;
 }
 
+/** What is read of intake's answers. */
+interface Said {
+  readonly isElsewhere?: unknown;
+  readonly items?: readonly Omit<CaseAccess, 'caseRef'>[];
+  readonly fullRoles?: readonly string[];
+  readonly isDraft?: boolean;
+}
+
 /** Who is let into a case is intake's to decide and to record. It is asked in the name of whoever invites. */
 @Injectable()
 export class CaseAccessClient {
@@ -24,9 +32,12 @@ export class CaseAccessClient {
 
   constructor(private readonly config: IssuerConfig) {}
 
-  /** Whether that case is the caller's to let anybody into; changes nothing. */
-  async look({ caseRef }: CaseAccess, { authorization }: OnBehalfOf): Promise<void> {
-    await this.ask(caseRef, 'access', { headers: { authorization } });
+  /** Refuses what `grant` would, and changes nothing: a mail that left before a refusal is neither counted nor on record. */
+  async look({ caseRef, userId, role }: CaseAccess, { authorization }: OnBehalfOf): Promise<void> {
+    const { items = [], fullRoles = [], isDraft } = await this.ask(caseRef, 'access', { headers: { authorization } });
+    if (isDraft === true) throw new Problem('not-submitted', 409, 'A draft is submitted before anything is done about it.');
+    if (fullRoles.includes(role) && !items.some((each) => each.userId === userId && each.role === role))
+      throw new Problem('too-many-let-in', 409, 'The case has as many people in this role as it may. End the access of one first.');
   }
 
   grant(access: CaseAccess, who: OnBehalfOf): Promise<void> {
@@ -58,7 +69,7 @@ export class CaseAccessClient {
     });
   }
 
-  private async ask(caseRef: string, path: string, request: RequestInit): Promise<{ readonly isElsewhere?: unknown }> {
+  private async ask(caseRef: string, path: string, request: RequestInit): Promise<Said> {
     let response: Response;
     try {
       response = await fetch(new URL(`/api/returns/${caseRef}/${path}`, this.config.ISSUER_INTAKE_URL), {
@@ -71,7 +82,7 @@ export class CaseAccessClient {
       throw away();
     }
     if (!response.ok) throw await refusalOf(response);
-    return (await response.json()) as { isElsewhere?: unknown };
+    return (await response.json()) as Said;
   }
 }
 

@@ -18,7 +18,15 @@ export class InvitationController {
   @Allows('account.invite')
   @Idempotent()
   @ApiCreatedResponse({ type: AccountInvitationDto })
-  @ApiProblems('not-yours-to-invite', 'not-found', 'too-many-invitations', 'too-many-let-in', 'invalid-fields', 'service-unavailable')
+  @ApiProblems(
+    'not-yours-to-invite',
+    'not-found',
+    'too-many-invitations',
+    'not-submitted',
+    'too-many-let-in',
+    'invalid-fields',
+    'service-unavailable',
+  )
   invite(
     @CurrentCaller() caller: Caller,
     @Headers('authorization') authorization: string,

@@ -67,6 +67,8 @@ export class Invitations {
       const before = await findOfAccount(tx, accountId);
       if (before !== undefined) return this.view(caller, before);
       await this.limits.refuseTooMany(tx, caller);
+      // Again: whoever had the turn before may have taken the last place.
+      if (access !== undefined) await this.cases.look(access, who);
       const invited = await this.send(tx, caller, accountId, dto);
       // After the mail: a host that hangs must not delay the end of an account.
       await this.sender.hold(tx, caller);

@@ -24,6 +24,7 @@ describe('an invitation', () => {
   beforeEach(() => {
     world.asked.length = 0;
     world.intakeAnswers = 200;
+    world.accessList = () => ({});
   });
   const accounts = () => world.rows('SELECT account_id FROM account');
 
@@ -51,6 +52,16 @@ describe('an invitation', () => {
         body: { userId: caller.userId, role: 'representative' },
       },
     ]);
+  });
+
+  test('nobody is written to for a draft or a full role, however many ask for its last place', async () => {
+    const before = world.mail.mails.length;
+    const invite = async () => (await world.ask('olga.officer', 'POST', '/api/invitations', LAWYER)).body;
+    world.accessList = () => ({ isDraft: true });
+    expect(await invite()).toMatchObject({ type: '/problems/not-submitted' });
+    world.accessList = () => ({ items: [], fullRoles: ['guardian', ...world.asked.map(({ body }) => body['role'])] });
+    expect(await Promise.all([invite(), invite()])).toContainEqual(expect.objectContaining({ type: '/problems/too-many-let-in' }));
+    expect(world.mail.mails).toHaveLength(before + 1);
   });
 
   test('what intake refuses invites nobody, and its reason is told', async () => {
