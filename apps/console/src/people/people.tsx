@@ -4,7 +4,7 @@ import { useTranslation } from 'react-i18next';
 import { api, BY_CURSOR } from '../api/client.js';
 import type { components } from '../api/schema.js';
 import { useMe } from '../app/person.js';
-import { accountName } from '../history/account.js';
+import { useAccountName } from '../history/account.js';
 import { comma, useFormat } from '../ui/format.js';
 import { Loaded } from '../ui/loading.js';
 import { LongList } from '../ui/long-list.js';
@@ -105,6 +105,7 @@ export function Screen() {
   const invites = (['operator', 'partner-coordinator'] as const).find((role) => roles.includes(role));
   const invitations = api.useInfiniteQuery('get', '/api/invitations', { params: { query: {} } }, BY_CURSOR);
   const accounts = api.useInfiniteQuery('get', '/api/accounts', { params: { query: {} } }, BY_CURSOR);
+  const accountName = useAccountName();
   const known = accounts.data?.pages.flatMap((page) => page.items) ?? [];
   /** Whoever was invited themselves has a number where others have a name. */
   const nameOf = (user: string): string => known.find(({ accountId }) => user.endsWith(`|${accountId}`))?.name ?? accountName(user);
