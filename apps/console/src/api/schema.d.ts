@@ -5221,7 +5221,7 @@ export interface paths {
                         "application/json": components["schemas"]["AccountInvitationDto"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-yours-to-invite`, `/problems/not-found`, `/problems/too-many-invitations`, `/problems/too-many-let-in`, `/problems/invalid-fields`, `/problems/service-unavailable` */
+                /** @description Problem (RFC 9457): `/problems/not-yours-to-invite`, `/problems/not-found`, `/problems/too-many-invitations`, `/problems/not-submitted`, `/problems/too-many-let-in`, `/problems/invalid-fields`, `/problems/service-unavailable` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -6462,7 +6462,7 @@ export interface paths {
                         [name: string]: unknown;
                     };
                     content: {
-                        "application/json": components["schemas"]["PartnerViewDto"];
+                        "application/json": components["schemas"]["ChangedPartnerDto"];
                     };
                 };
                 /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/forbidden`, `/problems/revision-changed`, `/problems/vetting-incomplete` */
@@ -7715,7 +7715,7 @@ export interface paths {
                         "application/json": components["schemas"]["CaseAnswerDto"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/senior-required` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/senior-required`, `/problems/human-decision` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -13544,6 +13544,10 @@ export interface components {
     schemas: {
         AccessListView: {
             items: components["schemas"]["AccessView"][];
+            /** @description Roles in which nobody more is let in */
+            fullRoles: ("representative" | "guardian" | "counsellor" | "identifier")[];
+            /** @description Nobody is let into a draft */
+            isDraft: boolean;
         };
         AccessView: {
             userId: string;
@@ -13907,6 +13911,66 @@ export interface components {
             confirmed: components["schemas"]["ServiceCode"][];
             uncovered: components["schemas"]["ServiceCode"][];
             partnersAsked: number;
+        };
+        ChangedPartnerDto: {
+            name: string;
+            /**
+             * @default invited
+             * @enum {string}
+             */
+            status?: "invited" | "vetted" | "suspended";
+            /** Format: date */
+            vettingExpiresOn?: string | null;
+            registrationNumber?: string | null;
+            /** Format: date */
+            registrationExpiresOn?: string | null;
+            /** Format: date */
+            codeOfConductOn?: string | null;
+            /** Format: date */
+            dataProtectionUntil?: string | null;
+            conflicts?: ("linked-to-traffickers" | "police-border-or-removal-service" | "paid-per-removal" | "employer-creditor-landlord" | "misconduct-inquiry")[];
+            /** Format: date */
+            conflictDeclaredOn?: string | null;
+            languages?: string[];
+            interpreterPaid?: boolean;
+            childLicensed?: boolean;
+            childPolicy?: boolean;
+            childStaffVetted?: boolean;
+            competences?: ("lgbti" | "minority")[];
+            specialisations?: ("trafficking" | "children" | "health" | "disability" | "protection")[];
+            outcomeScore?: number | null;
+            answerHours?: number | null;
+            contactEmail?: string | null;
+            contactPhone?: string | null;
+            /** @default true */
+            hasAccount?: boolean;
+            /** Format: uuid */
+            partnerId: string;
+            organisation: string;
+            /** @description For `If-Match` */
+            version: number;
+            /**
+             * @description What keeps it from being asked today: the open points of its vetting. Empty: it may be asked
+             * @example [
+             *       "not-vetted",
+             *       "no-data-protection-agreement"
+             *     ]
+             */
+            obstacles: string[];
+            /** @description One operator has vetted it, and it waits for the second */
+            vettedOnce: boolean;
+            /** @description What one operator wants changed of a vetted partner: a second one agrees with `status: vetted` and nothing else */
+            proposed: components["schemas"]["ProposedChangeDto"] | null;
+            /** @description Whether the word that waits for a second operator is yours; says nothing while none waits */
+            firstWordIsYours: boolean;
+            /**
+             * Format: date
+             * @description The first of its dates that ends
+             */
+            standsUntil: string | null;
+            places: components["schemas"]["PlaceViewDto"][];
+            /** @description Fields in which a machine would widen the trust: that much of them is neither taken nor proposed */
+            notTaken?: string[];
         };
         ChannelView: {
             /** @example email */
