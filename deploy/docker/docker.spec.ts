@@ -140,7 +140,8 @@ describe('docker-compose.yml', () => {
     const { port, stop } = await startMailSink({ port: 0, folder });
     const [, , ...args] = serviceNamed('mail').healthcheck?.test ?? [];
     const check = () => promisify(execFile)(process.execPath, args, { env: { PORT: String(port) } });
-    await check().finally(stop);
+    await check();
+    await stop();
     await expect(check()).rejects.toThrow('ECONNREFUSED');
     rmSync(folder, { recursive: true });
   });
