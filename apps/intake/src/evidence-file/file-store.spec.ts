@@ -1,5 +1,9 @@
 import { randomBytes, randomUUID } from 'node:crypto';
+import { once } from 'node:events';
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { createServer } from 'node:http';
+import type { ServerResponse } from 'node:http';
+import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
@@ -44,6 +48,27 @@ test('a bucket keeps what it gets, by signed requests', async () => {
   expect(bucket.refusals).not.toEqual([]);
   await bucket.close();
   await expect(new S3Store({ ...address, secretAccessKey: 'secret' }).open(randomUUID())).rejects.toThrow();
+});
+
+test('a bucket has only so long to answer, and a download may take longer', async () => {
+  let download: ServerResponse | undefined;
+  const server = createServer(({ url }, response) => {
+    if (url?.endsWith('/slow') !== true) return;
+    download = response;
+    response.write('begun');
+  });
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  const url = `http://127.0.0.1:${String((server.address() as AddressInfo).port)}/evidence`;
+  const store = new S3Store({ url, region: 'eu-west-1', accessKeyId: 'AKIAEXAMPLE', secretAccessKey: 'secret' }, 500);
+  try {
+    const slow = await store.open('slow');
+    const read = slow && buffer(slow).then(String, String);
+    await expect(store.open('silent')).rejects.toMatchObject({ name: 'TimeoutError' });
+    download?.end(' and ended');
+    expect(await read).toBe('begun and ended');
+  } finally {
+    server.close().closeAllConnections();
+  }
 });
 
 test('no name leads out of the folder', async () => {

@@ -14,13 +14,28 @@ export interface S3Address {
 
 const TIMEOUT_MS = 120_000;
 
+/** Until the answer begins: its body moves as fast as its reader, and `fetch` itself ends one of which nothing comes for five minutes. */
+function answeredWithin(timeoutMs: number): typeof fetch {
+  return async (url, options) => {
+    const waiting = new AbortController();
+    const timer = setTimeout(() => {
+      waiting.abort(new DOMException('The bucket did not answer in time', 'TimeoutError'));
+    }, timeoutMs);
+    try {
+      return await fetch(url, { ...options, signal: waiting.signal });
+    } finally {
+      clearTimeout(timer);
+    }
+  };
+}
+
 /** A bucket of any store that speaks S3. What it gets is sealed already, so the payload is not signed a second time. */
 export class S3Store extends FileStore {
   private readonly bucket: S3mini;
 
-  constructor({ url, ...address }: S3Address) {
+  constructor({ url, ...address }: S3Address, timeoutMs = TIMEOUT_MS) {
     super();
-    this.bucket = new S3mini({ ...address, endpoint: url, requestAbortTimeout: TIMEOUT_MS });
+    this.bucket = new S3mini({ ...address, endpoint: url, fetch: answeredWithin(timeoutMs) });
   }
 
   async keep(fileId: string, path: string): Promise<void> {
