@@ -8,6 +8,8 @@ export interface FailureMeaning {
   readonly isRefused?: boolean;
   /** Of a host: it was reached and did not say how it ended, so the message may have arrived. */
   readonly isUnanswered?: boolean;
+  /** Of a host: the same answer may be about this number alone, so the others are tried meanwhile. */
+  readonly mayTakeOthers?: boolean;
   /** Of a host: it said that it is gone for good. */
   readonly isGone?: boolean;
 }

@@ -8,6 +8,7 @@ import { anyAgent } from './public-addresses.client.js';
 import { SendFailure } from './send-failure.js';
 
 const OF_ONE_MESSAGE = ['HTTP 400', 'HTTP 422'];
+const OF_NUMBER_OR_ACCOUNT = ['HTTP 403', 'HTTP 404', 'HTTP 429'];
 const UNANSWERED = /^(?:TimeoutError|UND_ERR_HEADERS_TIMEOUT|UND_ERR_SOCKET|HTTP 504|HTTP 2)/;
 
 /** Puts values into the texts of a template after it was read: a value can end no text and begin no field. */
@@ -40,6 +41,8 @@ export class SmsClient implements OnApplicationShutdown {
     } catch (error) {
       // All numbers share one provider: a number that it refuses must not make the officer on duty wait.
       if (error instanceof SendFailure && OF_ONE_MESSAGE.includes(error.failure)) throw new SendFailure(error.failure, { of: 'address' });
+      if (error instanceof SendFailure && OF_NUMBER_OR_ACCOUNT.includes(error.failure))
+        throw new SendFailure(error.failure, { of: 'host', mayTakeOthers: true });
       if (error instanceof SendFailure && UNANSWERED.test(error.failure))
         throw new SendFailure(error.failure, { of: 'host', isUnanswered: true });
       throw error;

@@ -29,7 +29,7 @@ export interface Attempted extends Pick<Outgoing, 'channel' | 'content' | 'creat
 /** When to try again what has just failed; null: never. */
 export function nextAttempt(
   { channel, content, attempts, unanswered, failing, createdAt }: Attempted,
-  { of, isUnanswered = false }: FailureMeaning,
+  { of, isUnanswered = false, mayTakeOthers = false }: FailureMeaning,
   at: Date,
 ): Date | null {
   if (of === 'address') return null;
@@ -38,7 +38,7 @@ export function nextAttempt(
   const isShared = channel !== 'webhook';
   const isUrgent = isShared && urgencyOf(content) !== URGENCY.usual;
   // Asking every minute whether a host is back must not use up what waits for it.
-  const isProbe = isShared && of === 'host' && failing && at.getTime() - createdAt.getTime() < KEPT_FOR_HOST_MS;
+  const isProbe = isShared && of === 'host' && (failing || mayTakeOthers) && at.getTime() - createdAt.getTime() < KEPT_FOR_HOST_MS;
   if (!isProbe && attempts >= (isUrgent ? URGENT_ATTEMPTS.most : MOST_ATTEMPTS)) return null;
   const urgentWait = attempts < URGENT_ATTEMPTS.quick ? MINUTE : 15 * MINUTE;
   return new Date(at.getTime() + Math.min(waitAfter(attempts), isUrgent ? urgentWait : Infinity));

@@ -32,7 +32,7 @@ export class Receivers {
   async failed(
     tx: Tx,
     { lane, webhookId }: { readonly lane: string; readonly webhookId: string | null },
-    { of, isGone = false }: SendFailure['meaning'],
+    { of, isGone = false, mayTakeOthers = false }: SendFailure['meaning'],
     begunAt: Date,
   ): Promise<void> {
     const at = this.clock.now();
@@ -45,7 +45,11 @@ export class Receivers {
       await this.raise(tx, lane, webhookId, 'webhook-disabled', at);
       return;
     }
-    await blockReceiver(tx, lane, new Date(at.getTime() + (of === 'host' ? blockMs(failing.failures, webhookId === null) : 0)));
+    await blockReceiver(
+      tx,
+      lane,
+      new Date(at.getTime() + (of === 'host' && !mayTakeOthers ? blockMs(failing.failures, webhookId === null) : 0)),
+    );
     if (failingMs >= DEAD_AFTER_MS) await this.raise(tx, lane, webhookId, 'not-delivering', at);
   }
 

@@ -165,6 +165,23 @@ test('a provider that is back is found within a minute, also where it chokes on 
   expect(await service.rows(`SELECT content ->> 'code' AS code FROM delivery WHERE state = 'sent'`)).toEqual([{ code: 'AL-02' }]);
 });
 
+test.each([403, 404, 429])('%i may be about one number or the account: no other text waits, and none is given up', async (status) => {
+  await subscribe({ channel: 'sms', address: '+37360123456' });
+  provider.behaviour = (...got) => {
+    (texted().at(-1) === 'AL-19' ? answers(status) : takes)(...got);
+  };
+  await service.send(...Array.from({ length: 3 }, () => attention({ code: 'AL-19', severity: 'critical' })));
+  await service.due();
+  service.clock.advance({ minutes: 1 });
+  await service.send(attention({ code: 'AL-20', severity: 'critical' }));
+  await service.due();
+  expect(texted()).toContain('AL-20');
+  await service.db.query('UPDATE delivery SET attempts = 500');
+  service.clock.advance({ minutes: 1 });
+  await service.due();
+  expect(await service.rows(`SELECT FROM delivery WHERE state = 'pending' AND attempts = 501`)).toHaveLength(3);
+});
+
 test('a text message that may have arrived is neither sent every minute nor for ever', async () => {
   await subscribe({ channel: 'sms', address: '+37360123456' });
   provider.behaviour = (response) => {
