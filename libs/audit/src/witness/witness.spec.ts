@@ -109,6 +109,22 @@ test('a log that was cut back while its service ran is an error in the log, not 
   expect(errors).toMatchObject([{ status: 409, known: 708 }]);
 });
 
+test('a shorter checkpoint is kept and named, unless it is only late; replays fill neither folder nor output', async () => {
+  const [own, named] = [join(folder, 'shorter'), [] as string[]];
+  const watching = new Witness(own, log.keys.verifiers, key, privateKey, (name) => named.push(name));
+  const noteOf = async (size: number): Promise<string> =>
+    (await log.rows<{ note: string }>(`SELECT note FROM audit_checkpoint WHERE size = ${String(size)}`))[0]?.note ?? '';
+  const offer = async (size: number, second: number, old = 0): Promise<number> =>
+    (await watching.add(writeSubmission({ old, path: [], note: await noteOf(size) }), new Date(second * 1_000))).status;
+  expect([await offer(708, 0), await offer(703, 5), named.length]).toEqual([200, 409, 0]);
+  // The newest, sent again, does not make it look late.
+  expect([await offer(708, 59, 708), await offer(703, 60), named.length]).toEqual([200, 409, 1]);
+  await offer(3, 61);
+  expect(await readFile(join(own, named[0] ?? ''), 'utf8')).toBe(await noteOf(703));
+  await offer(3, 3_660);
+  expect([named.length, (await readdir(own)).length]).toEqual([2, 2]);
+});
+
 test('what another log signed, or nobody, is refused', async () => {
   const other = generateKeyPairSync('ed25519');
   const offer = async (origin: string, signer = other.privateKey) => {

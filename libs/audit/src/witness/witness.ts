@@ -17,6 +17,10 @@ export interface WitnessAnswer {
   readonly type?: string;
 }
 
+/** So long after the log grew, a replica may still bring the checkpoint before. */
+const LATE_MS = 30_000;
+const SHORTER_EVERY_MS = 3_600_000;
+
 const refusal = (status: number, text: string): WitnessAnswer => ({ status, text: `${text}\n` });
 /** What the witness has: the log has to begin there. */
 const sizeOf = ({ size }: Checkpoint): WitnessAnswer => ({ status: 409, text: `${String(size)}\n`, type: 'text/x.tlog.size' });
@@ -27,6 +31,9 @@ const sizeOf = ({ size }: Checkpoint): WitnessAnswer => ({ status: 409, text: `$
  */
 export class Witness {
   private last: Promise<unknown> = Promise.resolve();
+  /** By origin, in milliseconds. */
+  private readonly grownAt = new Map<string, number>();
+  private readonly shorterAt = new Map<string, number>();
 
   constructor(
     private readonly folder: string,
@@ -54,11 +61,13 @@ export class Witness {
     if (!this.logs.some(({ name }) => name === origin)) return refusal(404, 'This log is not watched here.');
     const offered = readSigned(note, this.logs);
     if (offered === undefined) return refusal(403, 'The log has not signed it.');
-    if (old > offered.size) return refusal(400, 'The old size is larger than the new one.');
     const kept = (await this.kept(origin)) ?? { origin, size: 0, root: EMPTY_ROOT };
+    if (offered.size < kept.size) await this.keepShorter(origin, note, at.getTime());
+    if (old > offered.size) return refusal(400, 'The old size is larger than the new one.');
     if (old !== kept.size) return sizeOf(kept);
     if (!isConsistent(kept, offered, path)) return this.refuse(kept, offered, note);
     await this.keep(fileOf(origin), note);
+    if (offered.size > kept.size) this.grownAt.set(origin, at.getTime());
     return { status: 200, text: `${cosign(text, this.key, this.privateKey, at)}\n` };
   }
 
@@ -73,6 +82,16 @@ export class Witness {
     return isFork
       ? refusal(409, 'The log had another root at this size.')
       : refusal(422, 'The proof does not show that the log only grew.');
+  }
+
+  /** A log that was cut back, or an old checkpoint that anybody sent again: so one file for each log, and once an hour. */
+  private async keepShorter(origin: string, note: string, now: number): Promise<void> {
+    const since = (times: ReadonlyMap<string, number>): number => now - (times.get(origin) ?? -Infinity);
+    if (since(this.grownAt) < LATE_MS || since(this.shorterAt) < SHORTER_EVERY_MS) return;
+    const name = `${fileOf(origin)}.shorter`;
+    await this.keep(name, note);
+    this.shorterAt.set(origin, now);
+    this.onKept(name);
   }
 
   private async kept(origin: string): Promise<Checkpoint | undefined> {
