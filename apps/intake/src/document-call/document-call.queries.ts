@@ -1,5 +1,6 @@
 import type { Tx } from '@safeguard/persistence';
 import type { FileKind } from '../evidence-file/file-kind.js';
+import { PASSED_ON } from '../planned-return/present-since.js';
 
 export interface DocumentCall {
   readonly callId: string;
@@ -63,13 +64,14 @@ export async function isRecordOf(tx: Tx, returnId: string, evidenceId: string): 
 
 /**
  * CN-06, as they said last: identity may be shown to the monitor, by everybody whom the record is about; where that is not known, who is
- * there now. A record that was taken back may be about somebody whom nobody asked.
+ * there now. A record that was taken back, or passed on, may be about somebody whom nobody asked.
  */
 export async function mayShowIdentity(tx: Tx, { returnId, evidenceId }: Pick<DocumentCall, 'returnId' | 'evidenceId'>): Promise<boolean> {
   const rows = await tx.query<{ stands: boolean }[]>(
     `SELECT bool_and(consent_stands(n.return_id, n.person_ref, 'CN-06') IS TRUE) AS stands FROM evidence e JOIN person n USING (return_id)
       WHERE e.return_id = $1 AND e.evidence_id = $2 AND coalesce(n.person_ref = ANY (persons_concerned(e)), n.left_at IS NULL)
-        AND NOT EXISTS (SELECT FROM evidence_retraction x WHERE x.return_id = e.return_id AND x.evidence_id = e.evidence_id)`,
+        AND NOT EXISTS (SELECT FROM evidence_retraction x WHERE x.return_id = e.return_id AND x.evidence_id = e.evidence_id)
+        AND NOT ${PASSED_ON}`,
     [returnId, evidenceId],
   );
   return rows[0]?.stands === true;

@@ -1,7 +1,7 @@
 import { EVIDENCE_ISSUERS, EVIDENCE_KIND_CODES } from '@safeguard/contracts';
 import { lockName } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
-import { presentSince } from '../planned-return/present-since.js';
+import { PASSED_ON, presentSince } from '../planned-return/present-since.js';
 import type { FileKind } from './file-kind.js';
 import type { FiledBy, FiledFile, FileTarget, Filing } from './filing.js';
 
@@ -126,10 +126,6 @@ const STANDS = `(NOT EXISTS (SELECT FROM evidence_document d WHERE d.return_id =
   OR EXISTS (SELECT FROM evidence_document d WHERE d.return_id = f.return_id AND d.file_id = f.file_id
                 AND NOT EXISTS (SELECT FROM evidence_retraction x WHERE x.return_id = d.return_id AND x.evidence_id = d.evidence_id)))`;
 const ITS_RECORDS = `SELECT FROM evidence_document d JOIN evidence e USING (return_id, evidence_id) WHERE d.return_id = f.return_id AND d.file_id = f.file_id`;
-/** A finding that came by link and counts for whoever returns now, although its issuer was asked about the one before. */
-const PASSED_ON = `EXISTS (
-  SELECT FROM evidence_request q JOIN person w USING (return_id) WHERE q.return_id = f.return_id AND e.evidence_id = ANY (q.evidence_ids)
-     AND q.asked_at < ${presentSince('q.return_id')} AND w.role = 'principal' AND w.left_at IS NULL AND w.person_ref = ANY (persons_concerned(e)))`;
 /** Filed or asked for while somebody else was the one who returns, and behind no record about others alone. */
 const OF_SOMEBODY_ELSE = `((f.filed_at < ${presentSince('f.return_id')} OR EXISTS (${ITS_RECORDS} AND ${PASSED_ON})) AND NOT EXISTS (
   ${ITS_RECORDS} AND NOT ${PASSED_ON}

@@ -368,11 +368,28 @@ test('a no that comes when somebody else is in her place counts, and its report 
   const [report] = await seenBy('olga.officer');
   expect(await seenBy('rita.representative')).toEqual([]);
 
+  // Nor does the yes of the second open it to a monitor.
+  const {
+    persons: [second],
+    evidence,
+  } = (await intake.get('olga.officer', `/api/returns/${of.caseRef}`)).body;
+  await intake.act('olga.officer', of, 'consents', { personRef: second.personRef, code: 'CN-06', given: true, ...SIGNED }, {});
+  const unredacted = async (evidenceId: string): Promise<number> => {
+    const { body } = await intake.act('mona.monitor', of, 'document-calls', { evidenceId, reasons: 'Drawn in the sample.' }, {});
+    const supplied = await request(intake.app.getHttpServer())
+      .post(`/api/returns/${of.caseRef}/document-calls/${body.callId}/copy?redacted=false`)
+      .set({ authorization: `Bearer ${await intake.issuer.token('olga.officer')}`, 'content-type': 'application/pdf' })
+      .send(pdf('with her name'));
+    return supplied.status;
+  };
+  expect(await unredacted(evidence.find(({ outcome }: { outcome: string }) => outcome === 'adverse').evidenceId)).toBe(409);
+
   // It is the same woman after all: the authority says so by putting the report behind a record of hers.
   const hers = { kind: 'EV-17', outcome: 'adverse', basis: 'shown', issuerRole: 'physician', validFrom: today() };
   const { evidenceIds } = (await intake.act('olga.officer', of, 'evidence', hers, {})).body;
   await intake.act('olga.officer', of, `files/${report?.fileId ?? ''}/attachments`, { cases: [{ caseRef: of.caseRef, evidenceIds }] }, {});
   expect(await seenBy('rita.representative')).toHaveLength(1);
+  expect(await unredacted(evidenceIds[0])).toBe(201);
 });
 
 test('a link shows nothing of a return that was withdrawn: nobody could end its request any more', async () => {
