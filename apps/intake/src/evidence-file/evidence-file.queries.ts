@@ -4,8 +4,9 @@ import type { Tx } from '@safeguard/persistence';
 import { PASSED_ON, presentSince } from '../planned-return/present-since.js';
 import type { FileKind } from './file-kind.js';
 import type { FiledBy, FiledFile, FileTarget, Filing } from './filing.js';
+import type { Filer, FileThere } from './whose-file.js';
 
-type KeyedFile = Pick<FiledFile, 'fileId' | 'isApart'> & { readonly sealed: Buffer };
+type KeyedFile = Pick<FiledFile, 'fileId' | 'isApart'> & Filer & { readonly sealed: Buffer };
 
 export async function noteReceiving(tx: Tx, fileId: string, userId: string, at: Date): Promise<void> {
   await tx.query(`INSERT INTO stored_file (file_id, received_by, state, received_at) VALUES ($1, $2, 'receiving', $3)`, [
@@ -68,18 +69,31 @@ export async function healthReports(
   return new Set(rows.map((row) => row.evidence_id));
 }
 
+const FILER = 'a.whose, a.recorded_by AS "userId", a.channel';
+/** An act that the caller does not see makes the file somebody else's. */
+const WITH_FILER = `evidence_file_key k JOIN evidence_file f USING (return_id, file_id) LEFT JOIN act a USING (return_id, act_id)`;
+
+/** Of these cases, those that have the file already. */
+export function alreadyThere(tx: Tx, fileId: string, returnIds: readonly string[]): Promise<FileThere[]> {
+  return tx.query<FileThere[]>(
+    `SELECT k.return_id AS "returnId", k.is_report AS "isReport", ${FILER},
+            ARRAY(SELECT d.evidence_id FROM evidence_document d WHERE d.return_id = k.return_id AND d.file_id = k.file_id) AS "evidenceIds"
+       FROM ${WITH_FILER} WHERE k.file_id = $1 AND k.return_id = ANY ($2)`,
+    [fileId, returnIds],
+  );
+}
+
 /**
- * A file with this content that is on the case already, with its key: one without is erased, and the same paper is filed anew. The key
+ * Files with this content that are on the case already, with their keys: one without is erased, and the same paper is filed anew. The key
  * stays until the caller is done; whoever brings the same at the same moment waits for the answer.
  */
-export async function sameOnCase(tx: Tx, returnId: string, mark: string): Promise<KeyedFile | undefined> {
+export async function sameOnCase(tx: Tx, returnId: string, mark: string): Promise<KeyedFile[]> {
   await lockName(tx, `file:${returnId}:${mark}`);
-  const rows = await tx.query<KeyedFile[]>(
-    `SELECT k.file_id AS "fileId", k.sealed, k.is_apart AS "isApart" FROM evidence_file_key k JOIN stored_file s USING (file_id)
-      WHERE k.return_id = $1 AND s.content_mark = $2 LIMIT 1 FOR KEY SHARE OF k`,
+  return tx.query<KeyedFile[]>(
+    `SELECT k.file_id AS "fileId", k.sealed, k.is_apart AS "isApart", ${FILER} FROM ${WITH_FILER} JOIN stored_file s USING (file_id)
+      WHERE k.return_id = $1 AND s.content_mark = $2 ORDER BY k.file_id FOR KEY SHARE OF k`,
     [returnId, mark],
   );
-  return rows[0];
 }
 
 export async function finishReceived(

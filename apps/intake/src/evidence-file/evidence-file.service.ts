@@ -12,6 +12,7 @@ import { unlessLost } from '../identity-vault/identity-vault.service.js';
 import type { CaseVault } from '../identity-vault/identity-vault.service.js';
 import { CaseVaults } from './case-vaults.service.js';
 import {
+  alreadyThere,
   anyTakenBack,
   fileOfCase,
   filesOfCase,
@@ -30,6 +31,7 @@ import { placeOf } from './filing.js';
 import type { FiledBy, FiledFile, FilePage, FileSecret, FileTarget, FileView } from './filing.js';
 import { ReceivedFiles } from './received-files.service.js';
 import type { ReceivedFile } from './received-files.service.js';
+import { isOwnFile, mayRefile } from './whose-file.js';
 
 const PAGE = 500;
 const TAKEN_BACK = 'return.files-taken-back';
@@ -49,6 +51,8 @@ export interface FileOn {
 }
 
 const fileGone = (): Problem => new Problem('not-found', 404, 'There is no such file on this case.');
+const notOwn = (): Problem =>
+  new Problem('forbidden', 403, 'Somebody else filed this document: upload it with your record, which files a copy of your own.');
 
 /** Documents behind the evidence of a case (domain reference 4.2): put on file, listed, read. */
 @Injectable()
@@ -62,7 +66,7 @@ export class EvidenceFileService {
     private readonly clock: Clock,
   ) {}
 
-  /** Takes a file in and puts it on a case. The same file again is the file that is there already. */
+  /** Takes a file in and puts it on a case. The same again is the file that is there already; from somebody else, a copy. */
   async upload(caller: Caller, on: FileOn, content: AsyncIterable<Uint8Array>, name: string | undefined): Promise<FileView> {
     const of = { caseRef: on.caseRef, right: 'return.evidence' } as const;
     await this.cases.look(caller, of, (tx) => this.targets(tx, caller, [on])); // before a byte is read
@@ -94,8 +98,10 @@ export class EvidenceFileService {
     evidenceIds: readonly string[],
     name: string | undefined,
   ): Promise<string> {
-    const there = await sameOnCase(tx, target.returnId, file.mark);
-    const to = [{ ...target, evidenceIds }];
+    const same = await sameOnCase(tx, target.returnId, file.mark);
+    const there = same.find((each) => isOwnFile(each, by));
+    // A copy of a health report must not outlast it.
+    const to = [{ ...target, evidenceIds, isReport: there === undefined && same.some(({ isApart }) => isApart) }];
     if (there === undefined) {
       await finishReceived(tx, file);
       const named = fileName(name, file.kind);
@@ -266,10 +272,12 @@ export class EvidenceFileService {
     );
     const at = this.clock.now();
     const reports = await healthReports(tx, to);
+    const filed = await alreadyThere(tx, fileId, [...vaults.keys()]);
     const filings = to.map(({ returnId, evidenceIds, isReport: wasReport = false }) => {
       const vault = vaults.get(returnId);
       if (vault === undefined) throw new Error('a case without a vault');
       const isReport = wasReport || evidenceIds.some((id) => reports.has(id));
+      if (filed.some((there) => there.returnId === returnId && !mayRefile(there, { isReport, evidenceIds }, by))) throw notOwn();
       return { returnId, actId: newId(), sealed: vault.seal(placeOf(fileId, isReport), secret).toString('base64'), isReport, evidenceIds };
     });
     await insertFilings(tx, fileId, by, filings, at);

@@ -365,6 +365,36 @@ const recorded = async (file: CaseFile, record: object): Promise<string> => {
   return answer.body.evidenceIds[0];
 };
 
+test('nobody else decides what becomes of the lawyer’s paper; who records from it files a copy', async () => {
+  const [file, other] = [await intake.given(), await intake.given()];
+  const health = await recorded(file, { kind: 'EV-16', issuerRole: 'physician' });
+  const healthThere = await recorded(other, { kind: 'EV-16', issuerRole: 'physician' });
+  const [first = '', second = ''] = await records(file);
+  for (const user of ['rita.representative', 'konrad.counsellor'] as const) await letIn(file, user);
+  const content = pdf(randomUUID());
+  const sent = async (user: DemoUserName, query = ''): Promise<string> => (await upload(user, file, content, { query })).body.fileId;
+  const hers = await sent('rita.representative');
+  const attach = async (user: DemoUserName, evidenceIds: string[], from = file, { caseRef } = file): Promise<number> =>
+    (await intake.act(user, from, `files/${hers}/attachments`, { cases: [{ caseRef, evidenceIds }] }, {})).status;
+  expect([await attach('olga.officer', [first]), await attach('konrad.counsellor', [first])]).toEqual([403, 403]);
+  // Nor by way of another case, where it was made a health report.
+  expect([await attach('olga.officer', [healthThere], file, other), await attach('olga.officer', [], other)]).toEqual([200, 403]);
+
+  const copy = await sent('olga.officer', `?evidence=${health}`);
+  expect([await sent('sara.senior', `?evidence=${first}`), await sent('rita.representative')]).toEqual([copy, hers]);
+  const { items } = (await intake.get('rita.representative', `/api/returns/${file.caseRef}/files`)).body;
+  expect(items).toMatchObject([{ fileId: hers, evidenceIds: [] }, { fileId: copy }]);
+
+  expect(await attach('rita.representative', [first])).toBe(200);
+  expect([await attach('konrad.counsellor', [second]), await attach('olga.officer', [health])]).toEqual([403, 403]);
+  expect(await attach('olga.officer', [second])).toBe(200);
+  // A copy of what is a report by now is one too.
+  await sent('konrad.counsellor');
+  expect(await rows('SELECT file_id FROM evidence_file_key WHERE return_id = $1 AND NOT is_report', [file.returnId])).toEqual([
+    { file_id: hers },
+  ]);
+});
+
 test('a health report goes half a year after arrival, beyond any backup; the rest of the file stays', async () => {
   const file = await intake.given();
   const evidence = await recorded(file, { kind: 'EV-16', issuerRole: 'physician' });
