@@ -101,8 +101,10 @@ test('the certificate that is missing is asked of a physician by link, and close
   expect((read.body as Buffer).equals(file)).toBe(true);
   expect(read.headers).toMatchObject({ 'content-type': 'application/pdf', 'x-content-type-options': 'nosniff' });
   expect(read.headers['content-security-policy']).toMatch(/^sandbox; default-src 'none'/);
-  const again = await mesh.upload('olga.officer', `/api/returns/${caseRef}/files`, 'application/pdf', file);
-  expect([again.status, again.body.fileId]).toEqual([201, files.items[0].fileId]);
+  const upload = () => mesh.upload('olga.officer', `/api/returns/${caseRef}/files`, 'application/pdf', file);
+  const [copy, again] = [await upload(), await upload()];
+  expect(copy.body.fileId).not.toBe(files.items[0].fileId);
+  expect([again.status, again.body.fileId]).toEqual([201, copy.body.fileId]);
 });
 
 test('the partner is shown what it must know and nothing of the person', async () => {

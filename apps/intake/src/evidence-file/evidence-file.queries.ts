@@ -6,7 +6,7 @@ import type { FileKind } from './file-kind.js';
 import type { FiledBy, FiledFile, FileTarget, Filing } from './filing.js';
 import type { Filer, FileThere } from './whose-file.js';
 
-type KeyedFile = Pick<FiledFile, 'fileId' | 'isApart'> & Filer & { readonly sealed: Buffer };
+type KeyedFile = Pick<FiledFile, 'fileId' | 'isApart'> & Filer & { readonly sealed: Buffer; readonly isReport: boolean };
 
 export async function noteReceiving(tx: Tx, fileId: string, userId: string, at: Date): Promise<void> {
   await tx.query(`INSERT INTO stored_file (file_id, received_by, state, received_at) VALUES ($1, $2, 'receiving', $3)`, [
@@ -90,7 +90,8 @@ export function alreadyThere(tx: Tx, fileId: string, returnIds: readonly string[
 export async function sameOnCase(tx: Tx, returnId: string, mark: string): Promise<KeyedFile[]> {
   await lockName(tx, `file:${returnId}:${mark}`);
   return tx.query<KeyedFile[]>(
-    `SELECT k.file_id AS "fileId", k.sealed, k.is_apart AS "isApart", ${FILER} FROM ${WITH_FILER} JOIN stored_file s USING (file_id)
+    `SELECT k.file_id AS "fileId", k.sealed, k.is_apart AS "isApart", k.is_report AS "isReport", ${FILER}
+       FROM ${WITH_FILER} JOIN stored_file s USING (file_id)
       WHERE k.return_id = $1 AND s.content_mark = $2 ORDER BY k.file_id FOR KEY SHARE OF k`,
     [returnId, mark],
   );

@@ -101,7 +101,7 @@ export class EvidenceFileService {
     const same = await sameOnCase(tx, target.returnId, file.mark);
     const there = same.find((each) => isOwnFile(each, by));
     // A copy of a health report must not outlast it.
-    const to = [{ ...target, evidenceIds, isReport: there === undefined && same.some(({ isApart }) => isApart) }];
+    const to = [{ ...target, evidenceIds, isReport: there === undefined && same.some(({ isReport }) => isReport) }];
     if (there === undefined) {
       await finishReceived(tx, file);
       const named = fileName(name, file.kind);

@@ -8,7 +8,8 @@ import { anyAgent } from './public-addresses.client.js';
 import { SendFailure } from './send-failure.js';
 
 const OF_ONE_MESSAGE = ['HTTP 400', 'HTTP 422'];
-const OF_NUMBER_OR_ACCOUNT = ['HTTP 403', 'HTTP 404', 'HTTP 429'];
+/** Not 429: to go on with the others would keep the limit used up. */
+const OF_NUMBER_OR_ACCOUNT = ['HTTP 403', 'HTTP 404'];
 const UNANSWERED = /^(?:TimeoutError|UND_ERR_HEADERS_TIMEOUT|UND_ERR_SOCKET|HTTP 504|HTTP 2)/;
 
 /** Puts values into the texts of a template after it was read: a value can end no text and begin no field. */

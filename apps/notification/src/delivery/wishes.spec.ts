@@ -165,7 +165,7 @@ test('a provider that is back is found within a minute, also where it chokes on 
   expect(await service.rows(`SELECT content ->> 'code' AS code FROM delivery WHERE state = 'sent'`)).toEqual([{ code: 'AL-02' }]);
 });
 
-test.each([403, 404, 429])('%i may be about one number or the account: no other text waits, and none is given up', async (status) => {
+test.each([403, 404])('%i may be about one number or the account: no other text waits, and none is given up', async (status) => {
   await subscribe({ channel: 'sms', address: '+37360123456' });
   provider.behaviour = (...got) => {
     (texted().at(-1) === 'AL-19' ? answers(status) : takes)(...got);
