@@ -31,7 +31,8 @@ function Row({ request }: { readonly request: SupportRequest }) {
   const isLiaison = useIsLiaison();
   const hasArrived = request.hasLeft === true && typeof request.scheduledArrivalAt !== 'string';
   const hour = hasArrived ? undefined : request.arrivalHour;
-  const unsettled = UNSETTLED[confirmation?.state ?? ''] ?? HOUR_UNSETTLED[hour?.state ?? ''];
+  const unsettled =
+    UNSETTLED[confirmation?.state ?? ''] ?? (confirmation?.inDoubt === true ? 'keep.asked' : HOUR_UNSETTLED[hour?.state ?? '']);
   const due =
     state !== 'confirmed' ? answerBy : confirmation?.state === 'moved' || confirmation?.inDoubt === true ? confirmation.reaffirmBy : null;
   const named = state === 'confirmed' && confirmation !== undefined ? confirmation.services : services.map(({ code }) => code);
