@@ -12248,7 +12248,7 @@ export interface paths {
                     };
                     content?: never;
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/not-awaiting-call-back`, `/problems/second-person` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/not-awaiting-call-back`, `/problems/request-superseded`, `/problems/second-person` */
                 default: {
                     headers: {
                         [name: string]: unknown;

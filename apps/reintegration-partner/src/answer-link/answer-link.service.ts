@@ -17,7 +17,7 @@ import { TEXTS } from './all-texts.js';
 import { readAnswer } from './answer-form.js';
 import type { LinkAnswer } from './answer-form.js';
 import { AnswerLinks } from './answer-links.service.js';
-import { answerPage, promisePage, saidPage, supersededPage } from './answer-page.js';
+import { answerPage, promisePage, saidPage, shownOfPromise, supersededPage } from './answer-page.js';
 import type { Page } from './answer-page.js';
 import { CountLinkService } from './count-link.service.js';
 import type { Journey } from './journey.js';
@@ -102,7 +102,7 @@ export class AnswerLinkService {
     if ((answer.act === 'reaffirm' && opened.isSuperseded) || (answer.act === 'withdraw' && opened.hasOtherWay))
       return { status: 410, html: saidPage(language, `${said.unheard} ${said.superseded}`) };
     // The days may have moved since the page was shown: nobody stands by days that they have not seen.
-    if (answer.act === 'reaffirm' && form.get('seen') !== String(opened.view.version))
+    if (answer.act === 'reaffirm' && form.get('seen') !== shownOfPromise(opened.view, opened.journey))
       return { status: 409, html: promisePage(opened.view, language, opened.journey) };
     try {
       await this.carryOut(opened, answer);

@@ -51,7 +51,7 @@ const answer = (link: string, form: Record<string, string | string[]>) =>
   request(service.app.getHttpServer()).post(link).type('form').send(form);
 
 /** What the button "it still stands" sends from the page as it is now. */
-const stands = async (link: string) => ({ act: 'reaffirm', seen: /name="seen" value="(\d+)"/.exec((await look(link)).text)?.[1] ?? '' });
+const stands = async (link: string) => ({ act: 'reaffirm', seen: /name="seen" value="([^"]+)"/.exec((await look(link)).text)?.[1] ?? '' });
 
 test('an offer is written to the partner, in its language and without anything of the person but the country', async () => {
   await service.partner('ngo-harbour', written());
@@ -735,13 +735,17 @@ test('one place fewer today opens no night that is promised already', async () =
 test('a count that leaves a promised night without its place asks about the promise, whose end frees nothing', async () => {
   const { partnerId, serviceIds } = await service.partner('ngo-harbour', { ...written('en'), places: 2 });
   const message = facts();
-  await service.confirm(COORDINATOR, (await service.requested(message)).requestId);
+  await service.requested(message);
+  await answer(await linkOf(message.caseRef), { act: 'confirm' });
   const caller = { issuer: '', userId: 'link', name: '', organisation: 'ngo-harbour', roles: ['partner-coordinator' as const] };
   const count = (free: number) =>
     service.app.get(CapacityService).setFree(caller, partnerId, serviceIds['SV-05']!, { free }, { isOfToday: true });
   await count(1);
   expect(await service.rows('SELECT FROM confirmation WHERE in_doubt')).toEqual([]);
+  const link = await linkOf(message.caseRef);
+  const early = await stands(link);
   await count(0);
+  expect((await answer(link, early)).status).toBe(409);
   expect((await letters(message.caseRef)).at(-1)?.text).toContain(TEXTS.en.inDoubt);
   expect((await answer(await linkOf(message.caseRef), { act: 'withdraw', reason: 'other' })).status).toBe(200);
   const sql = `SELECT free[24], held[24] FROM capacity_month WHERE partner_service_id = $1 AND month = '2027-03-01'`;
@@ -752,7 +756,7 @@ test.each([
   [true, ['ngo-lighthouse']],
   [false, ['ngo-harbour', 'ngo-lighthouse']],
 ])('removed before the promised days, the lead’s services active: %s; asked whether they are ready: %j', async (active, asked) => {
-  const { partnerId } = await service.partner('ngo-harbour');
+  const { partnerId } = await service.partner('ngo-harbour', active ? {} : written('en'));
   const services = ['SV-03', 'SV-04'];
   await service.partner('ngo-lighthouse', { ...written('en'), services });
   const message = facts({ facts: { ...facts().facts, safeHousing: 'no' } });
@@ -761,6 +765,7 @@ test.each([
   await service.confirm(COORDINATOR, requestId);
   await service.confirm(OTHER, requestId, { services });
   await service.db.query('UPDATE partner_service SET active = $2 WHERE partner_id = $1', [partnerId, active]);
+  const before = (await letters(caseRef)).length;
   const at = service.clock.now().toISOString();
   const removal = { at, departedAt: at, scheduledArrivalAt: null, outside: true, child: false, level: 'standard' } as const;
   await service.send(messageOf(ReturnDeparted, { caseRef, authority, revision: 1, version: 7, destinationCountry: 'MD', ...removal }));
@@ -771,7 +776,9 @@ test.each([
   expect(alert).toMatchObject({ severity: 'high', reasons: ['promise-in-doubt'] });
   const sql = `SELECT organisation FROM confirmation WHERE in_doubt AND state = 'standing' ORDER BY 1`;
   expect(await service.rows(sql)).toEqual(asked.map((organisation) => ({ organisation })));
+  expect(await letters(caseRef)).toHaveLength(before + asked.length);
   const link = await linkOf(caseRef);
+  expect((await look(link)).text).toContain('needed from now on');
   expect((await answer(link, await stands(link))).status).toBe(200);
   expect(await service.rows(sql)).toHaveLength(asked.length - 1);
 });

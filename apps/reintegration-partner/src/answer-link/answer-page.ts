@@ -6,7 +6,7 @@ import type { Note, PartnerView } from '../support-request/offer-view.js';
 import { TEXTS } from './all-texts.js';
 import type { Journey } from './journey.js';
 import type { Texts } from './texts.js';
-import { countryName, dayText, filled, requestLines } from './wording.js';
+import { countryName, dayText, doubtText, filled, requestLines } from './wording.js';
 
 /** A page and the status it goes with. */
 export interface Page {
@@ -59,6 +59,10 @@ export function answerPage(view: PartnerView, language: Language): string {
   );
 }
 
+/** Tells a page from one that was shown before a revision, a doubt, or a departure in doubt. */
+export const shownOfPromise = ({ version, confirmation }: PartnerView, { state }: Journey): string =>
+  [version, ...(confirmation?.inDoubt === true ? [state ?? 'in-doubt'] : [])].join('.');
+
 /** What this partner has confirmed: it says that it stands, or takes it back; of somebody who has left, that something is wrong. */
 export function promisePage(view: PartnerView, language: Language, journey: Journey): string {
   const said = TEXTS[language];
@@ -74,9 +78,9 @@ export function promisePage(view: PartnerView, language: Language, journey: Jour
     language,
     filled(heading, { country: countryName(view.country, language) }),
     html`${journey.state === 'called-off' ? html`<p>${said.calledOff}</p>` : undefined} ${isMoved ? html`<p>${said.moved}</p>` : undefined}
-    ${inDoubt ? html`<p>${said.inDoubt}</p>` : undefined} ${isOver && meets(view) ? html`<p>${said.staying}</p>` : undefined}
+    ${inDoubt ? html`<p>${doubtText(said, journey)}</p>` : undefined} ${isOver && meets(view) ? html`<p>${said.staying}</p>` : undefined}
     ${listed(view, language, journey)} ${journey.state === null ? undefined : alarms(view, said)}
-    ${isAsked ? form('reaffirm', said.still, html`<input type="hidden" name="seen" value="${String(view.version)}" />`) : undefined}
+    ${isAsked ? form('reaffirm', said.still, html`<input type="hidden" name="seen" value="${shownOfPromise(view, journey)}" />`) : undefined}
     ${folded(said.gone, form('withdraw', said.send, choices('reason', 'radio', reasons)))}`,
   );
 }

@@ -5,7 +5,7 @@ import { meets } from '../support-request/offer-view.js';
 import type { PartnerView } from '../support-request/offer-view.js';
 import { TEXTS } from './all-texts.js';
 import type { Journey } from './journey.js';
-import { countryName, dayText, filled } from './wording.js';
+import { countryName, dayText, doubtText, filled } from './wording.js';
 
 /** First strong isolate … pop: a number or address stays in one piece whatever direction the sentence around it has. */
 const isolated = (text: string): string => `\u2068${text}\u2069`;
@@ -31,7 +31,7 @@ export function letterText(
       ...(journey.state === 'called-off' ? [said.calledOff] : []),
       ...(view.confirmation?.state === 'moved' ? [said.moved] : []),
       filled(meets(view) ? said.onTheWay : journey.state === 'left' ? said.hasLeft : said.promised, { country }),
-      ...(view.confirmation?.inDoubt === true ? [said.inDoubt] : []),
+      ...(view.confirmation?.inDoubt === true ? [doubtText(said, journey)] : []),
     ],
   }[kind];
   const plain = directionOf(language) === 'rtl' ? isolated : (text: string): string => text;

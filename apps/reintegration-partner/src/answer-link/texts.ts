@@ -22,6 +22,7 @@ export interface Texts {
   readonly arrivesAt: string;
   readonly dependants: string;
   readonly inDoubt: string;
+  readonly neededNow: string;
   readonly moved: string;
   /** Its promise is over, and nobody else leads yet. */
   readonly staying: string;

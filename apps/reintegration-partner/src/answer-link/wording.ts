@@ -18,6 +18,10 @@ const languageName = (code: string, language: Language): string => new Intl.Disp
 export const dayText = (day: string, language: Language): string =>
   new Intl.DateTimeFormat(language, { dateStyle: 'long', timeZone: 'UTC' }).format(new Date(day));
 
+/** Who does not meet the person is shown no day once she has left, and would answer for those that were planned. */
+export const doubtText = (said: Texts, { state }: Journey): string =>
+  state === 'left' ? `${said.neededNow} ${said.inDoubt}` : said.inDoubt;
+
 function hourText({ arrivesAt, timeZone }: Journey, language: Language): string | null {
   if (arrivesAt === null) return null;
   const zone = timeZone !== null && isTimeZone(timeZone) ? timeZone : 'UTC';

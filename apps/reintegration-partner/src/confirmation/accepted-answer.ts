@@ -105,6 +105,7 @@ export function liveOf(write: ConfirmationWrite, adults: number, premises: reado
     premises,
     siteChanged: false,
     inDoubt: false,
+    isShort: false,
     affirmedAt: at.toISOString(),
     acceptedArrivalAt: null,
     othersConditions: null,

@@ -213,6 +213,7 @@ export class AnswerService {
       if (each === undefined || confirmation === undefined) throw neverAsked();
       if (confirmation.state !== 'awaiting-call-back')
         throw new Problem('not-awaiting-call-back', 409, 'This confirmation counts already.');
+      await refuseSuperseded(tx, this.cases, each, requestId);
       // Who recorded it may have changed meanwhile: somebody was told that it stands for other days.
       if (!isSecond || recorder?.userId !== confirmation.recordedBy)
         throw new Problem('second-person', 409, 'The call-back is made by somebody else.');
@@ -220,6 +221,7 @@ export class AnswerService {
       await markAffirmed(tx, { ...confirmation, state: 'standing' }, validity, at, caller.userId);
       await this.outbox.add(tx, [
         attentionCleared(callBackKey(confirmation.confirmationId), at),
+        ...doubtOver(confirmation, at),
         supportConfirmed({ ...confirmation, caseRef: each.caseRef, validUntil: validity.validUntil }),
       ]);
       await this.counts(tx, each, at);

@@ -97,7 +97,7 @@ export class ConfirmationController {
   @Allows('support-request.call-back')
   @Idempotent()
   @ApiOkResponse()
-  @ApiProblems('not-found', 'not-awaiting-call-back', 'second-person')
+  @ApiProblems('not-found', 'not-awaiting-call-back', 'request-superseded', 'second-person')
   callBack(
     @CurrentCaller() caller: Caller,
     @Param('id', ParseUUIDPipe) id: string,

@@ -11,6 +11,7 @@ import {
   ReturnClosed,
   ReturnDeparted,
   ReturnSubmitted,
+  ReturnSuspended,
   ReturnHourChanged,
   ReturnRelated,
   ReturnRefused,
@@ -1067,6 +1068,23 @@ describe('a promise that rests on nothing any more', () => {
     await service.expectLeft(SupportLapsed, about(caseRef));
   });
 
+  test.each([
+    ['no', 'unknown', 'yes', false],
+    ['no', 'yes', 'yes', true],
+    ['unknown', 'no', 'no', false],
+  ])('isChild from %s to %s, safely housed %s: it is kept, in doubt %s', async (was, isChild, safeHousing, doubted) => {
+    const { message } = await promised(facts({ facts: { ...facts().facts, isChild: was, safeHousing } }));
+    await service.requested(messageOf(ReturnRevised, { ...message, revision: 2, facts: { ...message.facts, isChild } }));
+    expect(await service.rows('SELECT state, in_doubt FROM confirmation')).toEqual([{ state: 'standing', in_doubt: doubted }]);
+  });
+
+  test('of too few places for children: it ends', async () => {
+    const persons = [person({ ageBand: '18-20' }), person({ role: 'accompanying', ageBand: '0-11' })];
+    const { message } = await promised(facts({ persons, facts: { ...facts().facts, dependentChildren: 'yes' } }));
+    await service.requested(messageOf(ReturnRevised, { ...message, revision: 2, facts: { ...message.facts, isChild: 'yes' } }));
+    expect(await service.rows('SELECT state FROM confirmation')).toEqual([{ state: 'released' }]);
+  });
+
   const housedThen = async (change: object, phase = 'open') => {
     const { message, caseRef, id } = await promised(facts({ facts: { ...facts().facts, safeHousing: 'no' } }));
     await service.db.query('UPDATE support_case SET phase = $1', [phase]);
@@ -1102,6 +1120,35 @@ describe('a promise that rests on nothing any more', () => {
     expect(await service.rows('SELECT state, in_doubt FROM confirmation')).toEqual([{ state, in_doubt: true }]);
   });
 
+  test('in doubt when a departure is aborted: it lapses unanswered, and others are asked', async () => {
+    const { caseRef, revised } = await housedThen({ gender: 'masculine' }, 'departed');
+    await service.partner('ngo-lighthouse', { services: SERVICES });
+    const of = { caseRef, authority: revised.authority, destinationCountry: 'MD', at: service.clock.now().toISOString() };
+    await service.send(messageOf(ReturnSuspended, { ...of, revision: 2, version: 8, causes: ['aborted'] }));
+    await until(async () => (await service.rows(`SELECT FROM support_case WHERE phase = 'suspended'`)).length === 1);
+    service.clock.advance({ days: 10 });
+    await service.due();
+    expect(await service.rows('SELECT state FROM confirmation')).toEqual([{ state: 'lapsed' }]);
+    expect(await service.rows(`SELECT organisation FROM offer WHERE state = 'open'`)).toContainEqual({ organisation: 'ngo-lighthouse' });
+  });
+
+  test.each([
+    [false, 'moved'],
+    [true, 'released'],
+  ])('in doubt when the days move, short of places %s: %s', async (isShort, state) => {
+    const { revised } = await housedThen({ gender: 'masculine' });
+    if (isShort) await service.db.query('UPDATE confirmation SET short_of = ARRAY(SELECT partner_service_id FROM reservation)');
+    const travelWindow = { earliest: '2027-04-06', latest: '2027-04-08' };
+    await service.requested(messageOf(ReturnRevised, { ...revised, revision: 3, travelWindow }));
+    expect(await service.rows('SELECT state FROM confirmation')).toEqual([{ state }]);
+  });
+
+  test('of a bed whose partner is asked for more meanwhile: it reads for whom', async () => {
+    const { requestId } = await housedThen({ gender: 'masculine', disability: 'yes' });
+    const { body } = await service.call(COORDINATOR, 'get', `/api/support-requests/${requestId}`);
+    expect(body).toMatchObject({ services: [{ code: 'SV-11' }], gender: 'masculine' });
+  });
+
   test('of a house for women, for somebody who turns out to be no woman: it ends with the revision', async () => {
     const { message, id } = await promised();
     await service.db.query(`UPDATE partner_service SET genders = '{feminine}'`);
@@ -1124,19 +1171,20 @@ test('other days that a partner proposed are over once it says yes to those plan
   expect(accepted.body.type).toBe('/problems/already-answered');
 });
 
-test('other days that were proposed for a woman are no yes for a man', async () => {
-  await service.partner('ngo-harbour');
-  const message = facts();
+test.each([
+  [{ gender: 'masculine' }, 'open'],
+  [{ isChild: 'no' }, 'confirmed'],
+])('other days that were proposed for a woman of unproven age, after %j: the offer is %s', async (change, state) => {
+  await service.partner('ngo-harbour', { partner: { childLicensed: true, childPolicy: true, childStaffVetted: true } });
+  const message = facts({ facts: { ...facts().facts, isChild: 'unknown' } });
   const path = `/api/support-requests/${(await service.requested(message)).requestId}`;
   const other = { coversFrom: '2027-04-05', coversTo: '2027-04-11', persons: 1 };
   const { noteId } = (await service.call(COORDINATOR, 'post', `${path}/counter-offers`, other)).body as { noteId: string };
   expect((await service.call('olga.officer', 'post', `${path}/notes/${noteId}/answer`, { answer: 'accepted' })).status).toBe(200);
   const travelWindow = { earliest: '2027-04-06', latest: '2027-04-08' };
-  await service.requested(
-    messageOf(ReturnRevised, { ...message, revision: 2, travelWindow, facts: { ...message.facts, gender: 'masculine' } }),
-  );
+  await service.requested(messageOf(ReturnRevised, { ...message, revision: 2, travelWindow, facts: { ...message.facts, ...change } }));
   await service.due();
-  expect(await service.rows('SELECT state FROM offer')).toEqual([{ state: 'open' }]);
+  expect(await service.rows('SELECT state FROM offer')).toEqual([{ state }]);
 });
 
 describe('on behalf of a partner without an account (8.2)', () => {
@@ -1174,6 +1222,19 @@ describe('on behalf of a partner without an account (8.2)', () => {
     await service.expectLeft(AttentionCleared, waits);
     expect((await service.call(SECOND, 'get', '/api/support-requests?open=true')).body.items).toEqual([]);
     expect((await service.call(SECOND, 'post', path, {})).body.type).toBe('/problems/not-awaiting-call-back');
+  });
+
+  test('a call-back is about what is needed now', async () => {
+    const { message, requestId, onBehalf } = await asked();
+    const { body } = await service.confirm(LIAISON, requestId, { onBehalf });
+    await service.probe.answerFor('intake', { same: false });
+    const now = await service.requested(
+      messageOf(ReturnRevised, { ...message, revision: 2, facts: { ...message.facts, gender: 'masculine' } }),
+    );
+    const callBack = (id: string) =>
+      service.call(SECOND, 'post', `/api/support-requests/${id}/confirmations/${String(body.confirmationId)}/call-back`, {});
+    expect((await callBack(requestId)).status).toBe(412);
+    expect((await callBack(now.requestId)).status).toBe(200);
   });
 
   test('of two partners that are asked for one case the liaison opens either, and without a word the one who leads', async () => {

@@ -14,7 +14,7 @@ export interface Window {
 /** Heads that units are counted in (domain reference 8.2, Units). */
 export interface Heads {
   readonly persons: number;
-  /** Persons under 18 or who count as children, or of whom it is not known. */
+  /** Persons under 18 or who count as children, or whose age band is not known. */
   readonly children: number;
   /** Persons of 18 and over, or of whom it is not known. */
   readonly adults: number;
@@ -55,7 +55,7 @@ const isChildByBand = ({ ageBand }: CodedPerson): boolean => UNDER_18.includes(a
 /** Age in doubt, and an eighteenth birthday in the process, count as a child (domain reference 3.4). */
 function headsOf({ persons, facts }: FactsOnRecord): Heads {
   const isChild = (person: CodedPerson): boolean =>
-    isChildByBand(person) || (isAccompanying(person) ? person.countsAsChild === 'yes' : facts.isChild !== 'no');
+    isChildByBand(person) || (isAccompanying(person) ? person.countsAsChild : facts.isChild) === 'yes';
   const isAdult = (person: CodedPerson): boolean => !UNDER_18.includes(person.ageBand);
   return {
     persons: Math.max(1, persons.length),
@@ -89,7 +89,7 @@ export function needOf(record: FactsOnRecord, services: readonly NeededService[]
   };
 }
 
-/** More children end a promise: nobody who has left loses hers because somebody of 18 or over comes to count as one. */
+/** More children end a promise of places for children: nobody who has left loses hers because somebody of 18 or over comes to count as one. */
 export function withChildrenAsBefore(need: SupportNeed, { persons }: FactsOnRecord, before: SupportNeed): SupportNeed {
   const children = Math.max(persons.filter(isChildByBand).length, Math.min(need.heads.children, before.heads.children));
   return { ...need, heads: { ...need.heads, children } };

@@ -58,8 +58,14 @@ export class ReturnEventService {
     await this.cases.comeBack(tx, back, this.clock.now());
     const planned = of((now, before) => before === 'departed' && now !== 'departed' && !isClosed(now));
     await this.hours.askAgain(tx, planned, this.clock.now());
+    if (planned.length === 0) return;
+    const here = await this.cases.read(tx, planned);
+    // A doubt has no deadline abroad. Without one here it would bar the next departure, and nobody else be asked.
+    const doubted = [...here.values()].flatMap(({ caseRef, confirmations }) =>
+      confirmations.filter(({ inDoubt }) => inDoubt).map(({ confirmationId }) => ({ caseRef, confirmationId })),
+    );
     // Whoever read that they are on the way would wait at the airport.
-    if (planned.length > 0) await this.cases.write(tx, offersOfLeads(await this.cases.read(tx, planned)), 'kept', this.clock.now());
+    await this.doubts.ask(tx, doubted, this.clock.now(), offersOfLeads(here));
   }
 
   async depart(tx: Tx, departures: readonly ReturnDeparted[]): Promise<void> {
@@ -87,9 +93,8 @@ export class ReturnEventService {
     if (alone.length > 0) await this.cases.replan(tx, alone, this.clock.now(), { asked, ended });
     const leaving = [...cases.values()].filter(({ caseRef }) => changed.get(caseRef)?.before !== 'departed');
     const unready = leaving.flatMap((each) => this.movedDates.unready(each));
-    await this.doubts.ask(tx, unready, this.clock.now());
     // Whoever is to meet them reads of it in time, and can answer from the letter.
-    await this.cases.write(tx, offersOfLeads(cases), 'kept', this.clock.now());
+    await this.doubts.ask(tx, unready, this.clock.now(), offersOfLeads(cases));
   }
 }
 

@@ -27,16 +27,20 @@ export function coverageGaps(given: Undertaking, need: SupportNeed): string[] {
   if (window === null || given.coversFrom > window.earliest || given.coversTo < window.latest) gaps.push('date');
   if (given.country !== need.country || (given.region !== null && given.region !== need.region)) gaps.push('place');
   if (isNearExcludedPlace(given, need)) gaps.push('place-excluded');
-  if (need.heads.persons > given.persons || need.heads.children > given.children) gaps.push('units');
+  if (need.heads.persons > given.persons) gaps.push('units');
   return gaps;
 }
 
-/** A house may take men, children or wheelchairs, and the bed that it keeps still be in the women's room upstairs. */
-export function mayNeedAnotherBed({ services }: Undertaking, before: SupportNeed, need: SupportNeed): boolean {
+/**
+ * Every partner must know of a child. And a house may take men, children or wheelchairs, and the bed that it keeps still be in the women's
+ * room upstairs. That an adult's age comes to be proven is no news: it is unknown of everybody until then.
+ */
+export function mayNotSuit({ services }: Undertaking, before: SupportNeed, need: SupportNeed): boolean {
+  if (need.heads.children > before.heads.children) return true;
   if (!need.services.some(({ code }) => isHousing(code) && services.includes(code))) return false;
   return (
     need.gender !== before.gender ||
-    need.ageBand !== before.ageBand ||
+    (need.ageBand !== before.ageBand && !(before.ageBand === 'unknown' && need.ageBand === 'adult')) ||
     need.accessibility.some((word) => !before.accessibility.includes(word))
   );
 }

@@ -34,8 +34,9 @@ export class DoubtService {
     if (serviceIds.length > 0) await this.ask(tx, await asSystem(tx, () => holdersOf(tx, serviceIds, dayOf(at))), at);
   }
 
-  async ask(tx: Tx, doubted: readonly Doubted[], at: Date): Promise<void> {
-    if (doubted.length === 0) return;
+  /** @param alsoTo offers whose partners are written to anyway: one letter says both */
+  async ask(tx: Tx, doubted: readonly Doubted[], at: Date, alsoTo: readonly string[] = []): Promise<void> {
+    if (doubted.length === 0) return this.cases.write(tx, alsoTo, 'kept', at);
     const cases = await this.cases.lock(tx, [...new Set(doubted.map(({ caseRef }) => caseRef))]);
     const live = doubted.flatMap((each) => {
       const of = cases.get(each.caseRef);
@@ -51,14 +52,9 @@ export class DoubtService {
       standing.flatMap(({ of, promise }) => alerts(of, promise, at)),
     );
     // One count lowers many services, and is one letter.
-    const news = standing.filter(({ of, promise, row }) => !promise.inDoubt || (of.phase === 'departed' && row.shortOf === undefined));
+    const news = standing.filter(({ promise, row }) => !promise.inDoubt || row.shortOf === undefined);
     const offers = news.flatMap(({ of, promise }) => of.offers.filter(({ partnerId }) => partnerId === promise.partnerId));
-    await this.cases.write(
-      tx,
-      offers.map(({ offerId }) => offerId),
-      'kept',
-      at,
-    );
+    await this.cases.write(tx, [...alsoTo, ...offers.map(({ offerId }) => offerId)], 'kept', at);
   }
 
   private answerBy({ phase }: SupportCase, { state, placeId, validUntil }: ConfirmationRow, at: Date): Date | null {

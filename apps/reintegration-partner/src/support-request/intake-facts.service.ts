@@ -18,7 +18,7 @@ import { insertRequests, readCases, upsertCases } from './support-case.queries.j
 import { supportRequested } from './support-messages.js';
 import { TracingEndService } from './tracing-end.service.js';
 import { DoubtService } from './doubt.service.js';
-import { mayNeedAnotherBed } from './coverage.js';
+import { mayNotSuit } from './coverage.js';
 import type { Doubted } from './doubt.queries.js';
 
 /** Asks for support when facts are on record: one request for each revision, whole batches at a time. */
@@ -109,8 +109,8 @@ export class IntakeFactsService {
       const { confirmations, asked } = await this.movedDates.follow(tx, rest, need, phase, at);
       before.set(caseRef, { ...rest, confirmations });
       toWrite.push(...asked);
-      const beds = confirmations.filter((promise) => mayNeedAnotherBed(promise, known.need, need));
-      doubted.push(...beds.map(({ confirmationId }) => ({ caseRef, confirmationId })));
+      const unsure = confirmations.filter((promise) => mayNotSuit(promise, known.need, need));
+      doubted.push(...unsure.map(({ confirmationId }) => ({ caseRef, confirmationId })));
     }
     const asked = current.map(({ record, caseRef, requestId, requestVersion, phase, supportLost, barred, arrivesBy }) => {
       const need = needs.get(caseRef) ?? needOf(record, []);
@@ -138,8 +138,7 @@ export class IntakeFactsService {
       at,
       rows.map(supportRequested),
     );
-    await this.cases.write(tx, toWrite, 'kept', at);
-    await this.doubts.ask(tx, doubted, at);
+    await this.doubts.ask(tx, doubted, at, toWrite);
   }
 }
 

@@ -91,7 +91,7 @@ export class MovedDatesService {
   private mayMove(confirmation: ConfirmationRow, need: SupportNeed, window: Window, today: string): boolean {
     const place = this.directory.place(confirmation.placeId);
     // Places that may not be there would be left behind as free.
-    if (confirmation.inDoubt) return false;
+    if (confirmation.isShort) return false;
     if (confirmation.state === 'awaiting-call-back' || coverageGaps(confirmation, need).join() !== 'date') return false;
     return place !== undefined && partnerObstacles(place, today, window.latest).length === 0;
   }

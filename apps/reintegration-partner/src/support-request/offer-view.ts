@@ -47,6 +47,8 @@ export interface OfferedRequest {
   readonly partnerName: string;
   /** Services this partner was asked for. */
   readonly asked: readonly ServiceCode[];
+  /** Those of all its promises: it may be asked for others meanwhile. */
+  readonly promised: readonly ServiceCode[];
   readonly need: SupportNeed;
   /** Its own confirmation that stands or waits for a word; of several, the one that presses most. */
   readonly confirmation: OwnConfirmation | null;
@@ -144,7 +146,7 @@ export function partnerView(request: OfferedRequest, label: (code: ServiceCode) 
     region: need.region,
     plannedWeeks: window === null ? null : weeksAround(window),
     ageBand: need.ageBand,
-    ...(asked.some((code) => label(code).genderMatters) ? { gender: need.gender } : {}),
+    ...([...asked, ...request.promised].some((code) => label(code).genderMatters) ? { gender: need.gender } : {}),
     languages: need.languages,
     services: asked.map((code) => ({ code, title: label(code).title })),
     accessibility: need.accessibility,

@@ -88,7 +88,6 @@ test.each([
   ['the country changes', { country: 'AL', region: null }, { region: null }, 'place'],
   ['a place of risk lies where the partner is', { excludedPlaces: ['MD-BA'] }, {}, 'place-excluded'],
   ['one more person comes', { heads: { persons: 2, children: 0, adults: 2 } }, {}, 'units'],
-  ['a child comes', { heads: { persons: 1, children: 1, adults: 0 } }, {}, 'units'],
 ])('a confirmation ends when %s, and the services are asked for anew', (_, change, given, gap) => {
   const plan = planRequest(record({ confirmations: [confirmation(given)], offers: [offer('p1', 'confirmed')] }), need(change), find);
   expect(coverageGaps(confirmation(given), need(change))).toContain(gap);

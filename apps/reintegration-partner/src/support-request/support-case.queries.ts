@@ -134,7 +134,7 @@ export async function readCases(tx: Tx, caseRefs: readonly string[], beforeRevis
            'adults', (SELECT answered.adults FROM support_request answered WHERE answered.support_request_id = k.support_request_id),
            'requestId', k.support_request_id, 'revision', k.revision, 'organisation', k.organisation, 'placeId', k.partner_place_id,
            'lead', k.lead, 'state', k.state, 'validUntil', k.valid_until, 'reaffirmBy', k.reaffirm_by, 'affirmedAt', k.affirmed_at, 'recordedBy', k.recorded_by,
-           'inDoubt', k.in_doubt, 'conditions', k.conditions, 'othersConditions', k.others_conditions,
+           'inDoubt', k.in_doubt, 'isShort', k.short_of <> '{}', 'conditions', k.conditions, 'othersConditions', k.others_conditions,
            'acceptedArrivalAt', k.accepted_arrival_at, 'siteId', k.site_id, 'siteChanged', k.site_id IS DISTINCT FROM pl.site_id)
            ORDER BY k.confirmation_id), '[]')
         FROM confirmation k JOIN partner_place pl USING (partner_place_id)

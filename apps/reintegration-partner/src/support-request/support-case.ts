@@ -60,6 +60,8 @@ export interface ConfirmationRow extends LiveConfirmation {
   readonly reaffirmBy: string | null;
   /** Its ground has changed, and its partner has not said since that it stands. */
   readonly inDoubt: boolean;
+  /** It holds places that may not be there. */
+  readonly isShort: boolean;
   /** When the partner last said that it stands. */
   readonly affirmedAt: string;
   readonly recordedBy: string;
@@ -114,6 +116,7 @@ export type ToldPromise = Omit<
   | 'validUntil'
   | 'reaffirmBy'
   | 'inDoubt'
+  | 'isShort'
   | 'affirmedAt'
   | 'recordedBy'
   | 'state'

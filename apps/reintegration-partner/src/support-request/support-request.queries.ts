@@ -26,6 +26,7 @@ const MOST_PRESSING = `k.state = 'standing', k.state <> 'moved', NOT k.in_doubt,
 
 const OFFERED = `SELECT r.support_request_id AS "requestId", r.request_number::text AS "requestNumber", r.version, r.case_ref AS "caseRef",
     o.state, o.offered_at AS "offeredAt", o.answer_due_at AS "answerDueAt", o.partner_id AS "partnerId", o.services AS asked,
+    ARRAY(SELECT unnest(k.services) FROM confirmation k WHERE k.case_ref = o.case_ref AND k.partner_id = o.partner_id AND k.${IS_LIVE}) AS promised,
     (SELECT p.name FROM partner p WHERE p.partner_id = o.partner_id) AS "partnerName",
     o.offer_id AS "offerId", ${NEED} AS need, coalesce(a.scheduled_arrival_at, a.departed_at) AS "scheduledArrivalAt",
     CASE WHEN o.state IN ('open', 'silent') THEN false ELSE has_left(o.case_ref) END AS "hasLeft", ${hasPromise(`'standing'`)} AS "isConfirmed",

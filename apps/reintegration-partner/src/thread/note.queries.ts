@@ -123,7 +123,8 @@ export function honourable(tx: Tx, today: string, { limit, except }: Portion): P
        n.on_behalf AS "onBehalf", o.services, n.covers_from::text AS "coversFrom", n.covers_to::text AS "coversTo",
        now.fits AND NOT now.past AND (n.on_behalf IS NOT NULL OR n.channel IN ('account', 'link')) AND ${PAID_NO_WORSE}
          AND coalesce(o.services <@ n.services, false) AND (r.country, r.region) IS NOT DISTINCT FROM (seen.country, seen.region)
-         AND (r.gender, r.age_band) = (seen.gender, seen.age_band) AND r.accessibility <@ seen.accessibility AS fits
+         AND r.gender = seen.gender AND (r.age_band = seen.age_band OR (seen.age_band, r.age_band) = ('unknown', 'adult'))
+         AND r.accessibility <@ seen.accessibility AS fits
      FROM offer_note n JOIN offer o USING (offer_id) JOIN support_case c ON c.case_ref = n.case_ref
        JOIN support_request r ON r.support_request_id = c.support_request_id
        JOIN support_request seen ON seen.support_request_id = n.support_request_id,

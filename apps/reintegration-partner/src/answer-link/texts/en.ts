@@ -18,6 +18,7 @@ export const en: Texts = {
   dependants: 'People who travel along',
   inDoubt:
     'Something has changed since your promise: your places, the day of arrival or what is known of the person. Please read the request again and say whether your promise still stands.',
+  neededNow: 'Your support is needed from now on.',
   moved: 'The planned dates have changed. Your places are kept for the new ones until you answer.',
   staying: 'Your promise has ended, and another partner is being looked for. Until one takes over, you look after the person.',
   open: 'Read the request and answer',

@@ -21,6 +21,7 @@ export const es: Texts = {
   dependants: 'Personas que la acompañan',
   inDoubt:
     'Algo ha cambiado desde su promesa: sus plazas, el día de llegada o lo que se sabe de la persona. Vuelva a leer la solicitud y diga si su promesa sigue en pie.',
+  neededNow: 'Su apoyo se necesita desde ahora.',
   moved: 'Las fechas previstas han cambiado. Sus plazas quedan reservadas para las nuevas hasta que usted responda.',
   staying: 'Su promesa ha terminado y se busca otra entidad. Hasta que una tome el relevo, ustedes cuidan de la persona.',
   open: 'Leer la solicitud y responder',

@@ -22,6 +22,7 @@ export const fr: Texts = {
   dependants: 'Personnes qui l’accompagnent',
   inDoubt:
     'Quelque chose a changé depuis votre promesse : vos places, le jour d’arrivée ou ce que l’on sait de la personne. Relisez la demande et dites si votre promesse tient toujours.',
+  neededNow: 'Votre soutien est nécessaire dès maintenant.',
   moved: 'Les dates prévues ont changé. Vos places sont gardées pour les nouvelles jusqu’à votre réponse.',
   staying:
     'Votre promesse a pris fin et un autre partenaire est recherché. Jusqu’à ce qu’il prenne le relais, vous vous occupez de la personne.',

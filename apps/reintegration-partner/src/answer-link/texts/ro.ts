@@ -21,6 +21,7 @@ export const ro: Texts = {
   dependants: 'Persoane însoțitoare',
   inDoubt:
     'Ceva s-a schimbat de la promisiunea dumneavoastră: locurile, ziua sosirii sau ce se știe despre persoană. Citiți din nou cererea și spuneți dacă promisiunea rămâne valabilă.',
+  neededNow: 'Sprijinul dumneavoastră este necesar începând de acum.',
   moved: 'Datele planificate s-au schimbat. Locurile dumneavoastră sunt păstrate pentru noile date până când răspundeți.',
   staying:
     'Promisiunea dumneavoastră s-a încheiat și se caută alt partener. Până când acesta preia, dumneavoastră aveți grijă de persoană.',

@@ -18,6 +18,7 @@ export const sq: Texts = {
   dependants: 'Persona që udhëtojnë bashkë me të',
   inDoubt:
     'Diçka ka ndryshuar që nga premtimi juaj: vendet tuaja, dita e mbërritjes ose ajo që dihet për personin. Lexojeni sërish kërkesën dhe thoni nëse premtimi vlen ende.',
+  neededNow: 'Mbështetja juaj nevojitet që tani.',
   moved: 'Datat e planifikuara kanë ndryshuar. Vendet tuaja ruhen për datat e reja derisa të përgjigjeni.',
   staying: 'Premtimi juaj ka përfunduar dhe po kërkohet një partner tjetër. Derisa ai ta marrë përsipër, ju kujdeseni për personin.',
   open: 'Lexoni kërkesën dhe përgjigjuni',

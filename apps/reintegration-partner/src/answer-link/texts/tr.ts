@@ -18,6 +18,7 @@ export const tr: Texts = {
   dependants: 'Birlikte seyahat eden kişi sayısı',
   inDoubt:
     'Söz verdiğinizden beri bir şey değişti: yerleriniz, varış günü ya da kişi hakkında bilinenler. Lütfen talebi yeniden okuyun ve sözünüzün hâlâ geçerli olup olmadığını bildirin.',
+  neededNow: 'Desteğinize şu andan itibaren ihtiyaç var.',
   moved: 'Planlanan tarihler değişti. Siz yanıt verene kadar yerleriniz yeni tarihler için tutulur.',
   staying: 'Verdiğiniz söz sona erdi ve başka bir ortak aranıyor. O devralana kadar kişiyle siz ilgilenirsiniz.',
   open: 'Talebi okuyun ve yanıtlayın',
