@@ -22,7 +22,7 @@ function answeredWithin(timeoutMs: number): typeof fetch {
       waiting.abort(new DOMException('The bucket did not answer in time', 'TimeoutError'));
     }, timeoutMs);
     try {
-      return await fetch(url, { ...options, signal: waiting.signal });
+      return await fetch(url, { ...options, redirect: 'error', signal: waiting.signal });
     } finally {
       clearTimeout(timer);
     }
