@@ -19,6 +19,8 @@ const SPEAKING_FOR: readonly string[] = ['representative', 'guardian'];
 
 /** An alert is for two such roles at most, and names twenty: more accounts, which may be invented, would crowd the real one out. */
 const MOST_IN_A_ROLE = 8;
+const isFull = (role: string, letIn: AccessListView['items']): boolean =>
+  letIn.filter((each) => each.role === role).length >= MOST_IN_A_ROLE;
 
 /** Who looks after one person comes by invitation to that case and sees no other (design 10, ruling 22). */
 @Injectable()
@@ -38,8 +40,8 @@ export class AccessService {
     }
     return this.cases.perform(caller, { caseRef, right: 'return.invite' }, async (tx, standing, now) => {
       const { userId, role, ...details } = dto;
-      const inRole = (await listAccess(tx, standing.returnId)).filter((each) => each.role === role);
-      if (inRole.length >= MOST_IN_A_ROLE && !inRole.some((each) => each.userId === userId))
+      const letIn = await listAccess(tx, standing.returnId);
+      if (isFull(role, letIn) && !letIn.some((each) => each.userId === userId && each.role === role))
         throw new Problem('too-many-let-in', 409, 'The case has as many people in this role as it may. End the access of one first.');
       await this.acts.record(tx, standing, {
         kind: 'invite',
@@ -88,7 +90,7 @@ export class AccessService {
     return this.transactions.run(caller, async (tx) => {
       const { returnId, state } = await seenCase(tx, caller, caseRef, 'return.read-access');
       const items = await listAccess(tx, returnId);
-      const fullRoles = INVITED_ROLES.filter((role) => items.filter((each) => each.role === role).length >= MOST_IN_A_ROLE);
+      const fullRoles = INVITED_ROLES.filter((role) => isFull(role, items));
       return { items, fullRoles, isDraft: state === 'draft' };
     });
   }
