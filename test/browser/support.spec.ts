@@ -403,7 +403,7 @@ describe('what decides who helps at the destination, in the console', () => {
     expect((await mesh.send('olga.officer', 'post', `/api/returns/${caseRef}/consents`, no)).status).toBe(201);
     const worse = {
       ...{ indicator: 'wgi-political-stability', value: '2', publisher: 'invented', edition: 'newer', referencePeriod: 'last year' },
-      ...{ referenceEnd: dayFrom(mesh, -1), licence: 'none', source: 'invented for this test' },
+      ...{ referenceEnd: dayFrom(mesh, 0), licence: 'none', source: 'invented for this test' },
     };
     expect((await mesh.send('ana.analyst', 'post', '/api/countries/GE/indicators', worse)).status).toBe(201);
     await until(async () => (await mesh.get('olga.officer', `/api/risk-reviews?caseRef=${caseRef}`)).body.items.length === 2);

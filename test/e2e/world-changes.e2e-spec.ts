@@ -61,9 +61,9 @@ test('figures that raise the level of a destination suspend what is approved for
   const caseRef = await approved('GE', 'GE-TB');
   const answer = await mesh.send('ana.analyst', 'post', '/api/countries/GE/indicators', {
     ...{ indicator: 'wgi-political-stability', value: '2', publisher: 'invented', edition: 'newer', referencePeriod: 'last year' },
-    ...{ referenceEnd: dayFrom(mesh, -1), licence: 'none', source: 'invented for this test' },
+    ...{ referenceEnd: dayFrom(mesh, 0), licence: 'none', source: 'invented for this test' },
   });
-  expect(answer.status).toBe(201);
+  expect([answer.status, answer.body.changed]).toEqual([201, true]);
   expect(openOf(await inState(mesh, caseRef, 'suspended')).length).toBeGreaterThan(0);
 });
 
