@@ -32,8 +32,10 @@ const DERIVED: Readonly<Record<string, Derived | undefined>> = {
 /** What rules look at instead of a fact that is asked. */
 export const judgedAs = (fact: string): string => Object.keys(DERIVED).find((derived) => DERIVED[derived]?.asks === fact) ?? fact;
 
-/** Those that are not on file. Who had too little time to decide consents once more. */
-export function papersBehind(fact: string, { evidence }: PlannedReturn): readonly string[] {
+/** Those that are not on file. Who had too little time to decide consents once more; what a new danger has outdated is made anew. */
+export function papersBehind(fact: string, { evidence, facts }: PlannedReturn): readonly string[] {
+  if (fact === 'assessmentStatus' && facts[fact] === 'outdated') return ['EV-01'];
+  if (fact === 'travelFitness' && facts[fact] === 'not-assessed') return ['EV-17'];
   const papers = DERIVED[fact]?.papers ?? [];
   const missing = papers.filter(
     (paper) => !evidence.some(({ kind, outcome, counts }) => counts && kind === paper && outcome === 'favourable'),

@@ -5,7 +5,9 @@ import type { RecordOrigin } from '../evidence/evidence-retraction.js';
 import { FACTS_PER_PERSON } from '../facts/derived-facts.js';
 import type { SaidByOthers } from '../facts/warnings.js';
 import type { ConsentCode } from '../person/consent-facts.js';
-import type { KeptEvidence } from './next-revision.js';
+import type { KeptEvidence } from './evidence-on-file.js';
+import { DANGERS } from './new-danger.js';
+import type { NewDanger } from './new-danger.js';
 
 /** The current revision as it is stored: sealed parts as they are. */
 export interface StoredCase {
@@ -18,6 +20,7 @@ export interface StoredCase {
   readonly submittedOn: string;
   readonly evidence: readonly KeptEvidence[];
   readonly evidenceEnds: Readonly<Record<string, string | null>>;
+  readonly newDangers: readonly NewDanger[];
   readonly disclosedBefore: boolean;
   /** Whether anything was ever sealed, and is not erased. */
   readonly isSealed: boolean;
@@ -41,6 +44,7 @@ interface Row {
   submitted_on: string;
   evidence: (EvidenceRow & Pick<KeptEvidence, 'evidenceId' | 'plannedFor' | 'madeFor' | 'about' | 'foundAmong' | 'filed'>)[] | null;
   evidence_ends: StoredCase['evidenceEnds'];
+  new_dangers: NewDanger[];
   disclosed_before: boolean;
   is_sealed: boolean;
   identities: { personRef: string; sealed: string; firstNames: string | null; formerNumbers: string | null }[] | null;
@@ -71,6 +75,15 @@ export const MADE_FOR = `'plannedFor', (SELECT json_build_object('earliest', w.w
       'transit', (SELECT w.facts -> 'transitCountries' FROM return_revision w WHERE e.kind = 'EV-22' AND w.return_id = e.return_id AND w.revision = e.revision))
     FROM (SELECT) one LEFT JOIN (SELECT w.destination_country, w.destination_region ${FIRST_PLACE} ORDER BY w.revision LIMIT 1) f (country, region) ON true)`;
 
+/** Of `return_revision v`: each danger that it holds, with the revision after the last one that did not. */
+export const NEW_DANGERS = `(SELECT coalesce(json_agg(json_build_object('name', d.name, 'revision', since.revision,
+      'on', (since.recorded_at AT TIME ZONE 'UTC')::date, 'wasUnknown', other.value IS NULL)), '[]')
+    FROM (VALUES ${DANGERS.map(({ name, value }) => `('${name}', '${value}')`).join(', ')}) d (name, value)
+    CROSS JOIN LATERAL (SELECT w.revision, w.facts ->> d.name AS value FROM return_revision w
+      WHERE w.return_id = v.return_id AND w.facts ->> d.name IS DISTINCT FROM d.value ORDER BY w.revision DESC LIMIT 1) other
+    JOIN return_revision since ON since.return_id = v.return_id AND since.revision = other.revision + 1
+    WHERE v.revision > 1 AND v.facts ->> d.name = d.value)`;
+
 /** The guard's `persons_concerned(e)`, from the revision at hand: a call for each paper cost more than the rest of the statement. */
 const ABOUT = `coalesce(to_jsonb(nullif(e.persons, '{}')), nullif(jsonb_path_query_array(filed.persons, '$[*].personRef'), '[]'))`;
 
@@ -89,7 +102,7 @@ const CURRENT = `
             FROM evidence e LEFT JOIN return_revision filed ON filed.return_id = e.return_id AND filed.revision = e.revision
            WHERE e.return_id = p.return_id
              AND NOT EXISTS (SELECT FROM evidence_retraction x WHERE x.return_id = e.return_id AND x.evidence_id = e.evidence_id)) AS evidence,
-         disclosed_before(p.return_id), k.return_id IS NOT NULL AS is_sealed,
+         ${NEW_DANGERS} AS new_dangers, disclosed_before(p.return_id), k.return_id IS NOT NULL AS is_sealed,
          (SELECT json_agg(json_build_object('personRef', i.person_ref, 'sealed', encode(i.sealed, 'base64'),
                    'firstNames', encode(i.first_names, 'base64'), 'formerNumbers', encode(i.former_numbers, 'base64')))
             FROM person_identity i WHERE i.return_id = p.return_id) AS identities,
@@ -131,6 +144,7 @@ function storedCaseOf(row: Row): StoredCase {
     submittedOn: row.submitted_on,
     evidence: (row.evidence ?? []).map(evidenceOf),
     evidenceEnds: row.evidence_ends,
+    newDangers: row.new_dangers,
     disclosedBefore: row.disclosed_before,
     isSealed: row.is_sealed,
     identities: (row.identities ?? []).map(({ personRef, sealed, firstNames, formerNumbers }) => ({

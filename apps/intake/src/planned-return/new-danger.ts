@@ -1,14 +1,14 @@
-import { concerns } from '@safeguard/contracts';
-import type { CodedPerson, EvidenceKind, EvidenceRecord, FactName, Facts } from '@safeguard/contracts';
-import { statedFacts } from '../facts/derived-facts.js';
+import type { CodedPerson, EvidenceKind, EvidenceRecord, FactName, Facts, FieldProblem } from '@safeguard/contracts';
 
 /** What somebody concluded on a paper, and the dangers that it had to weigh. */
 interface Conclusion {
   readonly fact: FactName;
   readonly paper: EvidenceKind;
+  /** Made for the same dangers, and read by no fact. */
+  readonly furtherPapers: readonly EvidenceKind[];
   readonly reassuring: readonly unknown[];
   readonly awaited: string;
-  readonly dangers: Readonly<Partial<Record<FactName, readonly unknown[]>>>;
+  readonly dangers: Readonly<Partial<Record<FactName, readonly string[]>>>;
 }
 
 const YES = ['yes'];
@@ -18,6 +18,7 @@ const CONCLUSIONS: readonly Conclusion[] = [
   {
     fact: 'assessmentStatus',
     paper: 'EV-01',
+    furtherPapers: ['EV-02', 'EV-31', 'EV-34'],
     reassuring: ['done'],
     awaited: 'outdated',
     dangers: {
@@ -34,43 +35,100 @@ const CONCLUSIONS: readonly Conclusion[] = [
   {
     fact: 'travelFitness',
     paper: 'EV-17',
+    furtherPapers: ['EV-35'],
     reassuring: ['fit', 'fit-with-conditions'],
     awaited: 'not-assessed',
     dangers: { selfHarmRisk: YES, seriousIllness: YES, pregnancy: ['late', 'recent-birth'] },
   },
 ];
 
-interface Told {
-  readonly facts: Facts;
-  readonly persons: readonly CodedPerson[];
+/** Each fact with each value that makes it a danger. */
+export const DANGERS = CONCLUSIONS.flatMap(({ dangers }) =>
+  Object.entries(dangers).flatMap(([name, values]) => values.map((value) => ({ name: name as FactName, value }))),
+);
+
+/** With which revision, and on which day (UTC), something came onto the file. */
+export interface Filing {
+  readonly revision: number;
+  readonly on: string;
 }
 
-interface OnFile extends Told {
-  readonly evidence: readonly (EvidenceRecord & { readonly filed?: { readonly on: string } })[];
+/** A danger that the file holds, and did not hold from the start. */
+export interface NewDanger extends Filing {
+  readonly name: FactName;
+  /** Nobody had said otherwise. */
+  readonly wasUnknown: boolean;
 }
 
-/** With the fitness of whoever returns, not the least of all who travel. */
-const ownFacts = ({ facts, persons }: Told): Facts => ({ ...facts, ...statedFacts(facts, persons) });
+/** Without `filed`: it is being added. */
+type Paper = Pick<EvidenceRecord, 'validFrom'> & {
+  readonly kind: string;
+  readonly outcome: string;
+  readonly basis: string;
+  readonly persons?: readonly string[] | null;
+  readonly filed?: Filing;
+};
+
+interface Endangered {
+  readonly persons: readonly Pick<CodedPerson, 'personRef' | 'role'>[];
+  readonly newDangers: readonly NewDanger[];
+}
+
+/** Those of the file that stay, and those that the change to `facts` brings. */
+export function dangersAfter(file: Endangered & { readonly facts: Facts }, facts: Facts, today: string): NewDanger[] {
+  return DANGERS.filter(({ name, value }) => facts[name] === value).flatMap(({ name, value }) =>
+    file.facts[name] === value
+      ? file.newDangers.filter((danger) => danger.name === name)
+      : [{ name, revision: Infinity, on: today, wasUnknown: file.facts[name] === undefined }],
+  );
+}
+
+/** To fill in a blank on the day on which a paper was filed is copying what it says. */
+const isFiledBefore = ({ filed }: Paper, danger: NewDanger): boolean =>
+  filed !== undefined && filed.revision < danger.revision && !(danger.wasUnknown && filed.on === danger.on);
+
+/** A paper that is no newer than one from before the danger is that one once more. */
+function knowsOf(danger: NewDanger, paper: Paper, alike: readonly Paper[]): boolean {
+  if (isFiledBefore(paper, danger)) return false;
+  return paper.validFrom >= danger.on || alike.every((old) => !isFiledBefore(old, danger) || old.validFrom < paper.validFrom);
+}
+
+/** Favourable papers of a kind about whoever returns. */
+function hers<P extends Paper>(kind: EvidenceKind, papers: readonly P[], { persons }: Endangered): P[] {
+  const principal = persons.find(({ role }) => role === 'principal')?.personRef ?? '';
+  const isAboutHer = (named: readonly string[]): boolean => named.length === 0 || named.includes(principal);
+  return papers.filter((paper) => paper.kind === kind && paper.outcome === 'favourable' && isAboutHer(paper.persons ?? []));
+}
+
+function unaware<P extends Paper>(alike: readonly P[], { dangers }: Conclusion, { newDangers }: Endangered): P[] {
+  return alike.filter((paper) => newDangers.some((danger) => danger.name in dangers && !knowsOf(danger, paper, alike)));
+}
 
 /**
- * Conclusions that were drawn before a danger was known, each with the value that asks for it anew. Not where a newer paper is `added`
- * with it, nor where a blank is filled in on the day on which the paper was filed: that is copying what it says.
+ * Safety plans, conferences, senior notes and specialists' opinions from before a danger: they count no more. Assessment and certificate
+ * stay, since they answer older findings and speak of companions too: what was concluded on them is `outdatedByDanger`.
  */
-export function outdatedByDanger(file: OnFile, next: Told, added: readonly EvidenceRecord[], today: string): Facts {
-  const [before, after] = [ownFacts(file), ownFacts(next)];
-  const principal = next.persons.find(({ role }) => role === 'principal')?.personRef ?? '';
-  const outdated = CONCLUSIONS.filter(({ fact, paper, reassuring, dangers }) => {
-    if (!reassuring.includes(before[fact]) || !reassuring.includes(after[fact])) return false;
-    const isHers = (record: EvidenceRecord): boolean =>
-      record.kind === paper && record.outcome === 'favourable' && record.basis !== 'stated' && concerns(record, principal);
-    const papers = file.evidence.filter(isHers);
-    const isNewer = ({ validFrom }: EvidenceRecord): boolean => validFrom >= today || papers.every((old) => old.validFrom < validFrom);
-    if (added.filter(isHers).some(isNewer)) return false;
-    const isBeingCopied = papers.length === 0 || papers.some(({ filed }) => filed?.on === today);
-    return Object.entries(dangers).some(([name, values]) => {
-      const [was, now] = [before[name as FactName], after[name as FactName]];
-      return values.includes(now) && was !== now && (was !== undefined || !isBeingCopied);
-    });
+export function madeBeforeDanger<P extends Paper>(papers: readonly P[], file: Endangered): P[] {
+  return CONCLUSIONS.flatMap((of) => of.furtherPapers.flatMap((kind) => unaware(hers(kind, papers, file), of, file)));
+}
+
+/** Conclusions that rest only on papers from before a danger, each with the value that asks for it anew. */
+export function outdatedByDanger(papers: readonly Paper[], file: Endangered, own: Facts): Facts {
+  const outdated = CONCLUSIONS.filter((conclusion) => {
+    if (!conclusion.reassuring.includes(own[conclusion.fact])) return false;
+    const alike = hers(conclusion.paper, papers, file);
+    const old = unaware(alike, conclusion, file);
+    return old.length > 0 && alike.every((paper) => old.includes(paper) || paper.basis === 'stated');
   });
   return Object.fromEntries(outdated.map(({ fact, awaited }) => [fact, awaited]));
+}
+
+/** Refuses to draw an `outdated` conclusion anew. A request that tells of a danger is heard, whatever else it says. */
+export function concludedAnew(outdated: Facts, before: Facts, dangers: readonly NewDanger[]): FieldProblem[] {
+  if (dangers.some(({ revision }) => revision === Infinity)) return [];
+  return CONCLUSIONS.filter(({ fact, reassuring }) => fact in outdated && !reassuring.includes(before[fact])).map(({ fact, paper }) => ({
+    pointer: `/facts/${fact}`,
+    rule: 'new-danger',
+    detail: `a danger came onto the file after the last ${paper}: this takes a newer one`,
+  }));
 }

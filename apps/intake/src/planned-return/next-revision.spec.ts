@@ -1,3 +1,4 @@
+import type { EvidenceKind, EvidenceRecord } from '@safeguard/contracts';
 import { baselineEvidence, baselineFacts } from '@safeguard/testing';
 import type { Identity } from '../person/identity.js';
 import { FieldReading } from './field-reading.js';
@@ -45,6 +46,7 @@ describe('what is on file', () => {
     addedServices: [],
     excludedPlaces: [],
     evidence: papers.map((record) => ({ ...record, evidenceId: record.kind, plannedFor: null, about: ['boy'] })),
+    newDangers: [],
     evidenceEnds: {},
     submittedOn: TODAY,
   };
@@ -133,6 +135,39 @@ describe('what is on file', () => {
       const brought = [{ validFrom: '2026-02-21' }, { validFrom: EARLIER }, { validFrom: TODAY, basis: 'stated' }] as const;
       const statuses = brought.map((more) => concluded({ ...threats, evidence: [{ ...assessment, ...more }] })[0]);
       expect(statuses).toEqual(['done', 'outdated', 'outdated']);
+    });
+
+    describe('and that is on file since', () => {
+      const paper = (kind: EvidenceKind, more: Partial<EvidenceRecord> = {}) => ({ ...papers[0]!, kind, validFrom: EARLIER, ...more });
+      const old = (record: EvidenceRecord) => ({ ...filedOn(EARLIER)[0]!, ...record });
+      const FURTHER = ['EV-02', 'EV-31', 'EV-34', 'EV-35'] as const;
+      const threatened = (assessmentStatus: string): CaseFile => ({
+        ...onFile,
+        facts: { ...onFile.facts, threatsReceived: 'yes', assessmentStatus },
+        evidence: [...filedOn(EARLIER), ...FURTHER.map((kind) => old(paper(kind)))],
+        newDangers: [{ name: 'threatsReceived', revision: 2, on: '2026-02-25', wasUnknown: false }],
+      });
+      const counting = (patch: Partial<ReturnPatch>) =>
+        FURTHER.filter((kind) => next(patch, threatened('outdated')).after.evidence.some((record) => record.kind === kind));
+
+      test.each(['none', 'outdated'])('keeps an assessment that is %s from being called done on the old paper', (status) => {
+        const refusals = (...evidence: EvidenceRecord[]) =>
+          nextRevision(threatened(status), { ...NO_PATCH, facts: { assessmentStatus: 'done' }, evidence }, [], TODAY, String).problems;
+        for (const problems of [refusals(), refusals(paper('EV-01'))]) expect(problems).toMatchObject([{ rule: 'new-danger' }]);
+        expect(refusals(paper('EV-01', { validFrom: '2026-02-25' }))).toEqual([]);
+      });
+
+      test('outdates one that was called done before, and keeps no further danger out', () => {
+        expect(concluded({}, threatened('done'))[0]).toBe('outdated');
+        expect(concluded({ facts: { assessmentStatus: 'done', retrafficked: 'yes' } }, threatened('outdated'))[0]).toBe('outdated');
+      });
+
+      test('ends the papers that had to weigh it, until they are made anew or it turns out to be a slip', () => {
+        expect(counting({})).toEqual(['EV-35']);
+        expect(counting({ facts: { selfHarmRisk: 'yes' } })).toEqual([]);
+        expect(counting({ evidence: [paper('EV-02'), paper('EV-31', { validFrom: TODAY })] })).toEqual(['EV-31', 'EV-35']);
+        expect(counting({ facts: { threatsReceived: 'no', assessmentStatus: 'done' } })).toEqual(FURTHER);
+      });
     });
 
     test('a blank is filled in from a paper on the day of its filing, and is news afterwards; a no that turns is news at once', () => {

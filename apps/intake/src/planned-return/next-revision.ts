@@ -1,34 +1,24 @@
 import { isDeepStrictEqual } from 'node:util';
-import { concerns } from '@safeguard/contracts';
 import type { CodedPerson, EvidenceRecord, Facts, FieldProblem, ServiceCode, TravelWindow } from '@safeguard/contracts';
 import type { EvidenceInput } from '../evidence/read-evidence.js';
 import type { RevisionContent } from '../facts/additive-revision.js';
 import { leadsToOwnCountry } from '../facts/contradictions.js';
 import { FACTS_PER_PERSON, statedFacts } from '../facts/derived-facts.js';
-import { isPersonOnFile, isSamePerson, mayBeAgain } from '../facts/same-person.js';
+import { isPersonOnFile, isSamePerson } from '../facts/same-person.js';
 import type { BeforeCorrection } from '../facts/same-person.js';
 import { correctedIdentity } from '../person/corrected-identity.js';
 import type { Identity } from '../person/identity.js';
 import type { PersonInput } from '../person/read-persons.js';
 import { addedServicesProblems, withTracing } from './added-services.js';
-import { isForPlan } from './made-for-place.js';
-import type { MadeForPlan } from './made-for-place.js';
-import { outdatedByDanger } from './new-danger.js';
+import { evidenceOnFile, papersForPlan } from './evidence-on-file.js';
+import type { KeptEvidence, PersonOfReturn } from './evidence-on-file.js';
+import { concludedAnew, dangersAfter, outdatedByDanger } from './new-danger.js';
+import type { NewDanger } from './new-danger.js';
 import { codedRecord, referredEvidence, statedPerson } from './new-registration.js';
 import type { ReferredPerson } from './new-registration.js';
 import { evidenceEnds, overtakenFacts, prepareRevision } from './prepare-revision.js';
 import type { PreparedRevision } from './prepare-revision.js';
 import type { ReturnPatch } from './read-patch.js';
-
-export interface KeptEvidence extends EvidenceRecord, MadeForPlan {
-  readonly evidenceId: string;
-  /** Whom it is about: who is named in it, or who was on the return when it was recorded. null: nobody was. */
-  readonly about: readonly string[] | null;
-  /** Of an adverse record: everybody who was on the return when it was recorded. */
-  readonly foundAmong?: readonly PersonOfReturn[] | null;
-  /** With which revision, and on which day (UTC), it came onto the file. */
-  readonly filed?: { readonly revision: number; readonly on: string };
-}
 
 /** The current revision, opened: coded parts as stored, sealed ones in the clear. */
 export interface CaseFile {
@@ -45,6 +35,7 @@ export interface CaseFile {
   readonly addedServices: readonly ServiceCode[];
   readonly excludedPlaces: readonly string[];
   readonly evidence: readonly KeptEvidence[];
+  readonly newDangers: readonly NewDanger[];
   /** What counted when the revision was made, and was judged. */
   readonly evidenceEnds: PreparedRevision['evidenceEnds'];
   readonly submittedOn: string;
@@ -67,8 +58,6 @@ export interface NextRevision {
   /** Papers of somebody in whose place another person returns now. */
   readonly setAside: readonly string[];
 }
-
-type PersonOfReturn = Pick<CodedPerson, 'personRef' | 'role'>;
 
 const known = (value: string): string | undefined => (value === 'unknown' ? undefined : value);
 
@@ -157,51 +146,6 @@ function nextFacts(before: Facts, stated: Facts, unknown: readonly string[]): Fa
   return { ...Object.fromEntries(left), ...stated };
 }
 
-/**
- * Who came later in the role of somebody whom a finding is against and who is gone: it may be the same child with another birth date. In
- * another role, who may be that one by name or number.
- */
-function inTheirPlace({ kind, about, foundAmong }: KeptEvidence, { persons, identities }: Plan): string[] {
-  const then = foundAmong ?? [];
-  const isIn = (list: readonly PersonOfReturn[], person: PersonOfReturn): boolean =>
-    list.some((each) => each.personRef === person.personRef);
-  const gone = then
-    // A companion's no to the return leaves with him.
-    .filter(({ role }) => kind !== 'EV-12' || role === 'principal')
-    .filter((person) => about?.includes(person.personRef) === true && !isIn(persons, person));
-  const follows = (person: PersonOfReturn): boolean =>
-    gone.some(({ role, personRef }) => role === person.role || mayBeAgain(identities.get(personRef), identities.get(person.personRef)));
-  return persons.filter((person) => !isIn(then, person) && follows(person)).map(({ personRef }) => personRef);
-}
-
-/** A record that names nobody is about everybody who was there: not about who joins them later (domain reference 4.0, Persons). */
-function ofItsPersons(record: KeptEvidence, plan: Plan): KeptEvidence {
-  const { about } = record;
-  if (about === null || plan.persons.every(({ personRef }) => about.includes(personRef))) return record;
-  return { ...record, persons: [...about, ...inTheirPlace(record, plan)] };
-}
-
-type Plan = Pick<CaseFile, 'evidence' | 'travelWindow' | 'facts' | 'identities'> & { readonly persons: readonly PersonOfReturn[] };
-
-type Filed = EvidenceRecord & Pick<KeptEvidence, 'filed'>;
-
-/** A paper may bear tomorrow's date. By its date it would answer a finding of today that was made when it lay on the file already. */
-function isOvertaken({ kind, outcome, validFrom, filed, persons = [] }: Filed, all: readonly Filed[]): boolean {
-  if (outcome === 'adverse' || filed === undefined || validFrom <= filed.on) return false;
-  const later = all.filter((other) => other.kind === kind && (other.filed?.revision ?? Infinity) > filed.revision);
-  const ofSame = later.filter((other) => persons.length === 0 || persons.some((personRef) => concerns(other, personRef)));
-  return ofSame.some((other) => other.outcome === 'adverse' && other.validFrom >= filed.on && other.validFrom < validFrom);
-}
-
-/** The evidence of a file as it counts for its people, its window and its place, and beside what is being `added`. */
-export function evidenceOnFile(plan: Plan, added: readonly EvidenceRecord[] = []): EvidenceRecord[] {
-  const { evidence, travelWindow, facts } = plan;
-  const all = [...evidence, ...added];
-  return evidence
-    .filter((record) => isForPlan(record, travelWindow, facts) && !isOvertaken(record, all))
-    .map((record) => codedRecord(ofItsPersons(record, plan)));
-}
-
 function isOvercounted(file: CaseFile, counting: readonly EvidenceRecord[], today: string): boolean {
   const ends = evidenceEnds(counting, today);
   return Object.entries(file.evidenceEnds).some(([kind, judged]) => {
@@ -234,13 +178,13 @@ export function nextRevision(
   const askedAnew = [...patch.unknown, ...notTakenOver(file, patch)];
   const counting = {
     evidence: kept,
+    newDangers: file.newDangers,
     travelWindow,
     facts: nextFacts(file.facts, patch.facts, askedAnew),
     persons: persons.map(statedPerson),
     identities: new Map([...file.identities, ...persons.map(({ personRef, input }) => [personRef, input.identity ?? {}] as const)]),
   };
   const added = referred.evidence.map(codedRecord);
-  const evidence = [...evidenceOnFile(counting, added), ...added];
   const companionsKnown = patch.companionsKnown ?? (persons.length > 1 || file.persons.length > 1 || file.facts.dependentChildren === 'no');
   const excludedPlaces =
     patch.placesOfRisk === undefined ? file.excludedPlaces : [...new Set(patch.placesOfRisk.map(({ place }) => place))];
@@ -248,7 +192,7 @@ export function nextRevision(
     disclosedBefore: file.disclosedBefore,
     persons: persons.map(statedPerson),
     companionsKnown,
-    evidence,
+    evidence: evidenceOnFile(counting, added),
     travelWindow,
     placesOfRisk: excludedPlaces,
     today,
@@ -268,9 +212,11 @@ export function nextRevision(
   ]);
   const statedNow = { facts: patch.facts, persons: patch.persons === undefined ? [] : stated.persons };
   const asTold = prepareRevision({ ...stated, facts: told }, statedNow);
-  const outdated = outdatedByDanger(file, asTold.revision, added, today);
-  const { problems: contradictions, revision: prepared } =
-    Object.keys(outdated).length === 0 ? asTold : prepareRevision({ ...stated, facts: { ...told, ...outdated } }, statedNow);
+  // Findings and companions bring dangers too: which papers they outdate shows only now.
+  const endangered = { ...counting, newDangers: dangersAfter(file, asTold.revision.facts, today) };
+  const evidence = evidenceOnFile(endangered, added);
+  const outdated = outdatedByDanger(papersForPlan(endangered, added), endangered, told);
+  const { revision: prepared } = prepareRevision({ ...stated, evidence, facts: { ...told, ...outdated } }, statedNow);
   const { facts, persons: codedPersons, disclosures } = prepared;
   const listed = patch.addedServices ?? file.addedServices;
   problems.push(...addedServicesProblems(file.addedServices, listed, facts));
@@ -281,7 +227,7 @@ export function nextRevision(
   }
   const before = { ...file, keptFacts: file.disclosures, evidence: evidenceOnFile(file) };
   return {
-    problems: [...problems, ...referred.problems, ...contradictions],
+    problems: [...problems, ...referred.problems, ...asTold.problems, ...concludedAnew(outdated, asBefore.facts, endangered.newDangers)],
     next: {
       before,
       after: { facts, keptFacts: disclosures, persons: codedPersons, travelWindow, addedServices, excludedPlaces, evidence },

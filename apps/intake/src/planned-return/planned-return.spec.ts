@@ -13,6 +13,7 @@ import { ArrivalService } from '../arrival/arrival.service.js';
 import { SupportService } from '../support/support.service.js';
 import { loadCaseStandings } from './case-standing.queries.js';
 import { listReturns } from './return-list.queries.js';
+import type { ReturnView } from './return-view.dto.js';
 
 let intake: RunningIntake;
 let http: ReturnType<typeof supertest>;
@@ -1169,13 +1170,24 @@ describe('evidence', () => {
       expect(await says(caseRef, safe, 'ida.identifier')).toMatchObject({ changed: true });
     });
 
-    test('threats that she reports outdate the assessment, until there is a new one', async () => {
-      const { caseRef } = await toldBy('konrad.counsellor', { threatsReceived: 'yes' });
-      expect((await viewOf(caseRef)).facts.assessmentStatus).toBe('outdated');
+    test.each(['konrad.counsellor', 'olga.officer'] as const)('threats that %s enters outdate assessment and safety plan', async (user) => {
+      const { caseRef } = await registered();
+      await invite(caseRef, 'konrad.counsellor', 'counsellor');
+      const plan = record({ kind: 'EV-02', issuerRole: 'counsellor' });
+      const onFile = async () => {
+        const { facts, evidence } = (await viewOf(caseRef)) as ReturnView;
+        return [facts['assessmentStatus'], ...evidence.filter(({ kind }) => kind === 'EV-02').map(({ counts }) => counts)];
+      };
+      await says(caseRef, { evidence: [plan] });
+      await says(caseRef, { facts: { threatsReceived: 'yes' } }, user);
+      await says(caseRef, { facts: { otherDebts: 'yes' } });
+      expect(await onFile()).toEqual(['outdated', false]);
       const done = { facts: { assessmentStatus: 'done' } };
-      expect(await says(caseRef, done)).toMatchObject(warnedOf('#/facts/assessmentStatus'));
-      await says(caseRef, { ...done, evidence: [record({ kind: 'EV-01', issuerRole: 'assessor' })] });
-      expect((await viewOf(caseRef)).facts).toMatchObject({ assessmentStatus: 'done', threatsReceived: 'yes' });
+      expect(await says(caseRef, done)).toMatchObject({ errors: [{ pointer: '#/facts/assessmentStatus', rule: 'new-danger' }] });
+      const { evidenceIds } = await says(caseRef, { ...done, evidence: [record({ kind: 'EV-01', issuerRole: 'assessor' }), plan] });
+      expect(await onFile()).toEqual(['done', false, true]);
+      await withdraws(caseRef, evidenceIds[0] as string);
+      expect(await onFile()).toEqual(['outdated', false, true]);
     });
 
     test('where she was recruited is added to and made more precise, and not replaced', async () => {

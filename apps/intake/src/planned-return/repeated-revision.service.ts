@@ -5,7 +5,7 @@ import { withTracing } from './added-services.js';
 import type { CaseStanding } from './case-standing.js';
 import { loadCurrentCase, raiseRevision } from './current-case.queries.js';
 import { factsOnRecord } from './facts-on-record.js';
-import { evidenceOnFile } from './next-revision.js';
+import { evidenceOnFile } from './evidence-on-file.js';
 import { evidenceEnds } from './prepare-revision.js';
 import { insertCaseRows } from './registration.queries.js';
 import { revisionRow } from './revision-rows.js';

@@ -20,6 +20,7 @@ import { reviewView, supportView } from './other-services-view.js';
 import { deriveState } from './return-state.js';
 import type { DerivedState } from './return-state.js';
 import { isForPlan } from './made-for-place.js';
+import { madeBeforeDanger } from './new-danger.js';
 import type { EvidenceRecordView, IdentityView, ReturnView } from './return-view.dto.js';
 import { keepLook, loadDetail, loadFamilyAdults, loadSealed, whoMay } from './return-view.queries.js';
 import type { DetailRow, EvidenceView } from './return-view.queries.js';
@@ -147,9 +148,7 @@ function view(
     facts: seesAll ? facts : factsOfTheirs(facts, roles),
     asked: (detail?.asked ?? []).filter(({ fact }) => seesAll || fact in factsOfTheirs({ [fact]: null }, roles)),
     persons: (detail?.persons ?? []).map((person) => (seesAll ? person : personOfTheirs(person, roles))),
-    evidence: (detail?.evidence ?? []).map((record) =>
-      evidenceView(record, texts.get(record.evidenceId)?.document ?? null, isForPlan(record, travelWindow, facts)),
-    ),
+    evidence: detail === undefined ? [] : evidenceViews(detail, texts),
     hints: own ? (detail?.hints ?? []) : [],
     addedServices: detail?.addedServices ?? [],
     excludedPlaces: isShown('return.excluded-places', roles) ? (detail?.excludedPlaces ?? []) : [],
@@ -199,6 +198,18 @@ async function partyView(tx: Tx, returnId: string, detail: DetailRow | undefined
 function responsibleOf(detail: DetailRow): ReturnView['responsible'] {
   const { responsibleOfficer: officer, team, deputy, deputyFrom, deputyUntil } = detail;
   return { officer, team, deputy: deputy === null ? null : { user: deputy, from: deputyFrom, until: deputyUntil } };
+}
+
+function evidenceViews(detail: DetailRow, texts: ReadonlyMap<string, ActText>): EvidenceRecordView[] {
+  const papers = (detail.evidence ?? []).map((each) => ({
+    ...each,
+    filed: { revision: each.revision, on: dayOf(new Date(each.recordedAt)) },
+  }));
+  const forPlan = papers.filter((paper) => isForPlan(paper, windowOf(detail.windowEarliest, detail.windowLatest), detail.facts));
+  const outdated = madeBeforeDanger(forPlan, detail);
+  return papers.map((paper) =>
+    evidenceView(paper, texts.get(paper.evidenceId)?.document ?? null, forPlan.includes(paper) && !outdated.includes(paper)),
+  );
 }
 
 /** Who issued it by name is sealed and read apart. */

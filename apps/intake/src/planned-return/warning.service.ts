@@ -23,9 +23,10 @@ import {
 import type { SaidByOthers, Statement } from '../facts/warnings.js';
 import type { PersonInput } from '../person/read-persons.js';
 import { saidByOthers } from './current-case.queries.js';
+import type { KeptEvidence } from './evidence-on-file.js';
 import { isForPlan } from './made-for-place.js';
 import { personsLeftOut } from './next-revision.js';
-import type { CaseFile, KeptEvidence, NextRevision } from './next-revision.js';
+import type { CaseFile, NextRevision } from './next-revision.js';
 import type { ReturnPatch } from './read-patch.js';
 
 const MAY_BE_CHILD: readonly string[] = [...UNDER_18, 'unknown'];

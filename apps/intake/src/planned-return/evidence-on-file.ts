@@ -1,0 +1,78 @@
+import { concerns } from '@safeguard/contracts';
+import type { CodedPerson, EvidenceRecord, Facts, TravelWindow } from '@safeguard/contracts';
+import { mayBeAgain } from '../facts/same-person.js';
+import type { Identity } from '../person/identity.js';
+import { isForPlan } from './made-for-place.js';
+import type { MadeForPlan } from './made-for-place.js';
+import { madeBeforeDanger } from './new-danger.js';
+import type { Filing, NewDanger } from './new-danger.js';
+import { codedRecord } from './new-registration.js';
+
+export type PersonOfReturn = Pick<CodedPerson, 'personRef' | 'role'>;
+
+export interface KeptEvidence extends EvidenceRecord, MadeForPlan {
+  readonly evidenceId: string;
+  /** Whom it is about: who is named in it, or who was on the return when it was recorded. null: nobody was. */
+  readonly about: readonly string[] | null;
+  /** Of an adverse record: everybody who was on the return when it was recorded. */
+  readonly foundAmong?: readonly PersonOfReturn[] | null;
+  readonly filed?: Filing;
+}
+
+interface Plan {
+  readonly evidence: readonly KeptEvidence[];
+  readonly travelWindow: TravelWindow | null;
+  readonly facts: Facts;
+  readonly persons: readonly PersonOfReturn[];
+  readonly identities: ReadonlyMap<string, Identity>;
+  readonly newDangers: readonly NewDanger[];
+}
+
+/**
+ * Who came later in the role of somebody whom a finding is against and who is gone: it may be the same child with another birth date. In
+ * another role, who may be that one by name or number.
+ */
+function inTheirPlace({ kind, about, foundAmong }: KeptEvidence, { persons, identities }: Plan): string[] {
+  const then = foundAmong ?? [];
+  const isIn = (list: readonly PersonOfReturn[], person: PersonOfReturn): boolean =>
+    list.some((each) => each.personRef === person.personRef);
+  const gone = then
+    // A companion's no to the return leaves with him.
+    .filter(({ role }) => kind !== 'EV-12' || role === 'principal')
+    .filter((person) => about?.includes(person.personRef) === true && !isIn(persons, person));
+  const follows = (person: PersonOfReturn): boolean =>
+    gone.some(({ role, personRef }) => role === person.role || mayBeAgain(identities.get(personRef), identities.get(person.personRef)));
+  return persons.filter((person) => !isIn(then, person) && follows(person)).map(({ personRef }) => personRef);
+}
+
+/** A record that names nobody is about everybody who was there: not about who joins them later (domain reference 4.0, Persons). */
+function ofItsPersons(record: KeptEvidence, plan: Plan): KeptEvidence {
+  const { about } = record;
+  if (about === null || plan.persons.every(({ personRef }) => about.includes(personRef))) return record;
+  return { ...record, persons: [...about, ...inTheirPlace(record, plan)] };
+}
+
+type Filed = EvidenceRecord & Pick<KeptEvidence, 'filed'>;
+
+/** A paper may bear tomorrow's date. By its date it would answer a finding of today that was made when it lay on the file already. */
+function isOvertaken({ kind, outcome, validFrom, filed, persons = [] }: Filed, all: readonly Filed[]): boolean {
+  if (outcome === 'adverse' || filed === undefined || validFrom <= filed.on) return false;
+  const later = all.filter((other) => other.kind === kind && (other.filed?.revision ?? Infinity) > filed.revision);
+  const ofSame = later.filter((other) => persons.length === 0 || persons.some((personRef) => concerns(other, personRef)));
+  return ofSame.some((other) => other.outcome === 'adverse' && other.validFrom >= filed.on && other.validFrom < validFrom);
+}
+
+/** Papers that are for the people, the window and the place of a file, and those that are being `added`. */
+export function papersForPlan(plan: Plan, added: readonly EvidenceRecord[]): Filed[] {
+  const { evidence, travelWindow, facts } = plan;
+  const all = [...evidence, ...added];
+  const kept = evidence.filter((record) => isForPlan(record, travelWindow, facts) && !isOvertaken(record, all));
+  return [...kept.map((record) => ofItsPersons(record, plan)), ...added];
+}
+
+/** The evidence that a revision is judged by. */
+export function evidenceOnFile(plan: Plan, added: readonly EvidenceRecord[] = []): EvidenceRecord[] {
+  const papers = papersForPlan(plan, added);
+  const outdated = madeBeforeDanger(papers, plan);
+  return papers.filter((paper) => !outdated.includes(paper)).map(codedRecord);
+}
