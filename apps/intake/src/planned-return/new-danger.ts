@@ -61,7 +61,7 @@ export interface NewDanger extends Filing {
 }
 
 /** Without `filed`: it is being added. */
-type Paper = Pick<EvidenceRecord, 'validFrom'> & {
+type Paper = Pick<EvidenceRecord, 'validFrom' | 'validUntil'> & {
   readonly kind: string;
   readonly outcome: string;
   readonly basis: string;
@@ -112,23 +112,25 @@ export function madeBeforeDanger<P extends Paper>(papers: readonly P[], file: En
   return CONCLUSIONS.flatMap((of) => of.furtherPapers.flatMap((kind) => unaware(hers(kind, papers, file), of, file)));
 }
 
-/** Conclusions that rest only on papers from before a danger, each with the value that asks for it anew. */
-export function outdatedByDanger(papers: readonly Paper[], file: Endangered, own: Facts): Facts {
+/** Conclusions that, on the `lastDay` of travel, rest only on papers from before a danger, each with the value that asks for it anew. */
+export function outdatedByDanger(papers: readonly Paper[], file: Endangered, own: Facts, lastDay: string): Facts {
+  const lasts = ({ validUntil }: Paper): boolean => validUntil === null || validUntil >= lastDay;
   const outdated = CONCLUSIONS.filter((conclusion) => {
     if (!conclusion.reassuring.includes(own[conclusion.fact])) return false;
     const alike = hers(conclusion.paper, papers, file);
     const old = unaware(alike, conclusion, file);
-    return old.length > 0 && alike.every((paper) => old.includes(paper) || paper.basis === 'stated');
+    const newer = alike.filter((paper) => !old.includes(paper) && paper.basis !== 'stated');
+    // The review takes whichever paper lasts.
+    return old.some(lasts) ? !newer.some(lasts) : old.length > 0 && newer.length === 0;
   });
   return Object.fromEntries(outdated.map(({ fact, awaited }) => [fact, awaited]));
 }
 
-/** Refuses to draw an `outdated` conclusion anew. A request that tells of a danger is heard, whatever else it says. */
-export function concludedAnew(outdated: Facts, before: Facts, dangers: readonly NewDanger[]): FieldProblem[] {
-  if (dangers.some(({ revision }) => revision === Infinity)) return [];
+/** Refuses to draw an `outdated` conclusion anew. */
+export function concludedAnew(outdated: Facts, before: Facts): FieldProblem[] {
   return CONCLUSIONS.filter(({ fact, reassuring }) => fact in outdated && !reassuring.includes(before[fact])).map(({ fact, paper }) => ({
     pointer: `/facts/${fact}`,
     rule: 'new-danger',
-    detail: `a danger came onto the file after the last ${paper}: this takes a newer one`,
+    detail: `a danger came onto the file after the last ${paper}: this takes a newer one that lasts through the travel window`,
   }));
 }

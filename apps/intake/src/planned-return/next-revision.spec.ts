@@ -157,9 +157,18 @@ describe('what is on file', () => {
         expect(refusals(paper('EV-01', { validFrom: '2026-02-25' }))).toEqual([]);
       });
 
-      test('outdates one that was called done before, and keeps no further danger out', () => {
+      test('is not answered by a paper that ends before the journey, while the old one would last', () => {
+        const file = { ...threatened('done'), travelWindow: { earliest: '2026-03-10', latest: '2026-03-12' } };
+        const until = (validUntil: string) => concluded({ evidence: [paper('EV-01', { validFrom: TODAY, validUntil })] }, file)[0];
+        expect([until('2026-03-11'), until('2026-03-12')]).toEqual(['outdated', 'done']);
+      });
+
+      test('outdates one that was called done before, and keeps no bad news out', () => {
         expect(concluded({}, threatened('done'))[0]).toBe('outdated');
-        expect(concluded({ facts: { assessmentStatus: 'done', retrafficked: 'yes' } }, threatened('outdated'))[0]).toBe('outdated');
+        for (const news of [{ retrafficked: 'yes' }, { interimMeasure: 'yes' }, { pregnancy: 'late' }])
+          expect(concluded({ facts: { assessmentStatus: 'done', ...news } }, threatened('outdated'))[0]).toBe('outdated');
+        const herNo = paper('EV-12', { outcome: 'adverse', validFrom: TODAY });
+        expect(concluded({ facts: { assessmentStatus: 'done' }, evidence: [herNo] }, threatened('outdated'))[0]).toBe('outdated');
       });
 
       test('ends the papers that had to weigh it, until they are made anew or it turns out to be a slip', () => {

@@ -4,8 +4,10 @@ import type { EvidenceInput } from '../evidence/read-evidence.js';
 import type { RevisionContent } from '../facts/additive-revision.js';
 import { leadsToOwnCountry } from '../facts/contradictions.js';
 import { FACTS_PER_PERSON, statedFacts } from '../facts/derived-facts.js';
+import { neededUntil } from '../facts/evidence-in-force.js';
 import { isPersonOnFile, isSamePerson } from '../facts/same-person.js';
 import type { BeforeCorrection } from '../facts/same-person.js';
+import { isWarning, statementsIn } from '../facts/warnings.js';
 import { correctedIdentity } from '../person/corrected-identity.js';
 import type { Identity } from '../person/identity.js';
 import type { PersonInput } from '../person/read-persons.js';
@@ -154,6 +156,12 @@ function isOvercounted(file: CaseFile, counting: readonly EvidenceRecord[], toda
   });
 }
 
+function isBadNews(file: CaseFile, next: PreparedRevision, added: readonly EvidenceRecord[]): boolean {
+  const known = statementsIn(file);
+  const warns = statementsIn(next).some((one) => isWarning(one) && !known.some((was) => isDeepStrictEqual(was, one)));
+  return warns || added.some(({ outcome }) => outcome === 'adverse');
+}
+
 const principalOf = (persons: readonly PersonOfReturn[]): string | undefined => persons.find(({ role }) => role === 'principal')?.personRef;
 
 /** Applies a change to a file: the revision that would follow, and everything that forbids it. `refAt` names whoever is new at that place. */
@@ -215,8 +223,15 @@ export function nextRevision(
   // Findings and companions bring dangers too: which papers they outdate shows only now.
   const endangered = { ...counting, newDangers: dangersAfter(file, asTold.revision.facts, today) };
   const evidence = evidenceOnFile(endangered, added);
-  const outdated = outdatedByDanger(papersForPlan(endangered, added), endangered, told);
-  const { revision: prepared } = prepareRevision({ ...stated, evidence, facts: { ...told, ...outdated } }, statedNow);
+  const outdated = outdatedByDanger(papersForPlan(endangered, added), endangered, told, neededUntil(today, travelWindow));
+  const { problems: contradictions, revision: prepared } = prepareRevision(
+    { ...stated, evidence, facts: { ...told, ...outdated } },
+    statedNow,
+  );
+  // Bad news is heard also where the request repeats a conclusion that does not stand.
+  const refusals = isBadNews(file, asTold.revision, added)
+    ? asTold.problems
+    : [...contradictions, ...concludedAnew(outdated, asBefore.facts)];
   const { facts, persons: codedPersons, disclosures } = prepared;
   const listed = patch.addedServices ?? file.addedServices;
   problems.push(...addedServicesProblems(file.addedServices, listed, facts));
@@ -227,7 +242,7 @@ export function nextRevision(
   }
   const before = { ...file, keptFacts: file.disclosures, evidence: evidenceOnFile(file) };
   return {
-    problems: [...problems, ...referred.problems, ...asTold.problems, ...concludedAnew(outdated, asBefore.facts, endangered.newDangers)],
+    problems: [...problems, ...referred.problems, ...refusals],
     next: {
       before,
       after: { facts, keptFacts: disclosures, persons: codedPersons, travelWindow, addedServices, excludedPlaces, evidence },

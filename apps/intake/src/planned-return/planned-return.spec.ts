@@ -1178,7 +1178,7 @@ describe('evidence', () => {
         const { facts, evidence } = (await viewOf(caseRef)) as ReturnView;
         return [facts['assessmentStatus'], ...evidence.filter(({ kind }) => kind === 'EV-02').map(({ counts }) => counts)];
       };
-      await says(caseRef, { evidence: [plan] });
+      const { evidenceIds: first } = await says(caseRef, { evidence: [plan] });
       await says(caseRef, { facts: { threatsReceived: 'yes' } }, user);
       await says(caseRef, { facts: { otherDebts: 'yes' } });
       expect(await onFile()).toEqual(['outdated', false]);
@@ -1187,7 +1187,8 @@ describe('evidence', () => {
       const { evidenceIds } = await says(caseRef, { ...done, evidence: [record({ kind: 'EV-01', issuerRole: 'assessor' }), plan] });
       expect(await onFile()).toEqual(['done', false, true]);
       await withdraws(caseRef, evidenceIds[0] as string);
-      expect(await onFile()).toEqual(['outdated', false, true]);
+      await withdraws(caseRef, first[0] as string);
+      expect(await onFile()).toEqual(['outdated', true]);
     });
 
     test('where she was recruited is added to and made more precise, and not replaced', async () => {

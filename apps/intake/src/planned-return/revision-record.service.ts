@@ -134,7 +134,7 @@ export class RevisionRecordService {
     const vault = await this.vault.including(allowed.opened.vault ?? (await this.newVault(tx, returnId, now)), named);
     const opened = { ...allowed.opened, vault };
     const of = { returnId, revision, actId: newId(), at: now };
-    const rows = this.recordedRows(caller, opened, next, of);
+    const rows = this.recordedRows(allowed, opened, of);
     const takenBack = [...(revising.retracts ?? []), ...next.setAside];
     await this.acts.record(
       tx,
@@ -208,9 +208,10 @@ export class RevisionRecordService {
     return vault;
   }
 
-  private recordedRows(caller: Caller, opened: SealedCase, next: NextRevision, of: OfRevision): Recorded {
+  private recordedRows({ caller, next, revising }: AllowedRevision, opened: SealedCase, of: OfRevision): Recorded {
     const { before, after, prepared } = next;
     const { vault } = opened;
+    const losesPaper = next.overcounted || (revising.retracts ?? []).length > 0;
     const by = { userId: caller.userId, seal: vault, markOf: (issuer: string) => this.vault.rowDigests('issuers')(issuer) };
     return {
       revisions: [
@@ -219,7 +220,7 @@ export class RevisionRecordService {
           travelWindow: after.travelWindow,
           addedServices: next.addedServices,
           excludedPlaces: after.excludedPlaces,
-          additive: !next.overcounted && identitiesKept(opened.file, next) && isAdditive(before, after, dayOf(of.at)),
+          additive: !losesPaper && identitiesKept(opened.file, next) && isAdditive(before, after, dayOf(of.at)),
         }),
       ],
       evidence: next.added.map((record) => evidenceRow(of, newId(), record, by)),

@@ -110,7 +110,8 @@ export class RevisionService {
     const repeated =
       isOfAuthority || revising.right === 'return.consent' ? [] : await repeatedWarnings(tx, asked, caller.userId, ofChildren);
     const sealsAnew = next.identified.length > 0 || (await this.files.hasNewReason(tx, standing.returnId, opened, patch.placesOfRisk));
-    const isAnyWord = repeated.length > 0 || next.added.length > 0;
+    // Also of a paper that does not count now: it may again.
+    const isAnyWord = repeated.length > 0 || next.added.length > 0 || retracts.length > 0;
     const isSame = !sealsAnew && !isAnyWord && !next.overcounted && isSameRecord(before, next.after);
     const recorded = isSame
       ? { result: { persons: personAnswers(next.persons), evidenceIds: [], changed: false } }
