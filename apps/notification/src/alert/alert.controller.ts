@@ -1,10 +1,10 @@
-import { Controller, Get, HttpCode, Param, ParseUUIDPipe, Post, Query } from '@nestjs/common';
-import { ApiOkResponse, ApiTags } from '@nestjs/swagger';
+import { Body, Controller, Get, HttpCode, Param, ParseUUIDPipe, Post, Query } from '@nestjs/common';
+import { ApiBody, ApiOkResponse, ApiTags } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
 import { ApiProblems, PageQuery } from '@safeguard/platform';
-import { AlertPage, AlertPageDto, AlertView } from './alert.dto.js';
+import { AlertAcknowledgementDto, AlertPage, AlertPageDto, AlertView } from './alert.dto.js';
 import { AlertService } from './alert.service.js';
 
 @ApiTags('alerts')
@@ -38,14 +38,19 @@ export class AlertController {
     return this.alerts.members(caller, id, page);
   }
 
-  /** The caller takes it on, with all it stands for: it is escalated no further. */
+  /** The caller takes it on, with all it stood for when it was read: it is escalated no further. */
   @Post(':id/acknowledgement')
   @HttpCode(200)
   @Allows('alert.acknowledge')
   @Idempotent()
+  @ApiBody({ type: AlertAcknowledgementDto, required: false })
   @ApiOkResponse({ type: AlertView })
   @ApiProblems('not-found', 'alert-closed')
-  acknowledge(@CurrentCaller() caller: Caller, @Param('id', ParseUUIDPipe) id: string): Promise<AlertView> {
-    return this.alerts.acknowledge(caller, id);
+  acknowledge(
+    @CurrentCaller() caller: Caller,
+    @Param('id', ParseUUIDPipe) id: string,
+    @Body() { versionSeen }: AlertAcknowledgementDto,
+  ): Promise<AlertView> {
+    return this.alerts.acknowledge(caller, id, versionSeen);
   }
 }

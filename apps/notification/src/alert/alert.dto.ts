@@ -2,7 +2,7 @@ import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
 import { ALERT_CODES, IsCountryCode, SEVERITIES } from '@safeguard/contracts';
 import type { AlertCode, Severity } from '@safeguard/contracts';
 import { CommaSeparated, PageQuery, TrueOrFalse } from '@safeguard/platform';
-import { ArrayMaxSize, IsArray, IsBoolean, IsIn, IsOptional, IsUUID } from 'class-validator';
+import { ArrayMaxSize, IsArray, IsBoolean, IsIn, IsInt, IsOptional, IsUUID, Min } from 'class-validator';
 
 const STATES = ['open', 'acknowledged', 'closed'] as const;
 type AlertState = (typeof STATES)[number];
@@ -29,6 +29,14 @@ export class AlertPageDto extends PageQuery {
   @ApiPropertyOptional({ format: 'uuid' }) @IsOptional() @IsUUID() caseRef?: string;
   /** Only what the caller has subscribed to in the application. */
   @ApiPropertyOptional() @IsOptional() @TrueOrFalse() @IsBoolean() subscribed?: boolean;
+}
+
+export class AlertAcknowledgementDto {
+  @ApiPropertyOptional({ description: 'Its `version` as it was read: one that stands for many stays open for those that joined since' })
+  @IsOptional()
+  @IsInt()
+  @Min(1)
+  versionSeen?: number;
 }
 
 export class AlertView {

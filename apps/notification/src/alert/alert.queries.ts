@@ -17,9 +17,10 @@ export async function raiseAlerts(tx: Tx, rows: readonly AlertWrite[], quietSinc
          escalations int, "escalatedTo" text)),
      raised AS (
        INSERT INTO alert AS a (alert_id, dedupe_key, code, severity, case_ref, country, due_at, reasons, audience, authority, raised_at, still_at,
-         acknowledge_by, storm_key, group_id, escalations, escalated_to)
+         acknowledge_by, storm_key, group_id, escalations, escalated_to, joined_version)
        SELECT "alertId", "dedupeKey", r.code, r.severity, "caseRef", r.country, "dueAt", r.reasons, r.audience, r.authority, "raisedAt", "stillAt",
-         CASE WHEN g.alert_id IS NULL THEN "acknowledgeBy" END, "stormKey", g.alert_id, coalesce(r.escalations, 0), r."escalatedTo"
+         CASE WHEN g.alert_id IS NULL THEN "acknowledgeBy" END, "stormKey", g.alert_id, coalesce(r.escalations, 0), r."escalatedTo",
+         coalesce(g.version + 1, 0)
        FROM r LEFT JOIN storm s ON s.storm_key = r."stormKey" AND s.last_at >= $2 LEFT JOIN alert g ON g.alert_id = s.group_id AND g.state = 'open'
        WHERE NOT EXISTS (SELECT FROM attention_cleared c WHERE c.dedupe_key = r."dedupeKey" AND c.cleared_at >= r."stillAt")
        ORDER BY "dedupeKey"

@@ -135,7 +135,7 @@ export class AlertService {
   }
 
   /** Somebody it is addressed to takes it on. Saying so again changes nothing; 404 when it is addressed to others. */
-  acknowledge(caller: Caller, alertId: string): Promise<AlertView> {
+  acknowledge(caller: Caller, alertId: string, versionSeen?: number): Promise<AlertView> {
     return this.transactions.answer(caller, async (tx) => {
       const at = this.clock.now();
       const alert = await readAlert(tx, alertId, tagsOf(caller), true);
@@ -144,11 +144,15 @@ export class AlertService {
       if (alert.state === 'acknowledged') return viewOf(caller, alert);
       // Whoever was to look after a person does not alone end the search for them, nor does somebody who may not even open the case.
       const staysOpen = isOnlyTold(caller, alert);
-      await acknowledge(tx, alert.alertId, { ...caller, staysOpen }, at);
-      if (alert.isGroup && !staysOpen) await asSystem(tx, () => acknowledgeMembers(tx, alert.alertId));
-      await this.outbox.add(tx, [alertSettled(withThoseAbove({ ...alert, version: alert.version + 1 }), at)]);
       const subject = alert.caseRef ?? alert.alertId;
-      await recordAudit(tx, { action: 'alert.acknowledge', caller, subject, detail: { alertId: alert.alertId, code: alert.code } }, at);
+      const read = { groupId: alert.alertId, version: Math.min(versionSeen ?? alert.version, alert.version) };
+      const isWhole = !alert.isGroup || staysOpen || (await asSystem(tx, () => acknowledgeMembers(tx, read, caller, at)));
+      const detail = { alertId: alert.alertId, code: alert.code, ...(isWhole ? {} : { versionSeen }) };
+      await recordAudit(tx, { action: 'alert.acknowledge', caller, subject, detail }, at);
+      // Members have no deadline of their own: the group stays open, and goes up, for those that joined since it was read.
+      if (!isWhole) return viewOf(caller, alert);
+      await acknowledge(tx, alert.alertId, { ...caller, staysOpen }, at);
+      await this.outbox.add(tx, [alertSettled(withThoseAbove({ ...alert, version: alert.version + 1 }), at)]);
       const acknowledgedOrganisation = caller.organisation;
       const state = staysOpen ? alert.state : 'acknowledged';
       return viewOf(caller, { ...alert, version: alert.version + 1, state, acknowledgedAt: at, acknowledgedOrganisation });

@@ -74,17 +74,21 @@ export interface Grown {
 export async function growGroups(
   tx: Tx,
   rows: readonly { readonly groupId: string; readonly acknowledgeBy: Date | null }[],
+  news: readonly string[],
 ): Promise<Grown[]> {
   if (rows.length === 0) return [];
-  const [grown] = await tx.query<[Grown[], number]>(
+  return tx.query<Grown[]>(
     `WITH r AS (SELECT * FROM jsonb_to_recordset($1::jsonb) AS r ("groupId" uuid, "acknowledgeBy" timestamptz)),
-       locked AS (SELECT alert_id FROM alert WHERE alert_id IN (SELECT "groupId" FROM r) AND state = 'open' ORDER BY alert_id FOR UPDATE)
-     UPDATE alert g SET version = g.version + 1, acknowledge_by = least(g.acknowledge_by, r."acknowledgeBy")
-     FROM r JOIN locked ON locked.alert_id = r."groupId" WHERE g.alert_id = r."groupId"
-     RETURNING g.alert_id AS "groupId", g.version`,
-    [JSON.stringify(rows)],
+     locked AS (SELECT alert_id FROM alert WHERE alert_id IN (SELECT "groupId" FROM r) AND state = 'open' ORDER BY alert_id FOR UPDATE),
+     grown AS (UPDATE alert g SET version = g.version + 1, acknowledge_by = least(g.acknowledge_by, r."acknowledgeBy")
+       FROM r JOIN locked ON locked.alert_id = r."groupId" WHERE g.alert_id = r."groupId"
+       RETURNING g.alert_id AS "groupId", g.version),
+     -- They were written before the lock was had: the version that they expected may have gone to others. Found by id, as groups are large.
+     overtaken AS (UPDATE alert m SET joined_version = (SELECT version FROM grown WHERE "groupId" = m.group_id)
+       WHERE m.alert_id = ANY ($2::uuid[]) AND m.joined_version <> (SELECT version FROM grown WHERE "groupId" = m.group_id))
+     SELECT * FROM grown`,
+    [JSON.stringify(rows), news],
   );
-  return grown;
 }
 
 /** Their group was taken on while they were raised: they are news, each by itself. */
@@ -116,7 +120,8 @@ export async function joinGroups(
      members AS (SELECT a.alert_id, r."groupId", a.acknowledge_by FROM r JOIN alert a ON a.storm_key = r."stormKey"
        WHERE a.group_id IS NULL AND NOT a.is_group AND a.state = 'open' AND (a.raised_at >= $2 OR a.alert_id = ANY ($3::uuid[]))
        ORDER BY a.dedupe_key FOR UPDATE OF a),
-     moved AS (UPDATE alert a SET group_id = m."groupId", acknowledge_by = NULL FROM members m WHERE a.alert_id = m.alert_id),
+     moved AS (UPDATE alert a SET group_id = m."groupId", acknowledge_by = NULL, joined_version = g.version + 1
+       FROM members m JOIN alert g ON g.alert_id = m."groupId" WHERE a.alert_id = m.alert_id),
      sums AS (SELECT "groupId", min(acknowledge_by) AS earliest, count(*)::int AS joined FROM members GROUP BY 1)
      UPDATE alert g SET version = g.version + 1, acknowledge_by = least(g.acknowledge_by, sums.earliest)
      FROM sums WHERE g.alert_id = sums."groupId"
@@ -126,14 +131,20 @@ export async function joinGroups(
   return joined;
 }
 
-/** What happens to a group happens to its members. */
-export async function acknowledgeMembers(tx: Tx, groupId: string): Promise<void> {
-  await tx.query(
-    `UPDATE alert m SET state = 'acknowledged', acknowledged_at = g.acknowledged_at, acknowledged_by = g.acknowledged_by,
-       acknowledged_organisation = g.acknowledged_organisation, version = m.version + 1
-     FROM alert g WHERE g.alert_id = $1 AND m.group_id = g.alert_id AND m.state = 'open'`,
-    [groupId],
+/** Takes on what a locked group stood for in that version. @returns whether none of its members is left open. */
+export async function acknowledgeMembers(
+  tx: Tx,
+  group: Grown,
+  by: { readonly userId: string; readonly organisation: string },
+  at: Date,
+): Promise<boolean> {
+  const later = await tx.query<unknown[]>(
+    `WITH taken AS (UPDATE alert SET state = 'acknowledged', acknowledged_at = $3, acknowledged_by = $4, acknowledged_organisation = $5,
+       version = version + 1 WHERE group_id = $1 AND state = 'open' AND joined_version <= $2)
+     SELECT FROM alert WHERE group_id = $1 AND state = 'open' AND joined_version > $2 LIMIT 1`,
+    [group.groupId, group.version, at, by.userId, by.organisation],
   );
+  return later.length === 0;
 }
 
 /** Kinds that nothing is raised of any more. */

@@ -78,7 +78,8 @@ export class StormService {
     const known = counts.flatMap(({ stormKey, groupId }) =>
       groupId === null ? [] : [{ groupId, acknowledgeBy: earliest(byKey.get(stormKey) ?? []) }],
     );
-    const open = new Map((await growGroups(tx, known)).map(({ groupId, version }) => [groupId, version]));
+    const news = raised.map(({ alertId }) => alertId);
+    const open = new Map((await growGroups(tx, known, news)).map(({ groupId, version }) => [groupId, version]));
     const kinds = counts.map(({ stormKey, count, groupId }) => {
       const alerts = byKey.get(stormKey) ?? [];
       const version = open.get(groupId ?? '');

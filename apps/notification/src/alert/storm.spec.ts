@@ -17,6 +17,7 @@ beforeEach(() => service.reset());
 interface Item {
   readonly alertId: string;
   readonly caseRef: string | null;
+  readonly version: number;
   readonly count: number;
   readonly state: string;
   readonly groupId: string | null;
@@ -143,6 +144,43 @@ test('acknowledged, it is so for every member, and what comes after is news', as
   expect(await service.rows(`SELECT FROM alert WHERE state = 'open'`)).toEqual([]);
   await send(storm(3));
   expect(await alerts('mona.monitor', '?state=open')).toHaveLength(3);
+});
+
+const takeOn = async ({ alertId, version }: Item): Promise<Item> =>
+  (await service.call('mona.monitor', 'post', `/api/alerts/${alertId}/acknowledgement`, { versionSeen: version })).body as Item;
+const openCases = () => service.rows(`SELECT case_ref AS "caseRef" FROM alert WHERE state = 'open' AND case_ref IS NOT NULL`);
+
+test('it is taken on for what was read, and goes up for what joined since, however early that was raised', async () => {
+  const [late] = storm(1);
+  await send(storm(25));
+  const [read] = await alerts('mona.monitor');
+  await send([late!]);
+  const grown = await takeOn(read!);
+  expect(grown).toMatchObject({ state: 'open', mayAcknowledge: true });
+  expect(await openCases()).toEqual([{ caseRef: late!.caseRef }]);
+  service.clock.advance({ hours: 4, minutes: 1 });
+  await service.due();
+  expect(await alerts('sara.senior')).toMatchObject([{ alertId: read!.alertId, state: 'open' }]);
+  // That it went up made a version, and no member.
+  expect([(await takeOn(grown)).state, await openCases()]).toEqual(['acknowledged', []]);
+  await service.settled();
+});
+
+test('an alert that another overtook on the way into the group was not read with that one', async () => {
+  await send(storm(25));
+  const other = await service.db.connect();
+  const [late] = storm(1);
+  await other.query('BEGIN');
+  const { rows } = await other.query<Item>(
+    'UPDATE alert SET version = version + 1 WHERE is_group RETURNING alert_id AS "alertId", version',
+  );
+  await service.probe.sendEvent(late!);
+  await untilWaitingForLock(service.db);
+  await other.query('COMMIT');
+  other.release();
+  await service.settled();
+  await takeOn(rows[0]!);
+  expect(await openCases()).toEqual([{ caseRef: late!.caseRef }]);
 });
 
 test('it is escalated as one, by the earliest deadline of those it stands for', async () => {

@@ -28,6 +28,7 @@ import { NoCountryInKeys1773000000402 } from './1773000000402-no-country-in-keys
 import { StillToldToDelete1776100000400 } from './1776100000400-still-told-to-delete.js';
 import { UrgentFirst1780400000300 } from './1780400000300-urgent-first.js';
 import { Unanswered1780400000301 } from './1780400000301-unanswered.js';
+import { JoinedVersion1780800000000 } from './1780800000000-joined-version.js';
 
 export const MIGRATIONS: MigrationClass[] = [
   Alerts1764000000001,
@@ -63,4 +64,5 @@ export const MIGRATIONS: MigrationClass[] = [
   StillToldToDelete1776100000400,
   UrgentFirst1780400000300,
   Unanswered1780400000301,
+  JoinedVersion1780800000000,
 ];
