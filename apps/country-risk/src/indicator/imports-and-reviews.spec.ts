@@ -232,4 +232,23 @@ describe('imports and the returns they touch', () => {
     expect(await entered('2026-11-25', '')).toMatchObject([{ key: '6', since: '2026-11-25' }]);
     expect(await entered('2026-12-01', '')).toEqual([]);
   });
+
+  test('a file lowers no level that its preview did not show; one that lowers none is never outdated', async () => {
+    const preview = async (deaths: number) =>
+      (
+        await service.sendFile(
+          'source=analyst-table',
+          `${TABLE}UY,,ucdp-deaths,${String(deaths)},invented,invented,2025,2025-12-31,none: invented,invented`,
+          'text/csv',
+        )
+      ).body;
+    const applyAsRead = ({ importId, loweredDigest }: { importId: string; loweredDigest: string }) =>
+      service.enter(`/api/indicator-imports/${importId}/application`, { loweredSeen: loweredDigest });
+    const calm = await preview(0);
+    await apply((await preview(5000)).importId);
+    expect((await applyAsRead(calm)).body.type).toBe('/problems/import-outdated');
+    const [again, worse] = [await preview(0), await preview(120)];
+    expect([again.lowered, worse.lowered]).toMatchObject([[{ from: 'extreme' }], [{ from: 'extreme' }]]);
+    expect([(await applyAsRead(again)).status, (await applyAsRead(worse)).status]).toEqual([200, 200]);
+  });
 });

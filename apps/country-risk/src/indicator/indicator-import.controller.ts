@@ -6,7 +6,16 @@ import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
 import { ApiProblems, PageQuery, Problem } from '@safeguard/platform';
 import { IMPORT_TYPES } from './import-format.js';
-import { AppliedView, ImportListView, ImportQuery, ImportView, importView, SourceListView, sourceView } from './indicator-import.dto.js';
+import {
+  AppliedView,
+  ImportListView,
+  ImportQuery,
+  ImportView,
+  importView,
+  IndicatorApplicationDto,
+  SourceListView,
+  sourceView,
+} from './indicator-import.dto.js';
 import { IndicatorImportService } from './indicator-import.service.js';
 import { beforeOf, pageOf } from './page.dto.js';
 import { SourcesService } from './sources.service.js';
@@ -71,9 +80,14 @@ export class IndicatorImportController {
   @HttpCode(200)
   @Allows('indicator.import')
   @Idempotent()
+  @ApiBody({ type: IndicatorApplicationDto, required: false })
   @ApiOkResponse({ type: AppliedView })
   @ApiProblems('not-found', 'already-applied', 'import-outdated', 'import-refused')
-  apply(@CurrentCaller() caller: Caller, @Param('importId', ParseUUIDPipe) importId: string): Promise<AppliedView> {
-    return this.imports.apply(caller, importId);
+  apply(
+    @CurrentCaller() caller: Caller,
+    @Param('importId', ParseUUIDPipe) importId: string,
+    @Body() { loweredSeen }: IndicatorApplicationDto,
+  ): Promise<AppliedView> {
+    return this.imports.apply(caller, importId, loweredSeen);
   }
 }

@@ -6,6 +6,7 @@ import type { EventDifference } from '../country-event/diff-events.js';
 import type { KnownLevel } from '../rulebook/rulebook-content.js';
 import type { ValueDifference } from './diff-editions.js';
 import type { ImportPreview } from './indicator-import.service.js';
+import { digestOfLowered } from './lowered-levels.js';
 import type { LoweredLevel } from './lowered-levels.js';
 import type { SourceDescription } from './source/source-description.js';
 
@@ -22,6 +23,17 @@ export class ImportQuery {
   @ApiProperty({ required: false, example: '2026-10-07' }) @IsOptional() @IsDay() asOf?: string;
   /** A list of events or advisories is the publisher's whole one. Only then does its silence about a country count as a look. */
   @ApiProperty({ required: false, enum: ['true', 'false'] }) @IsOptional() @IsIn(['true', 'false']) wholeWorld?: string;
+}
+
+export class IndicatorApplicationDto {
+  @ApiProperty({
+    required: false,
+    description: '`loweredDigest` of the preview that was read: refused where other levels would fall by now',
+  })
+  @IsOptional()
+  @IsString()
+  @Length(64, 64)
+  loweredSeen?: string;
 }
 
 export class ImportSummaryView {
@@ -104,6 +116,7 @@ export class ImportView extends ImportSummaryView {
   eventDifferences!: EventDifferenceView[];
   @ApiProperty({ type: [LoweredLevelView], description: 'Where a dimension would read safer: so it does after a file that ends early' })
   lowered!: readonly LoweredLevelView[];
+  @ApiProperty({ description: 'Stands for `lowered` when the import is applied' }) loweredDigest!: string;
   @ApiProperty({
     type: Boolean,
     nullable: true,
@@ -179,6 +192,7 @@ export function importView({ stored, differences, events, lowered, isLook, affec
     differences: differences.slice(0, MOST_SHOWN),
     eventDifferences: events.slice(0, MOST_SHOWN),
     lowered,
+    loweredDigest: digestOfLowered(lowered),
     isLook,
     lacksCountries: parsed.lacksCountries === true,
     unplaced: parsed.unplaced ?? { count: 0, names: [] },

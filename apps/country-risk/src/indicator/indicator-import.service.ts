@@ -5,6 +5,7 @@ import type { AccessContext, Tx } from '@safeguard/persistence';
 import { Clock, dayOf, newId, Problem } from '@safeguard/platform';
 import type { IndicatorValue } from '../country/dimension-level.js';
 import { ProfileChangeService } from '../country/profile-change.service.js';
+import type { ProfileSnapshot } from '../country/profile.js';
 import { ProfileService } from '../country/profile.service.js';
 import { ReportedEventService } from '../country-event/reported-event.service.js';
 import type { EventDifference, Reports } from '../country-event/diff-events.js';
@@ -20,7 +21,7 @@ import { isOvertaken, laterChanges, lockImport, markApplied, newestImports, read
 import type { ImportSummary, StoredImport } from './indicator-import.queries.js';
 import { indicatorRules, readValue } from './indicator-value.js';
 import { isLook, lookUps } from './look-ups.js';
-import { loweredLevels } from './lowered-levels.js';
+import { digestOfLowered, loweredLevels } from './lowered-levels.js';
 import type { LoweredLevel } from './lowered-levels.js';
 import { ReadingService } from './reading.service.js';
 import type { ReadEdition } from './reading.service.js';
@@ -99,8 +100,12 @@ export class IndicatorImportService {
   }
 
   /** Applies a previewed import: values, events, new profile versions and the messages about them in one commit. */
-  async apply(caller: AccessContext & Signer, importId: string): Promise<{ importId: string; changedCountries: string[] }> {
-    return this.transactions.answer(caller, (tx) => this.applyIn(tx, caller, importId));
+  async apply(
+    caller: AccessContext & Signer,
+    importId: string,
+    loweredSeen?: string,
+  ): Promise<{ importId: string; changedCountries: string[] }> {
+    return this.transactions.answer(caller, (tx) => this.applyIn(tx, caller, importId, loweredSeen));
   }
 
   /** What ships with the program, taken in once, by the same way as any other file. */
@@ -122,6 +127,7 @@ export class IndicatorImportService {
     tx: Tx,
     caller: AccessContext & Signer,
     importId: string,
+    loweredSeen?: string,
   ): Promise<{ importId: string; changedCountries: string[] }> {
     const stored = await lockImport(tx, importId);
     if (stored === undefined) throw new Problem('not-found', 404, 'There is no such import.');
@@ -141,6 +147,7 @@ export class IndicatorImportService {
       // Again, now that the profiles are locked: a newer file may have been applied since the preview.
       const errors = await whyTooOld(tx, source, parsed);
       if (errors.length > 0) throw new Problem('import-refused', 422, REFUSED, { errors });
+      if (loweredSeen !== undefined) await this.requireLoweredSeen(tx, stored, loweredSeen);
       await this.changes.addIndicators(tx, values, caller);
       await this.events.report(tx, await reportsOf(tx, stored), parsed.publisher, caller);
       await markApplied(tx, importId, caller.userId, this.clock.now());
@@ -150,21 +157,38 @@ export class IndicatorImportService {
   }
 
   private async previewOf(tx: Tx, stored: StoredImport): Promise<ImportPreview> {
-    const countries = [...new Set(stored.parsed.values.map(({ country }) => country))];
-    const current = await this.profiles.compose(tx, countries, this.clock.now());
+    const current = await this.profilesOf(tx, stored);
     const values = current.flatMap(({ country, indicators }) => indicators.map((value) => ({ ...value, country: country ?? '' })));
     const differences = diffEditions(values, stored.parsed.values);
     const reports = await reportsOf(tx, stored);
     const events = await this.events.differences(tx, reports);
     const touched = new Set([...differences.filter(({ older }) => !older), ...events].map(({ country }) => country));
+    const lowered = await this.lowered(tx, stored, current);
+    const look = stored.parsed.lookedUp === undefined ? null : isLook(stored.parsed, reports.isOvertaken);
+    return { stored, differences, events, lowered, isLook: look, affected: await openReturnsByCountry(tx, [...touched]) };
+  }
+
+  /** A colleague may have entered a worse figure of the same period since the preview: the file would replace it unseen. */
+  private async requireLoweredSeen(tx: Tx, stored: StoredImport, seen: string): Promise<void> {
+    const lowered = await this.lowered(tx, stored, await this.profilesOf(tx, stored));
+    if (lowered.length > 0 && digestOfLowered(lowered) !== seen)
+      throw new Problem('import-outdated', 409, 'It would lower other levels than its preview showed: read the preview again.');
+  }
+
+  private profilesOf(tx: Tx, { parsed }: StoredImport): Promise<ProfileSnapshot[]> {
+    return this.profiles.compose(tx, [...new Set(parsed.values.map(({ country }) => country))], this.clock.now());
+  }
+
+  private async lowered(
+    tx: Tx,
+    { importId, checksum, parsed }: StoredImport,
+    current: readonly ProfileSnapshot[],
+  ): Promise<LoweredLevel[]> {
     const { destination } = (await this.rulebooks.inForce(tx)).content;
-    const { importId, checksum, parsed } = stored;
-    const ofCountry = new Map(countries.map((country) => [country, [] as IndicatorValue[]]));
+    const ofCountry = new Map(current.map(({ country }) => [country, [] as IndicatorValue[]]));
     for (const value of parsed.values) ofCountry.get(value.country)?.push({ ...value, importId, checksum });
     const today = dayOf(this.clock.now());
-    const lowered = current.flatMap((profile) => loweredLevels(profile, ofCountry.get(profile.country ?? '') ?? [], destination, today));
-    const look = parsed.lookedUp === undefined ? null : isLook(parsed, reports.isOvertaken);
-    return { stored, differences, events, lowered, isLook: look, affected: await openReturnsByCountry(tx, [...touched]) };
+    return current.flatMap((profile) => loweredLevels(profile, ofCountry.get(profile.country) ?? [], destination, today));
   }
 
   private async record(

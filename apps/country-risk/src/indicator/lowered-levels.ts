@@ -4,6 +4,7 @@ import { ELSEWHERE } from '../country/profile.js';
 import type { ProfileSnapshot } from '../country/profile.js';
 import { readRegion } from '../country/region-override.js';
 import type { DestinationRules, KnownLevel } from '../rulebook/rulebook-content.js';
+import { canonicalJson, digestOf } from '../rulebook/canonical.js';
 
 export interface LoweredLevel {
   readonly country: string;
@@ -46,3 +47,6 @@ export function loweredLevels(
     whole.some((one) => one.dimension === dimension && worst([one.to, to]) === to);
   return [...whole, ...regions.flatMap(loweredIn).filter((region) => !isTold(region))];
 }
+
+/** By which whoever applies a file says what its preview showed: the preview itself is worked out anew for every reader. */
+export const digestOfLowered = (lowered: readonly LoweredLevel[]): string => digestOf(canonicalJson(lowered));
