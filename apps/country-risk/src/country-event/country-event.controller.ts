@@ -25,7 +25,7 @@ export class CountryEventController {
   @Allows('country-event.record')
   @Idempotent()
   @ApiCreatedResponse({ type: CountryEventView })
-  @ApiProblems('invalid-fields')
+  @ApiProblems('invalid-fields', 'revision-changed')
   record(@CurrentCaller() caller: Caller, @Body() event: CountryEventDto): Promise<CountryEventView> {
     return this.events.record(caller, event);
   }

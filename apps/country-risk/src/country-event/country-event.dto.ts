@@ -1,7 +1,7 @@
 import { ApiProperty } from '@nestjs/swagger';
 import { IsCountryCode, IsDay, IsRegionCode } from '@safeguard/contracts';
 import type { Tri } from '@safeguard/contracts';
-import { IsIn, IsOptional, IsString, Length } from 'class-validator';
+import { IsIn, IsInt, IsOptional, IsString, Length, Min } from 'class-validator';
 
 /** Flags an analyst enters; `profileIncomplete` follows from the indicators, `placeWarned` from the notes. */
 export const ENTERED_FLAGS = ['crisisEvent', 'regionAffected', 'nonReturnAdvisory', 'returnsSuspended'] as const;
@@ -17,6 +17,14 @@ export class CountryEventDto {
   @ApiProperty({ example: '2026-03-01' }) @IsDay() from!: string;
   /** Last day, where it ends by itself. */
   @ApiProperty({ required: false }) @IsOptional() @IsDay() until?: string;
+  @ApiProperty({
+    required: false,
+    description: '`warningsEntered` of the country as it was read: `regionAffected: no` is refused after a further one',
+  })
+  @IsOptional()
+  @IsInt()
+  @Min(0)
+  warningsSeen?: number;
 }
 export class CountryEventEndDto {
   @ApiProperty({ minLength: 10, maxLength: 500 }) @IsString() @Length(10, 500) reason!: string;
@@ -50,4 +58,10 @@ export class CountryEventListView {
   items!: CountryEventEntryView[];
   @ApiProperty({ type: [String], description: 'Countries in which an event, note or region override waits for a second analyst' })
   awaitingSecond!: string[];
+  @ApiProperty({
+    type: Object,
+    additionalProperties: { type: 'number' },
+    description: 'Events and notes ever entered against each country; absent: 0',
+  })
+  warningsEntered!: Record<string, number>;
 }

@@ -109,3 +109,17 @@ export async function regionsInCrisis(tx: Tx, country: string, from: string, unt
   );
   return rows.map(({ region }) => region);
 }
+
+/**
+ * How many events and notes against each country were ever entered. It only grows, under the profile's lock, and not with every feed and
+ * figure as the profile's version does. A list asks for it first: it must count nothing that came after its items.
+ */
+export async function warningsEntered(tx: Tx, country: string | null): Promise<Record<string, number>> {
+  const rows = await tx.query<{ country: string; count: number }[]>(
+    `SELECT country, count(*)::int AS count FROM (
+       SELECT country FROM flag_entry WHERE value <> 'no' UNION ALL SELECT country FROM region_note WHERE outcome = 'adverse') warning
+     WHERE $1::text IS NULL OR country = $1 GROUP BY country`,
+    [country],
+  );
+  return Object.fromEntries(rows.map((row) => [row.country, row.count]));
+}

@@ -19,6 +19,7 @@ import {
   flagsOf,
   insertFlag,
   regionsInCrisis,
+  warningsEntered,
 } from './country-event.queries.js';
 import type { SignedFlag } from './country-event.queries.js';
 import { EventAlerts } from './event-alerts.service.js';
@@ -41,11 +42,12 @@ export class CountryEventService {
     return this.transactions.run(SYSTEM, async (tx) => {
       const { destination } = (await this.rulebooks.inForce(tx)).content;
       const at = this.clock.now();
+      const entered = await warningsEntered(tx, country);
       const items = (await flagsOf(tx, country, openOnly, at)).map((entry) => {
         const { until } = aged({ ...entry, recordedAt: entry.recordedAt.toISOString() }, destination);
         return { ...entry, until };
       });
-      return { items, awaitingSecond: await countriesAwaitingSecond(tx, country, at) };
+      return { items, warningsEntered: entered, awaitingSecond: await countriesAwaitingSecond(tx, country, at) };
     });
   }
 
@@ -62,7 +64,9 @@ export class CountryEventService {
       let stands = false;
       await this.profiles.change(tx, [country], { cause: 'event', by: caller }, async () => {
         if (flag === 'regionAffected' && value !== 'no') await requireCrisis(tx, event);
-        stands = await insertFlag(tx, { eventId, country, region, flag, value, source, from, until }, caller, at);
+        if (flag === 'regionAffected' && value === 'no') await requireWarningsSeen(tx, country, event.warningsSeen);
+        // Dated under the lock: a crisis that waited for it would else pass for known to whoever spared the region meanwhile.
+        stands = await insertFlag(tx, { eventId, country, region, flag, value, source, from, until }, caller, this.clock.now());
       });
       const affectedReturns = await this.reviews.countOpen(tx, country);
       await recordAudit(
@@ -142,4 +146,10 @@ async function requireCrisis(tx: Tx, { country, region, from, until }: CountryEv
   throw new FieldProblems([
     { pointer: '#/flag', rule: 'crisis-first', detail: 'needs a crisisEvent for this place and these days: enter that first' },
   ]);
+}
+
+/** What speaks for a place answers whatever is on record by then: 412 where its writer has not read all of that. Hold the profile. */
+export async function requireWarningsSeen(tx: Tx, country: string, seen: number | undefined): Promise<void> {
+  if (seen === undefined || seen === ((await warningsEntered(tx, country))[country] ?? 0)) return;
+  throw new Problem('revision-changed', 412, 'An event or a note against this country was entered since you read them.');
 }

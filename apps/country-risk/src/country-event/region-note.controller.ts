@@ -17,8 +17,8 @@ export class RegionNoteController {
   @Allows('country-event.record')
   @ApiOkResponse({ type: RegionNoteListView })
   @ApiProblems('not-found')
-  async list(@CurrentCaller() caller: Caller, @Param('code') code: string): Promise<RegionNoteListView> {
-    return { items: await this.notes.list(caller, code) };
+  list(@CurrentCaller() caller: Caller, @Param('code') code: string): Promise<RegionNoteListView> {
+    return this.notes.list(caller, code);
   }
 
   /** Records an analyst's region note (EV-06). One against the place holds back every return to it until a later one answers it. */
@@ -26,7 +26,7 @@ export class RegionNoteController {
   @Allows('country-event.record')
   @Idempotent()
   @ApiCreatedResponse({ type: RegionNoteView })
-  @ApiProblems('not-found', 'invalid-fields')
+  @ApiProblems('not-found', 'invalid-fields', 'revision-changed')
   record(@CurrentCaller() caller: Caller, @Param('code') code: string, @Body() note: RegionNoteDto): Promise<RegionNoteView> {
     return this.notes.record(caller, code, note);
   }

@@ -1,7 +1,7 @@
 import { ApiProperty } from '@nestjs/swagger';
 import { IsDay, IsRegionCode } from '@safeguard/contracts';
 import { IsReasons } from '@safeguard/platform';
-import { IsIn, IsOptional, IsString, Length } from 'class-validator';
+import { IsIn, IsInt, IsOptional, IsString, Length, Min } from 'class-validator';
 
 /** EV-06: an analyst's note on events, route and relocation, good for every return to that place. */
 export class RegionNoteDto {
@@ -11,6 +11,14 @@ export class RegionNoteDto {
   @ApiProperty() @IsDay() dated!: string;
   @ApiProperty({ minLength: 20, maxLength: 4000 }) @IsString() @IsReasons(20, 4000) summary!: string;
   @ApiProperty() @IsString() @Length(3, 300) source!: string;
+  @ApiProperty({
+    required: false,
+    description: '`warningsEntered` of the country as it was read: a favourable note is refused after a further one',
+  })
+  @IsOptional()
+  @IsInt()
+  @Min(0)
+  warningsSeen?: number;
 }
 export class RegionNoteView {
   @ApiProperty() noteId!: string;
@@ -34,4 +42,5 @@ class RegionNoteEntryView {
 export class RegionNoteListView {
   @ApiProperty({ type: [RegionNoteEntryView], description: 'Those against first, then the newest; at most 200' })
   items!: RegionNoteEntryView[];
+  @ApiProperty({ description: 'Events and notes ever entered against the country' }) warningsEntered!: number;
 }

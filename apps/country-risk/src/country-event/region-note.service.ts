@@ -7,10 +7,11 @@ import { daysAfter } from '@safeguard/rules';
 import { countryCode } from '../country/country.service.js';
 import { ProfileChangeService } from '../country/profile-change.service.js';
 import { SecondAnalystService } from '../country/second-analyst.service.js';
-import { checkRegion } from './country-event.service.js';
-import type { RegionNoteDto, RegionNoteView } from './region-note.dto.js';
+import { warningsEntered } from './country-event.queries.js';
+import { checkRegion, requireWarningsSeen } from './country-event.service.js';
+import type { RegionNoteDto, RegionNoteListView, RegionNoteView } from './region-note.dto.js';
 import { askForRetraction, confirmNote, insertNote, isAnswered, noteById, notesOf, retractNote } from './region-note.queries.js';
-import type { SignedNote, StoredNote } from './region-note.queries.js';
+import type { SignedNote } from './region-note.queries.js';
 
 const wrongDate = (rule: string, detail: string): FieldProblems => new FieldProblems([{ pointer: '#/dated', rule, detail }]);
 
@@ -24,9 +25,12 @@ export class RegionNoteService {
     private readonly clock: Clock,
   ) {}
 
-  async list(caller: AccessContext, code: string): Promise<StoredNote[]> {
+  async list(caller: AccessContext, code: string): Promise<RegionNoteListView> {
     const country = countryCode(code);
-    return this.transactions.run(caller, (tx) => notesOf(tx, country, this.clock.now()));
+    return this.transactions.run(caller, async (tx) => {
+      const entered = await warningsEntered(tx, country);
+      return { items: await notesOf(tx, country, this.clock.now()), warningsEntered: entered[country] ?? 0 };
+    });
   }
 
   /** 422 for a warning that would count as answered at once: whoever enters it believes that it holds returns back. */
@@ -42,6 +46,7 @@ export class RegionNoteService {
       await this.profiles.change(tx, [country], { cause: 'note', by: caller }, async () => {
         if (outcome === 'adverse' && (await isAnswered(tx, note)))
           throw wrongDate('warning-answered', 'lies before a favourable note on this place: where the warning still holds, date it today');
+        if (outcome === 'favourable') await requireWarningsSeen(tx, country, stated.warningsSeen);
         await insertNote(tx, note, caller, at);
       });
       await recordAudit(tx, { action: 'region-note.record', caller, subject: country, detail: { noteId, region, outcome, dated } }, at);

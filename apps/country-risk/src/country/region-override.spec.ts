@@ -5,9 +5,10 @@ import type { DemoUserName } from '@safeguard/identity';
 import { declareTopology } from '@safeguard/messaging';
 import { SYSTEM, Transactions } from '@safeguard/persistence';
 import { daysAfter } from '@safeguard/rules';
-import { AdjustableClock, testAuditKeyFile, testDatabase, testIssuer, testVhost, until } from '@safeguard/testing';
+import { AdjustableClock, testAuditKeyFile, testDatabase, testIssuer, testVhost, until, untilWaitingForLock } from '@safeguard/testing';
 import type { TestDatabase, TestIssuer, TestVhost } from '@safeguard/testing';
 import fc from 'fast-check';
+import pg from 'pg';
 import request from 'supertest';
 import { Probe } from '../../../../libs/messaging/test/harness.js';
 import { CountryRiskConfig } from '../country-risk.config.js';
@@ -504,5 +505,48 @@ describe('over HTTP', () => {
     expect(await levelOf('?region=MX-CAM')).toBe('high');
     await retract(noteId);
     expect(await levelOf('?region=MX-CAM')).toBe('extreme');
+  });
+
+  const enterEvent = async (event: object) =>
+    request(app.getHttpServer())
+      .post('/api/country-events')
+      .set(await as('ana.analyst'))
+      .send({ country: 'MX', region: 'MX-OAX', flag: 'crisisEvent', value: 'yes', source: 'invented', from: TODAY, ...event });
+  const listed = async (path: string) =>
+    (
+      await request(app.getHttpServer())
+        .get(path)
+        .set(await as('ana.analyst'))
+    ).body;
+
+  test('nobody speaks for a place past a warning that came since they read; a warning is taken whatever was read', async () => {
+    const note = { region: 'MX-OAX', dated: TODAY, summary: 'Invented for this test.', source: 'invented' };
+    const reassure = async (warningsSeen: number) => [
+      (await enterEvent({ flag: 'regionAffected', value: 'no', warningsSeen })).status,
+      (await post('region-notes', { ...note, outcome: 'favourable', warningsSeen })).status,
+    ];
+    const stale = { warningsSeen: 0 };
+    for (const warn of [() => post('region-notes', { ...note, ...stale, outcome: 'adverse' }), () => enterEvent(stale)]) {
+      const { warningsEntered } = await listed('/api/countries/MX/region-notes');
+      expect((await warn()).status).toBe(201);
+      expect(await reassure(warningsEntered)).toEqual([412, 412]);
+    }
+    expect(await reassure((await listed('/api/country-events')).warningsEntered.MX)).toEqual([201, 201]);
+  });
+
+  test('a crisis that waited for the profile is on record after what held it', async () => {
+    const db = new pg.Pool({ connectionString: database.superUrl });
+    const sparing = await db.connect();
+    await sparing.query(`BEGIN; SELECT FROM country_profile WHERE country = 'MX' FOR UPDATE`);
+    const entering = enterEvent({ source: 'waited' });
+    await untilWaitingForLock(db);
+    clock.advance({ minutes: 1 });
+    const sparedAt = clock.now();
+    await sparing.query('COMMIT');
+    sparing.release();
+    await entering;
+    const { rows } = await db.query('SELECT source FROM flag_entry WHERE source = $1 AND recorded_at >= $2', ['waited', sparedAt]);
+    await db.end();
+    expect(rows).toHaveLength(1);
   });
 });
