@@ -553,6 +553,30 @@ describe('everybody around an officer, in the console', () => {
     await page.unrouteAll({ behavior: 'ignoreErrors' });
   });
 
+  inFullRun('what is fetched behind an open form does not pass for read', async () => {
+    const { mesh } = consoles;
+    const crisis = { country: 'UY', flag: 'crisisEvent', value: 'yes', from: dayFrom(mesh, 0) };
+    const enter = (source: string) => mesh.send('anton.analyst', 'post', '/api/country-events', { ...crisis, source });
+    await enter('An invented flood');
+    const page = await consoles.at('ana.analyst', '/events');
+    await page.reload(); // it may be open already, and no word comes of events
+    await page.getByText('An invented flood').waitFor();
+    const send = page.getByRole('button', { name: 'Enter an event' });
+    await send.click();
+    await page.getByLabel('Country').selectOption('UY');
+    await page.getByLabel(saying('analyst:event.flag')).selectOption('regionAffected');
+    await page.getByLabel(saying('analyst:event.value')).selectOption('no');
+    await page.getByLabel('Who says so?').fill('The water is far away');
+    await page.getByLabel('From').fill(crisis.from);
+    await enter('An invented conflict');
+    await page.getByText('All', { exact: true }).click();
+    await page.getByText('An invented conflict').waitFor();
+    await send.click();
+    await page.getByText(saying('refusals:revision-changed')).waitFor();
+    await send.click();
+    await page.getByRole('note').getByText('An invented conflict').waitFor();
+  });
+
   inFullRun('an analyst sees what a file would change before it does, and what a rule would do if it said otherwise', async () => {
     const { mesh } = consoles;
     await inState(

@@ -4,6 +4,7 @@ import { Link } from 'wouter';
 import { api } from '../api/client.js';
 import type { components } from '../api/schema.js';
 import { useMe } from '../app/person.js';
+import { useAsRead } from '../ui/as-read.js';
 import { useFormat } from '../ui/format.js';
 import { useOrganisations } from '../ui/organisations.js';
 import { ProblemNotice } from '../ui/problem-notice.js';
@@ -16,17 +17,17 @@ export type Alert = components['schemas']['AlertView'];
 const COLOURS: Readonly<Record<Alert['severity'], string>> = { info: 'gray', warning: 'yellow', high: 'orange', critical: 'red' };
 const SCREENS = ['dead-letters', 'system', 'record'] as const;
 
-function Lead({ to, children }: { readonly to: string | undefined; readonly children: string }) {
+function Lead({ to, onClick, children }: { readonly to: string | undefined; readonly onClick?: () => void; readonly children: string }) {
   if (to === undefined) return <Text size="sm">{children}</Text>;
   return (
-    <Anchor component={Link} href={to} size="sm">
+    <Anchor component={Link} href={to} size="sm" onClick={() => onClick?.()}>
       {children}
     </Anchor>
   );
 }
 
 /** What stands behind an alert: its case or the alerts it stands for, its country, and the screens on which the reader acts. */
-function Behind({ alert }: { readonly alert: Alert }) {
+function Behind({ alert, onRead }: { readonly alert: Alert; readonly onRead: () => void }) {
   const { t } = useTranslation('alerts');
   const format = useFormat();
   const { alertId, caseRef, country, count } = alert;
@@ -34,7 +35,9 @@ function Behind({ alert }: { readonly alert: Alert }) {
   if (count > 1) {
     return (
       <>
-        <Lead to={`/alerts/${alertId}`}>{t('many', { count })}</Lead>
+        <Lead to={`/alerts/${alertId}`} onClick={onRead}>
+          {t('many', { count })}
+        </Lead>
         {country !== null && <Lead to={leads.country}>{format.country(country)}</Lead>}
       </>
     );
@@ -59,6 +62,12 @@ export function AlertCard({ alert }: { readonly alert: Alert }) {
   const called = useOrganisations();
   const acknowledge = api.useMutation('post', '/api/alerts/{id}/acknowledgement');
   const { alertId, severity, state, raisedAt, acknowledgeBy, acknowledgedOrganisation, escalatedTo } = alert;
+  const read = useAsRead(`alert ${alertId}`, alert.version);
+  const takeOn = (): void =>
+    acknowledge.mutate(
+      { params: { path: { id: alertId } }, body: { versionSeen: read.get() ?? alert.version } },
+      { onSuccess: ({ version }) => read.set(version) },
+    );
   const title = t(titleOf(alert));
   const waits = state === 'open' && acknowledgeBy !== null;
   return (
@@ -73,7 +82,7 @@ export function AlertCard({ alert }: { readonly alert: Alert }) {
           </Group>
           <Particulars alert={alert} />
           <Group gap="sm">
-            <Behind alert={alert} />
+            <Behind alert={alert} onRead={() => read.set(alert.version)} />
             <Text size="sm" c="dimmed">
               {t('from', { when: format.time(raisedAt) })}
             </Text>
@@ -87,14 +96,14 @@ export function AlertCard({ alert }: { readonly alert: Alert }) {
           {acknowledgedOrganisation !== null && (
             <Text size="sm">{t(state === 'open' ? 'noted' : 'acknowledged', { organisation: called(acknowledgedOrganisation) })}</Text>
           )}
+          {waits && acknowledge.data?.mayAcknowledge === true && (
+            <Text size="sm" fw={600} role="status">
+              {t('grown')}
+            </Text>
+          )}
         </Stack>
         {waits && alert.mayAcknowledge && (
-          <Button
-            variant="light"
-            loading={acknowledge.isPending}
-            onClick={() => acknowledge.mutate({ params: { path: { id: alertId } } })}
-            aria-label={`${t('acknowledge')}: ${title}`}
-          >
+          <Button variant="light" loading={acknowledge.isPending} onClick={takeOn} aria-label={`${t('acknowledge')}: ${title}`}>
             {t('acknowledge')}
           </Button>
         )}

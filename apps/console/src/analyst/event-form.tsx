@@ -1,8 +1,11 @@
 import { Button, Group, NativeSelect, Paper, Stack, TextInput } from '@mantine/core';
+import type { UseQueryResult } from '@tanstack/react-query';
 import { useTranslation } from 'react-i18next';
 import { api } from '../api/client.js';
+import { slugOf } from '../api/problem.js';
 import type { components } from '../api/schema.js';
 import { fieldError } from '../refusals/refusal.js';
+import { useAsRead } from '../ui/as-read.js';
 import { useCountries } from '../ui/countries.js';
 import { useKept } from '../ui/kept.js';
 import { ProblemNotice } from '../ui/problem-notice.js';
@@ -15,19 +18,27 @@ const VALUES = ['yes', 'unknown', 'no'] as const satisfies readonly Event['value
 const EMPTY = { country: '', region: '', flag: 'crisisEvent', value: 'yes', source: '', from: '', until: '' };
 
 interface Props {
+  /** The list beside the form. */
+  readonly events: UseQueryResult<components['schemas']['CountryEventListView'], unknown>;
   readonly onDone: (entered: components['schemas']['CountryEventView']) => void;
   readonly onCancel: () => void;
 }
 
-export function EventForm({ onDone, onCancel }: Props) {
+export function EventForm({ events, onDone, onCancel }: Props) {
   const { t } = useTranslation(['analyst', 'terms']);
   const countries = useCountries();
   const [typed, keep, forget] = useKept('new event', EMPTY);
-  const record = api.useMutation('post', '/api/country-events');
+  const read = useAsRead('new event', events.data?.warningsEntered);
+  const record = api.useMutation('post', '/api/country-events', {
+    onError: async (error) => {
+      if (slugOf(error) === 'revision-changed') read.set((await events.refetch()).data?.warningsEntered);
+    },
+  });
   const send = async (): Promise<void> => {
     const { region, until, ...event } = typed;
     const body = { ...event, ...(region === '' ? {} : { region }), ...(until === '' ? {} : { until }) } as Event;
-    const entered = await record.mutateAsync({ body });
+    const entered = await record.mutateAsync({ body: { ...body, warningsSeen: read.get()?.[event.country] ?? 0 } });
+    read.set(undefined);
     forget();
     onDone(entered);
   };

@@ -13,6 +13,34 @@ import { AwaitingSecond, SecondAnalyst } from './second-analyst.js';
 
 type Event = components['schemas']['CountryEventEntryView'];
 
+/** That a place is spared names no crisis and may answer several: whoever agrees has to know which. */
+function CrisesBefore({ event }: { readonly event: Event }) {
+  const { t } = useTranslation('analyst');
+  const format = useFormat();
+  const regionName = useRegionName();
+  const events = api.useQuery('get', '/api/country-events', { params: { query: { country: event.country } } });
+  const isBefore = ({ flag, value, recordedAt }: Event): boolean =>
+    flag === 'crisisEvent' && value !== 'no' && recordedAt <= event.recordedAt;
+  return (
+    <Loaded query={events}>
+      {({ items }) =>
+        items.some(isBefore) && (
+          <div role="note">
+            <Text size="sm" fw={600}>
+              {t('event.crises')}
+            </Text>
+            {items.filter(isBefore).map(({ eventId, region, from, source }) => (
+              <Text key={eventId} size="sm">
+                {region === null ? t('event.whole-country') : regionName(region)} · {format.day(from)} · <bdi lang="en">{source}</bdi>
+              </Text>
+            ))}
+          </div>
+        )
+      }
+    </Loaded>
+  );
+}
+
 function EventCard({ event }: { readonly event: Event }) {
   const { t } = useTranslation(['analyst', 'terms']);
   const format = useFormat();
@@ -34,6 +62,7 @@ function EventCard({ event }: { readonly event: Event }) {
           <Text size="sm" c="dimmed" lang="en">
             {source}
           </Text>
+          {endedAt === null && waits && <CrisesBefore event={event} />}
           {endedAt === null && waits && (
             <SecondAnalyst
               name={`${name}: ${t(`value.${value}`)}`}
@@ -92,6 +121,7 @@ export function Screen() {
       )}
       {isEntering && (
         <EventForm
+          events={events}
           onDone={(event) => {
             setEntered(event);
             setEntering(false);

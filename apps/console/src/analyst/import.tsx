@@ -2,8 +2,10 @@ import { Alert, Button, List, Stack, Text, Title } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
 import { useParams } from 'wouter';
 import { api } from '../api/client.js';
+import { slugOf } from '../api/problem.js';
 import type { components } from '../api/schema.js';
 import { useFacts } from '../facts/facts.js';
+import { useAsRead } from '../ui/as-read.js';
 import { arrow, comma, useFormat } from '../ui/format.js';
 import { Loaded } from '../ui/loading.js';
 import { Page } from '../ui/page.js';
@@ -83,7 +85,12 @@ export function Screen() {
   const { importId = '' } = useParams();
   const params = { path: { importId } };
   const found = api.useQuery('get', '/api/indicator-imports/{importId}', { params });
-  const apply = api.useMutation('post', '/api/indicator-imports/{importId}/application');
+  const read = useAsRead(`import ${importId}`, found.data?.loweredDigest);
+  const apply = api.useMutation('post', '/api/indicator-imports/{importId}/application', {
+    onError: async (error) => {
+      if (slugOf(error) === 'import-outdated') read.set((await found.refetch()).data?.loweredDigest);
+    },
+  });
   return (
     <Page title={found.data === undefined ? t('import') : `${found.data.publisher}, ${found.data.edition}`}>
       <Loaded query={found}>
@@ -116,7 +123,11 @@ export function Screen() {
                   </Alert>
                 )}
                 {apply.error !== null && <ProblemNotice error={apply.error} isWrite />}
-                <Button w="fit-content" loading={apply.isPending} onClick={() => apply.mutate({ params })}>
+                <Button
+                  w="fit-content"
+                  loading={apply.isPending}
+                  onClick={() => apply.mutate({ params, body: { loweredSeen: read.get() ?? file.loweredDigest } })}
+                >
                   {t('import.apply')}
                 </Button>
               </>

@@ -2,8 +2,10 @@ import { Alert, Button, Group, NativeSelect, Stack, Text, Textarea, TextInput, T
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { api } from '../api/client.js';
+import { slugOf } from '../api/problem.js';
 import type { components } from '../api/schema.js';
 import { fieldError } from '../refusals/refusal.js';
+import { useAsRead } from '../ui/as-read.js';
 import { useFormat } from '../ui/format.js';
 import { useKept } from '../ui/kept.js';
 import { ProblemNotice } from '../ui/problem-notice.js';
@@ -23,11 +25,18 @@ export function RegionNote({ code, warnings }: { readonly code: string; readonly
   const regionName = useRegionName();
   const [isOpen, setOpen] = useState(false);
   const [typed, keep, forget] = useKept(`note ${code}`, EMPTY);
-  const record = api.useMutation('post', '/api/countries/{code}/region-notes');
+  const notes = api.useQuery('get', '/api/countries/{code}/region-notes', { params: { path: { code } } });
+  const read = useAsRead(`note ${code}`, isOpen ? notes.data?.warningsEntered : undefined);
+  const record = api.useMutation('post', '/api/countries/{code}/region-notes', {
+    onError: async (error) => {
+      if (slugOf(error) === 'revision-changed') read.set((await notes.refetch()).data?.warningsEntered);
+    },
+  });
   const send = async (): Promise<void> => {
     const { region, ...note } = typed;
-    const body = { ...note, ...(region === '' ? {} : { region }) } as Note;
+    const body = { ...note, warningsSeen: read.get() ?? 0, ...(region === '' ? {} : { region }) } as Note;
     await record.mutateAsync({ params: { path: { code } }, body });
+    read.set(undefined);
     forget();
     setOpen(false);
   };

@@ -369,7 +369,11 @@ export interface paths {
                 };
                 cookie?: never;
             };
-            requestBody?: never;
+            requestBody?: {
+                content: {
+                    "application/json": components["schemas"]["AlertAcknowledgementDto"];
+                };
+            };
             responses: {
                 200: {
                     headers: {
@@ -2778,7 +2782,7 @@ export interface paths {
                         "application/json": components["schemas"]["RegionNoteView"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/invalid-fields` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/invalid-fields`, `/problems/revision-changed` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -3125,7 +3129,7 @@ export interface paths {
                         "application/json": components["schemas"]["CountryEventView"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/invalid-fields` */
+                /** @description Problem (RFC 9457): `/problems/invalid-fields`, `/problems/revision-changed` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -5134,7 +5138,11 @@ export interface paths {
                 };
                 cookie?: never;
             };
-            requestBody?: never;
+            requestBody?: {
+                content: {
+                    "application/json": components["schemas"]["IndicatorApplicationDto"];
+                };
+            };
             responses: {
                 200: {
                     headers: {
@@ -13637,6 +13645,10 @@ export interface components {
             document?: string;
             reasons: string;
         };
+        AlertAcknowledgementDto: {
+            /** @description Its `version` as it was read: one that stands for many stays open for those that joined since */
+            versionSeen?: number;
+        };
         AlertPage: {
             items: components["schemas"]["AlertView"][];
             nextCursor?: string;
@@ -14156,6 +14168,8 @@ export interface components {
             /** @example 2026-03-01 */
             from: string;
             until?: string;
+            /** @description `warningsEntered` of the country as it was read: `regionAffected: no` is refused after a further one */
+            warningsSeen?: number;
         };
         CountryEventEndDto: {
             reason: string;
@@ -14188,6 +14202,10 @@ export interface components {
             items: components["schemas"]["CountryEventEntryView"][];
             /** @description Countries in which an event, note or region override waits for a second analyst */
             awaitingSecond: string[];
+            /** @description Events and notes ever entered against each country; absent: 0 */
+            warningsEntered: {
+                [key: string]: number;
+            };
         };
         CountryEventView: {
             eventId: string;
@@ -15156,6 +15174,8 @@ export interface components {
             eventDifferences: components["schemas"]["EventDifferenceView"][];
             /** @description Where a dimension would read safer: so it does after a file that ends early */
             lowered: components["schemas"]["LoweredLevelView"][];
+            /** @description Stands for `lowered` when the import is applied */
+            loweredDigest: string;
             /** @description Whether it counts as a look at every country; null: no file of its source does */
             isLook: boolean | null;
             /** @description It tells only the main country of an event, and is therefore no look */
@@ -15171,6 +15191,10 @@ export interface components {
              * @example 2026-Q3
              */
             latestQuarter: string | null;
+        };
+        IndicatorApplicationDto: {
+            /** @description `loweredDigest` of the preview that was read: refused where other levels would fall by now */
+            loweredSeen?: string;
         };
         IndicatorEntryDto: {
             /** @example tip-tier */
@@ -16312,6 +16336,8 @@ export interface components {
             dated: string;
             summary: string;
             source: string;
+            /** @description `warningsEntered` of the country as it was read: a favourable note is refused after a further one */
+            warningsSeen?: number;
         };
         RegionNoteEntryView: {
             noteId: string;
@@ -16333,6 +16359,8 @@ export interface components {
         RegionNoteListView: {
             /** @description Those against first, then the newest; at most 200 */
             items: components["schemas"]["RegionNoteEntryView"][];
+            /** @description Events and notes ever entered against the country */
+            warningsEntered: number;
         };
         RegionNoteRetractionDto: {
             reason: string;
