@@ -49,6 +49,7 @@ import { PartnerImportService } from './partner/hsds/partner-import.service.js';
 import { PartnerNameConsumer } from './partner/partner-name.consumer.js';
 import { PartnerController } from './partner/partner.controller.js';
 import { PartnerDirectory } from './partner/partner-directory.service.js';
+import { OfferedServicesService } from './partner/offered-services.service.js';
 import { PartnerService } from './partner/partner.service.js';
 import { ReintegrationPartnerConfig } from './reintegration-partner.config.js';
 import { ReturnEventConsumer } from './return-event/return-event.consumer.js';
@@ -70,6 +71,7 @@ import { TracingEndService } from './support-request/tracing-end.service.js';
 import { NoteController } from './thread/note.controller.js';
 import { NoteService } from './thread/note.service.js';
 import { DueWorker } from './timer/due.worker.js';
+import { CaseEffectsService } from './support-request/case-effects.service.js';
 import { DoubtService } from './support-request/doubt.service.js';
 
 registerConstraintProblems(CONSTRAINT_PROBLEMS);
@@ -126,6 +128,7 @@ export class ReintegrationPartnerModule {
         CalendarService,
         PartnerDirectory,
         PartnerService,
+        OfferedServicesService,
         NewAddressService,
         PartnerImportService,
         DemonstrationService,
@@ -135,6 +138,7 @@ export class ReintegrationPartnerModule {
         BarredPartnerService,
         IntakeFactsService,
         MovedDatesService,
+        CaseEffectsService,
         DoubtService,
         TracingEndService,
         SupportRequestService,

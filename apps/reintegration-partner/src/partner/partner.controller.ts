@@ -14,11 +14,15 @@ import {
 } from './partner-view.dto.js';
 import { ConflictDeclarationDto, PartnerChangeDto, PartnerDto, PartnerPageDto, ServiceChangeDto, ServiceDto } from './partner.dto.js';
 import { PartnerService } from './partner.service.js';
+import { OfferedServicesService } from './offered-services.service.js';
 
 @ApiTags('partners')
 @Controller('api/partners')
 export class PartnerController {
-  constructor(private readonly partners: PartnerService) {}
+  constructor(
+    private readonly partners: PartnerService,
+    private readonly offered: OfferedServicesService,
+  ) {}
 
   /** The directory; a partner sees itself. */
   @Get()
@@ -90,7 +94,7 @@ export class PartnerController {
   @Allows('partner.read')
   @ApiProblems('not-found')
   services(@CurrentCaller() caller: Caller, @Param('id', ParseUUIDPipe) id: string): Promise<object> {
-    return this.partners.services(caller, id);
+    return this.offered.services(caller, id);
   }
 
   /** Offers a further service; the operator for any partner, a coordinator for its own. */
@@ -100,7 +104,7 @@ export class PartnerController {
   @Idempotent()
   @ApiProblems('not-found', 'service-exists')
   addService(@CurrentCaller() caller: Caller, @Param('id', ParseUUIDPipe) id: string, @Body() dto: ServiceDto): Promise<object> {
-    return this.partners.addService(caller, id, dto);
+    return this.offered.addService(caller, id, dto);
   }
 
   /** Changes places, genders or whether it is offered. Fewer places than are held are refused. */
@@ -116,6 +120,6 @@ export class PartnerController {
     @IfMatch() version: number,
     @Body() dto: ServiceChangeDto,
   ): Promise<object> {
-    return this.partners.changeService(caller, id, serviceId, version, dto);
+    return this.offered.changeService(caller, id, serviceId, version, dto);
   }
 }

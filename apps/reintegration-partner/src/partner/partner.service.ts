@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { isAllowedIn, isPerson, refuseUnlessPerson } from '@safeguard/identity';
+import { isPerson, refuseUnlessPerson } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Commitments } from '@safeguard/audit';
 import { messageOf, PartnerOut } from '@safeguard/contracts';
@@ -11,26 +11,23 @@ import { Clock, dayOf, FieldProblems, newId, Problem } from '@safeguard/platform
 import { addDays } from '../calendar/days.js';
 import type { PartnerStanding } from '../matching/candidate.js';
 import { DECLARATION_DAYS, mustKeepAway, partnerObstacles } from '../matching/partner-obstacles.js';
-import { partnerView, serviceView } from './partner-view.js';
-import type { PartnerPlace, ServiceShown, Vetted } from './partner-view.js';
-import type { ConflictDeclarationDto, PartnerChangeDto, PartnerDto, PartnerPageDto, ServiceChangeDto, ServiceDto } from './partner.dto.js';
+import { changed, keeps, notFound, own, requireOperator, seesAll } from './partner-access.service.js';
+import { partnerView } from './partner-view.js';
+import type { PartnerPlace, Vetted } from './partner-view.js';
+import type { ConflictDeclarationDto, PartnerChangeDto, PartnerDto, PartnerPageDto } from './partner.dto.js';
 import {
   dropWishedConflicts,
   firstWordOn,
-  followPlaces,
   insertPartner,
   insertPlaces,
-  insertServices,
   listPartners,
-  listServices,
   lockPartner,
   readPartner,
   mayComeNear,
   updatePartner,
   updatePlaces,
-  updateService,
 } from './partner.queries.js';
-import type { PartnerFields, PartnerRow, ServiceRow } from './partner.queries.js';
+import type { PartnerFields, PartnerRow } from './partner.queries.js';
 import { NewAddressService } from '../support-request/new-address.service.js';
 import { agreedChange, inTwoParts, joined, notOvertaken } from './two-operators.js';
 import type { PartnerChange, StatedPlace } from './two-operators.js';
@@ -39,8 +36,6 @@ import type { WantedPartner } from './wanted-partner.queries.js';
 
 const PAGE = 50;
 const MOST_WANTED = 1_000;
-/** A partner's coordinator changes what it offers; whether it may work at all is for the operator to say. */
-const OPERATOR = 'operator';
 const NEW_PARTNER: PartnerStanding = {
   status: 'invited',
   vettingExpiresOn: null,
@@ -55,9 +50,6 @@ type PartnerShown = Vetted<PartnerRow>;
 interface NotTaken {
   readonly notTaken?: readonly string[];
 }
-
-const notFound = (): Problem => new Problem('not-found', 404, 'There is no such partner that you may see.');
-const changed = (revision: number): Problem => new Problem('revision-changed', 412, 'It changed since you read it.', { revision });
 
 /** The directory as its keepers see it. Every transaction runs for the caller: row-level security shows a partner itself only. */
 @Injectable()
@@ -202,51 +194,6 @@ export class PartnerService {
     });
   }
 
-  services(caller: Caller, partnerId: string): Promise<{ items: readonly ServiceShown<ServiceRow>[] }> {
-    return this.transactions.run(caller, async (tx) => {
-      await own(tx, partnerId);
-      return { items: (await listServices(tx, partnerId)).map(serviceView) };
-    });
-  }
-
-  addService(caller: Caller, partnerId: string, dto: ServiceDto): Promise<ServiceShown<ServiceRow>> {
-    return this.transactions.answer(caller, async (tx) => {
-      const at = this.clock.now();
-      const partner = await writable(tx, caller, partnerId);
-      const [only, ...others] = partner.places;
-      const placeId = dto.placeId ?? (others.length === 0 ? only?.placeId : undefined);
-      if (placeId === undefined || !partner.places.some((place) => place.placeId === placeId)) {
-        throw new FieldProblems([{ pointer: '#/placeId', rule: 'place', detail: 'names a place of this partner' }]);
-      }
-      const { code, places } = dto;
-      const [genders, mixed, excludes, active] = [dto.genders ?? [], dto.mixed ?? false, dto.excludes ?? [], dto.active ?? true];
-      const serviceId = newId();
-      await insertServices(tx, partnerId, [{ serviceId, placeId, code, places, genders, mixed, excludes, active }], at);
-      await recordAudit(tx, { action: 'partner.add-service', caller, subject: partnerId, detail: { serviceId, code, places } }, at);
-      return service(tx, partnerId, serviceId);
-    });
-  }
-
-  changeService(
-    caller: Caller,
-    partnerId: string,
-    serviceId: string,
-    version: number,
-    dto: ServiceChangeDto,
-  ): Promise<ServiceShown<ServiceRow>> {
-    return this.transactions.answer(caller, async (tx) => {
-      const at = this.clock.now();
-      await writable(tx, caller, partnerId);
-      const before = await service(tx, partnerId, serviceId);
-      if ((await updateService(tx, serviceId, version, dto, at)) === null) throw changed(before.version);
-      if (dto.places !== undefined) await followPlaces(tx, [serviceId], dto.places < before.places ? [serviceId] : [], dayOf(at));
-      const after = await service(tx, partnerId, serviceId);
-      const detail = { serviceId, changes: changesBetween(before, after) };
-      await recordAudit(tx, { action: 'partner.change-service', caller, subject: partnerId, detail }, at);
-      return after;
-    });
-  }
-
   /** Whoever reads the log learns neither whom to call nor where people are received. */
   private changes(before: Partial<PartnerRow>, after: PartnerRow): Changes {
     const told = (partner: Partial<PartnerRow>): object =>
@@ -266,18 +213,6 @@ function wentOutOrBack(before: PartnerRow, after: PartnerRow, at: Date): Partner
   return [...new Set(after.places.map(({ country }) => country))].map((country) =>
     messageOf(PartnerOut, { country, partnerId: after.partnerId, admitted: !mustKeepAway(after), at: at.toISOString() }),
   );
-}
-
-/** Authorities and monitors know who works where; a partner knows itself. */
-function seesAll(caller: Caller): boolean {
-  return isAllowedIn('any', caller.roles, 'partner.read');
-}
-
-const isOperator = (caller: Caller): boolean => caller.roles.includes(OPERATOR);
-const keeps = (caller: Caller, partner: PartnerRow): boolean => isOperator(caller) || partner.organisation === caller.organisation;
-
-function requireOperator(caller: Caller): void {
-  if (!isOperator(caller)) throw new Problem('forbidden', 403, 'The operator keeps the directory.');
 }
 
 /** What one operator alone can say: it stays as it is until a second one agrees. No script says it: who runs it would agree with himself. */
@@ -312,24 +247,6 @@ const isVettedOnly = (dto: PartnerChangeDto): boolean => dto.status === 'vetted'
 function refuseOpenVetting(partner: PartnerStanding, today: string): void {
   const obstacles = partnerObstacles({ ...partner, status: 'vetted' }, today);
   if (obstacles.length > 0) throw new Problem('vetting-incomplete', 409, 'Points of the vetting are open.', { obstacles });
-}
-
-async function own(tx: Tx, partnerId: string): Promise<PartnerRow> {
-  const partner = await readPartner(tx, partnerId);
-  if (partner === undefined) throw notFound();
-  return partner;
-}
-
-async function writable(tx: Tx, caller: Caller, partnerId: string): Promise<PartnerRow> {
-  const partner = await own(tx, partnerId);
-  if (!keeps(caller, partner)) throw notFound();
-  return partner;
-}
-
-async function service(tx: Tx, partnerId: string, serviceId: string): Promise<ServiceShown<ServiceRow>> {
-  const found = (await listServices(tx, partnerId)).find((each) => each.serviceId === serviceId.toLowerCase());
-  if (found === undefined) throw new Problem('not-found', 404, 'This partner has no such service.');
-  return serviceView(found);
 }
 
 function placeOf(place: StatedPlace): PartnerPlace {

@@ -11,6 +11,7 @@ import { isClosed, isLeading } from '../support-request/support-case.js';
 import type { CasePhase, SupportCase } from '../support-request/support-case.js';
 import { TracingEndService } from '../support-request/tracing-end.service.js';
 import { DoubtService } from '../support-request/doubt.service.js';
+import { CaseEffectsService } from '../support-request/case-effects.service.js';
 
 /** What every event about a return says of it. */
 export interface ReturnEvent {
@@ -25,6 +26,7 @@ export interface ReturnEvent {
 export class ReturnEventService {
   constructor(
     private readonly cases: SupportCaseService,
+    private readonly effects: CaseEffectsService,
     private readonly arrivals: ArrivalService,
     private readonly movedDates: MovedDatesService,
     private readonly hours: ArrivalHourService,
@@ -55,7 +57,7 @@ export class ReturnEventService {
     const current = onRecord.filter(({ caseRef, phase: now, revision }) => isClosed(now) || revision >= (revisions.get(caseRef) ?? 0));
     if (current.length > 0) await this.cases.replan(tx, current, this.clock.now());
     await this.arrivals.callOff(tx, back);
-    await this.cases.comeBack(tx, back, this.clock.now());
+    await this.effects.comeBack(tx, back, this.clock.now());
     const planned = of((now, before) => before === 'departed' && now !== 'departed' && !isClosed(now));
     await this.hours.askAgain(tx, planned, this.clock.now());
     if (planned.length === 0) return;

@@ -20,6 +20,7 @@ import { TracingEndService } from './tracing-end.service.js';
 import { DoubtService } from './doubt.service.js';
 import { mayNotSuit } from './coverage.js';
 import type { Doubted } from './doubt.queries.js';
+import { CaseEffectsService } from './case-effects.service.js';
 
 /** Asks for support when facts are on record: one request for each revision, whole batches at a time. */
 @Injectable()
@@ -28,6 +29,7 @@ export class IntakeFactsService {
     private readonly catalogues: CatalogueService,
     private readonly directory: PartnerDirectory,
     private readonly cases: SupportCaseService,
+    private readonly effects: CaseEffectsService,
     private readonly movedDates: MovedDatesService,
     private readonly followUps: FollowUpPlanService,
     private readonly barring: BarredPartnerService,
@@ -132,7 +134,7 @@ export class IntakeFactsService {
       tx,
       revised.filter(({ caseRef }) => before.has(caseRef)).map(({ caseRef, requestId }) => ({ caseRef, requestId })),
     );
-    await this.cases.carryOut(
+    await this.effects.carryOut(
       tx,
       asked.map(({ step }) => step),
       at,
