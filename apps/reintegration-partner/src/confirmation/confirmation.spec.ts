@@ -37,9 +37,12 @@ import { StandingService } from './standing.service.js';
 import { callBackKey, hourAskedKey, hourRefusedKey, hourToldOf } from '../support-request/support-messages.js';
 
 let service: PartnerHarness;
+/** Intake knows who is behind accounts: its answer whether two are one person. */
+const intake = { same: false };
 
 beforeAll(async () => {
   service = await PartnerHarness.start();
+  await service.probe.answerFor('intake', intake);
   await service.watch(
     BarsChanged,
     PartnerOut,
@@ -55,6 +58,7 @@ beforeAll(async () => {
 });
 afterAll(() => service.stop());
 beforeEach(async () => {
+  intake.same = false;
   service.clock.set(`${TODAY}T09:00:00.000Z`);
   await service.emptyDirectory();
 });
@@ -1209,8 +1213,7 @@ describe('on behalf of a partner without an account (8.2)', () => {
     expect((await service.call(LIAISON, 'post', path, {})).body.type).toBe('/problems/second-person');
     await service.settled();
     expect(service.left(SupportConfirmed, about(message.caseRef))).toEqual([]);
-    // Intake knows who is behind accounts.
-    const intake = await service.probe.answerFor('intake', { same: true });
+    intake.same = true;
     expect((await service.call(SECOND, 'post', path, {})).body.type).toBe('/problems/second-person');
     intake.same = false;
     expect((await service.call(SECOND, 'post', path, {})).status).toBe(200);
@@ -1227,7 +1230,6 @@ describe('on behalf of a partner without an account (8.2)', () => {
   test('a call-back is about what is needed now', async () => {
     const { message, requestId, onBehalf } = await asked();
     const { body } = await service.confirm(LIAISON, requestId, { onBehalf });
-    await service.probe.answerFor('intake', { same: false });
     const now = await service.requested(
       messageOf(ReturnRevised, { ...message, revision: 2, facts: { ...message.facts, gender: 'masculine' } }),
     );
@@ -1255,7 +1257,6 @@ describe('on behalf of a partner without an account (8.2)', () => {
   test('a second promise is not hidden behind the first while it awaits its call-back, and the case stays known', async () => {
     const { message, requestId, onBehalf } = await asked();
     const path = `/api/support-requests/${requestId}`;
-    await service.probe.answerFor('intake', { same: false });
     for (const services of [EIGHT.slice(1), EIGHT.slice(0, 1)]) {
       const { confirmationId } = (await service.confirm(LIAISON, requestId, { onBehalf, services })).body as { confirmationId: string };
       const { body } = await service.call(SECOND, 'get', path);
@@ -1273,7 +1274,6 @@ describe('on behalf of a partner without an account (8.2)', () => {
       (await service.call(user, 'get', `/api/support-requests?caseRef=${message.caseRef}`)).body.items;
     const { confirmationId } = (await service.confirm(LIAISON, requestId, { onBehalf })).body as { confirmationId: string };
     expect([await found(COORDINATOR), await found(LIAISON)]).toEqual([[], []]);
-    await service.probe.answerFor('intake', { same: false });
     await service.call(SECOND, 'post', `/api/support-requests/${requestId}/confirmations/${confirmationId}/call-back`, {});
     expect([await found(COORDINATOR), await found(LIAISON)]).toMatchObject([[], [{ supportRequestId: requestId }]]);
   });
@@ -1289,7 +1289,6 @@ describe('on behalf of a partner without an account (8.2)', () => {
     expect([promise.status, promise.body.state]).toEqual([201, 'awaiting-call-back']);
     await service.settled();
     expect(service.left(AttentionCleared, isOver)).toEqual([]);
-    await service.probe.answerFor('intake', { same: false });
     const path = `/api/support-requests/${requestId}/confirmations/${String(promise.body.confirmationId)}/call-back`;
     expect((await service.call(SECOND, 'post', path, {})).status).toBe(200);
     await service.expectLeft(AttentionCleared, isOver);
@@ -1796,7 +1795,6 @@ describe('the hour of arrival (3.3)', () => {
     const { requestId } = await service.requested(message);
     const path = `/api/support-requests/${requestId}`;
     const { confirmationId } = (await service.confirm(LIAISON, requestId, { onBehalf })).body as { confirmationId: string };
-    await service.probe.answerFor('intake', { same: false });
     await service.call(SECOND, 'post', `${path}/confirmations/${confirmationId}/call-back`, {});
     await changed(message.caseRef, NIGHT, '2027-03-01T10:00:00.000Z');
     await until(async () => (await stateOf(path, LIAISON)) === 'asked');
