@@ -1,6 +1,8 @@
 import { Alert, Button, List, Stack, Text } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
+import { useLocation } from 'wouter';
 import { api } from '../api/client.js';
+import { problemOf } from '../api/problem.js';
 import { comma, useFormat } from '../ui/format.js';
 import { ProblemNotice } from '../ui/problem-notice.js';
 import { Choice, REASONS } from './choice.js';
@@ -13,6 +15,15 @@ interface Props {
   readonly onDone: () => void;
 }
 
+/** A request that was superseded cannot be read again: what has changed stands on the page of the one that the refusal names. */
+function useNewerRequest({ supportRequestId, partnerId }: SupportRequest): (error: unknown) => void {
+  const [, navigate] = useLocation();
+  return (error) => {
+    const { current = supportRequestId } = (problemOf(error) ?? {}) as { readonly current?: string };
+    if (current !== supportRequestId) navigate(`/requests/${current}?partner=${partnerId}`, { replace: true });
+  };
+}
+
 /** Who answers for the partner says whether it still stands. Where the dates were moved it counts only once they have. */
 function Stands({ request, givingUp, onDone }: Props) {
   const { t } = useTranslation(['partner', 'terms']);
@@ -21,12 +32,13 @@ function Stands({ request, givingUp, onDone }: Props) {
   const { onBehalf } = useOnBehalf(partnerId);
   const { told } = useTold();
   const params = { path: { id: supportRequestId } };
-  const stands = api.useMutation('post', '/api/support-requests/{id}/reaffirmation', { onSuccess: onDone });
+  const doubt = confirmation?.doubt ?? null;
+  const body = doubt === null ? {} : { seen: doubt.seen };
+  const answered = { onSuccess: onDone, onError: useNewerRequest(request) };
+  const stands = api.useMutation('post', '/api/support-requests/{id}/reaffirmation', answered);
   const gone = api.useMutation('post', '/api/support-requests/{id}/withdrawal', givingUp);
-  const toldToStand = api.useMutation('post', '/api/support-requests/{id}/confirmations/{confirmationId}/reaffirmation', {
-    onSuccess: onDone,
-  });
-  const calledBack = api.useMutation('post', '/api/support-requests/{id}/confirmations/{confirmationId}/call-back', { onSuccess: onDone });
+  const toldToStand = api.useMutation('post', '/api/support-requests/{id}/confirmations/{confirmationId}/reaffirmation', answered);
+  const calledBack = api.useMutation('post', '/api/support-requests/{id}/confirmations/{confirmationId}/call-back', answered);
   const error = stands.error ?? gone.error ?? toldToStand.error ?? calledBack.error;
   const ofOne = { path: { ...params.path, confirmationId: confirmation?.confirmationId ?? '' } };
   // What is over stands no more, and only a conflict of interest lets the partner go before another takes over.
@@ -37,7 +49,7 @@ function Stands({ request, givingUp, onDone }: Props) {
       {confirmation?.state === 'awaiting-call-back' && told !== undefined && (
         <>
           <Text size="sm">{t('behalf.call-back-explained')}</Text>
-          <Button size="md" w="fit-content" loading={calledBack.isPending} onClick={() => calledBack.mutate({ params: ofOne })}>
+          <Button size="md" w="fit-content" loading={calledBack.isPending} onClick={() => calledBack.mutate({ params: ofOne, body })}>
             {t('behalf.call-back')}
           </Button>
         </>
@@ -47,12 +59,14 @@ function Stands({ request, givingUp, onDone }: Props) {
           {t('request.answerBy')} {format.day(by)}
         </Text>
       )}
-      {(by !== null || confirmation?.inDoubt === true) && (
+      {(by !== null || doubt !== null) && (
         <Button
           size="md"
           w="fit-content"
           loading={stands.isPending}
-          onClick={() => (told === undefined ? stands.mutate({ params }) : toldToStand.mutate({ params: ofOne, body: told }))}
+          onClick={() =>
+            told === undefined ? stands.mutate({ params, body }) : toldToStand.mutate({ params: ofOne, body: { ...told, ...body } })
+          }
         >
           {t('keep.still')}
         </Button>
@@ -74,7 +88,7 @@ export function Promised({ mayAnswer, ...props }: Props & { readonly mayAnswer: 
   const { t } = useTranslation(['partner', 'terms']);
   const { confirmation } = props.request;
   if (confirmation === undefined) return null;
-  const { services, caseworker, alternate, conditions } = confirmation;
+  const { services, caseworker, alternate, conditions, doubt } = confirmation;
   const named = [
     ...(caseworker === null ? [] : [`${t('details.caseworker')}: ${caseworker}`]),
     ...(alternate === null ? [] : [`${t('details.alternate')}: ${alternate}`]),
@@ -85,7 +99,11 @@ export function Promised({ mayAnswer, ...props }: Props & { readonly mayAnswer: 
       {confirmation.state === 'staying' && <Alert color="orange">{t('keep.staying')}</Alert>}
       {confirmation.state === 'moved' && <Alert color="orange">{t('keep.moved')}</Alert>}
       {confirmation.state === 'awaiting-call-back' && <Alert color="orange">{t('behalf.awaited')}</Alert>}
-      {confirmation.inDoubt && <Alert color="orange">{t('keep.in-doubt')}</Alert>}
+      {doubt !== null && (
+        <Alert color="orange" title={doubt.services.map((code) => t(`terms:${code}`)).join(comma())}>
+          {t('keep.in-doubt')}
+        </Alert>
+      )}
       {confirmation.state === 'standing' && !confirmation.inDoubt && <Alert color="green">{t('promised')}</Alert>}
       {/* What is needed stands below, and may be more: other partners give the rest. */}
       <Text size="sm">{services.map((code) => t(`terms:${code}`)).join(comma())}</Text>

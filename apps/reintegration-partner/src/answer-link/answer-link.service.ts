@@ -102,7 +102,7 @@ export class AnswerLinkService {
     if ((answer.act === 'reaffirm' && opened.isSuperseded) || (answer.act === 'withdraw' && opened.hasOtherWay))
       return { status: 410, html: saidPage(language, `${said.unheard} ${said.superseded}`) };
     // The days may have moved since the page was shown: nobody stands by days that they have not seen.
-    if (answer.act === 'reaffirm' && form.get('seen') !== shownOfPromise(opened.view, opened.journey))
+    if (answer.act === 'reaffirm' && form.get('seen') !== shownOfPromise(opened.view))
       return { status: 409, html: promisePage(opened.view, language, opened.journey) };
     try {
       await this.carryOut(opened, answer);
@@ -113,6 +113,7 @@ export class AnswerLinkService {
       // Pressed twice: the browser shows the answer to the second, which must not read as if the first had failed.
       const now = await this.open(token, reader, isAlarm, answer);
       if ('html' in now) return now;
+      if (error.slug === 'doubt-not-seen' && !now.isSuperseded) return { status: 409, html: promisePage(now.view, language, now.journey) };
       return { status: 409, html: saidPage(language, error.slug === 'capacity-exhausted' ? said.full : said.late) };
     }
   }
@@ -181,7 +182,7 @@ export class AnswerLinkService {
         return;
       }
       case 'reaffirm':
-        await this.answers.reaffirm(caller, supportRequestId, by.with);
+        await this.answers.reaffirm(caller, supportRequestId, view.confirmation?.doubt?.seen, by.with);
         return;
       case 'arrived':
         // By an old link it is a worry: tried again and again, the first success would tell the minute of her departure.

@@ -746,6 +746,9 @@ test('a count that leaves a promised night without its place asks about the prom
   const early = await stands(link);
   await count(0);
   expect((await answer(link, early)).status).toBe(409);
+  const ofFirstDoubt = await stands(link);
+  await service.app.get(CapacityService).setFree(caller, partnerId, serviceIds['SV-08']!, { free: 0 }, { isOfToday: true });
+  expect((await answer(link, ofFirstDoubt)).status).toBe(409);
   expect((await letters(message.caseRef)).at(-1)?.text).toContain(TEXTS.en.inDoubt);
   expect((await answer(await linkOf(message.caseRef), { act: 'withdraw', reason: 'other' })).status).toBe(200);
   const sql = `SELECT free[24], held[24] FROM capacity_month WHERE partner_service_id = $1 AND month = '2027-03-01'`;

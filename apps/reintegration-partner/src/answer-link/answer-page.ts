@@ -59,9 +59,9 @@ export function answerPage(view: PartnerView, language: Language): string {
   );
 }
 
-/** Tells a page from one that was shown before a revision, a doubt, or a departure in doubt. */
-export const shownOfPromise = ({ version, confirmation }: PartnerView, { state }: Journey): string =>
-  [version, ...(confirmation?.inDoubt === true ? [state ?? 'in-doubt'] : [])].join('.');
+/** Tells a page from one that was shown before a revision or a doubt. */
+export const shownOfPromise = ({ version, confirmation }: PartnerView): string =>
+  [version, confirmation?.doubt?.seen ?? []].flat().join('.');
 
 /** What this partner has confirmed: it says that it stands, or takes it back; of somebody who has left, that something is wrong. */
 export function promisePage(view: PartnerView, language: Language, journey: Journey): string {
@@ -70,7 +70,7 @@ export function promisePage(view: PartnerView, language: Language, journey: Jour
   const isOver = view.confirmation?.state === 'staying';
   const reasons = isOver ? { 'conflict-of-interest': said.reasons['conflict-of-interest'] } : said.reasons;
   const [hasLeft, isMoved] = [journey.state === 'left', view.confirmation?.state === 'moved'];
-  const inDoubt = view.confirmation?.inDoubt === true;
+  const inDoubt = view.confirmation?.doubt?.seen !== undefined;
   const isAsked = inDoubt || !(meets(view) || isOver || (hasLeft && !isMoved));
   const heading = meets(view) ? said.onTheWay : isOver ? said.staying : hasLeft ? said.hasLeft : said.promised;
   return pageOf(
@@ -80,7 +80,7 @@ export function promisePage(view: PartnerView, language: Language, journey: Jour
     html`${journey.state === 'called-off' ? html`<p>${said.calledOff}</p>` : undefined} ${isMoved ? html`<p>${said.moved}</p>` : undefined}
     ${inDoubt ? html`<p>${doubtText(said, journey)}</p>` : undefined} ${isOver && meets(view) ? html`<p>${said.staying}</p>` : undefined}
     ${listed(view, language, journey)} ${journey.state === null ? undefined : alarms(view, said)}
-    ${isAsked ? form('reaffirm', said.still, html`<input type="hidden" name="seen" value="${shownOfPromise(view, journey)}" />`) : undefined}
+    ${isAsked ? form('reaffirm', said.still, html`<input type="hidden" name="seen" value="${shownOfPromise(view)}" />`) : undefined}
     ${folded(said.gone, form('withdraw', said.send, choices('reason', 'radio', reasons)))}`,
   );
 }

@@ -31,7 +31,7 @@ export function letterText(
       ...(journey.state === 'called-off' ? [said.calledOff] : []),
       ...(view.confirmation?.state === 'moved' ? [said.moved] : []),
       filled(meets(view) ? said.onTheWay : journey.state === 'left' ? said.hasLeft : said.promised, { country }),
-      ...(view.confirmation?.inDoubt === true ? [doubtText(said, journey)] : []),
+      ...(view.confirmation?.doubt?.seen !== undefined ? [doubtText(said, journey)] : []),
     ],
   }[kind];
   const plain = directionOf(language) === 'rtl' ? isolated : (text: string): string => text;

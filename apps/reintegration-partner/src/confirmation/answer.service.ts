@@ -22,9 +22,9 @@ import {
 } from '../support-request/support-messages.js';
 import { reaffirmed, validityOf } from '../support-request/validity.js';
 import type { Validity } from '../support-request/validity.js';
-import { askedCase, caseOfRequest, neverAsked, refuseSuperseded } from './asked-case.service.js';
+import { askedCase, caseOfRequest, neverAsked, refuseSuperseded, refuseUnseenDoubt } from './asked-case.service.js';
 import type { Asked } from './asked-case.service.js';
-import type { ConfirmationView, DeclineDto, WithdrawalDto } from './confirmation.dto.js';
+import type { ConfirmationView, DeclineDto, ToldAgainDto, WithdrawalDto } from './confirmation.dto.js';
 import { markAffirmed, markTold, recorderOf } from './confirmation.queries.js';
 import { answering } from './on-behalf.service.js';
 
@@ -124,13 +124,15 @@ export class AnswerService {
   }
 
   /** "Still there" (domain reference 8.2, Validity): a confirmation given far ahead lapses without it. The partner itself says so. */
-  async reaffirm(caller: Caller, requestId: string, inSameCommit?: (tx: Tx) => Promise<void>): Promise<Reaffirmed> {
+  async reaffirm(caller: Caller, requestId: string, seen?: string, inSameCommit?: (tx: Tx) => Promise<void>): Promise<Reaffirmed> {
     if (!caller.roles.includes('partner-coordinator')) throw neverAsked();
     return this.transactions.answer(caller, async (tx) => {
       const { each, offer } = await askedCase(tx, this.cases, requestId, { organisation: caller.organisation, onBehalfOf: null });
       await refuseSuperseded(tx, this.cases, each, requestId);
+      const own = ownConfirmations(each, offer);
+      await refuseUnseenDoubt(tx, each, own, seen);
       await inSameCommit?.(tx);
-      return this.affirm(tx, caller, { each, offer }, ownConfirmations(each, offer), {});
+      return this.affirm(tx, caller, { each, offer }, own, {});
     });
   }
 
@@ -138,13 +140,14 @@ export class AnswerService {
    * The same, said by telephone or on paper by a partner without an account. For days that were moved it is a new promise, and counts
    * after the call-back of a second person as the first one did.
    */
-  reaffirmFor(caller: Caller, requestId: string, confirmationId: string, told: ToldDto): Promise<Reaffirmed> {
+  reaffirmFor(caller: Caller, requestId: string, confirmationId: string, { seen, ...told }: ToldAgainDto): Promise<Reaffirmed> {
     return this.transactions.answer(caller, async (tx) => {
       const each = await caseOfRequest(tx, this.cases, requestId);
       const confirmation = each?.confirmations.find((live) => live.confirmationId === confirmationId.toLowerCase());
       const offer = each?.offers.find((asked) => asked.partnerId === confirmation?.partnerId);
       if (each === undefined || confirmation === undefined || offer?.byLiaison !== true) throw neverAsked();
       await refuseSuperseded(tx, this.cases, each, requestId);
+      await refuseUnseenDoubt(tx, each, [confirmation], seen);
       return confirmation.state === 'standing'
         ? this.affirm(tx, caller, { each, offer }, [confirmation], { told })
         : this.awaitCallBack(tx, caller, each, confirmation, told);
@@ -202,7 +205,12 @@ export class AnswerService {
   }
 
   /** The second person's call-back after an answer given by phone or on paper; from now on it counts. */
-  async callBack(caller: Caller, requestId: string, confirmationId: string): Promise<Pick<ConfirmationView, 'confirmationId' | 'state'>> {
+  async callBack(
+    caller: Caller,
+    requestId: string,
+    confirmationId: string,
+    seen?: string,
+  ): Promise<Pick<ConfirmationView, 'confirmationId' | 'state'>> {
     // Asked before: no case stays locked while others think.
     const recorder = await this.transactions.run(caller, (tx) => recorderOf(tx, confirmationId));
     const isSecond = recorder === undefined || (await this.eyes.areTwo(recorder, caller));
@@ -217,6 +225,7 @@ export class AnswerService {
       // Who recorded it may have changed meanwhile: somebody was told that it stands for other days.
       if (!isSecond || recorder?.userId !== confirmation.recordedBy)
         throw new Problem('second-person', 409, 'The call-back is made by somebody else.');
+      await refuseUnseenDoubt(tx, each, [confirmation], seen);
       const validity = this.validityOf(each, at);
       await markAffirmed(tx, { ...confirmation, state: 'standing' }, validity, at, caller.userId);
       await this.outbox.add(tx, [

@@ -2,8 +2,9 @@ import { asSystem } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { NotYours, Problem } from '@safeguard/platform';
 import { isSameNeed } from '../need/support-need.js';
+import { isDoubtSeen } from '../support-request/doubt.queries.js';
 import type { SupportCaseService } from '../support-request/support-case.service.js';
-import type { OfferRow, SupportCase } from '../support-request/support-case.js';
+import type { ConfirmationRow, OfferRow, SupportCase } from '../support-request/support-case.js';
 import { answerableOffer } from './answer-access.js';
 import type { Answering } from './answer-access.js';
 import { caseOfRequests, claimOffer } from './confirmation.queries.js';
@@ -36,4 +37,12 @@ export async function refuseSuperseded(tx: Tx, cases: SupportCaseService, each: 
   const asked = await asSystem(tx, () => cases.needOf(tx, requestId));
   if (asked !== null && isSameNeed(asked, each.need)) return;
   throw new Problem('request-superseded', 412, 'A newer request takes its place.', { current: each.requestId });
+}
+
+/** `doubt-not-seen` 412 where a word about these promises of one partner would end a doubt of which it knows nothing. */
+export async function refuseUnseenDoubt(tx: Tx, each: SupportCase, promises: readonly ConfirmationRow[], seen?: string): Promise<void> {
+  const doubted = promises.find(({ inDoubt }) => inDoubt);
+  if (doubted === undefined || (await isDoubtSeen(tx, each.caseRef, doubted.partnerId, seen))) return;
+  const detail = 'The promise is in doubt. Read the request again, and answer with its `confirmation.doubt.seen`.';
+  throw new Problem('doubt-not-seen', 412, detail, { current: each.requestId });
 }

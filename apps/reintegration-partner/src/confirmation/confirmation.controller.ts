@@ -1,12 +1,11 @@
 import { Body, Controller, HttpCode, Param, ParseUUIDPipe, Post } from '@nestjs/common';
-import { ApiCreatedResponse, ApiOkResponse, ApiTags } from '@nestjs/swagger';
+import { ApiBody, ApiCreatedResponse, ApiOkResponse, ApiTags } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
 import { ApiProblems } from '@safeguard/platform';
-import { ToldDto } from '../arrival/arrival.dto.js';
 import { AnswerService } from './answer.service.js';
-import { ConfirmationDto, ConfirmationView, DeclineDto, WithdrawalDto } from './confirmation.dto.js';
+import { ConfirmationDto, ConfirmationView, DeclineDto, SeenDto, ToldAgainDto, WithdrawalDto } from './confirmation.dto.js';
 import { ConfirmationService } from './confirmation.service.js';
 
 @ApiTags('support requests')
@@ -70,9 +69,10 @@ export class ConfirmationController {
   @Allows('support-request.answer')
   @Idempotent()
   @ApiOkResponse()
-  @ApiProblems('not-found', 'request-superseded', 'nothing-confirmed')
-  reaffirm(@CurrentCaller() caller: Caller, @Param('id', ParseUUIDPipe) id: string): Promise<object> {
-    return this.answers.reaffirm(caller, id);
+  @ApiProblems('not-found', 'request-superseded', 'doubt-not-seen', 'nothing-confirmed')
+  @ApiBody({ type: SeenDto, required: false })
+  reaffirm(@CurrentCaller() caller: Caller, @Param('id', ParseUUIDPipe) id: string, @Body() dto?: SeenDto): Promise<object> {
+    return this.answers.reaffirm(caller, id, dto?.seen);
   }
 
   /** A liaison was told by a partner without an account that what it confirmed far ahead is still there. */
@@ -81,12 +81,12 @@ export class ConfirmationController {
   @Allows('support-request.call-back')
   @Idempotent()
   @ApiOkResponse()
-  @ApiProblems('not-found', 'request-superseded')
+  @ApiProblems('not-found', 'request-superseded', 'doubt-not-seen')
   reaffirmFor(
     @CurrentCaller() caller: Caller,
     @Param('id', ParseUUIDPipe) id: string,
     @Param('confirmationId', ParseUUIDPipe) confirmationId: string,
-    @Body() told: ToldDto,
+    @Body() told: ToldAgainDto,
   ): Promise<object> {
     return this.answers.reaffirmFor(caller, id, confirmationId, told);
   }
@@ -97,12 +97,14 @@ export class ConfirmationController {
   @Allows('support-request.call-back')
   @Idempotent()
   @ApiOkResponse()
-  @ApiProblems('not-found', 'not-awaiting-call-back', 'request-superseded', 'second-person')
+  @ApiProblems('not-found', 'not-awaiting-call-back', 'request-superseded', 'doubt-not-seen', 'second-person')
+  @ApiBody({ type: SeenDto, required: false })
   callBack(
     @CurrentCaller() caller: Caller,
     @Param('id', ParseUUIDPipe) id: string,
     @Param('confirmationId', ParseUUIDPipe) confirmationId: string,
+    @Body() dto?: SeenDto,
   ): Promise<object> {
-    return this.answers.callBack(caller, id, confirmationId);
+    return this.answers.callBack(caller, id, confirmationId, dto?.seen);
   }
 }

@@ -16,6 +16,7 @@ import {
   Matches,
   ValidateNested,
 } from 'class-validator';
+import { ToldDto } from '../arrival/arrival.dto.js';
 
 export const ON_BEHALF_CHANNELS = ['phone', 'paper', 'in-person'] as const;
 
@@ -73,6 +74,16 @@ export class DeclineDto {
 export class WithdrawalDto {
   @ApiProperty({ enum: DECLINE_REASONS }) @IsIn(DECLINE_REASONS) reason!: DeclineReason;
   @ApiPropertyOptional({ type: OnBehalfDto }) @IsOptional() @ValidateNested() @Type(() => OnBehalfDto) onBehalf?: OnBehalfDto;
+}
+
+export class SeenDto {
+  /** `confirmation.doubt.seen` of the request as it was read; needed only for a promise in doubt. */
+  @ApiPropertyOptional({ maxLength: 64 }) @IsOptional() @Matches(/^\w{1,64}$/) seen?: string;
+}
+
+export class ToldAgainDto extends ToldDto {
+  /** `confirmation.doubt.seen` of the request as it was read; needed only for a promise in doubt. */
+  @ApiPropertyOptional({ maxLength: 64 }) @IsOptional() @Matches(/^\w{1,64}$/) seen?: string;
 }
 
 /** What a partner is told of its own confirmation. */

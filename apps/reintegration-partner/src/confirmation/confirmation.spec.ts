@@ -31,6 +31,7 @@ import { until, untilWaitingForLock } from '@safeguard/testing';
 import pg from 'pg';
 import type { QueryRunner } from 'typeorm';
 import { COORDINATOR, EIGHT, facts, OPERATOR, OTHER, PartnerHarness, person, TODAY } from '../../test/harness.js';
+import { CapacityService } from '../capacity/capacity.service.js';
 import { NotesOnBehalf1767000011000 } from '../migrations/1767000011000-notes-on-behalf.js';
 import { PartnerNameConsumer } from '../partner/partner-name.consumer.js';
 import { StandingService } from './standing.service.js';
@@ -1106,7 +1107,10 @@ describe('a promise that rests on nothing any more', () => {
     expect((await service.call(COORDINATOR, 'get', '/api/support-requests?open=true')).body.items).toMatchObject([
       { confirmation: { inDoubt: true } },
     ]);
-    expect((await service.call(COORDINATOR, 'post', `/api/support-requests/${requestId}/reaffirmation`)).status).toBe(200);
+    const path = `/api/support-requests/${requestId}`;
+    expect((await service.call(COORDINATOR, 'post', `${path}/reaffirmation`)).body.type).toBe('/problems/doubt-not-seen');
+    const { seen } = (await service.call(COORDINATOR, 'get', path)).body.confirmation.doubt;
+    expect((await service.call(COORDINATOR, 'post', `${path}/reaffirmation`, { seen })).status).toBe(200);
     expect((await stands(caseRef, 2, id)).reasons).toEqual('disability' in change ? ['SV-11'] : []);
     await service.expectLeft(AttentionCleared, (each) => each.dedupeKey === dedupeKey);
   });
@@ -1237,6 +1241,26 @@ describe('on behalf of a partner without an account (8.2)', () => {
       service.call(SECOND, 'post', `/api/support-requests/${id}/confirmations/${String(body.confirmationId)}/call-back`, {});
     expect((await callBack(requestId)).status).toBe(412);
     expect((await callBack(now.requestId)).status).toBe(200);
+  });
+
+  test('neither a call-back nor a word by telephone ends a doubt that was raised since the request was read', async () => {
+    const { partnerId, serviceIds } = await service.partner('ngo-village', { partner: { hasAccount: false } });
+    const { requestId } = await service.requested(facts());
+    const [path, told] = [`/api/support-requests/${requestId}`, { saidBy: 'Head of house', channel: 'phone' }];
+    const { body } = await service.confirm(LIAISON, requestId, { onBehalf: { partnerId, ...told } });
+    const caller = { issuer: '', userId: 'link', name: '', organisation: 'ngo-village', roles: ['partner-coordinator' as const] };
+    const afterLosing = async (code: string) => {
+      await service.app.get(CapacityService).setFree(caller, partnerId, serviceIds[code]!, { free: 0 }, { isOfToday: true });
+      return { seen: (await service.call(SECOND, 'get', path)).body.confirmation.doubt.seen as string };
+    };
+    const say = async (act: string, word: object) =>
+      (await service.call(SECOND, 'post', `${path}/confirmations/${String(body.confirmationId)}/${act}`, word)).status;
+    const [first, second] = [await afterLosing('SV-05'), await afterLosing('SV-08')];
+    expect([await say('call-back', {}), await say('call-back', first), await say('call-back', second)]).toEqual([412, 412, 200]);
+    const third = await afterLosing('SV-23');
+    for (const old of [{}, first, second]) expect(await say('reaffirmation', { ...told, ...old })).toBe(412);
+    expect(await say('reaffirmation', { ...told, ...third })).toBe(200);
+    expect((await service.call(SECOND, 'get', path)).body.confirmation).toMatchObject({ inDoubt: false, doubt: null });
   });
 
   test('of two partners that are asked for one case the liaison opens either, and without a word the one who leads', async () => {

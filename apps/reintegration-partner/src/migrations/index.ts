@@ -62,6 +62,7 @@ import { NoTellerOfErased1780500000200 } from './1780500000200-no-teller-of-eras
 import { LettersOpened1780600000100 } from './1780600000100-letters-opened.js';
 import { FirstDistrictsByTwo1780700000200 } from './1780700000200-first-districts-by-two.js';
 import { PromisesInDoubt1780700000100 } from './1780700000100-promises-in-doubt.js';
+import { DoubtsCounted1780800000000 } from './1780800000000-doubts-counted.js';
 
 export const MIGRATIONS: MigrationClass[] = [
   PartnerDirectory1764000000001,
@@ -131,4 +132,5 @@ export const MIGRATIONS: MigrationClass[] = [
   LettersOpened1780600000100,
   FirstDistrictsByTwo1780700000200,
   PromisesInDoubt1780700000100,
+  DoubtsCounted1780800000000,
 ];

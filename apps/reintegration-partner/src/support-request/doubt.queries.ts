@@ -33,10 +33,21 @@ export function shortAfter(tx: Tx, serviceId: string, fewer: number, today: stri
 /** `answerBy` null: it gets no new deadline. */
 export async function markInDoubt(tx: Tx, rows: readonly (Doubted & { readonly answerBy: Date | null })[]): Promise<void> {
   await tx.query(
-    `UPDATE confirmation k SET in_doubt = true, short_of = array_remove(k.short_of || r."shortOf", NULL),
+    `UPDATE confirmation k SET in_doubt = true, times_doubted = k.times_doubted + 1, short_of = array_remove(k.short_of || r."shortOf", NULL),
        reaffirm_by = least(k.reaffirm_by, r."answerBy"), due_at = least(k.due_at, r."answerBy")
      FROM jsonb_to_recordset($1::jsonb) AS r ("confirmationId" uuid, "shortOf" uuid, "answerBy" timestamptz)
      WHERE k.confirmation_id = r."confirmationId"`,
     [JSON.stringify(rows)],
   );
+}
+
+/** Of `offer o`: what of all its partner's promises is in doubt, or null. One word answers for all of them, and a page shows only one. */
+export const DOUBT = `(SELECT jsonb_build_object('services', jsonb_agg(DISTINCT code), 'seen',
+    left(encode(sha256(string_agg(d.confirmation_id || '.' || d.times_doubted, ' ' ORDER BY d.confirmation_id)::bytea), 'hex'), 16))
+  FROM confirmation d, unnest(d.services) AS code
+  WHERE d.case_ref = o.case_ref AND d.partner_id = o.partner_id AND d.in_doubt AND d.${IS_LIVE} HAVING count(*) > 0)`;
+
+export async function isDoubtSeen(tx: Tx, caseRef: string, partnerId: string, seen: string | undefined): Promise<boolean> {
+  const sql = `SELECT FROM offer o WHERE o.case_ref = $1 AND o.partner_id = $2 AND ${DOUBT} ->> 'seen' = $3`;
+  return (await tx.query<object[]>(sql, [caseRef, partnerId, seen ?? null])).length > 0;
 }

@@ -75,6 +75,8 @@ export interface OwnConfirmation {
   readonly validUntil: string;
   readonly reaffirmBy: string | null;
   readonly inDoubt: boolean;
+  /** Of this promise and the partner's others in the case. */
+  readonly doubt: { readonly services: readonly ServiceCode[]; readonly seen: string } | null;
   readonly caseworker: string | null;
   readonly alternate: string | null;
   readonly conditions: readonly string[];

@@ -57,6 +57,12 @@ export class NoteDto {
   @ApiProperty({ nullable: true, type: String }) answer!: string | null;
 }
 
+class DoubtDto {
+  @ApiProperty({ enum: SERVICE_CODES, isArray: true }) services!: ServiceCode[];
+  /** To be sent with the re-affirmation or call-back that answers it. Every further doubt changes it. */
+  @ApiProperty() seen!: string;
+}
+
 /** What the partner itself has confirmed. */
 class OwnConfirmationDto {
   @ApiProperty({ format: 'uuid' }) confirmationId!: string;
@@ -74,6 +80,8 @@ class OwnConfirmationDto {
   @ApiProperty({ format: 'date-time', nullable: true, type: String }) reaffirmBy!: string | null;
   /** Its places, the day of arrival or the person have changed: it awaits a re-affirmation. */
   @ApiProperty() inDoubt!: boolean;
+  /** What is in doubt of this promise and the partner's others in the case. */
+  @ApiProperty({ nullable: true, type: DoubtDto }) doubt!: DoubtDto | null;
   /** Who takes care of the person, and who when they are away. */
   @ApiProperty({ nullable: true, type: String }) caseworker!: string | null;
   @ApiProperty({ nullable: true, type: String }) alternate!: string | null;

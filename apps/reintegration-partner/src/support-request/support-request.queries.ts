@@ -1,5 +1,6 @@
 import type { Position, Tx } from '@safeguard/persistence';
 import { IS_HOUR_ASKED } from '../hour/arrival-hour.js';
+import { DOUBT } from './doubt.queries.js';
 import type { AuthorityView, OfferedRequest } from './offer-view.js';
 import { GOES_ON, IS_LIVE } from './support-case.js';
 import { NEED } from './support-case.queries.js';
@@ -9,7 +10,7 @@ const IS_AWAITED = `state IN ('expected', 'missed', 'not-met')`;
 
 const promise = (state: string): string => `jsonb_build_object('confirmationId', k.confirmation_id, 'services', k.services,
   'coversFrom', k.covers_from, 'coversTo', k.covers_to, 'lead', k.lead, 'state', ${state}, 'validUntil', k.valid_until,
-  'reaffirmBy', k.reaffirm_by, 'inDoubt', k.in_doubt AND k.${IS_LIVE},
+  'reaffirmBy', k.reaffirm_by, 'inDoubt', k.in_doubt AND k.${IS_LIVE}, 'doubt', ${DOUBT},
   'caseworker', k.caseworker, 'alternate', k.alternate, 'conditions', k.conditions)`;
 
 /** Of `arrival_hour h`, for the lead of `confirmation k`. */
