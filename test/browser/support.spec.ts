@@ -590,6 +590,40 @@ describe('what decides who helps at the destination, in the console', () => {
     expect((await caseOf(mesh, caseRef)).body).toMatchObject({ state: 'suspended', turn: { about: 'decision-again' } });
   });
 
+  test('a promise in doubt invites no signature and no departure, and is not answered from a page that has not shown the doubt', async () => {
+    const { mesh } = consoles;
+    const caseRef = await ready(mesh);
+    // Without the alert, on which an open page would fetch it.
+    const doubt = () =>
+      mesh.rows('reintegration-partner', 'UPDATE confirmation SET in_doubt = true, times_doubted = times_doubted + 1 WHERE case_ref = $1', [
+        caseRef,
+      ]);
+    await doubt();
+    const page = await consoles.at('olga.officer', `/returns/${caseRef}`);
+    const awaited = 'A partner has to say whether its promise still stands.';
+    await page.locator('[aria-labelledby=decision]').getByText(awaited).waitFor();
+    await page.getByText('the partner has to confirm it again').first().waitFor();
+    expect([await page.getByLabel('Approve the return').count(), await page.getByText('Nothing stands in the way').count()]).toEqual([
+      0, 0,
+    ]);
+
+    const partner = await consoles.at('carla.coordinator', `/requests/${(await requestFor(mesh, caseRef)).id}`);
+    await partner.route('**/reaffirmation', (route) => doubt().then(() => route.continue()), { times: 1 });
+    const stands = partner.getByRole('button', { name: 'Yes, it still stands' });
+    await stands.click();
+    await partner.getByText(saying('refusals:doubt-not-seen')).waitFor();
+    await stands.click();
+    await partner.getByText(saying('partner:keep.in-doubt')).waitFor({ state: 'detached' });
+
+    const approval = { outcome: 'approve', reasons: 'Every safeguard is satisfied and support is confirmed.' };
+    const { revision } = (await caseOf(mesh, caseRef)).body;
+    await mesh.send('olga.officer', 'post', `/api/returns/${caseRef}/decision`, approval, revision as number);
+    await page.getByText('Yes: the return is approved.').waitFor();
+    await doubt();
+    await page.reload();
+    await page.locator('[aria-labelledby=departure]').getByText(awaited).waitFor();
+  });
+
   test('her family is sought on her yes; on her no from abroad the partner is told to stop, and still looks after her', async () => {
     const { mesh } = consoles;
     const caseRef = await ready(mesh);

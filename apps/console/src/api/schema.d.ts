@@ -12248,7 +12248,11 @@ export interface paths {
                 };
                 cookie?: never;
             };
-            requestBody?: never;
+            requestBody?: {
+                content: {
+                    "application/json": components["schemas"]["SeenDto"];
+                };
+            };
             responses: {
                 200: {
                     headers: {
@@ -12256,7 +12260,7 @@ export interface paths {
                     };
                     content?: never;
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/not-awaiting-call-back`, `/problems/request-superseded`, `/problems/second-person` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/not-awaiting-call-back`, `/problems/request-superseded`, `/problems/doubt-not-seen`, `/problems/second-person` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -12294,7 +12298,7 @@ export interface paths {
             };
             requestBody: {
                 content: {
-                    "application/json": components["schemas"]["ToldDto"];
+                    "application/json": components["schemas"]["ToldAgainDto"];
                 };
             };
             responses: {
@@ -12304,7 +12308,7 @@ export interface paths {
                     };
                     content?: never;
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/request-superseded` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/request-superseded`, `/problems/doubt-not-seen` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -12624,7 +12628,11 @@ export interface paths {
                 };
                 cookie?: never;
             };
-            requestBody?: never;
+            requestBody?: {
+                content: {
+                    "application/json": components["schemas"]["SeenDto"];
+                };
+            };
             responses: {
                 200: {
                     headers: {
@@ -12632,7 +12640,7 @@ export interface paths {
                     };
                     content?: never;
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/request-superseded`, `/problems/nothing-confirmed` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/request-superseded`, `/problems/doubt-not-seen`, `/problems/nothing-confirmed` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -14565,6 +14573,10 @@ export interface components {
         DocumentSignsView: {
             items: components["schemas"]["DocumentSignView"][];
         };
+        DoubtDto: {
+            services: ("SV-01" | "SV-02" | "SV-03" | "SV-04" | "SV-05" | "SV-06" | "SV-07" | "SV-08" | "SV-09" | "SV-10" | "SV-11" | "SV-12" | "SV-13" | "SV-14" | "SV-15" | "SV-16" | "SV-17" | "SV-18" | "SV-19" | "SV-20" | "SV-21" | "SV-22" | "SV-23" | "SV-24" | "SV-25" | "SV-26")[];
+            seen: string;
+        };
         DrawDto: {
             nonce: string;
             size: number;
@@ -15795,6 +15807,7 @@ export interface components {
             /** Format: date-time */
             reaffirmBy: string | null;
             inDoubt: boolean;
+            doubt: components["schemas"]["DoubtDto"] | null;
             caseworker: string | null;
             alternate: string | null;
             conditions: ("arrival-by-day" | "notice-48h" | "interpreter-paid" | "medicine-for-30-days" | "escort-to-arrival-point")[];
@@ -16891,6 +16904,9 @@ export interface components {
             reasons: string;
             document?: string;
         };
+        SeenDto: {
+            seen?: string;
+        };
         SeparationDto: {
             /** Format: date-time */
             happenedAt?: string;
@@ -17149,6 +17165,7 @@ export interface components {
         SupportRequestPage: {
             items: components["schemas"]["OfferedRequestDto"][];
             nextCursor?: string;
+            servicesInDoubt?: ("SV-01" | "SV-02" | "SV-03" | "SV-04" | "SV-05" | "SV-06" | "SV-07" | "SV-08" | "SV-09" | "SV-10" | "SV-11" | "SV-12" | "SV-13" | "SV-14" | "SV-15" | "SV-16" | "SV-17" | "SV-18" | "SV-19" | "SV-20" | "SV-21" | "SV-22" | "SV-23" | "SV-24" | "SV-25" | "SV-26")[];
         };
         SupportStandingQuestion: Record<string, never>;
         SuspensionAnswer: {
@@ -17234,6 +17251,14 @@ export interface components {
             entries: components["schemas"]["TimelineEntryDto"][];
             retractable: string[];
             next: string | null;
+        };
+        ToldAgainDto: {
+            saidBy: string;
+            /** @enum {string} */
+            channel: "phone" | "paper" | "in-person";
+            numberCalled?: string;
+            document?: string;
+            seen?: string;
         };
         ToldDto: {
             saidBy: string;

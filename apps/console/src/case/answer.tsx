@@ -6,6 +6,7 @@ import { useRules } from '../rules/rules.js';
 import { comma, useFormat } from '../ui/format.js';
 import { useTitles } from '../ui/titles.js';
 import { whenDue } from '../officer/due-on.js';
+import { useHelpInDoubt } from './in-doubt.js';
 import { OVER } from './planned-return.js';
 import type { PlannedReturn } from './planned-return.js';
 
@@ -33,8 +34,7 @@ function SuspendedBecause({ causes }: { readonly causes: readonly string[] }) {
   );
 }
 
-/** The first thing to read: may this person be returned, and if not, who must do what by when. The API says it (design 8). */
-export function Answer({ planned }: { readonly planned: PlannedReturn }) {
+function Turn({ planned }: { readonly planned: PlannedReturn }) {
   const { t } = useTranslation(['case', 'officer', 'terms']);
   const format = useFormat();
   const titleOf = useTitles();
@@ -79,4 +79,22 @@ export function Answer({ planned }: { readonly planned: PlannedReturn }) {
       </Stack>
     </Alert>
   );
+}
+
+/** Turns that ask for a signature or the departure. */
+const GOING_AHEAD = new Set<PlannedReturn['turn']['about']>([
+  'decision',
+  'decision-again',
+  'second-signature',
+  'reconfirmation',
+  'approved',
+]);
+
+/** The first thing to read: may this person be returned, and if not, who must do what by when. The API says it (design 8), but for a doubt. */
+export function Answer({ planned }: { readonly planned: PlannedReturn }) {
+  const inDoubt = useHelpInDoubt(planned);
+  if (inDoubt.length === 0 || !GOING_AHEAD.has(planned.turn.about)) return <Turn planned={planned} />;
+  const state = planned.state === 'suspended' ? 'suspended' : 'awaiting-support';
+  const turn: PlannedReturn['turn'] = { ...planned.turn, whose: 'partner', about: 'support', codes: [...inDoubt] };
+  return <Turn planned={{ ...planned, state, turn, yourTurn: false, dueOn: null }} />;
 }

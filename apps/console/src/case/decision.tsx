@@ -7,6 +7,7 @@ import { Loaded } from '../ui/loading.js';
 import { ProveIdentity } from '../ui/prove-identity.js';
 import { DecisionForm } from './decision-form.js';
 import { FirstSignature } from './first-signature.js';
+import { useHelpInDoubt, withDoubt } from './in-doubt.js';
 import type { Outlook, PlannedReturn } from './planned-return.js';
 
 const DECIDABLE: readonly PlannedReturn['state'][] = ['ready-for-decision', 'blocked', 'awaiting-support', 'suspended'];
@@ -63,6 +64,7 @@ function Deciding({ planned, outlook }: { readonly planned: PlannedReturn; reado
 export function Decision({ planned }: { readonly planned: PlannedReturn }) {
   const { t } = useTranslation('case');
   const { caseRef, state } = planned;
+  const inDoubt = useHelpInDoubt(planned);
   const isDecidable = DECIDABLE.includes(state);
   const outlook = api.useQuery('get', '/api/returns/{caseRef}/decision', { params: { path: { caseRef } } }, { enabled: isDecidable });
   return (
@@ -76,7 +78,7 @@ export function Decision({ planned }: { readonly planned: PlannedReturn }) {
         </Button>
       )}
       {isDecidable ? (
-        <Loaded query={outlook}>{(found) => <Deciding planned={planned} outlook={found} />}</Loaded>
+        <Loaded query={outlook}>{(found) => <Deciding planned={planned} outlook={withDoubt(found, inDoubt)} />}</Loaded>
       ) : (
         <Text>{t('decision.none')}</Text>
       )}

@@ -7,8 +7,11 @@ export type Outlook = components['schemas']['DecisionOutlookView'];
 export type OpenSafeguard = components['schemas']['OpenSafeguardView'];
 
 /** How far help is settled: what needs no confirmation any more is not promised by anybody, the person declined it. */
-export const helpStanding = ({ confirmed, uncovered }: NonNullable<PlannedReturn['support']>, code: (typeof confirmed)[number]) =>
-  confirmed.includes(code) ? 'confirmed' : uncovered.includes(code) ? 'open' : 'declined';
+export const helpStanding = (
+  { confirmed, uncovered }: NonNullable<PlannedReturn['support']>,
+  code: (typeof confirmed)[number],
+  inDoubt: readonly string[],
+) => (confirmed.includes(code) ? (inDoubt.includes(code) ? 'in-doubt' : 'confirmed') : uncovered.includes(code) ? 'open' : 'declined');
 
 /** What may be answered; undefined for a fact that is derived or is more than a choice. */
 export function answersTo(fact: string): readonly string[] | undefined {

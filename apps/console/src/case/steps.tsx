@@ -1,5 +1,6 @@
 import { Anchor, Group } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
+import { useHelpInDoubt } from './in-doubt.js';
 import { isStopped } from './planned-return.js';
 import type { PlannedReturn } from './planned-return.js';
 
@@ -12,8 +13,8 @@ interface Step {
   readonly left?: string;
 }
 
-function stepsOf({ openSafeguards, support, state }: PlannedReturn): readonly Step[] {
-  const uncovered = support?.uncovered.length ?? 0;
+function stepsOf({ openSafeguards, support, state }: PlannedReturn, inDoubt: readonly string[]): readonly Step[] {
+  const uncovered = new Set([...(support?.uncovered ?? []), ...inDoubt]).size;
   const required = support?.required.length ?? 0;
   return [
     { at: 'safeguards', isDone: openSafeguards.length === 0, left: String(openSafeguards.length) },
@@ -26,10 +27,11 @@ function stepsOf({ openSafeguards, support, state }: PlannedReturn): readonly St
 /** The way from here to the departure: what is done, what is left, and where it is done. It can be left and taken up at any point. */
 export function Steps({ planned }: { readonly planned: PlannedReturn }) {
   const { t } = useTranslation('case');
+  const inDoubt = useHelpInDoubt(planned);
   if (!OPEN.includes(planned.state)) return null;
   return (
     <Group component="nav" aria-label={t('steps.title')} gap="xs">
-      {stepsOf(planned).map(({ at, isDone, left }) => (
+      {stepsOf(planned, inDoubt).map(({ at, isDone, left }) => (
         <Anchor key={at} href={`#${at}`} className="step" data-done={isDone || undefined} size="sm">
           {isDone ? '✓ ' : ''}
           {t(`steps.${at}`)}

@@ -4,6 +4,7 @@ import { useTranslation } from 'react-i18next';
 import { Link } from 'wouter';
 import { api } from '../api/client.js';
 import type { components } from '../api/schema.js';
+import { useHelpInDoubt, withDoubt } from '../case/in-doubt.js';
 import { BEFORE_DEPARTURE } from '../case/planned-return.js';
 import type { PlannedReturn } from '../case/planned-return.js';
 import { OneConsent } from '../oversight/consents.js';
@@ -137,6 +138,7 @@ export function Departure({ planned }: { readonly planned: PlannedReturn }) {
   const { t } = useTranslation('journey');
   const { caseRef, state, openSafeguards } = planned;
   const prospect = api.useQuery('get', '/api/returns/{caseRef}/departure', { params: { path: { caseRef } } });
+  const inDoubt = useHelpInDoubt(planned);
   if (prospect.data?.earliest === null && prospect.data.journeys.length === 0) return null;
   return (
     <section aria-labelledby="departure">
@@ -157,7 +159,7 @@ export function Departure({ planned }: { readonly planned: PlannedReturn }) {
               />
             ))}
             {state === 'approved' ? (
-              <BeforeLeaving planned={planned} prospect={found} />
+              <BeforeLeaving planned={planned} prospect={withDoubt(found, inDoubt)} />
             ) : (
               <FailedLooks planned={planned} prospect={found} />
             )}

@@ -7,6 +7,7 @@ import { api, BY_CURSOR } from '../api/client.js';
 import { useMe } from '../app/person.js';
 import { useFacts } from '../facts/facts.js';
 import { EntryDetail, useEntryTitle } from '../history/entry.js';
+import { useHelpInDoubt } from '../case/in-doubt.js';
 import { helpStanding } from '../case/planned-return.js';
 import type { PlannedReturn } from '../case/planned-return.js';
 import { useReasons } from '../reasons/reasons.js';
@@ -133,6 +134,7 @@ function Report({ planned }: { readonly planned: PlannedReturn }) {
   const { name, organisation } = useMe();
   const called = useOrganisations();
   const [made] = useState(() => new Date().toISOString());
+  const inDoubt = useHelpInDoubt(planned);
   const { caseRef, authority, state, reasons, review, support, objections } = planned;
   return (
     <article className="paper">
@@ -160,7 +162,7 @@ function Report({ planned }: { readonly planned: PlannedReturn }) {
           <List size="sm">
             {support.required.map((code) => (
               <List.Item key={code}>
-                {titleOf(code)}: {t(`case:support.${helpStanding(support, code)}`)}
+                {titleOf(code)}: {t(`case:support.${helpStanding(support, code, inDoubt)}`)}
               </List.Item>
             ))}
           </List>

@@ -2,12 +2,11 @@ import { asSystem } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { NotYours, Problem } from '@safeguard/platform';
 import { isSameNeed } from '../need/support-need.js';
-import { isDoubtSeen } from '../support-request/doubt.queries.js';
 import type { SupportCaseService } from '../support-request/support-case.service.js';
 import type { ConfirmationRow, OfferRow, SupportCase } from '../support-request/support-case.js';
 import { answerableOffer } from './answer-access.js';
 import type { Answering } from './answer-access.js';
-import { caseOfRequests, claimOffer } from './confirmation.queries.js';
+import { caseOfRequests, claimOffer, isDoubtSeen } from './confirmation.queries.js';
 
 export interface Asked {
   readonly each: SupportCase;

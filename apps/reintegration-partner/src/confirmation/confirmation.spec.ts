@@ -1110,7 +1110,12 @@ describe('a promise that rests on nothing any more', () => {
     const path = `/api/support-requests/${requestId}`;
     expect((await service.call(COORDINATOR, 'post', `${path}/reaffirmation`)).body.type).toBe('/problems/doubt-not-seen');
     const { seen } = (await service.call(COORDINATOR, 'get', path)).body.confirmation.doubt;
+    const shownTo = async (organisation: string): Promise<unknown> =>
+      (await service.call({ sub: 'any.officer', organisation, roles: ['officer'] }, 'get', `/api/support-requests?caseRef=${caseRef}`)).body
+        .servicesInDoubt;
+    expect([await shownTo('authority-north'), await shownTo('authority-south')]).toEqual([expect.arrayContaining(['SV-03']), undefined]);
     expect((await service.call(COORDINATOR, 'post', `${path}/reaffirmation`, { seen })).status).toBe(200);
+    expect(await shownTo('authority-north')).toEqual([]);
     expect((await stands(caseRef, 2, id)).reasons).toEqual('disability' in change ? ['SV-11'] : []);
     await service.expectLeft(AttentionCleared, (each) => each.dedupeKey === dedupeKey);
   });

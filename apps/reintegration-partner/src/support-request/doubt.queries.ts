@@ -1,3 +1,4 @@
+import type { ServiceCode } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
 import { IS_LIVE } from './support-case.js';
 
@@ -41,13 +42,11 @@ export async function markInDoubt(tx: Tx, rows: readonly (Doubted & { readonly a
   );
 }
 
-/** Of `offer o`: what of all its partner's promises is in doubt, or null. One word answers for all of them, and a page shows only one. */
-export const DOUBT = `(SELECT jsonb_build_object('services', jsonb_agg(DISTINCT code), 'seen',
-    left(encode(sha256(string_agg(d.confirmation_id || '.' || d.times_doubted, ' ' ORDER BY d.confirmation_id)::bytea), 'hex'), 16))
-  FROM confirmation d, unnest(d.services) AS code
-  WHERE d.case_ref = o.case_ref AND d.partner_id = o.partner_id AND d.in_doubt AND d.${IS_LIVE} HAVING count(*) > 0)`;
-
-export async function isDoubtSeen(tx: Tx, caseRef: string, partnerId: string, seen: string | undefined): Promise<boolean> {
-  const sql = `SELECT FROM offer o WHERE o.case_ref = $1 AND o.partner_id = $2 AND ${DOUBT} ->> 'seen' = $3`;
-  return (await tx.query<object[]>(sql, [caseRef, partnerId, seen ?? null])).length > 0;
+/** Of promises that intake takes to stand: it hears of no doubt. */
+export async function servicesInDoubt(tx: Tx, caseRef: string): Promise<ServiceCode[]> {
+  const rows = await tx.query<{ code: ServiceCode }[]>(
+    `SELECT DISTINCT unnest(services) AS code FROM confirmation WHERE case_ref = $1 AND state = 'standing' AND in_doubt ORDER BY 1`,
+    [caseRef],
+  );
+  return rows.map(({ code }) => code);
 }

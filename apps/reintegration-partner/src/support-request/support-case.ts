@@ -41,6 +41,12 @@ export const GOES_ON = `(k.lead AND k.valid_until = k.ended_at AND EXISTS (SELEC
 /** In SQL, of `confirmation k`: its partner has somebody to answer for, by a promise or because it stays. */
 export const HELD = `(k.${IS_LIVE} OR ${GOES_ON})`;
 
+/** In SQL, of `offer o`: what of its partner's promises is in doubt, or null. One word answers for all of them, and a page shows only one. */
+export const DOUBT = `(SELECT jsonb_build_object('services', jsonb_agg(DISTINCT code), 'seen',
+    left(encode(sha256(string_agg(d.confirmation_id || '.' || d.times_doubted, ' ' ORDER BY d.confirmation_id)::bytea), 'hex'), 16))
+  FROM confirmation d, unnest(d.services) AS code
+  WHERE d.case_ref = o.case_ref AND d.partner_id = o.partner_id AND d.in_doubt AND d.${IS_LIVE} HAVING count(*) > 0)`;
+
 export interface ConfirmationRow extends LiveConfirmation {
   readonly version: number;
   readonly requestId: string;

@@ -130,4 +130,6 @@ export class SupportRequestPage {
   @ApiProperty({ isArray: true, type: OfferedRequestDto }) items!: readonly object[];
   /** Absent on the last page. */
   @ApiPropertyOptional() nextCursor?: string;
+  /** To an authority or a monitor that names a `caseRef`: what was promised, and awaits the partner's word that it still stands. */
+  @ApiPropertyOptional({ enum: SERVICE_CODES, isArray: true }) servicesInDoubt?: readonly ServiceCode[];
 }

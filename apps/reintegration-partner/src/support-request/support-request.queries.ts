@@ -1,8 +1,7 @@
 import type { Position, Tx } from '@safeguard/persistence';
 import { IS_HOUR_ASKED } from '../hour/arrival-hour.js';
-import { DOUBT } from './doubt.queries.js';
 import type { AuthorityView, OfferedRequest } from './offer-view.js';
-import { GOES_ON, IS_LIVE } from './support-case.js';
+import { DOUBT, GOES_ON, IS_LIVE } from './support-case.js';
 import { NEED } from './support-case.queries.js';
 
 /** Somebody is on the way, or did not come; the condition of an index too. */

@@ -3,10 +3,11 @@ import { SERVICES } from '@safeguard/contracts';
 import type { ServiceCode } from '@safeguard/contracts';
 import { isAllowedIn, isPartner, purposeOf, toldToPartner } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
-import { decodePosition, encodeCursor, recordAudit, recordList, SYSTEM, Transactions } from '@safeguard/persistence';
+import { asSystem, decodePosition, encodeCursor, recordAudit, recordList, SYSTEM, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { Clock, dayOf, NotYours } from '@safeguard/platform';
 import { CatalogueService } from '../catalogue/catalogue.service.js';
+import { servicesInDoubt } from './doubt.queries.js';
 import { partnerView } from './offer-view.js';
 import type { OfferedRequest, PartnerView, ServiceLabel } from './offer-view.js';
 import type { SupportRequestPage, SupportRequestPageDto } from './support-request.dto.js';
@@ -41,7 +42,10 @@ export class SupportRequestService {
       const filter = { authority, caseRef, openOnly: page.open ?? false };
       const items = await requestsOfAuthority(tx, filter, after, limit);
       await this.recordCases(tx, caller, items);
-      return pageOf(items, items.length === limit ? items.map((item) => ({ at: item.createdAt, id: item.supportRequestId })) : []);
+      const found = pageOf(items, items.length === limit ? items.map((item) => ({ at: item.createdAt, id: item.supportRequestId })) : []);
+      // Only to whom the database has shown a request of that case.
+      if (caseRef === null || items.length === 0) return found;
+      return Object.assign(found, { servicesInDoubt: await asSystem(tx, () => servicesInDoubt(tx, caseRef)) });
     });
   }
 
