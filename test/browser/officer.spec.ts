@@ -747,9 +747,16 @@ describe('an officer in the console', () => {
       const stopped = page.getByRole('region', { name: 'This return is stopped' });
       await stopped.getByRole('button', { name: 'Let it go on' }).click();
       await stopped.getByLabel('Why may it go on?').fill('The child is well again, and the order was lifted.');
-      await stopped.getByRole('button', { name: 'Let it go on' }).click();
       await stopped.getByText('A court has ordered it.').waitFor();
-      await stopped.getByText(saying('refusals:several-stops')).waitFor();
+      // What is kept stays written against those two, also for whoever has looked something up elsewhere.
+      await show(page, '/alerts');
+      await mesh.send('omar.officer', 'post', `/api/returns/${child}/stop`, { reasons: 'Her uncle has called.' });
+      await show(page, `/returns/${child}`);
+      await stopped.getByRole('button', { name: 'Let it go on' }).click();
+      await stopped.getByRole('alert').getByText('Her uncle has called.').waitFor();
+      await stopped.getByRole('button', { name: 'Let it go on' }).click();
+      await stopped.getByText(saying('refusals:do.revision-changed')).waitFor();
+      await stopped.getByRole('button', { name: saying('case:changed.read') }).click();
       await stopped.getByRole('button', { name: 'Let it go on' }).click();
       await inState(mesh, child, 'awaiting-support');
       // Their requests would push the next journey's off the first screen of the partner's phone.

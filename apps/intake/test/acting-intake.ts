@@ -133,6 +133,11 @@ export class ActingIntake {
       .set('authorization', `Bearer ${await this.issuer.token(user)}`);
   }
 
+  /** What an act says of what its author has read by now. */
+  async read(user: DemoUserName, { caseRef }: CaseFile): Promise<{ readMarks: string[] }> {
+    return { readMarks: ((await this.get(user, `/api/returns/${caseRef}`)).body as { marks: string[] }).marks };
+  }
+
   /** An act on a case at revision 1 unless said otherwise. */
   act(
     user: DemoUserName | TestUser,

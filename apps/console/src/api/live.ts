@@ -55,7 +55,7 @@ export function catchUp(queries: QueryClient): void {
 }
 
 /** Where things stand, and who is called. No names and no searches: each look at those is on record. */
-const STANDING = /^\/api\/(alerts|returns|support-requests|follow-ups)(\/\{\w+\}(\/departure)?)?$/;
+const STANDING = /^\/api\/(alerts|returns|support-requests|follow-ups)(\/\{\w+\}(\/departure|\/decision)?)?$/;
 
 /** A draft comes with its names, and nobody stops one. */
 const isDraft = (data: unknown): boolean => (data as { state?: unknown } | null | undefined)?.state === 'draft';

@@ -14343,6 +14343,8 @@ export interface components {
             reasons: string;
             answers?: components["schemas"]["AnswerDto"][];
             document?: string;
+            /** @description The `marks` of the case as the person read it: 412 where it has another by now. Never asked of a refusal. */
+            readMarks?: string[];
         };
         DecisionLetterView: {
             /** @enum {string} */
@@ -15505,11 +15507,15 @@ export interface components {
             requestDocument: string;
             representativeHeard: string;
             counselling: string[];
+            /** @description The `marks` of the case as the person read it: 412 where it has another by now. Never asked of a refusal. */
+            readMarks?: string[];
         };
         LiftSignatureDto: {
             /** @enum {string} */
             safeguard: "SG-04" | "SG-09" | "SG-27" | "SG-36" | "SG-37" | "SG-38" | "SG-40";
             reasons: string;
+            /** @description The `marks` of the case as the person read it: 412 where it has another by now. Never asked of a refusal. */
+            readMarks?: string[];
         };
         LinkedAnswerDto: {
             /** Format: uuid */
@@ -16288,6 +16294,8 @@ export interface components {
         ReconfirmationDto: {
             reasons: string;
             document?: string;
+            /** @description The `marks` of the case as the person read it: 412 where it has another by now. Never asked of a refusal. */
+            readMarks?: string[];
         };
         ReconfirmationResultDto: {
             /** @enum {string} */
@@ -16309,6 +16317,8 @@ export interface components {
             caseRef: string;
             revision: number;
             reasons: string;
+            /** @description The `marks` of the case as the person read it: 412 where it has another by now. Never asked of a refusal. */
+            readMarks?: string[];
         };
         RecordedEvidenceDto: {
             /** Format: uuid */
@@ -16638,6 +16648,8 @@ export interface components {
             yourTurn: boolean;
             halts: components["schemas"]["Halt"][];
             haltsForOthers: components["schemas"]["Halt"][];
+            stops: components["schemas"]["StandingStopView"][];
+            marks: string[];
             openSafeguards: components["schemas"]["OpenSafeguardView"][];
             travelWindow: components["schemas"]["TravelWindowView"] | null;
             facts: {
@@ -16903,6 +16915,8 @@ export interface components {
         SecondApprovalDto: {
             reasons: string;
             document?: string;
+            /** @description The `marks` of the case as the person read it: 412 where it has another by now. Never asked of a refusal. */
+            readMarks?: string[];
         };
         SeenDto: {
             seen?: string;
@@ -16922,6 +16936,8 @@ export interface components {
             parent?: string;
             /** @default true */
             separates?: boolean;
+            /** @description The `marks` of the case as the person read it: 412 where it has another by now. Never asked of a refusal. */
+            readMarks?: string[];
         };
         ServiceChangeDto: {
             places?: number;
@@ -17038,6 +17054,15 @@ export interface components {
             explanation: string;
             because: components["schemas"]["ReasonView"][];
         };
+        StandingStopView: {
+            /** Format: uuid */
+            stopId: string;
+            cause: components["schemas"]["Halt"];
+            /** Format: date-time */
+            stoppedAt: string;
+            whose: string;
+            reasons: string | null;
+        };
         StandingView: {
             /** @example SG-22 */
             code: string;
@@ -17120,6 +17145,8 @@ export interface components {
         StopEndDto: {
             reasons: string;
             stopIds?: string[];
+            /** @description The `marks` of the case as the person read it: 412 where it has another by now. Never asked of a refusal. */
+            readMarks?: string[];
         };
         SubscriptionDto: {
             topics?: ("AL-01" | "AL-02" | "AL-03" | "AL-04" | "AL-05" | "AL-06" | "AL-07" | "AL-08" | "AL-09" | "AL-10" | "AL-11" | "AL-12" | "AL-13" | "AL-14" | "AL-15" | "AL-16" | "AL-17" | "AL-18" | "AL-19" | "AL-20" | "AL-21" | "AL-22" | "AL-23" | "AL-24" | "AL-25" | "AL-26" | "AL-27" | "AL-28" | "AL-29" | "AL-30" | "AL-31" | "AL-32" | "AL-33" | "AL-34" | "AL-35" | "AL-36" | "AL-37" | "AL-38" | "AL-39" | "AL-40" | "AL-41" | "AL-42" | "AL-43" | "AL-44" | "return.status-changed" | "return.objection-lodged" | "return.objection-resolved" | "country-risk.changed")[];

@@ -1,6 +1,8 @@
 import { Fieldset, Button, Group, List, Paper, Stack, Text, Textarea, Title } from '@mantine/core';
+import { Suspense } from 'react';
 import { useTranslation } from 'react-i18next';
 import { api, client } from '../api/client.js';
+import { Unread } from '../case/read-marks.js';
 import { useCauses, useReasons } from '../reasons/reasons.js';
 import { Loaded } from '../ui/loading.js';
 import { useKept } from '../ui/kept.js';
@@ -12,6 +14,8 @@ import type { Chosen } from './each.js';
 interface Said {
   readonly reasons: string;
   readonly suspension: string;
+  /** Of the case when the first word was written. */
+  readonly readMarks: string[];
 }
 
 /** By case; one that was opened has words, if only empty ones. */
@@ -34,6 +38,8 @@ function One({ each: { caseRef }, said, say }: OneProps) {
   const outlook = api.useQuery('get', '/api/returns/{caseRef}/decision', { params }, { enabled: isOpen });
   const causes = planned.data?.approval?.suspendedBecause ?? [];
   const suspension = [planned.data?.since, ...causes].join(' ');
+  const marks = planned.data?.marks ?? [];
+  const { reasons, readMarks } = said?.suspension === suspension && said.reasons !== '' ? said : { reasons: '', readMarks: marks };
   const title = t('case', { reference: caseRef.slice(-8) });
   return (
     <Paper withBorder p="sm">
@@ -44,7 +50,7 @@ function One({ each: { caseRef }, said, say }: OneProps) {
             variant="default"
             size="xs"
             w="fit-content"
-            onClick={() => say({ reasons: '', suspension })}
+            onClick={() => say({ reasons: '', suspension, readMarks: marks })}
             aria-label={`${t('open')} ${title}`}
           >
             {t('open')}
@@ -85,12 +91,17 @@ function One({ each: { caseRef }, said, say }: OneProps) {
                   maxLength={4_000}
                   autosize
                   required
-                  value={said.suspension === suspension ? said.reasons : ''}
-                  onChange={({ currentTarget }) => say({ reasons: currentTarget.value, suspension })}
+                  value={reasons}
+                  onChange={({ currentTarget }) => say({ reasons: currentTarget.value, suspension, readMarks })}
                 />
               )
             }
           </Loaded>
+        )}
+        {isOpen && planned.data !== undefined && (
+          <Suspense>
+            <Unread planned={planned.data} readMarks={readMarks} readOn={() => say({ ...said, readMarks: marks })} />
+          </Suspense>
         )}
       </Stack>
     </Paper>
@@ -114,7 +125,8 @@ export function ReconfirmForm({ cases, onDone }: { readonly cases: readonly Chos
     let unsent = said;
     const isDone = await run(answered, async ({ caseRef, revision }) => {
       const params = { path: { caseRef }, header: { 'If-Match': `"${revision}"` } };
-      await orThrow(client.POST('/api/returns/{caseRef}/reconfirmation', { params, body: { reasons: shown[caseRef] ?? '' } }));
+      const body = { reasons: shown[caseRef] ?? '', readMarks: said[caseRef]?.readMarks ?? [] };
+      await orThrow(client.POST('/api/returns/{caseRef}/reconfirmation', { params, body }));
       unsent = Object.fromEntries(Object.entries(unsent).filter(([about]) => about !== caseRef));
       keep(unsent);
     });

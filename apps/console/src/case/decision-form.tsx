@@ -7,6 +7,7 @@ import { fieldError } from '../refusals/refusal.js';
 import { useKept } from '../ui/kept.js';
 import { ProblemNotice } from '../ui/problem-notice.js';
 import type { Outlook, PlannedReturn } from './planned-return.js';
+import { Unread, useReadMarks } from './read-marks.js';
 
 /** What can be said now: yes, in the way that this step asks for; no; or, instead of the second signature, a question. */
 type Choice = 'approve' | 'second' | 'reconfirm' | 'question' | 'refuse';
@@ -19,7 +20,7 @@ const EMPTY: { readonly choice: Choice | ''; readonly reasons: string; readonly 
 };
 
 /** Sends what was chosen; each is an act of its own. */
-function useDecide({ caseRef, revision }: PlannedReturn) {
+function useDecide({ caseRef, revision }: PlannedReturn, readMarks: string[]) {
   const decide = api.useMutation('post', '/api/returns/{caseRef}/decision');
   const second = api.useMutation('post', '/api/returns/{caseRef}/second-approval');
   const reconfirm = api.useMutation('post', '/api/returns/{caseRef}/reconfirmation');
@@ -33,13 +34,13 @@ function useDecide({ caseRef, revision }: PlannedReturn) {
       for (const { reset } of all) reset();
       switch (choice) {
         case 'approve':
-          return decide.mutateAsync({ params, body: { outcome: 'approve', reasons, answers: [...answers] } });
+          return decide.mutateAsync({ params, body: { outcome: 'approve', reasons, answers: [...answers], readMarks } });
         case 'refuse':
           return decide.mutateAsync({ params, body: { outcome: 'refuse', reasons } });
         case 'second':
-          return second.mutateAsync({ params, body: { reasons } });
+          return second.mutateAsync({ params, body: { reasons, readMarks } });
         case 'reconfirm':
-          return reconfirm.mutateAsync({ params, body: { reasons } });
+          return reconfirm.mutateAsync({ params, body: { reasons, readMarks } });
         case 'question':
           return sendBack.mutateAsync({ params, body: { question: reasons } });
       }
@@ -50,8 +51,10 @@ function useDecide({ caseRef, revision }: PlannedReturn) {
 export function DecisionForm({ planned, outlook }: { readonly planned: PlannedReturn; readonly outlook: Outlook }) {
   const { t } = useTranslation('case');
   const isSenior = useMe().roles.includes('senior-officer');
-  const [typed, keep, forget] = useKept(`decision ${planned.caseRef} ${outlook.step}`, EMPTY);
-  const { send, error, isPending } = useDecide(planned);
+  const name = `decision ${planned.caseRef} ${outlook.step}`;
+  const [typed, keep, forget] = useKept(name, EMPTY);
+  const read = useReadMarks(name, planned);
+  const { send, error, isPending } = useDecide(planned, read.readMarks);
   const choices: readonly Choice[] = [
     ...(outlook.obstacles.length === 0 ? [YES[outlook.step]] : []),
     ...(outlook.first !== null && isSenior ? (['question'] as const) : []),
@@ -116,6 +119,7 @@ export function DecisionForm({ planned, outlook }: { readonly planned: PlannedRe
           error={fieldError(error, isQuestion ? '#/question' : '#/reasons')}
           onChange={(event) => keep({ ...typed, reasons: event.currentTarget.value })}
         />
+        {typed.choice === YES[outlook.step] && <Unread planned={planned} {...read} />}
         {error !== null && <ProblemNotice error={error} isWrite />}
         <Button type="submit" w="fit-content" loading={isPending}>
           {t(isQuestion ? 'decision.send-question' : 'decision.send')}

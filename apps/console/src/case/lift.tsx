@@ -12,6 +12,7 @@ import { ProblemNotice } from '../ui/problem-notice.js';
 import { ProveIdentity } from '../ui/prove-identity.js';
 import { TextForm } from '../ui/text-form.js';
 import type { OpenSafeguard, PlannedReturn } from './planned-return.js';
+import { Unread, useReadMarks } from './read-marks.js';
 
 type Liftable = components['schemas']['LiftDto']['safeguard'];
 
@@ -24,10 +25,13 @@ const NOTHING = { reasons: '', requestDocument: '', representativeHeard: '', cou
 /** The person was counselled twice, by somebody independent, before they asked for it (domain reference 5.2). */
 const COUNSELLED = 2;
 
-function Proposal({ planned: { caseRef, revision, evidence, persons: everybody }, open: { code } }: Props) {
+function Proposal({ planned, open: { code } }: Props) {
+  const { caseRef, revision, evidence, persons: everybody } = planned;
   const { t } = useTranslation('case');
   const format = useFormat();
-  const [typed, keep, forget] = useKept(`lift ${caseRef} ${code}`, NOTHING);
+  const form = `lift ${caseRef} ${code}`;
+  const [typed, keep, forget] = useKept(form, NOTHING);
+  const read = useReadMarks(form, planned);
   const propose = api.useMutation('post', '/api/returns/{caseRef}/lift');
   const principal = everybody.find((person) => person['role'] === 'principal')?.['personRef'];
   const ofPrincipal = evidence.filter(
@@ -46,7 +50,7 @@ function Proposal({ planned: { caseRef, revision, evidence, persons: everybody }
   const send = async (): Promise<void> => {
     await propose.mutateAsync({
       params: { path: { caseRef }, header: { 'If-Match': `"${revision}"` } },
-      body: { ...typed, safeguard: code as Liftable, counselling: [...typed.counselling] },
+      body: { ...typed, safeguard: code as Liftable, counselling: [...typed.counselling], readMarks: read.readMarks },
     });
     forget();
   };
@@ -75,6 +79,7 @@ function Proposal({ planned: { caseRef, revision, evidence, persons: everybody }
         <TextInput {...field('requestDocument')} description={t('evidence.document-explained')} maxLength={200} />
         <TextInput {...field('representativeHeard')} minLength={3} maxLength={400} />
         <Textarea {...field('reasons')} minLength={20} maxLength={4_000} autosize minRows={3} />
+        <Unread planned={planned} {...read} />
         {propose.error !== null && <ProblemNotice error={propose.error} isWrite />}
         <Button type="submit" w="fit-content" loading={propose.isPending}>
           {t('lift.sign')}
@@ -85,7 +90,10 @@ function Proposal({ planned: { caseRef, revision, evidence, persons: everybody }
 }
 
 /** The first signature with its reasons, and the place of the second: a different senior officer judges the same request again. */
-function CoSignature({ planned: { caseRef, revision }, open: { code } }: Props) {
+function CoSignature({ planned, open: { code } }: Props) {
+  const { caseRef, revision } = planned;
+  const form = `lift ${caseRef} ${code} second`;
+  const read = useReadMarks(form, planned);
   const { t } = useTranslation('case');
   const isSenior = useMe().roles.includes('senior-officer');
   const coSign = api.useMutation('post', '/api/returns/{caseRef}/lift/second');
@@ -94,12 +102,13 @@ function CoSignature({ planned: { caseRef, revision }, open: { code } }: Props) 
     <Stack gap="xs">
       <Text size="sm">{t('lift.waits')}</Text>
       <Latest caseRef={caseRef} isMeant={({ kind, changed }) => kind === 'lift' && changed['safeguard'] === code} />
+      <Unread planned={planned} {...read} />
       {isSenior && (
         <TextForm
-          name={`lift ${caseRef} ${code} second`}
+          name={form}
           label={t('lift.reasons')}
           action={t('lift.sign-second')}
-          send={(reasons) => coSign.mutateAsync({ params, body: { safeguard: code as Liftable, reasons } })}
+          send={(reasons) => coSign.mutateAsync({ params, body: { safeguard: code as Liftable, reasons, readMarks: read.readMarks } })}
         />
       )}
     </Stack>

@@ -18,6 +18,7 @@ import { possibleActs } from './possible-acts.js';
 import type { Act } from './possible-acts.js';
 import { NO_DETAILS, useRareActs } from './rare-acts.js';
 import type { Details } from './rare-acts.js';
+import { Unread, useReadMarks } from './read-marks.js';
 
 const LEFT_BY = ['unknown', 'person', 'authority', 'police', 'other-authority'] as const;
 const KNOWN_THROUGH = ['other', 'own-record', 'carrier', 'border', 'representative', 'partner', 'person', 'press'] as const;
@@ -161,7 +162,8 @@ export function OtherActs({ planned }: { readonly planned: PlannedReturn }) {
   // One text whatever is chosen: none is left behind where nobody sees it.
   const why = `other why ${planned.caseRef}`;
   const [, , forgetWhy] = useKept(why, '');
-  const send = useRareActs(planned);
+  const read = useReadMarks(why, planned);
+  const send = useRareActs(planned, read.readMarks);
   const possible = possibleActs(planned, useMe().roles.includes('senior-officer'));
   if (possible.length === 0) return null;
   const end = (): void => {
@@ -186,6 +188,7 @@ export function OtherActs({ planned }: { readonly planned: PlannedReturn }) {
         {chosen !== undefined && (
           <>
             <More act={chosen} planned={planned} details={details} tell={tell} />
+            {(chosen === 'separation' || chosen === 'name-parent') && <Unread planned={planned} {...read} />}
             <TextForm
               key={chosen}
               name={why}

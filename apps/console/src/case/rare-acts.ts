@@ -33,7 +33,7 @@ function whenClocksShow(local: string, zone: string): string {
   return instantOf({ day, minute: hours * 60 + minutes }, zone).toISOString();
 }
 
-export function useRareActs({ caseRef, revision }: PlannedReturn) {
+export function useRareActs({ caseRef, revision }: PlannedReturn, readMarks: string[]) {
   const withdraw = api.useMutation('post', '/api/returns/{caseRef}/withdrawal');
   const outside = api.useMutation('post', '/api/returns/{caseRef}/departure-outside');
   const abort = api.useMutation('post', '/api/returns/{caseRef}/departure-aborted');
@@ -77,6 +77,7 @@ export function useRareActs({ caseRef, revision }: PlannedReturn) {
           params: asRead,
           body: {
             reasons,
+            readMarks,
             separates: act === 'separation',
             ...(guardianHeard === '' ? {} : { guardianHeard }),
             ...(parent === '' ? {} : { parent }),

@@ -1,14 +1,16 @@
-import { Anchor, Button, Text, Title } from '@mantine/core';
+import { Anchor, Button, List, Stack, Text, Title } from '@mantine/core';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { api } from '../api/client.js';
-import { problemOf } from '../api/problem.js';
 import { useMe } from '../app/person.js';
-import { Latest } from '../history/latest.js';
+import { useKinds } from '../history/kinds.js';
+import { useCauses } from '../reasons/reasons.js';
+import { useFormat } from '../ui/format.js';
 import { TextForm } from '../ui/text-form.js';
 import { Halt } from './halt.js';
 import { isStopped, OVER } from './planned-return.js';
 import type { PlannedReturn } from './planned-return.js';
+import { Unread, useReadMarks } from './read-marks.js';
 
 /** What else holds it up is ended elsewhere. */
 function OtherHalts({ planned: { halts } }: { readonly planned: PlannedReturn }) {
@@ -25,17 +27,40 @@ function OtherHalts({ planned: { halts } }: { readonly planned: PlannedReturn })
   );
 }
 
+function StandingStops({ planned: { stops } }: { readonly planned: PlannedReturn }) {
+  const { t } = useTranslation(['case', 'terms']);
+  const format = useFormat();
+  const wordsOf = useKinds();
+  const causeOf = useCauses();
+  const titleOf = (cause: string): string =>
+    cause === 'stop' ? wordsOf(cause) : cause === 'person-missing' ? t('other.missing') : causeOf(cause);
+  return (
+    <List size="sm" spacing="xs">
+      {stops.map(({ stopId, cause, stoppedAt, whose, reasons }) => (
+        <List.Item key={stopId}>
+          {[titleOf(cause), format.time(stoppedAt), t(`terms:who.${whose as 'officer'}`)].join(' · ')}
+          {reasons !== null && (
+            <Text size="sm" style={{ whiteSpace: 'pre-wrap', overflowWrap: 'anywhere' }}>
+              “{reasons}”
+            </Text>
+          )}
+        </List.Item>
+      ))}
+    </List>
+  );
+}
+
 function Release({ planned }: { readonly planned: PlannedReturn }) {
   const { caseRef, revision } = planned;
   const { t } = useTranslation('case');
   const [isOpen, setOpen] = useState(false);
   const end = api.useMutation('post', '/api/returns/{caseRef}/stop/end');
-  // Where several stand, the refusal names them: they are shown, and the next press answers those and no later one.
-  const { stopIds } = (problemOf(end.error) ?? {}) as { stopIds?: string[] };
+  const name = `stop-end ${caseRef}`;
+  const read = useReadMarks(name, planned);
   const send = (reasons: string) =>
     end.mutateAsync({
       params: { path: { caseRef }, header: { 'If-Match': `"${revision}"` } },
-      body: { reasons, ...(stopIds === undefined ? {} : { stopIds }) },
+      body: { reasons, stopIds: planned.stops.map(({ stopId }) => stopId), readMarks: read.readMarks },
     });
   return (
     <section aria-labelledby="stop">
@@ -46,10 +71,11 @@ function Release({ planned }: { readonly planned: PlannedReturn }) {
       {isStopped({ halts: planned.haltsForOthers }) ? (
         <Text>{t('stop.end-by-another')}</Text>
       ) : isOpen ? (
-        <>
-          {stopIds !== undefined && <Latest caseRef={caseRef} isMeant={({ kind }) => kind === 'stop'} />}
-          <TextForm name={`stop-end ${caseRef}`} label={t('stop.end-why')} action={t('stop.end')} send={send} />
-        </>
+        <Stack>
+          <StandingStops planned={planned} />
+          <Unread planned={planned} {...read} />
+          <TextForm name={name} label={t('stop.end-why')} action={t('stop.end')} send={send} />
+        </Stack>
       ) : (
         <Button variant="outline" color="red" onClick={() => setOpen(true)}>
           {t('stop.end')}

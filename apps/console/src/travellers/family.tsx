@@ -4,9 +4,9 @@ import { Link } from 'wouter';
 import type { PlannedReturn } from '../case/planned-return.js';
 import { useFacts } from '../facts/facts.js';
 
-/** References of the other returns without which this one does not depart (G-14). */
-const othersOfFamily = ({ party, caseRef }: PlannedReturn): string[] =>
-  party?.kind === 'family' ? party.members.map((member) => member.caseRef).filter((other) => other !== caseRef) : [];
+/** The other returns without which this one does not depart (G-14). */
+const othersOfFamily = ({ party, caseRef }: PlannedReturn) =>
+  party?.kind === 'family' ? party.members.filter((other) => other.caseRef !== caseRef) : [];
 
 /** Who can be named as a child's parent or taken out, and what tells them apart. No names: these are read with a purpose, which a case page has not. */
 export function useFamilyAdults({ party }: PlannedReturn): { value: string; label: string }[] {
@@ -24,15 +24,15 @@ export function useFamilyAdults({ party }: PlannedReturn): { value: string; labe
 }
 
 export function Family({ planned }: { readonly planned: PlannedReturn }) {
-  const { t } = useTranslation('travellers');
+  const { t } = useTranslation(['travellers', 'terms']);
   const others = othersOfFamily(planned);
   if (others.length === 0) return null;
   return (
     <Group gap="xs">
       <Text>{t('family.together')}</Text>
-      {others.map((caseRef) => (
+      {others.map(({ caseRef, state }) => (
         <Anchor key={caseRef} component={Link} href={`/returns/${caseRef}`}>
-          <bdi>{caseRef.slice(-8)}</bdi>
+          <bdi>{caseRef.slice(-8)}</bdi> ({t(`terms:state.${state as PlannedReturn['state']}`)})
         </Anchor>
       ))}
     </Group>

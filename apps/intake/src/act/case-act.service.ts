@@ -13,7 +13,9 @@ import type { CaseStanding } from '../planned-return/case-standing.js';
 import type { Announcement } from '../planned-return/state-change.js';
 import { deriveState } from '../planned-return/return-state.js';
 import { TracingEndService } from '../service-choice/tracing-end.service.js';
+import { stopsOf } from '../stop/standing-stops.service.js';
 import { findCase, partyOf, personRole, sealedOf, travellers } from './case.queries.js';
+import { marksOf } from './marks.service.js';
 import { notFound, requireRolesOnCase } from './roles-on-case.service.js';
 import { waitEnded } from './wait-ended.js';
 
@@ -22,6 +24,8 @@ export interface OfCase {
   readonly caseRef: string;
   /** Left out where seconds count and nothing that was read is changed (stop, objection). */
   readonly revision?: number;
+  /** What was read of that which raises no revision. */
+  readonly readMarks?: readonly string[] | undefined;
   /** What is done to it. For whom the policy does not allow it in their relation to the case, the case is not there. */
   readonly right: Act;
   /** Who departs together is locked together, in one order. */
@@ -53,6 +57,9 @@ export const answerOf = ({ standing, derived }: DerivedCase): CaseAnswer => ({
   state: derived.state,
   reasons: derived.reasons,
 });
+
+const changedSince = ({ revision }: CaseStanding): Problem =>
+  new Problem('revision-changed', 412, 'The case changed since you read it.', { revision });
 
 /** Persons whom an act on the case may name for the first time; refuses what is refused anyway, before any key is asked for. */
 export type Newcomers = (tx: Tx, standing: CaseStanding, now: Date) => Promise<readonly string[]>;
@@ -146,12 +153,15 @@ export class CaseActService {
     if (standing === undefined) throw notFound();
     await requireRolesOnCase(tx, caller, { returnId, authority: standing.organisation }, of.right);
     if (standing.submittedAt === null) throw new Problem('not-submitted', 409, 'A draft is submitted before anything is done about it.');
-    if (of.revision !== undefined && of.revision !== standing.revision) {
-      throw new Problem('revision-changed', 412, 'The case changed since you read it.', { revision: standing.revision });
-    }
+    if (of.revision !== undefined && of.revision !== standing.revision) throw changedSince(standing);
     const { state } = deriveState(standing, this.clock.now());
     const refusal = of.isOnlyNamed === true && state !== 'closed' ? undefined : refusedDuring(of.right, state);
     if (refusal !== undefined) throw new Problem(refusal, 409, `This is not done while a return is ${state}.`, { state });
+    if (of.readMarks != null) {
+      const read = new Set(of.readMarks);
+      const marks = await marksOf(tx, standing, { state, stops: await stopsOf(tx, standing), reader: caller.userId });
+      if (!marks.every((mark) => read.has(mark))) throw changedSince(standing);
+    }
     return standing;
   }
 

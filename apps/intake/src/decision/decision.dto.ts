@@ -16,6 +16,7 @@ import {
   Min,
   ValidateNested,
 } from 'class-validator';
+import { ReadMarks } from '../act/marks.dto.js';
 
 export const DECISION_OUTCOMES = ['approve', 'refuse'] as const;
 export type DecisionOutcome = (typeof DECISION_OUTCOMES)[number];
@@ -61,6 +62,9 @@ export class DecisionDto {
   @IsString()
   @Length(1, 200)
   document?: string;
+
+  @ReadMarks()
+  readMarks?: string[];
 }
 
 export class SecondApprovalDto {
@@ -75,6 +79,9 @@ export class SecondApprovalDto {
   @IsString()
   @Length(1, 200)
   document?: string;
+
+  @ReadMarks()
+  readMarks?: string[];
 }
 
 /** Sends a proposal back: its signature is taken back, and whoever proposes again answers. */
@@ -101,6 +108,9 @@ export class ReconfirmedReturnDto {
   @IsString()
   @IsReasons(20, 4000)
   reasons!: string;
+
+  @ReadMarks()
+  readMarks?: string[];
 }
 
 /** Several returns suspended by one cause, re-confirmed in one sitting: each opened, reasoned and judged by itself. */

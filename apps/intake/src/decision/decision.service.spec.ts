@@ -289,6 +289,22 @@ describe('four eyes', () => {
     expect(await intake.count('decision', file)).toBe(2);
   });
 
+  test('no signature is given to an outcome or a proposal that was not read; a refusal waits for nothing', async () => {
+    const file = await intake.given(high);
+    const early = await intake.read('olga.officer', file);
+    await addReview(intake.projections, file, { ...high, version: 2, digest: '7'.repeat(64) });
+    expect((await intake.act('olga.officer', file, 'decision', { ...APPROVE, ...early })).status).toBe(412);
+    await intake.act('olga.officer', file, 'decision', { ...APPROVE, ...(await intake.read('olga.officer', file)) });
+    const read = await intake.read('sara.senior', file);
+    expect(
+      (await intake.act('selim.senior', file, 'decision/question', { question: 'Who will meet her when the flight is late?' })).ok,
+    ).toBe(true);
+    const answers = [{ code: 'question', text: 'The duty desk of the partner waits all night.' }];
+    expect((await intake.act('omar.officer', file, 'decision', { ...APPROVE, answers })).status).toBe(200);
+    expect((await intake.act('sara.senior', file, 'second-approval', { ...SECOND, ...read })).status).toBe(412);
+    expect((await intake.act('sara.senior', file, 'decision', { ...REFUSE, ...early })).body).toMatchObject({ state: 'refused' });
+  });
+
   test('sent back with a question, the signature counts no more; whoever proposes again answers, and all of it is on record', async () => {
     const file = await intake.given(high);
     const outlook = async (user: Parameters<ActingIntake['get']>[0]) =>

@@ -61,7 +61,7 @@ export class DecisionService {
    * `separation-of-duties` 403, `standing-unknown` 503, `invalid-fields` 422 for answers that are missing.
    */
   async approve(caller: Caller, caseRef: string, revision: number, dto: DecisionDto): Promise<Decided & CaseAnswer> {
-    const of = { caseRef, revision, right: 'return.decide' } as const;
+    const of = { caseRef, revision, readMarks: dto.readMarks, right: 'return.decide' } as const;
     const refuse = (tx: Tx, standing: CaseStanding, now: Date) => this.refuseSigning(tx, caller, standing, 'first', now);
     const live = await this.standings.ask(caller, of, refuse);
     return this.cases.perform(caller, of, async (tx, standing, now) => {
@@ -87,7 +87,7 @@ export class DecisionService {
 
   /** Second signature by a different senior officer within T-06. `no-first-approval`, `first-approval-lapsed` 409, else as `approve`. */
   async secondApprove(caller: Caller, caseRef: string, revision: number, dto: SecondApprovalDto): Promise<Decided & CaseAnswer> {
-    const of = { caseRef, revision, right: 'return.second-approve' } as const;
+    const of = { caseRef, revision, readMarks: dto.readMarks, right: 'return.second-approve' } as const;
     const refuse = (tx: Tx, standing: CaseStanding, now: Date) => this.refuseSigning(tx, caller, standing, 'second', now);
     const live = await this.standings.ask(caller, of, refuse);
     return this.cases.perform(caller, of, async (tx, standing, now) => {

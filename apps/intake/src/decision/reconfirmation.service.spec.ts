@@ -78,6 +78,25 @@ test('a suspension never ends by itself: support that comes back leaves it to so
   expect((await intake.act('olga.officer', file, 'reconfirmation', REASONS)).body).toMatchObject({ type: '/problems/not-suspended' });
 });
 
+test('reasons against one suspension answer neither the next, nor a stop that came and went', async () => {
+  const file = await suspendedCase();
+  const reconfirm = async (read: object) => (await intake.act('olga.officer', file, 'reconfirmation', { ...REASONS, ...read })).status;
+  const first = await intake.read('olga.officer', file);
+  await addConfirmation(intake.projections, file.returnId, EIGHT);
+  expect(await reconfirm(first)).toBe(200);
+  await loseSupport(file);
+  await addConfirmation(intake.projections, file.returnId, EIGHT);
+  expect(await reconfirm(first)).toBe(412);
+  const returns = [{ caseRef: file.caseRef, revision: 1, ...REASONS, ...first }];
+  expect((await intake.post('olga.officer', '/api/returns/reconfirmations', { returns })).body.returns).toMatchObject([
+    { problem: { status: 412 } },
+  ]);
+  const second = await intake.read('olga.officer', file);
+  await intake.act('mona.monitor', file, 'stop', REASONS, {});
+  await intake.act('selim.senior', file, 'stop/end', REASONS);
+  expect([await reconfirm(second), await reconfirm(await intake.read('olga.officer', file))]).toEqual([412, 200]);
+});
+
 describe('a partner that is out of the case', () => {
   const support = () => intake.app.get(SupportService);
   const bar = ({ caseRef }: CaseFile, more = {}) =>

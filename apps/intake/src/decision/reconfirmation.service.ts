@@ -40,7 +40,7 @@ export class ReconfirmationService {
 
   /** `not-suspended` 409, `not-cleared` 409 (also when only a new decision helps), `not-entitled`, `separation-of-duties` 403, `standing-unknown` 503. */
   async reconfirm(caller: Caller, caseRef: string, revision: number, dto: ReconfirmationDto): Promise<Reconfirmed & CaseAnswer> {
-    const of = { caseRef, revision, right: 'return.reconfirm' } as const;
+    const of = { caseRef, revision, readMarks: dto.readMarks, right: 'return.reconfirm' } as const;
     return this.cases.perform(caller, of, await this.work(caller, of, dto));
   }
 
@@ -55,8 +55,8 @@ export class ReconfirmationService {
    * Its own transaction, with its own answer under the request's key: the same request sent again finds what it did and does not
    * re-confirm an approval that was suspended anew in the meantime.
    */
-  private async oneOfMany(caller: Caller, { caseRef, revision, reasons }: ReconfirmedReturnDto): Promise<OneOfMany> {
-    const of = { caseRef, revision, right: 'return.reconfirm' } as const;
+  private async oneOfMany(caller: Caller, { caseRef, revision, readMarks, reasons }: ReconfirmedReturnDto): Promise<OneOfMany> {
+    const of = { caseRef, revision, readMarks, right: 'return.reconfirm' } as const;
     const request = answerKey();
     const item = request === undefined ? undefined : { ...request, key: `${request.key}#${caseRef}`, remembered: false };
     const answered = (): Promise<OneOfMany | undefined> =>

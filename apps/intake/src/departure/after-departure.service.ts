@@ -100,7 +100,8 @@ export class AfterDepartureService {
 
   /** G-14: a family travels apart only by a recorded, reasoned decision; the guardian is heard where a child is concerned. A parent can be named without one. */
   separate(caller: Caller, caseRef: string, revision: number, dto: SeparationDto): Promise<{ readonly actId: string } & CaseAnswer> {
-    return this.cases.perform(caller, { caseRef, revision, right: 'return.separate' }, async (tx, standing) => {
+    const of = { caseRef, revision, readMarks: dto.readMarks, right: 'return.separate', wholeParty: true } as const;
+    return this.cases.perform(caller, of, async (tx, standing) => {
       const { partyId } = standing;
       if (partyId === null) throw new Problem('no-family', 409, 'This return belongs to no family.');
       if (standing.departure !== null) throw new Problem('already-departed', 409, 'A departure is on record.');

@@ -2,6 +2,7 @@ import { ApiProperty, ApiPropertyOptional, PickType } from '@nestjs/swagger';
 import { IsInstant, IsReasons } from '@safeguard/platform';
 import { IsBoolean, IsIn, IsOptional, IsString, IsUUID, Length } from 'class-validator';
 import { ActDto } from '../act/act.dto.js';
+import { ReadMarks } from '../act/marks.dto.js';
 
 export class DepartureDto extends ActDto {
   /** The journey the person left on; left out: the one that serves this return. */
@@ -80,6 +81,9 @@ export class SeparationDto extends ActDto {
   @IsOptional()
   @IsBoolean()
   separates?: boolean;
+
+  @ReadMarks()
+  readMarks?: string[];
 }
 
 /** Two returns belong to one family. */

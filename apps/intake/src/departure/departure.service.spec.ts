@@ -688,11 +688,14 @@ describe('a family', () => {
       ['withdrawal', { by: 'authority', ...REASONS }],
     ] as const) {
       const [mother, child] = (await givenTravellers(2, { partyId: await family() })) as [CaseFile, CaseFile];
+      const written = { ...REASONS, ...(await intake.read('sara.senior', mother)) };
       await intake.act('mona.monitor', child, 'stop', { reasons: 'The child is ill.' }, {});
-      await intake.act('sara.senior', mother, 'separation', REASONS);
+      expect((await intake.act('sara.senior', mother, 'separation', written)).ok).toBe(true);
       expect((await intake.act('sara.senior', child, ending, body)).status).toBe(200);
+      // Nor one that came while it was written.
+      expect((await intake.act('sara.senior', mother, 'separation', written)).status).toBe(412);
       expect(codes((await depart(mother)).body)).toEqual([child.caseRef]);
-      await intake.act('sara.senior', mother, 'separation', REASONS);
+      await intake.act('sara.senior', mother, 'separation', { ...REASONS, ...(await intake.read('sara.senior', mother)) });
       expect((await depart(mother)).body).toMatchObject({ state: 'departed' });
     }
   });
@@ -1378,7 +1381,9 @@ describe('a family', () => {
     expect(codes((await depart(mother)).body)).toEqual([daughter.caseRef]);
     await intake.act('sara.senior', mother, 'separation', REASONS);
     await intake.clock.advance({ minutes: 1 });
+    const written = { ...REASONS, ...(await intake.read('sara.senior', mother)) };
     expect((await tie(son, mother)).status).toBe(200);
+    expect((await intake.act('sara.senior', mother, 'separation', written)).status).toBe(412);
     expect(codes((await depart(mother)).body)).toEqual([son.caseRef]);
   });
 

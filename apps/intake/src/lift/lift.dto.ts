@@ -3,6 +3,7 @@ import { IsReasons } from '@safeguard/platform';
 import { SAFEGUARD_CODES, SAFEGUARDS } from '@safeguard/contracts';
 import type { SafeguardCode } from '@safeguard/contracts';
 import { ArrayMaxSize, ArrayMinSize, ArrayUnique, IsArray, IsIn, IsString, IsUUID, Length } from 'class-validator';
+import { ReadMarks } from '../act/marks.dto.js';
 
 /** L1 (domain reference 5.2): all other safeguards have no lift. */
 export const LIFTABLE: readonly SafeguardCode[] = SAFEGUARD_CODES.filter((code) => SAFEGUARDS[code].lift === 'L1');
@@ -38,6 +39,9 @@ export class LiftDto {
   @ArrayUnique()
   @IsUUID(undefined, { each: true })
   counselling!: string[];
+
+  @ReadMarks()
+  readMarks?: string[];
 }
 
 export class LiftSignatureDto {
@@ -49,4 +53,7 @@ export class LiftSignatureDto {
   @IsString()
   @IsReasons(20, 4000)
   reasons!: string;
+
+  @ReadMarks()
+  readMarks?: string[];
 }

@@ -90,6 +90,27 @@ test.each([
   expect((await intake.act('sonja.senior', file, 'lift/second', second)).body.refusals).toEqual(['finding-since']);
 });
 
+test('a lift covers no note, and its second signature no proposal, that came while it was written', async () => {
+  const noted = (mark: string) => ({
+    safeguards: safeguards({ open: [{ code: 'SG-09', notedAgainst: mark.repeat(16) }] }),
+    digest: mark.repeat(64),
+  });
+  const file = await intake.given(noted('1'));
+  const body = await request(file, { safeguard: 'SG-09', ...(await intake.read('sara.senior', file)) });
+  await addReview(intake.projections, file, { ...noted('2'), version: 2 });
+  expect((await intake.act('sara.senior', file, 'lift', body)).status).toBe(412);
+  const again = { ...body, ...(await intake.read('sara.senior', file)) };
+  // Neither the same outcome once more nor what she does herself is news.
+  await addReview(intake.projections, file, { ...noted('2'), version: 3 });
+  const { actId } = (await intake.act('sara.senior', file, 'lift', again)).body;
+  const second = { safeguard: 'SG-09', ...SECOND, ...(await intake.read('selim.senior', file)) };
+  await intake.act('sara.senior', file, 'retraction', { actId, reason: 'wrong-case', explanation: SECOND.reasons }, {});
+  expect((await intake.read('sara.senior', file)).readMarks).toEqual(again.readMarks);
+  const another = { ...body, ...(await intake.read('sonja.senior', file)) };
+  expect((await intake.act('sonja.senior', file, 'lift', another)).status).toBe(200);
+  expect((await intake.act('selim.senior', file, 'lift/second', second)).status).toBe(412);
+});
+
 test('nor, where they knew of one note against it, the next', async () => {
   const noted = (mark: string): Given => ({ safeguards: safeguards({ open: [{ code: 'SG-09', notedAgainst: mark.repeat(16) }] }) });
   const file = await intake.given(noted('1'));

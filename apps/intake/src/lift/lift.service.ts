@@ -40,7 +40,7 @@ export class LiftService {
 
   /** First senior officer. `lift-refused` 409 with every reason, `lift-pending` 409. The monitor is told at once (AL-13). */
   propose(caller: Caller, caseRef: string, revision: number, dto: LiftDto): Promise<Lifted & CaseAnswer> {
-    return this.cases.perform(caller, { caseRef, revision, right: 'return.lift' }, async (tx, standing, now) => {
+    return this.cases.perform(caller, { caseRef, revision, readMarks: dto.readMarks, right: 'return.lift' }, async (tx, standing, now) => {
       const earlier = await liftsOf(tx, standing.returnId, revision, dto.safeguard);
       if (earlier.length > 0 && !isOvertaken(standing, dto.safeguard))
         throw new Problem('lift-pending', 409, 'This lift has been proposed; a different senior officer signs next.');
@@ -54,7 +54,7 @@ export class LiftService {
 
   /** Second, different senior officer, who judges the same request again. `no-lift-proposed` 409, `separation-of-duties` 403. */
   coSign(caller: Caller, caseRef: string, revision: number, dto: LiftSignatureDto): Promise<Lifted & CaseAnswer> {
-    return this.cases.perform(caller, { caseRef, revision, right: 'return.lift' }, async (tx, standing, now) => {
+    return this.cases.perform(caller, { caseRef, revision, readMarks: dto.readMarks, right: 'return.lift' }, async (tx, standing, now) => {
       const [first, second] = await liftsOf(tx, standing.returnId, revision, dto.safeguard);
       if (first === undefined) throw new Problem('no-lift-proposed', 409, 'Nobody has proposed to lift this safeguard for this revision.');
       if (second !== undefined && !isOvertaken(standing, dto.safeguard))

@@ -352,6 +352,20 @@ describe('a stop', () => {
     expect(await intake.act('selim.senior', open, 'decision', APPROVE)).toMatchObject(refusedFor('freer-decides'));
   });
 
+  test('that took the place of the one that was read is not ended by its reasons, and is shown to the authority alone', async () => {
+    const file = await intake.given();
+    await intake.act('mona.monitor', file, 'stop', { reasons: 'She is ill.' }, {});
+    const read = await intake.read('sara.senior', file);
+    await intake.act('selim.senior', file, 'stop/end', REASONS);
+    const { stopId } = (await intake.act('mona.monitor', file, 'stop', { reasons: 'A court has ordered it.' }, {})).body;
+    const end = (more: object) => intake.act('sara.senior', file, 'stop/end', { ...REASONS, ...more });
+    expect((await end(read)).body).toMatchObject({ status: 412, type: '/problems/revision-changed' });
+    const { stops, marks } = (await intake.get('sara.senior', `/api/returns/${file.caseRef}`)).body;
+    expect(stops).toMatchObject([{ stopId, whose: 'monitor', reasons: 'A court has ordered it.' }]);
+    expect((await intake.get('mona.monitor', `/api/returns/${file.caseRef}`)).body).toMatchObject({ stops: [], marks: [] });
+    expect((await end({ readMarks: marks })).body).toMatchObject({ state: 'ready-for-decision' });
+  });
+
   test('that came while a senior officer wrote the reasons is not ended unread', async () => {
     const file = await intake.given();
     const stop = async (reasons: string): Promise<string> =>

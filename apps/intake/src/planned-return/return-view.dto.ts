@@ -238,6 +238,15 @@ export class ObjectionView {
   @ApiProperty({ type: String, format: 'uuid', nullable: true }) ownActId!: string | null;
 }
 
+export class StandingStopView {
+  @ApiProperty({ format: 'uuid' }) stopId!: string;
+  @ApiProperty({ enum: HALTS, enumName: 'Halt' }) cause!: string;
+  @ApiProperty({ format: 'date-time' }) stoppedAt!: string;
+  /** A role, or `system`. */
+  @ApiProperty() whose!: string;
+  @ApiProperty({ type: String, nullable: true }) reasons!: string | null;
+}
+
 export class ReturnView {
   @ApiProperty({ format: 'uuid' }) caseRef!: string;
   @ApiProperty() authority!: string;
@@ -260,6 +269,10 @@ export class ReturnView {
   @ApiProperty({ enum: HALTS, isArray: true, enumName: 'Halt' }) halts!: readonly Halt[];
   /** Those of them that another senior officer than the reader has to end, who took part in the case (`separation-of-duties`). */
   @ApiProperty({ enum: HALTS, isArray: true, enumName: 'Halt' }) haltsForOthers!: readonly Halt[];
+  /** What `…/stop/end` would end, the oldest first. To the authority only. */
+  @ApiProperty({ type: [StandingStopView] }) stops!: readonly StandingStopView[];
+  /** What bears on this reader's decision and raises no revision: given back as `readMarks`. To the authority only. */
+  @ApiProperty({ type: [String] }) marks!: readonly string[];
   /** The weightiest first. */
   @ApiProperty({ type: [OpenSafeguardView] }) openSafeguards!: readonly OpenSafeguardView[];
   @ApiProperty({ type: TravelWindowView, nullable: true }) travelWindow!: TravelWindowView | null;

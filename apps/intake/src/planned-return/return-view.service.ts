@@ -6,11 +6,14 @@ import { recordAudit, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { Clock } from '@safeguard/platform';
 import type { ActText } from '../act/act-text.js';
+import { marksOf } from '../act/marks.service.js';
 import { notFound, seenCase } from '../act/roles-on-case.service.js';
 import { standingObjections } from '../clearance/clearance.js';
 import { factsOfTheirs, personOfTheirs } from '../facts/who-may-set.js';
 import { IdentityVault, unlessLost } from '../identity-vault/identity-vault.service.js';
 import { retractableBy } from '../retraction/retractable.service.js';
+import { stopsOf } from '../stop/standing-stops.service.js';
+import type { StandingStop } from '../stop/standing-stops.service.js';
 import type { CaseStanding, Halt } from './case-standing.js';
 import { NAMES_AND_CONTACT, partsOf } from '../person/identity.js';
 import type { Identity } from '../person/identity.js';
@@ -21,7 +24,7 @@ import { deriveState } from './return-state.js';
 import type { DerivedState } from './return-state.js';
 import { isForPlan } from './made-for-place.js';
 import { madeBeforeDanger } from './new-danger.js';
-import type { EvidenceRecordView, IdentityView, ReturnView } from './return-view.dto.js';
+import type { EvidenceRecordView, IdentityView, ReturnView, StandingStopView } from './return-view.dto.js';
 import { keepLook, loadDetail, loadFamilyAdults, loadSealed, whoMay } from './return-view.queries.js';
 import type { DetailRow, EvidenceView } from './return-view.queries.js';
 import { dayOf } from '../time/working-days.js';
@@ -69,11 +72,15 @@ export class ReturnViewService {
       const papers = isShown('return.evidence-document', roles) ? (detail?.evidence ?? []) : [];
       const written = [...grounds, ...papers.map(({ evidenceId, document }) => ({ actId: evidenceId, sealed: document }))];
       const sealed = written.map(({ actId, sealed: text }) => ({ actId, sealed: text === null ? null : bytes(text) }));
+      const isOwn = right === 'return.read' && isShown('return.own-notes', roles);
+      const stops = isOwn ? await stopsOf(tx, standing) : [];
+      const marks = isOwn ? await marksOf(tx, standing, { state: derived.state, stops, reader: caller.userId }) : [];
       const viewWith = (texts: ReadonlyMap<string, ActText>): ReturnView => ({
         ...view(standing, derived, detail, texts, { roles, retractable }),
-        ...{ turn, yourTurn, haltsForOthers, party },
+        ...{ turn, yourTurn, haltsForOthers, party, marks },
+        stops: stops.map((stop) => stopView(stop, texts)),
       });
-      return { returnId: found.returnId, sealed, viewWith };
+      return { returnId: found.returnId, sealed: [...sealed, ...stops], viewWith };
     });
     // After the transaction: the case is not locked while a key service thinks.
     return viewWith(await this.vault.openReadableTexts(returnId, sealed));
@@ -126,7 +133,7 @@ function view(
   detail: DetailRow | undefined,
   texts: ReadonlyMap<string, ActText>,
   { roles, retractable }: { readonly roles: readonly Role[]; readonly retractable: readonly string[] },
-): Omit<ReturnView, 'turn' | 'yourTurn' | 'haltsForOthers' | 'party'> {
+): Omit<ReturnView, 'turn' | 'yourTurn' | 'haltsForOthers' | 'party' | 'marks' | 'stops'> {
   const own = isShown('return.own-notes', roles);
   const facts = detail?.facts ?? {};
   const seesAll = isShown('return.all-facts', roles);
@@ -175,6 +182,10 @@ function view(
             suspendedBecause: standing.approval.suspension?.causes ?? null,
           },
   };
+}
+
+function stopView({ stopId, cause, stoppedAt, whose, actId }: StandingStop, texts: ReadonlyMap<string, ActText>): StandingStopView {
+  return { stopId, cause, stoppedAt: iso(stoppedAt), whose, reasons: texts.get(actId)?.reasons ?? null };
 }
 
 /** Asked of the database, which knows who took part under another account too. An order about many is not ended on a case. */

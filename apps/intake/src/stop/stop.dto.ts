@@ -2,6 +2,7 @@ import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
 import { IsReasons } from '@safeguard/platform';
 import { ArrayMaxSize, IsArray, IsIn, IsOptional, IsString, IsUUID, Length } from 'class-validator';
 import { ActDto } from '../act/act.dto.js';
+import { ReadMarks } from '../act/marks.dto.js';
 
 export const STOP_CAUSES = ['stop', 'person-missing'] as const;
 
@@ -32,4 +33,7 @@ export class StopEndDto {
   @ArrayMaxSize(1000)
   @IsUUID('all', { each: true })
   stopIds?: string[];
+
+  @ReadMarks()
+  readMarks?: string[];
 }

@@ -63,34 +63,41 @@ export class StopService {
 
   /** Ends every stop that stands. `nothing-stopped`, `several-stops` 409, `separation-of-duties` 403. The approval stays suspended until somebody re-confirms it. */
   end(caller: Caller, caseRef: string, revision: number, dto: StopEndDto): Promise<{ readonly actId: string } & CaseAnswer> {
-    return this.cases.perform(caller, { caseRef, revision, right: 'return.stop-end' }, async (tx, standing, now) => {
-      const stops = await standingStops(tx, standing.returnId);
-      if (stops.length === 0) throw new Problem('nothing-stopped', 409, 'No stop stands.');
-      const stoppedBy = stops.map((stop) => stop.stoppedBy);
-      await refuseOwnHalt(tx, caller, standing.returnId, stoppedBy);
-      const stopIds = stops.map(({ stopId }) => stopId);
-      // A stop raises no revision: one that came while the reasons were written would end unread.
-      if ((stops.length > 1 || dto.stopIds !== undefined) && !stopIds.every((stopId) => dto.stopIds?.includes(stopId) === true))
-        throw new Problem('several-stops', 409, 'Read every stop that stands, and name them all in stopIds.', { stopIds });
-      const recorded = await this.acts.record(tx, standing, {
-        kind: 'end-stop',
-        caller,
-        right: 'return.stop-end',
-        reasons: dto.reasons,
-        payload: { stops: stopIds },
-      });
-      for (const { stopId } of stops) {
-        await this.acts.effect(tx, standing, recorded, 'stop_end', {
-          stop_end_id: newId(),
-          stop_id: stopId,
-          ended_by: caller.userId,
-          ended_role: recorded.role,
-          ended_at: recorded.recordedAt,
+    return this.cases.perform(
+      caller,
+      { caseRef, revision, readMarks: dto.readMarks, right: 'return.stop-end' },
+      async (tx, standing, now) => {
+        const stops = await standingStops(tx, standing.returnId);
+        if (stops.length === 0) throw new Problem('nothing-stopped', 409, 'No stop stands.');
+        const stoppedBy = stops.map((stop) => stop.stoppedBy);
+        await refuseOwnHalt(tx, caller, standing.returnId, stoppedBy);
+        const stopIds = stops.map(({ stopId }) => stopId);
+        // A stop raises no revision: one that came while the reasons were written would end unread.
+        if ((stops.length > 1 || dto.stopIds !== undefined) && !stopIds.every((stopId) => dto.stopIds?.includes(stopId) === true))
+          throw new Problem('several-stops', 409, 'Read every stop that stands, and name them all in stopIds.', { stopIds });
+        const recorded = await this.acts.record(tx, standing, {
+          kind: 'end-stop',
+          caller,
+          right: 'return.stop-end',
+          reasons: dto.reasons,
+          payload: { stops: stopIds },
         });
-      }
-      const found = stops.filter(({ cause }) => cause === 'person-missing').map(({ stopId }) => stopId);
-      // Without a subject: as it was raised before each stop had an alert of its own.
-      return { result: { actId: recorded.actId }, alerts: [undefined, ...found].map((stopId) => cleared('AL-20', standing, now, stopId)) };
-    });
+        for (const { stopId } of stops) {
+          await this.acts.effect(tx, standing, recorded, 'stop_end', {
+            stop_end_id: newId(),
+            stop_id: stopId,
+            ended_by: caller.userId,
+            ended_role: recorded.role,
+            ended_at: recorded.recordedAt,
+          });
+        }
+        const found = stops.filter(({ cause }) => cause === 'person-missing').map(({ stopId }) => stopId);
+        // Without a subject: as it was raised before each stop had an alert of its own.
+        return {
+          result: { actId: recorded.actId },
+          alerts: [undefined, ...found].map((stopId) => cleared('AL-20', standing, now, stopId)),
+        };
+      },
+    );
   }
 }

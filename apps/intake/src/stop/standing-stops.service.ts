@@ -1,0 +1,10 @@
+import type { Tx } from '@safeguard/persistence';
+import type { CaseStanding } from '../planned-return/case-standing.js';
+import { standingStops } from './stop.queries.js';
+import type { StandingStop } from './stop.queries.js';
+
+export type { StandingStop };
+
+/** Most cases have no halt, and nothing is asked for those. */
+export const stopsOf = (tx: Tx, { returnId, halts }: CaseStanding): Promise<StandingStop[]> =>
+  halts.length === 0 ? Promise.resolve([]) : standingStops(tx, returnId);
