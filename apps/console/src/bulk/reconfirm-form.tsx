@@ -110,7 +110,7 @@ function One({ each: { caseRef }, said, say }: OneProps) {
 
 /** Several approvals that one cause suspended, in one sitting: each is read and answered for itself. */
 export function ReconfirmForm({ cases, onDone }: { readonly cases: readonly Chosen[]; readonly onDone: () => void }) {
-  const { t } = useTranslation('bulk');
+  const { t } = useTranslation(['bulk', 'case']);
   const [said, keep, forget] = useKept(`reconfirm ${aboutThese(cases)}`, NOTHING);
   const { run, outcomes, isRunning } = useEach();
   const end = (): void => {
@@ -141,6 +141,7 @@ export function ReconfirmForm({ cases, onDone }: { readonly cases: readonly Chos
     >
       <Stack>
         <Text>{t('reconfirm-explained')}</Text>
+        <Text>{t('case:decision.reconfirm-means')}</Text>
         <ProveIdentity />
         {/* What is sent is taken off what was typed: nothing is typed meanwhile. */}
         <Fieldset variant="unstyled" disabled={isRunning}>

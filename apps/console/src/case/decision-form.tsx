@@ -1,4 +1,4 @@
-import { Button, Radio, Stack, Textarea } from '@mantine/core';
+import { Button, Radio, Stack, Text, Textarea } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
 import { api } from '../api/client.js';
 import { useMe } from '../app/person.js';
@@ -87,6 +87,7 @@ export function DecisionForm({ planned, outlook }: { readonly planned: PlannedRe
             ))}
           </Stack>
         </Radio.Group>
+        {typed.choice === 'reconfirm' && <Text size="sm">{t('decision.reconfirm-means')}</Text>}
         {toAnswer.map((code) => (
           <Textarea
             key={code}
