@@ -16,3 +16,4 @@ export * from './persistence.module.js';
 export * from './row-level-security.js';
 export * from './transactions.js';
 export { AS_SERVICES_CONNECT, queryWholeTables } from './preparing-client.js';
+export { OwnersFunctions1780800000900 } from './owners-functions.js';

@@ -1,6 +1,6 @@
 import { auditLogMigration, auditReadersMigration, auditRetentionMigration } from '@safeguard/audit';
 import { DeadLetterAlerts1768100000101, EndedCases1769800000300, ownMessagesMigration } from '@safeguard/messaging';
-import { rememberedAnswersMigration } from '@safeguard/persistence';
+import { OwnersFunctions1780800000900, rememberedAnswersMigration } from '@safeguard/persistence';
 import type { MigrationClass } from '@safeguard/persistence';
 import { CountryRisk1764000000001 } from './1764000000001-country-risk.js';
 import { WhoseCases1764900001000 } from './1764900001000-whose-cases.js';
@@ -57,4 +57,5 @@ export const MIGRATIONS: MigrationClass[] = [
   UnconfirmedOnce1779200000200,
   EndRequestsLapse1779400000000,
   IncidentMarks1780100000000,
+  OwnersFunctions1780800000900,
 ];

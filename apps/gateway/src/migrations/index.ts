@@ -1,4 +1,5 @@
 import { auditLogMigration, auditReadersMigration, auditRetentionMigration } from '@safeguard/audit';
+import { OwnersFunctions1780800000900 } from '@safeguard/persistence';
 import type { MigrationClass } from '@safeguard/persistence';
 import { Sessions1764000000001 } from './1764000000001-sessions.js';
 import { OwnRecord1764000000002 } from './1764000000002-own-record.js';
@@ -13,4 +14,5 @@ export const MIGRATIONS: MigrationClass[] = [
   auditRetentionMigration({ sequencer: 'gateway_app' }),
   SignOuts1769100000000,
   auditReadersMigration({ sequencer: 'gateway_app', reader: 'gateway_app' }),
+  OwnersFunctions1780800000900,
 ];

@@ -1,6 +1,6 @@
 import { auditLogMigration, auditReadersMigration, auditRetentionMigration } from '@safeguard/audit';
 import { DeadLetterAlerts1768100000101, ownMessagesMigration } from '@safeguard/messaging';
-import { rememberedAnswersMigration } from '@safeguard/persistence';
+import { OwnersFunctions1780800000900, rememberedAnswersMigration } from '@safeguard/persistence';
 import type { MigrationClass } from '@safeguard/persistence';
 import { CaseRecord1764000001000 } from './1764000001000-case-record.js';
 import { People1764000002000 } from './1764000002000-people.js';
@@ -492,4 +492,5 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   auditRetentionMigration({ sequencer: 'intake_worker' }),
   auditReadersMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   ownMessagesMigration({ withOutbox: false }),
+  OwnersFunctions1780800000900,
 ];

@@ -1,5 +1,5 @@
 import { auditLogMigration, auditReadersMigration, auditRetentionMigration } from '@safeguard/audit';
-import { rememberedAnswersMigration } from '@safeguard/persistence';
+import { OwnersFunctions1780800000900, rememberedAnswersMigration } from '@safeguard/persistence';
 import type { MigrationClass } from '@safeguard/persistence';
 import { Accounts1764100000000 } from './1764100000000-accounts.js';
 import { OneInvitationAnAccount1764100001000 } from './1764100001000-one-invitation-an-account.js';
@@ -19,4 +19,5 @@ export const MIGRATIONS: MigrationClass[] = [
   TwoLetIntoPartners1769300007000,
   GuestsOfTheirInviter1769300007100,
   RenewedAccounts1772000000300,
+  OwnersFunctions1780800000900,
 ];

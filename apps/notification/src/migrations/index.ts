@@ -1,6 +1,6 @@
 import { auditLogMigration, auditReadersMigration, auditRetentionMigration } from '@safeguard/audit';
 import { DeadLetterAlerts1768100000101, EndedCases1769800000300, ownMessagesMigration } from '@safeguard/messaging';
-import { rememberedAnswersMigration } from '@safeguard/persistence';
+import { OwnersFunctions1780800000900, rememberedAnswersMigration } from '@safeguard/persistence';
 import type { MigrationClass } from '@safeguard/persistence';
 import { Alerts1764000000001 } from './1764000000001-alerts.js';
 import { CalendarVersion1765300000001 } from './1765300000001-calendar-version.js';
@@ -65,4 +65,5 @@ export const MIGRATIONS: MigrationClass[] = [
   UrgentFirst1780400000300,
   Unanswered1780400000301,
   JoinedVersion1780800000000,
+  OwnersFunctions1780800000900,
 ];

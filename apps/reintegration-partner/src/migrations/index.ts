@@ -1,6 +1,6 @@
 import { auditLogMigration, auditReadersMigration, auditRetentionMigration } from '@safeguard/audit';
 import { DeadLetterAlerts1768100000101, EndedCases1769800000300, ownMessagesMigration } from '@safeguard/messaging';
-import { rememberedAnswersMigration } from '@safeguard/persistence';
+import { OwnersFunctions1780800000900, rememberedAnswersMigration } from '@safeguard/persistence';
 import type { MigrationClass } from '@safeguard/persistence';
 import { PartnerDirectory1764000000001 } from './1764000000001-partner-directory.js';
 import { SupportRequests1764000000002 } from './1764000000002-support-requests.js';
@@ -133,4 +133,5 @@ export const MIGRATIONS: MigrationClass[] = [
   FirstDistrictsByTwo1780700000200,
   PromisesInDoubt1780700000100,
   DoubtsCounted1780800000000,
+  OwnersFunctions1780800000900,
 ];
