@@ -289,6 +289,15 @@ export async function addPerson(acts: pg.Client, { returnId }: Pick<CaseFile, 'r
   return personRef;
 }
 
+/** Its revisions name whoever is on the file now, as those of the service do. */
+export async function listPersons(outside: pg.Client, { returnId }: CaseFile): Promise<void> {
+  await outside.query(
+    `UPDATE return_revision SET persons = (SELECT jsonb_agg(jsonb_build_object('personRef', person_ref, 'role', role, 'ageBand', '30-59'))
+                                             FROM person WHERE return_id = $1) WHERE return_id = $1`,
+    [returnId],
+  );
+}
+
 /** A later file of the same person, on which she agrees to the return; `clients` as an intake under test has them. */
 export async function agreedElsewhere(
   { acts, projections, outside }: Clients,

@@ -29,9 +29,9 @@ const LEG = {
 const AWAITED = { place: 'ACC', scheduledArrivalAt: `${dayFromNow(2)}T00:00:00Z` };
 
 /** Two counsellings on different days, as a lift asks for them. */
-async function counselled({ acts }: ActingIntake, { returnId }: CaseFile): Promise<string[]> {
+async function counselled({ acts, outside }: ActingIntake, { returnId }: CaseFile): Promise<string[]> {
   const ids = [randomUUID(), randomUUID()];
-  await acts.query(
+  await outside.query(
     `INSERT INTO evidence (return_id, evidence_id, revision, kind, outcome, basis, issuer_role, valid_from, valid_until, act_id)
      SELECT $1, e.id, 1, 'EV-13', 'favourable', 'issued', 'counsellor', e.valid_from, current_date + 50, $2 FROM unnest($3::uuid[], $4::date[]) e (id, valid_from)`,
     [returnId, await act(acts, returnId, 'add-evidence'), ids, [dayFromNow(-10), dayFromNow(-3)]],

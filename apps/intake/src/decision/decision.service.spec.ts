@@ -166,7 +166,7 @@ describe('who and when', () => {
     for (const kind of ['EV-01', 'EV-34']) {
       const file = await intake.given();
       const [issuer] = intake.issuer.issuers;
-      await intake.acts.query(
+      await intake.outside.query(
         `INSERT INTO evidence (return_id, evidence_id, revision, kind, outcome, basis, issuer_role, issuer_user, valid_from, act_id)
          VALUES ($1, $2, 1, $3, 'favourable', 'issued', 'assessor', $4, current_date, $5)`,
         [file.returnId, randomUUID(), kind, `${issuer!.issuer}|omar.officer`, await act(intake.acts, file.returnId, 'add-evidence')],

@@ -21,13 +21,13 @@ async function takenBack(outcome: string, by = sara()): Promise<CaseFile> {
 }
 
 async function takeBack(file: CaseFile, outcome: string, by: { user: string }, persons: readonly string[]): Promise<CaseFile> {
-  const { rows } = await intake.acts.query(
+  const { rows } = await intake.outside.query(
     `INSERT INTO evidence (return_id, evidence_id, revision, kind, outcome, basis, issuer_role, valid_from, act_id, persons)
      VALUES ($1, gen_random_uuid(), 1, 'EV-01', $2, 'shown', 'assessor', current_date, $3, $4) RETURNING evidence_id`,
     [file.returnId, outcome, await act(intake.acts, file.returnId, 'add-evidence'), persons],
   );
   await becomes(intake.acts, by);
-  await intake.acts.query('INSERT INTO evidence_retraction (return_id, evidence_id, revision, act_id) VALUES ($1, $2, 1, $3)', [
+  await intake.outside.query('INSERT INTO evidence_retraction (return_id, evidence_id, revision, act_id) VALUES ($1, $2, 1, $3)', [
     file.returnId,
     rows[0].evidence_id,
     await act(intake.acts, file.returnId, 'retract-evidence'),

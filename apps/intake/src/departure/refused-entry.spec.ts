@@ -106,7 +106,7 @@ test('nor is one from before the refusal, one that ends before the journey, or o
 
   const good = await addPaper(intake, file, 'EV-28');
   expect(await guarded(file)).toEqual([]);
-  await intake.acts.query(
+  await intake.outside.query(
     `INSERT INTO evidence_retraction (return_id, evidence_id, revision, act_id) SELECT return_id, evidence_id, revision, $3 FROM evidence WHERE ${OF_REVISION}`,
     [file.returnId, good, await act(intake.acts, file.returnId, 'retract-evidence')],
   );

@@ -18,7 +18,7 @@ const SECOND = { reasons: 'I read the request and the file for myself and agree.
 async function counselled(file: CaseFile, days: readonly number[] = [10, 3], basis = 'issued', persons?: string[]): Promise<string[]> {
   const actId = await act(intake.acts, file.returnId, 'add-evidence');
   const ids = days.map(() => randomUUID());
-  await intake.acts.query(
+  await intake.outside.query(
     `INSERT INTO evidence (return_id, evidence_id, revision, kind, outcome, basis, issuer_role, valid_from, valid_until, act_id, persons)
      SELECT $1, e.id, 1, 'EV-13', 'favourable', $4, 'counsellor', e.valid_from, current_date + 50, $2, $6::uuid[] FROM unnest($3::uuid[], $5::date[]) e (id, valid_from)`,
     [file.returnId, actId, ids, basis, days.map((day) => dayFromNow(-day)), persons ?? null],

@@ -6,6 +6,7 @@ import type pg from 'pg';
 import {
   act,
   addConfirmation,
+  addPerson,
   addRequest,
   addReview,
   approve,
@@ -15,6 +16,7 @@ import {
   DIGEST,
   givenCase,
   insertApproval,
+  listPersons,
   OLGA,
   OMAR,
   residual,
@@ -225,7 +227,7 @@ describe('what is missing or open stands in the way', () => {
     await addRequest(projections, file.returnId, 2, EIGHT);
     await refused(approve(acts, second, [OLGA], { revision: 2 }), second, /G-07/);
     await expect(resolve('answered', 2)).rejects.toThrow(/answered by new evidence/);
-    await acts.query(
+    await outside.query(
       `INSERT INTO evidence (return_id, evidence_id, revision, kind, outcome, basis, issuer_role, valid_from, act_id)
        VALUES ($1, gen_random_uuid(), 2, 'EV-02', 'favourable', 'issued', 'assessor', current_date, $2)`,
       [file.returnId, await act(acts, file.returnId, 'add-evidence')],
@@ -333,7 +335,7 @@ describe('signatures (G-01)', () => {
 
   test('who assessed the danger (EV-01) does not also decide', async () => {
     const file = await given();
-    await acts.query(
+    await outside.query(
       `INSERT INTO evidence (return_id, evidence_id, revision, kind, outcome, basis, issuer_role, issuer_user, valid_from, act_id)
        VALUES ($1, gen_random_uuid(), 1, 'EV-01', 'favourable', 'issued', 'assessor', $2, current_date, $3)`,
       [file.returnId, OLGA.user, await act(acts, file.returnId, 'add-evidence')],
@@ -1132,6 +1134,147 @@ describe('carrying an approval on (ruling 15)', () => {
       );
       expect(await seen(file)).toMatchObject({ standing: 0 });
     }
+  });
+});
+
+describe('what the guard reads is not changed behind it', () => {
+  /** A row of the case, with an act of its own. */
+  async function record({ returnId }: CaseFile, table: string, row: object): Promise<string> {
+    const whole = { ...row, return_id: returnId, act_id: await act(acts, returnId, 'revise') };
+    const columns = Object.keys(whole).join();
+    await acts.query(`INSERT INTO ${table} (${columns}) SELECT ${columns} FROM json_populate_record(NULL::${table}, $1)`, [whole]);
+    return whole.act_id;
+  }
+  const called = (client: pg.Client, { returnId }: CaseFile, state: string): Promise<unknown> =>
+    client.query('UPDATE planned_return SET state = $2 WHERE return_id = $1', [returnId, state]);
+  async function objected(file: CaseFile): Promise<string> {
+    const id = randomUUID();
+    await record(file, 'objection', {
+      objection_id: id,
+      revision: 1,
+      lodged_by: 'm',
+      lodged_role: 'monitor',
+      organisation: 'm',
+      lodged_at: 'now',
+    });
+    return id;
+  }
+  async function resolve(file: CaseFile, id: string, outcome: string): Promise<void> {
+    await becomes(acts, SELIM);
+    const by = { resolved_by: SELIM.user, resolved_role: SELIM.role, resolved_at: 'now' };
+    await record(file, 'objection_resolution', { objection_resolution_id: randomUUID(), objection_id: id, revision: 1, outcome, ...by });
+  }
+  const FINDING = { kind: 'EV-01', outcome: 'adverse', basis: 'issued', issuer_role: 'assessor', valid_from: 'today' };
+  const found = (file: CaseFile, revision: number) => record(file, 'evidence', { ...FINDING, evidence_id: randomUUID(), revision });
+
+  test('the worker unlinks no file whose contents are there, whatever it says of the key', async () => {
+    const file = await given();
+    const unlink = () => worker.query(`SELECT unlink_case($1, '{}', 2147483647)`, [file.returnId]);
+    await expect(unlink()).rejects.toThrow(/Only an erased file/);
+    await record(file, 'closing', { closing_id: randomUUID(), reason: 'duplicate', closed_at: 'now', recorded_at: 'now' });
+    await called(worker, file, 'closed');
+    await worker.query('SELECT plan_erasures(now(), now(), 100)');
+    const said = await worker.query('UPDATE erasure SET key_destroyed_at = now() WHERE return_id = $1', [file.returnId]);
+    expect(said.rowCount).toBe(1);
+    await expect(unlink()).rejects.toThrow(/Only an erased file/);
+  });
+
+  test('nobody is taken off for the moment of the approval', async () => {
+    const file = await given();
+    const [, companion] = [await addPerson(acts, file), await addPerson(acts, file)];
+    await listPersons(outside, file);
+    const left = (at: string | null) => acts.query('UPDATE person SET left_at = $2 WHERE person_ref = $1', [companion, at]);
+    await left('now');
+    await refused(approve(acts, file), file, /persons-not-reviewed/);
+    await expect(left(null)).rejects.toThrow(/entered anew/);
+  });
+
+  test.each(['closed', 'withdrawn'])('no role calls an open case %s', async (state) => {
+    const file = await given();
+    for (const client of [acts, projections, worker]) await expect(called(client, file, state)).rejects.toThrow(/do not justify/);
+  });
+
+  test('an upheld objection stands on a case that is still called withdrawn', async () => {
+    const file = await given();
+    const objectionId = await objected(file);
+    await resolve(file, objectionId, 'upheld');
+    await revise(acts, file.returnId, 2, { answers: [objectionId] });
+    await acts.query('UPDATE planned_return SET revision = 2 WHERE return_id = $1', [file.returnId]);
+    const second = { ...file, reviewId: await addReview(projections, file, { revision: 2, version: 2 }) };
+    await addRequest(projections, file.returnId, 2, EIGHT);
+    const actId = await record(file, 'withdrawal', {
+      withdrawal_id: randomUUID(),
+      by: 'authority',
+      withdrawn_at: 'now',
+      recorded_at: 'now',
+    });
+    await called(acts, file, 'withdrawn');
+    await act(acts, file.returnId, 'retract', actId);
+    await expect(approve(acts, second, [OLGA], { revision: 2 })).rejects.toThrow(/G-07/);
+  });
+
+  test('no row of one case ends a stop, resolves an objection or speaks of a person of another', async () => {
+    const [file, other] = [await given(), await given()];
+    const [stop, her] = [{ stop_id: randomUUID() }, { person_ref: await addPerson(acts, file) }];
+    await record(file, 'stop', { ...stop, stopped_by: 'm', stopped_role: 'monitor', stopped_at: 'now' });
+    await expect(resolve(other, await objected(file), 'dismissed')).rejects.toThrow(/does not resolve/);
+    for (const [table, row] of Object.entries({
+      stop_end: { ...stop, ended_by: SELIM.user, ended_role: SELIM.role, ended_at: 'now' },
+      consent: { ...her, code: 'CN-02', given: true, at: 'now' },
+      recheck: { ...her, kind: 'consent', outcome: 'holds', checked_at: 'now' },
+    }))
+      await expect(record(other, table, { [`${table}_id`]: randomUUID(), ...row })).rejects.toThrow(`${table}_same_case`);
+    await record(other, 'closing', { closing_id: randomUUID(), reason: 'duplicate', closed_at: 'now', recorded_at: 'now' });
+    await called(acts, other, 'closed');
+    const erase = `INSERT INTO erasure (erasure_id, return_id, part, person_ref, cause, asked_by, asked_at)
+      VALUES (gen_random_uuid(), $1, 'person', $2, 'request', $3, now())`;
+    await expect(acts.query(erase, [other.returnId, her.person_ref, SELIM.user])).rejects.toThrow(/erasure_same_case/);
+  });
+
+  test('a case changes its authority by a hand-over alone', async () => {
+    const own = await connections.open('intake_acts', { organisation: 'authority-east' });
+    await givenCase(own, projections, { organisation: 'authority-east' });
+    await expect(own.query(`UPDATE planned_return SET organisation = 'authority-west'`)).rejects.toThrow(/permission denied/);
+  });
+
+  test('no paper is added to, or taken from, a revision that is reviewed or past', async () => {
+    const [reviewed, past] = [await given(), await given({ review: false })];
+    await revise(acts, past.returnId, 2);
+    await acts.query('UPDATE planned_return SET revision = 2 WHERE return_id = $1', [past.returnId]);
+    for (const file of [reviewed, past]) {
+      await expect(found(file, 1)).rejects.toThrow(/by a new revision/);
+      const { rows } = await acts.query('SELECT evidence_id, revision FROM evidence WHERE return_id = $1', [file.returnId]);
+      await expect(record(file, 'evidence_retraction', rows[0])).rejects.toThrow(/by a new revision/);
+    }
+  });
+
+  test('a review that is ahead of the file keeps no finding out', async () => {
+    const file = await given({ revision: 2 });
+    await acts.query('BEGIN');
+    await revise(acts, file.returnId, 2);
+    await expect(found(file, 2)).resolves.toBeDefined();
+  });
+
+  test.each([{ destination_country: 'GH' }, { destination_country: null }, { destination_region: 'NG-LA' }])(
+    'a revision has no destination beside that of its facts: %j',
+    async (other) => {
+      const row = {
+        revision: 2,
+        facts: { destinationCountry: 'NG' },
+        destination_country: 'NG',
+        persons: [],
+        evidence_ends: {},
+        recorded_at: 'now',
+      };
+      await expect(record(await given(), 'return_revision', { ...row, ...other })).rejects.toThrow(/that of the facts/);
+    },
+  );
+
+  test('a lift is not dated after the reviews that would overtake it', async () => {
+    const lift = { lift_id: randomUUID(), revision: 1, safeguard: 'SG-04', signed_by: SARA.user, signed_role: SARA.role };
+    const file = await given();
+    await becomes(acts, SARA);
+    await expect(record(file, 'lift', { ...lift, signed_at: dayFromNow(30) })).rejects.toThrow(/in the future/);
   });
 });
 

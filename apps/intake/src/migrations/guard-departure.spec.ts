@@ -15,6 +15,7 @@ import {
   dayFromNow,
   givenCase,
   insertApproval,
+  listPersons,
   OLGA,
   OMAR,
   revise,
@@ -333,6 +334,15 @@ test('nobody leaves on a file that does not say who travels: an earlier refusal 
   await refused(depart(file, approvalId), file, /not-identified/);
 });
 
+test('nobody leaves with somebody who was put on the file beside its revision', async () => {
+  const { file, approvalId } = await ready();
+  await listPersons(outside, file);
+  const child = await addPerson(acts, file);
+  await refused(depart(file, approvalId), file, /persons-not-reviewed/);
+  await acts.query('UPDATE person SET left_at = now() WHERE person_ref = $1', [child]);
+  await depart(file, approvalId);
+});
+
 test('G-11: the 72 hours are counted until the journey leaves, and a look says nothing of a plan that was filed after it', async () => {
   const file = await givenPerson();
   const approvalId = await approve(acts, file);
@@ -426,8 +436,12 @@ describe('G-12 the objection window (T-08)', () => {
     expect(rows).toEqual([daysToObject(new Date(hours(-24 * 8)), 5, calendar)]);
     // Of those who were told before promises were kept, nobody knows what they read: what counts now is theirs.
     const migration = new PromisedDays1769300000700();
+    const { rows: current } = await owner.query<{ definition: string }>(
+      `SELECT pg_get_functiondef(f) AS definition FROM unnest('{objection_window_end,days_to_object,promise_days_to_object}'::regproc[]) f`,
+    );
     await migration.down(owner as never);
     await migration.up(owner as never);
+    for (const { definition } of current) await owner.query(definition); // as later migrations left them
     await depart(file, approvalId);
   });
 
@@ -639,6 +653,20 @@ describe('the journey', () => {
       [file.returnId],
     );
     await depart(file, approvalId);
+  });
+
+  test('is neither cancelled nor joined by another authority', async () => {
+    const file = await givenPerson();
+    await travels(file);
+    const { rows } = await outside.query('SELECT journey_id FROM journey_return WHERE return_id = $1', [file.returnId]);
+    const south = await connections.open('intake_acts', { organisation: 'authority-south' });
+    const theirs = await givenCase(south, projections, { organisation: 'authority-south' });
+    const values = [rows[0].journey_id, Buffer.alloc(80, 1)];
+    const cancel = `INSERT INTO journey (journey_id, version, organisation, sealed, departs_at, arrives_at, cancelled, recorded_by, recorded_at)
+      VALUES ($1, 2, 'authority-south', $2, now(), now(), true, 'olga.officer', now())`;
+    await expect(south.query(cancel, values)).rejects.toThrow(/journey_not_of_others/);
+    const join = 'INSERT INTO journey_return (journey_id, version, sealed_key, return_id) VALUES ($1, 1, $2, $3)';
+    await expect(south.query(join, [...values, theirs.returnId])).rejects.toThrow(/journey_return_not_of_others/);
   });
 
   test('is there, and serves whoever leaves on it', async () => {

@@ -242,6 +242,9 @@ import { ReadersAmongPartners1780600000400 } from './1780600000400-readers-among
 import { MoreOfAPlace1780700000000 } from './1780700000000-more-of-a-place.js';
 import { FewEmergenciesOfPartners1780700000200 } from './1780700000200-few-emergencies-of-partners.js';
 import { AnewAfterAHold1780700000400 } from './1780700000400-anew-after-a-hold.js';
+import { EndedByAnAct1780800000000 } from './1780800000000-ended-by-an-act.js';
+import { AsItWasReviewed1780800000100 } from './1780800000100-as-it-was-reviewed.js';
+import { WithinItsCase1780800000200 } from './1780800000200-within-its-case.js';
 
 /** Intake's schema, oldest first. */
 
@@ -487,6 +490,9 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   MoreOfAPlace1780700000000,
   FewEmergenciesOfPartners1780700000200,
   AnewAfterAHold1780700000400,
+  EndedByAnAct1780800000000,
+  AsItWasReviewed1780800000100,
+  WithinItsCase1780800000200,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

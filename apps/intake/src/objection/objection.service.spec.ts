@@ -90,7 +90,7 @@ describe('an objection', () => {
       await next(file, 2); // something else changed
       expect(await resolve('sara.senior', objectionId, 'answered')).toMatchObject(tooEarly);
       expect((await intake.act('olga.officer', file, 'decision', APPROVE, { revision: 2 })).status).toBe(409);
-      await intake.acts.query(
+      await intake.outside.query(
         `INSERT INTO evidence (return_id, evidence_id, revision, kind, outcome, basis, issuer_role, valid_from, act_id)
          VALUES ($1, gen_random_uuid(), 2, 'EV-02', 'favourable', 'issued', 'assessor', current_date, $2)`,
         [file.returnId, await act(intake.acts, file.returnId, 'add-evidence')],
@@ -171,7 +171,7 @@ describe('an objection', () => {
     const ofPapers = await upheld(papers);
     await next(papers, 2);
     const evidenceId = randomUUID();
-    await intake.acts.query(
+    await intake.outside.query(
       `INSERT INTO evidence (return_id, evidence_id, revision, kind, outcome, basis, issuer_role, valid_from, act_id)
        VALUES ($1, $2, 2, 'EV-02', 'favourable', 'issued', 'assessor', current_date, $3)`,
       [papers.returnId, evidenceId, await act(intake.acts, papers.returnId, 'add-evidence')],
@@ -179,7 +179,7 @@ describe('an objection', () => {
     expect((await resolve('sara.senior', ofPapers, 'answered')).status).toBe(200);
     await next(papers, 3);
     expect(await stands(ofPapers)).toBe(false);
-    await intake.acts.query(`INSERT INTO evidence_retraction (return_id, evidence_id, revision, act_id) VALUES ($1, $2, 3, $3)`, [
+    await intake.outside.query(`INSERT INTO evidence_retraction (return_id, evidence_id, revision, act_id) VALUES ($1, $2, 3, $3)`, [
       papers.returnId,
       evidenceId,
       await act(intake.acts, papers.returnId, 'retract-evidence'),

@@ -403,7 +403,7 @@ test('whoever has said no is not registered once more and returned by the old co
   expect(refusal.body).toMatchObject({ status: 409, obstacles: [{ code: 'SG-23' }, { code: 'consent-anew' }] });
 
   const { rows } = await intake.acts.query(`SELECT person_ref FROM person WHERE return_id = $1 AND role = 'principal'`, [willing.returnId]);
-  await intake.acts.query(
+  await intake.outside.query(
     `INSERT INTO evidence (return_id, evidence_id, revision, kind, outcome, basis, issuer_role, valid_from, valid_until, persons, act_id)
      VALUES ($1, gen_random_uuid(), 1, 'EV-12', 'favourable', 'issued', 'counsellor', current_date + 1, current_date + 60, $2, $3)`,
     [willing.returnId, [rows[0].person_ref], await act(intake.acts, willing.returnId, 'add-evidence')],
@@ -956,7 +956,7 @@ describe('what a partner reported after her first return', () => {
     [
       'a court’s order',
       async ({ returnId }: CaseFile, personRef: string) =>
-        intake.acts.query(
+        intake.outside.query(
           `INSERT INTO evidence (return_id, evidence_id, revision, kind, outcome, basis, issuer_role, valid_from, persons, act_id)
            VALUES ($1, gen_random_uuid(), 1, 'EV-10', 'adverse', 'shown', 'lawyer', $2, $3, $4)`,
           [returnId, dayFromNow(0), [personRef], await act(intake.acts, returnId, 'add-evidence')],
@@ -1095,7 +1095,7 @@ const against = async ({ returnId }: Pick<CaseFile, 'returnId'>): Promise<unknow
 
 /** Puts a word on the return itself (EV-12) on file. */
 async function recordsWord({ returnId }: CaseFile, outcome: string, day: string, persons: readonly string[]): Promise<void> {
-  await intake.acts.query(
+  await intake.outside.query(
     `INSERT INTO evidence (return_id, evidence_id, revision, kind, outcome, basis, issuer_role, valid_from, persons, act_id)
      VALUES ($1, gen_random_uuid(), 1, 'EV-12', $2, 'shown', 'person', $3, $4, $5)`,
     [returnId, outcome, day, persons, await act(intake.acts, returnId, 'add-evidence')],
@@ -1300,7 +1300,8 @@ test('an upgrade suspends what was approved over a refusal, or with a parent who
     { role: 'principal', ageBand: '18-20' },
     { role: 'accompanying', relation: 'sibling', ageBand: '0-11' },
     { role: 'accompanying', relation: 'parent', ageBand: '30-59' },
-  ].map((person) => ({ personRef: randomUUID(), ...person }));
+  ];
+  for (const person of family) Object.assign(person, { personRef: await addPerson(intake.acts, withBrother) });
   await intake.outside.query('UPDATE return_revision SET persons = $2 WHERE return_id = $1', [
     withBrother.returnId,
     JSON.stringify(family),
@@ -1318,7 +1319,7 @@ test('a finding against one child is not answered by a paper about another, nor 
   const file = await intake.given();
   const [found, sister] = [await addPerson(intake.acts, file, one), await addPerson(intake.acts, file, other)];
   const determined = async (outcome: string, about: string, days: number): Promise<string> => {
-    const { rows } = await intake.acts.query<{ evidence_id: string }>(
+    const { rows } = await intake.outside.query<{ evidence_id: string }>(
       `INSERT INTO evidence (return_id, evidence_id, revision, kind, outcome, basis, issuer_role, valid_from, persons, act_id)
        VALUES ($1, gen_random_uuid(), 1, 'EV-18', $2, 'shown', 'panel', current_date - $3::int, ARRAY[$4::uuid], $5) RETURNING evidence_id`,
       [file.returnId, outcome, days, about, await act(intake.acts, file.returnId, 'add-evidence')],
@@ -1335,7 +1336,7 @@ test('a finding against one child is not answered by a paper about another, nor 
 
   const own = await determined('favourable', found, 0);
   expect((await view(next)).relatedFiles).toMatchObject([{ outcome: null }]);
-  await intake.acts.query('INSERT INTO evidence_retraction (return_id, evidence_id, revision, act_id) VALUES ($1, $2, 1, $3)', [
+  await intake.outside.query('INSERT INTO evidence_retraction (return_id, evidence_id, revision, act_id) VALUES ($1, $2, 1, $3)', [
     file.returnId,
     own,
     await act(intake.acts, file.returnId, 'retract-evidence'),
@@ -1351,7 +1352,7 @@ test.each([
   const partyId = await partyOf('family');
   const parent = await identify(intake.acts, await intake.given({ ownWish, partyId }), newToken());
   const child = await identify(intake.acts, await intake.given({ ownWish, partyId }), token);
-  await intake.acts.query(
+  await intake.outside.query(
     `INSERT INTO evidence (return_id, evidence_id, revision, kind, outcome, basis, issuer_role, valid_from, act_id)
      VALUES ($1, gen_random_uuid(), 1, 'EV-12', 'adverse', 'stated', 'person', current_date, $2)`,
     [parent.returnId, await act(intake.acts, parent.returnId, 'add-evidence')],
