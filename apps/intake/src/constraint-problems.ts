@@ -5,6 +5,12 @@ export const CONSTRAINT_PROBLEMS: Readonly<Record<string, ConstraintProblem>> = 
   decision_cleared: { slug: 'not-cleared', status: 409, detail: 'Something stands between this case and an approval.' },
   approval_cleared: { slug: 'not-cleared', status: 409, detail: 'Something stands between this case and an approval.' },
   departure_cleared: { slug: 'not-cleared', status: 409, detail: 'Something stands between this case and a departure.' },
+  persons_reviewed: {
+    slug: 'not-cleared',
+    status: 409,
+    detail: 'The persons on file are not those who were reviewed (persons-not-reviewed). Tell the operator.',
+  },
+  lift_not_ahead: { slug: 'lift-refused', status: 409, detail: 'The clocks of service and database differ. Tell the operator.' },
   departure_after_restore: {
     slug: 'not-cleared',
     status: 409,

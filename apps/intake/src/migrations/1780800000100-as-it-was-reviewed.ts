@@ -20,7 +20,7 @@ BEGIN
   travelling := to_jsonb(ARRAY(SELECT n.person_ref FROM public.person n WHERE n.return_id = NEW.return_id AND n.left_at IS NULL));
   -- The service writes no revision that names nobody; whoever makes one up could as well make up what it says of each.
   IF reviewed <> '[]' AND NOT (reviewed @> travelling AND reviewed <@ travelling) THEN
-    RAISE EXCEPTION 'The return is not cleared: G-02, persons-not-reviewed' USING ERRCODE = 'check_violation', CONSTRAINT = TG_TABLE_NAME || '_cleared';
+    RAISE EXCEPTION 'The return is not cleared: G-02, persons-not-reviewed' USING ERRCODE = 'check_violation', CONSTRAINT = 'persons_reviewed';
   END IF;
   RETURN NEW;
 END $$;
@@ -32,9 +32,20 @@ CREATE TRIGGER person_left_for_good BEFORE UPDATE OF left_at ON person FOR EACH 
 
 const withItsRevision = (table: string): string => `
 CREATE TRIGGER ${table}_with_its_revision AFTER INSERT ON ${table} REFERENCING NEW TABLE AS filed FOR EACH STATEMENT
-  EXECUTE FUNCTION refuse_late_papers();`;
+  EXECUTE FUNCTION refuse_late_papers();
+CREATE CONSTRAINT TRIGGER ${table}_not_ahead AFTER INSERT ON ${table} DEFERRABLE INITIALLY DEFERRED FOR EACH ROW WHEN (NEW.revision > 1)
+  EXECUTE FUNCTION refuse_paper_ahead();`;
 
 const PAPERS = `
+-- Guards read the papers of a revision that never becomes current, and no review does.
+CREATE FUNCTION refuse_paper_ahead() RETURNS trigger ${OWN} AS $$
+BEGIN
+  IF NOT pg_has_role(session_user, current_user, 'MEMBER')
+     AND NEW.revision > (SELECT p.revision FROM public.planned_return p WHERE p.return_id = NEW.return_id) THEN
+    RAISE EXCEPTION 'The revision of a paper becomes current with it' USING ERRCODE = 'check_violation', CONSTRAINT = TG_NAME;
+  END IF;
+  RETURN NULL;
+END $$;
 CREATE FUNCTION refuse_late_papers() RETURNS trigger ${OWN} AS $$
 BEGIN
   -- The owner, who could drop the trigger, may mend history.
@@ -68,10 +79,10 @@ export class AsItWasReviewed1780800000100 implements MigrationInterface {
 
   async up(db: QueryRunner): Promise<void> {
     await db.query(`${REFUSE}${PERSONS}${PAPERS}${DESTINATION}${LIFTS}
-REVOKE ALL ON FUNCTION refuse_row, refuse_unreviewed_persons, refuse_late_papers FROM PUBLIC;`);
+REVOKE ALL ON FUNCTION refuse_row, refuse_unreviewed_persons, refuse_paper_ahead, refuse_late_papers FROM PUBLIC;`);
   }
 
   async down(db: QueryRunner): Promise<void> {
-    await db.query(`DROP FUNCTION refuse_row, refuse_unreviewed_persons, refuse_late_papers CASCADE`);
+    await db.query(`DROP FUNCTION refuse_row, refuse_unreviewed_persons, refuse_paper_ahead, refuse_late_papers CASCADE`);
   }
 }

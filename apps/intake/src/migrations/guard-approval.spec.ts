@@ -1248,6 +1248,12 @@ describe('what the guard reads is not changed behind it', () => {
     }
   });
 
+  test('nor to one that never becomes current', async () => {
+    const file = await given();
+    await revise(acts, file.returnId, 2);
+    await expect(found(file, 2)).rejects.toThrow(/becomes current with it/);
+  });
+
   test('a review that is ahead of the file keeps no finding out', async () => {
     const file = await given({ revision: 2 });
     await acts.query('BEGIN');
