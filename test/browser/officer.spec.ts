@@ -791,6 +791,13 @@ describe('an officer in the console', () => {
         `Age: 21-29 · Gender: Feminine · Waiting for support · ${mother.slice(-8)}`,
       ]);
       await page.getByLabel(saying('case:other.guardian')).fill('By telephone, today.');
+      // The guardian was heard about the family as it was then, though no reasons are written yet.
+      const brother = await childOf('0-11');
+      await sent('olga.officer', `/api/returns/${child}/family`, { with: brother, reasons: 'One family, as their papers show.' });
+      const unread = page.getByRole('alert').filter({ hasText: 'New in the family' });
+      await unread.getByRole('link', { name: brother.slice(-8) }).waitFor();
+      expect(await unread.getByRole('link').count()).toBe(1);
+      await unread.getByRole('button', { name: saying('case:changed.read') }).click();
       await page.getByLabel('Say what happened, and why').fill('She is the mother, as the birth certificate shows.');
       await page.getByRole('button', { name: 'Record it' }).click();
       await page
@@ -807,7 +814,7 @@ describe('an officer in the console', () => {
       expect((await mesh.get('olga.officer', `/api/returns/${mother}`)).body.party).toBeNull();
       // Their requests would push the next journey's off the first screen of the partner's phone.
       const ended = { by: 'authority', reasons: 'No longer planned by anybody.' };
-      for (const caseRef of [mother, sister, child])
+      for (const caseRef of [mother, sister, brother, child])
         await mesh.send('olga.officer', 'post', `/api/returns/${caseRef}/withdrawal`, ended, 1);
     },
     PATIENCE_MS,
@@ -1045,6 +1052,24 @@ describe('an officer in the console', () => {
     for (const caseRef of cases) await page.getByRole('button', { name: `Open Case ${caseRef.slice(-8)}` }).click();
     const answers = page.getByLabel('Why does the decision still hold?');
     await answers.nth(cases.length - 1).waitFor();
+    await page
+      .getByText('Nobody knows whether the airport is open.')
+      .nth(cases.length - 1)
+      .waitFor();
+    await answers.first().fill('Begun.');
+    const begun = `/api/returns/${String(await answers.first().getAttribute('name'))}`;
+    await page.route('**/timeline?*', (route) => route.abort());
+    await sent('olga.officer', `${begun}/stop`, { reasons: 'Her uncle has called.' });
+    const read = page.getByRole('button', { name: saying('case:changed.read') });
+    // What could not be shown cannot have been read.
+    await page.getByRole('button', { name: saying('case:changed.read'), disabled: true }).waitFor();
+    await page.unroute('**/timeline?*');
+    await sent('selim.senior', `${begun}/stop/end`, { reasons: 'It was not her uncle, but her lawyer.' }, 2);
+    await page.getByRole('alert').getByText('Her uncle has called.').waitFor();
+    // Nor is it read by beginning again.
+    await answers.nth(cases.length - 1).waitFor();
+    await answers.first().fill('');
+    await read.click();
     for (const answer of await answers.all()) await answer.fill(`Nothing changed for her: the airport was open. ${HOSTILE}`);
     expect(await barriers(page)).toEqual([]);
     // Whoever looks something up elsewhere finds the reasons as they left them.

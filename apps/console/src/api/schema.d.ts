@@ -17062,6 +17062,7 @@ export interface components {
             stoppedAt: string;
             whose: string;
             reasons: string | null;
+            unreadable: boolean;
         };
         StandingView: {
             /** @example SG-22 */

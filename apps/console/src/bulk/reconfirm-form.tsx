@@ -2,7 +2,8 @@ import { Fieldset, Button, Group, List, Paper, Stack, Text, Textarea, Title } fr
 import { Suspense } from 'react';
 import { useTranslation } from 'react-i18next';
 import { api, client } from '../api/client.js';
-import { Unread } from '../case/read-marks.js';
+import { Unread, useHistoryAsNewAs } from '../case/read-marks.js';
+import { Latest, useLatest } from '../history/latest.js';
 import { useCauses, useReasons } from '../reasons/reasons.js';
 import { Loaded } from '../ui/loading.js';
 import { useKept } from '../ui/kept.js';
@@ -36,10 +37,12 @@ function One({ each: { caseRef }, said, say }: OneProps) {
   const isOpen = said !== undefined;
   const planned = api.useQuery('get', '/api/returns/{caseRef}', { params }, { enabled: isOpen });
   const outlook = api.useQuery('get', '/api/returns/{caseRef}/decision', { params }, { enabled: isOpen });
+  const history = useLatest(caseRef, isOpen);
+  useHistoryAsNewAs(caseRef, planned.data?.marks);
   const causes = planned.data?.approval?.suspendedBecause ?? [];
   const suspension = [planned.data?.since, ...causes].join(' ');
   const marks = planned.data?.marks ?? [];
-  const { reasons, readMarks } = said?.suspension === suspension && said.reasons !== '' ? said : { reasons: '', readMarks: marks };
+  const { reasons, readMarks } = said?.suspension === suspension ? said : { reasons: '', readMarks: marks };
   const title = t('case', { reference: caseRef.slice(-8) });
   return (
     <Paper withBorder p="sm">
@@ -50,7 +53,7 @@ function One({ each: { caseRef }, said, say }: OneProps) {
             variant="default"
             size="xs"
             w="fit-content"
-            onClick={() => say({ reasons: '', suspension, readMarks: marks })}
+            onClick={() => say({ reasons: '', suspension: '', readMarks: [] })}
             aria-label={`${t('open')} ${title}`}
           >
             {t('open')}
@@ -58,7 +61,7 @@ function One({ each: { caseRef }, said, say }: OneProps) {
         )}
         {isOpen && (
           <Loaded query={planned}>
-            {() => (
+            {({ approval }) => (
               <>
                 <Text size="sm">{t('suspended-because')}</Text>
                 <List size="sm">
@@ -66,11 +69,18 @@ function One({ each: { caseRef }, said, say }: OneProps) {
                     <List.Item key={code}>{causeOf(code)}</List.Item>
                   ))}
                 </List>
+                <Text size="sm">{t('since-approval')}</Text>
+                <Suspense>
+                  <Latest
+                    caseRef={caseRef}
+                    isMeant={({ recordedAt }) => approval === null || Date.parse(recordedAt) >= Date.parse(approval.grantedAt)}
+                  />
+                </Suspense>
               </>
             )}
           </Loaded>
         )}
-        {isOpen && planned.data !== undefined && (
+        {isOpen && planned.data !== undefined && history.data !== undefined && (
           <Loaded query={outlook}>
             {({ obstacles, step }) =>
               obstacles.length > 0 || step !== 'reconfirmation' ? (

@@ -25,6 +25,7 @@ import { Objections } from './objections.js';
 import { OtherActs } from './other-acts.js';
 import type { PlannedReturn } from './planned-return.js';
 import { Questions } from './questions.js';
+import { useHistoryAsNewAs } from './read-marks.js';
 import { ChangedMeanwhile, useReadRevision } from './read-revision.js';
 import { Responsible } from './responsible.js';
 import { Safeguards } from './safeguards.js';
@@ -50,6 +51,7 @@ function Submitted({ planned: current, onHandedOver }: SubmittedProps) {
   const { read, readOn } = useReadRevision(current);
   const planned = { ...current, revision: read };
   const { caseRef } = planned;
+  useHistoryAsNewAs(caseRef, current.marks);
   return (
     <>
       {current.revision > read && <ChangedMeanwhile caseRef={caseRef} read={read} readOn={readOn} />}

@@ -155,14 +155,15 @@ function More({ act, planned, details, tell }: MoreProps) {
 export function OtherActs({ planned }: { readonly planned: PlannedReturn }) {
   const { t } = useTranslation('case');
   const [chosen, choose] = useState<Act>();
-  const [details, tell, forget] = useKept(`other ${planned.caseRef}`, {
+  const fields = `other ${planned.caseRef}`;
+  const [details, tell, forget] = useKept(fields, {
     ...NO_DETAILS,
     arrivesZone: zoneOf(planned.facts['destinationCountry']),
   });
   // One text whatever is chosen: none is left behind where nobody sees it.
   const why = `other why ${planned.caseRef}`;
   const [, , forgetWhy] = useKept(why, '');
-  const read = useReadMarks(why, planned);
+  const read = useReadMarks(why, planned, fields);
   const send = useRareActs(planned, read.readMarks);
   const possible = possibleActs(planned, useMe().roles.includes('senior-officer'));
   if (possible.length === 0) return null;

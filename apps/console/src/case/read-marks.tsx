@@ -1,9 +1,9 @@
 import { Alert, Button, Stack, Text } from '@mantine/core';
 import { useQueryClient } from '@tanstack/react-query';
-import { useEffect, useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Entry } from '../history/entry.js';
-import { Latest } from '../history/latest.js';
+import { Latest, useLatest } from '../history/latest.js';
 import { Family } from '../travellers/family.js';
 import { useKept } from '../ui/kept.js';
 import type { PlannedReturn } from './planned-return.js';
@@ -18,10 +18,11 @@ const lastRead = new Map<string, string[]>();
 
 /**
  * As `useReadRevision`, for what raises no revision: the marks of the case when the form of this name was begun. By form and not by page,
- * so that only who is about to let a return go on is asked to read again.
+ * so that only who is about to let a return go on is asked to read again. `beside`: where the form keeps its other fields.
  */
-export function useReadMarks(name: string, { marks }: PlannedReturn): Read {
-  const [typed] = useKept<unknown>(name, undefined);
+export function useReadMarks(name: string, { marks }: PlannedReturn, beside = name): Read {
+  const [fields] = useKept<unknown>(beside, undefined);
+  const [typed] = useKept(name, fields);
   const [, show] = useState<object>();
   useEffect(() => {
     if (typed === undefined) lastRead.set(name, marks);
@@ -33,15 +34,26 @@ export function useReadMarks(name: string, { marks }: PlannedReturn): Read {
   return { readMarks: typed === undefined ? marks : (lastRead.get(name) ?? []), readOn };
 }
 
+/** While no news arrives the case is polled and its history is not: marks would be sent for acts that were never shown. */
+export function useHistoryAsNewAs(caseRef: string, marks: readonly string[] | undefined): void {
+  const queries = useQueryClient();
+  const now = marks?.join(' ');
+  const before = useRef(now);
+  useEffect(() => {
+    // Not at first: each reading is on record.
+    if (before.current !== undefined && before.current !== now)
+      void queries.invalidateQueries({ queryKey: ['get', '/api/returns/{caseRef}/timeline', { params: { path: { caseRef } } }] });
+    before.current = now;
+  }, [queries, caseRef, now]);
+}
+
 /** What came while the reasons were written, if anything did. */
 export function Unread({ planned, readMarks, readOn }: Read & { readonly planned: PlannedReturn }) {
   const { t } = useTranslation('case');
-  const queries = useQueryClient();
   const unread = planned.marks.filter((mark) => !readMarks.includes(mark)).join(' ');
-  // While no news arrives, the history is older than the case.
-  useEffect(() => {
-    if (unread !== '') void queries.invalidateQueries({ queryKey: ['get', '/api/returns/{caseRef}/timeline'] });
-  }, [queries, unread]);
+  const isInHistory = /(act|stop|suspension):/.test(unread);
+  const { isSuccess, fetchStatus } = useLatest(planned.caseRef, isInHistory);
+  const isShown = !isInHistory || (isSuccess && fetchStatus === 'idle');
   if (unread === '') return null;
   const isMeant = ({ id, kind }: Entry): boolean =>
     unread.includes(id) || (kind === 'approval-suspended' && unread.includes('suspension:'));
@@ -49,10 +61,10 @@ export function Unread({ planned, readMarks, readOn }: Read & { readonly planned
     <Alert color="yellow" role="alert" variant="outline" c="var(--mantine-color-text)" title={<Text fw={700}>{t('changed.title')}</Text>}>
       <Stack gap="xs">
         <Text size="sm">{t('changed.explained')}</Text>
-        {/(act|stop|suspension):/.test(unread) && <Latest caseRef={planned.caseRef} isMeant={isMeant} />}
+        {isInHistory && <Latest caseRef={planned.caseRef} isMeant={isMeant} otherwise={isShown && t('changed.in-history')} />}
         {unread.includes('review:') && <Text size="sm">{t('changed.review')}</Text>}
-        {unread.includes('relative:') && <Family planned={planned} />}
-        <Button size="xs" w="fit-content" onClick={readOn}>
+        <Family planned={planned} title={t('changed.relative')} isMeant={(caseRef) => unread.includes(`relative:${caseRef}`)} />
+        <Button size="xs" w="fit-content" disabled={!isShown} onClick={readOn}>
           {t('changed.read')}
         </Button>
       </Stack>

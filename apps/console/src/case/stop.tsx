@@ -36,9 +36,14 @@ function StandingStops({ planned: { stops } }: { readonly planned: PlannedReturn
     cause === 'stop' ? wordsOf(cause) : cause === 'person-missing' ? t('other.missing') : causeOf(cause);
   return (
     <List size="sm" spacing="xs">
-      {stops.map(({ stopId, cause, stoppedAt, whose, reasons }) => (
+      {stops.map(({ stopId, cause, stoppedAt, whose, reasons, unreadable }) => (
         <List.Item key={stopId}>
           {[titleOf(cause), format.time(stoppedAt), t(`terms:who.${whose as 'officer'}`)].join(' · ')}
+          {unreadable && (
+            <Text size="sm" fw={600}>
+              {t('stop.unreadable')}
+            </Text>
+          )}
           {reasons !== null && (
             <Text size="sm" style={{ whiteSpace: 'pre-wrap', overflowWrap: 'anywhere' }}>
               “{reasons}”

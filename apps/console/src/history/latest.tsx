@@ -1,4 +1,5 @@
 import { List, Text } from '@mantine/core';
+import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { api } from '../api/client.js';
 import { Loaded } from '../ui/loading.js';
@@ -7,18 +8,31 @@ import type { Entry } from './entry.js';
 
 const AT_MOST = 50;
 
+export const useLatest = (caseRef: string, enabled = true) =>
+  api.useQuery(
+    'get',
+    '/api/returns/{caseRef}/timeline',
+    { params: { path: { caseRef }, query: { limit: AT_MOST, newestFirst: true } } },
+    { enabled },
+  );
+
+interface Props {
+  readonly caseRef: string;
+  readonly isMeant: (entry: Entry) => boolean;
+  /** In place of "Nothing", where something is known to have happened. */
+  readonly otherwise?: ReactNode;
+}
+
 /** What happened to a case lately, as far as `isMeant` means it. */
-export function Latest({ caseRef, isMeant }: { readonly caseRef: string; readonly isMeant: (entry: Entry) => boolean }) {
+export function Latest({ caseRef, isMeant, otherwise }: Props) {
   const { t } = useTranslation('history');
   const headingOf = useEntryTitle();
-  const timeline = api.useQuery('get', '/api/returns/{caseRef}/timeline', {
-    params: { path: { caseRef }, query: { limit: AT_MOST, newestFirst: true } },
-  });
+  const timeline = useLatest(caseRef);
   return (
     <Loaded query={timeline}>
       {({ entries }) => {
         const meant = entries.filter(isMeant);
-        if (meant.length === 0) return <Text size="sm">{t('nothing')}</Text>;
+        if (meant.length === 0) return <Text size="sm">{otherwise ?? t('nothing')}</Text>;
         return (
           <List size="sm" spacing="xs">
             {meant.map((entry) => (

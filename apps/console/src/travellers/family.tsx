@@ -23,13 +23,19 @@ export function useFamilyAdults({ party }: PlannedReturn): { value: string; labe
   }));
 }
 
-export function Family({ planned }: { readonly planned: PlannedReturn }) {
+interface Props {
+  readonly planned: PlannedReturn;
+  readonly title?: string;
+  readonly isMeant?: (caseRef: string) => boolean;
+}
+
+export function Family({ planned, title, isMeant }: Props) {
   const { t } = useTranslation(['travellers', 'terms']);
-  const others = othersOfFamily(planned);
+  const others = othersOfFamily(planned).filter(({ caseRef }) => isMeant?.(caseRef) ?? true);
   if (others.length === 0) return null;
   return (
     <Group gap="xs">
-      <Text>{t('family.together')}</Text>
+      <Text>{title ?? t('family.together')}</Text>
       {others.map(({ caseRef, state }) => (
         <Anchor key={caseRef} component={Link} href={`/returns/${caseRef}`}>
           <bdi>{caseRef.slice(-8)}</bdi> ({t(`terms:state.${state as PlannedReturn['state']}`)})

@@ -660,10 +660,12 @@ test('after the keys of a case were lost, each thing that they sealed says so, a
   expect(file.errors).toBeUndefined();
   const path = `/api/returns/${file.caseRef}`;
   await upload('olga.officer', file, pdf('before'));
+  await intake.act('olga.officer', file, 'stop', { reasons: 'Her uncle has called.' }, {});
   const { rows } = await intake.outside.query('SELECT return_id FROM planned_return WHERE case_ref = $1', [file.caseRef]);
   await intake.app.get(KeyStore).destroy([rows[0].return_id]);
   await upload('olga.officer', file, pdf('since'));
   const lost = { unreadable: true };
+  expect((await intake.get('olga.officer', path)).body.stops).toMatchObject([lost]);
   const sealed = { placesOfRisk: [lost], issuers: [lost], disclosures: lost };
   expect((await intake.get('olga.officer', `${path}/identity?purpose=support`)).body).toMatchObject({ persons, ...sealed });
   const entries = unzipped((await bytesAt('dina.dpo', `${path}/subject-export/archive`)).body as Buffer);

@@ -245,6 +245,8 @@ export class StandingStopView {
   /** A role, or `system`. */
   @ApiProperty() whose!: string;
   @ApiProperty({ type: String, nullable: true }) reasons!: string | null;
+  /** It has reasons, which cannot be opened now. */
+  @ApiProperty() unreadable!: boolean;
 }
 
 export class ReturnView {

@@ -184,8 +184,9 @@ function view(
   };
 }
 
-function stopView({ stopId, cause, stoppedAt, whose, actId }: StandingStop, texts: ReadonlyMap<string, ActText>): StandingStopView {
-  return { stopId, cause, stoppedAt: iso(stoppedAt), whose, reasons: texts.get(actId)?.reasons ?? null };
+function stopView({ stopId, cause, stoppedAt, whose, actId, sealed }: StandingStop, texts: ReadonlyMap<string, ActText>): StandingStopView {
+  const unreadable = sealed !== null && !texts.has(actId);
+  return { stopId, cause, stoppedAt: iso(stoppedAt), whose, reasons: texts.get(actId)?.reasons ?? null, unreadable };
 }
 
 /** Asked of the database, which knows who took part under another account too. An order about many is not ended on a case. */
