@@ -608,8 +608,22 @@ describe('what decides who helps at the destination, in the console', () => {
     ]);
 
     const partner = await consoles.at('carla.coordinator', `/requests/${(await requestFor(mesh, caseRef)).id}`);
-    await partner.route('**/reaffirmation', (route) => doubt().then(() => route.continue()), { times: 1 });
     const stands = partner.getByRole('button', { name: 'Yes, it still stands' });
+    await stands.waitFor();
+    // A second doubt looks like the first: the name tells that the page has fetched it.
+    await doubt();
+    await partner.route('**/api/support-requests/*', async (route) => {
+      const { body } = await mesh.get('carla.coordinator', new URL(route.request().url()).pathname);
+      await route.fulfill({ json: { ...body, confirmation: { ...body.confirmation, alternate: 'Fetched Behind' } } });
+    });
+    await partner.evaluate(`{
+      const { now } = Date;
+      Date.now = () => now() + 10_000;
+      document.dispatchEvent(new Event('visibilitychange', { bubbles: true }));
+      setTimeout(() => (Date.now = now));
+    }`);
+    await partner.getByText('Fetched Behind').waitFor();
+    await partner.unroute('**/api/support-requests/*');
     await stands.click();
     await partner.getByText(saying('refusals:doubt-not-seen')).waitFor();
     await stands.click();

@@ -2,7 +2,8 @@ import { Alert, Button, List, Stack, Text } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
 import { useLocation } from 'wouter';
 import { api } from '../api/client.js';
-import { problemOf } from '../api/problem.js';
+import { problemOf, slugOf } from '../api/problem.js';
+import { useAsRead } from '../ui/as-read.js';
 import { comma, useFormat } from '../ui/format.js';
 import { ProblemNotice } from '../ui/problem-notice.js';
 import { Choice, REASONS } from './choice.js';
@@ -12,20 +13,38 @@ import type { GivingUp, SupportRequest } from './support-request.js';
 interface Props {
   readonly request: SupportRequest;
   readonly givingUp: GivingUp;
-  readonly onDone: () => void;
+  readonly readAgain: () => Promise<SupportRequest>;
 }
 
-/** A request that was superseded cannot be read again: what has changed stands on the page of the one that the refusal names. */
-function useNewerRequest({ supportRequestId, partnerId }: SupportRequest): (error: unknown) => void {
+/** Names the doubt that a word would answer: null where there is none, undefined where no word is asked for. */
+function doubtOf({ confirmation }: SupportRequest): string | null | undefined {
+  if (confirmation === undefined) return undefined;
+  const isAsked = confirmation.reaffirmBy !== null || confirmation.state === 'awaiting-call-back';
+  return confirmation.doubt?.seen ?? (isAsked ? null : undefined);
+}
+
+/** A word answers the doubt that was shown first: another, fetched behind the reader's back, may look just the same. */
+function useDoubtAsRead(request: SupportRequest, readAgain: Props['readAgain']) {
+  const { supportRequestId, partnerId } = request;
   const [, navigate] = useLocation();
-  return (error) => {
+  const read = useAsRead(`doubt ${supportRequestId} ${partnerId}`, doubtOf(request));
+  const body = () => {
+    const seen = read.get() ?? null;
+    return seen === null ? {} : { seen };
+  };
+  // Of a doubt that is there right after their word, nobody has told them.
+  const onSuccess = async (): Promise<void> => read.set(doubtOf(await readAgain()) === undefined ? undefined : null);
+  const onError = async (error: unknown): Promise<void> => {
+    // A request that was superseded cannot be read again: what has changed stands on the page of the one that the refusal names.
     const { current = supportRequestId } = (problemOf(error) ?? {}) as { readonly current?: string };
     if (current !== supportRequestId) navigate(`/requests/${current}?partner=${partnerId}`, { replace: true });
+    else if (slugOf(error) === 'doubt-not-seen') read.set(doubtOf(await readAgain()));
   };
+  return { body, answered: { onSuccess, onError } };
 }
 
 /** Who answers for the partner says whether it still stands. Where the dates were moved it counts only once they have. */
-function Stands({ request, givingUp, onDone }: Props) {
+function Stands({ request, givingUp, readAgain }: Props) {
   const { t } = useTranslation(['partner', 'terms']);
   const format = useFormat();
   const { supportRequestId, confirmation, partnerId } = request;
@@ -33,8 +52,7 @@ function Stands({ request, givingUp, onDone }: Props) {
   const { told } = useTold();
   const params = { path: { id: supportRequestId } };
   const doubt = confirmation?.doubt ?? null;
-  const body = doubt === null ? {} : { seen: doubt.seen };
-  const answered = { onSuccess: onDone, onError: useNewerRequest(request) };
+  const { body, answered } = useDoubtAsRead(request, readAgain);
   const stands = api.useMutation('post', '/api/support-requests/{id}/reaffirmation', answered);
   const gone = api.useMutation('post', '/api/support-requests/{id}/withdrawal', givingUp);
   const toldToStand = api.useMutation('post', '/api/support-requests/{id}/confirmations/{confirmationId}/reaffirmation', answered);
@@ -49,7 +67,12 @@ function Stands({ request, givingUp, onDone }: Props) {
       {confirmation?.state === 'awaiting-call-back' && told !== undefined && (
         <>
           <Text size="sm">{t('behalf.call-back-explained')}</Text>
-          <Button size="md" w="fit-content" loading={calledBack.isPending} onClick={() => calledBack.mutate({ params: ofOne, body })}>
+          <Button
+            size="md"
+            w="fit-content"
+            loading={calledBack.isPending}
+            onClick={() => calledBack.mutate({ params: ofOne, body: body() })}
+          >
             {t('behalf.call-back')}
           </Button>
         </>
@@ -65,7 +88,9 @@ function Stands({ request, givingUp, onDone }: Props) {
           w="fit-content"
           loading={stands.isPending}
           onClick={() =>
-            told === undefined ? stands.mutate({ params, body }) : toldToStand.mutate({ params: ofOne, body: { ...told, ...body } })
+            told === undefined
+              ? stands.mutate({ params, body: body() })
+              : toldToStand.mutate({ params: ofOne, body: { ...told, ...body() } })
           }
         >
           {t('keep.still')}

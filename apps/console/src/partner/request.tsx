@@ -108,7 +108,12 @@ export function Screen() {
                 </Suspense>
               )}
               {request.caseRef !== undefined && mayHaveLeft(request) && <Concern caseRef={request.caseRef} partnerId={request.partnerId} />}
-              <Promised request={request} mayAnswer={mayAnswer} givingUp={givingUp} onDone={() => void found.refetch()} />
+              <Promised
+                request={request}
+                mayAnswer={mayAnswer}
+                givingUp={givingUp}
+                readAgain={async () => (await found.refetch()).data ?? request}
+              />
               <Paper withBorder p="md">
                 <Asked request={request} />
               </Paper>
