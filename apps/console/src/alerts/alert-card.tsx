@@ -70,6 +70,7 @@ export function AlertCard({ alert }: { readonly alert: Alert }) {
     );
   const title = t(titleOf(alert));
   const waits = state === 'open' && acknowledgeBy !== null;
+  const hasGrown = waits && acknowledge.data?.mayAcknowledge === true;
   return (
     <Paper withBorder p="sm" mb="xs">
       <Group justify="space-between" align="flex-start">
@@ -93,10 +94,10 @@ export function AlertCard({ alert }: { readonly alert: Alert }) {
             </Text>
           )}
           {state === 'open' && escalatedTo !== null && <Text size="sm">{t('escalated')}</Text>}
-          {acknowledgedOrganisation !== null && (
+          {acknowledgedOrganisation !== null && !hasGrown && (
             <Text size="sm">{t(state === 'open' ? 'noted' : 'acknowledged', { organisation: called(acknowledgedOrganisation) })}</Text>
           )}
-          {waits && acknowledge.data?.mayAcknowledge === true && (
+          {hasGrown && (
             <Text size="sm" fw={600} role="status">
               {t('grown')}
             </Text>

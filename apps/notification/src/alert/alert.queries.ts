@@ -62,18 +62,18 @@ export async function closeHandedOver(tx: Tx, rows: readonly AlertWrite[], now: 
   return closed;
 }
 
-type ClosedGroup = AlertHead & Pick<DueAlert, 'authority' | 'escalations'>;
+export type SettledGroup = AlertHead & Pick<DueAlert, 'authority' | 'escalations'>;
 
 const IS_EMPTY = `NOT EXISTS (SELECT FROM alert m WHERE m.group_id = g.alert_id AND m.state <> 'closed')`;
 
 /** Closes groups whose members are all closed. Clearings side by side do not see each other, so it is asked again later. */
-export async function closeEmptyGroups(tx: Tx, now: Date): Promise<ClosedGroup[]> {
+export async function closeEmptyGroups(tx: Tx, now: Date): Promise<SettledGroup[]> {
   const empty = await tx.query<{ id: string }[]>(
     `SELECT alert_id AS id FROM alert g WHERE g.is_group AND g.state <> 'closed' AND ${IS_EMPTY} ORDER BY g.alert_id FOR UPDATE`,
   );
   if (empty.length === 0) return [];
   // Whoever held the lock before may have put an alert into it: only a statement of its own sees that.
-  const [closed] = await tx.query<[ClosedGroup[], number]>(
+  const [closed] = await tx.query<[SettledGroup[], number]>(
     `UPDATE alert g SET state = 'closed', closed_at = $1, version = version + 1 WHERE alert_id = ANY ($2) AND ${IS_EMPTY}
      RETURNING ${HEAD}, authority, escalations`,
     [now, empty.map(({ id }) => id)],

@@ -26,7 +26,7 @@ import { forInvitedNow } from './invited.queries.js';
 import { goneUp, withThoseAbove } from './gone-up.js';
 import type { Course } from './gone-up.js';
 import { outlastsErasure } from './outlasts-erasure.js';
-import { acknowledgeMembers } from './storm.queries.js';
+import { acknowledgeMembers, settleGroups } from './storm.queries.js';
 import { quietSince, StormService } from './storm.service.js';
 
 const PAGE = 50;
@@ -143,16 +143,19 @@ export class AlertService {
       if (alert.state === 'closed') throw new Problem('alert-closed', 409, 'Its cause is gone already.');
       if (alert.state === 'acknowledged') return viewOf(caller, alert);
       // Whoever was to look after a person does not alone end the search for them, nor does somebody who may not even open the case.
-      const staysOpen = isOnlyTold(caller, alert);
+      const onlyNotes = isOnlyTold(caller, alert);
       const subject = alert.caseRef ?? alert.alertId;
       const read = { groupId: alert.alertId, version: Math.min(versionSeen ?? alert.version, alert.version) };
-      const isWhole = !alert.isGroup || staysOpen || (await asSystem(tx, () => acknowledgeMembers(tx, read, caller, at)));
+      const isWhole = !alert.isGroup || onlyNotes || (await asSystem(tx, () => acknowledgeMembers(tx, read, caller, at)));
       const detail = { alertId: alert.alertId, code: alert.code, ...(isWhole ? {} : { versionSeen }) };
       await recordAudit(tx, { action: 'alert.acknowledge', caller, subject, detail }, at);
       // Members have no deadline of their own: the group stays open, and goes up, for those that joined since it was read.
-      if (!isWhole) return viewOf(caller, alert);
+      const staysOpen = onlyNotes || !isWhole;
       await acknowledge(tx, alert.alertId, { ...caller, staysOpen }, at);
-      await this.outbox.add(tx, [alertSettled(withThoseAbove({ ...alert, version: alert.version + 1 }), at)]);
+      const { groupId } = alert;
+      const groups = groupId === null ? [] : await asSystem(tx, () => settleGroups(tx, [groupId], at));
+      const hints = [{ ...alert, version: alert.version + 1 }, ...groups].map((each) => alertSettled(withThoseAbove(each), at));
+      await this.outbox.add(tx, hints);
       const acknowledgedOrganisation = caller.organisation;
       const state = staysOpen ? alert.state : 'acknowledged';
       return viewOf(caller, { ...alert, version: alert.version + 1, state, acknowledgedAt: at, acknowledgedOrganisation });

@@ -10,6 +10,7 @@ import { clearAlerts, closeMissed } from './clearing.queries.js';
 import type { ClearedAlert } from './clearing.queries.js';
 import { withThoseAbove } from './gone-up.js';
 import { lastSaid } from './hand-over.service.js';
+import { settleGroups } from './storm.queries.js';
 
 /**
  * An alert ends with its cause. A raise that overtook the clearing looked like a repetition and was told to nobody: it becomes the new alert
@@ -33,9 +34,10 @@ export class ClearingService {
   }
 
   private async settle(tx: Tx, closed: readonly ClearedAlert[], at: Date): Promise<void> {
+    const groups = [...(await closeEmptyGroups(tx, at)), ...(await settleGroups(tx, null, at))];
     await this.outbox.add(
       tx,
-      [...closed, ...(await closeEmptyGroups(tx, at))].map((alert) => alertSettled(withThoseAbove(alert), at)),
+      [...closed, ...groups].map((alert) => alertSettled(withThoseAbove(alert), at)),
     );
     const back = closed.filter(({ isBack }) => isBack).map(lastSaid);
     await this.alerts.raise(tx, back);

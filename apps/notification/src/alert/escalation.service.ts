@@ -7,15 +7,16 @@ import { Clock } from '@safeguard/platform';
 import { DeliveryService } from '../delivery/delivery.service.js';
 import { OnDuty } from '../organisation/on-duty.service.js';
 import { Subscriptions } from '../subscription/subscriptions.service.js';
-import { alertEscalated, nobodyTold } from './alert-messages.js';
+import { alertEscalated, alertSettled, nobodyTold } from './alert-messages.js';
 import { forgetClearings, takeUnacknowledged, writeEscalations } from './alert.queries.js';
 import type { DueAlert, EscalationWrite } from './alert.queries.js';
 import { reaches, tagOf, withoutThoseItIsAbout } from './audience.js';
 import { ClearingService } from './clearing.service.js';
 import { acknowledgeBy, escalationOf } from './escalation.js';
 import type { Escalation } from './escalation.js';
+import { withThoseAbove } from './gone-up.js';
 import { noticeOf } from './notice-of.js';
-import { forgetStorms } from './storm.queries.js';
+import { forgetStorms, settleGroups } from './storm.queries.js';
 
 const DUE_BATCH = 100;
 const MINUTE_MS = 60_000;
@@ -42,7 +43,7 @@ export class EscalationService {
       const due = await takeUnacknowledged(tx, at, DUE_BATCH);
       if (due.length === 0) return 0;
       await this.duty.refresh(tx, await this.subscriptions.refresh(tx));
-      const steps = due.map((alert) => ({ alert, escalation: escalationOf(alert, alert.escalations) }));
+      const steps = (await this.stillWaiting(tx, due, at)).map((alert) => ({ alert, escalation: escalationOf(alert, alert.escalations) }));
       const again = (alert: DueAlert): Date | null => acknowledgeBy(alert.code, alert.severity, at, this.duty.calendarsOf(alert.audience));
       await writeEscalations(
         tx,
@@ -58,6 +59,17 @@ export class EscalationService {
       );
       return due.length;
     });
+  }
+
+  /** Without the groups of which no member is open any more: those are settled instead. */
+  private async stillWaiting(tx: Tx, due: readonly DueAlert[], at: Date): Promise<DueAlert[]> {
+    const groupIds = due.filter(({ isGroup }) => isGroup).map(({ alertId }) => alertId);
+    const settled = await settleGroups(tx, groupIds, at);
+    await this.outbox.add(
+      tx,
+      settled.map((group) => alertSettled(withThoseAbove(group), at)),
+    );
+    return due.filter((alert) => !settled.some(({ alertId }) => alertId === alert.alertId));
   }
 
   /** Whoever it goes up to, all of them; and of those who were silent the next in their order. */

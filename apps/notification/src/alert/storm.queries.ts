@@ -1,4 +1,6 @@
 import type { Tx } from '@safeguard/persistence';
+import { HEAD } from './alert.queries.js';
+import type { SettledGroup } from './alert.queries.js';
 
 export interface StormCount {
   readonly stormKey: string;
@@ -145,6 +147,31 @@ export async function acknowledgeMembers(
     [group.groupId, group.version, at, by.userId, by.organisation],
   );
   return later.length === 0;
+}
+
+const WAITS_FOR_NOTHING = `g.is_group AND g.state = 'open' AND NOT EXISTS (SELECT FROM alert m WHERE m.group_id = g.alert_id AND m.state = 'open')`;
+
+/**
+ * A group without an open member is taken on as the last of them was, or closed where all are. `among` null: any. It waits for no lock,
+ * as whoever holds that may wait for a member; what is missed so is asked again before it goes up.
+ */
+export async function settleGroups(tx: Tx, among: readonly string[] | null, at: Date): Promise<SettledGroup[]> {
+  if (among?.length === 0) return [];
+  const locked = await tx.query<{ id: string }[]>(
+    `SELECT alert_id AS id FROM alert g WHERE ($1::uuid[] IS NULL OR alert_id = ANY ($1)) AND ${WAITS_FOR_NOTHING} FOR UPDATE SKIP LOCKED`,
+    [among],
+  );
+  if (locked.length === 0) return [];
+  // Only a statement of its own sees who joined before the lock was had. Who comes later finds it over, and keeps their own deadline.
+  const [settled] = await tx.query<[SettledGroup[], number]>(
+    `UPDATE alert g SET state = coalesce(l.state, 'closed'), closed_at = CASE WHEN l.state IS NULL THEN $2::timestamptz END, version = version + 1,
+       acknowledged_at = l.acknowledged_at, acknowledged_by = l.acknowledged_by, acknowledged_organisation = l.acknowledged_organisation
+     FROM unnest($1::uuid[]) AS r (id) LEFT JOIN LATERAL (SELECT state, acknowledged_at, acknowledged_by, acknowledged_organisation FROM alert
+       WHERE group_id = r.id AND state = 'acknowledged' ORDER BY acknowledged_at DESC LIMIT 1) l ON true
+     WHERE g.alert_id = r.id AND ${WAITS_FOR_NOTHING} RETURNING ${HEAD}, authority, escalations`,
+    [locked.map(({ id }) => id), at],
+  );
+  return settled;
 }
 
 /** Kinds that nothing is raised of any more. */

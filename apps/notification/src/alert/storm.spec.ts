@@ -4,6 +4,8 @@ import { until, untilWaitingForLock } from '@safeguard/testing';
 import { attention, cleared, NotificationHarness } from '../../test/harness.js';
 import { listAlerts } from './alert.queries.js';
 import { AlertService } from './alert.service.js';
+import { EscalationService } from './escalation.service.js';
+import { settleGroups } from './storm.queries.js';
 
 let service: NotificationHarness;
 
@@ -156,7 +158,8 @@ test('it is taken on for what was read, and goes up for what joined since, howev
   const [read] = await alerts('mona.monitor');
   await send([late!]);
   const grown = await takeOn(read!);
-  expect(grown).toMatchObject({ state: 'open', mayAcknowledge: true });
+  expect(grown).toMatchObject({ state: 'open', mayAcknowledge: true, acknowledgedOrganisation: expect.any(String) });
+  expect(await alerts('olga.officer')).toEqual([grown]);
   expect(await openCases()).toEqual([{ caseRef: late!.caseRef }]);
   service.clock.advance({ hours: 4, minutes: 1 });
   await service.due();
@@ -164,6 +167,50 @@ test('it is taken on for what was read, and goes up for what joined since, howev
   // That it went up made a version, and no member.
   expect([(await takeOn(grown)).state, await openCases()]).toEqual(['acknowledged', []]);
   await service.settled();
+});
+
+describe('taken on but for one', () => {
+  let late: ReturnType<typeof attention>;
+  beforeEach(async () => {
+    await send(storm(25));
+    const [read] = await alerts('mona.monitor');
+    late = storm(1)[0]!;
+    await send([late]);
+    await takeOn(read!);
+  });
+  afterEach(() => service.settled());
+  const group = () => service.rows('SELECT state, escalations FROM alert WHERE is_group');
+  /** As by a transaction that found the group locked. */
+  const closeUnnoticed = () => service.rows(`UPDATE alert SET state = 'closed', closed_at = now() WHERE state = 'open' AND NOT is_group`);
+
+  test.each([
+    ['is taken on', async () => takeOn((await alerts('mona.monitor', `?caseRef=${late.caseRef}`))[0]!)],
+    ['is cleared', () => send([cleared(late.dedupeKey, service.clock.now().toISOString())])],
+  ])('it waits no longer once that one %s', async (_, end) => {
+    await end();
+    expect(await group()).toEqual([{ state: 'acknowledged', escalations: 0 }]);
+  });
+
+  test('it does not go up where the end of that one was missed', async () => {
+    await closeUnnoticed();
+    service.clock.advance({ hours: 4, minutes: 1 });
+    await service.app.get(EscalationService).escalateDue();
+    await until(async () => (await alerts('mona.monitor', '?state=open')).length === 0);
+    expect(await group()).toEqual([{ state: 'acknowledged', escalations: 0 }]);
+  });
+
+  test('what comes while it ends has a deadline of its own', async () => {
+    const [next] = storm(1);
+    await service.app.get(Transactions).run(SYSTEM, async (tx) => {
+      await tx.query('SELECT FROM alert WHERE is_group FOR UPDATE');
+      await closeUnnoticed();
+      await service.probe.sendEvent(next!);
+      await untilWaitingForLock(service.db);
+      expect(await settleGroups(tx, null, service.clock.now())).toHaveLength(1);
+    });
+    await service.settled();
+    expect(await alerts('mona.monitor', '?state=open')).toMatchObject([{ caseRef: next!.caseRef, acknowledgeBy: expect.any(String) }]);
+  });
 });
 
 test('an alert that another overtook on the way into the group was not read with that one', async () => {
