@@ -562,19 +562,33 @@ describe('everybody around an officer, in the console', () => {
     await page.reload(); // it may be open already, and no word comes of events
     await page.getByText('An invented flood').waitFor();
     const send = page.getByRole('button', { name: 'Enter an event' });
-    await send.click();
-    await page.getByLabel('Country').selectOption('UY');
-    await page.getByLabel(saying('analyst:event.flag')).selectOption('regionAffected');
-    await page.getByLabel(saying('analyst:event.value')).selectOption('no');
-    await page.getByLabel('Who says so?').fill('The water is far away');
-    await page.getByLabel('From').fill(crisis.from);
+    const reassure = async (source: string) => {
+      await send.click();
+      await page.getByLabel('Country').selectOption('UY');
+      await page.getByLabel(saying('analyst:event.flag')).selectOption('regionAffected');
+      await page.getByLabel(saying('analyst:event.value')).selectOption('no');
+      await page.getByLabel('Who says so?').fill(source);
+      await page.getByLabel('From').fill(crisis.from);
+    };
+    await reassure('The water is far away');
     await enter('An invented conflict');
     await page.getByText('All', { exact: true }).click();
     await page.getByText('An invented conflict').waitFor();
     await send.click();
     await page.getByText(saying('refusals:revision-changed')).waitFor();
+    expect(await page.getByRole('link', { name: saying('analyst:event.read-notes') }).getAttribute('href')).toBe('/countries/UY');
     await send.click();
     await page.getByRole('note').getByText('An invented conflict').waitFor();
+
+    // A form that was left empty holds on to nothing.
+    await send.click();
+    await page.getByRole('button', { name: 'Cancel' }).click();
+    await enter('An invented storm');
+    await page.getByRole('radiogroup').getByText(saying('analyst:show.open')).click();
+    await page.getByText('An invented storm').waitFor();
+    await reassure('The storm is far away');
+    await send.click();
+    await page.getByRole('note').getByText('An invented storm').waitFor();
   });
 
   inFullRun('an analyst sees what a file would change before it does, and what a rule would do if it said otherwise', async () => {

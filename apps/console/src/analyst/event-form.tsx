@@ -1,6 +1,7 @@
-import { Button, Group, NativeSelect, Paper, Stack, TextInput } from '@mantine/core';
+import { Anchor, Button, Group, NativeSelect, Paper, Stack, TextInput } from '@mantine/core';
 import type { UseQueryResult } from '@tanstack/react-query';
 import { useTranslation } from 'react-i18next';
+import { Link } from 'wouter';
 import { api } from '../api/client.js';
 import { slugOf } from '../api/problem.js';
 import type { components } from '../api/schema.js';
@@ -42,6 +43,11 @@ export function EventForm({ events, onDone, onCancel }: Props) {
     forget();
     onDone(entered);
   };
+  const cancel = (): void => {
+    // What was typed is kept, and with it what had been read by then.
+    if (typed === EMPTY) read.set(undefined);
+    onCancel();
+  };
   const field = (name: keyof typeof EMPTY) => ({
     label: t(`event.${name}`),
     value: typed[name],
@@ -77,11 +83,16 @@ export function EventForm({ events, onDone, onCancel }: Props) {
           <TextInput {...field('from')} type="date" required />
           <TextInput {...field('until')} type="date" />
           {record.error !== null && <ProblemNotice error={record.error} isWrite />}
+          {slugOf(record.error) === 'revision-changed' && (
+            <Anchor component={Link} href={`/countries/${record.variables?.body.country ?? ''}`}>
+              {t('event.read-notes')}
+            </Anchor>
+          )}
           <Group>
             <Button type="submit" loading={record.isPending}>
               {t('enter')}
             </Button>
-            <Button variant="default" onClick={onCancel}>
+            <Button variant="default" onClick={cancel}>
               {t('cancel')}
             </Button>
           </Group>

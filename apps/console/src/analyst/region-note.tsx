@@ -40,6 +40,11 @@ export function RegionNote({ code, warnings }: { readonly code: string; readonly
     forget();
     setOpen(false);
   };
+  const cancel = (): void => {
+    // What was typed is kept, and with it what had been read by then.
+    if (typed === EMPTY) read.set(undefined);
+    setOpen(false);
+  };
   const field = (name: keyof typeof EMPTY) => ({
     label: t(`note.${name}`),
     value: typed[name],
@@ -94,7 +99,7 @@ export function RegionNote({ code, warnings }: { readonly code: string; readonly
               <Button type="submit" loading={record.isPending}>
                 {t('note.record')}
               </Button>
-              <Button variant="default" onClick={() => setOpen(false)}>
+              <Button variant="default" onClick={cancel}>
                 {t('cancel')}
               </Button>
             </Group>
