@@ -58,9 +58,10 @@ const rows = async (sql: string, values: unknown[] = []): Promise<Record<string,
 
 describe('registration', () => {
   test('V-0 goes in whole: one revision, what travels and what stays, and who is told', async () => {
+    const birthDate = `${String(Number(today().slice(0, 4)) - 25)}-02-03`;
     const response = await register(
       baseline({
-        persons: [{ role: 'principal', identity: { names: [{ given: 'Zoë', family: 'Example' }], birthDate: '2000-02-03' } }],
+        persons: [{ role: 'principal', identity: { names: [{ given: 'Zoë', family: 'Example' }], birthDate } }],
         externalReferences: [{ system: 'files', number: 'N-1' }],
       }),
     );
@@ -95,7 +96,7 @@ describe('registration', () => {
     expect(changed).toMatchObject({ from: null, to: 'under-review', version: 1 });
     expect(alert).toMatchObject({ code: 'AL-01', caseRef });
     const outbox = JSON.stringify(said);
-    for (const secret of ['Zoë', 'Example', '2000-02-03', 'N-1']) expect(outbox).not.toContain(secret);
+    for (const secret of ['Zoë', 'Example', birthDate, 'N-1']) expect(outbox).not.toContain(secret);
   });
 
   test('nothing known at all is enough: every question stays open, and an unknown basis is not an own wish', async () => {

@@ -816,7 +816,11 @@ describe('a family is not parted by registering one of it anew', () => {
     const numbers = [{ kind: 'passport', number: `FE1234${String(newToken())}` }];
     const full = birthDate === undefined ? 'Ahmed Hassan' : 'Karim Mansour';
     const father = { identity: { names: [{ full }], birthDate, numbers } };
-    const son = { names: [{ full: birthDate === undefined ? `Omar ${full}` : full }], birthDate: '2015', numbers };
+    const son = {
+      names: [{ full: birthDate === undefined ? `Omar ${full}` : full }],
+      birthDate: String(new Date().getUTCFullYear() - 11),
+      numbers,
+    };
     await givenUp({ persons: [father, along(son)] });
     expect(await halts({ persons: [father] })).toEqual(['same-person']);
   });
