@@ -262,12 +262,14 @@ export async function addPaper(
   const { revision, evidenceEnds, earliest, latest, today, country } = rows[0]!;
   await revise(acts, returnId, revision, { additive: true, evidenceEnds, window: [earliest, latest], country });
   await outside.query('UPDATE return_revision SET recorded_at = guard_now() WHERE return_id = $1 AND revision = $2', [returnId, revision]);
+  await acts.query('BEGIN');
   await acts.query(
     `INSERT INTO evidence (return_id, evidence_id, revision, kind, outcome, basis, issuer_role, valid_from, act_id, persons)
      VALUES ($1, gen_random_uuid(), $2, $3, 'favourable', $4, $9, $6::date - $7::int, $5, $8)`,
     [returnId, revision, kind, basis, await act(acts, returnId, 'add-evidence'), today, daysOld, persons, issuerRole],
   );
   await acts.query('UPDATE planned_return SET revision = $2 WHERE return_id = $1', [returnId, revision]);
+  await acts.query('COMMIT');
   await addReview(projections, file, { version: revision, revision });
   await addRequest(projections, returnId, revision, required);
   return revision;

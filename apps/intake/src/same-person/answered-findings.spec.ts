@@ -33,6 +33,7 @@ async function record({ returnId }: CaseFile, revision: number, kind: string, st
       WHERE return_id = $1 AND revision = $2`,
     [returnId, revision, to.length > 2 ? to : null, filed, facts],
   );
+  await intake.acts.query('BEGIN');
   if (outcome !== undefined) {
     await intake.acts.query(
       `INSERT INTO evidence (return_id, evidence_id, revision, kind, outcome, basis, issuer_role, valid_from, safeguards, act_id)
@@ -41,6 +42,7 @@ async function record({ returnId }: CaseFile, revision: number, kind: string, st
     );
   }
   await intake.acts.query('UPDATE planned_return SET revision = $2 WHERE return_id = $1', [returnId, revision]);
+  await intake.acts.query('COMMIT');
 }
 
 /** The next file of somebody whose first went through these steps and was given up. */
