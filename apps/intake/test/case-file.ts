@@ -1,5 +1,6 @@
 import { randomInt, randomUUID } from 'node:crypto';
 import type { Residual } from '@safeguard/contracts';
+import { AS_SERVICES_CONNECT } from '@safeguard/persistence';
 import type { TestDatabase } from '@safeguard/testing';
 import pg from 'pg';
 import type { ReviewedSafeguards } from '../src/risk-review/reviewed-safeguards.js';
@@ -74,7 +75,7 @@ export class Connections {
   ): Promise<pg.Client> {
     const { superUrl, ownerUrl } = this.database;
     const connectionString = role === 'super' ? superUrl : role === 'owner' ? ownerUrl : this.database.url(role);
-    const client = new pg.Client({ connectionString, options: '-c jit=off' }); // as services do: the guard would be compiled for a second
+    const client = new pg.Client({ connectionString, options: AS_SERVICES_CONNECT.options });
     client.on('error', () => undefined);
     await client.connect();
     await client.query(
