@@ -224,10 +224,10 @@ export function nextRevision(
   const endangered = { ...counting, newDangers: dangersAfter(file, asTold.revision.facts, today) };
   const evidence = evidenceOnFile(endangered, added);
   const outdated = outdatedByDanger(papersForPlan(endangered, added), endangered, told, neededUntil(today, travelWindow));
-  const { problems: contradictions, revision: prepared } = prepareRevision(
-    { ...stated, evidence, facts: { ...told, ...outdated } },
-    statedNow,
-  );
+  const isAsTold = file.newDangers.length === 0 && endangered.newDangers.length === 0;
+  const { problems: contradictions, revision: prepared } = isAsTold
+    ? asTold
+    : prepareRevision({ ...stated, evidence, facts: { ...told, ...outdated } }, statedNow);
   // Bad news is heard also where the request repeats a conclusion that does not stand.
   const refusals = isBadNews(file, asTold.revision, added)
     ? asTold.problems
