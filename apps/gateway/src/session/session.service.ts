@@ -52,6 +52,10 @@ export interface Ended {
 type Cause = 'sign-out' | 'sign-out-everywhere' | 'next-sign-in' | 'issuer' | 'renewal' | 'time';
 
 type Sealed = Tokens & Pick<AccessContext, 'organisation' | 'roles'>;
+type Bound = Pick<OpenSession, 'secret' | 'issuer' | 'userId' | 'endsAt'>;
+
+/** Whoever can write the row cannot have its refresh token sent to another issuer, hide it from a sign-out or make it last. */
+const boundTo = ({ secret, issuer, userId, endsAt }: Bound): string => JSON.stringify([secret, issuer, userId, endsAt]);
 
 const PURPOSE = 'session';
 /** Not every request writes: the row says when a session was last seen, give or take a minute. */
@@ -102,15 +106,16 @@ export class Sessions {
     const hash = hashOf(secret);
     const now = this.clock.now();
     const { userId, issuer, acr = [] } = caller;
+    const endsAt = new Date(now.getTime() + this.config.GATEWAY_SESSION_ABSOLUTE_SECONDS * 1_000);
     const row = {
       ...told,
       userId,
       issuer,
       hash,
-      sealed: await this.sealed(secret, tokens, caller),
+      sealed: await this.sealed({ secret, issuer, userId, endsAt }, tokens, caller),
       startedAt: now,
       lastSeenAt: now,
-      endsAt: new Date(now.getTime() + this.config.GATEWAY_SESSION_ABSOLUTE_SECONDS * 1_000),
+      endsAt,
     };
     const action = isStepUp ? 'account.step-up' : 'account.sign-in';
     return this.transactions.run(caller, async (tx) => {
@@ -130,9 +135,7 @@ export class Sessions {
     const row = await queries.findSession(this.database.manager, hash, this.limits());
     if (row === undefined) throw sessionEnded();
     try {
-      const { organisation, roles, ...tokens } = (await this.seal.open(PURPOSE, secret, row.sealed)) as Tokens & Partial<Sealed>;
-      // Sealed by a replica of before the record, while the new ones started.
-      if (organisation === undefined || roles === undefined) throw sessionEnded();
+      const { organisation, roles, ...tokens } = (await this.seal.open(PURPOSE, boundTo({ ...row, secret }), row.sealed)) as Sealed;
       return { ...row, organisation, roles, secret, hash, tokens };
     } catch (error) {
       if (error instanceof CannotOpen) throw sessionEnded();
@@ -140,8 +143,8 @@ export class Sessions {
     }
   }
 
-  private sealed(secret: string, tokens: Tokens, { organisation, roles }: AccessContext): Promise<string> {
-    return this.seal.seal(PURPOSE, secret, { ...tokens, organisation, roles } satisfies Sealed);
+  private sealed(session: Bound, tokens: Tokens, { organisation, roles }: AccessContext): Promise<string> {
+    return this.seal.seal(PURPOSE, boundTo(session), { ...tokens, organisation, roles } satisfies Sealed);
   }
 
   /** Its person did something; what a page does by itself does not count. */
@@ -160,8 +163,8 @@ export class Sessions {
   }
 
   /** `caller`: whom the new tokens speak for; their roles may have changed. */
-  async storeTokens({ hash, secret }: OpenSession, tokens: Tokens, expiresAt: Date, caller: AccessContext): Promise<void> {
-    await queries.storeTokens(this.database.manager, hash, await this.sealed(secret, tokens, caller), expiresAt);
+  async storeTokens(session: OpenSession, tokens: Tokens, expiresAt: Date, caller: AccessContext): Promise<void> {
+    await queries.storeTokens(this.database.manager, session.hash, await this.sealed(session, tokens, caller), expiresAt);
   }
 
   /** Its person signs out, or its issuer renews it no more. */

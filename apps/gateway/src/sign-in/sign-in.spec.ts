@@ -458,6 +458,16 @@ describe('signing in with a browser', () => {
     expect(await problem(await returns(thief))).toBe('401 /problems/session-ended');
   });
 
+  test.each([`issuer = issuer || '/another'`, `user_id = user_id || '2'`, `ends_at = ends_at + interval '1 day'`])(
+    'a session whose row was changed is over: %s',
+    async (change) => {
+      const { browser } = await world.signIn('olga.officer');
+      await rows(`UPDATE session SET ${change} WHERE session_hash = $1`, [hashOf(secretOf(browser))]);
+      expect(await problem(await returns(browser))).toBe('401 /problems/session-ended');
+      await rows('DELETE FROM session WHERE session_hash = $1', [hashOf(secretOf(browser))]);
+    },
+  );
+
   test('how sessions begin and end, and who was refused, is on record', async () => {
     const ada = `${world.issuers[0]?.issuer ?? ''}|ada.auditor`;
     const omar = ada.replace('ada.auditor', 'omar.officer');
