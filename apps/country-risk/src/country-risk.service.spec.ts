@@ -42,6 +42,7 @@ import { EndedEventsWorker } from './country-event/ended-events.worker.js';
 import { IndicatorWatchService } from './indicator/indicator-watch.service.js';
 import { ReplayService } from './review/replay.service.js';
 import { MIGRATIONS } from './migrations/index.js';
+import { databaseWithoutNeighbours } from '../test/database.js';
 
 const TODAY = '2026-11-20';
 const COUNTRY = 'GE';
@@ -59,7 +60,7 @@ describe('country-risk', () => {
   const published: { type: string; body: Record<string, unknown> }[] = [];
 
   beforeAll(async () => {
-    [database, vhost, issuer] = await Promise.all([testDatabase('country-risk', MIGRATIONS), testVhost(), testIssuer()]);
+    [database, vhost, issuer] = await Promise.all([databaseWithoutNeighbours(), testVhost(), testIssuer()]);
     clock = new AdjustableClock(`${TODAY}T09:00:00Z`);
     const config = loadConfig(CountryRiskConfig, {
       DATABASE_URL: database.url('country_risk_app'),

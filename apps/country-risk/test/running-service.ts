@@ -12,7 +12,6 @@ import {
   baselineFacts,
   baselineWindow,
   testAuditKeyFile,
-  testDatabase,
   testIssuer,
   testVhost,
   until,
@@ -24,9 +23,9 @@ import request from 'supertest';
 import { Probe } from '../../../libs/messaging/test/harness.js';
 import { CountryRiskConfig } from '../src/country-risk.config.js';
 import { countryRiskOptions } from '../src/country-risk.service-options.js';
-import { MIGRATIONS } from '../src/migrations/index.js';
 import type { Rulebook } from '../src/rulebook/compile-rulebook.js';
 import { SHIPPED_RULEBOOK } from '../src/rulebook/rulebook.service.js';
+import { databaseWithoutNeighbours } from './database.js';
 
 export const TODAY = '2026-11-20';
 
@@ -83,11 +82,7 @@ export class RunningService {
 
   static async start(): Promise<RunningService> {
     const service = new RunningService();
-    [service.database, service.vhost, service.issuer] = await Promise.all([
-      testDatabase('country-risk', MIGRATIONS),
-      testVhost(),
-      testIssuer(),
-    ]);
+    [service.database, service.vhost, service.issuer] = await Promise.all([databaseWithoutNeighbours(), testVhost(), testIssuer()]);
     await service.run();
     service.db = new pg.Client({ connectionString: service.database.superUrl });
     await service.db.connect();

@@ -18,6 +18,7 @@ export { OtherEyes } from './other-eyes.js';
 export type { Signer } from './other-eyes.js';
 export { EndedCases1769800000300 } from './ended-cases.migration.js';
 export { ownMessagesMigration } from './own-messages.migration.js';
+export { ownVoiceMigration } from './own-voice.migration.js';
 export { Outbox } from './outbox.js';
 export { QueueDepth } from './queue-depth.service.js';
 export { RabbitMqClient } from './rabbitmq.client.js';

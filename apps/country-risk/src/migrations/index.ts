@@ -1,5 +1,5 @@
 import { auditLogMigration, auditReadersMigration, auditRetentionMigration } from '@safeguard/audit';
-import { DeadLetterAlerts1768100000101, EndedCases1769800000300, ownMessagesMigration } from '@safeguard/messaging';
+import { DeadLetterAlerts1768100000101, EndedCases1769800000300, ownMessagesMigration, ownVoiceMigration } from '@safeguard/messaging';
 import { OwnersFunctions1780800000900, rememberedAnswersMigration } from '@safeguard/persistence';
 import type { MigrationClass } from '@safeguard/persistence';
 import { CountryRisk1764000000001 } from './1764000000001-country-risk.js';
@@ -58,4 +58,5 @@ export const MIGRATIONS: MigrationClass[] = [
   EndRequestsLapse1779400000000,
   IncidentMarks1780100000000,
   OwnersFunctions1780800000900,
+  ownVoiceMigration('country-risk'),
 ];

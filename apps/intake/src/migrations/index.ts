@@ -1,5 +1,5 @@
 import { auditLogMigration, auditReadersMigration, auditRetentionMigration } from '@safeguard/audit';
-import { DeadLetterAlerts1768100000101, ownMessagesMigration } from '@safeguard/messaging';
+import { DeadLetterAlerts1768100000101, ownMessagesMigration, ownVoiceMigration } from '@safeguard/messaging';
 import { OwnersFunctions1780800000900, rememberedAnswersMigration } from '@safeguard/persistence';
 import type { MigrationClass } from '@safeguard/persistence';
 import { CaseRecord1764000001000 } from './1764000001000-case-record.js';
@@ -499,4 +499,5 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   auditReadersMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   ownMessagesMigration({ withOutbox: false }),
   OwnersFunctions1780800000900,
+  ownVoiceMigration('intake'),
 ];

@@ -1,5 +1,5 @@
 import { auditLogMigration, auditReadersMigration, auditRetentionMigration } from '@safeguard/audit';
-import { DeadLetterAlerts1768100000101, EndedCases1769800000300, ownMessagesMigration } from '@safeguard/messaging';
+import { DeadLetterAlerts1768100000101, EndedCases1769800000300, ownMessagesMigration, ownVoiceMigration } from '@safeguard/messaging';
 import { OwnersFunctions1780800000900, rememberedAnswersMigration } from '@safeguard/persistence';
 import type { MigrationClass } from '@safeguard/persistence';
 import { Alerts1764000000001 } from './1764000000001-alerts.js';
@@ -66,4 +66,5 @@ export const MIGRATIONS: MigrationClass[] = [
   Unanswered1780400000301,
   JoinedVersion1780800000000,
   OwnersFunctions1780800000900,
+  ownVoiceMigration('notification'),
 ];

@@ -1,5 +1,5 @@
 import { auditLogMigration, auditReadersMigration, auditRetentionMigration } from '@safeguard/audit';
-import { DeadLetterAlerts1768100000101, EndedCases1769800000300, ownMessagesMigration } from '@safeguard/messaging';
+import { DeadLetterAlerts1768100000101, EndedCases1769800000300, ownMessagesMigration, ownVoiceMigration } from '@safeguard/messaging';
 import { OwnersFunctions1780800000900, rememberedAnswersMigration } from '@safeguard/persistence';
 import type { MigrationClass } from '@safeguard/persistence';
 import { PartnerDirectory1764000000001 } from './1764000000001-partner-directory.js';
@@ -134,4 +134,5 @@ export const MIGRATIONS: MigrationClass[] = [
   PromisesInDoubt1780700000100,
   DoubtsCounted1780800000000,
   OwnersFunctions1780800000900,
+  ownVoiceMigration('reintegration-partner'),
 ];
