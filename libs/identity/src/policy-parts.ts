@@ -22,6 +22,11 @@ export const PARTS = {
     what: 'change the relation of somebody on file so that a child who travels along has a parent on the return',
     who: SENIOR,
   },
+  'drop-grave-fact': {
+    of: 'return.revise',
+    what: 'take a danger or a bar off the file that no newer paper answers',
+    who: SENIOR,
+  },
   'take-finding-back': {
     of: 'return.evidence',
     what: 'take back an adverse finding of the authority, or a favourable record that came by a signed link',

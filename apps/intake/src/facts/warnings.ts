@@ -9,7 +9,7 @@ export interface Statement {
   readonly value: string;
 }
 
-/** A value that somebody outside the authority gave a fact. */
+/** A value that somebody gave a fact. */
 export interface SaidByOthers extends Statement {
   readonly saidOn: string;
   /** What the file said before; the same where she only said it again. */
@@ -119,11 +119,16 @@ export function unansweredWarnings(
   return warnings.filter((one) => !isAnswered(one));
 }
 
+/** Where a request says it. */
+export function pointerTo({ name, companion }: Statement, persons: readonly CodedPerson[]): string {
+  return `${companion === null ? '/facts' : `/persons/${String(persons.findIndex(({ personRef }) => personRef === companion))}`}/${name}`;
+}
+
 /** A warning as the refusal of the fact that would unsay it. */
-export function warnedOf({ name, companion, saidOn }: SaidByOthers, persons: readonly CodedPerson[]): FieldProblem {
-  const at = companion === null ? '/facts' : `/persons/${String(persons.findIndex(({ personRef }) => personRef === companion))}`;
+export function warnedOf(warning: SaidByOthers, persons: readonly CodedPerson[]): FieldProblem {
+  const { name, saidOn } = warning;
   return {
-    pointer: `${at}/${name}`,
+    pointer: pointerTo(warning, persons),
     rule: 'warned-of',
     detail: `somebody outside the authority said otherwise on ${saidOn}: they change it, or an ${paperFor(name)} of that day or later does`,
   };

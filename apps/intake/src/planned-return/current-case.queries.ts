@@ -6,7 +6,7 @@ import { FACTS_PER_PERSON } from '../facts/derived-facts.js';
 import type { SaidByOthers } from '../facts/warnings.js';
 import type { ConsentCode } from '../person/consent-facts.js';
 import type { KeptEvidence } from './evidence-on-file.js';
-import { DANGERS } from './new-danger.js';
+import { DANGERS, WEIGHING_PAPERS } from './new-danger.js';
 import type { NewDanger } from './new-danger.js';
 
 /** The current revision as it is stored: sealed parts as they are. */
@@ -77,7 +77,12 @@ export const MADE_FOR = `'plannedFor', (SELECT json_build_object('earliest', w.w
 
 /** Of `return_revision v`: each danger that it holds, with the revision after the last one that did not. */
 export const NEW_DANGERS = `(SELECT coalesce(json_agg(json_build_object('name', d.name, 'revision', since.revision,
-      'on', (since.recorded_at AT TIME ZONE 'UTC')::date, 'wasUnknown', other.value IS NULL)), '[]')
+      'on', (since.recorded_at AT TIME ZONE 'UTC')::date, 'wasUnknown', other.value IS NULL,
+      'papersThen', ARRAY(SELECT json_build_object('kind', e.kind, 'outcome', e.outcome, 'persons', e.persons, 'validFrom', e.valid_from,
+          'filed', json_build_object('revision', e.revision, 'on', (filed.recorded_at AT TIME ZONE 'UTC')::date))
+        FROM evidence e JOIN return_revision filed USING (return_id, revision)
+       WHERE e.return_id = v.return_id AND e.revision < since.revision AND e.kind = ANY ('{${WEIGHING_PAPERS.join(',')}}') AND NOT EXISTS (
+         SELECT FROM evidence_retraction x WHERE x.return_id = e.return_id AND x.evidence_id = e.evidence_id AND x.revision <= since.revision)))), '[]')
     FROM (VALUES ${DANGERS.map(({ name, value }) => `('${name}', '${value}')`).join(', ')}) d (name, value)
     CROSS JOIN LATERAL (SELECT w.revision, w.facts ->> d.name AS value FROM return_revision w
       WHERE w.return_id = v.return_id AND w.facts ->> d.name IS DISTINCT FROM d.value ORDER BY w.revision DESC LIMIT 1) other
@@ -216,22 +221,30 @@ export async function removePlaces(tx: Tx, returnId: string, actId: string, exce
 const BY_AUTHORITY = `(a.organisation = p.organisation OR EXISTS (
   SELECT FROM act h WHERE h.return_id = p.return_id AND h.kind IN ('submit', 'hand-over-case') AND h.organisation = a.organisation))`;
 
-/** Values that people who are not of the case's authority gave these facts, newest first. What a finding set goes by the rules for findings. */
-export function saidByOthers(tx: Tx, returnId: string, names: readonly string[]): Promise<SaidByOthers[]> {
+/** Values that people who are not of the case's authority gave these facts, newest first. */
+export const saidByOthers = (tx: Tx, returnId: string, names: readonly string[]): Promise<SaidByOthers[]> =>
+  said(tx, returnId, names, `b.revision IS NOT NULL AND (NOT ${BY_AUTHORITY} OR a.whose NOT IN ('officer', 'senior-officer', 'system'))`);
+
+/** Values to which anybody changed these facts, or with which they were registered, newest first. */
+export const enteredByAnybody = (tx: Tx, returnId: string, names: readonly string[]): Promise<SaidByOthers[]> =>
+  said(tx, returnId, names, `a.kind IN ('submit', 'revise') AND w.value IS DISTINCT FROM w.was`);
+
+/** What a later finding set goes by the rules for findings. */
+function said(tx: Tx, returnId: string, names: readonly string[], which: string): Promise<SaidByOthers[]> {
   return tx.query<SaidByOthers[]>(
     `SELECT f.name, w.companion, w.value, w.was, to_char(v.recorded_at AT TIME ZONE 'UTC', 'YYYY-MM-DD') AS "saidOn", a.recorded_by AS by,
             ARRAY(SELECT n ->> 'personRef' FROM jsonb_array_elements(v.persons) n) AS among,
             coalesce(a.payload -> 'unsaid' ? concat_ws(':', f.name, w.companion), false) AS overrules,
             ARRAY(SELECT e.evidence_id FROM evidence e WHERE e.return_id = $1 AND e.revision > v.revision) AS "filedSince"
        FROM return_revision v JOIN act a USING (act_id) JOIN planned_return p ON p.return_id = v.return_id
-       JOIN return_revision b ON b.return_id = v.return_id AND b.revision = v.revision - 1 CROSS JOIN unnest($2::text[]) f (name)
+       LEFT JOIN return_revision b ON b.return_id = v.return_id AND b.revision = v.revision - 1 CROSS JOIN unnest($2::text[]) f (name)
       CROSS JOIN LATERAL (
             SELECT NULL, v.facts ->> f.name, b.facts ->> f.name WHERE f.name <> ALL ($3)
             UNION ALL SELECT CASE WHEN n ->> 'role' <> 'principal' THEN n ->> 'personRef' END, n ->> f.name,
                    (SELECT o ->> f.name FROM jsonb_array_elements(b.persons) o WHERE o -> 'personRef' = n -> 'personRef')
               FROM jsonb_array_elements(v.persons) n WHERE f.name = ANY ($3)) w (companion, value, was)
-      WHERE v.return_id = $1 AND (NOT ${BY_AUTHORITY} OR a.whose NOT IN ('officer', 'senior-officer', 'system'))
-        AND (a.kind = 'revise' OR NOT EXISTS (SELECT FROM evidence e WHERE e.return_id = $1 AND e.revision = v.revision AND e.outcome = 'adverse'))
+      WHERE v.return_id = $1 AND ${which}
+        AND (a.kind IN ('submit', 'revise') OR NOT EXISTS (SELECT FROM evidence e WHERE e.return_id = $1 AND e.revision = v.revision AND e.outcome = 'adverse'))
         AND w.value <> 'unknown' AND (w.value IS DISTINCT FROM w.was OR a.payload -> 'repeated' ? concat_ws(':', f.name, w.companion))
       ORDER BY v.revision DESC`,
     [returnId, names, FACTS_PER_PERSON],

@@ -47,6 +47,9 @@ export const DANGERS = CONCLUSIONS.flatMap(({ dangers }) =>
   Object.entries(dangers).flatMap(([name, values]) => values.map((value) => ({ name: name as FactName, value }))),
 );
 
+/** Kinds of paper that a danger can outdate. */
+export const WEIGHING_PAPERS = CONCLUSIONS.flatMap(({ paper, furtherPapers }) => [paper, ...furtherPapers]);
+
 /** With which revision, and on which day (UTC), something came onto the file. */
 export interface Filing {
   readonly revision: number;
@@ -58,16 +61,20 @@ export interface NewDanger extends Filing {
   readonly name: FactName;
   /** Nobody had said otherwise. */
   readonly wasUnknown: boolean;
+  /** What lay on the file when it came, also where that was taken back since; left out while it is being added. */
+  readonly papersThen?: readonly Dated[];
 }
 
 /** Without `filed`: it is being added. */
-type Paper = Pick<EvidenceRecord, 'validFrom' | 'validUntil'> & {
+interface Dated {
   readonly kind: string;
   readonly outcome: string;
-  readonly basis: string;
+  readonly validFrom: string;
   readonly persons?: readonly string[] | null;
   readonly filed?: Filing;
-};
+}
+
+type Paper = Dated & Pick<EvidenceRecord, 'validUntil'> & { readonly basis: string };
 
 interface Endangered {
   readonly persons: readonly Pick<CodedPerson, 'personRef' | 'role'>[];
@@ -84,24 +91,27 @@ export function dangersAfter(file: Endangered & { readonly facts: Facts }, facts
 }
 
 /** To fill in a blank on the day on which a paper was filed is copying what it says. */
-const isFiledBefore = ({ filed }: Paper, danger: NewDanger): boolean =>
+const isFiledBefore = ({ filed }: Dated, danger: NewDanger): boolean =>
   filed !== undefined && filed.revision < danger.revision && !(danger.wasUnknown && filed.on === danger.on);
 
 /** A paper that is no newer than one from before the danger is that one once more. */
-function knowsOf(danger: NewDanger, paper: Paper, alike: readonly Paper[]): boolean {
+function knowsOf(danger: NewDanger, paper: Paper, alike: readonly Dated[]): boolean {
   if (isFiledBefore(paper, danger)) return false;
   return paper.validFrom >= danger.on || alike.every((old) => !isFiledBefore(old, danger) || old.validFrom < paper.validFrom);
 }
 
 /** Favourable papers of a kind about whoever returns. */
-function hers<P extends Paper>(kind: EvidenceKind, papers: readonly P[], { persons }: Endangered): P[] {
+function hers<P extends Dated>(kind: string, papers: readonly P[], { persons }: Endangered): P[] {
   const principal = persons.find(({ role }) => role === 'principal')?.personRef ?? '';
   const isAboutHer = (named: readonly string[]): boolean => named.length === 0 || named.includes(principal);
   return papers.filter((paper) => paper.kind === kind && paper.outcome === 'favourable' && isAboutHer(paper.persons ?? []));
 }
 
-function unaware<P extends Paper>(alike: readonly P[], { dangers }: Conclusion, { newDangers }: Endangered): P[] {
-  return alike.filter((paper) => newDangers.some((danger) => danger.name in dangers && !knowsOf(danger, paper, alike)));
+function unaware<P extends Paper>(alike: readonly P[], { dangers }: Conclusion, file: Endangered): P[] {
+  const weighed = file.newDangers.filter(({ name }) => name in dangers);
+  return alike.filter((paper) =>
+    weighed.some((danger) => !knowsOf(danger, paper, [...alike, ...hers(paper.kind, danger.papersThen ?? [], file)])),
+  );
 }
 
 /**

@@ -15,7 +15,7 @@ const LATER = '2027-03-11';
 
 function byFiling(onFile: readonly EvidenceRecord[], ...added: EvidenceRecord[]): string[] {
   const before = { facts: {}, evidence: onFile, persons, excludedPlaces: [] };
-  return overturned({ before, after: { ...before, evidence: [...onFile, ...added] }, retracted: [], unsaid: [] });
+  return overturned({ before, after: { ...before, evidence: [...onFile, ...added] }, retracted: [], unsaid: [], dropped: [] });
 }
 
 test.each([
@@ -47,7 +47,7 @@ test('a finding that comes late is outweighed at once by a paper on file, which 
 
 test('a favourable paper that is taken back overturns nothing', () => {
   const file = { facts: {}, evidence: [], persons, excludedPlaces: [] };
-  expect(overturned({ before: file, after: file, retracted: [paper(LATER)], unsaid: [] })).toEqual([]);
+  expect(overturned({ before: file, after: file, retracted: [paper(LATER)], unsaid: [], dropped: [] })).toEqual([]);
 });
 
 test('a second finding of the same kind and day is overturned for itself', () => {
@@ -56,7 +56,7 @@ test('a second finding of the same kind and day is overturned for itself', () =>
 
 const plain = { facts: {}, evidence: [], persons, excludedPlaces: [] };
 const byChanging = (before: object, after: object): string[] =>
-  overturned({ before: { ...plain, ...before }, after: { ...plain, ...after }, retracted: [], unsaid: [] });
+  overturned({ before: { ...plain, ...before }, after: { ...plain, ...after }, retracted: [], unsaid: [], dropped: [] });
 
 test.each([
   [{ returnBasis: 'forced', interimMeasure: 'yes' }, { returnBasis: 'voluntary', interimMeasure: 'yes' }, ['made-voluntary', 'EV-10']],

@@ -1192,6 +1192,20 @@ describe('evidence', () => {
       expect(await onFile()).toEqual(['outdated', true]);
     });
 
+    test('a paper from before the threats is no newer for being taken back and filed again', async () => {
+      const { caseRef } = await registered();
+      await says(caseRef, { facts: { threatsReceived: 'yes' } });
+      const { evidenceId, validFrom } = ((await viewOf(caseRef)) as ReturnView).evidence.find(({ kind }) => kind === 'EV-01')!;
+      await withdraws(caseRef, evidenceId);
+      const doneOn = (day: string) =>
+        says(caseRef, {
+          facts: { assessmentStatus: 'done' },
+          evidence: [record({ kind: 'EV-01', issuerRole: 'assessor', validFrom: day })],
+        });
+      expect(await doneOn(validFrom)).toMatchObject({ errors: [{ rule: 'new-danger' }] });
+      expect(await doneOn(dayFromNow(-1))).toMatchObject({ changed: true });
+    });
+
     test('where she was recruited is added to and made more precise, and not replaced', async () => {
       const recruitedIn = (...places: string[]) => ({
         traffickingPlaces: places.map((place) => ({
@@ -1471,6 +1485,45 @@ describe('evidence', () => {
         expect(await alerts()).toMatchObject([
           { caseRef, reasons: ['warning-unsaid', 'EV-10'], audience: [{ role: 'monitor' }, { role: 'representative' }] },
         ]);
+      });
+
+      const graveFact = (name: string) => ({ errors: [{ pointer: `#/facts/${name}`, rule: 'grave-fact' }] });
+
+      test.each([
+        ['threatsReceived', 'yes', ['no', 'unknown'], 'EV-01'],
+        ['travelFitness', 'unfit', ['fit', 'not-assessed'], 'EV-17'],
+      ])(
+        '%s that the authority registered: without a newer paper only a senior officer takes it off',
+        async (name, value, others, kind) => {
+          const { caseRef } = await registered(baseline({ facts: baselineFacts({ [name]: value }) }));
+          for (const other of others)
+            expect(await says(caseRef, { facts: { [name]: other } }, 'omar.officer')).toMatchObject(graveFact(name));
+          expect(await says(caseRef, { facts: { [name]: others[0] } }, 'sara.senior')).toMatchObject({ changed: true });
+          expect(await told()).toEqual([['grave-fact-dropped', kind]]);
+        },
+      );
+
+      test('an officer’s own slip, on its day; afterwards it takes a newer paper, of which nobody is told', async () => {
+        const { caseRef } = await registered();
+        await says(caseRef, { facts: { interimMeasure: 'yes', realRiskOfHarm: 'yes' } });
+        expect(await says(caseRef, { facts: { realRiskOfHarm: 'no' } })).toMatchObject({ changed: true });
+        const now = intake.clock.now();
+        intake.clock.set(new Date(now.getTime() + 86_400_000).toISOString());
+        expect(await says(caseRef, lifted).finally(() => intake.clock.set(now.toISOString()))).toMatchObject(graveFact('interimMeasure'));
+        for (const weak of [{ basis: 'stated' }, { validFrom: dayFromNow(-1) }])
+          expect(await says(caseRef, { ...lifted, evidence: [lawyers('EV-10', weak)] }, 'omar.officer')).toMatchObject(
+            graveFact('interimMeasure'),
+          );
+        expect(await says(caseRef, { ...lifted, evidence: [lawyers('EV-10')] }, 'omar.officer')).toMatchObject({ changed: true });
+        expect(await told()).toEqual([['grave-fact-dropped', 'EV-01']]);
+      });
+
+      test('to repeat an entry, or to give it another value, does not make it one’s own', async () => {
+        const facts = baselineFacts({ interimMeasure: 'yes', asylumStatus: 'pending' });
+        const { caseRef } = await toldBy('rita.representative', { interimMeasure: 'yes' }, baseline({ facts }));
+        expect(await says(caseRef, lifted, 'rita.representative')).toMatchObject(graveFact('interimMeasure'));
+        expect(await says(caseRef, { facts: { asylumStatus: 'appeal-pending' } }, 'omar.officer')).toMatchObject({ changed: true });
+        expect(await says(caseRef, { facts: { asylumStatus: 'unknown' } }, 'omar.officer')).toMatchObject(graveFact('asylumStatus'));
       });
 
       test('a warning that an officer wrote down for its giver, and then answers herself', async () => {

@@ -73,6 +73,8 @@ export interface AllowedRevision {
   readonly repeated: readonly string[];
   /** Warnings of others that it unsays. */
   readonly unsaid: readonly Statement[];
+  /** Grave facts that it takes off without a newer paper. */
+  readonly dropped: readonly Statement[];
 }
 
 type SealedCase = OpenedCase & { readonly vault: CaseVault };
@@ -81,9 +83,9 @@ type Recorded = Pick<RegistrationRows, 'revisions' | 'evidence'>;
 const newcomers = ({ file }: OpenedCase, { persons }: NextRevision): NextRevision['persons'] =>
   persons.filter(({ personRef }) => !file.persons.some((person) => person.personRef === personRef));
 
-function overturnedAlerts({ standing, revising, opened, next, unsaid }: AllowedRevision, revision: number, at: Date): object[] {
+function overturnedAlerts({ standing, revising, opened, next, unsaid, dropped }: AllowedRevision, revision: number, at: Date): object[] {
   const retracted = opened.file.evidence.filter(({ evidenceId }) => revising.retracts?.includes(evidenceId));
-  const reasons = overturned({ before: next.before, after: next.after, retracted, unsaid });
+  const reasons = overturned({ before: next.before, after: next.after, retracted, unsaid, dropped });
   return reasons.length === 0 ? [] : [raised('AL-37', standing, { at, subject: String(revision), reasons })];
 }
 

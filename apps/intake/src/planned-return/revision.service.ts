@@ -9,6 +9,7 @@ import { QueryFailedError } from 'typeorm';
 import { CaseActService } from '../act/case-act.service.js';
 import type { CaseAnswer, OfCase, Performed } from '../act/case-act.service.js';
 import { notFound } from '../act/roles-on-case.service.js';
+import { isEntryOf } from '../facts/grave-facts.js';
 import type { Statement } from '../facts/warnings.js';
 import { withConsentTakenBack } from '../person/consent-taken-back.js';
 import type { PersonInput } from '../person/read-persons.js';
@@ -21,14 +22,29 @@ import { FieldReading } from './field-reading.js';
 import { personAnswers } from './new-registration.js';
 import { isSameRecord, nextRevision, personOnFile } from './next-revision.js';
 import type { NextRevision } from './next-revision.js';
-import { refuseMakingAdult, refuseMakingAnother, refuseMakingParent, refuseUndisclosing, refuseYesAfterNo } from './overruling.service.js';
+import {
+  refuseDroppingGrave,
+  refuseMakingAdult,
+  refuseMakingAnother,
+  refuseMakingParent,
+  refuseUndisclosing,
+  refuseYesAfterNo,
+} from './overruling.service.js';
 import { EVIDENCE_FIELDS, readPatch } from './read-patch.js';
 import type { ReturnPatch } from './read-patch.js';
 import { endOf } from './return-state.js';
 import { RevisionRecordService } from './revision-record.service.js';
 import type { Revised, Revising } from './revision-record.service.js';
 import { AUTHORITY, refuseLeavingSomebodyOut, refuseTakingBack } from './taking-back.service.js';
-import { meantForChildren, overruledWarnings, repeatedWarnings, warnedOfAgain, warningsUnsaid, withStatements } from './warning.service.js';
+import {
+  graveEntriesGone,
+  meantForChildren,
+  overruledWarnings,
+  repeatedWarnings,
+  warnedOfAgain,
+  warningsUnsaid,
+  withStatements,
+} from './warning.service.js';
 import type { Change } from './warning.service.js';
 
 const MAX_RECORDS = 400;
@@ -107,6 +123,8 @@ export class RevisionService {
     const before = endsTracing ? { ...next.before, addedServices: withTracing(opened.file.addedServices, false) } : next.before;
     refuseLeavingSomebodyOut(caller, opened, next);
     const unsaid = revising.isAfterNo === true ? [] : await overruling(tx, { caller, revising, outsider }, asked, next);
+    const dropped = (await graveEntriesGone(tx, asked, next)).filter((entry) => outsider === null || !isEntryOf(entry, outsider));
+    refuseDroppingGrave(caller, dropped, next, today);
     const repeated =
       isOfAuthority || revising.right === 'return.consent' ? [] : await repeatedWarnings(tx, asked, caller.userId, ofChildren);
     const sealsAnew = next.identified.length > 0 || (await this.files.hasNewReason(tx, standing.returnId, opened, patch.placesOfRisk));
@@ -115,7 +133,7 @@ export class RevisionService {
     const isSame = !sealsAnew && !isAnyWord && !next.overcounted && isSameRecord(before, next.after);
     const recorded = isSame
       ? { result: { persons: personAnswers(next.persons), evidenceIds: [], changed: false } }
-      : await this.records.record(tx, { caller, standing, revising, patch, opened, next, repeated, unsaid }, now);
+      : await this.records.record(tx, { caller, standing, revising, patch, opened, next, repeated, unsaid, dropped }, now);
     if (patch.asked.length > 0) await this.records.recordUnknown(tx, { caller, standing, revising, patch }, isSame);
     return recorded;
   }

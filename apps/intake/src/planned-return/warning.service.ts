@@ -4,6 +4,7 @@ import type { EvidenceRecord, FactName, Facts, FieldProblem } from '@safeguard/c
 import type { Tx } from '@safeguard/persistence';
 import { UNDER_18 } from '../facts/age.js';
 import { isInForce } from '../facts/evidence-in-force.js';
+import { graveFactsGone } from '../facts/grave-facts.js';
 import {
   isAboutSame,
   isGrave,
@@ -22,7 +23,7 @@ import {
 } from '../facts/warnings.js';
 import type { SaidByOthers, Statement } from '../facts/warnings.js';
 import type { PersonInput } from '../person/read-persons.js';
-import { saidByOthers } from './current-case.queries.js';
+import { enteredByAnybody, saidByOthers } from './current-case.queries.js';
 import type { KeptEvidence } from './evidence-on-file.js';
 import { isForPlan } from './made-for-place.js';
 import { personsLeftOut } from './next-revision.js';
@@ -103,6 +104,15 @@ export function overruledWarnings(unsaid: readonly SaidByOthers[], change: Chang
   return onePerFact(unansweredWarnings(unsaid, papersAmong(change, countingAfter(change), next.added))).map((one) =>
     warnedOf(one, next.after.persons),
   );
+}
+
+/** Entries of grave facts, whoever made them, that a change takes off the file although no newer paper answers them. */
+export async function graveEntriesGone(tx: Tx, change: Change, next: NextRevision): Promise<SaidByOthers[]> {
+  const gone = graveFactsGone(statementsIn(change.file), statedIn(change.patch, next));
+  if (gone.length === 0) return [];
+  const latest = onePerFact(await enteredByAnybody(tx, change.returnId, [...new Set(gone.map(({ name }) => name))]));
+  const entries = latest.filter((entry) => gone.some((one) => isAboutSame(one, entry) && one.value === entry.value));
+  return unansweredWarnings(entries, papersAmong(change, countingAfter(change), next.added));
 }
 
 /**
