@@ -27,6 +27,7 @@ import { countryRiskOptions } from '../country-risk.service-options.js';
 import { ProfileService } from '../country/profile.service.js';
 import { MIGRATIONS } from '../migrations/index.js';
 import { ReviewService } from '../review/review.service.js';
+import { compileRulebook } from '../rulebook/compile-rulebook.js';
 import { describeDifference, diffRulebooks } from '../rulebook/diff-rulebooks.js';
 import { loadRulebook, shippedRulebook } from '../rulebook/load-rulebook.js';
 import { RulebookService } from '../rulebook/rulebook.service.js';
@@ -58,6 +59,10 @@ const stricterLegalAid = (): string => changed(P2, [/(code: SG-22[\s\S]*?)ev\('E
 describe('diff', () => {
   test('nothing is said of the same rulebook', () => {
     expect(diffRulebooks(shipped, loadRulebook(shippedRulebook()))).toMatchObject({ rules: [], tables: [] });
+  });
+
+  test('nor of the order of keys, which is another in storage', () => {
+    expect(diffRulebooks(compileRulebook(JSON.parse(shipped.canonical)), shipped)).toMatchObject({ rules: [], tables: [] });
   });
 
   test('a changed condition, its evidence, an effect and a table entry are named, with what was and what is', () => {

@@ -1,3 +1,4 @@
+import { canonicalJson } from './canonical.js';
 import type { Rulebook } from './compile-rulebook.js';
 import type { SafeguardRule } from './rulebook-content.js';
 
@@ -61,7 +62,7 @@ function entriesOf(value: unknown, path: string, into: Map<string, string>): Map
     for (const item of value as { code: string }[]) entriesOf(item, `${path}.${item.code}`, into);
   } else if (typeof value === 'object' && value !== null && !Array.isArray(value)) {
     for (const [name, member] of Object.entries(value)) entriesOf(member, path === '' ? name : `${path}.${name}`, into);
-  } else if (value !== undefined) into.set(path, typeof value === 'string' ? value : JSON.stringify(value));
+  } else if (value !== undefined) into.set(path, typeof value === 'string' ? value : canonicalJson(value));
   return into;
 }
 
