@@ -68,6 +68,14 @@ describe('the overlays that ship', () => {
     expect([...again.ofStates.keys()]).toEqual(['DE', 'IT']);
   });
 
+  test('a stored overlay that would no longer load from a file still compiles', () => {
+    const strengthens = [
+      { code: 'SG-31', reason: 'Invented.', sources: [], alsoApplies: 'enforced', alsoMet: "ev('EV-22')) || (ev('EV-13')" },
+    ];
+    const overlays = { AT: { title: 'Austria, invented', bibliography: {}, strengthens } };
+    expect(compileRulebook({ ...rulebook.content, overlays }).ofStates.has('AT')).toBe(true);
+  });
+
   test('a stored rulebook that shortened what spares a service still compiles: its reviews have to replay', () => {
     const overlays = { AT: { title: 'Austria, invented', bibliography: {}, validDays: { 'EV-04': 30 } } };
     expect(rulebookFor(compileRulebook({ ...rulebook.content, overlays }), 'AT').content.reading.evidence.validDays['EV-04']).toBe(30);
@@ -144,6 +152,22 @@ describe('an overlay that weakens does not load, and says file, line and rule', 
       () => strengthening('SG-03', 'alsoMet: maybe(f.detained)'),
       'overlays/AT/overlay.yaml:9 SG-03 met: maybe is true of an unknown',
     ],
+    [
+      'a way out of its brackets',
+      () => strengthening('SG-01', `alsoMet: "ev('EV-22')) || (is(f.isChild, ['no'])"`),
+      'overlay.yaml:9 SG-01 met: ',
+    ],
+    [
+      'an adult made to read as none',
+      () => strengthening('SG-31', 'alsoApplies: maybe(f.detained)'),
+      ':9 SG-31 applies: that it does not apply',
+    ],
+    [
+      'a child made to read as thought of',
+      () => strengthening('SG-27', 'alsoApplies: enforced'),
+      ':9 SG-27 applies: that it does not apply',
+    ],
+    ['a lift that nobody can sign', () => adding('SG-AT-01', 'L1'), ':13 SG-AT-01 lift: only safeguards of the core'],
     ['nothing stricter at all', () => strengthening('SG-03'), 'overlays/AT/overlay.yaml:6'],
     ['region notes held shorter', () => refusal('validDays: { EV-06: 30 }'), 'EV-06 is held by the destination'],
     [
@@ -153,6 +177,12 @@ describe('an overlay that weakens does not load, and says file, line and rule', 
     ],
   ])('%s', (_, refused, message) => {
     expect(refused()).toContain(message);
+  });
+
+  test('a comment in the core does not swallow the "and" by which an overlay joins it', () => {
+    const file = join(folder, 'core/p4-children.yaml');
+    writeFileSync(file, readFileSync(file, 'utf8').replace("&& ev('EV-18')", '$& // for each child'));
+    expect(strengthening('SG-30', 'alsoMet: |-', "  ev('EV-13')", "  || ev('EV-22')")).toContain('may end in a comment');
   });
 
   test('what is stricter loads: more cases, more asked, more effect, fewer lifts, shorter validity, a rule more', () => {

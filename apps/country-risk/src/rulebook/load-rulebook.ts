@@ -9,7 +9,8 @@ import type { ValidateFunction } from 'ajv';
 import { LineCounter, parseDocument } from 'yaml';
 import type { Document } from 'yaml';
 import { compileRulebook } from './compile-rulebook.js';
-import type { Rulebook } from './compile-rulebook.js';
+import type { Places, Rulebook } from './compile-rulebook.js';
+import { checkOverlays } from '../overlay/check-overlays.js';
 import { refuseWeakening } from '../overlay/refuse-weakening.js';
 import type { FactorRule, OverlayRules, RulebookContent, SafeguardRule } from './rulebook-content.js';
 
@@ -196,8 +197,10 @@ export function loadRulebook(folder?: string): Rulebook {
   const { content, places, tables } = assemble(sources);
   const overlays = readOverlays(folder, validate, places);
   const whole = Object.keys(overlays).length === 0 ? content : { ...content, overlays };
-  return compileRulebook(whole, (rule, path) => {
+  const placeOf: Places = (rule, path) => {
     const place = places.get(rule) ?? { file: 'core', line: 0, rule };
     return path === undefined ? place : { ...place, line: tables.get(rule)?.lineOf(path) ?? place.line };
-  });
+  };
+  checkOverlays(whole, placeOf);
+  return compileRulebook(whole, placeOf);
 }

@@ -17,6 +17,7 @@ export interface ResidualEntry {
 
 /** Every safeguard of a review once, compact: one row a review instead of forty-six, and short codes where the code says all. */
 export interface ReviewedSafeguards {
+  /** Whoever reads a fact from this names the safeguard in country-risk's `READ_AS_FACT`, so that no overlay makes it apply to more. */
   readonly na: readonly string[];
   readonly met: readonly string[];
   readonly open: readonly OpenEntry[];
