@@ -31,6 +31,7 @@ import { compileRulebook } from '../rulebook/compile-rulebook.js';
 import { describeDifference, diffRulebooks } from '../rulebook/diff-rulebooks.js';
 import { loadRulebook, shippedRulebook } from '../rulebook/load-rulebook.js';
 import { RulebookService } from '../rulebook/rulebook.service.js';
+import { changeRule } from './change-rule.js';
 import { describeImpact } from './describe-impact.js';
 import { ImpactService } from './impact.service.js';
 import { withDatabase } from './stored-rulebooks.loader.js';
@@ -166,7 +167,7 @@ describe('impact', () => {
       safeguards: [{ code: 'SG-22', lost: 20 }],
       returns: [],
     });
-    const advised = loadRulebook(changed(P2, [/(code: SG-22[\s\S]*?)effect: blocks/, '$1effect: advisory']));
+    const advised = compileRulebook(changeRule(shipped.content, { code: 'SG-22', effect: 'advisory' })!);
     expect(await impact.of(advised, { after: null, limit: 0 })).toMatchObject({
       affected: 20,
       safeguards: [{ code: 'SG-22', changed: 20 }],

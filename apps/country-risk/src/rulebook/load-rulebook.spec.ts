@@ -1,4 +1,4 @@
-import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { RuleError } from '@safeguard/rules';
@@ -199,6 +199,20 @@ describe('a rulebook that does not check does not load, and says file, line, rul
       'givenByGuardian: [EV-99]',
       /EV-99 is no declared evidence kind/,
     ],
+    ['never, in quotes', P1, 'applies: maybe(f.debtOutstanding)', "applies: 'false'", /SG-04 applies: never applies/],
+    ['always met, in other words', '../overlays/IT/overlay.yaml', 'met: false', "met: '!false'", /SG-IT-01 met: is satisfied by nothing/],
+    ['a factor that never counts', 'factors.yaml', "is(f.threatsReceived, ['yes'])", 'false', /RF-02 condition: is never counted/],
+    ['a level by no dimension', 'destination.yaml', 'of: [D1]', 'of: [D01]', /D01 is no declared dimension/],
+    ['a flag watched by nothing', 'destination.yaml', '[advisories-looked-up]', '[advisories]', /advisories is no declared indicator/],
+    ['a level confirmed by nothing', 'destination.yaml', 'indicator: ucdp-deaths-per-million', 'indicator: rate', /rate is no declared/],
+    ['a dimension twice', 'destination.yaml', 'code: D10', 'code: D9', /D9 is declared twice/],
+    ['a worsening for no safeguard', 'reading.yaml', 'SG-46]', 'SG-64]', /SG-64 is no declared safeguard/],
+    ['an advisory for no safeguard', 'reading.yaml', '[SG-13]', '[SG-93]', /SG-93 is no declared safeguard/],
+    ['a finding of no kind', 'reading.yaml', 'EV-24: EV-32', 'EV-24: EV-99', /EV-99 is no declared evidence kind/],
+    ['a code that intake does not know', P1, 'code: SG-05', 'code: SG-50', /SG-50 is no declared safeguard/],
+    ['a safeguard left out', P1, /code: SG-05[\s\S]*?(?=code: SG-06)/, '', /SG-05: is missing/],
+    ['a lift that intake would still grant', P1, 'lift: L1', 'lift: none', /SG-04 lift: is L1 in the catalogue/],
+    ['another effect than intake goes by', P1, 'effect: absolute-bar', 'effect: blocks', /SG-01 effect: is absolute-bar in the catalogue/],
     ['validity of nothing', 'reading.yaml', 'EV-01: 90', 'EV-99: 90', /EV-99 is no declared evidence kind/],
   ])('%s', (_, file, from, to, message) => {
     let refusal: unknown;
@@ -209,6 +223,22 @@ describe('a rulebook that does not check does not load, and says file, line, rul
     }
     expect(refusal).toBeInstanceOf(RuleError);
     expect((refusal as RuleError).message).toMatch(message);
+  });
+
+  test.each([
+    [`core/${P1}`, 'core/p1.yml'],
+    ['overlays', 'overlay'],
+    ['overlays/IT/overlay.yaml', 'overlays/DE/more.yaml'],
+    ['overlays/IT/overlay.yaml', 'core/italy.yaml'],
+  ])('%s is not passed over as %s', (from, to) => {
+    const folder = mkdtempSync(join(tmpdir(), 'rulebook-'));
+    try {
+      cpSync(shippedRulebook(), folder, { recursive: true });
+      renameSync(join(folder, from), join(folder, to));
+      expect(() => loadRulebook(folder)).toThrow(`${to}:1 file: would not be read`);
+    } finally {
+      rmSync(folder, { recursive: true });
+    }
   });
 
   test('the line is the line of the condition in its file', () => {

@@ -8,6 +8,7 @@ import { Ajv } from 'ajv';
 import type { ValidateFunction } from 'ajv';
 import { LineCounter, parseDocument } from 'yaml';
 import type { Document } from 'yaml';
+import { checkWritten } from './check-written.js';
 import { compileRulebook } from './compile-rulebook.js';
 import type { Places, Rulebook } from './compile-rulebook.js';
 import { checkOverlays } from '../overlay/check-overlays.js';
@@ -47,6 +48,17 @@ function readFile(folder: string, file: string): SourceFile {
     return 1;
   };
   return { file, data: document.toJS() as Record<string, unknown>, lineOf };
+}
+
+/** Hidden files, notes and schemas. */
+const HOLDS_NO_RULES = /^\.|\.md$|\.schema\.json$/;
+
+/** The names in a part of the folder that are read. Any other is refused: whoever put it there believes that its rules hold. */
+export function namesIn(folder: string, part: string, read: RegExp): string[] {
+  const names = readdirSync(join(folder, part)).sort();
+  const stray = names.find((name) => !read.test(name) && !HOLDS_NO_RULES.test(name));
+  if (stray !== undefined) throw new RuleError('would not be read under this name', { file: join(part, stray), line: 1, rule: 'file' });
+  return names.filter((name) => read.test(name));
 }
 
 function checkShape(source: SourceFile, validate: ValidateFunction): void {
@@ -129,10 +141,11 @@ function writtenAs(list: string, part: string): string {
 
 /** What each State adds: `overlays/<ISO code>/overlay.yaml`. */
 function readOverlays(folder: string, validate: ValidateFunction, places: Map<string, RulePlace>): Record<string, OverlayRules> {
-  if (!existsSync(join(folder, 'overlays'))) return {};
+  if (!namesIn(folder, '.', /^(core|overlays|cases)$/).includes('overlays')) return {};
   const states = readdirSync(join(folder, 'overlays')).sort();
   return Object.fromEntries(
     states.map((named) => {
+      namesIn(folder, `overlays/${named}`, /^overlay\.yaml$/);
       const source = readFile(folder, `overlays/${named}/overlay.yaml`);
       const placeOf = (path: readonly (string | number)[], rule: string): RulePlace => ({
         file: source.file,
@@ -189,11 +202,10 @@ let shipped: Rulebook | undefined;
 export function loadRulebook(folder?: string): Rulebook {
   if (folder === undefined) return (shipped ??= loadRulebook(shippedRulebook()));
   const validate = shapeOf(folder);
-  const files = readdirSync(join(folder, 'core'))
-    .filter((name) => name.endsWith('.yaml'))
-    .sort();
-  const sources = files.map((name) => readFile(folder, `core/${name}`));
+  const sources = namesIn(folder, 'core', /\.yaml$/).map((name) => readFile(folder, `core/${name}`));
   for (const source of sources) checkShape(source, validate);
+  const astray = sources.find(({ data }) => data['kind'] === 'overlay');
+  if (astray !== undefined) throw new RuleError('would not be read outside overlays/', { file: astray.file, line: 1, rule: 'file' });
   const { content, places, tables } = assemble(sources);
   const overlays = readOverlays(folder, validate, places);
   const whole = Object.keys(overlays).length === 0 ? content : { ...content, overlays };
@@ -202,5 +214,7 @@ export function loadRulebook(folder?: string): Rulebook {
     return path === undefined ? place : { ...place, line: tables.get(rule)?.lineOf(path) ?? place.line };
   };
   checkOverlays(whole, placeOf);
-  return compileRulebook(whole, placeOf);
+  const rulebook = compileRulebook(whole, placeOf);
+  checkWritten(rulebook, placeOf);
+  return rulebook;
 }
