@@ -62,3 +62,13 @@ test('check counts what it checked; diff names what another folder says otherwis
   const broken = rulebook(['diff', shippedRulebook(), join(folder, 'other')]);
   expect([broken.code, broken.said]).toEqual([1, expect.stringContaining(`core/reading.yaml:${String(line)} evidence.validDays.EV-17`)]);
 });
+
+test('check and coverage read the folder that they are given, with its own cases', () => {
+  const own = join(folder, 'own');
+  cpSync(shippedRulebook(), own, { recursive: true });
+  writeFileSync(join(own, 'cases/added.yaml'), '[{ id: X-1, like: X-0 }]');
+  expect(rulebook(['coverage', own])).toMatchObject({ code: 1, said: expect.stringContaining('X-1: no case X-0') });
+  rmSync(join(own, 'core/levels.yaml'));
+  expect(rulebook(['check', own])).toMatchObject({ code: 1, said: expect.stringContaining('no file of kind levels') });
+  expect(rulebook(['check', shippedRulebook(), own]).code).toBe(2);
+});

@@ -11,10 +11,11 @@ import { describeDifference, diffRulebooks } from './diff-rulebooks.js';
 import { loadRulebook } from './load-rulebook.js';
 import type { SafeguardRule } from './rulebook-content.js';
 
-const USAGE = `npm run -s rulebook -- check            loads and checks the rulebook; says file, line and rule of what is wrong
+const USAGE = `npm run -s rulebook -- check [FOLDER]   loads and checks the rulebook that ships, or that one; says file, line and rule of what is wrong
 npm run -s rulebook -- explain SG-03    one safeguard or factor in plain words, with conditions and sources
 npm run -s rulebook -- evaluate FILE    works a JSON list of cases (- = standard input) and prints a JSON list of results
-npm run -s rulebook -- coverage         what the written cases show of every rule; fails while a branch of a condition is not shown both ways
+npm run -s rulebook -- coverage [FOLDER]
+                                        what its written cases show of every rule; fails while a branch of a condition is not shown both ways
 npm run -s rulebook -- diff A B [--json]      what B says otherwise than A; each a folder, or the digest of a rulebook in the database (DATABASE_URL)
 npm run -s rulebook -- impact FOLDER [--json] [--limit 50] [--after CASEREF]
                                         which open returns (DATABASE_URL) would gain, lose or change safeguards; writes nothing
@@ -102,7 +103,15 @@ interface Options {
   readonly after?: string;
 }
 
-async function run([command, argument = '', second = '']: readonly string[], options: Options): Promise<number> {
+function usage(): number {
+  process.stderr.write(USAGE);
+  return 2;
+}
+
+async function run([command, ...given]: readonly string[], options: Options): Promise<number> {
+  // An argument that is passed over would be taken for checked.
+  if (given.length > (command === 'diff' ? 2 : 1) || given.includes('')) return usage();
+  const [argument = '', second = ''] = given;
   if (command === 'diff' && argument !== '' && second !== '') {
     await diff(argument, second, options.json === true);
     return 0;
@@ -111,12 +120,13 @@ async function run([command, argument = '', second = '']: readonly string[], opt
     await impact(argument, options);
     return 0;
   }
-  return ofShipped(command, argument);
+  return ofOne(command, argument);
 }
 
-/** Commands about the rulebook that ships. */
-function ofShipped(command: string | undefined, argument: string): number {
-  const rulebook = loadRulebook();
+/** Commands about one rulebook: that which ships, unless a folder is named. */
+function ofOne(command: string | undefined, argument: string): number {
+  const folder = (command === 'check' || command === 'coverage') && argument !== '' ? argument : undefined;
+  const rulebook = loadRulebook(folder);
   switch (command) {
     case 'check': {
       const bars = rulebook.safeguards.filter(({ effect }) => effect === 'absolute-bar').length;
@@ -136,11 +146,10 @@ function ofShipped(command: string | undefined, argument: string): number {
       if (argument === '') break;
       return evaluate(rulebook, argument) ? 0 : 1;
     case 'coverage':
-      return printCoverage(rulebook, out) ? 0 : 1;
+      return printCoverage(rulebook, out, folder) ? 0 : 1;
     default:
   }
-  process.stderr.write(USAGE);
-  return 2;
+  return usage();
 }
 
 try {

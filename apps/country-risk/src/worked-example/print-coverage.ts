@@ -2,8 +2,8 @@ import type { Rulebook } from '../rulebook/compile-rulebook.js';
 import { coverRules } from './rule-coverage.js';
 
 /** A line a rule and one for each thing that no case shows; says whether everything is shown. */
-export function printCoverage(rulebook: Rulebook, out: (line: string) => void): boolean {
-  const rules = coverRules(rulebook);
+export function printCoverage(rulebook: Rulebook, out: (line: string) => void, folder?: string): boolean {
+  const rules = coverRules(rulebook, folder);
   out('rule          fires  quiet  branches');
   for (const { code, fires, quiet, branches, hit, missing } of rules) {
     out(`${code.padEnd(12)}${String(fires).padStart(7)}${String(quiet).padStart(7)}${`${String(hit)}/${String(branches)}`.padStart(10)}`);

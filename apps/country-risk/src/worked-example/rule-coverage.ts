@@ -73,9 +73,9 @@ export function ownRules(core: Rulebook, own: Rulebook): CompiledSafeguard[] {
 }
 
 /** What the cases that ship with the rulebook show of it and of what States add: every rule, every branch of every condition. */
-export function coverRules(rulebook: Rulebook): RuleCoverage[] {
+export function coverRules(rulebook: Rulebook, folder?: string): RuleCoverage[] {
   const needOf = loadServiceNeed(environmentOf(rulebook.content));
-  const cases = loadWrittenCases(rulebook).map(({ input }) => ({ state: input.state, examined: examine(input, rulebook, needOf) }));
+  const cases = loadWrittenCases(rulebook, folder).map(({ input }) => ({ state: input.state, examined: examine(input, rulebook, needOf) }));
   const all = cases.map(({ examined }) => examined);
   return [
     ...rulebook.safeguards.map((rule) => coverSafeguard(rule.code, rule, all)),

@@ -1,11 +1,11 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { EVIDENCE_KIND_CODES, SERVICE_CODES } from '@safeguard/contracts';
 import type { EvidenceKind, Facts, Standing } from '@safeguard/contracts';
 import { parse } from 'yaml';
 import { rulebookFor } from '../rulebook/compile-rulebook.js';
 import type { Rulebook } from '../rulebook/compile-rulebook.js';
-import { shippedRulebook } from '../rulebook/load-rulebook.js';
+import { namesIn, shippedRulebook } from '../rulebook/load-rulebook.js';
 import type { ExampleInput, ExampleRecord } from './example-input.js';
 import { readExample } from './read-example.js';
 
@@ -87,12 +87,11 @@ function inputOf(written: WrittenCase, baseline: Facts, rulebook: Rulebook): unk
 }
 
 /** Every case that ships with the rulebook, as an input that can be worked; a case that is written wrongly is refused by name. */
-export function loadWrittenCases(rulebook: Rulebook): LoadedCase[] {
-  const folder = join(shippedRulebook(), 'cases');
-  const read = (file: string): unknown => parse(readFileSync(join(folder, file), 'utf8'));
+export function loadWrittenCases(rulebook: Rulebook, folder = shippedRulebook()): LoadedCase[] {
+  const read = (file: string): unknown => parse(readFileSync(join(folder, 'cases', file), 'utf8'));
   const baseline = (read('baseline.yaml') as { facts: Facts }).facts;
-  const files = readdirSync(folder).filter((file) => file.endsWith('.yaml') && file !== 'baseline.yaml');
-  return files.sort().flatMap((file) => {
+  const files = namesIn(folder, 'cases', /\.yaml$/).filter((file) => file !== 'baseline.yaml');
+  return files.flatMap((file) => {
     const all = read(file) as WrittenCase[];
     return all.map((one) => {
       const written = { ...one, facts: factsOf(one, all) };
