@@ -1,11 +1,13 @@
 import { SYSTEM, Transactions } from '@safeguard/persistence';
-import { baselineEvidence } from '@safeguard/testing';
+import request from 'supertest';
+import { baselineEvidence, until } from '@safeguard/testing';
 import { onRecord, RunningService, TODAY } from '../../test/running-service.js';
 import { holdProfiles } from '../country/settlement.queries.js';
 import { ReplayService } from '../review/replay.service.js';
 import { compileRulebook } from '../rulebook/compile-rulebook.js';
 import type { SafeguardRule } from '../rulebook/rulebook-content.js';
 import { loadRulebook } from '../rulebook/load-rulebook.js';
+import { RulebookService } from '../rulebook/rulebook.service.js';
 import { ComparisonService } from './comparison.service.js';
 
 let service: RunningService;
@@ -207,4 +209,20 @@ test('a rulebook that finds a child where the last found none tells intake, alth
   await service.run(reading(true));
   const told = await service.reviewOf(mother.caseRef, ({ version }) => version === 2);
   expect([first!.child, told.child, told.outcomeDigest]).toEqual([false, true, first!.outcomeDigest]);
+});
+
+test('a replica judges nobody by a rulebook with a key that it does not know, and its work waits', async () => {
+  const [before] = await service.submit([onRecord()]);
+  const later = compileRulebook(JSON.parse(loadRulebook().canonical.replace('"againstAtOnce":', '"stricter":true,$&')));
+  await new RulebookService(service.app.get(Transactions), service.clock, later).adoptShipped();
+  await expect(service.ask(before!)).rejects.toMatchObject({ name: 'NoAnswer' });
+  expect((await service.read('ana.analyst', '/api/rulebook')).status).toBe(503);
+  const waiting = service.submit([onRecord()]);
+  await until(
+    async () =>
+      /^messaging_paused_total.*return.submitted/m.exec((await request(service.app.getHttpServer()).get('/metrics')).text) ?? undefined,
+  );
+  await service.app.get(RulebookService).adoptShipped({ mayGoBack: true });
+  await waiting;
+  expect(await service.rows('SELECT FROM risk_review WHERE rulebook_digest = $1', [later.digest])).toEqual([]);
 });

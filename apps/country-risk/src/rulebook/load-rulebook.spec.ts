@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { RuleError } from '@safeguard/rules';
 import { compileRulebook } from './compile-rulebook.js';
-import { loadRulebook, shippedRulebook } from './load-rulebook.js';
+import { loadRulebook, refuseUnknownWords, shippedRulebook } from './load-rulebook.js';
 import type { RulebookContent } from './rulebook-content.js';
 
 /** Loads a copy of the shipped rulebook with one text replaced. */
@@ -278,6 +278,18 @@ test('a rulebook read back from its canonical form is the same rulebook', () => 
   expect(again.safeguards.map(({ applies, met }) => [applies.source, met.source])).toEqual(
     shipped.safeguards.map(({ applies, met }) => [applies.source, met.source]),
   );
+});
+
+test.each([
+  ['"reading":', '"later":1,$&', 'later'],
+  ['"againstAtOnce":', '"later":1,$&', 'reading/evidence later'],
+  ['"staleAfterMonths":', '"later":1,$&', 'destination/dimensions/0/indicators/0 later'],
+  ['"groupTitle":', '"later":1,$&', 'safeguards/safeguards/0 later'],
+  ['"alsoMet":', '"later":1,$&', 'overlay/strengthens/0 later'],
+  ['"againstAtOnce":true', '"againstAtOnce":"always"', 'reading/evidence/againstAtOnce value'],
+])('what a later release stored at %s is noticed', (from, to, named) => {
+  const content = JSON.parse(loadRulebook().canonical.replace(from, to)) as RulebookContent;
+  expect(() => refuseUnknownWords(content)).toThrow(new Error(`not known: ${named}`));
 });
 
 test('law of 7.3 in the table: a worse input never lowers the level; unknown is never milder than high', () => {

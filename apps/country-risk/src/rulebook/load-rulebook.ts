@@ -196,6 +196,32 @@ function shapeOf(folder: string): ValidateFunction {
   return shape.validate;
 }
 
+/** Unknown keys and values. What is missing or out of bounds may only be older than the schema. */
+const NOT_KNOWN = ['additionalProperties', 'enum', 'const', 'type'];
+
+/** Refuses stored content that says what this release has no word for: compiling would pass over it. */
+export function refuseUnknownWords(content: RulebookContent): void {
+  const { reading, levels, destination, factors, safeguards, bibliography, overlays = {}, ...others } = content;
+  const files = [
+    { kind: 'reading', ...reading },
+    { kind: 'levels', ...levels },
+    { kind: 'destination', ...destination },
+    { kind: 'factors', factors },
+    { kind: 'bibliography', instruments: bibliography },
+    ...safeguards.map(({ group, groupTitle, ...rule }) => ({ kind: 'safeguards', group, title: groupTitle, safeguards: [rule] })),
+    ...Object.values(overlays).map((overlay) => ({ kind: 'overlay', ...overlay })),
+  ];
+  const validate = shapeOf(shippedRulebook());
+  const unknown = Object.keys(others);
+  for (const file of files) {
+    validate(file);
+    for (const { keyword, instancePath, params } of validate.errors ?? []) {
+      if (NOT_KNOWN.includes(keyword)) unknown.push(`${file.kind}${instancePath} ${String(params['additionalProperty'] ?? 'value')}`);
+    }
+  }
+  if (unknown.length > 0) throw new Error(`not known: ${unknown.join(', ')}`);
+}
+
 let shipped: Rulebook | undefined;
 
 /** Reads, checks and compiles `<folder>/core/*.yaml` with its overlays; the first thing wrong is thrown as a RuleError and nothing is loaded. */

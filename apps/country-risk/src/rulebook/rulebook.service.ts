@@ -1,10 +1,11 @@
 import { Inject, Injectable, Logger } from '@nestjs/common';
 import { recordAudit, SYSTEM, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
-import { Clock, Problem } from '@safeguard/platform';
+import { Clock, Problem, Unavailable } from '@safeguard/platform';
 import { LRUCache } from 'lru-cache';
 import { compileRulebook } from './compile-rulebook.js';
 import type { Rulebook } from './compile-rulebook.js';
+import { refuseUnknownWords } from './load-rulebook.js';
 import type { RulebookContent } from './rulebook-content.js';
 import { adoptRulebook, digestInForce, rulebookContent, storedRulebooks, storeRulebook } from './rulebook.queries.js';
 import type { RulebookVersion } from './rulebook.queries.js';
@@ -17,6 +18,8 @@ export const SHIPPED_RULEBOOK = Symbol('shipped rulebook');
 export class RulebookService {
   private readonly logger = new Logger('Rulebook');
   private readonly compiled = new LRUCache<string, Rulebook>({ max: 20 });
+  /** Digests of other rulebooks than its own by which this release may judge. */
+  private readonly understood = new Set<string>();
 
   constructor(
     private readonly transactions: Transactions,
@@ -45,9 +48,14 @@ export class RulebookService {
     });
   }
 
-  /** The rulebook committed as in force now. */
+  /**
+   * The rulebook committed as in force now; `Unavailable` unless this release understands all of it. A review that passed over a stricter
+   * key would bear the digest all the same, and never be made again.
+   */
   async inForce(tx: Tx): Promise<Rulebook> {
-    return this.byDigest(tx, (await digestInForce(tx)) ?? this.shipped.digest);
+    const digest = await this.digestInForce(tx);
+    if (digest !== this.shipped.digest && !this.understood.has(digest)) this.understand(digest, await this.stored(tx, digest));
+    return this.byDigest(tx, digest);
   }
 
   async digestInForce(tx: Tx): Promise<string> {
@@ -68,13 +76,29 @@ export class RulebookService {
     return this.transactions.run(SYSTEM, (tx) => storedRulebooks(tx));
   }
 
+  /** For showing and replaying, not for judging: a replay tells by itself whether it came out the same, also after a rollback. */
   async byDigest(tx: Tx, digest: string): Promise<Rulebook> {
     const known = this.compiled.get(digest);
     if (known !== undefined) return known;
-    const content = await rulebookContent(tx, digest);
-    if (content === undefined) throw new Error(`rulebook ${digest} is not stored`);
-    const rulebook = compileRulebook(JSON.parse(content) as RulebookContent);
+    const rulebook = compileRulebook(await this.stored(tx, digest));
     this.compiled.set(digest, rulebook);
     return rulebook;
+  }
+
+  private async stored(tx: Tx, digest: string): Promise<RulebookContent> {
+    const content = await rulebookContent(tx, digest);
+    if (content === undefined) throw new Error(`rulebook ${digest} is not stored`);
+    return JSON.parse(content) as RulebookContent;
+  }
+
+  private understand(digest: string, content: RulebookContent): void {
+    try {
+      refuseUnknownWords(content);
+      this.compiled.set(digest, compileRulebook(content));
+    } catch (cause) {
+      const remedy = 'upgrade, or go back with COUNTRY_RISK_RULEBOOK_ROLLBACK';
+      throw new Unavailable(`this release does not understand rulebook ${digest}, which is in force: ${remedy}`, { cause });
+    }
+    this.understood.add(digest);
   }
 }

@@ -47,12 +47,18 @@ const LOST_CONNECTION =
 /** Connection exceptions, insufficient resources, shutdown, and what is worth trying again later: serialization, deadlock, timeouts. */
 const PASSING_STATE = /^(08|53|57P0|57014|55P03|40001|40P01|25006)/;
 
+/** This process cannot do the work now, and nothing is wrong with the work: it waits, as for a database that is away. */
+export class Unavailable extends Error {
+  override readonly name = 'Unavailable';
+}
+
 /** True when a database, broker or peer is away: the same request may succeed later, and nothing is wrong with it. */
 export function isUnavailable(error: unknown): boolean {
   const state = databaseErrorOf(error);
   if (state !== undefined) return PASSING_STATE.test(state.code);
   return chainOf(error).some(
     (link) =>
+      link instanceof Unavailable ||
       link.name === 'NoAnswer' ||
       (typeof link.code === 'string' && UNREACHABLE.has(link.code)) ||
       (typeof link.message === 'string' && LOST_CONNECTION.test(link.message)),
