@@ -3,7 +3,7 @@ import { getMetadataStorage, ValidationTypes } from 'class-validator';
 import { EVIDENCE_BASES, EVIDENCE_KINDS, EVIDENCE_OUTCOMES, ISSUER_ROLES } from './vocabulary/evidence.js';
 import { FACTS } from './vocabulary/facts.js';
 import type { FactDeclaration } from './vocabulary/facts.js';
-import { SAFEGUARDS, STANDINGS } from './vocabulary/safeguards.js';
+import { SAFEGUARD_OF_A_STATE, SAFEGUARDS, STANDINGS } from './vocabulary/safeguards.js';
 import { SERVICE_CODES } from './vocabulary/services.js';
 
 export type Schema = Readonly<Record<string, unknown>>;
@@ -63,7 +63,7 @@ const CODED_EVIDENCE: Schema = listOf({
     issuerRole: oneOf(ISSUER_ROLES),
     validFrom: DAY,
     validUntil: { type: ['string', 'null'], format: 'date' },
-    safeguards: listOf(oneOf(Object.keys(SAFEGUARDS))),
+    safeguards: listOf({ anyOf: [oneOf(Object.keys(SAFEGUARDS)), { type: 'string', pattern: SAFEGUARD_OF_A_STATE.source }] }),
     persons: listOf(UUID),
     writtenAt: { type: 'string', format: 'date-time' },
   },

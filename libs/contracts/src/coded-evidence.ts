@@ -2,14 +2,12 @@ import type { FieldProblem } from './coded-facts.js';
 import { isDay } from './day.js';
 import { isUuid } from './uuid.js';
 import { EVIDENCE_BASES, EVIDENCE_KINDS, EVIDENCE_OUTCOMES, ISSUER_ROLES } from './vocabulary/evidence.js';
-import { SAFEGUARDS } from './vocabulary/safeguards.js';
+import { isSafeguardCode } from './vocabulary/safeguards.js';
 
 const FIELDS = new Set(['kind', 'outcome', 'basis', 'issuerRole', 'validFrom', 'validUntil', 'safeguards', 'persons', 'writtenAt']);
 /** One form only: moments are compared as text. */
 const MOMENT = /^\d{4}-\d{2}-\d{2}T\d{2}:\d{2}:\d{2}\.\d{3}Z$/;
 const ISSUER_RULE = `must be one of ${ISSUER_ROLES.join(', ')}`;
-/** Codes of safeguards that a State adds to the core. */
-const OF_A_STATE = /^SG-[A-Z]{2}-[0-9]{2}$/;
 
 function recordProblems(record: unknown, at: string): FieldProblem[] {
   if (typeof record !== 'object' || record === null) return [{ pointer: at, rule: 'evidence', detail: 'must be an object' }];
@@ -38,9 +36,7 @@ function recordProblems(record: unknown, at: string): FieldProblem[] {
   );
   check(
     'safeguards',
-    safeguards === undefined ||
-      (Array.isArray(safeguards) &&
-        safeguards.every((code) => typeof code === 'string' && (Object.hasOwn(SAFEGUARDS, code) || OF_A_STATE.test(code)))),
+    safeguards === undefined || (Array.isArray(safeguards) && safeguards.every(isSafeguardCode)),
     'must be a list of safeguard codes',
   );
   check('persons', persons === undefined || (Array.isArray(persons) && persons.every(isUuid)), 'must be a list of person references');

@@ -5,10 +5,10 @@ import {
   EVIDENCE_KINDS,
   EVIDENCE_OUTCOMES,
   isDay,
+  isSafeguardCode,
   ISSUER_ROLES,
   isUuid,
   OWN_ACCOUNT,
-  SAFEGUARDS,
   SAYS_UNTIL_WHEN,
 } from '@safeguard/contracts';
 import type { EvidenceBasis, EvidenceKind, EvidenceOutcome, IssuerRole, Role } from '@safeguard/contracts';
@@ -64,7 +64,6 @@ const FIELDS = [
 ];
 export const MAX_EVIDENCE = 200;
 
-const isSafeguard = (code: unknown): code is string => typeof code === 'string' && Object.hasOwn(SAFEGUARDS, code);
 /** With version and variant, as the question that carries it demands: one that is refused there would leave the case without an answer for good. */
 const isPartnerId = (id: unknown): id is string => isUuid(id) && /^.{14}[1-8].{4}[89ab]/i.test(id);
 const isPersonName = (name: unknown): name is string => isUuid(name) || (typeof name === 'string' && PERSON_KEY.test(name));
@@ -140,7 +139,13 @@ function readSafeguards(reading: FieldReading, kinds: readonly EvidenceKind[], v
   }
   if (!isNote) return reading.refuse(at, 'evidence-safeguards', 'belongs to EV-34 only');
   const codes = reading.list(value, at, 46, (code, where) =>
-    reading.where(code, where, isSafeguard, 'evidence-safeguards', 'the code of a safeguard, SG-01 to SG-46'),
+    reading.where(
+      code,
+      where,
+      isSafeguardCode,
+      'evidence-safeguards',
+      'the code of a safeguard, SG-01 to SG-46, or of a State, as SG-IT-01',
+    ),
   );
   return codes !== undefined && codes.length === 0 ? reading.refuse(at, 'evidence-safeguards', 'must name a safeguard') : codes;
 }

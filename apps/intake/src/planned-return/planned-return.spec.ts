@@ -1068,6 +1068,16 @@ describe('evidence', () => {
     expect((await takeBack('sara.senior', issued, 4)).status).toBe(201);
   });
 
+  test('a senior note may answer a safeguard that a State adds', async () => {
+    const { caseRef } = await registered();
+    const note = (code: string) => record({ kind: 'EV-34', basis: 'issued', issuerRole: 'senior-officer', safeguards: [code] });
+    expect((await add(caseRef, note('SG-64'), 'sara.senior')).status).toBe(422);
+    expect((await add(caseRef, note('SG-IT-03'), 'sara.senior')).status).toBe(201);
+    expect((await intake.said('return.revised'))[0]!.body['evidence']).toContainEqual(
+      expect.objectContaining({ safeguards: ['SG-IT-03'] }),
+    );
+  });
+
   test('a senior note travels with the moment it was written, which nobody states and no later revision moves', async () => {
     const { caseRef } = await registered();
     const note = record({ kind: 'EV-34', basis: 'issued', issuerRole: 'senior-officer', safeguards: ['SG-10'] });

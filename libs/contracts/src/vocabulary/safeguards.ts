@@ -62,3 +62,10 @@ export const SAFEGUARDS = {
 
 export type SafeguardCode = keyof typeof SAFEGUARDS;
 export const SAFEGUARD_CODES = Object.keys(SAFEGUARDS) as SafeguardCode[];
+
+/** Codes of safeguards that a State adds to the core; which there are, only the rulebook knows. */
+export const SAFEGUARD_OF_A_STATE = /^SG-[A-Z]{2}-[0-9]{2}$/;
+
+/** Of the core, or of a State. */
+export const isSafeguardCode = (code: unknown): code is string =>
+  typeof code === 'string' && (Object.hasOwn(SAFEGUARDS, code) || SAFEGUARD_OF_A_STATE.test(code));
