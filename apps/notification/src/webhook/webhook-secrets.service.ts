@@ -35,7 +35,7 @@ export class WebhookSecrets {
     return secret;
   }
 
-  /** Newest first. */
+  /** Newest first. One on its way out that does not open is left out: a new secret mends a webhook whose key is lost. */
   async usable(webhookId: string, at: Date): Promise<string[]> {
     let known = this.remembered.get(webhookId);
     if (known === undefined) {
@@ -43,6 +43,13 @@ export class WebhookSecrets {
       this.remembered.set(webhookId, known);
     }
     const usable = known.filter(({ expiresAt }) => expiresAt === null || expiresAt > at);
-    return usable.map(({ sealed }) => this.box.open(placeOf(webhookId), sealed));
+    return usable.flatMap(({ sealed, expiresAt }) => {
+      try {
+        return [this.box.open(placeOf(webhookId), sealed)];
+      } catch (error) {
+        if (expiresAt === null) throw error;
+        return [];
+      }
+    });
   }
 }

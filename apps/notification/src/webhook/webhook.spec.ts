@@ -124,6 +124,18 @@ test('the audit log says where each receives, by a commitment, and what ends wit
   expect(JSON.stringify(logged)).not.toContain(new URL(receiver.url).host);
 });
 
+test('nothing leaves unsigned while the secret does not open, and a new one mends that at once', async () => {
+  const { receiver, path } = await receiving('mona.monitor');
+  await service.rows('UPDATE webhook_secret SET sealed = set_byte(sealed, 20, get_byte(sealed, 20) # 1)');
+  await service.send(attention());
+  await service.due();
+  expect(receiver.received).toEqual([]);
+  const { body } = await service.call('mona.monitor', 'post', `${path}/secret`);
+  service.clock.advance({ minutes: 2 });
+  await service.due();
+  expect(receiver.received.map((got) => verified(String(body.secret), got))).toEqual([true]);
+});
+
 test('while a secret changes over both sign; after a day the new one alone', async () => {
   const { receiver, secret, path } = await receiving('mona.monitor');
   const { body } = await service.call('mona.monitor', 'post', `${path}/secret`);
