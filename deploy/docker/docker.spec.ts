@@ -3,6 +3,7 @@ import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, 
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
+import { loadConfig } from '@safeguard/platform';
 import { getMetadataStorage } from 'class-validator';
 import { validate } from 'dockerfile-utils';
 import { parse } from 'yaml';
@@ -268,4 +269,23 @@ describe('make-env.sh', () => {
     const passwords = JSON.parse(text.replace(/\$\{(\w+):\?[^}]*\}/g, (_all, name: string) => values.get(name) ?? '')) as object;
     expect(Object.keys(passwords).toSorted()).toEqual(DATABASES.flatMap(({ roles }) => [...roles]).toSorted());
   });
+});
+
+test.each(SERVICES)('no pause of 0 switches a worker of %s off in production', async (name) => {
+  const classes = Object.values((await import(`../../apps/${name}/src/${name}.config.js`)) as Record<string, new () => object>);
+  const pauses = classes.flatMap((each) =>
+    Object.keys(new each())
+      .filter((key) => key.endsWith('_MS'))
+      .map((key) => ({ each, key })),
+  );
+  expect(pauses).not.toEqual([]);
+  process.env['NODE_ENV'] = 'production';
+  try {
+    for (const { each, key } of pauses) {
+      expect(() => loadConfig(each, { [key]: '0' })).toThrow(key);
+      expect(() => loadConfig(each, { [key]: '1000' })).not.toThrow(key);
+    }
+  } finally {
+    process.env['NODE_ENV'] = 'test';
+  }
 });

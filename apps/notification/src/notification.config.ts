@@ -1,4 +1,5 @@
 import { AuditLogConfig } from '@safeguard/audit';
+import { IsPositiveOutsideTests } from '@safeguard/platform';
 import { Type } from 'class-transformer';
 import { IsInt, IsJSON, IsOptional, IsString, IsUrl, Length, Matches, Max, Min } from 'class-validator';
 
@@ -26,5 +27,5 @@ export class NotificationConfig extends AuditLogConfig {
   /** From how many alerts of one kind within ten minutes they become one. */
   @Type(() => Number) @IsInt() @Min(2) @Max(10_000) readonly NOTIFICATION_STORM_SIZE: number = 20;
   /** How often deadlines and deliveries are looked at; 0 = never, for tests that do it themselves. */
-  @Type(() => Number) @IsInt() @Min(0) @Max(60_000) readonly NOTIFICATION_DUE_POLL_MS: number = 1_000;
+  @Type(() => Number) @IsInt() @IsPositiveOutsideTests() @Max(60_000) readonly NOTIFICATION_DUE_POLL_MS: number = 1_000;
 }

@@ -1,4 +1,5 @@
 import { AuditLogConfig } from '@safeguard/audit';
+import { IsPositiveOutsideTests } from '@safeguard/platform';
 import { Transform, Type } from 'class-transformer';
 import { IsBoolean, IsInt, IsOptional, IsString, IsUrl, Max, Min } from 'class-validator';
 
@@ -8,7 +9,7 @@ export class ReintegrationPartnerConfig extends AuditLogConfig {
   /** Trusted issuers of sign-in: a JSON list. */
   @IsString() readonly OIDC_ISSUERS!: string;
   /** How often deadlines are looked at, of which the shortest is hours; 0 = never, for tests that do it themselves. */
-  @Type(() => Number) @IsInt() @Min(0) @Max(60_000) readonly REINTEGRATION_PARTNER_DUE_POLL_MS: number = 5_000;
+  @Type(() => Number) @IsInt() @IsPositiveOutsideTests() @Max(60_000) readonly REINTEGRATION_PARTNER_DUE_POLL_MS: number = 5_000;
   /** Loads invented partners for demonstration at start. Never where real people are served. */
   @Transform(({ value }) => (value === 'true' ? true : value === 'false' ? false : (value as unknown)))
   @IsBoolean()

@@ -1,5 +1,5 @@
 import { plainToInstance } from 'class-transformer';
-import { getMetadataStorage, validateSync } from 'class-validator';
+import { getMetadataStorage, ValidateBy, validateSync } from 'class-validator';
 
 /** The start stops here. Names variables and rules, never contents: they may be secrets. */
 export class ConfigError extends Error {
@@ -22,3 +22,10 @@ export function loadConfig<T extends object>(configClass: new () => T, env: Node
   if (problems.length > 0) throw new ConfigError(problems);
   return Object.freeze(config);
 }
+
+/** For the pause of a worker: 0 switches it off, with health green. Only tests may, which do its work themselves. */
+export const IsPositiveOutsideTests = (): PropertyDecorator =>
+  ValidateBy({
+    name: 'isPositive',
+    validator: { validate: (value: number) => value > 0 || (value === 0 && process.env['NODE_ENV'] === 'test') },
+  });

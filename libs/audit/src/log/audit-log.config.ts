@@ -1,5 +1,6 @@
+import { IsPositiveOutsideTests } from '@safeguard/platform';
 import { Type } from 'class-transformer';
-import { IsInt, IsOptional, IsString, Length, Matches, Max, Min } from 'class-validator';
+import { IsInt, IsOptional, IsString, Length, Matches, Max } from 'class-validator';
 
 /** Every service that keeps an audit log is configured with these. */
 export class AuditLogConfig {
@@ -17,5 +18,5 @@ export class AuditLogConfig {
   @Length(1, 20_000)
   readonly AUDIT_SEND_TO?: string;
   /** How often entries are numbered and signed; 0 = never, for tests that do it themselves. */
-  @Type(() => Number) @IsInt() @Min(0) @Max(60_000) readonly AUDIT_EVERY_MS: number = 1_000;
+  @Type(() => Number) @IsInt() @IsPositiveOutsideTests() @Max(60_000) readonly AUDIT_EVERY_MS: number = 1_000;
 }
