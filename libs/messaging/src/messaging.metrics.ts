@@ -48,7 +48,9 @@ function depthGauge(name: string, help: string, valueOf: (depth: Depth) => numbe
     async collect() {
       const now = performance.now();
       if (asked === undefined || now - asked.at > FRESH_MS) asked = { at: now, depths: probeAll() };
-      for (const [service, depth] of await asked.depths) this.set({ service }, valueOf(depth));
+      const depths = await asked.depths;
+      this.reset(); // what cannot be asked has no value: the last one would say that all is well
+      for (const [service, depth] of depths) this.set({ service }, valueOf(depth));
     },
   });
 }

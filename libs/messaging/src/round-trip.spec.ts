@@ -72,6 +72,14 @@ test('metrics count what was published, handled and is waiting, by closed sets o
   expect(text).toMatch(/messaging_dead_letters\{service="country-risk"\} 0\n/);
 });
 
+test('what cannot be counted has no value, rather than its last one', async () => {
+  const isTold = async () => (await metrics.metrics()).includes('messaging_dead_letters{service="intake"}');
+  await until(isTold);
+  await db.query('ALTER TABLE dead_letter RENAME TO away');
+  await until(async () => !(await isTold()));
+  await db.query('ALTER TABLE away RENAME TO dead_letter');
+});
+
 test('a question is answered within its deadline', async () => {
   const question = messageOf(RiskReviewStandingQuestion, { caseRef: newId(), revision: 2, reviewId: newId() });
   const answer = await until(() =>

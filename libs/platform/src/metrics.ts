@@ -1,4 +1,4 @@
-import { collectDefaultMetrics, Counter, Histogram, Registry } from 'prom-client';
+import { collectDefaultMetrics, Counter, Gauge, Histogram, Registry } from 'prom-client';
 
 /** The registry behind `/metrics`. Labels are closed sets: no ids, no organisations. */
 export const metrics = new Registry();
@@ -17,5 +17,12 @@ export const dueWorkFailures = new Counter({
   name: 'due_work_failures_total',
   help: 'Portions of due work that failed, and cases that were set aside, by task.',
   labelNames: ['task'] as const,
+  registers: [metrics],
+});
+
+export const readinessCheckUp = new Gauge({
+  name: 'readiness_check_up',
+  help: 'The checks of /health/ready: 1 up, 0 down.',
+  labelNames: ['check'] as const,
   registers: [metrics],
 });

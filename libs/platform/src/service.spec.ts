@@ -338,10 +338,12 @@ describe('a service', () => {
     await http()
       .get('/health/ready')
       .expect(503, { status: 'not-ready', checks: { database: 'down' } });
+    expect((await http().get('/metrics')).text).toContain('readiness_check_up{check="database"} 0');
     app.get(ReadinessChecks).register('database', () => Promise.resolve());
     await http()
       .get('/health/ready')
       .expect(200, { status: 'ready', checks: { database: 'up' } });
+    expect((await http().get('/metrics')).text).toContain('readiness_check_up{check="database"} 1');
     await http().get('/health/live').expect(200);
   });
 

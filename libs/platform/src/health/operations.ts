@@ -1,5 +1,5 @@
 import type { NestFastifyApplication } from '@nestjs/platform-fastify';
-import { metrics } from '../metrics.js';
+import { metrics, readinessCheckUp } from '../metrics.js';
 import { openApiDocument } from '../http/open-api.js';
 import { ReadinessChecks } from './readiness-checks.js';
 
@@ -16,6 +16,8 @@ export function registerOperations(app: NestFastifyApplication, service: string)
     await reply.code(ready ? 200 : 503).send({ status: ready ? 'ready' : 'not-ready', checks });
   });
   fastify.get('/metrics', async (_request, reply) => {
+    const { checks } = await readiness.run();
+    for (const [check, state] of Object.entries(checks)) readinessCheckUp.set({ check }, state === 'up' ? 1 : 0);
     await reply.header('content-type', metrics.contentType).send(await metrics.metrics());
   });
   let document: unknown;
