@@ -24,7 +24,7 @@ export function dataLayout(env = process.env) {
     issuerKeyFile: at('secrets/issuer.key'),
     clientSecretFile: at('secrets/gateway-client.secret'),
     demoMachineKeyFile: at('secrets/demo-machine-key.json'),
-    startedWithFile: at('started-with'),
+    formerStartedWithFile: at('started-with'),
     postgres: at('postgres'),
     rabbitmq: at('rabbitmq'),
     logs: at('logs'),
@@ -47,6 +47,9 @@ function replaceFile(file, text) {
   renameSync(aside, file);
 }
 
+const readPasswords = ({ passwordsFile }) => (existsSync(passwordsFile) ? JSON.parse(readFileSync(passwordsFile, 'utf8')) : {});
+const writePasswords = ({ passwordsFile }, known) => replaceFile(passwordsFile, `${JSON.stringify(known, undefined, 2)}\n`);
+
 /**
  * Passwords of the database roles and the broker's user, the keys that seal personal data and accounts, and those that sign the
  * audit logs. With data on record and no secrets the start stops: a new key would leave every name and birth date unreadable, and every
@@ -55,7 +58,7 @@ function replaceFile(file, text) {
 export function secretsOf(layout) {
   // The passwords are written last: whoever has them had data, here or on a server of their own.
   const hasData = existsSync(join(dataFolder(layout.postgres), 'PG_VERSION')) || existsSync(layout.passwordsFile);
-  const known = existsSync(layout.passwordsFile) ? JSON.parse(readFileSync(layout.passwordsFile, 'utf8')) : {};
+  const known = readPasswords(layout);
   const ofIssuer = [layout.issuerKeyFile, auditKeyFile(layout.secrets, 'issuer')];
   for (const file of [layout.passwordsFile, layout.personKeyFile, ...auditKeyFiles(layout.secrets), layout.issuerKeyFile]) {
     // Data from before there was an issuer has none of its keys.
@@ -75,7 +78,7 @@ export function secretsOf(layout) {
   const missing = ['postgres', 'broker', 'notification-keys', ...DATABASE_ROLES].filter((name) => !known[name]);
   if (missing.length > 0) {
     for (const name of missing) known[name] = newPassword();
-    replaceFile(layout.passwordsFile, `${JSON.stringify(known, undefined, 2)}\n`);
+    writePasswords(layout, known);
   }
   for (const file of [layout.passwordsFile, layout.personKeyFile]) chmodSync(file, 0o600);
   return known;
@@ -87,18 +90,26 @@ export function secretsOf(layout) {
  */
 const WITH_STAND_IN = ['OIDC_ISSUERS', 'DATABASE_URL', 'AMQP_URL'];
 
-/** Their names, not their values. */
+/** Their names, not their values. With the passwords, since no restore does without those: a file of its own is left behind. */
 export function rememberSettings(layout, env) {
-  replaceFile(layout.startedWithFile, WITH_STAND_IN.flatMap((name) => (env[name] ? [`${name}\n`] : [])).join(''));
+  const known = readPasswords(layout);
+  const names = WITH_STAND_IN.filter((name) => env[name]).join(' ') || undefined;
+  if (known['started-with'] !== names) writePasswords(layout, { ...known, 'started-with': names });
+  rmSync(layout.formerStartedWithFile, { force: true });
 }
 
 export function refuseForgottenSettings(layout, env) {
-  const before = existsSync(layout.startedWithFile) ? readFileSync(layout.startedWithFile, 'utf8') : '';
+  refuseMissing(layout, env, readPasswords(layout)['started-with'] ?? '', `"started-with" in ${layout.passwordsFile}`);
+  const former = layout.formerStartedWithFile;
+  if (existsSync(former)) refuseMissing(layout, env, readFileSync(former, 'utf8'), former);
+}
+
+function refuseMissing(layout, env, before, place) {
   const forgotten = WITH_STAND_IN.filter((name) => before.includes(name) && !env[name]);
   if (forgotten.length === 0) return;
   throw new ForgottenSettings(
     `The data in ${layout.root} was last started with ${forgotten.join(', ')}, which this shell does not set. ` +
-      `Set it again; where you mean to go on without, take its line out of ${layout.startedWithFile}.`,
+      `Set it again; where you mean to go on without, take its name out of ${place}.`,
   );
 }
 
@@ -112,7 +123,7 @@ export function clearDataFolder(layout) {
     layout.logs,
     layout.mail,
     layout.files,
-    layout.startedWithFile,
+    layout.formerStartedWithFile,
   ]) {
     rmSync(path, { recursive: true, force: true });
   }

@@ -1,13 +1,14 @@
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { copyFileSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { clearDataFolder, dataLayout, refuseForgottenSettings, rememberSettings } from './data-folder.mjs';
+import { clearDataFolder, dataLayout, makeDataFolder, refuseForgottenSettings, rememberSettings } from './data-folder.mjs';
 
 describe('a data folder that ran with issuers and servers of yours', () => {
   const layout = dataLayout({ SAFEGUARD_DATA: mkdtempSync(join(tmpdir(), 'safeguard-settings-')) });
   const yours = { OIDC_ISSUERS: '[]', DATABASE_URL: 'postgres://127.0.0.1:1/x', AMQP_URL: 'amqp://127.0.0.1:1' };
   beforeEach(() => {
+    makeDataFolder(layout);
     rememberSettings(layout, yours);
   });
   afterAll(() => {
@@ -20,6 +21,19 @@ describe('a data folder that ran with issuers and servers of yours', () => {
       encoding: 'utf8',
     });
     expect([status, stdout]).toEqual([1, expect.stringContaining('was last started with OIDC_ISSUERS, ')]);
+  });
+
+  test('nor by a restore on another machine', () => {
+    const restored = dataLayout({ SAFEGUARD_DATA: join(layout.root, 'elsewhere') });
+    makeDataFolder(restored);
+    copyFileSync(layout.passwordsFile, restored.passwordsFile);
+    expect(() => refuseForgottenSettings(restored, {})).toThrow('OIDC_ISSUERS');
+  });
+
+  test('nor by an upgrade from a version that kept the names in a file of their own', () => {
+    clearDataFolder(layout);
+    writeFileSync(join(layout.root, 'started-with'), 'OIDC_ISSUERS\n');
+    expect(() => refuseForgottenSettings(layout, {})).toThrow('OIDC_ISSUERS');
   });
 
   test('misses each of them, until its data is cleared', () => {
