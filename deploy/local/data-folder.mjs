@@ -10,6 +10,7 @@ import { dataFolder, newPassword } from './postgres.mjs';
 const isRoot = () => process.getuid?.() === 0;
 
 export class MissingSecrets extends Error {}
+export class IgnoredSettings extends Error {}
 export class ForgottenSettings extends Error {}
 
 export function dataLayout(env = process.env) {
@@ -111,6 +112,23 @@ function refuseMissing(layout, env, before, place) {
     `The data in ${layout.root} was last started with ${forgotten.join(', ')}, which this shell does not set. ` +
       `Set it again; where you mean to go on without, take its name out of ${place}.`,
   );
+}
+
+/** Whoever exports one of these believes that it is in use, and would back up or replace the wrong secret. */
+export function refuseIgnoredSettings(layout, env) {
+  const usedInstead = {
+    NOTIFICATION_KEYS: `"notification-keys" in ${layout.passwordsFile}`,
+    INTAKE_PERSON_KEY_FILE: layout.personKeyFile,
+    GATEWAY_SESSION_KEY_FILE: layout.sessionKeyFile,
+    ISSUER_KEY_FILE: layout.issuerKeyFile,
+    AUDIT_KEY_FILE: auditKeyFile(layout.secrets, '<service>'),
+    INTAKE_KEYS_DATABASE_URL: 'safeguard_intake_keys beside the other databases',
+    INTAKE_FILES_FOLDER: layout.files,
+    ISSUER_SMTP_URL: 'NOTIFICATION_SMTP_URL',
+  };
+  const ignored = Object.entries(usedInstead).filter(([name]) => env[name]);
+  if (ignored.length === 0) return;
+  throw new IgnoredSettings(ignored.map(([name, used]) => `Unset ${name}: npm start does not read it, and uses ${used}.`).join('\n'));
 }
 
 /** Deletes what `npm start` made, and nothing else that may lie in the folder. */

@@ -36,6 +36,15 @@ describe('a data folder that ran with issuers and servers of yours', () => {
     expect(() => refuseForgottenSettings(layout, {})).toThrow('OIDC_ISSUERS');
   });
 
+  test('does not start with a secret in the shell that it would not use, and says where its own lies', () => {
+    const { status, stdout } = spawnSync(process.execPath, ['deploy/local/start.mjs'], {
+      env: { NOTIFICATION_KEYS: 'not-to-be-shown', ISSUER_KEY_FILE: 'mine.key', SAFEGUARD_DATA: layout.root },
+      encoding: 'utf8',
+    });
+    expect([status, stdout]).toEqual([1, expect.stringMatching(/Unset NOTIFICATION_KEYS.*passwords\.json.*Unset ISSUER_KEY_FILE/s)]);
+    expect(stdout).not.toContain('not-to-be-shown');
+  });
+
   test('misses each of them, until its data is cleared', () => {
     refuseForgottenSettings(layout, yours);
     for (const name of Object.keys(yours)) expect(() => refuseForgottenSettings(layout, { ...yours, [name]: '' })).toThrow(name);

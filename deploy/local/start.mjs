@@ -9,9 +9,11 @@ import {
   clearDataFolder,
   dataLayout,
   ForgottenSettings,
+  IgnoredSettings,
   makeDataFolder,
   MissingSecrets,
   refuseForgottenSettings,
+  refuseIgnoredSettings,
   rememberSettings,
   secretsOf,
 } from './data-folder.mjs';
@@ -112,6 +114,7 @@ async function claimPorts() {
 async function run(undo, flags, goOn) {
   const began = Date.now();
   const layout = dataLayout();
+  refuseIgnoredSettings(layout, process.env);
   makeDataFolder(layout);
   const lock = await takeLock(layout.root);
   undo.add('The lock', async () => lock.release());
@@ -176,9 +179,16 @@ async function main() {
     await starting;
   } catch (error) {
     if (stopping()) return; // what failed, failed because of the stop, which goes on
-    const expected = [UserError, AlreadyRunning, NothingToRunOn, MissingSecrets, ForgottenSettings, ProgramFailed, InstallRefused].some(
-      (kind) => error instanceof kind,
-    );
+    const expected = [
+      UserError,
+      AlreadyRunning,
+      NothingToRunOn,
+      MissingSecrets,
+      ForgottenSettings,
+      IgnoredSettings,
+      ProgramFailed,
+      InstallRefused,
+    ].some((kind) => error instanceof kind);
     say(`\n${paint(31, 'Not started.')} ${expected ? error.message : error.stack}`);
     await undo.run();
     process.exit(1);
