@@ -53,10 +53,10 @@ export class KeyHousekeepingService {
   /** After a rotation: wraps everything with the new key, while the old one still opens what is left. Returns how many. */
   async rewrap(): Promise<number> {
     await this.keys.rewrapSecret('root');
-    const { done, unreadable } = await this.keys.rewrap();
-    if (unreadable > 0) this.logger.error({ keys: done, unreadable }, 'some keys cannot be opened, and stay as they are wrapped');
-    else if (done > 0)
-      this.logger.log({ keys: done }, 'every key is wrapped by the current key-encryption key; earlier ones may be removed');
+    const { kek, done, unreadable } = await this.keys.rewrap();
+    // Never that another may go: a replica that is not restarted yet wraps back, and would say so of the new one.
+    if (unreadable > 0) this.logger.error({ kek, keys: done, unreadable }, 'some keys cannot be opened, and stay as they are wrapped');
+    else if (done > 0) this.logger.log({ kek, keys: done }, 'keys are wrapped anew, by the current key-encryption key of this replica');
     return done;
   }
 }

@@ -119,13 +119,13 @@ export class KeyStore {
     return bytes as Buffer;
   }
 
-  /** Wraps the keys of earlier key-encryption keys with the current one; says how many, and how many nothing opens. */
-  async rewrap(): Promise<{ readonly done: number; readonly unreadable: number }> {
+  /** Wraps the keys of earlier key-encryption keys with the current one; says which that is, how many, and how many nothing opens. */
+  async rewrap(): Promise<{ readonly kek: string; readonly done: number; readonly unreadable: number }> {
     const kek = await this.asked(() => this.wrapper.current());
     let [found, done] = [0, 0];
     for (let after: string | undefined; ;) {
       const page = await keysToRewrap(this.store, kek, after, REWRAPPED_AT_ONCE);
-      if (page.length === 0) return { done, unreadable: found - done };
+      if (page.length === 0) return { kek, done, unreadable: found - done };
       found += page.length;
       done += await this.rewrapReadable(page);
       after = page.at(-1)?.id;

@@ -101,7 +101,13 @@ test('rotation without a stop: old and new open side by side, and afterwards the
   await before.keep(made);
   const during = storeWith(new LocalWrapper(`${fresh}\n# the one before\n${old}`));
   expect((await during.open([made[0]!.id])).size).toBe(1);
-  await new KeyHousekeepingService(during, store, cases, clock).rewrap();
+  const housekeeping = new KeyHousekeepingService(during, store, cases, clock);
+  const logged: object[] = [];
+  Object.assign(housekeeping, { logger: { log: (about: object) => logged.push(about) } });
+  await housekeeping.rewrap();
+  const kek = await new LocalWrapper(fresh).current();
+  expect(logged).toEqual([{ kek, keys: 5 }]);
+  expect(await owner.query('SELECT kek FROM case_key UNION SELECT kek FROM store_secret')).toEqual([{ kek }]);
   const after = storeWith(new LocalWrapper(fresh));
   expect((await after.open(made.map(({ id }) => id))).get(made[4]!.id)).toEqual(made[4]!.bytes);
   expect(await after.secret('root')).toEqual(secret);
@@ -117,7 +123,7 @@ test('a damaged key, and one whose wrapping key is lost, keep no other from bein
   await storeWith(new LocalWrapper(old)).keep(made);
   await storeWith(new LocalWrapper(line())).keep([newKey()]);
   await owner.query('UPDATE case_key SET wrapped = $2 WHERE return_id = $1', [made[0]!.id, randomBytes(92)]);
-  expect(await storeWith(new LocalWrapper(`${fresh}\n${old}`)).rewrap()).toEqual({ done: 249, unreadable: 2 });
+  expect(await storeWith(new LocalWrapper(`${fresh}\n${old}`)).rewrap()).toMatchObject({ done: 249, unreadable: 2 });
   expect((await storeWith(new LocalWrapper(fresh)).open(made.slice(1).map(({ id }) => id))).size).toBe(249);
 });
 
@@ -126,8 +132,8 @@ test('a rotated transit key: everything is wrapped anew, earlier versions may be
   await storeWith(transitWrapper()).keep(made);
   transit.rotate();
   const keys = storeWith(transitWrapper());
-  expect(await keys.rewrap()).toEqual({ done: 5, unreadable: 0 });
-  expect(await keys.rewrap()).toEqual({ done: 0, unreadable: 0 });
+  expect(await keys.rewrap()).toMatchObject({ done: 5, unreadable: 0 });
+  expect(await keys.rewrap()).toMatchObject({ done: 0, unreadable: 0 });
   transit.forgetEarlier();
   expect((await keys.open(made.map(({ id }) => id))).size).toBe(5);
 });
