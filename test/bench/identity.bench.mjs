@@ -96,7 +96,9 @@ async function showPlan(superuser) {
 }
 
 async function list(source, keys) {
-  const vault = new IdentityVault(new KeyStore(keys, new LocalWrapper(randomBytes(32).toString('base64')), { now: () => new Date() }));
+  const vault = new IdentityVault(new KeyStore(keys, new LocalWrapper(randomBytes(32).toString('base64')), { now: () => new Date() }), {
+    open: () => randomBytes(32),
+  });
   await vault.onModuleInit();
   const runner = source.createQueryRunner();
   await runner.query(`SELECT set_config('app.organisation', $1, false), set_config('app.user_id', 'bench', false), set_config('app.roles', 'officer', false)`, ['authority-list']); // prettier-ignore

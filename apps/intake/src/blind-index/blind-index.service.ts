@@ -9,6 +9,7 @@ import { IdentityVault } from '../identity-vault/identity-vault.service.js';
 import type { CaseVault } from '../identity-vault/identity-vault.service.js';
 import type { SearchToken } from '../identity-vault/search-words.js';
 import { isUnreadable } from '../key-store/key-store.service.js';
+import { RootSecret } from '../key-store/root-secret.service.js';
 import { catchUpTokens, identitiesToCatchUp, identitiesToIndex, linkUnreadable, restoreTokens } from './blind-index.queries.js';
 import type { SealedIdentity } from './blind-index.queries.js';
 
@@ -33,6 +34,7 @@ export class BlindIndexService implements OnModuleInit {
   constructor(
     @InjectTransactions('worker') private readonly transactions: Transactions,
     private readonly vault: IdentityVault,
+    private readonly rootSecret: RootSecret,
     private readonly outbox: Outbox,
     private readonly clock: Clock,
   ) {}
@@ -80,11 +82,15 @@ export class BlindIndexService implements OnModuleInit {
       );
       rows = await identitiesToIndex(tx, rows.at(-1)?.returnId, RETURNS_AT_ONCE);
     }
-    if (persons === 0 && unreadable.length > 0)
+    if (persons === 0 && unreadable.length > 0 && !this.rootSecret.followsALoss)
       throw new Error(
         'The blind index is missing, and the key store opens nobody to make it from: restore the key store of this database.',
       );
-    return { persons, unreadable: unreadable.length, unlinked: persons === 0 ? [] : await linkUnreadable(tx, unreadable) };
+    return {
+      persons,
+      unreadable: unreadable.length,
+      unlinked: persons + unreadable.length === 0 ? [] : await linkUnreadable(tx, unreadable),
+    };
   }
 
   /** Of each person; null of whoever has no key, being erased since the dump. */

@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import type { OnModuleInit } from '@nestjs/common';
-import { Portions } from '@safeguard/platform';
+import { Clock, createService, Portions } from '@safeguard/platform';
 import { dumpOf, until } from '@safeguard/testing';
 import pg from 'pg';
 import { ActingIntake, REFUSE } from '../../test/acting-intake.js';
@@ -9,6 +9,8 @@ import { Connections } from '../../test/case-file.js';
 import type { CaseFile } from '../../test/case-file.js';
 import { ErasureService } from '../erasure/erasure.service.js';
 import { IdentityVault } from '../identity-vault/identity-vault.service.js';
+import { IntakeConfig } from '../intake.config.js';
+import { intakeOptions } from '../intake.service-options.js';
 import { KeyStore } from '../key-store/key-store.service.js';
 import { JoinedNames1776200000100 } from '../migrations/1776200000100-joined-names.js';
 import { NamesAsInPassports1777200000100 } from '../migrations/1777200000100-names-as-in-passports.js';
@@ -189,4 +191,58 @@ test('with a key store that opens nobody intake does not start: the first regist
   await intake.app.get(KeyStore).destroy(everybody.map(({ id }) => id));
   await rows('TRUNCATE person_token');
   await expect(intake.app.get(BlindIndexService).onModuleInit()).rejects.toThrow('restore the key store');
+});
+
+describe('the key store', () => {
+  let store: pg.Client;
+  const start = () => intake.app.get(IdentityVault).onModuleInit();
+  const NOT_OURS = 'The key store is empty, or not that of this database';
+  beforeAll(async () => {
+    store = new pg.Client({ connectionString: intake.keys.superUrl });
+    await store.connect();
+    await register(named('Known', '1981-01-02'));
+    await store.query('CREATE TEMP TABLE own_secret AS TABLE store_secret; CREATE TEMP TABLE own_key AS TABLE case_key');
+  });
+  beforeEach(() => store.query('DELETE FROM store_secret; DELETE FROM case_key'));
+  afterAll(() => store.end());
+
+  test.each([
+    ['by its mark', 'mark'],
+    ['at the upgrade, by its keys', 'NULL'],
+  ])('is known %s: an empty or a foreign one stops the start, and is left as it is', async (_, mark) => {
+    await rows(`UPDATE key_store SET mark = ${mark}`);
+    await expect(start()).rejects.toThrow(NOT_OURS);
+    expect((await store.query('TABLE store_secret')).rows).toEqual([]);
+    await intake.app.get(KeyStore).secret('root');
+    await expect(start()).rejects.toThrow(NOT_OURS);
+    await store.query('DELETE FROM store_secret; INSERT INTO store_secret TABLE own_secret; INSERT INTO case_key TABLE own_key');
+    await start();
+  });
+
+  test('is given up by the owner alone, once, for an empty one: everything is suspended, and work goes on', async () => {
+    const order = { country: 'AM', source: 'monitor', reasons: 'Written before the key store was lost.' };
+    expect((await intake.post('mona.monitor', '/api/suspensions', order)).status).toBe(201);
+    await expect(intake.acts.query('SELECT give_up_key_store()')).rejects.toThrow('permission denied');
+    const [config, keys] = [intake.app.get(IntakeConfig), intake.app.get(KeyStore)];
+    await rows('SELECT give_up_key_store()');
+    const foreign = { id: randomUUID(), bytes: Buffer.alloc(32) };
+    await keys.keep([foreign]);
+    await expect(start()).rejects.toThrow(NOT_OURS);
+    await keys.destroy([foreign.id]);
+
+    await intake.app.close();
+    await rows('TRUNCATE person_token'); // a dump that is older than every backup of the key store has no index either
+    Object.assign(intake, { app: await createService(intakeOptions(config), [[Clock, intake.clock]]) });
+    expect((await intake.get('mona.monitor', '/api/suspensions')).body.items).toEqual(
+      expect.arrayContaining([
+        expect.objectContaining({ country: 'AM', reasons: 'Unreadable: its key is lost.', endedAt: null }),
+        expect.objectContaining({ organisation: 'authority-north', mayEnd: true }),
+      ]),
+    );
+    expect((await intake.get('sara.senior', '/api/returns/assignees')).status).toBe(200);
+    await register(named('Anew', '1980-01-02'));
+    expect(await found('Olena Anew')).toHaveLength(1);
+    await store.query('DELETE FROM store_secret; DELETE FROM case_key');
+    await expect(start()).rejects.toThrow(NOT_OURS);
+  });
 });

@@ -9,6 +9,7 @@ import type { SealedRequest } from '../evidence-request/request-status.js';
 import type { Issuer } from '../evidence/read-evidence.js';
 import { isUnreadable, KeyStore } from '../key-store/key-store.service.js';
 import type { PlainKey } from '../key-store/key-wrapper.js';
+import { RootSecret } from '../key-store/root-secret.service.js';
 import type { Identity, PersonName, PersonNumber } from '../person/identity.js';
 import { CannotOpen, derivedKey, keyedDigest, openBytes, sealBytes, searchToken } from './case-cipher.js';
 import { newCaseKeys, newOwnKey, readCaseKeys } from './case-keys.js';
@@ -133,11 +134,14 @@ export class IdentityVault implements OnModuleInit {
   /** Of the purposes that every registration asks for: there are as many as organisations, and deriving one costs more than using it. */
   private readonly known = new Map<string, Buffer>();
 
-  constructor(private readonly store: KeyStore) {}
+  constructor(
+    private readonly store: KeyStore,
+    private readonly rootSecret: RootSecret,
+  ) {}
 
-  /** Fails the start when the key store cannot be opened: better no service than identities that nobody can open again. */
+  /** Fails the start when the key store cannot be opened, or is another: better no service than identities that nobody can open again. */
   async onModuleInit(): Promise<void> {
-    this.secret = await this.store.secret('root');
+    this.secret = await this.rootSecret.open();
   }
 
   private get root(): Buffer {

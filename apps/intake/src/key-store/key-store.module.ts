@@ -8,6 +8,7 @@ import { KEY_WRAPPER, KeyStore } from './key-store.service.js';
 import { KeyStoreWorker } from './key-store.worker.js';
 import type { KeyWrapper } from './key-wrapper.js';
 import { LocalWrapper } from './local-wrapper.js';
+import { RootSecret } from './root-secret.service.js';
 import { TransitWrapper } from './transit-wrapper.client.js';
 
 type Settings = Pick<
@@ -45,8 +46,14 @@ export class KeyStoreModule {
     return {
       module: KeyStoreModule,
       imports: [PersistenceModule.forRoot({ name: 'keys', url: config.INTAKE_KEYS_DATABASE_URL, entities: [], poolSize: 4 })],
-      providers: [{ provide: KEY_WRAPPER, useFactory: () => keyWrapperOf(config) }, KeyStore, KeyHousekeepingService, KeyStoreWorker],
-      exports: [KeyStore],
+      providers: [
+        { provide: KEY_WRAPPER, useFactory: () => keyWrapperOf(config) },
+        KeyStore,
+        RootSecret,
+        KeyHousekeepingService,
+        KeyStoreWorker,
+      ],
+      exports: [KeyStore, RootSecret],
     };
   }
 }

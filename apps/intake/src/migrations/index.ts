@@ -245,6 +245,7 @@ import { AnewAfterAHold1780700000400 } from './1780700000400-anew-after-a-hold.j
 import { EndedByAnAct1780800000000 } from './1780800000000-ended-by-an-act.js';
 import { AsItWasReviewed1780800000100 } from './1780800000100-as-it-was-reviewed.js';
 import { WithinItsCase1780800000200 } from './1780800000200-within-its-case.js';
+import { KnowTheKeyStore1780900000100 } from './1780900000100-know-the-key-store.js';
 
 /** Intake's schema, oldest first. */
 
@@ -493,6 +494,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   EndedByAnAct1780800000000,
   AsItWasReviewed1780800000100,
   WithinItsCase1780800000200,
+  KnowTheKeyStore1780900000100,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

@@ -7,7 +7,7 @@ import { Outbox } from '@safeguard/messaging';
 import { decodePosition, encodeCursor, recordAudit, recordList, SYSTEM, Transactions } from '@safeguard/persistence';
 import { Clock, FieldProblems, newId, Problem } from '@safeguard/platform';
 import { actingRole } from '../act/acting-role.js';
-import { IdentityVault } from '../identity-vault/identity-vault.service.js';
+import { IdentityVault, unlessLost } from '../identity-vault/identity-vault.service.js';
 import { DOCUMENT_REQUIRED, suspensionRefusals, UNKNOWN_AUTHORITY } from './suspension-refusal.js';
 import type { SuspensionAnswer, SuspensionEndDto, SuspensionOrderDto, SuspensionPage, SuspensionQuery } from './suspension.dto.js';
 import {
@@ -91,12 +91,17 @@ export class SuspensionService {
     const items = rows.map(({ orderedRole, ...row }) => ({
       ...row,
       mayEnd: row.endedAt === null && mayEnd(caller, { ...row, orderedRole }),
-      reasons: this.vault.openOrder(row.suspensionId, row.reasons),
-      document: row.document === null ? null : this.vault.openOrder(row.suspensionId, row.document),
-      endReasons: row.endReasons === null ? null : this.vault.openOrder(`${row.suspensionId}:end`, row.endReasons),
+      reasons: this.opened(row.suspensionId, row.reasons),
+      document: row.document === null ? null : this.opened(row.suspensionId, row.document),
+      endReasons: row.endReasons === null ? null : this.opened(`${row.suspensionId}:end`, row.endReasons),
     }));
     const last = items.length === limit ? items.at(-1) : undefined;
     return { items, next: last === undefined ? null : encodeCursor([last.orderedAt.toISOString(), last.suspensionId]) };
+  }
+
+  /** An order whose words went with a key store still binds, and hides no other. */
+  private opened(place: string, sealed: string): string {
+    return unlessLost(() => this.vault.openOrder(place, sealed)) ?? 'Unreadable: its key is lost.';
   }
 
   /** A court's order is one in the matter of somebody. */

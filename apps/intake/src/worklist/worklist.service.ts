@@ -2,7 +2,7 @@ import { Injectable } from '@nestjs/common';
 import type { Caller } from '@safeguard/identity';
 import { Transactions } from '@safeguard/persistence';
 import { Clock, newId } from '@safeguard/platform';
-import { IdentityVault } from '../identity-vault/identity-vault.service.js';
+import { IdentityVault, unlessLost } from '../identity-vault/identity-vault.service.js';
 import { narrowingOf } from '../planned-return/narrowing.js';
 import type {
   AssigneesView,
@@ -58,7 +58,7 @@ export class WorklistService {
       items: found.map(({ user, grade, sealedName }) => ({
         user,
         grade,
-        name: sealedName === null ? null : this.vault.openAccountName(user, sealedName),
+        name: sealedName === null ? null : (unlessLost(() => this.vault.openAccountName(user, sealedName)) ?? null),
       })),
     };
   }
