@@ -10,7 +10,7 @@ export function reasonsIn(language: string) {
     // An earlier file of the same person halts a return; the same person as signer is another matter. Causes name no guard, and no signer.
     const ofGuard = (guard ?? 'G-08') === 'G-08' && code === 'same-person' ? 'earlier-file' : code;
     // Whoever would be left behind is named by their case, which says nothing to a reader.
-    const name = guard === 'G-14' ? guard : ofGuard;
+    const name = guard === 'G-14' && code !== 'family-elsewhere' ? guard : ofGuard;
     const catalogue = CATALOGUES.find((ns) => i18next.exists(name, { lng: language, ns }));
     return catalogue === undefined ? name : t(`${catalogue}:${name}`);
   };

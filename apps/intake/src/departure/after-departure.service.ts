@@ -106,7 +106,7 @@ export class AfterDepartureService {
       if (partyId === null) throw new Problem('no-family', 409, 'This return belongs to no family.');
       if (standing.departure !== null) throw new Problem('already-departed', 409, 'A departure is on record.');
       const party = await this.cases.party(tx, standing);
-      requireGuardianHeard(party, dto);
+      await requireGuardianHeard(tx, standing, party, dto);
       const parent = dto.parent ?? null;
       const separates = dto.separates ?? true;
       if (parent === null ? !separates : !familyAdults(standing, party).includes(parent))

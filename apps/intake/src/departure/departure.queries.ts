@@ -3,7 +3,7 @@ import type { Tx } from '@safeguard/persistence';
 import type { LiveDeparture } from '../planned-return/case-standing.js';
 import { CUT_SHORT } from './cut-short.js';
 import type { Notification, Recheck } from './departure-obstacles.js';
-import type { LetGo } from './family.js';
+import type { FamilyElsewhere, LetGo } from './family.js';
 
 const KEPT = 'NOT EXISTS (SELECT FROM act a WHERE a.return_id = x.return_id AND a.retracts = x.act_id)';
 
@@ -85,6 +85,15 @@ export async function letGo(tx: Tx, returnId: string, journeyId: string | null):
     [returnId, journeyId],
   );
   return found ?? { gone: [], separated: [], boarded: [], withChildHere: [] };
+}
+
+/** Row-level security hides these from every other query here. */
+export async function familyElsewhere(tx: Tx, returnId: string): Promise<FamilyElsewhere> {
+  const [found] = await tx.query<[FamilyElsewhere]>(
+    'SELECT is_waited_for AS "isWaitedFor", child_stays AS "childStays", concerns_child AS "concernsChild" FROM family_elsewhere($1)',
+    [returnId],
+  );
+  return found;
 }
 
 /** The `with-parent` children that name this return as their parent, or name none and may be its children. */

@@ -1104,6 +1104,27 @@ describe('a family', () => {
     expect((await depart(mother)).body).toMatchObject({ state: 'departed' });
   });
 
+  test('G-14, SG-27: a child whose case another authority has is waited for, which only her own officers are told', async () => {
+    const [mother, child] = (await givenTravellers(2, { partyId: await family() }, { aboard: 1 })) as [CaseFile, CaseFile];
+    await intake.get('oskar.officer', '/api/returns');
+    expect((await intake.act('sara.senior', child, 'hand-over', { to: 'authority-south', ...REASONS })).status).toBe(200);
+    await addReview(intake.projections, child, { version: 2, revision: 2, child: true });
+    const shown = async (user: DemoUserName, { caseRef }: CaseFile) =>
+      codes((await intake.get(user, `/api/returns/${caseRef}/departure`)).body);
+    expect(await shown('olga.officer', mother)).toEqual(['family-elsewhere']);
+    expect(await shown('oskar.officer', child)).toContain('family-elsewhere');
+    expect(await shown('mona.monitor', mother)).toEqual([child.caseRef]);
+    const { rows } = await intake.acts.query('SELECT is_waited_for FROM family_elsewhere($1)', [child.returnId]);
+    expect(rows).toEqual([{ is_waited_for: false }]);
+    expect((await depart(mother)).body.obstacles).toEqual([{ code: 'family-elsewhere', guard: 'G-14' }]);
+    expect((await intake.act('sara.senior', mother, 'separation', REASONS)).body.errors).toMatchObject([{ rule: 'guardian-heard' }]);
+    await intake.act('sara.senior', mother, 'separation', HEARD);
+    await isKeptFor(mother, 'child-left-behind');
+    await isAssessed(mother);
+    expect((await depart(mother)).body).toMatchObject({ state: 'departed' });
+    expect(await shown('oskar.officer', child)).not.toContain('family-elsewhere');
+  });
+
   test('SG-27: a parent who travels along on the return of one child is not sent away from another either', async () => {
     const [leaving, staying] = (await givenTravellers(2, { partyId: await family() }, { aboard: 1 })) as [CaseFile, CaseFile];
     await addReview(intake.projections, staying, { version: 2, child: true });

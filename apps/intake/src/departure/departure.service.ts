@@ -22,9 +22,9 @@ import { RelatedCasesService } from '../same-person/related-cases.service.js';
 import type { DepartureDto, DepartureOutsideDto } from './departure.dto.js';
 import { departureObstacles, isStranded, isWaitedFor, leavesChildUnassessed } from './departure-obstacles.js';
 import type { DepartureRecord, FamilyMember } from './departure-obstacles.js';
-import { childrenOf, departureRecord, letGo, partyKind } from './departure.queries.js';
+import { childrenOf, departureRecord, familyElsewhere, letGo, partyKind } from './departure.queries.js';
 import type { StoredDepartureRecord } from './departure.queries.js';
-import { familyOf } from './family.js';
+import { familyOf, memberElsewhere } from './family.js';
 import { journeyObstacles } from './journey-obstacles.js';
 
 export interface Departed {
@@ -202,6 +202,7 @@ export class DepartureService {
     }
     const seenBy = async (one: CaseStanding) =>
       familyOf(one, party, journey?.returns, await letGo(tx, one.returnId, journey?.journeyId ?? null), cleared);
+    const hiddenFrom = async (one: CaseStanding) => memberElsewhere(await familyElsewhere(tx, one.returnId));
     const withChildren = async (one: CaseStanding): Promise<FamilyMember[]> => {
       const [family, children] = [await seenBy(one), await childrenOf(tx, one.returnId)];
       const seen: FamilyMember[] = [];
@@ -211,11 +212,14 @@ export class DepartureService {
         const isOwn = children.some(({ caseRef }) => caseRef === member.returnId);
         const isAsked = (isOwn || member.hasChildHere) && member.travelsAlong;
         // For whom it waits matters only where nothing of its own keeps it.
-        const others = isAsked && member.cleared ? (await seenBy(its)).filter(({ returnId }) => returnId !== one.caseRef) : [];
+        const others =
+          isAsked && member.cleared
+            ? [...(await seenBy(its)), await hiddenFrom(its)].filter(({ returnId }) => returnId !== one.caseRef)
+            : [];
         const keptAtTheGate = isAsked && isStranded(member, others);
         seen.push({ ...member, keptAtTheGate, stranded: isOwn && keptAtTheGate });
       }
-      return seen;
+      return [...seen, await hiddenFrom(one)];
     };
     // A separation frees one return only: the child would be through the gate, and its mother be kept for whoever stays.
     const parent = party.find(({ caseRef }) => caseRef === own.namedParent);

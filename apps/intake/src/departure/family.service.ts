@@ -11,7 +11,7 @@ import type { CaseStanding } from '../planned-return/case-standing.js';
 import { CaseStateService } from '../planned-return/case-state.service.js';
 import { RelatedCasesService } from '../same-person/related-cases.service.js';
 import type { FamilyDto, FamilyRemovalDto } from './departure.dto.js';
-import { joinFamily, partyKind, wasUntied } from './departure.queries.js';
+import { familyElsewhere, joinFamily, partyKind, wasUntied } from './departure.queries.js';
 import { familyAdults } from './family.js';
 
 const RIGHT = 'return.tie-family';
@@ -23,8 +23,14 @@ const toMonitors = (standing: CaseStanding, reason: string, at: Date): object =>
   raised('AL-37', standing, { at, subject: newId().slice(-12), reasons: [reason], audience: [{ role: 'monitor' }] });
 
 /** Whoever is not reviewed yet may be a child. */
-export function requireGuardianHeard(party: readonly CaseStanding[], { guardianHeard }: { readonly guardianHeard?: string }): void {
-  if (guardianHeard !== undefined || party.every(({ review }) => review?.child === false)) return;
+export async function requireGuardianHeard(
+  tx: Tx,
+  { returnId }: CaseStanding,
+  party: readonly CaseStanding[],
+  { guardianHeard }: { readonly guardianHeard?: string },
+): Promise<void> {
+  if (guardianHeard !== undefined) return;
+  if (party.every(({ review }) => review?.child === false) && !(await familyElsewhere(tx, returnId)).concernsChild) return;
   throw new FieldProblems([
     { pointer: '#/guardianHeard', rule: 'guardian-heard', detail: 'must say how the guardian was heard: a child is concerned' },
   ]);
@@ -92,7 +98,7 @@ export class FamilyService {
         const detail = 'must be the return of another adult of this family, with no child on it';
         throw new FieldProblems([{ pointer: '#/remove', rule: 'party', detail }]);
       }
-      requireGuardianHeard(party, dto);
+      await requireGuardianHeard(tx, standing, party, dto);
       const { actId } = await this.acts.record(tx, standing, {
         kind: 'untie-family',
         caller,

@@ -41,3 +41,19 @@ export function familyOf(
       hasChildHere: withChildHere.includes(other.caseRef),
     }));
 }
+
+/** All that an authority learns of the relatives whose cases others have. */
+export interface FamilyElsewhere {
+  readonly isWaitedFor: boolean;
+  readonly childStays: boolean;
+  /** One of them is a child, or may be. */
+  readonly concernsChild: boolean;
+}
+
+/** All of them as one member. It never leaves along: nobody here can book it, or ask whether its clearance stands (G-10). */
+export const memberElsewhere = ({ isWaitedFor, childStays }: FamilyElsewhere): FamilyMember => ({
+  returnId: 'family-elsewhere',
+  separated: !isWaitedFor,
+  hasChildHere: childStays,
+  ...{ ended: false, departed: false, cleared: false, travelsAlong: false, boarded: false, adult: false },
+});

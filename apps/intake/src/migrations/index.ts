@@ -246,6 +246,7 @@ import { EndedByAnAct1780800000000 } from './1780800000000-ended-by-an-act.js';
 import { AsItWasReviewed1780800000100 } from './1780800000100-as-it-was-reviewed.js';
 import { WithinItsCase1780800000200 } from './1780800000200-within-its-case.js';
 import { KnowTheKeyStore1780900000100 } from './1780900000100-know-the-key-store.js';
+import { FamilyElsewhere1780900000200 } from './1780900000200-family-elsewhere.js';
 
 /** Intake's schema, oldest first. */
 
@@ -495,6 +496,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   AsItWasReviewed1780800000100,
   WithinItsCase1780800000200,
   KnowTheKeyStore1780900000100,
+  FamilyElsewhere1780900000200,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),
