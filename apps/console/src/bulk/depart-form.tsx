@@ -1,6 +1,10 @@
 import { Button, Group, Stack, Text } from '@mantine/core';
+import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { client } from '../api/client.js';
+import { LeftAt } from '../journey/left-at.js';
+import { OWN_ZONE } from '../ui/time-zones.js';
+import { whenClocksShow } from '../ui/when-clocks-show.js';
 import { EachOutcome, orThrow, useEach } from './each.js';
 import type { Chosen } from './each.js';
 
@@ -8,22 +12,34 @@ import type { Chosen } from './each.js';
 export function DepartForm({ cases, onDone }: { readonly cases: readonly Chosen[]; readonly onDone: () => void }) {
   const { t } = useTranslation('bulk');
   const { run, outcomes, isRunning } = useEach();
+  const [hour, setHour] = useState({ local: '', zone: OWN_ZONE });
   const depart = ({ caseRef, revision }: Chosen): Promise<unknown> =>
     orThrow(
-      client.POST('/api/returns/{caseRef}/departure', { params: { path: { caseRef }, header: { 'If-Match': `"${revision}"` } }, body: {} }),
+      client.POST('/api/returns/{caseRef}/departure', {
+        params: { path: { caseRef }, header: { 'If-Match': `"${revision}"` } },
+        body: hour.local === '' ? {} : { happenedAt: whenClocksShow(hour.local, hour.zone) },
+      }),
     );
   return (
-    <Stack>
-      <Text>{t('depart-explained')}</Text>
-      <EachOutcome outcomes={outcomes} />
-      <Group>
-        <Button loading={isRunning} onClick={() => void run(cases, depart).then((isDone) => (isDone ? onDone() : undefined))}>
-          {t('depart')}
-        </Button>
-        <Button variant="default" onClick={onDone}>
-          {t('close')}
-        </Button>
-      </Group>
-    </Stack>
+    <form
+      onSubmit={(event) => {
+        event.preventDefault();
+        void run(cases, depart).then((isDone) => (isDone ? onDone() : undefined));
+      }}
+    >
+      <Stack>
+        <Text>{t('depart-explained')}</Text>
+        <LeftAt label={t('depart-when')} hour={hour} onChange={setHour} />
+        <EachOutcome outcomes={outcomes} />
+        <Group>
+          <Button type="submit" loading={isRunning}>
+            {t('depart')}
+          </Button>
+          <Button variant="default" onClick={onDone}>
+            {t('close')}
+          </Button>
+        </Group>
+      </Stack>
+    </form>
   );
 }

@@ -1,7 +1,7 @@
-import { instantOf } from '@safeguard/vocabulary/zone-time';
 import { api } from '../api/client.js';
 import type { components } from '../api/schema.js';
 import { OWN_ZONE } from '../ui/time-zones.js';
+import { whenClocksShow } from '../ui/when-clocks-show.js';
 import type { PlannedReturn } from './planned-return.js';
 import type { Act } from './possible-acts.js';
 
@@ -25,13 +25,6 @@ export const NO_DETAILS = {
 export type Details = typeof NO_DETAILS;
 type Outside = components['schemas']['DepartureOutsideDto'];
 type Retraction = components['schemas']['RetractionDto'];
-
-/** `2027-01-13T23:00` there, as an instant. */
-function whenClocksShow(local: string, zone: string): string {
-  const [day = '', time = ''] = local.split('T');
-  const [hours = 0, minutes = 0] = time.split(':').map(Number);
-  return instantOf({ day, minute: hours * 60 + minutes }, zone).toISOString();
-}
 
 export function useRareActs({ caseRef, revision }: PlannedReturn, readMarks: string[]) {
   const withdraw = api.useMutation('post', '/api/returns/{caseRef}/withdrawal');

@@ -15,6 +15,7 @@ import { ProblemNotice } from '../ui/problem-notice.js';
 import { JourneyForm } from './journey-form.js';
 import type { Destination } from './journey-form.js';
 import { isLastLook, LastLooks } from './last-looks.js';
+import { LeftEarlier } from './left-earlier.js';
 import { Planned } from './planned.js';
 
 const destinationOf = ({ facts }: PlannedReturn): Destination => ({
@@ -140,6 +141,7 @@ export function Departure({ planned }: { readonly planned: PlannedReturn }) {
   const prospect = api.useQuery('get', '/api/returns/{caseRef}/departure', { params: { path: { caseRef } } });
   const inDoubt = useHelpInDoubt(planned);
   if (prospect.data?.earliest === null && prospect.data.journeys.length === 0) return null;
+  const gone = prospect.data?.journeys.find(({ departsAt }) => Date.parse(departsAt) <= prospect.dataUpdatedAt);
   return (
     <section aria-labelledby="departure">
       <Title order={2} id="departure" mb="xs">
@@ -163,6 +165,7 @@ export function Departure({ planned }: { readonly planned: PlannedReturn }) {
             ) : (
               <FailedLooks planned={planned} prospect={found} />
             )}
+            {state === 'approved' && gone !== undefined && <LeftEarlier key={caseRef} planned={planned} journey={gone} />}
           </Stack>
         )}
       </Loaded>

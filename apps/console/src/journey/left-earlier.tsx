@@ -1,0 +1,40 @@
+import { Button, Fieldset, Stack, Text } from '@mantine/core';
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { api } from '../api/client.js';
+import type { PlannedReturn } from '../case/planned-return.js';
+import { ProblemNotice } from '../ui/problem-notice.js';
+import { OWN_ZONE } from '../ui/time-zones.js';
+import { whenClocksShow } from '../ui/when-clocks-show.js';
+import { LeftAt } from './left-at.js';
+import type { Journey } from './legs.js';
+
+/** For a journey that has left. It promises nothing: the hour is judged when it is sent. */
+export function LeftEarlier({ planned: { caseRef, revision }, journey }: { readonly planned: PlannedReturn; readonly journey: Journey }) {
+  const { t } = useTranslation('journey');
+  // Not filled in from the ticket: that a flight has left does not say that she was on it.
+  const [hour, setHour] = useState({ local: '', zone: journey.legs[0]?.departsZone ?? OWN_ZONE });
+  const depart = api.useMutation('post', '/api/returns/{caseRef}/departure');
+  return (
+    <form
+      onSubmit={(event) => {
+        event.preventDefault();
+        depart.mutate({
+          params: { path: { caseRef }, header: { 'If-Match': `"${revision}"` } },
+          body: { happenedAt: whenClocksShow(hour.local, hour.zone) },
+        });
+      }}
+    >
+      <Fieldset legend={t('earlier')}>
+        <Stack gap="xs">
+          <Text>{t('earlier.means')}</Text>
+          <LeftAt label={t('earlier.when')} required hour={hour} onChange={setHour} />
+          {depart.error !== null && <ProblemNotice error={depart.error} isWrite />}
+          <Button type="submit" variant="default" w="fit-content" loading={depart.isPending}>
+            {t('earlier.record')}
+          </Button>
+        </Stack>
+      </Fieldset>
+    </form>
+  );
+}
