@@ -9,9 +9,11 @@ import { BEFORE_DEPARTURE } from '../case/planned-return.js';
 import type { PlannedReturn } from '../case/planned-return.js';
 import { OneConsent } from '../oversight/consents.js';
 import { useReasons } from '../reasons/reasons.js';
+import { othersOfFamily } from '../travellers/family.js';
 import { comma, useFormat } from '../ui/format.js';
 import { Loaded } from '../ui/loading.js';
 import { ProblemNotice } from '../ui/problem-notice.js';
+import type { Relative } from './along.js';
 import { JourneyForm } from './journey-form.js';
 import type { Destination } from './journey-form.js';
 import { isLastLook, LastLooks } from './last-looks.js';
@@ -22,6 +24,8 @@ const destinationOf = ({ facts }: PlannedReturn): Destination => ({
   country: facts['destinationCountry'],
   region: facts['destinationRegion'],
 });
+
+const relativesOf = (planned: PlannedReturn) => (othersOfFamily(planned) as Relative[]).filter(({ state }) => BEFORE_DEPARTURE.has(state));
 
 type Prospect = components['schemas']['DepartureProspectView'];
 
@@ -117,7 +121,14 @@ function BeforeLeaving({ planned, prospect }: { readonly planned: PlannedReturn;
           </List.Item>
         ))}
       </List>
-      {isPlanning && <JourneyForm returns={[caseRef]} destination={destinationOf(planned)} onDone={() => setPlanning(false)} />}
+      {isPlanning && (
+        <JourneyForm
+          returns={[caseRef]}
+          relatives={relativesOf(planned)}
+          destination={destinationOf(planned)}
+          onDone={() => setPlanning(false)}
+        />
+      )}
     </div>
   );
 }
@@ -156,6 +167,7 @@ export function Departure({ planned }: { readonly planned: PlannedReturn }) {
                 key={journey.journeyId}
                 journey={journey}
                 caseRef={caseRef}
+                relatives={relativesOf(planned)}
                 destination={destinationOf(planned)}
                 canChange={BEFORE_DEPARTURE.has(state) || state === 'withdrawn' || state === 'refused'}
               />

@@ -11,6 +11,8 @@ import { useKept } from '../ui/kept.js';
 import { Loading } from '../ui/loading.js';
 import { ProblemNotice } from '../ui/problem-notice.js';
 import { OWN_ZONE, zoneOf, zonesWith } from '../ui/time-zones.js';
+import { Along, chosenOf } from './along.js';
+import type { Relative } from './along.js';
 import type { Journey } from './legs.js';
 
 const RegionSelect = lazy(async () => ({ default: (await import('../ui/region-select.js')).RegionSelect }));
@@ -93,25 +95,33 @@ function EndRegion({ leg, error, say }: { readonly leg: TypedLeg; readonly error
   );
 }
 
+interface Typed {
+  readonly legs: readonly TypedLeg[];
+  readonly over: number | undefined;
+  readonly along?: readonly string[];
+}
+
 interface Props {
   /** One that is changed; without it a new one is planned. */
   readonly journey?: Journey;
   /** The returns it serves: one person, a family, a charter. */
   readonly returns: readonly string[];
+  /** Who can be taken along on a new one. */
+  readonly relatives?: readonly Relative[];
   readonly destination: Destination;
   readonly onDone: () => void;
 }
 
 /** A journey as it stands on the ticket, with who receives the person at the end of each leg. */
-export function JourneyForm({ journey, returns, destination, onDone }: Props) {
+export function JourneyForm({ journey, returns, relatives = [], destination, onDone }: Props) {
   const { t } = useTranslation('journey');
   const countries = useCountries();
   // With the version that was typed over: whole legs are sent, and would undo what a colleague has changed since.
-  const [{ legs, over }, keepTyped, forget] = useKept<{ readonly legs: readonly TypedLeg[]; readonly over: number | undefined }>(
-    `journey ${journey?.journeyId ?? returns.join(' ')}`,
-    { legs: journey?.legs.map(typedOf) ?? [{ ...EMPTY_LEG, ...endAt(destination) }], over: journey?.version },
-  );
-  const keep = (typed: readonly TypedLeg[]): void => keepTyped({ legs: typed, over });
+  const [{ legs, over, along = [] }, keepTyped, forget] = useKept<Typed>(`journey ${journey?.journeyId ?? returns.join(' ')}`, {
+    legs: journey?.legs.map(typedOf) ?? [{ ...EMPTY_LEG, ...endAt(destination) }],
+    over: journey?.version,
+  });
+  const keep = (typed: readonly TypedLeg[]): void => keepTyped({ legs: typed, over, along });
   const zones = zonesWith(...legs.flatMap((leg) => [leg.departsZone, leg.arrivesZone]));
   const plan = api.useMutation('post', '/api/journeys');
   const change = api.useMutation('patch', '/api/journeys/{journeyId}', {
@@ -131,7 +141,8 @@ export function JourneyForm({ journey, returns, destination, onDone }: Props) {
     },
   });
   const save = async (): Promise<void> => {
-    if (journey === undefined) await plan.mutateAsync({ body: { legs: legsOf(legs), returns: [...returns] } });
+    if (journey === undefined)
+      await plan.mutateAsync({ body: { legs: legsOf(legs), returns: [...returns, ...chosenOf(relatives, along)] } });
     else {
       const { journeyId, version } = journey;
       const params = { path: { journeyId }, header: { 'If-Match': `"${over ?? version}"` } };
@@ -148,6 +159,7 @@ export function JourneyForm({ journey, returns, destination, onDone }: Props) {
       }}
     >
       <Stack>
+        <Along relatives={relatives} ticked={along} onChange={(ticked) => keepTyped({ legs, over, along: ticked })} />
         {legs.map((leg, index) => (
           <Fieldset key={index} legend={t('leg', { number: index + 1 })}>
             <SimpleGrid cols={{ base: 1, sm: 3 }}>

@@ -3,6 +3,8 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { api } from '../api/client.js';
 import { ProblemNotice } from '../ui/problem-notice.js';
+import { TakeAlong } from './along.js';
+import type { Relative } from './along.js';
 import { JourneyForm } from './journey-form.js';
 import type { Destination } from './journey-form.js';
 import { Legs } from './legs.js';
@@ -67,21 +69,30 @@ function CallOff({
 export function Planned({
   journey,
   caseRef,
+  relatives,
   destination,
   canChange,
 }: {
   readonly journey: Journey;
   readonly caseRef: string;
+  readonly relatives: readonly Relative[];
   readonly destination: Destination;
   readonly canChange: boolean;
 }) {
   const { t } = useTranslation('journey');
   const [isOpen, setOpen] = useState(false);
-  const [doing, setDoing] = useState<'change' | 'call-off' | 'take-off'>();
+  const [doing, setDoing] = useState<'change' | 'call-off' | 'take-off' | 'take-along'>();
   const [shownAt] = useState(() => Date.now());
   const others = (journey.returns ?? []).filter((other) => other !== caseRef);
+  const notOnIt = relatives.filter((relative) => journey.returns?.includes(relative.caseRef) === false);
   // Once it has left, it is called off for a no-show.
-  const canTakeOff = others.length > 0 && Date.parse(journey.departsAt) > shownAt;
+  const isAhead = Date.parse(journey.departsAt) > shownAt;
+  const acts = [
+    'change',
+    'call-off',
+    ...(isAhead && others.length > 0 ? (['take-off'] as const) : []),
+    ...(isAhead && notOnIt.length > 0 ? (['take-along'] as const) : []),
+  ] as const;
   const isDone = (): void => {
     setDoing(undefined);
     setOpen(false);
@@ -104,7 +115,7 @@ export function Planned({
             </Button>
           )}
           {canChange &&
-            (['change', 'call-off', ...(canTakeOff ? (['take-off'] as const) : [])] as const).map((act) => (
+            acts.map((act) => (
               <Button
                 key={act}
                 size="xs"
@@ -121,6 +132,7 @@ export function Planned({
       )}
       {form === 'change' && whole !== undefined && <JourneyForm journey={whole} returns={[]} destination={destination} onDone={isDone} />}
       {form === 'call-off' && <CallOff journey={journey} caseRef={caseRef} onDone={isDone} />}
+      {form === 'take-along' && <TakeAlong journey={journey} relatives={notOnIt} onDone={isDone} />}
       {form === 'take-off' && <TakeOff journey={journey} others={others} onDone={isDone} />}
     </Stack>
   );

@@ -5,7 +5,7 @@ import type { PlannedReturn } from '../case/planned-return.js';
 import { useFacts } from '../facts/facts.js';
 
 /** The other returns without which this one does not depart (G-14). */
-const othersOfFamily = ({ party, caseRef }: PlannedReturn) =>
+export const othersOfFamily = ({ party, caseRef }: PlannedReturn) =>
   party?.kind === 'family' ? party.members.filter((other) => other.caseRef !== caseRef) : [];
 
 /** Who can be named as a child's parent or taken out, and what tells them apart. No names: these are read with a purpose, which a case page has not. */
