@@ -4,10 +4,10 @@ import { PAGE_POLICY } from '../../apps/gateway/src/page/show-page.service.js';
 import { choicePage } from '../../apps/gateway/src/sign-in/sign-in-pages.js';
 import { Browser, SoftwareAuthenticator, until } from '@safeguard/testing';
 import type { Route } from 'playwright-core';
-import { baselineCase, dayFrom, inState, registered } from '../e2e/cases.js';
+import { baselineCase, dayFrom, inState, ready, registered } from '../e2e/cases.js';
 import { join } from '../e2e/invited.js';
 import { barriers, ConsoleInBrowser, show } from './browser.js';
-import { choose, saying } from './hands.js';
+import { choose, inLongList, saying } from './hands.js';
 import { findsNothing, LOOKS } from './looking.js';
 import { pagesWithoutAccount } from './without-account.js';
 
@@ -451,4 +451,79 @@ describe('who gets in, who no longer does, and who is called, in the console', (
     expect(evidence).toContainEqual(expect.objectContaining({ kind: 'EV-34', basis: 'issued' }));
     expect(evidence).toContainEqual(expect.objectContaining({ kind: 'EV-28', validUntil: '2099-01-01' }));
   });
+
+  // Last: three weeks go by.
+  test('a family is put on one journey, and its departure is recorded after the plane has landed', async () => {
+    const { mesh } = consoles;
+    const act = async (caseRef: string, what: string, body: object, by: 'olga.officer' | 'sara.senior' = 'olga.officer') =>
+      expect((await mesh.send(by, 'post', `/api/returns/${caseRef}/${what}`, body, 1)).body).toHaveProperty('state');
+    const reasons = 'We looked at the whole file again and it holds.';
+    const family = [await ready(mesh), await ready(mesh), await ready(mesh)] as const;
+    const [hers, sister, aunt] = family;
+    const brother = await registered(mesh, baselineCase(mesh));
+    for (const other of [sister, aunt, brother]) await act(hers, 'family', { with: other, reasons });
+    await mesh.get('oskar.officer', '/api/returns');
+    await act(brother, 'hand-over', { to: 'authority-south', reasons }, 'sara.senior');
+    for (const caseRef of family) {
+      await act(caseRef, 'decision', { outcome: 'approve', reasons });
+      await act(caseRef, 'notified', { told: ['person'], language: 'sq', understood: true, copyHandedOver: true });
+    }
+    const day = dayFrom(mesh, 21);
+    const page = await consoles.at('olga.officer', `/returns/${hers}`);
+    const journey = page.getByRole('region', { name: 'Journey', exact: true });
+    await journey.getByText(/another authority has the case of one of them/).waitFor();
+    await journey.getByRole('button', { name: 'Plan the journey' }).click();
+    await journey.getByLabel(sister.slice(-8)).check();
+    const leg = { From: 'Vienna', To: 'Tirana', 'Flight or carrier': 'XX 123', Organisation: 'ngo-harbour', Telephone: '+1 555 0100' };
+    for (const [name, value] of Object.entries(leg)) await journey.getByRole('textbox', { name, exact: true }).fill(value);
+    await journey.getByLabel('Country of departure').selectOption('AT');
+    await journey.getByLabel('Time zone of departure').selectOption('Europe/Vienna');
+    await journey.getByLabel('Leaves (local time)').fill(`${day}T06:00`);
+    await journey.getByLabel('Arrives (local time)').fill(`${day}T08:00`);
+    await journey.getByLabel('Who receives the person there?').fill('Duty desk');
+    await journey.getByRole('button', { name: 'Plan the journey' }).click();
+    await journey.getByRole('link', { name: sister.slice(-8) }).waitFor();
+    const add = journey.getByRole('button', { name: 'Add family to this journey' });
+    await add.click();
+    await journey.getByRole('checkbox').check();
+    expect(await barriers(page)).toEqual([]);
+    await add.click();
+    await journey.getByRole('link', { name: aunt.slice(-8) }).waitFor();
+    expect(await journey.getByText('Record the past departure').count()).toBe(0);
+
+    for (const caseRef of family) await act(caseRef, 'separation', { reasons, guardianHeard: 'Nobody is a child.' }, 'sara.senior');
+    await consoles.leaveAll();
+    await mesh.advance({ minutes: (Date.parse(`${day}T02:00:00Z`) - mesh.clock.now().getTime()) / 60_000 });
+    for (const caseRef of family)
+      for (const kind of ['consent', 'fitness', 'litigation', 'papers-and-plan'])
+        await act(caseRef, 'rechecks', { kind, outcome: 'holds' });
+    await mesh.advance({ hours: 6 });
+    const desk = await consoles.at('olga.officer', '/returns');
+    await desk.clock.setSystemTime(mesh.clock.now());
+    await show(desk, `/returns/${hers}`);
+    const earlier = desk.getByRole('group', { name: 'Has the person already left on this journey?' });
+    const leftAt = async (hour: string): Promise<void> => {
+      await earlier.getByLabel('When did the person leave?').fill(`${day}T${hour}`);
+      await earlier.getByRole('button').click();
+    };
+    await leftAt('08:15');
+    await earlier.getByText('The planned journey is at another time.').waitFor();
+    expect(await desk.getByText(saying('journey:nothing-left')).count()).toBe(0);
+    expect(await barriers(desk)).toEqual([]);
+    await leftAt('06:00');
+    await inState(mesh, hers, 'departed');
+
+    await show(desk, '/returns');
+    await desk.getByRole('button', { name: 'Choose several' }).click();
+    await inLongList(desk.getByLabel(`Choose case ${sister.slice(-8)}`), 'check');
+    await desk.getByRole('combobox', { name: 'What do you want to do for the chosen cases?' }).selectOption('depart');
+    await desk.getByRole('button', { name: 'Record the departures' }).click();
+    await desk.getByText('The planned journey is at another time.').waitFor();
+    await desk.getByLabel('When did they leave?').fill(`${day}T06:00`);
+    await desk.getByLabel('Time zone of departure').selectOption('Europe/Vienna');
+    await desk.getByRole('button', { name: 'Record the departures' }).click();
+    await inState(mesh, sister, 'departed');
+    const hours = `SELECT DISTINCT to_char(departed_at AT TIME ZONE 'Europe/Vienna', 'HH24:MI') AS hour FROM departure WHERE NOT outside`;
+    expect(await mesh.rows('intake', hours)).toEqual([{ hour: '06:00' }]);
+  }, 300_000);
 });

@@ -3,6 +3,7 @@ import { useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { problemOf } from '../api/problem.js';
+import { RefusedFor } from '../reasons/refused-for.js';
 import { Refusal } from '../refusals/refusal.js';
 
 /** A case as it was chosen. */
@@ -58,7 +59,14 @@ export function useEach() {
 function Reason({ outcome }: { readonly outcome: unknown }) {
   const { t } = useTranslation('bulk');
   const problem = problemOf(outcome);
-  return problem === undefined ? t('not-reached') : <Refusal problem={problem} />;
+  return problem === undefined ? (
+    t('not-reached')
+  ) : (
+    <>
+      <Refusal problem={problem} />
+      <RefusedFor error={outcome} />
+    </>
+  );
 }
 
 /** For each case whether it was done, and if not why. */

@@ -177,7 +177,9 @@ export function Departure({ planned }: { readonly planned: PlannedReturn }) {
             ) : (
               <FailedLooks planned={planned} prospect={found} />
             )}
-            {state === 'approved' && gone !== undefined && <LeftEarlier key={caseRef} planned={planned} journey={gone} />}
+            {state === 'approved' && found.obstacles.length > 0 && gone !== undefined && (
+              <LeftEarlier key={caseRef} planned={planned} journey={gone} />
+            )}
           </Stack>
         )}
       </Loaded>

@@ -3,6 +3,7 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { api } from '../api/client.js';
 import type { PlannedReturn } from '../case/planned-return.js';
+import { RefusedFor } from '../reasons/refused-for.js';
 import { ProblemNotice } from '../ui/problem-notice.js';
 import { OWN_ZONE } from '../ui/time-zones.js';
 import { whenClocksShow } from '../ui/when-clocks-show.js';
@@ -30,6 +31,7 @@ export function LeftEarlier({ planned: { caseRef, revision }, journey }: { reado
           <Text>{t('earlier.means')}</Text>
           <LeftAt label={t('earlier.when')} required hour={hour} onChange={setHour} />
           {depart.error !== null && <ProblemNotice error={depart.error} isWrite />}
+          <RefusedFor error={depart.error} />
           <Button type="submit" variant="default" w="fit-content" loading={depart.isPending}>
             {t('earlier.record')}
           </Button>

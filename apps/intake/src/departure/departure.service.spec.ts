@@ -602,6 +602,12 @@ describe('a family', () => {
     expect(both.map(({ body }) => body.state)).toEqual(['departed', 'departed']);
   });
 
+  test('G-14: is recorded after the landing by the hour at which it left, without a separation', async () => {
+    const files = await givenTravellers(2, { partyId: await family() });
+    await intake.clock.advance({ hours: 9 });
+    for (const file of files) expect((await depart(file, { happenedAt: `${travelDay}T10:00:00Z` })).body.state).toBe('departed');
+  });
+
   test('G-14: nobody leaves while another member is not cleared, unless a reasoned separation is on record', async () => {
     const [mother, child] = (await givenTravellers(2, { partyId: await family() })) as [CaseFile, CaseFile];
     await intake.act('mona.monitor', child, 'stop', { reasons: 'The child is ill.' }, {});
