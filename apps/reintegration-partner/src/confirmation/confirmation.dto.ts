@@ -1,4 +1,4 @@
-import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
+import { ApiProperty, ApiPropertyOptional, IntersectionType } from '@nestjs/swagger';
 import { DECLINE_REASONS, IsDay, SERVICE_CODES, SUPPORT_CONDITIONS } from '@safeguard/contracts';
 import type { DeclineReason, ServiceCode, SupportCondition } from '@safeguard/contracts';
 import { Type } from 'class-transformer';
@@ -81,10 +81,7 @@ export class SeenDto {
   @ApiPropertyOptional({ maxLength: 64 }) @IsOptional() @Matches(/^\w{1,64}$/) seen?: string;
 }
 
-export class ToldAgainDto extends ToldDto {
-  /** `confirmation.doubt.seen` of the request as it was read; needed only for a promise in doubt. */
-  @ApiPropertyOptional({ maxLength: 64 }) @IsOptional() @Matches(/^\w{1,64}$/) seen?: string;
-}
+export class ToldAgainDto extends IntersectionType(ToldDto, SeenDto) {}
 
 /** What a partner is told of its own confirmation. */
 export class ConfirmationView {
