@@ -1,4 +1,5 @@
 import { randomUUID } from 'node:crypto';
+import { EventEmitter, once } from 'node:events';
 import type { DemoUserName } from '@safeguard/identity';
 import { SIGNED, until } from '@safeguard/testing';
 import type { Page } from 'playwright-core';
@@ -30,7 +31,13 @@ async function left(mesh: Mesh): Promise<string> {
 /** A colleague changes the case while something is typed on this page, whose reader then goes on. */
 async function changedBeside(mesh: Mesh, page: Page, caseRef: string, body: object): Promise<void> {
   const { revision } = (await caseOf(mesh, caseRef)).body;
+  const history = new EventEmitter();
+  const isLetThrough = once(history, 'comes');
+  await page.route('**/timeline?*', (route) => isLetThrough.then(() => route.continue()));
   expect((await mesh.send('sara.senior', 'patch', `/api/returns/${caseRef}`, body, revision as number)).status).toBe(200);
+  // What is not shown yet cannot have been read.
+  await page.getByRole('button', { name: 'I have read it: go on', disabled: true }).waitFor();
+  history.emit('comes');
   await page.getByRole('button', { name: 'I have read it: go on' }).click();
 }
 

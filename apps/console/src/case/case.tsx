@@ -54,7 +54,7 @@ function Submitted({ planned: current, onHandedOver }: SubmittedProps) {
   useHistoryAsNewAs(caseRef, current.marks);
   return (
     <>
-      {current.revision > read && <ChangedMeanwhile caseRef={caseRef} read={read} readOn={readOn} />}
+      {current.revision > read && <ChangedMeanwhile planned={current} read={read} readOn={readOn} />}
       <Answer planned={planned} />
       <Steps planned={planned} />
       <EarlierFiles planned={planned} />

@@ -1,20 +1,20 @@
-import { Alert, Button, Stack, Text } from '@mantine/core';
+import { Text } from '@mantine/core';
 import { useQueryClient } from '@tanstack/react-query';
 import { useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Entry } from '../history/entry.js';
-import { Latest, useLatest } from '../history/latest.js';
 import { Family } from '../travellers/family.js';
+import { asRead } from '../ui/as-read.js';
 import { useKept } from '../ui/kept.js';
 import type { PlannedReturn } from './planned-return.js';
+import { ReadFirst } from './read-first.js';
 
 interface Read {
   readonly readMarks: string[];
   readonly readOn: () => void;
 }
 
-/** By form. What is typed outlives the screen, and so must what it was typed about. */
-const lastRead = new Map<string, string[]>();
+const lastRead = (form: string) => asRead<string[]>(`marks ${form}`);
 
 /**
  * As `useReadRevision`, for what raises no revision: the marks of the case when the form of this name was begun. By form and not by page,
@@ -25,13 +25,13 @@ export function useReadMarks(name: string, { marks }: PlannedReturn, beside = na
   const [typed] = useKept(name, fields);
   const [, show] = useState<object>();
   useEffect(() => {
-    if (typed === undefined) lastRead.set(name, marks);
+    if (typed === undefined) lastRead(name).set(marks);
   }, [name, marks, typed]);
   const readOn = (): void => {
-    lastRead.set(name, marks);
+    lastRead(name).set(marks);
     show({});
   };
-  return { readMarks: typed === undefined ? marks : (lastRead.get(name) ?? []), readOn };
+  return { readMarks: typed === undefined ? marks : (lastRead(name).get() ?? []), readOn };
 }
 
 /** While no news arrives the case is polled and its history is not: marks would be sent for acts that were never shown. */
@@ -52,22 +52,13 @@ export function Unread({ planned, readMarks, readOn }: Read & { readonly planned
   const { t } = useTranslation('case');
   const unread = planned.marks.filter((mark) => !readMarks.includes(mark)).join(' ');
   const isInHistory = /(act|stop|suspension):/.test(unread);
-  const { isSuccess, fetchStatus } = useLatest(planned.caseRef, isInHistory);
-  const isShown = !isInHistory || (isSuccess && fetchStatus === 'idle');
   if (unread === '') return null;
   const isMeant = ({ id, kind }: Entry): boolean =>
     unread.includes(id) || (kind === 'approval-suspended' && unread.includes('suspension:'));
   return (
-    <Alert color="yellow" role="alert" variant="outline" c="var(--mantine-color-text)" title={<Text fw={700}>{t('changed.title')}</Text>}>
-      <Stack gap="xs">
-        <Text size="sm">{t('changed.explained')}</Text>
-        {isInHistory && <Latest caseRef={planned.caseRef} isMeant={isMeant} otherwise={isShown && t('changed.in-history')} />}
-        {unread.includes('review:') && <Text size="sm">{t('changed.review')}</Text>}
-        <Family planned={planned} title={t('changed.relative')} isMeant={(caseRef) => unread.includes(`relative:${caseRef}`)} />
-        <Button size="xs" w="fit-content" disabled={!isShown} onClick={readOn}>
-          {t('changed.read')}
-        </Button>
-      </Stack>
-    </Alert>
+    <ReadFirst caseRef={planned.caseRef} isMeant={isInHistory ? isMeant : undefined} readOn={readOn}>
+      {unread.includes('review:') && <Text size="sm">{t('changed.review')}</Text>}
+      <Family planned={planned} title={t('changed.relative')} isMeant={(caseRef) => unread.includes(`relative:${caseRef}`)} />
+    </ReadFirst>
   );
 }

@@ -1,10 +1,15 @@
-import { Alert, Button, Stack, Text } from '@mantine/core';
 import { useQueryClient } from '@tanstack/react-query';
 import { useEffect, useState } from 'react';
-import { useTranslation } from 'react-i18next';
-import { Latest } from '../history/latest.js';
+import { useLatest } from '../history/latest.js';
+import { asRead } from '../ui/as-read.js';
 import { isTypedAbout } from '../ui/kept.js';
 import type { PlannedReturn } from './planned-return.js';
+import { ReadFirst } from './read-first.js';
+
+interface Read {
+  readonly read: number;
+  readonly readOn: () => void;
+}
 
 interface Answered {
   readonly caseRef?: string;
@@ -13,17 +18,16 @@ interface Answered {
   readonly changed?: boolean;
 }
 
-/** By case. What is typed outlives the screen, and so must what it was typed about. */
-const lastRead = new Map<string, number>();
+const lastRead = (caseRef: string) => asRead<number>(`revision ${caseRef}`);
 
 /**
  * The revision that the officer has read, for `If-Match`. The page shows every change as it comes; but while something is typed,
  * what was read stays what it was until the officer says so: nobody signs what somebody else changed a second ago.
  */
-export function useReadRevision({ caseRef, revision }: PlannedReturn): { readonly read: number; readonly readOn: () => void } {
+export function useReadRevision({ caseRef, revision }: PlannedReturn): Read {
   const queries = useQueryClient();
-  const [read, setRead] = useState(() => (isTypedAbout(caseRef) ? lastRead.get(caseRef) : undefined) ?? revision);
-  useEffect(() => void lastRead.set(caseRef, read), [caseRef, read]);
+  const [read, setRead] = useState(() => (isTypedAbout(caseRef) ? lastRead(caseRef).get() : undefined) ?? revision);
+  useEffect(() => lastRead(caseRef).set(read), [caseRef, read]);
   useEffect(
     () =>
       queries.getMutationCache().subscribe(({ mutation }) => {
@@ -41,36 +45,20 @@ export function useReadRevision({ caseRef, revision }: PlannedReturn): { readonl
 }
 
 /** For the second of two people on one case: what changed while they were writing. */
-export function ChangedMeanwhile({
-  caseRef,
-  read,
-  readOn,
-}: {
-  readonly caseRef: string;
-  readonly read: number;
-  readonly readOn: () => void;
-}) {
-  const { t } = useTranslation('case');
+export function ChangedMeanwhile({ planned: { caseRef, revision }, read, readOn }: Read & { readonly planned: PlannedReturn }) {
+  const { refetch } = useLatest(caseRef);
+  // While no news arrives the case is polled and its history is not.
+  useEffect(() => void refetch(), [refetch, revision]);
   return (
-    <Alert
-      color="yellow"
-      role="alert"
-      title={<Text fw={700}>{t('changed.title')}</Text>}
-      c="var(--mantine-color-text)"
-      variant="outline"
+    <ReadFirst
+      caseRef={caseRef}
+      isMeant={({ changed }) => typeof changed['revision'] === 'number' && changed['revision'] > read}
+      readOn={readOn}
       bg="var(--mantine-color-body)"
       pos="sticky"
       top={64}
       mah="45dvh"
       style={{ zIndex: 50, overflowY: 'auto' }}
-    >
-      <Stack gap="xs">
-        <Text size="sm">{t('changed.explained')}</Text>
-        <Latest caseRef={caseRef} isMeant={({ changed }) => typeof changed['revision'] === 'number' && changed['revision'] > read} />
-        <Button size="xs" w="fit-content" onClick={readOn}>
-          {t('changed.read')}
-        </Button>
-      </Stack>
-    </Alert>
+    />
   );
 }

@@ -160,7 +160,7 @@ export default function Findings({ planned }: { readonly planned: PlannedReturn 
       </Title>
       <Stack>
         <Text>{t('findings.explained')}</Text>
-        {planned.revision > read && <ChangedMeanwhile caseRef={planned.caseRef} read={read} readOn={readOn} />}
+        {planned.revision > read && <ChangedMeanwhile planned={planned} read={read} readOn={readOn} />}
         <AnyDocument planned={planned} kinds={kinds} />
         {isOpen ? (
           <FactsOfTheirs planned={{ ...planned, revision: read }} authors={authors} onDone={() => setOpen(false)} />
