@@ -177,6 +177,31 @@ describe('who and when', () => {
     }
   });
 
+  test.each([
+    ['favourable', { approved: true }],
+    ['adverse', { refusals: ['freer-decides'] }],
+  ])('an expired senior note bars its author, who takes it back: %s, then %j', async (outcome, then) => {
+    const [file, note] = [await intake.given(), randomUUID()];
+    await intake.outside.query(
+      `INSERT INTO evidence (return_id, evidence_id, revision, kind, outcome, basis, issuer_role, issuer_user, valid_from, valid_until, act_id)
+       VALUES ($1, $2, 1, 'EV-34', $3, 'issued', 'senior-officer', $4, current_date - 9, current_date - 2, $5)`,
+      [
+        file.returnId,
+        note,
+        outcome,
+        `${intake.issuer.issuers[0]!.issuer}|sara.senior`,
+        await act(intake.acts, file.returnId, 'add-evidence'),
+      ],
+    );
+    expect((await intake.act('sara.senior', file, 'decision', APPROVE)).body).toMatchObject({ refusals: ['note-author-decides'] });
+    expect((await intake.act('sara.senior', file, `evidence/${note}/retraction`, { reasons: REASONS })).body).toMatchObject({
+      revision: 2,
+    });
+    await addReview(intake.projections, file, { version: 2, revision: 2 });
+    await addRequest(intake.projections, file.returnId, 2, EIGHT);
+    expect((await intake.act('sara.senior', file, 'decision', APPROVE, { revision: 2 })).body).toMatchObject(then);
+  });
+
   test('a draft is not decided', async () => {
     const [returnId, caseRef] = [randomUUID(), randomUUID()];
     await intake.acts.query(

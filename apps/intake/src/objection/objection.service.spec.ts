@@ -352,6 +352,19 @@ describe('a stop', () => {
     expect(await intake.act('selim.senior', open, 'decision', APPROVE)).toMatchObject(refusedFor('freer-decides'));
   });
 
+  test('of each of two senior officers is ended by neither, but by a third or by the authority that takes the case', async () => {
+    const southern = { sub: 'southern.senior', organisation: 'authority-south', roles: ['senior-officer'] } as const;
+    await intake.get(southern, '/api/returns');
+    for (const third of ['sonja.senior', southern] as const) {
+      const [file, both, stopIds] = [await intake.given(), ['sara.senior', 'selim.senior'] as const, [] as unknown[]];
+      for (const user of both) stopIds.push((await intake.act(user, file, 'stop', REASONS, {})).body.stopId);
+      const ending = { ...REASONS, stopIds };
+      for (const user of both) expect(await intake.act(user, file, 'stop/end', ending)).toMatchObject({ body: { refusals: ['own-stop'] } });
+      if (third === southern) await intake.act('sara.senior', file, 'hand-over', { ...REASONS, to: southern.organisation });
+      expect((await intake.act(third, file, 'stop/end', ending, { revision: third === southern ? 2 : 1 })).status).toBe(200);
+    }
+  });
+
   test('that took the place of the one that was read is not ended by its reasons, and is shown to the authority alone', async () => {
     const file = await intake.given();
     await intake.act('mona.monitor', file, 'stop', { reasons: 'She is ill.' }, {});
