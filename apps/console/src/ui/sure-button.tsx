@@ -1,5 +1,5 @@
 import { Button, Group, Stack, Text } from '@mantine/core';
-import { useState } from 'react';
+import { useId, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 
 interface Props {
@@ -16,6 +16,7 @@ interface Props {
 export function SureButton({ label, about, consequence, isSending, act }: Props) {
   const { t } = useTranslation();
   const [isAsked, ask] = useState<boolean>();
+  const id = useId();
   if (isAsked !== true)
     return (
       <Button
@@ -31,11 +32,11 @@ export function SureButton({ label, about, consequence, isSending, act }: Props)
     );
   return (
     <Stack gap="xs" role="group" aria-label={`${label}: ${about}`} maw={320}>
-      <Text size="sm" id={`sure ${about}`}>
+      <Text size="sm" id={id}>
         {consequence}
       </Text>
       <Group gap="xs">
-        <Button size="xs" color="red" autoFocus aria-describedby={`sure ${about}`} loading={isSending} onClick={act}>
+        <Button size="xs" color="red" autoFocus aria-describedby={id} loading={isSending} onClick={act}>
           {t('sure')}
         </Button>
         <Button size="xs" variant="default" onClick={() => ask(false)}>
