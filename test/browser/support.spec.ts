@@ -251,10 +251,27 @@ describe('what decides who helps at the destination, in the console', () => {
     await who.getByLabel(saying('travellers:family')).fill('Married');
     await who.getByLabel('Date or year of birth').fill('1985');
     await who.getByRole('button', { name: 'Save' }).click();
+    const replace = who.getByRole('button', { name: /^Record as another person/ });
+    await replace.click();
+    await who.getByText(saying('travellers:replace-sure')).waitFor();
+    expect((await principal()).personRef).toBe(moved.find(({ role }) => role === 'principal')?.personRef);
+    await who.getByRole('button', { name: 'Yes, do it' }).click();
     await who.getByText('Ada Married').waitFor();
     await who.getByRole('button', { name: 'Save' }).waitFor({ state: 'detached' });
     await who.getByText('Ada Example').waitFor();
     await until(async () => (await correct.count()) === 3);
+    // Her child stays her child, and a yes is to what was asked about.
+    await who.getByText('Ben', { exact: true }).locator('xpath=following::button[1]').click();
+    for (const given of ['Karim', 'Tomas']) {
+      await who.getByLabel('Given names').fill(given);
+      await replace.waitFor({ state: 'detached' });
+      await who.getByRole('button', { name: 'Save' }).click();
+      await replace.waitFor();
+    }
+    await replace.click();
+    await who.getByRole('button', { name: 'Yes, do it' }).click();
+    await who.getByText('Tomas').waitFor();
+    expect((await caseNow()).persons.filter(({ relation }: { relation?: string }) => relation === 'child')).toHaveLength(2);
   });
 
   test('what is refused reads in the language of the page, beside the field and above the button', async () => {

@@ -7553,7 +7553,7 @@ export interface paths {
                     };
                     content?: never;
                 };
-                /** @description Problem (RFC 9457): `/problems/invalid-fields`, `/problems/not-found`, `/problems/revision-changed`, `/problems/revision-required`, `/problems/case-ended`, `/problems/not-submitted`, `/problems/senior-required`, `/problems/word-of-the-person` */
+                /** @description Problem (RFC 9457): `/problems/invalid-fields`, `/problems/not-found`, `/problems/revision-changed`, `/problems/revision-required`, `/problems/case-ended`, `/problems/not-submitted`, `/problems/senior-required`, `/problems/another-person`, `/problems/word-of-the-person` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -16015,6 +16015,7 @@ export interface components {
             asked?: string[];
             persons?: components["schemas"]["PersonBody"][];
             companionsKnown?: boolean;
+            correctionOnly?: boolean;
             evidence?: components["schemas"]["EvidenceBody"][];
             travelWindow?: components["schemas"]["TravelWindowBody"] | null;
             addedServices?: string[];

@@ -1,9 +1,12 @@
 import { Button, SimpleGrid, TextInput } from '@mantine/core';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { slugOf } from '../api/problem.js';
 import type { PlannedReturn } from '../case/planned-return.js';
 import type { Known } from '../oversight/known-person.js';
 import { useKeptOver } from '../ui/kept-over.js';
+import { ProblemNotice } from '../ui/problem-notice.js';
+import { SureButton } from '../ui/sure-button.js';
 import { EntryForm } from './entry-form.js';
 import { everybodyOf, useTravellers } from './who-travels.js';
 
@@ -56,12 +59,13 @@ function CorrectForm({ planned, personRef, known, onDone }: Props & { readonly o
   const { t } = useTranslation('travellers');
   const [first = {}, ...others] = known.names ?? [];
   const [typed, keep, forget] = useKeptOver(`correct ${planned.caseRef} ${personRef}`, asTyped(known));
-  const { correct, isPending, error } = useTravellers(planned);
+  const { correct, replace, reset, isPending, error } = useTravellers(planned);
+  const isAnother = slugOf(error) === 'another-person';
   const close = (): void => {
     forget();
     onDone();
   };
-  const send = async (): Promise<void> => {
+  const send = async (save = correct): Promise<void> => {
     const parts = { given: said(typed.given), family: said(typed.family) };
     // What another system wrote as one name is replaced by its parts once somebody knows them.
     const isSplit = parts.given !== undefined || parts.family !== undefined;
@@ -73,16 +77,20 @@ function CorrectForm({ planned, personRef, known, onDone }: Props & { readonly o
     const who = { names, birthDate: said(typed.birthDate), numbers: unlessEmpty(numbersOf(known, typed)) };
     // With no word of who it is, what was emptied would stay on file.
     const isEmptied = !saysWho(who) && saysWho(known);
-    await correct({ personRef, identity: { ...known, ...who, ...(isEmptied && { names: [] }), contact: contactOf(known, typed) } });
+    await save({ personRef, identity: { ...known, ...who, ...(isEmptied && { names: [] }), contact: contactOf(known, typed) } });
     close();
   };
   const field = (name: keyof typeof typed) => ({
     label: t(name),
     value: typed[name],
-    onChange: ({ currentTarget }: { currentTarget: { value: string } }) => keep({ ...typed, [name]: currentTarget.value }),
+    onChange: ({ currentTarget }: { currentTarget: { value: string } }) => {
+      // The question was about what stood here before.
+      if (isAnother) reset();
+      keep({ ...typed, [name]: currentTarget.value });
+    },
   });
   return (
-    <EntryForm label={t('correct')} action={t('save')} isPending={isPending} error={error} send={send} cancel={close}>
+    <EntryForm label={t('correct')} action={t('save')} isPending={isPending} error={isAnother ? null : error} send={send} cancel={close}>
       <SimpleGrid cols={{ base: 1, sm: 3 }}>
         <TextInput {...field('given')} />
         <TextInput {...field('family')} />
@@ -94,6 +102,18 @@ function CorrectForm({ planned, personRef, known, onDone }: Props & { readonly o
       {/* Emptied it would stay: a warning ends by what holds now. */}
       <TextInput {...field('safeWay')} maxLength={500} required={known.contact?.safeWay !== undefined} pattern=".*\S.*" />
       <TextInput {...field('address')} maxLength={500} />
+      {isAnother && (
+        <>
+          <ProblemNotice error={error} isWrite />
+          <SureButton
+            label={t('replace')}
+            about={`${typed.given} ${typed.family}`}
+            consequence={t('replace-sure')}
+            isSending={isPending}
+            act={() => void send(replace).catch(() => undefined)}
+          />
+        </>
+      )}
     </EntryForm>
   );
 }

@@ -83,17 +83,24 @@ export function useTravellers(planned: PlannedReturn) {
     await revise.mutateAsync({ params: { path: { caseRef }, header: { 'If-Match': `"${revision}"` } }, body });
   };
   const named = everybodyOf(planned).map(({ personRef, role }): PersonBody => ({ personRef, role }));
+  const allWith = (person: PersonBody): PersonBody[] =>
+    named.map((each) => (each.personRef === person.personRef ? { ...each, ...person } : each));
   return {
     isPending: revise.isPending,
     error: revise.error,
+    reset: revise.reset,
     /** Everybody who travels along, from those on record. */
     say: (change: (companions: readonly PersonBody[]) => readonly PersonBody[]): Promise<void> => {
       const [principal, companions] = [named.filter(({ role }) => role === 'principal'), named.filter(({ role }) => role !== 'principal')];
       return send({ persons: [...principal, ...change(companions)], companionsKnown: true });
     },
     /** Something of one of them; whether others travel along is said by it to nobody. */
-    correct: (person: PersonBody): Promise<void> =>
-      send({ persons: named.map((each) => (each.personRef === person.personRef ? { ...each, ...person } : each)) }),
+    correct: (person: PersonBody): Promise<void> => send({ persons: allWith(person), correctionOnly: true }),
+    /** What was refused as `another-person`. Nothing on file passes to that person: a child without its relation would have no parent. */
+    replace: (person: PersonBody): Promise<void> => {
+      const relation = companionsOf(planned).find(({ personRef }) => personRef === person.personRef)?.relation;
+      return send({ persons: allWith({ ...(typeof relation === 'string' && { relation }), ...person }) });
+    },
     /** Of the person concerned, what is asked of each. */
     correctPrincipal: (facts: Readonly<Record<string, string>>): Promise<void> => send({ facts }),
   };

@@ -109,6 +109,7 @@ export class PlannedReturnController {
     'case-ended',
     'not-submitted',
     'senior-required',
+    'another-person',
     'word-of-the-person',
   )
   revise(

@@ -195,6 +195,8 @@ export class PatchBody {
   @ApiPropertyOptional({ type: [PersonBody] }) persons?: PersonBody[];
   /** Where only the person is named: `true`, nobody travels along; `false`, children may. Left out, it stays as it is. */
   @ApiPropertyOptional() companionsKnown?: boolean;
+  /** `true`: 409 `another-person` where somebody on file would be replaced or taken off, which cannot be undone. */
+  @ApiPropertyOptional() correctionOnly?: boolean;
   @ApiPropertyOptional({ type: [EvidenceBody] }) evidence?: EvidenceBody[];
   @ApiPropertyOptional({ type: TravelWindowBody, nullable: true }) travelWindow?: TravelWindowBody | null;
   @ApiPropertyOptional({ type: [String] }) addedServices?: string[];

@@ -764,6 +764,18 @@ describe('revision', () => {
     expect(await after(3, ended)).toEqual({ ...who, ...ended });
   });
 
+  test('what is meant as a correction only makes nobody another person', async () => {
+    const born = (birthDate: string) => ({ persons: [{ role: 'principal', identity: { names: [{ full: 'Day Mistyped' }], birthDate } }] });
+    const { caseRef, persons } = await registered(baseline(born('1998-04')));
+    expect((await patch(caseRef, 1, { ...born('1998-04-03'), correctionOnly: true })).body).toMatchObject({ revision: 2, persons });
+    const swapped = { ...born('1998-03-04'), correctionOnly: true };
+    expect((await patch(caseRef, 2, swapped)).body.type).toBe('/problems/senior-required');
+    const { body } = await patch(caseRef, 2, swapped, 'sara.senior');
+    expect(body).toMatchObject({ status: 409, type: '/problems/another-person', persons: [persons[0]!.personRef] });
+    expect((await patch(caseRef, 2, { ...swapped, correctionOnly: 'true' }, 'sara.senior')).status).toBe(422);
+    expect((await patch(caseRef, 2, { ...swapped, correctionOnly: false }, 'sara.senior')).body.revision).toBe(3);
+  });
+
   test('only a senior officer puts somebody else on a file, and the papers of the first say nothing about the second', async () => {
     const identity = { names: [{ full: 'Olena Invented' }], birthDate: '1999-01-01' };
     const { caseRef, persons } = await registered(baseline({ persons: [{ role: 'principal', identity }] }));

@@ -21,6 +21,8 @@ export interface ReturnPatch {
   readonly persons?: readonly PersonInput[];
   /** With `persons`: whether they are everybody who travels. Who only corrects a name has not said so. */
   readonly companionsKnown?: boolean;
+  /** Nobody is meant to leave the return by it, or to become another person. */
+  readonly correctionOnly?: boolean;
   readonly addedServices?: readonly ServiceCode[];
   readonly placesOfRisk?: readonly PlaceOfRisk[];
   readonly evidence: readonly EvidenceInput[];
@@ -31,7 +33,18 @@ export interface ReturnPatch {
   readonly wantsTracing?: boolean;
 }
 
-const FIELDS = ['facts', 'asked', 'travelWindow', 'persons', 'companionsKnown', 'addedServices', 'placesOfRisk', 'evidence', 'act'];
+const FIELDS = [
+  'facts',
+  'asked',
+  'travelWindow',
+  'persons',
+  'companionsKnown',
+  'correctionOnly',
+  'addedServices',
+  'placesOfRisk',
+  'evidence',
+  'act',
+];
 /** What those who look after one person may change: what they establish, with its evidence. */
 const OUTSIDERS_FIELDS = ['facts', 'asked', 'evidence', 'act'];
 /** Records are added without a revision read, and what changes beside a finding is taken for its effect and for nobody's warning. */
@@ -86,6 +99,7 @@ export function readPatch(
   const companionsKnown = readCompanionsKnown(reading, fields, persons, '');
   if (fields['companionsKnown'] !== undefined && persons === undefined)
     reading.refuse('/companionsKnown', 'persons', 'is said together with persons');
+  const correctionOnly = reading.field(fields, 'correctionOnly', '', (flag, at) => reading.boolean(flag, at));
   const addedServices = reading.field(fields, 'addedServices', '', (list, at) => readServices(reading, list, at));
   const placesOfRisk = reading.field(fields, 'placesOfRisk', '', (list, at) => readPlaces(reading, list, at));
   return {
@@ -94,6 +108,7 @@ export function readPatch(
     ...(travelWindow === undefined ? {} : { travelWindow }),
     ...(persons === undefined ? {} : { persons }),
     ...(typeof fields['companionsKnown'] === 'boolean' ? { companionsKnown } : {}),
+    ...(correctionOnly === undefined ? {} : { correctionOnly }),
     ...(addedServices === undefined ? {} : { addedServices }),
     ...(placesOfRisk === undefined ? {} : { placesOfRisk }),
     evidence: reading.field(fields, 'evidence', '', (list, at) => readEvidence(reading, list, at, { ...context, latestTravel })) ?? [],

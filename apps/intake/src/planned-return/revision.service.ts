@@ -64,7 +64,7 @@ export class RevisionService {
     private readonly tracing: TracingEndService,
   ) {}
 
-  /** `not-found` 404, `revision-changed` 412, `senior-required` 403, `case-ended` and `word-of-the-person` 409, `invalid-fields` 422. */
+  /** `not-found` 404, `revision-changed` 412, `senior-required` 403, `case-ended`, `another-person` and `word-of-the-person` 409, `invalid-fields` 422. */
   revise(caller: Caller, of: Omit<OfCase, 'right'>, revising: Revising, body: unknown): Promise<Revised & CaseAnswer> {
     const right = { ...of, right: revising.right };
     const read = (standing: CaseStanding, now: Date): ReturnPatch => {
@@ -121,7 +121,7 @@ export class RevisionService {
     if (next.after.evidence.length > MAX_RECORDS && next.added.some(({ outcome }) => outcome === 'favourable'))
       throw new Problem('too-much-evidence', 409, 'Take back what no longer counts first.');
     const before = endsTracing ? { ...next.before, addedServices: withTracing(opened.file.addedServices, false) } : next.before;
-    refuseLeavingSomebodyOut(caller, opened, next);
+    refuseLeavingSomebodyOut(caller, opened, next, stated);
     const unsaid = revising.isAfterNo === true ? [] : await overruling(tx, { caller, revising, outsider }, asked, next);
     const dropped = (await graveEntriesGone(tx, asked, next)).filter((entry) => outsider === null || !isEntryOf(entry, outsider));
     refuseDroppingGrave(caller, dropped, next, today);

@@ -7,6 +7,7 @@ import type { OpenedCase } from './case-file.service.js';
 import type { CaseStanding } from './case-standing.js';
 import { personsLeftOut } from './next-revision.js';
 import type { NextRevision } from './next-revision.js';
+import type { ReturnPatch } from './read-patch.js';
 
 export const AUTHORITY: readonly string[] = ['officer', 'senior-officer'];
 
@@ -24,12 +25,14 @@ export function refuseTakingBack({ userId, organisation, roles }: Caller, standi
 
 /**
  * Whoever is taken off a return takes safeguards along (a child its determination): a senior officer answers for it. So for a name that
- * makes somebody else of a person on file.
+ * makes somebody else of a person on file. It cannot be undone, so it is not done for whoever meant a correction only.
  */
-export function refuseLeavingSomebodyOut(caller: Caller, opened: OpenedCase, next: NextRevision): void {
+export function refuseLeavingSomebodyOut(caller: Caller, opened: OpenedCase, next: NextRevision, { correctionOnly }: ReturnPatch): void {
   const persons = personsLeftOut(opened.file, next);
   if (persons.length > 0 && !mayDoPart('leave-somebody-out', caller.roles))
     throw new Problem('senior-required', 403, 'A senior officer takes persons off a return, or puts somebody else in their place.', {
       persons,
     });
+  if (persons.length > 0 && correctionOnly === true)
+    throw new Problem('another-person', 409, 'This is more than a correction: papers and consents would count no more.', { persons });
 }
