@@ -242,6 +242,11 @@ describe('the key store', () => {
     expect((await intake.get('sara.senior', '/api/returns/assignees')).status).toBe(200);
     await register(named('Anew', '1980-01-02'));
     expect(await found('Olena Anew')).toHaveLength(1);
+    // By the clock of the service, which named her.
+    await rows(`UPDATE key_store SET given_up_at = (SELECT max(changed_at) FROM person_identity) - interval '1 ms'; TRUNCATE person_token`);
+    await store.query('DELETE FROM case_key');
+    await start();
+    await expect(intake.app.get(BlindIndexService).onModuleInit()).rejects.toThrow('restore the key store');
     await store.query('DELETE FROM store_secret; DELETE FROM case_key');
     await expect(start()).rejects.toThrow(NOT_OURS);
   });

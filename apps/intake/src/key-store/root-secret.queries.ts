@@ -2,7 +2,7 @@ import type { DataSource } from 'typeorm';
 
 export interface KnownKeyStore {
   readonly mark: string | null;
-  /** The owner has said, at some time, that a key store is gone for good. */
+  /** The owner has said that a key store is gone for good, and nobody was named since. */
   readonly wasGivenUp: boolean;
   /** While there is no mark: some of those on file. */
   readonly personRefs: readonly string[];

@@ -16,7 +16,8 @@ INSERT INTO key_store DEFAULT VALUES;
 -- Persons of every age: an older key store lacks the latest, and a newer one those who were erased since.
 CREATE FUNCTION known_key_store(OUT mark text, OUT was_given_up boolean, OUT person_refs uuid[]) SECURITY DEFINER ${PLPGSQL} AS $$
 BEGIN
-  SELECT k.mark, k.given_up_at IS NOT NULL INTO STRICT mark, was_given_up FROM public.key_store k;
+  SELECT k.mark, k.given_up_at IS NOT NULL AND (k.mark IS NULL OR NOT EXISTS (SELECT FROM public.person_identity i WHERE i.changed_at > k.given_up_at))
+    INTO STRICT mark, was_given_up FROM public.key_store k;
   person_refs := ARRAY(SELECT i.person_ref FROM public.person_identity i WHERE mark IS NULL ORDER BY md5(i.person_ref::text) LIMIT 5000);
 END $$;
 

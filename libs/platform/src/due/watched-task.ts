@@ -37,7 +37,7 @@ export class WatchedTask {
   }
 
   private failed(error: unknown, subject?: string): void {
-    if (isOutage(error)) this.logger.warn({ task: this.name }, 'due work waits for the database');
+    if (isOutage(error)) this.logger.warn({ task: this.name, err: error }, 'due work waits');
     else this.logger.error({ task: this.name, subject, err: error }, 'due work failed');
     dueWorkFailures.inc({ task: this.name });
     this.trouble.happened();
