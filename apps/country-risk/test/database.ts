@@ -8,6 +8,7 @@ export async function databaseWithoutNeighbours(): Promise<TestDatabase> {
   const database = await testDatabase('country-risk', MIGRATIONS);
   const owner = new pg.Client({ connectionString: database.ownerUrl });
   await owner.connect();
-  await owner.query('ALTER TABLE outbox DROP CONSTRAINT outbox_own_voice').finally(() => owner.end());
+  await owner.query('ALTER TABLE outbox DROP CONSTRAINT outbox_own_voice');
+  await owner.end();
   return database;
 }

@@ -54,7 +54,7 @@ type Cause = 'sign-out' | 'sign-out-everywhere' | 'next-sign-in' | 'issuer' | 'r
 type Sealed = Tokens & Pick<AccessContext, 'organisation' | 'roles'>;
 type Bound = Pick<OpenSession, 'secret' | 'issuer' | 'userId' | 'endsAt'>;
 
-/** Whoever can write the row cannot have its refresh token sent to another issuer, hide it from a sign-out or make it last. */
+/** Whoever can write the row cannot have its refresh token sent to another issuer, or make it outlast its hours. */
 const boundTo = ({ secret, issuer, userId, endsAt }: Bound): string => JSON.stringify([secret, issuer, userId, endsAt]);
 
 const PURPOSE = 'session';

@@ -1,4 +1,4 @@
-import { GRAVE_FACTS, graveFactsGone } from './grave-facts.js';
+import { GRAVE_FACTS, graveEntries, graveFactsGone } from './grave-facts.js';
 import { isWarning, paperFor } from './warnings.js';
 
 test.each(Object.entries(GRAVE_FACTS))('%s is a warning that some paper can answer', (name, values) => {
@@ -6,8 +6,39 @@ test.each(Object.entries(GRAVE_FACTS))('%s is a warning that some paper can answ
   expect(paperFor(name)).toMatch(/^EV-/);
 });
 
-test('each person’s own value counts, and growing up takes nothing off', () => {
-  const of = (companion: string, value: string) => ({ name: 'bestInterestsOutcome', companion, value });
-  const before = ['a', 'b', 'c'].map((child) => of(child, 'against-return'));
-  expect(graveFactsGone(before, [of('a', 'against-return'), of('b', 'pending'), of('c', 'not-a-child')])).toEqual([before[1]]);
+const said = (name: string, value: string, companion: string | null = null) => ({ name, value, companion });
+
+test('each person’s own value counts', () => {
+  const before = ['a', 'b'].map((child) => said('travelFitness', 'unfit', child));
+  expect(graveFactsGone(before, [before[0]!, said('travelFitness', 'fit', 'b')])).toEqual([before[1]]);
+});
+
+test.each([
+  ['with-parent', 1],
+  ['separated', 0],
+  ['not-a-child', 0],
+])('a child on its own that is called %s loses %i', (value, lost) => {
+  expect(graveFactsGone([said('childSituation', 'unaccompanied')], [said('childSituation', value)])).toHaveLength(lost);
+});
+
+test('a transfer takes the asylum claim off, and one that is only repeated nothing', () => {
+  const [claim, transfer] = [said('asylumStatus', 'pending'), said('responsibleStateTransfer', 'yes')];
+  expect([graveFactsGone([claim], [transfer]), graveFactsGone([claim, transfer], [transfer])]).toEqual([[claim], []]);
+});
+
+test.each([
+  ['rita', '2026-03-01'],
+  ['olga', null],
+])('an entry of %s that Rita brings up to date is hers since %s', (by, ownSince) => {
+  const first = {
+    ...said('asylumStatus', 'wishes-to-claim'),
+    was: 'none',
+    by,
+    saidOn: '2026-03-01',
+    overrules: false,
+    among: [],
+    filedSince: [],
+  };
+  const second = { ...first, value: 'pending', was: first.value, by: 'rita', saidOn: '2026-03-05' };
+  expect(graveEntries([second, first])).toEqual([{ ...second, ownSince }]);
 });

@@ -1,10 +1,10 @@
 import type { FactName } from '@safeguard/contracts';
-import { isAboutSame } from './warnings.js';
+import { isAboutSame, onePerFact } from './warnings.js';
 import type { SaidByOthers, Statement } from './warnings.js';
 
 const YES = ['yes'];
 
-/** Ours. The grave factors RF-01 to RF-06, coercion, and what bars a return (SG-01, SG-16, SG-20, SG-21, SG-28 to SG-32) and does not end by a date. */
+/** Ours. The grave factors RF-01 to RF-06, coercion, and the claims, orders and findings behind the absolute bars. */
 export const GRAVE_FACTS: Readonly<Partial<Record<FactName, readonly string[]>>> = {
   traffickersAtDestination: YES,
   threatsReceived: YES,
@@ -21,20 +21,40 @@ export const GRAVE_FACTS: Readonly<Partial<Record<FactName, readonly string[]>>>
   interimMeasure: YES,
   returnDecision: ['suspended', 'annulled'],
   seriousIllness: YES,
+  treatmentAccessible: ['no'],
   selfHarmRisk: YES,
   pregnancy: ['late', 'recent-birth'],
   travelFitness: ['unfit'],
+  childSituation: ['separated', 'unaccompanied'],
   bestInterestsOutcome: ['against-return'],
   familyAssessment: ['negative'],
 };
 
 const isGraveFact = (name: string, value: string | null): boolean => GRAVE_FACTS[name as FactName]?.includes(value ?? '') === true;
 
-/** Those on file to which a change gives any other value: by way of `unknown` or `not-assessed` they would go in two steps. */
+/**
+ * Those on file to which a change gives any other value: by way of `unknown` or `not-assessed` they would go in two steps. A transfer to
+ * another State ends the wait for an asylum claim (SG-20).
+ */
 export function graveFactsGone(before: readonly Statement[], stated: readonly Statement[]): Statement[] {
+  const isTransfer = ({ name, value }: Statement): boolean => name === 'responsibleStateTransfer' && value === 'yes';
+  const isTransferred = stated.some(isTransfer) && !before.some(isTransfer);
   const harmless = stated.filter(({ name, value }) => !isGraveFact(name, value) && value !== 'not-a-child');
-  return before.filter((was) => isGraveFact(was.name, was.value) && harmless.some((one) => isAboutSame(one, was)));
+  const isGone = (was: Statement): boolean =>
+    harmless.some((one) => isAboutSame(one, was)) || (isTransferred && was.name === 'asylumStatus');
+  return before.filter((was) => isGraveFact(was.name, was.value) && isGone(was));
 }
 
-/** Whether that account brought it onto the file, and did not only give another's entry a new value. */
-export const isEntryOf = ({ name, was, by }: SaidByOthers, userId: string): boolean => by === userId && !isGraveFact(name, was);
+export interface GraveEntry extends SaidByOthers {
+  /** The day on which that account brought it onto the file; null where it only gave another's entry a new value. */
+  readonly ownSince: string | null;
+}
+
+/** The latest for each fact and person. @param said newest first */
+export function graveEntries(said: readonly SaidByOthers[]): GraveEntry[] {
+  const grave = said.filter(({ name, value }) => isGraveFact(name, value));
+  return onePerFact(grave).map((entry) => {
+    const first = grave.find((one) => isAboutSame(one, entry) && (one.by !== entry.by || !isGraveFact(one.name, one.was)));
+    return { ...entry, ownSince: first?.by === entry.by ? first.saidOn : null };
+  });
+}

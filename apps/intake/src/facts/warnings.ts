@@ -88,7 +88,7 @@ export function losesRecruitment(said: Statement, before: Facts, after: Facts): 
 export const nameOf = ({ name, companion }: Statement): string => (companion === null ? name : `${name}:${companion}`);
 
 /** Warnings that whoever gave them has not corrected. @param said newest first */
-export const standingWarnings = (said: readonly SaidByOthers[]): SaidByOthers[] =>
+export const standingWarnings = <S extends SaidByOthers>(said: readonly S[]): S[] =>
   said.filter(
     (one, at) => isWarning(one) && !said.slice(0, at).some((later) => isAboutSame(later, one) && later.by === one.by && !later.overrules),
   );
@@ -103,10 +103,10 @@ export const onePerFact = <S extends Statement>(all: readonly S[]): S[] =>
  * @param said newest first
  * @param papersOf favourable records that count for a person; those that a change brings have no id yet
  */
-export function unansweredWarnings(
-  said: readonly SaidByOthers[],
+export function unansweredWarnings<S extends SaidByOthers>(
+  said: readonly S[],
   papersOf: (companion: string | null) => readonly (EvidenceRecord & { readonly evidenceId?: string })[],
-): SaidByOthers[] {
+): S[] {
   const warnings = standingWarnings(said);
   const isAnswered = ({ name, companion, saidOn, filedSince }: SaidByOthers): boolean =>
     papersOf(companion).some(

@@ -75,6 +75,10 @@ export const MADE_FOR = `'plannedFor', (SELECT json_build_object('earliest', w.w
       'transit', (SELECT w.facts -> 'transitCountries' FROM return_revision w WHERE e.kind = 'EV-22' AND w.return_id = e.return_id AND w.revision = e.revision))
     FROM (SELECT) one LEFT JOIN (SELECT w.destination_country, w.destination_region ${FIRST_PLACE} ORDER BY w.revision LIMIT 1) f (country, region) ON true)`;
 
+/** Not by the present value: from a late pregnancy to a recent birth and back is no new beginning. */
+const FIRST_IN_DANGER = `SELECT min(w.revision) FROM return_revision w
+  WHERE w.return_id = v.return_id AND w.facts ->> d.name = ANY ('{${[...new Set(DANGERS.map(({ value }) => value))].join(',')}}')`;
+
 /** Of `return_revision v`: each danger that it holds, with the revision after the last one that did not. */
 export const NEW_DANGERS = `(SELECT coalesce(json_agg(json_build_object('name', d.name, 'revision', since.revision,
       'on', (since.recorded_at AT TIME ZONE 'UTC')::date, 'wasUnknown', other.value IS NULL,
@@ -82,7 +86,7 @@ export const NEW_DANGERS = `(SELECT coalesce(json_agg(json_build_object('name', 
           'filed', json_build_object('revision', e.revision, 'on', (filed.recorded_at AT TIME ZONE 'UTC')::date))
         FROM evidence e JOIN return_revision filed USING (return_id, revision)
        WHERE e.return_id = v.return_id AND e.revision < since.revision AND e.kind = ANY ('{${WEIGHING_PAPERS.join(',')}}') AND NOT EXISTS (
-         SELECT FROM evidence_retraction x WHERE x.return_id = e.return_id AND x.evidence_id = e.evidence_id AND x.revision <= since.revision)))), '[]')
+         SELECT FROM evidence_retraction x WHERE x.return_id = e.return_id AND x.evidence_id = e.evidence_id AND x.revision <= (${FIRST_IN_DANGER}))))), '[]')
     FROM (VALUES ${DANGERS.map(({ name, value }) => `('${name}', '${value}')`).join(', ')}) d (name, value)
     CROSS JOIN LATERAL (SELECT w.revision, w.facts ->> d.name AS value FROM return_revision w
       WHERE w.return_id = v.return_id AND w.facts ->> d.name IS DISTINCT FROM d.value ORDER BY w.revision DESC LIMIT 1) other
@@ -221,13 +225,23 @@ export async function removePlaces(tx: Tx, returnId: string, actId: string, exce
 const BY_AUTHORITY = `(a.organisation = p.organisation OR EXISTS (
   SELECT FROM act h WHERE h.return_id = p.return_id AND h.kind IN ('submit', 'hand-over-case') AND h.organisation = a.organisation))`;
 
+const BY_OTHERS = `b.revision IS NOT NULL AND (NOT ${BY_AUTHORITY} OR a.whose NOT IN ('officer', 'senior-officer', 'system'))`;
+const ENTERED = `a.kind IN ('submit', 'revise') AND w.value IS DISTINCT FROM w.was`;
+const DROPPED = `EXISTS (
+  SELECT FROM return_revision later JOIN act d USING (act_id)
+   WHERE later.return_id = $1 AND later.revision > v.revision AND d.payload -> 'dropped' ? concat_ws(':', f.name, w.companion))`;
+
 /** Values that people who are not of the case's authority gave these facts, newest first. */
 export const saidByOthers = (tx: Tx, returnId: string, names: readonly string[]): Promise<SaidByOthers[]> =>
-  said(tx, returnId, names, `b.revision IS NOT NULL AND (NOT ${BY_AUTHORITY} OR a.whose NOT IN ('officer', 'senior-officer', 'system'))`);
+  said(tx, returnId, names, BY_OTHERS);
 
 /** Values to which anybody changed these facts, or with which they were registered, newest first. */
 export const enteredByAnybody = (tx: Tx, returnId: string, names: readonly string[]): Promise<SaidByOthers[]> =>
-  said(tx, returnId, names, `a.kind IN ('submit', 'revise') AND w.value IS DISTINCT FROM w.was`);
+  said(tx, returnId, names, ENTERED);
+
+/** Those of the authority, unless somebody has answered for dropping them since. */
+export const enteredByAuthority = (tx: Tx, returnId: string, names: readonly string[]): Promise<SaidByOthers[]> =>
+  said(tx, returnId, names, `${ENTERED} AND NOT (${BY_OTHERS}) AND NOT ${DROPPED}`);
 
 /** What a later finding set goes by the rules for findings. */
 function said(tx: Tx, returnId: string, names: readonly string[], which: string): Promise<SaidByOthers[]> {

@@ -4,10 +4,9 @@ import type { Caller } from '@safeguard/identity';
 import type { Tx } from '@safeguard/persistence';
 import { FieldProblems, newId, Problem } from '@safeguard/platform';
 import { UNDER_18 } from '../facts/age.js';
-import { isEntryOf } from '../facts/grave-facts.js';
+import type { GraveEntry } from '../facts/grave-facts.js';
 import { changesBothInSteps } from '../facts/same-person.js';
 import { paperFor, pointerTo } from '../facts/warnings.js';
-import type { SaidByOthers } from '../facts/warnings.js';
 import { CONSENT_CODES, consentFacts } from '../person/consent-facts.js';
 import { consentsRefused } from './current-case.queries.js';
 import { nextRevision } from './next-revision.js';
@@ -36,11 +35,21 @@ const childrenOf = ({ persons, facts }: Pick<CaseFile, 'persons' | 'facts'>): st
 const under18 = ({ persons }: Pick<CaseFile, 'persons'>): string[] =>
   persons.filter(({ ageBand }) => UNDER_18.includes(ageBand)).map(({ personRef }) => personRef);
 
+/** Of no known age, but somebody has determined their best interests against the return. */
+const heldAsChild = ({ persons }: Pick<CaseFile, 'persons'>): string[] =>
+  persons
+    .filter(({ ageBand, bestInterestsOutcome }) => ageBand === 'unknown' && bestInterestsOutcome === 'against-return')
+    .map(({ personRef }) => personRef);
+
 /** `senior-required` 403: who is no child any more by anything but time loses a child's safeguards, as if taken off the return. */
 export function refuseMakingAdult({ roles }: Caller, file: CaseFile, next: NextRevision, today: string): void {
+  const adults = next.after.persons.filter(
+    ({ personRef, ageBand }) => ageBand !== 'unknown' && !childrenOf(next.after).includes(personRef),
+  );
   // Her age by itself too: a doubt that is raised and dropped again would cover its change.
   const grown = (before: Pick<CaseFile, 'persons' | 'facts'>): string[] => [
     ...new Set([childrenOf, under18].flatMap((those) => those(before).filter((personRef) => !those(next.after).includes(personRef)))),
+    ...heldAsChild(before).filter((held) => adults.some(({ personRef }) => personRef === held)),
   ];
   if (grown(file).length === 0 || mayDoPart('leave-somebody-out', roles)) return;
   const persons = grown(nextRevision(file, NO_PATCH, [], today, newId).next.after);
@@ -73,17 +82,17 @@ export function refuseUndisclosing({ before, after }: NextRevision): void {
 /** `invalid-fields` 422: without a newer paper a senior officer answers for it, as for an adverse finding. A slip is mended on its day. */
 export function refuseDroppingGrave(
   { userId, roles }: Caller,
-  entries: readonly SaidByOthers[],
+  entries: readonly GraveEntry[],
   { after }: NextRevision,
   today: string,
 ): void {
-  const refused = entries.filter((entry) => !isEntryOf(entry, userId) || entry.saidOn !== today);
+  const refused = entries.filter(({ by, ownSince }) => by !== userId || ownSince !== today);
   if (refused.length > 0 && !mayDoPart('drop-grave-fact', roles))
     throw new FieldProblems(
       refused.map((entry) => ({
         pointer: `#${pointerTo(entry, after.persons)}`,
         rule: 'grave-fact',
-        detail: `has stood against the return since ${entry.saidOn}: it goes with an ${paperFor(entry.name)} of that day or later, or by a senior officer`,
+        detail: `has stood against the return since ${entry.saidOn}: it goes with an ${paperFor(entry.name)} of that day or later, or by a senior officer; send other news without it`,
       })),
     );
 }

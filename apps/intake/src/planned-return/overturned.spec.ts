@@ -62,6 +62,8 @@ test.each([
   [{ returnBasis: 'forced', interimMeasure: 'yes' }, { returnBasis: 'voluntary', interimMeasure: 'yes' }, ['made-voluntary', 'EV-10']],
   [{ returnBasis: 'forced', interimMeasure: 'no' }, { returnBasis: 'voluntary', interimMeasure: 'no' }, []],
   [{ returnBasis: 'assisted-voluntary', interimMeasure: 'yes' }, { returnBasis: 'voluntary', interimMeasure: 'yes' }, []],
+  [{ returnBasis: 'forced', identificationChallenge: 'court-pending' }, { returnBasis: 'voluntary' }, ['made-voluntary', 'EV-07']],
+  [{ returnBasis: 'forced', reflectionStatus: 'running' }, { returnBasis: 'voluntary' }, ['made-voluntary', 'EV-08']],
   [{ exposedGroup: 'yes' }, { exposedGroup: 'not-disclosed' }, ['disclosure-removed', 'EV-24']],
 ])('from %j to %j overturns %j', (before, after, reasons) => {
   expect(byChanging({ facts: before }, { facts: after })).toEqual(reasons);

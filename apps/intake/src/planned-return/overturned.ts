@@ -38,8 +38,11 @@ function answeredOn({ evidence, persons }: OnFile): Map<string, string> {
   return answered;
 }
 
-/** What bars an enforced return only (SG-20, SG-21). */
+/** What bars an enforced return only (SG-16, SG-18, SG-20, SG-21). */
 const AGAINST_FORCE = [
+  ['identificationStatus', ['indicators-noted', 'reasonable-grounds']],
+  ['identificationChallenge', ['review-pending', 'court-pending']],
+  ['reflectionStatus', ['running']],
   ['interimMeasure', ['yes']],
   ['appealStatus', ['time-limit-running', 'pending']],
   ['returnDecision', ['suspended', 'annulled']],

@@ -1315,6 +1315,15 @@ describe('evidence', () => {
       });
     });
 
+    test('nor does an officer give a grown age to somebody whose best interests are against the return', async () => {
+      const mother = { role: 'principal', ageBand: '21-29' };
+      const child = { role: 'accompanying', bestInterestsOutcome: 'against-return' };
+      const { caseRef, persons } = await registered(baseline({ facts: { destinationCountry: 'AL' }, persons: [mother, child] }));
+      const aged = (ageBand: string) => says(caseRef, { persons: [mother, { ...child, personRef: persons[1]?.personRef, ageBand }] });
+      expect(await aged('21-29')).toMatchObject({ type: '/problems/senior-required' });
+      expect(await aged('16-17')).toMatchObject({ changed: true });
+    });
+
     test('a milder warning that took a paper is one itself, and the graver one stands again without that paper', async () => {
       const { caseRef } = await registered();
       await invite(caseRef, 'rita.representative', 'representative');
@@ -1538,6 +1547,17 @@ describe('evidence', () => {
           );
         expect(await says(caseRef, { ...lifted, evidence: [lawyers('EV-10')] }, 'omar.officer')).toMatchObject({ changed: true });
         expect(await told()).toEqual([['grave-fact-dropped', 'EV-01']]);
+      });
+
+      test('what a paper took off stands again without it, as guarded as before; a slip does not', async () => {
+        const { caseRef } = await registered();
+        await says(caseRef, { facts: { threatsReceived: 'yes', retrafficked: 'yes' } }, 'omar.officer');
+        await says(caseRef, { facts: { retrafficked: 'no' } }, 'omar.officer');
+        const safe = { facts: { threatsReceived: 'no' } };
+        const { evidenceIds } = await says(caseRef, { ...safe, evidence: [record({ kind: 'EV-01', issuerRole: 'assessor' })] });
+        await withdraws(caseRef, evidenceIds[0] as string);
+        expect((await viewOf(caseRef)).facts).toMatchObject({ threatsReceived: 'yes', retrafficked: 'no' });
+        expect(await says(caseRef, safe)).toMatchObject(graveFact('threatsReceived'));
       });
 
       test('to repeat an entry, or to give it another value, does not make it one’s own', async () => {

@@ -127,7 +127,7 @@ export class RevisionRecordService {
   ) {}
 
   async record(tx: Tx, allowed: AllowedRevision, now: Date): Promise<Performed<Revised>> {
-    const { caller, standing, revising, patch, next, repeated, unsaid } = allowed;
+    const { caller, standing, revising, patch, next, repeated, unsaid, dropped } = allowed;
     const { before, after, prepared } = next;
     const { returnId, caseRef } = standing;
     const revision = standing.revision + 1;
@@ -152,6 +152,7 @@ export class RevisionRecordService {
           ...{ revision, changed: changedNames(before, after) },
           ...(repeated.length === 0 ? {} : { repeated }),
           ...(unsaid.length === 0 ? {} : { unsaid: [...new Set(unsaid.map(nameOf))] }),
+          ...(dropped.length === 0 ? {} : { dropped: dropped.map(nameOf) }),
         },
         logged: {
           changes: changedValues(opened.file, next, (name, value) => vault.commitment(name, value)),

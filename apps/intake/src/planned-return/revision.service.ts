@@ -9,7 +9,6 @@ import { QueryFailedError } from 'typeorm';
 import { CaseActService } from '../act/case-act.service.js';
 import type { CaseAnswer, OfCase, Performed } from '../act/case-act.service.js';
 import { notFound } from '../act/roles-on-case.service.js';
-import { isEntryOf } from '../facts/grave-facts.js';
 import type { Statement } from '../facts/warnings.js';
 import { withConsentTakenBack } from '../person/consent-taken-back.js';
 import type { PersonInput } from '../person/read-persons.js';
@@ -123,7 +122,7 @@ export class RevisionService {
     const before = endsTracing ? { ...next.before, addedServices: withTracing(opened.file.addedServices, false) } : next.before;
     refuseLeavingSomebodyOut(caller, opened, next, stated);
     const unsaid = revising.isAfterNo === true ? [] : await overruling(tx, { caller, revising, outsider }, asked, next);
-    const dropped = (await graveEntriesGone(tx, asked, next)).filter((entry) => outsider === null || !isEntryOf(entry, outsider));
+    const dropped = (await graveEntriesGone(tx, asked, next)).filter(({ by, ownSince }) => by !== outsider || ownSince === null);
     refuseDroppingGrave(caller, dropped, next, today);
     const repeated =
       isOfAuthority || revising.right === 'return.consent' ? [] : await repeatedWarnings(tx, asked, caller.userId, ofChildren);

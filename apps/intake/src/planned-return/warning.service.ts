@@ -4,7 +4,8 @@ import type { EvidenceRecord, FactName, Facts, FieldProblem } from '@safeguard/c
 import type { Tx } from '@safeguard/persistence';
 import { UNDER_18 } from '../facts/age.js';
 import { isInForce } from '../facts/evidence-in-force.js';
-import { graveFactsGone } from '../facts/grave-facts.js';
+import { graveEntries, graveFactsGone } from '../facts/grave-facts.js';
+import type { GraveEntry } from '../facts/grave-facts.js';
 import {
   isAboutSame,
   isGrave,
@@ -23,7 +24,7 @@ import {
 } from '../facts/warnings.js';
 import type { SaidByOthers, Statement } from '../facts/warnings.js';
 import type { PersonInput } from '../person/read-persons.js';
-import { enteredByAnybody, saidByOthers } from './current-case.queries.js';
+import { enteredByAnybody, enteredByAuthority, saidByOthers } from './current-case.queries.js';
 import type { KeptEvidence } from './evidence-on-file.js';
 import { isForPlan } from './made-for-place.js';
 import { personsLeftOut } from './next-revision.js';
@@ -62,6 +63,8 @@ const papersAmong =
 
 const refsOf = (persons: readonly { readonly personRef: string }[]): string[] => persons.map(({ personRef }) => personRef);
 
+const namesOf = (statements: readonly Statement[]): string[] => [...new Set(statements.map(({ name }) => name))];
+
 async function saidOf(
   tx: Tx,
   { returnId, file }: Change,
@@ -69,7 +72,7 @@ async function saidOf(
   travelling = refsOf(file.persons),
 ): Promise<SaidByOthers[]> {
   if (statements.length === 0) return [];
-  return saidAbout(statements, await saidByOthers(tx, returnId, [...new Set(statements.map(({ name }) => name))]), travelling);
+  return saidAbout(statements, await saidByOthers(tx, returnId, namesOf(statements)), travelling);
 }
 
 /** What the request itself says: what time or a finding changes has rules of its own. */
@@ -107,10 +110,10 @@ export function overruledWarnings(unsaid: readonly SaidByOthers[], change: Chang
 }
 
 /** Entries of grave facts, whoever made them, that a change takes off the file although no newer paper answers them. */
-export async function graveEntriesGone(tx: Tx, change: Change, next: NextRevision): Promise<SaidByOthers[]> {
+export async function graveEntriesGone(tx: Tx, change: Change, next: NextRevision): Promise<GraveEntry[]> {
   const gone = graveFactsGone(statementsIn(change.file), statedIn(change.patch, next));
   if (gone.length === 0) return [];
-  const latest = onePerFact(await enteredByAnybody(tx, change.returnId, [...new Set(gone.map(({ name }) => name))]));
+  const latest = graveEntries(await enteredByAnybody(tx, change.returnId, namesOf(gone)));
   const entries = latest.filter((entry) => gone.some((one) => isAboutSame(one, entry) && one.value === entry.value));
   return unansweredWarnings(entries, papersAmong(change, countingAfter(change), next.added));
 }
@@ -166,21 +169,22 @@ function beforeHer(now: Statement, said: readonly SaidByOthers[], her: string | 
   return value;
 }
 
-/** Warnings that only a paper had answered which counts no more: it is taken back, or was made for another place. */
+/** Warnings and grave facts that only a paper had answered which counts no more: it is taken back, or was made for another place. */
 export async function warnedOfAgain(tx: Tx, change: Change): Promise<Statement[]> {
   const [before, after] = [countingNow(change.file), countingAfter(change)];
   const fallen = before.filter((record) => record.outcome === 'favourable' && !after.includes(record)).map(({ kind }): string => kind);
   if (fallen.length === 0) return [];
   const reassuring = statementsIn(change.file).filter((one) => !isGrave(one) && !isGrave(asAsked(one, change.patch)));
-  const said = await saidOf(
-    tx,
-    change,
-    reassuring.filter(({ name }) => fallen.includes(paperFor(name))),
-  );
+  const resting = reassuring.filter(({ name }) => fallen.includes(paperFor(name)));
+  const entered = graveEntries(await enteredByAuthority(tx, change.returnId, namesOf(resting)));
+  const ofAuthority = entered.filter((entry) => resting.some((one) => isAboutSame(one, entry)));
   // A paper that has run out since was the answer all the same.
   const lasting = before.map((record) => ({ ...record, validUntil: null }));
-  const stood = unansweredWarnings(said, papersAmong(change, lasting, []));
-  return onePerFact(unansweredWarnings(said, papersAmong(change, after, change.patch.evidence)).filter((one) => !stood.includes(one)));
+  const again = (said: readonly SaidByOthers[]): SaidByOthers[] => {
+    const stood = unansweredWarnings(said, papersAmong(change, lasting, []));
+    return unansweredWarnings(said, papersAmong(change, after, change.patch.evidence)).filter((one) => !stood.includes(one));
+  };
+  return onePerFact([...again(ofAuthority), ...again(await saidOf(tx, change, resting))]);
 }
 
 /** The change with these values set, whatever it says of them itself. */
