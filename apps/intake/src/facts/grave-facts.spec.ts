@@ -16,7 +16,6 @@ test('each person’s own value counts', () => {
 test.each([
   ['with-parent', 1],
   ['separated', 0],
-  ['not-a-child', 0],
 ])('a child on its own that is called %s loses %i', (value, lost) => {
   expect(graveFactsGone([said('childSituation', 'unaccompanied')], [said('childSituation', value)])).toHaveLength(lost);
 });

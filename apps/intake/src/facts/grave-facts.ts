@@ -30,7 +30,7 @@ export const GRAVE_FACTS: Readonly<Partial<Record<FactName, readonly string[]>>>
   familyAssessment: ['negative'],
 };
 
-const isGraveFact = (name: string, value: string | null): boolean => GRAVE_FACTS[name as FactName]?.includes(value ?? '') === true;
+export const isGraveFact = (name: string, value: string | null): boolean => GRAVE_FACTS[name as FactName]?.includes(value ?? '') === true;
 
 /**
  * Those on file to which a change gives any other value: by way of `unknown` or `not-assessed` they would go in two steps. A transfer to
@@ -39,7 +39,7 @@ const isGraveFact = (name: string, value: string | null): boolean => GRAVE_FACTS
 export function graveFactsGone(before: readonly Statement[], stated: readonly Statement[]): Statement[] {
   const isTransfer = ({ name, value }: Statement): boolean => name === 'responsibleStateTransfer' && value === 'yes';
   const isTransferred = stated.some(isTransfer) && !before.some(isTransfer);
-  const harmless = stated.filter(({ name, value }) => !isGraveFact(name, value) && value !== 'not-a-child');
+  const harmless = stated.filter(({ name, value }) => !isGraveFact(name, value));
   const isGone = (was: Statement): boolean =>
     harmless.some((one) => isAboutSame(one, was)) || (isTransferred && was.name === 'asylumStatus');
   return before.filter((was) => isGraveFact(was.name, was.value) && isGone(was));

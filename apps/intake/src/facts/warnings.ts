@@ -44,13 +44,13 @@ export function statementsIn({ facts, persons }: { readonly facts: Facts; readon
 
 /**
  * What a change unsays: facts that get a known value that is no warning, and warnings that become unknown or mild, which weighs less.
- * That somebody has grown up is shown by her age; a transfer to another State ends the wait for an asylum claim (SG-20).
+ * A transfer to another State ends the wait for an asylum claim (SG-20).
  */
 export function unsaidBy(before: readonly Statement[], stated: readonly Statement[]): Statement[] {
   return stated.flatMap((statement) => {
     const { name, value } = statement;
     const was = before.find((one) => isAboutSame(one, statement)) ?? { ...statement, value: 'unknown' };
-    if (was.value === value || value === 'not-a-child' || isGrave(statement)) return [];
+    if (was.value === value || isGrave(statement)) return [];
     if (value === 'unknown' || isWarning(statement)) return isWarning(was) ? [statement] : [];
     return name === 'responsibleStateTransfer' ? [statement, { ...statement, name: 'asylumStatus' }] : [statement];
   });

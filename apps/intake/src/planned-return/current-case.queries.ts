@@ -226,10 +226,10 @@ const BY_AUTHORITY = `(a.organisation = p.organisation OR EXISTS (
   SELECT FROM act h WHERE h.return_id = p.return_id AND h.kind IN ('submit', 'hand-over-case') AND h.organisation = a.organisation))`;
 
 const BY_OTHERS = `b.revision IS NOT NULL AND (NOT ${BY_AUTHORITY} OR a.whose NOT IN ('officer', 'senior-officer', 'system'))`;
-const ENTERED = `a.kind IN ('submit', 'revise') AND w.value IS DISTINCT FROM w.was`;
-const DROPPED = `EXISTS (
-  SELECT FROM return_revision later JOIN act d USING (act_id)
-   WHERE later.return_id = $1 AND later.revision > v.revision AND d.payload -> 'dropped' ? concat_ws(':', f.name, w.companion))`;
+const NAME = `concat_ws(':', f.name, w.companion)`;
+const ENTERED = `a.kind IN ('submit', 'revise') AND w.value IS DISTINCT FROM w.was AND (a.payload -> 'revived' ? ${NAME}) IS NOT TRUE`;
+const ANSWERED = `EXISTS (SELECT FROM return_revision later JOIN act d USING (act_id)
+  WHERE later.return_id = $1 AND later.revision > v.revision AND d.payload -> 'answeredByPaper' ? ${NAME})`;
 
 /** Values that people who are not of the case's authority gave these facts, newest first. */
 export const saidByOthers = (tx: Tx, returnId: string, names: readonly string[]): Promise<SaidByOthers[]> =>
@@ -239,16 +239,16 @@ export const saidByOthers = (tx: Tx, returnId: string, names: readonly string[])
 export const enteredByAnybody = (tx: Tx, returnId: string, names: readonly string[]): Promise<SaidByOthers[]> =>
   said(tx, returnId, names, ENTERED);
 
-/** Those of the authority, unless somebody has answered for dropping them since. */
-export const enteredByAuthority = (tx: Tx, returnId: string, names: readonly string[]): Promise<SaidByOthers[]> =>
-  said(tx, returnId, names, `${ENTERED} AND NOT (${BY_OTHERS}) AND NOT ${DROPPED}`);
+/** Those that were taken off since on the strength of a paper. */
+export const answeredByPaper = (tx: Tx, returnId: string, names: readonly string[]): Promise<SaidByOthers[]> =>
+  said(tx, returnId, names, `${ENTERED} AND ${ANSWERED}`);
 
 /** What a later finding set goes by the rules for findings. */
 function said(tx: Tx, returnId: string, names: readonly string[], which: string): Promise<SaidByOthers[]> {
   return tx.query<SaidByOthers[]>(
     `SELECT f.name, w.companion, w.value, w.was, to_char(v.recorded_at AT TIME ZONE 'UTC', 'YYYY-MM-DD') AS "saidOn", a.recorded_by AS by,
             ARRAY(SELECT n ->> 'personRef' FROM jsonb_array_elements(v.persons) n) AS among,
-            coalesce(a.payload -> 'unsaid' ? concat_ws(':', f.name, w.companion), false) AS overrules,
+            coalesce(a.payload -> 'unsaid' ? ${NAME}, false) AS overrules,
             ARRAY(SELECT e.evidence_id FROM evidence e WHERE e.return_id = $1 AND e.revision > v.revision) AS "filedSince"
        FROM return_revision v JOIN act a USING (act_id) JOIN planned_return p ON p.return_id = v.return_id
        LEFT JOIN return_revision b ON b.return_id = v.return_id AND b.revision = v.revision - 1 CROSS JOIN unnest($2::text[]) f (name)
@@ -259,7 +259,7 @@ function said(tx: Tx, returnId: string, names: readonly string[], which: string)
               FROM jsonb_array_elements(v.persons) n WHERE f.name = ANY ($3)) w (companion, value, was)
       WHERE v.return_id = $1 AND ${which}
         AND (a.kind IN ('submit', 'revise') OR NOT EXISTS (SELECT FROM evidence e WHERE e.return_id = $1 AND e.revision = v.revision AND e.outcome = 'adverse'))
-        AND w.value <> 'unknown' AND (w.value IS DISTINCT FROM w.was OR a.payload -> 'repeated' ? concat_ws(':', f.name, w.companion))
+        AND w.value <> 'unknown' AND (w.value IS DISTINCT FROM w.was OR a.payload -> 'repeated' ? ${NAME})
       ORDER BY v.revision DESC`,
     [returnId, names, FACTS_PER_PERSON],
   );

@@ -4,9 +4,7 @@ import type { Caller } from '@safeguard/identity';
 import type { Tx } from '@safeguard/persistence';
 import { FieldProblems, newId, Problem } from '@safeguard/platform';
 import { UNDER_18 } from '../facts/age.js';
-import type { GraveEntry } from '../facts/grave-facts.js';
 import { changesBothInSteps } from '../facts/same-person.js';
-import { paperFor, pointerTo } from '../facts/warnings.js';
 import { CONSENT_CODES, consentFacts } from '../person/consent-facts.js';
 import { consentsRefused } from './current-case.queries.js';
 import { nextRevision } from './next-revision.js';
@@ -76,24 +74,6 @@ export function refuseUndisclosing({ before, after }: NextRevision): void {
   if (gone.length > 0)
     throw new FieldProblems(
       gone.map(([name]) => ({ pointer: `#/facts/${name}`, rule: 'not-yours', detail: 'is taken off by the authority' })),
-    );
-}
-
-/** `invalid-fields` 422: without a newer paper a senior officer answers for it, as for an adverse finding. A slip is mended on its day. */
-export function refuseDroppingGrave(
-  { userId, roles }: Caller,
-  entries: readonly GraveEntry[],
-  { after }: NextRevision,
-  today: string,
-): void {
-  const refused = entries.filter(({ by, ownSince }) => by !== userId || ownSince !== today);
-  if (refused.length > 0 && !mayDoPart('drop-grave-fact', roles))
-    throw new FieldProblems(
-      refused.map((entry) => ({
-        pointer: `#${pointerTo(entry, after.persons)}`,
-        rule: 'grave-fact',
-        detail: `has stood against the return since ${entry.saidOn}: it goes with an ${paperFor(entry.name)} of that day or later, or by a senior officer; send other news without it`,
-      })),
     );
 }
 

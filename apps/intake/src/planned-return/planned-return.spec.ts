@@ -1560,6 +1560,52 @@ describe('evidence', () => {
         expect(await says(caseRef, safe)).toMatchObject(graveFact('threatsReceived'));
       });
 
+      test.each([
+        ['a value that only waits', { returnDecision: 'suspended' }, { returnDecision: 'issued' }, 'EV-10', 'suspended'],
+        [
+          'a transfer',
+          { asylumStatus: 'pending', destinationAdmission: 'temporary-right', nationalities: ['SN'] },
+          { responsibleStateTransfer: 'yes' },
+          'EV-09',
+          undefined,
+        ],
+      ])('nor does %s outlast the last paper that answered', async (_, registeredWith, facts, kind, left) => {
+        const { caseRef } = await registered(baseline({ facts: baselineFacts(registeredWith) }));
+        const { evidenceIds } = await says(caseRef, { facts, evidence: [lawyers(kind), lawyers(kind, { validUntil: today() })] });
+        const now = intake.clock.now();
+        intake.clock.set(new Date(now.getTime() + 86_400_000).toISOString());
+        await withdraws(caseRef, evidenceIds[0] as string).finally(() => intake.clock.set(now.toISOString()));
+        expect((await viewOf(caseRef)).facts).toMatchObject(facts);
+        await withdraws(caseRef, evidenceIds[1] as string);
+        expect((await viewOf(caseRef)).facts[Object.keys(facts)[0]!]).toBe(left);
+      });
+
+      test('what comes back with another destination is no slip of whoever chose that', async () => {
+        const { caseRef } = await registered(baseline({ facts: baselineFacts({ threatsReceived: 'yes', destinationCountry: 'AL' }) }));
+        const safe = { facts: { threatsReceived: 'no' } };
+        await says(caseRef, { ...safe, evidence: [record({ kind: 'EV-01', issuerRole: 'assessor' })] });
+        await says(caseRef, { facts: { destinationCountry: 'AM', destinationRegion: null } }, 'omar.officer');
+        expect(await says(caseRef, safe, 'omar.officer')).toMatchObject(graveFact('threatsReceived'));
+      });
+
+      test('somebody of no known age is not called grown; once she is, her dangers come back all the same', async () => {
+        const facts = { destinationCountry: 'AL', childSituation: 'unaccompanied', threatsReceived: 'yes', ageInDoubt: 'no' };
+        const { caseRef } = await registered(baseline({ facts, persons: [{ role: 'principal' }] }));
+        const grown = { childSituation: 'not-a-child' };
+        expect(await says(caseRef, { facts: grown }, 'omar.officer')).toMatchObject(graveFact('childSituation'));
+        const evidence = [
+          record({ kind: 'EV-01', issuerRole: 'assessor' }),
+          record({ kind: 'EV-28', issuerRole: 'officer', validUntil: dayFromNow(300) }),
+        ];
+        for (const body of [
+          { facts: { childSituation: 'with-parent', threatsReceived: 'no' }, evidence },
+          { facts: grown, persons: [{ role: 'principal', ageBand: '21-29' }] },
+          { facts: { destinationCountry: 'GE' } },
+        ])
+          expect(await says(caseRef, body, 'sara.senior')).toMatchObject({ changed: true });
+        expect((await viewOf(caseRef)).facts.threatsReceived).toBe('yes');
+      });
+
       test('to repeat an entry, or to give it another value, does not make it one’s own', async () => {
         const facts = baselineFacts({ interimMeasure: 'yes', asylumStatus: 'pending' });
         const { caseRef } = await toldBy('rita.representative', { interimMeasure: 'yes' }, baseline({ facts }));

@@ -30,6 +30,7 @@ import {
   setPapersAside,
 } from './current-case.queries.js';
 import { factsOnRecord } from './facts-on-record.js';
+import type { TakenOff } from './grave-fact.service.js';
 import { personAnswers } from './new-registration.js';
 import type { PersonAnswer } from './new-registration.js';
 import { changedNames, identitiesKept, personsLeftOut } from './next-revision.js';
@@ -62,7 +63,7 @@ export interface Revised {
 }
 
 /** A revision that nothing forbids. */
-export interface AllowedRevision {
+export interface AllowedRevision extends TakenOff {
   readonly caller: Caller;
   readonly standing: CaseStanding;
   readonly revising: Revising;
@@ -73,8 +74,8 @@ export interface AllowedRevision {
   readonly repeated: readonly string[];
   /** Warnings of others that it unsays. */
   readonly unsaid: readonly Statement[];
-  /** Grave facts that it takes off without a newer paper. */
-  readonly dropped: readonly Statement[];
+  /** What stands again since the paper that answered it counts no more: nobody's new entry. */
+  readonly revived: readonly Statement[];
 }
 
 type SealedCase = OpenedCase & { readonly vault: CaseVault };
@@ -127,7 +128,7 @@ export class RevisionRecordService {
   ) {}
 
   async record(tx: Tx, allowed: AllowedRevision, now: Date): Promise<Performed<Revised>> {
-    const { caller, standing, revising, patch, next, repeated, unsaid, dropped } = allowed;
+    const { caller, standing, revising, patch, next, repeated, unsaid, answeredByPaper, revived } = allowed;
     const { before, after, prepared } = next;
     const { returnId, caseRef } = standing;
     const revision = standing.revision + 1;
@@ -152,7 +153,8 @@ export class RevisionRecordService {
           ...{ revision, changed: changedNames(before, after) },
           ...(repeated.length === 0 ? {} : { repeated }),
           ...(unsaid.length === 0 ? {} : { unsaid: [...new Set(unsaid.map(nameOf))] }),
-          ...(dropped.length === 0 ? {} : { dropped: dropped.map(nameOf) }),
+          ...(answeredByPaper.length === 0 ? {} : { answeredByPaper: answeredByPaper.map(nameOf) }),
+          ...(revived.length === 0 ? {} : { revived: revived.map(nameOf) }),
         },
         logged: {
           changes: changedValues(opened.file, next, (name, value) => vault.commitment(name, value)),

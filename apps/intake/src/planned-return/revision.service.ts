@@ -9,6 +9,7 @@ import { QueryFailedError } from 'typeorm';
 import { CaseActService } from '../act/case-act.service.js';
 import type { CaseAnswer, OfCase, Performed } from '../act/case-act.service.js';
 import { notFound } from '../act/roles-on-case.service.js';
+import { onePerFact } from '../facts/warnings.js';
 import type { Statement } from '../facts/warnings.js';
 import { withConsentTakenBack } from '../person/consent-taken-back.js';
 import type { PersonInput } from '../person/read-persons.js';
@@ -18,32 +19,18 @@ import { CaseFileService } from './case-file.service.js';
 import type { CaseStanding } from './case-standing.js';
 import { loadCurrentCase, originsOf } from './current-case.queries.js';
 import { FieldReading } from './field-reading.js';
+import { graveAgain, takeGraveFactsOff } from './grave-fact.service.js';
 import { personAnswers } from './new-registration.js';
 import { isSameRecord, nextRevision, personOnFile } from './next-revision.js';
 import type { NextRevision } from './next-revision.js';
-import {
-  refuseDroppingGrave,
-  refuseMakingAdult,
-  refuseMakingAnother,
-  refuseMakingParent,
-  refuseUndisclosing,
-  refuseYesAfterNo,
-} from './overruling.service.js';
+import { refuseMakingAdult, refuseMakingAnother, refuseMakingParent, refuseUndisclosing, refuseYesAfterNo } from './overruling.service.js';
 import { EVIDENCE_FIELDS, readPatch } from './read-patch.js';
 import type { ReturnPatch } from './read-patch.js';
 import { endOf } from './return-state.js';
 import { RevisionRecordService } from './revision-record.service.js';
 import type { Revised, Revising } from './revision-record.service.js';
 import { AUTHORITY, refuseLeavingSomebodyOut, refuseTakingBack } from './taking-back.service.js';
-import {
-  graveEntriesGone,
-  meantForChildren,
-  overruledWarnings,
-  repeatedWarnings,
-  warnedOfAgain,
-  warningsUnsaid,
-  withStatements,
-} from './warning.service.js';
+import { meantForChildren, overruledWarnings, repeatedWarnings, warnedOfAgain, warningsUnsaid, withStatements } from './warning.service.js';
 import type { Change } from './warning.service.js';
 
 const MAX_RECORDS = 400;
@@ -114,7 +101,8 @@ export class RevisionService {
     const isOfAuthority = caller.roles.some((role) => AUTHORITY.includes(role));
     const outsider = isOfAuthority ? null : caller.userId;
     const ofChildren = await meantForChildren(tx, asked, outsider);
-    const { patch, problems, next } = revised(asked, [...(await warnedOfAgain(tx, asked)), ...ofChildren], refAt);
+    const revived = onePerFact([...(await graveAgain(tx, asked)), ...(await warnedOfAgain(tx, asked))]);
+    const { patch, problems, next } = revised(asked, [...revived, ...ofChildren], refAt);
     if (problems.length > 0) throw fieldProblems(problems);
     // Whoever says no is always heard.
     if (next.after.evidence.length > MAX_RECORDS && next.added.some(({ outcome }) => outcome === 'favourable'))
@@ -122,8 +110,7 @@ export class RevisionService {
     const before = endsTracing ? { ...next.before, addedServices: withTracing(opened.file.addedServices, false) } : next.before;
     refuseLeavingSomebodyOut(caller, opened, next, stated);
     const unsaid = revising.isAfterNo === true ? [] : await overruling(tx, { caller, revising, outsider }, asked, next);
-    const dropped = (await graveEntriesGone(tx, asked, next)).filter(({ by, ownSince }) => by !== outsider || ownSince === null);
-    refuseDroppingGrave(caller, dropped, next, today);
+    const takenOff = await takeGraveFactsOff(tx, { caller, outsider }, asked, next);
     const repeated =
       isOfAuthority || revising.right === 'return.consent' ? [] : await repeatedWarnings(tx, asked, caller.userId, ofChildren);
     const sealsAnew = next.identified.length > 0 || (await this.files.hasNewReason(tx, standing.returnId, opened, patch.placesOfRisk));
@@ -132,7 +119,7 @@ export class RevisionService {
     const isSame = !sealsAnew && !isAnyWord && !next.overcounted && isSameRecord(before, next.after);
     const recorded = isSame
       ? { result: { persons: personAnswers(next.persons), evidenceIds: [], changed: false } }
-      : await this.records.record(tx, { caller, standing, revising, patch, opened, next, repeated, unsaid, dropped }, now);
+      : await this.records.record(tx, { caller, standing, revising, patch, opened, next, repeated, unsaid, revived, ...takenOff }, now);
     if (patch.asked.length > 0) await this.records.recordUnknown(tx, { caller, standing, revising, patch }, isSame);
     return recorded;
   }
@@ -177,7 +164,7 @@ async function overruling(
   return unsaid;
 }
 
-/** The change with the warnings that it brings along. Where the file has moved on and contradicts them they are unknown: no paper stays for that. */
+/** The change with the warnings that it brings along. Where the file has moved on and contradicts one it is unknown: no paper stays for that. */
 function revised(change: Change, warnings: readonly Statement[], refAt: (index: number) => string) {
   const { file, retracts, today } = change;
   const saying = (statements: readonly Statement[]) => {
@@ -185,7 +172,13 @@ function revised(change: Change, warnings: readonly Statement[], refAt: (index: 
     return { patch, ...nextRevision(file, patch, retracts, today, refAt) };
   };
   const warned = saying(warnings);
-  return warned.problems.length === 0 || warnings.length === 0 ? warned : saying(warnings.map((one) => ({ ...one, value: 'unknown' })));
+  if (warned.problems.length === 0 || warnings.length === 0) return warned;
+  let standing = warnings.map((one) => ({ ...one, value: 'unknown' }));
+  for (const [index, warning] of warnings.entries()) {
+    const tried = standing.with(index, warning);
+    if (saying(tried).problems.length === 0) standing = tried;
+  }
+  return saying(standing);
 }
 
 /** Persons who may get their key by a change: those whom it says the name of. */

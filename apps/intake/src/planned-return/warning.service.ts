@@ -4,8 +4,6 @@ import type { EvidenceRecord, FactName, Facts, FieldProblem } from '@safeguard/c
 import type { Tx } from '@safeguard/persistence';
 import { UNDER_18 } from '../facts/age.js';
 import { isInForce } from '../facts/evidence-in-force.js';
-import { graveEntries, graveFactsGone } from '../facts/grave-facts.js';
-import type { GraveEntry } from '../facts/grave-facts.js';
 import {
   isAboutSame,
   isGrave,
@@ -24,7 +22,7 @@ import {
 } from '../facts/warnings.js';
 import type { SaidByOthers, Statement } from '../facts/warnings.js';
 import type { PersonInput } from '../person/read-persons.js';
-import { enteredByAnybody, enteredByAuthority, saidByOthers } from './current-case.queries.js';
+import { saidByOthers } from './current-case.queries.js';
 import type { KeptEvidence } from './evidence-on-file.js';
 import { isForPlan } from './made-for-place.js';
 import { personsLeftOut } from './next-revision.js';
@@ -43,17 +41,17 @@ export interface Change {
 }
 
 /** Records on file that are good for the place and the days. */
-const countingNow = ({ evidence, travelWindow, facts }: CaseFile): KeptEvidence[] =>
+export const countingNow = ({ evidence, travelWindow, facts }: CaseFile): KeptEvidence[] =>
   evidence.filter((record) => isForPlan(record, travelWindow, facts));
 
-function countingAfter({ file, patch, retracts }: Change): KeptEvidence[] {
+export function countingAfter({ file, patch, retracts }: Change): KeptEvidence[] {
   const evidence = file.evidence.filter(({ evidenceId }) => !retracts.includes(evidenceId));
   const travelWindow = patch.travelWindow === undefined ? file.travelWindow : patch.travelWindow;
   return countingNow({ ...file, evidence, travelWindow, facts: { ...file.facts, ...patch.facts } });
 }
 
 /** For each person the favourable records that hold today. */
-const papersAmong =
+export const papersAmong =
   ({ file, today }: Change, kept: readonly KeptEvidence[], added: readonly EvidenceRecord[]) =>
   (companion: string | null): EvidenceRecord[] => {
     const person = companion ?? file.persons.find(({ role }) => role === 'principal')?.personRef ?? '';
@@ -63,8 +61,6 @@ const papersAmong =
 
 const refsOf = (persons: readonly { readonly personRef: string }[]): string[] => persons.map(({ personRef }) => personRef);
 
-const namesOf = (statements: readonly Statement[]): string[] => [...new Set(statements.map(({ name }) => name))];
-
 async function saidOf(
   tx: Tx,
   { returnId, file }: Change,
@@ -72,12 +68,13 @@ async function saidOf(
   travelling = refsOf(file.persons),
 ): Promise<SaidByOthers[]> {
   if (statements.length === 0) return [];
-  return saidAbout(statements, await saidByOthers(tx, returnId, namesOf(statements)), travelling);
+  return saidAbout(statements, await saidByOthers(tx, returnId, [...new Set(statements.map(({ name }) => name))]), travelling);
 }
 
-/** What the request itself says: what time or a finding changes has rules of its own. */
-function statedIn({ facts, unknown, persons }: ReturnPatch, { after }: NextRevision): Statement[] {
-  return statementsIn(after).filter(({ name, companion }) =>
+/** What the request itself says: what time or a finding changes has rules of its own, and that somebody has grown up is shown by her age. */
+export function statedIn({ facts, unknown, persons }: ReturnPatch, { after }: NextRevision): Statement[] {
+  const doubtful = statementsIn(after).filter(({ value }) => value !== 'not-a-child' || after.facts.isChild !== 'no');
+  return doubtful.filter(({ name, companion }) =>
     companion === null ? name in facts || unknown.includes(name as FactName) : persons !== undefined,
   );
 }
@@ -109,15 +106,6 @@ export function overruledWarnings(unsaid: readonly SaidByOthers[], change: Chang
   );
 }
 
-/** Entries of grave facts, whoever made them, that a change takes off the file although no newer paper answers them. */
-export async function graveEntriesGone(tx: Tx, change: Change, next: NextRevision): Promise<GraveEntry[]> {
-  const gone = graveFactsGone(statementsIn(change.file), statedIn(change.patch, next));
-  if (gone.length === 0) return [];
-  const latest = graveEntries(await enteredByAnybody(tx, change.returnId, namesOf(gone)));
-  const entries = latest.filter((entry) => gone.some((one) => isAboutSame(one, entry) && one.value === entry.value));
-  return unansweredWarnings(entries, papersAmong(change, countingAfter(change), next.added));
-}
-
 /**
  * Warnings that somebody outside gives although the file says so already: from now on they are that person's, not the officer's to undo.
  * Each by `nameOf`.
@@ -132,7 +120,7 @@ export async function repeatedWarnings(tx: Tx, change: Change, by: string, ofChi
 }
 
 /** With the value that the request gives it; unknown where it gives none. */
-function asAsked(statement: Statement, { facts, persons }: ReturnPatch): Statement {
+export function asAsked(statement: Statement, { facts, persons }: ReturnPatch): Statement {
   const of: object | undefined = statement.companion === null ? facts : persons?.find(({ personRef }) => personRef === statement.companion);
   return { ...statement, value: (of as Record<string, string> | undefined)?.[statement.name] ?? 'unknown' };
 }
@@ -169,22 +157,21 @@ function beforeHer(now: Statement, said: readonly SaidByOthers[], her: string | 
   return value;
 }
 
-/** Warnings and grave facts that only a paper had answered which counts no more: it is taken back, or was made for another place. */
+/** Warnings that only a paper had answered which counts no more: it is taken back, or was made for another place. */
 export async function warnedOfAgain(tx: Tx, change: Change): Promise<Statement[]> {
   const [before, after] = [countingNow(change.file), countingAfter(change)];
   const fallen = before.filter((record) => record.outcome === 'favourable' && !after.includes(record)).map(({ kind }): string => kind);
   if (fallen.length === 0) return [];
   const reassuring = statementsIn(change.file).filter((one) => !isGrave(one) && !isGrave(asAsked(one, change.patch)));
-  const resting = reassuring.filter(({ name }) => fallen.includes(paperFor(name)));
-  const entered = graveEntries(await enteredByAuthority(tx, change.returnId, namesOf(resting)));
-  const ofAuthority = entered.filter((entry) => resting.some((one) => isAboutSame(one, entry)));
+  const said = await saidOf(
+    tx,
+    change,
+    reassuring.filter(({ name }) => fallen.includes(paperFor(name))),
+  );
   // A paper that has run out since was the answer all the same.
   const lasting = before.map((record) => ({ ...record, validUntil: null }));
-  const again = (said: readonly SaidByOthers[]): SaidByOthers[] => {
-    const stood = unansweredWarnings(said, papersAmong(change, lasting, []));
-    return unansweredWarnings(said, papersAmong(change, after, change.patch.evidence)).filter((one) => !stood.includes(one));
-  };
-  return onePerFact([...again(ofAuthority), ...again(await saidOf(tx, change, resting))]);
+  const stood = unansweredWarnings(said, papersAmong(change, lasting, []));
+  return onePerFact(unansweredWarnings(said, papersAmong(change, after, change.patch.evidence)).filter((one) => !stood.includes(one)));
 }
 
 /** The change with these values set, whatever it says of them itself. */
