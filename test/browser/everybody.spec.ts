@@ -936,10 +936,10 @@ describe('everybody around an officer, in the console', () => {
     await says('Agrees').click();
     await page.getByText('Say first in which language it was explained.').waitFor();
     await page.getByLabel('In which language was it explained?').selectOption('Vietnamese');
-    for (const word of ['Agrees', 'Does not agree']) {
-      await says(word).click();
-      await says(word).waitFor({ state: 'detached' });
-    }
+    await says('Agrees').click();
+    await says('Agrees').waitFor({ state: 'detached' });
+    await says('Does not agree').click();
+    await says('Agrees').waitFor();
     const languages = await consoles.mesh.rows(
       'intake',
       `SELECT DISTINCT language FROM consent WHERE code = 'CN-06' AND language IS NOT NULL`,

@@ -1,4 +1,4 @@
-import { Box, Button, Group, NativeSelect, Paper, Stack, Text, TextInput, Title } from '@mantine/core';
+import { Alert, Box, Button, Group, NativeSelect, Paper, Stack, Text, TextInput, Title } from '@mantine/core';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { api } from '../api/client.js';
@@ -7,6 +7,7 @@ import { useMe } from '../app/person.js';
 import { everybodyOf, useWho } from '../travellers/who-travels.js';
 import { ExplainedIn, onlyOne, spokenBy } from '../ui/explained-in.js';
 import { useFormat } from '../ui/format.js';
+import { instantOfOwn, OwnHour } from '../ui/own-hour.js';
 import { ProblemNotice } from '../ui/problem-notice.js';
 
 type Planned = components['schemas']['ReturnView'];
@@ -42,10 +43,12 @@ function useSaid(planned: Planned) {
   const { roles } = useMe();
   const format = useFormat();
   const [said, setSaid] = useState<Said>(() => ({ language: onlyOne(spokenBy(planned)), whose: 'person', document: '' }));
+  const [hour, setHour] = useState('');
   const isOfficer = roles.includes('officer') || roles.includes('senior-officer');
   const fields = (
     <Stack gap="xs" maw={420} mb="sm">
       <ExplainedIn value={said.language} choose={(language) => setSaid({ ...said, language })} />
+      <OwnHour label={t('consent.when')} description={t('consent.when-explained')} value={hour} onChange={setHour} />
       {isOfficer && (
         <>
           <NativeSelect
@@ -66,6 +69,7 @@ function useSaid(planned: Planned) {
   );
   const { language, whose, document } = said;
   const word = {
+    hour,
     ...(language === '' ? {} : { language }),
     ...(isOfficer ? { whose } : {}),
     ...(document.trim() === '' ? {} : { document: document.trim() }),
@@ -80,20 +84,27 @@ interface Props {
   readonly word: ReturnType<typeof useSaid>['word'];
 }
 
-function Consent({ planned, personRef, code, word: said }: Props) {
+function Consent({ planned, personRef, code, word: { hour, ...said } }: Props) {
   const { t } = useTranslation(['oversight', 'app', 'terms']);
-  const [isMissing, setMissing] = useState(false);
+  const [isHeldBack, setHeldBack] = useState(false);
   const format = useFormat();
   const record = api.useMutation('post', '/api/returns/{caseRef}/consents');
   const word = lastWord(planned, personRef, code);
+  const no = word?.given === false ? word : undefined;
+  // Undated, a yes that is typed up late would overrule the no that she has said since.
+  const lacksHour = no !== undefined && hour === '';
+  const lacksLanguage = said.language === undefined;
+  const yesAt = record.isSuccess ? record.variables.body.happenedAt : undefined;
+  const isOvertaken = no !== undefined && yesAt !== undefined && Date.parse(yesAt) <= Date.parse(no.at);
   const say = (given: boolean) => ({
     loading: record.isPending,
     'aria-label': `${t(given ? 'consent.give' : 'consent.withdraw')}: ${t(`terms:${code}`)}`,
     onClick: () => {
-      // A yes counts if it was understood; a no always does.
-      setMissing(given && said.language === undefined);
-      if (given && said.language === undefined) return;
-      const body = { personRef, code, given, ...said };
+      // A yes counts if it was understood; a no always does, and from now: dated back it could fall behind a yes.
+      const isIncomplete = given && (lacksLanguage || lacksHour);
+      setHeldBack(isIncomplete);
+      if (isIncomplete) return;
+      const body = { personRef, code, given, ...said, ...(given && hour !== '' ? { happenedAt: instantOfOwn(hour) } : {}) };
       record.mutate({ params: { path: { caseRef: planned.caseRef } }, body });
     },
   });
@@ -105,7 +116,7 @@ function Consent({ planned, personRef, code, word: said }: Props) {
           <Text size="sm" c="dimmed">
             {word === undefined
               ? t('consent.not-asked')
-              : t(word.given ? 'consent.given' : 'consent.withdrawn', { when: format.day(word.at) })}
+              : t(word.given ? 'consent.given' : 'consent.withdrawn', { when: format.time(word.at) })}
           </Text>
         </Stack>
         {/* As easy to take back as to give. */}
@@ -115,17 +126,21 @@ function Consent({ planned, personRef, code, word: said }: Props) {
               {t('consent.give')}
             </Button>
           )}
-          {word?.given !== false && (
-            <Button size="xs" variant="default" {...say(false)}>
-              {t('consent.withdraw')}
-            </Button>
-          )}
+          {/* Also while a no stands: a yes from between the two may yet be typed up. */}
+          <Button size="xs" variant="default" {...say(false)}>
+            {t('consent.withdraw')}
+          </Button>
         </Group>
       </Group>
-      {isMissing && said.language === undefined && (
+      {isHeldBack && (lacksLanguage || lacksHour) && (
         <Text size="sm" c="red" role="alert">
-          {t('app:explained-in.missing')}
+          {t(lacksLanguage ? 'app:explained-in.missing' : 'consent.when-missing')}
         </Text>
+      )}
+      {isOvertaken && (
+        <Alert color="yellow" mt="xs">
+          {t('consent.overtaken')}
+        </Alert>
       )}
       {record.error !== null && <ProblemNotice error={record.error} isWrite />}
     </Paper>

@@ -1,0 +1,20 @@
+import { TextInput } from '@mantine/core';
+import { OWN_ZONE } from './time-zones.js';
+import { whenClocksShow } from './when-clocks-show.js';
+
+interface Props {
+  readonly label: string;
+  readonly description?: string;
+  readonly value: string;
+  readonly onChange: (local: string) => void;
+}
+
+export const instantOfOwn = (local: string): string => whenClocksShow(local, OWN_ZONE);
+
+/** A day and an hour by the clock of this device, by which the page also shows what is on record. */
+export function OwnHour({ onChange, ...field }: Props) {
+  // Without a limit a browser takes six digits for the year.
+  return (
+    <TextInput {...field} type="datetime-local" max="9999-12-31T23:59" onChange={({ currentTarget }) => onChange(currentTarget.value)} />
+  );
+}
