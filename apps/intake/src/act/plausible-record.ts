@@ -6,5 +6,5 @@ const WITHOUT_DOCUMENT_MS = 24 * 3_600_000;
  * shorten somebody's time to object on the recorder's word alone, so it must name its document.
  */
 export function needsDocument(happenedAt: Date, recordedAt: Date, document: string | null): boolean {
-  return document === null && recordedAt.getTime() - happenedAt.getTime() > WITHOUT_DOCUMENT_MS;
+  return (document ?? '').trim() === '' && recordedAt.getTime() - happenedAt.getTime() > WITHOUT_DOCUMENT_MS;
 }

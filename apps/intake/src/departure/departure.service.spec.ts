@@ -560,6 +560,17 @@ describe('a departure is refused, and says why', () => {
     expect(codes((await depart(file)).body)).toEqual(expect.arrayContaining(['not-told', ...KINDS]));
   });
 
+  test('T-08: an earlier telling that turns up does not bring forward the last day that she was given', async () => {
+    const file = await givenTraveller({}, { notified: null, rechecks: [] });
+    const tell = (daysAgo: number) => {
+      const happenedAt = new Date(intake.clock.now().getTime() - daysAgo * 86_400_000).toISOString();
+      return intake.act('olga.officer', file, 'notified', { ...NOTIFIED, happenedAt, document: 'register 7' });
+    };
+    const { lastDayToObject } = (await tell(1)).body;
+    expect((await tell(8)).body.errors).toMatchObject([{ pointer: '#/happenedAt', rule: 'last-day-promised' }]);
+    expect((await tell(0)).body).toMatchObject({ lastDayToObject, stillToTell: [] });
+  });
+
   test('G-12: a lawyer who was not told is not shown out by an officer, and in vain by a senior one (AL-31); notification learns who is left', async () => {
     const file = await givenTraveller({}, { notified: { ...NOTIFIED, told: ['person'] } });
     const lawyer = { userId: `${intake.issuer.issuers[0]!.issuer}|rita.representative`, role: 'representative' };

@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import type { Caller } from '@safeguard/identity';
-import { newId, Problem } from '@safeguard/platform';
+import { FieldProblems, newId, Problem } from '@safeguard/platform';
 import { ActService } from '../act/act.service.js';
 import { CaseActService } from '../act/case-act.service.js';
 import { stillToTell, timeToObject } from '../departure/departure-obstacles.js';
@@ -26,6 +26,12 @@ export class NotifiedService {
       // That it was not understood starts nothing, and is always taken.
       if (understood && typeof decidedAt === 'string' && Date.parse(decidedAt) !== decision.signedAt.getTime())
         throw new Problem('revision-changed', 412, 'The decision is another than the one that was explained.', { revision });
+      const timeNow = async () => {
+        const record = decision.outcome === 'approve' ? await this.departures.ownRecordOf(tx, standing) : null;
+        if (record === null) return { lastDayToObject: null, stillToTell: [] };
+        return { lastDayToObject: timeToObject(standing, record)?.lastDay ?? null, stillToTell: stillToTell(standing, record) };
+      };
+      const promised = understood && dto.happenedAt !== undefined ? (await timeNow()).lastDayToObject : null;
       const recorded = await this.acts.record(tx, standing, {
         kind: 'notify',
         caller,
@@ -47,10 +53,13 @@ export class NotifiedService {
         understood,
         copy_handed_over: copyHandedOver,
       });
-      const { actId } = recorded;
-      const record = decision.outcome === 'approve' ? await this.departures.ownRecordOf(tx, standing) : null;
-      const lastDayToObject = record === null ? null : (timeToObject(standing, record)?.lastDay ?? null);
-      return { result: { actId, lastDayToObject, stillToTell: record === null ? [] : stillToTell(standing, record) } };
+      const after = await timeNow();
+      // Her letter names that day: the first telling counts, but one that turns up later takes none of her days away.
+      if (promised !== null && after.lastDayToObject !== null && after.lastDayToObject < promised) {
+        const detail = `must not bring forward the last day to object (${promised})`;
+        throw new FieldProblems([{ pointer: '#/happenedAt', rule: 'last-day-promised', detail }]);
+      }
+      return { result: { actId: recorded.actId, ...after } };
     });
   }
 }
