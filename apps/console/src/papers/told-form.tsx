@@ -4,6 +4,7 @@ import { useTranslation } from 'react-i18next';
 import { api } from '../api/client.js';
 import { ExplainedIn, onlyOne } from '../ui/explained-in.js';
 import { comma } from '../ui/format.js';
+import { instantOfOwn, OwnHour } from '../ui/own-hour.js';
 import { ProblemNotice } from '../ui/problem-notice.js';
 
 const PARTIES = ['person', 'representative', 'guardian'] as const;
@@ -26,6 +27,11 @@ interface Props {
   readonly decidedAt?: string;
 }
 
+const JUST_NOW = { hour: '', document: '' };
+
+const dated = ({ hour, document }: typeof JUST_NOW) =>
+  hour === '' ? {} : { happenedAt: instantOfOwn(hour), ...(document.trim() === '' ? {} : { document: document.trim() }) };
+
 function Form({ caseRef, revision, written, spoken, isOnHold, stillToTell, decidedAt }: Props) {
   const { t } = useTranslation('papers');
   const notify = api.useMutation('post', '/api/returns/{caseRef}/notified');
@@ -37,6 +43,7 @@ function Form({ caseRef, revision, written, spoken, isOnHold, stillToTell, decid
   const understood = said === 'yes';
   const [copyHandedOver, setHandedOver] = useState(false);
   const [interpreter, setInterpreter] = useState('');
+  const [when, setWhen] = useState(JUST_NOW);
   const awaited = stillToTell ?? notify.data?.stillToTell ?? [];
   if (notify.isSuccess) {
     if (!notify.variables.body.understood) return <Alert color="yellow">{t('told.anew')}</Alert>;
@@ -60,11 +67,18 @@ function Form({ caseRef, revision, written, spoken, isOnHold, stillToTell, decid
               understood,
               copyHandedOver,
               ...(interpreter === '' ? {} : { interpreter }),
+              // A no counts from now: dated back it could fall behind a yes, and leave the time running.
+              ...(understood ? dated(when) : {}),
               ...(decidedAt === undefined ? {} : { decidedAt }),
             },
           },
-          // That one understood says nothing of the next.
-          { onSuccess: () => say(null) },
+          // That one understood, and when, says nothing of the next.
+          {
+            onSuccess: () => {
+              say(null);
+              setWhen(JUST_NOW);
+            },
+          },
         );
       }}
     >
@@ -95,6 +109,23 @@ function Form({ caseRef, revision, written, spoken, isOnHold, stillToTell, decid
             <Radio required value="no" label={t('told.not-understood')} />
           </Group>
         </Radio.Group>
+        {understood && (
+          <OwnHour
+            label={t('told.when')}
+            description={t('told.when-explained')}
+            value={when.hour}
+            onChange={(hour) => setWhen({ ...when, hour })}
+          />
+        )}
+        {understood && when.hour !== '' && (
+          <TextInput
+            label={t('told.document')}
+            description={t('told.document-explained')}
+            maxLength={200}
+            value={when.document}
+            onChange={({ currentTarget }) => setWhen({ ...when, document: currentTarget.value })}
+          />
+        )}
         <Checkbox label={t('told.copy')} checked={copyHandedOver} onChange={({ currentTarget }) => setHandedOver(currentTarget.checked)} />
         <TextInput
           label={t('told.interpreter')}
