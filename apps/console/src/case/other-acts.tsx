@@ -13,6 +13,7 @@ import { useFormat } from '../ui/format.js';
 import { useKept } from '../ui/kept.js';
 import { TextForm } from '../ui/text-form.js';
 import { zoneOf, zonesWith } from '../ui/time-zones.js';
+import { Attempts } from './attempts.js';
 import type { PlannedReturn } from './planned-return.js';
 import { possibleActs } from './possible-acts.js';
 import type { Act } from './possible-acts.js';
@@ -26,7 +27,7 @@ const KNOWN_THROUGH = ['other', 'own-record', 'carrier', 'border', 'representati
 const WRONG = ['wrong-details', 'wrong-case', 'recorded-twice', 'wrong-file', 'did-not-happen'] as const;
 const LATEST = 50;
 /** Where a refusal says that the words are not right. */
-const POINTERS: Partial<Record<Act, string>> = { outside: '#/account', mistake: '#/explanation' };
+const POINTERS: Partial<Record<Act, string>> = { outside: '#/account', mistake: '#/explanation', untraceable: '#/explanation' };
 
 interface MoreProps {
   readonly act: Act;
@@ -87,7 +88,7 @@ function More({ act, planned, details, tell }: MoreProps) {
   const { whoOf } = useFacts();
   const adults = useFamilyAdults(planned);
   const named = (values: readonly string[]) => values.map((value) => ({ value, label: whoOf(value) }));
-  const field = (name: keyof Details) => ({
+  const field = (name: Exclude<keyof Details, 'attempts'>) => ({
     value: details[name],
     onChange: ({ currentTarget }: { readonly currentTarget: { readonly value: string } }) =>
       tell({ ...details, [name]: currentTarget.value }),
@@ -144,6 +145,8 @@ function More({ act, planned, details, tell }: MoreProps) {
           <Text size="sm">{t('other.lawyer-reads')}</Text>
         </>
       );
+    case 'untraceable':
+      return <Attempts attempts={details.attempts} onChange={(attempts) => tell({ ...details, attempts })} />;
     case 'mistake':
       return <Mistake planned={planned} details={details} tell={tell} />;
     default:

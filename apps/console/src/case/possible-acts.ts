@@ -23,6 +23,7 @@ const ACTS = {
   'entry-refused': ON_THE_WAY,
   'follow-up-complete': ARRIVED,
   'monitoring-declined': ARRIVED,
+  untraceable: [...ON_THE_WAY, ...ARRIVED],
   death: [...BEFORE, ...ON_THE_WAY, ...ARRIVED, ...ENDED],
   'refusal-final': ['refused'],
   withdrawn: ['withdrawn'],

@@ -2,6 +2,7 @@ import { api } from '../api/client.js';
 import type { components } from '../api/schema.js';
 import { OWN_ZONE } from '../ui/time-zones.js';
 import { whenClocksShow } from '../ui/when-clocks-show.js';
+import { attemptsToSend, NO_ATTEMPTS } from './attempts.js';
 import type { PlannedReturn } from './planned-return.js';
 import type { Act } from './possible-acts.js';
 
@@ -21,6 +22,7 @@ export const NO_DETAILS = {
   remove: '',
   actId: '',
   wrong: 'wrong-details',
+  attempts: NO_ATTEMPTS,
 };
 export type Details = typeof NO_DETAILS;
 type Outside = components['schemas']['DepartureOutsideDto'];
@@ -96,6 +98,11 @@ export function useRareActs({ caseRef, revision }: PlannedReturn, readMarks: str
         return refuseEntry.mutateAsync({ params, body: { reasons } });
       case 'mistake':
         return retract.mutateAsync({ params, body: { actId, reason: wrong as Retraction['reason'], explanation: reasons } });
+      case 'untraceable':
+        return close.mutateAsync({
+          params: asRead,
+          body: { reason: act, explanation: reasons, attempts: attemptsToSend(details.attempts) },
+        });
       default:
         return close.mutateAsync({ params: asRead, body: { reason: act, explanation: reasons } });
     }

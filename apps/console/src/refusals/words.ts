@@ -61,6 +61,13 @@ function unshownObstacle(problem: Problem | undefined): string | undefined {
   );
 }
 
+/** What is lacking before somebody counts as untraceable: time, or else attempts. */
+function lackingForT14(problem: Problem | undefined): string | undefined {
+  const { refusals = [] } = (problem ?? {}) as { readonly refusals?: readonly string[] };
+  if (refusals.includes('T-14-days')) return 'T-14-days';
+  return refusals.includes('T-14-attempts') || refusals.includes('T-14-ways') ? 'T-14-attempts' : undefined;
+}
+
 /** What a broken rule asks for: `rule.…` of this catalogue. */
 export function meaningOf({ rule, detail }: Pick<Breach, 'rule' | 'detail'>): string {
   if (rule === 'is-length') return detail.includes('longer') ? 'min-length' : 'max-length';
@@ -93,7 +100,7 @@ export function useRefusalWords(problem: Problem | undefined) {
     title: own ?? said('refusals:other') ?? problem?.title,
     detail: own === undefined || SAYS_MORE.includes(slug) ? problem?.detail : undefined,
     advice:
-      said(`refusals:do.${unshownObstacle(problem) ?? slug}`) ??
+      said(`refusals:do.${unshownObstacle(problem) ?? lackingForT14(problem) ?? slug}`) ??
       said(`refusals:do.${ADVICE[status] ?? (status >= 500 ? 'unavailable' : 'other')}`),
     /** Of the field, as its form names it. */
     nameOf: (breach: Breach): string | undefined => {
