@@ -965,6 +965,29 @@ describe('follow-ups', () => {
     expect(await twoMissed(seen)).toHaveLength(1);
   });
 
+  const isCleared = async ({ dedupeKey }: AttentionRaised) => {
+    await service.settled();
+    return service.left<AttentionCleared>(AttentionCleared, (each) => each.dedupeKey === dedupeKey).length > 0;
+  };
+
+  test.each(['overdue', 'not reached'])('a late "safe" for the seventh day, %s, ends no later silence; finding her does', async (was) => {
+    const caseRef = await onTheWay({ level: 'high' });
+    service.clock.set('2027-03-30T15:00:00.000Z');
+    await arrive(caseRef, { condition: 'safe', at: LANDS });
+    const [week, ...months] = (await followUps(caseRef)).map(({ id }) => id);
+    const silence = { contact: 'not-reached', safety: 'unknown', retrafficking: 'unknown' };
+    if (was === 'not reached') await report(week!, silence);
+    service.clock.set('2027-05-21T09:00:00.000Z');
+    await service.due();
+    await report(months[1]!, silence);
+    const alarms = await twoMissed(caseRef);
+    service.clock.advance({ days: 1 });
+    expect((await report(week!)).status).toBe(201);
+    expect(await Promise.all(alarms.map(isCleared))).toEqual([false, false]);
+    expect((await report(months[1]!)).status).toBe(201);
+    expect(await Promise.all(alarms.map(isCleared))).toEqual([true, true]);
+  });
+
   test('two in a row are missed also where the partner changed in between', async () => {
     const caseRef = await arrived();
     const [first, second] = await followUps(caseRef);
@@ -1343,7 +1366,9 @@ describe('follow-ups', () => {
     await service.due();
     const again = await service.expectLeft(AttentionRaised, (each) => each.code === 'AL-19' && each.dedupeKey !== missed.dedupeKey && each.caseRef === caseRef); // prettier-ignore
     expect((await report(plan[1]?.id ?? '')).status).toBe(201);
-    for (const { dedupeKey } of [missed, again]) await service.expectLeft(AttentionCleared, (each) => each.dedupeKey === dedupeKey);
+    expect([await isCleared(missed), await isCleared(again)]).toEqual([true, false]);
+    expect((await report(plan[2]?.id ?? '')).status).toBe(201);
+    expect(await isCleared(again)).toBe(true);
     expect((await report(plan[0]?.id ?? '')).status).toBe(201);
     await service.expectLeft(AttentionCleared, (each) => each.dedupeKey === overdue.dedupeKey);
   });

@@ -107,18 +107,27 @@ export async function missedBefore(tx: Tx, followUpId: string): Promise<boolean>
 const CAN_BE_MADE_UP = `f.not_reached AND f.position > 0
   AND (SELECT a.state = 'confirmed' AND NOT a.monitoring_declined FROM arrival a WHERE a.case_ref = f.case_ref)
   AND NOT EXISTS (SELECT FROM follow_up l WHERE l.case_ref = f.case_ref AND (l.position > f.position AND l.state = 'stopped'
-    OR l.month = f.month AND NOT l.not_reached AND l.reported_at >= f.reported_at))`;
+    OR l.month = f.month AND NOT l.not_reached AND l.reported_at >= f.reported_at AND l.due_at >= least(f.due_at, f.reported_at)))`;
 
 export async function canBeMadeUp(tx: Tx, followUpId: string): Promise<boolean> {
   const rows = await tx.query<object[]>(`SELECT FROM follow_up f WHERE f.follow_up_id = $1 AND ${CAN_BE_MADE_UP}`, [followUpId]);
   return rows.length > 0;
 }
 
-/** Follow-ups of a case at which nobody was reached, or that nobody made; a handful. */
-export async function missedOnes(tx: Tx, caseRef: string): Promise<string[]> {
+/** A later visit of the plan than `f` is reported or overdue. */
+const IS_OVERTAKEN = `EXISTS (SELECT FROM follow_up l WHERE l.case_ref = f.case_ref AND l.position > 0 AND l.due_at > f.due_at
+  AND l.state IN ('recorded', 'overdue'))`;
+
+export async function isOvertaken(tx: Tx, followUpId: string): Promise<boolean> {
+  const rows = await tx.query<object[]>(`SELECT FROM follow_up f WHERE f.follow_up_id = $1 AND ${IS_OVERTAKEN}`, [followUpId]);
+  return rows.length > 0;
+}
+
+/** Follow-ups of a case, due no later than `dueBy`, at which nobody was reached, or that nobody made; a handful. */
+export async function missedOnes(tx: Tx, caseRef: string, dueBy: Date): Promise<string[]> {
   const rows = await tx.query<{ id: string }[]>(
-    `SELECT follow_up_id AS id FROM follow_up WHERE case_ref = $1 AND (state = 'overdue' OR not_reached) ORDER BY position`,
-    [caseRef],
+    `SELECT follow_up_id AS id FROM follow_up WHERE case_ref = $1 AND (state = 'overdue' OR not_reached) AND due_at <= $2 ORDER BY position`,
+    [caseRef, dueBy],
   );
   return rows.map(({ id }) => id);
 }

@@ -21,6 +21,7 @@ import {
   caseOfFollowUp,
   dueFollowUps,
   findingsOf,
+  isOvertaken,
   markOverdue,
   missedBefore,
   missedOnes,
@@ -106,7 +107,8 @@ export class FollowUpService {
       const isMadeUp = refusal !== null && !wasNotReached(dto) && (await asSystem(tx, () => canBeMadeUp(tx, followUpId)));
       if (refusal !== null && !isUrgent && !isMadeUp) throw refusal;
       checkTold(caller, planned, dto);
-      const followUp = refusal !== null ? await asSystem(tx, () => extraBeside(tx, planned, isMadeUp ? planned.month : 0, at)) : planned;
+      const followUp =
+        refusal !== null ? await asSystem(tx, () => extraBeside(tx, planned, isMadeUp ? planned.month : 0, dto, at)) : planned;
       const { told, ...report } = dto;
       const adverse = isAdverse(dto);
       const notReached = wasNotReached(dto);
@@ -116,7 +118,7 @@ export class FollowUpService {
       if (stopped) await this.plans.decline(tx, [caseRef]);
       const last = (await remaining(tx, caseRef)) === 0;
       // A partner does not see the visits of the one before it.
-      const messages = await asSystem(tx, () => this.saidBy(tx, followUp, { adverse, notReached, stopped }, at));
+      const messages = await asSystem(tx, () => this.saidBy(tx, planned, followUp, { adverse, notReached, stopped }, at));
       const { month } = followUp;
       messages.push(
         messageOf(FollowUpRecorded, {
@@ -183,6 +185,7 @@ export class FollowUpService {
 
   private async saidBy(
     tx: Tx,
+    planned: FollowUpRow,
     followUp: FollowUpRow,
     found: Record<'adverse' | 'notReached' | 'stopped', boolean>,
     at: Date,
@@ -194,7 +197,9 @@ export class FollowUpService {
     // One word does not end both the alarm of her silence and every visit that could bear it out.
     if (found.stopped) return messages;
     if (!found.notReached) {
-      const silent = [followUpId, ...(await missedOnes(tx, caseRef))];
+      // A report has no date and may have waited for weeks: it says nothing of a silence after its visit.
+      const dueBy = followUp.dueAt > planned.dueAt ? followUp.dueAt : planned.dueAt;
+      const silent = [followUpId, ...(await missedOnes(tx, caseRef, dueBy))];
       messages.push(...silent.map((each) => attentionCleared(missedKey(each), at)));
     } else if (await missedBefore(tx, followUpId)) messages.push(twoMissedAlarm(followUp, at));
     return messages;
@@ -234,8 +239,10 @@ function outOfTurn(followUp: FollowUpRow, at: Date): Problem | null {
 }
 
 /** What is told out of its turn is an extra visit: else whoever is in danger would lose the one that was planned, and nobody would miss her. */
-async function extraBeside(tx: Tx, planned: FollowUpRow, month: number, at: Date): Promise<FollowUpRow> {
-  const extra = { followUpId: newId(), position: await positionBesidePlan(tx, planned.caseRef), month, dueAt: at };
-  await insertPlan(tx, planned, [{ ...extra, overdueAt: at }]);
+async function extraBeside(tx: Tx, planned: FollowUpRow, month: number, dto: FollowUpReportDto, at: Date): Promise<FollowUpRow> {
+  // That she was reached for an earlier visit is no news of today, and breaks no row of later silences.
+  const dueAt = !wasNotReached(dto) && (await isOvertaken(tx, planned.followUpId)) ? planned.dueAt : at;
+  const extra = { followUpId: newId(), position: await positionBesidePlan(tx, planned.caseRef), month, dueAt };
+  await insertPlan(tx, planned, [{ ...extra, overdueAt: dueAt }]);
   return { ...planned, ...extra, state: 'planned' };
 }
