@@ -561,6 +561,25 @@ describe('what decides who helps at the destination, in the console', () => {
     }
   });
 
+  test('a partner has met her and not taken her over, and hears from her family that she is trafficked again', async () => {
+    const { mesh } = consoles;
+    const caseRef = await left(mesh);
+    const { id } = await requestFor(mesh, caseRef);
+    const page = await consoles.at('casper.caseworker', `/requests/${id}`, { width: 360 });
+    await page.getByRole('button', { name: 'Met, but not in our care' }).click();
+    await until(async () =>
+      (await mesh.get('mona.monitor', `/api/alerts?caseRef=${caseRef}&code=AL-17`)).text.includes('handover-refused'),
+    );
+    const danger = page.getByRole('region', { name: 'Is the person in danger?' });
+    await danger.getByLabel('What has happened?').selectOption('Signs of being trafficked again: Suspected');
+    await danger.getByRole('button', { name: 'Send', exact: true }).click();
+    await danger.getByText('It is on record, and help is called.').waitFor();
+    const said = 'SELECT state, safety, retrafficking FROM concern JOIN arrival USING (case_ref) WHERE case_ref = $1';
+    expect(await mesh.rows('reintegration-partner', said, [caseRef])).toEqual([
+      { state: 'not-met', safety: 'unknown', retrafficking: 'suspected' },
+    ]);
+  });
+
   test('a worrying arrival is said as that in alert and history, and a partner is told when no promise stands', async () => {
     const { mesh } = consoles;
     const caseRef = await left(mesh);

@@ -5,8 +5,12 @@ import { ProblemNotice } from '../ui/problem-notice.js';
 import { useLetters } from './letters.js';
 import { useIsComplete, useTold } from './on-behalf.js';
 
-const CONDITIONS = ['safe', 'concern', 'not-met'] as const;
-const COLOURS = { safe: 'green', concern: 'orange', 'not-met': 'red' } as const;
+const ANSWERS = [
+  { name: 'safe', colour: 'green', condition: 'safe', handoverAccepted: true },
+  { name: 'concern', colour: 'orange', condition: 'concern', handoverAccepted: true },
+  { name: 'not-taken-over', colour: 'red', condition: 'safe', handoverAccepted: false },
+  { name: 'not-met', colour: 'red', condition: 'not-met', handoverAccepted: false },
+] as const;
 
 interface Props {
   readonly caseRef: string;
@@ -25,9 +29,9 @@ export function Arrival({ caseRef, expectedAt, timeZone, isCalledOff }: Props) {
   const told = useTold();
   const isComplete = useIsComplete();
   const kept = letters.of('arrival', caseRef);
-  const say = async (condition: (typeof CONDITIONS)[number]): Promise<void> => {
+  const say = async ({ condition, handoverAccepted }: (typeof ANSWERS)[number]): Promise<void> => {
     if (!isComplete()) return;
-    const body = { condition, at: new Date().toISOString(), handoverAccepted: condition !== 'not-met', ...told };
+    const body = { condition, at: new Date().toISOString(), handoverAccepted, ...told };
     await letters.send({ to: 'arrival', id: caseRef, body });
   };
   const recorded = letters.failure === null && letters.hasArrived('arrival', caseRef) && (
@@ -50,15 +54,9 @@ export function Arrival({ caseRef, expectedAt, timeZone, isCalledOff }: Props) {
           <Text fw={600}>{t('letters.kept')}</Text>
         ) : (
           <Stack gap="xs">
-            {CONDITIONS.filter((condition) => !isCalledOff || condition !== 'not-met').map((condition) => (
-              <Button
-                key={condition}
-                variant="light"
-                color={COLOURS[condition]}
-                loading={letters.isSending}
-                onClick={() => void say(condition)}
-              >
-                {t(`arrival.${condition}`)}
+            {ANSWERS.filter(({ condition }) => !isCalledOff || condition !== 'not-met').map((answer) => (
+              <Button key={answer.name} variant="light" color={answer.colour} loading={letters.isSending} onClick={() => void say(answer)}>
+                {t(`arrival.${answer.name}`)}
               </Button>
             ))}
           </Stack>

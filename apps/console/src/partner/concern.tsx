@@ -5,7 +5,10 @@ import { Choice } from './choice.js';
 import { useLetters } from './letters.js';
 import { useIsComplete, useTold } from './on-behalf.js';
 
-const DANGERS = ['threatened', 'contacted-by-traffickers', 'harmed', 'unknown'] as const;
+const DANGERS = ['threatened', 'contacted-by-traffickers', 'harmed', 'suspected', 'confirmed', 'unknown'] as const;
+type Danger = (typeof DANGERS)[number];
+/** Of being trafficked again, which is mostly heard from others: it stands in the same list, so that one word is still enough. */
+const isSign = (danger: Danger) => danger === 'suspected' || danger === 'confirmed';
 
 /** Danger does not wait for the next follow-up, nor for a network: one word, and everybody who can help is called as soon as it arrives. */
 export function Concern({ caseRef, partnerId }: { readonly caseRef: string; readonly partnerId: string | null }) {
@@ -15,9 +18,10 @@ export function Concern({ caseRef, partnerId }: { readonly caseRef: string; read
   const letters = useLetters();
   const said = letters.left.filter(({ letter }) => letter.to === 'concern' && letter.id === caseRef);
   const refused = said.find((each) => each.refused !== undefined)?.refused;
-  const say = async (safety: (typeof DANGERS)[number]): Promise<void> => {
+  const say = async (danger: Danger): Promise<void> => {
     if (!isComplete()) return;
-    await letters.send({ to: 'concern', id: caseRef, body: { safety, ...(partnerId === null ? {} : { partnerId }), ...told } });
+    const what = isSign(danger) ? ({ safety: 'unknown', retrafficking: danger } as const) : { safety: danger };
+    await letters.send({ to: 'concern', id: caseRef, body: { ...what, ...(partnerId === null ? {} : { partnerId }), ...told } });
   };
   return (
     <section aria-labelledby="concern">
@@ -29,9 +33,9 @@ export function Concern({ caseRef, partnerId }: { readonly caseRef: string; read
         <Choice
           label={t('concern.what')}
           values={DANGERS}
-          nameOf={(danger) => t(`terms:safety.${danger}`)}
+          nameOf={(danger) => (isSign(danger) ? `${t('signs')}: ${t(`terms:signs.${danger}`)}` : t(`terms:safety.${danger}`))}
           isSending={letters.isSending}
-          send={(safety) => void say(safety)}
+          send={(danger) => void say(danger)}
         />
         {refused !== undefined && <ProblemNotice error={refused} isWrite />}
         {letters.failure !== null && <ProblemNotice error={letters.failure} isWrite />}
