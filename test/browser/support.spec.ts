@@ -449,7 +449,6 @@ describe('what decides who helps at the destination, in the console', () => {
     await firstVisitDue(mesh, caseRef);
     const page = await consoles.at('carla.coordinator', '/follow-ups');
     const opened: string[] = [];
-    // The list may still hold the one that was reported a moment ago.
     const open = async () => {
       const link = page.locator(`li a${opened.map((href) => `:not([href="${href}"])`).join('')}`).first();
       opened.push((await link.getAttribute('href'))!);
@@ -467,6 +466,13 @@ describe('what decides who helps at the destination, in the console', () => {
     await page.getByRole('region', { name: 'Is the person in danger?' }).waitFor();
     expect(await page.getByText('Is the person safe?').count()).toBe(0);
     await send();
+
+    // It stays on the list, for the day on which she is found.
+    await show(page, '/follow-ups');
+    await page.locator(`li a[href="${opened[0]!}"]`).getByText('Not reached').click();
+    await page.getByLabel('Not reached').check();
+    await page.getByText(/^That is on record already/).waitFor();
+    await page.getByRole('button', { name: 'Send the report', disabled: true }).waitFor();
 
     await show(page, '/follow-ups');
     await open();

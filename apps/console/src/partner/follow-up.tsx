@@ -93,7 +93,9 @@ function ReportForm({ id, earlier, followUp }: Props) {
   const isComplete = useIsComplete();
   const [answers, setAnswers] = useState(earlier);
   const [isMore, setMore] = useState(() => ['delivered', ...Object.keys(MORE)].some((question) => Object.hasOwn(earlier, question)));
-  const report = reportOf(answers);
+  // The same silence is not taken twice, and its refusal would stand above every screen.
+  const isKnown = followUp?.state === 'not-reached' && answers.contact === 'not-reached';
+  const report = isKnown ? undefined : reportOf(answers);
   const kept = letters.of('follow-up', id);
   // Danger that was told before its time has left the visit open: whoever comes back to it has something else to report.
   const [isAnew, setAnew] = useState(letters.hasArrived('follow-up', id));
@@ -131,7 +133,7 @@ function ReportForm({ id, earlier, followUp }: Props) {
       {questions.map((question) => (
         <Asked key={question} question={question} {...fields} />
       ))}
-      {!isReached && <Text>{t('report.not-reached')}</Text>}
+      {!isReached && <Text>{t(isKnown ? 'report.still-not-reached' : 'report.not-reached')}</Text>}
       {isReached && isMore && <More {...fields} services={followUp?.services ?? []} />}
       {isReached && !isMore && (
         <Button w="fit-content" variant="default" onClick={() => setMore(true)}>

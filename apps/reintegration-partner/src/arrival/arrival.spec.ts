@@ -1081,9 +1081,12 @@ describe('follow-ups', () => {
     const caseRef = await arrived();
     const ids = (await followUps(caseRef)).map(({ id }) => id);
     const silence = { contact: 'not-reached', safety: 'unknown', retrafficking: 'unknown' };
-    service.clock.set('2028-03-23T09:00:00.000Z');
-    for (const id of ids) await report(id, silence);
     const listed = async (): Promise<unknown> => (await service.call(CASEWORKER, 'get', '/api/follow-ups')).body.items;
+    service.clock.set('2027-09-23T09:00:00.000Z');
+    for (const id of ids.slice(0, 3)) await report(id, silence);
+    service.clock.set('2028-03-23T09:00:00.000Z');
+    expect(await listed()).toMatchObject([{ month: 6, state: 'not-reached' }, { month: 12 }]);
+    await report(ids[3]!, silence);
     service.clock.set('2028-06-22T09:00:00.000Z');
     expect(await listed()).toEqual([]);
     service.clock.set('2028-03-25T09:00:00.000Z');

@@ -56,7 +56,7 @@ export class FollowUpView {
   @ApiProperty({ format: 'date-time' }) dueAt!: Date;
   /** Before it only danger and the wish for no more visits are taken. */
   @ApiProperty({ format: 'date-time' }) reportableFrom!: Date;
-  /** `not-reached`: the last one, for 90 days after that report, to say that the person was found after all. */
+  /** `not-reached`: to say that the person was found after all; until a later one is reported or overdue, the last for 90 days. */
   @ApiProperty({ enum: ['planned', 'overdue', 'not-reached'] }) state!: string;
   /** What the partner has promised: whether it was given is asked too. */
   @ApiProperty({ enum: SERVICE_CODES, isArray: true }) services!: readonly ServiceCode[];

@@ -140,8 +140,8 @@ type OpenFollowUp = FollowUpRow & {
 };
 
 /**
- * Follow-ups the caller is to make, by due date; row-level security shows no others. The twelfth month's stays while somebody who was not
- * reached at it is looked for (T-14): there is no later one at which to say that she was found.
+ * Follow-ups the caller is to make, by due date; row-level security shows no others. The latest stays if nobody was reached at it, to say
+ * that she was found: the next may be months away. The twelfth month's stays while she is looked for (T-14).
  */
 export function openFollowUps(
   tx: Tx,
@@ -156,7 +156,8 @@ export function openFollowUps(
      FROM follow_up f LEFT JOIN LATERAL (SELECT r.support_request_id AS "supportRequestId", r.request_number::text AS "requestNumber"
        FROM offer o JOIN support_request r USING (support_request_id) WHERE o.case_ref = f.case_ref AND o.partner_id = f.partner_id) r ON true
      WHERE ${organisation === null ? 'by_liaison AND $1::text IS NULL' : 'organisation = $1'}
-       AND (state IN ('planned', 'overdue') OR month >= 12 AND reported_at > $5::timestamptz - interval '90 days' AND ${CAN_BE_MADE_UP})
+       AND (state IN ('planned', 'overdue') OR ${CAN_BE_MADE_UP}
+         AND CASE WHEN month >= 12 THEN reported_at > $5::timestamptz - interval '90 days' ELSE NOT ${IS_OVERTAKEN} END)
        AND (due_at, follow_up_id) > ($2::timestamptz, $3::uuid)
      ORDER BY due_at, follow_up_id LIMIT $4`,
     [organisation, after?.at ?? '-infinity', after?.id ?? '00000000-0000-0000-0000-000000000000', limit, now],

@@ -63,6 +63,7 @@ import { LettersOpened1780600000100 } from './1780600000100-letters-opened.js';
 import { FirstDistrictsByTwo1780700000200 } from './1780700000200-first-districts-by-two.js';
 import { PromisesInDoubt1780700000100 } from './1780700000100-promises-in-doubt.js';
 import { DoubtsCounted1780800000000 } from './1780800000000-doubts-counted.js';
+import { MissedStayListed1780900002000 } from './1780900002000-missed-stay-listed.js';
 
 export const MIGRATIONS: MigrationClass[] = [
   PartnerDirectory1764000000001,
@@ -134,5 +135,6 @@ export const MIGRATIONS: MigrationClass[] = [
   PromisesInDoubt1780700000100,
   DoubtsCounted1780800000000,
   OwnersFunctions1780800000900,
+  MissedStayListed1780900002000,
   ownVoiceMigration('reintegration-partner'),
 ];
