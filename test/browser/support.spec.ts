@@ -586,6 +586,33 @@ describe('what decides who helps at the destination, in the console', () => {
     ]);
   });
 
+  test('a partner whose clock is fast is asked when she was met, and that hour is on record', async () => {
+    const { mesh } = consoles;
+    const caseRef = await ready(mesh);
+    await takenAway(mesh, caseRef, `${dayFrom(mesh, -2)}T08:00:00Z`);
+    const { id } = await requestFor(mesh, caseRef);
+    const rows = (sql: string) => mesh.rows('reintegration-partner', `${sql} WHERE case_ref = $1`, [caseRef]);
+    const page = await consoles.at('casper.caseworker', `/requests/${id}`, { width: 360 });
+    const [safe, hour] = [page.getByRole('button', { name: 'Arrived and safe' }), page.getByLabel('When was the person met?')];
+    await page.getByRole('button', { name: 'Met earlier?' }).click();
+    await hour.press('1');
+    await safe.click();
+    await page.getByRole('button', { name: 'Nobody came' }).click();
+    await hour.waitFor({ state: 'detached' });
+    expect(await rows('SELECT state FROM arrival')).toEqual([{ state: 'not-met' }]);
+
+    const at = new Date(mesh.clock.now().getTime() + 600_000).toISOString();
+    await page.route('**/arrival', (route) => route.continue({ postData: { condition: 'safe', at } }), { times: 1 });
+    await safe.click();
+    const [, timeZone] = /: (\S+)\./.exec(await page.getByText(/^Time zone: /).innerText())!;
+    expect(await barriers(page)).toEqual([]);
+    const met = new Date(`${dayFrom(mesh, -2)}T14:30:00Z`);
+    await hour.fill(met.toLocaleString('sv', { timeZone }).slice(0, 16).replace(' ', 'T'));
+    await safe.click();
+    await inState(mesh, caseRef, 'arrived');
+    expect(await rows('SELECT arrived_at AS at FROM arrival')).toEqual([{ at: met }]);
+  });
+
   test('a worrying arrival is said as that in alert and history, and a partner is told when no promise stands', async () => {
     const { mesh } = consoles;
     const caseRef = await left(mesh);

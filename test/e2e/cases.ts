@@ -133,8 +133,8 @@ export async function ready(mesh: Mesh, body: object = baselineCase(mesh)): Prom
 }
 
 /** Somebody for whom support is promised is put on the way before the day: the partner waits for them. */
-export async function takenAway(mesh: Mesh, caseRef: string): Promise<void> {
-  const outside = { by: 'police', knownThrough: 'representative', account: 'Put on a plane in the night.' };
+export async function takenAway(mesh: Mesh, caseRef: string, happenedAt?: string): Promise<void> {
+  const outside = { by: 'police', knownThrough: 'representative', account: 'Put on a plane in the night.', happenedAt };
   const { status } = await mesh.send('olga.officer', 'post', `/api/returns/${caseRef}/departure-outside`, outside);
   expect(status).toBeLessThan(300);
   await until(async () => (await mesh.rows('reintegration-partner', 'SELECT FROM arrival WHERE case_ref = $1', [caseRef])).length > 0);

@@ -1,7 +1,10 @@
-import { Alert, Button, Paper, Stack, Text, Title } from '@mantine/core';
+import { Alert, Button, Paper, Stack, Text, TextInput, Title } from '@mantine/core';
+import { useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useFormat } from '../ui/format.js';
 import { ProblemNotice } from '../ui/problem-notice.js';
+import { OWN_ZONE } from '../ui/time-zones.js';
+import { whenClocksShow } from '../ui/when-clocks-show.js';
 import { useLetters } from './letters.js';
 import { useIsComplete, useTold } from './on-behalf.js';
 
@@ -29,10 +32,20 @@ export function Arrival({ caseRef, expectedAt, timeZone, isCalledOff }: Props) {
   const told = useTold();
   const isComplete = useIsComplete();
   const kept = letters.of('arrival', caseRef);
+  const zone = timeZone ?? OWN_ZONE;
+  const hour = useRef<HTMLInputElement>(null);
+  const [local, setLocal] = useState<string | null>(null);
+  // The clock of this device may be what is wrong.
+  const isHourAsked = local !== null || kept?.refused !== undefined;
   const say = async ({ condition, handoverAccepted }: (typeof ANSWERS)[number]): Promise<void> => {
     if (!isComplete()) return;
-    const body = { condition, at: new Date().toISOString(), handoverAccepted, ...told };
+    // An hour that is half typed holds up no alarm.
+    if (condition === 'safe' && handoverAccepted && hour.current?.reportValidity() === false) return;
+    const isTyped = condition !== 'not-met' && local !== null && local !== '' && hour.current?.validity.valid === true;
+    const body = { condition, at: isTyped ? whenClocksShow(local, zone) : new Date().toISOString(), handoverAccepted, ...told };
     await letters.send({ to: 'arrival', id: caseRef, body });
+    // If she is taken over after all, it is at another hour.
+    if (!handoverAccepted) setLocal(null);
   };
   const recorded = letters.failure === null && letters.hasArrived('arrival', caseRef) && (
     <Alert color="green" role="status">
@@ -54,6 +67,23 @@ export function Arrival({ caseRef, expectedAt, timeZone, isCalledOff }: Props) {
           <Text fw={600}>{t('letters.kept')}</Text>
         ) : (
           <Stack gap="xs">
+            {isHourAsked ? (
+              <TextInput
+                ref={hour}
+                type="datetime-local"
+                min="2000-01-01T00:00"
+                max="2999-12-31T23:59"
+                autoFocus={local !== null}
+                label={t('arrival.hour')}
+                description={t('arrival.hour-explained', { zone })}
+                value={local ?? ''}
+                onChange={({ currentTarget }) => setLocal(currentTarget.value)}
+              />
+            ) : (
+              <Button variant="default" size="xs" w="fit-content" onClick={() => setLocal('')}>
+                {t('arrival.earlier')}
+              </Button>
+            )}
             {ANSWERS.filter(({ condition }) => !isCalledOff || condition !== 'not-met').map((answer) => (
               <Button key={answer.name} variant="light" color={answer.colour} loading={letters.isSending} onClick={() => void say(answer)}>
                 {t(`arrival.${answer.name}`)}
