@@ -604,7 +604,7 @@ describe('what decides who helps at the destination, in the console', () => {
     const at = new Date(mesh.clock.now().getTime() + 600_000).toISOString();
     await page.route('**/arrival', (route) => route.continue({ postData: { condition: 'safe', at } }), { times: 1 });
     await safe.click();
-    const [, timeZone] = /: (\S+)\./.exec(await page.getByText(/^Time zone: /).innerText())!;
+    const timeZone = await page.locator(`#${(await hour.getAttribute('aria-describedby'))!}`).innerText();
     expect(await barriers(page)).toEqual([]);
     const met = new Date(`${dayFrom(mesh, -2)}T14:30:00Z`);
     await hour.fill(met.toLocaleString('sv', { timeZone }).slice(0, 16).replace(' ', 'T'));

@@ -75,7 +75,7 @@ export function Arrival({ caseRef, expectedAt, timeZone, isCalledOff }: Props) {
                 max="2999-12-31T23:59"
                 autoFocus={local !== null}
                 label={t('arrival.hour')}
-                description={t('arrival.hour-explained', { zone })}
+                description={zone}
                 value={local ?? ''}
                 onChange={({ currentTarget }) => setLocal(currentTarget.value)}
               />
