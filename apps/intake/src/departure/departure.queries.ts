@@ -2,7 +2,7 @@ import type { OrganisationCalendar } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
 import type { LiveDeparture } from '../planned-return/case-standing.js';
 import { CUT_SHORT } from './cut-short.js';
-import type { Notification, Recheck } from './departure-obstacles.js';
+import type { DepartureObstacle, Notification, Recheck } from './departure-obstacles.js';
 import type { FamilyElsewhere, LetGo } from './family.js';
 
 const KEPT = 'NOT EXISTS (SELECT FROM act a WHERE a.return_id = x.return_id AND a.retracts = x.act_id)';
@@ -75,14 +75,20 @@ export async function departureRecord(
   return { ...rest, rechecks, notifications };
 }
 
-export async function letGo(tx: Tx, returnId: string, journeyId: string | null): Promise<LetGo> {
+/** The file is read as it is now: what came onto it after she had left does not clear her. */
+export async function hindsightObstacles(tx: Tx, returnId: string, departedAt: Date): Promise<DepartureObstacle[]> {
+  const [{ late }] = await tx.query<[{ late: boolean }]>('SELECT is_cleared_afterwards($1, $2) AS late', [returnId, departedAt]);
+  return late ? [{ guard: 'case', about: ['cleared-afterwards'] }] : [];
+}
+
+export async function letGo(tx: Tx, returnId: string, journeyId: string | null, departedAt: Date): Promise<LetGo> {
   const [found] = await tx.query<LetGo[]>(
     `SELECT coalesce(array_agg(o.case_ref::text) FILTER (WHERE has_left_family(o.return_id)), '{}') AS gone,
-            coalesce(array_agg(o.case_ref::text) FILTER (WHERE is_separated_from(p.return_id, o.return_id)), '{}') AS separated,
+            coalesce(array_agg(o.case_ref::text) FILTER (WHERE was_separated_from(p.return_id, o.return_id, $3)), '{}') AS separated,
             coalesce(array_agg(o.case_ref::text) FILTER (WHERE has_boarded(o.return_id, $2)), '{}') AS boarded,
             coalesce(array_agg(o.case_ref::text) FILTER (WHERE has_child_here(o.return_id)), '{}') AS "withChildHere"
        FROM planned_return p JOIN planned_return o ON o.party_id = p.party_id AND o.return_id <> p.return_id WHERE p.return_id = $1`,
-    [returnId, journeyId],
+    [returnId, journeyId, departedAt],
   );
   return found ?? { gone: [], separated: [], boarded: [], withChildHere: [] };
 }

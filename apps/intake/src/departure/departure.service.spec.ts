@@ -49,6 +49,7 @@ beforeEach(async () => {
 
 const REASONS = { reasons: 'We looked at the whole file again and it holds.' };
 const NOTIFIED = { told: ['person', 'guardian', 'representative'], language: 'fr', understood: true, copyHandedOver: true };
+const OUTSIDE = { by: 'police', knownThrough: 'representative', account: 'Put on a plane in the night.' };
 const KINDS = ['consent', 'fitness', 'litigation', 'papers-and-plan'] as const;
 const shifted = (day: string, days: number): string => dayOf(new Date(Date.parse(`${day}T00:00:00Z`) + days * 86_400_000));
 const codes = (body: { obstacles?: { code: string }[] }): string[] => (body.obstacles ?? []).map(({ code }) => code);
@@ -1154,6 +1155,90 @@ describe('a family', () => {
     await isKeptFor(leaving, 'child-left-behind');
   });
 
+  test('G-14: a relative who is booked on two journeys is cleared for neither', async () => {
+    const [mother, child] = await withMother();
+    await intake.post('olga.officer', '/api/journeys', { legs: legs(travelDay, '11:00'), returns: [child.caseRef] });
+    expect([codes((await depart(mother)).body), await guarded(mother)]).toEqual([[child.caseRef], ['G-14']]);
+  });
+
+  describe('that is recorded afterwards', () => {
+    const LATE = 'cleared-afterwards';
+    const then = () => ({ happenedAt: `${travelDay}T10:00:00Z` });
+    const before = () => ({ happenedAt: `${travelDay}T09:00:00Z` });
+    async function wasKeptFor(file: CaseFile, code: string, guard = code): Promise<void> {
+      const asked =
+        'SELECT journey_obstacles($1, journey_id, $2) || party_obstacles($1, guard_now(), $2) AS open FROM journey_return WHERE return_id = $1';
+      const { rows } = await intake.outside.query(asked, [file.returnId, then().happenedAt]);
+      const { body } = await depart(file, then());
+      expect([body.type, codes(body), rows[0].open]).toEqual(['/problems/not-cleared', [code], [guard]]);
+    }
+
+    test('is not cleared by a later separation, however dated, nor by the other leaving or being closed since', async () => {
+      const [mother, child] = (await givenTravellers(2, { partyId: await family() })) as [CaseFile, CaseFile];
+      await intake.act('mona.monitor', child, 'stop', { reasons: 'The child is ill.' }, {});
+      await intake.clock.advance({ hours: 9 });
+      expect((await intake.act('sara.senior', mother, 'separation', { ...HEARD, ...before() })).status).toBe(200);
+      await wasKeptFor(mother, child.caseRef, 'G-14');
+      await intake.act('sara.senior', child, 'closing', { reason: 'registered-in-error', explanation: REASONS.reasons });
+      await wasKeptFor(mother, LATE);
+      const [first, follows] = (await givenTravellers(2, { partyId: await family() }, { aboard: 1 })) as [CaseFile, CaseFile];
+      await intake.clock.advance({ hours: 9 });
+      await intake.act('olga.officer', follows, 'departure-outside', OUTSIDE, {});
+      await wasKeptFor(first, LATE);
+    });
+
+    test('nor by naming the parent', async () => {
+      const [mother, child] = (await givenTravellers(2, { partyId: await family() })) as [CaseFile, CaseFile];
+      await isWithParent(child);
+      await intake.clock.advance({ hours: 9 });
+      await names(child, mother);
+      await wasKeptFor(child, LATE);
+      await wasKeptFor(mother, child.caseRef, 'G-14');
+    });
+
+    test('nor by taking a child off the journey that could not leave', async () => {
+      const [mother, child] = await withMother();
+      await isAssessed(mother);
+      await intake.act('mona.monitor', child, 'stop', { reasons: 'The child is ill.' }, {});
+      await intake.act('sara.senior', mother, 'separation', HEARD);
+      await intake.clock.advance({ hours: 9 });
+      await intake.send('delete', 'olga.officer', await journeyOf(child), { noShow: child.caseRef }, { revision: 1 });
+      await wasKeptFor(mother, LATE);
+    });
+
+    test('nor by CN-02, a yes to the hour, or taking back that she did not understand; a yes that is told again was in time', async () => {
+      const [unnamed, unawaited, untold, awaited] = (await givenTravellers(4)) as [CaseFile, CaseFile, CaseFile, CaseFile];
+      const accepted = 'UPDATE support_confirmation SET conditional = true, accepted_arrival_at = $2 WHERE return_id = $1';
+      const accepts = ({ returnId }: CaseFile) => intake.outside.query(accepted, [returnId, `${travelDay}T17:00:00Z`]);
+      await accepts(awaited);
+      await says(unnamed, { shareWithPartner: 'yes' });
+      const denied = await intake.act('olga.officer', untold, 'notified', { ...NOTIFIED, understood: false });
+      await intake.clock.advance({ hours: 9 });
+      for (const file of [unawaited, awaited]) await accepts(file);
+      const { rows } = await intake.outside.query('SELECT person_ref FROM person WHERE return_id = $1', [unnamed.returnId]);
+      const yes = { personRef: rows[0].person_ref, code: 'CN-02', given: true, whose: 'person', document: 'form 12' };
+      expect((await intake.act('olga.officer', unnamed, 'consents', { ...yes, ...before() })).body).not.toHaveProperty('errors');
+      await intake.act('sara.senior', untold, 'retraction', {
+        actId: denied.body.actId,
+        reason: 'wrong-case',
+        explanation: REASONS.reasons,
+      });
+      await wasKeptFor(unawaited, LATE);
+      expect(await intake.stateOf(untold)).toBe('suspended');
+      expect(codes((await intake.act('olga.officer', unnamed, 'departure', then(), { revision: 2 })).body)).toContain(LATE);
+      expect((await depart(awaited, then())).body.state).toBe('departed');
+    });
+
+    test('passes where it flew together, although another has a later hour and a needless separation followed', async () => {
+      const [mother, child] = await withMother();
+      await intake.clock.advance({ minutes: 20 });
+      await intake.act('sara.senior', child, 'separation', { ...HEARD, parent: mother.caseRef });
+      expect((await depart(mother)).body.state).toBe('departed');
+      await intake.clock.advance({ hours: 9 });
+      expect((await depart(child, then())).body.state).toBe('departed');
+    });
+  });
+
   test('SG-27: a child on her journey stays too where it has to wait for somebody else', async () => {
     const partyId = await family();
     const [mother, child, father] = (await givenTravellers(3, { partyId }, { aboard: 2 })) as [CaseFile, CaseFile, CaseFile];
@@ -1851,8 +1936,6 @@ test('a no-show is taken off a journey that has left, and nothing changes for th
 });
 
 describe('outside clearance', () => {
-  const OUTSIDE = { by: 'police', knownThrough: 'representative', account: 'Put on a plane in the night.' };
-
   test.each([
     ['barely registered', { review: false }],
     ['blocked', { confirmed: null }],

@@ -22,7 +22,7 @@ import { RelatedCasesService } from '../same-person/related-cases.service.js';
 import type { DepartureDto, DepartureOutsideDto } from './departure.dto.js';
 import { departureObstacles, isStranded, isWaitedFor, leavesChildUnassessed } from './departure-obstacles.js';
 import type { DepartureRecord, FamilyMember } from './departure-obstacles.js';
-import { childrenOf, departureRecord, familyElsewhere, letGo, partyKind } from './departure.queries.js';
+import { childrenOf, departureRecord, familyElsewhere, hindsightObstacles, letGo, partyKind } from './departure.queries.js';
 import type { StoredDepartureRecord } from './departure.queries.js';
 import { familyOf, memberElsewhere } from './family.js';
 import { journeyObstacles } from './journey-obstacles.js';
@@ -177,6 +177,7 @@ export class DepartureService {
         departedAt,
       ),
       ...(await consentObstacles(tx, standing, now)),
+      ...(await hindsightObstacles(tx, standing.returnId, departedAt)),
     ];
     refuseObstacles(obstacles, derived.clearance);
     if (journey === undefined) throw new Error('a departure without a journey was not refused');
@@ -201,7 +202,7 @@ export class DepartureService {
       if (await this.mayBoard(tx, other, journey, departedAt, now)) cleared.push(other.caseRef);
     }
     const seenBy = async (one: CaseStanding) =>
-      familyOf(one, party, journey?.returns, await letGo(tx, one.returnId, journey?.journeyId ?? null), cleared);
+      familyOf(one, party, journey?.returns, await letGo(tx, one.returnId, journey?.journeyId ?? null, departedAt), cleared);
     const hiddenFrom = async (one: CaseStanding) => memberElsewhere(await familyElsewhere(tx, one.returnId));
     const withChildren = async (one: CaseStanding): Promise<FamilyMember[]> => {
       const [family, children] = [await seenBy(one), await childrenOf(tx, one.returnId)];
@@ -242,12 +243,15 @@ export class DepartureService {
   private async mayBoard(tx: Tx, other: CaseStanding, journey: TakenJourney | undefined, departedAt: Date, now: Date): Promise<boolean> {
     const derived = deriveState(other, now);
     if (derived.state !== 'approved') return false;
+    // Nobody knows which of two journeys the other will take (`several-journeys`).
+    if ((await this.journeys.takenBy(tx, other.returnId)).length > 1) return false;
     const obstacles = [
       // Whether a parent leaves with the other is asked at the other's own departure: it may be this very one.
       // A doubt about who that is counts here too, or the adult would leave and the child be kept at the gate.
       ...departureObstacles(other, derived, { ...(await this.recordAlone(tx, other, journey)), parentElsewhere: false }, departedAt, now),
       ...(journey === undefined ? [] : journeyObstacles([journey], await this.journeys.reviewedPlan(tx, other), departedAt)),
       ...(await consentObstacles(tx, other, now)),
+      ...(await hindsightObstacles(tx, other.returnId, departedAt)),
     ];
     return obstacles.length === 0;
   }

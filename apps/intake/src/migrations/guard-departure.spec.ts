@@ -560,6 +560,17 @@ describe('G-14 a family', () => {
     await depart(mother.file, mother.approvalId);
   });
 
+  test('but not at an hour before it was decided', async () => {
+    const { mother, partyId } = await family();
+    await boarding(hours(2));
+    await becomes(acts, SARA);
+    await acts.query(
+      `INSERT INTO family_separation (family_separation_id, party_id, return_id, decided_by, decided_at, act_id) VALUES (gen_random_uuid(), $1, $2, $3, guard_now(), $4)`,
+      [partyId, mother.file.returnId, SARA.user, await act(acts, mother.file.returnId, 'separate-family')],
+    );
+    await refused(depart(mother.file, mother.approvalId), mother.file, /: G-14$/);
+  });
+
   test('two of a family departing at once wait for each other', async () => {
     const { mother, child } = await family();
     await clockAt('0');
