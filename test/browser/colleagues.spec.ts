@@ -486,6 +486,7 @@ describe('who gets in, who no longer does, and who is called, in the console', (
     const add = journey.getByRole('button', { name: 'Add family to this journey' });
     await add.click();
     await journey.getByRole('checkbox').check();
+    await journey.getByText(saying('journey:take-along.means')).waitFor();
     expect(await barriers(page)).toEqual([]);
     await add.click();
     await journey.getByRole('link', { name: aunt.slice(-8) }).waitFor();
@@ -497,7 +498,18 @@ describe('who gets in, who no longer does, and who is called, in the console', (
     for (const caseRef of family)
       for (const kind of ['consent', 'fitness', 'litigation', 'papers-and-plan'])
         await act(caseRef, 'rechecks', { kind, outcome: 'holds' });
-    await mesh.advance({ hours: 6 });
+    // In the air, in summer and in winter.
+    await mesh.advance({ minutes: 210 });
+    const gate = await consoles.at('olga.officer', '/returns');
+    await gate.clock.setSystemTime(mesh.clock.now());
+    await show(gate, `/returns/${aunt}`);
+    await gate.getByLabel('When did the person leave?').waitFor();
+    const now = gate.getByRole('button', { name: saying('journey:depart') });
+    expect(await now.count()).toBe(0);
+    await gate.getByLabel(saying('journey:delayed')).check();
+    await now.waitFor();
+    await consoles.leaveAll();
+    await mesh.advance({ minutes: 150 });
     const desk = await consoles.at('olga.officer', '/returns');
     await desk.clock.setSystemTime(mesh.clock.now());
     await show(desk, `/returns/${hers}`);
@@ -510,6 +522,7 @@ describe('who gets in, who no longer does, and who is called, in the console', (
     await earlier.getByText('The planned journey is at another time.').waitFor();
     expect(await desk.getByText(saying('journey:nothing-left')).count()).toBe(0);
     expect(await barriers(desk)).toEqual([]);
+    await earlier.getByText(saying('journey:earlier.outside')).waitFor();
     await leftAt('06:00');
     await inState(mesh, hers, 'departed');
 
@@ -520,10 +533,21 @@ describe('who gets in, who no longer does, and who is called, in the console', (
     await desk.getByRole('button', { name: 'Record the departures' }).click();
     await desk.getByText('The planned journey is at another time.').waitFor();
     await desk.getByLabel('When did they leave?').fill(`${day}T06:00`);
+    expect(await desk.locator('select:invalid').count()).toBe(1);
     await desk.getByLabel('Time zone of departure').selectOption('Europe/Vienna');
     await desk.getByRole('button', { name: 'Record the departures' }).click();
     await inState(mesh, sister, 'departed');
     const hours = `SELECT DISTINCT to_char(departed_at AT TIME ZONE 'Europe/Vienna', 'HH24:MI') AS hour FROM departure WHERE NOT outside`;
     expect(await mesh.rows('intake', hours)).toEqual([{ hour: '06:00' }]);
+
+    const later = {
+      ...{ from: 'VIE', fromCountry: 'AT', to: 'TIA', toCountry: 'AL', toRegion: 'AL-11', carrier: 'XX 124' },
+      ...{ departsLocal: `${day}T18:00`, departsZone: 'UTC', arrivesLocal: `${day}T20:00`, arrivesZone: 'UTC' },
+      contact: { name: 'Duty desk', organisation: 'ngo-harbour', phone: '+1 555 0100' },
+    };
+    expect((await mesh.send('olga.officer', 'post', '/api/journeys', { legs: [later], returns: [aunt] })).body).toHaveProperty('journeyId');
+    await show(desk, `/returns/${aunt}`);
+    await desk.getByText('Several journeys are planned').waitFor();
+    expect(await earlier.count()).toBe(0);
   }, 300_000);
 });

@@ -2,17 +2,19 @@ import { Button, Group, Stack, Text } from '@mantine/core';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { client } from '../api/client.js';
+import { slugOf } from '../api/problem.js';
 import { LeftAt } from '../journey/left-at.js';
-import { OWN_ZONE } from '../ui/time-zones.js';
 import { whenClocksShow } from '../ui/when-clocks-show.js';
 import { EachOutcome, orThrow, useEach } from './each.js';
 import type { Chosen } from './each.js';
 
 /** Several people who left on one journey. Each departure is judged by itself: whoever is not cleared is not recorded as gone. */
 export function DepartForm({ cases, onDone }: { readonly cases: readonly Chosen[]; readonly onDone: () => void }) {
-  const { t } = useTranslation('bulk');
+  const { t } = useTranslation(['bulk', 'journey']);
   const { run, outcomes, isRunning } = useEach();
-  const [hour, setHour] = useState({ local: '', zone: OWN_ZONE });
+  // The desk may be in another zone than the airport, and the list knows no journey.
+  const [hour, setHour] = useState({ local: '', zone: '' });
+  const [wasDated, setDated] = useState(false);
   const depart = ({ caseRef, revision }: Chosen): Promise<unknown> =>
     orThrow(
       client.POST('/api/returns/{caseRef}/departure', {
@@ -24,6 +26,7 @@ export function DepartForm({ cases, onDone }: { readonly cases: readonly Chosen[
     <form
       onSubmit={(event) => {
         event.preventDefault();
+        setDated(hour.local !== '');
         void run(cases, depart).then((isDone) => (isDone ? onDone() : undefined));
       }}
     >
@@ -31,6 +34,9 @@ export function DepartForm({ cases, onDone }: { readonly cases: readonly Chosen[
         <Text>{t('depart-explained')}</Text>
         <LeftAt label={t('depart-when')} hour={hour} onChange={setHour} />
         <EachOutcome outcomes={outcomes} />
+        {wasDated && [...outcomes.values()].some((outcome) => slugOf(outcome) === 'not-cleared') && (
+          <Text role="alert">{t('journey:earlier.outside')}</Text>
+        )}
         <Group>
           <Button type="submit" loading={isRunning}>
             {t('depart')}

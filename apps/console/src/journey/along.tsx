@@ -61,6 +61,7 @@ export function TakeAlong({ journey: { journeyId, version, returns = [] }, relat
   return (
     <Stack gap="xs">
       <Along relatives={relatives} ticked={ticked} onChange={tick} />
+      <Text size="sm">{t('take-along.means')}</Text>
       <Group>
         <Button
           disabled={chosen.length === 0}

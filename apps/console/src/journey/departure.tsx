@@ -1,4 +1,4 @@
-import { Button, List, Stack, Text, Title } from '@mantine/core';
+import { Button, Checkbox, List, Stack, Text, Title } from '@mantine/core';
 import { Suspense, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'wouter';
@@ -133,6 +133,25 @@ function BeforeLeaving({ planned, prospect }: { readonly planned: PlannedReturn;
   );
 }
 
+/** Once the journey has left, "now" has to be said: last looks that were ticked during the flight would clear her. */
+function Leaving({ planned, prospect, readAt }: { readonly planned: PlannedReturn; readonly prospect: Prospect; readonly readAt: number }) {
+  const { t } = useTranslation('journey');
+  const [isDelayed, setDelayed] = useState(false);
+  const [journey, another] = prospect.journeys;
+  // With several journeys every hour is refused.
+  const hasLeft = journey !== undefined && another === undefined && Date.parse(journey.departsAt) <= readAt;
+  const isClear = prospect.obstacles.length === 0;
+  return (
+    <>
+      {hasLeft && isClear && (
+        <Checkbox label={t('delayed')} checked={isDelayed} onChange={({ currentTarget }) => setDelayed(currentTarget.checked)} />
+      )}
+      {(!hasLeft || !isClear || isDelayed) && <BeforeLeaving planned={planned} prospect={prospect} />}
+      {hasLeft && !(isClear && isDelayed) && <LeftEarlier planned={planned} journey={journey} />}
+    </>
+  );
+}
+
 /** Nothing is approved against a look that failed: it is made again here, however far off the journey is. */
 function FailedLooks({ planned, prospect }: { readonly planned: PlannedReturn; readonly prospect: Prospect }) {
   const failed = prospect.lastLooks.filter(({ kind, outcome }) => kind !== 'consent' && outcome === 'fails');
@@ -152,7 +171,6 @@ export function Departure({ planned }: { readonly planned: PlannedReturn }) {
   const prospect = api.useQuery('get', '/api/returns/{caseRef}/departure', { params: { path: { caseRef } } });
   const inDoubt = useHelpInDoubt(planned);
   if (prospect.data?.earliest === null && prospect.data.journeys.length === 0) return null;
-  const gone = prospect.data?.journeys.find(({ departsAt }) => Date.parse(departsAt) <= prospect.dataUpdatedAt);
   return (
     <section aria-labelledby="departure">
       <Title order={2} id="departure" mb="xs">
@@ -173,12 +191,9 @@ export function Departure({ planned }: { readonly planned: PlannedReturn }) {
               />
             ))}
             {state === 'approved' ? (
-              <BeforeLeaving planned={planned} prospect={withDoubt(found, inDoubt)} />
+              <Leaving key={caseRef} planned={planned} prospect={withDoubt(found, inDoubt)} readAt={prospect.dataUpdatedAt} />
             ) : (
               <FailedLooks planned={planned} prospect={found} />
-            )}
-            {state === 'approved' && found.obstacles.length > 0 && gone !== undefined && (
-              <LeftEarlier key={caseRef} planned={planned} journey={gone} />
             )}
           </Stack>
         )}

@@ -27,7 +27,8 @@ export function LeftAt({ hour, onChange, ...field }: Props) {
       />
       <NativeSelect
         label={t('departsZone')}
-        data={zonesWith(hour.zone).filter(Boolean)}
+        data={zonesWith(hour.zone)}
+        required={hour.local !== ''}
         value={hour.zone}
         onChange={({ currentTarget }) => onChange({ ...hour, zone: currentTarget.value })}
       />

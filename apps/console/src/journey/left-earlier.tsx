@@ -1,11 +1,11 @@
-import { Button, Fieldset, Stack, Text } from '@mantine/core';
+import { Alert, Button, Fieldset, Stack, Text } from '@mantine/core';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { api } from '../api/client.js';
+import { slugOf } from '../api/problem.js';
 import type { PlannedReturn } from '../case/planned-return.js';
 import { RefusedFor } from '../reasons/refused-for.js';
 import { ProblemNotice } from '../ui/problem-notice.js';
-import { OWN_ZONE } from '../ui/time-zones.js';
 import { whenClocksShow } from '../ui/when-clocks-show.js';
 import { LeftAt } from './left-at.js';
 import type { Journey } from './legs.js';
@@ -14,7 +14,7 @@ import type { Journey } from './legs.js';
 export function LeftEarlier({ planned: { caseRef, revision }, journey }: { readonly planned: PlannedReturn; readonly journey: Journey }) {
   const { t } = useTranslation('journey');
   // Not filled in from the ticket: that a flight has left does not say that she was on it.
-  const [hour, setHour] = useState({ local: '', zone: journey.legs[0]?.departsZone ?? OWN_ZONE });
+  const [hour, setHour] = useState({ local: '', zone: journey.legs[0]?.departsZone ?? '' });
   const depart = api.useMutation('post', '/api/returns/{caseRef}/departure');
   return (
     <form
@@ -30,8 +30,16 @@ export function LeftEarlier({ planned: { caseRef, revision }, journey }: { reado
         <Stack gap="xs">
           <Text>{t('earlier.means')}</Text>
           <LeftAt label={t('earlier.when')} required hour={hour} onChange={setHour} />
-          {depart.error !== null && <ProblemNotice error={depart.error} isWrite />}
-          <RefusedFor error={depart.error} />
+          {slugOf(depart.error) === 'not-cleared' ? (
+            <Alert color="red" role="alert" title={t('earlier.refused')}>
+              <RefusedFor error={depart.error} />
+              <Text size="sm" mt="xs">
+                {t('earlier.outside')}
+              </Text>
+            </Alert>
+          ) : (
+            depart.error !== null && <ProblemNotice error={depart.error} isWrite />
+          )}
           <Button type="submit" variant="default" w="fit-content" loading={depart.isPending}>
             {t('earlier.record')}
           </Button>
