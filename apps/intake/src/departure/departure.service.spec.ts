@@ -561,12 +561,13 @@ describe('a departure is refused, and says why', () => {
     expect(codes((await depart(file)).body)).toEqual(expect.arrayContaining(['not-told', ...KINDS]));
   });
 
-  test('T-08: an earlier telling that turns up does not bring forward the last day that she was given', async () => {
+  test('T-08: an earlier telling that turns up leaves her a day to object, and the last day that she was given', async () => {
     const file = await givenTraveller({}, { notified: null, rechecks: [] });
     const tell = (daysAgo: number) => {
       const happenedAt = new Date(intake.clock.now().getTime() - daysAgo * 86_400_000).toISOString();
       return intake.act('olga.officer', file, 'notified', { ...NOTIFIED, happenedAt, document: 'register 7' });
     };
+    expect((await tell(20)).body.errors).toMatchObject([{ pointer: '#/happenedAt', rule: 'no-day-left' }]);
     const { lastDayToObject } = (await tell(1)).body;
     expect((await tell(8)).body.errors).toMatchObject([{ pointer: '#/happenedAt', rule: 'last-day-promised' }]);
     expect((await tell(0)).body).toMatchObject({ lastDayToObject, stillToTell: [] });

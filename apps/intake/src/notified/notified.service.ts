@@ -7,6 +7,15 @@ import { stillToTell, timeToObject } from '../departure/departure-obstacles.js';
 import { DepartureService } from '../departure/departure.service.js';
 import { decisionToTell } from './decision-to-tell.js';
 import type { NotifiedAnswerDto, NotifiedDto } from './notified.dto.js';
+import type { DaysToObject } from './objection-window.js';
+
+/** The first telling counts, but its date is the recorder's word: her letter names the day that was `promised`, and one is left at least. */
+function refuseTakingDaysAway(promised: DaysToObject | null, days: DaysToObject, now: Date): void {
+  const refusal = (rule: string, detail: string): FieldProblems => new FieldProblems([{ pointer: '#/happenedAt', rule, detail }]);
+  if (promised !== null && days.lastDay < promised.lastDay)
+    throw refusal('last-day-promised', `must not bring forward the last day to object (${promised.lastDay})`);
+  if (promised === null && days.end <= now) throw refusal('no-day-left', 'leaves no day to object: tell them anew');
+}
 
 /** Being told starts T-08: an effective remedy needs that one knows there is something to object to (ECHR 13, RD 13). */
 @Injectable()
@@ -19,7 +28,7 @@ export class NotifiedService {
 
   /** `nothing-to-tell` 409 while no decision is complete; never before the last signature. */
   notify(caller: Caller, caseRef: string, revision: number, dto: NotifiedDto): Promise<NotifiedAnswerDto> {
-    return this.cases.perform(caller, { caseRef, revision, right: 'return.notify' }, async (tx, standing) => {
+    return this.cases.perform(caller, { caseRef, revision, right: 'return.notify' }, async (tx, standing, now) => {
       const decision = decisionToTell(standing);
       if (decision === null) throw new Problem('nothing-to-tell', 409, 'There is no complete decision that somebody could be told of.');
       const { told, language, understood, interpreter, copyHandedOver, decidedAt } = dto;
@@ -28,10 +37,11 @@ export class NotifiedService {
         throw new Problem('revision-changed', 412, 'The decision is another than the one that was explained.', { revision });
       const timeNow = async () => {
         const record = decision.outcome === 'approve' ? await this.departures.ownRecordOf(tx, standing) : null;
-        if (record === null) return { lastDayToObject: null, stillToTell: [] };
-        return { lastDayToObject: timeToObject(standing, record)?.lastDay ?? null, stillToTell: stillToTell(standing, record) };
+        if (record === null) return { days: null, stillToTell: [] };
+        return { days: timeToObject(standing, record), stillToTell: stillToTell(standing, record) };
       };
-      const promised = understood && dto.happenedAt !== undefined ? (await timeNow()).lastDayToObject : null;
+      const isDated = understood && dto.happenedAt !== undefined;
+      const promised = isDated ? (await timeNow()).days : null;
       const recorded = await this.acts.record(tx, standing, {
         kind: 'notify',
         caller,
@@ -54,12 +64,8 @@ export class NotifiedService {
         copy_handed_over: copyHandedOver,
       });
       const after = await timeNow();
-      // Her letter names that day: the first telling counts, but one that turns up later takes none of her days away.
-      if (promised !== null && after.lastDayToObject !== null && after.lastDayToObject < promised) {
-        const detail = `must not bring forward the last day to object (${promised})`;
-        throw new FieldProblems([{ pointer: '#/happenedAt', rule: 'last-day-promised', detail }]);
-      }
-      return { result: { actId: recorded.actId, ...after } };
+      if (isDated && after.days !== null) refuseTakingDaysAway(promised, after.days, now);
+      return { result: { actId: recorded.actId, lastDayToObject: after.days?.lastDay ?? null, stillToTell: after.stillToTell } };
     });
   }
 }
