@@ -994,6 +994,7 @@ describe('what decides who helps at the destination, in the console', () => {
       await yes.click();
       await row.getByText(saying('oversight:consent.overtaken')).waitFor();
       expect(await words()).toEqual([true, false]);
+      expect(await when.inputValue()).toBe('');
       expect(await barriers(page)).toEqual([]);
 
       await when.fill(hoursAgo(2));

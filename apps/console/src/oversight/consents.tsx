@@ -1,5 +1,5 @@
 import { Alert, Box, Button, Group, NativeSelect, Paper, Stack, Text, TextInput, Title } from '@mantine/core';
-import { useState } from 'react';
+import { useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { api } from '../api/client.js';
 import type { components } from '../api/schema.js';
@@ -44,11 +44,12 @@ function useSaid(planned: Planned) {
   const format = useFormat();
   const [said, setSaid] = useState<Said>(() => ({ language: onlyOne(spokenBy(planned)), whose: 'person', document: '' }));
   const [hour, setHour] = useState('');
+  const field = useRef<HTMLInputElement>(null);
   const isOfficer = roles.includes('officer') || roles.includes('senior-officer');
   const fields = (
     <Stack gap="xs" maw={420} mb="sm">
       <ExplainedIn value={said.language} choose={(language) => setSaid({ ...said, language })} />
-      <OwnHour label={t('consent.when')} description={t('consent.when-explained')} value={hour} onChange={setHour} />
+      <OwnHour ref={field} label={t('consent.when')} description={t('consent.when-explained')} value={hour} onChange={setHour} />
       {isOfficer && (
         <>
           <NativeSelect
@@ -70,6 +71,10 @@ function useSaid(planned: Planned) {
   const { language, whose, document } = said;
   const word = {
     hour,
+    // Half of an hour reads as none, which means now.
+    isHourWhole: () => field.current?.reportValidity() !== false,
+    // When she agreed to one thing says nothing of the next.
+    forgetHour: () => setHour(''),
     ...(language === '' ? {} : { language }),
     ...(isOfficer ? { whose } : {}),
     ...(document.trim() === '' ? {} : { document: document.trim() }),
@@ -84,7 +89,7 @@ interface Props {
   readonly word: ReturnType<typeof useSaid>['word'];
 }
 
-function Consent({ planned, personRef, code, word: { hour, ...said } }: Props) {
+function Consent({ planned, personRef, code, word: { hour, isHourWhole, forgetHour, ...said } }: Props) {
   const { t } = useTranslation(['oversight', 'app', 'terms']);
   const [isHeldBack, setHeldBack] = useState(false);
   const format = useFormat();
@@ -103,9 +108,9 @@ function Consent({ planned, personRef, code, word: { hour, ...said } }: Props) {
       // A yes counts if it was understood; a no always does, and from now: dated back it could fall behind a yes.
       const isIncomplete = given && (lacksLanguage || lacksHour);
       setHeldBack(isIncomplete);
-      if (isIncomplete) return;
+      if (isIncomplete || (given && !isHourWhole())) return;
       const body = { personRef, code, given, ...said, ...(given && hour !== '' ? { happenedAt: instantOfOwn(hour) } : {}) };
-      record.mutate({ params: { path: { caseRef: planned.caseRef } }, body });
+      record.mutate({ params: { path: { caseRef: planned.caseRef } }, body }, given ? { onSuccess: forgetHour } : {});
     },
   });
   return (

@@ -1,10 +1,12 @@
 import { TextInput } from '@mantine/core';
+import type { Ref } from 'react';
 import { OWN_ZONE } from './time-zones.js';
 import { whenClocksShow } from './when-clocks-show.js';
 
 interface Props {
   readonly label: string;
   readonly description?: string;
+  readonly ref?: Ref<HTMLInputElement>;
   readonly value: string;
   readonly onChange: (local: string) => void;
 }
