@@ -27,7 +27,8 @@ export async function heardOf(tx: Tx, returnId: string, departedAt: Date | null)
               OR EXISTS (SELECT FROM planned_return p JOIN return_revision v ON v.return_id = p.return_id AND v.revision = p.revision
                           WHERE p.return_id = $1 AND v.facts ->> 'monitoringChoice' = 'declined') AS "monitoringDeclined",
             bool_and(e.detail ->> 'condition' = 'safe') FILTER (WHERE e.kind = 'confirmed') AS "arrivalSafe",
-            greatest($2::timestamptz, max(e.at) FILTER (WHERE e.kind IN ('confirmed', 'follow-up') AND ${WAS_HEARD})) AS "lastHeardAt"
+            greatest($2::timestamptz, max(e.at) FILTER (WHERE e.kind IN ('confirmed', 'follow-up') AND ${WAS_HEARD}
+              OR e.detail ->> 'cause' = 'handover-refused')) AS "lastHeardAt"
        FROM arrival_event e WHERE e.return_id = $1 AND ($2::timestamptz IS NULL OR e.at >= $2)`,
     [returnId, departedAt],
   );

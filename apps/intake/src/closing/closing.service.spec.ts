@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import {
   ArrivalConfirmed,
+  ArrivalMissed,
   AttentionRaised,
   ConcernRaised,
   FollowUpRecorded,
@@ -144,4 +145,15 @@ test('T-14: untraceable takes ninety days and four attempts in two ways after th
   expect((await close(file, 'untraceable')).body.refusals).toEqual(['T-14-attempts', 'T-14-ways']);
   expect((await close(file, 'untraceable', { attempts: attempts.slice(1) })).body.refusals).toEqual(['T-14-attempts', 'T-14-ways']);
   expect((await close(file, 'untraceable', { attempts })).body).toMatchObject({ state: 'closed' });
+});
+
+test('T-14: to be met is a sign of her, also where nobody took her over', async () => {
+  const file = await intake.given();
+  await intake.act('olga.officer', file, 'departure-outside', { by: 'person', knownThrough: 'person', account: 'Left alone.' }, {});
+  await intake.clock.advance({ days: 91 });
+  const isTooEarly = async () => ((await close(file, 'untraceable', {}, 'sara.senior')).body.refusals as string[]).includes('T-14-days');
+  expect(await isTooEarly()).toBe(false);
+  const at = intake.clock.now().toISOString();
+  await intake.partner.say(messageOf(ArrivalMissed, { caseRef: file.caseRef, version: 1, partnerId, at, cause: 'handover-refused' }));
+  await until(isTooEarly);
 });
