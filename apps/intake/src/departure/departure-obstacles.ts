@@ -136,6 +136,10 @@ function tellings(standing: CaseStanding, record: ToldRecord): { party: ToldPart
 export const stillToTell = (standing: CaseStanding, record: ToldRecord): ToldParty[] =>
   tellings(standing, record).flatMap(({ party, telling }) => (telling === undefined ? [party] : []));
 
+/** The last days to object of those who were told, also while somebody else is waited for. */
+export const lastDaysPromised = (standing: CaseStanding, record: ToldRecord): string[] =>
+  tellings(standing, record).flatMap(({ telling }) => telling?.lastDay ?? []);
+
 /** G-12: how long T-08 runs; null while somebody has not been told in a language understood. */
 export function timeToObject(standing: CaseStanding, record: ToldRecord): DaysToObject | null {
   const needed = tellings(standing, record);

@@ -573,6 +573,23 @@ describe('a departure is refused, and says why', () => {
     expect((await tell(0)).body).toMatchObject({ lastDayToObject, stillToTell: [] });
   });
 
+  test('T-08: nor is that day brought forward while her lawyer is waited for', async () => {
+    const file = await givenTraveller({}, { notified: null, rechecks: [] });
+    const hers = { ...NOTIFIED, told: ['person'] };
+    await intake.act('olga.officer', file, 'notified', hers);
+    await intake.act(
+      'olga.officer',
+      file,
+      'access',
+      { userId: `${intake.issuer.issuers[0]!.issuer}|rita.representative`, role: 'representative' },
+      {},
+    );
+    await intake.get('rita.representative', `/api/returns/${file.caseRef}`);
+    const happenedAt = new Date(intake.clock.now().getTime() - 8 * 86_400_000).toISOString();
+    const { body } = await intake.act('olga.officer', file, 'notified', { ...hers, happenedAt, document: 'register 7' });
+    expect(body.errors).toMatchObject([{ rule: 'last-day-promised' }]);
+  });
+
   test('G-12: a lawyer who was not told is not shown out by an officer, and in vain by a senior one (AL-31); notification learns who is left', async () => {
     const file = await givenTraveller({}, { notified: { ...NOTIFIED, told: ['person'] } });
     const lawyer = { userId: `${intake.issuer.issuers[0]!.issuer}|rita.representative`, role: 'representative' };
@@ -1228,6 +1245,16 @@ describe('a family', () => {
       expect(await intake.stateOf(untold)).toBe('suspended');
       expect(codes((await intake.act('olga.officer', unnamed, 'departure', then(), { revision: 2 })).body)).toContain(LATE);
       expect((await depart(awaited, then())).body.state).toBe('departed');
+    });
+
+    test('passes on a separation that stood at its hour, although the other’s return was withdrawn since', async () => {
+      const [leaves, stays] = (await givenTravellers(2, { partyId: await family() }, { aboard: 1 })) as [CaseFile, CaseFile];
+      await intake.act('sara.senior', leaves, 'separation', HEARD);
+      await intake.clock.advance({ hours: 9 });
+      expect((await intake.act('olga.officer', stays, 'withdrawal', { by: 'authority', ...REASONS })).body).toMatchObject({
+        state: 'withdrawn',
+      });
+      expect((await depart(leaves, then())).body.state).toBe('departed');
     });
 
     test('passes where it flew together, although another has a later hour and a needless separation followed', async () => {

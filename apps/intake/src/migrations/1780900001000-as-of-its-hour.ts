@@ -114,6 +114,7 @@ const CHANGES: readonly (readonly [string, Change])[] = [
 const AT_AN_HOUR: readonly Change[] = [
   ['(of_return uuid, other uuid)', '(of_return uuid, other uuid, departed_at timestamp with time zone)'],
   ['AND s.separates', `AND s.separates AND s.decided_at <= ${THEN}`],
+  ['stays.at > s.decided_at', `stays.at > s.decided_at AND stays.at <= ${THEN}`],
   [
     'public.is_retracted(other, stays.act_id)',
     `EXISTS (SELECT FROM public.act a WHERE a.return_id = other AND a.retracts = stays.act_id AND a.recorded_at <= ${THEN})`,

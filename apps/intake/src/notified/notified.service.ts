@@ -3,18 +3,25 @@ import type { Caller } from '@safeguard/identity';
 import { FieldProblems, newId, Problem } from '@safeguard/platform';
 import { ActService } from '../act/act.service.js';
 import { CaseActService } from '../act/case-act.service.js';
-import { stillToTell, timeToObject } from '../departure/departure-obstacles.js';
+import { lastDaysPromised, stillToTell, timeToObject } from '../departure/departure-obstacles.js';
 import { DepartureService } from '../departure/departure.service.js';
 import { decisionToTell } from './decision-to-tell.js';
 import type { NotifiedAnswerDto, NotifiedDto } from './notified.dto.js';
 import type { DaysToObject } from './objection-window.js';
 
-/** The first telling counts, but its date is the recorder's word: her letter names the day that was `promised`, and one is left at least. */
-function refuseTakingDaysAway(promised: DaysToObject | null, days: DaysToObject, now: Date): void {
+interface TimeToObject {
+  readonly days: DaysToObject | null;
+  /** The latest day that anybody was given; empty while nobody was told. */
+  readonly promised: string;
+}
+
+/** The first telling counts, but its date is the recorder's word: her letter names a day, and one is left at least. */
+function refuseTakingDaysAway(before: TimeToObject, after: TimeToObject, now: Date): void {
   const refusal = (rule: string, detail: string): FieldProblems => new FieldProblems([{ pointer: '#/happenedAt', rule, detail }]);
-  if (promised !== null && days.lastDay < promised.lastDay)
-    throw refusal('last-day-promised', `must not bring forward the last day to object (${promised.lastDay})`);
-  if (promised === null && days.end <= now) throw refusal('no-day-left', 'leaves no day to object: tell them anew');
+  if (after.promised < before.promised)
+    throw refusal('last-day-promised', `must not bring forward the last day to object (${before.promised})`);
+  if (before.days === null && after.days !== null && after.days.end <= now)
+    throw refusal('no-day-left', 'leaves no day to object: tell them anew');
 }
 
 /** Being told starts T-08: an effective remedy needs that one knows there is something to object to (ECHR 13, RD 13). */
@@ -37,11 +44,12 @@ export class NotifiedService {
         throw new Problem('revision-changed', 412, 'The decision is another than the one that was explained.', { revision });
       const timeNow = async () => {
         const record = decision.outcome === 'approve' ? await this.departures.ownRecordOf(tx, standing) : null;
-        if (record === null) return { days: null, stillToTell: [] };
-        return { days: timeToObject(standing, record), stillToTell: stillToTell(standing, record) };
+        if (record === null) return { days: null, promised: '', stillToTell: [] };
+        const days = timeToObject(standing, record);
+        const promised = days?.lastDay ?? lastDaysPromised(standing, record).sort().at(-1) ?? '';
+        return { days, promised, stillToTell: stillToTell(standing, record) };
       };
-      const isDated = understood && dto.happenedAt !== undefined;
-      const promised = isDated ? (await timeNow()).days : null;
+      const before = understood && dto.happenedAt !== undefined ? await timeNow() : null;
       const recorded = await this.acts.record(tx, standing, {
         kind: 'notify',
         caller,
@@ -64,7 +72,7 @@ export class NotifiedService {
         copy_handed_over: copyHandedOver,
       });
       const after = await timeNow();
-      if (isDated && after.days !== null) refuseTakingDaysAway(promised, after.days, now);
+      if (before !== null) refuseTakingDaysAway(before, after, now);
       return { result: { actId: recorded.actId, lastDayToObject: after.days?.lastDay ?? null, stillToTell: after.stillToTell } };
     });
   }
