@@ -10,6 +10,9 @@ const FRAME = 'src/app/start.tsx';
 /** What opens above a page is fetched when something does, and not with it. */
 const OPENS_ABOVE = /floating-ui|\/(ScrollArea|Popover|Portal|FocusTrap|Overlay|ModalBase|Modal)\//;
 
+/** Most screens have a form, but hardly one at which somebody arrives. */
+const OF_FORMS = /\/(Checkbox|InlineInput|InputsGroupFieldset|Fieldset|Textarea)\/|\/text-form\.tsx/;
+
 /** The frame waits for these anyway, and in its file they compress better than each in one of its own. */
 const WITH_FRAME = /\/(Collapse|use-collapse)\/|AccordionChevron|\/(live|shortcuts|keeping)\.ts/;
 
@@ -83,8 +86,9 @@ export default defineConfig({
               minShareCount: 2,
               priority: 3,
             },
-            { name: 'common', test: (id) => !OPENS_ABOVE.test(id), minShareCount: 12, priority: 2 },
+            { name: 'common', test: (id) => !OPENS_ABOVE.test(id) && !OF_FORMS.test(id), minShareCount: 12, priority: 2 },
             { name: 'above', test: OPENS_ABOVE, priority: 1 },
+            { name: 'forms', test: OF_FORMS, minShareCount: 12 },
           ],
         },
       },

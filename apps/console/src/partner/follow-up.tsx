@@ -14,7 +14,8 @@ import { Concern } from './concern.js';
 import { DELIVERED, MORE, QUESTIONS, reportOf } from './follow-up-report.js';
 import type { Answers, Question, Service } from './follow-up-report.js';
 import { caseOfRefusal, draftOf, useLetters } from './letters.js';
-import { OnBehalf, useAddressOfRequest, useIsComplete, useTold } from './on-behalf.js';
+import { useAddressOfRequest } from './liaison.js';
+import { OnBehalf, useIsComplete, useTold } from './on-behalf.js';
 import { Page } from '../ui/page.js';
 
 interface Fields {

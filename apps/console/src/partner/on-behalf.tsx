@@ -4,7 +4,7 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { api } from '../api/client.js';
 import type { components } from '../api/schema.js';
-import { useMe } from '../app/person.js';
+import { useIsLiaison } from './liaison.js';
 
 type Told = components['schemas']['ToldDto'];
 
@@ -27,18 +27,10 @@ export function useOnBehalf(partnerId: string): { readonly onBehalf?: components
   return told === undefined ? {} : { onBehalf: { ...told, partnerId } };
 }
 
-export const useIsLiaison = (): boolean => useMe().roles.includes('partner-liaison');
-
 /** For whom a liaison speaks here; nothing for partners, who know who they are. */
 function useSpokenFor(partnerId?: string) {
   const enabled = useIsLiaison() && partnerId !== undefined;
   return api.useQuery('get', '/api/partners/{id}', { params: { path: { id: partnerId ?? '' } } }, { enabled }).data;
-}
-
-/** Where a request is opened. Several partners of a liaison may be asked for the same one, so the address says whose it is. */
-export function useAddressOfRequest(): (supportRequestId: string, partnerId: string | null) => string {
-  const isLiaison = useIsLiaison();
-  return (id, partnerId) => `/requests/${id}${isLiaison && partnerId !== null ? `?partner=${partnerId}` : ''}`;
 }
 
 /** Partners without an account answer through a liaison (domain reference 8.2), who says who of them said it, and how. */

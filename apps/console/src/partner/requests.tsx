@@ -9,7 +9,7 @@ import { Loaded, Loading } from '../ui/loading.js';
 import { LongList } from '../ui/long-list.js';
 import { Page } from '../ui/page.js';
 import { ProblemNotice } from '../ui/problem-notice.js';
-import { useAddressOfRequest, useIsLiaison } from './on-behalf.js';
+import { useAddressOfRequest, useIsLiaison } from './liaison.js';
 import type { SupportRequest } from './support-request.js';
 
 /** What a list says of a promise that does not simply stand. */
