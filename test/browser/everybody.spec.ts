@@ -226,6 +226,7 @@ describe('everybody around an officer, in the console', () => {
     await arrival('called-off');
     const page = await consoles.at('casper.caseworker', `/requests/${id}`, PHONE);
     await page.getByText('The journey was called off.').waitFor();
+    expect(await page.getByRole('button', { name: 'Met earlier?' }).count()).toBe(0);
     await page.getByRole('button', { name: 'Arrived and safe' }).click();
     await page.getByText('Thank you. It has been recorded.').waitFor();
     await until(async () => (await mesh.get('olga.officer', `/api/alerts?caseRef=${client}&code=AL-16`)).body.items.length === 1);

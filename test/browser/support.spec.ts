@@ -572,6 +572,8 @@ describe('what decides who helps at the destination, in the console', () => {
     const caseRef = await left(mesh);
     const { id } = await requestFor(mesh, caseRef);
     const page = await consoles.at('casper.caseworker', `/requests/${id}`, { width: 360 });
+    await page.getByRole('button', { name: 'Met earlier?' }).click();
+    await page.getByLabel('When was the person met?').fill('2002-01-01T10:00');
     await page.getByRole('button', { name: 'Met, but not in our care' }).click();
     await until(async () =>
       (await mesh.get('mona.monitor', `/api/alerts?caseRef=${caseRef}&code=AL-17`)).text.includes('handover-refused'),

@@ -39,9 +39,9 @@ export function Arrival({ caseRef, expectedAt, timeZone, isCalledOff }: Props) {
   const isHourAsked = local !== null || kept?.refused !== undefined;
   const say = async ({ condition, handoverAccepted }: (typeof ANSWERS)[number]): Promise<void> => {
     if (!isComplete()) return;
-    // An hour that is half typed holds up no alarm.
+    // An hour that is half typed or wrong holds up no alarm.
     if (condition === 'safe' && handoverAccepted && hour.current?.reportValidity() === false) return;
-    const isTyped = condition !== 'not-met' && local !== null && local !== '' && hour.current?.validity.valid === true;
+    const isTyped = handoverAccepted && local !== null && local !== '' && hour.current?.validity.valid === true;
     const body = { condition, at: isTyped ? whenClocksShow(local, zone) : new Date().toISOString(), handoverAccepted, ...told };
     await letters.send({ to: 'arrival', id: caseRef, body });
     // If she is taken over after all, it is at another hour.
@@ -67,7 +67,8 @@ export function Arrival({ caseRef, expectedAt, timeZone, isCalledOff }: Props) {
           <Text fw={600}>{t('letters.kept')}</Text>
         ) : (
           <Stack gap="xs">
-            {isHourAsked ? (
+            {/* After a call-off every answer is an alarm. */}
+            {!isCalledOff && isHourAsked && (
               <TextInput
                 ref={hour}
                 type="datetime-local"
@@ -79,7 +80,8 @@ export function Arrival({ caseRef, expectedAt, timeZone, isCalledOff }: Props) {
                 value={local ?? ''}
                 onChange={({ currentTarget }) => setLocal(currentTarget.value)}
               />
-            ) : (
+            )}
+            {!isCalledOff && !isHourAsked && (
               <Button variant="default" size="xs" w="fit-content" onClick={() => setLocal('')}>
                 {t('arrival.earlier')}
               </Button>

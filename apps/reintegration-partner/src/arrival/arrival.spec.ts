@@ -469,6 +469,14 @@ describe('no alarm is lost', () => {
     expect(await stateOf(caseRef)).toBe('not-met');
   });
 
+  test('to a clock that is ahead when she is met after a call-off', async () => {
+    const caseRef = await notMet();
+    await service.send(messageOf(ReturnClosed, said(caseRef, 8)));
+    expect(await stateOf(caseRef)).toBe('called-off');
+    expect((await arrive(caseRef, { condition: 'safe', at: '2027-03-23T18:00:00Z' })).status).toBe(201);
+    await alarm(caseRef, 'AL-16');
+  });
+
   test('to a death that was recorded by mistake', async () => {
     const caseRef = await notMet();
     await service.send(messageOf(ReturnClosed, said(caseRef, 8)));

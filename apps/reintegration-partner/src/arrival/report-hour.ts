@@ -13,11 +13,13 @@ export const isInFuture = (at: Date, now: Date): boolean => at.getTime() > now.g
 
 /** An alarm counts as of now where its hour cannot be: a phone's clock may be wrong, and a removal be dated when it became known. */
 export function datedForRecord<Said extends Report>(
-  { outside, departedAt }: { readonly outside: boolean; readonly departedAt: Date },
+  { state, outside, departedAt }: { readonly state: string; readonly outside: boolean; readonly departedAt: Date },
   said: Said,
   now: Date,
 ): Said {
   const at = new Date(said.at);
   const isAlarm = said.condition !== 'safe' || said.handoverAccepted === false;
-  return isAlarm && (isInFuture(at, now) || (outside && at < departedAt)) ? { ...said, at: now.toISOString() } : said;
+  // After a call-off a safe meeting is an alarm too, unless it may be that of an earlier journey.
+  const isOfNow = isInFuture(at, now) ? isAlarm || state === 'called-off' : isAlarm && outside && at < departedAt;
+  return isOfNow ? { ...said, at: now.toISOString() } : said;
 }
