@@ -11,7 +11,7 @@ import { FollowUpPlanService } from '../follow-up/follow-up-plan.service.js';
 import { metAfterAll, missedAlarm, missedNoMore, worryAlarm } from './arrival-alarms.js';
 import { arrivalDue, isTooEarly } from './arrival-due.js';
 import type { ArrivalDto, ArrivalView } from './arrival.dto.js';
-import { isLetGo, lockArrival, recordArrival } from './arrival.queries.js';
+import { isLetGo, lockArrival, recordArrival, recordRefusedHandover } from './arrival.queries.js';
 import type { ArrivalRow } from './arrival.queries.js';
 import { isOfPartner, looksAfter } from './looks-after.js';
 import { datedForRecord, isInFuture } from './report-hour.js';
@@ -117,6 +117,7 @@ export class ArrivalReportService {
       dueAt: isCritical ? null : criticalAt,
       warned: isCritical ? 2 : 1,
     });
+    if (reason === 'handover-refused') await recordRefusedHandover(tx, caseRef, new Date(dto.at), now);
     await this.outbox.add(tx, [
       ...(await this.unconfirmed(tx, arrival, reason === 'handover-refused' ? reason : 'not-met', dto, now)),
       Object.assign(missedAlarm(arrival, reason, [reason], now), isNewer && { callsAgain: true }),
@@ -171,5 +172,10 @@ function arrivalRefusal(arrival: ArrivalRow, caller: Caller, dto: ArrivalDto, no
     return new FieldProblems([{ pointer: '#/told', rule: 'on-behalf', detail: 'says who of the partner told it, and how' }]);
   if (arrival.state === 'called-off' && dto.condition === 'not-met')
     return new Problem('arrival-called-off', 409, 'The person is not on the way any more.');
+  const wouldConfirm = arrival.state !== 'called-off' && dto.condition !== 'not-met' && dto.handoverAccepted !== false;
+  if (wouldConfirm && arrival.handoverRefusedAt !== null && at < arrival.handoverRefusedAt)
+    return new FieldProblems([
+      { pointer: '#/at', rule: 'after-refused-handover', detail: 'must not lie before the handover that was refused' },
+    ]);
   return null;
 }

@@ -21,11 +21,13 @@ export interface ArrivalRow {
   readonly state: 'expected' | 'missed' | 'not-met' | 'confirmed' | 'called-off';
   readonly warned: number;
   readonly reportedAt: Date | null;
+  readonly handoverRefusedAt: Date | null;
 }
 
 const COLUMNS = `case_ref AS "caseRef", version, authority, country, partner_id AS "partnerId", organisation, by_liaison AS "byLiaison",
   departed_at AS "departedAt", scheduled_arrival_at AS "scheduledArrivalAt", more_follow_ups AS "moreFollowUps",
-  monitoring_declined AS "monitoringDeclined", outside, state, warned, reported_at AS "reportedAt"`;
+  monitoring_declined AS "monitoringDeclined", outside, state, warned, reported_at AS "reportedAt",
+  handover_refused_at AS "handoverRefusedAt"`;
 
 export interface Expected extends FollowedCase {
   readonly departedAt: string;
@@ -153,6 +155,14 @@ export async function recordArrival(tx: Tx, caseRef: string, recorded: Recorded)
       recorded.reportedAt,
     ],
   );
+}
+
+/** The latest hour stands, in whatever order reports come; none ahead of `now`, which would keep a true handover from being told. */
+export async function recordRefusedHandover(tx: Tx, caseRef: string, at: Date, now: Date): Promise<void> {
+  await changeOne(tx, 'UPDATE arrival SET handover_refused_at = greatest(handover_refused_at, $2) WHERE case_ref = $1', [
+    caseRef,
+    at < now ? at : now,
+  ]);
 }
 
 /** Arrivals whose T-10 has passed; locked, some at a time, others left to other replicas. */

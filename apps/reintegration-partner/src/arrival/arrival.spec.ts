@@ -456,6 +456,17 @@ describe('no alarm is lost', () => {
     expect((await liveAnswer(caseRef)).arrivals).toEqual([{ caseRef, version, confirmed: true, at }]);
   });
 
+  test('to a word of an hour before she was not taken over', async () => {
+    const caseRef = await notMet();
+    for (const at of ['2027-03-23T15:30:00Z', LANDS]) await arrive(caseRef, { condition: 'safe', at, handoverAccepted: false });
+    const at = '2027-03-23T15:15:00Z';
+    expect((await arrive(caseRef, { condition: 'not-met', at })).status).toBe(201);
+    expect((await arrive(caseRef, { condition: 'safe', at })).status).toBe(422);
+    expect((await arrive(caseRef, { condition: 'concern', at })).body.state).toBe('concern-raised');
+    expect(await stateOf(caseRef)).toBe('not-met');
+    expect((await arrive(caseRef, { condition: 'safe', at: '2027-03-23T15:45:00Z' })).body.state).toBe('confirmed');
+  });
+
   test('to the file where a worried partner did not take her over', async () => {
     const caseRef = await onTheWay();
     service.clock.set(LANDS);

@@ -64,6 +64,7 @@ import { FirstDistrictsByTwo1780700000200 } from './1780700000200-first-district
 import { PromisesInDoubt1780700000100 } from './1780700000100-promises-in-doubt.js';
 import { DoubtsCounted1780800000000 } from './1780800000000-doubts-counted.js';
 import { MissedStayListed1780900002000 } from './1780900002000-missed-stay-listed.js';
+import { HandoverRefusedAt1780900002001 } from './1780900002001-handover-refused-at.js';
 
 export const MIGRATIONS: MigrationClass[] = [
   PartnerDirectory1764000000001,
@@ -136,5 +137,6 @@ export const MIGRATIONS: MigrationClass[] = [
   DoubtsCounted1780800000000,
   OwnersFunctions1780800000900,
   MissedStayListed1780900002000,
+  HandoverRefusedAt1780900002001,
   ownVoiceMigration('reintegration-partner'),
 ];
