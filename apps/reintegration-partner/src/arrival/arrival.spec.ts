@@ -1007,6 +1007,28 @@ describe('follow-ups', () => {
     expect(await Promise.all(alarms.map(isCleared))).toEqual([true, true]);
   });
 
+  test.each([
+    ['is listed', false],
+    ['was another partner’s', true],
+    ['has left the list', true],
+    ['lies before an extra one', true],
+  ])('where the twelfth month %s, a late "safe" ends every silence: %s', async (twelfth, endsAll) => {
+    const caseRef = await arrived();
+    const ids = (await followUps(caseRef)).map(({ id }) => id);
+    const silence = { contact: 'not-reached', safety: 'unknown', retrafficking: 'unknown' };
+    const isExtra = twelfth === 'lies before an extra one';
+    await report(ids[0]!);
+    service.clock.set('2028-03-25T09:00:00.000Z');
+    await service.due();
+    await (isExtra ? report(ids[0]!, { ...silence, retrafficking: 'suspected' }) : report(ids[3]!, silence));
+    if (twelfth === 'was another partner’s')
+      await service.db.query('UPDATE follow_up SET organisation = NULL WHERE follow_up_id = $1', [ids[3]]);
+    service.clock.advance({ days: twelfth === 'has left the list' ? 91 : 1 });
+    const alarms = await twoMissed(caseRef);
+    expect((await report(ids[isExtra ? 3 : 2]!)).status).toBe(201);
+    expect(await Promise.all(alarms.map(isCleared))).toEqual([true, endsAll]);
+  });
+
   test('two in a row are missed also where the partner changed in between', async () => {
     const caseRef = await arrived();
     const [first, second] = await followUps(caseRef);
@@ -1103,6 +1125,8 @@ describe('follow-ups', () => {
     const listed = async (): Promise<unknown> => (await service.call(CASEWORKER, 'get', '/api/follow-ups')).body.items;
     service.clock.set('2027-09-23T09:00:00.000Z');
     for (const id of ids.slice(0, 3)) await report(id, silence);
+    service.clock.set('2028-06-24T09:00:00.000Z');
+    expect(await listed()).toMatchObject([{ month: 12 }]);
     service.clock.set('2028-03-23T09:00:00.000Z');
     expect(await listed()).toMatchObject([{ month: 6, state: 'not-reached' }, { month: 12 }]);
     await report(ids[3]!, silence);

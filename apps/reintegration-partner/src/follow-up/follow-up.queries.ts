@@ -123,11 +123,28 @@ export async function isOvertaken(tx: Tx, followUpId: string): Promise<boolean> 
   return rows.length > 0;
 }
 
-/** Follow-ups of a case, due no later than `dueBy`, at which nobody was reached, or that nobody made; a handful. */
-export async function missedOnes(tx: Tx, caseRef: string, dueBy: Date): Promise<string[]> {
+/**
+ * The latest visit stays on the list if nobody was reached at it, to say that she was found: the next may be months away, though never
+ * nine, which keeps old ones from being read at all. The twelfth month's stays while she is looked for (T-14).
+ */
+const staysListed = (now: string): string => `f.reported_at > ${now}::timestamptz - interval '9 months' AND ${CAN_BE_MADE_UP}
+  AND CASE WHEN f.month >= 12 THEN f.reported_at > ${now}::timestamptz - interval '90 days' ELSE NOT ${IS_OVERTAKEN} END`;
+
+/** Whether whoever visits now has a later visit of the plan on its list. What a partner before it recorded is shown to nobody. */
+export async function isLaterOneListed(tx: Tx, { caseRef, position }: FollowUpRow, now: Date): Promise<boolean> {
+  const rows = await tx.query<object[]>(
+    `SELECT FROM follow_up f WHERE f.case_ref = $1 AND f.position > greatest($2, 0)
+       AND (f.state IN ('planned', 'overdue') OR (f.organisation IS NOT NULL OR f.by_liaison) AND ${staysListed('$3')})`,
+    [caseRef, position, now],
+  );
+  return rows.length > 0;
+}
+
+/** Follow-ups of a case, due no later than `dueBy` if given, at which nobody was reached, or that nobody made; a handful. */
+export async function missedOnes(tx: Tx, caseRef: string, dueBy: Date | null): Promise<string[]> {
   const rows = await tx.query<{ id: string }[]>(
     `SELECT follow_up_id AS id FROM follow_up WHERE case_ref = $1 AND (state = 'overdue' OR not_reached) AND due_at <= $2 ORDER BY position`,
-    [caseRef, dueBy],
+    [caseRef, dueBy ?? 'infinity'],
   );
   return rows.map(({ id }) => id);
 }
@@ -139,10 +156,7 @@ type OpenFollowUp = FollowUpRow & {
   readonly requestNumber: string | null;
 };
 
-/**
- * Follow-ups the caller is to make, by due date; row-level security shows no others. The latest stays if nobody was reached at it, to say
- * that she was found: the next may be months away. The twelfth month's stays while she is looked for (T-14).
- */
+/** Follow-ups the caller is to make, by due date; row-level security shows no others. */
 export function openFollowUps(
   tx: Tx,
   organisation: string | null,
@@ -150,15 +164,16 @@ export function openFollowUps(
   limit: number,
   now: Date,
 ): Promise<OpenFollowUp[]> {
+  // Each kind by an index of its own.
+  const pageOf = (kind: string): string => `(SELECT * FROM follow_up f
+    WHERE ${organisation === null ? 'by_liaison AND $1::text IS NULL' : 'organisation = $1'} AND ${kind}
+      AND (due_at, follow_up_id) > ($2::timestamptz, $3::uuid) ORDER BY due_at, follow_up_id LIMIT $4)`;
   return tx.query<OpenFollowUp[]>(
     `SELECT ${COLUMNS}, "supportRequestId", "requestNumber", ARRAY (SELECT unnest(k.services) FROM confirmation k WHERE k.case_ref = f.case_ref AND k.partner_id = f.partner_id
        AND k.${IS_LIVE} ORDER BY 1) AS services
-     FROM follow_up f LEFT JOIN LATERAL (SELECT r.support_request_id AS "supportRequestId", r.request_number::text AS "requestNumber"
+     FROM (${pageOf("state IN ('planned', 'overdue')")} UNION ALL ${pageOf(staysListed('$5'))}) f
+     LEFT JOIN LATERAL (SELECT r.support_request_id AS "supportRequestId", r.request_number::text AS "requestNumber"
        FROM offer o JOIN support_request r USING (support_request_id) WHERE o.case_ref = f.case_ref AND o.partner_id = f.partner_id) r ON true
-     WHERE ${organisation === null ? 'by_liaison AND $1::text IS NULL' : 'organisation = $1'}
-       AND (state IN ('planned', 'overdue') OR ${CAN_BE_MADE_UP}
-         AND CASE WHEN month >= 12 THEN reported_at > $5::timestamptz - interval '90 days' ELSE NOT ${IS_OVERTAKEN} END)
-       AND (due_at, follow_up_id) > ($2::timestamptz, $3::uuid)
      ORDER BY due_at, follow_up_id LIMIT $4`,
     [organisation, after?.at ?? '-infinity', after?.id ?? '00000000-0000-0000-0000-000000000000', limit, now],
   );

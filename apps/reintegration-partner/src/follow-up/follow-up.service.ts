@@ -21,6 +21,7 @@ import {
   caseOfFollowUp,
   dueFollowUps,
   findingsOf,
+  isLaterOneListed,
   isOvertaken,
   markOverdue,
   missedBefore,
@@ -199,7 +200,9 @@ export class FollowUpService {
     if (!found.notReached) {
       // A report has no date and may have waited for weeks: it says nothing of a silence after its visit.
       const dueBy = followUp.dueAt > planned.dueAt ? followUp.dueAt : planned.dueAt;
-      const silent = [followUpId, ...(await missedOnes(tx, caseRef, dueBy))];
+      // But where no later visit is left, this is the only way to say that she was found.
+      const isLastWord = !(await isLaterOneListed(tx, planned, at));
+      const silent = [followUpId, ...(await missedOnes(tx, caseRef, isLastWord ? null : dueBy))];
       messages.push(...silent.map((each) => attentionCleared(missedKey(each), at)));
     } else if (await missedBefore(tx, followUpId)) messages.push(twoMissedAlarm(followUp, at));
     return messages;
