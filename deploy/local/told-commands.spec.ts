@@ -4,6 +4,7 @@ const { scripts } = JSON.parse(readFileSync('package.json', 'utf8')) as { script
 const TOLD_IN = [
   'README.md',
   'docs/operators.md',
+  'docs/upgrades.md',
   'deploy/local/summary.mjs',
   'deploy/local/start.mjs',
   'deploy/local/running-mesh.mjs',
