@@ -245,6 +245,8 @@ describe('what decides who helps at the destination, in the console', () => {
     await until(async () => (await caseNow()).facts.ageBand === '30-59');
     await who.getByText('Message, never call.').waitFor();
     expect(await who.first().innerText()).toContain('1 Shelter Street');
+    // While her form is open, the first button is her child's.
+    await who.getByRole('button', { name: 'Save' }).waitFor({ state: 'detached' });
     // Under another name she is another person, and the first is no longer corrected.
     const correct = who.getByRole('button', { name: /^Correct or add/ });
     await correct.first().click();
