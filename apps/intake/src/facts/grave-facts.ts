@@ -4,8 +4,8 @@ import type { SaidByOthers, Statement } from './warnings.js';
 
 const YES = ['yes'];
 
-/** Ours. The grave factors RF-01 to RF-06, coercion, and the claims, orders and findings behind the absolute bars. */
-export const GRAVE_FACTS: Readonly<Partial<Record<FactName, readonly string[]>>> = {
+/** RF-01 to RF-06. */
+export const GRAVE_FACTORS = {
   traffickersAtDestination: YES,
   threatsReceived: YES,
   familyInvolved: YES,
@@ -13,6 +13,11 @@ export const GRAVE_FACTS: Readonly<Partial<Record<FactName, readonly string[]>>>
   honourViolenceRisk: YES,
   partnerViolenceRisk: YES,
   criminalisationRisk: YES,
+} satisfies Partial<Record<FactName, readonly string[]>>;
+
+/** Ours. The grave factors, coercion, and the claims, orders and findings behind the absolute bars. */
+export const GRAVE_FACTS: Readonly<Partial<Record<FactName, readonly string[]>>> = {
+  ...GRAVE_FACTORS,
   coercionSigns: YES,
   realRiskOfHarm: YES,
   identificationChallenge: ['review-pending', 'court-pending'],

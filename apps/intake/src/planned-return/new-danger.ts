@@ -1,4 +1,5 @@
 import type { CodedPerson, EvidenceKind, EvidenceRecord, FactName, Facts, FieldProblem } from '@safeguard/contracts';
+import { GRAVE_FACTORS } from '../facts/grave-facts.js';
 
 /** What somebody concluded on a paper, and the dangers that it had to weigh. */
 interface Conclusion {
@@ -21,16 +22,7 @@ const CONCLUSIONS: readonly Conclusion[] = [
     furtherPapers: ['EV-02', 'EV-31', 'EV-34'],
     reassuring: ['done'],
     awaited: 'outdated',
-    dangers: {
-      traffickersAtDestination: YES,
-      threatsReceived: YES,
-      familyInvolved: YES,
-      retrafficked: YES,
-      honourViolenceRisk: YES,
-      partnerViolenceRisk: YES,
-      criminalisationRisk: YES,
-      dependentChildren: YES,
-    },
+    dangers: { ...GRAVE_FACTORS, dependentChildren: YES },
   },
   {
     fact: 'travelFitness',
