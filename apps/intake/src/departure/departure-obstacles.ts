@@ -89,7 +89,7 @@ export interface DepartureRecord {
   readonly ledOnConditions: boolean;
   /** What the authority has to meet for the promises that stand, of whichever partner. */
   readonly authorityConditions: readonly string[];
-  /** The earliest first. */
+  /** The nearest last day first, which is the order in which those of one party were recorded. */
   readonly notifications: readonly Notification[];
   /** Of the authority. */
   readonly calendar: OrganisationCalendar;
@@ -135,10 +135,6 @@ function tellings(standing: CaseStanding, record: ToldRecord): { party: ToldPart
 /** For whom T-08 waits. */
 export const stillToTell = (standing: CaseStanding, record: ToldRecord): ToldParty[] =>
   tellings(standing, record).flatMap(({ party, telling }) => (telling === undefined ? [party] : []));
-
-/** The last days to object of those who were told, also while somebody else is waited for. */
-export const lastDaysPromised = (standing: CaseStanding, record: ToldRecord): string[] =>
-  tellings(standing, record).flatMap(({ telling }) => telling?.lastDay ?? []);
 
 /** G-12: how long T-08 runs; null while somebody has not been told in a language understood. */
 export function timeToObject(standing: CaseStanding, record: ToldRecord): DaysToObject | null {

@@ -50,7 +50,7 @@ export async function departureRecord(
         -- Who was told of a refusal since had nothing to object to, also where that was taken back: they are told anew.
         AND NOT EXISTS (SELECT FROM notified r WHERE r.return_id = $1 AND r.told_at > x.told_at AND (r.decision_revision, r.attempt) <> ($2, $3)
                            AND NOT EXISTS (SELECT FROM act b WHERE b.return_id = $1 AND b.retracts = r.act_id))
-      ORDER BY x.told_at, x.last_day_ends_at DESC`,
+      ORDER BY x.last_day_ends_at, x.told_at DESC`,
     of,
   );
   const [rest] = await tx.query<Omit<StoredDepartureRecord, 'rechecks' | 'notifications'>[]>(

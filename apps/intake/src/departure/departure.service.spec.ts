@@ -561,33 +561,38 @@ describe('a departure is refused, and says why', () => {
     expect(codes((await depart(file)).body)).toEqual(expect.arrayContaining(['not-told', ...KINDS]));
   });
 
-  test('T-08: an earlier telling that turns up leaves her a day to object, and the last day that she was given', async () => {
-    const file = await givenTraveller({}, { notified: null, rechecks: [] });
-    const tell = (daysAgo: number) => {
+  describe('T-08 of a telling that is typed up later', () => {
+    const inWorkingDays = (days: number) => daysToObject(intake.clock.now(), days, USUAL_CALENDAR);
+    async function tell(file: CaseFile, daysAgo: number) {
       const happenedAt = new Date(intake.clock.now().getTime() - daysAgo * 86_400_000).toISOString();
-      return intake.act('olga.officer', file, 'notified', { ...NOTIFIED, happenedAt, document: 'register 7' });
-    };
-    expect((await tell(20)).body.errors).toMatchObject([{ pointer: '#/happenedAt', rule: 'no-day-left' }]);
-    const { lastDayToObject } = (await tell(1)).body;
-    expect((await tell(8)).body.errors).toMatchObject([{ pointer: '#/happenedAt', rule: 'last-day-promised' }]);
-    expect((await tell(0)).body).toMatchObject({ lastDayToObject, stillToTell: [] });
-  });
+      return (await intake.act('olga.officer', file, 'notified', { ...NOTIFIED, happenedAt, document: 'register 7' })).body;
+    }
 
-  test('T-08: nor is that day brought forward while her lawyer is waited for', async () => {
-    const file = await givenTraveller({}, { notified: null, rechecks: [] });
-    const hers = { ...NOTIFIED, told: ['person'] };
-    await intake.act('olga.officer', file, 'notified', hers);
-    await intake.act(
-      'olga.officer',
-      file,
-      'access',
-      { userId: `${intake.issuer.issuers[0]!.issuer}|rita.representative`, role: 'representative' },
-      {},
-    );
-    await intake.get('rita.representative', `/api/returns/${file.caseRef}`);
-    const happenedAt = new Date(intake.clock.now().getTime() - 8 * 86_400_000).toISOString();
-    const { body } = await intake.act('olga.officer', file, 'notified', { ...hers, happenedAt, document: 'register 7' });
-    expect(body.errors).toMatchObject([{ rule: 'last-day-promised' }]);
+    test.each([
+      [3, {}],
+      [8, { level: 'high' }],
+    ] as const)('leaves %i working days from its record: %j', async (days, given) => {
+      const file = await givenTraveller(given, { notified: null, second: 'level' in given });
+      const { lastDay, end } = inWorkingDays(days);
+      expect([(await tell(file, 20)).lastDayToObject, await windowEnd(file)]).toEqual([lastDay, end]);
+      expect(codes((await depart(file)).body)).toEqual(['T-08']);
+    });
+
+    test('brings no day forward that she was given, although that telling is taken back', async () => {
+      const file = await givenTraveller({}, { notified: null, rechecks: [] });
+      const { actId } = await tell(file, 0);
+      const retraction = { actId, reason: 'wrong-case', explanation: REASONS.reasons };
+      expect((await intake.act('sara.senior', file, 'retraction', retraction)).status).toBe(200);
+      expect((await tell(file, 8)).lastDayToObject).toBe(inWorkingDays(5).lastDay);
+    });
+
+    test('does not begin anew where she has had her time', async () => {
+      const file = await givenTraveller({}, { notified: null, rechecks: [] });
+      const { lastDay, end } = inWorkingDays(5);
+      await tell(file, 0);
+      await intake.clock.advance({ hours: 7 * 24 });
+      expect([(await tell(file, 20)).lastDayToObject, await windowEnd(file)]).toEqual([lastDay, end]);
+    });
   });
 
   test('G-12: a lawyer who was not told is not shown out by an officer, and in vain by a senior one (AL-31); notification learns who is left', async () => {

@@ -25,6 +25,7 @@ import type { CaseFile, Given, Signer } from '../../test/case-file.js';
 import { safeguards } from '../../test/standing.js';
 import { daysToObject } from '../notified/objection-window.js';
 import { PromisedDays1769300000700 } from './1769300000700-promised-days.js';
+import { ToldLongAgo1781000000100 } from './1781000000100-told-long-ago.js';
 import { MIGRATIONS } from './index.js';
 
 let database: TestDatabase;
@@ -57,18 +58,25 @@ const hours = (n: number): string => new Date(Date.parse(BOARDING) + n * 3_600_0
 const boarding = (at = BOARDING): Promise<unknown> =>
   owner.query(`UPDATE guard_clock SET "offset" = $1::timestamptz - clock_timestamp()`, [at]);
 
+/** Recorded at its hour, unless it is `typedLater`. */
 async function told(
   file: CaseFile,
   parties: readonly string[] = ['person'],
-  given: { at?: string; understood?: boolean } = {},
+  given: { at?: string; understood?: boolean; typedLater?: boolean } = {},
 ): Promise<void> {
+  const { rows } = await owner.query<{ offset: string }>('SELECT "offset"::text FROM guard_clock');
+  if (given.at !== undefined && !given.typedLater) await boarding(given.at);
   const actId = await act(acts, file.returnId, 'notify');
   await acts.query(
     `INSERT INTO notified (notified_id, return_id, decision_revision, attempt, told, told_at, language, understood, copy_handed_over, act_id)
      VALUES (gen_random_uuid(), $1, 1, 1, $2, coalesce($3::timestamptz, guard_now()), 'fr', $4, true, $5)`,
     [file.returnId, parties, given.at ?? null, given.understood ?? true, actId],
   );
+  await clockAt(rows[0]!.offset);
 }
+
+const neverTold = ({ returnId }: CaseFile, party: string): Promise<unknown> =>
+  outside.query('DELETE FROM notified WHERE return_id = $1 AND $2 = ANY (told)', [returnId, party]);
 
 async function recheck(
   file: CaseFile,
@@ -396,8 +404,27 @@ describe('G-12 the objection window (T-08)', () => {
     await recheck(file);
     await told(file, ['person'], { at: hours(-24 * 4) }); // of five days one may be a Sunday, from which it is five working days
     await refused(depart(file, approvalId), file, /G-12/);
+    await neverTold(file, 'person');
+    await told(file, ['person'], { at: hours(-24 * 8), typedLater: true });
+    await refused(depart(file, approvalId), file, /G-12/);
+    await neverTold(file, 'person');
     await told(file, ['person'], { at: hours(-24 * 8) });
     await depart(file, approvalId);
+  });
+
+  test('an upgrade brings no day forward that a second telling named nearer', async () => {
+    const { file } = await ready();
+    const end = async () => (await owner.query('SELECT objection_window_end($1) AS at', [file.returnId])).rows;
+    const promised = await end();
+    await told(file);
+    const migration = new ToldLongAgo1781000000100();
+    await migration.down(owner as never);
+    const holidays = `UPDATE notified SET last_day_ends_at = last_day_ends_at + interval '1200 hours' WHERE return_id = $1 AND told_at < $2`;
+    await owner.query(holidays, [file.returnId, hours(-1)]);
+    const lengthened = await end();
+    await migration.up(owner as never);
+    expect(lengthened).not.toEqual(promised);
+    expect(await end()).toEqual(lengthened);
   });
 
   test('nor for a flight that was to leave before they were over, however late it is recorded', async () => {
@@ -463,6 +490,7 @@ describe('G-12 the objection window (T-08)', () => {
     await refused(depart(child.file, child.approvalId), child.file, /G-12/);
     await told(child.file, ['guardian'], { at: hours(-24 * 10) });
     await refused(depart(child.file, child.approvalId), child.file, /G-12/);
+    await neverTold(child.file, 'guardian');
     await told(child.file, ['guardian'], { at: hours(-24 * 15) });
     await depart(child.file, child.approvalId);
   });

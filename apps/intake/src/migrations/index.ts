@@ -248,6 +248,7 @@ import { WithinItsCase1780800000200 } from './1780800000200-within-its-case.js';
 import { KnowTheKeyStore1780900000100 } from './1780900000100-know-the-key-store.js';
 import { FamilyElsewhere1780900000200 } from './1780900000200-family-elsewhere.js';
 import { AsOfItsHour1780900001000 } from './1780900001000-as-of-its-hour.js';
+import { ToldLongAgo1781000000100 } from './1781000000100-told-long-ago.js';
 
 /** Intake's schema, oldest first. */
 
@@ -499,6 +500,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   KnowTheKeyStore1780900000100,
   FamilyElsewhere1780900000200,
   AsOfItsHour1780900001000,
+  ToldLongAgo1781000000100,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),
