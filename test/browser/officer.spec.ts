@@ -1193,6 +1193,8 @@ describe('an officer in the console', () => {
     expect(await phone.getByLabel(term('contact.call')).isChecked()).toBe(true);
     await phone.getByLabel(term('safety.safe')).check();
     await phone.getByLabel(term('signs.none')).check();
+    // The clock of the phone has not moved on with the others.
+    await phone.getByLabel(say('report.hour')).fill(mesh.clock.now().toISOString().slice(0, 16));
     await phone.context().setOffline(true);
     await phone.getByRole('button', { name: say('report.send') }).click();
     await phone.getByText(say('letters.kept')).waitFor();

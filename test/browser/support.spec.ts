@@ -475,6 +475,19 @@ describe('what decides who helps at the destination, in the console', () => {
     await page.getByLabel('Not reached').check();
     await page.getByText(/^That is on record already/).waitFor();
     await page.getByRole('button', { name: 'Send the report', disabled: true }).waitFor();
+    // She is not found by a call whose hour nobody gave, or that was made before she was missed.
+    await page.getByLabel('By telephone').check();
+    await page.getByLabel('Safe', { exact: true }).check();
+    await page.getByLabel('None', { exact: true }).check();
+    await page.getByRole('button', { name: 'Send the report', disabled: true }).waitFor();
+    await page.getByLabel('When did you reach the person?').fill('2026-01-05T10:00');
+    await page.getByRole('button', { name: 'Send the report' }).click();
+    await page
+      .getByText(/This is too long ago/)
+      .last()
+      .waitFor();
+    await page.getByRole('button', { name: 'Discard this report' }).click();
+    await page.getByText('This was not accepted').waitFor({ state: 'hidden' });
 
     await show(page, '/follow-ups');
     await open();
@@ -501,6 +514,7 @@ describe('what decides who helps at the destination, in the console', () => {
         contact: 'call',
         safety: 'safe',
         retrafficking: 'unknown',
+        happenedAt: expect.any(String),
         housing: 'stable',
         rating: 4,
         services: [{ service: 'SV-08', delivered: 'partly' }],

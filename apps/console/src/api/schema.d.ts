@@ -14950,6 +14950,8 @@ export interface components {
             wish?: "go-on" | "less" | "stop";
             /** @enum {string} */
             action?: "none" | "more-support" | "case-conference" | "protection-transfer";
+            /** Format: date-time */
+            happenedAt?: string;
             told?: components["schemas"]["ToldDto"];
         };
         FollowUpReportView: {

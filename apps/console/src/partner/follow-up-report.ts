@@ -1,4 +1,5 @@
 import type { components } from '../api/schema.js';
+import { instantOfOwn } from '../ui/own-hour.js';
 
 type Report = components['schemas']['FollowUpReportDto'];
 export type Service = components['schemas']['DeliveredDto']['service'];
@@ -32,6 +33,8 @@ export const DELIVERED = ['yes', 'partly', 'no'] as const;
 type Asked = typeof QUESTIONS & typeof MORE;
 export type Question = keyof Asked;
 export type Answers = { readonly [Q in Question]?: Asked[Q][number] | undefined } & {
+  /** When the person was reached, by the clock of this device. */
+  readonly hour?: string;
   readonly delivered?: { readonly [S in Service]?: (typeof DELIVERED)[number] | undefined };
 };
 
@@ -39,9 +42,12 @@ export type Answers = { readonly [Q in Question]?: Asked[Q][number] | undefined 
  * The report, once enough is known. Of somebody whom nobody reached nothing is: whatever was answered before that became clear is left out,
  * and the server, which may read it days later, refuses nothing.
  */
-export function reportOf({ contact, safety, signs, rating, delivered = {}, ...rest }: Answers): Report | undefined {
+export function reportOf({ contact, safety, signs, rating, delivered = {}, hour = '', ...rest }: Answers): Report | undefined {
   if (contact === 'not-reached') return { contact, safety: 'unknown', retrafficking: 'unknown' };
   if (contact === undefined || safety === undefined || signs === undefined) return undefined;
+  // Danger and her no wait for no hour, and are not refused for a mistyped year.
+  const isDated = hour.startsWith('20');
+  if (!isDated && safety === 'safe' && signs === 'none' && rest.wish !== 'stop') return undefined;
   const services = (Object.keys(delivered) as Service[]).flatMap((service) => {
     const given = delivered[service];
     return given === undefined ? [] : [{ service, delivered: given }];
@@ -51,6 +57,7 @@ export function reportOf({ contact, safety, signs, rating, delivered = {}, ...re
     contact,
     safety,
     retrafficking: signs,
+    ...(isDated ? { happenedAt: instantOfOwn(hour) } : {}),
     ...known,
     ...(rating === undefined ? {} : { rating: Number(rating) }),
     ...(services.length === 0 ? {} : { services }),

@@ -9,6 +9,7 @@ import { useAllPages } from '../ui/all-pages.js';
 import { useFormat } from '../ui/format.js';
 import { useKeeping } from '../ui/keeping.js';
 import { Loaded } from '../ui/loading.js';
+import { OwnHour, ownHourNow } from '../ui/own-hour.js';
 import { ProblemNotice } from '../ui/problem-notice.js';
 import { Concern } from './concern.js';
 import { DELIVERED, MORE, QUESTIONS, reportOf } from './follow-up-report.js';
@@ -106,8 +107,11 @@ function ReportForm({ id, earlier, followUp }: Props) {
   const isReached = answers.contact !== 'not-reached';
   const inDanger = caseOfRefusal(kept?.refused) ?? (isReached ? undefined : followUp);
   const answer = (given: Answers): void => {
-    setAnswers(given);
-    void keeping.keep(draftOf(id), given);
+    // A late report ends the alarm of her silence, and may be of a visit weeks ago: for that no hour is suggested.
+    const isLate = followUp !== undefined && followUp.state !== 'planned';
+    const dated = isLate || given.contact === 'not-reached' ? given : { hour: ownHourNow(), ...given };
+    setAnswers(dated);
+    void keeping.keep(draftOf(id), dated);
   };
   const send = async (): Promise<void> => {
     if (report === undefined || !isComplete()) return;
@@ -134,6 +138,9 @@ function ReportForm({ id, earlier, followUp }: Props) {
       {questions.map((question) => (
         <Asked key={question} question={question} {...fields} />
       ))}
+      {isReached && (
+        <OwnHour label={t('report.hour')} withAsterisk value={answers.hour ?? ''} onChange={(hour) => answer({ ...answers, hour })} />
+      )}
       {!isReached && <Text>{t(isKnown ? 'report.still-not-reached' : 'report.not-reached')}</Text>}
       {isReached && isMore && <More {...fields} services={followUp?.services ?? []} />}
       {isReached && !isMore && (

@@ -21,6 +21,7 @@ const AGAIN_MS = 10_000;
 /** A network that answers nothing must not hold up what comes after. */
 const PATIENCE_MS = 30_000;
 const about = ({ to, id }: Pick<Letter, 'to' | 'id'>): string => `${to} ${id}`;
+const nameOf = ({ letter, idempotencyKey }: Kept): string => `${UNSENT}${about(letter)} ${idempotencyKey}`;
 
 function post({ letter: { to, id, body }, idempotencyKey }: Kept, csrfToken: string) {
   const how = { headers: { 'idempotency-key': idempotencyKey, 'x-csrf-token': csrfToken }, signal: AbortSignal.timeout(PATIENCE_MS) };
@@ -125,7 +126,7 @@ export function useLetters() {
         ([, each]) => each.refused !== undefined || !tellsOfDanger(each.letter),
       );
       // Each has a name of its own: the earlier one may be on its way, and takes only itself along.
-      await keeping.keep(`${UNSENT}${about(letter)} ${kept.idempotencyKey}`, kept, ...earlier.map(([name]) => name));
+      await keeping.keep(nameOf(kept), kept, ...earlier.map(([name]) => name));
     } catch {
       // A device that is full keeps nothing: now or never.
       const { error } = await post(kept, csrfToken);
@@ -140,6 +141,11 @@ export function useLetters() {
     failure,
     of: (to: Letter['to'], id: string): Kept | undefined => left.find(({ letter }) => letter.to === to && letter.id === id),
     hasArrived: (to: Letter['to'], id: string): boolean => posted.arrived.includes(about({ to, id })),
+    /** A refusal that nothing can mend would stand above every screen for good, and hide the next. */
+    discard: async (kept: Kept): Promise<void> => {
+      await keeping.forget(nameOf(kept));
+      await queries.refetchQueries({ queryKey: QUERY_KEY });
+    },
     send: async (letter: Letter): Promise<void> => {
       setSending(true);
       setFailure(null);

@@ -6,12 +6,16 @@ import { whenClocksShow } from './when-clocks-show.js';
 interface Props {
   readonly label: string;
   readonly description?: string;
+  readonly withAsterisk?: boolean;
   readonly ref?: Ref<HTMLInputElement>;
   readonly value: string;
   readonly onChange: (local: string) => void;
 }
 
 export const instantOfOwn = (local: string): string => whenClocksShow(local, OWN_ZONE);
+
+/** What the clock of this device shows now, as the field takes it. */
+export const ownHourNow = (): string => new Date(Date.now() - new Date().getTimezoneOffset() * 60_000).toISOString().slice(0, 16);
 
 /** A day and an hour by the clock of this device, by which the page also shows what is on record. */
 export function OwnHour({ onChange, ...field }: Props) {

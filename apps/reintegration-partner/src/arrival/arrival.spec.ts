@@ -1029,6 +1029,49 @@ describe('follow-ups', () => {
     expect(await Promise.all(alarms.map(isCleared))).toEqual([true, endsAll]);
   });
 
+  describe('a report that says when she was reached', () => {
+    const silence = { contact: 'not-reached', safety: 'unknown', retrafficking: 'unknown' };
+    const refusal = (rule: string) => [{ pointer: '#/happenedAt', rule }];
+
+    test('does not find her by a contact from before a colleague missed her, although its danger is heard', async () => {
+      const caseRef = await arrived();
+      const ids = (await followUps(caseRef)).map(({ id }) => id);
+      service.clock.set('2027-06-23T09:00:30.000Z');
+      for (const id of ids.slice(0, 2)) await report(id, silence);
+      const [missed] = await twoMissed(caseRef);
+      service.clock.advance({ days: 1 });
+      const happenedAt = '2027-06-20T09:00:00Z';
+      expect((await report(ids[1]!, { happenedAt })).body.errors).toMatchObject(refusal('contact-too-old'));
+      expect((await report(ids[1]!, { happenedAt, safety: 'threatened' })).body).toMatchObject({ adverse: true });
+      expect(await isCleared(missed!)).toBe(false);
+      expect((await report(ids[1]!, { happenedAt: '2027-06-23T09:00:00Z' })).status).toBe(201);
+      expect(await isCleared(missed!)).toBe(true);
+    });
+
+    test('ends no later silence by the last visit on the list', async () => {
+      const caseRef = await arrived();
+      const ids = (await followUps(caseRef)).map(({ id }) => id);
+      await report(ids[0]!);
+      service.clock.set('2028-03-25T09:00:00.000Z');
+      await service.due();
+      await report(ids[3]!, silence);
+      service.clock.advance({ days: 91 });
+      const alarms = await twoMissed(caseRef);
+      expect((await report(ids[2]!, { happenedAt: '2027-09-23T09:00:00Z' })).status).toBe(201);
+      expect(await Promise.all(alarms.map(isCleared))).toEqual([true, false]);
+    });
+
+    test.each([
+      ['2027-03-24T09:00:00Z', 'contact-too-old'],
+      ['2037-04-23T09:00:00Z', 'not-in-future'],
+    ])('uses up no visit on %s (%s), and no wrong clock keeps danger or silence out', async (happenedAt, rule) => {
+      const id = (await followUps(await arrived()))[0]!.id;
+      expect((await report(id, { happenedAt })).body.errors).toMatchObject(refusal(rule));
+      expect((await report(id, { happenedAt, safety: 'harmed' })).body).toMatchObject({ adverse: true });
+      expect((await report(id, { happenedAt, ...silence })).body).toMatchObject({ followUpId: id });
+    });
+  });
+
   test('two in a row are missed also where the partner changed in between', async () => {
     const caseRef = await arrived();
     const [first, second] = await followUps(caseRef);

@@ -1,6 +1,7 @@
 import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
 import { SERVICE_CODES } from '@safeguard/contracts';
 import type { ServiceCode } from '@safeguard/contracts';
+import { IsInstant } from '@safeguard/platform';
 import { Type } from 'class-transformer';
 import { ArrayMaxSize, ArrayUnique, IsArray, IsIn, IsInt, IsOptional, Max, Min, ValidateNested } from 'class-validator';
 import { ToldDto } from '../arrival/arrival.dto.js';
@@ -40,6 +41,8 @@ export class FollowUpReportDto {
   /** `stop` ends monitoring (CN-05). */
   @ApiPropertyOptional({ enum: WISHES }) @IsOptional() @IsIn(WISHES) wish?: (typeof WISHES)[number];
   @ApiPropertyOptional({ enum: ACTIONS }) @IsOptional() @IsIn(ACTIONS) action?: (typeof ACTIONS)[number];
+  /** When the person was reached, with offset; left out: now. A report says nothing of a silence after this hour. */
+  @ApiPropertyOptional({ format: 'date-time' }) @IsOptional() @IsInstant() happenedAt?: string;
   @ApiPropertyOptional({ type: ToldDto }) @IsOptional() @ValidateNested() @Type(() => ToldDto) told?: ToldDto;
 }
 

@@ -109,9 +109,13 @@ const CAN_BE_MADE_UP = `f.not_reached AND f.position > 0
   AND NOT EXISTS (SELECT FROM follow_up l WHERE l.case_ref = f.case_ref AND (l.position > f.position AND l.state = 'stopped'
     OR l.month = f.month AND NOT l.not_reached AND l.reported_at >= f.reported_at AND l.due_at >= least(f.due_at, f.reported_at)))`;
 
-export async function canBeMadeUp(tx: Tx, followUpId: string): Promise<boolean> {
-  const rows = await tx.query<object[]>(`SELECT FROM follow_up f WHERE f.follow_up_id = $1 AND ${CAN_BE_MADE_UP}`, [followUpId]);
-  return rows.length > 0;
+/** Since when it is on record that nobody was reached at this visit; null: there is nothing to make up for. */
+export async function silenceToMakeUp(tx: Tx, followUpId: string): Promise<Date | null> {
+  const rows = await tx.query<{ since: Date }[]>(
+    `SELECT reported_at AS since FROM follow_up f WHERE f.follow_up_id = $1 AND ${CAN_BE_MADE_UP}`,
+    [followUpId],
+  );
+  return rows[0]?.since ?? null;
 }
 
 /** A later visit of the plan than `f` is reported or overdue. */
@@ -140,11 +144,12 @@ export async function isLaterOneListed(tx: Tx, { caseRef, position }: FollowUpRo
   return rows.length > 0;
 }
 
-/** Follow-ups of a case, due no later than `dueBy` if given, at which nobody was reached, or that nobody made; a handful. */
-export async function missedOnes(tx: Tx, caseRef: string, dueBy: Date | null): Promise<string[]> {
+/** Follow-ups of a case, due no later than `dueBy` if given, that were missed before she was reached; a handful. */
+export async function missedOnes(tx: Tx, caseRef: string, dueBy: Date | null, reachedAt: Date): Promise<string[]> {
   const rows = await tx.query<{ id: string }[]>(
-    `SELECT follow_up_id AS id FROM follow_up WHERE case_ref = $1 AND (state = 'overdue' OR not_reached) AND due_at <= $2 ORDER BY position`,
-    [caseRef, dueBy ?? 'infinity'],
+    `SELECT follow_up_id AS id FROM follow_up WHERE case_ref = $1 AND (state = 'overdue' OR not_reached) AND due_at <= $2
+       AND coalesce(reported_at, due_at) <= $3 ORDER BY position`,
+    [caseRef, dueBy ?? 'infinity', reachedAt],
   );
   return rows.map(({ id }) => id);
 }

@@ -4,7 +4,7 @@ import type { Caller } from '@safeguard/identity';
 import { Outbox } from '@safeguard/messaging';
 import { asSystem, decodePosition, encodeCursor, recordAudit, recordList, SYSTEM, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
-import { Clock, FieldProblems, newId, NotYours, Problem } from '@safeguard/platform';
+import { Clock, FieldProblems, newId, NotYours } from '@safeguard/platform';
 import type { PageQuery, Portions } from '@safeguard/platform';
 import { isOfPartner, looksAfter } from '../arrival/looks-after.js';
 import { numberOf } from '../support-request/offer-view.js';
@@ -17,7 +17,6 @@ import { hasDeclined, insertPlan, positionBesidePlan, remaining } from './follow
 import { FollowUpPlanService } from './follow-up-plan.service.js';
 import type { FollowUpPage, FollowUpReportDto, FollowUpReportView } from './follow-up.dto.js';
 import {
-  canBeMadeUp,
   caseOfFollowUp,
   dueFollowUps,
   findingsOf,
@@ -30,8 +29,10 @@ import {
   openFollowUps,
   readFollowUp,
   recordReport,
+  silenceToMakeUp,
 } from './follow-up.queries.js';
 import type { FollowUpRow } from './follow-up.queries.js';
+import { outOfTurn, reachedAtOf } from './report-turn.js';
 
 const DUE_BATCH = 100;
 const PAGE = 50;
@@ -103,13 +104,16 @@ export class FollowUpService {
       if (!isAnyLeft && tellsOfDanger(dto)) return this.asConcern(tx, caller, { caseRef, followUpId, partnerId }, dto);
       // Danger and a no are always heard.
       const isUrgent = isAnyLeft && (tellsOfDanger(dto) || dto.wish === 'stop');
-      const refusal = outOfTurn(planned, at);
-      // Found after all. It counts for its month: without the twelfth, follow-up is never complete.
-      const isMadeUp = refusal !== null && !wasNotReached(dto) && (await asSystem(tx, () => canBeMadeUp(tx, followUpId)));
-      if (refusal !== null && !isUrgent && !isMadeUp) throw refusal;
+      const silentSince = planned.state === 'recorded' ? await asSystem(tx, () => silenceToMakeUp(tx, followUpId)) : null;
+      const refusal = outOfTurn(planned, dto, silentSince, at);
+      if (refusal !== null && !isUrgent) throw refusal;
       checkTold(caller, planned, dto);
+      const reachedAt = reachedAtOf(dto, at);
+      // Found after all, it counts for its month: without the twelfth, follow-up is never complete.
       const followUp =
-        refusal !== null ? await asSystem(tx, () => extraBeside(tx, planned, isMadeUp ? planned.month : 0, dto, at)) : planned;
+        refusal === null && silentSince === null
+          ? planned
+          : await asSystem(tx, () => extraBeside(tx, planned, refusal === null ? planned.month : 0, dto, reachedAt));
       const { told, ...report } = dto;
       const adverse = isAdverse(dto);
       const notReached = wasNotReached(dto);
@@ -119,7 +123,7 @@ export class FollowUpService {
       if (stopped) await this.plans.decline(tx, [caseRef]);
       const last = (await remaining(tx, caseRef)) === 0;
       // A partner does not see the visits of the one before it.
-      const messages = await asSystem(tx, () => this.saidBy(tx, planned, followUp, { adverse, notReached, stopped }, at));
+      const messages = await asSystem(tx, () => this.saidBy(tx, planned, followUp, { adverse, notReached, stopped, reachedAt }, at));
       const { month } = followUp;
       messages.push(
         messageOf(FollowUpRecorded, {
@@ -188,7 +192,7 @@ export class FollowUpService {
     tx: Tx,
     planned: FollowUpRow,
     followUp: FollowUpRow,
-    found: Record<'adverse' | 'notReached' | 'stopped', boolean>,
+    found: Record<'adverse' | 'notReached' | 'stopped', boolean> & { readonly reachedAt: Date },
     at: Date,
   ): Promise<object[]> {
     const { caseRef, followUpId } = followUp;
@@ -198,11 +202,11 @@ export class FollowUpService {
     // One word does not end both the alarm of her silence and every visit that could bear it out.
     if (found.stopped) return messages;
     if (!found.notReached) {
-      // A report has no date and may have waited for weeks: it says nothing of a silence after its visit.
+      // A report may have waited for weeks, and need not be dated: it says nothing of a silence after its visit.
       const dueBy = followUp.dueAt > planned.dueAt ? followUp.dueAt : planned.dueAt;
       // But where no later visit is left, this is the only way to say that she was found.
       const isLastWord = !(await isLaterOneListed(tx, planned, at));
-      const silent = [followUpId, ...(await missedOnes(tx, caseRef, isLastWord ? null : dueBy))];
+      const silent = [followUpId, ...(await missedOnes(tx, caseRef, isLastWord ? null : dueBy, found.reachedAt))];
       messages.push(...silent.map((each) => attentionCleared(missedKey(each), at)));
     } else if (await missedBefore(tx, followUpId)) messages.push(twoMissedAlarm(followUp, at));
     return messages;
@@ -228,17 +232,6 @@ export class FollowUpService {
 function checkTold(caller: Caller, partner: Parameters<typeof isOfPartner>[1], { told }: FollowUpReportDto): void {
   if (isOfPartner(caller, partner) || told !== undefined) return;
   throw new FieldProblems([{ pointer: '#/told', rule: 'on-behalf', detail: 'says who of the partner told it, and how' }]);
-}
-
-/** Why this visit cannot be reported now; null: it can. */
-function outOfTurn(followUp: FollowUpRow, at: Date): Problem | null {
-  const { caseRef, partnerId, state } = followUp;
-  const unheard = `This report has alerted nobody: tell of danger with POST /api/returns/${caseRef}/concern.`;
-  const about = { caseRef, partnerId };
-  if (state === 'recorded') return new Problem('already-reported', 409, `This follow-up is on record already. ${unheard}`, about);
-  if (state === 'stopped') return new Problem('monitoring-stopped', 409, `No more visits are made to this person. ${unheard}`, about);
-  const from = reportableFrom(followUp);
-  return at < from ? new Problem('not-yet-due', 409, 'It is too early for this follow-up.', { reportableFrom: from.toISOString() }) : null;
 }
 
 /** What is told out of its turn is an extra visit: else whoever is in danger would lose the one that was planned, and nobody would miss her. */
