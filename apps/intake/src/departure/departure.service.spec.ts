@@ -1252,6 +1252,23 @@ describe('a family', () => {
       expect((await depart(awaited, then())).body.state).toBe('departed');
     });
 
+    test('nor by a revision, a new EV-12, or the end of a promise whose conditions were not met', async () => {
+      const [revised, planned, rid, untouched] = (await givenTravellers(4)) as [CaseFile, CaseFile, CaseFile, CaseFile];
+      await intake.clock.advance({ hours: 9 });
+      for (const file of [revised, planned, untouched]) {
+        await addPaper(intake, file, file === planned ? 'EV-12' : 'EV-07');
+        const its = `SELECT act_id FROM ${file === revised ? 'return_revision' : 'evidence'} WHERE return_id = $1 ORDER BY revision DESC LIMIT 1`;
+        await intake.outside.query(`UPDATE act SET recorded_at = guard_now() WHERE act_id = (${its})`, [file.returnId]);
+      }
+      const ended = `UPDATE support_confirmation SET status = 'withdrawn', ended_at = guard_now(), conditional = $2 WHERE return_id = $1`;
+      for (const file of [rid, untouched]) await intake.outside.query(ended, [file.returnId, file === rid]);
+      const { rows } = await intake.outside.query('SELECT is_cleared_afterwards(unnest($1::uuid[]), $2) AS late', [
+        [revised, planned, rid, untouched].map(({ returnId }) => returnId),
+        then().happenedAt,
+      ]);
+      expect(rows.map(({ late }) => late)).toEqual([true, true, true, false]);
+    });
+
     test('passes on a separation that stood at its hour, although the other’s return was withdrawn since', async () => {
       const [leaves, stays] = (await givenTravellers(2, { partyId: await family() }, { aboard: 1 })) as [CaseFile, CaseFile];
       await intake.act('sara.senior', leaves, 'separation', HEARD);
