@@ -13786,6 +13786,7 @@ export interface components {
             user: string;
             /** @enum {string} */
             grade: "officer" | "senior-officer";
+            isAway: boolean;
             name: string | null;
         };
         AssigneesView: {

@@ -23,7 +23,7 @@ export function AssignForm({ cases, onDone }: { readonly cases: readonly Chosen[
   };
   const people = [
     { value: '', label: t('as-it-is') },
-    ...(data?.items ?? []).map(({ user, name }) => ({ value: user, label: name ?? accountName(user) })),
+    ...(data?.items ?? []).filter(({ isAway }) => !isAway).map(({ user, name }) => ({ value: user, label: name ?? accountName(user) })),
   ];
   const field = (key: keyof typeof EMPTY) => ({
     label: t(key),

@@ -4,6 +4,7 @@ import { recordAudit, SYSTEM, Transactions } from '@safeguard/persistence';
 import { Clock, newId, roomFor } from '@safeguard/platform';
 import { LRUCache } from 'lru-cache';
 import { IdentityVault } from '../identity-vault/identity-vault.service.js';
+import { dayOf } from '../time/working-days.js';
 import { isSamePerson, keepAccount, keepPerson, linksOf, neverSeenOf } from './account.queries.js';
 import type { AccountLink, Linked } from './account.queries.js';
 
@@ -23,12 +24,12 @@ export class AccountService {
     private readonly vault: IdentityVault,
   ) {}
 
-  /** Before an account does anything: what it is now. Written once a replica, and when it changed. Machines decide nothing. */
+  /** Before an account does anything: what it is now. Written once a day and replica, and when it changed. Machines decide nothing. */
   async meet(caller: Caller): Promise<void> {
     if (caller.machine === true) return;
     const { userId, organisation, person, name } = caller;
     const grade = gradeOf(caller);
-    const now = [organisation, grade, person, name].join('\n');
+    const now = [organisation, grade, person, name, dayOf(this.clock.now())].join('\n');
     if (this.known.get(userId) === now) return;
     await this.transactions.run(caller, async (tx) => {
       const at = this.clock.now();

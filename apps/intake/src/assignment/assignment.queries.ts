@@ -26,9 +26,9 @@ export async function setDeputy(tx: Tx, returnId: string, deputy: { user: string
   ]);
 }
 
-/** Authorities whose officers have signed in here. */
-export async function knownAuthorities(tx: Tx): Promise<string[]> {
-  const rows = await tx.query<{ organisation: string }[]>('SELECT known_authorities() AS organisation');
+/** Authorities whose officers have been here since then. */
+export async function authoritiesAtWork(tx: Tx, since: Date): Promise<string[]> {
+  const rows = await tx.query<{ organisation: string }[]>('SELECT authorities_at_work($1) AS organisation', [since]);
   return rows.map(({ organisation }) => organisation);
 }
 

@@ -254,3 +254,17 @@ test('the new authority is told of what awaits an answer, and takes back what th
   expect((await retract(wrong.body.actId)).status).toBe(200);
   expect((await retract(objection.body.actId)).body).toMatchObject({ type: '/problems/not-own-side' });
 });
+
+test('no case is handed to an authority of which nobody has come for five weeks, and colleagues who stay away are marked', async () => {
+  const file = await intake.given();
+  const [omar] = [await account('omar.officer'), await account('oskar.officer')];
+  const handOver = () => intake.act('sara.senior', file, 'hand-over', { to: 'authority-south', reasons: REASONS });
+  await intake.clock.advance({ days: 36 });
+  expect((await intake.get('sara.senior', '/api/returns/authorities')).body).toEqual({ items: [] });
+  expect((await handOver()).body).toMatchObject({ type: '/problems/not-handed-over', detail: expect.stringContaining('five weeks') });
+  const { items } = (await intake.get('sara.senior', '/api/returns/assignees')).body;
+  expect(items).toContainEqual(expect.objectContaining({ user: omar, isAway: true }));
+  expect(items).toContainEqual(expect.objectContaining({ user: await account('sara.senior'), isAway: false }));
+  await account('oskar.officer');
+  expect((await handOver()).status).toBe(200);
+});

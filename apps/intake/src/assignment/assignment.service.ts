@@ -19,13 +19,14 @@ import { StopService } from '../stop/stop.service.js';
 import type { AssignmentDto, CaseHandOverDto, DeputyDto } from './assignment.dto.js';
 import {
   attentionOf,
+  authoritiesAtWork,
   endDeputyUnlessOf,
-  knownAuthorities,
   moveToAuthority,
   setDeputy,
   setResponsible,
   suspendForHandOver,
 } from './assignment.queries.js';
+import { atWorkSince } from './at-work.js';
 import { refuseUnknownOfficers } from './known-officer.service.js';
 
 export interface Assigned {
@@ -98,8 +99,8 @@ export class AssignmentService {
     const handOver = async (tx: Tx): Promise<Assigned & CaseAnswer> => {
       const answer = await this.cases.performWithin(tx, caller, of, async (_, standing, now) => {
         const { reasons, to } = dto;
-        if (!(await knownAuthorities(tx)).includes(to)) {
-          throw new Problem('not-handed-over', 409, 'Nobody of this authority has signed in here: the case would be lost to everybody.');
+        if (!(await authoritiesAtWork(tx, atWorkSince(now))).includes(to)) {
+          throw new Problem('not-handed-over', 409, 'No officer of this authority has signed in for five weeks: the case would be lost.');
         }
         if (standing.departure === null && (await this.journeys.isOnOwnJourney(tx, standing))) {
           throw new Problem('not-handed-over', 409, 'Take the case off its journey first: the other authority could not change it.');
@@ -138,7 +139,7 @@ export class AssignmentService {
 
   /** To whom a case can be handed over. */
   async otherAuthorities(caller: Caller): Promise<string[]> {
-    const known = await this.transactions.run(caller, knownAuthorities);
+    const known = await this.transactions.run(caller, (tx) => authoritiesAtWork(tx, atWorkSince(this.clock.now())));
     return known.filter((each) => each !== caller.organisation);
   }
 

@@ -249,6 +249,7 @@ import { KnowTheKeyStore1780900000100 } from './1780900000100-know-the-key-store
 import { FamilyElsewhere1780900000200 } from './1780900000200-family-elsewhere.js';
 import { AsOfItsHour1780900001000 } from './1780900001000-as-of-its-hour.js';
 import { ToldLongAgo1781000000100 } from './1781000000100-told-long-ago.js';
+import { AuthoritiesAtWork1781000000200 } from './1781000000200-authorities-at-work.js';
 
 /** Intake's schema, oldest first. */
 
@@ -501,6 +502,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   FamilyElsewhere1780900000200,
   AsOfItsHour1780900001000,
   ToldLongAgo1781000000100,
+  AuthoritiesAtWork1781000000200,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

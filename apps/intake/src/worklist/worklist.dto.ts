@@ -61,6 +61,8 @@ export class AssigneeView {
   /** User id, for an assignment. */
   @ApiProperty() user!: string;
   @ApiProperty({ enum: ['officer', 'senior-officer'] }) grade!: 'officer' | 'senior-officer';
+  /** Not seen for five weeks, and may have left. */
+  @ApiProperty() isAway!: boolean;
   /** As the issuer tells it. */
   @ApiProperty({ type: String, nullable: true }) name!: string | null;
 }

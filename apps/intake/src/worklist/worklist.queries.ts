@@ -77,12 +77,13 @@ export interface Assignee {
   readonly grade: 'officer' | 'senior-officer';
   /** null: has not been here since names are kept. */
   readonly sealedName: Buffer | null;
+  readonly seenAt: Date;
 }
 
 /** Officers of the organisation who have signed in here, by user id. */
 export function assignees(tx: Tx, organisation: string): Promise<Assignee[]> {
   return tx.query<Assignee[]>(
-    'SELECT user_id AS "user", grade, sealed_name AS "sealedName" FROM account WHERE organisation = $1 AND grade IS NOT NULL ORDER BY user_id LIMIT 1000',
+    'SELECT user_id AS "user", grade, sealed_name AS "sealedName", seen_at AS "seenAt" FROM account WHERE organisation = $1 AND grade IS NOT NULL ORDER BY user_id LIMIT 1000',
     [organisation],
   );
 }

@@ -2,6 +2,7 @@ import { Injectable } from '@nestjs/common';
 import type { Caller } from '@safeguard/identity';
 import { Transactions } from '@safeguard/persistence';
 import { Clock, newId } from '@safeguard/platform';
+import { atWorkSince } from '../assignment/at-work.js';
 import { IdentityVault, unlessLost } from '../identity-vault/identity-vault.service.js';
 import { narrowingOf } from '../planned-return/narrowing.js';
 import type {
@@ -55,9 +56,10 @@ export class WorklistService {
   async assignees(caller: Caller): Promise<AssigneesView> {
     const found = await this.transactions.run(caller, (tx) => assignees(tx, caller.organisation));
     return {
-      items: found.map(({ user, grade, sealedName }) => ({
+      items: found.map(({ user, grade, sealedName, seenAt }) => ({
         user,
         grade,
+        isAway: seenAt < atWorkSince(this.clock.now()),
         name: sealedName === null ? null : (unlessLost(() => this.vault.openAccountName(user, sealedName)) ?? null),
       })),
     };
