@@ -1,8 +1,9 @@
 /** The keys that seal personal data, sessions and accounts, and those that sign audit logs, in the volumes of the compose file. */
 import { randomBytes } from 'node:crypto';
-import { copyFileSync, existsSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { auditKeyFile, auditKeyFiles, LOGS, makeAuditKey, makeAuditKeys } from '../local/audit-keys.mjs';
+import { makeKey, replaceFile } from '../local/whole-file.mjs';
 
 /** By which the issuer knows the gateway. */
 const CLIENT_SECRET = 'gateway-client.secret';
@@ -16,13 +17,9 @@ export function prepareKeys({ INTAKE_PERSON_KEY_FILE, GATEWAY_SESSION_KEY_FILE, 
   const clientSecret = join(dirname(ISSUER_KEY_FILE), CLIENT_SECRET);
   // That of persons last: it says that all others were there.
   for (const file of [clientSecret, GATEWAY_SESSION_KEY_FILE, ISSUER_KEY_FILE, INTAKE_PERSON_KEY_FILE])
-    if (!existsSync(file)) writeFileSync(file, `${randomBytes(32).toString('base64')}\n`, { mode: 0o400, flag: 'wx' });
+    makeKey(file, () => `${randomBytes(32).toString('base64')}\n`, 0o400);
   for (const service of LOGS) handOut(auditKeyFile(AUDIT_KEYS, service), auditKeyFile(join(AUDIT_KEY_COPIES, service), service));
   handOut(clientSecret, join(dirname(GATEWAY_SESSION_KEY_FILE), CLIENT_SECRET));
 }
 
-function handOut(file, copy) {
-  rmSync(`${copy}.new`, { force: true });
-  copyFileSync(file, `${copy}.new`);
-  renameSync(`${copy}.new`, copy);
-}
+const handOut = (file, copy) => replaceFile(copy, readFileSync(file), 0o400);

@@ -1,7 +1,7 @@
 /** The keys by which each service signs its audit log's checkpoints: one file a service, made once, never replaced. */
 import { generateKeyPairSync } from 'node:crypto';
-import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { makeKey } from './whole-file.mjs';
 
 /** Services that keep an audit log. The gateway's key is made apart from theirs: who breaks in at the public door finds no other. */
 export const LOGS = ['intake', 'country-risk', 'reintegration-partner', 'notification', 'issuer'];
@@ -12,9 +12,7 @@ export const auditKeyFiles = (folder) => LOGS.map((service) => auditKeyFile(fold
 
 /** Makes it when it is missing. */
 export function makeAuditKey(file, mode = 0o600) {
-  if (existsSync(file)) return;
-  const pem = generateKeyPairSync('ed25519').privateKey.export({ type: 'pkcs8', format: 'pem' });
-  writeFileSync(file, pem, { mode, flag: 'wx' });
+  makeKey(file, () => generateKeyPairSync('ed25519').privateKey.export({ type: 'pkcs8', format: 'pem' }), mode);
 }
 
 export function makeAuditKeys(folder, mode) {

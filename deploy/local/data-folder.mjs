@@ -1,11 +1,12 @@
 /** The data folder and the secrets in it: made on the first start, readable by its owner alone, never replaced. */
 import { randomBytes } from 'node:crypto';
-import { chmodSync, existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { chmodSync, existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { auditKeyFile, auditKeyFiles, makeAuditKey, makeAuditKeys } from './audit-keys.mjs';
 import { REPOSITORY } from './install.mjs';
 import { DATABASE_ROLES } from './mesh.mjs';
 import { dataFolder, newPassword } from './postgres.mjs';
+import { makeKey, replaceFile } from './whole-file.mjs';
 
 const isRoot = () => process.getuid?.() === 0;
 
@@ -41,13 +42,6 @@ export function makeDataFolder(layout) {
   for (const folder of [layout.secrets, layout.logs, layout.mail, layout.files]) mkdirSync(folder, { recursive: true, mode: 0o700 });
 }
 
-/** Whole or not at all: on a full disk what was there before stays. */
-function replaceFile(file, text) {
-  const aside = `${file}.new`;
-  writeFileSync(aside, text, { mode: 0o600, flush: true });
-  renameSync(aside, file);
-}
-
 const readPasswords = ({ passwordsFile }) => (existsSync(passwordsFile) ? JSON.parse(readFileSync(passwordsFile, 'utf8')) : {});
 const writePasswords = ({ passwordsFile }, known) => replaceFile(passwordsFile, `${JSON.stringify(known, undefined, 2)}\n`);
 
@@ -75,7 +69,7 @@ export function secretsOf(layout) {
   makeAuditKey(auditKeyFile(layout.secrets, 'gateway'));
   // The key of sessions, lost, signs everybody out and no more.
   for (const file of [layout.personKeyFile, layout.issuerKeyFile, layout.sessionKeyFile, layout.clientSecretFile])
-    if (!existsSync(file)) writeFileSync(file, `${randomBytes(32).toString('base64')}\n`, { mode: 0o600, flag: 'wx' });
+    makeKey(file, () => `${randomBytes(32).toString('base64')}\n`);
   const missing = ['postgres', 'broker', 'notification-keys', ...DATABASE_ROLES].filter((name) => !known[name]);
   if (missing.length > 0) {
     for (const name of missing) known[name] = newPassword();

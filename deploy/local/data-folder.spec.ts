@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { copyFileSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { copyFileSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { clearDataFolder, dataLayout, makeDataFolder, refuseForgottenSettings, rememberSettings } from './data-folder.mjs';
@@ -51,4 +51,19 @@ describe('a data folder that ran with issuers and servers of yours', () => {
     clearDataFolder(layout);
     refuseForgottenSettings(layout, {});
   });
+});
+
+test('a first start without room leaves no empty key; one that is there is named, and not replaced', () => {
+  const layout = dataLayout({ SAFEGUARD_DATA: mkdtempSync(join(tmpdir(), 'safeguard-keys-')) });
+  makeDataFolder(layout);
+  const code = "import('./deploy/local/data-folder.mjs').then(({ secretsOf, dataLayout }) => secretsOf(dataLayout()))";
+  const options = { env: { SAFEGUARD_DATA: layout.root }, encoding: 'utf8' } as const;
+  const complaintWith = (blocks: number) =>
+    spawnSync('/bin/sh', ['-c', `ulimit -f ${blocks}; exec "$0" -e "$1"`, process.execPath, code], options).stderr;
+  expect(complaintWith(0)).toContain('EFBIG');
+  expect(readdirSync(join(layout.root, 'secrets'))).toEqual([]);
+  expect(complaintWith(100)).toBe('');
+  writeFileSync(join(layout.root, 'secrets/intake-person.key'), '');
+  expect(complaintWith(100)).toContain('intake-person.key is empty');
+  rmSync(layout.root, { recursive: true });
 });

@@ -1,13 +1,14 @@
 /** A RabbitMQ of our own: loopback only, its own epmd, everything inside one folder, ended with its parent's stop. */
 import { execFile, spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
-import { chmodSync, closeSync, existsSync, mkdirSync, openSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { closeSync, existsSync, mkdirSync, openSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { connect } from 'node:net';
 import { basename, dirname, join } from 'node:path';
 import { promisify } from 'node:util';
 import { claimPort, claimThisPort, releasePort } from './ports.mjs';
 import { ended, endProcess, isAlive, isOurs, pause, stopChild, withOurLife } from './processes.mjs';
 import { brokerPrograms } from './rabbitmq-packages.mjs';
+import { makeKey } from './whole-file.mjs';
 
 const run = promisify(execFile);
 const NODE = 'rabbit@localhost';
@@ -103,11 +104,7 @@ function configuration(dataDir, user, password) {
       '',
     ].join('\n'),
   );
-  const cookie = join(dataDir, '.erlang.cookie');
-  if (!existsSync(cookie)) {
-    writeFileSync(cookie, randomBytes(16).toString('hex').toUpperCase());
-    chmodSync(cookie, 0o400);
-  }
+  makeKey(join(dataDir, '.erlang.cookie'), () => randomBytes(16).toString('hex').toUpperCase(), 0o400);
 }
 
 /** The broker reads every plugin it is shown, enabled or not, and from then on looks among them first for each module. It needs only itself. */

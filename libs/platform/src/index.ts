@@ -41,5 +41,6 @@ export * from './start-service.js';
 export { charsetAt, LINE_ENDS } from './table-text.js';
 export * from './trace.js';
 export * from './turns.js';
+export * from './whole-file.js';
 export * from './problem/is-instant.js';
 export * from './problem/is-reasons.js';

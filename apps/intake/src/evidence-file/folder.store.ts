@@ -2,6 +2,7 @@ import { constants } from 'node:fs';
 import { access, mkdir, open, rename, rm } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import type { Readable } from 'node:stream';
+import { syncFolder } from '@safeguard/platform';
 import { FileStore } from './file-store.js';
 
 /** A folder of this machine or one that all replicas share; one level of folders by the end of the id, which is random. */
@@ -14,13 +15,7 @@ export class FolderStore extends FileStore {
     const to = this.pathOf(fileId);
     await mkdir(dirname(to), { recursive: true, mode: 0o700 });
     await rename(path, to);
-    // The name is on disk only when its folder is.
-    const parent = await open(dirname(to), 'r');
-    try {
-      await parent.sync();
-    } finally {
-      await parent.close();
-    }
+    await syncFolder(dirname(to));
   }
 
   async open(fileId: string): Promise<Readable | undefined> {

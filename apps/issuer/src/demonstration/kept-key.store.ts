@@ -1,7 +1,7 @@
-import { newId } from '@safeguard/platform';
+import { newId, writeWhole } from '@safeguard/platform';
 import { exportJWK, generateKeyPair } from 'jose';
 import type { JWK } from 'jose';
-import { mkdir, readFile, writeFile } from 'node:fs/promises';
+import { mkdir, readFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
 
 async function newKey(): Promise<JWK> {
@@ -19,7 +19,7 @@ export async function keptKey(file: string | undefined): Promise<JWK> {
   }
   const key = await newKey();
   await mkdir(dirname(file), { recursive: true, mode: 0o700 });
-  await writeFile(file, JSON.stringify(key), { mode: 0o600, flag: 'wx' });
+  await writeWhole(file, JSON.stringify(key), { mode: 0o600 });
   return key;
 }
 
