@@ -1,6 +1,6 @@
 import { generateKeyPairSync } from 'node:crypto';
 import { once } from 'node:events';
-import { mkdtemp, readdir, readFile, rm } from 'node:fs/promises';
+import { mkdtemp, open, readdir, readFile, rm } from 'node:fs/promises';
 import type { Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
@@ -61,6 +61,16 @@ test('whoever oversees is sent checkpoints, keeps the newest and signs it, also 
   expect(await cosigned()).toEqual([3, 703, 708].map((size) => ({ size, witness: key.name })));
   const [{ note } = { note: '' }] = await log.rows<{ note: string }>('SELECT note FROM audit_checkpoint WHERE size = 708');
   expect(await keptNote()).toBe(note);
+});
+
+test('what the disk does not confirm is not signed', async () => {
+  const submission = writeSubmission({ old: 708, path: [], note: await keptNote() });
+  const handle = await open(folder);
+  await handle.close();
+  const ofNode = Object.getPrototypeOf(handle) as { sync: () => Promise<void> };
+  const { sync } = ofNode;
+  ofNode.sync = () => Promise.reject(new Error('EIO'));
+  await expect(witness.add(submission, new Date()).finally(() => (ofNode.sync = sync))).rejects.toThrow('EIO');
 });
 
 test('a past that was rewritten with the log’s own key is not signed, and its checkpoint is kept as proof', async () => {

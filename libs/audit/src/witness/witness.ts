@@ -1,6 +1,7 @@
 import type { KeyObject } from 'node:crypto';
-import { mkdir, readFile, rename, writeFile } from 'node:fs/promises';
-import { join } from 'node:path';
+import { mkdir, readFile } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
+import { syncFolder, writeWhole } from '@safeguard/platform';
 import { EMPTY_ROOT } from '../merkle/hash.js';
 import { isConsistent } from '../merkle/proof.js';
 import { parseCheckpoint } from '../note/checkpoint.js';
@@ -105,12 +106,11 @@ export class Witness {
     return checkpoint;
   }
 
-  /** Whole or not at all. */
+  /** On disk before anything is answered: a witness that forgot what it signed would sign another past too. */
   private async keep(name: string, note: string): Promise<void> {
-    await mkdir(this.folder, { recursive: true });
-    const file = join(this.folder, name);
-    await writeFile(`${file}.new`, note);
-    await rename(`${file}.new`, file);
+    const made = await mkdir(this.folder, { recursive: true });
+    if (made !== undefined) await syncFolder(dirname(made));
+    await writeWhole(join(this.folder, name), note, { replaces: true });
   }
 }
 
