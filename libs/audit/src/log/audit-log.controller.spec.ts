@@ -119,6 +119,6 @@ describe('the audit log over HTTP', () => {
     const source = new TiledSource(fromHttp(`${await app.getUrl()}${PREFIX}`, await token('monitor')));
     const findings: unknown[] = [];
     const verified = await verifyLog(source, { log: ground.keys.verifiers, witnesses: [] }, [], (finding) => findings.push(finding));
-    expect([verified, findings]).toEqual([{ size: 600, checkpoints: 1, findings: 0 }, []]);
+    expect([verified, findings]).toEqual([{ size: 600, checkpoints: 1, findings: 0, cosigned: new Map() }, []]);
   });
 });

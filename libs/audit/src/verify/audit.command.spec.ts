@@ -5,3 +5,9 @@ test('a mistyped option ends with 2, "could not look", and not with the 1 of a f
   const { status, stderr } = spawnSync(process.execPath, command, { encoding: 'utf8' });
   expect([status, stderr]).toEqual([2, expect.stringMatching(/^Unknown option '--databse'.*\nnpm run -s audit/)]);
 });
+
+test('a second file after one --kept is refused, not passed over', () => {
+  const command = ['dist/libs/audit/src/verify/audit.command.js', 'verify', '--kept', 'a1.checkpoint', 'a2.checkpoint'];
+  const { status, stderr } = spawnSync(process.execPath, command, { encoding: 'utf8' });
+  expect([status, stderr]).toEqual([2, expect.stringContaining('1 of the arguments belong to no option')]);
+});

@@ -23,7 +23,7 @@ const USAGE = `npm run -s audit -- <command> <where> [options]
                on --port (8089) of this machine, signing with --witness-key FILE (Ed25519, PEM) as --name NAME
 where: --url https://HOST/api/audit/SERVICE (token in AUDIT_TOKEN) | --database postgres://… | --folder FOLDER
   --key KEY        the log's verifier key, or a file of them; needed to verify. Get it from somebody you trust, not from the log
-  --witness KEY    a witness's verifier key, or a file of them
+  --witness KEY    a witness's verifier key, or a file of them; each must have cosigned something
   --kept FILE      a checkpoint kept from earlier; as often as wanted
 Ends with 0 when all is well, 1 when something was found, 2 when it could not look.
 `;
@@ -73,12 +73,22 @@ function keptOf(files: readonly string[] = [], keys: readonly VerifierKey[]): Ch
 async function verify(source: LogSource): Promise<number> {
   const log = keysOf(values.key).filter(({ type }) => type === ED25519);
   if (log.length === 0) throw new Error('name the log’s verifier key: --key');
-  const keys = { log, witnesses: keysOf(values.witness).filter(({ type }) => type === COSIGNATURE_V1) };
-  const { size, checkpoints, findings } = await verifyLog(source, keys, keptOf(values.kept, log), ({ place, fault }) => {
+  const witnesses = keysOf(values.witness);
+  const wrong = witnesses.find(({ type }) => type !== COSIGNATURE_V1);
+  if (wrong !== undefined) throw new Error(`--witness: the key of ${wrong.name} is not that of a witness`);
+  const kept = keptOf(values.kept, log);
+  const { size, checkpoints, findings, cosigned } = await verifyLog(source, { log, witnesses }, kept, ({ place, fault }) => {
     process.stdout.write(`${place}: ${fault}\n`);
   });
+  const cosignatures = [...cosigned.values()].reduce((sum, { count }) => sum + count, 0);
+  const silent = witnesses.filter(({ name }) => !cosigned.has(name));
+  for (const [name, last] of cosigned) process.stdout.write(`${name} cosigned up to size ${String(last.size)}\n`);
+  for (const { name } of silent) process.stderr.write(`${name} cosigned none of the checkpoints read: give its own as --kept\n`);
+  process.stdout.write(`${String(kept.length)} kept checkpoints and ${String(cosignatures)} cosignatures checked\n`);
   process.stdout.write(`${String(size)} entries and ${String(checkpoints)} checkpoints read, ${String(findings)} findings\n`);
-  return findings === 0 && checkpoints > 0 ? 0 : 1;
+  if (findings > 0 || checkpoints === 0) return 1;
+  // No finding: --url and --folder show only the newest checkpoint, which a witness may not have been sent yet.
+  return silent.length > 0 ? 2 : 0;
 }
 
 async function checkpoint(source: LogSource): Promise<number> {
@@ -107,7 +117,10 @@ async function witness(): Promise<number> {
 }
 
 async function run(): Promise<number> {
-  const [command] = positionals;
+  const [command, ...surplus] = positionals;
+  // Not quoted: one may be the address of a database, with its password.
+  if (surplus.length > 0)
+    throw new Error(`${String(surplus.length)} of the arguments belong to no option: each file needs a --kept of its own\n${USAGE}`);
   if (command === 'witness') return witness();
   const commands: Readonly<Record<string, (source: LogSource) => Promise<number>>> = {
     verify,

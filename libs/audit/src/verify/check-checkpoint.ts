@@ -1,7 +1,7 @@
-import { checkpointText, parseCheckpoint } from '../note/checkpoint.js';
+import { parseCheckpoint } from '../note/checkpoint.js';
 import type { Checkpoint } from '../note/checkpoint.js';
 import { cosignerOf } from '../note/cosignature.js';
-import { isSigned, parseNote, parseSignatureLine } from '../note/note.js';
+import { isBy, isSigned, parseNote, parseSignatureLine } from '../note/note.js';
 import type { VerifierKey } from '../note/verifier-key.js';
 import type { HeldCheckpoint } from './log-source.js';
 
@@ -15,6 +15,8 @@ export interface CheckedCheckpoint {
   /** What was signed; undefined when nobody believable signed it. */
   readonly signed: Checkpoint | undefined;
   readonly faults: readonly string[];
+  /** Those of the trusted witnesses whose cosignature holds. */
+  readonly cosigners: readonly VerifierKey[];
 }
 
 /** A note by itself: well formed, signed by the log. */
@@ -38,13 +40,24 @@ export function checkCheckpoint(held: HeldCheckpoint, expectedNumber: number, ke
   if (held.number !== undefined && held.number !== expectedNumber) {
     faults.push(`is number ${String(held.number)} where ${String(expectedNumber)} should be: one was removed, added or renumbered`);
   }
-  const text = parseNote(held.note)?.text ?? (signed === undefined ? '' : checkpointText(signed));
-  for (const { witness, line } of held.cosignatures) {
-    const parsed = parseSignatureLine(line);
-    const isKnown = keys.witnesses.some(({ name }) => name === witness);
-    if (parsed?.name !== witness || (isKnown && cosignerOf(text, parsed, keys.witnesses) === undefined)) {
-      faults.push(`the cosignature of ${witness} is not its own`);
-    }
+  const { cosigners, forged } = checkCosignatures(held, keys);
+  return { signed, cosigners, faults: [...faults, ...forged.map((witness) => `the cosignature of ${witness} is not its own`)] };
+}
+
+/** A database keeps them beside the note; a log that is served or exported has them under it. */
+function checkCosignatures(held: HeldCheckpoint, { log, witnesses }: TrustedKeys): { cosigners: VerifierKey[]; forged: string[] } {
+  const { text = '', signatures = [] } = parseNote(held.note) ?? {};
+  const lines = [
+    ...held.cosignatures.map(({ witness, line }) => ({ witness, parsed: parseSignatureLine(line) })),
+    ...signatures.filter((parsed) => !log.some((key) => isBy(parsed, key))).map((parsed) => ({ witness: parsed.name, parsed })),
+  ];
+  const cosigners = new Set<VerifierKey>();
+  const forged: string[] = [];
+  for (const { witness, parsed } of lines) {
+    const cosigner = parsed && cosignerOf(text, parsed, witnesses);
+    const isKnown = witnesses.some(({ name }) => name === witness);
+    if (parsed?.name !== witness || (isKnown && cosigner === undefined)) forged.push(witness);
+    else if (cosigner !== undefined) cosigners.add(cosigner.key);
   }
-  return { signed, faults };
+  return { cosigners: [...cosigners], forged };
 }

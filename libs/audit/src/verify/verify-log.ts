@@ -13,10 +13,18 @@ const STEP = 8 * TILE_WIDTH;
 /** Entries of one moment may be numbered in any order; one that claims to be this much older was written in afterwards. */
 const BACKDATED_MS = 900_000;
 
+/** How many checkpoints a witness cosigned, and the size of the last: for what came later it does not vouch. */
+interface Cosigned {
+  readonly count: number;
+  readonly size: number;
+}
+
 export interface Verified {
   readonly size: number;
   readonly checkpoints: number;
   readonly findings: number;
+  /** By the name of the witness. */
+  readonly cosigned: ReadonlyMap<string, Cosigned>;
 }
 
 /** What says up to where entries ended; undefined where somebody garbled it. */
@@ -42,10 +50,11 @@ export async function verifyLog(source: LogSource, keys: TrustedKeys, kept: read
     report(finding);
   });
   const { size, checkpoints } = await walk.run();
-  return { size, checkpoints, findings };
+  return { size, checkpoints, findings, cosigned: walk.cosigned };
 }
 
 class Walk {
+  readonly cosigned = new Map<string, Cosigned>();
   private readonly frontier = Frontier.of(0, []);
   private readonly waiting: Checkpoint[];
   private held = new Map<number, { leaf: HeldLeaf | undefined; inTile: Buffer | undefined }>();
@@ -71,7 +80,7 @@ class Walk {
     let [number, agreed, previous] = [0, 0, 0];
     for await (const held of this.source.checkpoints()) {
       number += 1;
-      const { signed, faults } = checkCheckpoint(held, number, this.keys);
+      const { signed, faults, cosigners } = checkCheckpoint(held, number, this.keys);
       const place = `checkpoint ${String(held.number ?? number)} (size ${String(held.size)})`;
       faults.forEach((fault) => {
         this.report({ place, fault });
@@ -84,6 +93,7 @@ class Walk {
       this.before = undefined;
       await this.growTo(size, held.number !== undefined);
       if (signed === undefined) continue;
+      for (const { name } of cosigners) this.cosigned.set(name, { count: (this.cosigned.get(name)?.count ?? 0) + 1, size });
       if ((await this.frontier.root()).equals(signed.root)) agreed = size;
       else if (this.wrongSince === undefined) {
         this.wrongSince = agreed;

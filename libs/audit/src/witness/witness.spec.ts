@@ -1,3 +1,4 @@
+import { spawnSync } from 'node:child_process';
 import { generateKeyPairSync } from 'node:crypto';
 import { once } from 'node:events';
 import { mkdtemp, open, readdir, readFile, rm } from 'node:fs/promises';
@@ -11,7 +12,9 @@ import { LogGround } from '../../test/log-ground.js';
 import { latestCheckpoint } from '../log/audit-log.queries.js';
 import { checkpointText } from '../note/checkpoint.js';
 import { signText, writeNote } from '../note/note.js';
-import { COSIGNATURE_V1, verifierKey } from '../note/verifier-key.js';
+import { COSIGNATURE_V1, encodeVerifierKey, verifierKey } from '../note/verifier-key.js';
+import type { VerifierKey } from '../note/verifier-key.js';
+import { checkCheckpoint } from '../verify/check-checkpoint.js';
 import { CheckpointSender } from './checkpoint-sender.service.js';
 import { parseSubmission, writeSubmission } from './submission.js';
 import { Witness } from './witness.js';
@@ -71,6 +74,34 @@ test('what the disk does not confirm is not signed', async () => {
   const { sync } = ofNode;
   ofNode.sync = () => Promise.reject(new Error('EIO'));
   await expect(witness.add(submission, new Date()).finally(() => (ofNode.sync = sync))).rejects.toThrow('EIO');
+});
+
+test('the verifier says what each witness vouches for, and does not end well for one that it could not check', () => {
+  const verify = (...witnesses: VerifierKey[]) => {
+    const command = ['dist/libs/audit/src/verify/audit.command.js', 'verify', '--database', log.database.superUrl];
+    const keys = [
+      '--key',
+      encodeVerifierKey(log.keys.verifiers[0]),
+      ...witnesses.flatMap((each) => ['--witness', encodeVerifierKey(each)]),
+    ];
+    return spawnSync(process.execPath, [...command, ...keys], { encoding: 'utf8' });
+  };
+  expect(verify(key, verifierKey('silent.example', COSIGNATURE_V1, publicKey))).toMatchObject({
+    status: 2,
+    stdout: expect.stringContaining('w1 cosigned up to size 708\n0 kept checkpoints and 3 cosignatures checked'),
+    stderr: expect.stringMatching(/^silent.example cosigned none/),
+  });
+  expect(verify(log.keys.verifiers[0])).toMatchObject({ status: 2, stderr: expect.stringContaining('is not that of a witness') });
+});
+
+test('a cosignature under a served or exported checkpoint is checked too', async () => {
+  const note = await keptNote();
+  const lines = await log.rows<{ line: string }>('SELECT line FROM audit_cosignature ORDER BY size DESC LIMIT 2');
+  const keys = { log: log.keys.verifiers, witnesses: [key] };
+  expect(lines.map(({ line }) => checkCheckpoint({ size: 708, note: `${note}${line}\n`, cosignatures: [] }, 1, keys))).toMatchObject([
+    { cosigners: [{ name: key.name }], faults: [] },
+    { cosigners: [], faults: [`the cosignature of ${key.name} is not its own`] },
+  ]);
 });
 
 test('a past that was rewritten with the log’s own key is not signed, and its checkpoint is kept as proof', async () => {
