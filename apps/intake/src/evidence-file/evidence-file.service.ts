@@ -75,7 +75,13 @@ export class EvidenceFileService {
       const [target] = await this.targets(tx, caller, [on]);
       return target === undefined ? undefined : this.file(tx, byCaller(caller), target, file, on.evidenceIds, name);
     });
-    if (fileId !== file.fileId) await this.received.discard(caller, file.fileId);
+    if (fileId !== file.fileId) {
+      try {
+        await this.mend(caller, on.caseRef, fileId, file);
+      } finally {
+        await this.received.discard(caller, file.fileId);
+      }
+    }
     return this.transactions.run(caller, async (tx) => {
       const found = await seenCase(tx, caller, on.caseRef, 'return.evidence');
       const filed = await fileOfCase(tx, found.returnId, isShown(TAKEN_BACK, found.roles), fileId ?? file.fileId);
@@ -212,6 +218,19 @@ export class EvidenceFileService {
       sealed.destroy();
       throw error instanceof FileDamaged ? damaged(error) : error;
     }
+  }
+
+  /** The file that is there already may be lost or damaged. What is erased, or not shown to the caller, is left as it is. */
+  private async mend(caller: Caller, caseRef: string, fileId: string | undefined, copy: ReceivedFile): Promise<void> {
+    if (fileId === undefined) return;
+    const kept = await this.transactions.run(caller, async (tx) => {
+      const { returnId, roles } = await seenCase(tx, caller, caseRef, 'return.evidence');
+      const file = await fileOfCase(tx, returnId, isShown(TAKEN_BACK, roles), fileId);
+      const vault = (await this.vaults.open(tx, [returnId])).get(returnId);
+      if (file?.sealed == null || file.state === 'erased' || vault === undefined) return undefined;
+      return { returnId, fileId, key: Buffer.from(vault.open(placeOf(fileId, file.isApart), file.sealed).key, 'base64') };
+    });
+    if (kept !== undefined) await this.received.restore(caller, kept, copy);
   }
 
   private async opened(

@@ -614,6 +614,25 @@ test('a file that the store lost or changed is said to be damaged, before anythi
   expect((await read('olga.officer', file, fileId)).status).toBe(503);
 });
 
+test('a lost or damaged document that is uploaded again is back, byte for byte; an erased one is not', async () => {
+  const file = await intake.given();
+  const content = pdf('brought again', 200_000);
+  const again = async (): Promise<string> => (await upload('olga.officer', file, content)).body.fileId;
+  const fileId = await again();
+  const before = onDisk().sort();
+  const path = before.find((each) => each.endsWith(fileId))!;
+  const sealed = readFileSync(path);
+  for (const harm of [() => truncateSync(path, 150_000), () => rmSync(path)]) {
+    harm();
+    expect(await again()).toBe(fileId);
+    expect([readFileSync(path).equals(sealed), onDisk().sort()]).toEqual([true, before]);
+  }
+  await rows('DELETE FROM evidence_file_key WHERE file_id = $1', [fileId]);
+  await intake.app.get(FileUpkeep).removeErased();
+  expect((await read('olga.officer', file, await again())).status).toBe(200);
+  expect(onDisk()).not.toContain(path);
+});
+
 test('a file is closed when whoever asked for it leaves before its first byte', async () => {
   const key = newFileKey();
   const sealed = Readable.from(sealFile(key, Readable.from([Buffer.alloc(8_000_000)])), { objectMode: false });

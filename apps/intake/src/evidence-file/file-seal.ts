@@ -4,7 +4,7 @@ const FORMAT = 1;
 const CHUNK = 65_536;
 const TAG = 16;
 
-/** A file's own key: used for one file once, so that the number of a chunk is nonce enough. */
+/** A file's own key: used for one content only, so that the number of a chunk is nonce enough. */
 export const newFileKey = (): Buffer => randomBytes(32);
 
 /** Sealed bytes of a file that its key does not open: changed, cut short, or another file's. */

@@ -1,15 +1,17 @@
 import { mkdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { Injectable } from '@nestjs/common';
+import { Readable } from 'node:stream';
+import { finished } from 'node:stream/promises';
+import { Injectable, Logger } from '@nestjs/common';
 import { recordAudit, Transactions } from '@safeguard/persistence';
 import type { AccessContext } from '@safeguard/persistence';
 import { Clock, newId, Problem } from '@safeguard/platform';
 import { IdentityVault } from '../identity-vault/identity-vault.service.js';
 import { FileStore } from './file-store.js';
-import { forgetReceived, isUnfiled, noteReceiving, noteRefused } from './evidence-file.queries.js';
+import { forgetReceived, isUnfiled, noteReceiving, noteRefused, sameOnCase } from './evidence-file.queries.js';
 import { loadFile, refusedFile } from './file-content.loader.js';
 import type { FileKind } from './file-kind.js';
-import { newFileKey } from './file-seal.js';
+import { FileDamaged, newFileKey, openFile } from './file-seal.js';
 import { VirusScanner } from './virus-scanner.client.js';
 
 /** A file that came in whole, sealed with a key of its own; it belongs to nothing until `EvidenceFileService` files it. */
@@ -23,12 +25,16 @@ export interface ReceivedFile {
   readonly state: 'clean' | 'not-scanned';
 }
 
+type SealedFile = Pick<ReceivedFile, 'fileId' | 'key'>;
+
 /**
  * Takes files in. A row says that one is coming before its first byte is kept: whatever a crash leaves behind is found by it, or by
  * its age in the folder, and removed.
  */
 @Injectable()
 export class ReceivedFiles {
+  private readonly logger = new Logger(ReceivedFiles.name);
+
   constructor(
     /** undefined where no folder is configured. */
     private readonly folder: string | undefined,
@@ -61,6 +67,42 @@ export class ReceivedFiles {
     if (!(await this.transactions.run(context, (tx) => isUnfiled(tx, fileId)))) return;
     await this.store.remove(fileId);
     await this.transactions.run(context, (tx) => forgetReceived(tx, fileId));
+  }
+
+  /**
+   * Puts a lost or damaged file back from a `copy` with the same mark, under its own key, which other cases may hold too. The same content
+   * gives the very bytes that were there, so no nonce seals two texts.
+   */
+  async restore(context: AccessContext, kept: SealedFile & { readonly returnId: string }, copy: ReceivedFile): Promise<void> {
+    if (await this.isWhole(kept)) return;
+    const path = join(await this.incoming(), newId());
+    try {
+      await loadFile(this.plain(copy), kept.key, path);
+      await this.transactions.run(context, async (tx) => {
+        // Holds its key meanwhile: bytes that came back after an erasure would never be removed.
+        if (!(await sameOnCase(tx, kept.returnId, copy.mark)).some(({ fileId }) => fileId === kept.fileId)) return;
+        await this.store.keep(kept.fileId, path);
+        this.logger.warn({ fileId: kept.fileId }, 'a lost or damaged file was restored from an upload');
+      });
+    } finally {
+      await rm(path, { force: true });
+    }
+  }
+
+  private async isWhole(file: SealedFile): Promise<boolean> {
+    try {
+      await finished(Readable.from(this.plain(file)).resume());
+      return true;
+    } catch (error) {
+      if (error instanceof FileDamaged) return false;
+      throw error;
+    }
+  }
+
+  private async *plain({ fileId, key }: SealedFile): AsyncGenerator<Buffer> {
+    const sealed = await this.store.open(fileId);
+    if (sealed === undefined) throw new FileDamaged('The store does not have the file.');
+    yield* openFile(key, sealed);
   }
 
   private async load(
