@@ -42,6 +42,9 @@ export function databaseErrorOf(error: unknown): DatabaseError | undefined {
 }
 
 const UNREACHABLE = new Set(['ECONNREFUSED', 'ECONNRESET', 'EPIPE', 'ETIMEDOUT', 'ENOTFOUND', 'EAI_AGAIN', 'EHOSTUNREACH', 'ENETUNREACH']);
+/** Without a descriptor no connection is opened either. */
+const NO_DESCRIPTOR = new Set(['EMFILE', 'ENFILE']);
+const NO_ROOM = new Set(['ENOSPC', 'EDQUOT', 'EROFS']);
 const LOST_CONNECTION =
   /^(Connection terminated|Client has encountered a connection error|Client was closed|timeout exceeded when trying to connect|Cannot use a pool after calling end|Driver not Connected|Connection with .* not established)/i;
 /** Connection exceptions, insufficient resources, shutdown, and what is worth trying again later: serialization, deadlock, timeouts. */
@@ -60,7 +63,10 @@ export function isUnavailable(error: unknown): boolean {
     (link) =>
       link instanceof Unavailable ||
       link.name === 'NoAnswer' ||
-      (typeof link.code === 'string' && UNREACHABLE.has(link.code)) ||
+      (typeof link.code === 'string' && (UNREACHABLE.has(link.code) || NO_DESCRIPTOR.has(link.code))) ||
       (typeof link.message === 'string' && LOST_CONNECTION.test(link.message)),
   );
 }
+
+/** A volume takes nothing more. Not part of `isUnavailable`, which pauses a whole lane: stops and alarms need no volume, and wait for none. */
+export const isOutOfRoom = (error: unknown): boolean => chainOf(error).some(({ code }) => typeof code === 'string' && NO_ROOM.has(code));

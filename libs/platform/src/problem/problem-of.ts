@@ -1,6 +1,6 @@
 import { HttpException } from '@nestjs/common';
 import { constraintProblem } from './constraint-problems.js';
-import { databaseErrorOf, isUnavailable } from './failure.js';
+import { databaseErrorOf, isOutOfRoom, isUnavailable } from './failure.js';
 import { Problem } from './problem.js';
 
 /** Answers for statuses that the framework raises; its own texts quote paths and queries, so they are not passed on. */
@@ -69,7 +69,7 @@ function statusOf(error: unknown): number | undefined {
 /** Any failure as an answer: a problem as it is, the known ones by name, everything else 500 without detail. */
 export function problemOf(error: unknown): Problem {
   if (error instanceof Problem) return withRetry(error);
-  if (isUnavailable(error)) return problemOfStatus(503);
+  if (isUnavailable(error) || isOutOfRoom(error)) return problemOfStatus(503);
   const status = statusOf(error);
   if (status === 400 && error instanceof HttpException) return new Problem('bad-request', 400, pipeMessage(error));
   return ofDatabase(error) ?? problemOfStatus(status ?? 500);
