@@ -114,7 +114,7 @@ export async function endLeftoverPostgres(dataDir) {
   const file = join(dataDir, 'postmaster.pid');
   if (!existsSync(file)) return;
   const pid = Number(readFileSync(file, 'utf8').split('\n')[0]);
-  if (await isOurs(pid, dataDir)) await endProcess(pid, { signal: 'SIGINT', graceMs: 30_000 });
+  if (await isOurs(pid, `-D ${dataDir}`)) await endProcess(pid, { signal: 'SIGINT', graceMs: 30_000 });
 }
 
 /** Starts a server in `dataDir` (made when missing); `password` is the superuser's and is only used when making it. */

@@ -30,9 +30,9 @@ export async function commandLine(pid) {
   }
 }
 
-/** True only when the process lives and its command line names `mark`: a pid alone may have been given to somebody else. */
+/** True only when the process lives and its command line names `mark`, and nothing longer: a pid may have been given to somebody else. */
 export async function isOurs(pid, mark) {
-  return Number.isInteger(pid) && pid > 1 && isAlive(pid) && ((await commandLine(pid)) ?? '').includes(mark);
+  return Number.isInteger(pid) && pid > 1 && isAlive(pid) && `${(await commandLine(pid)) ?? ''} `.includes(`${mark} `);
 }
 
 /** Ends a process that may not be our child: the signal, then SIGKILL after the grace. Resolves once it is gone. */

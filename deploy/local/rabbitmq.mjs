@@ -115,6 +115,9 @@ function hidePlugins({ application }, dataDir) {
   symlinkSync(application, join(folder, basename(application)));
 }
 
+/** Among the arguments of the broker of this folder. */
+const markOf = (dataDir) => `-safeguard ${dataDir.replaceAll(/[^\w./-]/g, '_')}`;
+
 function environment(programs, dataDir, ports) {
   const file = (name) => join(dataDir, name);
   const clean = Object.fromEntries(Object.entries(process.env).filter(([name]) => !/^(RABBITMQ_|ERL_|NOTIFY_SOCKET)/.test(name)));
@@ -141,7 +144,7 @@ function environment(programs, dataDir, ports) {
     RABBITMQ_ENABLED_PLUGINS_FILE: file('enabled_plugins'),
     RABBITMQ_FEATURE_FLAGS_FILE: file('feature_flags'),
     RABBITMQ_PID_FILE: file('pid'),
-    RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS: `-kernel inet_dist_use_interface {127,0,0,1} -safeguard ${dataDir.replaceAll(/[^\w./-]/g, '_')}`,
+    RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS: `-kernel inet_dist_use_interface {127,0,0,1} ${markOf(dataDir)}`,
     RUNNING_UNDER_SYSTEMD: 'true', // the start script then becomes the Erlang VM: the child's pid is the broker's
   };
 }
@@ -175,7 +178,7 @@ export async function endLeftoverBroker(dataDir) {
     const file = join(dataDir, `${name}.json`);
     if (!existsSync(file)) continue;
     const { pid, mark } = readPid(file);
-    if (pid && (await isOurs(pid, mark))) await endProcess(pid, { graceMs: 15_000 });
+    if (await isOurs(pid, name === 'vm' ? markOf(dataDir) : `epmd ${mark}`)) await endProcess(pid, { graceMs: 15_000 });
     rmSync(file, { force: true });
   }
 }
@@ -200,7 +203,7 @@ export async function startBroker({ dataDir, amqpPort = 0, epmdPort, user = 'gue
   const epmd = spawn(...withOurLife('TERM', programs.epmd, ['-port', String(ports.epmd), '-address', '127.0.0.1']), options);
   await writePid(dataDir, 'epmd', epmd, `-port ${ports.epmd}`);
   const vm = spawn(...withOurLife('TERM', join(programs.sbin, 'rabbitmq-server'), []), options);
-  await writePid(dataDir, 'vm', vm, 'rabbit');
+  await writePid(dataDir, 'vm', vm, markOf(dataDir));
   closeSync(output);
   void ended(vm).then(() => [ports.dist, ports.epmd].forEach(releasePort)); // a restart claims its own; only `amqp` is known to others
   const forget = () => ['vm', 'epmd'].forEach((name) => rmSync(join(dataDir, `${name}.json`), { force: true }));
