@@ -4,8 +4,9 @@ import { copyFileSync, existsSync, lstatSync, mkdirSync, readdirSync, readFileSy
 import { dirname, join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { buildConsole } from './console.mjs';
+import { isHeld } from './lock.mjs';
 import { installLockedPackages } from './locked-packages.mjs';
-import { isOurs, runToEnd } from './processes.mjs';
+import { runToEnd } from './processes.mjs';
 
 export const REPOSITORY = fileURLToPath(new URL('../../', import.meta.url));
 const BUNDLE = fileURLToPath(new URL('./bundle.mjs', import.meta.url));
@@ -41,12 +42,12 @@ async function refuseToHarm(root) {
   }
   let holder;
   try {
-    holder = JSON.parse(readFileSync(join(root, '.data/start.lock'), 'utf8')).pid;
+    holder = JSON.parse(readFileSync(join(root, '.data/start.lock'), 'utf8'));
   } catch {
     return; // nothing runs from here
   }
-  if (holder !== process.pid && (await isOurs(holder, 'deploy/local/start.mjs'))) {
-    throw new InstallRefused(`The dependencies changed, but npm start (process ${holder}) runs on the old ones. Stop it first.`);
+  if (await isHeld(holder)) {
+    throw new InstallRefused(`The dependencies changed, but npm start (process ${holder.pid}) runs on the old ones. Stop it first.`);
   }
 }
 

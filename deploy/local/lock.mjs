@@ -22,8 +22,22 @@ function read(file) {
   }
 }
 
+/** The boot, and the tick of it at which a process began; undefined without proc. */
+function birthOf(pid) {
+  try {
+    const afterName = readFileSync(`/proc/${pid}/stat`, 'utf8').split(') ').at(-1);
+    return `${readFileSync('/proc/sys/kernel/random/boot_id', 'utf8').trim()} ${afterName.split(' ')[19]}`;
+  } catch {
+    return undefined;
+  }
+}
+
 const textOf = (more = {}) =>
-  JSON.stringify({ pid: process.pid, since: new Date().toISOString(), program: process.argv[1], ...more }, undefined, 2) + '\n';
+  JSON.stringify(
+    { pid: process.pid, birth: birthOf(process.pid), since: new Date().toISOString(), program: process.argv[1], ...more },
+    undefined,
+    2,
+  ) + '\n';
 
 /** The file is there with all it says, or not at all: nobody reads half of it. `put` fails where there is one already, or replaces it. */
 function putWhole(file, text, put) {
@@ -36,8 +50,12 @@ function putWhole(file, text, put) {
   }
 }
 
-/** Our own number on a lock that is not ours: numbers come again, in containers always the same ones. */
-const isHeld = async (holder) => holder !== undefined && holder.pid !== process.pid && (await isOurs(holder.pid, PROGRAM));
+/** Numbers come again, in containers always the same ones: to us, to a thread of ours, to our shell. All of those name the program. */
+export async function isHeld(holder) {
+  if (holder === undefined || [process.pid, process.ppid].includes(holder.pid)) return false;
+  if (holder.birth !== undefined && holder.birth !== birthOf(holder.pid)) return false;
+  return isOurs(holder.pid, PROGRAM);
+}
 
 /** Whoever was killed in its turn had it for milliseconds. */
 const TURN_MS = 5_000;

@@ -7,9 +7,10 @@ import { ended, stopChild } from './processes.mjs';
 const LOCK = resolve('deploy/local/lock.mjs');
 
 /** A starter as the lock sees one: a process whose command line names the program. Says what it got, then holds on. */
-function starter(folder: string) {
+function starter(folder: string, before = '') {
   const code = `
     import { takeLock } from ${JSON.stringify(LOCK)};
+    ${before}
     try {
       const lock = await takeLock(${JSON.stringify(folder)});
       process.stdout.write('holds\\n');
@@ -56,6 +57,19 @@ describe('one npm start per data folder', () => {
     await Promise.all(many.map(({ child }) => stopChild(child)));
     expect(said.filter((text) => text === 'holds')).toHaveLength(1);
     expect(many[said.indexOf('holds')]?.child.pid).toBe(pid);
+  });
+
+  test('nor is it held by a thread of the next start that got the number of the killed one', async () => {
+    const killed = starter(folder);
+    await killed.said;
+    await stopChild(killed.child, { signal: 'SIGKILL' });
+    const file = JSON.stringify(join(folder, 'start.lock'));
+    const renumber = `import fs from 'node:fs';
+      const pid = fs.readdirSync('/proc/self/task').map(Number).find((id) => id !== process.pid);
+      fs.writeFileSync(${file}, JSON.stringify({ ...JSON.parse(fs.readFileSync(${file})), pid }));`;
+    const { child, said } = starter(folder, process.platform === 'linux' ? renumber : '');
+    expect(await said).toBe('holds');
+    await stopChild(child);
   });
 
   test.each([
