@@ -6,7 +6,11 @@ const writtenKey = (text: string): string[] => [text, Buffer.from(text, 'base64'
 
 /** The secret part of a file: a list of passwords, a key as JSON or PEM, or one line in base64. */
 function secretsIn(name: string, text: string): string[] {
-  if (name === 'passwords.json') return Object.values(JSON.parse(text) as Record<string, string>);
+  if (name === 'passwords.json') {
+    // Names of settings, which any log may say.
+    const { 'started-with': _names, ...passwords } = JSON.parse(text) as Record<string, string>;
+    return Object.values(passwords);
+  }
   if (name.endsWith('.json')) return [(JSON.parse(text) as { d: string }).d];
   const lines = text.split('\n').filter((line) => line !== '' && !line.startsWith('-----'));
   return lines.flatMap((line) => writtenKey(line.trim()));
