@@ -1,4 +1,5 @@
 import { Alert, Button, Group, Paper, Stack, Text, TextInput } from '@mantine/core';
+import { useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { api, BY_CURSOR } from '../api/client.js';
@@ -14,6 +15,7 @@ import { TextForm } from '../ui/text-form.js';
 import { OrderForm } from './order-form.js';
 
 type Suspension = components['schemas']['SuspensionView'];
+type Answer = components['schemas']['SuspensionAnswer'];
 
 function SuspensionCard({ suspension }: { readonly suspension: Suspension }) {
   const { t } = useTranslation('suspensions');
@@ -83,20 +85,24 @@ export function Screen() {
   const { roles } = useMe();
   const mayOrder = roles.some((role) => role === 'monitor' || role === 'senior-officer');
   const [isOrdering, setOrdering] = useState(false);
-  const [held, setHeld] = useState<number>();
+  const [ordered, setOrdered] = useState<Answer>();
+  const sent = useQueryClient().getMutationCache();
   const found = api.useInfiniteQuery('get', '/api/suspensions', { params: { query: {} } }, BY_CURSOR);
   return (
     <Page title={t('menu')} actions={mayOrder && !isOrdering && <Button onClick={() => setOrdering(true)}>{t('order')}</Button>}>
       <Text>{t('explained')}</Text>
-      {held !== undefined && (
+      {ordered !== undefined && ordered.onTheWay > 0 && (
+        <Alert color="red">{t('on-the-way', { count: format.number(ordered.onTheWay) })}</Alert>
+      )}
+      {ordered !== undefined && (
         <Alert color="green" role="status">
-          {t('ordered', { count: format.number(held) })}
+          {t('ordered', { count: format.number(ordered.held) })}
         </Alert>
       )}
       {isOrdering && (
         <OrderForm
-          onDone={(returns) => {
-            setHeld(returns);
+          onDone={() => {
+            setOrdered(sent.findAll({ mutationKey: ['post', '/api/suspensions'] }).at(-1)?.state.data as Answer | undefined);
             setOrdering(false);
           }}
           onCancel={() => setOrdering(false)}

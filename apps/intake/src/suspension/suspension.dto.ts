@@ -57,6 +57,8 @@ export class SuspensionPage {
 
 export class SuspensionAnswer {
   @ApiProperty({ format: 'uuid' }) suspensionId!: string;
-  /** Returns, among those the caller sees, that the order holds up or has held up. */
+  /** Open returns, among those the caller sees, that the order is about, also of people who have left or arrived. */
   @ApiProperty() returns!: number;
+  @ApiProperty({ description: 'Of `returns`, those with no departure on record: the order holds up only these' }) held!: number;
+  @ApiProperty({ description: 'Of `returns`, those that have left and not arrived: the order does not stop them' }) onTheWay!: number;
 }

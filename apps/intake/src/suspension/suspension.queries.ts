@@ -65,15 +65,27 @@ export async function isKnownAuthority(tx: Tx, organisation: string): Promise<bo
   return (await tx.query<object[]>('SELECT FROM planned_return WHERE organisation = $1 LIMIT 1', [organisation])).length > 0;
 }
 
-/** Open returns that the caller sees and an order is about. */
-export async function returnsUnder(tx: Tx, { organisation, country }: Pick<SuspensionRow, 'organisation' | 'country'>): Promise<number> {
-  const rows = await tx.query<{ count: number }[]>(
-    `SELECT count(*)::int AS count FROM planned_return p LEFT JOIN return_revision v USING (return_id, revision)
+interface ReturnsUnder {
+  readonly returns: number;
+  readonly held: number;
+  readonly onTheWay: number;
+}
+
+/** Open returns that the caller sees and an order is about. It holds nobody who has left. */
+export async function returnsUnder(
+  tx: Tx,
+  { organisation, country }: Pick<SuspensionRow, 'organisation' | 'country'>,
+): Promise<ReturnsUnder> {
+  const [counts] = await tx.query<[ReturnsUnder]>(
+    `SELECT count(*)::int AS returns,
+            count(*) FILTER (WHERE p.state NOT IN ('departed', 'departed-outside', 'arrived', 'in-follow-up'))::int AS held,
+            count(*) FILTER (WHERE p.state IN ('departed', 'departed-outside'))::int AS "onTheWay"
+       FROM planned_return p LEFT JOIN return_revision v USING (return_id, revision)
       WHERE ($1::text IS NULL OR p.organisation = $1) AND ($2::text IS NULL OR v.destination_country = $2)
         AND p.state NOT IN ('draft', 'closed', 'withdrawn')`,
     [organisation, country],
   );
-  return rows[0]?.count ?? 0;
+  return counts;
 }
 
 /** Whether of those returns somebody is on the way, or was approved for a day within the next three. */

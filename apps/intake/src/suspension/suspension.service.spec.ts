@@ -107,6 +107,19 @@ test('AL-08 is critical where somebody is on the way', async () => {
   expect(await severityOf()).toBe('critical');
 });
 
+test('who has left is not counted as held, and no other authority is told of her', async () => {
+  const counted = async (user: 'mona.monitor' | 'salma.senior') => {
+    const { body } = await order(user, { country: 'NG', source: user === 'mona.monitor' ? 'monitor' : 'authority' });
+    await end(user, body.suspensionId);
+    return body as { returns: number; held: number; onTheWay: number };
+  };
+  const file = await intake.given();
+  const { returns, held, onTheWay } = await counted('mona.monitor');
+  await intake.act('olga.officer', file, 'departure-outside', { by: 'person', knownThrough: 'person', account: 'Left alone.' }, {});
+  expect(await counted('mona.monitor')).toMatchObject({ returns, held: held - 1, onTheWay: onTheWay + 1 });
+  expect(await counted('salma.senior')).toMatchObject({ returns: 0, held: 0, onTheWay: 0 });
+});
+
 test('the authority of whoever is on the way is told which case it is, until the suspension ends', async () => {
   const file = await intake.given();
   await intake.act('olga.officer', file, 'departure-outside', { by: 'person', knownThrough: 'person', account: 'Left alone.' }, {});

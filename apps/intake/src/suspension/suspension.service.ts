@@ -53,9 +53,10 @@ export class SuspensionService {
       await insertSuspension(tx, { suspensionId, ...target, source, ...sealed, ...ordered });
       const detail = { ...target, source, role, ...digestsOf(sealed) };
       await recordAudit(tx, { action: 'suspension.order', caller, subject: suspensionId, detail }, at);
-      const returns = await returnsUnder(tx, target);
-      if (returns > 0) await this.outbox.add(tx, [suspensionAttention(suspensionId, target, await isAnybodyLeaving(tx, target, at), at)]);
-      return { suspensionId, returns };
+      const under = await returnsUnder(tx, target);
+      if (under.returns > 0)
+        await this.outbox.add(tx, [suspensionAttention(suspensionId, target, await isAnybodyLeaving(tx, target, at), at)]);
+      return { suspensionId, ...under };
     });
   }
 
@@ -72,7 +73,7 @@ export class SuspensionService {
       await insertSuspensionEnd(tx, { suspensionId, endedBy: caller.userId, ...sealed, endedAt: at });
       await recordAudit(tx, { action: 'suspension.end', caller, subject: suspensionId, detail: digestsOf(sealed) }, at);
       await this.outbox.add(tx, [messageOf(AttentionCleared, { dedupeKey: keyOf(suspensionId), at: at.toISOString() })]);
-      return { suspensionId, returns: await returnsUnder(tx, order) };
+      return { suspensionId, ...(await returnsUnder(tx, order)) };
     });
   }
 
