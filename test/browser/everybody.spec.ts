@@ -537,7 +537,10 @@ describe('everybody around an officer, in the console', () => {
     await page.getByText(/^One analyst wants to end this\..*The warning was taken back/).waitFor();
     const { body: open } = await consoles.mesh.get('anton.analyst', '/api/country-events?country=AL');
     const reason = 'The warning was taken back.';
-    await consoles.mesh.send('anton.analyst', 'post', `/api/country-events/${String(open.items[0].eventId)}/end`, { reason });
+    await page.getByRole('button', { name: 'Keep it in force: Albania' }).click();
+    await page.getByText(/^One analyst wants to end this/).waitFor({ state: 'detached' });
+    for (const analyst of ['anton.analyst', 'ana.analyst'] as const)
+      await consoles.mesh.send(analyst, 'post', `/api/country-events/${String(open.items[0].eventId)}/end`, { reason });
     await consoles.mesh.send('anton.analyst', 'post', '/api/country-events', { ...calm, flag: 'regionAffected' });
     await page.reload();
     await page.getByRole('button', { name: /^I agree: Albania/ }).click();

@@ -9,7 +9,7 @@ import { Page } from '../ui/page.js';
 import { useRegionName } from '../ui/region-names.js';
 import { TextForm } from '../ui/text-form.js';
 import { EventForm } from './event-form.js';
-import { AwaitingSecond, SecondAnalyst } from './second-analyst.js';
+import { AwaitingSecond, EndAsked, SecondAnalyst } from './second-analyst.js';
 
 type Event = components['schemas']['CountryEventEntryView'];
 
@@ -47,6 +47,7 @@ function EventCard({ event }: { readonly event: Event }) {
   const regionName = useRegionName();
   const [isEnding, setEnding] = useState(false);
   const confirm = api.useMutation('post', '/api/country-events/{eventId}/confirmation');
+  const keep = api.useMutation('post', '/api/country-events/{eventId}/keeping');
   const end = api.useMutation('post', '/api/country-events/{eventId}/end');
   const { eventId, country, region, flag, value, source, from, until, waits, endAskedReason, endedAt, endReason } = event;
   const name = `${format.country(country)}${region === null ? '' : ` (${regionName(region)})`}: ${t(`terms:flag.${flag}`)}`;
@@ -71,9 +72,7 @@ function EventCard({ event }: { readonly event: Event }) {
             />
           )}
           {endedAt === null && endAskedReason !== null && (
-            <Text size="sm">
-              {t('end.asked')} {endAskedReason}
-            </Text>
+            <EndAsked name={name} reason={endAskedReason} sent={keep} onKeep={() => keep.mutate({ params: { path: { eventId } } })} />
           )}
           {endedAt !== null && (
             <Text size="sm">

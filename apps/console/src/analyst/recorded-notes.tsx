@@ -7,7 +7,7 @@ import { useFormat } from '../ui/format.js';
 import { Loaded } from '../ui/loading.js';
 import { useRegionName } from '../ui/region-names.js';
 import { TextForm } from '../ui/text-form.js';
-import { SecondAnalyst } from './second-analyst.js';
+import { EndAsked, SecondAnalyst } from './second-analyst.js';
 
 function RecordedNote({ note }: { readonly note: components['schemas']['RegionNoteEntryView'] }) {
   const { t } = useTranslation('analyst');
@@ -15,6 +15,7 @@ function RecordedNote({ note }: { readonly note: components['schemas']['RegionNo
   const regionName = useRegionName();
   const [isRetracting, setRetracting] = useState(false);
   const confirm = api.useMutation('post', '/api/countries/{code}/region-notes/{noteId}/confirmation');
+  const keep = api.useMutation('post', '/api/countries/{code}/region-notes/{noteId}/keeping');
   const retract = api.useMutation('post', '/api/countries/{code}/region-notes/{noteId}/retraction');
   const { noteId, country, region, outcome, dated, summary, source, waits, endAskedReason } = note;
   const params = { path: { code: country, noteId } };
@@ -27,11 +28,7 @@ function RecordedNote({ note }: { readonly note: components['schemas']['RegionNo
         {source} · {t('note.number', { number: noteId })}
       </Text>
       {waits && <SecondAnalyst name={name} sent={confirm} onAgree={() => confirm.mutate({ params })} />}
-      {endAskedReason !== null && (
-        <Text size="sm">
-          {t('end.asked')} {endAskedReason}
-        </Text>
-      )}
+      {endAskedReason !== null && <EndAsked name={name} reason={endAskedReason} sent={keep} onKeep={() => keep.mutate({ params })} />}
       {isRetracting ? (
         <TextForm
           name={`retract note ${noteId}`}

@@ -12,7 +12,7 @@ import { ProblemNotice } from '../ui/problem-notice.js';
 import { RegionSelect } from '../ui/region-select.js';
 import { useRegionName } from '../ui/region-names.js';
 import { TextForm } from '../ui/text-form.js';
-import { SecondAnalyst } from './second-analyst.js';
+import { EndAsked, SecondAnalyst } from './second-analyst.js';
 
 type Override = components['schemas']['OpenOverrideView'];
 
@@ -28,6 +28,7 @@ function Judgement({ code, override }: { readonly code: string; readonly overrid
   const regionName = useRegionName();
   const [isEnding, setEnding] = useState(false);
   const confirm = api.useMutation('post', '/api/countries/{code}/region-overrides/{overrideId}/confirmation');
+  const keep = api.useMutation('post', '/api/countries/{code}/region-overrides/{overrideId}/keeping');
   const end = api.useMutation('post', '/api/countries/{code}/region-overrides/{overrideId}/end');
   const { overrideId, region, dimension, effect, level, source, from, until, confirmedBy, endAskedReason } = override;
   const params = { path: { code, overrideId } };
@@ -41,11 +42,7 @@ function Judgement({ code, override }: { readonly code: string; readonly overrid
         {until !== null && ` – ${format.day(until)}`} · {source}
       </Text>
       {waits && <SecondAnalyst name={name} sent={confirm} onAgree={() => confirm.mutate({ params })} />}
-      {endAskedReason !== null && (
-        <Text size="sm">
-          {t('end.asked')} {endAskedReason}
-        </Text>
-      )}
+      {endAskedReason !== null && <EndAsked name={name} reason={endAskedReason} sent={keep} onKeep={() => keep.mutate({ params })} />}
       {isEnding ? (
         <TextForm
           name={`end override ${overrideId}`}

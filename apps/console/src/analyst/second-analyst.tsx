@@ -25,6 +25,27 @@ export function SecondAnalyst({ name, sent, onAgree }: Props) {
   );
 }
 
+/** Until somebody keeps it, one more analyst is enough to end it. */
+export function EndAsked({
+  name,
+  reason,
+  sent,
+  onKeep,
+}: Omit<Props, 'onAgree'> & { readonly reason: string; readonly onKeep: () => void }) {
+  const { t } = useTranslation('analyst');
+  return (
+    <Stack gap="xs" align="flex-start">
+      <Text size="sm">
+        {t('end.asked')} {reason}
+      </Text>
+      {sent.error !== null && <ProblemNotice error={sent.error} isWrite />}
+      <Button size="xs" loading={sent.isPending} aria-label={`${t('end.keep')}: ${name}`} onClick={onKeep}>
+        {t('end.keep')}
+      </Button>
+    </Stack>
+  );
+}
+
 /** Notes and judgements of regions wait on their country's page, where nobody would look for them. */
 export function AwaitingSecond({ countries }: { readonly countries: readonly string[] }) {
   const { t } = useTranslation('analyst');

@@ -18,7 +18,7 @@ const TURNED_AWAY = new Set([401, 403, 408, 429]);
  * as done, and halt nothing. Nothing here can tell the two apart, and twice on record is the lesser harm.
  */
 const halts = (url: string, body: string): boolean =>
-  /\/(stop|bar|objections|suspensions)$/.test(url) || /"given":false|"outcome":"fails"/.test(body);
+  /\/(stop|bar|objections|suspensions|keeping)$/.test(url) || /"given":false|"outcome":"fails"/.test(body);
 
 /** `/api/returns/<caseRef>`, `/api/subscriptions/duty`; none for what adds to a whole collection. */
 const subjectOf = (url: string): string | undefined => /\/api\/[^/?]+\/[^/?]+/.exec(url)?.[0];

@@ -47,12 +47,23 @@ export class CountryEventController {
   @Allows('country-event.record')
   @Idempotent()
   @ApiOkResponse({ type: CountryEventView })
-  @ApiProblems('not-found', 'already-ended', 'second-analyst')
+  @ApiProblems('not-found', 'already-ended', 'second-analyst', 'revision-changed')
   end(
     @CurrentCaller() caller: Caller,
     @Param('eventId', ParseUUIDPipe) eventId: string,
     @Body() { reason }: CountryEventEndDto,
   ): Promise<CountryEventView> {
     return this.events.end(caller, eventId, reason);
+  }
+
+  /** Drops the request to end it, one's own or another's: that takes two analysts anew. */
+  @Post('country-events/:eventId/keeping')
+  @HttpCode(200)
+  @Allows('country-event.record')
+  @Idempotent()
+  @ApiOkResponse({ type: CountryEventView })
+  @ApiProblems('not-found', 'already-ended')
+  keep(@CurrentCaller() caller: Caller, @Param('eventId', ParseUUIDPipe) eventId: string): Promise<CountryEventView> {
+    return this.events.keep(caller, eventId);
   }
 }

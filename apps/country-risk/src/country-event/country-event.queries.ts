@@ -1,7 +1,7 @@
 import type { Tri } from '@safeguard/contracts';
 import type { Signer } from '@safeguard/messaging';
 import type { Tx } from '@safeguard/persistence';
-import { isEndAsked, whileEndAsked } from '../country/end-request.js';
+import { isEndAsked, NO_END_ASKED, whileEndAsked } from '../country/end-request.js';
 import { NOT_RETRACTED } from './region-note.queries.js';
 
 export interface StoredFlag {
@@ -65,6 +65,10 @@ export async function askForEnd(tx: Tx, eventIds: readonly string[], reason: str
      WHERE flag_entry_id = ANY($1::uuid[]) AND NOT ${isEndAsked('$5')} AND ended_at IS NULL`,
     [eventIds, by.userId, by.person ?? null, reason, at],
   );
+}
+
+export async function dropEndRequest(tx: Tx, eventId: string): Promise<void> {
+  await tx.query(`UPDATE flag_entry SET ${NO_END_ASKED} WHERE flag_entry_id = $1`, [eventId]);
 }
 
 /** @returns whether it was still open. */

@@ -6,7 +6,7 @@ import type { Tx } from '@safeguard/persistence';
 import { Clock, FieldProblems, newId, Problem } from '@safeguard/platform';
 import { ProfileChangeService } from '../country/profile-change.service.js';
 import { aged } from '../country/profile.js';
-import { SecondAnalystService } from '../country/second-analyst.service.js';
+import { requireSameAsker, SecondAnalystService } from '../country/second-analyst.service.js';
 import { ReviewService } from '../review/review.service.js';
 import { RulebookService } from '../rulebook/rulebook.service.js';
 import type { CountryEventDto, CountryEventListView, CountryEventView } from './country-event.dto.js';
@@ -14,6 +14,7 @@ import {
   askForEnd,
   confirmFlag,
   countriesAwaitingSecond,
+  dropEndRequest,
   endFlag,
   flagById,
   flagsOf,
@@ -107,6 +108,7 @@ export class CountryEventService {
       if (stands) await askForEnd(tx, [eventId], reason, caller, at);
       else {
         await this.profiles.change(tx, [country], { cause: 'event', by: caller }, async () => {
+          requireSameAsker(endAsker?.userId, (await openFlag(tx, eventId, at)).endAsker?.userId);
           if (!(await endFlag(tx, eventId, reason, caller.userId, at))) throw alreadyEnded();
         });
         await this.alerts.clearEnded(tx);
@@ -114,6 +116,20 @@ export class CountryEventService {
       const action = stands ? 'country-event.ask-end' : 'country-event.end';
       await recordAudit(tx, { action, caller, subject: country, detail: { eventId, flag } }, at);
       return { eventId, stands, affectedReturns: await this.reviews.countOpen(tx, country) };
+    });
+  }
+
+  /** One analyst is enough to leave a danger standing. It takes turns with an end by the profile's lock. */
+  async keep(caller: Caller, eventId: string): Promise<CountryEventView> {
+    return this.transactions.answer(caller, async (tx) => {
+      const at = this.clock.now();
+      const { country, flag, waits } = await openFlag(tx, eventId, at);
+      await this.profiles.change(tx, [country], { cause: 'event', by: caller }, async () => {
+        await openFlag(tx, eventId, at);
+        await dropEndRequest(tx, eventId);
+      });
+      await recordAudit(tx, { action: 'country-event.keep', caller, subject: country, detail: { eventId, flag } }, at);
+      return { eventId, stands: !waits, affectedReturns: await this.reviews.countOpen(tx, country) };
     });
   }
 }

@@ -52,7 +52,7 @@ export class RegionNoteController {
   @Allows('country-event.record')
   @Idempotent()
   @ApiOkResponse({ type: RegionNoteView })
-  @ApiProblems('not-found', 'invalid-fields', 'second-analyst')
+  @ApiProblems('not-found', 'invalid-fields', 'second-analyst', 'revision-changed')
   retract(
     @CurrentCaller() caller: Caller,
     @Param('code') code: string,
@@ -60,5 +60,20 @@ export class RegionNoteController {
     @Body() { reason }: RegionNoteRetractionDto,
   ): Promise<RegionNoteView> {
     return this.notes.retract(caller, code, noteId, reason);
+  }
+
+  /** Drops the request to take it back, one's own or another's: that takes two analysts anew. */
+  @Post(':noteId/keeping')
+  @HttpCode(200)
+  @Allows('country-event.record')
+  @Idempotent()
+  @ApiOkResponse({ type: RegionNoteView })
+  @ApiProblems('not-found')
+  keep(
+    @CurrentCaller() caller: Caller,
+    @Param('code') code: string,
+    @Param('noteId', ParseUUIDPipe) noteId: string,
+  ): Promise<RegionNoteView> {
+    return this.notes.keep(caller, code, noteId);
   }
 }

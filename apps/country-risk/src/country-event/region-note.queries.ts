@@ -1,6 +1,6 @@
 import type { Signer } from '@safeguard/messaging';
 import type { Tx } from '@safeguard/persistence';
-import { isEndAsked, whileEndAsked } from '../country/end-request.js';
+import { isEndAsked, NO_END_ASKED, whileEndAsked } from '../country/end-request.js';
 
 export interface NewNote {
   readonly noteId: string;
@@ -76,6 +76,10 @@ export async function askForRetraction(tx: Tx, noteId: string, reason: string, b
      WHERE region_note_id = $1 AND NOT ${isEndAsked('$5')}`,
     [noteId, by.userId, by.person ?? null, reason, at],
   );
+}
+
+export async function dropEndRequest(tx: Tx, noteId: string): Promise<void> {
+  await tx.query(`UPDATE region_note SET ${NO_END_ASKED} WHERE region_note_id = $1`, [noteId]);
 }
 
 export async function retractNote(tx: Tx, noteId: string, reason: string, by: string, at: Date): Promise<void> {

@@ -6,11 +6,20 @@ import { Clock, dayOf, FieldProblems, newId, Problem } from '@safeguard/platform
 import { daysAfter } from '@safeguard/rules';
 import { countryCode } from '../country/country.service.js';
 import { ProfileChangeService } from '../country/profile-change.service.js';
-import { SecondAnalystService } from '../country/second-analyst.service.js';
+import { requireSameAsker, SecondAnalystService } from '../country/second-analyst.service.js';
 import { warningsEntered } from './country-event.queries.js';
 import { checkRegion, requireWarningsSeen } from './country-event.service.js';
 import type { RegionNoteDto, RegionNoteListView, RegionNoteView } from './region-note.dto.js';
-import { askForRetraction, confirmNote, insertNote, isAnswered, noteById, notesOf, retractNote } from './region-note.queries.js';
+import {
+  askForRetraction,
+  confirmNote,
+  dropEndRequest,
+  insertNote,
+  isAnswered,
+  noteById,
+  notesOf,
+  retractNote,
+} from './region-note.queries.js';
 import type { SignedNote } from './region-note.queries.js';
 
 const wrongDate = (rule: string, detail: string): FieldProblems => new FieldProblems([{ pointer: '#/dated', rule, detail }]);
@@ -82,12 +91,27 @@ export class RegionNoteService {
     const stands = outcome === 'adverse' && endAsker === null;
     return this.transactions.answer(caller, async (tx) => {
       await this.profiles.change(tx, [country], { cause: 'note', by: caller }, async () => {
-        await openNote(tx, country, noteId, at);
+        requireSameAsker(endAsker?.userId, (await openNote(tx, country, noteId, at)).endAsker?.userId);
         if (stands) await askForRetraction(tx, noteId, reason, caller, at);
         else await retractNote(tx, noteId, reason, caller.userId, at);
       });
       const action = stands ? 'region-note.ask-retract' : 'region-note.retract';
       await recordAudit(tx, { action, caller, subject: country, detail: { noteId } }, at);
+      return { noteId, stands };
+    });
+  }
+
+  /** One analyst is enough to leave a warning standing. It takes turns with a retraction by the profile's lock. */
+  async keep(caller: Caller, code: string, noteId: string): Promise<RegionNoteView> {
+    const country = countryCode(code);
+    return this.transactions.answer(caller, async (tx) => {
+      const at = this.clock.now();
+      let stands = false;
+      await this.profiles.change(tx, [country], { cause: 'note', by: caller }, async () => {
+        stands = !(await openNote(tx, country, noteId, at)).waits;
+        await dropEndRequest(tx, noteId);
+      });
+      await recordAudit(tx, { action: 'region-note.keep', caller, subject: country, detail: { noteId } }, at);
       return { noteId, stands };
     });
   }

@@ -52,7 +52,7 @@ export class RegionOverrideController {
   @Allows('country-event.record')
   @Idempotent()
   @ApiOkResponse({ type: RegionOverrideView })
-  @ApiProblems('not-found', 'already-ended', 'second-analyst')
+  @ApiProblems('not-found', 'already-ended', 'second-analyst', 'revision-changed')
   end(
     @CurrentCaller() caller: Caller,
     @Param('code') code: string,
@@ -60,5 +60,20 @@ export class RegionOverrideController {
     @Body() { reason }: RegionOverrideEndDto,
   ): Promise<RegionOverrideView> {
     return this.overrides.end(caller, code, overrideId, reason);
+  }
+
+  /** Drops the request to end it, one's own or another's: that takes two analysts anew. */
+  @Post(':overrideId/keeping')
+  @HttpCode(200)
+  @Allows('country-event.record')
+  @Idempotent()
+  @ApiOkResponse({ type: RegionOverrideView })
+  @ApiProblems('not-found', 'already-ended')
+  keep(
+    @CurrentCaller() caller: Caller,
+    @Param('code') code: string,
+    @Param('overrideId', ParseUUIDPipe) overrideId: string,
+  ): Promise<RegionOverrideView> {
+    return this.overrides.keep(caller, code, overrideId);
   }
 }

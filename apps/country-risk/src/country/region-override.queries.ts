@@ -1,5 +1,5 @@
 import type { Tx } from '@safeguard/persistence';
-import { whileEndAsked } from './end-request.js';
+import { NO_END_ASKED, whileEndAsked } from './end-request.js';
 import type { RegionOverride } from './region-override.js';
 
 export interface StoredOverride extends RegionOverride {
@@ -83,6 +83,10 @@ export async function askForEnd(
     'UPDATE region_override SET end_asked_by = $2, end_asked_person = $3, end_asked_reason = $4, end_asked_at = $5 WHERE region_override_id = $1',
     [overrideId, by.userId, by.person ?? null, reason, at],
   );
+}
+
+export async function dropEndRequest(tx: Tx, overrideId: string): Promise<void> {
+  await tx.query(`UPDATE region_override SET ${NO_END_ASKED} WHERE region_override_id = $1`, [overrideId]);
 }
 
 export async function endOverride(tx: Tx, overrideId: string, reason: string, by: string, at: Date): Promise<void> {

@@ -10,6 +10,7 @@ import { ProfileChangeService } from './profile-change.service.js';
 import {
   askForEnd,
   confirmOverride,
+  dropEndRequest,
   endOverride,
   hasFavourableNote,
   insertOverride,
@@ -18,7 +19,7 @@ import {
 } from './region-override.queries.js';
 import type { StoredOverride } from './region-override.queries.js';
 import type { RegionOverrideDto, RegionOverrideView } from './region-override.dto.js';
-import { SecondAnalystService } from './second-analyst.service.js';
+import { requireSameAsker, SecondAnalystService } from './second-analyst.service.js';
 
 /** Lowering: D1 only, one step, never below moderate, two analysts, EV-06, valid 90 days (domain reference 6, Region overrides). */
 const LOWERED = { dimension: 'D1', days: 90, noteDays: 60 };
@@ -84,6 +85,7 @@ export class RegionOverrideService {
     if (effect === 'raise' && endAskedBy !== null) await this.second.require({ userId: endAskedBy, person: endAskedPerson }, caller);
     return this.transactions.answer(caller, async (tx) => {
       const { until, ...now } = await this.open(tx, country, overrideId, at);
+      requireSameAsker(endAskedBy, now.endAskedBy);
       if (isFirst) {
         // Of two who ask at once the earlier stays the first.
         if (now.endAskedBy === null) await askForEnd(tx, overrideId, reason, caller, at);
@@ -95,6 +97,17 @@ export class RegionOverrideService {
       );
       await this.record(tx, caller, 'region-override.end', country, { overrideId });
       return { overrideId, stands: false, until: dayOf(at) };
+    });
+  }
+
+  /** One analyst is enough to leave a region raised. */
+  async keep(caller: Caller, code: string, overrideId: string): Promise<RegionOverrideView> {
+    const country = countryCode(code);
+    return this.transactions.answer(caller, async (tx) => {
+      const { effect, confirmedAt, until } = await this.open(tx, country, overrideId, this.clock.now());
+      await dropEndRequest(tx, overrideId);
+      await this.record(tx, caller, 'region-override.keep', country, { overrideId });
+      return { overrideId, stands: effect === 'raise' || confirmedAt !== null, until };
     });
   }
 

@@ -332,47 +332,57 @@ describe('over HTTP', () => {
       said: { outcome: 'adverse', dated: TODAY, summary: 'Invented for this test.' },
       late: `INSERT INTO region_note_retraction (region_note_id, retracted_at, retracted_by, reason) VALUES ($1, $2, 'other', 'Invented for this test.')`,
     },
-  ])('a request for an end lapses after 72 hours, also in the database: $path', async ({ path, id, act, said, late }) => {
-    const send = async (to: string, body: object, user: DemoUserName) =>
-      (
-        await request(app.getHttpServer())
-          .post(`/api/${to}`)
-          .set(await as(user))
-          .send(body)
-      ).body;
-    const get = async (from: string) =>
-      (
-        await request(app.getHttpServer())
-          .get(`/api/${from}`)
-          .set(await as(second))
-      ).body;
-    const made = String((await send(path, { ...said, source: 'invented' }, second))[id]);
-    const reason = 'The fighting has ended.';
-    const end = (user: DemoUserName) => send(`${path}/${made}/${act}`, { reason }, user);
-    const shown = async () => [
-      (await get(path)).items.find((item: Record<string, unknown>) => item[id] === made).endAskedReason,
-      (await get('country-events?country=BO')).awaitingSecond,
-    ];
-    try {
-      await end('ana.analyst');
-      clock.set('2026-02-04T01:00:00Z');
-      const lapsed = await shown();
-      expect(await end(second)).toMatchObject({ stands: true });
-      expect([lapsed, await shown()]).toEqual([
-        [null, []],
-        [reason, ['BO']],
-      ]);
-      const analyst = { ...SYSTEM, roles: ['analyst'] };
-      await expect(app.get(Transactions).run(analyst, (tx) => tx.query(late, [made, '2026-02-07T02:00:00Z']))).rejects.toMatchObject({
-        constraint: expect.stringMatching(/_in_time$/),
-      });
-      clock.set('2026-02-07T00:00:00Z');
-      expect((await end(second)).type).toBe('/problems/second-analyst');
-      expect(await end('ana.analyst')).toMatchObject({ stands: false });
-    } finally {
-      clock.set('2026-02-01T00:00:00Z');
-    }
-  });
+  ])(
+    'a request for an end is dropped by any analyst, and lapses after 72 hours, also in the database: $path',
+    async ({ path, id, act, said, late }) => {
+      const send = async (to: string, body: object, user: DemoUserName) =>
+        (
+          await request(app.getHttpServer())
+            .post(`/api/${to}`)
+            .set(await as(user))
+            .send(body)
+        ).body;
+      const get = async (from: string) =>
+        (
+          await request(app.getHttpServer())
+            .get(`/api/${from}`)
+            .set(await as(second))
+        ).body;
+      const made = String((await send(path, { ...said, source: 'invented' }, second))[id]);
+      const reason = 'The fighting has ended.';
+      const end = (user: DemoUserName) => send(`${path}/${made}/${act}`, { reason }, user);
+      const shown = async () => [
+        (await get(path)).items.find((item: Record<string, unknown>) => item[id] === made).endAskedReason,
+        (await get('country-events?country=BO')).awaitingSecond,
+      ];
+      const keep = (user: DemoUserName) => send(`${path}/${made}/keeping`, {}, user);
+      for (const keeper of ['ana.analyst', second] as const) {
+        expect(await end(second)).toMatchObject({ stands: true });
+        expect((await keep('olga.officer')).status).toBe(403);
+        expect([(await keep(keeper)).stands, await shown()]).toEqual([true, [null, []]]);
+      }
+      try {
+        expect(await end('ana.analyst')).toMatchObject({ stands: true });
+        clock.set('2026-02-04T01:00:00Z');
+        const lapsed = await shown();
+        expect(await end(second)).toMatchObject({ stands: true });
+        expect([lapsed, await shown()]).toEqual([
+          [null, []],
+          [reason, ['BO']],
+        ]);
+        const analyst = { ...SYSTEM, roles: ['analyst'] };
+        await expect(app.get(Transactions).run(analyst, (tx) => tx.query(late, [made, '2026-02-07T02:00:00Z']))).rejects.toMatchObject({
+          constraint: expect.stringMatching(/_in_time$/),
+        });
+        clock.set('2026-02-07T00:00:00Z');
+        expect((await end(second)).type).toBe('/problems/second-analyst');
+        expect(await end('ana.analyst')).toMatchObject({ stands: false });
+        expect((await keep(second)).type).toMatch(/already-ended|not-found/);
+      } finally {
+        clock.set('2026-02-01T00:00:00Z');
+      }
+    },
+  );
 
   test('a warning of a region is shown until a later note on that region answers it, however old it is', async () => {
     const noted = async (note: object): Promise<unknown> => {
@@ -532,6 +542,25 @@ describe('over HTTP', () => {
       expect(await reassure(warningsEntered)).toEqual([412, 412]);
     }
     expect(await reassure((await listed('/api/country-events')).warningsEntered.MX)).toEqual([201, 201]);
+  });
+
+  test('a warning that is kept while a second analyst takes it back stands, and the log says who kept it', async () => {
+    const { noteId } = (await noteOn('MX-COL', 'adverse', TODAY)).body;
+    await retract(noteId);
+    const db = new pg.Pool({ connectionString: database.superUrl });
+    const holder = await db.connect();
+    await holder.query(`BEGIN; SELECT FROM region_note WHERE region = 'MX-COL' FOR UPDATE`);
+    const keeping = post(`region-notes/${String(noteId)}/keeping`, {});
+    await untilWaitingForLock(db);
+    const ending = retract(noteId, second);
+    const waiting = `SELECT FROM pg_stat_activity WHERE datname = current_database() AND wait_event_type = 'Lock'`;
+    await until(async () => (await db.query(waiting)).rows.length >= 2);
+    await holder.query('COMMIT');
+    holder.release();
+    const answers = [(await keeping).status, (await ending).status];
+    const { rows } = await db.query(`SELECT actor FROM audit_entry WHERE action = 'region-note.keep' AND subject = 'MX'`);
+    await db.end();
+    expect([answers, rows]).toEqual([[200, 412], [{ actor: expect.stringContaining('ana.analyst') }]]);
   });
 
   test('a crisis that waited for the profile is on record after what held it', async () => {

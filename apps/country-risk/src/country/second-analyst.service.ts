@@ -15,3 +15,8 @@ export class SecondAnalystService {
       throw new Problem('second-analyst', 409, 'A second, different analyst has to confirm it.');
   }
 }
+
+/** Under the lock: the request for an end that the caller seconds may have been dropped since it was read, or be another's by now. */
+export function requireSameAsker(read: string | null | undefined, now: string | null | undefined): void {
+  if (read != null && read !== now) throw new Problem('revision-changed', 412, 'An analyst has kept it meanwhile: it still counts.');
+}
