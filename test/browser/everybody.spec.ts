@@ -557,6 +557,16 @@ describe('everybody around an officer, in the console', () => {
     await page.unrouteAll({ behavior: 'ignoreErrors' });
   });
 
+  inFullRun('an event whose days miss today is no success', async () => {
+    const page = await consoles.at('ana.analyst', '/events');
+    await page.getByRole('button', { name: 'Enter an event' }).click();
+    await page.getByLabel('Country').selectOption('CL');
+    await page.getByLabel('Who says so?').fill('Invented, with a slip in its date');
+    await page.getByLabel('From').fill(`${LAST_YEAR + 2}-12-01`);
+    await page.getByRole('button', { name: 'Enter an event' }).click();
+    await page.getByText(/^On record, but not in force today: its first day is December 1,/).waitFor();
+  });
+
   inFullRun('what is fetched behind an open form does not pass for read', async () => {
     const { mesh } = consoles;
     const crisis = { country: 'UY', flag: 'crisisEvent', value: 'yes', from: dayFrom(mesh, 0) };

@@ -21,7 +21,7 @@ const EMPTY = { country: '', region: '', flag: 'crisisEvent', value: 'yes', sour
 interface Props {
   /** The list beside the form. */
   readonly events: UseQueryResult<components['schemas']['CountryEventListView'], unknown>;
-  readonly onDone: (entered: components['schemas']['CountryEventView']) => void;
+  readonly onDone: (entered: components['schemas']['EnteredEventView']) => void;
   readonly onCancel: () => void;
 }
 

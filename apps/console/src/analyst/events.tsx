@@ -12,6 +12,7 @@ import { EventForm } from './event-form.js';
 import { AwaitingSecond, EndAsked, SecondAnalyst } from './second-analyst.js';
 
 type Event = components['schemas']['CountryEventEntryView'];
+type Entered = components['schemas']['EnteredEventView'];
 
 /** That a place is spared names no crisis and may answer several: whoever agrees has to know which. */
 function CrisesBefore({ event }: { readonly event: Event }) {
@@ -101,23 +102,36 @@ function EventCard({ event }: { readonly event: Event }) {
   );
 }
 
+/** Days that miss today may be meant, or mistyped by somebody who now believes that returns are held. */
+function EnteredNotice({ entered: { timing, from, until, stands, affectedReturns } }: { readonly entered: Entered }) {
+  const { t } = useTranslation('analyst');
+  const format = useFormat();
+  if (timing === 'current')
+    return (
+      <Alert color="green" role="status">
+        {stands ? t('entered', { count: format.atMost(affectedReturns) }) : t('override.waits')}
+      </Alert>
+    );
+  const day = format.dayInWords(timing === 'ahead' ? from : (until ?? from));
+  return (
+    <Alert color="yellow">
+      {t(`entered.${timing}`, { day })} {t('entered.check')}
+    </Alert>
+  );
+}
+
 /** What happens between two editions of the figures: entered and ended here, and every open return it touches is judged anew. */
 export function Screen() {
   const { t } = useTranslation('analyst');
-  const format = useFormat();
   const [onlyOpen, setOnlyOpen] = useState(true);
   const [isEntering, setEntering] = useState(false);
-  const [entered, setEntered] = useState<components['schemas']['CountryEventView']>();
+  const [entered, setEntered] = useState<Entered>();
   const events = api.useQuery('get', '/api/country-events', { params: { query: { open: String(onlyOpen) } } });
   return (
     <Page title={t('menu.events')} actions={!isEntering && <Button onClick={() => setEntering(true)}>{t('enter')}</Button>}>
       <Text>{t('events.explained')}</Text>
       <AwaitingSecond countries={events.data?.awaitingSecond ?? []} />
-      {entered !== undefined && (
-        <Alert color="green" role="status">
-          {entered.stands ? t('entered', { count: format.atMost(entered.affectedReturns) }) : t('override.waits')}
-        </Alert>
-      )}
+      {entered !== undefined && <EnteredNotice entered={entered} />}
       {isEntering && (
         <EventForm
           events={events}

@@ -37,6 +37,8 @@ export function formatsOf(language: string) {
   const number = (value: number) => once('number', () => new Intl.NumberFormat(language)).format(value);
   return {
     day: (value: string) => apart(dates('day', { dateStyle: 'medium', timeZone: 'UTC' }).format(dayOf(value))),
+    /** With the month by its name in every language, so that it cannot be taken for the day. */
+    dayInWords: (value: string) => apart(dates('day in words', { dateStyle: 'long', timeZone: 'UTC' }).format(dayOf(value))),
     /** From one day to another, without saying twice what both have in common. */
     days: (from: string, to: string) => apart(dates('day', { dateStyle: 'medium', timeZone: 'UTC' }).formatRange(dayOf(from), dayOf(to))),
     /** `2026-Q1` by its months. */

@@ -4,7 +4,14 @@ import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
 import { ApiProblems } from '@safeguard/platform';
-import { CountryEventDto, CountryEventEndDto, CountryEventListView, CountryEventQuery, CountryEventView } from './country-event.dto.js';
+import {
+  CountryEventDto,
+  CountryEventEndDto,
+  CountryEventListView,
+  CountryEventQuery,
+  CountryEventView,
+  EnteredEventView,
+} from './country-event.dto.js';
 import { CountryEventService } from './country-event.service.js';
 
 @ApiTags('country events')
@@ -24,9 +31,9 @@ export class CountryEventController {
   @Post('country-events')
   @Allows('country-event.record')
   @Idempotent()
-  @ApiCreatedResponse({ type: CountryEventView })
+  @ApiCreatedResponse({ type: EnteredEventView })
   @ApiProblems('invalid-fields', 'revision-changed')
-  record(@CurrentCaller() caller: Caller, @Body() event: CountryEventDto): Promise<CountryEventView> {
+  record(@CurrentCaller() caller: Caller, @Body() event: CountryEventDto): Promise<EnteredEventView> {
     return this.events.record(caller, event);
   }
 

@@ -38,6 +38,17 @@ export class CountryEventView {
   @ApiProperty({ description: 'false: it is ended, or waits for a second analyst' }) stands!: boolean;
   @ApiProperty({ description: 'Open returns to the country, rounded up to fives' }) affectedReturns!: number;
 }
+export class EnteredEventView extends CountryEventView {
+  @ApiProperty({
+    enum: ['past', 'current', 'ahead'],
+    description: 'Only `current` is in force today; bad news is so some days before `from`',
+  })
+  timing!: 'past' | 'current' | 'ahead';
+  @ApiProperty({ format: 'date' }) from!: string;
+  @ApiProperty({ type: String, format: 'date', nullable: true, description: 'Last day on which it counts: a no ages by itself' }) until!:
+    | string
+    | null;
+}
 class CountryEventEntryView {
   @ApiProperty() eventId!: string;
   @ApiProperty() country!: string;

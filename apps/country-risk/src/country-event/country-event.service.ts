@@ -3,13 +3,13 @@ import { regionContains, whyNoRegionOf } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
 import { recordAudit, SYSTEM, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
-import { Clock, FieldProblems, newId, Problem } from '@safeguard/platform';
+import { Clock, dayOf, FieldProblems, newId, Problem } from '@safeguard/platform';
 import { ProfileChangeService } from '../country/profile-change.service.js';
-import { aged } from '../country/profile.js';
+import { aged, timingOf } from '../country/profile.js';
 import { requireSameAsker, SecondAnalystService } from '../country/second-analyst.service.js';
 import { ReviewService } from '../review/review.service.js';
 import { RulebookService } from '../rulebook/rulebook.service.js';
-import type { CountryEventDto, CountryEventListView, CountryEventView } from './country-event.dto.js';
+import type { CountryEventDto, CountryEventListView, CountryEventView, EnteredEventView } from './country-event.dto.js';
 import {
   askForEnd,
   confirmFlag,
@@ -53,7 +53,7 @@ export class CountryEventService {
   }
 
   /** Enters a flag; the open returns it touches are reviewed again, and whoever must know is told (AL-08). */
-  async record(caller: Caller, event: CountryEventDto): Promise<CountryEventView> {
+  async record(caller: Caller, event: CountryEventDto): Promise<EnteredEventView> {
     const { country, flag, value, source, from } = event;
     const region = event.region ?? null;
     const until = event.until ?? null;
@@ -76,7 +76,9 @@ export class CountryEventService {
         at,
       );
       if (value !== 'no') await this.alerts.raise(tx, [{ eventId, country, flag }]);
-      return { eventId, stands, affectedReturns };
+      const { destination } = (await this.rulebooks.inForce(tx)).content;
+      const entry = { region, flag, value, source, from, until, recordedAt: at.toISOString() };
+      return { eventId, stands, affectedReturns, ...timingOf(entry, destination, dayOf(at)) };
     });
   }
 

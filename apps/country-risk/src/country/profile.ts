@@ -118,6 +118,18 @@ export function aged(entry: FlagEntry, rules: DestinationRules): FlagEntry {
   return entry.until !== null && entry.until < last ? entry : { ...entry, until: last };
 }
 
+/** How an entry's days lie to today, as reviews read them; `until` is the last on which it counts. */
+export function timingOf(
+  entered: FlagEntry,
+  rules: DestinationRules,
+  today: string,
+): Pick<FlagEntry, 'from' | 'until'> & { readonly timing: 'past' | 'current' | 'ahead' } {
+  const entry = aged(entered, rules);
+  const { from, until } = entry;
+  if (isInForce(entry, rules, today)) return { timing: 'current', from, until };
+  return { timing: today < from ? 'ahead' : 'past', from, until };
+}
+
 /** Of several entries the worst counts. */
 function readFlag(entries: readonly FlagEntry[], silent: Tri): Tri {
   return entries.length === 0 ? silent : (CAUTION[Math.max(...entries.map(({ value }) => CAUTION.indexOf(value)))] ?? 'unknown');

@@ -529,6 +529,18 @@ describe('over HTTP', () => {
         .set(await as('ana.analyst'))
     ).body;
 
+  test.each([
+    ['past', { country: 'CL', from: '2026-01-02', until: '2026-01-31' }],
+    ['past', { country: 'CL', from: '2024-02-01', value: 'no' }],
+    ['ahead', { country: 'CL', from: '2026-02-06' }],
+    ['ahead', { country: 'CL', from: '2026-02-02', value: 'no' }],
+    ['current', { country: 'AR', from: '2026-02-05' }],
+    ['current', { country: 'UY', from: '2026-01-02', until: TODAY }],
+  ])('whoever enters an event is told that it is %s, as the profile reads it: %j', async (timing, said) => {
+    expect((await enterEvent({ ...said, region: undefined })).body).toMatchObject({ timing, from: said.from });
+    expect((await listed(`/api/countries/${said.country}`)).flagValues.crisisEvent).toBe(timing === 'current' ? 'yes' : 'unknown');
+  });
+
   test('nobody speaks for a place past a warning that came since they read; a warning is taken whatever was read', async () => {
     const note = { region: 'MX-OAX', dated: TODAY, summary: 'Invented for this test.', source: 'invented' };
     const reassure = async (warningsSeen: number) => [
