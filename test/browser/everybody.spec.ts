@@ -817,6 +817,13 @@ describe('everybody around an officer, in the console', () => {
   );
 
   inFullRun('a monitor stops every return to a country, and ends the stop', async () => {
+    const { mesh } = consoles;
+    const gone = await registered(mesh, baselineCase(mesh, { facts: { destinationCountry: 'MD', destinationRegion: 'MD-CU' } }));
+    await mesh.send('olga.officer', 'post', `/api/returns/${gone}/departure-outside`, {
+      by: 'person',
+      knownThrough: 'person',
+      account: 'Left alone.',
+    });
     const page = await consoles.at('mona.monitor', '/suspensions');
     await page.getByRole('button', { name: 'Order a stop' }).click();
     await page.getByLabel('To where?').selectOption('MD');
@@ -824,6 +831,7 @@ describe('everybody around an officer, in the console', () => {
     expect(await barriers(page)).toEqual([]);
     await page.getByRole('button', { name: 'Order a stop' }).click();
     await page.getByText(/^The stop binds from now on/).waitFor();
+    await page.getByText(/^Returns already on the way, which it does not stop: [1-9]/).waitFor();
     await page.getByRole('button', { name: /^End the stop/ }).click();
     await page.getByLabel('Why can returns go on?').fill('Both were found, and they are well.');
     await page.getByRole('button', { name: 'End the stop', exact: true }).click();

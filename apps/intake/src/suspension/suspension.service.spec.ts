@@ -1,4 +1,5 @@
-import { AttentionCleared, AttentionRaised } from '@safeguard/contracts';
+import { randomUUID } from 'node:crypto';
+import { ArrivalConfirmed, AttentionCleared, AttentionRaised, messageOf } from '@safeguard/contracts';
 import { Portions } from '@safeguard/platform';
 import { until } from '@safeguard/testing';
 import { ActingIntake, APPROVE } from '../../test/acting-intake.js';
@@ -118,6 +119,11 @@ test('who has left is not counted as held, and no other authority is told of her
   await intake.act('olga.officer', file, 'departure-outside', { by: 'person', knownThrough: 'person', account: 'Left alone.' }, {});
   expect(await counted('mona.monitor')).toMatchObject({ returns, held: held - 1, onTheWay: onTheWay + 1 });
   expect(await counted('salma.senior')).toMatchObject({ returns: 0, held: 0, onTheWay: 0 });
+  await intake.clock.advance({ minutes: 1 });
+  const met = { caseRef: file.caseRef, version: 1, partnerId: randomUUID(), at: intake.clock.now().toISOString() };
+  await intake.partner.say(messageOf(ArrivalConfirmed, { ...met, condition: 'safe', handoverAccepted: true }));
+  await until(async () => (await intake.stateOf(file)) === 'arrived');
+  expect(await counted('mona.monitor')).toMatchObject({ returns, held: held - 1, onTheWay });
 });
 
 test('the authority of whoever is on the way is told which case it is, until the suspension ends', async () => {
