@@ -2845,6 +2845,52 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/countries/{code}/region-notes/{noteId}/keeping": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path: {
+                    code: string;
+                    noteId: string;
+                };
+                cookie?: never;
+            };
+            requestBody?: never;
+            responses: {
+                200: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["RegionNoteView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/countries/{code}/region-notes/{noteId}/retraction": {
         parameters: {
             query?: never;
@@ -2878,7 +2924,7 @@ export interface paths {
                         "application/json": components["schemas"]["RegionNoteView"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/invalid-fields`, `/problems/second-analyst` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/invalid-fields`, `/problems/second-analyst`, `/problems/revision-changed` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -3052,7 +3098,53 @@ export interface paths {
                         "application/json": components["schemas"]["RegionOverrideView"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/already-ended`, `/problems/second-analyst` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/already-ended`, `/problems/second-analyst`, `/problems/revision-changed` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/countries/{code}/region-overrides/{overrideId}/keeping": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path: {
+                    code: string;
+                    overrideId: string;
+                };
+                cookie?: never;
+            };
+            requestBody?: never;
+            responses: {
+                200: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["RegionOverrideView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/already-ended` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -3126,7 +3218,7 @@ export interface paths {
                         [name: string]: unknown;
                     };
                     content: {
-                        "application/json": components["schemas"]["CountryEventView"];
+                        "application/json": components["schemas"]["EnteredEventView"];
                     };
                 };
                 /** @description Problem (RFC 9457): `/problems/invalid-fields`, `/problems/revision-changed` */
@@ -3223,7 +3315,52 @@ export interface paths {
                         "application/json": components["schemas"]["CountryEventView"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/already-ended`, `/problems/second-analyst` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/already-ended`, `/problems/second-analyst`, `/problems/revision-changed` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/country-events/{eventId}/keeping": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path: {
+                    eventId: string;
+                };
+                cookie?: never;
+            };
+            requestBody?: never;
+            responses: {
+                200: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["CountryEventView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/already-ended` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -14672,6 +14809,25 @@ export interface components {
             /** Format: date */
             endsOn: string;
         };
+        EnteredEventView: {
+            eventId: string;
+            /** @description false: it is ended, or waits for a second analyst */
+            stands: boolean;
+            /** @description Open returns to the country, rounded up to fives */
+            affectedReturns: number;
+            /**
+             * @description Only `current` is in force today; bad news is so some days before `from`
+             * @enum {string}
+             */
+            timing: "past" | "current" | "ahead";
+            /** Format: date */
+            from: string;
+            /**
+             * Format: date
+             * @description Last day on which it counts: a no ages by itself
+             */
+            until: string | null;
+        };
         EnteredView: {
             entryId: string;
             changed: boolean;
@@ -17204,6 +17360,10 @@ export interface components {
             /** Format: uuid */
             suspensionId: string;
             returns: number;
+            /** @description Of `returns`, those with no departure on record: the order holds up only these */
+            held: number;
+            /** @description Of `returns`, those that have left and not arrived: the order does not stop them */
+            onTheWay: number;
         };
         SuspensionEndDto: {
             document?: string;
