@@ -10,15 +10,20 @@ export function Objection({ planned: { caseRef, objections }, onDone }: { readon
   const { t } = useTranslation('oversight');
   const [isOpen, setOpen] = useState(false);
   const lodge = api.useMutation('post', '/api/returns/{caseRef}/objections');
-  // Once it is taken back or dismissed it blocks nothing, and another one can be lodged.
+  // Once it is taken back or dismissed it blocks nothing.
   const isOver = objections.some(({ objectionId, stands }) => objectionId === lodge.data?.objectionId && !stands);
-  if (lodge.isSuccess && !isOver) return <Alert color="green">{t('object.done')}</Alert>;
   return (
     <section aria-labelledby="objection">
       <Title order={2} id="objection" mb="xs">
         {t('object.title')}
       </Title>
-      <Text mb="xs">{t('object.explained')}</Text>
+      {lodge.isSuccess && !isOver && !isOpen ? (
+        <Alert color="green" mb="xs">
+          {t('object.done')}
+        </Alert>
+      ) : (
+        <Text mb="xs">{t('object.explained')}</Text>
+      )}
       {isOpen ? (
         <TextForm
           name={`objection ${caseRef}`}
