@@ -1,6 +1,8 @@
 import { Group, Text } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
+import { useMe } from '../app/person.js';
 import { useFormat } from '../ui/format.js';
+import { useOrganisations } from '../ui/organisations.js';
 import { StateBadge } from '../ui/state-badge.js';
 import type { PlannedReturn } from './planned-return.js';
 
@@ -8,7 +10,9 @@ import type { PlannedReturn } from './planned-return.js';
 export function Headline({ planned }: { readonly planned: PlannedReturn }) {
   const { t } = useTranslation(['case', 'officer', 'terms']);
   const format = useFormat();
-  const { state, facts, travelWindow, review, externalReferences } = planned;
+  const { organisation } = useMe();
+  const called = useOrganisations();
+  const { authority, state, facts, travelWindow, review, externalReferences } = planned;
   const country = facts['destinationCountry'];
   return (
     <Group gap="md">
@@ -18,6 +22,7 @@ export function Headline({ planned }: { readonly planned: PlannedReturn }) {
         <Text size="sm">{t('officer:case.travel', { days: format.days(travelWindow.earliest, travelWindow.latest) })}</Text>
       )}
       {review !== null && <Text size="sm">{t(`terms:level.${review.overallLevel}`)}</Text>}
+      {authority !== organisation && <Text size="sm">{called(authority)}</Text>}
       {externalReferences.map(({ system, number }) => (
         <Text key={`${system} ${number}`} size="sm">
           {t('officer:register.number')}: <bdi>{number}</bdi>

@@ -16,7 +16,8 @@ const OF_AUTHORITY = { ...OF_MONITOR, source: 'authority' };
 /** Binds at once: whoever orders it is told how many returns it holds up. */
 export function OrderForm({ onDone, onCancel }: { readonly onDone: (returns: number) => void; readonly onCancel: () => void }) {
   const { t } = useTranslation('suspensions');
-  const isMonitor = useMe().roles.includes('monitor');
+  const { roles, organisationNames } = useMe();
+  const isMonitor = roles.includes('monitor');
   const own = isMonitor ? 'monitor' : 'authority';
   const [typed, keep, forget] = useKept('suspension', isMonitor ? OF_MONITOR : OF_AUTHORITY);
   const order = api.useMutation('post', '/api/suspensions');
@@ -42,7 +43,25 @@ export function OrderForm({ onDone, onCancel }: { readonly onDone: (returns: num
       }}
     >
       <Stack maw={560}>
-        {isMonitor && <TextInput {...field('organisation')} description={t('organisation.explained')} maxLength={100} />}
+        {isMonitor && (
+          <>
+            {/* Offered, and still typed: an authority that nobody named has to be stopped too. */}
+            <TextInput
+              {...field('organisation')}
+              description={t('organisation.explained')}
+              maxLength={100}
+              list="organisations"
+              autoComplete="off"
+            />
+            <datalist id="organisations">
+              {Object.entries(organisationNames).map(([id, name]) => (
+                <option key={id} value={id}>
+                  {name}
+                </option>
+              ))}
+            </datalist>
+          </>
+        )}
         <NativeSelect {...field('country')} data={[{ value: '', label: t('everywhere') }, ...countries]} />
         <NativeSelect {...field('source')} data={([own, 'court'] as const).map((value) => ({ value, label: t(`source.${value}`) }))} />
         <TextInput {...field('document')} description={t('document.explained')} maxLength={200} required={typed.source === 'court'} />
