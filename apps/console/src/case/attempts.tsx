@@ -1,7 +1,7 @@
 import { Button, Group, NativeSelect, Text } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
 import type { components } from '../api/schema.js';
-import { instantOfOwn, OwnHour } from '../ui/own-hour.js';
+import { HourField, instantOfOwn } from '../ui/hour-field.js';
 
 type Sent = components['schemas']['ContactAttemptDto'];
 
@@ -36,7 +36,7 @@ export function Attempts({ attempts, onChange }: Props) {
       </Text>
       {attempts.map(({ hour, way }, index) => (
         <Group key={index} align="flex-end">
-          <OwnHour label={t('attempt.when', { number: index + 1 })} value={hour} onChange={(local) => change(index, { hour: local })} />
+          <HourField label={t('attempt.when', { number: index + 1 })} value={hour} onChange={(local) => change(index, { hour: local })} />
           <NativeSelect
             label={t('attempt.how', { number: index + 1 })}
             data={ways}

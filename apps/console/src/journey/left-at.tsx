@@ -1,5 +1,6 @@
-import { Group, NativeSelect, TextInput } from '@mantine/core';
+import { Group, NativeSelect } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
+import { HourField } from '../ui/hour-field.js';
 import { zonesWith } from '../ui/time-zones.js';
 
 interface Hour {
@@ -19,12 +20,7 @@ export function LeftAt({ hour, onChange, ...field }: Props) {
   const { t } = useTranslation('journey');
   return (
     <Group align="flex-end">
-      <TextInput
-        {...field}
-        type="datetime-local"
-        value={hour.local}
-        onChange={({ currentTarget }) => onChange({ ...hour, local: currentTarget.value })}
-      />
+      <HourField {...field} value={hour.local} onChange={(local) => onChange({ ...hour, local })} />
       <NativeSelect
         label={t('departsZone')}
         data={zonesWith(hour.zone)}

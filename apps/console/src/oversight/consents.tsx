@@ -7,7 +7,7 @@ import { useMe } from '../app/person.js';
 import { everybodyOf, useWho } from '../travellers/who-travels.js';
 import { ExplainedIn, onlyOne, spokenBy } from '../ui/explained-in.js';
 import { useFormat } from '../ui/format.js';
-import { instantOfOwn, OwnHour } from '../ui/own-hour.js';
+import { HourField, instantOfOwn } from '../ui/hour-field.js';
 import { ProblemNotice } from '../ui/problem-notice.js';
 
 type Planned = components['schemas']['ReturnView'];
@@ -49,7 +49,7 @@ function useSaid(planned: Planned) {
   const fields = (
     <Stack gap="xs" maw={420} mb="sm">
       <ExplainedIn value={said.language} choose={(language) => setSaid({ ...said, language })} />
-      <OwnHour ref={field} label={t('consent.when')} description={t('consent.when-explained')} value={hour} onChange={setHour} />
+      <HourField ref={field} label={t('consent.when')} description={t('consent.when-explained')} value={hour} onChange={setHour} />
       {isOfficer && (
         <>
           <NativeSelect

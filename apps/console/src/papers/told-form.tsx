@@ -4,7 +4,7 @@ import { useTranslation } from 'react-i18next';
 import { api } from '../api/client.js';
 import { ExplainedIn, onlyOne } from '../ui/explained-in.js';
 import { comma } from '../ui/format.js';
-import { instantOfOwn, OwnHour } from '../ui/own-hour.js';
+import { HourField, instantOfOwn } from '../ui/hour-field.js';
 import { ProblemNotice } from '../ui/problem-notice.js';
 
 const PARTIES = ['person', 'representative', 'guardian'] as const;
@@ -110,7 +110,7 @@ function Form({ caseRef, revision, written, spoken, isOnHold, stillToTell, decid
           </Group>
         </Radio.Group>
         {understood && (
-          <OwnHour
+          <HourField
             label={t('told.when')}
             description={t('told.when-explained')}
             value={when.hour}

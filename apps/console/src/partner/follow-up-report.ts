@@ -1,5 +1,5 @@
 import type { components } from '../api/schema.js';
-import { instantOfOwn } from '../ui/own-hour.js';
+import { instantOfOwn } from '../ui/hour-field.js';
 
 type Report = components['schemas']['FollowUpReportDto'];
 export type Service = components['schemas']['DeliveredDto']['service'];

@@ -9,7 +9,7 @@ import { useAllPages } from '../ui/all-pages.js';
 import { useFormat } from '../ui/format.js';
 import { useKeeping } from '../ui/keeping.js';
 import { Loaded } from '../ui/loading.js';
-import { OwnHour, ownHourNow } from '../ui/own-hour.js';
+import { HourField, ownHourNow } from '../ui/hour-field.js';
 import { ProblemNotice } from '../ui/problem-notice.js';
 import { Concern } from './concern.js';
 import { DELIVERED, MORE, QUESTIONS, reportOf } from './follow-up-report.js';
@@ -139,7 +139,7 @@ function ReportForm({ id, earlier, followUp }: Props) {
         <Asked key={question} question={question} {...fields} />
       ))}
       {isReached && (
-        <OwnHour label={t('report.hour')} withAsterisk value={answers.hour ?? ''} onChange={(hour) => answer({ ...answers, hour })} />
+        <HourField label={t('report.hour')} required value={answers.hour ?? ''} onChange={(hour) => answer({ ...answers, hour })} />
       )}
       {!isReached && <Text>{t(isKnown ? 'report.still-not-reached' : 'report.not-reached')}</Text>}
       {isReached && isMore && <More {...fields} services={followUp?.services ?? []} />}
