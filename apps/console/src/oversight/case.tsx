@@ -27,12 +27,14 @@ import { OwnWord } from './own-word.js';
 import { Reasoning } from './reasoning.js';
 
 const Findings = lazy(() => import('./findings.js'));
+const Journeys = lazy(() => import('./journeys.js'));
 const ServiceChoice = lazy(() => import('../support/service-choice.js'));
 
 const MAY_OBJECT = new Set(['monitor', 'representative', 'guardian']);
 const MAY_STOP = new Set(['monitor', 'representative', 'guardian', 'counsellor']);
 /** Who stands by the person: speaks for them, and knows who they are. */
 const STANDS_BY = new Set(['representative', 'guardian', 'counsellor']);
+const READS_FILE = new Set(['representative', 'guardian']);
 
 /** Who establishes something of the person themselves. */
 const FINDS = new Set([...STANDS_BY, 'identifier']);
@@ -50,6 +52,7 @@ export function Screen() {
   const { caseRef = '' } = useParams();
   const { roles } = useMe();
   const standsBy = roles.some((role) => STANDS_BY.has(role));
+  const readsFile = roles.some((role) => READS_FILE.has(role));
   const found = api.useQuery(
     'get',
     '/api/returns/{caseRef}',
@@ -72,8 +75,11 @@ export function Screen() {
               {roles.some((role) => MAY_STOP.has(role)) && <Stop planned={planned} />}
               {standsBy && <OwnWord planned={planned} />}
             </div>
+            <Suspense>
+              {(readsFile || roles.includes('monitor')) && <Journeys key={caseRef} caseRef={caseRef} readsFile={readsFile} />}
+            </Suspense>
             <OwnObjections planned={planned} />
-            {standsBy && <Decided planned={planned} />}
+            {standsBy && <Decided planned={planned} readsFile={readsFile} />}
             <Safeguards planned={planned} />
             {roles.includes('monitor') && <Reasoning planned={planned} />}
             <Support planned={planned} />

@@ -2,16 +2,14 @@ import { Button, Title } from '@mantine/core';
 import { lazy, Suspense, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'wouter';
-import { useMe } from '../app/person.js';
 import type { PlannedReturn } from '../case/planned-return.js';
 import { onlyOne, spokenBy } from '../ui/explained-in.js';
 
 const ToldForm = lazy(async () => ({ default: (await import('../papers/told-form.js')).ToldForm }));
 
 /** A decision is read to the person by whoever stands by them: the letter, or for a counsellor, who reads no file, that it was explained. */
-export function Decided({ planned }: { readonly planned: PlannedReturn }) {
+export function Decided({ planned, readsFile }: { readonly planned: PlannedReturn; readonly readsFile: boolean }) {
   const { t } = useTranslation(['case', 'oversight']);
-  const readsFile = useMe().roles.some((role) => role === 'representative' || role === 'guardian');
   const [isOpen, setOpen] = useState(false);
   const { caseRef, revision, approval, state } = planned;
   if ((approval === null && state !== 'refused') || state === 'withdrawn') return null;
