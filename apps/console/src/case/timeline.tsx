@@ -1,11 +1,19 @@
 import { Button, Timeline as Entries, Title } from '@mantine/core';
+import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { api, BY_CURSOR } from '../api/client.js';
 import { EntryDetail, useEntryTitle } from '../history/entry.js';
+import type { Entry } from '../history/entry.js';
 import { Loaded } from '../ui/loading.js';
 
+interface Props {
+  readonly caseRef: string;
+  /** Stands below each entry that the reader can take back. */
+  readonly takeBack?: (entry: Entry) => ReactNode;
+}
+
 /** Who did what, when, what it changed, and why; the latest first. */
-export function Timeline({ caseRef }: { readonly caseRef: string }) {
+export function Timeline({ caseRef, takeBack }: Props) {
   const { t } = useTranslation('history');
   const headingOf = useEntryTitle();
   const timeline = api.useInfiniteQuery(
@@ -22,10 +30,11 @@ export function Timeline({ caseRef }: { readonly caseRef: string }) {
       <Loaded query={timeline}>
         {({ pages }) => (
           <Entries bulletSize={14} lineWidth={2}>
-            {pages.flatMap(({ entries }) =>
+            {pages.flatMap(({ entries, retractable }) =>
               entries.map((entry) => (
                 <Entries.Item key={entry.id} title={headingOf(entry)}>
                   <EntryDetail entry={entry} />
+                  {retractable.includes(entry.id) && takeBack?.(entry)}
                 </Entries.Item>
               )),
             )}

@@ -1,4 +1,4 @@
-import { lazy, Suspense } from 'react';
+import { lazy, Suspense, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useParams } from 'wouter';
 import { api } from '../api/client.js';
@@ -25,6 +25,7 @@ import { Objection } from './objection.js';
 import { OwnObjections } from './own-objections.js';
 import { OwnWord } from './own-word.js';
 import { Reasoning } from './reasoning.js';
+import { TakeBack } from './take-back.js';
 
 const Findings = lazy(() => import('./findings.js'));
 const Journeys = lazy(() => import('./journeys.js'));
@@ -48,11 +49,13 @@ const SEES_NO_NAME = new Set(['monitor', 'identifier']);
 
 /** The case as its authority sees it, without a name. What holds it up comes first: whoever needs it has no time to look for it. */
 export function Screen() {
-  const { t } = useTranslation('officer');
+  const { t } = useTranslation(['officer', 'case', 'oversight']);
   const { caseRef = '' } = useParams();
   const { roles } = useMe();
   const standsBy = roles.some((role) => STANDS_BY.has(role));
   const readsFile = roles.some((role) => READS_FILE.has(role));
+  // The form of a telling that was taken back must not go on saying that the time runs.
+  const [takenBack, setTakenBack] = useState<string>();
   const found = api.useQuery(
     'get',
     '/api/returns/{caseRef}',
@@ -79,7 +82,7 @@ export function Screen() {
               {(readsFile || roles.includes('monitor')) && <Journeys key={caseRef} caseRef={caseRef} readsFile={readsFile} />}
             </Suspense>
             <OwnObjections planned={planned} />
-            {standsBy && <Decided planned={planned} readsFile={readsFile} />}
+            {standsBy && <Decided key={takenBack} planned={planned} readsFile={readsFile} />}
             <Safeguards planned={planned} />
             {roles.includes('monitor') && <Reasoning planned={planned} />}
             <Support planned={planned} />
@@ -99,7 +102,21 @@ export function Screen() {
             {standsBy && <ClientFile planned={planned} />}
             {roles.includes('monitor') && <ReviewsOnDemand caseRef={caseRef} />}
             {roles.some((role) => SEES_NO_NAME.has(role)) && <BehindTheName planned={planned} />}
-            <Timeline caseRef={caseRef} />
+            <Timeline
+              caseRef={caseRef}
+              // An objection is taken back above, where it stands.
+              takeBack={({ id, kind }) =>
+                kind !== 'object' && (
+                  <TakeBack
+                    caseRef={caseRef}
+                    actId={id}
+                    action={t('case:documents.take-back')}
+                    explained={t('oversight:take-back.explained')}
+                    onDone={() => setTakenBack(id)}
+                  />
+                )
+              }
+            />
           </>
         )}
       </Loaded>
