@@ -44,9 +44,6 @@ export interface LogCheck extends ReadLog {
   readonly note: string;
 }
 
-export const isWell = ({ signature, growth, isWhole, changed, isEndSigned }: LogCheck): boolean =>
-  signature === 'holds' && growth !== 'fails' && isWhole && changed.length === 0 && isEndSigned;
-
 export interface Asked {
   /** A checkpoint somebody took away earlier. */
   readonly kept: string;

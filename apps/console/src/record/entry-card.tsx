@@ -6,7 +6,6 @@ import type { components } from '../api/schema.js';
 import { useFormat } from '../ui/format.js';
 import { useOrganisations } from '../ui/organisations.js';
 import { ProblemNotice } from '../ui/problem-notice.js';
-import { checkEntry } from './check.js';
 import type { Finding } from './check.js';
 import type { LogName } from './logs.js';
 
@@ -30,6 +29,7 @@ export function EntryCard({ log, entry: of, verifies }: EntryCardProps) {
   const check = async (line: string): Promise<void> => {
     setError(undefined);
     try {
+      const { checkEntry } = await import('./check.js');
       setFinding(await checkEntry(log, of, line, checkpoints.data?.keys ?? []));
     } catch (problem) {
       setError(problem);

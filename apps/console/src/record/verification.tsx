@@ -4,9 +4,11 @@ import { useTranslation } from 'react-i18next';
 import { download } from '../ui/download.js';
 import { useFormat } from '../ui/format.js';
 import { ProblemNotice } from '../ui/problem-notice.js';
-import { checkLog, isWell } from './check.js';
 import type { LogCheck } from './check.js';
 import type { LogName } from './logs.js';
+
+const isWell = ({ signature, growth, isWhole, changed, isEndSigned }: LogCheck): boolean =>
+  signature === 'holds' && growth !== 'fails' && isWhole && changed.length === 0 && isEndSigned;
 
 function Result({ log, check }: { readonly log: LogName; readonly check: LogCheck }) {
   const { t } = useTranslation('record');
@@ -57,6 +59,7 @@ export function Verification({ log }: { readonly log: LogName }) {
     setError(undefined);
     setCheck(undefined);
     try {
+      const { checkLog } = await import('./check.js');
       setCheck((await checkLog(log, { kept, key, everything }, (read, size) => setProgress([read, size]))) ?? 'empty');
     } catch (problem) {
       setError(problem);
