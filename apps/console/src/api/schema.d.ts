@@ -16820,6 +16820,7 @@ export interface components {
                 [key: string]: unknown;
             }[];
             evidence: components["schemas"]["EvidenceRecordView"][];
+            ownEvidence: string[];
             hints: components["schemas"]["HintView"][];
             addedServices: components["schemas"]["ServiceCode"][];
             excludedPlaces: string[];

@@ -29,6 +29,7 @@ import { TakeBack } from './take-back.js';
 
 const Findings = lazy(() => import('./findings.js'));
 const Journeys = lazy(() => import('./journeys.js'));
+const Papers = lazy(() => import('./papers.js'));
 const ServiceChoice = lazy(() => import('../support/service-choice.js'));
 
 const MAY_OBJECT = new Set(['monitor', 'representative', 'guardian']);
@@ -53,6 +54,7 @@ export function Screen() {
   const { caseRef = '' } = useParams();
   const { roles } = useMe();
   const standsBy = roles.some((role) => STANDS_BY.has(role));
+  const finds = roles.some((role) => FINDS.has(role));
   const readsFile = roles.some((role) => READS_FILE.has(role));
   // The form of a telling that was taken back must not go on saying that the time runs.
   const [takenBack, setTakenBack] = useState<string>();
@@ -87,7 +89,8 @@ export function Screen() {
             {roles.includes('monitor') && <Reasoning planned={planned} />}
             <Support planned={planned} />
             {roles.includes('monitor') && <Documents planned={planned} />}
-            {roles.some((role) => FINDS.has(role)) && !isOver(planned.state) && (
+            <Suspense>{finds && <Papers planned={planned} readsFile={readsFile} isOver={isOver(planned.state)} />}</Suspense>
+            {finds && !isOver(planned.state) && (
               <Suspense>
                 <Findings key={caseRef} planned={planned} />
               </Suspense>

@@ -1125,7 +1125,11 @@ describe('evidence', () => {
     const lawyer = { kind: 'EV-10', outcome: 'favourable', basis: 'issued', issuerRole: 'lawyer', validFrom: today() };
     expect((await add(caseRef, lawyer, 'rita.representative')).status).toBe(404);
     await invite(caseRef, 'rita.representative', 'representative');
-    expect((await add(caseRef, lawyer, 'rita.representative')).status).toBe(201);
+    const hers = await add(caseRef, lawyer, 'rita.representative');
+    expect(hers.status).toBe(201);
+    const ownOf = async (user: DemoUserName) => (await http.get(`/api/returns/${caseRef}`).set(await as(user))).body.ownEvidence;
+    expect(await ownOf('rita.representative')).toEqual(hers.body.evidenceIds);
+    for (const other of ['ida.identifier', 'mona.monitor', 'olga.officer'] as const) expect(await ownOf(other)).toEqual([]);
     // What waits for a lawyer is not the officer's turn any more.
     const [known] = await rows('SELECT return_id FROM planned_return WHERE case_ref = $1', [caseRef]);
     const [standing] = await loadCaseStandings({ query: rows } as unknown as Tx, [known!['return_id'] as string]);
@@ -2240,7 +2244,8 @@ describe('reading', () => {
     const recognised = { action: 'return.read-identity', subject: caseRef, detail: { purpose, what: 'search' } };
     expect(
       await rows(
-        `SELECT action, subject, detail - 'client' AS detail FROM audit_entry WHERE detail ->> 'purpose' = $1 ORDER BY audit_entry_id`,
+        `SELECT action, subject, detail - 'client' AS detail FROM audit_entry
+          WHERE detail ->> 'purpose' = $1 AND actor LIKE '%olga.officer' ORDER BY audit_entry_id`,
         [purpose],
       ),
     ).toEqual([

@@ -283,6 +283,8 @@ export class ReturnView {
   @ApiProperty({ type: [AskedView] }) asked!: readonly AskedView[];
   @ApiProperty({ type: 'array', items: RECORD }) persons!: readonly PersonShown[];
   @ApiProperty({ type: [EvidenceRecordView] }) evidence!: readonly EvidenceRecordView[];
+  /** Ids of the records that are the reader's to take back. Empty for the authority's officers. */
+  @ApiProperty({ type: [String] }) ownEvidence!: readonly string[];
   @ApiProperty({ type: [HintView] }) hints!: readonly HintView[];
   @ApiProperty(SERVICES_OF) addedServices!: readonly ServiceCode[];
   @ApiProperty({ type: [String] }) excludedPlaces!: readonly string[];

@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import type { Role } from '@safeguard/contracts';
-import { isShown, purposeOf } from '@safeguard/identity';
+import { isShown, purposeOf, rolesFor } from '@safeguard/identity';
 import type { Act, Caller } from '@safeguard/identity';
 import { recordAudit, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
@@ -28,6 +28,7 @@ import type { EvidenceRecordView, IdentityView, ReturnView, StandingStopView } f
 import { keepLook, loadDetail, loadFamilyAdults, loadSealed, whoMay } from './return-view.queries.js';
 import type { DetailRow, EvidenceView } from './return-view.queries.js';
 import { dayOf } from '../time/working-days.js';
+import { evidenceOfOutsider } from './taking-back.service.js';
 import { windowOf } from './travel-window.js';
 import { whoseTurn } from './whose-turn.js';
 import { isTurnOf } from './your-turn.js';
@@ -75,9 +76,11 @@ export class ReturnViewService {
       const isOwn = right === 'return.read' && isShown('return.own-notes', roles);
       const stops = isOwn ? await stopsOf(tx, standing) : [];
       const marks = isOwn ? await marksOf(tx, standing, { state: derived.state, stops, reader: caller.userId }) : [];
+      const filesPapers = !isOwn && rolesFor('return.evidence').some((role) => roles.includes(role));
+      const ownEvidence = filesPapers ? await evidenceOfOutsider(tx, caller, found.returnId, detail?.evidence ?? []) : [];
       const viewWith = (texts: ReadonlyMap<string, ActText>): ReturnView => ({
         ...view(standing, derived, detail, texts, { roles, retractable }),
-        ...{ turn, yourTurn, haltsForOthers, party, marks },
+        ...{ turn, yourTurn, haltsForOthers, party, marks, ownEvidence },
         stops: stops.map((stop) => stopView(stop, texts)),
       });
       return { returnId: found.returnId, sealed: [...sealed, ...stops], viewWith };
@@ -133,7 +136,7 @@ function view(
   detail: DetailRow | undefined,
   texts: ReadonlyMap<string, ActText>,
   { roles, retractable }: { readonly roles: readonly Role[]; readonly retractable: readonly string[] },
-): Omit<ReturnView, 'turn' | 'yourTurn' | 'haltsForOthers' | 'party' | 'marks' | 'stops'> {
+): Omit<ReturnView, 'turn' | 'yourTurn' | 'haltsForOthers' | 'party' | 'marks' | 'stops' | 'ownEvidence'> {
   const own = isShown('return.own-notes', roles);
   const facts = detail?.facts ?? {};
   const seesAll = isShown('return.all-facts', roles);

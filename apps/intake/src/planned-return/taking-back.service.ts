@@ -1,10 +1,12 @@
 import { mayDoPart } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
+import type { Tx } from '@safeguard/persistence';
 import { Problem } from '@safeguard/platform';
 import { evidenceRetractionRefusal } from '../evidence/evidence-retraction.js';
 import type { RecordOrigin } from '../evidence/evidence-retraction.js';
 import type { OpenedCase } from './case-file.service.js';
 import type { CaseStanding } from './case-standing.js';
+import { originsOf } from './current-case.queries.js';
 import { personsLeftOut } from './next-revision.js';
 import type { NextRevision } from './next-revision.js';
 import type { ReturnPatch } from './read-patch.js';
@@ -21,6 +23,19 @@ export function refuseTakingBack({ userId, organisation, roles }: Caller, standi
     if (refusal === 'senior-required')
       throw new Problem('senior-required', 403, 'A senior officer takes back an adverse finding.', { evidenceId });
   }
+}
+
+/** Those of these records that somebody beside the authority could take back, so that nothing is offered that would be refused. */
+export async function evidenceOfOutsider(
+  tx: Tx,
+  { userId, organisation }: Caller,
+  returnId: string,
+  records: readonly { readonly evidenceId: string }[],
+): Promise<string[]> {
+  const by = { userId, organisation, isAuthority: false, isSenior: false };
+  const ids = records.map(({ evidenceId }) => evidenceId);
+  const origins = await originsOf(tx, returnId, ids);
+  return origins.filter((origin) => evidenceRetractionRefusal(origin, by) === null).map(({ evidenceId }) => evidenceId);
 }
 
 /**

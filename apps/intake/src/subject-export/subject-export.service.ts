@@ -116,7 +116,15 @@ export class SubjectExportService {
   /** Of whoever goes along only what is about nobody else: the rest tells where the principal lives, what happened to her, and who knows. */
   private async file(caller: Caller, caseRef: string, subject: Subject, named: readonly string[]) {
     const whole = await this.views.get(caller, caseRef, RIGHT);
-    const { yourTurn: _, haltsForOthers: _barred, lateRefusalPossible: _offer, marks: _marks, stops: _stops, ...view } = whole;
+    const {
+      yourTurn: _,
+      haltsForOthers: _barred,
+      lateRefusalPossible: _offer,
+      marks: _marks,
+      stops: _stops,
+      ownEvidence: _filed,
+      ...view
+    } = whole;
     const { persons, placesOfRisk, issuers, disclosures } = await this.views.identity(caller, caseRef, 'legal-claim', RIGHT);
     const shown = caseOf(subject, view, placesOfRisk);
     const own = new Set(shown.evidence.map(({ evidenceId }) => evidenceId));
