@@ -14,7 +14,7 @@ import { DueWorker } from '../src/timer/due.worker.js';
 
 const OF_ONE_TEST = [
   ...['alert', 'invited_now', 'storm', 'attention_cleared', 'subscription', 'recipient', 'delivery'],
-  ...['receiver', 'webhook', 'duty_contact', 'organisation_calendar', 'calendar_feed'],
+  ...['receiver', 'webhook', 'duty_contact', 'organisation_calendar', 'calendar_feed', 'partner_out'],
 ];
 
 export const NOW = '2027-03-01T09:00:00.000Z'; // a Monday

@@ -46,6 +46,7 @@ import {
 import {
   BarsChanged,
   PartnerBarred,
+  PartnerKeptAway,
   PartnerOut,
   PartnerNameAnswer,
   PartnerNameQuestion,
@@ -91,6 +92,7 @@ export const EVENTS: readonly { readonly message: MessageClass; readonly from: s
     PartnerBarred,
     BarsChanged,
     PartnerOut,
+    PartnerKeptAway,
     ArrivalConfirmed,
     ArrivalMissed,
     FollowUpRecorded,
@@ -174,6 +176,7 @@ export const CONSUMERS: Readonly<Record<ServiceName, readonly MessageClass[]>> =
     ReturnInvited,
     ReturnHandedOver,
     BarsChanged,
+    PartnerKeptAway,
     LetterDue,
     EvidenceLetterDue,
     ReturnStatusChanged,

@@ -176,6 +176,19 @@ export class PartnerOut {
   @IsISO8601() at!: string;
 }
 
+/** Whether the people of a partner are told of no case. Unlike `PartnerOut` it halts nothing, and is repeated. The latest counts. */
+export class PartnerKeptAway {
+  static readonly type: string = 'support.partner-kept-away';
+  static readonly version: number = 1;
+  static subjectOf(message: PartnerKeptAway): string {
+    return message.organisation;
+  }
+  @IsString() @Length(1, 64) organisation!: string;
+  /** Suspended, or in a conflict of interest; false: that is over. */
+  @IsBoolean() isOut!: boolean;
+  @IsISO8601() at!: string;
+}
+
 /** What intake knows the authority has to meet for the promises that stand in a case. */
 export class HeardConditions {
   @IsUUID() caseRef!: string;

@@ -1,6 +1,6 @@
 import { Controller } from '@nestjs/common';
 import { EventPattern, Payload } from '@nestjs/microservices';
-import { AttentionCleared, AttentionRaised, BarsChanged, ReturnHandedOver, ReturnInvited } from '@safeguard/contracts';
+import { AttentionCleared, AttentionRaised, BarsChanged, PartnerKeptAway, ReturnHandedOver, ReturnInvited } from '@safeguard/contracts';
 import { Inbox } from '@safeguard/messaging';
 import type { Received } from '@safeguard/messaging';
 import { AlertService } from './alert.service.js';
@@ -38,6 +38,11 @@ export class AlertConsumer {
   @EventPattern<string>(BarsChanged.type)
   async onBarsChanged(@Payload() batch: Received<BarsChanged>[]): Promise<void> {
     await this.inbox.batch(batch, (tx, fresh) => this.bars.hear(tx, fresh));
+  }
+
+  @EventPattern<string>(PartnerKeptAway.type)
+  async onPartnerKeptAway(@Payload() batch: Received<PartnerKeptAway>[]): Promise<void> {
+    await this.inbox.batch(batch, (tx, fresh) => this.bars.hearOfPartners(tx, fresh));
   }
 
   @EventPattern<string>(ReturnInvited.type)

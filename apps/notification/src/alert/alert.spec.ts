@@ -5,6 +5,7 @@ import {
   AttentionCleared,
   BarsChanged,
   messageOf,
+  PartnerKeptAway,
   ReturnHandedOver,
   ReturnInvited,
 } from '@safeguard/contracts';
@@ -731,6 +732,19 @@ describe('8.4 a partner that is kept from a case', () => {
     const barredByOlder = async () => {
       await service.rows(`INSERT INTO case_bar VALUES ($1, $2, now())`, [caseRef, [partner.organisation]]);
     };
+
+    test('nor of any case while it is suspended; the others go on, and so does it when it is back', async () => {
+      const out = (isOut: boolean, hour: number, organisation = partner.organisation) =>
+        messageOf(PartnerKeptAway, { organisation, isOut, at: `2027-03-01T${hour}:00:00.000Z` });
+      await called();
+      // Whoever enters an authority as a partner, and suspends that, silences no officer.
+      await service.sendInOrder(out(true, 11), out(false, 10), out(true, 11, 'authority-north'), about(newId(), { audience: [toPartner] }));
+      expect([await waiting('night@named.example'), await alerts(partner)]).toEqual([[], []]);
+      expect(await alerts('olga.officer', '?state=open')).toHaveLength(3);
+      expect(await waiting('night@north.example')).toHaveLength(3);
+      await service.sendInOrder(bars(other, [partner.organisation]), out(false, 12), out(true, 11), about(caseRef), about(other));
+      expect([await waiting('night@named.example'), await alerts(partner)]).toMatchObject([[{ ref: caseRef }], [{ caseRef }]]);
+    });
 
     test('by its webhook', async () => {
       const receiver = await Receiver.start();

@@ -1,7 +1,8 @@
 import { AttentionRaised, PARTNER_DUTIES } from '@safeguard/contracts';
-import type { BarsChanged } from '@safeguard/contracts';
+import type { BarsChanged, PartnerKeptAway } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
 import { COLUMNS, COURSE } from './alert.queries.js';
+import { tagOf } from './audience.js';
 import { LASTING } from './hand-over.queries.js';
 import type { LeftAlert } from './hand-over.queries.js';
 import { dropUnsent } from './newcomer.queries.js';
@@ -10,6 +11,9 @@ import { dropUnsent } from './newcomer.queries.js';
 const LIAISON = 'partner-liaison';
 /** An alert and a bar that were handled at the same moment would not see each other. Bars are rare: one lock does for all cases. */
 const LOCK = `hashtext('case_bar')`;
+/** SQL: who is kept from each of the cases $1, by a bar or because it is kept from all. */
+const KEPT_FROM = `(SELECT case_ref, c.organisations || ARRAY(SELECT organisation FROM partner_out WHERE is_out) AS organisations
+  FROM (SELECT DISTINCT unnest($1::uuid[]) AS case_ref) r LEFT JOIN case_bar c USING (case_ref))`;
 
 /** The latest counts; of two at the same moment, whoever is named in either. */
 export async function noteBars(tx: Tx, messages: readonly BarsChanged[]): Promise<void> {
@@ -22,6 +26,30 @@ export async function noteBars(tx: Tx, messages: readonly BarsChanged[]): Promis
       [caseRef, organisations, at],
     );
   }
+}
+
+/** The latest counts; of two at the same moment, that it is out. Answers with the organisations of which that is news. */
+export async function notePartnersOut(tx: Tx, messages: readonly PartnerKeptAway[]): Promise<string[]> {
+  await tx.query(`SELECT pg_advisory_xact_lock(${LOCK})`);
+  const news: string[] = [];
+  for (const { organisation, isOut, at } of messages) {
+    const noted = await tx.query<unknown[]>(
+      `INSERT INTO partner_out AS o (organisation, is_out, said_at) VALUES ($1, $2, $3)
+       ON CONFLICT (organisation) DO UPDATE SET is_out = $2, said_at = $3 WHERE (o.said_at, o.is_out) < ($3, $2) RETURNING 1`,
+      [organisation, isOut, at],
+    );
+    if (isOut && noted.length > 0) news.push(organisation);
+  }
+  return news;
+}
+
+/** Also by alerts that are closed: a mail of them may still wait. */
+export async function casesToldTo(tx: Tx, organisations: readonly string[]): Promise<string[]> {
+  const rows = await tx.query<{ caseRef: string }[]>(
+    `SELECT DISTINCT a.case_ref AS "caseRef" FROM alert_audience x JOIN alert a USING (alert_id) WHERE x.tag = ANY ($1) AND a.case_ref IS NOT NULL`,
+    [organisations.flatMap((organisation) => PARTNER_DUTIES.map((role) => tagOf({ role, organisation })))],
+  );
+  return rows.map(({ caseRef }) => caseRef);
 }
 
 const inTheirPlace = ({ authority = null }: AttentionRaised) => [
@@ -37,11 +65,12 @@ export async function withoutBarred(tx: Tx, raised: readonly AttentionRaised[]):
   if (caseRefs.length === 0) return raised;
   await tx.query(`SELECT pg_advisory_xact_lock_shared(${LOCK})`);
   const bars = await tx.query<{ caseRef: string; organisations: string[] }[]>(
-    'SELECT case_ref AS "caseRef", organisations FROM case_bar WHERE case_ref = ANY ($1)',
+    `SELECT case_ref AS "caseRef", organisations FROM ${KEPT_FROM} b WHERE organisations <> '{}'`,
     [caseRefs],
   );
+  const byCase = new Map(bars.map(({ caseRef, organisations }) => [caseRef, organisations]));
   return raised.map((each) => {
-    const barred = bars.find(({ caseRef }) => caseRef === each.caseRef?.toLowerCase())?.organisations;
+    const barred = byCase.get(each.caseRef?.toLowerCase() ?? '');
     if (barred === undefined) return each;
     const others = each.audience.filter(({ role, organisation = '' }) => !(PARTNER_DUTIES.includes(role) && barred.includes(organisation)));
     if (others.length === each.audience.length) return each;
@@ -64,8 +93,8 @@ export async function closeOfBarred(tx: Tx, caseRefs: readonly string[], now: Da
        SELECT a.alert_id, a.state = 'acknowledged' AND a.code <> ALL ($3) AND a.acknowledged_organisation <> ALL (b.organisations)
               AND (NOT a.audience @> $5::jsonb OR a.acknowledged_organisation IS NOT DISTINCT FROM a.authority)
               AND coalesce(a.still_at, a.raised_at) <= a.raised_at AND (a.due_at IS NULL OR a.due_at <= $4) AS is_seen_to
-         FROM case_bar b JOIN alert a USING (case_ref)
-        WHERE b.case_ref = ANY ($1) AND a.state <> 'closed'
+         FROM ${KEPT_FROM} b JOIN alert a USING (case_ref)
+        WHERE a.state <> 'closed'
           AND EXISTS (SELECT FROM jsonb_to_recordset(a.audience) AS e (role text, organisation text)
                        WHERE e.role = ANY ($2) AND e.organisation = ANY (b.organisations))
         ORDER BY a.dedupe_key FOR UPDATE OF a)
@@ -81,8 +110,8 @@ export async function closeOfBarred(tx: Tx, caseRefs: readonly string[], now: Da
 export async function dropFromDigests(tx: Tx, caseRefs: readonly string[]): Promise<void> {
   const [left] = await tx.query<[{ id: string; total: number }[], number]>(
     `WITH barred AS (
-       SELECT s.subscription_id, array_agg(b.case_ref::text) AS refs FROM case_bar b
-         JOIN subscription s ON s.organisation = ANY (b.organisations) AND s.roles && $2 WHERE b.case_ref = ANY ($1) GROUP BY 1)
+       SELECT s.subscription_id, array_agg(b.case_ref::text) AS refs FROM ${KEPT_FROM} b
+         JOIN subscription s ON s.organisation = ANY (b.organisations) AND s.roles && $2 GROUP BY 1)
      UPDATE delivery d SET content = d.content || (
          SELECT jsonb_build_object('items', coalesce(jsonb_agg(item ORDER BY place) FILTER (WHERE stays), '[]'),
                                    'total', (d.content ->> 'total')::int - count(*) FILTER (WHERE NOT stays))
@@ -99,8 +128,8 @@ export async function dropFromDigests(tx: Tx, caseRefs: readonly string[]): Prom
 /** What has not gone out to them yet as partners: a guardian of the same organisation keeps hers. Deleted, not cancelled: the owner of a webhook reads its log. */
 export async function dropWaiting(tx: Tx, caseRefs: readonly string[]): Promise<void> {
   await tx.query(
-    `DELETE FROM delivery d USING case_bar b
-      WHERE b.case_ref = ANY ($1) AND d.state IN ('pending', 'collected') AND lower(d.content ->> 'caseRef') = b.case_ref::text
+    `DELETE FROM delivery d USING ${KEPT_FROM} b
+      WHERE d.state IN ('pending', 'collected') AND lower(d.content ->> 'caseRef') = b.case_ref::text
         AND (EXISTS (SELECT FROM subscription s WHERE s.subscription_id = d.subscription_id AND s.organisation = ANY (b.organisations) AND s.roles && $2)
           OR d.subscription_id IS NULL AND EXISTS (
             SELECT FROM (SELECT role, organisation FROM duty_contact WHERE address = d.address

@@ -1,11 +1,11 @@
 import { Injectable } from '@nestjs/common';
-import type { BarsChanged } from '@safeguard/contracts';
+import type { BarsChanged, PartnerKeptAway } from '@safeguard/contracts';
 import { erasedAmong, Outbox } from '@safeguard/messaging';
 import type { Tx } from '@safeguard/persistence';
 import { Clock } from '@safeguard/platform';
 import { alertSettled } from './alert-messages.js';
 import { AlertService } from './alert.service.js';
-import { closeOfBarred, dropFromDigests, dropWaiting, noteBars } from './bar.queries.js';
+import { casesToldTo, closeOfBarred, dropFromDigests, dropWaiting, noteBars, notePartnersOut } from './bar.queries.js';
 import { raiseAnew } from './hand-over.service.js';
 
 /**
@@ -21,12 +21,23 @@ export class BarService {
   ) {}
 
   async hear(tx: Tx, messages: readonly BarsChanged[]): Promise<void> {
-    const [caseRefs, at] = [messages.map(({ caseRef }) => caseRef), this.clock.now()];
+    const caseRefs = messages.map(({ caseRef }) => caseRef);
     const erased = await erasedAmong(tx, caseRefs);
     await noteBars(
       tx,
       messages.filter(({ caseRef }) => !erased.has(caseRef.toLowerCase())),
     );
+    await this.keepFrom(tx, caseRefs);
+  }
+
+  /** A partner that is suspended, or has a conflict of interest, is kept from every case until it is back. */
+  async hearOfPartners(tx: Tx, messages: readonly PartnerKeptAway[]): Promise<void> {
+    const out = await notePartnersOut(tx, messages);
+    if (out.length > 0) await this.keepFrom(tx, await casesToldTo(tx, out));
+  }
+
+  private async keepFrom(tx: Tx, caseRefs: readonly string[]): Promise<void> {
+    const at = this.clock.now();
     const closed = await closeOfBarred(tx, caseRefs, at);
     await dropWaiting(tx, caseRefs);
     await dropFromDigests(tx, caseRefs);

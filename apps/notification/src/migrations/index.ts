@@ -29,6 +29,7 @@ import { StillToldToDelete1776100000400 } from './1776100000400-still-told-to-de
 import { UrgentFirst1780400000300 } from './1780400000300-urgent-first.js';
 import { Unanswered1780400000301 } from './1780400000301-unanswered.js';
 import { JoinedVersion1780800000000 } from './1780800000000-joined-version.js';
+import { PartnersOut1781000600000 } from './1781000600000-partners-out.js';
 
 export const MIGRATIONS: MigrationClass[] = [
   Alerts1764000000001,
@@ -67,4 +68,5 @@ export const MIGRATIONS: MigrationClass[] = [
   JoinedVersion1780800000000,
   OwnersFunctions1780800000900,
   ownVoiceMigration('notification'),
+  PartnersOut1781000600000,
 ];

@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import {
   BarsChanged,
+  PartnerKeptAway,
   PartnerOut,
   AttentionCleared,
   AttentionRaised,
@@ -46,6 +47,7 @@ beforeAll(async () => {
   await service.probe.answerFor('intake', intake);
   await service.watch(
     BarsChanged,
+    PartnerKeptAway,
     PartnerOut,
     PartnerBarred,
     SupportRequested,
@@ -344,6 +346,7 @@ test('a partner suspended after it was asked confirms nothing, and loses what it
   await service.expectLeft(PartnerOut, ({ country }) => country === 'MD');
   expect(await service.expectLeft(AttentionRaised, (each) => each.code === 'AL-10' && each.caseRef === first.caseRef)).toMatchObject({
     severity: 'high',
+    audience: [{ role: 'officer' }],
   });
   expect(await held('SV-23')).toBe(0);
   expect(await service.rows(`SELECT DISTINCT state FROM offer`)).toEqual([{ state: 'released' }]);
@@ -821,6 +824,15 @@ describe('does this confirmation still stand', () => {
     expect(await outOf(message.caseRef, [], {})).toEqual([partnerId]);
     await service.call(OPERATOR, 'patch', `/api/partners/${partnerId}`, { status: 'invited' }, { 'if-match': '2' });
     await service.expectLeft(PartnerOut, (back) => back.partnerId === partnerId && back.admitted === true);
+    for (const isOut of [true, false])
+      await service.expectLeft(PartnerKeptAway, (said) => said.organisation === 'ngo-asked' && said.isOut === isOut);
+  });
+
+  test('repeats who keeps away, for whoever has not heard', async () => {
+    const { partnerId } = await service.partner('ngo-unheard');
+    await service.rows(`UPDATE partner SET status = 'suspended' WHERE partner_id = $1`, [partnerId]);
+    await service.due();
+    await service.expectLeft(PartnerKeptAway, ({ organisation, isOut }) => organisation === 'ngo-unheard' && isOut);
   });
 
   test('says when a partner last went out, by the moment in the message that tells of it', async () => {

@@ -2,7 +2,7 @@ import { Injectable } from '@nestjs/common';
 import { isPerson, refuseUnlessPerson } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Commitments } from '@safeguard/audit';
-import { messageOf, PartnerOut } from '@safeguard/contracts';
+import { messageOf, PartnerKeptAway, PartnerOut } from '@safeguard/contracts';
 import type { PartnerNameAnswer, PartnerNameQuestion } from '@safeguard/contracts';
 import { OtherEyes, Outbox } from '@safeguard/messaging';
 import { asSystem, changesBetween, decodeCursor, encodeCursor, recordAudit, SYSTEM, Transactions } from '@safeguard/persistence';
@@ -33,6 +33,7 @@ import { agreedChange, inTwoParts, joined, notOvertaken } from './two-operators.
 import type { PartnerChange, StatedPlace } from './two-operators.js';
 import { wantedPartners } from './wanted-partner.queries.js';
 import type { WantedPartner } from './wanted-partner.queries.js';
+import { everOut } from './kept-away.queries.js';
 
 const PAGE = 50;
 const MOST_WANTED = 1_000;
@@ -194,6 +195,15 @@ export class PartnerService {
     });
   }
 
+  /** Word that was lost must leave no partner told of cases, or untold, for good. Returns 0: one round says all. */
+  sayWhoKeepsAway(): Promise<number> {
+    return this.transactions.run(SYSTEM, async (tx) => {
+      const said = (await everOut(tx)).map((each) => messageOf(PartnerKeptAway, { ...each, at: each.at.toISOString() }));
+      await this.outbox.add(tx, said);
+      return 0;
+    });
+  }
+
   /** Whoever reads the log learns neither whom to call nor where people are received. */
   private changes(before: Partial<PartnerRow>, after: PartnerRow): Changes {
     const told = (partner: Partial<PartnerRow>): object =>
@@ -208,11 +218,12 @@ export class PartnerService {
 }
 
 /** Intake may have sent it a link, or hold a paper of it, in a case of which nothing here says so. */
-function wentOutOrBack(before: PartnerRow, after: PartnerRow, at: Date): PartnerOut[] {
+function wentOutOrBack(before: PartnerRow, after: PartnerRow, at: Date): object[] {
   if (mustKeepAway(before) === mustKeepAway(after)) return [];
-  return [...new Set(after.places.map(({ country }) => country))].map((country) =>
+  const byCountry = [...new Set(after.places.map(({ country }) => country))].map((country) =>
     messageOf(PartnerOut, { country, partnerId: after.partnerId, admitted: !mustKeepAway(after), at: at.toISOString() }),
   );
+  return [...byCountry, messageOf(PartnerKeptAway, { organisation: after.organisation, isOut: mustKeepAway(after), at: at.toISOString() })];
 }
 
 /** What one operator alone can say: it stays as it is until a second one agrees. No script says it: who runs it would agree with himself. */

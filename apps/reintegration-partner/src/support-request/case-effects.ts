@@ -258,7 +258,12 @@ function losses({ of, plan, lossIsNews, withdrawn }: Step, at: Date, around: Sur
   // Abroad nothing else tells of it, and whoever took on the first loss would not hear of this one.
   const isFurther = of.phase === 'departed' && of.supportLost;
   // By the alert whoever must not come near her would see when somebody else does, and could take it on.
-  const told = gone.filter((each) => !of.barred.includes(each.partnerId) && withdrawn?.get(each.confirmationId) !== 'conflict-of-interest');
+  const told = gone.filter(
+    (each) =>
+      !of.barred.includes(each.partnerId) &&
+      !around.isOut(each.partnerId) &&
+      withdrawn?.get(each.confirmationId) !== 'conflict-of-interest',
+  );
   // Who meets her would take her to a bed that is gone. Before the departure intake tells those whose promises stand.
   if (of.phase === 'departed') told.push(...plan.kept.filter((each) => isLeading(each) && !around.isOut(each.partnerId)));
   const earliest = of.need.window?.earliest;

@@ -9,6 +9,7 @@ import { CapacityService } from '../capacity/capacity.service.js';
 import { AuthorityConditionsService } from '../confirmation/authority-conditions.service.js';
 import { ErasureService } from '../erasure/erasure.service.js';
 import { FollowUpService } from '../follow-up/follow-up.service.js';
+import { PartnerService } from '../partner/partner.service.js';
 import { ReintegrationPartnerConfig } from '../reintegration-partner.config.js';
 import { NoteService } from '../thread/note.service.js';
 import { QualityService } from '../statistics/quality.service.js';
@@ -30,6 +31,7 @@ export class DueWorker extends DueTasks {
     quality: QualityService,
     erasures: ErasureService,
     conditions: AuthorityConditionsService,
+    partners: PartnerService,
     queues: QueueDepth,
     { REINTEGRATION_PARTNER_DUE_POLL_MS }: ReintegrationPartnerConfig,
     @InjectDataSource() dataSource: DataSource,
@@ -47,6 +49,10 @@ export class DueWorker extends DueTasks {
       { name: 'outgrown promises', run: queues.unhurried((portions) => changes.endOutgrown(portions)) },
       { name: 'new partners', run: queues.unhurried((portions) => changes.askNewPartners(portions)) },
       { name: 'untold conditions', run: queues.unhurried(() => conditions.tellUntold()) },
+      {
+        name: 'partners kept away',
+        run: atMostEvery(REINTEGRATION_PARTNER_DUE_POLL_MS === 0 ? 0 : HOUR_MS, () => partners.sayWhoKeepsAway()),
+      },
       forgetAnswers(dataSource),
     ]);
   }
