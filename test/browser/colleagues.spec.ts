@@ -210,6 +210,13 @@ describe('who gets in, who no longer does, and who is called, in the console', (
     await page.getByRole('button', { name: 'Remove: desk@north.example' }).click();
     await page.getByText('weekend@north.example · By e-mail').waitFor();
     await page.getByText('Somebody changed this meanwhile').waitFor();
+    // Somebody has left.
+    await mesh.send('omar.officer', 'post', '/api/subscriptions', { channel: 'email', address: 'omar@home.example' });
+    await page.reload();
+    const leaver = { name: /^End their alerts: .*omar@home/ };
+    await page.getByRole('button', leaver).click();
+    await page.getByRole('group', leaver).getByRole('button').first().click();
+    await page.getByText('omar@home.example').waitFor({ state: 'detached' });
   });
 
   test('what a colleague wrote into a draft meanwhile is shown first, and stays in it', async () => {

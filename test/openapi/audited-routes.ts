@@ -155,6 +155,8 @@ export const AUDITED: Readonly<Record<string, readonly string[]>> = {
   'POST /api/unsubscribe/{token}': ['subscription.remove'],
   'PATCH /api/subscriptions/settings': ['recipient.change'],
   'POST /api/subscriptions/duty': ['duty.name'],
+  'POST /api/subscriptions/duty/removal': ['duty.remove'],
+  'POST /api/subscriptions/subscribers/removal': ['subscriber.remove'],
   'POST /api/subscriptions/working-days': ['calendar.arrange'],
   'POST /api/subscriptions/calendar': ['calendar-feed.create'],
   'DELETE /api/subscriptions/calendar': ['calendar-feed.end'],

@@ -34,6 +34,8 @@ import { Receivers } from './delivery/receivers.service.js';
 import { Sender } from './delivery/sender.service.js';
 import { Wake } from './delivery/wake.service.js';
 import { ErasureService } from './erasure/erasure.service.js';
+import { LeaverController } from './leaver/leaver.controller.js';
+import { LeaverService } from './leaver/leaver.service.js';
 import { LetterConsumer } from './letter/letter.consumer.js';
 import { NotificationConfig } from './notification.config.js';
 import { OnDuty } from './organisation/on-duty.service.js';
@@ -90,6 +92,7 @@ export class NotificationModule {
         AlertController,
         RecipientController,
         OrganisationController,
+        LeaverController,
         CalendarFeedController,
         SubscriptionController,
         WebhookController,
@@ -105,6 +108,7 @@ export class NotificationModule {
         { provide: APP_INTERCEPTOR, useClass: PresenceInterceptor },
         Presence,
         AbsenceService,
+        LeaverService,
         ...ALERTING,
         OnDuty,
         OrganisationService,

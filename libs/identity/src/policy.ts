@@ -157,6 +157,8 @@ export const POLICY = {
   'subscription.manage': { who: EVERYBODY },
   // and what an organisation arranges for all its people
   'duty.name': { who: NAMERS },
+  'duty.remove': { who: { operator: 'any' }, human: true },
+  'subscriber.remove': { who: NAMERS, human: true },
   'calendar.arrange': { who: { ...SENIOR, operator: 'own', monitor: 'own', 'partner-coordinator': 'own' } },
   // issuer: people without a directory of their own
   'account.invite': { who: { ...AUTHORITY, operator: 'any', 'partner-coordinator': 'own' }, human: true, fresh: true },

@@ -9,8 +9,9 @@ import { useKept } from '../ui/kept.js';
 import { Loaded } from '../ui/loading.js';
 import { Page } from '../ui/page.js';
 import { ProblemNotice } from '../ui/problem-notice.js';
-import { mayArrange, namedBy } from './duties.js';
+import { mayArrange, mayRemove, namedBy } from './duties.js';
 import type { Duty } from './duties.js';
+import { Subscribers } from './subscribers.js';
 import { WorkingDays } from './working-days.js';
 
 type Contact = components['schemas']['DutyContactDto'];
@@ -166,6 +167,7 @@ export function Screen() {
         }}
       </Loaded>
       {mayArrange(roles) && <WorkingDays />}
+      {mayRemove(roles) && <Subscribers />}
     </Page>
   );
 }

@@ -27,7 +27,9 @@ function InWords({ about, what }: Particular) {
   if (about === 'message') return <LostMessage reason={what} />;
   if (about === 'finding') return <Finding kind={what} />;
   const term = (about === 'consent' ? what : `${about}.${what}`) as 'CN-01';
-  return t(`about.${about}`, { what: about === 'organisation' ? called(what) : t(`terms:${term}`, { defaultValue: what }) });
+  return t(`about.${about}`, {
+    what: about === 'organisation' || about === 'whose' ? called(what) : t(`terms:${term}`, { defaultValue: what }),
+  });
 }
 
 /** What an alert says beyond its title: what exactly happened, what the reader has to do, and by when. */

@@ -31,6 +31,8 @@ test.each([
   ['AL-43', ['intake', 'state'], { service: 'intake' }],
   ['AL-28', ['nobody-told', 'authority-', 'north'], { organisation: 'authority-north' }],
   ['AL-28', ['nobody-told'], {}],
+  ['AL-34', ['not-signed-in', '0123456789abcdef'], { account: '0123456789abcdef' }],
+  ['AL-34', ['contacts-removed', 'former'], { whose: 'former' }],
   ['AL-33', ['intake', 'follow-up-recorded'], { service: 'intake', message: 'follow-up-recorded' }],
   ['AL-33', [], {}],
   ['AL-37', ['finding-answered', 'EV-03'], { finding: 'EV-03' }],

@@ -19,6 +19,7 @@ const TITLED = {
   'AL-23': ['audit-log'],
   'AL-27': ['hour-refused', 'diverted', 'left-unplanned'],
   'AL-28': ['nobody-told', 'evidence-letter', 'partner-letter'],
+  'AL-34': ['account-changed', 'subscriber-removed', 'contacts-removed'],
   'AL-36': ['without-parent', 'child-stays', 'another-destination'],
   'AL-37': ['family-untied', 'family-tied-again'],
 } as const;
@@ -36,7 +37,7 @@ export function titleOf({ code, reasons }: Cause): Title {
 
 /** Which consent, service, message, organisation or kind of paper: by its code. */
 export interface Particular {
-  readonly about: 'consent' | 'service' | 'message' | 'organisation' | 'finding' | 'place';
+  readonly about: 'consent' | 'service' | 'message' | 'organisation' | 'finding' | 'place' | 'account' | 'whose';
   readonly what: string;
 }
 
@@ -49,6 +50,7 @@ export function particularsOf({ code, reasons }: Cause): Particular[] {
   if (code === 'AL-43' || (code === 'AL-23' && rest.includes('audit-log'))) return of('service', first);
   // An organisation's id may be longer than a reason, and comes in pieces.
   if (code === 'AL-28' && first === 'nobody-told') return of('organisation', rest.join(''));
+  if (code === 'AL-34') return of(first === 'contacts-removed' ? 'whose' : 'account', rest.join(''));
   if (code === 'AL-37') {
     const findings = reasons.filter((reason) => reason.startsWith('EV-')).flatMap((kind) => of('finding', kind));
     return reasons.includes('place-removed') ? [...findings, ...of('place', 'removed')] : findings;

@@ -38,7 +38,8 @@ export const alertEscalated = (alert: AlertHead, to: string, at: Date): AlertEsc
   messageOf<AlertEscalated>(AlertEscalated, { ...fieldsOf(alert, at), to });
 
 /** An organisation's id may be longer than a reason: it goes in pieces. What no reason could hold is left out, or nobody would be told at all. */
-const asReasons = (organisation = ''): string[] => (/^[A-Za-z0-9-]+$/.test(organisation) ? (organisation.match(/.{1,40}/g) ?? []) : []);
+export const asReasons = (organisation = ''): string[] =>
+  /^[A-Za-z0-9-]+$/.test(organisation) ? (organisation.match(/.{1,40}/g) ?? []) : [];
 
 /**
  * Nobody took these on in time, and there is no mail address and no telephone of anybody whom they are for: they stand in lists only. Told

@@ -3,7 +3,7 @@ import type { Tx } from '@safeguard/persistence';
 import { DeliveryService } from '../delivery/delivery.service.js';
 import { OnDuty } from '../organisation/on-duty.service.js';
 import type { Contact } from '../organisation/on-duty.service.js';
-import { Presence } from '../presence/presence.service.js';
+import { Presence, stillHereOn } from '../presence/presence.service.js';
 import type { AlertOccasion } from '../subscription/match-subscriptions.js';
 import { Subscriptions } from '../subscription/subscriptions.service.js';
 import type { ToldSubscription } from '../subscription/subscriptions.service.js';
@@ -35,10 +35,11 @@ export class AlertTelling {
    */
   async tellRaised(tx: Tx, alerts: readonly NewAlert[], at: Date): Promise<void> {
     const told = await this.tell(tx, alerts, at);
+    const counted = this.duty.roster.hereSince(stillHereOn(at));
     const unsent = told
       .filter(({ alert }) => alert.severity === 'critical')
       .map(({ alert, to }) => ({ alertId: alert.alertId, to, audience: withoutThoseItIsAbout(alert) }))
-      .filter(({ to, audience }) => !to.some((each) => reaches(audience, each)) && this.duty.roster.at(audience, 1).length === 0);
+      .filter(({ to, audience }) => !to.some((each) => reaches(audience, each)) && counted.at(audience, 1).length === 0);
     if (unsent.length === 0) return;
     const readers = await this.presence.readers(tx);
     const unseen = unsent.filter(({ audience }) => !readers.some((reader) => isAddressed(audience, reader)));

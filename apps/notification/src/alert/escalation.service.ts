@@ -17,6 +17,7 @@ import type { Escalation } from './escalation.js';
 import { withThoseAbove } from './gone-up.js';
 import { noticeOf } from './notice-of.js';
 import { forgetStorms, settleGroups } from './storm.queries.js';
+import { stillHereOn } from '../presence/presence.service.js';
 
 const DUE_BATCH = 100;
 const MINUTE_MS = 60_000;
@@ -93,7 +94,8 @@ export class EscalationService {
       })),
     );
     await this.deliveries.writeDuty(tx, called, at);
-    const untold = occasions.filter(({ able, to }) => !to.some((each) => reaches(able, each)) && roster.all(able).length === 0);
+    const counted = roster.hereSince(stillHereOn(at));
+    const untold = occasions.filter(({ able, to }) => !to.some((each) => reaches(able, each)) && counted.all(able).length === 0);
     await this.outbox.add(tx, nobodyTold(untold.map(({ alert }) => alert), at)); // prettier-ignore
   }
 

@@ -4,6 +4,8 @@ import { Outbox } from '@safeguard/messaging';
 import { SYSTEM, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { Clock } from '@safeguard/platform';
+import { stillHereOn } from '../presence/presence.service.js';
+import { closeAbandoned } from './abandoned.queries.js';
 import { alertSettled } from './alert-messages.js';
 import { AlertService } from './alert.service.js';
 import { closeLeftBehind, forgetHandOvers, noteHandOvers, OF_THE_CASE } from './hand-over.queries.js';
@@ -11,6 +13,7 @@ import type { LeftAlert } from './hand-over.queries.js';
 
 /** So late an alarm for the former authority may still come. */
 const KNOWN_MS = 30 * 24 * 60 * 60_000;
+const AT_A_TIME = 100;
 
 /** That somebody is in danger abroad is for whoever has her case now: the former authority could end the alarm and do nothing else. */
 @Injectable()
@@ -36,9 +39,22 @@ export class HandOverService {
     });
   }
 
+  /** An alarm does not leave with whoever took it on. Returns how many came back. */
+  takeBack(): Promise<number> {
+    return this.transactions.run(SYSTEM, async (tx) => {
+      const at = this.clock.now();
+      const left = await closeAbandoned(tx, stillHereOn(at), at, AT_A_TIME);
+      await this.replace(tx, left, at);
+      return left.length;
+    });
+  }
+
   private async move(tx: Tx): Promise<void> {
     const at = this.clock.now();
-    const left = await closeLeftBehind(tx, at);
+    await this.replace(tx, await closeLeftBehind(tx, at), at);
+  }
+
+  private async replace(tx: Tx, left: readonly LeftAlert[], at: Date): Promise<void> {
     if (left.length === 0) return;
     await this.outbox.add(
       tx,

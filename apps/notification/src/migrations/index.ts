@@ -30,6 +30,7 @@ import { UrgentFirst1780400000300 } from './1780400000300-urgent-first.js';
 import { Unanswered1780400000301 } from './1780400000301-unanswered.js';
 import { JoinedVersion1780800000000 } from './1780800000000-joined-version.js';
 import { PartnersOut1781000600000 } from './1781000600000-partners-out.js';
+import { Leavers1781000600100 } from './1781000600100-leavers.js';
 
 export const MIGRATIONS: MigrationClass[] = [
   Alerts1764000000001,
@@ -69,4 +70,5 @@ export const MIGRATIONS: MigrationClass[] = [
   OwnersFunctions1780800000900,
   ownVoiceMigration('notification'),
   PartnersOut1781000600000,
+  Leavers1781000600100,
 ];

@@ -5,7 +5,7 @@ import type { Tx } from '@safeguard/persistence';
 import type { AudienceEntry } from '../alert/audience.js';
 import type { DutyOccasion } from '../delivery/delivery.service.js';
 import { allContacts, calendarsOf } from './organisation.queries.js';
-import type { DutyContact } from './organisation.queries.js';
+import type { DutyContact, RosterContact } from './organisation.queries.js';
 
 export type Contact = DutyOccasion['contact'];
 
@@ -37,7 +37,12 @@ export class OnDuty {
 }
 
 export class DutyRoster {
-  constructor(private readonly contacts: readonly DutyContact[]) {}
+  constructor(private readonly contacts: readonly RosterContact[]) {}
+
+  /** Those who count as reached. Where nobody of their organisation signs in any more they are called, but may be able to do nothing. */
+  hereSince(day: string): DutyRoster {
+    return new DutyRoster(this.contacts.filter(({ lastHereOn }) => (lastHereOn ?? '') >= day));
+  }
 
   /** Those in this place of the order for any of the audience. */
   at(audience: readonly AudienceEntry[], position: number): Contact[] {

@@ -1,6 +1,7 @@
 import type { OrganisationCalendar, OrganisationCalendarArranged } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
 import type { Language } from '../text/catalogue.js';
+import { lastHereOf } from '../presence/somebody-here.js';
 
 export interface CalendarRow extends OrganisationCalendar {
   readonly organisation: string;
@@ -44,8 +45,13 @@ export function dutyContactsOf(tx: Tx, organisation: string): Promise<DutyContac
   return tx.query<DutyContact[]>(`SELECT ${COLUMNS} FROM duty_contact WHERE organisation = $1 ORDER BY role, position`, [organisation]);
 }
 
-export function allContacts(tx: Tx): Promise<DutyContact[]> {
-  return tx.query<DutyContact[]>(`SELECT ${COLUMNS} FROM duty_contact ORDER BY organisation, role, position`);
+/** `lastHereOn`: of anybody of its organisation. */
+export type RosterContact = DutyContact & { readonly lastHereOn?: string | null };
+
+export function allContacts(tx: Tx): Promise<RosterContact[]> {
+  return tx.query(
+    `SELECT ${COLUMNS}, ${lastHereOf('c.organisation')}::text AS "lastHereOn" FROM duty_contact c ORDER BY organisation, role, position`,
+  );
 }
 
 export async function replaceDutyContacts(tx: Tx, organisation: string, role: string, contacts: readonly DutyContact[]): Promise<void> {

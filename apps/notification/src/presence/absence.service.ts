@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { ALERTS, AttentionCleared, AttentionRaised, messageOf } from '@safeguard/contracts';
+import { accountMark, AttentionCleared, messageOf } from '@safeguard/contracts';
 import { Outbox } from '@safeguard/messaging';
 import { SYSTEM, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
@@ -11,11 +11,10 @@ import type { Notice } from '../text/notice.js';
 import { changedAbsences, noteAbsences } from './absence.queries.js';
 import type { ChangedAbsence } from './absence.queries.js';
 import { soonAwayOn, stillHereOn } from './presence.service.js';
+import { silenceAlert } from './silence-alert.js';
 
 const CODE = 'AL-34' as const;
 const AT_A_TIME = 100;
-/** Who answers for the accounts of an organisation, whatever it is. */
-const ANSWERS_FOR_ACCOUNTS = ['senior-officer', 'partner-coordinator', 'monitor'];
 
 const keyOf = (absenceId: string): string => `${CODE}:${absenceId}`;
 
@@ -51,7 +50,9 @@ export class AbsenceService {
       ...changed.flatMap(({ absenceId }) =>
         absenceId === null ? [] : [messageOf(AttentionCleared, { dedupeKey: keyOf(absenceId), at: at.toISOString() })],
       ),
-      ...changed.flatMap(({ begun, organisation }) => (begun === null ? [] : [absenceAlert(begun, organisation, at)])),
+      ...changed.flatMap(({ begun, userId, organisation }) =>
+        begun === null ? [] : [silenceAlert({ id: begun, organisation, reasons: ['not-signed-in', accountMark({ userId })] }, at)],
+      ),
     ]);
     await noteAbsences(
       tx,
@@ -75,17 +76,3 @@ export class AbsenceService {
 }
 
 const noticeOf = (kind: 'away-soon' | 'away'): Notice => ({ kind, code: CODE, ...OF_NO_CASE });
-
-function absenceAlert(absenceId: string, organisation: string, at: Date): AttentionRaised {
-  return messageOf(AttentionRaised, {
-    code: CODE,
-    severity: ALERTS[CODE].severity,
-    dedupeKey: keyOf(absenceId),
-    caseRef: null,
-    country: null,
-    dueAt: null,
-    audience: [{ role: 'operator' }, ...ANSWERS_FOR_ACCOUNTS.map((role) => ({ role, organisation }))],
-    reasons: ['not-signed-in'],
-    at: at.toISOString(),
-  });
-}

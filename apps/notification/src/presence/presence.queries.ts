@@ -16,6 +16,16 @@ export async function keepPresence(tx: Tx, { userId, organisation, roles, seenOn
   );
 }
 
+/** The organisation in which the account is sent alerts, where it now comes from another, or without a role that it had. */
+export async function silencedIn(tx: Tx, { userId, organisation, roles }: Reader): Promise<string | undefined> {
+  const [row] = await tx.query<{ organisation: string }[]>(
+    `SELECT organisation FROM account_presence p WHERE user_id = $1 AND NOT (organisation = $2 AND roles <@ $3)
+       AND EXISTS (SELECT FROM subscription s WHERE s.user_id = $1 AND s.organisation = p.organisation AND s.channel <> 'in-app')`,
+    [userId, organisation, roles],
+  );
+  return row?.organisation;
+}
+
 export type Reader = Pick<AccountPresence, 'userId' | 'organisation' | 'roles'>;
 
 /** One of many who are told alike stands for them. A machine is always here and looks at nothing. */

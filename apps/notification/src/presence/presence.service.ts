@@ -1,11 +1,14 @@
 import { Injectable } from '@nestjs/common';
+import { accountMark } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
-import { Transactions } from '@safeguard/persistence';
+import { Outbox } from '@safeguard/messaging';
+import { asSystem, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { Clock, dayOf, roomFor } from '@safeguard/platform';
 import { LRUCache } from 'lru-cache';
-import { keepPresence, readersSince } from './presence.queries.js';
+import { keepPresence, readersSince, silencedIn } from './presence.queries.js';
 import type { Reader } from './presence.queries.js';
+import { silenceAlert } from './silence-alert.js';
 
 const KNOWN = 50_000;
 /** Enough to tell a leave from a farewell, and few writes. */
@@ -33,6 +36,7 @@ export class Presence {
 
   constructor(
     private readonly transactions: Transactions,
+    private readonly outbox: Outbox,
     private readonly clock: Clock,
   ) {}
 
@@ -44,8 +48,20 @@ export class Presence {
     if (this.known.get(userId) === mark) return;
     // A system may only ever listen: its organisation ends its webhooks.
     const seenOn = machine === true ? 'infinity' : dayOf(now);
-    await this.transactions.run(caller, (tx) => keepPresence(tx, { userId, organisation, roles, seenOn }));
+    await this.transactions.run(caller, async (tx) => {
+      await this.sayIfSilenced(tx, caller, now);
+      await keepPresence(tx, { userId, organisation, roles, seenOn });
+    });
     this.known.set(userId, mark);
+  }
+
+  /** Once a day for an account that goes to and fro. */
+  private async sayIfSilenced(tx: Tx, caller: Caller, at: Date): Promise<void> {
+    const organisation = await asSystem(tx, () => silencedIn(tx, caller));
+    if (organisation === undefined) return;
+    const account = accountMark(caller);
+    const id = `${account}:${organisation}:${dayOf(at)}`;
+    await this.outbox.add(tx, [silenceAlert({ id, organisation, reasons: ['account-changed', account] }, at)]);
   }
 
   /** As what people were here lately: they look at their alerts, though perhaps not today, whether or not they are sent anything. */

@@ -14,6 +14,18 @@ const MARA = { sub: 'mara', organisation: 'authority-north', roles: ['officer'] 
 const PARTNER = { role: 'partner-coordinator', organisation: 'ngo-harbour' };
 const OFFICERS = { audience: [{ role: 'officer', organisation: 'authority-north' }] };
 const textOf = (subject: string) => service.mail.mails.find((mail) => mail.subject === `[safeguard] ${subject}`)?.text;
+type User = Parameters<NotificationHarness['call']>[0];
+const alerts = async (user: User, code: string) => {
+  await service.settled();
+  return (await service.call(user, 'get', `/api/alerts?code=${code}`)).body.items as {
+    alertId: string;
+    state: string;
+    reasons: string[];
+  }[];
+};
+const silences = async (user: User) => (await alerts(user, 'AL-34')).map(({ reasons }) => reasons);
+const remove = async (by: User, sub: string) =>
+  (await service.call(by, 'post', '/api/subscriptions/subscribers/removal', { account: service.markOf(sub) })).status;
 /** Whether she gets a mail when there is something new for officers of the authority. */
 const told = async () => {
   service.mail.mails.length = 0;
@@ -59,6 +71,7 @@ test('nobody falls silent unnoticed: she is warned and told, her organisation to
   await service.due();
   expect(textOf('AL-34')).toContain('get no more alerts');
   expect([await heard('otto.operator'), await heard('sara.senior'), await heard('oskar.officer')]).toEqual([1, 1, 0]);
+  expect(await silences('sara.senior')).toEqual([['not-signed-in', service.markOf('mara')]]);
   await service.call(MARA, 'get', '/api/alerts');
   await service.due();
   expect(await heard('sara.senior')).toBe(0);
@@ -115,6 +128,7 @@ test.each([
   expect(await told()).toBe(true);
   await service.call(now, 'get', '/api/alerts');
   expect(await told()).toBe(false);
+  expect(await silences('sara.senior')).toEqual([['account-changed', service.markOf('mara')]]);
 });
 
 test('of those who were here lately one officer stands for her colleagues, and no identifier for another: each is let into other cases', async () => {
@@ -124,4 +138,76 @@ test('of those who were here lately one officer stands for her colleagues, and n
   const lately = await service.app.get(Transactions).run(SYSTEM, (tx) => service.app.get(Presence).readers(tx));
   const readers = lately.filter(({ organisation }) => organisation === 'nrm-office');
   expect(readers.flatMap(({ roles }) => roles).sort()).toEqual(['identifier', 'identifier', 'officer']);
+});
+
+test('her lead ends at once all that somebody who has left is sent: on record, and she and the operators are told', async () => {
+  const calendar = await subscribed();
+  await service.call(MARA, 'post', '/api/subscriptions', { channel: 'email', address: 'mara@home.example', digest: 'daily' });
+  expect((await service.call(MARA, 'post', '/api/webhooks', { url: 'https://mara.example/hook' })).status).toBe(201);
+  expect(await told()).toBe(true);
+  const account = service.markOf('mara');
+  const { body } = await service.call('sara.senior', 'get', '/api/subscriptions/subscribers');
+  expect(body.items).toMatchObject([{ account, addresses: ['mara@home.example'] }]);
+  expect(await remove('sara.senior', 'mara')).toBe(204);
+  await service.due();
+  expect(textOf('AL-34')).toContain('Somebody else has ended the alerts');
+  for (const user of [MARA, 'otto.operator'] as const) expect(await silences(user)).toEqual([['subscriber-removed', account]]);
+  expect([await told(), await calendar()]).toEqual([false, 404]);
+  expect(await service.rows(`SELECT FROM webhook UNION ALL SELECT FROM delivery WHERE state = 'collected'`)).toEqual([]);
+  expect(await service.rows(`SELECT FROM audit_entry WHERE action = 'subscriber.remove'`)).toHaveLength(1);
+});
+
+test.each([
+  ['officer', 'authority-north', ['officer'], 403],
+  ['senior-officer', 'authority-south', ['officer'], 404],
+  ['senior-officer', 'authority-north', ['officer', 'monitor'], 404],
+  ['senior-officer', 'authority-north', ['guardian'], 404],
+  ['operator', 'authority-north', ['monitor'], 404],
+  ['monitor', 'authority-north', ['monitor'], 204],
+])('%s of %s who would silence %j of authority-north gets %i', async (role, organisation, roles, status) => {
+  await service.call({ ...MARA, sub: 'tess', roles }, 'post', '/api/subscriptions', { channel: 'email', address: 'tess@north.example' });
+  expect(await remove({ sub: 'lead', organisation, roles: [role] }, 'tess')).toBe(status);
+  await service.settled();
+});
+
+test('contacts of an organisation of which nobody signs in are called and not counted on; only then an operator removes them, aloud', async () => {
+  const organisation = 'former-monitors';
+  const contacts = [{ channel: 'email', address: 'night@former.example' }];
+  await service.call({ sub: 'fay', organisation, roles: ['monitor'] }, 'post', '/api/subscriptions/duty', { role: 'monitor', contacts });
+  const removal = async () => (await service.call('otto.operator', 'post', '/api/subscriptions/duty/removal', { organisation })).status;
+  expect(await removal()).toBe(404);
+  service.clock.advance({ days: 40 });
+  await service.call({ sub: 'guest', organisation, roles: ['guardian'] }, 'get', '/api/alerts');
+  await service.send(attention({ code: 'AL-19', severity: 'critical', audience: [{ role: 'monitor' }] }));
+  await service.due();
+  expect(textOf('AL-19')).toBeDefined();
+  expect(await alerts('otto.operator', 'AL-28')).toMatchObject([{ reasons: ['nobody-told'] }]);
+  expect(await removal()).toBe(204);
+  await service.due();
+  expect(textOf('AL-34')).toContain('Somebody else has ended the alerts');
+  expect(await silences('mona.monitor')).toEqual([['contacts-removed', organisation]]);
+  expect(await service.rows('SELECT FROM duty_contact')).toEqual([]);
+});
+
+test.each<[string, (sub: string) => unknown]>([
+  ['away', () => service.clock.advance({ days: 36 })],
+  ['removed', (sub) => remove('sara.senior', sub)],
+  ['elsewhere', (sub) => service.call({ ...MARA, sub, organisation: 'authority-south' }, 'get', '/api/alerts')],
+])('a lasting alarm comes back when whoever took it on lately is %s', async (sub, leave) => {
+  const leaver = { ...MARA, sub };
+  const takeOn = async (code: 'AL-02' | 'AL-17' | 'AL-19') => {
+    await service.send(attention({ ...OFFICERS, code }));
+    await service.call(leaver, 'post', `/api/alerts/${(await alerts(leaver, code))[0]!.alertId}/acknowledgement`);
+  };
+  const open = async () => {
+    await service.due();
+    return alerts('olga.officer', 'AL-02,AL-17,AL-19&state=open');
+  };
+  await service.call(leaver, 'post', '/api/subscriptions/calendar');
+  await takeOn('AL-17');
+  service.clock.advance({ days: 60 });
+  for (const code of ['AL-02', 'AL-19'] as const) await takeOn(code);
+  expect(await open()).toEqual([]);
+  await leave(sub);
+  expect(await open()).toMatchObject([{ code: 'AL-19' }]);
 });

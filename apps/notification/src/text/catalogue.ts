@@ -18,6 +18,7 @@ export interface Catalogue {
   readonly test: string;
   readonly awaySoon: string;
   readonly away: string;
+  readonly removed: string;
   readonly because: string;
   readonly onDuty: string;
   readonly signIn: string;

@@ -40,17 +40,17 @@ export function mailText(content: Content, reading: Reading, links: Links): Mail
   const notices = content.kind === 'digest' ? content.items : [content];
   const more = content.kind === 'digest' && content.total > content.items.length ? content.total - content.items.length : 0;
   const title = content.kind === 'digest' ? counted(said.digest, content.total) : subjectOf(content, said.escalated);
-  const why = links.unsubscribe === null ? said.onDuty : said.because;
+  const why = content.kind === 'removed' ? [] : [links.unsubscribe === null ? said.onDuty : said.because];
   const text = [
     ...notices.flatMap((notice) => [...textOf(notice, reading, links.application), '']),
     ...(more === 0 ? [] : [counted(said.digestMore, more), `${links.application}/alerts`, '']),
-    why,
+    ...why,
     ...(links.unsubscribe === null ? [] : [`${said.unsubscribe}: ${links.unsubscribe}`]),
   ];
   const html = [
     ...notices.map((notice) => htmlOf(notice, reading, links.application)),
     ...(more === 0 ? [] : [`<p><a href="${links.application}/alerts">${escapeHtml(counted(said.digestMore, more))}</a></p>`]),
-    `<p style="color:#555">${escapeHtml(why)}</p>`,
+    ...why.map((line) => `<p style="color:#555">${escapeHtml(line)}</p>`),
     ...(links.unsubscribe === null ? [] : [`<p><a href="${links.unsubscribe}">${escapeHtml(said.unsubscribe)}</a></p>`]),
   ];
   return { subject: `[safeguard] ${title}`, text: `${text.join('\n')}\n`, html: htmlPage(reading, title, html.join('\n')) };

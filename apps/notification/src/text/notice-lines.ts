@@ -44,6 +44,7 @@ export function remark({ kind, count }: Notice, { language }: Reading): string |
   if (kind === 'test') return said.test;
   if (kind === 'away-soon') return said.awaySoon;
   if (kind === 'away') return said.away;
+  if (kind === 'removed') return said.removed;
   return count > 1 ? counted(said.storm, count) : null;
 }
 

@@ -7,7 +7,8 @@ import type { Content } from './notice.js';
 export function smsText(content: Content, reading: Reading, application: string): string {
   const { signIn, digest, test } = CATALOGUES[reading.language];
   if (content.kind === 'test') return test;
-  if (content.kind === 'away-soon' || content.kind === 'away') return `${remark(content, reading) ?? ''} ${application}`;
+  if (content.kind === 'away-soon' || content.kind === 'away' || content.kind === 'removed')
+    return `${remark(content, reading) ?? ''} ${application}`;
   const what = content.kind === 'digest' ? counted(digest, content.total) : headline(content, reading);
   return `${what}. ${signIn}: ${application}/alerts`;
 }

@@ -41,6 +41,7 @@ export class DueWorker extends DueTasks {
       { name: 'delivery', run: () => sender.begin() },
       { name: 'erased persons', run: (portions) => erasures.reduceDue(portions) },
       { name: 'absences', run: atMostEvery(NOTIFICATION_DUE_POLL_MS === 0 ? 0 : HOUR_MS, () => absences.look()) },
+      { name: 'abandoned alarms', run: atMostEvery(NOTIFICATION_DUE_POLL_MS === 0 ? 0 : HOUR_MS, () => handOvers.takeBack()) },
       { name: 'forget deliveries', run: atMostEvery(HOUR_MS, () => digests.forget()) },
       { name: 'calendars', run: atMostEvery(HOUR_MS, () => organisations.sayCalendars()) },
       forgetAnswers(dataSource),

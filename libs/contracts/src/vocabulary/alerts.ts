@@ -261,7 +261,7 @@ export const ALERTS = {
     critical: { acknowledgeWithin: { hours: 1 } },
   },
   'AL-34': {
-    trigger: 'somebody who is sent alerts has not signed in for five weeks',
+    trigger: 'somebody is sent no alerts any more: away five weeks, moved or removed',
     severity: 'warning',
     audience: ['operator', 'senior-officer', 'partner-coordinator', 'monitor'],
     acknowledgeWithin: { workingDays: 1 },

@@ -27,6 +27,7 @@ export const en: Catalogue = {
   digest: '{count} notices',
   digestMore: '{count} more are in the application.',
   test: 'This is a test. Nobody needs to do anything.',
+  removed: 'Somebody else has ended the alerts to this address. If that is wrong, sign in and set them up again.',
   awaySoon:
     'You have not signed in for some weeks. Unless you do within a week, you will get no more alerts; of critical ones you will learn only that there is one.',
   away: 'You have not signed in for five weeks and get no more alerts; of critical ones you learn only that there is one. Sign in to get them again.',

@@ -27,6 +27,7 @@ export const es: Catalogue = {
   digest: '{count} avisos',
   digestMore: 'Hay {count} más en la aplicación.',
   test: 'Esto es una prueba. Nadie tiene que hacer nada.',
+  removed: 'Otra persona ha puesto fin a las alertas a esta dirección. Si es un error, inicie sesión y vuelva a configurarlas.',
   awaySoon:
     'Hace varias semanas que no inicia sesión. Si no lo hace en una semana, dejará de recibir alertas; de las críticas solo sabrá que hay una.',
   away: 'Hace cinco semanas que no inicia sesión y ya no recibe alertas; de las críticas solo sabe que hay una. Inicie sesión para volver a recibirlas.',

@@ -27,6 +27,7 @@ export const fr: Catalogue = {
   digest: '{count} avis',
   digestMore: '{count} autres se trouvent dans l’application.',
   test: 'Ceci est un essai. Personne n’a rien à faire.',
+  removed: 'Une autre personne a mis fin aux alertes à cette adresse. Si c’est une erreur, connectez-vous et rétablissez-les.',
   awaySoon:
     'Vous ne vous êtes pas connecté depuis plusieurs semaines. Si vous ne le faites pas d’ici une semaine, vous ne recevrez plus d’alertes ; des alertes critiques, vous saurez seulement qu’il y en a une.',
   away: 'Vous ne vous êtes pas connecté depuis cinq semaines et ne recevez plus d’alertes ; des alertes critiques, vous apprenez seulement qu’il y en a une. Connectez-vous pour les recevoir de nouveau.',

@@ -27,6 +27,7 @@ export const ro: Catalogue = {
   digest: '{count} înștiințări',
   digestMore: 'Încă {count} se găsesc în aplicație.',
   test: 'Acesta este un test. Nimeni nu trebuie să facă nimic.',
+  removed: 'Altcineva a oprit alertele către această adresă. Dacă este o greșeală, conectați-vă și configurați-le din nou.',
   awaySoon:
     'Nu v-ați conectat de câteva săptămâni. Dacă nu o faceți într-o săptămână, nu veți mai primi alerte; despre cele critice veți afla doar că există una.',
   away: 'Nu v-ați conectat de cinci săptămâni și nu mai primiți alerte; despre cele critice aflați doar că există una. Conectați-vă pentru a le primi din nou.',

@@ -27,6 +27,7 @@ export const sq: Catalogue = {
   digest: '{count} njoftime',
   digestMore: 'Edhe {count} të tjera janë në aplikacion.',
   test: 'Kjo është një provë. Askush nuk duhet të bëjë asgjë.',
+  removed: 'Dikush tjetër i ka ndalur njoftimet për këtë adresë. Nëse është gabim, identifikohuni dhe caktojini sërish.',
   awaySoon:
     'Prej disa javësh nuk jeni identifikuar. Nëse nuk e bëni brenda një jave, nuk do të merrni më alarme; për ato kritike do të mësoni vetëm se ka një.',
   away: 'Prej pesë javësh nuk jeni identifikuar dhe nuk merrni më alarme; për ato kritike mësoni vetëm se ka një. Identifikohuni për t’i marrë përsëri.',

@@ -27,6 +27,7 @@ export const tr: Catalogue = {
   digest: '{count} bildirim',
   digestMore: 'Uygulamada {count} bildirim daha var.',
   test: 'Bu bir denemedir. Kimsenin bir şey yapması gerekmez.',
+  removed: 'Başka biri bu adrese giden uyarıları sonlandırdı. Bu bir hataysa oturum açıp yeniden ayarlayın.',
   awaySoon:
     'Birkaç haftadır oturum açmadınız. Bir hafta içinde açmazsanız artık uyarı almayacaksınız; kritik olanlar için yalnızca bir tane olduğunu öğreneceksiniz.',
   away: 'Beş haftadır oturum açmadınız ve artık uyarı almıyorsunuz; kritik olanlar için yalnızca bir tane olduğunu öğreniyorsunuz. Yeniden almak için oturum açın.',

@@ -1,0 +1,45 @@
+import { List, Text, Title } from '@mantine/core';
+import { useTranslation } from 'react-i18next';
+import { api } from '../api/client.js';
+import { Loaded } from '../ui/loading.js';
+import { ProblemNotice } from '../ui/problem-notice.js';
+import { SureButton } from '../ui/sure-button.js';
+
+/** Whoever has left goes on being sent alerts for five weeks, unless somebody who answers for them says so. */
+export function Subscribers() {
+  const { t } = useTranslation('alerts');
+  const found = api.useQuery('get', '/api/subscriptions/subscribers');
+  const remove = api.useMutation('post', '/api/subscriptions/subscribers/removal');
+  return (
+    <Loaded query={found}>
+      {({ items }) =>
+        items.length > 0 && (
+          <section aria-labelledby="subscribers">
+            <Title order={2} id="subscribers" mb="xs">
+              {t('subscribers')}
+            </Title>
+            <List spacing="xs" style={{ overflowWrap: 'anywhere' }}>
+              {items.map(({ account, userId, addresses }) => {
+                const who = [userId.slice(userId.indexOf('|') + 1), ...addresses].join(' · ');
+                return (
+                  <List.Item key={account}>
+                    <bdi>{who}</bdi>
+                    <Text size="sm">{t('about.account', { what: account })}</Text>
+                    <SureButton
+                      label={t('subscribers.remove')}
+                      about={who}
+                      consequence={t('subscribers.consequence')}
+                      isSending={remove.isPending}
+                      act={() => remove.mutate({ body: { account } })}
+                    />
+                  </List.Item>
+                );
+              })}
+            </List>
+            {remove.error !== null && <ProblemNotice error={remove.error} isWrite />}
+          </section>
+        )
+      }
+    </Loaded>
+  );
+}

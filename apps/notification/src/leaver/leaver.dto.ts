@@ -1,0 +1,23 @@
+import { ApiProperty } from '@nestjs/swagger';
+import { ORGANISATION_ID } from '@safeguard/identity';
+import { Matches } from 'class-validator';
+
+export class SubscriberDto {
+  /** The mark by which AL-34 and the list of subscribers name it. */
+  @ApiProperty({ example: '0123456789abcdef' }) @Matches(/^[0-9a-f]{16}$/) account!: string;
+}
+
+export class SubscriberView extends SubscriberDto {
+  /** Issuer and subject. */
+  @ApiProperty() userId!: string;
+  /** Of mail and text messages. */
+  @ApiProperty({ isArray: true, type: String }) addresses!: readonly string[];
+}
+
+export class SubscriberList {
+  @ApiProperty({ isArray: true, type: SubscriberView }) items!: readonly SubscriberView[];
+}
+
+export class DutyRemovalDto {
+  @ApiProperty({ example: 'former-monitors' }) @Matches(ORGANISATION_ID) organisation!: string;
+}

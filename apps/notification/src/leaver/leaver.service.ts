@@ -1,0 +1,85 @@
+import { Injectable } from '@nestjs/common';
+import { accountMark } from '@safeguard/contracts';
+import type { AttentionRaised } from '@safeguard/contracts';
+import { mayName } from '@safeguard/identity';
+import type { Caller } from '@safeguard/identity';
+import { Outbox } from '@safeguard/messaging';
+import { asSystem, recordAudit, Transactions } from '@safeguard/persistence';
+import type { Tx } from '@safeguard/persistence';
+import { Clock, newId, Problem } from '@safeguard/platform';
+import { asReasons } from '../alert/alert-messages.js';
+import { DeliveryLog } from '../delivery/delivery-log.service.js';
+import { DeliveryService } from '../delivery/delivery.service.js';
+import { stillHereOn } from '../presence/presence.service.js';
+import { silenceAlert } from '../presence/silence-alert.js';
+import { OF_NO_CASE } from '../text/notice.js';
+import type { SubscriberList } from './leaver.dto.js';
+import { removeContacts, removeSubscriber, subscribersOf } from './leaver.queries.js';
+import type { Mailbox, Subscriber } from './leaver.queries.js';
+
+/** Ends what is sent to those who have left. That is a power to silence: whoever loses their alerts hears of it, and so do others. */
+@Injectable()
+export class LeaverService {
+  constructor(
+    private readonly transactions: Transactions,
+    private readonly deliveries: DeliveryService,
+    private readonly log: DeliveryLog,
+    private readonly outbox: Outbox,
+    private readonly clock: Clock,
+  ) {}
+
+  async list(caller: Caller): Promise<SubscriberList> {
+    const led = await this.transactions.run(caller, (tx) => ledBy(tx, caller));
+    return {
+      items: led.map(({ userId, mailboxes }) => ({
+        account: accountMark({ userId }),
+        userId,
+        addresses: mailboxes.map(({ address }) => address),
+      })),
+    };
+  }
+
+  /** 404 also for somebody whom the caller does not answer for. */
+  remove(caller: Caller, account: string): Promise<void> {
+    return this.transactions.answer(caller, async (tx) => {
+      const [{ organisation }, at] = [caller, this.clock.now()];
+      const leaver = (await ledBy(tx, caller)).find((each) => accountMark(each) === account);
+      if (leaver === undefined) throw new Problem('not-found', 404, 'You answer for no such subscriber.');
+      const { userId, roles, mailboxes } = leaver;
+      // Whoever had no mailbox, and has not left after all, finds it among their alerts.
+      const besides = roles.map((role) => ({ role, organisation }));
+      await asSystem(tx, async () => {
+        for (const webhookId of await removeSubscriber(tx, userId, organisation, at)) await this.log.endFailure(tx, webhookId);
+        await this.tell(tx, mailboxes, silenceAlert({ id: newId(), organisation, reasons: ['subscriber-removed', account], besides }, at));
+      });
+      await recordAudit(tx, { action: 'subscriber.remove', caller, subject: organisation, detail: { userId, account, roles } }, at);
+    });
+  }
+
+  /** 404 also while somebody of that organisation signs in: then they are its own to remove. */
+  removeContacts(caller: Caller, organisation: string): Promise<void> {
+    return this.transactions.answer(caller, async (tx) => {
+      const at = this.clock.now();
+      const removed = await asSystem(tx, () => removeContacts(tx, organisation, stillHereOn(at)));
+      if (removed.length === 0) throw new Problem('not-found', 404, 'It has no contacts, or somebody of it signed in within five weeks.');
+      const reasons = ['contacts-removed', ...asReasons(organisation)];
+      await asSystem(tx, () =>
+        this.tell(tx, removed, silenceAlert({ id: newId(), organisation, reasons, besides: [{ role: 'monitor' }] }, at)),
+      );
+      await recordAudit(tx, { action: 'duty.remove', caller, subject: organisation, detail: { contacts: removed.length } }, at);
+    });
+  }
+
+  private async tell(tx: Tx, mailboxes: readonly Mailbox[], alert: AttentionRaised): Promise<void> {
+    const last = { occasion: `removed:${alert.dedupeKey}`, notice: { kind: 'removed', code: alert.code, ...OF_NO_CASE } } as const;
+    const told = mailboxes.map((each) => ({ ...last, contact: { ...each, recipient: `${each.channel}:${each.address}`, calledAs: [] } }));
+    await this.deliveries.writeDuty(tx, told, new Date(alert.at));
+    await this.outbox.add(tx, [alert]);
+  }
+}
+
+/** In every role that they hold: a monitor or a guardian inside an authority is not its senior officer's. */
+async function ledBy(tx: Tx, caller: Caller): Promise<Subscriber[]> {
+  const all = await asSystem(tx, () => subscribersOf(tx, caller.organisation));
+  return all.filter(({ userId, roles }) => userId !== caller.userId && roles.every((role) => mayName(caller.roles, role)));
+}
