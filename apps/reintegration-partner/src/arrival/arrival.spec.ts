@@ -1048,6 +1048,25 @@ describe('follow-ups', () => {
       expect(await isCleared(missed!)).toBe(true);
     });
 
+    test('of an earlier threat leaves the seventh day open, to say that she was found', async () => {
+      const caseRef = await onTheWay({ level: 'high' });
+      service.clock.set('2027-04-04T15:00:00.000Z');
+      await arrive(caseRef, { condition: 'safe', at: LANDS });
+      const week = (await followUps(caseRef))[0]!.id;
+      await report(week, silence);
+      await report(week, { safety: 'threatened', happenedAt: '2027-04-02T09:00:00Z' });
+      expect((await report(week)).status).toBe(201);
+    });
+
+    test('ends the silence of months ago that was typed up only today', async () => {
+      const caseRef = await arrived();
+      const ids = (await followUps(caseRef)).map(({ id }) => id);
+      service.clock.set('2028-03-25T09:00:00.000Z');
+      for (const id of ids.slice(0, 3)) await report(id, silence);
+      await report(ids[3]!, { happenedAt: '2028-03-24T09:00:00Z' });
+      expect(await Promise.all((await twoMissed(caseRef)).map(isCleared))).toEqual([true, true]);
+    });
+
     test('ends no later silence by the last visit on the list', async () => {
       const caseRef = await arrived();
       const ids = (await followUps(caseRef)).map(({ id }) => id);

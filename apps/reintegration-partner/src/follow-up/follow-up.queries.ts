@@ -107,7 +107,7 @@ export async function missedBefore(tx: Tx, followUpId: string): Promise<boolean>
 const CAN_BE_MADE_UP = `f.not_reached AND f.position > 0
   AND (SELECT a.state = 'confirmed' AND NOT a.monitoring_declined FROM arrival a WHERE a.case_ref = f.case_ref)
   AND NOT EXISTS (SELECT FROM follow_up l WHERE l.case_ref = f.case_ref AND (l.position > f.position AND l.state = 'stopped'
-    OR l.month = f.month AND NOT l.not_reached AND l.reported_at >= f.reported_at AND l.due_at >= least(f.due_at, f.reported_at)))`;
+    OR l.month = f.month AND NOT l.not_reached AND l.reported_at >= f.reported_at AND (l.due_at = f.due_at OR l.due_at >= f.reported_at)))`;
 
 /** Since when it is on record that nobody was reached at this visit; null: there is nothing to make up for. */
 export async function silenceToMakeUp(tx: Tx, followUpId: string): Promise<Date | null> {
@@ -148,7 +148,7 @@ export async function isLaterOneListed(tx: Tx, { caseRef, position }: FollowUpRo
 export async function missedOnes(tx: Tx, caseRef: string, dueBy: Date | null, reachedAt: Date): Promise<string[]> {
   const rows = await tx.query<{ id: string }[]>(
     `SELECT follow_up_id AS id FROM follow_up WHERE case_ref = $1 AND (state = 'overdue' OR not_reached) AND due_at <= $2
-       AND coalesce(reported_at, due_at) <= $3 ORDER BY position`,
+       AND CASE WHEN state = 'overdue' THEN due_at ELSE ${turnOf('follow_up')} END <= $3 ORDER BY position`,
     [caseRef, dueBy ?? 'infinity', reachedAt],
   );
   return rows.map(({ id }) => id);
