@@ -2,6 +2,7 @@ import { Anchor, Box, Button, List, Text } from '@mantine/core';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { api, BY_CURSOR } from '../api/client.js';
+import { useMe } from '../app/person.js';
 import { useFacts } from '../facts/facts.js';
 import { useConcerned } from '../travellers/who-travels.js';
 import { useAllPages } from '../ui/all-pages.js';
@@ -80,6 +81,7 @@ export function Records({ planned, records, retractable, issuerOf }: RecordsProp
 export function Files({ caseRef }: { readonly caseRef: string }) {
   const { t } = useTranslation('case');
   const format = useFormat();
+  const purpose = useMe().roles.includes('representative') ? 'legal-claim' : 'safeguard-review';
   const kept = api.useInfiniteQuery('get', '/api/returns/{caseRef}/files', { params: { path: { caseRef } } }, BY_CURSOR);
   useAllPages(kept); // the oldest come first: whoever looks for the newest sees all
   const files = kept.data?.pages.flatMap(({ items }) => items) ?? [];
@@ -93,7 +95,7 @@ export function Files({ caseRef }: { readonly caseRef: string }) {
           <List size="sm">
             {files.map(({ fileId, name, filedAt, unreadable }) => (
               <List.Item key={fileId}>
-                <Anchor href={`/api/returns/${caseRef}/files/${fileId}?purpose=safeguard-review&show=true`} target="_blank" size="sm">
+                <Anchor href={`/api/returns/${caseRef}/files/${fileId}?purpose=${purpose}&show=true`} target="_blank" size="sm">
                   {name ?? t(unreadable === true ? 'documents.unreadable' : 'documents.no-name')}
                 </Anchor>{' '}
                 · {format.time(filedAt)}

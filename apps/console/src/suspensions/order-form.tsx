@@ -9,12 +9,13 @@ import { useKept } from '../ui/kept.js';
 import { ProblemNotice } from '../ui/problem-notice.js';
 
 type Order = components['schemas']['SuspensionOrderDto'];
+export type Answer = components['schemas']['SuspensionAnswer'];
 
 const OF_MONITOR = { organisation: '', country: '', source: 'monitor', document: '', reasons: '' };
 const OF_AUTHORITY = { ...OF_MONITOR, source: 'authority' };
 
 /** Binds at once: whoever orders it is told how many returns it holds up. */
-export function OrderForm({ onDone, onCancel }: { readonly onDone: (returns: number) => void; readonly onCancel: () => void }) {
+export function OrderForm({ onDone, onCancel }: { readonly onDone: (answer: Answer) => void; readonly onCancel: () => void }) {
   const { t } = useTranslation('suspensions');
   const { roles, organisationNames } = useMe();
   const isMonitor = roles.includes('monitor');
@@ -23,9 +24,9 @@ export function OrderForm({ onDone, onCancel }: { readonly onDone: (returns: num
   const order = api.useMutation('post', '/api/suspensions');
   const send = async (): Promise<void> => {
     const filled = Object.fromEntries(Object.entries(typed).filter(([, value]) => value !== ''));
-    const { returns } = await order.mutateAsync({ body: filled as unknown as Order });
+    const answer = await order.mutateAsync({ body: filled as unknown as Order });
     forget();
-    onDone(returns);
+    onDone(answer);
   };
   const field = (name: keyof typeof OF_MONITOR) => ({
     label: t(name),

@@ -1,5 +1,4 @@
 import { Alert, Button, Group, Paper, Stack, Text, TextInput } from '@mantine/core';
-import { useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { api, BY_CURSOR } from '../api/client.js';
@@ -13,9 +12,9 @@ import { useOrganisations } from '../ui/organisations.js';
 import { Page } from '../ui/page.js';
 import { TextForm } from '../ui/text-form.js';
 import { OrderForm } from './order-form.js';
+import type { Answer } from './order-form.js';
 
 type Suspension = components['schemas']['SuspensionView'];
-type Answer = components['schemas']['SuspensionAnswer'];
 
 function SuspensionCard({ suspension }: { readonly suspension: Suspension }) {
   const { t } = useTranslation('suspensions');
@@ -86,7 +85,6 @@ export function Screen() {
   const mayOrder = roles.some((role) => role === 'monitor' || role === 'senior-officer');
   const [isOrdering, setOrdering] = useState(false);
   const [ordered, setOrdered] = useState<Answer>();
-  const sent = useQueryClient().getMutationCache();
   const found = api.useInfiniteQuery('get', '/api/suspensions', { params: { query: {} } }, BY_CURSOR);
   return (
     <Page title={t('menu')} actions={mayOrder && !isOrdering && <Button onClick={() => setOrdering(true)}>{t('order')}</Button>}>
@@ -101,8 +99,8 @@ export function Screen() {
       )}
       {isOrdering && (
         <OrderForm
-          onDone={() => {
-            setOrdered(sent.findAll({ mutationKey: ['post', '/api/suspensions'] }).at(-1)?.state.data as Answer | undefined);
+          onDone={(answer) => {
+            setOrdered(answer);
             setOrdering(false);
           }}
           onCancel={() => setOrdering(false)}
