@@ -14,7 +14,7 @@ const PROMISED: Change = [
         AND n.decision_revision = NEW.decision_revision AND n.attempt = NEW.attempt AND n.understood AND n.told && NEW.told));
   NEW.last_day := `,
 ];
-/** Promises only grow, so this is the first on record: one that turns up later moves nothing. */
+/** Promises only grow, so this is the first on record: one that turns up later starts no new time. */
 const FIRST_ON_RECORD: Change = ['ORDER BY n.told_at, n.last_day_ends_at DESC', 'ORDER BY n.last_day_ends_at, n.told_at DESC'];
 
 /** A change of calendar could give a second telling a nearer day than the first, which would now count. */

@@ -34,6 +34,18 @@ test('whatever acts ask keeps its plans: a function that is replaced forgets it,
   expect(rows.map(({ name }) => name)).toEqual(PLANNED_EACH_TIME);
 });
 
+test('a function whose rows another reads says that they are few: for a thousand, whole tables are joined to them', async () => {
+  const client = new pg.Client({ connectionString: database.ownerUrl });
+  await client.connect();
+  const { rows } = await client.query<{ name: string }>(
+    `SELECT DISTINCT p.proname AS name FROM pg_proc p JOIN pg_proc reader USING (pronamespace)
+      WHERE pronamespace = 'public'::regnamespace AND p.prorows > 10 AND strpos(reader.prosrc, p.proname || '(') > 0 ORDER BY 1`,
+  );
+  await client.end();
+  // Joined to nothing that grows.
+  expect(rows.map(({ name }) => name)).toEqual(['listed_safeguards', 'supported_standing']);
+});
+
 test('a case stands the same whether a partner asks or anybody else: whoever changes one of the two functions changes both', async () => {
   const client = new pg.Client({ connectionString: database.ownerUrl });
   await client.connect();

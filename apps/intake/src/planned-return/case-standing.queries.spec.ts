@@ -37,3 +37,38 @@ test('the standing of a case costs the same when thousands of others were stoppe
     ANALYZE stop_end, approval_suspension`);
   expect((await pages()) - alone).toBeLessThan(40);
 });
+
+test('so does the search for her other files, when thousands of others are linked', async () => {
+  const file = await givenCase(await connections.open('intake_acts'), await connections.open('intake_projections'));
+  const pages = async (): Promise<number> => {
+    const client = await connections.open('owner');
+    return pagesReadBy(client, () => client.query('SELECT hold_for_earlier_files($1)', [[file.returnId]]));
+  };
+  const alone = await pages();
+  const outside = await connections.open('super');
+  await outside.query(`SET session_replication_role = replica;
+    INSERT INTO earlier_file (return_id, earlier_id, found_at) SELECT md5((n / 20)::text)::uuid, md5((-n % 999)::text || '.')::uuid, now() FROM ${OTHERS} n`);
+  await outside.query('VACUUM ANALYZE earlier_file');
+  expect((await pages()) - alone).toBeLessThan(40);
+});
+
+test('what one file has left out of another is asked once for each pair of a batch, and not for a general stop', async () => {
+  const [acts, projections] = [await connections.open('intake_acts'), await connections.open('intake_projections')];
+  const ids: string[] = [];
+  for (let count = 0; count < 6; count += 1) ids.push((await givenCase(acts, projections)).returnId);
+  const outside = await connections.open('super');
+  await outside.query(
+    `BEGIN; SET LOCAL session_replication_role = replica; SET LOCAL enable_seqscan = off; SET LOCAL track_functions = pl`,
+  );
+  await outside.query('INSERT INTO earlier_file (return_id, earlier_id, found_at) SELECT unnest($1::uuid[]), unnest($2::uuid[]), now()', [
+    ids.slice(3),
+    ids.slice(0, 3),
+  ]);
+  await outside.query('SELECT FROM unnamed_files($1, $1)', [ids]);
+  await outside.query(`SET LOCAL session_replication_role = origin;
+    INSERT INTO suspension_order (suspension_order_id, country, source, ordered_by, ordered_role, ordered_organisation, reasons, ordered_at)
+    VALUES (${ID}, 'NG', 'monitor', 'm', 'monitor', 'm', repeat('sealed', 10), now())`);
+  const { rows } = await outside.query(`SELECT pg_stat_get_xact_function_calls('left_for'::regproc)::int AS calls`);
+  await outside.query('ROLLBACK');
+  expect(rows).toEqual([{ calls: ids.length }]);
+});
