@@ -835,6 +835,13 @@ describe('does this confirmation still stand', () => {
     await service.expectLeft(PartnerKeptAway, ({ organisation, isOut }) => organisation === 'ngo-unheard' && isOut);
   });
 
+  test('repeats that one is back of which nothing says when it went out', async () => {
+    const { partnerId } = await service.partner('ngo-back');
+    await service.rows(`UPDATE partner SET version = version + 1 WHERE partner_id = $1`, [partnerId]);
+    await service.due();
+    await service.expectLeft(PartnerKeptAway, ({ organisation, isOut }) => organisation === 'ngo-back' && !isOut);
+  });
+
   test('says when a partner last went out, by the moment in the message that tells of it', async () => {
     const [{ partnerId }, message] = [await service.partner('ngo-harbour'), facts()];
     const { requestId } = await service.requested(message);
