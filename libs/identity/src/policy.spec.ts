@@ -52,6 +52,7 @@ test('what asks for a fresh sign-in is for people', () => {
     'return.second-approve',
     'return.reconfirm',
     'return.lift',
+    'subscriber.remove',
     'account.invite',
   ];
   expect(ACTS.filter(isFreshAct)).toEqual(acts);

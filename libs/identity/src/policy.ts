@@ -48,6 +48,7 @@ const NAMERS: Grants = Object.fromEntries(
     .filter((role) => !LED.includes(role) && !(role in SIDE))
     .map((role) => [role, 'own']),
 );
+const LEADS = { ...SENIOR, operator: 'own', monitor: 'own', 'partner-coordinator': 'own' } as const;
 const READERS = inAll({ ...AUTHORITY, ...OUTSIDERS, ...PARTNER, monitor: 'any', auditor: 'any', analyst: 'any' });
 
 const beforeDeparture = (refusal: string) => ({ states: BEFORE_DEPARTURE, refusal });
@@ -158,8 +159,9 @@ export const POLICY = {
   // and what an organisation arranges for all its people
   'duty.name': { who: NAMERS },
   'duty.remove': { who: { operator: 'any' }, human: true },
-  'subscriber.remove': { who: NAMERS, human: true },
-  'calendar.arrange': { who: { ...SENIOR, operator: 'own', monitor: 'own', 'partner-coordinator': 'own' } },
+  'subscriber.list': { who: LEADS, human: true },
+  'subscriber.remove': { who: LEADS, human: true, fresh: true },
+  'calendar.arrange': { who: LEADS },
   // issuer: people without a directory of their own
   'account.invite': { who: { ...AUTHORITY, operator: 'any', 'partner-coordinator': 'own' }, human: true, fresh: true },
   'account.read': { who: { ...AUTHORITY, operator: 'any', 'partner-coordinator': 'own' } },

@@ -18,9 +18,5 @@ const NAMES: Readonly<Partial<Record<Role, readonly Duty[]>>> = {
 export const namedBy = (roles: readonly Role[]): readonly Duty[] => [...new Set(roles.flatMap((role) => NAMES[role] ?? [role]))];
 
 const ARRANGE: readonly Role[] = ['senior-officer', 'operator', 'monitor', 'partner-coordinator'];
-/** Who says when the organisation works. */
+/** Who says when the organisation works, and who has left it. */
 export const mayArrange = (roles: readonly Role[]): boolean => roles.some((role) => ARRANGE.includes(role));
-
-const GUESTS: readonly Role[] = ['representative', 'guardian', 'counsellor'];
-/** Who ends the alerts of colleagues that have left. */
-export const mayRemove = (roles: readonly Role[]): boolean => namedBy(roles.filter((role) => !GUESTS.includes(role))).length > 0;

@@ -9,7 +9,7 @@ import { useKept } from '../ui/kept.js';
 import { Loaded } from '../ui/loading.js';
 import { Page } from '../ui/page.js';
 import { ProblemNotice } from '../ui/problem-notice.js';
-import { mayArrange, mayRemove, namedBy } from './duties.js';
+import { mayArrange, namedBy } from './duties.js';
 import type { Duty } from './duties.js';
 import { Subscribers } from './subscribers.js';
 import { WorkingDays } from './working-days.js';
@@ -167,7 +167,7 @@ export function Screen() {
         }}
       </Loaded>
       {mayArrange(roles) && <WorkingDays />}
-      {mayRemove(roles) && <Subscribers />}
+      {mayArrange(roles) && <Subscribers />}
     </Page>
   );
 }

@@ -69,3 +69,10 @@ test('a deadline stands until the alert is closed, and the time to take one on i
 test.each(['follow-up.recorded', 'return.status-changed'])('the message %s is found again from its reason', (type) => {
   expect(messageTypesOf(type.replaceAll('.', '-'))).toContain(type);
 });
+
+test.each([
+  ['handover-over', ['partner-untold', 'handover-over']],
+  ['CN-01', []],
+])('of %s an officer passes on to a partner that is kept away %j', (reason, tasks) => {
+  expect(tasksOf({ code: 'AL-15', reasons: [reason, 'partner-untold'] }, ['officer'])).toEqual(tasks);
+});

@@ -58,10 +58,13 @@ export function particularsOf({ code, reasons }: Cause): Particular[] {
   return code === 'AL-33' ? [...of('service', first), ...of('message', rest[0])] : [];
 }
 
-/** What a partner has to do now that a consent is withdrawn; a liaison speaks for partners who read no alerts. */
-export function tasksOf({ code, reasons }: Cause, roles: readonly Role[]): ((typeof OF_PARTNERS)[number] | 'pass-on')[] {
-  if (code !== 'AL-15' || !PARTNER.roles.some((role) => roles.includes(role))) return [];
+/** What a partner has to do now that a consent is withdrawn; a liaison speaks for partners who read no alerts, an officer tells those kept away. */
+export function tasksOf({ code, reasons }: Cause, roles: readonly Role[]): ((typeof OF_PARTNERS)[number] | 'pass-on' | 'partner-untold')[] {
+  if (code !== 'AL-15') return [];
   const own = OF_PARTNERS.filter((consent) => reasons.includes(consent));
+  const isOfficer = roles.includes('officer') || roles.includes('senior-officer');
+  if (isOfficer && own.length > 0 && reasons.includes('partner-untold')) return ['partner-untold', ...own];
+  if (!PARTNER.roles.some((role) => roles.includes(role))) return [];
   return roles.includes('partner-liaison') ? [...own, 'pass-on'] : own;
 }
 

@@ -1,10 +1,10 @@
 import type { Tx } from '@safeguard/persistence';
 import { COLUMNS, COURSE } from './alert.queries.js';
-import { LASTING } from './hand-over.queries.js';
+import { LASTING } from './lasting.js';
 import type { LeftAlert } from './hand-over.queries.js';
 
 /** Most reports of danger are never closed: without a bound, every leave would bring back the alarms of years. */
-const IN_HAND_DAYS = 35;
+export const IN_HAND_DAYS = 35;
 
 /** Closes lasting alarms that somebody took on in their last weeks here: not seen since `hereOn`, removed, or of another organisation now. */
 export async function closeAbandoned(tx: Tx, hereOn: string, now: Date, limit: number): Promise<LeftAlert[]> {

@@ -19,7 +19,7 @@ import type { AlertOfAuthority, AlertRow } from './alert.queries.js';
 import type { AlertWrite } from './alert-write.js';
 import { isOnlyTold, tagOf, tagsOf } from './audience.js';
 import type { Addressee } from './audience.js';
-import { withoutBarred } from './bar.queries.js';
+import { PARTNER_UNTOLD, withoutBarred } from './bar.queries.js';
 import { closeToCallAgain } from './call-again.queries.js';
 import { acknowledgeBy } from './escalation.js';
 import { forInvitedNow } from './invited.queries.js';
@@ -209,7 +209,7 @@ function reasonsFor({ roles, organisation }: Caller, { code, reasons }: AlertRow
   // AL-28 goes up to the senior officers of all authorities: who has nobody on duty is for operators, and for that organisation.
   if (code === 'AL-28' && !roles.includes('operator') && reasons.slice(1).join('') !== organisation) return reasons.slice(0, 1);
   if (!isPartner({ roles })) return reasons;
-  return code === 'AL-07' ? [] : reasons.filter((reason) => !/^(SG|RF)-/.test(reason));
+  return code === 'AL-07' ? [] : reasons.filter((reason) => reason !== PARTNER_UNTOLD && !/^(SG|RF)-/.test(reason));
 }
 
 function viewOf(caller: Caller, alert: AlertOfAuthority): AlertView {

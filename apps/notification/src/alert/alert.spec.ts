@@ -18,6 +18,7 @@ import { DigestService } from '../delivery/digest.service.js';
 import { OwnIdentifiers1771000000100 } from '../migrations/1771000000100-own-identifiers.js';
 import { AlertService } from './alert.service.js';
 import { NewcomerService } from './newcomer.service.js';
+import { notePartnersOut } from './bar.queries.js';
 
 let service: NotificationHarness;
 
@@ -673,6 +674,35 @@ describe('8.4 a partner that is kept from a case', () => {
     attention({ caseRef, code: 'AL-07', dedupeKey: newId(), audience, authority: 'authority-north', ...more });
   const bars = (caseRef: string, organisations: string[], hour = 10) =>
     messageOf(BarsChanged, { caseRef, organisations, at: `2027-03-01T${hour}:00:00.000Z` });
+  const out = (isOut: boolean, hour: number, organisation = partner.organisation) =>
+    messageOf(PartnerKeptAway, { organisation, isOut, at: `2027-03-01T${hour}:00:00.000Z` });
+
+  test('by a suspension brings back the alarms of the last five weeks, by a bar all', async () => {
+    const caseRef = newId();
+    for (const code of ['AL-17', 'AL-19'] as const) {
+      await service.send(about(caseRef, { code }));
+      await service.call(
+        'olga.officer',
+        'post',
+        `/api/alerts/${(await alerts('olga.officer', '?state=open'))[0]!.alertId}/acknowledgement`,
+      );
+      service.clock.advance({ days: 20 });
+    }
+    await service.send(out(true, 11));
+    expect(await alerts('olga.officer', '?state=open')).toMatchObject([{ code: 'AL-19' }]);
+    expect(await service.app.get(Transactions).run(SYSTEM, (tx) => notePartnersOut(tx, [out(true, 12)]))).toEqual([]);
+    await service.send(bars(caseRef, [partner.organisation]));
+    expect(await alerts('olga.officer', '?state=open')).toHaveLength(2);
+  });
+
+  test('is to be told by the officer what to delete, also after an erasure; no other partner learns that', async () => {
+    const [caseRef, reasons] = [newId(), ['handover-over']];
+    const toBoth = [...audience, { ...toPartner, organisation: 'ngo-harbour' }];
+    await service.sendInOrder(out(true, 11), about(caseRef, { code: 'AL-15', reasons, audience: toBoth }));
+    await service.app.get(Transactions).run(SYSTEM, (tx) => tx.query(`SELECT reduce_alerts($1, 'codes')`, [[caseRef]]));
+    expect(await alerts('olga.officer')).toMatchObject([{ country: null, reasons: [...reasons, 'partner-untold'] }]);
+    expect(await alerts('carla.coordinator')).toMatchObject([{ reasons }]);
+  });
 
   test('finds its alerts closed and hears nothing more, while the others go on', async () => {
     const caseRef = newId();
@@ -734,8 +764,6 @@ describe('8.4 a partner that is kept from a case', () => {
     };
 
     test('nor of any case while it is suspended; the others go on, and so does it when it is back', async () => {
-      const out = (isOut: boolean, hour: number, organisation = partner.organisation) =>
-        messageOf(PartnerKeptAway, { organisation, isOut, at: `2027-03-01T${hour}:00:00.000Z` });
       await called();
       // Whoever enters an authority as a partner, and suspends that, silences no officer.
       await service.sendInOrder(out(true, 11), out(false, 10), out(true, 11, 'authority-north'), about(newId(), { audience: [toPartner] }));
@@ -744,6 +772,36 @@ describe('8.4 a partner that is kept from a case', () => {
       expect(await waiting('night@north.example')).toHaveLength(3);
       await service.sendInOrder(bars(other, [partner.organisation]), out(false, 12), out(true, 11), about(caseRef), about(other));
       expect([await waiting('night@named.example'), await alerts(partner)]).toMatchObject([[{ ref: caseRef }], [{ caseRef }]]);
+    });
+
+    test('nor, once suspended, of an alert that is closed', async () => {
+      service.mail.refusing = 451;
+      await onDuty(partner, toPartner.role, 'night@named.example');
+      await service.call(partner, 'post', '/api/subscriptions', {
+        channel: 'email',
+        address: 'pia@named.example',
+        digest: 'hourly',
+        topics: ['AL-09'],
+      });
+      const raised = [about(caseRef), about(other, { code: 'AL-09', severity: 'warning' })];
+      await service.send(...raised);
+      service.clock.advance({ hours: 1 });
+      await service.app.get(DigestService).collectDue();
+      await service.send(...raised.map(({ dedupeKey }) => cleared(dedupeKey)));
+      const pending = () => service.rows(`SELECT FROM delivery WHERE state = 'pending'`);
+      expect(await pending()).toHaveLength(2);
+      await service.send(out(true, 11));
+      expect(await pending()).toEqual([]);
+    });
+
+    test('and takes no call from others by naming their address', async () => {
+      service.mail.refusing = 451;
+      await onDuty(partner, toPartner.role, 'night@north.example');
+      await onDuty('sara.senior', 'officer', 'night@north.example');
+      await service.send(about(caseRef), about(caseRef, { code: 'AL-19', audience: audience.slice(0, 1) }));
+      await service.send(out(true, 11));
+      const calls = await service.rows(`SELECT content ->> 'code' AS code FROM delivery WHERE state = 'pending' ORDER BY 1`);
+      expect(calls).toEqual([{ code: 'AL-07' }, { code: 'AL-19' }]);
     });
 
     test('by its webhook', async () => {

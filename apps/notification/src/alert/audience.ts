@@ -67,7 +67,16 @@ const isOfPartner = (role: string): boolean => PARTNER_ROLES.some((each) => each
 const FOR_OVERSIGHT: readonly AlertCode[] = ['AL-13', 'AL-37'];
 
 /** Whether somebody is told of it and cannot see to it: whom it may be about, a partner, a lawyer, or an identifier from outside. */
-export function isOnlyTold(who: Addressee, { code, authority }: { readonly code: AlertCode; readonly authority: string | null }): boolean {
+export function isOnlyTold(
+  who: Addressee,
+  {
+    code,
+    authority,
+    audience,
+  }: { readonly code: AlertCode; readonly authority: string | null; readonly audience: readonly AudienceEntry[] },
+): boolean {
+  // It names by account whoever silenced the others.
+  if (code === 'AL-34' && audience.some(({ account }) => account === accountMark(who))) return true;
   if (FOR_OVERSIGHT.includes(code)) return !who.roles.includes('monitor');
   if (who.roles.some((role) => role === MAY_BE_ABOUT[code])) return true;
   const isOutside = authority !== null && authority !== who.organisation;

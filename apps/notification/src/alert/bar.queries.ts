@@ -1,9 +1,11 @@
 import { AttentionRaised, PARTNER_DUTIES } from '@safeguard/contracts';
 import type { BarsChanged, PartnerKeptAway } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
+import { NOTICES } from '../delivery/notices-in.js';
+import { IN_HAND_DAYS } from './abandoned.queries.js';
 import { COLUMNS, COURSE } from './alert.queries.js';
 import { tagOf } from './audience.js';
-import { LASTING } from './hand-over.queries.js';
+import { LASTING } from './lasting.js';
 import type { LeftAlert } from './hand-over.queries.js';
 import { dropUnsent } from './newcomer.queries.js';
 
@@ -12,7 +14,7 @@ const LIAISON = 'partner-liaison';
 /** An alert and a bar that were handled at the same moment would not see each other. Bars are rare: one lock does for all cases. */
 const LOCK = `hashtext('case_bar')`;
 /** SQL: who is kept from each of the cases $1, by a bar or because it is kept from all. */
-const KEPT_FROM = `(SELECT case_ref, c.organisations || ARRAY(SELECT organisation FROM partner_out WHERE is_out) AS organisations
+const KEPT_FROM = `(SELECT case_ref, c.organisations AS barred, c.organisations || ARRAY(SELECT organisation FROM partner_out WHERE is_out) AS organisations
   FROM (SELECT DISTINCT unnest($1::uuid[]) AS case_ref) r LEFT JOIN case_bar c USING (case_ref))`;
 
 /** The latest counts; of two at the same moment, whoever is named in either. */
@@ -28,29 +30,40 @@ export async function noteBars(tx: Tx, messages: readonly BarsChanged[]): Promis
   }
 }
 
-/** The latest counts; of two at the same moment, that it is out. Answers with the organisations of which that is news. */
+/** The latest counts; of two at the same moment, that it is out. Answers with the organisations that were not out before. */
 export async function notePartnersOut(tx: Tx, messages: readonly PartnerKeptAway[]): Promise<string[]> {
   await tx.query(`SELECT pg_advisory_xact_lock(${LOCK})`);
   const news: string[] = [];
   for (const { organisation, isOut, at } of messages) {
-    const noted = await tx.query<unknown[]>(
+    const [noted] = await tx.query<{ wasOut: boolean | null }[]>(
       `INSERT INTO partner_out AS o (organisation, is_out, said_at) VALUES ($1, $2, $3)
-       ON CONFLICT (organisation) DO UPDATE SET is_out = $2, said_at = $3 WHERE (o.said_at, o.is_out) < ($3, $2) RETURNING 1`,
+       ON CONFLICT (organisation) DO UPDATE SET is_out = $2, said_at = $3 WHERE (o.said_at, o.is_out) < ($3, $2)
+       RETURNING (SELECT is_out FROM partner_out WHERE organisation = $1) AS "wasOut"`,
       [organisation, isOut, at],
     );
-    if (isOut && noted.length > 0) news.push(organisation);
+    if (isOut && noted !== undefined && noted.wasOut !== true) news.push(organisation);
   }
   return news;
 }
 
-/** Also by alerts that are closed: a mail of them may still wait. */
-export async function casesToldTo(tx: Tx, organisations: readonly string[]): Promise<string[]> {
-  const rows = await tx.query<{ caseRef: string }[]>(
-    `SELECT DISTINCT a.case_ref AS "caseRef" FROM alert_audience x JOIN alert a USING (alert_id) WHERE x.tag = ANY ($1) AND a.case_ref IS NOT NULL`,
-    [organisations.flatMap((organisation) => PARTNER_DUTIES.map((role) => tagOf({ role, organisation })))],
+/** SQL: alert `a` is open, or was taken on, said again or due lately. */
+const isInHand = (now: string): string =>
+  `(a.state = 'open' OR a.state = 'acknowledged' AND greatest(a.acknowledged_at, a.still_at, a.due_at) >= ${now}::timestamptz - interval '${IN_HAND_DAYS} days')`;
+
+/** Cases of which they have an alert in hand, or of which something waits to be sent to them. */
+export async function casesToldTo(tx: Tx, organisations: readonly string[], now: Date): Promise<string[]> {
+  const rows = await tx.query<{ caseRef: string | null }[]>(
+    `SELECT a.case_ref AS "caseRef" FROM alert_audience x JOIN alert a USING (alert_id) WHERE x.tag = ANY ($1) AND ${isInHand('$3')}
+     UNION SELECT (item ->> 'caseRef')::uuid FROM delivery d LEFT JOIN subscription s USING (subscription_id), ${NOTICES} item
+      WHERE d.state IN ('pending', 'collected') AND (s.organisation = ANY ($2)
+         OR EXISTS (SELECT FROM jsonb_to_recordset(d.called_as) AS c (organisation text) WHERE c.organisation = ANY ($2)))`,
+    [organisations.flatMap((organisation) => PARTNER_DUTIES.map((role) => tagOf({ role, organisation }))), organisations, now],
   );
-  return rows.map(({ caseRef }) => caseRef);
+  return rows.flatMap(({ caseRef }) => caseRef ?? []);
 }
+
+/** A reason of AL-15: what the partner would have been told to delete, the officer has to tell it. */
+export const PARTNER_UNTOLD = 'partner-untold';
 
 const inTheirPlace = ({ authority = null }: AttentionRaised) => [
   ...(authority === null ? [] : [{ role: 'officer', organisation: authority }]),
@@ -75,7 +88,8 @@ export async function withoutBarred(tx: Tx, raised: readonly AttentionRaised[]):
     const others = each.audience.filter(({ role, organisation = '' }) => !(PARTNER_DUTIES.includes(role) && barred.includes(organisation)));
     if (others.length === each.audience.length) return each;
     const audience = others.some(({ role }) => PARTNER_DUTIES.includes(role)) ? others : others.filter(({ role }) => role !== LIAISON);
-    return Object.assign(new AttentionRaised(), each, { audience: audience.length === 0 ? inTheirPlace(each) : audience });
+    const reasons = each.code === 'AL-15' ? [...new Set([...each.reasons, PARTNER_UNTOLD])] : each.reasons;
+    return Object.assign(new AttentionRaised(), each, { reasons, audience: audience.length === 0 ? inTheirPlace(each) : audience });
   });
 }
 
@@ -86,7 +100,7 @@ export async function withoutBarred(tx: Tx, raised: readonly AttentionRaised[]):
  */
 type BarredAlert = LeftAlert & { readonly isSeenTo: boolean };
 
-/** Closes what is addressed to a partner that is kept from its case. */
+/** Closes what is addressed to a partner that is kept from its case. One that is kept from all does not bring back the alarms of years. */
 export async function closeOfBarred(tx: Tx, caseRefs: readonly string[], now: Date): Promise<BarredAlert[]> {
   const [closed] = await tx.query<[BarredAlert[], number]>(
     `WITH locked AS (
@@ -96,7 +110,7 @@ export async function closeOfBarred(tx: Tx, caseRefs: readonly string[], now: Da
          FROM ${KEPT_FROM} b JOIN alert a USING (case_ref)
         WHERE a.state <> 'closed'
           AND EXISTS (SELECT FROM jsonb_to_recordset(a.audience) AS e (role text, organisation text)
-                       WHERE e.role = ANY ($2) AND e.organisation = ANY (b.organisations))
+                       WHERE e.role = ANY ($2) AND e.organisation = ANY (CASE WHEN ${isInHand('$4')} THEN b.organisations ELSE b.barred END))
         ORDER BY a.dedupe_key FOR UPDATE OF a)
      UPDATE alert a SET state = 'closed', closed_at = $4, version = a.version + 1 FROM locked l WHERE a.alert_id = l.alert_id
      RETURNING ${COLUMNS}, a.dedupe_key AS "dedupeKey", a.authority, coalesce(a.still_at, a.raised_at) AS "stillAt", l.is_seen_to AS "isSeenTo",
@@ -132,7 +146,7 @@ export async function dropWaiting(tx: Tx, caseRefs: readonly string[]): Promise<
       WHERE d.state IN ('pending', 'collected') AND lower(d.content ->> 'caseRef') = b.case_ref::text
         AND (EXISTS (SELECT FROM subscription s WHERE s.subscription_id = d.subscription_id AND s.organisation = ANY (b.organisations) AND s.roles && $2)
           OR d.subscription_id IS NULL AND EXISTS (
-            SELECT FROM (SELECT role, organisation FROM duty_contact WHERE address = d.address
+            SELECT FROM (SELECT role, organisation FROM duty_contact WHERE d.called_as IS NULL AND address = d.address
                          UNION ALL SELECT * FROM jsonb_to_recordset(d.called_as) AS n (role text, organisation text)) c
              WHERE c.organisation = ANY (b.organisations) AND c.role = ANY ($2)))`,
     [caseRefs, PARTNER_DUTIES],

@@ -33,7 +33,7 @@ export class BarService {
   /** A partner that is suspended, or has a conflict of interest, is kept from every case until it is back. */
   async hearOfPartners(tx: Tx, messages: readonly PartnerKeptAway[]): Promise<void> {
     const out = await notePartnersOut(tx, messages);
-    if (out.length > 0) await this.keepFrom(tx, await casesToldTo(tx, out));
+    if (out.length > 0) await this.keepFrom(tx, await casesToldTo(tx, out, this.clock.now()));
   }
 
   private async keepFrom(tx: Tx, caseRefs: readonly string[]): Promise<void> {

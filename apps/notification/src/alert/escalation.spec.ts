@@ -65,6 +65,7 @@ test('a lawyer is told of cases that this account was invited to, not of those o
 });
 
 test('AL-16 is not ended by an officer, whose record it contradicts', () => {
-  const isTold = (role: string) => isOnlyTold({ userId: 'u', organisation: 'north', roles: [role] }, { code: 'AL-16', authority: 'north' });
+  const isTold = (role: string) =>
+    isOnlyTold({ userId: 'u', organisation: 'north', roles: [role] }, { code: 'AL-16', audience: [], authority: 'north' });
   expect(['officer', 'monitor', 'operator'].map(isTold)).toEqual([true, false, false]);
 });

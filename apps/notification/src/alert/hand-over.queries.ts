@@ -3,12 +3,10 @@ import type { Tx } from '@safeguard/persistence';
 import { COLUMNS, COURSE } from './alert.queries.js';
 import type { AlertRow } from './alert.queries.js';
 import type { Course } from './gone-up.js';
+import { LASTING } from './lasting.js';
 
 /** Roles that see to a case for as long as their authority has it. */
 export const OF_THE_CASE: readonly string[] = ['officer', 'senior-officer', 'identifier'];
-
-/** A crisis on the way, support that is lost, somebody who did not arrive or is in danger, a message that lies unread: not over by being taken on. */
-export const LASTING: readonly AlertCode[] = ['AL-08', 'AL-10', 'AL-17', 'AL-19', 'AL-33'];
 
 /** What was disclosed or opened while an authority had the case is for it to answer, and for its supervisory authority to hear. */
 const STAYING: readonly AlertCode[] = ['AL-14', 'AL-30'];

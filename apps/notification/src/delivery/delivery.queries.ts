@@ -18,7 +18,7 @@ export interface DeliveryWrite {
   readonly channel: PushChannel;
   readonly lane: string;
   readonly address: string;
-  /** Of a contact on duty, for whom the address was named then: it may be replaced before this has left. */
+  /** Of a contact on duty, for whom of the audience the address was named then: it may be replaced before this has left. */
   readonly calledAs?: readonly { readonly role: string; readonly organisation: string }[];
   readonly language: Language;
   readonly timeZone: string;

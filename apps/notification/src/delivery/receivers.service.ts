@@ -71,8 +71,12 @@ export class Receivers {
   }
 
   /** An address counted as somebody who is told, and was none. Where there was no other the alert goes up; where it has, operators hear. */
-  async givenUp(tx: Tx, content: Content, at: Date): Promise<void> {
-    for (const { kind, alertId } of alertsIn(content)) {
+  givenUp(tx: Tx, content: Content, at: Date): Promise<void> {
+    return this.passOn(tx, alertsIn(content), at);
+  }
+
+  async passOn(tx: Tx, unsent: readonly { readonly kind: string; readonly alertId: string }[], at: Date): Promise<void> {
+    for (const { kind, alertId } of unsent) {
       // Two that are given up side by side would each count on the other.
       await lockName(tx, `given-up:${alertId}`);
       if (kind === 'raised') await passOnUntold(tx, alertId, stillHereOn(at), at);

@@ -15,10 +15,9 @@ const TELLS = `d.state NOT IN ('failed', 'cancelled') AND (d.state = 'sent' OR N
   AND (d.state = 'sent' OR NOT EXISTS (SELECT FROM webhook w WHERE w.webhook_id = d.webhook_id AND w.state = 'disabled'))
   AND NOT EXISTS (SELECT FROM subscription s JOIN account_presence p USING (user_id, organisation)
     WHERE s.subscription_id = d.subscription_id AND p.seen_on < $3::date)
-  AND (d.called_as IS NULL OR EXISTS (SELECT FROM jsonb_to_recordset(d.called_as) AS c (organisation text) WHERE ${lastHereOf('c.organisation')} >= $3::date))
-  AND NOT coalesce(($2::jsonb -> a.code) @> coalesce(
-    (SELECT to_jsonb(s.roles) FROM subscription s WHERE s.subscription_id = d.subscription_id),
-    (SELECT jsonb_agg(c.role) FROM jsonb_to_recordset(d.called_as) AS c (role text))), false)`;
+  AND (d.called_as IS NULL OR EXISTS (SELECT FROM jsonb_to_recordset(d.called_as) AS c (role text, organisation text)
+    WHERE ${lastHereOf('c.organisation')} >= $3::date AND (($2::jsonb -> a.code) @> to_jsonb(c.role)) IS NOT TRUE))
+  AND NOT EXISTS (SELECT FROM subscription s WHERE s.subscription_id = d.subscription_id AND ($2::jsonb -> a.code) @> to_jsonb(s.roles))`;
 
 /** An alert that reached none of those who were to be told goes up at once, not when its time is over. */
 export async function passOnUntold(tx: Tx, alertId: string, hereOn: string, at: Date): Promise<void> {

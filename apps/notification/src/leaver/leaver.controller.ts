@@ -12,9 +12,9 @@ import { LeaverService } from './leaver.service.js';
 export class LeaverController {
   constructor(private readonly leavers: LeaverService) {}
 
-  /** Colleagues whom the caller answers for and who are sent alerts, or have a webhook or a calendar. */
+  /** Colleagues whom the caller answers for and who were here within five weeks, are sent alerts, or have a webhook or a calendar. */
   @Get('subscribers')
-  @Allows('subscriber.remove')
+  @Allows('subscriber.list')
   @ApiOkResponse({ type: SubscriberList })
   list(@CurrentCaller() caller: Caller): Promise<SubscriberList> {
     return this.leavers.list(caller);

@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { accountMark } from '@safeguard/contracts';
 import type { AttentionRaised } from '@safeguard/contracts';
-import { mayName } from '@safeguard/identity';
+import { isAllowed, mayName } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Outbox } from '@safeguard/messaging';
 import { asSystem, recordAudit, Transactions } from '@safeguard/persistence';
@@ -10,6 +10,7 @@ import { Clock, newId, Problem } from '@safeguard/platform';
 import { asReasons } from '../alert/alert-messages.js';
 import { DeliveryLog } from '../delivery/delivery-log.service.js';
 import { DeliveryService } from '../delivery/delivery.service.js';
+import { Receivers } from '../delivery/receivers.service.js';
 import { stillHereOn } from '../presence/presence.service.js';
 import { silenceAlert } from '../presence/silence-alert.js';
 import { OF_NO_CASE } from '../text/notice.js';
@@ -24,12 +25,13 @@ export class LeaverService {
     private readonly transactions: Transactions,
     private readonly deliveries: DeliveryService,
     private readonly log: DeliveryLog,
+    private readonly receivers: Receivers,
     private readonly outbox: Outbox,
     private readonly clock: Clock,
   ) {}
 
   async list(caller: Caller): Promise<SubscriberList> {
-    const led = await this.transactions.run(caller, (tx) => ledBy(tx, caller));
+    const led = await this.transactions.run(caller, (tx) => ledBy(tx, caller, this.clock.now()));
     return {
       items: led.map(({ userId, mailboxes }) => ({
         account: accountMark({ userId }),
@@ -43,13 +45,15 @@ export class LeaverService {
   remove(caller: Caller, account: string): Promise<void> {
     return this.transactions.answer(caller, async (tx) => {
       const [{ organisation }, at] = [caller, this.clock.now()];
-      const leaver = (await ledBy(tx, caller)).find((each) => accountMark(each) === account);
+      const leaver = (await ledBy(tx, caller, at)).find((each) => accountMark(each) === account);
       if (leaver === undefined) throw new Problem('not-found', 404, 'You answer for no such subscriber.');
       const { userId, roles, mailboxes } = leaver;
       // Whoever had no mailbox, and has not left after all, finds it among their alerts.
-      const besides = roles.map((role) => ({ role, organisation }));
+      const besides = [...roles.map((role) => ({ role, organisation })), ...asRemover(caller)];
       await asSystem(tx, async () => {
-        for (const webhookId of await removeSubscriber(tx, userId, organisation, at)) await this.log.endFailure(tx, webhookId);
+        const { webhookIds, unsent } = await removeSubscriber(tx, userId, organisation, at);
+        for (const webhookId of webhookIds) await this.log.endFailure(tx, webhookId);
+        await this.receivers.passOn(tx, unsent, at);
         await this.tell(tx, mailboxes, silenceAlert({ id: newId(), organisation, reasons: ['subscriber-removed', account], besides }, at));
       });
       await recordAudit(tx, { action: 'subscriber.remove', caller, subject: organisation, detail: { userId, account, roles } }, at);
@@ -64,7 +68,11 @@ export class LeaverService {
       if (removed.length === 0) throw new Problem('not-found', 404, 'It has no contacts, or somebody of it signed in within five weeks.');
       const reasons = ['contacts-removed', ...asReasons(organisation)];
       await asSystem(tx, () =>
-        this.tell(tx, removed, silenceAlert({ id: newId(), organisation, reasons, besides: [{ role: 'monitor' }] }, at)),
+        this.tell(
+          tx,
+          removed,
+          silenceAlert({ id: newId(), organisation, reasons, besides: [{ role: 'monitor' }, ...asRemover(caller)] }, at),
+        ),
       );
       await recordAudit(tx, { action: 'duty.remove', caller, subject: organisation, detail: { contacts: removed.length } }, at);
     });
@@ -78,8 +86,13 @@ export class LeaverService {
   }
 }
 
+const leadingRoles = ({ roles }: Caller) => roles.filter((role) => isAllowed([role], 'subscriber.remove'));
+
+/** Whom AL-34 names by account cannot end it (`isOnlyTold`). In the audience, which a group of many keeps, unlike reasons. */
+const asRemover = (caller: Caller) => leadingRoles(caller).map((role) => ({ role, account: accountMark(caller) }));
+
 /** In every role that they hold: a monitor or a guardian inside an authority is not its senior officer's. */
-async function ledBy(tx: Tx, caller: Caller): Promise<Subscriber[]> {
-  const all = await asSystem(tx, () => subscribersOf(tx, caller.organisation));
-  return all.filter(({ userId, roles }) => userId !== caller.userId && roles.every((role) => mayName(caller.roles, role)));
+async function ledBy(tx: Tx, caller: Caller, at: Date): Promise<Subscriber[]> {
+  const all = await asSystem(tx, () => subscribersOf(tx, caller.organisation, stillHereOn(at)));
+  return all.filter(({ userId, roles }) => userId !== caller.userId && roles.every((role) => mayName(leadingRoles(caller), role)));
 }

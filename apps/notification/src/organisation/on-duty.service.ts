@@ -46,13 +46,12 @@ export class DutyRoster {
 
   /** Those in this place of the order for any of the audience. */
   at(audience: readonly AudienceEntry[], position: number): Contact[] {
-    return this.among(audience)
-      .filter((contact) => contact.position === position)
-      .map((contact) => contactOf(contact, this.contacts));
+    const named = this.among(audience);
+    return named.filter((contact) => contact.position === position).map((contact) => contactOf(contact, named));
   }
 
   all(audience: readonly AudienceEntry[]): Contact[] {
-    return this.among(audience).map((contact) => contactOf(contact, this.contacts));
+    return this.among(audience).map((contact, _, named) => contactOf(contact, named));
   }
 
   private among(audience: readonly AudienceEntry[]): DutyContact[] {
@@ -64,7 +63,7 @@ export class DutyRoster {
   }
 }
 
-/** Known by the address, so that somebody who is named twice is told once. */
+/** Known by the address, so that somebody who is named twice is told once. `all`: of the audience alone, since anybody can name any address. */
 const contactOf = ({ channel, address, language, timeZone }: DutyContact, all: readonly DutyContact[]): Contact => ({
   recipient: `${channel}:${address}`,
   channel,

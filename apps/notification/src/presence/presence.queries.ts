@@ -1,5 +1,6 @@
 import { INVITED_AS } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
+import { staysOn } from './somebody-here.js';
 
 interface AccountPresence {
   readonly userId: string;
@@ -32,7 +33,7 @@ export type Reader = Pick<AccountPresence, 'userId' | 'organisation' | 'roles'>;
 export function readersSince(tx: Tx, day: string): Promise<Reader[]> {
   return tx.query<Reader[]>(
     `SELECT DISTINCT ON (organisation, roles, CASE WHEN roles && $2 THEN user_id END) user_id AS "userId", organisation, roles
-     FROM account_presence WHERE seen_on >= $1 AND isfinite(seen_on)`,
+     FROM account_presence p WHERE seen_on >= $1 AND ${staysOn('p')}`,
     [day, INVITED_AS],
   );
 }

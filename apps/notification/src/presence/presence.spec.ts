@@ -1,6 +1,7 @@
 import request from 'supertest';
 import { SYSTEM, Transactions } from '@safeguard/persistence';
 import { attention, NotificationHarness } from '../../test/harness.js';
+import { DigestService } from '../delivery/digest.service.js';
 import { Presence } from './presence.service.js';
 
 let service: NotificationHarness;
@@ -147,7 +148,7 @@ test('her lead ends at once all that somebody who has left is sent: on record, a
   expect(await told()).toBe(true);
   const account = service.markOf('mara');
   const { body } = await service.call('sara.senior', 'get', '/api/subscriptions/subscribers');
-  expect(body.items).toMatchObject([{ account, addresses: ['mara@home.example'] }]);
+  expect(body.items).toContainEqual(expect.objectContaining({ account, addresses: ['mara@home.example'] }));
   expect(await remove('sara.senior', 'mara')).toBe(204);
   await service.due();
   expect(textOf('AL-34')).toContain('Somebody else has ended the alerts');
@@ -159,13 +160,14 @@ test('her lead ends at once all that somebody who has left is sent: on record, a
 
 test.each([
   ['officer', 'authority-north', ['officer'], 403],
+  ['analyst', 'authority-north', ['analyst'], 403],
   ['senior-officer', 'authority-south', ['officer'], 404],
-  ['senior-officer', 'authority-north', ['officer', 'monitor'], 404],
+  ['monitor', 'authority-north', ['monitor', 'dpo'], 404],
   ['senior-officer', 'authority-north', ['guardian'], 404],
   ['operator', 'authority-north', ['monitor'], 404],
   ['monitor', 'authority-north', ['monitor'], 204],
 ])('%s of %s who would silence %j of authority-north gets %i', async (role, organisation, roles, status) => {
-  await service.call({ ...MARA, sub: 'tess', roles }, 'post', '/api/subscriptions', { channel: 'email', address: 'tess@north.example' });
+  expect((await service.call({ ...MARA, sub: 'tess', roles }, 'get', '/api/alerts')).status).toBe(200);
   expect(await remove({ sub: 'lead', organisation, roles: [role] }, 'tess')).toBe(status);
   await service.settled();
 });
@@ -203,11 +205,53 @@ test.each<[string, (sub: string) => unknown]>([
     await service.due();
     return alerts('olga.officer', 'AL-02,AL-17,AL-19&state=open');
   };
-  await service.call(leaver, 'post', '/api/subscriptions/calendar');
   await takeOn('AL-17');
   service.clock.advance({ days: 60 });
   for (const code of ['AL-02', 'AL-19'] as const) await takeOn(code);
   expect(await open()).toEqual([]);
   await leave(sub);
   expect(await open()).toMatchObject([{ code: 'AL-19' }]);
+});
+
+test.each([1, 21])('whoever removes %i colleagues cannot end the word of it, and they count as here no more', async (count) => {
+  const organisation = `authority-of-${count}`;
+  const lead = { sub: `lead-${count}`, organisation, roles: ['senior-officer'] };
+  for (let each = 0; each < count; each += 1) {
+    await service.call({ ...MARA, sub: `${each}-of-${count}`, organisation }, 'get', '/api/alerts');
+    expect(await remove(lead, `${each}-of-${count}`)).toBe(204);
+  }
+  const said = await alerts(lead, 'AL-34');
+  expect(said).toMatchObject([{ count }]);
+  const takeOn = async (user: User) => (await service.call(user, 'post', `/api/alerts/${said[0]!.alertId}/acknowledgement`)).body.state;
+  expect([await takeOn(lead), await takeOn('otto.operator')]).toEqual(['open', 'acknowledged']);
+  expect((await service.call(lead, 'get', '/api/subscriptions/subscribers')).body.items).toEqual([]);
+  await service.send(attention({ code: 'AL-17', severity: 'critical', audience: [{ role: 'officer', organisation }] }));
+  expect(await service.rows(`SELECT FROM alert WHERE code = 'AL-17' AND acknowledge_by = raised_at`)).toHaveLength(1);
+});
+
+test.each([false, true])('what waited for a removed person alone goes up at once; in a digest: %s', async (isDigested) => {
+  await service.call(MARA, 'post', '/api/subscriptions', { channel: 'email', address: 'mara@home.example', digest: 'hourly' });
+  await service.send(attention({ ...OFFICERS, code: 'AL-09', severity: 'warning' }));
+  service.mail.refusing = 451;
+  service.clock.advance({ hours: 1 });
+  if (isDigested) await service.app.get(DigestService).collectDue();
+  await remove('sara.senior', 'mara');
+  expect(await alerts('olga.officer', 'AL-09')).toMatchObject([{ acknowledgeBy: service.clock.now().toISOString() }]);
+});
+
+test('the contact of an organisation that is gone does not count as reached because others name the same address', async () => {
+  const contacts = [{ channel: 'email', address: 'night@shared.example' }];
+  const name = (user: User, role: string) => service.call(user, 'post', '/api/subscriptions/duty', { role, contacts });
+  await name({ sub: 'gil', organisation: 'gone-monitors', roles: ['monitor'] }, 'monitor');
+  service.clock.advance({ days: 40 });
+  await name('carla.coordinator', PARTNER.role);
+  await name('sara.senior', 'officer');
+  await service.call('mona.monitor', 'post', '/api/subscriptions', { channel: 'email', address: 'mona@ombud.example' });
+  await service.send(attention({ code: 'AL-19', severity: 'critical', audience: [{ role: 'monitor' }, PARTNER] }));
+  await service.rows(`UPDATE delivery SET state = 'sent', sent_at = created_at, attempt_at = NULL WHERE called_as IS NOT NULL`);
+  service.mail.refusing = 550;
+  await service.due();
+  await service.due();
+  await service.settled();
+  expect(await service.rows(`SELECT escalations FROM alert WHERE code = 'AL-19'`)).toEqual([{ escalations: 1 }]);
 });
