@@ -32,7 +32,7 @@ import {
   silenceToMakeUp,
 } from './follow-up.queries.js';
 import type { FollowUpRow } from './follow-up.queries.js';
-import { outOfTurn, reachedAtOf } from './report-turn.js';
+import { outOfTurn, reachedAtOf } from './report-turn.service.js';
 
 const DUE_BATCH = 100;
 const PAGE = 50;
