@@ -26,10 +26,20 @@ const ONCE_A_PAIR: readonly Change[] = [
 /** A new version has every linked file judged anew, although nothing of that reads an order. The row is still locked and written. */
 const NO_NEW_VERSION: Change = ['SET guard_version = p.guard_version + 1, next_change_at', 'SET next_change_at'];
 
+/** No index is asked for the answer of a volatile function: it was called again for every return there is. */
+const PARENT_BY_INDEX: Change = [
+  'JOIN public.planned_return o ON o.case_ref = public.named_parent(p.return_id)',
+  'CROSS JOIN LATERAL public.named_parent(p.return_id) named (case_ref) JOIN public.planned_return o ON o.case_ref = named.case_ref',
+];
+
+/** They merged the one decision of a case with all retractions up to its id, and new ids are the highest. */
+const STANDINGS = ['case_standing', 'supported_standing'];
+
 const CHANGES = Object.entries({
   hold_for_earlier_files: [BY_EACH_INDEX],
   unnamed_files: ONCE_A_PAIR,
   touch_returns_of_order: [NO_NEW_VERSION],
+  partings_of: [PARENT_BY_INDEX],
 });
 
 /** Among 20,000 returns a registration read all open ones and all links, and each look at a signature every act. */
@@ -39,9 +49,11 @@ export class FewRows1781000000900 implements MigrationInterface {
   async up(db: QueryRunner): Promise<void> {
     for (const [name, changes] of CHANGES) await db.query(changed(name, changes));
     await db.query(expecting(10));
+    for (const name of STANDINGS) await db.query(`ALTER FUNCTION ${name} SET enable_mergejoin = off`);
   }
 
   async down(db: QueryRunner): Promise<void> {
+    for (const name of STANDINGS) await db.query(`ALTER FUNCTION ${name} RESET enable_mergejoin`);
     await db.query(expecting(1000));
     for (const [name, changes] of CHANGES) await db.query(changed(name, undone(changes)));
   }

@@ -50,7 +50,7 @@ test('a case stands the same whether a partner asks or anybody else: whoever cha
   const client = new pg.Client({ connectionString: database.ownerUrl });
   await client.connect();
   const { rows } = await client.query<{ source: string }>(
-    `SELECT prosrc AS source FROM pg_proc WHERE proname IN ('case_standing', 'supported_standing')`,
+    `SELECT prosrc AS source FROM pg_proc WHERE proname IN ('case_standing', 'supported_standing') AND 'enable_mergejoin=off' = ANY (proconfig)`,
   );
   await client.end();
   const [one, other] = rows.map(({ source }) => source.slice(source.lastIndexOf('RETURN QUERY')));

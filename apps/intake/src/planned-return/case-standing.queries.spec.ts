@@ -72,3 +72,16 @@ test('what one file has left out of another is asked once for each pair of a bat
   await outside.query('ROLLBACK');
   expect(rows).toEqual([{ calls: ids.length }]);
 });
+
+test('a child’s parent is not looked for among all returns', async () => {
+  const file = await givenCase(await connections.open('intake_acts'), await connections.open('intake_projections'));
+  const pages = async (): Promise<number> => {
+    const client = await connections.open('owner');
+    return pagesReadBy(client, () => client.query('SELECT FROM partings_of($1)', [[file.returnId]]));
+  };
+  const alone = await pages();
+  const outside = await connections.open('super');
+  await outside.query(`INSERT INTO planned_return (return_id, case_ref, organisation, revision, state, state_as_of, state_since, registered_at)
+    SELECT ${ID}, ${ID}, 'authority-south', 0, 'draft', now(), now(), now() FROM ${OTHERS}; ANALYZE planned_return`);
+  expect((await pages()) - alone).toBeLessThan(40);
+});
