@@ -1058,16 +1058,17 @@ describe('follow-ups', () => {
       expect((await report(week)).status).toBe(201);
     });
 
-    test('ends the silence of months ago that was typed up only today', async () => {
+    test('leaves the last visit open until she is reached after every silence on record', async () => {
       const caseRef = await arrived();
       const ids = (await followUps(caseRef)).map(({ id }) => id);
       service.clock.set('2028-03-25T09:00:00.000Z');
       for (const id of ids.slice(0, 3)) await report(id, silence);
-      await report(ids[3]!, { happenedAt: '2028-03-24T09:00:00Z' });
+      expect((await report(ids[3]!, { happenedAt: '2028-03-24T09:00:00Z' })).body.errors).toMatchObject(refusal('contact-too-old'));
+      await report(ids[3]!, { happenedAt: '2028-03-25T09:00:00Z' });
       expect(await Promise.all((await twoMissed(caseRef)).map(isCleared))).toEqual([true, true]);
     });
 
-    test('ends no later silence by the last visit on the list', async () => {
+    test('of danger ends no later silence by the last visit on the list', async () => {
       const caseRef = await arrived();
       const ids = (await followUps(caseRef)).map(({ id }) => id);
       await report(ids[0]!);
@@ -1076,7 +1077,7 @@ describe('follow-ups', () => {
       await report(ids[3]!, silence);
       service.clock.advance({ days: 91 });
       const alarms = await twoMissed(caseRef);
-      expect((await report(ids[2]!, { happenedAt: '2027-09-23T09:00:00Z' })).status).toBe(201);
+      expect((await report(ids[2]!, { safety: 'threatened', happenedAt: '2027-09-24T09:00:00Z' })).status).toBe(201);
       expect(await Promise.all(alarms.map(isCleared))).toEqual([true, false]);
     });
 

@@ -118,6 +118,15 @@ export async function silenceToMakeUp(tx: Tx, followUpId: string): Promise<Date 
   return rows[0]?.since ?? null;
 }
 
+/** When it was last reported that nobody reached her, at whichever visit. */
+export async function lastSilence(tx: Tx, caseRef: string): Promise<Date | null> {
+  const [{ at }] = await tx.query<[{ at: Date | null }]>(
+    'SELECT max(reported_at) AS at FROM follow_up WHERE case_ref = $1 AND not_reached',
+    [caseRef],
+  );
+  return at;
+}
+
 /** A later visit of the plan than `f` is reported or overdue. */
 const IS_OVERTAKEN = `EXISTS (SELECT FROM follow_up l WHERE l.case_ref = f.case_ref AND l.position > 0 AND l.due_at > f.due_at
   AND l.state IN ('recorded', 'overdue'))`;
@@ -148,7 +157,7 @@ export async function isLaterOneListed(tx: Tx, { caseRef, position }: FollowUpRo
 export async function missedOnes(tx: Tx, caseRef: string, dueBy: Date | null, reachedAt: Date): Promise<string[]> {
   const rows = await tx.query<{ id: string }[]>(
     `SELECT follow_up_id AS id FROM follow_up WHERE case_ref = $1 AND (state = 'overdue' OR not_reached) AND due_at <= $2
-       AND CASE WHEN state = 'overdue' THEN due_at ELSE ${turnOf('follow_up')} END <= $3 ORDER BY position`,
+       AND coalesce(reported_at, due_at) <= $3 ORDER BY position`,
     [caseRef, dueBy ?? 'infinity', reachedAt],
   );
   return rows.map(({ id }) => id);

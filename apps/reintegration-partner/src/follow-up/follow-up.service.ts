@@ -29,10 +29,9 @@ import {
   openFollowUps,
   readFollowUp,
   recordReport,
-  silenceToMakeUp,
 } from './follow-up.queries.js';
 import type { FollowUpRow } from './follow-up.queries.js';
-import { outOfTurn, reachedAtOf } from './report-turn.service.js';
+import { outOfTurn, reachedAtOf, silencesAt } from './report-turn.service.js';
 
 const DUE_BATCH = 100;
 const PAGE = 50;
@@ -104,14 +103,14 @@ export class FollowUpService {
       if (!isAnyLeft && tellsOfDanger(dto)) return this.asConcern(tx, caller, { caseRef, followUpId, partnerId }, dto);
       // Danger and a no are always heard.
       const isUrgent = isAnyLeft && (tellsOfDanger(dto) || dto.wish === 'stop');
-      const silentSince = planned.state === 'recorded' ? await asSystem(tx, () => silenceToMakeUp(tx, followUpId)) : null;
-      const refusal = outOfTurn(planned, dto, silentSince, at);
+      const silences = await asSystem(tx, () => silencesAt(tx, planned, at));
+      const refusal = outOfTurn(planned, dto, silences, at);
       if (refusal !== null && !isUrgent) throw refusal;
       checkTold(caller, planned, dto);
       const reachedAt = reachedAtOf(dto, at);
       // Found after all, it counts for its month: without the twelfth, follow-up is never complete.
       const followUp =
-        refusal === null && silentSince === null
+        refusal === null && silences.own === null
           ? planned
           : await asSystem(tx, () => extraBeside(tx, planned, refusal === null ? planned.month : 0, dto, reachedAt));
       const { told, ...report } = dto;

@@ -1,8 +1,10 @@
+import type { Tx } from '@safeguard/persistence';
 import { FieldProblems, Problem } from '@safeguard/platform';
 import { isInFuture } from '../arrival/report-hour.js';
 import { reportableFrom } from './due-dates.js';
 import { wasNotReached } from './follow-up-findings.js';
 import type { FollowUpReportDto } from './follow-up.dto.js';
+import { isLaterOneListed, lastSilence, silenceToMakeUp } from './follow-up.queries.js';
 import type { FollowUpRow } from './follow-up.queries.js';
 
 /** An hour is typed to the minute. */
@@ -14,12 +16,25 @@ export function reachedAtOf(dto: FollowUpReportDto, now: Date): Date {
   return new Date(Math.min(Date.parse(dto.happenedAt) + MINUTE_MS, now.getTime()));
 }
 
-/**
- * Why a report does not count for this visit; null: it does. `silentSince`: when it was reported that nobody was reached at it, which
- * finding her afterwards makes up for.
- */
-export function outOfTurn(followUp: FollowUpRow, dto: FollowUpReportDto, silentSince: Date | null, now: Date): Error | null {
-  if (silentSince !== null && !wasNotReached(dto)) return misdated(dto, silentSince, now);
+/** Since when it is on record that nobody reached her; null: it is not. */
+interface Silences {
+  /** At this visit, which finding her afterwards makes up for. */
+  readonly own: Date | null;
+  /** At any, where this visit is the last on which it can be said that she was found: older news must not use it up. */
+  readonly last: Date | null;
+}
+
+/** As the system: a partner does not see the visits of the one before it. */
+export async function silencesAt(tx: Tx, followUp: FollowUpRow, now: Date): Promise<Silences> {
+  return {
+    own: followUp.state === 'recorded' ? await silenceToMakeUp(tx, followUp.followUpId) : null,
+    last: (await isLaterOneListed(tx, followUp, now)) ? null : await lastSilence(tx, followUp.caseRef),
+  };
+}
+
+/** Why a report does not count for this visit; null: it does. */
+export function outOfTurn(followUp: FollowUpRow, dto: FollowUpReportDto, { own, last }: Silences, now: Date): Error | null {
+  if (own !== null && !wasNotReached(dto)) return misdated(dto, last ?? own, now);
   const { caseRef, partnerId, state } = followUp;
   const unheard = `This report has alerted nobody: tell of danger with POST /api/returns/${caseRef}/concern.`;
   const about = { caseRef, partnerId };
@@ -27,7 +42,7 @@ export function outOfTurn(followUp: FollowUpRow, dto: FollowUpReportDto, silentS
   if (state === 'stopped') return new Problem('monitoring-stopped', 409, `No more visits are made to this person. ${unheard}`, about);
   const from = reportableFrom(followUp);
   if (now < from) return new Problem('not-yet-due', 409, 'It is too early for this follow-up.', { reportableFrom: from.toISOString() });
-  return misdated(dto, from, now);
+  return misdated(dto, last !== null && last > from ? last : from, now);
 }
 
 function misdated(dto: FollowUpReportDto, from: Date, now: Date): FieldProblems | null {
