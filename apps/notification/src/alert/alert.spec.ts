@@ -697,8 +697,8 @@ describe('8.4 a partner that is kept from a case', () => {
 
   test('is to be told by the officer what to delete, also after an erasure; no other partner learns that', async () => {
     const [caseRef, reasons] = [newId(), ['handover-over']];
-    const toBoth = [...audience, { ...toPartner, organisation: 'ngo-harbour' }];
-    await service.sendInOrder(out(true, 11), about(caseRef, { code: 'AL-15', reasons, audience: toBoth }));
+    const toBoth = [toPartner, { ...toPartner, organisation: 'ngo-harbour' }];
+    await service.sendInOrder(out(true, 11), about(caseRef, { code: 'AL-15', authority: 'authority-north', reasons, audience: toBoth }));
     await service.app.get(Transactions).run(SYSTEM, (tx) => tx.query(`SELECT reduce_alerts($1, 'codes')`, [[caseRef]]));
     expect(await alerts('olga.officer')).toMatchObject([{ country: null, reasons: [...reasons, 'partner-untold'] }]);
     expect(await alerts('carla.coordinator')).toMatchObject([{ reasons }]);

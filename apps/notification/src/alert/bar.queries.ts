@@ -65,10 +65,17 @@ export async function casesToldTo(tx: Tx, organisations: readonly string[], now:
 /** A reason of AL-15: what the partner would have been told to delete, the officer has to tell it. */
 export const PARTNER_UNTOLD = 'partner-untold';
 
-const inTheirPlace = ({ authority = null }: AttentionRaised) => [
-  ...(authority === null ? [] : [{ role: 'officer', organisation: authority }]),
-  { role: 'monitor' },
-];
+const officerOf = ({ authority = null }: AttentionRaised) => (authority === null ? [] : [{ role: 'officer', organisation: authority }]);
+const inTheirPlace = (raised: AttentionRaised) => [...officerOf(raised), { role: 'monitor' }];
+
+/** The order to former partners names nobody else. */
+function forTheOfficer(raised: AttentionRaised): AttentionRaised {
+  const { audience, reasons } = raised;
+  return Object.assign(new AttentionRaised(), raised, {
+    reasons: [...new Set([...reasons, PARTNER_UNTOLD])],
+    audience: audience.some(({ role }) => role === 'officer') ? audience : [...audience, ...officerOf(raised)],
+  });
+}
 
 /** Without the partners that are kept from their cases, and liaisons who have none left to speak for; what was for those alone is for the officers of the case and the monitor. */
 export async function withoutBarred(tx: Tx, raised: readonly AttentionRaised[]): Promise<readonly AttentionRaised[]> {
@@ -88,8 +95,8 @@ export async function withoutBarred(tx: Tx, raised: readonly AttentionRaised[]):
     const others = each.audience.filter(({ role, organisation = '' }) => !(PARTNER_DUTIES.includes(role) && barred.includes(organisation)));
     if (others.length === each.audience.length) return each;
     const audience = others.some(({ role }) => PARTNER_DUTIES.includes(role)) ? others : others.filter(({ role }) => role !== LIAISON);
-    const reasons = each.code === 'AL-15' ? [...new Set([...each.reasons, PARTNER_UNTOLD])] : each.reasons;
-    return Object.assign(new AttentionRaised(), each, { reasons, audience: audience.length === 0 ? inTheirPlace(each) : audience });
+    const left = Object.assign(new AttentionRaised(), each, { audience: audience.length === 0 ? inTheirPlace(each) : audience });
+    return each.code === 'AL-15' ? forTheOfficer(left) : left;
   });
 }
 

@@ -8,14 +8,14 @@ const IN_VAIN = JSON.stringify(TOLD_IN_VAIN);
 /**
  * SQL: delivery `d` has arrived or still may, and is not for those alone who cannot end alert `a` ($2): that they know helps nobody.
  * As in `reaches`, nobody reads what waits for a webhook that is switched off, or goes to somebody who was not here since $3.
- * What quiet hours or a digest hold back until the alert's time is over comes too late.
+ * What quiet hours or a digest hold back until the alert's time is over comes too late. Whose subscription is gone may have left.
  */
 const TELLS = `d.state NOT IN ('failed', 'cancelled') AND (d.state = 'sent' OR NOT d.is_unheard)
   AND (d.attempts = 0 AND d.attempt_at > a.acknowledge_by) IS NOT TRUE
   AND (d.state = 'sent' OR NOT EXISTS (SELECT FROM webhook w WHERE w.webhook_id = d.webhook_id AND w.state = 'disabled'))
   AND NOT EXISTS (SELECT FROM subscription s JOIN account_presence p USING (user_id, organisation)
     WHERE s.subscription_id = d.subscription_id AND p.seen_on < $3::date)
-  AND (d.called_as IS NULL OR EXISTS (SELECT FROM jsonb_to_recordset(d.called_as) AS c (role text, organisation text)
+  AND (d.subscription_id IS NOT NULL OR EXISTS (SELECT FROM jsonb_to_recordset(d.called_as) AS c (role text, organisation text)
     WHERE ${lastHereOf('c.organisation')} >= $3::date AND (($2::jsonb -> a.code) @> to_jsonb(c.role)) IS NOT TRUE))
   AND NOT EXISTS (SELECT FROM subscription s WHERE s.subscription_id = d.subscription_id AND ($2::jsonb -> a.code) @> to_jsonb(s.roles))`;
 

@@ -239,6 +239,15 @@ test.each([false, true])('what waited for a removed person alone goes up at once
   expect(await alerts('olga.officer', 'AL-09')).toMatchObject([{ acknowledgeBy: service.clock.now().toISOString() }]);
 });
 
+test('nor does it count that a removed person was sent it at another address', async () => {
+  for (const address of ['mara@home.example', 'mara@north.example'])
+    await service.call(MARA, 'post', '/api/subscriptions', { channel: 'email', address });
+  await service.send(attention({ ...OFFICERS, code: 'AL-09', severity: 'warning' }));
+  await service.rows(`UPDATE delivery SET state = 'sent', sent_at = created_at, attempt_at = NULL WHERE address = 'mara@home.example'`);
+  await remove('sara.senior', 'mara');
+  expect(await alerts('olga.officer', 'AL-09')).toMatchObject([{ acknowledgeBy: service.clock.now().toISOString() }]);
+});
+
 test('the contact of an organisation that is gone does not count as reached because others name the same address', async () => {
   const contacts = [{ channel: 'email', address: 'night@shared.example' }];
   const name = (user: User, role: string) => service.call(user, 'post', '/api/subscriptions/duty', { role, contacts });
