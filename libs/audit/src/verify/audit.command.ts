@@ -83,7 +83,8 @@ async function verify(source: LogSource): Promise<number> {
   const cosignatures = [...cosigned.values()].reduce((sum, { count }) => sum + count, 0);
   const silent = witnesses.filter(({ name }) => !cosigned.has(name));
   for (const [name, last] of cosigned) process.stdout.write(`${name} cosigned up to size ${String(last.size)}\n`);
-  for (const { name } of silent) process.stderr.write(`${name} cosigned none of the checkpoints read: give its own as --kept\n`);
+  for (const { name } of silent)
+    process.stderr.write(`${name} cosigned none of the checkpoints read: give its own as --kept, and leave out --witness\n`);
   process.stdout.write(`${String(kept.length)} kept checkpoints and ${String(cosignatures)} cosignatures checked\n`);
   process.stdout.write(`${String(size)} entries and ${String(checkpoints)} checkpoints read, ${String(findings)} findings\n`);
   if (findings > 0 || checkpoints === 0) return 1;
