@@ -56,9 +56,15 @@ export async function insertDeliveries(
   return new Set(written.filter(({ attempts }) => attempts > 0).map(({ deliveryId }) => deliveryId));
 }
 
+/**
+ * SQL, of deliveries named by id; so that no partial index answers it. Statistics mostly say that nothing waits: the index of what does
+ * then looks cheaper than the key, and a backlog is read whole for each of its deliveries.
+ */
+const STILL_PENDING = `state || '' = 'pending'`;
+
 /** What was taken and not attempted is due again. */
 export async function giveBack(tx: Tx, deliveryIds: readonly string[], at: Date): Promise<void> {
-  await tx.query(`UPDATE delivery SET attempt_at = $2, attempts = attempts - 1 WHERE delivery_id = ANY ($1) AND state = 'pending'`, [
+  await tx.query(`UPDATE delivery SET attempt_at = $2, attempts = attempts - 1 WHERE delivery_id = ANY ($1) AND ${STILL_PENDING}`, [
     deliveryIds,
     at,
   ]);
@@ -121,7 +127,7 @@ export async function takeDeliveries(tx: Tx, lane: string, at: Date, until: Date
 export async function renewLeases(tx: Tx, deliveryIds: readonly string[], until: Date): Promise<void> {
   await tx.query(
     `UPDATE delivery SET attempt_at = $2 WHERE delivery_id = ANY (ARRAY(
-       SELECT delivery_id FROM delivery WHERE delivery_id = ANY ($1) AND state = 'pending' FOR UPDATE SKIP LOCKED))`,
+       SELECT delivery_id FROM delivery WHERE delivery_id = ANY ($1) AND ${STILL_PENDING} FOR UPDATE SKIP LOCKED))`,
     [deliveryIds, until],
   );
 }
@@ -129,7 +135,7 @@ export async function renewLeases(tx: Tx, deliveryIds: readonly string[], until:
 export async function markSent(tx: Tx, deliveryIds: readonly string[], at: Date): Promise<void> {
   await tx.query(
     `UPDATE delivery SET state = 'sent', sent_at = $2, attempt_at = NULL, last_failure = NULL
-     WHERE delivery_id = ANY ($1) AND state = 'pending'`,
+     WHERE delivery_id = ANY ($1) AND ${STILL_PENDING}`,
     [deliveryIds, at],
   );
 }
@@ -138,7 +144,7 @@ export async function markSent(tx: Tx, deliveryIds: readonly string[], at: Date)
 export async function markFailed(tx: Tx, deliveryId: string, failure: string, next: Date | null): Promise<void> {
   await tx.query(
     `UPDATE delivery SET last_failure = $2, attempt_at = $3, state = CASE WHEN $3::timestamptz IS NULL THEN 'failed' ELSE state END
-     WHERE delivery_id = $1 AND state = 'pending'`,
+     WHERE delivery_id = $1 AND ${STILL_PENDING}`,
     [deliveryId, failure, next],
   );
 }

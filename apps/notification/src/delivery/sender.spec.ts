@@ -1,6 +1,8 @@
-import { until } from '@safeguard/testing';
+import type { Tx } from '@safeguard/persistence';
+import { pagesReadBy, until } from '@safeguard/testing';
 import { attention, NotificationHarness } from '../../test/harness.js';
 import { answers, Receiver, takes } from '../../test/receiver.js';
+import { giveBack, markFailed, markSent, renewLeases } from './delivery.queries.js';
 import { Sender } from './sender.service.js';
 
 let service: NotificationHarness;
@@ -43,6 +45,25 @@ test('a receiver that fails is left alone: what was in hand for it waits, and ar
   await service.due();
   expect(new Set(receiver.ids).size).toBe(200);
   expect(await service.rows(`SELECT FROM delivery WHERE state <> 'sent'`)).toEqual([]);
+});
+
+test('settling a delivery reads no others, also when thousands wait that statistics know nothing of', async () => {
+  const write = (state: string) =>
+    service.rows<{ id: string }>(
+      `INSERT INTO delivery (delivery_id, recipient, occasion, channel, lane, address, language, time_zone, content, state, created_at)
+       SELECT gen_random_uuid(), $1, n, 'email', 'email', repeat('a', 500), 'en', 'UTC', '{}', $1, $2 FROM generate_series(1, 2000) n
+       RETURNING delivery_id AS id`,
+      [state, service.clock.now()],
+    );
+  await write('cancelled');
+  await service.db.query('VACUUM ANALYZE delivery');
+  const [{ id }, at] = [(await write('pending'))[0]!, service.clock.now()];
+  const client = await service.db.connect();
+  const tx = client as unknown as Tx;
+  const pages = [await pagesReadBy(client, () => markFailed(tx, id, 'timeout', at))];
+  for (const settle of [markSent, giveBack, renewLeases]) pages.push(await pagesReadBy(client, () => settle(tx, [id], at)));
+  client.release();
+  expect(pages.filter((read) => read > 60)).toEqual([]);
 });
 
 // The last: nothing is sent after it.
