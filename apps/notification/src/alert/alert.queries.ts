@@ -132,12 +132,13 @@ export function listAlerts(
   const urgent = filter.severities.includes('info') ? '' : `AND x.severity <> 'info'`;
   // In the text and not among the values: each of these has an index of its own, and a plan is kept.
   const listed = filter.byInvitation ? '' : 'AND NOT x.is_in_group';
+  const open = filter.states.every((state) => state === 'open') ? 'AND NOT x.is_settled' : '';
   const among = filter.caseRef === null ? listed : 'AND a.case_ref = $8';
   return tx.query<AlertOfAuthority[]>(
     `SELECT ${COLUMNS}, a.authority FROM (
        SELECT DISTINCT page.alert_id FROM unnest($1::text[]) AS t (tag), LATERAL (
          SELECT x.alert_id FROM alert_audience x JOIN alert a USING (alert_id)
-         WHERE x.tag = t.tag ${urgent} ${among} AND (x.raised_at, x.alert_id) < ($2::timestamptz, $3::uuid)
+         WHERE x.tag = t.tag ${urgent} ${open} ${among} AND (x.raised_at, x.alert_id) < ($2::timestamptz, $3::uuid)
            AND a.state = ANY ($4) AND a.severity = ANY ($5) AND ($6::text[] IS NULL OR a.code = ANY ($6))
            AND ($7::text IS NULL OR a.country = $7)
            AND (a.group_id IS NULL OR $8::uuid IS NOT NULL

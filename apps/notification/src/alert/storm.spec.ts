@@ -1,6 +1,7 @@
 import { AlertAcknowledged, AlertRaised, messageOf, ReturnInvited, SEVERITIES } from '@safeguard/contracts';
 import { SYSTEM, Transactions } from '@safeguard/persistence';
-import { until, untilWaitingForLock } from '@safeguard/testing';
+import type { Tx } from '@safeguard/persistence';
+import { pagesReadBy, until, untilWaitingForLock } from '@safeguard/testing';
 import { attention, cleared, NotificationHarness } from '../../test/harness.js';
 import { listAlerts } from './alert.queries.js';
 import { AlertService } from './alert.service.js';
@@ -73,6 +74,36 @@ test('a list does not read what its groups stand for', async () => {
     const [after] = await tx.query(READ);
     expect(after.rows - before.rows).toBeLessThan(150);
   });
+});
+
+test('a list of what is open does not read what is settled, also from before an upgrade', async () => {
+  await service.db.query(
+    `WITH old AS (INSERT INTO alert (alert_id, dedupe_key, code, severity, reasons, audience, raised_at)
+       SELECT gen_random_uuid(), n, 'AL-08', 'high', '{}', '[]', '2026-01-01' FROM generate_series(1, 2000) n RETURNING *)
+     INSERT INTO alert_audience (tag, raised_at, alert_id, severity)
+     SELECT CASE dedupe_key::int % 2 WHEN 0 THEN 'monitor' ELSE 'operator' END, raised_at, alert_id, severity FROM old;
+     UPDATE alert SET state = 'closed' WHERE dedupe_key::int % 4 = 0`,
+  );
+  await service.upgrade('OpenByIndex');
+  await service.db.query(
+    `UPDATE alert SET state = 'acknowledged', acknowledged_by = 'mona' WHERE dedupe_key::int % 4 = 2 AND dedupe_key <> '2'`,
+  );
+  await service.db.query('VACUUM ANALYZE alert, alert_audience');
+  const client = await service.db.connect();
+  const open = {
+    tags: ['monitor'],
+    states: ['open'],
+    severities: SEVERITIES,
+    codes: null,
+    country: null,
+    caseRef: null,
+    byInvitation: false,
+  };
+  const pages = await pagesReadBy(client, () => listAlerts(client as unknown as Tx, open, null, 50));
+  client.release();
+  expect(pages).toBeLessThan(300);
+  expect(await alerts('mona.monitor', '?state=open')).toHaveLength(1);
+  expect(await alerts('mona.monitor')).toHaveLength(50);
 });
 
 test('an alert whose group was taken on while it was raised is listed by itself', async () => {

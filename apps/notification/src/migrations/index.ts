@@ -31,6 +31,7 @@ import { Unanswered1780400000301 } from './1780400000301-unanswered.js';
 import { JoinedVersion1780800000000 } from './1780800000000-joined-version.js';
 import { PartnersOut1781000600000 } from './1781000600000-partners-out.js';
 import { Leavers1781000600100 } from './1781000600100-leavers.js';
+import { OpenByIndex1781000700000 } from './1781000700000-open-by-index.js';
 
 export const MIGRATIONS: MigrationClass[] = [
   Alerts1764000000001,
@@ -71,4 +72,5 @@ export const MIGRATIONS: MigrationClass[] = [
   ownVoiceMigration('notification'),
   PartnersOut1781000600000,
   Leavers1781000600100,
+  OpenByIndex1781000700000,
 ];
