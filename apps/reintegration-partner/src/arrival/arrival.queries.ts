@@ -104,7 +104,8 @@ export function handOver(tx: Tx, led: readonly Led[]): Promise<HandedOver[]> {
          AS r ("caseRef" uuid, "partnerId" uuid, organisation text, "byLiaison" boolean)),
        changed AS (UPDATE arrival a SET partner_id = r."partnerId", organisation = r.organisation, by_liaison = r."byLiaison"
          FROM r JOIN arrival b ON b.case_ref = r."caseRef"
-         WHERE a.case_ref = r."caseRef" AND a.state <> 'called-off' AND a.partner_id IS DISTINCT FROM r."partnerId"
+         -- Named once more: a record set is taken for a hundred rows, for which reading all arrivals looks cheaper.
+         WHERE a.case_ref = ANY ($2) AND a.case_ref = r."caseRef" AND a.state <> 'called-off' AND a.partner_id IS DISTINCT FROM r."partnerId"
            AND (r."partnerId" IS NOT NULL OR ${MUST_LET_GO}) RETURNING r.*, b.partner_id AS before),
        visits AS (UPDATE follow_up f SET
            partner_id = CASE WHEN f.state = 'recorded' THEN f.partner_id ELSE r."partnerId" END,
@@ -112,7 +113,7 @@ export function handOver(tx: Tx, led: readonly Led[]): Promise<HandedOver[]> {
            by_liaison = f.state <> 'recorded' AND r."byLiaison"
          FROM changed r WHERE f.case_ref = r."caseRef")
      SELECT "caseRef", before AS "from", "partnerId" AS "to" FROM changed`,
-    [JSON.stringify(led)],
+    [JSON.stringify(led), led.map(({ caseRef }) => caseRef)],
   );
 }
 

@@ -65,6 +65,7 @@ import { PromisesInDoubt1780700000100 } from './1780700000100-promises-in-doubt.
 import { DoubtsCounted1780800000000 } from './1780800000000-doubts-counted.js';
 import { MissedStayListed1780900002000 } from './1780900002000-missed-stay-listed.js';
 import { HandoverRefusedAt1780900002001 } from './1780900002001-handover-refused-at.js';
+import { ArrivalsOfPartner1781000700100 } from './1781000700100-arrivals-of-partner.js';
 
 export const MIGRATIONS: MigrationClass[] = [
   PartnerDirectory1764000000001,
@@ -139,4 +140,5 @@ export const MIGRATIONS: MigrationClass[] = [
   MissedStayListed1780900002000,
   HandoverRefusedAt1780900002001,
   ownVoiceMigration('reintegration-partner'),
+  ArrivalsOfPartner1781000700100,
 ];

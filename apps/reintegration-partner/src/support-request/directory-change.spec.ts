@@ -1,11 +1,13 @@
 import type { Tx } from '@safeguard/persistence';
-import { Portions } from '@safeguard/platform';
+import { newId, Portions } from '@safeguard/platform';
 import { pagesReadBy, until } from '@safeguard/testing';
 import { whileBroken } from '../../test/broken-case.js';
 import { COORDINATOR, facts, PartnerHarness, TODAY } from '../../test/harness.js';
+import { handOver } from '../arrival/arrival.queries.js';
 import { wantedPartners } from '../partner/wanted-partner.queries.js';
 import { clearDestinations } from './destination.queries.js';
 import { DirectoryChangeService } from './directory-change.service.js';
+import { casesWithoutGround } from './offer.queries.js';
 
 /** More than one portion. */
 const MANY = 130;
@@ -83,4 +85,20 @@ test('where partners are wanted is known without reading the cases that do not',
   });
   client.release();
   expect(Math.max(ofClearing, ofList)).toBeLessThan(40);
+});
+
+test('whom a partner must let go is found, and handed over, without reading the arrivals of others', async () => {
+  const [one] = await service.rows<{ caseRef: string }>(
+    `WITH c AS (INSERT INTO support_case (case_ref, authority) SELECT gen_random_uuid(), 'authority-north' FROM generate_series(1, 3000) RETURNING *)
+     INSERT INTO arrival (case_ref, authority, partner_id, departed_at, outside, more_follow_ups, monitoring_declined, state)
+     SELECT case_ref, authority, gen_random_uuid(), now(), false, false, false, 'expected' FROM c RETURNING case_ref AS "caseRef"`,
+  );
+  const client = await service.db.connect();
+  await client.query('VACUUM ANALYZE arrival, support_case');
+  const tx = client as unknown as Tx;
+  const led = { caseRef: one!.caseRef, partnerId: newId(), organisation: 'ngo-harbour', byLiaison: false };
+  const ofFinding = await pagesReadBy(client, () => casesWithoutGround(tx, [newId()], { limit: 100, except: [] }));
+  const ofHandingOver = await pagesReadBy(client, () => handOver(tx, [led]));
+  client.release();
+  expect([ofFinding, ofHandingOver].filter((pages) => pages > 500)).toEqual([]);
 });
