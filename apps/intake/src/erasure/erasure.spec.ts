@@ -12,6 +12,7 @@ import { IdentityVault } from '../identity-vault/identity-vault.service.js';
 import { KeyStore } from '../key-store/key-store.service.js';
 import { ErasedOneOfAFamily1773100000300 } from '../migrations/1773100000300-erased-one-of-a-family.js';
 import { OutOfTheFamily1780500000500 } from '../migrations/1780500000500-out-of-the-family.js';
+import { FewRows1781000000900 } from '../migrations/1781000000900-few-rows.js';
 import { ErasureService } from './erasure.service.js';
 import { ErasureWorker } from './erasure.worker.js';
 
@@ -380,10 +381,10 @@ test('who was taken off a journey is not on it again when the one who stayed on 
     await erase(files[0]);
     return { file: files[1], journeyId };
   };
-  const later = new OutOfTheFamily1780500000500(); // it changes the same function
-  for (const each of [later, migration]) await each.down(owner as never);
+  const later = [new OutOfTheFamily1780500000500(), new FewRows1781000000900()]; // they change the same functions
+  for (const each of [migration, ...later].toReversed()) await each.down(owner as never);
   const before = await takenOff();
-  for (const each of [migration, later]) await each.up(owner as never);
+  for (const each of [migration, ...later]) await each.up(owner as never);
   for (const { file, journeyId } of [before, await takenOff()]) {
     expect((await intake.get('olga.officer', `/api/journeys/${journeyId}?purpose=support`)).status).toBe(404);
     await erase(file);

@@ -28,6 +28,7 @@ import { ErasureFreesNoFile1778300000300 } from '../migrations/1778300000300-era
 import { FoundOfWhoWasTakenOff1778500000200 } from '../migrations/1778500000200-found-of-who-was-taken-off.js';
 import { FamilyOfTheOldFile1780600000000 } from '../migrations/1780600000000-family-of-the-old-file.js';
 import { NotShedWithTheOldFile1780600000001 } from '../migrations/1780600000001-not-shed-with-the-old-file.js';
+import { FewRows1781000000900 } from '../migrations/1781000000900-few-rows.js';
 import { SamePersonWorker } from './same-person.worker.js';
 
 let intake: ActingIntake;
@@ -827,7 +828,7 @@ describe('a family is not parted by registering one of it anew', () => {
 
   test('the upgrade halts who was registered so before', async () => {
     const owner = await intake.connectionOfOwner();
-    const migrations = [new FamilyOfTheOldFile1780600000000(), new NotShedWithTheOldFile1780600000001()];
+    const migrations = [new FamilyOfTheOldFile1780600000000(), new NotShedWithTheOldFile1780600000001(), new FewRows1781000000900()];
     for (const migration of migrations.toReversed()) await migration.down(owner as never);
     const alone = await register({ persons: (await tied()).persons });
     const before = (await view(alone)).halts;
