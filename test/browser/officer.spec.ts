@@ -236,6 +236,10 @@ describe('an officer in the console', () => {
       await paper.getByLabel('Why does this document not count?').fill('It is of the partner that she named.');
       await paper.getByRole('button', { name: 'Take back' }).click();
       await paper.waitFor({ state: 'detached' });
+      // A review that comes while she writes would have to be read first.
+      const reviewed = 'SELECT FROM planned_return JOIN risk_review USING (return_id, revision) WHERE case_ref = $1';
+      await until(async () => (await mesh.rows('intake', reviewed, [caseRef])).length > 0);
+      await page.reload();
       await page.getByRole('button', { name: 'Let it go on' }).click();
       await page.getByLabel('Why may it go on?').fill('The other papers are of another partner.');
       await page.getByRole('button', { name: 'Let it go on' }).click();
@@ -248,7 +252,7 @@ describe('an officer in the console', () => {
     'decides, is asked back by a senior officer, answers, and the senior signs; whoever cannot sign is told why',
     async () => {
       const { caseRef } = await readyHigh(consoles.mesh);
-      const propose = async (answersQuestion: boolean): Promise<void> => {
+      const propose = async (answersQuestion: boolean) => {
         const page = await consoles.at('olga.officer', `/returns/${caseRef}`);
         await page.getByLabel('Approve the return').check();
         if (answersQuestion) await page.getByLabel('Answer to the question').fill('The duty desk of the partner waits all night.');
@@ -259,9 +263,10 @@ describe('an officer in the console', () => {
         await page.getByRole('button', { name: 'Record the decision' }).click();
         await page.getByText('You cannot add the second signature now:').waitFor();
         await page.getByText('A case of this weight needs a senior officer here.').waitFor();
+        return page;
       };
-      await propose(false);
-      await consoles.at('olga.officer', '/alerts'); // she looks away
+      // She looks away, on that very page: one that stays open goes on reading the case.
+      await show(await propose(false), '/alerts');
       const { persons } = (await caseOf(consoles.mesh, caseRef)).body;
       const no = { personRef: persons[0].personRef as string, code: 'CN-06', given: false };
       expect((await consoles.mesh.send('olga.officer', 'post', `/api/returns/${caseRef}/consents`, no)).status).toBe(201);
