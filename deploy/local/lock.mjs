@@ -1,7 +1,8 @@
 /** One `npm start` per data folder. */
-import { linkSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { isOurs, pause } from './processes.mjs';
+import { createFile, replaceFile } from './whole-file.mjs';
 
 const PROGRAM = 'deploy/local/start.mjs';
 
@@ -39,17 +40,6 @@ const textOf = (more = {}) =>
     2,
   ) + '\n';
 
-/** The file is there with all it says, or not at all: nobody reads half of it. `put` fails where there is one already, or replaces it. */
-function putWhole(file, text, put) {
-  const aside = `${file}.${process.pid}`;
-  writeFileSync(aside, text, { mode: 0o600 });
-  try {
-    put(aside, file);
-  } finally {
-    rmSync(aside, { force: true });
-  }
-}
-
 /** Numbers come again, in containers always the same ones: to us, to a thread of ours, to our shell. All of those name the program. */
 export async function isHeld(holder) {
   if (holder === undefined || [process.pid, process.ppid].includes(holder.pid)) return false;
@@ -85,10 +75,10 @@ export async function takeLock(dataDir) {
   const file = join(dataDir, 'start.lock');
   for (let attempt = 0; attempt < TRIES; attempt += 1) {
     try {
-      putWhole(file, textOf(), linkSync);
+      createFile(file, textOf());
       return {
         /** What a second start shall tell. */
-        announce: (more) => putWhole(file, textOf(more), renameSync),
+        announce: (more) => replaceFile(file, textOf(more)),
         release: () => {
           if (read(file)?.pid === process.pid) rmSync(file, { force: true });
         },

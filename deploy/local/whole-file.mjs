@@ -20,12 +20,14 @@ function putWhole(file, content, mode, put) {
   }
 }
 
+/** EEXIST where there is one already. */
+export const createFile = (file, content, mode = 0o600) => putWhole(file, content, mode, linkSync);
 export const replaceFile = (file, content, mode = 0o600) => putWhole(file, content, mode, renameSync);
 
 /** Makes it when it is missing. Not even an empty one is replaced: something may have been sealed with what it held. */
 export function makeKey(file, newKey, mode = 0o600) {
   const there = statSync(file, { throwIfNoEntry: false });
-  if (there === undefined) putWhole(file, newKey(), mode, linkSync);
+  if (there === undefined) createFile(file, newKey(), mode);
   else if (there.isFile() && there.size === 0)
     throw new Error(`${file} is empty. Restore it from your backup; delete it only if it was never in use.`);
 }
