@@ -17,6 +17,12 @@ afterAll(async () => {
   await database.drop();
 });
 
+/** On a new connection, which has kept no plan. */
+async function pagesOf(role: 'owner' | 'intake_projections', statement: string, returnId: string): Promise<number> {
+  const client = await connections.open(role);
+  return pagesReadBy(client, () => client.query(statement, [[returnId]]));
+}
+
 test('the standing of a case costs the same when thousands of others were stopped and suspended', async () => {
   const [acts, outside] = [await connections.open('intake_acts'), await connections.open('super')];
   const file = await givenCase(acts, await connections.open('intake_projections'));
@@ -25,10 +31,7 @@ test('the standing of a case costs the same when thousands of others were stoppe
     `INSERT INTO stop (stop_id, return_id, stopped_by, stopped_role, stopped_at, act_id) VALUES (${ID}, $1, 'm', 'monitor', now(), $2)`,
     [file.returnId, await act(acts, file.returnId, 'stop')],
   );
-  const pages = async (): Promise<number> => {
-    const client = await connections.open('intake_projections');
-    return pagesReadBy(client, () => client.query('SELECT FROM case_standing($1)', [[file.returnId]]));
-  };
+  const pages = () => pagesOf('intake_projections', 'SELECT FROM case_standing($1)', file.returnId);
   const alone = await pages();
   await outside.query(`SET session_replication_role = replica;
     INSERT INTO stop_end (stop_end_id, stop_id, return_id, ended_by, ended_role, ended_at, act_id)
@@ -40,10 +43,7 @@ test('the standing of a case costs the same when thousands of others were stoppe
 
 test('so does the search for her other files, when thousands of others are linked', async () => {
   const file = await givenCase(await connections.open('intake_acts'), await connections.open('intake_projections'));
-  const pages = async (): Promise<number> => {
-    const client = await connections.open('owner');
-    return pagesReadBy(client, () => client.query('SELECT hold_for_earlier_files($1)', [[file.returnId]]));
-  };
+  const pages = () => pagesOf('owner', 'SELECT hold_for_earlier_files($1)', file.returnId);
   const alone = await pages();
   const outside = await connections.open('super');
   await outside.query(`SET session_replication_role = replica;
@@ -75,10 +75,7 @@ test('what one file has left out of another is asked once for each pair of a bat
 
 test('a child’s parent is not looked for among all returns', async () => {
   const file = await givenCase(await connections.open('intake_acts'), await connections.open('intake_projections'));
-  const pages = async (): Promise<number> => {
-    const client = await connections.open('owner');
-    return pagesReadBy(client, () => client.query('SELECT FROM partings_of($1)', [[file.returnId]]));
-  };
+  const pages = () => pagesOf('owner', 'SELECT FROM partings_of($1)', file.returnId);
   const alone = await pages();
   const outside = await connections.open('super');
   await outside.query(`INSERT INTO planned_return (return_id, case_ref, organisation, revision, state, state_as_of, state_since, registered_at)
