@@ -2,7 +2,7 @@
  * `npm run bench:suspensions`: complete files registered, confirmed and approved through the public door; then a disaster strikes where they
  * lead. Prints how long after the event was entered the last of them was suspended in intake, and what it cost.
  *
- * SUSPENSIONS_CASES (1000); SUSPENSIONS_BY: `crisis`, or `papers` for the suspension of a partner that may have issued some and promised nothing
+ * SUSPENSIONS_CASES (1000); SUSPENSIONS_BY: `crisis`, `order` for a general stop, or `papers` for the suspension of a partner that may have issued some and promised nothing
  */
 import { randomUUID } from 'node:crypto';
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
@@ -69,6 +69,11 @@ const CAUSES = {
   async crisis(system) {
     const event = { country: 'AL', flag: 'crisisEvent', value: 'yes', source: 'generated for a load run' };
     await act(system, 'ana.analyst', 'POST', '/api/country-events', { ...event, from: new Date().toISOString().slice(0, 10) });
+  },
+  async order(system) {
+    const began = performance.now();
+    await act(system, 'sara.senior', 'POST', '/api/suspensions', { source: 'authority', reasons: 'Generated for a load run.' });
+    console.log(`The general stop was answered, with every approval suspended, after ${(performance.now() - began).toFixed(0)} ms`);
   },
   async papers(system) {
     const partner = {

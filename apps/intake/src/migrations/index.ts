@@ -251,6 +251,7 @@ import { AsOfItsHour1780900001000 } from './1780900001000-as-of-its-hour.js';
 import { ToldLongAgo1781000000100 } from './1781000000100-told-long-ago.js';
 import { AuthoritiesAtWork1781000000200 } from './1781000000200-authorities-at-work.js';
 import { FewRows1781000000900 } from './1781000000900-few-rows.js';
+import { GeneralStopAtOnce1781100000100 } from './1781100000100-general-stop-at-once.js';
 
 /** Intake's schema, oldest first. */
 
@@ -505,6 +506,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   ToldLongAgo1781000000100,
   AuthoritiesAtWork1781000000200,
   FewRows1781000000900,
+  GeneralStopAtOnce1781100000100,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

@@ -5,6 +5,9 @@ import { MIGRATIONS } from '../migrations/index.js';
 
 const OTHERS = 'generate_series(1, 20000)';
 const ID = 'gen_random_uuid()';
+const GENERAL_STOP = `
+  INSERT INTO suspension_order (suspension_order_id, organisation, source, ordered_by, ordered_role, ordered_organisation, reasons, ordered_at)
+  VALUES (${ID}, 'authority-north', 'monitor', 'm', 'monitor', 'm', repeat('sealed', 10), now())`;
 
 let database: TestDatabase;
 let connections: Connections;
@@ -65,12 +68,31 @@ test('what one file has left out of another is asked once for each pair of a bat
     ids.slice(0, 3),
   ]);
   await outside.query('SELECT FROM unnamed_files($1, $1)', [ids]);
-  await outside.query(`SET LOCAL session_replication_role = origin;
-    INSERT INTO suspension_order (suspension_order_id, country, source, ordered_by, ordered_role, ordered_organisation, reasons, ordered_at)
-    VALUES (${ID}, 'NG', 'monitor', 'm', 'monitor', 'm', repeat('sealed', 10), now())`);
+  await outside.query(`SET LOCAL session_replication_role = origin; ${GENERAL_STOP}`);
   const { rows } = await outside.query(`SELECT pg_stat_get_xact_function_calls('left_for'::regproc)::int AS calls`);
   await outside.query('ROLLBACK');
   expect(rows).toEqual([{ calls: ids.length }]);
+});
+
+test('a general stop suspends hundreds of approvals, each on record, and judges none of them', async () => {
+  const [acts, outside] = [await connections.open('intake_acts'), await connections.open('super')];
+  const file = await givenCase(acts, await connections.open('intake_projections'));
+  await approve(acts, file);
+  await outside.query('BEGIN; SET LOCAL session_replication_role = replica; SET LOCAL track_functions = pl');
+  const other = `jsonb_build_object('return_id', md5('copy' || n), 'case_ref', ${ID}, 'approval_id', md5('approval' || n), 'seq', -n)`;
+  for (const table of ['planned_return', 'approval'])
+    await outside.query(
+      `INSERT INTO ${table} OVERRIDING SYSTEM VALUE
+       SELECT copy.* FROM ${table} t, generate_series(1, 400) n, jsonb_populate_record(t, ${other}) copy WHERE t.return_id = $1`,
+      [file.returnId],
+    );
+  await outside.query(`SET LOCAL session_replication_role = origin; ${GENERAL_STOP}`);
+  const { rows } = await outside.query(`
+    SELECT (SELECT count(*) FROM planned_return WHERE state = 'approved')::int AS approved,
+           (SELECT count(*) FROM audit_entry WHERE action = 'approval.suspend' AND age(xmin) = 0)::int AS recorded,
+           pg_stat_get_xact_function_calls('clearance'::regproc) AS judged`);
+  await outside.query('ROLLBACK');
+  expect(rows).toEqual([{ approved: 0, recorded: 401, judged: null }]);
 });
 
 test('a child’s parent is not looked for among all returns', async () => {
