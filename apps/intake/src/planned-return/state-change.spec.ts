@@ -44,6 +44,17 @@ test('who left without support is not out of it: that alert is ended by whoever 
   expect(said({ ...ready, departure }, 'AL-10:critical')).toEqual([over('AL-10:critical')]);
 });
 
+test.each([
+  ['AL-07', true],
+  ['AL-10:critical', true],
+  ['AL-10', false],
+  ['AL-17', false],
+])('%s calls again whoever took on an earlier one whose end was lost: %s', (key, callsAgain) => {
+  const ready = readyCase();
+  const attention = [{ code: 'AL-07', key, severity: 'high', reasons: [], dueAt: null }] as const;
+  expect(stateChange(ready, { ...deriveState(ready, NOW), attention }, NOW).messages.at(-1)).toMatchObject({ callsAgain });
+});
+
 test('word of a changed journey can be sent however many partners share a case, and each of them hears', () => {
   const partnerOrganisations = Array.from({ length: 10 }, (_, index) => `partner-${String(index)}`);
   const alert = raised('AL-27', { ...readyCase(), partnerOrganisations }, { at: NOW });

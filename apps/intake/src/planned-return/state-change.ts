@@ -83,6 +83,12 @@ export function countryFor(audience: AttentionRaised['audience'], { current, con
 
 const dedupeKey = (key: string, caseRef: string): string => `${key}:${caseRef}`;
 
+/**
+ * Each is said once, when it begins. So where notification has one that was taken on, word of its end was lost, and it would swallow this
+ * one; unless reintegration-partner raises the same key.
+ */
+const callsAgain = (key: string): boolean => key !== 'AL-10' && key !== 'AL-17';
+
 /** reintegration-partner raises the same alert under the same key: of whoever has left, it alone says when support is there again. */
 const isLeftToPartners = (key: string, { departure }: CaseStanding): boolean => key === 'AL-10' && departure !== null;
 
@@ -101,6 +107,7 @@ function attentionMessages(standing: CaseStanding, wanted: readonly Attention[],
         code,
         severity,
         dedupeKey: dedupeKey(key, caseRef),
+        callsAgain: callsAgain(key),
         caseRef,
         country: countryFor(audience, standing),
         dueAt: dueAt?.toISOString() ?? null,
