@@ -31,6 +31,7 @@ const READ_BY_ALL: Readonly<Record<string, string>> = {
   'country-risk.region_note_retraction': WORLD,
   'country-risk.standing_region_note': WORLD,
   'reintegration-partner.region_within': 'which regions lie in which',
+  'reintegration-partner.database_copy': 'a counter, and which server this is',
   'reintegration-partner.directory_version': 'a counter',
   'reintegration-partner.destination_without_partner': 'places for which an authority was told that nobody offers support; kept by workers',
   'notification.subscription_version': 'a counter',

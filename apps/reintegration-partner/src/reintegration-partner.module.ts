@@ -15,6 +15,7 @@ import { LetterService } from './answer-link/letter.service.js';
 import { ArrivalController } from './arrival/arrival.controller.js';
 import { ArrivalReportService } from './arrival/arrival-report.service.js';
 import { ArrivalService } from './arrival/arrival.service.js';
+import { RestoreService } from './arrival/restore.service.js';
 import { CalendarConsumer } from './calendar/calendar.consumer.js';
 import { CalendarService } from './calendar/calendar.service.js';
 import { CapacityController } from './capacity/capacity.controller.js';
@@ -157,6 +158,7 @@ export class ReintegrationPartnerModule {
         LetterService,
         ArrivalService,
         ArrivalReportService,
+        RestoreService,
         FollowUpPlanService,
         FollowUpService,
         ConcernService,

@@ -2,10 +2,16 @@ import { startAnew } from '@safeguard/platform';
 import type { ClientBase } from 'pg';
 
 /** Server, database and timeline; every role may ask. The control file names a new timeline only after the next checkpoint. */
-const WHICH_COPY = `
+export const WHICH_COPY = `
   SELECT CASE WHEN NOT pg_is_in_recovery()
            THEN concat_ws('/', system_identifier, d.oid, left(pg_walfile_name(pg_current_wal_lsn()), 8)) END AS copy
     FROM pg_control_system(), pg_database d WHERE d.datname = current_database()`;
+
+/**
+ * From where a restored database counts the events of a case: neighbours keep the versions that it has forgotten, and pass over one
+ * that comes again. Minutes since 1970, so that it is also beyond what followed an earlier restore of the same backup.
+ */
+export const versionAfterRestore = (at: Date): number => Math.floor(at.getTime() / 60_000);
 
 const REPLACED = 'the database was restored, or a standby took over';
 

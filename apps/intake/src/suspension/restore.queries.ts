@@ -17,3 +17,12 @@ export async function authoritiesNotSuspendedBy(tx: Tx, userId: string): Promise
   );
   return rows.map(({ organisation }) => organisation);
 }
+
+/** The next event of every return that is not closed has a higher version than this. */
+export async function countEventsFrom(tx: Tx, version: number): Promise<void> {
+  await tx.query(
+    `UPDATE planned_return SET event_version = $1 WHERE return_id = ANY (ARRAY(
+       SELECT return_id FROM planned_return WHERE state <> 'closed' AND event_version < $1 ORDER BY return_id FOR NO KEY UPDATE))`,
+    [version],
+  );
+}

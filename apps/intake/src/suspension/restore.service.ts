@@ -1,8 +1,9 @@
 import { Injectable, Logger } from '@nestjs/common';
 import type { OnApplicationBootstrap } from '@nestjs/common';
 import type { Caller } from '@safeguard/identity';
-import { InjectTransactions, SYSTEM, Transactions } from '@safeguard/persistence';
-import { authoritiesNotSuspendedBy, noteRestore } from './restore.queries.js';
+import { InjectTransactions, SYSTEM, Transactions, versionAfterRestore } from '@safeguard/persistence';
+import { Clock } from '@safeguard/platform';
+import { authoritiesNotSuspendedBy, countEventsFrom, noteRestore } from './restore.queries.js';
 import { SuspensionService } from './suspension.service.js';
 
 const IN_A_MONITORS_PLACE: Caller = {
@@ -24,6 +25,7 @@ export class RestoreService implements OnApplicationBootstrap {
   constructor(
     @InjectTransactions('worker') private readonly worker: Transactions,
     private readonly suspensions: SuspensionService,
+    private readonly clock: Clock,
   ) {}
 
   /** Before the first request. */
@@ -40,6 +42,7 @@ export class RestoreService implements OnApplicationBootstrap {
         const { returns } = await this.suspensions.order(IN_A_MONITORS_PLACE, { organisation, source: 'monitor', reasons: REASONS });
         this.logger.warn({ organisation, returns }, 'restored, or a standby took over: returns are suspended until a monitor ends that');
       }
+      await countEventsFrom(tx, versionAfterRestore(this.clock.now()));
       return authorities.length;
     });
   }

@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import { ArrivalConfirmed, AttentionCleared, AttentionRaised, messageOf } from '@safeguard/contracts';
+import { ArrivalConfirmed, AttentionCleared, AttentionRaised, messageOf, ReturnDeparted } from '@safeguard/contracts';
 import { Portions } from '@safeguard/platform';
 import { until } from '@safeguard/testing';
 import { ActingIntake, APPROVE } from '../../test/acting-intake.js';
@@ -193,4 +193,13 @@ test('on another timeline of the same server nobody departs, and every authority
   await intake.outside.query(recovered);
   await intake.app.get(RestoreWorker).runDue();
   expect(await intake.stateOf(file)).toBe('suspended');
+});
+
+test('after a restore a departure has a version that no forgotten event can have had', async () => {
+  const file = await intake.given();
+  await intake.outside.query(`UPDATE database_copy SET mark = 'another server'`);
+  await intake.app.get(RestoreWorker).runDue();
+  await intake.act('olga.officer', file, 'departure-outside', { by: 'person', knownThrough: 'person', account: 'Left alone.' }, {});
+  const departed = await until(() => intake.partner.neighbour.of(ReturnDeparted, file.caseRef)[0]);
+  expect(departed['version']).toBeGreaterThan(1_000_000);
 });

@@ -24,6 +24,7 @@ import { whileBroken } from '../../test/broken-case.js';
 import { COORDINATOR, EIGHT, facts, OPERATOR, OTHER, PartnerHarness } from '../../test/harness.js';
 import { StandingService } from '../confirmation/standing.service.js';
 import type { PartnerView } from '../support-request/offer-view.js';
+import { RestoreService } from './restore.service.js';
 
 let service: PartnerHarness;
 const CASEWORKER = 'casper.caseworker';
@@ -111,6 +112,22 @@ const followUps = async (caseRef: string) =>
     'SELECT follow_up_id AS id, month, due_at::date::text AS due, state FROM follow_up WHERE case_ref = $1 ORDER BY position',
     [caseRef],
   );
+
+test('after a restore, and not after a mere start, a report has a version that no forgotten one can have had', async () => {
+  const versionAfterStart = async (): Promise<number> => {
+    const caseRef = await onTheWay();
+    service.clock.set(LANDS);
+    await service.app.get(RestoreService).onModuleInit();
+    await arrive(caseRef, { condition: 'concern', at: LANDS });
+    const { version } = await service.expectLeft(ArrivalConfirmed, about(caseRef));
+    expect(await lastDanger(caseRef)).toBe(version);
+    return version;
+  };
+  expect(await versionAfterStart()).toBe(1);
+  await service.db.query(`UPDATE database_copy SET mark = 'another server'`);
+  const restored = await versionAfterStart().finally(() => service.db.query('UPDATE database_copy SET counts_from = 0'));
+  expect(restored).toBeGreaterThan(1_000_000);
+});
 
 test('the leading partner confirms the arrival, and the follow-ups of T-11 are planned', async () => {
   const caseRef = await onTheWay();

@@ -23,10 +23,12 @@ export async function caseOfFollowUp(tx: Tx, followUpId: string): Promise<string
   return rows[0]?.caseRef;
 }
 
+const NEXT_VERSION = 'greatest(version, (SELECT counts_from FROM database_copy WHERE only_row)) + 1';
+
 /** Locks the case's arrival, which counts its events, and raises its version. The last that told of danger is named by the live answer. */
 export async function nextEventVersion(tx: Tx, caseRef: string, { isDanger = false } = {}): Promise<number> {
   const [rows] = await tx.query<[{ version: number }[], number]>(
-    `UPDATE arrival SET version = version + 1, danger_version = CASE WHEN $2 THEN version + 1 ELSE danger_version END
+    `UPDATE arrival SET version = ${NEXT_VERSION}, danger_version = CASE WHEN $2 THEN ${NEXT_VERSION} ELSE danger_version END
      WHERE case_ref = $1 RETURNING version`,
     [caseRef, isDanger],
   );

@@ -66,6 +66,7 @@ import { DoubtsCounted1780800000000 } from './1780800000000-doubts-counted.js';
 import { MissedStayListed1780900002000 } from './1780900002000-missed-stay-listed.js';
 import { HandoverRefusedAt1780900002001 } from './1780900002001-handover-refused-at.js';
 import { ArrivalsOfPartner1781000700100 } from './1781000700100-arrivals-of-partner.js';
+import { KnowARestore1781100000200 } from './1781100000200-know-a-restore.js';
 
 export const MIGRATIONS: MigrationClass[] = [
   PartnerDirectory1764000000001,
@@ -141,4 +142,5 @@ export const MIGRATIONS: MigrationClass[] = [
   HandoverRefusedAt1780900002001,
   ownVoiceMigration('reintegration-partner'),
   ArrivalsOfPartner1781000700100,
+  KnowARestore1781100000200,
 ];
