@@ -74,18 +74,17 @@ export class AnswerService {
   decline(caller: Caller, requestId: string, dto: DeclineDto): Promise<{ supportRequestId: string; declined: readonly string[] }> {
     return this.transactions.answer(caller, async (tx) => {
       const at = this.clock.now();
-      const { each, offer } = await askedCase(tx, this.cases, requestId, answering(caller, dto.onBehalf));
-      await refuseSuperseded(tx, this.cases, each, requestId);
-      const declined = dto.services ?? offer.services;
-      const notOffered = declined.filter((code) => !offer.services.includes(code));
-      if (notOffered.length > 0) {
-        throw new Problem('not-offered', 409, 'This partner was not asked for these services.', { services: notOffered });
-      }
-      const own = each.confirmations.filter((confirmation) => confirmation.partnerId === offer.partnerId);
-      const promised = declined.filter((code) => own.some((confirmation) => confirmation.services.includes(code)));
-      if (promised.length > 0)
-        throw new Problem('already-covered', 409, 'What was confirmed is withdrawn, not declined.', { services: promised });
       const isExcluded = dto.reason === EXCLUDING;
+      const { each, offer } = await askedCase(tx, this.cases, requestId, {
+        ...answering(caller, dto.onBehalf),
+        statesConflict: isExcluded,
+      });
+      const declined = isExcluded ? offer.services : (dto.services ?? offer.services);
+      const own = each.confirmations.filter((confirmation) => confirmation.partnerId === offer.partnerId);
+      if (!isExcluded) {
+        await refuseSuperseded(tx, this.cases, each, requestId);
+        refuseNotOpen(declined, offer, own);
+      }
       const left = isExcluded ? [] : offer.services.filter((code) => !declined.includes(code));
       const held = isExcluded ? [] : own.flatMap((confirmation) => confirmation.services);
       const state = left.length > 0 ? (offer.state as 'open' | 'silent' | 'confirmed') : held.length > 0 ? 'confirmed' : 'declined';
@@ -95,7 +94,8 @@ export class AnswerService {
       await this.outbox.add(tx, [no, ...(isExcluded ? [keptFromRelated({ each, offer })] : []), ...this.cases.cleared([offer], at)]);
       await this.replan(tx, each.caseRef, at, isExcluded ? takenBack(own, dto.reason) : {});
       await this.audit(tx, caller, 'support-request.decline', each, { reason: dto.reason, services: declined }, at);
-      return { supportRequestId: each.requestId, declined };
+      // Whoever is out learns of no newer request.
+      return { supportRequestId: isExcluded ? requestId : each.requestId, declined };
     });
   }
 
@@ -107,7 +107,10 @@ export class AnswerService {
     return this.transactions.answer(caller, async (tx) => {
       const at = this.clock.now();
       const isExcluded = dto.reason === EXCLUDING;
-      const { each, offer } = await askedCase(tx, this.cases, requestId, { ...answering(caller, dto.onBehalf), alsoStaying: isExcluded });
+      const { each, offer } = await askedCase(tx, this.cases, requestId, {
+        ...answering(caller, dto.onBehalf),
+        statesConflict: isExcluded,
+      });
       const own = isExcluded ? each.confirmations.filter(({ partnerId }) => partnerId === offer.partnerId) : ownConfirmations(each, offer);
       // Before others are sought: its last offer may name none of what it gives up, and would let it be asked for that.
       if (isExcluded) {
@@ -119,7 +122,7 @@ export class AnswerService {
       await this.replan(tx, each.caseRef, at, takenBack(own, dto.reason));
       const confirmations = own.map(({ confirmationId }) => confirmationId);
       await this.audit(tx, caller, 'support-request.withdraw', each, { reason: dto.reason, confirmations }, at);
-      return { supportRequestId: each.requestId, withdrawn: own.flatMap((confirmation) => confirmation.services) };
+      return { supportRequestId: isExcluded ? requestId : each.requestId, withdrawn: own.flatMap((confirmation) => confirmation.services) };
     });
   }
 
@@ -253,6 +256,15 @@ export class AnswerService {
   private audit(tx: Tx, caller: Caller, action: string, each: SupportCase, detail: Record<string, unknown>, at: Date): Promise<void> {
     return recordAudit(tx, { action, caller, subject: each.caseRef, detail: { supportRequestId: each.requestId, ...detail } }, at);
   }
+}
+
+function refuseNotOpen(declined: readonly ServiceCode[], offer: OfferRow, own: readonly ConfirmationRow[]): void {
+  const notOffered = declined.filter((code) => !offer.services.includes(code));
+  if (notOffered.length > 0)
+    throw new Problem('not-offered', 409, 'This partner was not asked for these services.', { services: notOffered });
+  const promised = declined.filter((code) => own.some((confirmation) => confirmation.services.includes(code)));
+  if (promised.length > 0)
+    throw new Problem('already-covered', 409, 'What was confirmed is withdrawn, not declined.', { services: promised });
 }
 
 function ownConfirmations(each: SupportCase, offer: OfferRow): ConfirmationRow[] {

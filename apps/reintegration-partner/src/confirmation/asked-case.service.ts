@@ -26,7 +26,9 @@ export async function caseOfRequest(tx: Tx, cases: SupportCaseService, requestId
 export async function askedCase(tx: Tx, cases: SupportCaseService, requestId: string, who: Answering): Promise<Asked> {
   const each = await caseOfRequest(tx, cases, requestId);
   const offer = each === undefined ? null : answerableOffer(each.offers, who);
-  if (each === undefined || offer === null || !(await claimOffer(tx, offer.offerId))) throw neverAsked();
+  if (each === undefined || offer === null) throw neverAsked();
+  // The database shows a partner no offer that is over.
+  if (who.statesConflict !== true && !(await claimOffer(tx, offer.offerId))) throw neverAsked();
   return { each, offer };
 }
 

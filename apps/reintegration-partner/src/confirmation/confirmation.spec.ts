@@ -957,6 +957,27 @@ describe('does this confirmation still stand', () => {
     },
   );
 
+  test.each(['superseded', 'not offered', 'confirmed', 'declined', 'released'])(
+    'a conflict of interest is heard of what was %s',
+    async (what) => {
+      const { partnerId } = await service.partner('ngo-harbour');
+      const message = facts();
+      const { requestId } = await service.requested(message);
+      const path = `/api/support-requests/${requestId}/decline`;
+      const travelWindow = { earliest: '2027-04-05', latest: '2027-04-07' };
+      if (what === 'superseded') await service.requested(messageOf(ReturnRevised, { ...message, revision: 2, travelWindow }));
+      if (what === 'confirmed') await service.confirm(COORDINATOR, requestId);
+      if (what === 'declined') await service.call(COORDINATOR, 'post', path, { reason: 'capacity' });
+      if (what === 'released') await service.db.query(`UPDATE offer SET state = 'released', due_at = NULL`);
+      const body = { reason: 'conflict-of-interest', ...(what === 'not offered' ? { services: ['SV-22'] } : {}) };
+      expect((await service.call('celia.coordinator', 'post', path, body)).status).toBe(404);
+      expect((await service.call(COORDINATOR, 'post', path, body)).body).toMatchObject({ supportRequestId: requestId });
+      expect(await service.expectLeft(PartnerBarred, about(message.caseRef))).toMatchObject({ partnerId });
+      expect(await service.rows('SELECT state, decline_reason FROM offer')).toEqual([{ state: 'declined', decline_reason: body.reason }]);
+      expect(await held('SV-01')).toBe(0);
+    },
+  );
+
   test('a withdrawal for a conflict of interest by a partner that had promised nothing is told to intake, as a no', async () => {
     const { partnerId } = await service.partner('ngo-harbour');
     const message = facts();

@@ -162,7 +162,7 @@ const completed = (row: SupportCase): SupportCase => ({
 /** Of a partner that only stays until another one leads (`showToWhoStays`) nothing is kept: it may be asked anew, unless it has said no. */
 function withoutPromise(offer: OfferRow, { confirmations }: SupportCase): OfferRow {
   if (offer.state !== 'confirmed' || confirmations.some(({ partnerId }) => partnerId === offer.partnerId)) return offer;
-  return { ...offer, state: offer.declineReason === null ? 'released' : 'withdrawn', onlyStays: true };
+  return { ...offer, state: offer.declineReason === null ? 'released' : 'withdrawn' };
 }
 
 export async function readNeed(tx: Tx, requestId: string): Promise<SupportNeed | null> {

@@ -22,8 +22,6 @@ export interface OfferRow extends OfferOnRecord {
   readonly version: number;
   /** AL-09 was raised for it. */
   readonly reminded: boolean;
-  /** It is over, and its partner sees the case only because it stays with somebody abroad. */
-  readonly onlyStays?: true;
 }
 
 /**
