@@ -27,3 +27,4 @@ export { StalledLog } from './stalled-log.js';
 export { StalledWork } from './stalled-work.js';
 export { DEAD_LETTER_ALERTS_SQL, MESSAGING_TABLES_DROP_SQL, MESSAGING_TABLES_SQL } from './tables.js';
 export { EVENTS_EXCHANGE, LIVE_EXCHANGE } from './topology.js';
+export { within } from './within.js';

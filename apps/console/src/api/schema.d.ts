@@ -17424,6 +17424,7 @@ export interface components {
             actId: string;
             /** Format: uuid */
             stopId: string;
+            wordsLost: boolean;
         };
         StopDto: {
             /** Format: date-time */

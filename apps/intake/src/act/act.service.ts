@@ -67,6 +67,8 @@ export interface RecordedAct {
   readonly role: string;
   readonly happenedAt: Date;
   readonly recordedAt: Date;
+  /** It was urgent, and is recorded without what was written in it. */
+  readonly wordsLost: boolean;
 }
 
 export interface OfReturn {
@@ -102,6 +104,8 @@ export class ActService {
     const vault = await this.vaultFor(of.returnId, actId, act);
     const written = writtenIn(act);
     const sealed = vault === undefined || written === undefined ? null : vault.seal(`act:${actId}`, written);
+    const wordsLost = written !== undefined && sealed === null;
+    const payload = { ...act.payload, ...(wordsLost ? { wordsLost } : {}) };
     await insertAct(tx, {
       actId,
       returnId: of.returnId,
@@ -115,10 +119,10 @@ export class ActService {
       recordedAt,
       sealed,
       textMark: (act.reasons?.length ?? 0) < SHORTEST_MARKED ? null : this.vault.rowDigests('texts')(act.reasons ?? ''),
-      payload: act.payload ?? {},
+      payload,
       retracts: act.retracts ?? null,
     });
-    const { retracts, payload = {}, logged } = act;
+    const { retracts, logged } = act;
     const detail = {
       ...{ act: act.kind, actId, revision: of.revision, ...loggedPayload(payload, vault) },
       ...(sealed === null ? {} : { words: createHash('sha256').update(sealed).digest('hex') }),
@@ -127,7 +131,7 @@ export class ActService {
       ...logged,
     };
     await recordAudit(tx, { action: act.right, caller, subject: of.caseRef, detail }, recordedAt);
-    return { actId, role, happenedAt, recordedAt };
+    return { actId, role, happenedAt, recordedAt, wordsLost };
   }
 
   private async vaultFor(returnId: string, actId: string, act: NewAct): Promise<CaseVault | undefined> {

@@ -678,6 +678,26 @@ test('while the key store is away nothing sealed is read or written, and the res
   expect(body.entries.find(({ kind }: { kind: string }) => kind === 'stop')).toMatchObject({ reasons: null });
 });
 
+test('while the key store hangs a stop gets through a crowd of readers, and says that its words are lost', async () => {
+  const file = await registered();
+  const identity = () => intake.get('olga.officer', `/api/returns/${file.caseRef}/identity?purpose=support`);
+  const store = new pg.Client({ connectionString: intake.keys.superUrl });
+  await store.connect();
+  await store.query("SET idle_in_transaction_session_timeout = '14s'; BEGIN; LOCK TABLE case_key");
+  store.on('error', () => undefined);
+  const readers = Promise.all(Array.from({ length: 30 }, identity));
+  const stopped = await intake.act('mona.monitor', file, 'stop', { reasons: 'Her uncle waits for her at the airport.' });
+  await readers;
+  await store.end();
+  expect([stopped.status, stopped.body.wordsLost]).toEqual([201, true]);
+  await until(async () => (await identity()).status === 200);
+  expect((await intake.act('mona.monitor', file, 'stop', { reasons: 'Her uncle.' })).body.wordsLost).toBe(false);
+  expect((await intake.get('sara.senior', `/api/returns/${file.caseRef}`)).body.stops).toMatchObject([
+    { reasons: null, unreadable: true },
+    { reasons: 'Her uncle.', unreadable: false },
+  ]);
+});
+
 test('a document that a monitor called for is waited for no longer once the person is erased', async () => {
   const file = await intake.given();
   const { rows } = await intake.outside.query('SELECT evidence_id AS "evidenceId" FROM evidence WHERE return_id = $1 LIMIT 1', [

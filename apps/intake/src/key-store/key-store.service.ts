@@ -2,7 +2,8 @@ import { AsyncLocalStorage } from 'node:async_hooks';
 import { randomBytes } from 'node:crypto';
 import { Inject, Injectable, Logger } from '@nestjs/common';
 import { InjectDataSource } from '@nestjs/typeorm';
-import { Clock, isUnavailable, Problem } from '@safeguard/platform';
+import { within } from '@safeguard/messaging';
+import { Clock, isUnavailable, Problem, Unavailable } from '@safeguard/platform';
 import { DataSource } from 'typeorm';
 import { CannotOpen } from '../identity-vault/case-cipher.js';
 import {
@@ -21,6 +22,8 @@ import type { KeyWrapper, PlainKey, WrappedKey } from './key-wrapper.js';
 
 export const KEY_WRAPPER = Symbol('KeyWrapper');
 const REWRAPPED_AT_ONCE = 200;
+/** A look takes milliseconds. Whoever waits for one holds a connection to the cases, for which a stop waits ten seconds at most. */
+const DEADLINE_MS = 5_000;
 
 /** What the wrapper has opened already, by how it is wrapped, or why it could not. */
 interface Ahead {
@@ -42,6 +45,7 @@ const wrappingOf = ({ id, kek, wrapped }: WrappedKey): string => `${id} ${kek} $
 export class KeyStore {
   private readonly logger = new Logger('KeyStore');
   private readonly ahead = new AsyncLocalStorage<Ahead>();
+  private overdue = 0;
 
   constructor(
     @InjectDataSource('keys') private readonly store: DataSource,
@@ -52,15 +56,36 @@ export class KeyStore {
   /** Keeps new keys, all of them by one request to the wrapper and one statement. Do it before the cases commit: no case without its key. */
   async keep(keys: readonly PlainKey[]): Promise<void> {
     if (keys.length === 0) return;
-    await insertKeys(this.store, await this.wrap(keys), this.clock.now());
+    const wrapped = await this.wrap(keys);
+    await this.inTime(() => insertKeys(this.store, wrapped, this.clock.now()));
   }
 
   /** The keys that are there. `identity-unreadable` 503 where one does not open; it says why, and names no key. */
   async open(returnIds: readonly string[]): Promise<ReadonlyMap<string, Buffer>> {
     if (returnIds.length === 0) return new Map();
-    const found = await selectKeys(this.store, returnIds);
+    const found = await this.find(returnIds);
     const opened = await this.unwrap(found);
     return new Map(found.map(({ id }, index) => [id, opened[index] as Buffer]));
+  }
+
+  private find(ids: readonly string[]): Promise<StoredKey[]> {
+    return this.inTime(() => selectKeys(this.store, ids));
+  }
+
+  /**
+   * For what acts wait for; a failure is never taken for one of their own transaction. After a missed deadline nobody waits, lest a queue
+   * do so in turns: until the answer comes, or for as long again, since one connection alone may be stuck.
+   */
+  private async inTime<T>(statement: () => Promise<T>): Promise<T> {
+    if (this.overdue === 0) {
+      const asked = Promise.allSettled([statement()]);
+      const [answer] = (await within(DEADLINE_MS, asked)) ?? [];
+      if (answer?.status === 'fulfilled') return answer.value;
+      if (answer !== undefined) throw new Error('the key store failed', { cause: answer.reason });
+      this.overdue += 1;
+      void within(DEADLINE_MS, asked).then(() => (this.overdue -= 1));
+    }
+    throw new Unavailable('the key store does not answer in time');
   }
 
   /** Rejects while their database, or the service that opens them, does not answer. */
@@ -84,11 +109,11 @@ export class KeyStore {
 
   private async opened(ids: readonly string[], fresh: readonly PlainKey[]): Promise<Ahead> {
     try {
-      const there = await selectKeys(this.store, [...ids, ...fresh.map(({ id }) => id)]);
+      const there = await this.find([...ids, ...fresh.map(({ id }) => id)]);
       const missing = fresh.filter((key) => !there.some(({ id }) => id === key.id));
       await this.keep(missing);
       const kept = missing.map(({ id }) => id);
-      const found = kept.length === 0 ? there : [...there, ...(await selectKeys(this.store, kept))];
+      const found = kept.length === 0 ? there : [...there, ...(await this.find(kept))];
       const keys = await this.unwrap(found);
       return { keys: new Map(found.map((key, index) => [wrappingOf(key), keys[index] as Buffer])) };
     } catch (failure) {

@@ -245,7 +245,7 @@ export class StandingStopView {
   /** A role, or `system`. */
   @ApiProperty() whose!: string;
   @ApiProperty({ type: String, nullable: true }) reasons!: string | null;
-  /** It has reasons, which cannot be opened now. */
+  /** Reasons were given, which cannot be opened now or could not be kept. */
   @ApiProperty() unreadable!: boolean;
 }
 

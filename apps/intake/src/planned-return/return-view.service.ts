@@ -187,8 +187,11 @@ function view(
   };
 }
 
-function stopView({ stopId, cause, stoppedAt, whose, actId, sealed }: StandingStop, texts: ReadonlyMap<string, ActText>): StandingStopView {
-  const unreadable = sealed !== null && !texts.has(actId);
+function stopView(
+  { stopId, cause, stoppedAt, whose, actId, sealed, wordsLost }: StandingStop,
+  texts: ReadonlyMap<string, ActText>,
+): StandingStopView {
+  const unreadable = wordsLost || (sealed !== null && !texts.has(actId));
   return { stopId, cause, stoppedAt: iso(stoppedAt), whose, reasons: texts.get(actId)?.reasons ?? null, unreadable };
 }
 

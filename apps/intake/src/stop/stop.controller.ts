@@ -10,6 +10,8 @@ import { StopService } from './stop.service.js';
 
 export class StopAnswerDto extends ActAnswerDto {
   @ApiProperty({ format: 'uuid' }) stopId!: string;
+  /** The stop holds, but its reasons could not be kept: tell them to the authority in another way. */
+  @ApiProperty() wordsLost!: boolean;
 }
 
 @ApiTags('stops')

@@ -24,7 +24,11 @@ export class StopService {
   ) {}
 
   /** No revision and no state asked, as long as the file is open: who stops a boarding has no time to read again. */
-  stop(caller: Caller, caseRef: string, dto: StopDto): Promise<{ readonly stopId: string; readonly actId: string } & CaseAnswer> {
+  stop(
+    caller: Caller,
+    caseRef: string,
+    dto: StopDto,
+  ): Promise<{ readonly stopId: string; readonly actId: string; readonly wordsLost: boolean } & CaseAnswer> {
     const cause = dto.cause ?? 'stop';
     // That she is missing halts her family too, and several of them may be reported at once.
     const wholeParty = cause === 'person-missing';
@@ -47,7 +51,7 @@ export class StopService {
         stopped_at: recorded.happenedAt,
       });
       return {
-        result: { stopId, actId: recorded.actId },
+        result: { stopId, actId: recorded.actId, wordsLost: recorded.wordsLost },
         // Officers get no AL-20, lest it be taken for absconding; that a journey of theirs is stopped they hear as of any stop.
         alerts: [...(cause === 'person-missing' ? [missing(standing, stopId, now)] : []), ...haltedOnTheWay(standing, ['G-08'], now)],
       };
