@@ -383,6 +383,12 @@ describe('an officer in the console', () => {
       expect(await barriers(page)).toEqual([]);
       await page.getByRole('button', { name: 'I have read it: discard these answers' }).click();
       await left.waitFor({ state: 'detached' });
+      // A no is taken all the same, and nothing counts as read by that.
+      const choice = page.getByRole('form', { name: 'The person decides about each service' });
+      await choice.getByLabel('Service').selectOption('SV-15');
+      await choice.getByLabel('What does the person want?').selectOption('declined-after-counselling');
+      await choice.getByRole('button', { name: 'Record the choice' }).click();
+      await choice.getByText('The choice is on record.').waitFor();
       await page.getByRole('button', { name: 'Record the decision' }).click();
       const refusal = page.getByRole('alert').filter({ hasText: 'Read what is new, then send yours again.' });
       await refusal.getByText('Nothing was saved. What you typed is still here.').waitFor();

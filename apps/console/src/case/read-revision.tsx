@@ -34,9 +34,10 @@ export function useReadRevision({ caseRef, revision }: PlannedReturn): Read {
         const answer = mutation?.state.status === 'success' ? (mutation.state.data as Answered | undefined) : undefined;
         const own = answer?.caseRef === caseRef ? answer.revision : undefined;
         if (own === undefined) return;
-        // An act that names no revision is answered with the newest, whoever made it.
+        // An act that names no revision, or may be taken whichever it names, is answered with the newest, whoever made it.
         const named = (mutation?.state.variables as { params?: { header?: object } } | undefined)?.params?.header ?? {};
-        setRead((before) => ('If-Match' in named || (answer?.changed === true && own === before + 1) ? Math.max(before, own) : before));
+        const isChecked = 'If-Match' in named && mutation?.meta?.['takesAnyRevision'] !== true;
+        setRead((before) => (isChecked || (answer?.changed === true && own === before + 1) ? Math.max(before, own) : before));
       }),
     [queries, caseRef],
   );

@@ -31,7 +31,7 @@ interface Props {
 function AtOne({ planned: { caseRef, revision }, look: { kind, personRef, outcome, checkedAt }, question }: Props) {
   const { t } = useTranslation('journey');
   const format = useFormat();
-  const recheck = api.useMutation('post', '/api/returns/{caseRef}/rechecks');
+  const recheck = api.useMutation('post', '/api/returns/{caseRef}/rechecks', { meta: { takesAnyRevision: true } });
   const answers = (['yes', 'no'] as const).map((said) => ({ said, means: said === GOOD[kind] ? 'holds' : 'fails' }) as const);
   const last = answers.find(({ means }) => means === outcome);
   return (

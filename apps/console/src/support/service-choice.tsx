@@ -31,7 +31,7 @@ export default function ServiceChoice({ planned: { caseRef, revision, state, sup
   const service = services.find((each) => each === pickedService) ?? services[0];
   const choice = choices.includes(pickedChoice) ? pickedChoice : 'declined-after-counselling';
   const [document, setDocument] = useState('');
-  const record = api.useMutation('post', '/api/returns/{caseRef}/service-choices');
+  const record = api.useMutation('post', '/api/returns/{caseRef}/service-choices', { meta: { takesAnyRevision: true } });
   const isTracing = service === FAMILY_TRACING;
   /** An authority does not vouch by itself for what spares it a confirmation, or sends somebody to her family. */
   const needsDocument = isAuthority(useMe().roles) && choice === (isTracing ? 'accepted' : 'declined-after-counselling');

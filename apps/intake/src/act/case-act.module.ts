@@ -1,4 +1,5 @@
 import { Module } from '@nestjs/common';
+import { BareRevisionService } from '../planned-return/bare-revision.service.js';
 import { CaseStateModule } from '../planned-return/case-state.module.js';
 import { RelatedCasesService } from '../same-person/related-cases.service.js';
 import { TracingEndService } from '../service-choice/tracing-end.service.js';
@@ -8,7 +9,7 @@ import { CaseActService } from './case-act.service.js';
 /** The frame of human acts, for every capability that records one. */
 @Module({
   imports: [CaseStateModule],
-  providers: [ActService, CaseActService, RelatedCasesService, TracingEndService],
-  exports: [ActService, CaseActService, RelatedCasesService, TracingEndService],
+  providers: [ActService, CaseActService, RelatedCasesService, BareRevisionService, TracingEndService],
+  exports: [ActService, CaseActService, RelatedCasesService, BareRevisionService, TracingEndService],
 })
 export class CaseActModule {}

@@ -22,7 +22,7 @@ import { waitEnded } from './wait-ended.js';
 /** Which case, and what the caller read of it. */
 export interface OfCase {
   readonly caseRef: string;
-  /** Left out where seconds count and nothing that was read is changed (stop, objection). */
+  /** Left out where seconds count and nothing that was read is changed (stop, objection, a no). */
   readonly revision?: number;
   /** What was read of that which raises no revision. */
   readonly readMarks?: readonly string[] | undefined;

@@ -1,7 +1,8 @@
 import { randomUUID } from 'node:crypto';
-import { ReturnApproved, ReturnRefused } from '@safeguard/contracts';
+import { FAMILY_TRACING, ReturnApproved, ReturnRevised, ReturnRefused } from '@safeguard/contracts';
 import { until } from '@safeguard/testing';
 import type { TestUser } from '@safeguard/testing';
+import pg from 'pg';
 import { ActingIntake, APPROVE, REASONS, REFUSE } from '../../test/acting-intake.js';
 import { act, addPerson, addRequest, addReview, becomes, DIGEST, OLGA, revise } from '../../test/case-file.js';
 import type { CaseFile, Given } from '../../test/case-file.js';
@@ -265,6 +266,62 @@ describe('T-09', () => {
     const back = await intake.act('olga.officer', file, 'consents', { personRef, code: 'CN-01', given: false, whose: 'person' }, {});
     expect(back.body).toMatchObject({ state: 'suspended', revision: 1 });
     expect(codesOf((await intake.act('omar.officer', file, 'reconfirmation', SECOND)).body)).toContain('T-09');
+  });
+});
+
+describe('a no always stands', () => {
+  async function approved(facts: object = {}) {
+    const file = await intake.given();
+    const personRef = await addPerson(intake.acts, file);
+    await intake.outside.query(`UPDATE return_revision SET facts = facts || $2 WHERE return_id = $1`, [file.returnId, facts]);
+    expect((await intake.act('olga.officer', file, 'decision', APPROVE)).body).toMatchObject({ state: 'approved' });
+    const no = (code: string) => intake.act('olga.officer', file, 'consents', { personRef, code, given: false, document: 'note 4' }, {});
+    return { file, no };
+  }
+
+  test.each([
+    ['CN-02', 'shareWithPartner', 'yes', 'no'],
+    ['CN-03', 'shareWithOriginAuthorities', 'yes', 'no'],
+    ['CN-05', 'monitoringChoice', 'accepted', 'declined'],
+  ])('to %s without the key store: the return is judged anew', async (code, fact, before, after) => {
+    const { file, no } = await approved({ [fact]: before });
+    await intake.keys.whileAway(async () => {
+      expect((await no(code)).body).toMatchObject({ state: 'suspended', revision: 2 });
+      expect((await no(code)).body).toMatchObject({ revision: 2 });
+    });
+    await until(() => intake.partner.neighbour.of(ReturnRevised, file.caseRef).length > 0);
+    expect(intake.partner.neighbour.of(ReturnRevised, file.caseRef)).toMatchObject([{ facts: { [fact]: after } }]);
+    expect((await intake.get('olga.officer', `/api/returns/${file.caseRef}`)).body.facts[fact]).toBe(after);
+    expect((await intake.act('omar.officer', file, 'reconfirmation', SECOND, { revision: 2 })).status).toBe(409);
+  });
+
+  test('where older facts contradict each other', async () => {
+    const { no } = await approved({ shareWithPartner: 'yes', familyInvolved: 'no', traffickerRelation: 'family' });
+    expect((await no('CN-02')).body).toMatchObject({ state: 'suspended', revision: 2 });
+  });
+
+  test('to the return, where the key store refuses its statements', async () => {
+    const [said, checked] = [await approved(), await approved()];
+    const store = new pg.Client({ connectionString: intake.keys.superUrl });
+    await store.connect();
+    await store.query('ALTER TABLE case_key RENAME TO away');
+    const look = { kind: 'consent', outcome: 'fails', document: 'note 4' };
+    const answers = [await said.no('CN-01'), await intake.act('olga.officer', checked.file, 'rechecks', look)];
+    await store.query('ALTER TABLE away RENAME TO case_key');
+    await store.end();
+    expect(answers.map(({ body }) => body.state)).toEqual(['suspended', 'suspended']);
+    for (const { file } of [said, checked])
+      expect((await intake.act('omar.officer', file, 'reconfirmation', SECOND)).text).toContain('SG-23');
+  });
+
+  test('whatever revision was read, and a yes does not', async () => {
+    const { file } = await approved();
+    const stale = async (what: string, body: object) => (await intake.act('olga.officer', file, what, body, { revision: 7 })).body;
+    const tracing = { service: FAMILY_TRACING, document: 'note 4' };
+    expect(await stale('service-choices', { ...tracing, choice: 'accepted' })).toMatchObject({ status: 412 });
+    expect(await stale('rechecks', { kind: 'fitness', outcome: 'holds' })).toMatchObject({ status: 412 });
+    expect(await stale('rechecks', { kind: 'fitness', outcome: 'fails' })).toMatchObject({ state: 'suspended' });
+    expect(await stale('service-choices', { ...tracing, choice: 'declined-after-counselling' })).toHaveProperty('actId');
   });
 });
 

@@ -35,6 +35,7 @@ export class NotifiedService {
         right: 'return.notify',
         details: dto,
         text: { interpreter },
+        urgent: !understood,
         payload: { told, language, understood, copyHandedOver },
         notBefore: { at: decision.signedAt, what: 'the decision' },
         countedFrom: true,

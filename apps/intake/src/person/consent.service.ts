@@ -10,6 +10,7 @@ import type { RecordedAct } from '../act/act.service.js';
 import { CaseActService } from '../act/case-act.service.js';
 import type { CaseAnswer } from '../act/case-act.service.js';
 import { refusedElsewhere } from '../handover/handed-over.service.js';
+import { BareRevisionService } from '../planned-return/bare-revision.service.js';
 import type { CaseStanding } from '../planned-return/case-standing.js';
 import { noLongerAgrees, withWithdrawal } from '../planned-return/case-alerts.js';
 import { NO_PATCH } from '../planned-return/read-patch.js';
@@ -64,6 +65,7 @@ export class ConsentService {
     private readonly cases: CaseActService,
     private readonly acts: ActService,
     private readonly revisions: RevisionService,
+    private readonly bare: BareRevisionService,
   ) {}
 
   /**
@@ -96,6 +98,7 @@ export class ConsentService {
         right,
         details,
         text: { interpreter },
+        urgent: !given,
         payload: { code, given, personRef },
       });
       const consentId = newId();
@@ -130,14 +133,18 @@ export class ConsentService {
         patch,
         now,
       ] as const;
-      if (code === 'CN-01' && !given) {
-        const alerts = isSilent ? [] : await this.revisions.changeByRefusal(...change);
+      if (given) {
+        const { alerts = [] } = isSilent ? {} : await this.revisions.change(...change);
+        return { result: { consentId }, alerts: [...alerts, ...turned] };
+      }
+      const alerts = isSilent ? [] : await this.revisions.changeByRefusal(...change);
+      if (code === 'CN-01') {
         if (alerts === null) await this.halt(tx, standing, now);
         return { result: { consentId }, alerts: withWithdrawal(alerts ?? [], noLongerAgrees(standing, now)) };
       }
-      const { alerts = [] } = isSilent ? {} : await this.revisions.change(...change);
-      if (given) return { result: { consentId }, alerts: [...alerts, ...turned] };
-      const here = withWithdrawal(alerts, withdrawalAlerts(standing, code, now));
+      // The guard reads a no to the return itself; of the others the review and the partners know by the facts alone.
+      if (alerts === null) await this.bare.record(tx, standing, { caller, right, details }, { facts: patch.facts }, now);
+      const here = withWithdrawal(alerts ?? [], withdrawalAlerts(standing, code, now));
       return { result: { consentId }, alerts: [...here, ...(await refusedElsewhere(tx, [standing.returnId], now))] };
     });
   }

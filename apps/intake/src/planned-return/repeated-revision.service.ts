@@ -1,4 +1,4 @@
-import type { FactsOnRecord } from '@safeguard/contracts';
+import type { Facts, FactsOnRecord } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
 import { dayOf } from '@safeguard/platform';
 import { withTracing } from './added-services.js';
@@ -11,7 +11,16 @@ import { insertCaseRows } from './registration.queries.js';
 import { revisionRow } from './revision-rows.js';
 import type { Row } from './revision-rows.js';
 
+/** What the person no longer wants. */
+export interface Unwanted {
+  readonly endsTracing?: boolean;
+  /** Only such as no other fact is derived from. */
+  readonly facts?: Facts;
+}
+
 export interface RepeatedRevision {
+  /** Names of what differs from the one before. */
+  readonly changed: readonly string[];
   readonly revision: number;
   readonly row: Row;
   /** For whoever judges the case and looks for support. */
@@ -20,26 +29,30 @@ export interface RepeatedRevision {
 
 /**
  * What is on record, unchanged, as a revision of its own for another authority: what was answered for the one before (by another State's
- * law, to other people) counts no more. Or, with `endsTracing`, unchanged but for that. Needs no key: what is sealed stays where it is.
+ * law, to other people) counts no more. Or unchanged but for what is `Unwanted`. Needs no key: what is sealed stays where it is.
  */
 export async function repeatedRevision(
   tx: Tx,
   { returnId, caseRef, revision: before }: CaseStanding,
-  of: { readonly authority: string; readonly actId: string; readonly at: Date; readonly endsTracing?: boolean },
+  of: { readonly authority: string; readonly actId: string; readonly at: Date } & Unwanted,
 ): Promise<RepeatedRevision> {
   const file = await loadCurrentCase(tx, returnId);
   if (file === undefined) throw new Error('a locked return vanished from its own transaction');
   const { actId, at, authority, endsTracing = false } = of;
   const revision = before + 1;
-  const { facts, persons, travelWindow, excludedPlaces } = file;
+  const { persons, travelWindow, excludedPlaces } = file;
+  const facts = { ...file.facts, ...of.facts };
+  const said = Object.entries(of.facts ?? {}).flatMap(([name, value]) => (value === file.facts[name as keyof Facts] ? [] : [name]));
+  const changed = endsTracing ? [...said, 'addedServices'] : said;
   const addedServices = endsTracing ? withTracing(file.addedServices, false) : file.addedServices;
   // No name is opened: whoever came after somebody with a finding had left may be that one.
   const evidence = evidenceOnFile({ ...file, identities: new Map() });
   const prepared = { facts, persons, disclosures: {}, evidenceEnds: evidenceEnds(evidence, dayOf(at)) };
   const contents = { prepared, travelWindow, addedServices, excludedPlaces };
   return {
+    changed,
     revision,
-    row: revisionRow({ returnId, revision, actId, at }, { ...contents, additive: !endsTracing }),
+    row: revisionRow({ returnId, revision, actId, at }, { ...contents, additive: changed.length === 0 }),
     message: factsOnRecord({ ...contents, caseRef, revision, recordedAt: at, authority, evidence }),
   };
 }

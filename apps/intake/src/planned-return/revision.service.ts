@@ -126,12 +126,13 @@ export class RevisionService {
 
   /**
    * What somebody who says no changes on record. The word itself stands whatever becomes of that: where a key cannot be had now, or older
-   * facts contradict each other, the caller suspends the approval all the same (null), for no new revision does.
+   * facts contradict each other, no revision is made (null), and the caller sees to it that no approval stands.
    */
   async changeByRefusal(...change: Parameters<RevisionService['change']>): Promise<readonly object[] | null> {
     try {
       return (await this.change(...change)).alerts ?? [];
     } catch (error) {
+      // The transaction itself has failed.
       if (error instanceof QueryFailedError) throw error;
       this.logger.error({ err: error, caseRef: change[2].caseRef }, 'a consent was taken back and the facts could not be changed');
       return null;

@@ -35,9 +35,10 @@ export class RecheckService {
     private readonly revisions: RevisionService,
   ) {}
 
-  /** Recorded whatever the outcome; one that fails suspends the approval in the same transaction. `not-before-departure` 409. */
+  /** Recorded whatever the outcome; one that fails suspends the approval at once, whatever revision was read. `not-before-departure` 409. */
   recheck(caller: Caller, caseRef: string, revision: number, dto: RecheckDto): Promise<{ readonly actId: string } & CaseAnswer> {
-    return this.cases.perform(caller, { caseRef, revision, right: 'return.recheck' }, async (tx, standing, now) => {
+    const fails = dto.outcome === 'fails';
+    return this.cases.perform(caller, { caseRef, ...(fails ? {} : { revision }), right: 'return.recheck' }, async (tx, standing, now) => {
       const { kind, outcome, personRef } = dto;
       if (personRef !== undefined && (await this.cases.roleOf(tx, standing, personRef)) === undefined) {
         throw new FieldProblems([{ pointer: '#/personRef', rule: 'person-of-return', detail: 'must be a person of this return' }]);
@@ -48,6 +49,7 @@ export class RecheckService {
         caller,
         right: 'return.recheck',
         details: dto,
+        urgent: fails,
         payload: { kind, outcome },
         logged: { personRef: personRef ?? null },
         countedFrom: true,
@@ -60,7 +62,7 @@ export class RecheckService {
         checked_at: recorded.happenedAt,
       });
       const { safeguard } = RECHECKS[kind];
-      if (outcome === 'fails' && standing.approval !== null) {
+      if (fails && standing.approval !== null) {
         const { approvalId } = standing.approval;
         await suspendApproval(tx, { returnId: standing.returnId, approvalId, causes: ['G-11', safeguard], at: now });
       }

@@ -44,10 +44,12 @@ export class ServiceChoiceService {
         { pointer: '#/document', rule: 'document-required', detail: 'must name what the person signed after counselling' },
       ]);
     }
-    return this.cases.perform(caller, { caseRef, revision, right: 'return.service-choice' }, async (tx, standing, now) => {
-      const { service, choice } = dto;
-      const startsTracing = service === FAMILY_TRACING && choice === 'accepted';
-      const endsTracing = service === FAMILY_TRACING && !startsTracing;
+    const { service, choice } = dto;
+    const startsTracing = service === FAMILY_TRACING && choice === 'accepted';
+    const endsTracing = service === FAMILY_TRACING && !startsTracing;
+    // Her no rests on nothing that was read.
+    const read = endsTracing ? {} : { revision };
+    return this.cases.perform(caller, { caseRef, ...read, right: 'return.service-choice' }, async (tx, standing, now) => {
       const { state } = deriveState(standing, now);
       if (!endsTracing && !isBeforeDeparture(state))
         throw new Problem('not-before-departure', 409, `This is not done while a return is ${state}.`, { state });
