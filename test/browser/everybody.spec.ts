@@ -1308,8 +1308,12 @@ describe('everybody around an officer, in the console', () => {
 
     const caseworker = await consoles.at('casper.caseworker', `/requests/${id}`, PHONE);
     await stops(caseworker);
-    await caseworker.getByText('The return is stopped.').waitFor();
+    await caseworker.getByText('You stopped the return.').waitFor();
     await inState(mesh, approved, 'suspended');
+    // He is not told when it goes on, and can always stop it again. Words that could not be kept are given back.
+    await caseworker.route('**/stop', (route) => route.fulfill({ status: 201, json: { wordsLost: true } }));
+    await stops(caseworker);
+    await caseworker.getByText(/your reasons could not be saved.*She is being followed/).waitFor();
 
     // On hold no time to object begins, but that she had not understood is still recorded.
     await Promise.all([lawyer.reload(), counsellor.reload()]);

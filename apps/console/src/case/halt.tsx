@@ -15,15 +15,30 @@ interface Props {
   readonly children?: ReactNode;
 }
 
+/** A stop was recorded without its reasons: this is their only copy. */
+export function WordsLost({ words }: { readonly words: string }) {
+  const { t } = useTranslation('case');
+  return (
+    <Alert color="yellow" mb="xs">
+      {t('stop.words-lost')}
+      <Text size="sm" style={{ whiteSpace: 'pre-wrap', overflowWrap: 'anywhere' }}>
+        “{words}”
+      </Text>
+    </Alert>
+  );
+}
+
 /** Whoever stands by the return or keeps support for it halts it at once (domain reference 3.3). */
-export function Halt({ caseRef, isHalted = false, isOnTheWay = false, id = 'stop', children }: Props) {
+export function Halt({ caseRef, isHalted, isOnTheWay = false, id = 'stop', children }: Props) {
   const { t } = useTranslation('case');
   const [isOpen, setOpen] = useState(false);
   const stop = api.useMutation('post', '/api/returns/{caseRef}/stop');
   const { reset } = stop;
   useEffect(() => {
-    if (!isHalted) reset();
+    if (isHalted === false) reset();
   }, [isHalted, reset]);
+  const isKnown = isHalted !== undefined;
+  const lost = stop.data?.wordsLost === true ? stop.variables?.body.reasons : undefined;
   return (
     <section aria-labelledby={id}>
       <Title order={2} id={id} mb="xs">
@@ -31,12 +46,13 @@ export function Halt({ caseRef, isHalted = false, isOnTheWay = false, id = 'stop
       </Title>
       {children}
       {stop.isSuccess ? (
-        <Alert color={isOnTheWay ? 'yellow' : 'green'} role="status">
-          {t(isOnTheWay ? 'stop.alerted' : 'stop.done')}
+        <Alert color={isOnTheWay ? 'yellow' : 'green'} role="status" mb="xs">
+          {t(isOnTheWay ? 'stop.alerted' : isKnown ? 'stop.done' : 'stop.sent')}
         </Alert>
       ) : (
         <Text mb="xs">{t(isOnTheWay ? 'stop.on-the-way' : 'stop.explained')}</Text>
       )}
+      {lost !== undefined && <WordsLost words={lost} />}
       {isOpen && (
         <TextForm
           name={`stop ${caseRef}`}
@@ -48,7 +64,7 @@ export function Halt({ caseRef, isHalted = false, isOnTheWay = false, id = 'stop
           }
         />
       )}
-      {!isOpen && !stop.isSuccess && (
+      {!isOpen && (!stop.isSuccess || !isKnown || lost !== undefined) && (
         <Button variant="outline" color="red" onClick={() => setOpen(true)}>
           {t('stop.do')}
         </Button>

@@ -14,6 +14,7 @@ import { useKept } from '../ui/kept.js';
 import { TextForm } from '../ui/text-form.js';
 import { zoneOf, zonesWith } from '../ui/time-zones.js';
 import { Attempts } from './attempts.js';
+import { WordsLost } from './halt.js';
 import type { PlannedReturn } from './planned-return.js';
 import { possibleActs } from './possible-acts.js';
 import type { Act } from './possible-acts.js';
@@ -167,7 +168,8 @@ export function OtherActs({ planned }: { readonly planned: PlannedReturn }) {
   const why = `other why ${planned.caseRef}`;
   const [, , forgetWhy] = useKept(why, '');
   const read = useReadMarks(why, planned, fields);
-  const send = useRareActs(planned, read.readMarks);
+  const [lost, setLost] = useState<string>();
+  const send = useRareActs(planned, read.readMarks, setLost);
   const possible = possibleActs(planned, useMe().roles.includes('senior-officer'));
   if (possible.length === 0) return null;
   const end = (): void => {
@@ -181,6 +183,7 @@ export function OtherActs({ planned }: { readonly planned: PlannedReturn }) {
         {t('other.title')}
       </Title>
       <Stack>
+        {lost !== undefined && <WordsLost words={lost} />}
         <Family planned={planned} />
         <NativeSelect
           label={t('other.what')}

@@ -28,14 +28,18 @@ export type Details = typeof NO_DETAILS;
 type Outside = components['schemas']['DepartureOutsideDto'];
 type Retraction = components['schemas']['RetractionDto'];
 
-export function useRareActs({ caseRef, revision }: PlannedReturn, readMarks: string[]) {
+export function useRareActs({ caseRef, revision }: PlannedReturn, readMarks: string[], onWordsLost: (words: string) => void) {
   const withdraw = api.useMutation('post', '/api/returns/{caseRef}/withdrawal');
   const outside = api.useMutation('post', '/api/returns/{caseRef}/departure-outside');
   const abort = api.useMutation('post', '/api/returns/{caseRef}/departure-aborted');
   const turnBack = api.useMutation('post', '/api/returns/{caseRef}/turned-back');
   const refuseEntry = api.useMutation('post', '/api/returns/{caseRef}/entry-refused');
   const divert = api.useMutation('post', '/api/returns/{caseRef}/diverted');
-  const stop = api.useMutation('post', '/api/returns/{caseRef}/stop');
+  const stop = api.useMutation('post', '/api/returns/{caseRef}/stop', {
+    onSuccess: ({ wordsLost }, { body }) => {
+      if (wordsLost) onWordsLost(body.reasons);
+    },
+  });
   const find = api.useMutation('get', '/api/returns');
   const tie = api.useMutation('post', '/api/returns/{caseRef}/family');
   const untie = api.useMutation('post', '/api/returns/{caseRef}/family/removal');
