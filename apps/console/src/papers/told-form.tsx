@@ -34,7 +34,7 @@ const dated = ({ hour, document }: typeof JUST_NOW) =>
 
 function Form({ caseRef, revision, written, spoken, isOnHold, stillToTell, decidedAt }: Props) {
   const { t } = useTranslation('papers');
-  const notify = api.useMutation('post', '/api/returns/{caseRef}/notified');
+  const notify = api.useMutation('post', '/api/returns/{caseRef}/notified', { meta: { takesAnyRevision: true } });
   const [told, setTold] = useState<readonly Party[]>(['person']);
   const [chosen, choose] = useState<string>();
   const language = chosen ?? (spoken.includes(written) ? written : onlyOne(spoken));

@@ -1235,7 +1235,7 @@ describe('a family', () => {
       const accepts = ({ returnId }: CaseFile) => intake.outside.query(accepted, [returnId, `${travelDay}T17:00:00Z`]);
       await accepts(awaited);
       await says(unnamed, { shareWithPartner: 'yes' });
-      const denied = await intake.act('olga.officer', untold, 'notified', { ...NOTIFIED, understood: false });
+      const denied = await intake.act('olga.officer', untold, 'notified', { ...NOTIFIED, understood: false }, { revision: 9 });
       await intake.clock.advance({ hours: 9 });
       for (const file of [unawaited, awaited]) await accepts(file);
       const { rows } = await intake.outside.query('SELECT person_ref FROM person WHERE return_id = $1', [unnamed.returnId]);

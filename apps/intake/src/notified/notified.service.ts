@@ -22,11 +22,12 @@ export class NotifiedService {
    * (`promise_days_to_object`): a date in the past takes two working days off at most, and brings no day forward that was given.
    */
   notify(caller: Caller, caseRef: string, revision: number, dto: NotifiedDto): Promise<NotifiedAnswerDto> {
-    return this.cases.perform(caller, { caseRef, revision, right: 'return.notify' }, async (tx, standing) => {
+    // That it was not understood starts nothing, and is always taken.
+    const read = dto.understood ? { revision } : {};
+    return this.cases.perform(caller, { caseRef, ...read, right: 'return.notify' }, async (tx, standing) => {
       const decision = decisionToTell(standing);
       if (decision === null) throw new Problem('nothing-to-tell', 409, 'There is no complete decision that somebody could be told of.');
       const { told, language, understood, interpreter, copyHandedOver, decidedAt } = dto;
-      // That it was not understood starts nothing, and is always taken.
       if (understood && typeof decidedAt === 'string' && Date.parse(decidedAt) !== decision.signedAt.getTime())
         throw new Problem('revision-changed', 412, 'The decision is another than the one that was explained.', { revision });
       const recorded = await this.acts.record(tx, standing, {
