@@ -198,7 +198,6 @@ export async function insertRegistrations(tx: Tx, rows: RegistrationRows): Promi
 const SUBMITTED = [
   'party_id',
   'revision',
-  'event_version',
   'state',
   'state_reasons',
   'state_as_of',
@@ -222,7 +221,9 @@ export async function submitDraftRows(tx: Tx, rows: RegistrationRows): Promise<v
   await insert(tx, 'party', PARTY_COLUMNS, rows.parties);
   const { select } = source(RETURN_COLUMNS, 1);
   await tx.query(
-    `UPDATE planned_return p SET ${SUBMITTED.map((name) => `${name} = d.${name}`).join(', ')} FROM (${select}) d
+    `UPDATE planned_return p SET ${SUBMITTED.map((name) => `${name} = d.${name}`).join(', ')},
+            event_version = p.event_version + d.event_version -- after a restore, a draft's is not 0
+       FROM (${select}) d
       WHERE p.return_id = d.return_id AND p.submitted_at IS NULL`,
     [JSON.stringify(rows.returns)],
   );

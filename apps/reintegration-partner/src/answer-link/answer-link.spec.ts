@@ -5,7 +5,7 @@ import {
   MOST_ON_RECORD,
   ReturnDeparted,
   ReturnRevised,
-  ReturnSuspended,
+  ReturnReopened,
   SupportConfirmed,
   SupportWithdrawn,
 } from '@safeguard/contracts';
@@ -587,7 +587,7 @@ test('whoever meets them reads hour and company behind the link, and is written 
   expect((await letters(caseRef)).at(-1)!.text).not.toContain('14:00');
   const before = (await letters(caseRef)).length;
   const event = { caseRef, revision: 1, version: 8, authority, destinationCountry: 'MD', at: service.clock.now().toISOString() };
-  await service.send(messageOf(ReturnSuspended, { ...event, causes: ['aborted'] }));
+  await service.send(messageOf(ReturnReopened, event));
   await service.settled();
   expect((await letters(caseRef)).slice(before)).toMatchObject([{ text: expect.stringContaining('nobody is on the way') }]);
   expect((await look(link)).text).not.toContain('14:00');

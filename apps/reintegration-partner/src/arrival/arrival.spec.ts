@@ -18,11 +18,13 @@ import {
   SupportLapsed,
   SupportStandingQuestion,
 } from '@safeguard/contracts';
+import { SYSTEM, Transactions } from '@safeguard/persistence';
 import { newId } from '@safeguard/platform';
 import { until } from '@safeguard/testing';
 import { whileBroken } from '../../test/broken-case.js';
 import { COORDINATOR, EIGHT, facts, OPERATOR, OTHER, PartnerHarness } from '../../test/harness.js';
 import { StandingService } from '../confirmation/standing.service.js';
+import { ReturnEventService } from '../return-event/return-event.service.js';
 import type { PartnerView } from '../support-request/offer-view.js';
 import { RestoreService } from './restore.service.js';
 
@@ -127,6 +129,17 @@ test('after a restore, and not after a mere start, a report has a version that n
   await service.db.query(`UPDATE database_copy SET mark = 'another server'`);
   const restored = await versionAfterStart().finally(() => service.db.query('UPDATE database_copy SET counts_from = 0'));
   expect(restored).toBeGreaterThan(1_000_000);
+});
+
+test('a suspension calls off nobody who is on the way, nor hides the word that she is back which it has overtaken', async () => {
+  const caseRef = await onTheWay();
+  const phase = async () =>
+    (await service.rows<{ phase: string }>('SELECT phase FROM support_case WHERE case_ref = $1', [caseRef]))[0]?.phase;
+  const suspended = messageOf(ReturnSuspended, { ...said(caseRef, 9), causes: ['G-08'] });
+  await service.app.get(Transactions).run(SYSTEM, (tx) => service.app.get(ReturnEventService).follow(tx, [suspended], 'suspended'));
+  expect(await phase()).toBe('departed');
+  await service.send(messageOf(ReturnReopened, said(caseRef, 8)));
+  await until(async () => (await phase()) === 'open');
 });
 
 test('the leading partner confirms the arrival, and the follow-ups of T-11 are planned', async () => {
@@ -525,7 +538,7 @@ describe('no alarm is lost', () => {
     const requests = async (): Promise<unknown> =>
       (await service.call(COORDINATOR, 'get', `/api/support-requests?caseRef=${caseRef}`)).body.items;
     expect(await requests()).not.toMatchObject([{ arrivalCalledOff: true }]);
-    await service.send(messageOf(ReturnSuspended, { ...said(caseRef, 8), causes: ['aborted'] }));
+    await service.send(messageOf(ReturnReopened, said(caseRef, 8)));
     expect(await stateOf(caseRef)).toBe('called-off');
     const key = { 'idempotency-key': newId() };
     const say = () => service.call(CASEWORKER, 'post', `/api/returns/${caseRef}/arrival`, { condition, at: LANDS }, key);
@@ -624,14 +637,13 @@ test('turned back or aborted: nobody is awaited any more, until a new departure'
   await service.due();
   const first = await alarm(caseRef, 'AL-17', 'high');
   await service.send(
-    messageOf(ReturnSuspended, {
+    messageOf(ReturnReopened, {
       caseRef,
       revision: 1,
       version: 8,
       authority: 'authority-north',
       destinationCountry: 'MD',
       at: '2027-03-24T03:00:00.000Z',
-      causes: ['turned-back'],
     }),
   );
   await service.expectLeft(AttentionCleared, (each) => each.dedupeKey === first.dedupeKey);
@@ -1580,7 +1592,7 @@ test('a partner that is barred after she turned back learns nothing of her by tr
   const { partnerId } = await service.partner('ngo-harbour');
   const caseRef = await onTheWay();
   const turnedBack = { caseRef, revision: 1, version: 8, authority: 'authority-north', destinationCountry: 'MD', at: DEPARTED };
-  await service.send(messageOf(ReturnSuspended, { ...turnedBack, causes: ['turned-back'] }));
+  await service.send(messageOf(ReturnReopened, turnedBack));
   const tries = async (): Promise<number[]> => [
     (await arrive(caseRef, { condition: 'safe', at: DEPARTED })).status,
     (await service.call(COORDINATOR, 'post', `/api/returns/${caseRef}/concern`, { safety: 'threatened' })).status,

@@ -12,7 +12,7 @@ import {
   ReturnClosed,
   ReturnDeparted,
   ReturnSubmitted,
-  ReturnSuspended,
+  ReturnReopened,
   ReturnHourChanged,
   ReturnRelated,
   ReturnRefused,
@@ -1177,8 +1177,8 @@ describe('a promise that rests on nothing any more', () => {
     const { caseRef, revised } = await housedThen({ gender: 'masculine' }, 'departed');
     await service.partner('ngo-lighthouse', { services: SERVICES });
     const of = { caseRef, authority: revised.authority, destinationCountry: 'MD', at: service.clock.now().toISOString() };
-    await service.send(messageOf(ReturnSuspended, { ...of, revision: 2, version: 8, causes: ['aborted'] }));
-    await until(async () => (await service.rows(`SELECT FROM support_case WHERE phase = 'suspended'`)).length === 1);
+    await service.send(messageOf(ReturnReopened, { ...of, revision: 2, version: 8 }));
+    await until(async () => (await service.rows(`SELECT FROM support_case WHERE phase = 'open'`)).length === 1);
     service.clock.advance({ days: 10 });
     await service.due();
     expect(await service.rows('SELECT state FROM confirmation')).toEqual([{ state: 'lapsed' }]);

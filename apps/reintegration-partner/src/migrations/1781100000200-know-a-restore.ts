@@ -11,6 +11,8 @@ export class KnowARestore1781100000200 implements MigrationInterface {
         mark text NOT NULL,
         counts_from integer NOT NULL DEFAULT 0
       );
+      -- This may be the dump of an earlier version.
+      INSERT INTO database_copy (mark) SELECT '' WHERE EXISTS (SELECT FROM arrival);
       GRANT SELECT, INSERT, UPDATE ON database_copy TO reintegration_partner_app`);
   }
 

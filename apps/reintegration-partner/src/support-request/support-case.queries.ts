@@ -86,6 +86,8 @@ export async function recordPhases(tx: Tx, events: readonly PhaseEvent[]): Promi
        phase = CASE WHEN excluded.phase = 'refused' AND c.revision > excluded.event_revision THEN 'open' ELSE excluded.phase END,
        event_version = excluded.event_version, event_revision = excluded.event_revision
      WHERE excluded.event_version > c.event_version
+       -- A restored intake suspends those too whose departure it has forgotten. Of whoever is really back, the return is reopened.
+       AND NOT (c.phase = 'departed' AND excluded.phase = 'suspended')
      RETURNING case_ref AS "caseRef", phase`,
     [JSON.stringify(events), before.map(({ caseRef }) => caseRef)],
   );
