@@ -156,6 +156,7 @@ export const AUDITED: Readonly<Record<string, readonly string[]>> = {
   'PATCH /api/subscriptions/settings': ['recipient.change'],
   'POST /api/subscriptions/duty': ['duty.name'],
   'POST /api/subscriptions/duty/removal': ['duty.remove'],
+  'GET /api/subscriptions/subscribers': ['subscriber.list'],
   'POST /api/subscriptions/subscribers/removal': ['subscriber.remove'],
   'POST /api/subscriptions/working-days': ['calendar.arrange'],
   'POST /api/subscriptions/calendar': ['calendar-feed.create'],

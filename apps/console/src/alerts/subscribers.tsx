@@ -1,6 +1,7 @@
 import { List, Text, Title } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
-import { api } from '../api/client.js';
+import { api, BY_CURSOR } from '../api/client.js';
+import { useAllPages } from '../ui/all-pages.js';
 import { Loaded } from '../ui/loading.js';
 import { ProblemNotice } from '../ui/problem-notice.js';
 import { SureButton } from '../ui/sure-button.js';
@@ -8,11 +9,13 @@ import { SureButton } from '../ui/sure-button.js';
 /** Whoever has left goes on being sent alerts for five weeks, unless somebody who answers for them says so. */
 export function Subscribers() {
   const { t } = useTranslation('alerts');
-  const found = api.useQuery('get', '/api/subscriptions/subscribers');
+  const found = api.useInfiniteQuery('get', '/api/subscriptions/subscribers', { params: { query: { limit: 200 } } }, BY_CURSOR);
+  useAllPages(found);
+  const items = found.data?.pages.flatMap((page) => page.items).sort((a, b) => a.userId.localeCompare(b.userId)) ?? [];
   const remove = api.useMutation('post', '/api/subscriptions/subscribers/removal');
   return (
     <Loaded query={found}>
-      {({ items }) =>
+      {() =>
         items.length > 0 && (
           <section aria-labelledby="subscribers">
             <Title order={2} id="subscribers" mb="xs">

@@ -1,9 +1,9 @@
-import { Body, Controller, Get, HttpCode, Post } from '@nestjs/common';
+import { Body, Controller, Get, HttpCode, Post, Query } from '@nestjs/common';
 import { ApiNoContentResponse, ApiOkResponse, ApiTags } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
-import { ApiProblems } from '@safeguard/platform';
+import { ApiProblems, PageQuery } from '@safeguard/platform';
 import { DutyRemovalDto, SubscriberDto, SubscriberList } from './leaver.dto.js';
 import { LeaverService } from './leaver.service.js';
 
@@ -16,8 +16,9 @@ export class LeaverController {
   @Get('subscribers')
   @Allows('subscriber.list')
   @ApiOkResponse({ type: SubscriberList })
-  list(@CurrentCaller() caller: Caller): Promise<SubscriberList> {
-    return this.leavers.list(caller);
+  @ApiProblems('bad-cursor', 'invalid-fields')
+  list(@CurrentCaller() caller: Caller, @Query() query: PageQuery): Promise<SubscriberList> {
+    return this.leavers.list(caller, query);
   }
 
   /** Ends subscriptions, webhooks and calendar of one who has left. They are told so, and AL-34 is raised. */

@@ -16,6 +16,7 @@ export class SubscriberView extends SubscriberDto {
 
 export class SubscriberList {
   @ApiProperty({ isArray: true, type: SubscriberView }) items!: readonly SubscriberView[];
+  @ApiProperty({ nullable: true, type: String }) next!: string | null;
 }
 
 export class DutyRemovalDto {

@@ -7,25 +7,39 @@ import type { Reading } from '../text/notice-lines.js';
 export type Mailbox = Reading & { readonly channel: 'email' | 'sms'; readonly address: string };
 
 export interface Subscriber {
+  readonly account: string;
   readonly userId: string;
   /** Of the last sign-in. */
   readonly roles: readonly string[];
   readonly mailboxes: readonly Mailbox[];
 }
 
+interface Among {
+  readonly organisation: string;
+  /** They hold no other. */
+  readonly roles: readonly string[];
+  readonly except: string;
+}
+
+/** By mark, since a cursor stands in an address and a subject may be a name. */
+export type Wanted = { readonly account: string } | { readonly after: string; readonly limit: number };
+
 /** Whoever is sent something, counts as here, or took on an alarm after being removed. Not who last signed in for another organisation. */
-export function subscribersOf(tx: Tx, organisation: string, hereOn: string): Promise<Subscriber[]> {
+export function subscribersOf(tx: Tx, { organisation, roles, except }: Among, wanted: Wanted, hereOn: string): Promise<Subscriber[]> {
+  const [compared, mark, limit] = 'account' in wanted ? ['=', wanted.account, 1] : ['>', wanted.after, wanted.limit];
   return tx.query(
-    `SELECT user_id AS "userId", p.roles, ARRAY(
+    `SELECT m.account, user_id AS "userId", p.roles, ARRAY(
          SELECT DISTINCT jsonb_build_object('channel', channel, 'address', address, 'language', coalesce(r.language, 'en'), 'timeZone', 'UTC')
            FROM subscription s WHERE s.user_id = p.user_id AND s.organisation = $1 AND address IS NOT NULL) AS mailboxes
-       FROM account_presence p LEFT JOIN recipient r USING (user_id, organisation)
-      WHERE organisation = $1 AND (user_id IN (SELECT user_id FROM subscription WHERE organisation = $1 AND channel <> 'in-app'
+       FROM account_presence p LEFT JOIN recipient r USING (user_id, organisation),
+            LATERAL (SELECT left(encode(sha256(convert_to(user_id, 'UTF8')), 'hex'), 16) AS account) m
+      WHERE organisation = $1 AND p.roles <@ $4::text[] AND user_id <> $5 AND m.account ${compared} $6
+        AND (user_id IN (SELECT user_id FROM subscription WHERE organisation = $1 AND channel <> 'in-app'
         UNION SELECT user_id FROM webhook WHERE organisation = $1 UNION SELECT user_id FROM calendar_feed WHERE organisation = $1)
          OR p.seen_on >= $2 AND (${staysOn('p')} OR EXISTS (SELECT FROM alert a WHERE a.state = 'acknowledged' AND a.code = ANY ($3)
               AND a.acknowledged_by = p.user_id AND a.acknowledged_at > coalesce(p.removed_at, '-infinity'))))
-      ORDER BY user_id`,
-    [organisation, hereOn, LASTING],
+      ORDER BY m.account LIMIT $7`,
+    [organisation, hereOn, LASTING, roles, except, mark, limit],
   );
 }
 

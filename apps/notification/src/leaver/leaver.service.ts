@@ -1,12 +1,13 @@
 import { Injectable } from '@nestjs/common';
-import { accountMark } from '@safeguard/contracts';
+import { accountMark, ROLES } from '@safeguard/contracts';
 import type { AttentionRaised } from '@safeguard/contracts';
-import { isAllowed, mayName } from '@safeguard/identity';
+import { isAllowed, mayName, purposeOf } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Outbox } from '@safeguard/messaging';
-import { asSystem, recordAudit, Transactions } from '@safeguard/persistence';
+import { asSystem, decodeCursor, encodeCursor, recordAudit, recordList, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { Clock, newId, Problem } from '@safeguard/platform';
+import type { PageQuery } from '@safeguard/platform';
 import { asReasons } from '../alert/alert-messages.js';
 import { DeliveryLog } from '../delivery/delivery-log.service.js';
 import { DeliveryService } from '../delivery/delivery.service.js';
@@ -16,7 +17,7 @@ import { silenceAlert } from '../presence/silence-alert.js';
 import { OF_NO_CASE } from '../text/notice.js';
 import type { SubscriberList } from './leaver.dto.js';
 import { removeContacts, removeSubscriber, subscribersOf } from './leaver.queries.js';
-import type { Mailbox, Subscriber } from './leaver.queries.js';
+import type { Mailbox, Subscriber, Wanted } from './leaver.queries.js';
 
 /** Ends what is sent to those who have left. That is a power to silence: whoever loses their alerts hears of it, and so do others. */
 @Injectable()
@@ -30,22 +31,25 @@ export class LeaverService {
     private readonly clock: Clock,
   ) {}
 
-  async list(caller: Caller): Promise<SubscriberList> {
-    const led = await this.transactions.run(caller, (tx) => ledBy(tx, caller, this.clock.now()));
-    return {
-      items: led.map(({ userId, mailboxes }) => ({
-        account: accountMark({ userId }),
-        userId,
-        addresses: mailboxes.map(({ address }) => address),
-      })),
-    };
+  list(caller: Caller, { limit = 50, cursor }: PageQuery): Promise<SubscriberList> {
+    const after = cursor === undefined ? '' : String(decodeCursor(cursor, 1)[0]);
+    return this.transactions.run(caller, async (tx) => {
+      const at = this.clock.now();
+      const led = await ledBy(tx, caller, { after, limit: limit + 1 }, at);
+      const items = led
+        .slice(0, limit)
+        .map(({ account, userId, mailboxes }) => ({ account, userId, addresses: mailboxes.map(({ address }) => address) }));
+      const shown = items.map(({ account }) => account);
+      await recordList(tx, { action: 'subscriber.list', caller, shown, purpose: purposeOf(caller.roles) }, at);
+      return { items, next: led.length > limit ? encodeCursor(shown.slice(-1)) : null };
+    });
   }
 
   /** 404 also for somebody whom the caller does not answer for. */
   remove(caller: Caller, account: string): Promise<void> {
     return this.transactions.answer(caller, async (tx) => {
       const [{ organisation }, at] = [caller, this.clock.now()];
-      const leaver = (await ledBy(tx, caller, at)).find((each) => accountMark(each) === account);
+      const [leaver] = await ledBy(tx, caller, { account }, at);
       if (leaver === undefined) throw new Problem('not-found', 404, 'You answer for no such subscriber.');
       const { userId, roles, mailboxes } = leaver;
       // Whoever had no mailbox, and has not left after all, finds it among their alerts.
@@ -92,7 +96,9 @@ const leadingRoles = ({ roles }: Caller) => roles.filter((role) => isAllowed([ro
 const asRemover = (caller: Caller) => leadingRoles(caller).map((role) => ({ role, account: accountMark(caller) }));
 
 /** In every role that they hold: a monitor or a guardian inside an authority is not its senior officer's. */
-async function ledBy(tx: Tx, caller: Caller, at: Date): Promise<Subscriber[]> {
-  const all = await asSystem(tx, () => subscribersOf(tx, caller.organisation, stillHereOn(at)));
-  return all.filter(({ userId, roles }) => userId !== caller.userId && roles.every((role) => mayName(leadingRoles(caller), role)));
+function ledBy(tx: Tx, caller: Caller, wanted: Wanted, at: Date): Promise<Subscriber[]> {
+  const roles = ROLES.filter((role) => mayName(leadingRoles(caller), role));
+  return asSystem(tx, () =>
+    subscribersOf(tx, { organisation: caller.organisation, roles, except: caller.userId }, wanted, stillHereOn(at)),
+  );
 }

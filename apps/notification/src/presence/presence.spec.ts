@@ -141,6 +141,22 @@ test('of those who were here lately one officer stands for her colleagues, and n
   expect(readers.flatMap(({ roles }) => roles).sort()).toEqual(['identifier', 'identifier', 'officer']);
 });
 
+test('a lead reads the colleagues page by page, and whom a page showed is on record', async () => {
+  const organisation = 'authority-of-pages';
+  for (const sub of ['a', 'b', 'c']) {
+    for (const role of ['officer', 'monitor'])
+      await service.call({ sub: `${role}-${sub}`, organisation, roles: [role] }, 'get', '/api/alerts');
+  }
+  const lead = { sub: 'lead-of-pages', organisation, roles: ['senior-officer'] };
+  const page = async (query = '') => (await service.call(lead, 'get', `/api/subscriptions/subscribers?limit=2${query}`)).body;
+  const [one, two, three] = ['a', 'b', 'c'].map((sub) => service.markOf(`officer-${sub}`)).sort();
+  const first = await page();
+  expect(first.items).toMatchObject([{ account: one }, { account: two }]);
+  expect(await page(`&cursor=${first.next}`)).toMatchObject({ items: [{ account: three }], next: null });
+  const logged = `SELECT detail -> 'shown' AS shown FROM audit_entry WHERE action = 'subscriber.list' AND subject = '${organisation}' ORDER BY audit_entry_id`;
+  expect(await service.rows(logged)).toEqual([{ shown: [one, two] }, { shown: [three] }]);
+});
+
 test('her lead ends at once all that somebody who has left is sent: on record, and she and the operators are told', async () => {
   const calendar = await subscribed();
   await service.call(MARA, 'post', '/api/subscriptions', { channel: 'email', address: 'mara@home.example', digest: 'daily' });
