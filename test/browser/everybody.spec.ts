@@ -909,13 +909,17 @@ describe('everybody around an officer, in the console', () => {
     await isSame.check();
     expect(await files()).toEqual([asked, other]);
 
-    const ended = await registered(consoles.mesh, baselineCase(consoles.mesh));
+    const ended = await registered(consoles.mesh, baselineCase(consoles.mesh, { facts: { remedyStatus: 'claim-pending' } }));
     const reasons = 'She wants to stay with her sister.';
     const send = (path: string, body: object) => consoles.mesh.send('olga.officer', 'post', `/api/returns/${ended}/${path}`, body, 1);
     expect((await send('withdrawal', { by: 'person', reasons })).status).toBe(200);
     expect((await send('closing', { reason: 'withdrawn', explanation: reasons })).status).toBe(200);
-    await page.getByLabel('Case reference').fill(ended);
+    await show(page, '/retention');
+    await page.getByRole('link', { name: `Case ${ended.slice(-8)}` }).click();
     await page.getByLabel('Why now?').fill('She asked for it, and nothing speaks against it.');
+    await page.getByRole('button', { name: 'Erase this person’s data' }).click();
+    await page.getByLabel('a claim runs').check();
+    expect(await barriers(page)).toEqual([]);
     await page.getByRole('button', { name: 'Erase this person’s data' }).click();
     await page.getByText('It is done within seconds.').waitFor();
     const confirm = page.getByRole('button', { name: /^Confirm the erasure/ });

@@ -1,13 +1,17 @@
-import { Alert, Button, Group, Stack, Text, TextInput, Title } from '@mantine/core';
+import { Alert, Button, Checkbox, Group, Stack, Text, TextInput, Title } from '@mantine/core';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useSearchParams } from 'wouter';
 import { api } from '../api/client.js';
+import { problemOf, slugOf } from '../api/problem.js';
+import type { components } from '../api/schema.js';
 import { useKept } from '../ui/kept.js';
 import { Page } from '../ui/page.js';
 import { ProblemNotice } from '../ui/problem-notice.js';
 import { TextForm } from '../ui/text-form.js';
 import { Export } from './export.js';
+
+type Hold = components['schemas']['HeldCaseView']['hold'];
 
 const REFERENCE = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i;
 
@@ -42,7 +46,13 @@ function DisclosureCheck({ caseRef }: { readonly caseRef: string }) {
 
 function Erase({ caseRef }: { readonly caseRef: string }) {
   const { t } = useTranslation('protection');
-  const erase = api.useMutation('post', '/api/returns/{caseRef}/erasure');
+  const [holds, setHolds] = useState<readonly Hold[]>([]);
+  const [despite, setDespite] = useState<Hold[]>([]);
+  const erase = api.useMutation('post', '/api/returns/{caseRef}/erasure', {
+    onError: (error) => {
+      if (slugOf(error) === 'file-held') setHolds(problemOf(error)?.['holds'] as Hold[]);
+    },
+  });
   // Kept like the reasons: those of one person left behind alone would erase everybody.
   const [typed, setTyped, forget] = useKept(`erasure ${caseRef} person`, '');
   const one = typed.trim() === '' ? {} : { personRef: typed.trim() };
@@ -65,11 +75,18 @@ function Erase({ caseRef }: { readonly caseRef: string }) {
             value={typed}
             onChange={({ currentTarget }) => setTyped(currentTarget.value)}
           />
+          {holds.length > 0 && (
+            <Checkbox.Group label={t('erase.despite')} value={despite} onChange={setDespite}>
+              {holds.map((hold) => (
+                <Checkbox key={hold} mt="xs" value={hold} label={t(`hold.${hold}`)} />
+              ))}
+            </Checkbox.Group>
+          )}
           <TextForm
             name={`erasure ${caseRef}`}
             label={t('erase.why')}
             action={t('erase')}
-            send={(reasons) => erase.mutateAsync({ params: { path: { caseRef } }, body: { reasons, ...one } })}
+            send={(reasons) => erase.mutateAsync({ params: { path: { caseRef } }, body: { reasons, despite, ...one } })}
             onDone={forget}
           />
         </Stack>

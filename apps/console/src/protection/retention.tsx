@@ -1,5 +1,6 @@
-import { Button, Code, Group, List, Paper, Stack, Text, Title } from '@mantine/core';
+import { Anchor, Button, Code, Group, List, Paper, Stack, Text, Title } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
+import { Link } from 'wouter';
 import { api, BY_CURSOR } from '../api/client.js';
 import type { components } from '../api/schema.js';
 import { useFormat } from '../ui/format.js';
@@ -68,7 +69,10 @@ function Cases({ title, none, cases }: CasesProps) {
       <List>
         {cases.map(([caseRef, said]) => (
           <List.Item key={caseRef}>
-            {t('case', { reference: caseRef.slice(-8) })}: {said}
+            <Anchor component={Link} href={`/one-person?case=${caseRef}`} underline="always">
+              {t('case', { reference: caseRef.slice(-8) })}
+            </Anchor>
+            : {said}
           </List.Item>
         ))}
       </List>

@@ -1,14 +1,13 @@
 import { Injectable } from '@nestjs/common';
-import { isUuid } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
 import { Outbox } from '@safeguard/messaging';
-import { decodeCursor, encodeCursor, recordAudit, Transactions } from '@safeguard/persistence';
+import { decodePosition, encodeCursor, recordAudit, Transactions } from '@safeguard/persistence';
 import { Clock, newId, Problem } from '@safeguard/platform';
 import type { PageQuery } from '@safeguard/platform';
 import { notFound, seenCase } from '../act/roles-on-case.service.js';
 import { handoverOver } from '../handover/handed-over.service.js';
 import type { ErasurePage, ErasureRequestDto, ErasureView } from './erasure.dto.js';
-import { closedAfter, confirmErasure, heldCases, insertErasure, listErasures, personStanding } from './erasure.queries.js';
+import { closedAfter, confirmErasure, heldCases, holdsOf, insertErasure, listErasures, personStanding } from './erasure.queries.js';
 import { closedBefore, erasedFrom } from './retention.js';
 
 /** What the data protection officer sees, asks for and confirms. */
@@ -21,13 +20,12 @@ export class ErasureRequestService {
   ) {}
 
   list(caller: Caller, { limit = 50, cursor }: PageQuery): Promise<ErasurePage> {
-    const [before] = cursor === undefined ? [] : decodeCursor(cursor, 1);
-    if (before !== undefined && !isUuid(before)) throw new Problem('bad-cursor', 400, 'The cursor is not one that this list gave.');
+    const before = cursor === undefined ? undefined : decodePosition(cursor);
     return this.transactions.run(caller, async (tx) => {
       const rows = await listErasures(tx, caller.organisation, before, limit + 1);
       const items = rows.slice(0, limit);
       const last = items.at(-1);
-      const next = rows.length > limit && last !== undefined ? encodeCursor([last.erasureId]) : null;
+      const next = rows.length > limit && last !== undefined ? encodeCursor([last.askedAt.toISOString(), last.erasureId]) : null;
       if (before !== undefined) return { items, next, held: [], due: [] };
       const over = closedBefore(this.clock.now());
       const held = await heldCases(tx, caller.organisation, over, 100);
@@ -36,7 +34,7 @@ export class ErasureRequestService {
     });
   }
 
-  /** `not-closed` 409: an open case needs to know whom it is about, but not who was taken off it. `already-erased` 409. */
+  /** `not-closed` 409: an open case needs to know whom it is about, but not who was taken off it. `already-erased`, `file-held` 409. */
   request(caller: Caller, caseRef: string, dto: ErasureRequestDto): Promise<{ readonly erasureId: string }> {
     return this.transactions.answer(caller, async (tx) => {
       const found = await seenCase(tx, caller, caseRef, 'erasure.request');
@@ -48,15 +46,15 @@ export class ErasureRequestService {
       const alone = person === undefined || (person.isLast && !person.hasLeft) ? null : (dto.personRef ?? null);
       if (!(await insertErasure(tx, { erasureId, returnId: found.returnId, personRef: alone, userId: caller.userId }, at)))
         throw new Problem('already-erased', 409, 'The data of this person are erased, or about to be.');
+      const holds = await holdsOf(tx, found.returnId);
+      if (holds.some((hold) => dto.despite?.includes(hold) !== true))
+        throw new Problem('file-held', 409, 'Something holds this file. To erase all the same, name each hold in `despite`.', { holds });
       // Now, since an alert about an erased case reaches nobody. Of who was taken off the return partners were told then.
       const of = { returnId: found.returnId, caseRef, organisation: caller.organisation };
       if (person?.hasLeft !== true) await this.outbox.add(tx, await handoverOver(tx, of, at, alone === null ? null : [alone]));
       // The reasons may name the person: the audit keeps that they were given, not what they say.
-      await recordAudit(
-        tx,
-        { action: 'erasure.request', caller, subject: caseRef, detail: { erasureId, personRef: alone, reasons: dto.reasons.length } },
-        at,
-      );
+      const detail = { erasureId, personRef: alone, reasons: dto.reasons.length, ...(holds.length > 0 && { despite: holds }) };
+      await recordAudit(tx, { action: 'erasure.request', caller, subject: caseRef, detail }, at);
       return { erasureId };
     });
   }

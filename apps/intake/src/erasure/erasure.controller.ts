@@ -28,7 +28,7 @@ export class ErasureController {
   @Allows('erasure.request')
   @Idempotent()
   @ApiAcceptedResponse({ description: 'erasureId' })
-  @ApiProblems('not-found', 'not-closed', 'already-erased', 'invalid-fields')
+  @ApiProblems('not-found', 'not-closed', 'already-erased', 'file-held', 'invalid-fields')
   request(
     @CurrentCaller() caller: Caller,
     @Param('caseRef', ParseUUIDPipe) caseRef: string,

@@ -1,12 +1,21 @@
 import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
 import { IsReasons } from '@safeguard/platform';
-import { IsOptional, IsString, IsUUID } from 'class-validator';
+import { ArrayMaxSize, IsArray, IsIn, IsOptional, IsString, IsUUID } from 'class-validator';
+
+const HOLDS = ['claim', 'proceeding', 'objection', 'danger'];
 
 export class ErasureRequestDto {
   /** Why now: a request of the person, or the end of the claim or proceeding that held the file. */
   @ApiProperty({ minLength: 20, maxLength: 4000 }) @IsString() @IsReasons(20, 4000) reasons!: string;
   /** Only this person of the case: the others stay as they are. Nobody is left behind alone: with the last person goes the whole file. */
   @ApiPropertyOptional({ format: 'uuid' }) @IsOptional() @IsUUID() personRef?: string;
+  /** What holds the file and is overridden: all the `holds` that `file-held` names. */
+  @ApiPropertyOptional({ enum: HOLDS, isArray: true, maxItems: HOLDS.length })
+  @IsOptional()
+  @IsArray()
+  @ArrayMaxSize(HOLDS.length)
+  @IsIn(HOLDS, { each: true })
+  despite?: string[];
 }
 
 export class ErasureView {
@@ -27,7 +36,7 @@ export class ErasureView {
 
 export class HeldCaseView {
   @ApiProperty({ format: 'uuid' }) caseRef!: string;
-  @ApiProperty({ enum: ['claim', 'proceeding', 'objection', 'danger'] }) hold!: string;
+  @ApiProperty({ enum: HOLDS }) hold!: string;
 }
 
 class DueErasureView {

@@ -1,6 +1,6 @@
 import { FACTS_LEFT_UNLINKED } from '@safeguard/contracts';
 import type { LeftOfCase } from '@safeguard/contracts';
-import type { Tx } from '@safeguard/persistence';
+import type { Position, Tx } from '@safeguard/persistence';
 import type { Portion } from '@safeguard/platform';
 
 export interface PendingErasure {
@@ -125,6 +125,12 @@ export async function personStanding(
   return rows[0];
 }
 
+/** All that keeps the file from being erased by the rules, danger first. */
+export async function holdsOf(tx: Tx, returnId: string): Promise<string[]> {
+  const rows = await tx.query<{ hold: string }[]>('SELECT unnest(retention_holds($1)) AS hold', [returnId]);
+  return rows.map(({ hold }) => hold);
+}
+
 /** Of one person, or without one of the whole file. False where it is asked for already. */
 export async function insertErasure(
   tx: Tx,
@@ -144,11 +150,12 @@ export async function insertErasure(
 const VIEW = `e.erasure_id AS "erasureId", p.case_ref AS "caseRef", e.part, e.person_ref AS "personRef", e.cause, e.asked_at AS "askedAt", e.commitment,
   e.key_destroyed_at AS "keyDestroyedAt", e.confirmed_by AS "confirmedBy", e.confirmed_at AS "confirmedAt"`;
 
-export function listErasures(tx: Tx, organisation: string, before: string | undefined, limit: number): Promise<ErasureOnRecord[]> {
+export function listErasures(tx: Tx, organisation: string, before: Position | undefined, limit: number): Promise<ErasureOnRecord[]> {
   return tx.query<ErasureOnRecord[]>(
     `SELECT ${VIEW} FROM erasure e JOIN planned_return p USING (return_id)
-      WHERE p.organisation = $1 AND ($2::uuid IS NULL OR e.erasure_id < $2::uuid) ORDER BY e.erasure_id DESC LIMIT $3`,
-    [organisation, before ?? null, limit],
+      WHERE p.organisation = $1 AND ($2::timestamptz IS NULL OR (e.asked_at, e.erasure_id) < ($2, $3::uuid))
+      ORDER BY e.asked_at DESC, e.erasure_id DESC LIMIT $4`,
+    [organisation, before?.at ?? null, before?.id ?? null, limit],
   );
 }
 

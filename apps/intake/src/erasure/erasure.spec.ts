@@ -543,6 +543,37 @@ test('danger that is reported after the closing keeps the file for a year, also 
   expect(await left()).toEqual([0, 1, 0]);
 });
 
+test('a held file is erased only by who names all that holds it, and that is on record', async () => {
+  const file = await closed(await registered({ remedyStatus: 'claim-pending', interimMeasure: 'yes' }));
+  const ask = (despite?: string[]) => intake.post(DPO, `/api/returns/${file.caseRef}/erasure`, { reasons: REASONS, despite });
+  expect((await ask()).body).toMatchObject({ status: 409, type: '/problems/file-held', holds: ['claim', 'proceeding'] });
+  const about = { caseRef: file.caseRef, version: 1, partnerId: randomUUID(), at: intake.clock.now().toISOString() };
+  await intake.partner.say(messageOf(ConcernRaised, { ...about, organisation: 'ngo-harbour', safety: 'harmed' }));
+  await until(async () => (await intake.count('arrival_event', file)) === 1);
+  const holds = ['danger', 'claim', 'proceeding'];
+  expect((await ask(['claim', 'proceeding'])).body.holds).toEqual(holds);
+  expect((await ask([...holds, 'objection'])).status).toBe(202);
+  await eraseDue();
+  expect([await intake.count('person_identity', file), (await ask()).body.type]).toEqual([0, '/problems/already-erased']);
+  const logged = `SELECT detail -> 'despite' AS despite FROM audit_entry WHERE subject = $1 AND action = 'erasure.request'`;
+  expect((await intake.outside.query(logged, [file.caseRef])).rows).toEqual([{ despite: holds }]);
+});
+
+test('erasures are listed newest first, whatever their ids', async () => {
+  const files = [await closed(await registered()), await closed(await registered())] as const;
+  await intake.clock.advance({ hours: 1 });
+  await eraseDue();
+  const highest = `UPDATE erasure SET erasure_id = overlay(erasure_id::text PLACING 'f' FROM 1)::uuid WHERE return_id = $1`;
+  await intake.outside.query(highest, [files[0].returnId]);
+  await intake.clock.advance({ hours: 1 });
+  const asked = await intake.post(DPO, `/api/returns/${files[0].caseRef}/erasure`, { reasons: REASONS });
+  await eraseDue();
+  const page = async (query: string) => (await intake.get(DPO, `/api/erasures?${query}`)).body;
+  const first = await page('limit=2');
+  expect(first.items[0].erasureId).toBe(asked.body.erasureId);
+  expect([...first.items, ...(await page(`limit=1&cursor=${first.next}`)).items]).toEqual((await page('limit=3')).items);
+});
+
 test.each([{ interimMeasure: 'yes' }, { asylumStatus: 'appeal-pending' }, { identificationChallenge: 'court-pending' }])(
   '%j is a proceeding that keeps a closed file',
   async (facts) => {

@@ -252,6 +252,8 @@ import { ToldLongAgo1781000000100 } from './1781000000100-told-long-ago.js';
 import { AuthoritiesAtWork1781000000200 } from './1781000000200-authorities-at-work.js';
 import { FewRows1781000000900 } from './1781000000900-few-rows.js';
 import { GeneralStopAtOnce1781100000100 } from './1781100000100-general-stop-at-once.js';
+import { EveryHold1781100400000 } from './1781100400000-every-hold.js';
+import { ErasuresByTime1781100400100 } from './1781100400100-erasures-by-time.js';
 
 /** Intake's schema, oldest first. */
 
@@ -507,6 +509,8 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   AuthoritiesAtWork1781000000200,
   FewRows1781000000900,
   GeneralStopAtOnce1781100000100,
+  EveryHold1781100400000,
+  ErasuresByTime1781100400100,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),
