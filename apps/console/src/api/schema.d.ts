@@ -9072,7 +9072,7 @@ export interface paths {
                     };
                     content?: never;
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/not-closed`, `/problems/already-erased`, `/problems/invalid-fields` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/not-closed`, `/problems/already-erased`, `/problems/file-held`, `/problems/invalid-fields` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -11966,7 +11966,10 @@ export interface paths {
         };
         get: {
             parameters: {
-                query?: never;
+                query?: {
+                    limit?: number;
+                    cursor?: string;
+                };
                 header?: never;
                 path?: never;
                 cookie?: never;
@@ -11981,7 +11984,7 @@ export interface paths {
                         "application/json": components["schemas"]["SubscriberList"];
                     };
                 };
-                /** @description Problem (RFC 9457) */
+                /** @description Problem (RFC 9457): `/problems/bad-cursor`, `/problems/invalid-fields` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -14979,6 +14982,7 @@ export interface components {
             reasons: string;
             /** Format: uuid */
             personRef?: string;
+            despite?: ("claim" | "proceeding" | "objection" | "danger")[];
         };
         ErasureView: {
             /** Format: uuid */
@@ -14996,6 +15000,7 @@ export interface components {
             commitment: string | null;
             /** Format: date-time */
             keyDestroyedAt: string | null;
+            isKeyBack: boolean;
             confirmedBy: string | null;
             /** Format: date-time */
             confirmedAt: string | null;
@@ -17454,6 +17459,7 @@ export interface components {
         };
         SubscriberList: {
             items: components["schemas"]["SubscriberView"][];
+            next: string | null;
         };
         SubscriberView: {
             /** @example 0123456789abcdef */

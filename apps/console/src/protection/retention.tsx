@@ -27,6 +27,7 @@ function ErasureCard({ erasure }: { readonly erasure: Erasure }) {
             {t(`part.${part}`)} · {t(`cause.${cause}`)} · {format.day(askedAt)}
           </Text>
           <Text size="sm">{keyDestroyedAt === null ? t('key.not-yet') : t('key.destroyed', { when: format.time(keyDestroyedAt) })}</Text>
+          {erasure.isKeyBack && <Text size="sm">{t('key.back')}</Text>}
           {commitment !== null && (
             <Code style={{ overflowWrap: 'anywhere', whiteSpace: 'normal' }} title={t('proof')}>
               {commitment}

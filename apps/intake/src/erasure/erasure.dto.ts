@@ -30,6 +30,8 @@ export class ErasureView {
   /** SHA-256 that the destroyed key would answer to; also in the audit log. */
   @ApiProperty({ nullable: true, type: String }) commitment!: string | null;
   @ApiProperty({ format: 'date-time', nullable: true, type: String }) keyDestroyedAt!: Date | null;
+  /** A backup of the key store brought the key back. It is destroyed again once nothing newer is sealed with it. */
+  @ApiProperty() isKeyBack!: boolean;
   @ApiProperty({ nullable: true, type: String }) confirmedBy!: string | null;
   @ApiProperty({ format: 'date-time', nullable: true, type: String }) confirmedAt!: Date | null;
 }

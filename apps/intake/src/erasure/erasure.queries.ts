@@ -23,6 +23,7 @@ export interface ErasureOnRecord {
   readonly askedAt: Date;
   readonly commitment: string | null;
   readonly keyDestroyedAt: Date | null;
+  readonly isKeyBack: boolean;
   readonly confirmedBy: string | null;
   readonly confirmedAt: Date | null;
 }
@@ -148,7 +149,8 @@ export async function insertErasure(
 }
 
 const VIEW = `e.erasure_id AS "erasureId", p.case_ref AS "caseRef", e.part, e.person_ref AS "personRef", e.cause, e.asked_at AS "askedAt", e.commitment,
-  e.key_destroyed_at AS "keyDestroyedAt", e.confirmed_by AS "confirmedBy", e.confirmed_at AS "confirmedAt"`;
+  CASE WHEN NOT e.is_key_back THEN e.key_destroyed_at END AS "keyDestroyedAt", e.is_key_back AS "isKeyBack",
+  e.confirmed_by AS "confirmedBy", e.confirmed_at AS "confirmedAt"`;
 
 export function listErasures(tx: Tx, organisation: string, before: Position | undefined, limit: number): Promise<ErasureOnRecord[]> {
   return tx.query<ErasureOnRecord[]>(
@@ -161,7 +163,8 @@ export function listErasures(tx: Tx, organisation: string, before: Position | un
 
 export async function confirmErasure(tx: Tx, erasureId: string, userId: string, at: Date): Promise<ErasureOnRecord | undefined> {
   await tx.query(
-    `UPDATE erasure SET confirmed_by = $2, confirmed_at = $3 WHERE erasure_id = $1 AND key_destroyed_at IS NOT NULL AND confirmed_at IS NULL`,
+    `UPDATE erasure SET confirmed_by = $2, confirmed_at = $3
+      WHERE erasure_id = $1 AND key_destroyed_at IS NOT NULL AND NOT is_key_back AND confirmed_at IS NULL`,
     [erasureId, userId, at],
   );
   const rows = await tx.query<ErasureOnRecord[]>(

@@ -10,6 +10,7 @@ import type { CaseFile } from '../../test/case-file.js';
 import { keyCommitment } from '../identity-vault/case-keys.js';
 import { IdentityVault } from '../identity-vault/identity-vault.service.js';
 import { KeyStore } from '../key-store/key-store.service.js';
+import { RestoredKeys } from '../key-store/restored-keys.service.js';
 import { ErasedOneOfAFamily1773100000300 } from '../migrations/1773100000300-erased-one-of-a-family.js';
 import { OutOfTheFamily1780500000500 } from '../migrations/1780500000500-out-of-the-family.js';
 import { FewRows1781000000900 } from '../migrations/1781000000900-few-rows.js';
@@ -258,7 +259,7 @@ test('what was written in acts goes with the key, also from a dump made before, 
   await intake.app.get(KeyStore).destroy([file.returnId]);
   expect(await shown()).toBeNull();
   await intake.app.get(KeyStore).keep([{ id: file.returnId, bytes: keys! }]);
-  await intake.post(DPO, `/api/returns/${file.caseRef}/erasure`, { reasons: REASONS });
+  await intake.post(DPO, `/api/returns/${file.caseRef}/erasure`, { reasons: REASONS, despite: ['objection'] });
   while ((await erasures.eraseDue(new Portions())) > 0);
   expect(opened(dump, await keysOf(file), places)).toEqual([]);
   expect([await shown(), await intake.count('act', file, 'sealed IS NOT NULL')]).toEqual([null, 0]);
@@ -646,21 +647,58 @@ test('an erasure that cannot be finished holds up nobody else’s', async () => 
   expect(await intake.count('erasure', other, `part = 'file' AND key_destroyed_at IS NOT NULL`)).toBe(1);
 });
 
-test('with a damaged key what she disclosed is deleted, and nothing is said to be destroyed before the key is restored', async () => {
-  const file = await registered();
+/** Damages the key of a case, or mends it again. */
+async function flipKey({ returnId }: CaseFile): Promise<void> {
   const store = new pg.Client({ connectionString: intake.keys.superUrl });
   await store.connect();
-  const flip = () =>
-    store.query('UPDATE case_key SET wrapped = set_byte(wrapped, 20, get_byte(wrapped, 20) # 1) WHERE return_id = $1', [file.returnId]);
+  await store.query('UPDATE case_key SET wrapped = set_byte(wrapped, 20, get_byte(wrapped, 20) # 1) WHERE return_id = $1', [returnId]);
+  await store.end();
+}
+
+test('with a damaged key what she disclosed is deleted, and nothing is said to be destroyed before the key is restored', async () => {
+  const file = await registered();
   await closed(file);
-  await flip();
+  await flipKey(file);
   await eraseDue();
   const meanwhile = [await intake.count('return_disclosure', file), await entry(file)];
-  await flip();
-  await store.end();
+  await flipKey(file);
   expect(meanwhile).toEqual([0, []]);
   await eraseDue();
   expect(await entry(file)).toMatchObject([{ detail: { part: 'disclosures', commitment: expect.any(String) } }]);
+});
+
+test('a key that a backup brings back is destroyed again, but not while something newer is sealed with it', async () => {
+  const [file, reopened, damaged] = [await registered(), await registered(), await registered()];
+  const [keys, restored] = [intake.app.get(KeyStore), intake.app.get(RestoredKeys)];
+  const backup = await keys.open([file.returnId, reopened.returnId]);
+  const before = [await keysOf(file), await keysOf(reopened)] as const;
+  const closing = { reason: 'duplicate', explanation: 'Thought to be registered twice by the other office.' };
+  const { actId } = (await intake.act('sara.senior', reopened, 'closing', closing)).body;
+  for (const each of [file, damaged]) await closed(each);
+  await intake.clock.advance({ hours: 1 });
+  await eraseDue();
+  const listed = async (of: CaseFile) =>
+    (await intake.get(DPO, '/api/erasures')).body.items.findLast(({ caseRef }: CaseFile) => caseRef === of.caseRef);
+  const confirm = async (of: CaseFile) => (await intake.post(DPO, `/api/erasures/${(await listed(of)).erasureId}/confirmation`, {})).status;
+  expect([await confirm(file), await restored.destroyAgain()]).toEqual([200, 0]);
+
+  for (const [id, bytes] of backup) await keys.change(id, () => bytes);
+  await intake.act('sara.senior', reopened, 'retraction', { actId, reason: 'wrong-case', explanation: REASONS }, {});
+  await intake.send('patch', 'olga.officer', `/api/returns/${reopened.caseRef}`, { facts: { lgbti: 'yes' } }, { revision: 1 });
+  await flipKey(damaged);
+  expect(await restored.destroyAgain()).toBe(1);
+  await flipKey(damaged);
+  expect((await keysOf(file)).map((key, index) => key.equals(before[0][index]!))).toEqual([true, false, true, true]);
+  expect(await entry(file)).toMatchObject([{}, { detail: { again: true } }]);
+  const done = { isKeyBack: false, keyDestroyedAt: expect.any(String), confirmedAt: null };
+  expect([await listed(file), await listed(reopened)]).toMatchObject([done, { isKeyBack: true, keyDestroyedAt: null }]);
+  await eraseDue();
+  expect([await keysOf(reopened), await confirm(reopened)]).toEqual([before[1], 409]);
+
+  await intake.clock.advance({ hours: 1 });
+  await intake.act('sara.senior', reopened, 'closing', closing, { revision: 2 });
+  await eraseDue();
+  expect([await restored.destroyAgain(), await listed(reopened)]).toMatchObject([1, done]);
 });
 
 test('a service that died half way goes on where it stopped, and says what it destroyed', async () => {

@@ -13,3 +13,10 @@ export async function noteSealed(tx: Tx, returnIds: readonly string[], at: Date)
     [returnIds, at],
   );
 }
+
+/** Keeps `lock_unused_key` away, and nobody else: a document is filed without the lock of its case. */
+export async function holdKeys(tx: Tx, returnIds: readonly string[]): Promise<void> {
+  await tx.query(`SELECT pg_advisory_xact_lock_shared(hashtext('sealing'), hashtext(r::text)) FROM unnest($1::uuid[]) AS x (r)`, [
+    returnIds,
+  ]);
+}

@@ -3,7 +3,7 @@ import type { Tx } from '@safeguard/persistence';
 import { Clock } from '@safeguard/platform';
 import { IdentityVault } from '../identity-vault/identity-vault.service.js';
 import type { CaseVault } from '../identity-vault/identity-vault.service.js';
-import { noteSealed, sealedCases } from './case-vaults.queries.js';
+import { holdKeys, noteSealed, sealedCases } from './case-vaults.queries.js';
 
 /** The vaults of the cases that the caller may open, several by one round trip. */
 @Injectable()
@@ -20,6 +20,7 @@ export class CaseVaults {
 
   /** All of them: a case of which nothing was sealed so far gets its key now. */
   async openOrCreate(tx: Tx, returnIds: readonly string[]): Promise<Map<string, CaseVault>> {
+    await holdKeys(tx, returnIds);
     const vaults = await this.open(tx, returnIds);
     const missing = returnIds.filter((id) => !vaults.has(id));
     if (missing.length === 0) return vaults;

@@ -18,7 +18,9 @@ import type { TestClamd } from '../../test/file-services.js';
 import { ErasureService } from '../erasure/erasure.service.js';
 import { IdentityVault } from '../identity-vault/identity-vault.service.js';
 import { KeyStore } from '../key-store/key-store.service.js';
+import { RestoredKeys } from '../key-store/restored-keys.service.js';
 import { CopiesOfReports1774000000300 } from '../migrations/1774000000300-copies-of-reports.js';
+import { CaseVaults } from './case-vaults.service.js';
 import { EvidenceFileService } from './evidence-file.service.js';
 import { newFileKey, sealFile } from './file-seal.js';
 import { FileStore } from './file-store.js';
@@ -404,6 +406,8 @@ test('a health report goes half a year after arrival, beyond any backup; the res
   const opinion = (await upload('olga.officer', file, pdf(randomUUID()))).body.fileId as string;
   const [key] = await rows('SELECT sealed FROM evidence_file_key WHERE file_id = $1', [report]);
   const vault = () => intake.app.get(IdentityVault).openCase(file.returnId);
+  const [store, restored] = [intake.app.get(KeyStore), intake.app.get(RestoredKeys)];
+  const backup = await store.open([file.returnId]);
   expect((await vault()).open(`report:${report}`, key?.['sealed'] as Buffer)).toMatchObject({ key: expect.any(String) });
 
   const supplied = async (evidenceId: string): Promise<string> => {
@@ -467,8 +471,22 @@ test('a health report goes half a year after arrival, beyond any backup; the res
   expect((await intake.get('dina.dpo', '/api/erasures')).body.items).toContainEqual(
     expect.objectContaining({ caseRef: file.caseRef, part: 'reports', commitment: expect.any(String) }),
   );
-  // Needed again, the same paper is filed anew: nothing opens what is left of the first.
+  // A backup brings its key back: that is destroyed again, but neither while a report is being sealed with it nor afterwards.
+  const restore = () => store.change(file.returnId, () => backup.get(file.returnId)!);
+  await restore();
+  const destroyed = [await restored.destroyAgain()];
+  await restore();
+  const vaults = intake.app.get(CaseVaults);
+  const open = vaults.openOrCreate.bind(vaults);
+  vaults.openOrCreate = async (tx, returnIds) => {
+    vaults.openOrCreate = open;
+    const opened = await open(tx, returnIds);
+    destroyed.push(await restored.destroyAgain());
+    return opened;
+  };
+  // Needed again, the same paper is filed anew.
   const again = await send();
+  expect([...destroyed, await restored.destroyAgain()]).toEqual([1, 0, 0]);
   expect([again.status, again.body.state]).toEqual([201, 'clean']);
   expect(((await read('olga.officer', file, again.body.fileId)).body as Buffer).equals(content)).toBe(true);
   // It has half a year of its own.

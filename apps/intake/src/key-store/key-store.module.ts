@@ -8,6 +8,7 @@ import { KEY_WRAPPER, KeyStore } from './key-store.service.js';
 import { KeyStoreWorker } from './key-store.worker.js';
 import type { KeyWrapper } from './key-wrapper.js';
 import { LocalWrapper } from './local-wrapper.js';
+import { RestoredKeys } from './restored-keys.service.js';
 import { RootSecret } from './root-secret.service.js';
 import { TransitWrapper } from './transit-wrapper.client.js';
 
@@ -51,6 +52,7 @@ export class KeyStoreModule {
         KeyStore,
         RootSecret,
         KeyHousekeepingService,
+        RestoredKeys,
         KeyStoreWorker,
       ],
       exports: [KeyStore, RootSecret],

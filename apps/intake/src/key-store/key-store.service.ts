@@ -129,12 +129,18 @@ export class KeyStore {
   /** Puts another key in the place of one, which is destroyed. Tried again where somebody wraps it anew at the same moment. */
   async change(returnId: string, next: (before: Buffer) => Buffer): Promise<void> {
     for (;;) {
-      const [before] = await selectKeys(this.store, [returnId]);
-      if (before === undefined) return;
-      const [whole] = await this.unwrap([before]);
-      const [after] = await this.wrap([{ id: returnId, bytes: next(whole as Buffer) }]);
-      if (await replaceKey(this.store, before, after as WrappedKey)) return;
+      const replace = await this.prepareChange(returnId, next);
+      if (await replace()) return;
     }
+  }
+
+  /** Asks the wrapper now, so that the change itself can be made under a lock. That says false where the key has changed meanwhile. */
+  async prepareChange(returnId: string, next: (before: Buffer) => Buffer): Promise<() => Promise<boolean>> {
+    const [before] = await selectKeys(this.store, [returnId]);
+    if (before === undefined) return () => Promise.resolve(true);
+    const [whole] = await this.unwrap([before]);
+    const [after] = await this.wrap([{ id: returnId, bytes: next(whole as Buffer) }]);
+    return () => replaceKey(this.store, before, after as WrappedKey);
   }
 
   /** A secret of the whole store, made when it is first asked for. */

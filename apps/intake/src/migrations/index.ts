@@ -254,6 +254,7 @@ import { FewRows1781000000900 } from './1781000000900-few-rows.js';
 import { GeneralStopAtOnce1781100000100 } from './1781100000100-general-stop-at-once.js';
 import { EveryHold1781100400000 } from './1781100400000-every-hold.js';
 import { ErasuresByTime1781100400100 } from './1781100400100-erasures-by-time.js';
+import { KeysThatCameBack1781100400200 } from './1781100400200-keys-that-came-back.js';
 
 /** Intake's schema, oldest first. */
 
@@ -511,6 +512,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   GeneralStopAtOnce1781100000100,
   EveryHold1781100400000,
   ErasuresByTime1781100400100,
+  KeysThatCameBack1781100400200,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),
