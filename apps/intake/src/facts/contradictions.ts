@@ -136,6 +136,26 @@ export function deniesPlaceOfRisk(facts: Facts, places: readonly string[]): bool
   return places.some(mayLeadTo) && RISK_PERSONS.every((name) => facts[name] === 'no');
 }
 
+/**
+ * While the age is open, `not-a-child` may wait for the document check: SG-31 bars the return. A guardian meets SG-31, and she would
+ * leave as a possible child for whom nobody has arranged care (SG-32).
+ */
+const isWardCalledAdult = (facts: Facts): boolean =>
+  facts.childSituation === 'not-a-child' && known(facts, 'isChild') === undefined && facts.guardianAppointed === 'yes';
+
+/** Whether `not-a-child` is said of somebody who is treated as one. */
+export const deniesChild = (facts: Facts): boolean =>
+  (facts.childSituation === 'not-a-child' && facts.isChild === 'yes') || isWardCalledAdult(facts);
+
+function wardCalledAdult(facts: Facts): FieldProblem[] {
+  if (!isWardCalledAdult(facts)) return [];
+  return contradictory(
+    ['childSituation', 'guardianAppointed'],
+    'contradiction',
+    'childSituation not-a-child and guardianAppointed yes contradict each other: nobody has shown that the person is of age',
+  );
+}
+
 function regionWithoutCountry(facts: Facts): FieldProblem[] {
   if (known(facts, 'destinationRegion') === undefined || known(facts, 'destinationCountry') !== undefined) return [];
   return contradictory(
@@ -152,7 +172,7 @@ export function contradictionsIn(facts: Facts): FieldProblem[] {
     const detail = `${first} and ${second} contradict each other: ${because}`;
     return contradictory(between, 'contradiction', detail);
   });
-  return [...found, ...nationalElsewhere(facts), ...regionWithoutCountry(facts)];
+  return [...found, ...nationalElsewhere(facts), ...wardCalledAdult(facts), ...regionWithoutCountry(facts)];
 }
 
 /** The pairs of known facts that cannot both be true. */

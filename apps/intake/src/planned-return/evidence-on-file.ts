@@ -4,7 +4,7 @@ import { mayBeAgain } from '../facts/same-person.js';
 import type { Identity } from '../person/identity.js';
 import { isForPlan } from './made-for-place.js';
 import type { MadeForPlan } from './made-for-place.js';
-import { madeBeforeDanger } from './new-danger.js';
+import { outdatedPapers } from './new-danger.js';
 import type { Filing, NewDanger } from './new-danger.js';
 import { codedRecord } from './new-registration.js';
 
@@ -73,6 +73,6 @@ export function papersForPlan(plan: Plan, added: readonly EvidenceRecord[]): Fil
 /** The evidence that a revision is judged by. */
 export function evidenceOnFile(plan: Plan, added: readonly EvidenceRecord[] = []): EvidenceRecord[] {
   const papers = papersForPlan(plan, added);
-  const outdated = madeBeforeDanger(papers, plan);
+  const outdated = outdatedPapers(papers, plan);
   return papers.filter((paper) => !outdated.includes(paper)).map(codedRecord);
 }

@@ -1,37 +1,34 @@
 import type { CodedPerson, EvidenceKind, EvidenceRecord, FactName, Facts, FieldProblem } from '@safeguard/contracts';
 import { GRAVE_FACTORS } from '../facts/grave-facts.js';
 
+type Dangers = Readonly<Partial<Record<FactName, readonly string[]>>>;
+
 /** What somebody concluded on a paper, and the dangers that it had to weigh. */
 interface Conclusion {
   readonly fact: FactName;
   readonly paper: EvidenceKind;
-  /** Made for the same dangers, and read by no fact. */
-  readonly furtherPapers: readonly EvidenceKind[];
   readonly reassuring: readonly unknown[];
   readonly awaited: string;
-  readonly dangers: Readonly<Partial<Record<FactName, readonly string[]>>>;
+  readonly dangers: Dangers;
 }
 
 const YES = ['yes'];
 
 /** Ours. The grave factors RF-01 to RF-06 and a child along (F-PR-02) for the assessment (SG-02); what SG-28 and SG-29 name for fitness. */
+const TO_SAFETY: Dangers = { ...GRAVE_FACTORS, dependentChildren: YES };
+const TO_HEALTH: Dangers = { selfHarmRisk: YES, seriousIllness: YES, pregnancy: ['late', 'recent-birth'] };
+
 const CONCLUSIONS: readonly Conclusion[] = [
-  {
-    fact: 'assessmentStatus',
-    paper: 'EV-01',
-    furtherPapers: ['EV-02', 'EV-31', 'EV-34'],
-    reassuring: ['done'],
-    awaited: 'outdated',
-    dangers: { ...GRAVE_FACTORS, dependentChildren: YES },
-  },
-  {
-    fact: 'travelFitness',
-    paper: 'EV-17',
-    furtherPapers: ['EV-35'],
-    reassuring: ['fit', 'fit-with-conditions'],
-    awaited: 'not-assessed',
-    dangers: { selfHarmRisk: YES, seriousIllness: YES, pregnancy: ['late', 'recent-birth'] },
-  },
+  { fact: 'assessmentStatus', paper: 'EV-01', reassuring: ['done'], awaited: 'outdated', dangers: TO_SAFETY },
+  { fact: 'travelFitness', paper: 'EV-17', reassuring: ['fit', 'fit-with-conditions'], awaited: 'not-assessed', dangers: TO_HEALTH },
+];
+
+/** Other papers that had to weigh some of the same dangers. */
+const FURTHER_PAPERS: readonly { readonly kinds: readonly EvidenceKind[]; readonly dangers: Dangers }[] = [
+  { kinds: ['EV-02', 'EV-31', 'EV-34'], dangers: TO_SAFETY },
+  { kinds: ['EV-35'], dangers: TO_HEALTH },
+  { kinds: ['EV-18'], dangers: GRAVE_FACTORS },
+  { kinds: ['EV-04', 'EV-20'], dangers: { familyInvolved: YES, honourViolenceRisk: YES } },
 ];
 
 /** Each fact with each value that makes it a danger. */
@@ -40,7 +37,7 @@ export const DANGERS = CONCLUSIONS.flatMap(({ dangers }) =>
 );
 
 /** Kinds of paper that a danger can outdate. */
-export const WEIGHING_PAPERS = CONCLUSIONS.flatMap(({ paper, furtherPapers }) => [paper, ...furtherPapers]);
+export const WEIGHING_PAPERS = [...CONCLUSIONS.map(({ paper }) => paper), ...FURTHER_PAPERS.flatMap(({ kinds }) => kinds)];
 
 /** With which revision, and on which day (UTC), something came onto the file. */
 export interface Filing {
@@ -66,7 +63,7 @@ interface Dated {
   readonly filed?: Filing;
 }
 
-type Paper = Dated & Pick<EvidenceRecord, 'validUntil'> & { readonly basis: string };
+type Paper = Dated & Pick<EvidenceRecord, 'validUntil'> & { readonly basis: string; readonly issuerRole: string };
 
 interface Endangered {
   readonly persons: readonly Pick<CodedPerson, 'personRef' | 'role'>[];
@@ -92,14 +89,15 @@ function knowsOf(danger: NewDanger, paper: Paper, alike: readonly Dated[]): bool
   return paper.validFrom >= danger.on || alike.every((old) => !isFiledBefore(old, danger) || old.validFrom < paper.validFrom);
 }
 
-/** Favourable papers of a kind about whoever returns. */
-function hers<P extends Dated>(kind: string, papers: readonly P[], { persons }: Endangered): P[] {
-  const principal = persons.find(({ role }) => role === 'principal')?.personRef ?? '';
-  const isAboutHer = (named: readonly string[]): boolean => named.length === 0 || named.includes(principal);
-  return papers.filter((paper) => paper.kind === kind && paper.outcome === 'favourable' && isAboutHer(paper.persons ?? []));
+const isAboutHer = ({ persons: named }: Dated, { persons }: Endangered): boolean =>
+  !named?.length || persons.some(({ role, personRef }) => role === 'principal' && named.includes(personRef));
+
+/** Favourable papers of a kind about whoever returns. A child who travels along goes into the same danger: its determination is among them. */
+function hers<P extends Dated>(kind: string, papers: readonly P[], file: Endangered): P[] {
+  return papers.filter((paper) => paper.kind === kind && paper.outcome === 'favourable' && (kind === 'EV-18' || isAboutHer(paper, file)));
 }
 
-function unaware<P extends Paper>(alike: readonly P[], { dangers }: Conclusion, file: Endangered): P[] {
+function unaware<P extends Paper>(alike: readonly P[], dangers: Dangers, file: Endangered): P[] {
   const weighed = file.newDangers.filter(({ name }) => name in dangers);
   return alike.filter((paper) =>
     weighed.some((danger) => !knowsOf(danger, paper, [...alike, ...hers(paper.kind, danger.papersThen ?? [], file)])),
@@ -107,11 +105,24 @@ function unaware<P extends Paper>(alike: readonly P[], { dangers }: Conclusion, 
 }
 
 /**
- * Safety plans, conferences, senior notes and specialists' opinions from before a danger: they count no more. Assessment and certificate
- * stay, since they answer older findings and speak of companions too: what was concluded on them is `outdatedByDanger`.
+ * Further papers from before a danger. Assessment and certificate stay, since they answer older findings and speak of companions too:
+ * what was concluded on them is `outdatedByDanger`.
  */
-export function madeBeforeDanger<P extends Paper>(papers: readonly P[], file: Endangered): P[] {
-  return CONCLUSIONS.flatMap((of) => of.furtherPapers.flatMap((kind) => unaware(hers(kind, papers, file), of, file)));
+function madeBeforeDanger<P extends Paper>(papers: readonly P[], file: Endangered): P[] {
+  return FURTHER_PAPERS.flatMap(({ kinds, dangers }) => kinds.flatMap((kind) => unaware(hers(kind, papers, file), dangers, file)));
+}
+
+/** What a guardian gave up to a finding against the appointment (EV-19): he may have been the danger, and nobody else can retract it. */
+function ofRemovedGuardian<P extends Paper>(papers: readonly P[], file: Endangered): P[] {
+  const aboutHer = papers.filter((paper) => isAboutHer(paper, file));
+  const removals = aboutHer.filter(({ kind, outcome }) => kind === 'EV-19' && outcome === 'adverse');
+  const given = aboutHer.filter(({ issuerRole, outcome }) => issuerRole === 'guardian' && outcome === 'favourable');
+  return given.filter((paper) => removals.some((removal) => paper.validFrom <= removal.validFrom));
+}
+
+/** Papers that count no more for what became known after them. */
+export function outdatedPapers<P extends Paper>(papers: readonly P[], file: Endangered): P[] {
+  return [...madeBeforeDanger(papers, file), ...ofRemovedGuardian(papers, file)];
 }
 
 /** Conclusions that, on the `lastDay` of travel, rest only on papers from before a danger, each with the value that asks for it anew. */
@@ -120,7 +131,7 @@ export function outdatedByDanger(papers: readonly Paper[], file: Endangered, own
   const outdated = CONCLUSIONS.filter((conclusion) => {
     if (!conclusion.reassuring.includes(own[conclusion.fact])) return false;
     const alike = hers(conclusion.paper, papers, file);
-    const old = unaware(alike, conclusion, file);
+    const old = unaware(alike, conclusion.dangers, file);
     const newer = alike.filter((paper) => !old.includes(paper) && paper.basis !== 'stated');
     // The review takes whichever paper lasts.
     return old.some(lasts) ? !newer.some(lasts) : old.length > 0 && newer.length === 0;

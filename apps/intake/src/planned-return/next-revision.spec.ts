@@ -65,6 +65,50 @@ describe('what is on file', () => {
     expect(saidAgain.problems.map(({ rule }) => rule)).toEqual(['contradiction', 'contradiction']);
   });
 
+  describe('that he is not a child', () => {
+    const aged = (ageBand: string): Partial<CaseFile> => ({
+      facts: baselineFacts(),
+      identities: new Map(),
+      persons: [{ ...onFile.persons[0]!, ageBand }],
+    });
+
+    test.each<[string, Partial<ReturnPatch>]>([
+      ['18-20', { facts: { ageInDoubt: 'yes' } }],
+      ['18-20', { persons: [{ role: 'principal', ageBand: '16-17' }] }],
+      ['unknown', { facts: { guardianAppointed: 'yes' } }],
+    ])('at the age of %s gives way to %j, and cannot be said with it', (band, patch) => {
+      expect(next({}, aged(band)).after.facts.childSituation).toBe('not-a-child');
+      expect(next(patch, aged(band)).after.facts).not.toHaveProperty('childSituation');
+      const saidAgain = { ...NO_PATCH, ...patch, facts: { ...patch.facts, childSituation: 'not-a-child' } };
+      const { problems } = nextRevision({ ...onFile, ...aged(band) }, saidAgain, [], TODAY, String);
+      expect(problems[0]).toMatchObject({ pointer: '/facts/childSituation', rule: 'contradiction' });
+    });
+
+    test('stays beside a guardian once he is shown to be of age', () => {
+      expect(next({ facts: { guardianAppointed: 'yes' } }, aged('18-20')).after.facts.childSituation).toBe('not-a-child');
+    });
+  });
+
+  test('what a guardian gave falls with the appointment; a no, an interviewer’s paper and those of the next guardian stay', () => {
+    const paper = (kind: EvidenceKind, validFrom: string, more: Partial<EvidenceRecord> = {}) =>
+      ({ ...onFile.evidence[0]!, kind, validFrom, issuerRole: 'guardian', ...more }) as const;
+    const given = [paper('EV-12', '2026-02-10'), paper('EV-21', '2026-02-10'), paper('EV-30', '2026-02-20')];
+    const others = [
+      paper('EV-30', '2026-02-01', { outcome: 'adverse' }),
+      paper('EV-21', '2026-02-11', { issuerRole: 'assessor' }),
+      paper('EV-19', '2026-02-21', { issuerRole: 'court' }),
+      paper('EV-12', '2026-02-21'),
+    ];
+    const days = (records: readonly EvidenceRecord[]) => records.map(({ validFrom }) => validFrom);
+    const removedFor = (persons: string[]) => {
+      const removal = paper('EV-19', '2026-02-20', { issuerRole: 'court', outcome: 'adverse', persons });
+      const { after, overcounted } = next({}, { evidence: [removal, ...given, ...others], evidenceEnds: { 'EV-30': TODAY } });
+      return [days(after.evidence.slice(1)), overcounted];
+    };
+    expect(removedFor([])).toEqual([days(others), true]);
+    expect(removedFor(['sister'])).toEqual([days([...given, ...others]), false]);
+  });
+
   test.each(['RS-KM', 'RS-28'])(
     'Kosovo is not reviewed as a part of Serbia (%s), and a file that has it so keeps no bad news out',
     (region) => {
@@ -128,6 +172,25 @@ describe('what is on file', () => {
     test('so does a child who joins', () => {
       const persons = [{ role: 'principal' }, { role: 'accompanying', relation: 'sister', ageBand: '0-11' }] as const;
       expect(concluded({ persons })[0]).toBe('outdated');
+    });
+
+    test.each([
+      ['familyInvolved', []],
+      ['honourViolenceRisk', []],
+      ['threatsReceived', ['EV-04', 'EV-20']],
+      ['otherDebts', ['EV-04', 'EV-18', 'EV-20']],
+    ])('SG-30, SG-32: of the papers on family, best interests and care %s leaves %j', (name, left) => {
+      const evidence = (['EV-04', 'EV-18', 'EV-20'] as const).map((kind) => ({ ...filedOn(EARLIER)[0]!, kind }));
+      expect(next({ facts: { [name]: 'yes' } }, { evidence }).after.evidence.map(({ kind }) => kind)).toEqual(left);
+    });
+
+    test('SG-30: the best interests of a child who travels along are determined anew too', () => {
+      const persons = [...onFile.persons, { ...onFile.persons[0]!, personRef: 'sister', role: 'accompanying' } as const];
+      const ofSister = { ...filedOn(EARLIER).at(-1)!, persons: ['sister'], about: ['sister'] };
+      const outcome = (named: string[]) =>
+        next({ ...threats, evidence: [{ ...papers.at(-1)!, validFrom: TODAY, persons: named }] }, { persons, evidence: [ofSister] }).after
+          .facts.bestInterestsOutcome;
+      expect([outcome(['boy']), outcome(['boy', 'sister'])]).toEqual([undefined, 'for-return']);
     });
 
     test('a newer assessment that comes with it stands; the old one once more, or hearsay, does not', () => {

@@ -1,7 +1,7 @@
 import { deniedByFindings, FACTS_KEPT_IN_INTAKE, travellingFacts, whyNotReviewed, withFindings } from '@safeguard/contracts';
 import type { CodedPerson, EvidenceRecord, Facts, FieldProblem, TravelWindow } from '@safeguard/contracts';
-import { contradictingPairs, contradictionsIn, deniesPlaceOfRisk, transferToOwnCountry } from '../facts/contradictions.js';
-import { deriveFacts } from '../facts/derived-facts.js';
+import { contradictingPairs, contradictionsIn, deniesChild, deniesPlaceOfRisk, transferToOwnCountry } from '../facts/contradictions.js';
+import { deriveFacts, withoutUnknown } from '../facts/derived-facts.js';
 import type { PersonStated } from '../facts/derived-facts.js';
 
 /** What a revision is made of: what people stated, and the day it is judged for. */
@@ -87,7 +87,10 @@ export function prepareRevision(
   // An earlier no is asked anew: a warning is never refused for what was believed before it.
   const isBesideDanger = deniesPlaceOfRisk(told.facts, stated.placesOfRisk);
   const believed: Facts = isBesideDanger ? { ...told.facts, traffickersAtDestination: 'unknown' } : told.facts;
-  const { facts, persons } = deriveFacts({ ...stated, ...told, facts: believed, asOf: stated.today });
+  const { facts: derived, persons } = deriveFacts({ ...stated, ...told, facts: believed, asOf: stated.today });
+  // So is an earlier `not-a-child`: an identifier who doubts the age may not change it.
+  const isAskedAnew = deniesChild(derived) && statedNow.facts.childSituation === undefined;
+  const facts = isAskedAnew ? withoutUnknown({ ...derived, childSituation: 'unknown' }) : derived;
   const contradictions = [...contradictionsIn(facts), ...transferToOwnCountry(stated.facts)].map((problem) => ({
     ...problem,
     pointer: `/facts${problem.pointer}`,

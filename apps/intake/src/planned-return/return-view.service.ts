@@ -23,7 +23,7 @@ import { reviewView, supportView } from './other-services-view.js';
 import { deriveState } from './return-state.js';
 import type { DerivedState } from './return-state.js';
 import { isForPlan } from './made-for-place.js';
-import { madeBeforeDanger } from './new-danger.js';
+import { outdatedPapers } from './new-danger.js';
 import type { EvidenceRecordView, IdentityView, ReturnView, StandingStopView } from './return-view.dto.js';
 import { keepLook, loadDetail, loadFamilyAdults, loadSealed, whoMay } from './return-view.queries.js';
 import type { DetailRow, EvidenceView } from './return-view.queries.js';
@@ -224,7 +224,7 @@ function evidenceViews(detail: DetailRow, texts: ReadonlyMap<string, ActText>): 
     filed: { revision: each.revision, on: dayOf(new Date(each.recordedAt)) },
   }));
   const forPlan = papers.filter((paper) => isForPlan(paper, windowOf(detail.windowEarliest, detail.windowLatest), detail.facts));
-  const outdated = madeBeforeDanger(forPlan, detail);
+  const outdated = outdatedPapers(forPlan, detail);
   return papers.map((paper) =>
     evidenceView(paper, texts.get(paper.evidenceId)?.document ?? null, forPlan.includes(paper) && !outdated.includes(paper)),
   );
