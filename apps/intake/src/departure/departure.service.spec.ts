@@ -783,6 +783,22 @@ describe('a family', () => {
     for (const file of await withMother()) expect((await depart(file)).body).toMatchObject({ state: 'departed' });
   });
 
+  test('nor with a parent or carer on its return who is at most eight years older', async () => {
+    const [child] = (await givenTravellers(1)) as [CaseFile];
+    for (const [own, relation, ageBand, open] of [
+      ['16-17', 'parent', '18-20', ['without-parent']],
+      ['12-15', 'carer', '18-20', ['without-parent']],
+      ['21-29', 'parent', '21-29', ['without-parent']],
+      ['12-15', 'parent', '21-29', []],
+      ['0-11', 'parent', '18-20', []],
+    ] as const) {
+      await says(child, { childSituation: 'with-parent', ageBand: own });
+      const along = [{ personRef: randomUUID(), role: 'accompanying', relation, ageBand }];
+      await intake.outside.query('UPDATE return_revision SET persons = $2 WHERE return_id = $1', [child.returnId, JSON.stringify(along)]);
+      expect(await guarded(child)).toEqual(open);
+    }
+  });
+
   const journeyOf = async ({ returnId }: CaseFile): Promise<string> => {
     const { rows } = await intake.outside.query('SELECT journey_id FROM journey_return WHERE return_id = $1', [returnId]);
     return `/api/journeys/${String(rows[0].journey_id)}`;

@@ -81,19 +81,20 @@ const CHILD = ['child', 'son', 'daughter'];
 const PARENT = ['parent', 'mother', 'father'];
 const SIBLING = ['sibling', 'brother', 'sister'];
 
-/** `senior-required` 403: another word for somebody on file can give a child a parent, who spares it a guardian (`child-along`). */
+/** `senior-required` 403: another word for somebody on file can give a child a parent, who spares it a guardian (`child-along`, `without-parent`). */
 export function refuseMakingParent({ roles }: Caller, file: CaseFile, { after }: NextRevision): void {
   const children = childrenOf(after);
   const along = after.persons.filter(({ role }) => role === 'accompanying');
   const mayBeChild = ({ personRef, ageBand }: CodedPerson): boolean => ageBand === 'unknown' || children.includes(personRef);
-  if (!along.some(mayBeChild) || mayDoPart('name-a-parent', roles)) return;
+  if (mayDoPart('name-a-parent', roles)) return;
   const persons = along
     .filter((person) => {
       const before = file.persons.find(({ personRef }) => personRef === person.personRef)?.relation;
       const becomes = (words: readonly string[]): boolean =>
         before !== undefined && !words.includes(before) && words.includes(person.relation ?? '');
+      if (after.facts.isChild !== 'no' && becomes([...PARENT, 'carer'])) return true;
       // From child to sibling is free, since that takes a parent away; the other way round is not.
-      return becomes(PARENT) || (mayBeChild(person) && (becomes(CHILD) || becomes([...CHILD, ...SIBLING])));
+      return (along.some(mayBeChild) && becomes(PARENT)) || (mayBeChild(person) && (becomes(CHILD) || becomes([...CHILD, ...SIBLING])));
     })
     .map(({ personRef }) => personRef);
   if (persons.length > 0)
