@@ -117,7 +117,8 @@ export async function confirmed(mesh: Mesh, caseRef: string, coordinator: DemoUs
 export async function agreedToHandover(mesh: Mesh, caseRef: string): Promise<void> {
   const { body } = await caseOf(mesh, caseRef);
   const [principal] = body.persons as readonly { personRef: string }[];
-  const consent = { personRef: principal?.personRef, code: 'CN-02', given: true, language: 'sq', ...SIGNED };
+  const whose = body.facts.isChild === 'yes' ? 'guardian' : 'person';
+  const consent = { personRef: principal?.personRef, code: 'CN-02', given: true, language: 'sq', ...SIGNED, whose };
   const answer = await mesh.send('olga.officer', 'post', `/api/returns/${caseRef}/consents`, consent);
   if (answer.status !== 201) throw new Error(`not agreed: ${JSON.stringify(answer.body)}`);
 }

@@ -46,11 +46,13 @@ function useSaid(planned: Planned) {
   const [hour, setHour] = useState('');
   const field = useRef<HTMLInputElement>(null);
   const isOfficer = roles.includes('officer') || roles.includes('senior-officer');
+  // For a child, a counsellor or lawyer writes down the guardian's yes. Counsellors are not shown who counts as one.
+  const saysWhose = isOfficer || (planned.facts['isChild'] !== 'no' && !roles.includes('guardian'));
   const fields = (
     <Stack gap="xs" maw={420} mb="sm">
       <ExplainedIn value={said.language} choose={(language) => setSaid({ ...said, language })} />
       <HourField ref={field} label={t('consent.when')} description={t('consent.when-explained')} value={hour} onChange={setHour} />
-      {isOfficer && (
+      {saysWhose && (
         <>
           <NativeSelect
             label={t('consent.whose')}
@@ -76,7 +78,7 @@ function useSaid(planned: Planned) {
     // When she agreed to one thing says nothing of the next.
     forgetHour: () => setHour(''),
     ...(language === '' ? {} : { language }),
-    ...(isOfficer ? { whose } : {}),
+    ...(saysWhose ? { whose } : {}),
     ...(document.trim() === '' ? {} : { document: document.trim() }),
   };
   return { fields, word };

@@ -27,6 +27,7 @@ import {
   isErased,
   isEverybodyErased,
   isNewestWord,
+  isOfChild,
   isRefusedElsewhere,
   suspendWithoutConsent,
   wasConsentTakenBack,
@@ -49,6 +50,28 @@ function refuseOwnYes({ roles }: Caller, { given, whose, document = '' }: Consen
       : []),
   ];
   if (problems.length > 0) throw new FieldProblems(problems);
+}
+
+/**
+ * For a child the guardian agrees (domain reference 10). Once she has left she may have none within reach: her own yes then opens help,
+ * and still nothing to the State.
+ */
+async function refuseYesOfChild(
+  tx: Tx,
+  { roles }: Caller,
+  { returnId, departure }: CaseStanding,
+  { given, whose, code }: ConsentDto,
+): Promise<void> {
+  const isGuardians = whose === undefined ? roles.includes('guardian') : whose === 'guardian';
+  if (!given || isGuardians || (departure !== null && code !== 'CN-03')) return;
+  if (await isOfChild(tx, returnId))
+    throw new FieldProblems([
+      {
+        pointer: '#/whose',
+        rule: 'guardian-required',
+        detail: 'must be guardian: for a child the guardian agrees, or a parent in that role',
+      },
+    ]);
 }
 
 /** Nothing comes back that the erasure took. A no counts on her other files, so it is taken without the words that no key could seal. */
@@ -91,6 +114,7 @@ export class ConsentService {
       const { personRef, code, given, textVersion, language, interpreter, ...details } = isGone ? onErasedFile(dto) : dto;
       const role = await this.cases.roleOf(tx, standing, personRef);
       if (role === undefined) throw new Problem('not-found', 404, 'There is no such person on this case.');
+      if (role === 'principal' && !isFollowed) await refuseYesOfChild(tx, caller, standing, dto);
       const right = 'return.consent';
       const recorded = await this.acts.record(tx, standing, {
         kind: 'record-consent',

@@ -17,6 +17,15 @@ export async function isErased(tx: Tx, returnId: string): Promise<boolean> {
   return (await tx.query<object[]>(`SELECT FROM planned_return p WHERE p.return_id = $1 AND ${IS_KEPT}`, [returnId])).length === 0;
 }
 
+/** Whoever returns is a child, or counts as one. */
+export async function isOfChild(tx: Tx, returnId: string): Promise<boolean> {
+  const rows = await tx.query<object[]>(
+    `SELECT FROM planned_return p JOIN return_revision v USING (return_id, revision) WHERE p.return_id = $1 AND v.facts ->> 'isChild' = 'yes'`,
+    [returnId],
+  );
+  return rows.length > 0;
+}
+
 export interface ConsentRow {
   readonly consentId: string;
   readonly returnId: string;

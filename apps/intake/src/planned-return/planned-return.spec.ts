@@ -871,6 +871,17 @@ describe('revision', () => {
     expect(await relabelled(['sibling', 'carer'], 1, 'mother', ['0-11', 'unknown'])).toBe(403);
   });
 
+  test('nor a child who returns herself, whom a carer spares a guardian too', async () => {
+    const both = [
+      { role: 'principal', ageBand: '16-17' },
+      { role: 'accompanying', relation: 'spouse', ageBand: '30-59' },
+    ];
+    const { caseRef, persons } = await registered(baseline({ facts: baselineFacts({ childSituation: 'with-parent' }), persons: both }));
+    const calls = async (relation: string) =>
+      (await patch(caseRef, 1, { persons: [both[0], { ...both[1], personRef: persons[1]?.personRef, relation }] })).status;
+    expect([await calls('parent'), await calls('carer'), await calls('other')]).toEqual([403, 403, 200]);
+  });
+
   test('her no is not made a yes by a change of the facts', async () => {
     const { caseRef, persons } = await registered();
     const no = { personRef: persons[0]?.personRef, code: 'CN-02', given: false };
@@ -1684,6 +1695,25 @@ describe('consents and invitations', () => {
     expect((await invite(caseRef, 'konrad.counsellor', 'counsellor')).status).toBe(201);
     return consent(caseRef, { personRef, code: 'CN-01', given: true }, 'konrad.counsellor');
   };
+
+  test('for a child a yes is the guardian’s, whoever records it; a no is anybody’s', async () => {
+    const child = { facts: baselineFacts({ childSituation: 'separated' }), persons: [{ role: 'principal', ageBand: '12-15' }] };
+    const { caseRef, persons } = await registered(baseline(child));
+    const yes = { personRef: persons[0]!.personRef, code: 'CN-03', given: true };
+    await invite(caseRef, 'konrad.counsellor', 'counsellor');
+    await invite(caseRef, 'gabor.guardian', 'guardian');
+    for (const [user, whose] of [
+      ['olga.officer', 'person'],
+      ['konrad.counsellor', undefined],
+    ] as const) {
+      expect((await consent(caseRef, { ...yes, whose }, user)).body.errors).toMatchObject([
+        { pointer: '#/whose', rule: 'guardian-required' },
+      ]);
+      expect((await consent(caseRef, { ...yes, whose: 'guardian' }, user)).status).toBe(201);
+    }
+    expect((await consent(caseRef, { ...yes, whose: undefined }, 'gabor.guardian')).status).toBe(201);
+    expect((await consent(caseRef, { ...yes, given: false })).status).toBe(201);
+  });
 
   test('taken back by phone, it is a fact, a revision and AL-15 at once; given again, a further word', async () => {
     const { caseRef, persons } = await registered();
