@@ -452,17 +452,31 @@ test('of two journeys with one hour of arrival the partner is told the one that 
   await intake.act('omar.officer', file, 'decision', APPROVE);
   await intake.act('olga.officer', file, 'notified', { told: ['person'], language: 'fr', understood: true, copyHandedOver: true });
   expect(await told()).toEqual([other, taken]);
+  // A page that stays open learns of each change by the extent alone.
+  const extents: string[] = [];
+  const hasNewExtent = async (): Promise<void> => {
+    const now = (await extent('carla.coordinator', file)).body.extent as string;
+    expect((await read('carla.coordinator', file)).body.extent).toBe(now);
+    expect(extents).not.toContain(now);
+    extents.push(now);
+  };
+  await hasNewExtent();
+  await intake.send('patch', 'olga.officer', `/api/journeys/${other}`, { legs: [flightTo('PHC', day)] }, { revision: 1 });
+  await hasNewExtent();
   try {
     await intake.clock.moveTo(new Date(`${day}T10:00:00Z`));
     for (const kind of ['fitness', 'litigation', 'papers-and-plan'])
       await intake.act('olga.officer', file, 'rechecks', { kind, outcome: 'holds' });
     expect((await intake.act('olga.officer', file, 'departure', { journeyId: taken })).body).toMatchObject({ state: 'departed' });
     expect(await told()).toEqual([taken]);
+    await hasNewExtent();
     const cancelled = await intake.send('delete', 'olga.officer', `/api/journeys/${taken}`, { reason: 'Others stay.' }, { revision: 1 });
     expect([cancelled.status, await told()]).toEqual([200, [taken]]);
     const scheduledArrivalAt = `${day}T20:00:00.000Z`;
-    for (const place of ['ACC', 'ABV'])
+    for (const place of ['ACC', 'ABV']) {
       await intake.act('olga.officer', file, 'diverted', { reasons: 'Weather.', place, scheduledArrivalAt }, {});
+      await hasNewExtent();
+    }
     expect((await read('carla.coordinator', file)).body.diversion).toEqual({ place: 'ABV', scheduledArrivalAt });
   } finally {
     await intake.clock.moveTo(new Date());

@@ -11,8 +11,11 @@ import { notFound, seenCase } from '../act/roles-on-case.service.js';
 import { isLeftOn } from '../departure/journey-obstacles.js';
 import { namedInEmergency } from '../emergency-access/emergency-access.service.js';
 import { IdentityVault } from '../identity-vault/identity-vault.service.js';
+import { journeysServing } from '../journey/journey.queries.js';
 import { JourneyService } from '../journey/journey.service.js';
 import type { ToldJourney } from '../journey/journey.service.js';
+import { loadCaseStandings } from '../planned-return/case-standing.queries.js';
+import type { CaseStanding } from '../planned-return/case-standing.js';
 import { deriveState } from '../planned-return/return-state.js';
 import type { Contact, Identity, PersonName } from '../person/identity.js';
 import { handoverRefusals } from './handover-refusals.js';
@@ -44,6 +47,7 @@ export interface Handover {
 /** What may be handed over, still sealed. */
 interface Handed {
   readonly file: HandoverFile;
+  readonly extent: string;
   readonly journeys: Awaited<ReturnType<JourneyService['serving']>>;
   readonly returnId: string;
   /** When she left outside clearance: nobody is to wait for a journey that she cannot be on. */
@@ -61,11 +65,13 @@ function historyOf({ facts, historyConsented }: HandoverFile): Facts | null {
   return Object.fromEntries(Object.entries(facts).filter(([name]) => isForCare(name)));
 }
 
-/** Of which parts a handover consists, and nothing of what they say. */
-function extentOf({ persons, historyConsented }: HandoverFile): string {
+/** Of which parts a handover consists, the way she comes among them, and nothing of what they say. */
+async function extentOf(tx: Tx, { persons, historyConsented }: HandoverFile, { returnId, departure }: CaseStanding): Promise<string> {
+  const journeys = (await journeysServing(tx, returnId, departure?.journeyId)).map(({ journeyId, version }) => [journeyId, version]);
+  const diversion = departure && (await handedDiversion(tx, returnId, departure.departureId));
   const parts = persons.map(({ personRef, sealed }) => `${personRef} ${sealed === null ? 'unnamed' : 'named'}`).sort();
   return createHash('sha256')
-    .update(JSON.stringify([parts, historyConsented]))
+    .update(JSON.stringify([parts, historyConsented, journeys, departure?.departureId, diversion?.actId]))
     .digest('hex');
 }
 
@@ -84,11 +90,11 @@ export class HandoverService {
   async read(caller: Caller, caseRef: string): Promise<Handover> {
     const outcome = await this.transactions.run(caller, (tx) => this.readIn(tx, caller, caseRef));
     if (outcome instanceof Problem) throw outcome; // after the commit: the refused access stays recorded
-    const { file, journeys, removedAt } = outcome;
+    const { file, extent, journeys, removedAt } = outcome;
     // After it, too: the case is not locked while a key service thinks.
     return {
       caseRef,
-      extent: extentOf(file),
+      extent,
       persons: await this.open(file),
       languages: file.languages,
       history: historyOf(file),
@@ -100,14 +106,15 @@ export class HandoverService {
     };
   }
 
-  /** What `read` would hand over now, null for nothing, and whom an emergency would name. Opens no name and locks nothing. `not-found` 404. */
+  /** What `read` would hand over now, null for nothing, and whom an emergency would name. Opens no name. `not-found` 404. */
   extent(caller: Caller, caseRef: string): Promise<{ readonly extent: string | null; readonly inEmergency: string[] }> {
     return this.transactions.run(caller, async (tx) => {
       const { returnId, state } = await seenCase(tx, caller, caseRef, 'handover.read');
       const file = await handoverFile(tx, returnId, caller.organisation);
       if (file.leads === null) throw notFound();
+      const [standing] = this.refusal(file, state) === null ? await loadCaseStandings(tx, [returnId]) : [];
       return {
-        extent: this.refusal(file, state) === null ? extentOf(file) : null,
+        extent: standing === undefined ? null : await extentOf(tx, file, standing),
         inEmergency: await namedInEmergency(tx, returnId),
       };
     });
@@ -132,7 +139,8 @@ export class HandoverService {
     const { returnId, departure } = standing;
     const diversion = departure && (await handedDiversion(tx, returnId, departure.departureId));
     const removedAt = departure?.outside === true ? departure.departedAt : null;
-    return { file, returnId, removedAt, diversion, journeys: await this.journeys.serving(tx, returnId, departure?.journeyId) };
+    const extent = await extentOf(tx, file, standing);
+    return { file, extent, returnId, removedAt, diversion, journeys: await this.journeys.serving(tx, returnId, departure?.journeyId) };
   }
 
   private async openDiversion({ returnId, diversion }: Handed): Promise<Handover['diversion']> {

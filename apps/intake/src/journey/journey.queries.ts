@@ -58,6 +58,10 @@ export function journeyTaken(tx: Tx, returnId: string, journeyId: string): Promi
   );
 }
 
+/** The one that was `taken`; without one, all that are planned. */
+export const journeysServing = (tx: Tx, returnId: string, taken: string | null = null): Promise<StoredJourney[]> =>
+  taken === null ? journeysOf(tx, returnId) : journeyTaken(tx, returnId, taken);
+
 /** When the other journeys leave that serve these returns now. */
 export function departuresBeside(
   tx: Tx,

@@ -10,7 +10,7 @@ import type { CaseVault } from '../identity-vault/identity-vault.service.js';
 import type { CaseStanding } from '../planned-return/case-standing.js';
 import { storedLeg, withoutReceiver } from './itinerary.js';
 import type { StoredLeg, ToldLeg } from './itinerary.js';
-import { findJourney, journeysOf, journeyTaken, travelFactsOf } from './journey.queries.js';
+import { findJourney, journeysOf, journeysServing, journeyTaken, travelFactsOf } from './journey.queries.js';
 import type { StoredJourney } from './journey.queries.js';
 import type { ReviewedPlan, Route } from './route.js';
 
@@ -88,7 +88,7 @@ export class JourneyService {
    * With `taken`, that one alone: at the end of another nobody need wait.
    */
   async serving(tx: Tx, returnId: string, taken: string | null = null): Promise<() => Promise<ToldJourney[]>> {
-    const journeys = await (taken === null ? journeysOf(tx, returnId) : journeyTaken(tx, returnId, taken));
+    const journeys = await journeysServing(tx, returnId, taken);
     return async () => {
       if (journeys.length === 0) return [];
       const vault = await this.vault.openCase(returnId);
