@@ -10,6 +10,7 @@ import type { Destination } from './journey-form.js';
 import { Legs } from './legs.js';
 import type { Journey } from './legs.js';
 import { Others, TakeOff } from './shared.js';
+import { useWholeJourney } from './whole.js';
 
 function CallOff({
   journey: { journeyId, version, departsAt },
@@ -97,14 +98,12 @@ export function Planned({
     setDoing(undefined);
     setOpen(false);
   };
-  // Names and numbers of those who wait: opened for a purpose, which is on record, and not kept longer than they are shown.
-  const params = { path: { journeyId: journey.journeyId }, query: { purpose: 'arrival-and-follow-up' } } as const;
-  const opened = api.useQuery('get', '/api/journeys/{journeyId}', { params }, { enabled: isOpen, gcTime: 0 });
+  const { opened, isOutdated } = useWholeJourney(journey, isOpen);
   const whole = isOpen ? opened.data : undefined;
   const form = doing === 'change' && whole === undefined ? undefined : doing;
   return (
     <Stack gap="xs">
-      <Legs journey={whole ?? journey} />
+      <Legs journey={whole === undefined || isOutdated ? journey : whole} />
       <Others others={others} canChange={canChange} />
       {isOpen && opened.error !== null && <ProblemNotice error={opened.error} retry={() => void opened.refetch()} />}
       {form === undefined && (

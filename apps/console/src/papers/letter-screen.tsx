@@ -6,12 +6,14 @@ import { api } from '../api/client.js';
 import { LANGUAGES } from '../app/language.js';
 import type { Language } from '../app/language.js';
 import { useMe } from '../app/person.js';
+import { useWholeJourney } from '../journey/whole.js';
 import { spokenBy } from '../ui/explained-in.js';
 import { comma } from '../ui/format.js';
 import { useKept } from '../ui/kept.js';
 import { Loaded, Loading } from '../ui/loading.js';
 import { useOrganisations } from '../ui/organisations.js';
 import { Page } from '../ui/page.js';
+import { ProblemNotice } from '../ui/problem-notice.js';
 import { Letter } from './letter.js';
 import type { LetterContent } from './letter.js';
 import { nameOf } from './name-of.js';
@@ -115,13 +117,7 @@ export function Screen() {
   const letter = api.useQuery('get', '/api/returns/{caseRef}/letter', forTheReview);
   const departure = api.useQuery('get', '/api/returns/{caseRef}/departure', { params });
   // The last of them ends with whoever the letter says will wait: read for that purpose, and on record.
-  const journeyId = departure.data?.journeys.at(-1)?.journeyId ?? '';
-  const last = api.useQuery(
-    'get',
-    '/api/journeys/{journeyId}',
-    { params: { path: { journeyId }, query: { purpose: 'arrival-and-follow-up' } } },
-    { enabled: journeyId !== '', gcTime: 0 },
-  );
+  const { opened: last, isOutdated } = useWholeJourney(departure.data?.journeys.at(-1));
   const identity = api.useQuery('get', '/api/returns/{caseRef}/identity', forTheReview, { gcTime: 0 });
   const write = (content: Pick<LetterContent, 'planned' | 'letter' | 'journeys'>) => (
     <SideBySide content={{ ...content, name: nameOf(identity.data) }} />
@@ -133,16 +129,13 @@ export function Screen() {
           <Loaded query={planned}>
             {(of) => (
               <Loaded query={departure}>
-                {({ journeys }) =>
-                  journeys.length === 0 ? (
-                    write({ planned: of, letter: found, journeys })
-                  ) : (
-                    // Nobody is handed a letter that leaves out who waits for them.
-                    <Loaded query={last}>
-                      {(whole) => write({ planned: of, letter: found, journeys: [...journeys.slice(0, -1), whole] })}
-                    </Loaded>
-                  )
-                }
+                {({ journeys }) => {
+                  if (journeys.length === 0) return write({ planned: of, letter: found, journeys });
+                  // Nobody is handed a letter that leaves out who waits for them, or names who waited before.
+                  if (last.data === undefined || isOutdated)
+                    return last.error === null ? <Loading /> : <ProblemNotice error={last.error} retry={() => void last.refetch()} />;
+                  return write({ planned: of, letter: found, journeys: [...journeys.slice(0, -1), last.data] });
+                }}
               </Loaded>
             )}
           </Loaded>
