@@ -1,4 +1,5 @@
 import { Button, Group, NativeSelect } from '@mantine/core';
+import { SEVERITIES } from '@safeguard/vocabulary/alerts';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'wouter';
@@ -7,15 +8,10 @@ import { Loaded } from '../ui/loading.js';
 import { LongList } from '../ui/long-list.js';
 import { Page } from '../ui/page.js';
 import { AlertCard } from './alert-card.js';
-import type { Alert } from './alert-card.js';
 import { useRing } from './sound.js';
+import { gravestFirst } from './what-is-new.js';
 
 const STATES = ['open', 'acknowledged', 'closed'] as const;
-const SEVERITIES = ['info', 'warning', 'high', 'critical'] as const;
-
-/** What is gravest must not stand below what is only told: within a portion, so that nothing moves when the next one is fetched. */
-const gravestFirst = (alerts: readonly Alert[]): Alert[] =>
-  [...alerts].sort((one, other) => SEVERITIES.indexOf(other.severity) - SEVERITIES.indexOf(one.severity));
 
 /** What somebody has to know, the gravest first, then the newest; new ones come in by themselves. */
 export function Screen() {
@@ -24,7 +20,7 @@ export function Screen() {
   const [minSeverity, setMinSeverity] = useState<(typeof SEVERITIES)[number]>('info');
   const alerts = api.useInfiniteQuery('get', '/api/alerts', { params: { query: { state: [state], minSeverity } } }, BY_CURSOR);
   const [first] = alerts.data?.pages ?? [];
-  useRing(minSeverity, state !== 'open' || first === undefined ? undefined : (first.items[0]?.alertId ?? null));
+  useRing(minSeverity, state === 'open' ? first?.items : undefined, alerts.refetch);
   return (
     <Page
       title={t('menu')}
@@ -57,6 +53,7 @@ export function Screen() {
         {({ pages }) => (
           <LongList
             label={t('menu')}
+            // Within a portion, so that nothing moves when the next one is fetched.
             items={pages.flatMap((page) => gravestFirst(page.items))}
             keyOf={(alert) => alert.alertId}
             rowHeight={96}

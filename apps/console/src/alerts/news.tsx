@@ -8,10 +8,11 @@ interface Props {
   readonly alert: Pick<Told, 'code' | 'reasons'>;
   readonly page: string;
   readonly close: () => void;
+  readonly closeAll: () => void;
 }
 
 /** What just happened, and the way to it. */
-export default function News({ alert, page, close }: Props) {
+export default function News({ alert, page, close, closeAll }: Props) {
   const { t } = useTranslation(['alerts', 'app']);
   return (
     <Alert
@@ -22,7 +23,7 @@ export default function News({ alert, page, close }: Props) {
       closeButtonLabel={t('app:guide.close')}
       onClose={close}
     >
-      <Anchor component={Link} href={page} size="sm" onClick={close}>
+      <Anchor component={Link} href={page} size="sm" onClick={closeAll}>
         {t('notice.open')}
       </Anchor>
     </Alert>

@@ -1,26 +1,37 @@
 import { lazy, Suspense, useState } from 'react';
 import { useLocation } from 'wouter';
 import { api } from '../api/client.js';
+import type { Alert } from './alert-card.js';
+import { gravestFirst, isAmong, isNewSince } from './what-is-new.js';
 
 const OWN_PAGE = '/alerts';
 
 /** Comes with its words when there is something to say. */
 const News = lazy(() => import('./news.js'));
 
+const useOpen = (minSeverity: Alert['severity'], limit: number) =>
+  api.useQuery('get', '/api/alerts', { params: { query: { state: ['open'], minSeverity, limit } } }).data?.items;
+
 /** Wherever somebody is: what they are told while they look at something else. It waits for them, and takes no focus. */
 export default function Notice() {
   const [here] = useLocation();
-  const { data } = api.useQuery('get', '/api/alerts', { params: { query: { state: ['open'], limit: 1 } } });
-  const newest = data?.items[0];
+  // The grave ones by themselves: no number of others pushes one out of the list.
+  const [grave, latest] = [useOpen('high', 100), useOpen('info', 20)];
+  const open = grave && latest && [...grave, ...latest];
   /** What was there when the page was opened is no news. */
-  const [seen, setSeen] = useState<string>();
-  if (data !== undefined && seen === undefined) setSeen(newest?.alertId ?? '');
-  const isNews = newest !== undefined && seen !== undefined && newest.alertId > seen;
+  const [atFirst, setAtFirst] = useState<readonly Alert[]>();
+  if (open !== undefined && atFirst === undefined) setAtFirst(open);
+  const [closed, setClosed] = useState<readonly Alert[]>([]);
+  const news = gravestFirst(open ?? []).filter((alert) => atFirst !== undefined && isNewSince(atFirst, alert) && !isAmong(closed, alert));
+  const [gravest] = news;
+  const close = (alerts: readonly Alert[]): void => setClosed([...closed, ...alerts]);
+  /** Nothing grave is closed unseen. */
+  const goesWithIt = (alert: Alert): boolean => alert === gravest || ['info', 'warning'].includes(alert.severity);
   return (
     <div role="status" className="corner not-on-paper">
-      {isNews && here !== OWN_PAGE && (
+      {gravest !== undefined && here !== OWN_PAGE && (
         <Suspense>
-          <News alert={newest} page={OWN_PAGE} close={() => setSeen(newest.alertId)} />
+          <News alert={gravest} page={OWN_PAGE} close={() => close(news.filter(goesWithIt))} closeAll={() => close(news)} />
         </Suspense>
       )}
     </div>

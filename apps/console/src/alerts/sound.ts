@@ -1,5 +1,8 @@
 import { useEffect, useRef } from 'react';
+import type { Alert } from './alert-card.js';
+import { isNewSince } from './what-is-new.js';
 
+const ASKED_EVERY_MS = 15_000;
 const KEPT = 'alert-sound';
 // eslint-disable-next-line no-restricted-globals -- a setting, and nothing about anybody
 const settings = localStorage;
@@ -25,13 +28,17 @@ export function ring(): void {
   setTimeout(() => void context.close(), 1_000);
 }
 
-/** Rings when an alert comes on top of a list that was there before it. `newest` undefined: the list is not there yet; null: it is empty. */
-export function useRing(list: string, newest: string | null | undefined): void {
-  const last = useRef<{ readonly list: string; readonly newest: string }>(undefined);
+/** Rings when an alert comes into a list that was there before it. No news reaches a hidden tab: one that is to ring has to `ask`. */
+export function useRing(list: string, alerts: readonly Alert[] | undefined, ask: () => unknown): void {
+  const last = useRef<{ readonly list: string; readonly alerts: readonly Alert[] }>(undefined);
   useEffect(() => {
-    if (newest === undefined) return;
-    const before = last.current?.list === list ? last.current.newest : undefined;
-    if (before !== undefined && (newest ?? '') > before && hasSound()) ring();
-    last.current = { list, newest: newest ?? before ?? '' };
-  }, [list, newest]);
+    if (alerts === undefined) return;
+    const before = last.current?.list === list ? last.current.alerts : alerts;
+    if (alerts.some((alert) => isNewSince(before, alert)) && hasSound()) ring();
+    last.current = { list, alerts };
+  }, [list, alerts]);
+  useEffect(() => {
+    const asking = setInterval(() => document.hidden && hasSound() && ask(), ASKED_EVERY_MS);
+    return () => clearInterval(asking);
+  }, [ask]);
 }
