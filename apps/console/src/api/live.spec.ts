@@ -19,7 +19,7 @@ function screenOf(queryKey: readonly unknown[]) {
       void hear(queries, { caseRef });
       await turn();
     },
-    listens: () => catchUp(queries),
+    listens: () => void catchUp(queries),
     answer: async (index: number, answer: unknown) => {
       while (asked.length <= index) await turn();
       asked[index]?.(answer);
@@ -78,6 +78,9 @@ describe('the stream', () => {
   let fetched: string[];
   let isLive: boolean;
   let end: () => void;
+  let answer: () => unknown;
+  const resync = () => streams.at(-1)?.dispatchEvent(new Event('resync'));
+  const hide = (hidden: boolean) => Object.assign(document, { hidden }).dispatchEvent(new Event('visibilitychange'));
   const beat = (live = true) =>
     streams.at(-1)?.dispatchEvent(new MessageEvent('heartbeat', { data: JSON.stringify({ live, seconds: 20 }) }));
   const fail = () => streams.at(-1)?.dispatchEvent(new Event('error'));
@@ -89,6 +92,7 @@ describe('the stream', () => {
     return { isLive, streams: streams.length, fetched: fetched.splice(0) };
   };
   const STANDING = ['/api/alerts', '/api/returns/{caseRef}'];
+  const NAMES = ['/api/returns/{caseRef}/identity', '/api/returns/search'];
 
   beforeEach(() => {
     mock.timers.enable({ apis: ['setTimeout', 'setInterval'] });
@@ -97,11 +101,20 @@ describe('the stream', () => {
       readonly number = streams.push(this);
       readonly close = () => undefined;
     }
-    Object.assign(globalThis, { EventSource });
-    const queries = new QueryClient({ defaultOptions: { queries: { staleTime: Infinity, initialData: 0 } } });
-    for (const path of [...STANDING, '/api/returns/{caseRef}/identity', '/api/returns/search'])
-      new QueryObserver(queries, { queryKey: ['get', path], queryFn: () => fetched.push(path) }).subscribe(() => undefined);
-    const draft = { queryKey: ['get', '/api/returns/{caseRef}', OTHER], initialData: { state: 'draft' } };
+    Object.assign(globalThis, { EventSource, document: new EventTarget() });
+    answer = () => ({ items: [] });
+    const queries = new QueryClient({ defaultOptions: { queries: { staleTime: Infinity, initialData: answer() } } });
+    for (const path of [...STANDING, ...NAMES]) {
+      const queryFn = () => {
+        fetched.push(path);
+        return answer();
+      };
+      new QueryObserver(queries, { queryKey: ['get', path, { params: { path: { caseRef: CASE } } }], queryFn }).subscribe(() => undefined);
+    }
+    const draft = {
+      queryKey: ['get', '/api/returns/{caseRef}', { params: { path: { caseRef: OTHER } } }],
+      initialData: { state: 'draft' },
+    };
     new QueryObserver<unknown>(queries, { ...draft, queryFn: () => fetched.push('names in a draft') }).subscribe(() => undefined);
     end = listen(queries, (said) => (isLive = said));
     beat();
@@ -110,6 +123,7 @@ describe('the stream', () => {
     end();
     mock.timers.reset();
     Reflect.deleteProperty(globalThis, 'EventSource');
+    Reflect.deleteProperty(globalThis, 'document');
   });
 
   test('that falls silent is opened anew; until it beats the page says so, and asks where things stand', async () => {
@@ -125,6 +139,43 @@ describe('the stream', () => {
     expect(await after(9)).toMatchObject({ isLive: true });
     fail();
     expect(await after(1)).toMatchObject({ isLive: false });
+  });
+
+  test.each([
+    [undefined, STANDING],
+    [503, STANDING],
+    [429, STANDING],
+    [404, []],
+  ])('has what failed with %s asked for at its next beat: %j', async (status, again) => {
+    answer = () => Promise.reject(Object.assign(new Error(), status && { type: 'problem', title: 'No', status }));
+    resync();
+    await after(1);
+    answer = () => ({ items: [] });
+    beat();
+    expect((await after(1)).fetched).toEqual(again);
+    beat();
+    expect((await after(1)).fetched).toEqual([]);
+  });
+
+  test('that is only renewed has no name read again, unless its case has changed', async () => {
+    resync();
+    expect((await after(1)).fetched).toEqual(STANDING);
+    answer = () => ({ revision: 2 });
+    resync();
+    expect((await after(1)).fetched).toEqual([...STANDING, NAMES[0]]);
+  });
+
+  test('that was interrupted has everything read again', async () => {
+    await after(30);
+    resync();
+    expect((await after(1)).fetched).toEqual([...STANDING, ...NAMES, 'names in a draft']);
+  });
+
+  test('rests while its tab is hidden', async () => {
+    hide(true);
+    expect(await after(60)).toEqual({ isLive: true, streams: 1, fetched: [] });
+    hide(false);
+    expect(streams).toHaveLength(2);
   });
 
   test('of a gateway without its broker is kept, and not relied on', async () => {

@@ -22,11 +22,17 @@ type Named = Readonly<Record<string, unknown>>;
 const hasFound = (found: unknown, caseRef: string): boolean =>
   (found as { items: readonly Named[] } | undefined)?.items.some((item) => item['caseRef'] === caseRef) ?? false;
 
-/** Queries have the method, the path and its parameters as their key; one for which a case is named concerns that case only. */
+/** Queries have the method, the path and its parameters as their key. */
+function namedBy(queryKey: Query['queryKey']): Named {
+  const init = queryKey[2] as { params?: { path?: Named; query?: Named } } | undefined;
+  return { ...init?.params?.query, ...init?.params?.path };
+}
+
+/** A query for which a case is named concerns that case only. */
 function isAbout(event: LiveEvent, { queryKey, state }: Pick<Query, 'queryKey' | 'state'>): boolean {
-  const [, path, init] = queryKey as [string, string?, { params?: { path?: Named; query?: Named } }?];
+  const [, path] = queryKey as [string, string?];
   if (path === undefined) return false;
-  const named = { ...init?.params?.query, ...init?.params?.path };
+  const named = namedBy(queryKey);
   if (event.alertId !== undefined && path.startsWith('/api/alerts')) return named['id'] === undefined || named['id'] === event.alertId;
   if (typeof event.caseRef !== 'string' || path.startsWith('/api/alerts')) return false;
   if (path === '/api/returns/search') return hasFound(state.data, event.caseRef);
@@ -46,24 +52,49 @@ export async function hear(queries: QueryClient, event: LiveEvent): Promise<void
   for (const query of about) if (!isCase(query)) void fetchAnew(queries, query);
 }
 
-/** Whatever was asked before may have changed while nobody listened: on the first time too, when it was asked for ahead. */
-export function catchUp(queries: QueryClient): void {
+/** A draft comes with its names, and nobody stops one. */
+const isDraft = (data: unknown): boolean => (data as { state?: unknown } | null | undefined)?.state === 'draft';
+
+/** Not the names that a consent or an emergency opens: only asking again shows that those are closed. */
+const NAMES = /\/(search|identity|handover|\{journeyId\}|first-rows|subject-export\/others)$/;
+
+/** On record as a look at somebody. */
+const isLook = ({ queryKey, state }: Query): boolean => NAMES.test(String(queryKey[1])) || isDraft(state.data);
+
+/**
+ * Whatever was asked before may have changed while nobody listened: on the first time too, when it was asked for ahead. Streams are
+ * renewed all day: unless this one `wasInterrupted`, a look is repeated only where its case turns out to have changed.
+ */
+export async function catchUp(queries: QueryClient, wasInterrupted = false): Promise<void> {
   forgetAsked();
-  for (const query of queries.getQueryCache().findAll({ fetchStatus: 'fetching' })) void fetchAnew(queries, query);
+  const cache = queries.getQueryCache();
+  const isDue = (query: Query): boolean => wasInterrupted || !isLook(query);
+  const cases = cache.findAll({ predicate: isCase }).map((query) => ({ query, before: query.state.data }));
+  const spared = cache.findAll({ predicate: (query) => !isDue(query) });
+  for (const query of cache.findAll({ fetchStatus: 'fetching', predicate: isDue })) void fetchAnew(queries, query);
   // Without waiting for what is on its way, which may be lost with the stream.
-  void queries.invalidateQueries({ predicate: ({ state }) => state.dataUpdatedAt > 0 });
+  await queries.invalidateQueries({ predicate: (query) => isDue(query) && query.state.dataUpdatedAt > 0 });
+  for (const { query, before } of cases) {
+    // The library keeps the object that it has for an answer that says the same.
+    if (before === undefined || before === query.state.data) continue;
+    const caseRef = String(namedBy(query.queryKey)['caseRef']);
+    for (const look of spared) if (isAbout({ caseRef }, look)) void fetchAnew(queries, look);
+  }
 }
 
 /** Where things stand, and who is called. No names and no searches: each look at those is on record. */
 const STANDING = /^\/api\/(alerts|returns|support-requests|follow-ups)(\/\{\w+\}(\/departure|\/decision)?)?$/;
 
-/** A draft comes with its names, and nobody stops one. */
-const isDraft = (data: unknown): boolean => (data as { state?: unknown } | null | undefined)?.state === 'draft';
+/** Not reached, or told to wait: the news for which it was fetched is not sent again. */
+function wentUnanswered({ state: { error } }: Query): boolean {
+  const status = problemOf(error)?.status ?? 503;
+  return error !== null && (status >= 500 || status === 429);
+}
 
-function askWhereThingsStand(queries: QueryClient): void {
+function askWhereThingsStand(queries: QueryClient, isDue: (query: Query) => boolean = () => true): void {
   // A tab whose session has ended would be turned away all night.
   if (problemOf(queries.getQueryState(['get', '/auth/me', {}])?.error)?.status === 401) return;
-  void queries.invalidateQueries({ predicate: ({ queryKey, state }) => STANDING.test(String(queryKey[1])) && !isDraft(state.data) });
+  void queries.invalidateQueries({ predicate: (query) => STANDING.test(String(query.queryKey[1])) && !isLook(query) && isDue(query) });
 }
 
 /** Listens until what it answers is called. Only a heartbeat shows that news would arrive: a dead connection looks like a quiet day. */
@@ -78,6 +109,7 @@ export function listen(queries: QueryClient, sayLive: (isLive: boolean) => void)
     if (isLive) {
       clearInterval(asking);
       asking = undefined;
+      askWhereThingsStand(queries, wentUnanswered);
     } else if (asking === undefined) {
       ask();
       asking = setInterval(ask, ASKED_EVERY_MS);
@@ -98,7 +130,7 @@ export function listen(queries: QueryClient, sayLive: (isLive: boolean) => void)
     for (const kind of ['alert.raised', 'alert.acknowledged', 'alert.escalated', 'return.status-changed', 'return.updated']) {
       stream.addEventListener(kind, ({ data }: MessageEvent<string>) => void hear(queries, JSON.parse(data) as LiveEvent));
     }
-    stream.addEventListener('resync', () => catchUp(queries));
+    stream.addEventListener('resync', () => void catchUp(queries, asking !== undefined));
     stream.addEventListener('heartbeat', ({ data }: MessageEvent<string>) => {
       const { live, seconds } = JSON.parse(data) as { live: boolean; seconds: number };
       setLive(live);
@@ -109,11 +141,19 @@ export function listen(queries: QueryClient, sayLive: (isLive: boolean) => void)
       if (isBeating) awaitBeat();
     });
   };
-  connect();
-  return () => {
+  const rest = (): void => {
     clearTimeout(silence);
     clearInterval(asking);
+    asking = undefined;
     stream?.close();
+  };
+  // Over HTTP/1.1 a browser has six connections for all its tabs: with a stream on each, not even a stop would get out.
+  const followTab = (): void => (document.hidden ? rest() : connect());
+  document.addEventListener('visibilitychange', followTab);
+  followTab();
+  return () => {
+    document.removeEventListener('visibilitychange', followTab);
+    rest();
   };
 }
 
