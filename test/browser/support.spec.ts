@@ -41,6 +41,11 @@ async function changedBeside(mesh: Mesh, page: Page, caseRef: string, body: obje
   await page.getByRole('button', { name: 'I have read it: go on' }).click();
 }
 
+/** A browser without a screen takes every tab for the one in front. */
+const hide = (page: Page, isHidden = true) =>
+  page.evaluate(`Object.defineProperty(document, 'hidden', { value: ${isHidden}, configurable: true });
+    document.dispatchEvent(new Event('visibilitychange'))`);
+
 describe('what decides who helps at the destination, in the console', () => {
   let consoles: ConsoleInBrowser;
   beforeAll(async () => {
@@ -921,6 +926,101 @@ describe('what decides who helps at the destination, in the console', () => {
     await page.unroute('**/api/alerts/stream');
     await page.clock.fastForward(10_000);
     await notice.waitFor({ state: 'detached' });
+    await page.context().close();
+  });
+
+  test('a seventh tab is answered; a hidden one still rings, and learns of a stop when it is shown', async () => {
+    const { mesh } = consoles;
+    const caseRef = await ready(mesh);
+    const first = await consoles.signIn('sara.senior', `/returns/${caseRef}`);
+    await first.getByLabel('Approve the return').waitFor();
+    await first.clock.install();
+    let last = first;
+    for (let tabs = 1; tabs < 7; tabs += 1) {
+      await hide(last);
+      last = await first.context().newPage();
+      await last.goto(new URL('/alerts', mesh.address).href);
+      await show(last, '/alerts');
+    }
+    await hide(last);
+    await last.evaluate(`localStorage.setItem('alert-sound', 'on');
+      OscillatorNode.prototype.stop = () => (globalThis.hasRung = true); undefined`);
+    const objection = { grounds: 'The family has been threatened again.' };
+    expect((await mesh.send('mona.monitor', 'post', `/api/returns/${caseRef}/objections`, objection)).status).toBeLessThan(300);
+    await mesh.send('mona.monitor', 'post', `/api/returns/${caseRef}/stop`, { reasons: 'Her uncle waits at the airport.' });
+    await until(async () => {
+      await last.clock.fastForward(1_000);
+      return last.evaluate<boolean>("'hasRung' in globalThis");
+    });
+    await hide(first, false);
+    await first.getByText('Somebody stopped this return.').first().waitFor();
+    await first.context().close();
+  });
+
+  test('an open case and an open letter name who waits now, and never who waited before', async () => {
+    const { mesh } = consoles;
+    const caseRef = await ready(mesh);
+    const day = dayFrom(mesh, 21);
+    const legsTo = (name: string) => [
+      {
+        ...{ from: 'Vienna', fromCountry: 'AT', to: 'Tirana', toCountry: 'AL', toRegion: 'AL-11', carrier: 'XX 1' },
+        ...{ departsLocal: `${day}T10:00`, departsZone: 'Europe/Vienna', arrivesLocal: `${day}T12:00`, arrivesZone: 'UTC' },
+        contact: { name, organisation: 'ngo-harbour', phone: '+1 555 0100' },
+      },
+    ];
+    await mesh.send(
+      'olga.officer',
+      'post',
+      `/api/returns/${caseRef}/decision`,
+      { outcome: 'approve', reasons: 'Every safeguard is satisfied.' },
+      1,
+    );
+    const { body } = await mesh.send('olga.officer', 'post', '/api/journeys', { legs: legsTo('Day desk'), returns: [caseRef] });
+    expect(body).toHaveProperty('journeyId');
+    const change = (name: string, version: number) =>
+      mesh.send('sara.senior', 'patch', `/api/journeys/${body.journeyId}`, { legs: legsTo(name) }, version);
+    const page = await consoles.at('olga.officer', `/returns/${caseRef}`);
+    await page.getByRole('button', { name: saying('journey:receiver') }).click();
+    await page.getByText('Day desk').waitFor();
+    await change('Night desk', 1);
+    await page.getByText('Night desk').waitFor();
+
+    await show(page, `/returns/${caseRef}/letter`);
+    await page.getByText('Night desk').first().waitFor();
+    await page.route('**/api/journeys/*', (route) =>
+      route.fulfill({ status: 429, json: { type: 'too-many-requests', title: 'Wait', status: 429 } }),
+    );
+    await change('Harbour desk', 2);
+    const again = page.getByRole('button', { name: 'Try again' });
+    await again.waitFor();
+    expect(await page.getByText('Night desk').count()).toBe(0);
+    await page.unroute('**/api/journeys/*');
+    await again.click();
+    await page.getByText('Harbour desk').first().waitFor();
+  });
+
+  test('the gravest news is told first, also behind newer alerts, and is not closed with another', async () => {
+    const usual = { severity: 'info', code: 'AL-01', reasons: [], escalatedTo: null };
+    let items: object[] = [{ ...usual, alertId: '2' }];
+    const page = await consoles.signIn('sara.senior', '/returns');
+    await page.route('**/api/alerts?*', (route) => route.fulfill({ json: { items } }));
+    await page.addInitScript("Object.defineProperty(document, 'hidden', { value: true, configurable: true })");
+    await page.reload();
+    await until(() => page.evaluate<boolean>("performance.getEntries().filter(({ name }) => name.includes('/api/alerts?')).length > 1"));
+    items = [
+      { ...usual, alertId: '4' },
+      ...items,
+      { ...usual, alertId: '1', code: 'AL-30', severity: 'high', escalatedTo: 'senior-officer' },
+      { ...usual, alertId: '3', code: 'AL-43', severity: 'critical' },
+      { ...usual, alertId: '0', severity: 'critical' }, // only moved up from the next portion of the list
+    ];
+    await hide(page, false);
+    const news = page.locator('.news');
+    for (const code of ['AL-43', 'AL-30']) {
+      await news.getByText(saying(`alerts:${code}`)).waitFor();
+      await news.getByRole('button').click();
+    }
+    await news.waitFor({ state: 'detached' });
     await page.context().close();
   });
 
