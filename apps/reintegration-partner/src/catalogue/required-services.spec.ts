@@ -201,3 +201,11 @@ test.each([
   const text = readFileSync(join(process.cwd(), 'apps/reintegration-partner/catalogue/services.yaml'), 'utf8');
   expect(() => parseCatalogue(spoil(text), 'services.yaml')).toThrow(where);
 });
+
+test('however many facts require a service, a message has room for that it was added too', () => {
+  const text = readFileSync(join(process.cwd(), 'apps/reintegration-partner/catalogue/services.yaml'), 'utf8');
+  const anyDanger = [...new Set(text.match(/(maybe|notshown)\(f\.\w+\)/g))].join(' || ');
+  const wide = parseCatalogue(text.replace("requiredWhen: 'true'", `requiredWhen: '${anyDanger}'`), 'services.yaml');
+  const { reasons } = requiredServices(wide, {}, EVERYTHING, ['SV-01'])[0]!;
+  expect([reasons.length, reasons.at(-1)]).toEqual([20, 'added']);
+});

@@ -6,7 +6,8 @@ import type { NeededService } from '../need/support-need.js';
 import { EVIDENCE_PER_PERSON, EVIDENCE_RULES } from './service-catalogue.js';
 import type { ServiceCatalogue } from './service-catalogue.js';
 
-const MAX_REASONS = 20;
+/** A message holds twenty, and one may be `ADDED`. */
+const MAX_REASONS = 19;
 /** Reason of a service that is required whatever the facts. */
 const ALWAYS = 'always';
 /** Reason of a service that the officer added to those of the rules (domain reference 8: may add, never remove). */
