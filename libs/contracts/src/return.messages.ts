@@ -30,6 +30,8 @@ import type { ServiceCode } from './vocabulary/services.js';
 export const MOST_INVITED = 100;
 /** Cases that one message names as related to another at most. */
 export const MOST_RELATED = 1_000;
+/** Evidence records that a revision is judged by at most. */
+export const MOST_EVIDENCE = 500;
 
 /** Earliest and latest day of travel; "planned date" means every day of it (domain reference F-DT-04). */
 export class TravelWindow {
@@ -67,7 +69,7 @@ export class FactsOnRecord {
   @IsArray() @ArrayMaxSize(40) @ValidateNested({ each: true }) @Type(() => CodedPerson) persons!: CodedPerson[];
   /** Classes B to D; an absent name is unknown. */
   @IsObject() @AreCodedFacts() facts!: Facts;
-  @IsArray() @ArrayMaxSize(500) @AreCodedEvidence() evidence!: EvidenceRecord[];
+  @IsArray() @ArrayMaxSize(MOST_EVIDENCE) @AreCodedEvidence() evidence!: EvidenceRecord[];
   /** Services the officer added to those the rules require. */
   @IsArray() @ArrayUnique() @IsIn(SERVICE_CODES, { each: true }) addedServices!: ServiceCode[];
   /** Gazetteer ids near which support must not be offered; without reason (design 10, ruling 5). */

@@ -62,7 +62,7 @@ const FIELDS = [
   'persons',
   'document',
 ];
-export const MAX_EVIDENCE = 200;
+const MAX_EVIDENCE = 200;
 
 /** With version and variant, as the question that carries it demands: one that is refused there would leave the case without an answer for good. */
 const isPartnerId = (id: unknown): id is string => isUuid(id) && /^.{14}[1-8].{4}[89ab]/i.test(id);
@@ -222,5 +222,7 @@ export function refuseSeniorNotes(reading: FieldReading, evidence: readonly Evid
 
 /** Evidence records of a request, each kind of a document a record of its own. */
 export function readEvidence(reading: FieldReading, value: unknown, at: string, context: EvidenceContext): EvidenceInput[] {
-  return (reading.list(value, at, MAX_EVIDENCE, (record, where) => readRecord(reading, record, where, context)) ?? []).flat();
+  const evidence = (reading.list(value, at, MAX_EVIDENCE, (record, where) => readRecord(reading, record, where, context)) ?? []).flat();
+  if (evidence.length > MAX_EVIDENCE) reading.refuse(at, 'array-max-size', `must hold at most ${String(MAX_EVIDENCE)} records`);
+  return evidence;
 }

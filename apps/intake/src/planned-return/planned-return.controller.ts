@@ -107,6 +107,7 @@ export class PlannedReturnController {
     'revision-changed',
     'revision-required',
     'case-ended',
+    'too-much-evidence',
     'not-submitted',
     'senior-required',
     'another-person',

@@ -1038,6 +1038,23 @@ describe('evidence', () => {
       .set({ ...(await as(user)), ...more })
       .send(body);
 
+  test('a file that is full says so, and has room for her no', async () => {
+    const { caseRef } = await registered(baseline({ evidence: [] }));
+    const findings = (length: number) => ({
+      evidence: Array.from({ length }, () => record({ kind: undefined, kinds: ['EV-16', 'EV-17'], outcome: 'adverse' })),
+    });
+    const noes = (length: number) => ({
+      evidence: Array.from({ length }, () => record({ kind: 'EV-12', issuerRole: 'person', outcome: 'adverse' })),
+    });
+    const answers = [];
+    for (const body of [findings(101), findings(100), findings(100), record(), findings(30), findings(1), noes(41)])
+      answers.push(await add(caseRef, body));
+    expect(answers.map(({ status }) => status)).toEqual([422, 201, 201, 409, 201, 409, 409]);
+    expect(answers[5]!.body).toMatchObject({ type: '/problems/too-much-evidence', detail: expect.stringContaining('stop') });
+    expect((await patch(caseRef, 4, { facts: { consentStatus: 'withdrawn' } })).status).toBe(200);
+    expect((await add(caseRef, noes(39))).status).toBe(201);
+  });
+
   test('a renewal is additive; an adverse finding sets its fact and is not', async () => {
     const { caseRef } = await registered();
     const renewed = await add(caseRef, record());

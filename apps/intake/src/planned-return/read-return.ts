@@ -1,6 +1,6 @@
 import { factProblems, isDay, isRegionCode, SERVICE_CODES } from '@safeguard/contracts';
 import type { Facts, ServiceCode, TravelWindow } from '@safeguard/contracts';
-import { MAX_EVIDENCE, readEvidence } from '../evidence/read-evidence.js';
+import { readEvidence } from '../evidence/read-evidence.js';
 import type { EvidenceInput } from '../evidence/read-evidence.js';
 import { withoutUnknown } from '../facts/derived-facts.js';
 import { factsNotTheirs } from '../facts/who-may-set.js';
@@ -168,8 +168,6 @@ export function readReturn(reading: FieldReading, body: unknown, context: Readin
   const persons = reading.field(fields, 'persons', at, (list, where) => readPersons(reading, list, where, context.today));
   const evidenceContext = { ...context, latestTravel: travelWindow?.latest ?? null };
   const evidence = reading.field(fields, 'evidence', at, (list, where) => readEvidence(reading, list, where, evidenceContext)) ?? [];
-  if (evidence.length > MAX_EVIDENCE)
-    reading.refuse(`${at}/evidence`, 'array-max-size', `must hold at most ${String(MAX_EVIDENCE)} records`);
   const party = reading.field(fields, 'party', at, (entry, where) => readParty(reading, entry, where));
   return {
     facts,

@@ -1,5 +1,5 @@
 import { Injectable, Logger } from '@nestjs/common';
-import { FAMILY_TRACING } from '@safeguard/contracts';
+import { FAMILY_TRACING, MOST_EVIDENCE } from '@safeguard/contracts';
 import type { FieldProblem } from '@safeguard/contracts';
 import { mayDoPart } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
@@ -33,7 +33,14 @@ import { AUTHORITY, refuseLeavingSomebodyOut, refuseTakingBack } from './taking-
 import { meantForChildren, overruledWarnings, repeatedWarnings, warnedOfAgain, warningsUnsaid, withStatements } from './warning.service.js';
 import type { Change } from './warning.service.js';
 
-const MAX_RECORDS = 400;
+const MAX_WITH_FAVOURABLE = 400;
+const MAX_WITH_ADVERSE = 460;
+
+/** Of what a message holds, good news leaves room for bad news, and that for the no (EV-12) of everybody on the return. */
+function roomFor(added: NextRevision['added']): number {
+  if (added.some(({ outcome }) => outcome === 'favourable')) return MAX_WITH_FAVOURABLE;
+  return added.some(({ kind }) => kind !== 'EV-12') ? MAX_WITH_ADVERSE : MOST_EVIDENCE;
+}
 
 export const fieldProblems = (problems: readonly FieldProblem[]): FieldProblems =>
   new FieldProblems(problems.map((problem) => ({ ...problem, pointer: `#${problem.pointer}` })));
@@ -104,9 +111,8 @@ export class RevisionService {
     const revived = onePerFact([...(await graveAgain(tx, asked)), ...(await warnedOfAgain(tx, asked))]);
     const { patch, problems, next } = revised(asked, [...revived, ...ofChildren], refAt);
     if (problems.length > 0) throw fieldProblems(problems);
-    // Whoever says no is always heard.
-    if (next.after.evidence.length > MAX_RECORDS && next.added.some(({ outcome }) => outcome === 'favourable'))
-      throw new Problem('too-much-evidence', 409, 'Take back what no longer counts first.');
+    if (next.after.evidence.length > roomFor(next.added))
+      throw new Problem('too-much-evidence', 409, 'Take back what no longer counts first. In case of danger, stop the return.');
     const before = endsTracing ? { ...next.before, addedServices: withTracing(opened.file.addedServices, false) } : next.before;
     refuseLeavingSomebodyOut(caller, opened, next, stated);
     const unsaid = revising.isAfterNo === true ? [] : await overruling(tx, { caller, revising, outsider }, asked, next);
