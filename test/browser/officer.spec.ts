@@ -695,8 +695,14 @@ describe('an officer in the console', () => {
     const files = page.getByRole('region', { name: 'Other files of this person' });
     await files.getByText(/^“Suspended” is also the answer .* a place where they would be in danger/).waitFor();
     await files.getByLabel('How does it stand?').selectOption('suspended');
-    await files.getByLabel('Why may it go on?').fill('Who was a danger there has left the country.');
-    await files.getByRole('button', { name: 'Let it go on' }).click();
+    const send = async () => {
+      await files.getByLabel('Why may it go on?').fill('Who was a danger there has left the country.');
+      await files.getByRole('button', { name: 'Let it go on' }).click();
+    };
+    await page.route('**/earlier-files/review', (route) => route.fulfill({ json: { furtherFiles: true } }), { times: 1 });
+    await send();
+    await files.getByText(/^On record. Further files wait/).waitFor();
+    await send();
     await files.waitFor({ state: 'detached' });
   });
 

@@ -26,7 +26,8 @@ export function EarlierFiles({ planned }: { readonly planned: PlannedReturn }) {
   // Halted for a file that has ended since: there is none to name, and still somebody lets this return go on.
   if (waiting.length === 0 && (OVER.has(state) || !halts.includes('same-person'))) return null;
   // With what was open when it was said: the case is read again while somebody writes, and answers for nothing that came in meanwhile.
-  const files = Object.entries(said).map(([fileRef, of]) => ({ fileRef, ...of }));
+  // Only of those shown: what was said in an earlier round would be more than one answer holds.
+  const files = relatedFiles.flatMap(({ fileRef }) => (said[fileRef] === undefined ? [] : [{ fileRef, ...said[fileRef] }]));
   return (
     <section aria-labelledby="earlier-files">
       <Title order={2} id="earlier-files" mb="xs">
@@ -64,6 +65,7 @@ export function EarlierFiles({ planned }: { readonly planned: PlannedReturn }) {
             </List.Item>
           ))}
         </List>
+        {review.data?.furtherFiles === true && <Text role="status">{t('earlier.further')}</Text>}
         {isSenior && !mayReview && <Text>{t('stop.end-by-another')}</Text>}
         {mayReview && (
           <TextForm

@@ -33,12 +33,13 @@ export async function resolversOf(tx: Tx, returnId: string): Promise<string[]> {
 }
 
 /**
- * Accounts that let this return go on: ended a stop or a suspension that held it, lifted a safeguard of the current revision, or took
- * back an adverse record or somebody else's refusal, also by the revision that re-opened the case.
+ * Accounts that let this return go on: ended a stop or a suspension that held it, reviewed earlier files, lifted a safeguard of the
+ * current revision, or took back an adverse record or somebody else's refusal, also by the revision that re-opened the case.
  */
 export async function freersOf(tx: Tx, returnId: string): Promise<string[]> {
   const rows = await tx.query<{ freed_by: string }[]>(
     `SELECT e.ended_by AS freed_by FROM stop_end e WHERE e.return_id = $1
+     UNION SELECT a.recorded_by FROM act a WHERE a.return_id = $1 AND a.kind = 'review-earlier-files'
      UNION SELECT a.recorded_by FROM evidence_retraction t JOIN evidence e USING (return_id, evidence_id) JOIN act a ON a.act_id = t.act_id
       WHERE t.return_id = $1 AND e.outcome = 'adverse'
      UNION SELECT a.recorded_by FROM act a JOIN act x ON x.return_id = a.return_id AND x.act_id = a.retracts

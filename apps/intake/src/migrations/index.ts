@@ -256,6 +256,7 @@ import { EveryHold1781100400000 } from './1781100400000-every-hold.js';
 import { ErasuresByTime1781100400100 } from './1781100400100-erasures-by-time.js';
 import { KeysThatCameBack1781100400200 } from './1781100400200-keys-that-came-back.js';
 import { ParentOldEnough1781100200000 } from './1781100200000-parent-old-enough.js';
+import { FilesInRounds1781100500000 } from './1781100500000-files-in-rounds.js';
 
 /** Intake's schema, oldest first. */
 
@@ -515,6 +516,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   ErasuresByTime1781100400100,
   KeysThatCameBack1781100400200,
   ParentOldEnough1781100200000,
+  FilesInRounds1781100500000,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

@@ -4,8 +4,7 @@ import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
 import { ApiProblems, IfMatch } from '@safeguard/platform';
-import { ActAnswerDto } from '../act/case-answer.dto.js';
-import { EarlierFilesReviewDto } from './same-person.dto.js';
+import { EarlierFilesReviewDto, ReviewedFilesDto } from './same-person.dto.js';
 import { SamePersonService } from './same-person.service.js';
 
 @ApiTags('persons')
@@ -18,14 +17,14 @@ export class SamePersonController {
   @HttpCode(200)
   @Allows('return.review-earlier-files')
   @Idempotent()
-  @ApiOkResponse({ type: ActAnswerDto })
+  @ApiOkResponse({ type: ReviewedFilesDto })
   @ApiProblems('not-found', 'nothing-held', 'outcomes-not-named', 'separation-of-duties', 'revision-changed', 'invalid-fields')
   review(
     @CurrentCaller() caller: Caller,
     @Param('caseRef', ParseUUIDPipe) caseRef: string,
     @IfMatch() revision: number,
     @Body() dto: EarlierFilesReviewDto,
-  ): Promise<ActAnswerDto> {
+  ): Promise<ReviewedFilesDto> {
     return this.files.review(caller, caseRef, revision, dto);
   }
 }

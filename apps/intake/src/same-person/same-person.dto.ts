@@ -2,6 +2,7 @@ import { ApiProperty } from '@nestjs/swagger';
 import { IsReasons } from '@safeguard/platform';
 import { Type } from 'class-transformer';
 import { ArrayMaxSize, IsArray, IsIn, IsString, IsUUID, Length, ValidateNested } from 'class-validator';
+import { ActAnswerDto } from '../act/case-answer.dto.js';
 import { EARLIER_OUTCOMES } from './earlier-file.js';
 import type { EarlierOutcome } from './earlier-file.js';
 
@@ -28,4 +29,9 @@ export class EarlierFilesReviewDto {
   @IsString()
   @IsReasons(20, 4000)
   reasons!: string;
+}
+
+export class ReviewedFilesDto extends ActAnswerDto {
+  /** More files wait than were shown: this review is kept, the halt stands, and `relatedFiles` now shows the next. */
+  @ApiProperty() furtherFiles!: boolean;
 }

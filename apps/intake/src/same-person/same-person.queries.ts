@@ -9,6 +9,13 @@ export function relatedFiles(tx: Tx, returnId: string): Promise<RelatedFile[]> {
   );
 }
 
+/** Whether files wait for a review beside those that are shown. */
+export async function hasFurtherFiles(tx: Tx, returnId: string, shown: readonly RelatedFile[]): Promise<boolean> {
+  const refs = shown.map(({ fileRef }) => fileRef);
+  const [{ further }] = await tx.query<[{ further: boolean }]>('SELECT has_further_files($1, $2) AS further', [returnId, refs]);
+  return further;
+}
+
 /** Halts for an earlier file that stand; an end taken back lets its halt stand again. */
 export async function standingHolds(
   tx: Tx,

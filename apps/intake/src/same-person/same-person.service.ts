@@ -3,11 +3,10 @@ import type { Caller } from '@safeguard/identity';
 import { newId, Problem } from '@safeguard/platform';
 import { ActService } from '../act/act.service.js';
 import { CaseActService } from '../act/case-act.service.js';
-import type { CaseAnswer } from '../act/case-act.service.js';
 import { refuseOwnHalt } from '../decision/own-decision.service.js';
 import { isAsShown, unnamedFiles } from './earlier-file.js';
-import type { EarlierFilesReviewDto } from './same-person.dto.js';
-import { insertFileReviews, isRegisteredBy, relatedFiles, standingHolds } from './same-person.queries.js';
+import type { EarlierFilesReviewDto, ReviewedFilesDto } from './same-person.dto.js';
+import { hasFurtherFiles, insertFileReviews, isRegisteredBy, relatedFiles, standingHolds } from './same-person.queries.js';
 
 /**
  * Whoever has an open, refused or suspended return and is registered again waits for a senior officer (G-08), so that a refusal is not
@@ -21,7 +20,7 @@ export class SamePersonService {
   ) {}
 
   /** `nothing-held` 409; `outcomes-not-named` 409 names the files that are missing or changed since they were read; `separation-of-duties` 403. */
-  review(caller: Caller, caseRef: string, revision: number, dto: EarlierFilesReviewDto): Promise<{ readonly actId: string } & CaseAnswer> {
+  review(caller: Caller, caseRef: string, revision: number, dto: EarlierFilesReviewDto): Promise<ReviewedFilesDto> {
     return this.cases.perform(caller, { caseRef, revision, right: 'return.review-earlier-files' }, async (tx, standing) => {
       const { returnId } = standing;
       const holds = await standingHolds(tx, [returnId]);
@@ -37,20 +36,22 @@ export class SamePersonService {
         });
       // Only as it stands: nobody names today what may become of a file tomorrow.
       const open = dto.files.filter((named) => files.some((file) => isAsShown(file, named)));
+      const furtherFiles = await hasFurtherFiles(tx, returnId, files);
       const recorded = await this.acts.record(tx, standing, {
         kind: 'review-earlier-files',
         caller,
         right: 'return.review-earlier-files',
         reasons: dto.reasons,
         payload: { files: open.map(({ fileRef, outcome, questions }) => ({ fileRef, outcome, questions })) },
+        logged: { furtherFiles },
       });
       const { actId, recordedAt: at } = recorded;
       await insertFileReviews(tx, { returnId, actId, userId: caller.userId, at }, open);
-      for (const { stopId } of holds) {
+      for (const { stopId } of furtherFiles ? [] : holds) {
         const ended = { stop_end_id: newId(), stop_id: stopId, ended_by: caller.userId, ended_role: recorded.role, ended_at: at };
         await this.acts.effect(tx, standing, recorded, 'stop_end', ended);
       }
-      return { result: { actId } };
+      return { result: { actId, furtherFiles } };
     });
   }
 }

@@ -1,4 +1,5 @@
 import { randomUUID } from 'node:crypto';
+import { changedRecords } from '@safeguard/audit';
 import {
   ArrivalConfirmed,
   ArrivalMissed,
@@ -1379,4 +1380,25 @@ test('a stop on the later file halts the earlier one as well, which that there i
   expect((await review('sara.senior', first, [{ fileRef, outcome: 'open' }])).body.type).toBe('/problems/outcomes-not-named');
   expect((await review('sara.senior', first, [{ fileRef, outcome: 'suspended' }])).status).toBe(200);
   expect((await intake.act('omar.officer', first, 'reconfirmation', { reasons: REASONS })).body.state).toBe('approved');
+});
+
+test('more files than are shown are reviewed in rounds; whoever did one does not approve', async () => {
+  const others = [];
+  while (others.length < 101) others.push((await intake.given()).returnId);
+  const file = await intake.given();
+  await intake.outside.query('INSERT INTO earlier_file (return_id, earlier_id, found_at) SELECT $1, unnest($2::uuid[]), now()', [
+    file.returnId,
+    others,
+  ]);
+  await intake.outside.query('SELECT hold_linked_files($1)', [[file.returnId]]);
+  const round = async (user: User) => (await review(user, file, (await view(file)).relatedFiles)).body;
+  const first = await round('sonja.senior');
+  expect([first, (await view(file)).halts]).toMatchObject([{ furtherFiles: true }, ['same-person']]);
+  expect([await round('sara.senior'), (await view(file)).halts]).toMatchObject([{ furtherFiles: false }, []]);
+  for await (const { place } of changedRecords(intake.outside)) expect(place).not.toContain(first.actId);
+  const { rows } = await intake.outside.query('SELECT other_sides($1, NULL, NULL, NULL) AS barred', [file.returnId]);
+  expect(rows[0].barred).toContainEqual(expect.stringContaining('sonja.senior'));
+  expect((await intake.act('sonja.senior', file, 'decision', APPROVE)).body.type).toBe('/problems/separation-of-duties');
+  await intake.act('selim.senior', file, 'retraction', { actId: first.actId, reason: 'wrong-case', explanation: REASONS });
+  expect((await view(file)).halts).toEqual(['same-person']);
 });

@@ -34,18 +34,21 @@ const EFFECTS: readonly Effect[] = [
   },
 ];
 
+/** A review after which further files wait ends no stop. */
+const FILES_WAIT = `l.detail @> '{"furtherFiles": true}'`;
+
 /** A senior officer ends the stops that are named; who has looked at earlier files, those of the database that stood then. */
 const CHANGED_ENDS = `WITH ${LOGGED}
   SELECT ${PLACE}, 'its end of a stop was removed' AS fault
     FROM logged l LEFT JOIN LATERAL jsonb_array_elements_text(${PAYLOAD} -> 'stops') s (id) ON true
     LEFT JOIN stop_end t ON t.act_id = l.act_id AND t.stop_id::text = coalesce(s.id, t.stop_id::text)
-   WHERE l.detail ->> 'act' IN ('end-stop', 'review-earlier-files') AND NOT l.is_ended AND t.act_id IS NULL
+   WHERE l.detail ->> 'act' IN ('end-stop', 'review-earlier-files') AND NOT ${FILES_WAIT} AND NOT l.is_ended AND t.act_id IS NULL
   UNION ALL
   SELECT concat('stop_end ', t.stop_end_id), 'comes of no act that the log holds'
     FROM stop_end t JOIN stop s USING (stop_id) CROSS JOIN since
     LEFT JOIN logged l ON l.act_id = t.act_id AND l.actor = t.ended_by AND CASE l.detail ->> 'act'
       WHEN 'end-stop' THEN ${PAYLOAD} -> 'stops' ? t.stop_id::text
-      WHEN 'review-earlier-files' THEN s.cause = 'same-person' AND s.stopped_at <= t.ended_at ELSE false END
+      WHEN 'review-earlier-files' THEN s.cause = 'same-person' AND s.stopped_at <= t.ended_at AND NOT ${FILES_WAIT} ELSE false END
    WHERE l.act_id IS NULL AND ${isKnown('t', 'ended_at')}`;
 
 const CHANGED_HOLDS = `WITH ${ENDED},
