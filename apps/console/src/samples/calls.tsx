@@ -2,21 +2,36 @@ import { Anchor, List, Text, Title } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'wouter';
 import { api } from '../api/client.js';
+import { useAllPages } from '../ui/all-pages.js';
 import { useFormat } from '../ui/format.js';
 import { Loaded } from '../ui/loading.js';
+
+/** After a page of so many there may be another. */
+const FULL_PAGE = 100;
 
 /** What was asked for and has not come yet, the oldest first. */
 export function Calls() {
   const { t } = useTranslation('samples');
   const format = useFormat();
-  const waiting = api.useQuery('get', '/api/document-calls', { params: { query: {} } });
+  const waiting = api.useInfiniteQuery(
+    'get',
+    '/api/document-calls',
+    { params: { query: {} } },
+    {
+      pageParamName: 'after',
+      initialPageParam: null,
+      getNextPageParam: ({ items }) => items.at(FULL_PAGE - 1)?.callId,
+      select: ({ pages }) => pages.flatMap(({ items }) => items),
+    },
+  );
+  useAllPages(waiting);
   return (
     <section aria-labelledby="calls">
       <Title order={2} id="calls" mb="xs">
         {t('calls')}
       </Title>
       <Loaded query={waiting}>
-        {({ items }) =>
+        {(items) =>
           items.length === 0 ? (
             <Text c="dimmed">{t('calls.none')}</Text>
           ) : (
