@@ -557,6 +557,30 @@ describe('everybody around an officer, in the console', () => {
     await page.unrouteAll({ behavior: 'ignoreErrors' });
   });
 
+  inFullRun('events and calls for documents go on past their first page', async () => {
+    const { mesh } = consoles;
+    const past = { country: 'FJ', flag: 'crisisEvent', value: 'yes', from: dayFrom(mesh, -90), until: dayFrom(mesh, -80) };
+    await mesh.send('ana.analyst', 'post', '/api/country-events', { ...past, source: 'An invented cyclone' });
+    const { body: events } = await mesh.get('ana.analyst', '/api/country-events?country=FJ');
+    const analyst = await consoles.at('ana.analyst', '/events');
+    await analyst.route('**/api/country-events?*', (route, request) =>
+      route.fulfill({ json: request.url().includes('cursor=more') ? events : { ...events, items: [], next: 'more' } }),
+    );
+    await analyst.reload();
+    await analyst.getByRole('button', { name: 'Show more' }).click();
+    await analyst.getByRole('button', { name: 'End it: Fiji' }).waitFor();
+    await analyst.unrouteAll({ behavior: 'ignoreErrors' });
+
+    const calls = Array.from({ length: 101 }, () => ({ callId: randomUUID(), caseRef: randomUUID(), dueAt: new Date(), overdue: false }));
+    const monitor = await consoles.at('mona.monitor', '/samples');
+    await monitor.route('**/api/document-calls*', (route, request) =>
+      route.fulfill({ json: { items: request.url().endsWith(`after=${calls[99]!.callId}`) ? calls.slice(100) : calls.slice(0, 100) } }),
+    );
+    await monitor.reload();
+    await monitor.getByRole('link', { name: calls[100]!.caseRef.slice(-8) }).waitFor();
+    await monitor.unrouteAll({ behavior: 'ignoreErrors' });
+  });
+
   inFullRun('an event whose days miss today is no success', async () => {
     const page = await consoles.at('ana.analyst', '/events');
     await page.getByRole('button', { name: 'Enter an event' }).click();

@@ -1,8 +1,9 @@
 import { Alert, Button, Group, Paper, SegmentedControl, Stack, Text } from '@mantine/core';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { api } from '../api/client.js';
+import { api, BY_CURSOR } from '../api/client.js';
 import type { components } from '../api/schema.js';
+import { useAllPages } from '../ui/all-pages.js';
 import { useFormat } from '../ui/format.js';
 import { Loaded } from '../ui/loading.js';
 import { Page } from '../ui/page.js';
@@ -14,12 +15,25 @@ import { AwaitingSecond, EndAsked, SecondAnalyst } from './second-analyst.js';
 type Event = components['schemas']['CountryEventEntryView'];
 type Entered = components['schemas']['EnteredEventView'];
 
+/** The pages that have come, as one list. What was read is counted by the first: a later one counts warnings that it does not show. */
+const useEvents = (query: { readonly country?: string; readonly open?: string }) =>
+  api.useInfiniteQuery(
+    'get',
+    '/api/country-events',
+    { params: { query } },
+    {
+      ...BY_CURSOR,
+      select: ({ pages }) => pages.reduce((list, { items }) => ({ ...list, items: [...list.items, ...items] })),
+    },
+  );
+
 /** That a place is spared names no crisis and may answer several: whoever agrees has to know which. */
 function CrisesBefore({ event }: { readonly event: Event }) {
   const { t } = useTranslation('analyst');
   const format = useFormat();
   const regionName = useRegionName();
-  const events = api.useQuery('get', '/api/country-events', { params: { query: { country: event.country } } });
+  const events = useEvents({ country: event.country });
+  useAllPages(events);
   const isBefore = ({ flag, value, recordedAt }: Event): boolean =>
     flag === 'crisisEvent' && value !== 'no' && recordedAt <= event.recordedAt;
   return (
@@ -126,7 +140,7 @@ export function Screen() {
   const [onlyOpen, setOnlyOpen] = useState(true);
   const [isEntering, setEntering] = useState(false);
   const [entered, setEntered] = useState<Entered>();
-  const events = api.useQuery('get', '/api/country-events', { params: { query: { open: String(onlyOpen) } } });
+  const events = useEvents({ open: String(onlyOpen) });
   return (
     <Page title={t('menu.events')} actions={!isEntering && <Button onClick={() => setEntering(true)}>{t('enter')}</Button>}>
       <Text>{t('events.explained')}</Text>
@@ -165,6 +179,11 @@ export function Screen() {
           )
         }
       </Loaded>
+      {events.hasNextPage && (
+        <Button variant="default" loading={events.isFetchingNextPage} onClick={() => void events.fetchNextPage()}>
+          {t('events.more')}
+        </Button>
+      )}
     </Page>
   );
 }

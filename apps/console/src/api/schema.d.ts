@@ -3173,6 +3173,7 @@ export interface paths {
                 query?: {
                     country?: string;
                     open?: string;
+                    cursor?: string;
                 };
                 header?: never;
                 path?: never;
@@ -3188,7 +3189,7 @@ export interface paths {
                         "application/json": components["schemas"]["CountryEventListView"];
                     };
                 };
-                /** @description Problem (RFC 9457) */
+                /** @description Problem (RFC 9457): `/problems/bad-cursor` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -7690,7 +7691,7 @@ export interface paths {
                     };
                     content?: never;
                 };
-                /** @description Problem (RFC 9457): `/problems/invalid-fields`, `/problems/not-found`, `/problems/revision-changed`, `/problems/revision-required`, `/problems/case-ended`, `/problems/not-submitted`, `/problems/senior-required`, `/problems/another-person`, `/problems/word-of-the-person` */
+                /** @description Problem (RFC 9457): `/problems/invalid-fields`, `/problems/not-found`, `/problems/revision-changed`, `/problems/revision-required`, `/problems/case-ended`, `/problems/too-much-evidence`, `/problems/not-submitted`, `/problems/senior-required`, `/problems/another-person`, `/problems/word-of-the-person` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -8894,7 +8895,7 @@ export interface paths {
                         [name: string]: unknown;
                     };
                     content: {
-                        "application/json": components["schemas"]["ActAnswerDto"];
+                        "application/json": components["schemas"]["ReviewedFilesDto"];
                     };
                 };
                 /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/nothing-held`, `/problems/outcomes-not-named`, `/problems/separation-of-duties`, `/problems/revision-changed`, `/problems/invalid-fields` */
@@ -14480,8 +14481,9 @@ export interface components {
             endReason: string | null;
         };
         CountryEventListView: {
-            /** @description Those that wait for a second analyst, then the newest; at most 500 */
+            /** @description Those that wait for a second analyst, then warnings that are not over, then the rest; each newest first, 500 a page */
             items: components["schemas"]["CountryEventEntryView"][];
+            next: string | null;
             /** @description Countries in which an event, note or region override waits for a second analyst */
             awaitingSecond: string[];
             /** @description Events and notes ever entered against each country; absent: 0 */
@@ -17002,6 +17004,17 @@ export interface components {
         ReviewReasonsView: {
             safeguards: components["schemas"]["StandingSafeguardView"][];
             destination: Record<string, never>;
+        };
+        ReviewedFilesDto: {
+            /** Format: uuid */
+            caseRef: string;
+            revision: number;
+            /** @enum {string} */
+            state: "draft" | "closed" | "withdrawn" | "in-follow-up" | "arrived" | "departed" | "departed-outside" | "refused" | "suspended" | "approved" | "under-review" | "blocked" | "awaiting-support" | "ready-for-decision";
+            reasons: string[];
+            /** Format: uuid */
+            actId: string;
+            furtherFiles: boolean;
         };
         ReviewedView: {
             code: string;

@@ -4,6 +4,7 @@ import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
 import { ApiProblems } from '@safeguard/platform';
+import { rankedBeforeOf } from '../indicator/page.dto.js';
 import {
   CountryEventDto,
   CountryEventEndDto,
@@ -23,8 +24,9 @@ export class CountryEventController {
   @Get('country-events')
   @Allows('country.read')
   @ApiOkResponse({ type: CountryEventListView })
+  @ApiProblems('bad-cursor')
   list(@Query() query: CountryEventQuery): Promise<CountryEventListView> {
-    return this.events.list(query.country ?? null, query.open !== 'false');
+    return this.events.list({ country: query.country ?? null, openOnly: query.open !== 'false', before: rankedBeforeOf(query) });
   }
 
   /** Enters a conflict, disaster, advisory or suspension with its source. Open returns it touches are reviewed again. */

@@ -32,6 +32,8 @@ export class CountryEventEndDto {
 export class CountryEventQuery {
   @ApiProperty({ required: false }) @IsOptional() @IsCountryCode() country?: string;
   @ApiProperty({ required: false, default: true }) @IsOptional() @IsIn(['true', 'false']) open?: string;
+  /** `next` of the page before. */
+  @ApiProperty({ required: false }) @IsOptional() @IsString() @Length(1, 200) cursor?: string;
 }
 export class CountryEventView {
   @ApiProperty() eventId!: string;
@@ -65,8 +67,12 @@ class CountryEventEntryView {
   @ApiProperty({ type: String, nullable: true }) endReason!: string | null;
 }
 export class CountryEventListView {
-  @ApiProperty({ type: [CountryEventEntryView], description: 'Those that wait for a second analyst, then the newest; at most 500' })
+  @ApiProperty({
+    type: [CountryEventEntryView],
+    description: 'Those that wait for a second analyst, then warnings that are not over, then the rest; each newest first, 500 a page',
+  })
   items!: CountryEventEntryView[];
+  @ApiProperty({ type: String, nullable: true }) next!: string | null;
   @ApiProperty({ type: [String], description: 'Countries in which an event, note or region override waits for a second analyst' })
   awaitingSecond!: string[];
   @ApiProperty({

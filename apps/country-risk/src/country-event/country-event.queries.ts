@@ -96,11 +96,29 @@ export async function countriesAwaitingSecond(tx: Tx, country: string | null, at
   return rows.map((row) => row.country);
 }
 
-export async function flagsOf(tx: Tx, country: string | null, openOnly: boolean, at: Date): Promise<StoredFlag[]> {
+/** Highest what waits for a second analyst, then warnings that are not over. */
+const RANK = `CASE WHEN ${AWAITS_SECOND} THEN 2
+  WHEN ended_at IS NULL AND value <> 'no' AND (until_day < $1::date) IS NOT TRUE THEN 1 ELSE 0 END`;
+
+export interface FlagPage {
+  readonly country: string | null;
+  readonly openOnly: boolean;
+  /** Rank and id that the last page ended with: the rank as it was, for that entry may have been ended since. */
+  readonly before: readonly [rank: number, eventId: string] | null;
+}
+
+export async function flagsOf(
+  tx: Tx,
+  { country, openOnly, before }: FlagPage,
+  limit: number,
+  at: Date,
+): Promise<(StoredFlag & { readonly rank: number })[]> {
   return tx.query(
-    `SELECT ${COLUMNS} FROM flag_entry WHERE ($2::text IS NULL OR country = $2) AND (NOT $3 OR ended_at IS NULL)
-     ORDER BY (${AWAITS_SECOND}) DESC, recorded_at DESC, flag_entry_id LIMIT 500`,
-    [at, country, openOnly],
+    `SELECT ${COLUMNS}, ${RANK} AS rank FROM flag_entry WHERE ($2::text IS NULL OR country = $2) AND (NOT $3 OR ended_at IS NULL)
+       AND ($5::numeric IS NULL
+         OR (${RANK}, recorded_at, flag_entry_id) < (SELECT $5, b.recorded_at, b.flag_entry_id FROM flag_entry b WHERE b.flag_entry_id = $6))
+     ORDER BY rank DESC, recorded_at DESC, flag_entry_id DESC LIMIT $4`,
+    [at, country, openOnly, limit, ...(before ?? [null, null])],
   );
 }
 

@@ -7,6 +7,7 @@ import { Clock, dayOf, FieldProblems, newId, Problem } from '@safeguard/platform
 import { ProfileChangeService } from '../country/profile-change.service.js';
 import { aged, timingOf } from '../country/profile.js';
 import { requireSameAsker, SecondAnalystService } from '../country/second-analyst.service.js';
+import { pageOf } from '../indicator/page.dto.js';
 import { ReviewService } from '../review/review.service.js';
 import { RulebookService } from '../rulebook/rulebook.service.js';
 import type { CountryEventDto, CountryEventListView, CountryEventView, EnteredEventView } from './country-event.dto.js';
@@ -22,8 +23,10 @@ import {
   regionsInCrisis,
   warningsEntered,
 } from './country-event.queries.js';
-import type { SignedFlag } from './country-event.queries.js';
+import type { FlagPage, SignedFlag } from './country-event.queries.js';
 import { EventAlerts } from './event-alerts.service.js';
+
+const PAGE = 500;
 
 /** What happens between editions: conflict, disaster, advisories, suspensions. */
 @Injectable()
@@ -39,16 +42,18 @@ export class CountryEventService {
   ) {}
 
   /** Each with the last day on which it counts: that of a no may come before the one that was entered. */
-  async list(country: string | null, openOnly: boolean): Promise<CountryEventListView> {
+  async list(page: FlagPage): Promise<CountryEventListView> {
+    const { country } = page;
     return this.transactions.run(SYSTEM, async (tx) => {
       const { destination } = (await this.rulebooks.inForce(tx)).content;
       const at = this.clock.now();
       const entered = await warningsEntered(tx, country);
-      const items = (await flagsOf(tx, country, openOnly, at)).map((entry) => {
+      const { items: rows, next } = pageOf(await flagsOf(tx, page, PAGE + 1, at), PAGE, ({ rank, eventId }) => [rank, eventId]);
+      const items = rows.map(({ rank: _rank, ...entry }) => {
         const { until } = aged({ ...entry, recordedAt: entry.recordedAt.toISOString() }, destination);
         return { ...entry, until };
       });
-      return { items, warningsEntered: entered, awaitingSecond: await countriesAwaitingSecond(tx, country, at) };
+      return { items, next, warningsEntered: entered, awaitingSecond: await countriesAwaitingSecond(tx, country, at) };
     });
   }
 

@@ -286,6 +286,29 @@ describe('over HTTP', () => {
     expect(await levelOf('?region=MX-YUC')).toBe('extreme');
   });
 
+  test('a standing warning comes before what is over or a no, and every event is on some page', async () => {
+    await app.get(Transactions).run(SYSTEM, (tx) =>
+      tx.query(
+        `INSERT INTO flag_entry (flag_entry_id, country, flag, value, source, from_day, until_day, recorded_at, recorded_by)
+         SELECT gen_random_uuid(), 'FJ', 'crisisEvent', CASE n % 2 WHEN 0 THEN 'yes' ELSE 'no' END, 'invented ' || n, '2025-01-01',
+           CASE WHEN n > 0 AND n % 2 = 0 THEN date '2025-02-01' END, date '2025-01-01' + least(n, 1), 'feed' FROM generate_series(0, 502) n`,
+      ),
+    );
+    const page = async (cursor?: string) =>
+      (
+        await request(app.getHttpServer())
+          .get('/api/country-events')
+          .query({ country: 'FJ', cursor })
+          .set(await as(second))
+      ).body;
+    const first = await page();
+    expect(first.items[0].source).toBe('invented 0');
+    const last = await page(first.next);
+    const sources = new Set([...first.items, ...last.items].map(({ source }) => source));
+    expect([last.items.length, last.next, sources.size]).toEqual([3, null, 503]);
+    expect((await page('none')).type).toBe('/problems/bad-cursor');
+  });
+
   test('a crisis counts until two analysts have ended it, also in the database; a no is ended by one', async () => {
     const events = async (path: string, body: object, user: DemoUserName = 'ana.analyst') =>
       (
