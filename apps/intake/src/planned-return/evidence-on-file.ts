@@ -5,7 +5,7 @@ import type { Identity } from '../person/identity.js';
 import { isForPlan } from './made-for-place.js';
 import type { MadeForPlan } from './made-for-place.js';
 import { outdatedPapers } from './new-danger.js';
-import type { Filing, NewDanger } from './new-danger.js';
+import type { Endangered, Filing } from './new-danger.js';
 import { codedRecord } from './new-registration.js';
 
 export type PersonOfReturn = Pick<CodedPerson, 'personRef' | 'role'>;
@@ -19,13 +19,11 @@ export interface KeptEvidence extends EvidenceRecord, MadeForPlan {
   readonly filed?: Filing;
 }
 
-interface Plan {
+interface Plan extends Endangered {
   readonly evidence: readonly KeptEvidence[];
   readonly travelWindow: TravelWindow | null;
   readonly facts: Facts;
-  readonly persons: readonly PersonOfReturn[];
   readonly identities: ReadonlyMap<string, Identity>;
-  readonly newDangers: readonly NewDanger[];
 }
 
 /**

@@ -21,19 +21,27 @@ const TO_HEALTH: Dangers = { selfHarmRisk: YES, seriousIllness: YES, pregnancy: 
 const CONCLUSIONS: readonly Conclusion[] = [
   { fact: 'assessmentStatus', paper: 'EV-01', reassuring: ['done'], awaited: 'outdated', dangers: TO_SAFETY },
   { fact: 'travelFitness', paper: 'EV-17', reassuring: ['fit', 'fit-with-conditions'], awaited: 'not-assessed', dangers: TO_HEALTH },
+  // SG-24. The earlier counselling stays: her days to decide (T-13) do not begin anew in a cell.
+  { fact: 'coercionSigns', paper: 'EV-13', reassuring: ['no'], awaited: 'unknown', dangers: { detained: YES } },
 ];
 
-/** Other papers that had to weigh some of the same dangers. */
+/** Other papers, and what they had to weigh. */
 const FURTHER_PAPERS: readonly { readonly kinds: readonly EvidenceKind[]; readonly dangers: Dangers }[] = [
   { kinds: ['EV-02', 'EV-31', 'EV-34'], dangers: TO_SAFETY },
   { kinds: ['EV-35'], dangers: TO_HEALTH },
   { kinds: ['EV-18'], dangers: GRAVE_FACTORS },
   { kinds: ['EV-04', 'EV-20'], dangers: { familyInvolved: YES, honourViolenceRisk: YES } },
+  // SG-28, SG-36: treatment for one ailment says nothing of the next.
+  { kinds: ['EV-23'], dangers: { seriousIllness: YES, selfHarmRisk: YES, mentalHealthCondition: YES, substanceDependence: YES } },
+  { kinds: ['EV-25'], dangers: { presenceNeeded: YES } },
+  { kinds: ['EV-26'], dangers: { gaveInformation: YES } },
+  // SG-23, SG-26: she agreed to go while she believed that she could not stay.
+  { kinds: ['EV-12', 'EV-14'], dangers: { residenceOption: ['available'], asylumStatus: ['protected'] } },
 ];
 
-/** Each fact with each value that makes it a danger. */
-export const DANGERS = CONCLUSIONS.flatMap(({ dangers }) =>
-  Object.entries(dangers).flatMap(([name, values]) => values.map((value) => ({ name: name as FactName, value }))),
+/** Each fact with each value that makes it a danger: the same ones, whichever paper had to weigh it. */
+export const DANGERS = [...new Map([...CONCLUSIONS, ...FURTHER_PAPERS].flatMap(({ dangers }) => Object.entries(dangers)))].flatMap(
+  ([name, values]) => values.map((value) => ({ name: name as FactName, value })),
 );
 
 /** Kinds of paper that a danger can outdate. */
@@ -65,9 +73,11 @@ interface Dated {
 
 type Paper = Dated & Pick<EvidenceRecord, 'validUntil'> & { readonly basis: string; readonly issuerRole: string };
 
-interface Endangered {
+export interface Endangered {
   readonly persons: readonly Pick<CodedPerson, 'personRef' | 'role'>[];
   readonly newDangers: readonly NewDanger[];
+  /** Some revision says that she is coerced, or cannot decide. */
+  readonly wasWillDoubted: boolean;
 }
 
 /** Those of the file that stay, and those that the change to `facts` brings. */
@@ -120,9 +130,16 @@ function ofRemovedGuardian<P extends Paper>(papers: readonly P[], file: Endanger
   return given.filter((paper) => removals.some((removal) => paper.validFrom <= removal.validFrom));
 }
 
+/** SG-23: that she is found free and able now does not make her so when she signed. A slip that no paper followed costs nothing. */
+function signedInDoubt<P extends Paper>(papers: readonly P[], file: Endangered): P[] {
+  if (!file.wasWillDoubted) return [];
+  const findings = [...hers('EV-13', papers, file), ...hers('EV-32', papers, file)];
+  return hers('EV-12', papers, file).filter((consent) => findings.some(({ validFrom }) => consent.validFrom < validFrom));
+}
+
 /** Papers that count no more for what became known after them. */
 export function outdatedPapers<P extends Paper>(papers: readonly P[], file: Endangered): P[] {
-  return [...madeBeforeDanger(papers, file), ...ofRemovedGuardian(papers, file)];
+  return [...madeBeforeDanger(papers, file), ...ofRemovedGuardian(papers, file), ...signedInDoubt(papers, file)];
 }
 
 /** Conclusions that, on the `lastDay` of travel, rest only on papers from before a danger, each with the value that asks for it anew. */

@@ -47,6 +47,7 @@ describe('what is on file', () => {
     excludedPlaces: [],
     evidence: papers.map((record) => ({ ...record, evidenceId: record.kind, plannedFor: null, about: ['boy'] })),
     newDangers: [],
+    wasWillDoubted: false,
     evidenceEnds: {},
     submittedOn: TODAY,
   };
@@ -172,6 +173,27 @@ describe('what is on file', () => {
     test('so does a child who joins', () => {
       const persons = [{ role: 'principal' }, { role: 'accompanying', relation: 'sister', ageBand: '0-11' }] as const;
       expect(concluded({ persons })[0]).toBe('outdated');
+    });
+
+    test.each([
+      [{ seriousIllness: 'yes' }, ['EV-23']],
+      [{ substanceDependence: 'yes' }, ['EV-23']],
+      [{ proceedings: 'trial', presenceNeeded: 'yes' }, ['EV-25']],
+      [{ gaveInformation: 'yes' }, ['EV-26']],
+      [{ residenceOption: 'available' }, ['EV-12', 'EV-14']],
+      [{ asylumStatus: 'protected' }, ['EV-12', 'EV-14']],
+      [{ detained: 'yes' }, []],
+    ])('%j ends %j', (facts, ended) => {
+      const kinds = ['EV-12', 'EV-13', 'EV-14', 'EV-23', 'EV-25', 'EV-26'] as const;
+      const { evidence } = next({ facts }, { evidence: kinds.map((kind) => ({ ...filedOn(EARLIER)[0]!, kind })) }).after;
+      expect(kinds.filter((kind) => !evidence.some((record) => record.kind === kind))).toEqual(ended);
+    });
+
+    test('SG-24: whether she is coerced is open again when she is detained, until a counsellor has seen her there', () => {
+      const visit = { ...papers.find(({ kind }) => kind === 'EV-13')!, validFrom: TODAY };
+      const signs = (...evidence: EvidenceRecord[]) =>
+        next({ facts: { detained: 'yes' }, evidence }, { evidence: filedOn(EARLIER) }).after.facts.coercionSigns;
+      expect([signs(), signs(visit)]).toEqual([undefined, 'no']);
     });
 
     test.each([

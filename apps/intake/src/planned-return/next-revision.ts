@@ -38,6 +38,7 @@ export interface CaseFile {
   readonly excludedPlaces: readonly string[];
   readonly evidence: readonly KeptEvidence[];
   readonly newDangers: readonly NewDanger[];
+  readonly wasWillDoubted: boolean;
   /** What counted when the revision was made, and was judged. */
   readonly evidenceEnds: PreparedRevision['evidenceEnds'];
   readonly submittedOn: string;
@@ -187,6 +188,7 @@ export function nextRevision(
   const counting = {
     evidence: kept,
     newDangers: file.newDangers,
+    wasWillDoubted: file.wasWillDoubted,
     travelWindow,
     facts: nextFacts(file.facts, patch.facts, askedAnew),
     persons: persons.map(statedPerson),

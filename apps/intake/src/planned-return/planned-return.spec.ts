@@ -475,7 +475,7 @@ describe('revision', () => {
     const [act] = await rows("SELECT payload FROM act JOIN planned_return USING (return_id) WHERE case_ref = $1 AND kind = 'revise'", [
       caseRef,
     ]);
-    expect(act).toEqual({ payload: { revision: 2, changed: ['detained', 'incomePlan', 'safeHousing'] } });
+    expect(act).toEqual({ payload: { revision: 2, changed: ['coercionSigns', 'detained', 'incomePlan', 'safeHousing'] } });
   });
 
   test('a stale If-Match is 412, none 428, nonsense 400', async () => {
@@ -1244,6 +1244,19 @@ describe('evidence', () => {
       await withdraws(caseRef, evidenceIds[0] as string);
       await withdraws(caseRef, first[0] as string);
       expect(await onFile()).toEqual(['outdated', true]);
+    });
+
+    test('SG-23: what she signed while she may have been coerced is not made good by a later counselling', async () => {
+      const afterCounselling = async (before: object) => {
+        const { caseRef } = await registered();
+        await says(caseRef, { facts: before });
+        const counselling = record({ kind: 'EV-13', issuerRole: 'counsellor', validFrom: dayFromNow(0) });
+        await says(caseRef, { facts: { coercionSigns: 'no' }, evidence: [counselling] });
+        const { facts, evidence } = (await viewOf(caseRef)) as ReturnView;
+        return [facts['coercionSigns'], facts['timeToDecide'], evidence.find(({ kind }) => kind === 'EV-12')?.counts];
+      };
+      expect(await afterCounselling({ otherDebts: 'yes' })).toEqual(['no', 'yes', true]);
+      expect(await afterCounselling({ coercionSigns: 'yes' })).toEqual(['no', undefined, false]);
     });
 
     test('a paper from before the threats is no newer for being taken back and filed again', async () => {

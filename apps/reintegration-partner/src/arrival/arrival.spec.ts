@@ -127,7 +127,8 @@ test('after a restore, and not after a mere start, a report has a version that n
   };
   expect(await versionAfterStart()).toBe(1);
   await service.db.query(`UPDATE database_copy SET mark = 'another server'`);
-  const restored = await versionAfterStart().finally(() => service.db.query('UPDATE database_copy SET counts_from = 0'));
+  const restored = await versionAfterStart();
+  await service.db.query('UPDATE database_copy SET counts_from = 0');
   expect(restored).toBeGreaterThan(1_000_000);
 });
 
