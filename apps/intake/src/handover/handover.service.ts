@@ -11,10 +11,8 @@ import { notFound, seenCase } from '../act/roles-on-case.service.js';
 import { isLeftOn } from '../departure/journey-obstacles.js';
 import { namedInEmergency } from '../emergency-access/emergency-access.service.js';
 import { IdentityVault } from '../identity-vault/identity-vault.service.js';
-import { journeysServing } from '../journey/journey.queries.js';
 import { JourneyService } from '../journey/journey.service.js';
 import type { ToldJourney } from '../journey/journey.service.js';
-import { loadCaseStandings } from '../planned-return/case-standing.queries.js';
 import type { CaseStanding } from '../planned-return/case-standing.js';
 import { deriveState } from '../planned-return/return-state.js';
 import type { Contact, Identity, PersonName } from '../person/identity.js';
@@ -65,16 +63,6 @@ function historyOf({ facts, historyConsented }: HandoverFile): Facts | null {
   return Object.fromEntries(Object.entries(facts).filter(([name]) => isForCare(name)));
 }
 
-/** Of which parts a handover consists, the way she comes among them, and nothing of what they say. */
-async function extentOf(tx: Tx, { persons, historyConsented }: HandoverFile, { returnId, departure }: CaseStanding): Promise<string> {
-  const journeys = (await journeysServing(tx, returnId, departure?.journeyId)).map(({ journeyId, version }) => [journeyId, version]);
-  const diversion = departure && (await handedDiversion(tx, returnId, departure.departureId));
-  const parts = persons.map(({ personRef, sealed }) => `${personRef} ${sealed === null ? 'unnamed' : 'named'}`).sort();
-  return createHash('sha256')
-    .update(JSON.stringify([parts, historyConsented, journeys, departure?.departureId, diversion?.actId]))
-    .digest('hex');
-}
-
 /** What the leading partner is told once the person may travel; contact data is read here and copied nowhere (design 10, ruling 4). */
 @Injectable()
 export class HandoverService {
@@ -112,9 +100,9 @@ export class HandoverService {
       const { returnId, state } = await seenCase(tx, caller, caseRef, 'handover.read');
       const file = await handoverFile(tx, returnId, caller.organisation);
       if (file.leads === null) throw notFound();
-      const [standing] = this.refusal(file, state) === null ? await loadCaseStandings(tx, [returnId]) : [];
+      const standing = this.refusal(file, state) === null ? await this.cases.lock(tx, caller, { caseRef, right: 'handover.read' }) : null;
       return {
-        extent: standing === undefined ? null : await extentOf(tx, file, standing),
+        extent: standing === null ? null : await this.extentOf(tx, file, standing),
         inEmergency: await namedInEmergency(tx, returnId),
       };
     });
@@ -139,8 +127,18 @@ export class HandoverService {
     const { returnId, departure } = standing;
     const diversion = departure && (await handedDiversion(tx, returnId, departure.departureId));
     const removedAt = departure?.outside === true ? departure.departedAt : null;
-    const extent = await extentOf(tx, file, standing);
+    const extent = await this.extentOf(tx, file, standing);
     return { file, extent, returnId, removedAt, diversion, journeys: await this.journeys.serving(tx, returnId, departure?.journeyId) };
+  }
+
+  /** Of which parts a handover consists, the way she comes among them, and nothing of what they say. */
+  private async extentOf(tx: Tx, { persons, historyConsented }: HandoverFile, { returnId, departure }: CaseStanding): Promise<string> {
+    const journeys = await this.journeys.versionsServing(tx, returnId, departure?.journeyId);
+    const diversion = departure && (await handedDiversion(tx, returnId, departure.departureId));
+    const parts = persons.map(({ personRef, sealed }) => `${personRef} ${sealed === null ? 'unnamed' : 'named'}`).sort();
+    return createHash('sha256')
+      .update(JSON.stringify([parts, historyConsented, journeys, departure?.departureId, diversion?.actId]))
+      .digest('hex');
   }
 
   private async openDiversion({ returnId, diversion }: Handed): Promise<Handover['diversion']> {

@@ -114,6 +114,11 @@ export class JourneyService {
     };
   }
 
+  /** Id and version of what `serving` would open. */
+  async versionsServing(tx: Tx, returnId: string, taken: string | null = null): Promise<[string, number][]> {
+    return (await journeysServing(tx, returnId, taken)).map(({ journeyId, version }) => [journeyId, version]);
+  }
+
   /** Opened by the key of any return it serves: the last of them takes the legs along when its person is erased. */
   async legsOf(journey: StoredJourney): Promise<readonly ToldLeg[]> {
     return journey.key === null ? [] : this.legsIn(await this.vault.openCase(journey.key.returnId), journey);
