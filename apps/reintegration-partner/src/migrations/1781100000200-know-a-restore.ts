@@ -13,6 +13,9 @@ export class KnowARestore1781100000200 implements MigrationInterface {
       );
       -- This may be the dump of an earlier version.
       INSERT INTO database_copy (mark) SELECT '' WHERE EXISTS (SELECT FROM arrival);
+      ALTER TABLE database_copy ENABLE ROW LEVEL SECURITY;
+      CREATE POLICY database_copy_read ON database_copy FOR SELECT TO reintegration_partner_app USING (true);
+      CREATE POLICY database_copy_noted ON database_copy TO reintegration_partner_app USING ((SELECT acts_for_the_system()));
       GRANT SELECT, INSERT, UPDATE ON database_copy TO reintegration_partner_app`);
   }
 
