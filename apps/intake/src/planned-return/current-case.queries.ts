@@ -21,7 +21,7 @@ export interface StoredCase {
   readonly evidence: readonly KeptEvidence[];
   readonly evidenceEnds: Readonly<Record<string, string | null>>;
   readonly newDangers: readonly NewDanger[];
-  readonly wasWillDoubted: boolean;
+  readonly willDoubtedUntil: string | null;
   readonly disclosedBefore: boolean;
   /** Whether anything was ever sealed, and is not erased. */
   readonly isSealed: boolean;
@@ -46,7 +46,7 @@ interface Row {
   evidence: (EvidenceRow & Pick<KeptEvidence, 'evidenceId' | 'plannedFor' | 'madeFor' | 'about' | 'foundAmong' | 'filed'>)[] | null;
   evidence_ends: StoredCase['evidenceEnds'];
   new_dangers: NewDanger[];
-  was_will_doubted: boolean;
+  will_doubted_until: string | null;
   disclosed_before: boolean;
   is_sealed: boolean;
   identities: { personRef: string; sealed: string; firstNames: string | null; formerNumbers: string | null }[] | null;
@@ -95,8 +95,9 @@ export const NEW_DANGERS = `(SELECT coalesce(json_agg(json_build_object('name', 
     JOIN return_revision since ON since.return_id = v.return_id AND since.revision = other.revision + 1
     WHERE v.revision > 1 AND v.facts ->> d.name = d.value)`;
 
-/** Of `return_revision v` and those before it. An aggregate: for an EXISTS the planner may read the revisions of all returns. */
-export const WILL_DOUBTED = `(SELECT count(*) > 0 FROM return_revision w
+/** Of `return_revision v` and those before it. */
+export const WILL_DOUBTED_UNTIL = `(SELECT max(coalesce((ended.recorded_at AT TIME ZONE 'UTC')::date, '9999-12-31'))::text FROM return_revision w
+  LEFT JOIN return_revision ended ON ended.return_id = w.return_id AND ended.revision = w.revision + 1
   WHERE w.return_id = v.return_id AND (w.facts ->> 'coercionSigns' = 'yes' OR w.facts ->> 'canDecide' = 'no'))`;
 
 /** The guard's `persons_concerned(e)`, from the revision at hand: a call for each paper cost more than the rest of the statement. */
@@ -117,7 +118,7 @@ const CURRENT = `
             FROM evidence e LEFT JOIN return_revision filed ON filed.return_id = e.return_id AND filed.revision = e.revision
            WHERE e.return_id = p.return_id
              AND NOT EXISTS (SELECT FROM evidence_retraction x WHERE x.return_id = e.return_id AND x.evidence_id = e.evidence_id)) AS evidence,
-         ${NEW_DANGERS} AS new_dangers, ${WILL_DOUBTED} AS was_will_doubted,
+         ${NEW_DANGERS} AS new_dangers, ${WILL_DOUBTED_UNTIL} AS will_doubted_until,
          disclosed_before(p.return_id), k.return_id IS NOT NULL AS is_sealed,
          (SELECT json_agg(json_build_object('personRef', i.person_ref, 'sealed', encode(i.sealed, 'base64'),
                    'firstNames', encode(i.first_names, 'base64'), 'formerNumbers', encode(i.former_numbers, 'base64')))
@@ -161,7 +162,7 @@ function storedCaseOf(row: Row): StoredCase {
     evidence: (row.evidence ?? []).map(evidenceOf),
     evidenceEnds: row.evidence_ends,
     newDangers: row.new_dangers,
-    wasWillDoubted: row.was_will_doubted,
+    willDoubtedUntil: row.will_doubted_until,
     disclosedBefore: row.disclosed_before,
     isSealed: row.is_sealed,
     identities: (row.identities ?? []).map(({ personRef, sealed, firstNames, formerNumbers }) => ({

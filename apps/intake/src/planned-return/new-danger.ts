@@ -76,8 +76,8 @@ type Paper = Dated & Pick<EvidenceRecord, 'validUntil'> & { readonly basis: stri
 export interface Endangered {
   readonly persons: readonly Pick<CodedPerson, 'personRef' | 'role'>[];
   readonly newDangers: readonly NewDanger[];
-  /** Some revision says that she is coerced, or cannot decide. */
-  readonly wasWillDoubted: boolean;
+  /** Last day (UTC) on which the file said that she is coerced, or cannot decide; far ahead while it does. null: it never did. */
+  readonly willDoubtedUntil: string | null;
 }
 
 /** Those of the file that stay, and those that the change to `facts` brings. */
@@ -132,9 +132,12 @@ function ofRemovedGuardian<P extends Paper>(papers: readonly P[], file: Endanger
 
 /** SG-23: that she is found free and able now does not make her so when she signed. A slip that no paper followed costs nothing. */
 function signedInDoubt<P extends Paper>(papers: readonly P[], file: Endangered): P[] {
-  if (!file.wasWillDoubted) return [];
+  const until = file.willDoubtedUntil;
+  if (until === null) return [];
   const findings = [...hers('EV-13', papers, file), ...hers('EV-32', papers, file)];
-  return hers('EV-12', papers, file).filter((consent) => findings.some(({ validFrom }) => consent.validFrom < validFrom));
+  return hers('EV-12', papers, file).filter(
+    (consent) => consent.validFrom < until && findings.some(({ validFrom }) => consent.validFrom < validFrom),
+  );
 }
 
 /** Papers that count no more for what became known after them. */

@@ -47,7 +47,7 @@ describe('what is on file', () => {
     excludedPlaces: [],
     evidence: papers.map((record) => ({ ...record, evidenceId: record.kind, plannedFor: null, about: ['boy'] })),
     newDangers: [],
-    wasWillDoubted: false,
+    willDoubtedUntil: null,
     evidenceEnds: {},
     submittedOn: TODAY,
   };
@@ -187,6 +187,13 @@ describe('what is on file', () => {
       const kinds = ['EV-12', 'EV-13', 'EV-14', 'EV-23', 'EV-25', 'EV-26'] as const;
       const { evidence } = next({ facts }, { evidence: kinds.map((kind) => ({ ...filedOn(EARLIER)[0]!, kind })) }).after;
       expect(kinds.filter((kind) => !evidence.some((record) => record.kind === kind))).toEqual(ended);
+    });
+
+    test('SG-23: a consent that she signed once a doubt about her will was over outlasts the next counselling', () => {
+      const visit = { ...papers.find(({ kind }) => kind === 'EV-13')!, validFrom: TODAY };
+      const counts = (willDoubtedUntil: string) =>
+        next({ evidence: [visit] }, { evidence: filedOn(EARLIER), willDoubtedUntil }).after.evidence.some(({ kind }) => kind === 'EV-12');
+      expect([counts(EARLIER), counts('2026-02-21')]).toEqual([true, false]);
     });
 
     test('SG-24: whether she is coerced is open again when she is detained, until a counsellor has seen her there', () => {

@@ -38,7 +38,7 @@ export interface CaseFile {
   readonly excludedPlaces: readonly string[];
   readonly evidence: readonly KeptEvidence[];
   readonly newDangers: readonly NewDanger[];
-  readonly wasWillDoubted: boolean;
+  readonly willDoubtedUntil: string | null;
   /** What counted when the revision was made, and was judged. */
   readonly evidenceEnds: PreparedRevision['evidenceEnds'];
   readonly submittedOn: string;
@@ -188,7 +188,7 @@ export function nextRevision(
   const counting = {
     evidence: kept,
     newDangers: file.newDangers,
-    wasWillDoubted: file.wasWillDoubted,
+    willDoubtedUntil: file.willDoubtedUntil,
     travelWindow,
     facts: nextFacts(file.facts, patch.facts, askedAnew),
     persons: persons.map(statedPerson),
