@@ -9,3 +9,4 @@ export function makeDataFolder(layout: Layout): void;
 export function rememberSettings(layout: Layout, env: Environment): void;
 export function refuseForgottenSettings(layout: Layout, env: Environment): void;
 export function clearDataFolder(layout: Layout): void;
+export function refuseMovedFolder(layout: Layout, env: Environment): void;

@@ -1,6 +1,6 @@
 /** The data folder and the secrets in it: made on the first start, readable by its owner alone, never replaced. */
 import { randomBytes } from 'node:crypto';
-import { chmodSync, existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
+import { chmodSync, existsSync, mkdirSync, readdirSync, readFileSync, realpathSync, rmSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { auditKeyFile, auditKeyFiles, makeAuditKey, makeAuditKeys } from './audit-keys.mjs';
 import { REPOSITORY } from './install.mjs';
@@ -13,6 +13,7 @@ const isRoot = () => process.getuid?.() === 0;
 export class MissingSecrets extends Error {}
 export class IgnoredSettings extends Error {}
 export class ForgottenSettings extends Error {}
+export class MovedFolder extends Error {}
 
 export function dataLayout(env = process.env) {
   const root = env.SAFEGUARD_DATA ? resolve(env.SAFEGUARD_DATA) : join(REPOSITORY, '.data');
@@ -139,4 +140,20 @@ export function clearDataFolder(layout) {
   ]) {
     rmSync(path, { recursive: true, force: true });
   }
+}
+
+/**
+ * Each queue of the own broker remembers where it was made. Elsewhere it never comes up, and a copy would use the files of the original.
+ * Paths with other than plain letters are spelt differently there, and pass.
+ */
+export function refuseMovedFolder(layout, env) {
+  if (env.AMQP_URL) return;
+  const queues = join(layout.rabbitmq, 'mnesia/rabbit@localhost/quorum/rabbit@localhost');
+  const config = (existsSync(queues) ? readdirSync(queues) : []).map((name) => join(queues, name, 'config')).find(existsSync);
+  const madeIn = config && /data_dir =>\s+"([\w /.@+-]+)\/rabbitmq\/mnesia\//.exec(readFileSync(config, 'utf8'))?.[1];
+  if (!madeIn || (existsSync(madeIn) && realpathSync(madeIn) === realpathSync(layout.root))) return;
+  throw new MovedFolder(
+    `The data folder was made at ${madeIn}, and the queues of its broker work only there. Move it back, or, if no message waited ` +
+      `when it last ran, delete ${layout.rabbitmq} ("After losing the broker" in docs/operators.md).`,
+  );
 }

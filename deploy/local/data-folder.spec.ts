@@ -1,8 +1,15 @@
 import { spawnSync } from 'node:child_process';
-import { copyFileSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { copyFileSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { clearDataFolder, dataLayout, makeDataFolder, refuseForgottenSettings, rememberSettings } from './data-folder.mjs';
+import {
+  clearDataFolder,
+  dataLayout,
+  makeDataFolder,
+  refuseForgottenSettings,
+  refuseMovedFolder,
+  rememberSettings,
+} from './data-folder.mjs';
 
 describe('a data folder that ran with issuers and servers of yours', () => {
   const layout = dataLayout({ SAFEGUARD_DATA: mkdtempSync(join(tmpdir(), 'safeguard-settings-')) });
@@ -65,5 +72,21 @@ test('a first start without room leaves no empty key; one that is there is named
   expect(complaintWith(100)).toBe('');
   writeFileSync(join(layout.root, 'secrets/intake-person.key'), '');
   expect(complaintWith(100)).toContain('intake-person.key is empty');
+  rmSync(layout.root, { recursive: true });
+});
+
+test('a data folder that was moved says where its queues work, instead of starting for ever', () => {
+  const layout = dataLayout({ SAFEGUARD_DATA: mkdtempSync(join(tmpdir(), 'safeguard-moved-')) });
+  const queues = 'rabbitmq/mnesia/rabbit@localhost/quorum/rabbit@localhost';
+  mkdirSync(join(layout.root, queues, 'QUEUE'), { recursive: true });
+  const startMadeIn =
+    (root: string, env = {}) =>
+    () => {
+      writeFileSync(join(layout.root, queues, 'QUEUE/config'), `#{data_dir =>\n    "${root}/${queues}"}`);
+      refuseMovedFolder(layout, env);
+    };
+  expect(startMadeIn(layout.root)).not.toThrow();
+  expect(startMadeIn('/former/place')).toThrow('was made at /former/place,');
+  expect(startMadeIn('/former/place', { AMQP_URL: 'amqp://127.0.0.1:1' })).not.toThrow();
   rmSync(layout.root, { recursive: true });
 });

@@ -12,8 +12,10 @@ import {
   IgnoredSettings,
   makeDataFolder,
   MissingSecrets,
+  MovedFolder,
   refuseForgottenSettings,
   refuseIgnoredSettings,
+  refuseMovedFolder,
   rememberSettings,
   secretsOf,
 } from './data-folder.mjs';
@@ -124,6 +126,7 @@ async function run(undo, flags, goOn) {
     await reset(layout, options);
   }
   refuseForgottenSettings(layout, process.env);
+  refuseMovedFolder(layout, process.env);
   const secrets = secretsOf(layout);
   await prepare();
   goOn();
@@ -184,6 +187,7 @@ async function main() {
       AlreadyRunning,
       NothingToRunOn,
       MissingSecrets,
+      MovedFolder,
       ForgottenSettings,
       IgnoredSettings,
       ProgramFailed,
