@@ -102,7 +102,7 @@ export class HandoverService {
       if (file.leads === null) throw notFound();
       const standing = this.refusal(file, state) === null ? await this.cases.lock(tx, caller, { caseRef, right: 'handover.read' }) : null;
       return {
-        extent: standing === null ? null : await this.extentOf(tx, file, standing),
+        extent: standing === null ? null : (await this.extentOf(tx, file, standing)).extent,
         inEmergency: await namedInEmergency(tx, returnId),
       };
     });
@@ -125,20 +125,24 @@ export class HandoverService {
     );
     if (refusal !== null) return refusal;
     const { returnId, departure } = standing;
-    const diversion = departure && (await handedDiversion(tx, returnId, departure.departureId));
     const removedAt = departure?.outside === true ? departure.departedAt : null;
-    const extent = await this.extentOf(tx, file, standing);
+    const { extent, diversion } = await this.extentOf(tx, file, standing);
     return { file, extent, returnId, removedAt, diversion, journeys: await this.journeys.serving(tx, returnId, departure?.journeyId) };
   }
 
-  /** Of which parts a handover consists, the way she comes among them, and nothing of what they say. */
-  private async extentOf(tx: Tx, { persons, historyConsented }: HandoverFile, { returnId, departure }: CaseStanding): Promise<string> {
+  /** Of which parts a handover consists, the way she comes among them, and nothing of what they say; with the diversion read for it. */
+  private async extentOf(
+    tx: Tx,
+    { persons, historyConsented }: HandoverFile,
+    { returnId, departure }: CaseStanding,
+  ): Promise<Pick<Handed, 'extent' | 'diversion'>> {
     const journeys = await this.journeys.versionsServing(tx, returnId, departure?.journeyId);
     const diversion = departure && (await handedDiversion(tx, returnId, departure.departureId));
     const parts = persons.map(({ personRef, sealed }) => `${personRef} ${sealed === null ? 'unnamed' : 'named'}`).sort();
-    return createHash('sha256')
+    const extent = createHash('sha256')
       .update(JSON.stringify([parts, historyConsented, journeys, departure?.departureId, diversion?.actId]))
       .digest('hex');
+    return { extent, diversion };
   }
 
   private async openDiversion({ returnId, diversion }: Handed): Promise<Handover['diversion']> {
