@@ -65,6 +65,8 @@ test('two hundred of one kind are one alert with the list behind it; others stay
 test('a list does not read what its groups stand for', async () => {
   await send(storm(30));
   await send(storm(300));
+  // Else the plan is made for whatever an earlier test had left when the tables were last counted.
+  await service.db.query('ANALYZE alert, alert_audience');
   const monitor = { userId: 'mona', organisation: 'rapporteur', roles: ['monitor'] };
   const everything = { states: ['open'], severities: SEVERITIES, codes: null, country: null, caseRef: null, byInvitation: false };
   const READ = `SELECT (seq_tup_read + idx_tup_fetch)::int AS rows FROM pg_stat_xact_user_tables WHERE relname = 'alert_audience'`;
@@ -72,7 +74,7 @@ test('a list does not read what its groups stand for', async () => {
     const [before] = await tx.query(READ);
     expect(await listAlerts(tx, { ...everything, tags: ['monitor'] }, null, 50)).toMatchObject([{ count: 330 }]);
     const [after] = await tx.query(READ);
-    expect(after.rows - before.rows).toBeLessThan(150);
+    expect(after.rows - before.rows).toBeLessThan(100);
   });
 });
 
