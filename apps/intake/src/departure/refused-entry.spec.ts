@@ -8,6 +8,7 @@ import { ErasureService } from '../erasure/erasure.service.js';
 import { AdmittedAnew1770900000100 } from '../migrations/1770900000100-admitted-anew.js';
 import { CheckedBeforeTheRefusal1772000000010 } from '../migrations/1772000000010-checked-before-the-refusal.js';
 import { FailedLookStands1776300000000 } from '../migrations/1776300000000-failed-look-stands.js';
+import { StandingReadOnce1781200000000 } from '../migrations/1781200000000-standing-read-once.js';
 import { AgeingWorker } from '../planned-return/ageing.worker.js';
 
 let intake: ActingIntake;
@@ -396,7 +397,7 @@ test.each([
 async function beforeTheUpgrade<T>(work: () => Promise<T>): Promise<T> {
   const owner = (await intake.connectionOfOwner()) as never;
   // The later one changes the same lines.
-  const migrations = [new AdmittedAnew1770900000100(), new FailedLookStands1776300000000()];
+  const migrations = [new AdmittedAnew1770900000100(), new FailedLookStands1776300000000(), new StandingReadOnce1781200000000()];
   for (const migration of migrations.toReversed()) await migration.down(owner);
   const done = await work();
   for (const migration of migrations) await migration.up(owner);

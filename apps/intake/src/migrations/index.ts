@@ -257,6 +257,7 @@ import { ErasuresByTime1781100400100 } from './1781100400100-erasures-by-time.js
 import { KeysThatCameBack1781100400200 } from './1781100400200-keys-that-came-back.js';
 import { ParentOldEnough1781100200000 } from './1781100200000-parent-old-enough.js';
 import { FilesInRounds1781100500000 } from './1781100500000-files-in-rounds.js';
+import { StandingReadOnce1781200000000 } from './1781200000000-standing-read-once.js';
 
 /** Intake's schema, oldest first. */
 
@@ -517,6 +518,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   KeysThatCameBack1781100400200,
   ParentOldEnough1781100200000,
   FilesInRounds1781100500000,
+  StandingReadOnce1781200000000,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

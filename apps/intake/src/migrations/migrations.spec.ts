@@ -43,17 +43,5 @@ test('a function whose rows another reads says that they are few: for a thousand
   );
   await client.end();
   // Joined to nothing that grows.
-  expect(rows.map(({ name }) => name)).toEqual(['listed_safeguards', 'supported_standing']);
-});
-
-test('a case stands the same whether a partner asks or anybody else: whoever changes one of the two functions changes both', async () => {
-  const client = new pg.Client({ connectionString: database.ownerUrl });
-  await client.connect();
-  const { rows } = await client.query<{ source: string }>(
-    `SELECT prosrc AS source FROM pg_proc WHERE proname IN ('case_standing', 'supported_standing') AND 'enable_mergejoin=off' = ANY (proconfig)`,
-  );
-  await client.end();
-  const [one, other] = rows.map(({ source }) => source.slice(source.lastIndexOf('RETURN QUERY')));
-  expect(one).toContain('support_confirmation');
-  expect(one).toBe(other);
+  expect(rows.map(({ name }) => name)).toEqual(['listed_safeguards']);
 });

@@ -1,3 +1,4 @@
+import { ROLES } from '@safeguard/contracts';
 import { pagesReadBy, testDatabase } from '@safeguard/testing';
 import type { TestDatabase } from '@safeguard/testing';
 import { act, approve, Connections, givenCase } from '../../test/case-file.js';
@@ -103,4 +104,50 @@ test('a child’s parent is not looked for among all returns', async () => {
   await outside.query(`INSERT INTO planned_return (return_id, case_ref, organisation, revision, state, state_as_of, state_since, registered_at)
     SELECT ${ID}, ${ID}, 'authority-south', 0, 'draft', now(), now(), now() FROM ${OTHERS}; ANALYZE planned_return`);
   expect((await pages()) - alone).toBeLessThan(40);
+});
+
+describe('who learns how a case stands', () => {
+  const LINK = '7d0c7d2e-5c0a-4d55-9d0e-3f6f1f0c2a11';
+  const AS_CALLER = `SELECT set_config('app.organisation', $1, false), set_config('app.user_id', $2, false), set_config('app.roles', $3, false)`;
+  const SHOWN_AND_TOLD = `SELECT ARRAY(SELECT return_id FROM planned_return WHERE return_id = ANY ($1) ORDER BY 1 FOR UPDATE) AS shown,
+                                 ARRAY(SELECT return_id FROM case_standing($1)) AS told`;
+  const ids: string[] = [];
+  let partner: string;
+  beforeAll(async () => {
+    const [acts, projections] = [await connections.open('intake_acts'), await connections.open('intake_projections')];
+    for (const given of [{}, { confirmed: null }, {}]) ids.push((await givenCase(acts, projections, given)).returnId);
+    const [shared, , draft] = ids as [string, string, string];
+    const outside = await connections.open('super');
+    await outside.query(`SET session_replication_role = replica;
+      UPDATE planned_return SET submitted_at = NULL, revision = 0, state = 'draft' WHERE return_id = '${draft}';
+      INSERT INTO case_access (return_id, user_id, role, granted_at, granted_by)
+        SELECT unnest('{${shared},${draft}}'::uuid[]), 'let-in', 'representative', now(), 'olga';
+      INSERT INTO evidence_request (evidence_request_id, return_id, kinds, issuer_role, language, sealed, asked_by, asked_at, due_on, link_expires_at, act_id)
+        VALUES ('${LINK}', '${shared}', '{EV-25}', 'clinician', 'en', '', 'olga', now(), now(), 'infinity', ${ID})`);
+    partner = (await outside.query('SELECT organisation FROM support_confirmation WHERE return_id = $1', [shared])).rows[0].organisation;
+  });
+
+  test.each([
+    ['intake_acts', [0, 1, 2, 3]],
+    ['intake_projections', [0, 3]],
+    ['intake_worker', [0, 3]],
+  ] as const)('as %s: exactly those to whom row security shows the return', async (databaseRole, counts) => {
+    const client = await connections.open(databaseRole);
+    const callers = ['authority-north', 'authority-south', partner, 'system', ''].flatMap((organisation) =>
+      ['anybody', 'let-in', `link|${LINK}`].flatMap((user) =>
+        // A link carries no role of a partner.
+        [...ROLES, 'system', '']
+          .filter((role) => !(user.startsWith('link') && role.startsWith('partner')))
+          .map((role) => [organisation, user, role]),
+      ),
+    );
+    const seen = new Set<number>();
+    for (const caller of callers) {
+      await client.query(AS_CALLER, caller);
+      const [{ shown, told }] = (await client.query({ name: 'both', text: SHOWN_AND_TOLD, values: [ids] })).rows;
+      expect([caller, told]).toEqual([caller, shown]);
+      seen.add(shown.length);
+    }
+    expect(seen).toEqual(new Set(counts));
+  });
 });

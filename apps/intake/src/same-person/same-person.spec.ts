@@ -30,6 +30,7 @@ import { FoundOfWhoWasTakenOff1778500000200 } from '../migrations/1778500000200-
 import { FamilyOfTheOldFile1780600000000 } from '../migrations/1780600000000-family-of-the-old-file.js';
 import { NotShedWithTheOldFile1780600000001 } from '../migrations/1780600000001-not-shed-with-the-old-file.js';
 import { FewRows1781000000900 } from '../migrations/1781000000900-few-rows.js';
+import { StandingReadOnce1781200000000 } from '../migrations/1781200000000-standing-read-once.js';
 import { SamePersonWorker } from './same-person.worker.js';
 
 let intake: ActingIntake;
@@ -829,7 +830,12 @@ describe('a family is not parted by registering one of it anew', () => {
 
   test('the upgrade halts who was registered so before', async () => {
     const owner = await intake.connectionOfOwner();
-    const migrations = [new FamilyOfTheOldFile1780600000000(), new NotShedWithTheOldFile1780600000001(), new FewRows1781000000900()];
+    const migrations = [
+      new FamilyOfTheOldFile1780600000000(),
+      new NotShedWithTheOldFile1780600000001(),
+      new FewRows1781000000900(),
+      new StandingReadOnce1781200000000(),
+    ];
     for (const migration of migrations.toReversed()) await migration.down(owner as never);
     const alone = await register({ persons: (await tied()).persons });
     const before = (await view(alone)).halts;
@@ -1294,7 +1300,7 @@ test('a refusal with which a file is registered holds on her later files, and su
 
 test('an upgrade suspends what was approved over a refusal, or with a parent who may have sold the elder sister', async () => {
   const owner = await intake.connectionOfOwner();
-  const migrations = [new HerOwnWord1770700000900(), new WhoCanBeTheParent1770700000901()];
+  const migrations = [new HerOwnWord1770700000900(), new WhoCanBeTheParent1770700000901(), new StandingReadOnce1781200000000()];
   for (const migration of migrations.toReversed()) await migration.down(owner as never);
   const token = newToken();
   const own = await identify(intake.acts, await intake.given({ ownWish: false, evidence: [] }), token);

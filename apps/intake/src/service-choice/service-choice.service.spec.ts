@@ -3,6 +3,7 @@ import { ActingIntake, APPROVE } from '../../test/acting-intake.js';
 import { addRequest, addReview, becomes, OLGA, revise } from '../../test/case-file.js';
 import { EIGHT, safeguards } from '../../test/standing.js';
 import { DeclineNotRevived1780600000002 } from '../migrations/1780600000002-decline-not-revived.js';
+import { StandingReadOnce1781200000000 } from '../migrations/1781200000000-standing-read-once.js';
 import { AgeingWorker } from '../planned-return/ageing.worker.js';
 
 let intake: ActingIntake;
@@ -78,11 +79,12 @@ test('taking back her later yes does not bring back her no: that is recorded ane
 });
 
 test('the upgrade suspends what was approved on such a no', async () => {
-  const [owner, migration] = [await intake.connectionOfOwner(), new DeclineNotRevived1780600000002()];
-  await migration.down(owner as never);
+  const owner = await intake.connectionOfOwner();
+  const migrations = [new DeclineNotRevived1780600000002(), new StandingReadOnce1781200000000()];
+  for (const migration of migrations.toReversed()) await migration.down(owner as never);
   const file = await withYesRetracted();
   const { body } = await intake.act('olga.officer', file, 'decision', APPROVE);
-  await migration.up(owner as never);
+  for (const migration of migrations) await migration.up(owner as never);
   await intake.clock.advance({ minutes: 1 });
   await intake.app.get(AgeingWorker).runDue();
   expect([body.state, await intake.stateOf(file)]).toEqual(['approved', 'suspended']);
