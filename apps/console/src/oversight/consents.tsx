@@ -128,7 +128,8 @@ function Consent({ planned, personRef, code, word: { hour, isHourWhole, forgetHo
         </Stack>
         {/* As easy to take back as to give. */}
         <Group gap="xs">
-          {word?.given !== true && (
+          {/* CN-03 is for one State, and is given anew for another. */}
+          {(word?.given !== true || code === 'CN-03') && (
             <Button size="xs" variant="default" {...say(true)}>
               {t('consent.give')}
             </Button>

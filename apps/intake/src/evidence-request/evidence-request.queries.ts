@@ -68,23 +68,32 @@ async function isAsylumOpen(tx: Tx, returnId: string): Promise<boolean> {
   return rows[0]?.open !== false;
 }
 
+/** Where the return `$1` led at that time, or first led afterwards. */
+const countryAt = (time: string): string => `(SELECT w.destination_country FROM return_revision w
+  WHERE w.return_id = $1 AND w.destination_country IS NOT NULL AND NOT EXISTS (
+    SELECT FROM return_revision later WHERE later.return_id = $1 AND later.revision = w.revision + 1 AND later.recorded_at <= ${time})
+  ORDER BY w.revision LIMIT 1)`;
+
 /**
  * Why this is not asked in the country of origin; null: it may be. SG-20: while that stands its authorities are told nothing, whatever was
  * agreed to (domain reference 3.4, 10). Else the consent that the person who returns, or somebody who is named, has not given, or that the facts deny.
+ * A yes to the authorities of one State is none to those of another. `askedAt`: of a request that was made already.
  */
 export async function obstacleToAsking(
   tx: Tx,
-  { returnId, issuerRole, kinds }: Pick<EvidenceRequest, 'returnId' | 'issuerRole' | 'kinds'>,
+  { returnId, issuerRole, kinds, askedAt }: Pick<EvidenceRequest, 'returnId' | 'issuerRole' | 'kinds'> & { readonly askedAt?: Date },
   named: readonly { readonly personRef: string }[],
 ): Promise<'SG-20' | 'CN-02' | 'CN-03' | null> {
   const code = consentToAsk(issuerRole, kinds, named.length > 0);
   if (code === null) return null;
   if (code === 'CN-03' && (await isAsylumOpen(tx, returnId))) return 'SG-20';
   const rows = await tx.query<{ stands: boolean | null }[]>(
-    `SELECT bool_and(consent_stands(n.return_id, n.person_ref, $2) AND NOT v.facts @> $4) AS stands
+    `SELECT bool_and(consent_stands(n.return_id, n.person_ref, $2) AND NOT v.facts @> $4
+              AND ($2 <> 'CN-03' OR ${countryAt('said.at')} IS NOT DISTINCT FROM ${countryAt('$5')})) AS stands
        FROM person n JOIN planned_return p USING (return_id) JOIN return_revision v USING (return_id, revision)
+      CROSS JOIN LATERAL (SELECT max(k.at) AS at FROM consent k WHERE k.person_ref = n.person_ref AND k.code = $2) said
       WHERE n.return_id = $1 AND (n.role = 'principal' AND n.left_at IS NULL OR n.person_ref = ANY ($3))`,
-    [returnId, code, named.map(({ personRef }) => personRef), JSON.stringify(consentFacts(code, false))],
+    [returnId, code, named.map(({ personRef }) => personRef), JSON.stringify(consentFacts(code, false)), askedAt ?? 'infinity'],
   );
   return rows[0]?.stands === true ? null : code;
 }

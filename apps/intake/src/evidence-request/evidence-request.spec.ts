@@ -127,6 +127,24 @@ test.each([
   expect((await intake.act('olga.officer', of, `evidence-requests/${requestId}/reminder`, {}, {})).body).toMatchObject(refusal);
 });
 
+test('CN-03 is given for one State: that of another destination is asked only after a new yes', async () => {
+  const of = await somebodyNew();
+  const path = `/api/returns/${of.caseRef}`;
+  const asked = { kinds: ['EV-20'], issuerRole: 'child-protection-authority' };
+  const agrees = () => intake.post('olga.officer', `${path}/consents`, { personRef: of.personRef, code: 'CN-03', given: true, ...SIGNED });
+  const onFile = async () => (await intake.get('olga.officer', path)).body;
+  await agrees();
+  const { link } = await ask(of, asked);
+  const facts = { destinationCountry: 'GH', destinationRegion: 'GH-AA' };
+  expect((await intake.send('patch', 'olga.officer', path, { facts }, { revision: (await onFile()).revision })).status).toBe(200);
+  await expect(ask(of, asked)).rejects.toThrow('/problems/origin-not-consented');
+  expect((await onFile()).facts).not.toHaveProperty('shareWithOriginAuthorities');
+  // Whoever was asked with her consent can still tell of a danger.
+  expect((await show(link)).status).toBe(200);
+  await agrees();
+  expect((await show((await ask(of, asked)).link)).status).toBe(200);
+});
+
 test('no authority in the country of origin is asked while SG-20 stands, whatever the person has agreed to', async () => {
   const of = await somebodyNew();
   const path = `/api/returns/${of.caseRef}`;

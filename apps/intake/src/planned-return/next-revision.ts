@@ -138,6 +138,13 @@ function notTakenOver(file: CaseFile, { facts, unknown }: ReturnPatch): string[]
   return before.responsibleStateTransfer === 'yes' && isElsewhere ? ['responsibleStateTransfer'] : [];
 }
 
+/** Who agreed that the authorities of one State are told has not agreed for another: it is asked again (SG-42). */
+function agreedForAnotherState({ facts: before }: CaseFile, { facts, unknown }: ReturnPatch): string[] {
+  const country = before.destinationCountry;
+  const isElsewhere = country !== undefined && country !== nextFacts(before, facts, unknown).destinationCountry;
+  return before.shareWithOriginAuthorities === 'yes' && isElsewhere ? ['shareWithOriginAuthorities'] : [];
+}
+
 /** What the person on file agreed to, nobody in her place has. Dangers stay: it may be the same woman, under her real name at last. */
 function agreedIn(facts: Facts): string[] {
   const yes = (['consentUnderstood', 'shareWithPartner', 'shareWithOriginAuthorities'] as const).filter((name) => facts[name] === 'yes');
@@ -184,7 +191,7 @@ export function nextRevision(
     : [];
   const kept = file.evidence.filter((record) => !retracted.includes(record.evidenceId) && !setAside.includes(record));
   const travelWindow = patch.travelWindow === undefined ? file.travelWindow : patch.travelWindow;
-  const askedAnew = [...patch.unknown, ...notTakenOver(file, patch)];
+  const askedAnew = [...patch.unknown, ...notTakenOver(file, patch), ...agreedForAnotherState(file, patch)];
   const counting = {
     evidence: kept,
     newDangers: file.newDangers,
