@@ -41,10 +41,15 @@ const say = (file: Registered, code: string, given: boolean, personRef = file.pr
  * Registered through the front door, so that the identity is sealed as it always is; then answered by the neighbours. `agrees`: the person
  * said that the partner may know who comes.
  */
-async function registered(facts: object = {}, companions: readonly object[] = [], agrees = true): Promise<Registered> {
+async function registered(
+  facts: object = {},
+  companions: readonly object[] = [],
+  agrees = true,
+  identity: object = somebody(),
+): Promise<Registered> {
   const response = await intake.post('olga.officer', '/api/returns', {
     facts: baselineFacts({ destinationCountry: 'NG', languages: ['fr'], gender: 'feminine', ...facts }),
-    persons: [{ role: 'principal', identity: somebody() }, ...companions],
+    persons: [{ role: 'principal', identity }, ...companions],
     travelWindow: { earliest: dayFromNow(21), latest: dayFromNow(23) },
   });
   expect([response.status, response.body.errors]).toEqual([201, undefined]);
@@ -61,6 +66,10 @@ async function registered(facts: object = {}, companions: readonly object[] = []
 }
 const read = (user: Parameters<ActingIntake['get']>[0], file: CaseFile) => intake.get(user, `/api/returns/${file.caseRef}/handover`);
 const extent = (user: Parameters<typeof read>[0], file: CaseFile) => intake.get(user, `/api/returns/${file.caseRef}/handover/extent`);
+async function revise({ caseRef }: CaseFile, ...persons: object[]) {
+  const { revision } = (await intake.get('olga.officer', `/api/returns/${caseRef}`)).body;
+  return intake.send('patch', 'sara.senior', `/api/returns/${caseRef}`, { persons }, { revision });
+}
 const accesses = async (file: CaseFile) =>
   (
     await intake.outside.query(
@@ -599,6 +608,18 @@ test('CN-02: an adult who travels along is named to the partner only with her or
   expect(await named()).toEqual(['principal', 'sibling', 'child']);
 });
 
+test('the no of a companion without papers outlasts a corrected year of birth, and is not that of another', async () => {
+  const file = await registered();
+  const along = (full: string, birthDate: string) =>
+    revise(file, { role: 'principal' }, { role: 'accompanying', relation: 'sibling', identity: { names: [{ full }], birthDate } });
+  const isMissing = async () => (await intake.outside.query('SELECT WHERE is_consent_missing($1)', [file.returnId])).rowCount === 1;
+  await say(file, 'CN-01', false, (await along('Taras Madeup', '1990')).body.persons[1].personRef);
+  await along('Taras Madeup', '1991');
+  expect(await isMissing()).toBe(true);
+  await along('Bohdan Madeup', '1991');
+  expect(await isMissing()).toBe(false);
+});
+
 test('of a no and a yes at one instant, as two forms of one day have it, the no counts whichever is typed in last', async () => {
   const file = await registered({ threatsReceived: 'yes' });
   await intake.act('omar.officer', file, 'decision', APPROVE);
@@ -940,7 +961,7 @@ describe('whatever statement asks in the name of a partner that keeps support op
   });
 
   test('a partner opens twenty cases a day in an emergency, under however many names', async () => {
-    const files = await Promise.all(Array.from({ length: 21 }, () => registered()));
+    const files = await Promise.all(Array.from({ length: 21 }, () => registered({}, [], true, { contact: IDENTITY.contact })));
     const reasons = 'She has not come to the meeting point, and nobody answers.';
     const open = ({ caseRef }: CaseFile, n: number) =>
       intake.post(

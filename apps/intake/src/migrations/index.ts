@@ -258,6 +258,7 @@ import { KeysThatCameBack1781100400200 } from './1781100400200-keys-that-came-ba
 import { ParentOldEnough1781100200000 } from './1781100200000-parent-old-enough.js';
 import { FilesInRounds1781100500000 } from './1781100500000-files-in-rounds.js';
 import { StandingReadOnce1781200000000 } from './1781200000000-standing-read-once.js';
+import { EnteredAgainByName1781200200000 } from './1781200200000-entered-again-by-name.js';
 
 /** Intake's schema, oldest first. */
 
@@ -519,6 +520,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   ParentOldEnough1781100200000,
   FilesInRounds1781100500000,
   StandingReadOnce1781200000000,
+  EnteredAgainByName1781200200000,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

@@ -34,12 +34,13 @@ function inTheirPlace({ kind, about, foundAmong }: KeptEvidence, { persons, iden
   const then = foundAmong ?? [];
   const isIn = (list: readonly PersonOfReturn[], person: PersonOfReturn): boolean =>
     list.some((each) => each.personRef === person.personRef);
-  const gone = then
-    // A companion's no to the return leaves with him.
-    .filter(({ role }) => kind !== 'EV-12' || role === 'principal')
-    .filter((person) => about?.includes(person.personRef) === true && !isIn(persons, person));
+  const gone = then.filter((person) => about?.includes(person.personRef) === true && !isIn(persons, person));
   const follows = (person: PersonOfReturn): boolean =>
-    gone.some(({ role, personRef }) => role === person.role || mayBeAgain(identities.get(personRef), identities.get(person.personRef)));
+    gone.some(({ role, personRef }) => {
+      const isAgain = mayBeAgain(identities.get(personRef), identities.get(person.personRef));
+      // A companion's no to the return is his alone: it is not that of whoever travels along next.
+      return kind === 'EV-12' && role !== 'principal' ? isAgain && identities.has(personRef) : isAgain || role === person.role;
+    });
   return persons.filter((person) => !isIn(then, person) && follows(person)).map(({ personRef }) => personRef);
 }
 

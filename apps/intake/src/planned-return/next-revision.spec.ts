@@ -427,6 +427,19 @@ describe('what is on file', () => {
     expect(next({ persons }, { evidence: [no] }).after.facts.consentStatus).toBe('given');
   });
 
+  test('the no of a brother follows him to another year of birth', () => {
+    const brother = { ...onFile.persons[0]!, personRef: 'brother', role: 'accompanying' } as const;
+    const his = { names: [{ full: 'Taras Invented' }], birthDate: '2000' };
+    const foundAmong = [...onFile.persons, brother];
+    const no = { ...onFile.evidence[0]!, kind: 'EV-12', outcome: 'adverse', persons: ['brother'], about: ['brother'], foundAmong } as const;
+    const before = { persons: foundAmong, evidence: [no], identities: new Map([...onFile.identities, ['brother', his]]) };
+    const persons = [
+      { role: 'principal' },
+      { role: 'accompanying', personRef: 'brother', identity: { ...his, birthDate: '2001' } },
+    ] as const;
+    expect(next({ persons }, before).after.evidence[0]?.persons).toEqual(['brother', 'new-1']);
+  });
+
   test('whoever is taken off a return may stay behind: who does is asked again', () => {
     const sister = { personRef: 'girl', role: 'accompanying', ageBand: '0-11', gender: 'unknown', travelFitness: 'fit' } as const;
     const both = { persons: [...onFile.persons, { ...sister, ...REST }] };

@@ -29,6 +29,7 @@ import { ErasureFreesNoFile1778300000300 } from '../migrations/1778300000300-era
 import { FoundOfWhoWasTakenOff1778500000200 } from '../migrations/1778500000200-found-of-who-was-taken-off.js';
 import { FamilyOfTheOldFile1780600000000 } from '../migrations/1780600000000-family-of-the-old-file.js';
 import { NotShedWithTheOldFile1780600000001 } from '../migrations/1780600000001-not-shed-with-the-old-file.js';
+import { EnteredAgainByName1781200200000 } from '../migrations/1781200200000-entered-again-by-name.js';
 import { FewRows1781000000900 } from '../migrations/1781000000900-few-rows.js';
 import { StandingReadOnce1781200000000 } from '../migrations/1781200000000-standing-read-once.js';
 import { SamePersonWorker } from './same-person.worker.js';
@@ -709,6 +710,7 @@ const buildingOnIt = [
   new UnfitOnAnotherFile1776300000200(),
   new FoundOfWhoWasTakenOff1778500000200(),
   new NotShedWithTheOldFile1780600000001(),
+  new EnteredAgainByName1781200200000(),
 ];
 
 test('the upgrade halts a file that denies the threats of an earlier one, or lacks its place of risk', async () => {
