@@ -604,7 +604,9 @@ test('CN-02: an adult who travels along is named to the partner only with her or
   expect(anew.body.persons[2].personRef).not.toBe(child);
   await intake.act('olga.officer', file, 'departure-outside', { by: 'person', knownThrough: 'person', account: 'Left alone.' }, {});
   expect(await named()).toEqual(['principal', 'sibling']);
-  await say(file, 'CN-02', true, anew.body.persons[2].personRef);
+  const yes = { personRef: anew.body.persons[2].personRef, code: 'CN-02', given: true, ...SIGNED };
+  expect((await say(file, 'CN-02', true, yes.personRef)).status).toBe(409);
+  await intake.post('sara.senior', `/api/returns/${file.caseRef}/consents`, yes);
   expect(await named()).toEqual(['principal', 'sibling', 'child']);
 });
 
@@ -618,6 +620,25 @@ test('the no of a companion without papers outlasts a corrected year of birth, a
   expect(await isMissing()).toBe(true);
   await along('Bohdan Madeup', '1991');
   expect(await isMissing()).toBe(false);
+});
+
+test.each(['CN-02', 'CN-04', 'CN-06'])('her no to %s outlasts a corrected birth date', async (code) => {
+  const file = await registered();
+  const path = `/api/returns/${file.caseRef}`;
+  const earlier = { happenedAt: intake.clock.now().toISOString() };
+  await say(file, code, false);
+  const corrected = async () => (await revise(file, { role: 'principal', identity: somebody() })).body.persons[0].personRef as string;
+  const yes = { personRef: await corrected(), code, given: true, ...SIGNED };
+  const yesBy = async (user: Parameters<typeof read>[0], when = {}) =>
+    (await intake.post(user, `${path}/consents`, { ...yes, ...when })).status;
+  expect([await yesBy('omar.officer'), await yesBy('sara.senior', earlier)]).toEqual([409, 409]);
+  const { revision } = (await intake.get('olga.officer', path)).body;
+  const asFact = await intake.send('patch', 'omar.officer', path, { facts: { shareWithPartner: 'yes' } }, { revision });
+  expect(asFact.status).toBe(code === 'CN-02' ? 409 : 200);
+  expect(await yesBy('sara.senior')).toBe(201);
+  expect(await intake.alert('AL-35', file)).toMatchObject({ reasons: [code] });
+  // A no that was answered does not come back.
+  expect((await say(file, code, true, await corrected())).status).toBe(201);
 });
 
 test('of a no and a yes at one instant, as two forms of one day have it, the no counts whichever is typed in last', async () => {

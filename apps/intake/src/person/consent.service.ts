@@ -29,6 +29,7 @@ import {
   isNewestWord,
   isOfChild,
   isRefusedElsewhere,
+  isRefusedFormerly,
   suspendWithoutConsent,
   wasConsentTakenBack,
 } from './person.queries.js';
@@ -135,9 +136,13 @@ export class ConsentService {
         at: given && recorded.happenedAt > recorded.recordedAt ? recorded.recordedAt : recorded.happenedAt,
         actId: recorded.actId,
       };
-      const endsNoHere = given && (await isAfterNo(tx, row));
+      const endsFormerNo = given && (await isRefusedFormerly(tx, row));
+      const endsNoHere = endsFormerNo || (given && (await isAfterNo(tx, row)));
       const followsNo = endsNoHere || (given && (await isRefusedElsewhere(tx, row)));
       await insertConsent(tx, row);
+      // Under her new reference it would be her only word, and count.
+      if (endsFormerNo && (await isRefusedFormerly(tx, row)))
+        throw new Problem('word-of-the-person', 409, 'The person has said no since this yes.');
       // Whoever spoke for the person: somebody outside the authority looks at it.
       const turned =
         followsNo || (given && (await endsNoToSharing(tx, consentId)))

@@ -85,6 +85,12 @@ export async function isAfterNo(tx: Tx, { personRef, code, at }: Pick<ConsentRow
   return rows[0]?.given === false;
 }
 
+/** Whether her last word is a no from before a correction gave her this reference. */
+export async function isRefusedFormerly(tx: Tx, { personRef, code }: ConsentRow): Promise<boolean> {
+  const rows = await tx.query<{ refused: boolean }[]>('SELECT is_refused_formerly($1, $2) AS refused', [personRef, code]);
+  return rows[0]?.refused ?? true;
+}
+
 /** Whether a no on another file of hers counts on this one. */
 export async function isRefusedElsewhere(tx: Tx, { returnId, personRef, code }: ConsentRow): Promise<boolean> {
   const rows = await tx.query<{ refused: boolean }[]>('SELECT is_refused_elsewhere($1, $2, $3) AS refused', [returnId, personRef, code]);

@@ -274,11 +274,13 @@ function said(tx: Tx, returnId: string, names: readonly string[], which: string)
   );
 }
 
-/** Consents to which the newest word of whoever returns is a no. */
+/** Consents to which the newest word of whoever returns is a no, also under a former reference. */
 export async function consentsRefused(tx: Tx, returnId: string): Promise<ConsentCode[]> {
   const rows = await tx.query<{ code: ConsentCode }[]>(
-    `SELECT code FROM (SELECT DISTINCT ON (k.code) k.code, k.given FROM consent k JOIN person n USING (return_id, person_ref)
-       WHERE k.return_id = $1 AND n.role = 'principal' AND n.left_at IS NULL ORDER BY k.code, k.at DESC, k.given) newest WHERE NOT given`,
+    `SELECT DISTINCT said.code FROM consent said JOIN person n USING (return_id)
+      WHERE said.return_id = $1 AND NOT said.given AND n.role = 'principal' AND n.left_at IS NULL
+        AND (NOT (SELECT k.given FROM consent k WHERE k.person_ref = n.person_ref AND k.code = said.code ORDER BY k.at DESC, k.given LIMIT 1)
+             OR is_refused_formerly(n.person_ref, said.code))`,
     [returnId],
   );
   return rows.map(({ code }) => code);
