@@ -7691,7 +7691,7 @@ export interface paths {
                     };
                     content?: never;
                 };
-                /** @description Problem (RFC 9457): `/problems/invalid-fields`, `/problems/not-found`, `/problems/revision-changed`, `/problems/revision-required`, `/problems/case-ended`, `/problems/too-much-evidence`, `/problems/not-submitted`, `/problems/senior-required`, `/problems/another-person`, `/problems/word-of-the-person` */
+                /** @description Problem (RFC 9457): `/problems/invalid-fields`, `/problems/not-found`, `/problems/revision-changed`, `/problems/revision-required`, `/problems/case-ended`, `/problems/too-much-evidence`, `/problems/not-submitted`, `/problems/senior-required`, `/problems/another-person`, `/problems/correction-on-the-way`, `/problems/word-of-the-person` */
                 default: {
                     headers: {
                         [name: string]: unknown;

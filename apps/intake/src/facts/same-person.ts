@@ -43,6 +43,8 @@ function isNamedSo(before: readonly PersonName[] = [], after: readonly PersonNam
   return hasWords(was) ? isAmong(was, is) && isAmong(is, was) : isAmong(before, after);
 }
 
+export const keepsName = ({ names = [] }: Identity = {}, now: Identity = {}): boolean => hasWords(names) && isNamedSo(names, now.names);
+
 const allNumbers = ({ numbers = [], documents = [] }: Identity): PersonNumber[] => [...numbers, ...documents];
 const plainNumber = ({ number }: PersonNumber): string => inLatin(number).replaceAll(' ', '');
 const numbersOf = (identity: Identity): string[] => allNumbers(identity).map(plainNumber);

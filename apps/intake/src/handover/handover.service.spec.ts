@@ -533,15 +533,29 @@ describe('with a flight booked', () => {
     expect((await read('carla.coordinator', file)).status).toBe(409);
   });
 
-  test('and taken by two, a death does not close the case of who is still on the way, and taking one off it calls people', async () => {
-    const file = await booked([
-      { role: 'accompanying', relation: 'child', identity: { names: [{ full: 'Small Madeup' }], birthDate: dayFromNow(-900) } },
-    ]);
+  async function depart(file: Registered): Promise<void> {
     await intake.act('olga.officer', file, 'notified', { told: ['person'], language: 'fr', understood: true, copyHandedOver: true });
     await intake.clock.moveTo(new Date(`${day}T10:00:00Z`));
     for (const kind of ['fitness', 'litigation', 'papers-and-plan'])
       await intake.act('olga.officer', file, 'rechecks', { kind, outcome: 'holds' });
     expect((await intake.act('olga.officer', file, 'departure', {})).body).toMatchObject({ state: 'departed' });
+  }
+
+  test('and taken, her birth date is not corrected while the partner waits; that somebody else left is heard', async () => {
+    const file = await booked();
+    await depart(file);
+    const identity = { ...IDENTITY, birthDate: `${String(born)}-03-02` };
+    expect((await revise(file, { role: 'principal', identity })).body.type).toBe('/problems/correction-on-the-way');
+    expect((await read('carla.coordinator', file)).status).toBe(200);
+    await revise(file, { role: 'principal', identity: { ...identity, names: [{ full: 'Quite Another' }] } });
+    expect(await intake.alert('AL-16', file)).toMatchObject({ reasons: ['joined-after-departure'] });
+  });
+
+  test('and taken by two, a death does not close the case of who is still on the way, and taking one off it calls people', async () => {
+    const file = await booked([
+      { role: 'accompanying', relation: 'child', identity: { names: [{ full: 'Small Madeup' }], birthDate: dayFromNow(-900) } },
+    ]);
+    await depart(file);
     const death = await intake.act('olga.officer', file, 'closing', { reason: 'death', explanation: 'She collapsed at the gate.' });
     expect(death.body.type).toBe('/problems/others-on-the-way');
     const persons = [{ role: 'principal', personRef: file.principal }];

@@ -291,5 +291,8 @@ export const identitiesKept = (file: CaseFile, next: NextRevision): boolean =>
     ({ personRef, input }) => !file.lost.has(personRef) && isSamePerson(file.identities.get(personRef), input.identity),
   );
 
+export const newcomers = (file: CaseFile, { persons }: NextRevision): ReferredPerson[] =>
+  persons.filter(({ personRef }) => !file.persons.some((person) => person.personRef === personRef));
+
 export const personsLeftOut = (file: CaseFile, next: NextRevision): string[] =>
   file.persons.flatMap(({ personRef }) => (next.persons.some((person) => person.personRef === personRef) ? [] : [personRef]));

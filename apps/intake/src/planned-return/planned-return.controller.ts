@@ -111,6 +111,7 @@ export class PlannedReturnController {
     'not-submitted',
     'senior-required',
     'another-person',
+    'correction-on-the-way',
     'word-of-the-person',
   )
   revise(

@@ -33,7 +33,7 @@ import { factsOnRecord } from './facts-on-record.js';
 import type { TakenOff } from './grave-fact.service.js';
 import { personAnswers } from './new-registration.js';
 import type { PersonAnswer } from './new-registration.js';
-import { changedNames, identitiesKept, personsLeftOut } from './next-revision.js';
+import { changedNames, identitiesKept, newcomers, personsLeftOut } from './next-revision.js';
 import type { NextRevision } from './next-revision.js';
 import { overturned } from './overturned.js';
 import type { ReturnPatch } from './read-patch.js';
@@ -81,9 +81,6 @@ export interface AllowedRevision extends TakenOff {
 type SealedCase = OpenedCase & { readonly vault: CaseVault };
 type Recorded = Pick<RegistrationRows, 'revisions' | 'evidence'>;
 
-const newcomers = ({ file }: OpenedCase, { persons }: NextRevision): NextRevision['persons'] =>
-  persons.filter(({ personRef }) => !file.persons.some((person) => person.personRef === personRef));
-
 function overturnedAlerts({ standing, revising, opened, next, unsaid, dropped }: AllowedRevision, revision: number, at: Date): object[] {
   const retracted = opened.file.evidence.filter(({ evidenceId }) => revising.retracts?.includes(evidenceId));
   const reasons = overturned({ before: next.before, after: next.after, retracted, unsaid, dropped });
@@ -104,7 +101,7 @@ async function replacedAlerts(tx: Tx, { standing, opened, next }: AllowedRevisio
 
 /** Who goes along no more is nobody's to meet. After the departure one who takes a companion's place is the same under another name. */
 async function removedAlerts(tx: Tx, { standing, opened, next }: AllowedRevision, at: Date): Promise<object[]> {
-  if (standing.departure !== null && newcomers(opened, next).length > 0) return [];
+  if (standing.departure !== null && newcomers(opened.file, next).length > 0) return [];
   const left = personsLeftOut(opened.file, next);
   const companions = opened.file.persons.flatMap(({ role, personRef }) =>
     role !== 'principal' && left.includes(personRef) ? [personRef] : [],
@@ -174,7 +171,7 @@ export class RevisionRecordService {
     const facts = factsOnRecord({ ...message, travelWindow, evidence, addedServices, excludedPlaces });
     await this.related.nameIn(tx, [{ returnId, facts }]);
     const evidenceIds = rows.evidence.map((row) => row['evidence_id'] as string);
-    const born = newcomers(opened, next).map(({ input }) => input.identity?.birthDate);
+    const born = newcomers(opened.file, next).map(({ input }) => input.identity?.birthDate);
     return {
       result: { persons: personAnswers(next.persons), evidenceIds, changed: true },
       alerts: [
@@ -242,7 +239,7 @@ export class RevisionRecordService {
   ): Promise<void> {
     const { before, after } = next;
     const { vault } = opened;
-    const fresh = newcomers(opened, next);
+    const fresh = newcomers(opened.file, next);
     const places = patch.placesOfRisk ?? [];
     // Who names a place again need not have read why it is one: the reason on record stays.
     const named = places.filter(({ place, reason }) => reason === undefined && opened.file.excludedPlaces.includes(place));

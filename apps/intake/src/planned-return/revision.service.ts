@@ -29,7 +29,7 @@ import type { ReturnPatch } from './read-patch.js';
 import { endOf } from './return-state.js';
 import { RevisionRecordService } from './revision-record.service.js';
 import type { Revised, Revising } from './revision-record.service.js';
-import { AUTHORITY, refuseLeavingSomebodyOut, refuseTakingBack } from './taking-back.service.js';
+import { AUTHORITY, refuseCorrectionOnTheWay, refuseLeavingSomebodyOut, refuseTakingBack } from './taking-back.service.js';
 import { meantForChildren, overruledWarnings, repeatedWarnings, warnedOfAgain, warningsUnsaid, withStatements } from './warning.service.js';
 import type { Change } from './warning.service.js';
 
@@ -57,7 +57,7 @@ export class RevisionService {
     private readonly tracing: TracingEndService,
   ) {}
 
-  /** `not-found` 404, `revision-changed` 412, `senior-required` 403, `case-ended`, `another-person` and `word-of-the-person` 409, `invalid-fields` 422. */
+  /** `not-found` 404, `revision-changed` 412, `senior-required` 403, `case-ended`, `another-person`, `correction-on-the-way` and `word-of-the-person` 409, `invalid-fields` 422. */
   revise(caller: Caller, of: Omit<OfCase, 'right'>, revising: Revising, body: unknown): Promise<Revised & CaseAnswer> {
     const right = { ...of, right: revising.right };
     const read = (standing: CaseStanding, now: Date): ReturnPatch => {
@@ -114,6 +114,7 @@ export class RevisionService {
     if (next.after.evidence.length > roomFor(next.added))
       throw new Problem('too-much-evidence', 409, 'Take back what no longer counts first. In case of danger, stop the return.');
     const before = endsTracing ? { ...next.before, addedServices: withTracing(opened.file.addedServices, false) } : next.before;
+    refuseCorrectionOnTheWay(standing, opened, next);
     refuseLeavingSomebodyOut(caller, opened, next, stated);
     const unsaid = revising.isAfterNo === true ? [] : await overruling(tx, { caller, revising, outsider }, asked, next);
     const takenOff = await takeGraveFactsOff(tx, { caller, outsider }, asked, next);

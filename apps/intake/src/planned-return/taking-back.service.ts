@@ -4,10 +4,11 @@ import type { Tx } from '@safeguard/persistence';
 import { Problem } from '@safeguard/platform';
 import { evidenceRetractionRefusal } from '../evidence/evidence-retraction.js';
 import type { RecordOrigin } from '../evidence/evidence-retraction.js';
+import { keepsName } from '../facts/same-person.js';
 import type { OpenedCase } from './case-file.service.js';
 import type { CaseStanding } from './case-standing.js';
 import { originsOf } from './current-case.queries.js';
-import { personsLeftOut } from './next-revision.js';
+import { newcomers, personsLeftOut } from './next-revision.js';
 import type { NextRevision } from './next-revision.js';
 import type { ReturnPatch } from './read-patch.js';
 
@@ -50,4 +51,22 @@ export function refuseLeavingSomebodyOut(caller: Caller, opened: OpenedCase, nex
     });
   if (persons.length > 0 && correctionOnly === true)
     throw new Problem('another-person', 409, 'This is more than a correction: papers and consents would count no more.', { persons });
+}
+
+/**
+ * `correction-on-the-way` 409: as another person she has agreed to nothing and cannot be asked, so the partner who waits would lose her
+ * name and flight. That somebody of another name has left is heard.
+ */
+export function refuseCorrectionOnTheWay({ stored }: CaseStanding, { file }: OpenedCase, next: NextRevision): void {
+  if (stored.state !== 'departed') return;
+  const persons = personsLeftOut(file, next).filter((gone) =>
+    newcomers(file, next).some(({ input }) => keepsName(file.identities.get(gone), input.identity)),
+  );
+  if (persons.length > 0)
+    throw new Problem(
+      'correction-on-the-way',
+      409,
+      'Correct this after the arrival. If the wrong person left, or a child, stop the return now.',
+      { persons },
+    );
 }
