@@ -47,6 +47,7 @@ test.each([
   ['partner-caseworker', 'CN-05', ['CN-05']],
   ['partner-coordinator', 'CN-01', []],
   ['partner-coordinator', 'person-removed', ['person-removed']],
+  ['partner-coordinator', 'contact-changed', ['contact-changed']],
   ['partner-coordinator', 'handover-over', ['handover-over']],
   ['partner-liaison', 'CN-04', ['CN-04', 'pass-on']],
   ['partner-liaison', 'tracing-over', ['tracing-over', 'pass-on']],

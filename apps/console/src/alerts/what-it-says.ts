@@ -12,7 +12,7 @@ const NOT_NEEDED = ['person-removed', 'handover-over'] as const;
 const TITLED = {
   'AL-09': ['promise-in-doubt'],
   'AL-10': ['site-changed'],
-  'AL-15': [...NOT_NEEDED, 'tracing-over'],
+  'AL-15': [...NOT_NEEDED, 'tracing-over', 'contact-changed'],
   'AL-16': ['joined-after-departure', 'arrived-without-departure'],
   'AL-17': ['not-met', 'handover-refused', 'met-too-early', 'no-lead-partner', 'T-10', 'departure-unrecorded'],
   'AL-19': ['not-safe', 'arrival-concern', 'adverse-follow-up', 'two-missed'],
@@ -26,7 +26,7 @@ const TITLED = {
 type Title = Alert['code'] | (typeof TITLED)[keyof typeof TITLED][number];
 
 /** What ends that a partner holds or does something (domain reference 10). */
-const OF_PARTNERS = ['CN-02', 'CN-04', 'CN-05', ...NOT_NEEDED, 'tracing-over'] as const;
+const OF_PARTNERS = ['CN-02', 'CN-04', 'CN-05', ...NOT_NEEDED, 'tracing-over', 'contact-changed'] as const;
 /** Their `dueAt` is only the time to take them on, which a card says anyway. */
 const DUE_WHEN_TAKEN_ON: readonly Alert['code'][] = ['AL-08', 'AL-23'];
 

@@ -15,6 +15,12 @@ export async function handoverOver(
   return partners.length === 0 ? [] : [deletionAlert(of, partners, persons === null ? 'handover-over' : 'person-removed', at)];
 }
 
+/** Tells whoever has read how to reach these persons that it holds no more (GDPR Art. 19). */
+export async function contactChanged(tx: Tx, of: CaseStanding, at: Date, persons: readonly string[]): Promise<object[]> {
+  const partners = persons.length === 0 ? [] : await handedTo(tx, of.returnId, persons);
+  return partners.length === 0 ? [] : [deletionAlert(of, partners, 'contact-changed', at)];
+}
+
 /**
  * Who has read the handover and leads no more deletes it, unless it leads again. Told when its own promise ends, which it sees anyway: at
  * another partner's yes, or at the departure, the alert would tell it how far the new plan is.

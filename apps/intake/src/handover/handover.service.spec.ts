@@ -779,6 +779,21 @@ async function handedOver(companions: readonly object[] = []): Promise<Registere
   return file;
 }
 
+test('whoever has read how to reach her hears when that is corrected, and stops showing it', async () => {
+  const file = await handedOver();
+  await intake.act('olga.officer', file, 'departure-outside', { by: 'person', knownThrough: 'person', account: 'Left alone.' }, {});
+  const shown = (await extent('carla.coordinator', file)).body.extent;
+  for (const identity of [
+    { contact: IDENTITY.contact, birthPlace: 'Madeup' },
+    { contact: { safeWay: 'That number is his. Never use it.' } },
+  ])
+    expect((await revise(file, { role: 'principal', identity })).status).toBe(200);
+  await say(file, 'CN-07', false);
+  await until(() => toldToDelete(file).some(({ reasons }) => String(reasons) === 'CN-07'));
+  expect(toldToDelete(file)).toMatchObject([{ ...TO_DELETE, reasons: ['contact-changed'], dueAt: null }, { reasons: ['CN-07'] }]);
+  expect([shown, null]).not.toContain((await extent('carla.coordinator', file)).body.extent);
+});
+
 test('the partner deletes what it read of a companion who is taken off the return, and hears nothing of one who came later', async () => {
   const companion = () => ({ role: 'accompanying', relation: 'sibling', identity: somebody() });
   const file = await handedOver([companion()]);

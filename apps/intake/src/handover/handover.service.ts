@@ -138,7 +138,8 @@ export class HandoverService {
   ): Promise<Pick<Handed, 'extent' | 'diversion'>> {
     const journeys = await this.journeys.versionsServing(tx, returnId, departure?.journeyId);
     const diversion = departure && (await handedDiversion(tx, returnId, departure.departureId));
-    const parts = persons.map(({ personRef, sealed }) => `${personRef} ${sealed === null ? 'unnamed' : 'named'}`).sort();
+    // Sealed anew with every correction.
+    const parts = persons.map(({ personRef, sealed }) => `${personRef} ${sealed?.toString('base64') ?? 'unnamed'}`).sort();
     const extent = createHash('sha256')
       .update(JSON.stringify([parts, historyConsented, journeys, departure?.departureId, diversion?.actId]))
       .digest('hex');

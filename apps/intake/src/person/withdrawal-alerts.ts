@@ -35,7 +35,7 @@ export function withdrawalAlerts(standing: CaseStanding, code: ConsentCode, at: 
 export function deletionAlert(
   { caseRef, organisation }: Pick<CaseStanding, 'caseRef' | 'organisation'>,
   partnerOrganisations: readonly string[],
-  reason: 'handover-over' | 'person-removed' | ConsentCode,
+  reason: 'handover-over' | 'person-removed' | 'contact-changed' | ConsentCode,
   at: Date,
   subject = `${reason}.${thisTime(at)}`,
 ): AttentionRaised {
@@ -45,7 +45,8 @@ export function deletionAlert(
     dedupeKey: `AL-15:${subject}:${caseRef}`,
     caseRef,
     country: null,
-    dueAt: addWorkingDays(at, HISTORY_DELETED_WITHIN).toISOString(),
+    // The very next call may put her in danger.
+    dueAt: reason === 'contact-changed' ? null : addWorkingDays(at, HISTORY_DELETED_WITHIN).toISOString(),
     audience: audienceOf('AL-15', { organisation, partnerOrganisations, partnersByLiaison: [] }).filter(
       ({ role }) => role !== 'counsellor',
     ),

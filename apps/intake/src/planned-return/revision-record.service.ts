@@ -11,7 +11,7 @@ import { isAdditive } from '../facts/additive-revision.js';
 import { firstNamesOf, numbersGone } from '../facts/same-person.js';
 import { nameOf } from '../facts/warnings.js';
 import type { Statement } from '../facts/warnings.js';
-import { handoverOver, refusedElsewhere } from '../handover/handed-over.service.js';
+import { contactChanged, handoverOver, refusedElsewhere } from '../handover/handed-over.service.js';
 import { IdentityVault } from '../identity-vault/identity-vault.service.js';
 import type { CaseVault } from '../identity-vault/identity-vault.service.js';
 import { withdrawalAlerts } from '../person/withdrawal-alerts.js';
@@ -33,7 +33,7 @@ import { factsOnRecord } from './facts-on-record.js';
 import type { TakenOff } from './grave-fact.service.js';
 import { personAnswers } from './new-registration.js';
 import type { PersonAnswer } from './new-registration.js';
-import { changedNames, identitiesKept, newcomers, personsLeftOut } from './next-revision.js';
+import { changedNames, identitiesKept, newcomers, personOnFile, personsLeftOut } from './next-revision.js';
 import type { NextRevision } from './next-revision.js';
 import { overturned } from './overturned.js';
 import type { ReturnPatch } from './read-patch.js';
@@ -109,6 +109,14 @@ async function removedAlerts(tx: Tx, { standing, opened, next }: AllowedRevision
   return companions.length === 0 ? [] : handoverOver(tx, standing, at, companions);
 }
 
+/** Those on file whose telephone, address or safe way of contact is another now; the principal also where she gets a new reference. */
+function reachedOtherwise({ opened: { file }, next }: AllowedRevision): string[] {
+  return next.identified.flatMap(({ input }) => {
+    const was = personOnFile(file.persons, input)?.personRef;
+    return was === undefined || isDeepStrictEqual(file.identities.get(was)?.contact ?? {}, input.identity?.contact ?? {}) ? [] : [was];
+  });
+}
+
 /** Whether a no may reach further by this revision: somebody is named or corrected, or it is entered as a fact. A consent tells partners itself. */
 function mayRefuseAnew({ revising, next: { before, after, identified } }: AllowedRevision): boolean {
   const isSaidNow = after.facts.shareWithPartner === 'no' && before.facts.shareWithPartner !== 'no' && revising.saysNo !== true;
@@ -179,6 +187,7 @@ export class RevisionRecordService {
         ...factAlerts(standing, before.facts, after.facts, now, next.added, after.persons.length < before.persons.length),
         ...replaced,
         ...(await removedAlerts(tx, allowed, now)),
+        ...(await contactChanged(tx, standing, now, reachedOtherwise(allowed))),
         ...(mayRefuseAnew(allowed) ? await refusedElsewhere(tx, [returnId], now) : []),
         ...joinedAfterDeparture(standing, born, now),
         ...overturnedAlerts(allowed, revision, now),
