@@ -54,7 +54,7 @@ export class DepartureProspectService {
       const detail = { purpose: purposeOf(roles), what: 'departure' };
       await recordAudit(tx, { action: 'return.read', caller, subject: caseRef, detail }, now);
       const derived = deriveState(standing, now);
-      const openJourneys = await this.journeys.serving(tx, returnId);
+      const { open: openJourneys } = await this.journeys.serving(tx, returnId);
       const seesOthers = isShown('journey.returns', roles);
       if (!isBeforeDeparture(derived.state)) return { earliest: null, obstacles: [], lastLooks: [], openJourneys, seesOthers };
       const taken = await this.journeys.takenBy(tx, returnId);

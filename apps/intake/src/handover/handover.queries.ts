@@ -46,6 +46,15 @@ export async function handoverFile(tx: Tx, returnId: string, organisation: strin
   return { ...file, persons: await tx.query<SealedPerson[]>('SELECT * FROM handed_persons($1)', [returnId]) };
 }
 
+export interface HandedDeparture {
+  readonly departureId: string;
+  readonly journeyId?: string | null;
+}
+
+export async function handedDeparture(tx: Tx, returnId: string): Promise<HandedDeparture | null> {
+  return (await tx.query<HandedDeparture[]>('SELECT * FROM handed_departure($1)', [returnId]))[0] ?? null;
+}
+
 /** `sealed`: the words of the act, of which the partner is told the place alone. */
 export interface SealedDiversion {
   readonly actId: string;

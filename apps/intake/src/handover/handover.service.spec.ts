@@ -794,6 +794,17 @@ test('whoever has read how to reach her hears when that is corrected, and stops 
   expect([shown, null]).not.toContain((await extent('carla.coordinator', file)).body.extent);
 });
 
+test('asking whether a handover may still be shown waits for nobody who works on the case', async () => {
+  const file = await handedOver();
+  await intake.outside.query('BEGIN');
+  try {
+    await intake.outside.query('SELECT FROM planned_return WHERE return_id = $1 FOR UPDATE', [file.returnId]);
+    expect((await extent('carla.coordinator', file)).body.extent).toEqual(expect.any(String));
+  } finally {
+    await intake.outside.query('ROLLBACK');
+  }
+});
+
 test('the partner deletes what it read of a companion who is taken off the return, and hears nothing of one who came later', async () => {
   const companion = () => ({ role: 'accompanying', relation: 'sibling', identity: somebody() });
   const file = await handedOver([companion()]);

@@ -13,12 +13,11 @@ import { namedInEmergency } from '../emergency-access/emergency-access.service.j
 import { IdentityVault } from '../identity-vault/identity-vault.service.js';
 import { JourneyService } from '../journey/journey.service.js';
 import type { ToldJourney } from '../journey/journey.service.js';
-import type { CaseStanding } from '../planned-return/case-standing.js';
 import { deriveState } from '../planned-return/return-state.js';
 import type { Contact, Identity, PersonName } from '../person/identity.js';
 import { handoverRefusals } from './handover-refusals.js';
-import { handedDiversion, handoverFile } from './handover.queries.js';
-import type { HandoverFile, SealedDiversion } from './handover.queries.js';
+import { handedDeparture, handedDiversion, handoverFile } from './handover.queries.js';
+import type { HandedDeparture, HandoverFile, SealedDiversion } from './handover.queries.js';
 
 export interface HandedPerson {
   readonly personRef: string;
@@ -46,7 +45,7 @@ export interface Handover {
 interface Handed {
   readonly file: HandoverFile;
   readonly extent: string;
-  readonly journeys: Awaited<ReturnType<JourneyService['serving']>>;
+  readonly journeys: () => Promise<ToldJourney[]>;
   readonly returnId: string;
   /** When she left outside clearance: nobody is to wait for a journey that she cannot be on. */
   readonly removedAt: Date | null;
@@ -100,9 +99,9 @@ export class HandoverService {
       const { returnId, state } = await seenCase(tx, caller, caseRef, 'handover.read');
       const file = await handoverFile(tx, returnId, caller.organisation);
       if (file.leads === null) throw notFound();
-      const standing = this.refusal(file, state) === null ? await this.cases.lock(tx, caller, { caseRef, right: 'handover.read' }) : null;
+      const isOpen = this.refusal(file, state) === null;
       return {
-        extent: standing === null ? null : (await this.extentOf(tx, file, standing)).extent,
+        extent: isOpen ? (await this.extentOf(tx, file, returnId, await handedDeparture(tx, returnId))).extent : null,
         inEmergency: await namedInEmergency(tx, returnId),
       };
     });
@@ -126,24 +125,24 @@ export class HandoverService {
     if (refusal !== null) return refusal;
     const { returnId, departure } = standing;
     const removedAt = departure?.outside === true ? departure.departedAt : null;
-    const { extent, diversion } = await this.extentOf(tx, file, standing);
-    return { file, extent, returnId, removedAt, diversion, journeys: await this.journeys.serving(tx, returnId, departure?.journeyId) };
+    return { file, returnId, removedAt, ...(await this.extentOf(tx, file, returnId, departure)) };
   }
 
-  /** Of which parts a handover consists, the way she comes among them, and nothing of what they say; with the diversion read for it. */
+  /** Of which parts a handover consists, the way she comes among them, and nothing of what they say; with what was read for it. */
   private async extentOf(
     tx: Tx,
     { persons, historyConsented }: HandoverFile,
-    { returnId, departure }: CaseStanding,
-  ): Promise<Pick<Handed, 'extent' | 'diversion'>> {
-    const journeys = await this.journeys.versionsServing(tx, returnId, departure?.journeyId);
+    returnId: string,
+    departure: HandedDeparture | null,
+  ): Promise<Pick<Handed, 'extent' | 'journeys' | 'diversion'>> {
+    const { versions, open } = await this.journeys.serving(tx, returnId, departure?.journeyId);
     const diversion = departure && (await handedDiversion(tx, returnId, departure.departureId));
     // Sealed anew with every correction.
     const parts = persons.map(({ personRef, sealed }) => `${personRef} ${sealed?.toString('base64') ?? 'unnamed'}`).sort();
     const extent = createHash('sha256')
-      .update(JSON.stringify([parts, historyConsented, journeys, departure?.departureId, diversion?.actId]))
+      .update(JSON.stringify([parts, historyConsented, versions, departure?.departureId, diversion?.actId]))
       .digest('hex');
-    return { extent, diversion };
+    return { extent, journeys: open, diversion };
   }
 
   private async openDiversion({ returnId, diversion }: Handed): Promise<Handover['diversion']> {

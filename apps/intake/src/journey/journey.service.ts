@@ -84,16 +84,21 @@ export class JourneyService {
   }
 
   /**
-   * The same with their legs, and who receives the person at the end of each: opened when it is called, after the transaction.
+   * The same with their legs, and who receives the person at the end of each: `open` is called after the transaction.
    * With `taken`, that one alone: at the end of another nobody need wait.
    */
-  async serving(tx: Tx, returnId: string, taken: string | null = null): Promise<() => Promise<ToldJourney[]>> {
+  async serving(
+    tx: Tx,
+    returnId: string,
+    taken: string | null = null,
+  ): Promise<{ readonly versions: [string, number][]; readonly open: () => Promise<ToldJourney[]> }> {
     const journeys = await journeysServing(tx, returnId, taken);
-    return async () => {
+    const open = async (): Promise<ToldJourney[]> => {
       if (journeys.length === 0) return [];
       const vault = await this.vault.openCase(returnId);
       return journeys.map((journey) => ({ ...hoursOf(journey), legs: this.legsIn(vault, journey) }));
     };
+    return { versions: journeys.map(({ journeyId, version }) => [journeyId, version]), open };
   }
 
   /**
@@ -112,11 +117,6 @@ export class JourneyService {
         return { ...hoursOf(journey), ...(legs === undefined ? { legs: [], unreadable: true } : { legs }) };
       });
     };
-  }
-
-  /** Id and version of what `serving` would open. */
-  async versionsServing(tx: Tx, returnId: string, taken: string | null = null): Promise<[string, number][]> {
-    return (await journeysServing(tx, returnId, taken)).map(({ journeyId, version }) => [journeyId, version]);
   }
 
   /** Opened by the key of any return it serves: the last of them takes the legs along when its person is erased. */

@@ -260,6 +260,7 @@ import { FilesInRounds1781100500000 } from './1781100500000-files-in-rounds.js';
 import { StandingReadOnce1781200000000 } from './1781200000000-standing-read-once.js';
 import { EnteredAgainByName1781200200000 } from './1781200200000-entered-again-by-name.js';
 import { NoOfAFormerEntry1781200200100 } from './1781200200100-no-of-a-former-entry.js';
+import { HandedDeparture1781200200200 } from './1781200200200-handed-departure.js';
 
 /** Intake's schema, oldest first. */
 
@@ -523,6 +524,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   StandingReadOnce1781200000000,
   EnteredAgainByName1781200200000,
   NoOfAFormerEntry1781200200100,
+  HandedDeparture1781200200200,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),
