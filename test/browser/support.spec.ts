@@ -607,6 +607,9 @@ describe('what decides who helps at the destination, in the console', () => {
     expect(await mesh.rows('reintegration-partner', said, [caseRef])).toEqual([
       { state: 'not-met', safety: 'unknown', retrafficking: 'suspected' },
     ]);
+    await until(async () => (await mesh.get('olga.officer', `/api/returns/${caseRef}/timeline`)).text.includes('arrival-concern'));
+    const officer = await consoles.at('olga.officer', `/returns/${caseRef}`);
+    await officer.locator('[aria-labelledby=timeline]').getByText('Signs of being trafficked again: Suspected').waitFor();
   });
 
   test('a partner whose clock is fast is asked when she was met, and that hour is on record', async () => {

@@ -14,6 +14,13 @@ import {
 } from 'class-validator';
 import { MOST_ON_RECORD } from './message.js';
 
+/** What a partner can report between two follow-ups; `unknown`: something is wrong, and it does not know what. */
+export const DANGERS = ['threatened', 'contacted-by-traffickers', 'harmed', 'unknown'] as const;
+export const SAFETIES = ['safe', ...DANGERS] as const;
+/** `unknown` where nobody could find out; it never counts as `none`. */
+export const TRAFFICKING_SIGNS = ['none', 'suspected', 'confirmed', 'unknown'] as const;
+export const FOLLOW_UP_ACTIONS = ['none', 'more-support', 'case-conference', 'protection-transfer'] as const;
+
 abstract class AboutArrival {
   @IsUUID() caseRef!: string;
   /** Counts the arrival and follow-up events of a case: the highest wins. */
@@ -59,6 +66,11 @@ export class FollowUpRecorded extends AboutArrival {
   @IsOptional() @IsBoolean() signsOfDanger?: boolean;
   /** Harm, a threat, contact by traffickers or signs of re-trafficking: more than that nobody knows. Marks the destination. */
   @IsOptional() @IsBoolean() harm?: boolean;
+  /** With `retrafficking`, only where the visit tells of danger. */
+  @IsOptional() @IsIn(SAFETIES) safety?: (typeof SAFETIES)[number];
+  @IsOptional() @IsIn(TRAFFICKING_SIGNS) retrafficking?: (typeof TRAFFICKING_SIGNS)[number];
+  /** What the partner says has to happen next. */
+  @IsOptional() @IsIn(FOLLOW_UP_ACTIONS) action?: (typeof FOLLOW_UP_ACTIONS)[number];
   /** The plan has no further follow-up. */
   @IsBoolean() last!: boolean;
   /** The person ended monitoring (CN-05). */
@@ -73,9 +85,6 @@ export class FollowUpOverdue extends AboutArrival {
   @IsOptional() @IsBoolean() secondInARow?: boolean;
 }
 
-/** What a partner can report between two follow-ups; `unknown`: something is wrong, and it does not know what. */
-export const DANGERS = ['threatened', 'contacted-by-traffickers', 'harmed', 'unknown'] as const;
-
 /** Any partner that promised something says that the person is not safe. The alarm (AL-19) is a message of its own. */
 export class ConcernRaised extends AboutArrival {
   static readonly type: string = 'concern.raised';
@@ -83,6 +92,9 @@ export class ConcernRaised extends AboutArrival {
   /** Whose word it is: whom to ask what happened. */
   @IsString() @Length(1, 64) organisation!: string;
   @IsIn(DANGERS) safety!: (typeof DANGERS)[number];
+  @IsOptional() @IsIn(TRAFFICKING_SIGNS) retrafficking?: (typeof TRAFFICKING_SIGNS)[number];
+  /** What the partner says has to happen next. */
+  @IsOptional() @IsIn(FOLLOW_UP_ACTIONS) action?: (typeof FOLLOW_UP_ACTIONS)[number];
   /** Harm, a threat, contact by traffickers or signs of re-trafficking: more than that nobody knows. Marks the destination. */
   @IsOptional() @IsBoolean() harm?: boolean;
 }

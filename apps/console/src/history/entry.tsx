@@ -50,16 +50,27 @@ function useChanges() {
       ? [`${t(`terms:${code as 'CN-01'}`)}: ${t(given ? 'oversight:consent.give' : 'oversight:consent.withdraw')}`]
       : [];
   const called = useOrganisations();
-  const dangerIn = ({ safety, organisation }: Entry['changed']): string[] =>
-    typeof safety === 'string' && typeof organisation === 'string' ? [t(`terms:safety.${safety as 'harmed'}`), called(organisation)] : [];
-  return ({ changed }: Entry): string[] => {
+  const dangerIn = ({ safety, retrafficking, action, organisation }: Entry['changed']): string[] => {
+    const hasSigns = retrafficking === 'suspected' || retrafficking === 'confirmed';
+    // "Not known" beside a sign would read as doubt about it.
+    const isSafetySaid = typeof safety === 'string' && safety !== 'safe' && !(hasSigns && safety === 'unknown');
+    return [
+      ...(hasSigns ? [`${t('oversight:report.signs')}: ${t(`terms:signs.${retrafficking}`)}`] : []),
+      ...(isSafetySaid ? [t(`terms:safety.${safety as 'harmed'}`)] : []),
+      ...(typeof action === 'string' && action !== 'none'
+        ? [`${t('oversight:report.action')}: ${t(`terms:action.${action as 'none'}`)}`]
+        : []),
+      ...(typeof organisation === 'string' ? [called(organisation)] : []),
+    ];
+  };
+  return ({ source, changed }: Entry): string[] => {
     const [level, revision, outcome, check] = [changed['level'], changed['revision'], changed['outcome'], changed['kind']].map(textOf);
     const parent = textOf(changed['parentReturn']);
     const removed = textOf(changed['removedReturn']);
     const people = [changed['officer'], changed['deputy'], changed['team']].flatMap((who) => textOf(who) ?? []);
     return [
       ...consentIn(changed),
-      ...dangerIn(changed),
+      ...(source === 'arrival' ? dangerIn(changed) : []),
       ...(level === undefined ? [] : [t(`terms:level.${level as 'high'}`)]),
       ...listOf(changed['causes']).map(causeOf),
       ...HALTS_BY_ITSELF.filter((cause) => cause === changed['cause']).map(causeOf),

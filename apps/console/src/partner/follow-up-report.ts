@@ -47,7 +47,8 @@ export function reportOf({ contact, safety, signs, rating, delivered = {}, hour 
   if (contact === undefined || safety === undefined || signs === undefined) return undefined;
   // Danger and her no wait for no hour, and are not refused for a mistyped year.
   const isDated = hour.startsWith('20');
-  if (!isDated && safety === 'safe' && signs === 'none' && rest.wish !== 'stop') return undefined;
+  const isWell = safety === 'safe' && signs === 'none' && rest.action !== 'protection-transfer';
+  if (!isDated && isWell && rest.wish !== 'stop') return undefined;
   const services = (Object.keys(delivered) as Service[]).flatMap((service) => {
     const given = delivered[service];
     return given === undefined ? [] : [{ service, delivered: given }];

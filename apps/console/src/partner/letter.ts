@@ -8,6 +8,7 @@ export type Letter =
 
 /** That nobody came, or was reached, is none: it is over when she is there. */
 export function tellsOfDanger({ to, body }: Letter): boolean {
+  if (to === 'follow-up' && body.action === 'protection-transfer') return true;
   if (to === 'follow-up') return body.contact !== 'not-reached' && (body.safety !== 'safe' || body.retrafficking !== 'none');
   return to === 'concern' || body.condition === 'concern' || (body.condition === 'safe' && body.handoverAccepted === false);
 }

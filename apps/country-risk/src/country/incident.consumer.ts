@@ -6,8 +6,7 @@ import type { Received } from '@safeguard/messaging';
 import { IncidentService } from './incident.service.js';
 
 /** Of an earlier version, which does not say it, only a concern tells: `adverse` may be that nobody knows. */
-const isHarm = (report: Pick<Partial<ConcernRaised>, 'harm' | 'safety'>): boolean =>
-  report.harm ?? (report.safety ?? 'unknown') !== 'unknown';
+const isHarm = (report: ConcernRaised | FollowUpRecorded): boolean => report.harm ?? (report.safety ?? 'unknown') !== 'unknown';
 
 /** Of what partners report only that there was harm is kept, and when: not which, nor who said it. */
 @Controller()

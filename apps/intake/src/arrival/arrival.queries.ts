@@ -2,6 +2,7 @@ import type { Tx } from '@safeguard/persistence';
 import { listOfType, listParameter } from '../planned-return/list-parameter.js';
 import { LOCKED } from '../planned-return/locked-cases.js';
 import type { AnsweredCase } from '../planned-return/answered-cases.js';
+import { PARTICULARS } from './particulars.js';
 
 export interface ArrivalRow {
   readonly caseRef: string;
@@ -20,7 +21,7 @@ const STORE = `
   WITH ${LOCKED}, stored AS (
     INSERT INTO arrival_event (return_id, version, kind, partner_id, at, detail, received_at)
     SELECT l.return_id, d.version, d.kind, CASE WHEN k.return_id IS NOT NULL THEN d.partner_id END, d.at,
-           CASE WHEN k.return_id IS NOT NULL THEN d.detail ELSE d.detail - '{organisation,safety}'::text[] END, $7
+           CASE WHEN k.return_id IS NOT NULL THEN d.detail ELSE d.detail - '{${PARTICULARS.join(',')}}'::text[] END, $7
       FROM unnest(${listOfType(1, 'uuid')}, ${listOfType(2, 'int')}, ${listOfType(3, 'text')}, ${listOfType(4, 'uuid')}, ${listOfType(5, 'timestamptz')}, ${listOfType(6, 'jsonb')}) AS d (case_ref, version, kind, partner_id, at, detail)
       JOIN locked l ON l.case_ref = d.case_ref LEFT JOIN kept k USING (return_id)
     ON CONFLICT DO NOTHING

@@ -179,6 +179,8 @@ test('nor does it stay who looked after her, what they found, when she was to la
       organisation: 'ngo-harbour',
       safety: 'harmed',
       harm: true,
+      retrafficking: 'suspected',
+      action: 'protection-transfer',
     } as const;
     await intake.app.get(ArrivalService).other('concern', [received(messageOf(ConcernRaised, concern))]);
     await intake.app.get(RiskReviewService).record([received(reviewMessage(caseRef, at, { version, profileVersion: 4711 }))]);
@@ -213,7 +215,7 @@ test('nor does it stay who looked after her, what they found, when she was to la
     [since, 2],
   ] as const) {
     const { body } = await intake.get('mona.monitor', `/api/returns/${file.caseRef}/timeline`);
-    expect(JSON.stringify(body.entries)).not.toMatch(/ngo-harbour|harm/);
+    expect(JSON.stringify(body.entries)).not.toMatch(/ngo-harbour|harm|suspected|protection/);
     const { rows } = await intake.outside.query(
       `SELECT ARRAY(SELECT DISTINCT partner_id FROM arrival_event WHERE return_id = $1) AS partners,
               ARRAY(SELECT profile_version::int FROM risk_review WHERE return_id = $1) AS profiles,

@@ -261,6 +261,7 @@ import { StandingReadOnce1781200000000 } from './1781200000000-standing-read-onc
 import { EnteredAgainByName1781200200000 } from './1781200200000-entered-again-by-name.js';
 import { NoOfAFormerEntry1781200200100 } from './1781200200100-no-of-a-former-entry.js';
 import { HandedDeparture1781200200200 } from './1781200200200-handed-departure.js';
+import { FindingsGoToo1781200100000 } from './1781200100000-findings-go-too.js';
 
 /** Intake's schema, oldest first. */
 
@@ -525,6 +526,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   EnteredAgainByName1781200200000,
   NoOfAFormerEntry1781200200100,
   HandedDeparture1781200200200,
+  FindingsGoToo1781200100000,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

@@ -60,4 +60,7 @@ test.each([
   const changed = { organisation: 'ngo-village', safety: 'harmed' };
   const seen = visibleEntry({ ...entry, source: 'arrival', kind: 'arrival-concern', changed }, reader('anywhere', role));
   expect(seen.changed).toEqual(isRead ? changed : {});
+  const found = { adverse: true, safety: 'harmed', retrafficking: 'confirmed', action: 'protection-transfer' };
+  const visit = visibleEntry({ ...entry, source: 'arrival', kind: 'arrival-follow-up', changed: found }, reader('anywhere', role));
+  expect(visit.changed).toEqual(isRead ? found : { adverse: true });
 });

@@ -7,6 +7,7 @@ import { Clock } from '@safeguard/platform';
 import { isSaidOfJourney } from '../act/act-kind.js';
 import type { ActKind } from '../act/act-kind.js';
 import { seenCase } from '../act/roles-on-case.service.js';
+import { PARTICULARS } from '../arrival/particulars.js';
 import { IdentityVault } from '../identity-vault/identity-vault.service.js';
 import { mayBeRetractableBy, retractableBy } from '../retraction/retractable.service.js';
 import type { TimelineEntry } from './timeline-entry.js';
@@ -97,6 +98,9 @@ function readsText({ organisation, kind }: Pick<TimelineEntry, 'organisation' | 
 const readsDocument = ({ organisation }: Pick<TimelineEntry, 'organisation'>, reader: TimelineReader): boolean =>
   organisation === reader.organisation || isShown('timeline.document', reader.roles);
 
+const withoutParticulars = ({ changed }: TimelineEntry): TimelineEntry['changed'] =>
+  Object.fromEntries(Object.entries(changed).filter(([name]) => !PARTICULARS.includes(name)));
+
 /** What a reader sees of an entry, as the policy's views say. Accounts are named to their own organisation only. */
 export function visibleEntry(entry: TimelineEntry, reader: TimelineReader): TimelineEntry {
   const own = entry.organisation === reader.organisation;
@@ -104,7 +108,7 @@ export function visibleEntry(entry: TimelineEntry, reader: TimelineReader): Time
   return {
     ...entry,
     // A counsellor may work for the partner that the report is about.
-    changed: entry.kind === 'arrival-concern' && !isShown('return.support', reader.roles) ? {} : entry.changed,
+    changed: entry.source === 'arrival' && !isShown('return.support', reader.roles) ? withoutParticulars(entry) : entry.changed,
     recordedBy: own ? entry.recordedBy : null,
     document: readsDocument(entry, reader) ? entry.document : null,
     reasons: isRead ? entry.reasons : null,

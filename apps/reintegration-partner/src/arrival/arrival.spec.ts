@@ -970,7 +970,20 @@ describe('follow-ups', () => {
     expect(await service.expectLeft(FollowUpRecorded, about(caseRef))).toMatchObject({
       adverse: true,
       harm: !Object.values(body).includes('unknown'),
+      ...body,
     });
+  });
+
+  test('a move to a protected place is danger, also after the last visit; a case conference goes on file', async () => {
+    const [moved, discussed] = [await arrived(), await arrived()];
+    await report((await followUps(discussed))[0]?.id ?? '', { action: 'case-conference' });
+    expect(await service.expectLeft(FollowUpRecorded, about(discussed))).toMatchObject({ adverse: false, action: 'case-conference' });
+    const [id, action] = [(await followUps(moved))[0]?.id ?? '', 'protection-transfer'];
+    await report(id, { action, wish: 'stop' });
+    expect(await service.expectLeft(FollowUpRecorded, about(moved))).toMatchObject({ adverse: true, harm: false, action });
+    await alarm(moved, 'AL-19');
+    await report(id, { action });
+    expect(await service.expectLeft(ConcernRaised, about(moved))).toMatchObject({ retrafficking: 'none', action });
   });
 
   test('that she was taken is heard on any visit, also from others than herself', async () => {

@@ -40,6 +40,7 @@ export class ConcernService {
     caller: Caller,
     caseRef: string,
     { safety, retrafficking = 'unknown', told, partnerId }: ConcernDto,
+    besides: Pick<ConcernRaised, 'action'> = {},
   ): Promise<ConcernView & Pick<Reporter, 'partnerId'>> {
     const at = this.clock.now();
     const left = await asSystem(tx, () => followedCase(tx, caseRef.toLowerCase()));
@@ -56,9 +57,9 @@ export class ConcernService {
     const isCountryKnown = await asSystem(tx, () => knowsCountry(tx, followed, whose.partnerId));
     const version = await asSystem(tx, () => nextEventVersion(tx, followed.caseRef, { isDanger: true }));
     const about = { caseRef: followed.caseRef, version, at: at.toISOString() };
-    const harm = tellsOfHarm({ safety, retrafficking });
+    const found = { safety, retrafficking, harm: tellsOfHarm({ safety, retrafficking }), ...besides };
     await this.outbox.add(tx, [
-      messageOf(ConcernRaised, { ...about, partnerId: whose.partnerId, organisation: whose.organisation, safety, harm }),
+      messageOf(ConcernRaised, { ...about, partnerId: whose.partnerId, organisation: whose.organisation, ...found }),
       attentionRaised(
         {
           code: 'AL-19',

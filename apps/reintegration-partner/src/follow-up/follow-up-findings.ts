@@ -1,26 +1,26 @@
-import { DANGERS } from '@safeguard/contracts';
+import type { FOLLOW_UP_ACTIONS, SAFETIES, TRAFFICKING_SIGNS } from '@safeguard/contracts';
 
 /** Values of a follow-up report (domain reference 8.6). Coded throughout: no free text on the person. */
 export const CONTACTS = ['in-person', 'call', 'message', 'not-reached', 'declined'] as const;
-export const SAFETIES = ['safe', ...DANGERS] as const;
-/** `unknown` where nobody could find out; it never counts as `none`. */
-export const SIGNS = ['none', 'suspected', 'confirmed', 'unknown'] as const;
 export const CONDITIONS_OF_LIFE = ['stable', 'fragile', 'none', 'n/a'] as const;
 export const LEGAL_STATES = ['done', 'running', 'blocked', 'n/a'] as const;
 export const DELIVERIES = ['yes', 'partly', 'no'] as const;
 export const WISHES = ['go-on', 'less', 'stop'] as const;
-export const ACTIONS = ['none', 'more-support', 'case-conference', 'protection-transfer'] as const;
 
 export interface Findings {
   readonly contact: (typeof CONTACTS)[number];
   readonly safety: (typeof SAFETIES)[number];
-  readonly retrafficking: (typeof SIGNS)[number];
+  readonly retrafficking: (typeof TRAFFICKING_SIGNS)[number];
   readonly wish?: (typeof WISHES)[number];
+  readonly action?: (typeof FOLLOW_UP_ACTIONS)[number];
 }
+
+/** Whoever has to be moved to a protected place is in danger, however safe she is today. */
+const needsProtection = ({ action }: Findings): boolean => action === 'protection-transfer';
 
 /** "Safety other than safe, or signs other than none: AL-19 at once." Silence is never recorded as well. */
 export function isAdverse(findings: Findings): boolean {
-  return findings.safety !== 'safe' || findings.retrafficking !== 'none';
+  return findings.safety !== 'safe' || findings.retrafficking !== 'none' || needsProtection(findings);
 }
 
 /** Nobody spoke to the person: counts as missed when two come in a row. */
@@ -37,7 +37,7 @@ export function contradiction(findings: Findings): string | null {
 export function tellsOfDanger(findings: Findings): boolean {
   const { safety, retrafficking } = findings;
   const isSilence = wasNotReached(findings) && safety === 'unknown' && (retrafficking === 'none' || retrafficking === 'unknown');
-  return isAdverse(findings) && !isSilence;
+  return needsProtection(findings) || (isAdverse(findings) && !isSilence);
 }
 
 /** Something was found. That nobody knows how she is raises the alarm too, but says nothing of the destination. */

@@ -1,11 +1,11 @@
 import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
-import { SERVICE_CODES } from '@safeguard/contracts';
+import { FOLLOW_UP_ACTIONS, SAFETIES, SERVICE_CODES, TRAFFICKING_SIGNS } from '@safeguard/contracts';
 import type { ServiceCode } from '@safeguard/contracts';
 import { IsInstant } from '@safeguard/platform';
 import { Type } from 'class-transformer';
 import { ArrayMaxSize, ArrayUnique, IsArray, IsIn, IsInt, IsOptional, Max, Min, ValidateNested } from 'class-validator';
 import { ToldDto } from '../arrival/arrival.dto.js';
-import { ACTIONS, CONDITIONS_OF_LIFE, CONTACTS, DELIVERIES, LEGAL_STATES, SAFETIES, SIGNS, WISHES } from './follow-up-findings.js';
+import { CONDITIONS_OF_LIFE, CONTACTS, DELIVERIES, LEGAL_STATES, WISHES } from './follow-up-findings.js';
 
 type ConditionOfLife = (typeof CONDITIONS_OF_LIFE)[number];
 type LegalState = (typeof LEGAL_STATES)[number];
@@ -19,7 +19,7 @@ export class DeliveredDto {
 export class FollowUpReportDto {
   @ApiProperty({ enum: CONTACTS }) @IsIn(CONTACTS) contact!: (typeof CONTACTS)[number];
   @ApiProperty({ enum: SAFETIES }) @IsIn(SAFETIES) safety!: (typeof SAFETIES)[number];
-  @ApiProperty({ enum: SIGNS }) @IsIn(SIGNS) retrafficking!: (typeof SIGNS)[number];
+  @ApiProperty({ enum: TRAFFICKING_SIGNS }) @IsIn(TRAFFICKING_SIGNS) retrafficking!: (typeof TRAFFICKING_SIGNS)[number];
   @ApiPropertyOptional({ enum: CONDITIONS_OF_LIFE }) @IsOptional() @IsIn(CONDITIONS_OF_LIFE) housing?: ConditionOfLife;
   @ApiPropertyOptional({ enum: CONDITIONS_OF_LIFE }) @IsOptional() @IsIn(CONDITIONS_OF_LIFE) income?: ConditionOfLife;
   @ApiPropertyOptional({ enum: CONDITIONS_OF_LIFE }) @IsOptional() @IsIn(CONDITIONS_OF_LIFE) healthCare?: ConditionOfLife;
@@ -40,7 +40,7 @@ export class FollowUpReportDto {
   @ApiPropertyOptional({ minimum: 1, maximum: 5 }) @IsOptional() @IsInt() @Min(1) @Max(5) rating?: number;
   /** `stop` ends monitoring (CN-05). */
   @ApiPropertyOptional({ enum: WISHES }) @IsOptional() @IsIn(WISHES) wish?: (typeof WISHES)[number];
-  @ApiPropertyOptional({ enum: ACTIONS }) @IsOptional() @IsIn(ACTIONS) action?: (typeof ACTIONS)[number];
+  @ApiPropertyOptional({ enum: FOLLOW_UP_ACTIONS }) @IsOptional() @IsIn(FOLLOW_UP_ACTIONS) action?: (typeof FOLLOW_UP_ACTIONS)[number];
   /** When the person was reached, with offset; left out: now. A report says nothing of a silence after this hour. */
   @ApiPropertyOptional({ format: 'date-time' }) @IsOptional() @IsInstant() happenedAt?: string;
   @ApiPropertyOptional({ type: ToldDto }) @IsOptional() @ValidateNested() @Type(() => ToldDto) told?: ToldDto;

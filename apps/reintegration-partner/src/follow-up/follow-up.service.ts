@@ -137,6 +137,8 @@ export class FollowUpService {
           // Of whoever was reached, `adverse` says it all.
           ...(notReached ? { signsOfDanger: tellsOfDanger(dto) } : {}),
           harm: tellsOfHarm(dto),
+          ...(tellsOfDanger(dto) && { safety: dto.safety, retrafficking: dto.retrafficking }),
+          ...(dto.action !== undefined && { action: dto.action }),
           last,
           stopped,
         }),
@@ -156,7 +158,7 @@ export class FollowUpService {
     tx: Tx,
     caller: Caller,
     { caseRef, followUpId, ...whose }: { readonly caseRef: string; readonly followUpId: string; readonly partnerId?: string },
-    { safety, retrafficking, told, wish }: FollowUpReportDto,
+    { safety, retrafficking, told, wish, action }: FollowUpReportDto,
   ): Promise<FollowUpReportView> {
     const concern = {
       safety: safety === 'safe' ? 'unknown' : safety,
@@ -164,7 +166,8 @@ export class FollowUpService {
       ...whose,
       ...(told === undefined ? {} : { told }),
     } as const;
-    const { concernId, partnerId } = await this.concerns.raiseWithin(tx, caller, caseRef, concern);
+    const besides = action === 'protection-transfer' ? { action } : {};
+    const { concernId, partnerId } = await this.concerns.raiseWithin(tx, caller, caseRef, concern, besides);
     const stopped = wish === 'stop';
     if (stopped) await this.endVisitsOfAll(tx, caller, { caseRef, followUpId, partnerId, adverse: true });
     return { concernId, followUpId, adverse: true, last: true, stopped };
