@@ -62,6 +62,8 @@ export class FollowUpRecorded extends AboutArrival {
   @IsBoolean() adverse!: boolean;
   /** Nobody saw or heard the person: it is no sign of her. */
   @IsOptional() @IsBoolean() notReached?: boolean;
+  /** Nor at the visit before. */
+  @IsOptional() @IsBoolean() secondInARow?: boolean;
   /** More is known than that nobody answered: others may say what became of somebody who cannot be reached. */
   @IsOptional() @IsBoolean() signsOfDanger?: boolean;
   /** Harm, a threat, contact by traffickers or signs of re-trafficking: more than that nobody knows. Marks the destination. */

@@ -24,8 +24,8 @@ beforeEach(() => becomes(intake.acts, OLGA));
 const close = (file: CaseFile, reason: string, more: object = {}, by: 'olga.officer' | 'sara.senior' | 'selim.senior' = 'olga.officer') =>
   intake.act(by, file, 'closing', { reason, explanation: 'This is how the case came to its end.', ...more });
 const partnerId = randomUUID();
-async function arrived(condition: 'safe' | 'concern' = 'safe'): Promise<CaseFile> {
-  const file = await intake.given();
+async function arrived(condition: 'safe' | 'concern' = 'safe', party = {}): Promise<CaseFile> {
+  const file = await intake.given(party);
   await intake.act('olga.officer', file, 'departure-outside', { by: 'person', knownThrough: 'person', account: 'Left alone.' }, {});
   await intake.clock.advance({ minutes: 1 });
   const at = intake.clock.now().toISOString();
@@ -132,8 +132,11 @@ test('a last visit at which nobody was reached completes nothing, and is no sign
   expect((await close(file, 'untraceable')).body.refusals).not.toContain('T-14-days');
 });
 
-test('T-14: untraceable takes ninety days and four attempts in two ways after the last sign', async () => {
-  const file = await arrived();
+test('T-14: untraceable takes ninety days and four attempts in two ways after the last sign, and halts her family', async () => {
+  const partyId = randomUUID();
+  const family = `INSERT INTO party (party_id, organisation, kind, created_at) VALUES ($1, 'authority-north', 'family', now())`;
+  await intake.acts.query(family, [partyId]);
+  const [sister, file] = [await intake.given({ partyId }), await arrived('safe', { partyId })];
   const signAt = intake.clock.now().getTime();
   const attempts = [10, 30, 50, 70].map((day, index) => ({
     at: new Date(signAt + day * 86_400_000).toISOString(),
@@ -145,6 +148,7 @@ test('T-14: untraceable takes ninety days and four attempts in two ways after th
   expect((await close(file, 'untraceable')).body.refusals).toEqual(['T-14-attempts', 'T-14-ways']);
   expect((await close(file, 'untraceable', { attempts: attempts.slice(1) })).body.refusals).toEqual(['T-14-attempts', 'T-14-ways']);
   expect((await close(file, 'untraceable', { attempts })).body).toMatchObject({ state: 'closed' });
+  expect((await intake.get('sara.senior', `/api/returns/${sister.caseRef}`)).body.halts).toEqual(['not-safe']);
 });
 
 test('T-14: to be met is a sign of her, also where nobody took her over', async () => {

@@ -4,6 +4,7 @@ import {
   ArrivalMissed,
   BarsChanged,
   ConcernRaised,
+  FollowUpRecorded,
   messageOf,
   PartnerOut,
   ReturnApproved,
@@ -602,6 +603,13 @@ describe('danger that a partner reports', () => {
     (cause: ArrivalMissed['cause'], version = 1): Step =>
     (file) =>
       intake.app.get(ArrivalService).other('missed', [received(messageOf(ArrivalMissed, { ...about(file, version), cause }))]);
+  const visited =
+    (version: number, found: Partial<FollowUpRecorded>): Step =>
+    (file) => {
+      const visit = { ...about(file, version), followUpId: randomUUID(), month: 3, adverse: false, last: false, stopped: false, ...found };
+      return intake.app.get(ArrivalService).other('follow-up', [received(messageOf(FollowUpRecorded, visit))]);
+    };
+  const unreached = (secondInARow: boolean) => visited(3, { adverse: true, notReached: true, secondInARow });
   const aborted: Step = (file) => intake.act('olga.officer', file, 'departure-aborted', REASONS, {});
   const takenBack: Step = (file, actId) =>
     intake.act('selim.senior', file, 'retraction', { actId, reason: 'wrong-case', explanation: REASONS.reasons }, {});
@@ -617,6 +625,9 @@ describe('danger that a partner reports', () => {
     ['is not met', [missed('not-met')], [false, true]],
     ['goes missing there', [met, missing], [false, true]],
     ['is said never to have left, and is missing', [aborted, missing], [false, true]],
+    ['is not reached once', [met, unreached(false)], [false, false]],
+    ['is not reached twice, and said to want no visits', [met, unreached(true), visited(4, { stopped: true })], [false, true]],
+    ['is found, and word of two missed visits comes late', [met, visited(4, {}), unreached(true)], [false, false]],
     ['dies there', [met, dead], [false, true]],
     ['is met, and word of the silence before comes late', [met, missed('no-answer')], [false, false]],
   ])('or the record shows: who went ahead %s', async (_, steps, [own, family]) => {

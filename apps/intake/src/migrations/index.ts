@@ -262,6 +262,7 @@ import { EnteredAgainByName1781200200000 } from './1781200200000-entered-again-b
 import { NoOfAFormerEntry1781200200100 } from './1781200200100-no-of-a-former-entry.js';
 import { HandedDeparture1781200200200 } from './1781200200200-handed-departure.js';
 import { FindingsGoToo1781200100000 } from './1781200100000-findings-go-too.js';
+import { HaltForWhoVanished1781200100100 } from './1781200100100-halt-for-who-vanished.js';
 
 /** Intake's schema, oldest first. */
 
@@ -527,6 +528,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   NoOfAFormerEntry1781200200100,
   HandedDeparture1781200200200,
   FindingsGoToo1781200100000,
+  HaltForWhoVanished1781200100100,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

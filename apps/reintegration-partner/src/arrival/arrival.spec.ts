@@ -1022,6 +1022,10 @@ describe('follow-ups', () => {
     const taken = { contact: 'not-reached', safety: 'unknown', retrafficking: 'suspected' };
     for (const caseRef of [seen, unseen]) await report((await followUps(caseRef))[1]?.id ?? '', taken);
     expect([(await twoMissed(seen)).length, (await twoMissed(unseen)).length]).toEqual([0, 1]);
+    expect([seen, unseen].map((each) => service.left<FollowUpRecorded>(FollowUpRecorded, about(each)).at(-1)?.secondInARow)).toEqual([
+      false,
+      true,
+    ]);
     service.clock.set('2027-07-04T14:00:00.000Z');
     await service.due();
     expect(await twoMissed(seen)).toHaveLength(1);

@@ -122,7 +122,9 @@ export class FollowUpService {
       if (stopped) await this.plans.decline(tx, [caseRef]);
       const last = (await remaining(tx, caseRef)) === 0;
       // A partner does not see the visits of the one before it.
-      const messages = await asSystem(tx, () => this.saidBy(tx, planned, followUp, { adverse, notReached, stopped, reachedAt }, at));
+      const secondInARow = notReached && (await asSystem(tx, () => missedBefore(tx, followUp.followUpId)));
+      const found = { adverse, notReached, secondInARow, stopped, reachedAt };
+      const messages = await asSystem(tx, () => this.saidBy(tx, planned, followUp, found, at));
       const { month } = followUp;
       messages.push(
         messageOf(FollowUpRecorded, {
@@ -135,7 +137,7 @@ export class FollowUpService {
           adverse,
           notReached,
           // Of whoever was reached, `adverse` says it all.
-          ...(notReached ? { signsOfDanger: tellsOfDanger(dto) } : {}),
+          ...(notReached ? { signsOfDanger: tellsOfDanger(dto), secondInARow } : {}),
           harm: tellsOfHarm(dto),
           ...(tellsOfDanger(dto) && { safety: dto.safety, retrafficking: dto.retrafficking }),
           ...(dto.action !== undefined && { action: dto.action }),
@@ -194,7 +196,7 @@ export class FollowUpService {
     tx: Tx,
     planned: FollowUpRow,
     followUp: FollowUpRow,
-    found: Record<'adverse' | 'notReached' | 'stopped', boolean> & { readonly reachedAt: Date },
+    found: Record<'adverse' | 'notReached' | 'secondInARow' | 'stopped', boolean> & { readonly reachedAt: Date },
     at: Date,
   ): Promise<object[]> {
     const { caseRef, followUpId } = followUp;
@@ -210,7 +212,7 @@ export class FollowUpService {
       const isLastWord = !(await isLaterOneListed(tx, planned, at));
       const silent = [followUpId, ...(await missedOnes(tx, caseRef, isLastWord ? null : dueBy, found.reachedAt))];
       messages.push(...silent.map((each) => attentionCleared(missedKey(each), at)));
-    } else if (await missedBefore(tx, followUpId)) messages.push(twoMissedAlarm(followUp, at));
+    } else if (found.secondInARow) messages.push(twoMissedAlarm(followUp, at));
     return messages;
   }
 
