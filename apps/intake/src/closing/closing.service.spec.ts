@@ -149,6 +149,10 @@ test('T-14: untraceable takes ninety days and four attempts in two ways after th
   expect((await close(file, 'untraceable', { attempts: attempts.slice(1) })).body.refusals).toEqual(['T-14-attempts', 'T-14-ways']);
   expect((await close(file, 'untraceable', { attempts })).body).toMatchObject({ state: 'closed' });
   expect((await intake.get('sara.senior', `/api/returns/${sister.caseRef}`)).body.halts).toEqual(['not-safe']);
+  const { reasons, audience } = await intake.alert('AL-19', file);
+  expect(reasons).toContain('untraceable');
+  expect(audience).toContainEqual({ role: 'monitor' });
+  expect(audience).toContainEqual(expect.objectContaining({ role: 'partner-coordinator' }));
 });
 
 test('T-14: to be met is a sign of her, also where nobody took her over', async () => {
