@@ -38,6 +38,8 @@ export class ArrivalConfirmed extends AboutArrival {
   static readonly version: number = 1;
   @IsIn(['safe', 'concern']) condition!: 'safe' | 'concern';
   @IsBoolean() handoverAccepted!: boolean;
+  /** Of several on the return, not all came. */
+  @IsOptional() @IsBoolean() somebodyMissing?: boolean;
 }
 
 /** No arrival goes on record: not met, T-10 passed without a word, met and not taken over, or met although the journey was called off. */
@@ -51,6 +53,8 @@ export class ArrivalMissed extends AboutArrival {
     | 'met-unawaited';
   /** The partner did not take her over, and something worries it. */
   @IsOptional() @IsIn(['concern']) condition?: 'concern';
+  /** Of several on the return, not all came. */
+  @IsOptional() @IsBoolean() somebodyMissing?: boolean;
 }
 
 export class FollowUpRecorded extends AboutArrival {
@@ -94,6 +98,8 @@ export class ConcernRaised extends AboutArrival {
   /** Whose word it is: whom to ask what happened. */
   @IsString() @Length(1, 64) organisation!: string;
   @IsIn(DANGERS) safety!: (typeof DANGERS)[number];
+  /** Of several on the return, not all came. */
+  @IsOptional() @IsBoolean() somebodyMissing?: boolean;
   @IsOptional() @IsIn(TRAFFICKING_SIGNS) retrafficking?: (typeof TRAFFICKING_SIGNS)[number];
   /** What the partner says has to happen next. */
   @IsOptional() @IsIn(FOLLOW_UP_ACTIONS) action?: (typeof FOLLOW_UP_ACTIONS)[number];

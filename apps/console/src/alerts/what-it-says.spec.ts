@@ -9,6 +9,7 @@ test.each([
   ['AL-19', ['not-safe', 'harmed'], 'not-safe'],
   ['AL-19', ['arrival-concern'], 'arrival-concern'],
   ['AL-19', ['adverse-follow-up'], 'adverse-follow-up'],
+  ['AL-19', ['arrival-concern', 'somebody-missing'], 'somebody-missing'],
   ['AL-19', ['two-missed', 'T-12'], 'two-missed'],
   ['AL-19', [], 'AL-19'],
   ['AL-23', ['intake', 'audit-log'], 'audit-log'],

@@ -7,6 +7,7 @@ test.each([
   ['arrival-missed', { cause: 'not-met', condition: 'concern' }, 'concern'],
   ['arrival-missed', { cause: 'met-unawaited' }, 'met-unawaited'],
   ['arrival-missed', { cause: 'no-answer' }, 'no-answer'],
+  ['arrival-confirmed', { condition: 'concern', somebodyMissing: true }, 'somebody-missing'],
   ['arrival-follow-up', { adverse: false, notReached: false }, undefined],
   ['arrival-follow-up', { adverse: true }, 'adverse'],
   ['arrival-follow-up', { adverse: true, notReached: true }, 'not-reached'],

@@ -11,9 +11,11 @@ import { useIsComplete, useTold } from './on-behalf.js';
 const ANSWERS = [
   { name: 'safe', colour: 'green', condition: 'safe', handoverAccepted: true },
   { name: 'concern', colour: 'orange', condition: 'concern', handoverAccepted: true },
+  { name: 'somebody-missing', colour: 'red', condition: 'concern', handoverAccepted: true },
   { name: 'not-taken-over', colour: 'red', condition: 'safe', handoverAccepted: false },
   { name: 'not-met', colour: 'red', condition: 'not-met', handoverAccepted: false },
 ] as const;
+type Answer = (typeof ANSWERS)[number];
 
 interface Props {
   readonly caseRef: string;
@@ -22,10 +24,11 @@ interface Props {
   readonly timeZone: string | null;
   /** By the authority's word nobody comes, which may be wrong. */
   readonly isCalledOff: boolean;
+  readonly dependants: number;
 }
 
 /** One tap when the person is there, or is not: silence calls others (T-10). */
-export function Arrival({ caseRef, expectedAt, timeZone, isCalledOff }: Props) {
+export function Arrival({ caseRef, expectedAt, timeZone, isCalledOff, dependants }: Props) {
   const { t } = useTranslation('partner');
   const format = useFormat();
   const letters = useLetters();
@@ -37,16 +40,17 @@ export function Arrival({ caseRef, expectedAt, timeZone, isCalledOff }: Props) {
   const [local, setLocal] = useState<string | null>(null);
   // The clock of this device may be what is wrong.
   const isHourAsked = local !== null || kept?.refused !== undefined;
-  const say = async ({ condition, handoverAccepted }: (typeof ANSWERS)[number]): Promise<void> => {
+  const say = async ({ name, condition, handoverAccepted }: Answer): Promise<void> => {
     if (!isComplete()) return;
     // An hour that is half typed or wrong holds up no alarm.
     if (condition === 'safe' && handoverAccepted && hour.current?.reportValidity() === false) return;
     const isTyped = handoverAccepted && local !== null && local !== '' && hour.current?.validity.valid === true;
     const body = { condition, at: isTyped ? whenClocksShow(local, zone) : new Date().toISOString(), handoverAccepted, ...told };
-    await letters.send({ to: 'arrival', id: caseRef, body });
+    await letters.send({ to: 'arrival', id: caseRef, body: { ...body, ...(name === 'somebody-missing' && { somebodyMissing: true }) } });
     // If she is taken over after all, it is at another hour.
     if (!handoverAccepted) setLocal(null);
   };
+  const isOffered: Partial<Record<Answer['name'], boolean>> = { 'somebody-missing': dependants > 0, 'not-met': !isCalledOff };
   const recorded = letters.failure === null && letters.hasArrived('arrival', caseRef) && (
     <Alert color="green" role="status">
       {t('arrival.recorded')}
@@ -58,7 +62,7 @@ export function Arrival({ caseRef, expectedAt, timeZone, isCalledOff }: Props) {
     <Paper withBorder p="md" component="section" aria-labelledby="arrival">
       <Stack gap="xs">
         <Title order={2} size="h4" id="arrival">
-          {t('arrival')}
+          {dependants > 0 ? t('arrival.of-all', { number: format.number(dependants + 1) }) : t('arrival')}
         </Title>
         {expectedAt !== null && <Text size="sm">{t('arrival.expected', { when: format.zoned(expectedAt, timeZone) })}</Text>}
         <Text size="sm">{t(isCalledOff ? 'arrival.called-off' : 'arrival.explained')}</Text>
@@ -86,7 +90,7 @@ export function Arrival({ caseRef, expectedAt, timeZone, isCalledOff }: Props) {
                 {t('arrival.earlier')}
               </Button>
             )}
-            {ANSWERS.filter(({ condition }) => !isCalledOff || condition !== 'not-met').map((answer) => (
+            {ANSWERS.filter(({ name }) => isOffered[name] ?? true).map((answer) => (
               <Button key={answer.name} variant="light" color={answer.colour} loading={letters.isSending} onClick={() => void say(answer)}>
                 {t(`arrival.${answer.name}`)}
               </Button>

@@ -97,6 +97,7 @@ export function Screen() {
                   expectedAt={request.scheduledArrivalAt ?? null}
                   timeZone={request.arrivalHour?.timeZone ?? null}
                   isCalledOff={request.arrivalCalledOff === true}
+                  dependants={request.dependants ?? 0}
                 />
               )}
               {request.caseRef !== undefined && (

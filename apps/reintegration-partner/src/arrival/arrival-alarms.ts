@@ -45,9 +45,11 @@ export function missedNoMore(caseRef: string, at: Date, isStillNotMet = false): 
 }
 
 /** AL-19, of each `report` by itself: whoever took on the first has not heard of the next. */
-export function worryAlarm(arrival: Awaited, report: number, at: Date): object {
+export function worryAlarm(arrival: Awaited, report: number, at: Date, somebodyMissing = false): object {
   const { caseRef, authority, country } = arrival;
-  const about = { caseRef, authority, country, audience: audienceOf(arrival, 'identifier'), reasons: ['arrival-concern'] };
+  // The search along the journey is the officers'.
+  const audience = [...audienceOf(arrival, 'identifier'), ...(somebodyMissing ? [{ role: 'officer', organisation: authority }] : [])];
+  const about = { caseRef, authority, country, audience, reasons: ['arrival-concern', ...(somebodyMissing ? ['somebody-missing'] : [])] };
   return attentionRaised({ ...about, code: 'AL-19', severity: 'critical', dedupeKey: `AL-19:${caseRef}:arrival:${String(report)}` }, at);
 }
 

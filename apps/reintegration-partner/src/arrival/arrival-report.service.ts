@@ -32,7 +32,8 @@ export class ArrivalReportService {
    * What the leading partner saw at arrival. 404 when the caller does not lead; `arrival-too-early`, `arrival-called-off`,
    * `arrival-confirmed` 409.
    */
-  record(caller: Caller, caseRef: string, said: ArrivalDto): Promise<ArrivalView> {
+  record(caller: Caller, caseRef: string, sent: ArrivalDto): Promise<ArrivalView> {
+    const said = withWorry(sent);
     return this.transactions.answer(caller, async (tx) => {
       const now = this.clock.now();
       const arrival = await lockArrival(tx, caseRef.toLowerCase());
@@ -62,7 +63,7 @@ export class ArrivalReportService {
     const { condition, handoverAccepted, told } = dto;
     const isLeftAlone = condition === 'safe' && handoverAccepted === false;
     if (condition !== 'concern' && !isLeftAlone) throw refusal;
-    await this.concerns.raiseWithin(tx, caller, caseRef, { safety: 'unknown', ...(told !== undefined && { told }) });
+    await this.concerns.raiseWithin(tx, caller, caseRef, { safety: 'unknown', ...(told !== undefined && { told }) }, missingIn(dto));
     return { caseRef: caseRef.toLowerCase(), state: 'concern-raised', condition, at: this.clock.now().toISOString(), followUps: [] };
   }
 
@@ -81,11 +82,12 @@ export class ArrivalReportService {
     const planned = await asSystem(tx, () => this.followUps.plan(tx, { ...arrival, arrivedAt: new Date(dto.at) }));
     const version = await this.followUps.countEvent(tx, caseRef, { isDanger: dto.condition === 'concern' });
     const condition = dto.condition === 'concern' ? 'concern' : 'safe';
+    const found = { condition, handoverAccepted: true, ...missingIn(dto) } as const;
     const messages: object[] = [
-      messageOf(ArrivalConfirmed, { caseRef, version, partnerId, at: new Date(dto.at).toISOString(), condition, handoverAccepted: true }),
+      messageOf(ArrivalConfirmed, { caseRef, version, partnerId, at: new Date(dto.at).toISOString(), ...found }),
       ...(arrival.warned > 0 || arrival.state === 'not-met' ? missedNoMore(caseRef, now) : []),
     ];
-    if (condition === 'concern') messages.push(worryAlarm(arrival, version, now));
+    if (condition === 'concern') messages.push(worryAlarm(arrival, version, now, dto.somebodyMissing));
     await this.outbox.add(tx, messages);
     await this.audit(tx, caller, caseRef, dto, now);
     return {
@@ -139,18 +141,13 @@ export class ArrivalReportService {
   }
 
   /** Counts a report that confirms no arrival; answers its message for the file, and the alarm for a worry in it. */
-  private async unconfirmed(
-    tx: Tx,
-    arrival: WithPartner,
-    cause: ArrivalMissed['cause'],
-    { condition, at }: ArrivalDto,
-    now: Date,
-  ): Promise<object[]> {
+  private async unconfirmed(tx: Tx, arrival: WithPartner, cause: ArrivalMissed['cause'], dto: ArrivalDto, now: Date): Promise<object[]> {
+    const { condition, at } = dto;
     const { caseRef, partnerId } = arrival;
     const version = await this.followUps.countEvent(tx, caseRef, { isDanger: condition === 'concern' || cause === 'met-unawaited' });
     const report = { caseRef, version, partnerId, at: new Date(at).toISOString(), cause };
     return condition === 'concern'
-      ? [messageOf(ArrivalMissed, { ...report, condition }), worryAlarm(arrival, version, now)]
+      ? [messageOf(ArrivalMissed, { ...report, condition, ...missingIn(dto) }), worryAlarm(arrival, version, now, dto.somebodyMissing)]
       : [messageOf(ArrivalMissed, report)];
   }
 
@@ -160,6 +157,14 @@ export class ArrivalReportService {
 }
 
 type WithPartner = ArrivalRow & { readonly partnerId: string };
+
+/** However well those are who came, an arrival without one of them is not safe. */
+const withWorry = ({ condition, ...rest }: ArrivalDto): ArrivalDto => ({
+  ...rest,
+  condition: condition === 'safe' && rest.somebodyMissing === true ? 'concern' : condition,
+});
+
+const missingIn = ({ somebodyMissing }: ArrivalDto) => (somebodyMissing === true ? { somebodyMissing } : {});
 
 /** Why this cannot be a report about the arrival on record; null: it can. */
 function arrivalRefusal(arrival: ArrivalRow, caller: Caller, dto: ArrivalDto, now: Date): Error | null {

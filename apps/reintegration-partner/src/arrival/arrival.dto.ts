@@ -21,6 +21,8 @@ export class ArrivalDto {
   at!: string;
   /** The partner took over the case; yes unless said otherwise. Where it did not, nobody looks after the person: as `not-met`. */
   @ApiPropertyOptional({ default: true }) @IsOptional() @IsBoolean() handoverAccepted?: boolean;
+  /** Of several on the return, not all came. It makes `safe` a `concern`; visits are planned for who is there. */
+  @ApiPropertyOptional({ default: false }) @IsOptional() @IsBoolean() somebodyMissing?: boolean;
   @ApiPropertyOptional({ type: ToldDto }) @IsOptional() @ValidateNested() @Type(() => ToldDto) told?: ToldDto;
 }
 

@@ -430,6 +430,22 @@ test('after silence that somebody took on, “she did not come” is an alert of
   expect(service.left(AttentionRaised, about(refused)).at(-1)).toMatchObject({ severity: 'critical', reasons: ['handover-refused'] });
 });
 
+test.each([
+  ['confirmed', [], {}, ArrivalConfirmed, 4],
+  ['not-met', [], { handoverAccepted: false }, ArrivalMissed, 0],
+  ['concern-raised', [{ condition: 'safe', at: LANDS }], {}, ConcernRaised, 4],
+])('that one of a family is missing is said to officers too: %s', async (state, before, more, message, visits) => {
+  const caseRef = await onTheWay();
+  service.clock.set(LANDS);
+  for (const body of before) await arrive(caseRef, body);
+  expect((await arrive(caseRef, { condition: 'safe', somebodyMissing: true, at: LANDS, ...more })).body.state).toBe(state);
+  const { reasons, audience } = await alarm(caseRef, 'AL-19', 'critical');
+  expect(reasons).toContain('somebody-missing');
+  expect(audience).toContainEqual({ role: 'officer', organisation: 'authority-north' });
+  expect(await service.expectLeft<{ caseRef: string }>(message, about(caseRef))).toMatchObject({ somebodyMissing: true });
+  expect(await followUps(caseRef)).toHaveLength(visits);
+});
+
 test('trouble at the arrival is told also where nobody took the person over, and each time as news', async () => {
   const caseRef = await onTheWay();
   service.clock.set('2027-03-23T16:00:00.000Z');

@@ -40,7 +40,7 @@ export class ConcernService {
     caller: Caller,
     caseRef: string,
     { safety, retrafficking = 'unknown', told, partnerId }: ConcernDto,
-    besides: Pick<ConcernRaised, 'action'> = {},
+    besides: Pick<ConcernRaised, 'action' | 'somebodyMissing'> = {},
   ): Promise<ConcernView & Pick<Reporter, 'partnerId'>> {
     const at = this.clock.now();
     const left = await asSystem(tx, () => followedCase(tx, caseRef.toLowerCase()));
@@ -70,7 +70,7 @@ export class ConcernService {
           country: isCountryKnown ? followed.country : null,
           audience: [...partner, { role: 'monitor' }, { role: 'identifier' }, { role: 'officer', organisation: followed.authority }],
           // Which danger is for whoever may open the case.
-          reasons: ['not-safe'],
+          reasons: ['not-safe', ...(besides.somebodyMissing === true ? ['somebody-missing'] : [])],
         },
         at,
       ),
