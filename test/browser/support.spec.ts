@@ -639,6 +639,27 @@ describe('what decides who helps at the destination, in the console', () => {
     expect(await rows('SELECT arrived_at AS at FROM arrival')).toEqual([{ at: met }]);
   });
 
+  test('the arrival of several asks for all of them, and that of a child for its guardian', async () => {
+    const { mesh } = consoles;
+    const caseRef = await left(mesh);
+    const { id } = await requestFor(mesh, caseRef);
+    const page = await consoles.at('casper.caseworker', '/requests', { width: 360 });
+    await page.route(`**/api/support-requests/${id}`, async (route) => {
+      const { body } = await mesh.get('casper.caseworker', `/api/support-requests/${id}`);
+      await route.fulfill({ json: { ...body, dependants: 2, toGuardian: true } });
+    });
+    await show(page, `/requests/${id}`);
+    const arrival = page.getByRole('region', { name: 'People expected: 3' });
+    await arrival.getByRole('button', { name: 'safe with the confirmed guardian' }).waitFor();
+    for (const [name, reason] of [
+      ['not handed to the confirmed guardian', 'handover-refused'],
+      ['somebody is missing', 'somebody-missing'],
+    ] as const) {
+      await arrival.getByRole('button', { name }).click();
+      await until(async () => (await mesh.get('mona.monitor', `/api/alerts?caseRef=${caseRef}`)).text.includes(reason));
+    }
+  });
+
   test('a worrying arrival is said as that in alert and history, and a partner is told when no promise stands', async () => {
     const { mesh } = consoles;
     const caseRef = await left(mesh);

@@ -102,6 +102,7 @@ export const PARTNER_SEES = {
     'arrivalCalledOff',
     'arrivalHour',
     'dependants',
+    'toGuardian',
     'treatmentNeeds',
   ],
 } as const satisfies Record<string, readonly string[]>;

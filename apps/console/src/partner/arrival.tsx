@@ -12,6 +12,7 @@ const ANSWERS = [
   { name: 'safe', colour: 'green', condition: 'safe', handoverAccepted: true },
   { name: 'concern', colour: 'orange', condition: 'concern', handoverAccepted: true },
   { name: 'somebody-missing', colour: 'red', condition: 'concern', handoverAccepted: true },
+  { name: 'no-guardian', colour: 'red', condition: 'safe', handoverAccepted: false },
   { name: 'not-taken-over', colour: 'red', condition: 'safe', handoverAccepted: false },
   { name: 'not-met', colour: 'red', condition: 'not-met', handoverAccepted: false },
 ] as const;
@@ -25,10 +26,12 @@ interface Props {
   /** By the authority's word nobody comes, which may be wrong. */
   readonly isCalledOff: boolean;
   readonly dependants: number;
+  /** A child is received only once its guardian has it. */
+  readonly isToGuardian: boolean;
 }
 
 /** One tap when the person is there, or is not: silence calls others (T-10). */
-export function Arrival({ caseRef, expectedAt, timeZone, isCalledOff, dependants }: Props) {
+export function Arrival({ caseRef, expectedAt, timeZone, isCalledOff, dependants, isToGuardian }: Props) {
   const { t } = useTranslation('partner');
   const format = useFormat();
   const letters = useLetters();
@@ -50,7 +53,11 @@ export function Arrival({ caseRef, expectedAt, timeZone, isCalledOff, dependants
     // If she is taken over after all, it is at another hour.
     if (!handoverAccepted) setLocal(null);
   };
-  const isOffered: Partial<Record<Answer['name'], boolean>> = { 'somebody-missing': dependants > 0, 'not-met': !isCalledOff };
+  const isOffered: Partial<Record<Answer['name'], boolean>> = {
+    'somebody-missing': dependants > 0,
+    'no-guardian': isToGuardian,
+    'not-met': !isCalledOff,
+  };
   const recorded = letters.failure === null && letters.hasArrived('arrival', caseRef) && (
     <Alert color="green" role="status">
       {t('arrival.recorded')}
@@ -92,7 +99,7 @@ export function Arrival({ caseRef, expectedAt, timeZone, isCalledOff, dependants
             )}
             {ANSWERS.filter(({ name }) => isOffered[name] ?? true).map((answer) => (
               <Button key={answer.name} variant="light" color={answer.colour} loading={letters.isSending} onClick={() => void say(answer)}>
-                {t(`arrival.${answer.name}`)}
+                {t(isToGuardian && answer.name === 'safe' ? 'arrival.with-guardian' : `arrival.${answer.name}`)}
               </Button>
             ))}
           </Stack>

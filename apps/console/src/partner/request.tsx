@@ -98,6 +98,7 @@ export function Screen() {
                   timeZone={request.arrivalHour?.timeZone ?? null}
                   isCalledOff={request.arrivalCalledOff === true}
                   dependants={request.dependants ?? 0}
+                  isToGuardian={request.toGuardian === true}
                 />
               )}
               {request.caseRef !== undefined && (

@@ -446,6 +446,13 @@ test.each([
   expect(await followUps(caseRef)).toHaveLength(visits);
 });
 
+test('whoever meets a child is told that it goes to a guardian', async () => {
+  await service.partner('ngo-harbour', { services: [...EIGHT, 'SV-13'] });
+  const [adult, child] = [await onTheWay(), await onTheWay({ child: true }, { addedServices: ['SV-13'] })];
+  const items = (await service.call(CASEWORKER, 'get', '/api/support-requests')).body.items as PartnerView[];
+  expect([adult, child].map((each) => items.find(({ caseRef }) => caseRef === each)?.toGuardian)).toEqual([false, true]);
+});
+
 test('trouble at the arrival is told also where nobody took the person over, and each time as news', async () => {
   const caseRef = await onTheWay();
   service.clock.set('2027-03-23T16:00:00.000Z');

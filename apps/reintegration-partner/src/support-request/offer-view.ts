@@ -112,6 +112,7 @@ export interface PartnerView {
   readonly arrivalCalledOff?: boolean;
   readonly arrivalHour?: ArrivalHour | null;
   readonly dependants?: number;
+  readonly toGuardian?: boolean;
   readonly treatmentNeeds?: readonly ServiceCode[];
 }
 
@@ -163,6 +164,7 @@ export function partnerView(request: OfferedRequest, label: (code: ServiceCode) 
     arrivalCalledOff: request.arrivalCalledOff,
     arrivalHour: request.arrivalHour,
     dependants: need.heads.persons - 1,
+    toGuardian: request.scheduledArrivalAt !== null && need.services.some(({ code }) => code === 'SV-13'),
     treatmentNeeds: need.services.map((service) => service.code).filter((code) => label(code).treatment),
   };
 }

@@ -123,6 +123,8 @@ export class OfferedRequestDto {
   /** A changed hour of arrival, or under a yes on conditions the first, and whether this partner, which leads, has said that it will be there. */
   @ApiPropertyOptional({ nullable: true, type: ArrivalHourView }) arrivalHour?: ArrivalHourView | null;
   @ApiPropertyOptional() dependants?: number;
+  /** This partner awaits a child that needs a guardian (SV-13): until that guardian has it, report `handoverAccepted: false`. */
+  @ApiPropertyOptional() toGuardian?: boolean;
   @ApiPropertyOptional({ enum: SERVICE_CODES, isArray: true }) treatmentNeeds?: ServiceCode[];
 }
 
