@@ -14000,6 +14000,8 @@ export interface components {
             at: string;
             /** @default true */
             handoverAccepted?: boolean;
+            /** @default false */
+            somebodyMissing?: boolean;
             told?: components["schemas"]["ToldDto"];
         };
         ArrivalHourView: {
@@ -16038,6 +16040,7 @@ export interface components {
             arrivalCalledOff?: boolean;
             arrivalHour?: components["schemas"]["ArrivalHourView"] | null;
             dependants?: number;
+            toGuardian?: boolean;
             treatmentNeeds?: ("SV-01" | "SV-02" | "SV-03" | "SV-04" | "SV-05" | "SV-06" | "SV-07" | "SV-08" | "SV-09" | "SV-10" | "SV-11" | "SV-12" | "SV-13" | "SV-14" | "SV-15" | "SV-16" | "SV-17" | "SV-18" | "SV-19" | "SV-20" | "SV-21" | "SV-22" | "SV-23" | "SV-24" | "SV-25" | "SV-26")[];
         };
         OnBehalfDto: {
