@@ -39,9 +39,13 @@ async function watch({ amqpUrl, exchange, keys, read }, seen) {
   const channel = await connection.createChannel();
   const { queue } = await channel.assertQueue('', { exclusive: true, durable: false, autoDelete: true });
   for (const key of keys) await channel.bindQueue(queue, exchange, key);
+  // Its inbox: what waits too long for its confirm is sent again.
+  const heard = new Set();
   await channel.consume(
     queue,
     (message) => {
+      if (heard.has(message.properties.messageId)) return;
+      heard.add(message.properties.messageId);
       const announced = read(message);
       if (announced !== undefined) seen(announced, performance.now());
     },

@@ -14,7 +14,7 @@ import { newPassword, startPostgres } from '../../deploy/local/postgres.mjs';
 import { createVhost, startBroker } from '../../deploy/local/rabbitmq.mjs';
 import { demoToken } from '../../deploy/local/running-mesh.mjs';
 import { completeFile } from './complete-file.mjs';
-import { cpuSeconds } from './cpu.mjs';
+import { cpuSeconds, perCase } from './cpu.mjs';
 import { call, drive } from './load.mjs';
 import { startMesh } from './mesh.mjs';
 
@@ -65,6 +65,13 @@ async function act(system, user, method, path, body, more = {}) {
   return JSON.parse(text);
 }
 
+async function measured(what, roots, work) {
+  const [began, before] = [performance.now(), cpuSeconds(roots)];
+  await work();
+  console.log(`${what} in ${((performance.now() - began) / 1000).toFixed(1)} s`);
+  console.log(`  CPU, ms a case: ${JSON.stringify(perCase(before, cpuSeconds(roots), count))}`);
+}
+
 const CAUSES = {
   async crisis(system) {
     const event = { country: 'AL', flag: 'crisisEvent', value: 'yes', source: 'generated for a load run' };
@@ -103,10 +110,11 @@ try {
       if (answer.caseRef !== undefined) caseRefs.push(answer.caseRef);
       return answer;
     };
-    await drive({ system: { ...system, register }, count, atOnce: 32 });
-    await approveAll(system, caseRefs, `Bearer ${await demoToken(system.issuer, 'olga.officer')}`);
-    const { seen, close } = await watchSuspensions(amqpUrl);
     const roots = { ...system.pids, database: database.process.pid, broker: broker.process.pid };
+    await measured('Registered and confirmed', roots, () => drive({ system: { ...system, register }, count, atOnce: 32 }));
+    const officer = `Bearer ${await demoToken(system.issuer, 'olga.officer')}`;
+    await measured('Approved', roots, () => approveAll(system, caseRefs, officer));
+    const { seen, close } = await watchSuspensions(amqpUrl);
     const before = cpuSeconds(roots);
     const began = performance.now();
     await CAUSES[process.env.SUSPENSIONS_BY ?? 'crisis'](system);
