@@ -7,6 +7,7 @@ import {
   FollowUpOverdue,
   FollowUpRecorded,
   messageOf,
+  ReturnApproved,
   ReturnClosed,
   ReturnDeparted,
   ReturnRefused,
@@ -18,13 +19,11 @@ import {
   SupportLapsed,
   SupportStandingQuestion,
 } from '@safeguard/contracts';
-import { SYSTEM, Transactions } from '@safeguard/persistence';
 import { newId } from '@safeguard/platform';
 import { until } from '@safeguard/testing';
 import { whileBroken } from '../../test/broken-case.js';
 import { COORDINATOR, EIGHT, facts, OPERATOR, OTHER, PartnerHarness } from '../../test/harness.js';
 import { StandingService } from '../confirmation/standing.service.js';
-import { ReturnEventService } from '../return-event/return-event.service.js';
 import type { PartnerView } from '../support-request/offer-view.js';
 import { RestoreService } from './restore.service.js';
 
@@ -132,15 +131,43 @@ test('after a restore, and not after a mere start, a report has a version that n
   expect(restored).toBeGreaterThan(1_000_000);
 });
 
-test('a suspension calls off nobody who is on the way, nor hides the word that she is back which it has overtaken', async () => {
+const phaseOf = async (caseRef: string) =>
+  (await service.rows<{ phase: string }>('SELECT phase FROM support_case WHERE case_ref = $1', [caseRef]))[0]?.phase;
+const EVENTS = {
+  departed: (caseRef: string, version: number) => departed(caseRef, { version }),
+  withdrawn: (caseRef: string, version: number) => messageOf(ReturnClosed, said(caseRef, version)),
+  refused: (caseRef: string, version: number) => messageOf(ReturnRefused, said(caseRef, version)),
+  open: (caseRef: string, version: number) => messageOf(ReturnReopened, said(caseRef, version)),
+  suspended: (caseRef: string, version: number) => messageOf(ReturnSuspended, { ...said(caseRef, version), causes: ['G-08'] }),
+  approved: (caseRef: string, version: number) =>
+    messageOf(ReturnApproved, { ...said(caseRef, version), outcomeDigest: 'a'.repeat(64), level: 'standard' as const }),
+};
+
+test('an intake that has forgotten her departure, and approves again, does not end the wait for her', async () => {
   const caseRef = await onTheWay();
-  const phase = async () =>
-    (await service.rows<{ phase: string }>('SELECT phase FROM support_case WHERE case_ref = $1', [caseRef]))[0]?.phase;
-  const suspended = messageOf(ReturnSuspended, { ...said(caseRef, 9), causes: ['G-08'] });
-  await service.app.get(Transactions).run(SYSTEM, (tx) => service.app.get(ReturnEventService).follow(tx, [suspended], 'suspended'));
-  expect(await phase()).toBe('departed');
-  await service.send(messageOf(ReturnReopened, said(caseRef, 8)));
-  await until(async () => (await phase()) === 'open');
+  await service.send(EVENTS.approved(caseRef, 30_000_000));
+  await service.settled();
+  expect(await phaseOf(caseRef)).toBe('departed');
+  service.clock.set('2027-03-24T09:00:00.000Z');
+  await service.due();
+  await alarm(caseRef, 'AL-17');
+});
+
+test.each([
+  [['departed', 'suspended', 'approved'], 'departed'],
+  [['withdrawn', 'suspended', 'approved'], 'withdrawn'],
+  [['refused', 'suspended', 'approved'], 'refused'],
+  [['departed', 'open', 'approved'], 'approved'],
+  [['withdrawn', 'open', 'suspended'], 'suspended'],
+  [['approved', 'departed', 'open'], 'open'],
+  [['open', 'approved', 'suspended'], 'suspended'],
+] as const)('events %j leave a return %s, in every order', async (events, phase) => {
+  const orders = ['012', '021', '102', '120', '201', '210'].map((order) => ({ order, caseRef: newId() }));
+  for (const step of events.keys()) {
+    for (const { order, caseRef } of orders) await service.send(EVENTS[events[Number(order[step])]!](caseRef, 7 + Number(order[step])));
+    await service.settled();
+  }
+  for (const { order, caseRef } of orders) expect([order, await phaseOf(caseRef)]).toEqual([order, phase]);
 });
 
 test('the leading partner confirms the arrival, and the follow-ups of T-11 are planned', async () => {

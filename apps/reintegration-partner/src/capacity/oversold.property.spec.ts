@@ -11,7 +11,6 @@ import { ConfirmationService } from '../confirmation/confirmation.service.js';
 import { StandingService } from '../confirmation/standing.service.js';
 import { ReturnEventService } from '../return-event/return-event.service.js';
 import { IntakeFactsService } from '../support-request/intake-facts.service.js';
-import type { CasePhase } from '../support-request/support-case.js';
 import { CapacityService } from './capacity.service.js';
 
 /** Thousands of histories with TEST_FULL=1, or as many as TEST_HISTORIES says; fewer of the same kind otherwise. */
@@ -264,11 +263,13 @@ class World {
 
   private follow(
     { caseRef, revision, authority }: Pick<ReturnSubmitted, 'caseRef' | 'revision' | 'authority'>,
-    phase: CasePhase,
+    phase: 'approved' | 'refused' | 'withdrawn',
   ): Promise<void> {
     const version = (this.versions.get(caseRef) ?? 0) + 1;
     this.versions.set(caseRef, version);
-    return this.asSystem((tx) => service.app.get(ReturnEventService).follow(tx, [{ caseRef, revision, version, authority }], phase));
+    const events = service.app.get(ReturnEventService);
+    const said = [{ caseRef, revision, version, authority }];
+    return this.asSystem((tx) => (phase === 'approved' ? events.followApproval(tx, said, phase) : events.follow(tx, said, phase)));
   }
 
   private asSystem(work: (tx: Tx) => Promise<void>): Promise<void> {

@@ -1654,6 +1654,7 @@ describe('the hour of arrival (3.3)', () => {
           );
           await until(async () => (await service.rows(`SELECT FROM support_case WHERE phase = 'approved'`)).length === 1);
         },
+        back: () => service.send(messageOf(ReturnReopened, event(message, 6))),
         departed: async (outside = false) => {
           await service.send(
             messageOf(ReturnDeparted, {
@@ -1829,13 +1830,14 @@ describe('the hour of arrival (3.3)', () => {
       ['is asked anew', `${TODAY}T11:00:00.000Z`, 2],
       ['is not asked anew once it is past', NIGHT, 1],
     ])('%s when somebody who left outside clearance is back', async (_, now, expected) => {
-      const { requestId, planned, departed, approved, say, questions } = await given();
+      const { requestId, planned, departed, back, approved, say, questions } = await given();
       await service.confirm(COORDINATOR, requestId, BY_DAY);
       await planned();
       await say('refused');
       await departed(true);
       service.clock.set(now);
-      await approved(6);
+      await back();
+      await approved(7);
       await service.settled();
       expect(questions()).toBe(expected);
     });

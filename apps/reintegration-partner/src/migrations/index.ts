@@ -67,6 +67,7 @@ import { MissedStayListed1780900002000 } from './1780900002000-missed-stay-liste
 import { HandoverRefusedAt1780900002001 } from './1780900002001-handover-refused-at.js';
 import { ArrivalsOfPartner1781000700100 } from './1781000700100-arrivals-of-partner.js';
 import { KnowARestore1781100000200 } from './1781100000200-know-a-restore.js';
+import { ApprovalsApart1781200300000 } from './1781200300000-approvals-apart.js';
 
 export const MIGRATIONS: MigrationClass[] = [
   PartnerDirectory1764000000001,
@@ -143,4 +144,5 @@ export const MIGRATIONS: MigrationClass[] = [
   ownVoiceMigration('reintegration-partner'),
   ArrivalsOfPartner1781000700100,
   KnowARestore1781100000200,
+  ApprovalsApart1781200300000,
 ];

@@ -22,12 +22,12 @@ export class ReturnEventConsumer {
 
   @EventPattern<string>(ReturnApproved.type)
   async onApproved(@Payload() batch: Received<ReturnApproved>[]): Promise<void> {
-    await this.inbox.batch(batch, (tx, fresh) => this.events.follow(tx, fresh, 'approved'));
+    await this.inbox.batch(batch, (tx, fresh) => this.events.followApproval(tx, fresh, 'approved'));
   }
 
   @EventPattern<string>(ReturnSuspended.type)
   async onSuspended(@Payload() batch: Received<ReturnSuspended>[]): Promise<void> {
-    await this.inbox.batch(batch, (tx, fresh) => this.events.follow(tx, fresh, 'suspended'));
+    await this.inbox.batch(batch, (tx, fresh) => this.events.followApproval(tx, fresh, 'suspended'));
   }
 
   @EventPattern<string>(ReturnRefused.type)

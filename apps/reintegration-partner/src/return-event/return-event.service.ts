@@ -35,12 +35,13 @@ export class ReturnEventService {
     private readonly clock: Clock,
   ) {}
 
-  async follow(tx: Tx, events: readonly ReturnEvent[], phase: CasePhase): Promise<void> {
+  followApproval(tx: Tx, events: readonly ReturnEvent[], phase: 'approved' | 'suspended'): Promise<void> {
+    return this.cases.recordApprovals(tx, inPhase(newestOfEachCase(events), phase));
+  }
+
+  async follow(tx: Tx, events: readonly ReturnEvent[], phase: 'open' | 'refused' | 'withdrawn'): Promise<void> {
     const newest = newestOfEachCase(events);
-    const changed = await this.cases.recordPhases(
-      tx,
-      newest.map(({ caseRef, authority, revision, version }) => ({ caseRef: caseRef.toLowerCase(), authority, revision, version, phase })),
-    );
+    const changed = await this.cases.recordPhases(tx, inPhase(newest, phase));
     const of = (holds: (now: CasePhase, before: CasePhase) => boolean): string[] =>
       [...changed].filter(([, { phase: now, before }]) => holds(now, before)).map(([caseRef]) => caseRef);
     // Who is let go, who was and is needed after all, and who has promised what held only for somebody on the way.
@@ -72,16 +73,7 @@ export class ReturnEventService {
 
   async depart(tx: Tx, departures: readonly ReturnDeparted[]): Promise<void> {
     const newest = newestOfEachCase(departures);
-    const changed = await this.cases.recordPhases(
-      tx,
-      newest.map(({ caseRef, authority, revision, version }) => ({
-        caseRef: caseRef.toLowerCase(),
-        authority,
-        revision,
-        version,
-        phase: 'departed' as const,
-      })),
-    );
+    const changed = await this.cases.recordPhases(tx, inPhase(newest, 'departed'));
     const current = newest.filter((departure) => changed.has(departure.caseRef.toLowerCase()));
     const caseRefs = [...changed.keys()];
     const asked = await this.cases.lock(tx, caseRefs);
@@ -99,6 +91,9 @@ export class ReturnEventService {
     await this.doubts.ask(tx, unready, this.clock.now(), offersOfLeads(cases));
   }
 }
+
+const inPhase = (events: readonly ReturnEvent[], phase: CasePhase) =>
+  events.map(({ caseRef, authority, revision, version }) => ({ caseRef: caseRef.toLowerCase(), authority, revision, version, phase }));
 
 const offersOfLeads = (cases: ReadonlyMap<string, SupportCase>): string[] =>
   [...cases.values()].flatMap(({ confirmations, offers }) => {

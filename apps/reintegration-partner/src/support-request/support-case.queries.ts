@@ -17,7 +17,7 @@ export interface CaseUpserted {
   /** Of the directory, to save asking for it apart. */
   readonly directoryVersion: string;
   readonly requestVersion: number;
-  /** That the newest event of the return named. */
+  /** That the newest departure, end or reopening of the return named. */
   readonly eventRevision: number;
   readonly phase: CasePhase;
   readonly supportLost: boolean;
@@ -83,16 +83,34 @@ export async function recordPhases(tx: Tx, events: readonly PhaseEvent[]): Promi
         OR (r.phase = 'withdrawn' AND r."caseRef" = ANY ($2::uuid[]))
      ORDER BY r."caseRef"
      ON CONFLICT (case_ref) DO UPDATE SET
-       phase = CASE WHEN excluded.phase = 'refused' AND c.revision > excluded.event_revision THEN 'open' ELSE excluded.phase END,
+       phase = CASE WHEN excluded.phase = 'refused' AND c.revision > excluded.event_revision THEN 'open'
+         WHEN excluded.phase = 'open' AND c.approval_version > excluded.event_version THEN c.approval_phase ELSE excluded.phase END,
        event_version = excluded.event_version, event_revision = excluded.event_revision
      WHERE excluded.event_version > c.event_version
-       -- A restored intake suspends those too whose departure it has forgotten. Of whoever is really back, the return is reopened.
-       AND NOT (c.phase = 'departed' AND excluded.phase = 'suspended')
      RETURNING case_ref AS "caseRef", phase`,
     [JSON.stringify(events), before.map(({ caseRef }) => caseRef)],
   );
   const phases = new Map(before.map((row) => [row.caseRef, row.phase]));
   return new Map(changed.map(({ caseRef, phase }) => [caseRef, { phase, before: phases.get(caseRef) ?? 'open' }]));
+}
+
+/**
+ * An approval or its suspension brings nobody back and revives nothing: a restored intake sends them also where it has forgotten a
+ * departure or an end. A return that really goes on is reopened, and the newest of them is kept in case it has overtaken word of that.
+ */
+export async function recordApprovals(tx: Tx, events: readonly PhaseEvent[]): Promise<void> {
+  await tx.query(
+    `INSERT INTO support_case AS c (case_ref, authority, phase, approval_phase, approval_version)
+     SELECT r."caseRef", r.authority, r.phase, r.phase, r.version
+     FROM jsonb_to_recordset($1::jsonb) AS r ("caseRef" uuid, authority text, phase text, version integer)
+     WHERE NOT EXISTS (SELECT FROM erased_case e WHERE e.case_ref = r."caseRef")
+     ORDER BY r."caseRef"
+     ON CONFLICT (case_ref) DO UPDATE SET
+       phase = CASE WHEN c.phase IN ('open', 'approved', 'suspended') THEN excluded.phase ELSE c.phase END,
+       approval_phase = excluded.approval_phase, approval_version = excluded.approval_version
+     WHERE excluded.approval_version > greatest(c.approval_version, c.event_version)`,
+    [JSON.stringify(events)],
+  );
 }
 
 export const NEED = `jsonb_build_object('authority', r.authority, 'country', r.country, 'region', r.region,

@@ -21,7 +21,7 @@ import { planClosed, planRequest } from './plan-request.js';
 import type { CaseOnRecord, FindPartners } from './plan-request.js';
 import { housesElsewhere, isClosed, isLeading } from './support-case.js';
 import type { CasePhase, ConfirmationRow, LetterKind, OfferRow, SupportCase } from './support-case.js';
-import { lockCases, lockCasesOf, noteLeaving, readCases, readNeed, recordPhases } from './support-case.queries.js';
+import { lockCases, lockCasesOf, noteLeaving, readCases, readNeed, recordApprovals, recordPhases } from './support-case.queries.js';
 import type { PhaseEvent } from './support-case.queries.js';
 import { attentionCleared, noteKey, silenceOver } from './support-messages.js';
 
@@ -219,6 +219,10 @@ export class SupportCaseService {
 
   recordPhases(tx: Tx, events: readonly PhaseEvent[]): Promise<Map<string, { phase: CasePhase; before: CasePhase }>> {
     return recordPhases(tx, events);
+  }
+
+  recordApprovals(tx: Tx, events: readonly PhaseEvent[]): Promise<void> {
+    return recordApprovals(tx, events);
   }
 
   noteLeaving(tx: Tx, caseRefs: readonly string[]): Promise<void> {
