@@ -112,7 +112,7 @@ export class RevisionService {
     const { patch, problems, next } = revised(asked, [...revived, ...ofChildren], refAt);
     if (problems.length > 0) throw fieldProblems(problems);
     if (next.after.evidence.length > roomFor(next.added))
-      throw new Problem('too-much-evidence', 409, 'Take back what no longer counts first. In case of danger, stop the return.');
+      throw new Problem('too-much-evidence', 409, 'Take back duplicates and expired papers first. In case of danger, stop the return.');
     const before = endsTracing ? { ...next.before, addedServices: withTracing(opened.file.addedServices, false) } : next.before;
     refuseCorrectionOnTheWay(standing, opened, next);
     refuseLeavingSomebodyOut(caller, opened, next, stated);
