@@ -995,6 +995,9 @@ describe('everybody around an officer, in the console', () => {
       `SELECT DISTINCT language FROM consent WHERE code = 'CN-06' AND language IS NOT NULL`,
     );
     expect(languages).toEqual([{ language: 'vi' }]);
+    await page.route('**/consents', (route) => route.fulfill({ status: 201, json: { wordsLost: true } }));
+    await says('Does not agree').click();
+    await page.getByText(/^The no is recorded, but/).waitFor();
     await page.getByRole('button', { name: 'Show who the person is' }).click();
     await page.getByText('Name: Invented').waitFor();
     expect(await barriers(page)).toEqual([]);

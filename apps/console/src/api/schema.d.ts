@@ -14376,6 +14376,7 @@ export interface components {
             reasons: string[];
             /** Format: uuid */
             consentId: string;
+            wordsLost: boolean;
         };
         ConsentDto: {
             /** Format: date-time */

@@ -150,6 +150,11 @@ function Consent({ planned, personRef, code, word: { hour, isHourWhole, forgetHo
           {t('consent.overtaken')}
         </Alert>
       )}
+      {record.data?.wordsLost === true && (
+        <Alert color="yellow" mt="xs">
+          {t('consent.words-lost')}
+        </Alert>
+      )}
       {record.error !== null && <ProblemNotice error={record.error} isWrite />}
     </Paper>
   );

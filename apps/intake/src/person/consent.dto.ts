@@ -27,4 +27,7 @@ export class ConsentDto extends ActDto {
 
 export class ConsentAnswerDto extends CaseAnswerDto {
   @ApiProperty({ format: 'uuid' }) consentId!: string;
+
+  /** The no is recorded, but without its document and interpreter: they could not be sealed now. */
+  @ApiProperty() wordsLost!: boolean;
 }

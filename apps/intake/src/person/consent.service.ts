@@ -12,7 +12,7 @@ import type { CaseAnswer } from '../act/case-act.service.js';
 import { refusedElsewhere } from '../handover/handed-over.service.js';
 import { BareRevisionService } from '../planned-return/bare-revision.service.js';
 import type { CaseStanding } from '../planned-return/case-standing.js';
-import { noLongerAgrees, withWithdrawal } from '../planned-return/case-alerts.js';
+import { haltedOnTheWay, noLongerAgrees, withWithdrawal } from '../planned-return/case-alerts.js';
 import { NO_PATCH } from '../planned-return/read-patch.js';
 import type { ReturnPatch } from '../planned-return/read-patch.js';
 import { RevisionService } from '../planned-return/revision.service.js';
@@ -35,6 +35,8 @@ import {
 } from './person.queries.js';
 import type { ConsentRow } from './person.queries.js';
 import { withdrawalAlerts } from './withdrawal-alerts.js';
+
+type ConsentAnswer = CaseAnswer & { readonly consentId: string; readonly wordsLost: boolean };
 
 /** Who agrees, or speaks for whoever does. */
 const SPEAKS: readonly string[] = ['person', ...SIDES.person];
@@ -96,7 +98,7 @@ export class ConsentService {
    * `not-found` 404 for a person of another case; `word-of-the-person` 409 where the authority says yes after a no; what the consent says
    * becomes a revision in the same transaction.
    */
-  record(caller: Caller, caseRef: string, dto: ConsentDto): Promise<CaseAnswer & { readonly consentId: string }> {
+  record(caller: Caller, caseRef: string, dto: ConsentDto): Promise<ConsentAnswer> {
     refuseOwnYes(caller, dto);
     const record = () => this.transactions.answer(caller, (tx) => this.recordWithin(tx, caller, caseRef, dto));
     return this.cases.withKeys(caller, { caseRef, right: 'return.consent' }, record);
@@ -109,7 +111,7 @@ export class ConsentService {
     caseRef: string,
     dto: ConsentDto,
     { isFollowed = false }: { readonly isFollowed?: boolean } = {},
-  ): Promise<CaseAnswer & { readonly consentId: string }> {
+  ): Promise<ConsentAnswer> {
     return this.cases.performWithin(tx, caller, { caseRef, right: 'return.consent' }, async (_, standing, now) => {
       const isGone = standing.closedAt !== null && (await isEverybodyErased(tx, standing.returnId));
       const { personRef, code, given, textVersion, language, interpreter, ...details } = isGone ? onErasedFile(dto) : dto;
@@ -127,6 +129,7 @@ export class ConsentService {
         payload: { code, given, personRef },
       });
       const consentId = newId();
+      const result = { consentId, wordsLost: recorded.wordsLost };
       const row: ConsentRow = {
         ...{ consentId, personRef, code, given },
         returnId: standing.returnId,
@@ -164,17 +167,19 @@ export class ConsentService {
       ] as const;
       if (given) {
         const { alerts = [] } = isSilent ? {} : await this.revisions.change(...change);
-        return { result: { consentId }, alerts: [...alerts, ...turned] };
+        return { result, alerts: [...alerts, ...turned] };
       }
-      const alerts = isSilent ? [] : await this.revisions.changeByRefusal(...change);
+      // A revision would lift the refusal: see `BareRevisionService.catchUp`.
+      const waits = code !== 'CN-01' && standing.stored.state === 'refused';
+      const alerts = isSilent || waits ? [] : await this.revisions.changeByRefusal(...change);
       if (code === 'CN-01') {
         if (alerts === null) await this.halt(tx, standing, now);
-        return { result: { consentId }, alerts: withWithdrawal(alerts ?? [], noLongerAgrees(standing, now)) };
+        return { result, alerts: withWithdrawal(alerts ?? haltedOnTheWay(standing, ['SG-23'], now), noLongerAgrees(standing, now)) };
       }
       // The guard reads a no to the return itself; of the others the review and the partners know by the facts alone.
       if (alerts === null) await this.bare.record(tx, standing, { caller, right, details }, { facts: patch.facts }, now);
       const here = withWithdrawal(alerts ?? [], withdrawalAlerts(standing, code, now));
-      return { result: { consentId }, alerts: [...here, ...(await refusedElsewhere(tx, [standing.returnId], now))] };
+      return { result, alerts: [...here, ...(await refusedElsewhere(tx, [standing.returnId], now))] };
     });
   }
 
