@@ -5,6 +5,8 @@ import type { RecordOrigin } from '../evidence/evidence-retraction.js';
 import { FACTS_PER_PERSON } from '../facts/derived-facts.js';
 import type { SaidByOthers } from '../facts/warnings.js';
 import type { ConsentCode } from '../person/consent-facts.js';
+import { DOUBTS } from './doubted-will.js';
+import type { Doubt } from './doubted-will.js';
 import type { KeptEvidence } from './evidence-on-file.js';
 import { DANGERS, WEIGHING_PAPERS } from './new-danger.js';
 import type { NewDanger } from './new-danger.js';
@@ -21,7 +23,7 @@ export interface StoredCase {
   readonly evidence: readonly KeptEvidence[];
   readonly evidenceEnds: Readonly<Record<string, string | null>>;
   readonly newDangers: readonly NewDanger[];
-  readonly willDoubtedUntil: string | null;
+  readonly doubts: readonly Doubt[];
   readonly disclosedBefore: boolean;
   /** Whether anything was ever sealed, and is not erased. */
   readonly isSealed: boolean;
@@ -46,7 +48,7 @@ interface Row {
   evidence: (EvidenceRow & Pick<KeptEvidence, 'evidenceId' | 'plannedFor' | 'madeFor' | 'about' | 'foundAmong' | 'filed'>)[] | null;
   evidence_ends: StoredCase['evidenceEnds'];
   new_dangers: NewDanger[];
-  will_doubted_until: string | null;
+  doubts: Doubt[];
   disclosed_before: boolean;
   is_sealed: boolean;
   identities: { personRef: string; sealed: string; firstNames: string | null; formerNumbers: string | null }[] | null;
@@ -95,10 +97,15 @@ export const NEW_DANGERS = `(SELECT coalesce(json_agg(json_build_object('name', 
     JOIN return_revision since ON since.return_id = v.return_id AND since.revision = other.revision + 1
     WHERE v.revision > 1 AND v.facts ->> d.name = d.value)`;
 
-/** Of `return_revision v` and those before it. */
-export const WILL_DOUBTED_UNTIL = `(SELECT max(coalesce((ended.recorded_at AT TIME ZONE 'UTC')::date, '9999-12-31'))::text FROM return_revision w
-  LEFT JOIN return_revision ended ON ended.return_id = w.return_id AND ended.revision = w.revision + 1
-  WHERE w.return_id = v.return_id AND (w.facts ->> 'coercionSigns' = 'yes' OR w.facts ->> 'canDecide' = 'no'))`;
+const DOUBT_VALUES = Object.entries(DOUBTS).map(([name, { begins, ends }]) => `('${name}', '${begins}', '${ends}')`);
+
+/** Of `return_revision v` and those before it: each time that her will came into doubt. */
+export const DOUBTS_SO_FAR = `(SELECT coalesce(json_agg(json_build_object('name', d.name, 'revision', w.revision, 'on', (w.recorded_at AT TIME ZONE 'UTC')::date,
+      'unsaidOn', (SELECT (later.recorded_at AT TIME ZONE 'UTC')::date FROM return_revision later
+        WHERE later.return_id = w.return_id AND later.revision > w.revision AND later.facts ->> d.name = d.ends ORDER BY later.revision LIMIT 1))), '[]')
+    FROM return_revision w JOIN (VALUES ${DOUBT_VALUES.join(', ')}) d (name, begins, ends) ON w.facts ->> d.name = d.begins
+    WHERE w.return_id = v.return_id AND d.begins IS DISTINCT FROM (
+      SELECT prior.facts ->> d.name FROM return_revision prior WHERE prior.return_id = w.return_id AND prior.revision = w.revision - 1))`;
 
 /** The guard's `persons_concerned(e)`, from the revision at hand: a call for each paper cost more than the rest of the statement. */
 const ABOUT = `coalesce(to_jsonb(nullif(e.persons, '{}')), nullif(jsonb_path_query_array(filed.persons, '$[*].personRef'), '[]'))`;
@@ -118,7 +125,7 @@ const CURRENT = `
             FROM evidence e LEFT JOIN return_revision filed ON filed.return_id = e.return_id AND filed.revision = e.revision
            WHERE e.return_id = p.return_id
              AND NOT EXISTS (SELECT FROM evidence_retraction x WHERE x.return_id = e.return_id AND x.evidence_id = e.evidence_id)) AS evidence,
-         ${NEW_DANGERS} AS new_dangers, ${WILL_DOUBTED_UNTIL} AS will_doubted_until,
+         ${NEW_DANGERS} AS new_dangers, ${DOUBTS_SO_FAR} AS doubts,
          disclosed_before(p.return_id), k.return_id IS NOT NULL AS is_sealed,
          (SELECT json_agg(json_build_object('personRef', i.person_ref, 'sealed', encode(i.sealed, 'base64'),
                    'firstNames', encode(i.first_names, 'base64'), 'formerNumbers', encode(i.former_numbers, 'base64')))
@@ -162,7 +169,7 @@ function storedCaseOf(row: Row): StoredCase {
     evidence: (row.evidence ?? []).map(evidenceOf),
     evidenceEnds: row.evidence_ends,
     newDangers: row.new_dangers,
-    willDoubtedUntil: row.will_doubted_until,
+    doubts: row.doubts,
     disclosedBefore: row.disclosed_before,
     isSealed: row.is_sealed,
     identities: (row.identities ?? []).map(({ personRef, sealed, firstNames, formerNumbers }) => ({

@@ -2,11 +2,15 @@ import { concerns } from '@safeguard/contracts';
 import type { CodedPerson, EvidenceRecord, Facts, TravelWindow } from '@safeguard/contracts';
 import { mayBeAgain } from '../facts/same-person.js';
 import type { Identity } from '../person/identity.js';
+import { signedInDoubt } from './doubted-will.js';
+import type { Doubted } from './doubted-will.js';
+import type { Filing, Paper } from './her-papers.js';
 import { isForPlan } from './made-for-place.js';
 import type { MadeForPlan } from './made-for-place.js';
-import { outdatedPapers } from './new-danger.js';
-import type { Endangered, Filing } from './new-danger.js';
+import { madeBeforeDanger } from './new-danger.js';
+import type { Endangered } from './new-danger.js';
 import { codedRecord } from './new-registration.js';
+import { ofRemovedGuardian } from './removed-guardian.js';
 
 export type PersonOfReturn = Pick<CodedPerson, 'personRef' | 'role'>;
 
@@ -19,7 +23,7 @@ export interface KeptEvidence extends EvidenceRecord, MadeForPlan {
   readonly filed?: Filing;
 }
 
-interface Plan extends Endangered {
+interface Plan extends Endangered, Doubted {
   readonly evidence: readonly KeptEvidence[];
   readonly travelWindow: TravelWindow | null;
   readonly facts: Facts;
@@ -67,6 +71,11 @@ export function papersForPlan(plan: Plan, added: readonly EvidenceRecord[]): Fil
   const all = [...evidence, ...added];
   const kept = evidence.filter((record) => isForPlan(record, travelWindow, facts) && !isOvertaken(record, all));
   return [...kept.map((record) => ofItsPersons(record, plan)), ...added];
+}
+
+/** Papers that count no more for what became known after them. */
+export function outdatedPapers<P extends Paper>(papers: readonly P[], file: Endangered & Doubted): P[] {
+  return [...madeBeforeDanger(papers, file), ...ofRemovedGuardian(papers, file), ...signedInDoubt(papers, file)];
 }
 
 /** The evidence that a revision is judged by. */

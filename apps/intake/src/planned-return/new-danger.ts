@@ -1,5 +1,7 @@
-import type { CodedPerson, EvidenceKind, EvidenceRecord, FactName, Facts, FieldProblem } from '@safeguard/contracts';
+import type { EvidenceKind, FactName, Facts, FieldProblem } from '@safeguard/contracts';
 import { GRAVE_FACTORS } from '../facts/grave-facts.js';
+import { hers } from './her-papers.js';
+import type { Dated, Filing, OfPersons, Paper } from './her-papers.js';
 
 type Dangers = Readonly<Partial<Record<FactName, readonly string[]>>>;
 
@@ -47,12 +49,6 @@ export const DANGERS = [...new Map([...CONCLUSIONS, ...FURTHER_PAPERS].flatMap((
 /** Kinds of paper that a danger can outdate. */
 export const WEIGHING_PAPERS = [...CONCLUSIONS.map(({ paper }) => paper), ...FURTHER_PAPERS.flatMap(({ kinds }) => kinds)];
 
-/** With which revision, and on which day (UTC), something came onto the file. */
-export interface Filing {
-  readonly revision: number;
-  readonly on: string;
-}
-
 /** A danger that the file holds, and did not hold from the start. */
 export interface NewDanger extends Filing {
   readonly name: FactName;
@@ -62,22 +58,8 @@ export interface NewDanger extends Filing {
   readonly papersThen?: readonly Dated[];
 }
 
-/** Without `filed`: it is being added. */
-interface Dated {
-  readonly kind: string;
-  readonly outcome: string;
-  readonly validFrom: string;
-  readonly persons?: readonly string[] | null;
-  readonly filed?: Filing;
-}
-
-type Paper = Dated & Pick<EvidenceRecord, 'validUntil'> & { readonly basis: string; readonly issuerRole: string };
-
-export interface Endangered {
-  readonly persons: readonly Pick<CodedPerson, 'personRef' | 'role'>[];
+export interface Endangered extends OfPersons {
   readonly newDangers: readonly NewDanger[];
-  /** Last day (UTC) on which the file said that she is coerced, or cannot decide; far ahead while it does. null: it never did. */
-  readonly willDoubtedUntil: string | null;
 }
 
 /** Those of the file that stay, and those that the change to `facts` brings. */
@@ -99,14 +81,6 @@ function knowsOf(danger: NewDanger, paper: Paper, alike: readonly Dated[]): bool
   return paper.validFrom >= danger.on || alike.every((old) => !isFiledBefore(old, danger) || old.validFrom < paper.validFrom);
 }
 
-const isAboutHer = ({ persons: named }: Dated, { persons }: Endangered): boolean =>
-  !named?.length || persons.some(({ role, personRef }) => role === 'principal' && named.includes(personRef));
-
-/** Favourable papers of a kind about whoever returns. A child who travels along goes into the same danger: its determination is among them. */
-function hers<P extends Dated>(kind: string, papers: readonly P[], file: Endangered): P[] {
-  return papers.filter((paper) => paper.kind === kind && paper.outcome === 'favourable' && (kind === 'EV-18' || isAboutHer(paper, file)));
-}
-
 function unaware<P extends Paper>(alike: readonly P[], dangers: Dangers, file: Endangered): P[] {
   const weighed = file.newDangers.filter(({ name }) => name in dangers);
   return alike.filter((paper) =>
@@ -118,31 +92,8 @@ function unaware<P extends Paper>(alike: readonly P[], dangers: Dangers, file: E
  * Further papers from before a danger. Assessment and certificate stay, since they answer older findings and speak of companions too:
  * what was concluded on them is `outdatedByDanger`.
  */
-function madeBeforeDanger<P extends Paper>(papers: readonly P[], file: Endangered): P[] {
+export function madeBeforeDanger<P extends Paper>(papers: readonly P[], file: Endangered): P[] {
   return FURTHER_PAPERS.flatMap(({ kinds, dangers }) => kinds.flatMap((kind) => unaware(hers(kind, papers, file), dangers, file)));
-}
-
-/** What a guardian gave up to a finding against the appointment (EV-19): he may have been the danger, and nobody else can retract it. */
-function ofRemovedGuardian<P extends Paper>(papers: readonly P[], file: Endangered): P[] {
-  const aboutHer = papers.filter((paper) => isAboutHer(paper, file));
-  const removals = aboutHer.filter(({ kind, outcome }) => kind === 'EV-19' && outcome === 'adverse');
-  const given = aboutHer.filter(({ issuerRole, outcome }) => issuerRole === 'guardian' && outcome === 'favourable');
-  return given.filter((paper) => removals.some((removal) => paper.validFrom <= removal.validFrom));
-}
-
-/** SG-23: that she is found free and able now does not make her so when she signed. A slip that no paper followed costs nothing. */
-function signedInDoubt<P extends Paper>(papers: readonly P[], file: Endangered): P[] {
-  const until = file.willDoubtedUntil;
-  if (until === null) return [];
-  const findings = [...hers('EV-13', papers, file), ...hers('EV-32', papers, file)];
-  return hers('EV-12', papers, file).filter(
-    (consent) => consent.validFrom < until && findings.some(({ validFrom }) => consent.validFrom < validFrom),
-  );
-}
-
-/** Papers that count no more for what became known after them. */
-export function outdatedPapers<P extends Paper>(papers: readonly P[], file: Endangered): P[] {
-  return [...madeBeforeDanger(papers, file), ...ofRemovedGuardian(papers, file), ...signedInDoubt(papers, file)];
 }
 
 /** Conclusions that, on the `lastDay` of travel, rest only on papers from before a danger, each with the value that asks for it anew. */

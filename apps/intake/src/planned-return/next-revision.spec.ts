@@ -47,7 +47,7 @@ describe('what is on file', () => {
     excludedPlaces: [],
     evidence: papers.map((record) => ({ ...record, evidenceId: record.kind, plannedFor: null, about: ['boy'] })),
     newDangers: [],
-    willDoubtedUntil: null,
+    doubts: [],
     evidenceEnds: {},
     submittedOn: TODAY,
   };
@@ -189,11 +189,33 @@ describe('what is on file', () => {
       expect(kinds.filter((kind) => !evidence.some((record) => record.kind === kind))).toEqual(ended);
     });
 
-    test('SG-23: a consent that she signed once a doubt about her will was over outlasts the next counselling', () => {
-      const visit = { ...papers.find(({ kind }) => kind === 'EV-13')!, validFrom: TODAY };
-      const counts = (willDoubtedUntil: string) =>
-        next({ evidence: [visit] }, { evidence: filedOn(EARLIER), willDoubtedUntil }).after.evidence.some(({ kind }) => kind === 'EV-12');
-      expect([counts(EARLIER), counts('2026-02-21')]).toEqual([true, false]);
+    // Days of February. The doubt came on the 2nd; a counselling is [held, filed].
+    test.each([
+      { when: 'under a doubt that no paper ended', signed: 10, unsaid: 20, visits: [[1, 1]], counts: false },
+      { when: 'before such a doubt', signed: 1, unsaid: 20, visits: [], counts: false },
+      { when: 'after it', signed: 21, unsaid: 20, visits: [[25, 25]], counts: true },
+      { when: 'after a counselling that left the doubt standing', signed: 10, unsaid: 20, visits: [[3, 3]], counts: false },
+      { when: 'on the day of the one that ended it', signed: 20, unsaid: 20, visits: [[20, 20]], counts: false },
+      {
+        when: 'before that one was typed up',
+        signed: 9,
+        unsaid: 10,
+        visits: [
+          [3, 10],
+          [20, 20],
+        ],
+        counts: true,
+      },
+      { when: 'before a slip', signed: 1, unsaid: 2, visits: [[20, 20]], counts: true },
+    ])('SG-23: a consent signed $when counts: $counts', ({ signed, unsaid, visits, counts }) => {
+      const day = (nth = 0) => `2026-02-${String(nth).padStart(2, '0')}`;
+      const paper = (kind: string, [dated, filed = 0]: number[]) => ({
+        ...onFile.evidence.find((each) => each.kind === kind)!,
+        ...{ validFrom: day(dated), filed: { revision: filed, on: day(filed) } },
+      });
+      const evidence = [paper('EV-12', [signed, signed]), ...visits.map((visit) => paper('EV-13', visit))];
+      const { after } = next({}, { evidence, doubts: [{ name: 'coercionSigns', revision: 2, on: day(2), unsaidOn: day(unsaid) }] });
+      expect(after.evidence.some(({ kind }) => kind === 'EV-12')).toBe(counts);
     });
 
     test('SG-24: whether she is coerced is open again when she is detained, until a counsellor has seen her there', () => {

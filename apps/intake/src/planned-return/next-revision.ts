@@ -14,6 +14,8 @@ import type { PersonInput } from '../person/read-persons.js';
 import { addedServicesProblems, withTracing } from './added-services.js';
 import { evidenceOnFile, papersForPlan } from './evidence-on-file.js';
 import type { KeptEvidence, PersonOfReturn } from './evidence-on-file.js';
+import { doubtsAfter } from './doubted-will.js';
+import type { Doubt } from './doubted-will.js';
 import { concludedAnew, dangersAfter, outdatedByDanger } from './new-danger.js';
 import type { NewDanger } from './new-danger.js';
 import { codedRecord, referredEvidence, statedPerson } from './new-registration.js';
@@ -38,7 +40,7 @@ export interface CaseFile {
   readonly excludedPlaces: readonly string[];
   readonly evidence: readonly KeptEvidence[];
   readonly newDangers: readonly NewDanger[];
-  readonly willDoubtedUntil: string | null;
+  readonly doubts: readonly Doubt[];
   /** What counted when the revision was made, and was judged. */
   readonly evidenceEnds: PreparedRevision['evidenceEnds'];
   readonly submittedOn: string;
@@ -195,7 +197,7 @@ export function nextRevision(
   const counting = {
     evidence: kept,
     newDangers: file.newDangers,
-    willDoubtedUntil: file.willDoubtedUntil,
+    doubts: doubtsAfter(file, patch.facts, today),
     travelWindow,
     facts: nextFacts(file.facts, patch.facts, askedAnew),
     persons: persons.map(statedPerson),

@@ -1259,6 +1259,18 @@ describe('evidence', () => {
       expect(await afterCounselling({ coercionSigns: 'yes' })).toEqual(['no', undefined, false]);
     });
 
+    test('SG-23: nor by unsaying the coercion without a paper', async () => {
+      const { caseRef } = await registered();
+      await says(caseRef, { facts: { coercionSigns: 'yes' } });
+      const { evidenceIds } = await says(caseRef, {
+        evidence: [record({ kind: 'EV-12', issuerRole: 'person', validFrom: dayFromNow(0) })],
+      });
+      await says(caseRef, { facts: { coercionSigns: 'unknown' } });
+      await says(caseRef, { facts: { coercionSigns: 'no' } });
+      const { evidence } = (await viewOf(caseRef)) as ReturnView;
+      expect(evidence.filter(({ counts }) => !counts).map(({ evidenceId }) => evidenceId)).toEqual(evidenceIds);
+    });
+
     test('a paper from before the threats is no newer for being taken back and filed again', async () => {
       const { caseRef } = await registered();
       await says(caseRef, { facts: { threatsReceived: 'yes' } });
@@ -1743,6 +1755,19 @@ describe('consents and invitations', () => {
     }
     expect((await consent(caseRef, { ...yes, whose: undefined }, 'gabor.guardian')).status).toBe(201);
     expect((await consent(caseRef, { ...yes, given: false })).status).toBe(201);
+  });
+
+  test('once a child has left, her own yes opens help, and nothing to the State', async () => {
+    const child = { facts: baselineFacts({ childSituation: 'separated' }), persons: [{ role: 'principal', ageBand: '12-15' }] };
+    const { caseRef, persons } = await registered(baseline(child));
+    const yes = async (code: string) =>
+      (await consent(caseRef, { personRef: persons[0]!.personRef, code, given: true, whose: 'person' })).status;
+    expect(await yes('CN-02')).toBe(422);
+    await http
+      .post(`/api/returns/${caseRef}/departure-outside`)
+      .set(await as('olga.officer'))
+      .send({ by: 'person', knownThrough: 'person', account: 'Left alone.' });
+    expect([await yes('CN-02'), await yes('CN-03')]).toEqual([201, 422]);
   });
 
   test('taken back by phone, it is a fact, a revision and AL-15 at once; given again, a further word', async () => {

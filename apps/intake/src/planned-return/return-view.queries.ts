@@ -7,7 +7,8 @@ import { ACTS_TODAY } from './narrowing.js';
 import { presentSince, revisedAt } from './present-since.js';
 import type { TurnAbout } from './whose-turn.js';
 import type { NextStep } from './your-turn.js';
-import { MADE_FOR, NEW_DANGERS, WILL_DOUBTED_UNTIL } from './current-case.queries.js';
+import { DOUBTS_SO_FAR, MADE_FOR, NEW_DANGERS } from './current-case.queries.js';
+import type { Doubt } from './doubted-will.js';
 import type { NewDanger } from './new-danger.js';
 import type { MadeForPlan } from './made-for-place.js';
 
@@ -102,7 +103,7 @@ interface StoredObjection {
 export interface DetailRow {
   readonly facts: Facts;
   readonly newDangers: readonly NewDanger[];
-  readonly willDoubtedUntil: string | null;
+  readonly doubts: readonly Doubt[];
   readonly persons: readonly CodedPerson[];
   readonly addedServices: readonly ServiceCode[];
   readonly excludedPlaces: readonly string[];
@@ -157,7 +158,7 @@ export async function loadDetail(tx: Tx, returnId: string): Promise<DetailRow | 
             v.window_earliest::text AS "windowEarliest", v.window_latest::text AS "windowLatest", v.additive, v.recorded_at AS "recordedAt",
             p.registered_at AS "registeredAt", p.responsible_officer AS "responsibleOfficer", p.deputy, p.deputy_from::text AS "deputyFrom",
             p.deputy_until::text AS "deputyUntil", p.team, EXISTS (${CUT_SHORT}) AS "cutShort", ${NEW_DANGERS} AS "newDangers",
-            ${WILL_DOUBTED_UNTIL} AS "willDoubtedUntil",
+            ${DOUBTS_SO_FAR} AS doubts,
             (SELECT json_agg(json_build_object('evidenceId', e.evidence_id, 'revision', e.revision, 'kind', e.kind, 'outcome', e.outcome,
                       'basis', e.basis, 'issuerRole', e.issuer_role, 'validFrom', e.valid_from, 'validUntil', e.valid_until,
                       'safeguards', e.safeguards, 'persons', e.persons, 'document', e.document, 'issuer', e.issuer,

@@ -23,7 +23,7 @@ import { reviewView, supportView } from './other-services-view.js';
 import { deriveState } from './return-state.js';
 import type { DerivedState } from './return-state.js';
 import { isForPlan } from './made-for-place.js';
-import { outdatedPapers } from './new-danger.js';
+import { outdatedPapers } from './evidence-on-file.js';
 import type { EvidenceRecordView, IdentityView, ReturnView, StandingStopView } from './return-view.dto.js';
 import { keepLook, loadDetail, loadFamilyAdults, loadSealed, whoMay } from './return-view.queries.js';
 import type { DetailRow, EvidenceView } from './return-view.queries.js';
