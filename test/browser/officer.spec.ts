@@ -668,6 +668,16 @@ describe('an officer in the console', () => {
     await page.getByText(saying('reasons:freer-decides')).waitFor();
   });
 
+  inFullRun('is told what could not be saved of a report that she is missing', async () => {
+    const page = await consoles.at('olga.officer', `/returns/${await approved()}`);
+    await page.route('**/stop', (route) => route.fulfill({ status: 201, json: { wordsLost: true } }));
+    const other = page.getByRole('region', { name: 'Something else happened' });
+    await other.getByLabel('What happened?').selectOption('missing');
+    await other.getByLabel('Say what happened, and why').fill('Not at the shelter since Monday.');
+    await other.getByRole('button', { name: 'Record it' }).click();
+    await other.getByText(/your reasons could not be saved.*Not at the shelter/).waitFor();
+  });
+
   inFullRun('can go on once a monitor has taken back an objection that was lodged in error', async () => {
     const caseRef = await ready(consoles.mesh, baselineCase(consoles.mesh));
     const page = await consoles.at('mona.monitor', `/returns/${caseRef}`);

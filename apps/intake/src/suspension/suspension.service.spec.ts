@@ -16,6 +16,7 @@ afterAll(() => intake.stop());
 beforeEach(() => becomes(intake.acts, OLGA));
 
 const REASONS = 'The ministry has suspended returns for the time being.';
+const LEFT = { by: 'person', knownThrough: 'person', account: 'Left alone.' };
 const order = (user: Parameters<ActingIntake['post']>[0], body: object) =>
   intake.post(user, '/api/suspensions', { source: 'authority', reasons: REASONS, ...body });
 const end = (user: Parameters<ActingIntake['post']>[0], id: string, body: object = {}) =>
@@ -104,7 +105,7 @@ test('AL-08 is critical where somebody is on the way', async () => {
   };
   const file = await intake.given();
   expect(await severityOf()).toBe('high');
-  await intake.act('olga.officer', file, 'departure-outside', { by: 'person', knownThrough: 'person', account: 'Left alone.' }, {});
+  await intake.act('olga.officer', file, 'departure-outside', LEFT, {});
   expect(await severityOf()).toBe('critical');
 });
 
@@ -116,7 +117,7 @@ test('who has left is not counted as held, and no other authority is told of her
   };
   const file = await intake.given();
   const { returns, held, onTheWay } = await counted('mona.monitor');
-  await intake.act('olga.officer', file, 'departure-outside', { by: 'person', knownThrough: 'person', account: 'Left alone.' }, {});
+  await intake.act('olga.officer', file, 'departure-outside', LEFT, {});
   expect(await counted('mona.monitor')).toMatchObject({ returns, held: held - 1, onTheWay: onTheWay + 1 });
   expect(await counted('salma.senior')).toMatchObject({ returns: 0, held: 0, onTheWay: 0 });
   await intake.clock.advance({ minutes: 1 });
@@ -128,7 +129,7 @@ test('who has left is not counted as held, and no other authority is told of her
 
 test('the authority of whoever is on the way is told which case it is, until the suspension ends', async () => {
   const file = await intake.given();
-  await intake.act('olga.officer', file, 'departure-outside', { by: 'person', knownThrough: 'person', account: 'Left alone.' }, {});
+  await intake.act('olga.officer', file, 'departure-outside', LEFT, {});
   const { country } = await intake.alert('AL-16', file);
   const { suspensionId } = (await order('mona.monitor', { source: 'monitor', country })).body;
   await intake.app.get(DueService).deriveDue(new Portions());
@@ -199,7 +200,17 @@ test('after a restore a departure has a version that no forgotten event can have
   const file = await intake.given();
   await intake.outside.query(`UPDATE database_copy SET mark = 'another server'`);
   await intake.app.get(RestoreWorker).runDue();
-  await intake.act('olga.officer', file, 'departure-outside', { by: 'person', knownThrough: 'person', account: 'Left alone.' }, {});
+  await intake.act('olga.officer', file, 'departure-outside', LEFT, {});
   const departed = await until(() => intake.partner.neighbour.of(ReturnDeparted, file.caseRef)[0]);
+  expect(departed['version']).toBeGreaterThan(1_000_000);
+});
+
+test('so has that of a return which was still a draft in the backup', async () => {
+  const { caseRef } = (await intake.post('olga.officer', '/api/returns', { draft: true, persons: [{ ageBand: '21-29' }] })).body;
+  await intake.outside.query(`UPDATE database_copy SET mark = 'another server'`);
+  await intake.app.get(RestoreWorker).runDue();
+  await intake.post('olga.officer', `/api/returns/${caseRef}/submission`, {});
+  await intake.post('olga.officer', `/api/returns/${caseRef}/departure-outside`, LEFT);
+  const departed = await until(() => intake.partner.neighbour.of(ReturnDeparted, caseRef)[0]);
   expect(departed['version']).toBeGreaterThan(1_000_000);
 });
