@@ -258,6 +258,7 @@ import { KeysThatCameBack1781100400200 } from './1781100400200-keys-that-came-ba
 import { ParentOldEnough1781100200000 } from './1781100200000-parent-old-enough.js';
 import { FilesInRounds1781100500000 } from './1781100500000-files-in-rounds.js';
 import { StandingReadOnce1781200000000 } from './1781200000000-standing-read-once.js';
+import { OneCaseAlone1781200000100 } from './1781200000100-one-case-alone.js';
 import { EnteredAgainByName1781200200000 } from './1781200200000-entered-again-by-name.js';
 import { NoOfAFormerEntry1781200200100 } from './1781200200100-no-of-a-former-entry.js';
 import { HandedDeparture1781200200200 } from './1781200200200-handed-departure.js';
@@ -524,6 +525,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   ParentOldEnough1781100200000,
   FilesInRounds1781100500000,
   StandingReadOnce1781200000000,
+  OneCaseAlone1781200000100,
   EnteredAgainByName1781200200000,
   NoOfAFormerEntry1781200200100,
   HandedDeparture1781200200200,

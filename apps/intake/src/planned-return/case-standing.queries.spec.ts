@@ -45,6 +45,17 @@ test('the standing of a case costs the same when thousands of others were stoppe
   expect((await pages()) - alone).toBeLessThan(40);
 });
 
+test('so does the question who may not sign, among the acts of a small authority', async () => {
+  const file = await givenCase(await connections.open('intake_acts'), await connections.open('intake_projections'));
+  const pages = () => pagesOf('owner', 'SELECT freers_elsewhere(id) FROM unnest($1::uuid[]) id', file.returnId);
+  const alone = await pages();
+  const outside = await connections.open('super');
+  await outside.query(`SET session_replication_role = replica;
+    INSERT INTO act (act_id, return_id, kind, whose, recorded_by, organisation, channel, happened_at, recorded_at)
+      SELECT ${ID}, ${ID}, 'submit', 'officer', 'olga', 'authority-north', 'account', now(), now() FROM generate_series(1, 500); ANALYZE act`);
+  expect((await pages()) - alone).toBeLessThan(40);
+});
+
 test('so does the search for her other files, when thousands of others are linked', async () => {
   const file = await givenCase(await connections.open('intake_acts'), await connections.open('intake_projections'));
   const pages = () => pagesOf('owner', 'SELECT hold_for_earlier_files($1)', file.returnId);

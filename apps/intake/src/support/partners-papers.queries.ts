@@ -14,9 +14,11 @@ export interface PartnersPaper {
 /** On whose word a case rests: its own papers, and those that answer a finding on a `related` file, which may never be signed again. */
 export function partnersPapers(tx: Tx, caseRef: string, related: readonly string[]): Promise<PartnersPaper[]> {
   return tx.query(
-    `SELECT DISTINCT p.case_ref AS "caseRef", e.issuer_partner_id AS "partnerId" FROM planned_return p JOIN evidence e USING (return_id)
-      WHERE p.case_ref = ANY ($2) AND ${IS_PARTNERS_WORD} AND (p.case_ref = $1 OR EXISTS (
-        SELECT FROM evidence found WHERE found.return_id = e.return_id AND found.kind = e.kind AND found.outcome = 'adverse'))`,
+    `SELECT p.case_ref AS "caseRef", paper.issuer_partner_id AS "partnerId" FROM planned_return p CROSS JOIN LATERAL (
+       SELECT DISTINCT e.issuer_partner_id FROM evidence e
+        WHERE e.return_id = p.return_id AND ${IS_PARTNERS_WORD} AND (p.case_ref = $1 OR e.kind IN (
+          SELECT found.kind FROM evidence found WHERE found.return_id = p.return_id AND found.outcome = 'adverse'))) paper
+      WHERE p.case_ref = ANY ($2)`,
     [caseRef, [caseRef, ...related]],
   );
 }
