@@ -1024,22 +1024,21 @@ describe('everybody around an officer, in the console', () => {
     await ended.waitFor();
 
     // Nothing old passes for what is true now; and what she may see no longer goes from her screen.
-    const looksUntil = (isThere: () => Promise<boolean>): Promise<unknown> =>
-      until(async () => {
-        await page.evaluate("document.dispatchEvent(new Event('visibilitychange', { bubbles: true }))");
-        return isThere();
-      });
+    const returnsToTab = () => page.evaluate("document.dispatchEvent(new Event('visibilitychange', { bubbles: true }))");
     const old = page.getByText('What stands here is from before, and may have changed since.');
     const isDown = { status: 503, json: { type: '/problems/service-unavailable', title: 'Unavailable', status: 503 } };
     await page.route(`**/api/returns/${other}`, (route) => route.fulfill(isDown));
-    await looksUntil(async () => (await old.count()) > 0);
+    await returnsToTab();
+    await old.first().waitFor();
     expect(await ended.isVisible()).toBe(true);
     expect(await barriers(page)).toEqual([]);
     await page.unrouteAll();
-    await looksUntil(async () => (await old.count()) === 0);
+    await returnsToTab();
+    await old.first().waitFor({ state: 'detached' });
     const access = `/api/returns/${other}/access/end`;
     expect((await consoles.mesh.send('sara.senior', 'post', access, invited)).status).toBeLessThan(300);
-    await looksUntil(async () => (await ended.count()) === 0);
+    await returnsToTab();
+    await ended.waitFor({ state: 'detached' });
   });
 
   inFullRun('an identifier says what was decided, writes the decision, and what stood in the way is gone', async () => {
