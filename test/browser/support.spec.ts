@@ -652,12 +652,15 @@ describe('what decides who helps at the destination, in the console', () => {
     const arrival = page.getByRole('region', { name: 'People expected: 3' });
     await arrival.getByRole('button', { name: 'safe with the confirmed guardian' }).waitFor();
     for (const [name, reason] of [
-      ['not handed to the confirmed guardian', 'handover-refused'],
       ['somebody is missing', 'somebody-missing'],
+      ['not handed to the confirmed guardian', 'handover-refused'],
     ] as const) {
       await arrival.getByRole('button', { name }).click();
       await until(async () => (await mesh.get('mona.monitor', `/api/alerts?caseRef=${caseRef}`)).text.includes(reason));
     }
+    expect(await mesh.rows('reintegration-partner', 'SELECT state FROM arrival WHERE case_ref = $1', [caseRef])).toEqual([
+      { state: 'not-met' },
+    ]);
   });
 
   test('a worrying arrival is said as that in alert and history, and a partner is told when no promise stands', async () => {

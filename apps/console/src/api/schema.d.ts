@@ -13998,7 +13998,6 @@ export interface components {
             condition: "safe" | "concern" | "not-met";
             /** Format: date-time */
             at: string;
-            /** @default true */
             handoverAccepted?: boolean;
             /** @default false */
             somebodyMissing?: boolean;

@@ -10,8 +10,8 @@ import { useIsComplete, useTold } from './on-behalf.js';
 
 const ANSWERS = [
   { name: 'safe', colour: 'green', condition: 'safe', handoverAccepted: true },
-  { name: 'concern', colour: 'orange', condition: 'concern', handoverAccepted: true },
-  { name: 'somebody-missing', colour: 'red', condition: 'concern', handoverAccepted: true },
+  { name: 'concern', colour: 'orange', condition: 'concern', handoverAccepted: null },
+  { name: 'somebody-missing', colour: 'red', condition: 'concern', handoverAccepted: null },
   { name: 'no-guardian', colour: 'red', condition: 'safe', handoverAccepted: false },
   { name: 'not-taken-over', colour: 'red', condition: 'safe', handoverAccepted: false },
   { name: 'not-met', colour: 'red', condition: 'not-met', handoverAccepted: false },
@@ -43,15 +43,18 @@ export function Arrival({ caseRef, expectedAt, timeZone, isCalledOff, dependants
   const [local, setLocal] = useState<string | null>(null);
   // The clock of this device may be what is wrong.
   const isHourAsked = local !== null || kept?.refused !== undefined;
-  const say = async ({ name, condition, handoverAccepted }: Answer): Promise<void> => {
+  const say = async ({ name, condition, handoverAccepted: said }: Answer): Promise<void> => {
     if (!isComplete()) return;
+    // A worry does not say that the guardian has the child, nor that a refused handover took place after all.
+    const handoverAccepted = said ?? (isToGuardian ? false : null);
     // An hour that is half typed or wrong holds up no alarm.
-    if (condition === 'safe' && handoverAccepted && hour.current?.reportValidity() === false) return;
-    const isTyped = handoverAccepted && local !== null && local !== '' && hour.current?.validity.valid === true;
-    const body = { condition, at: isTyped ? whenClocksShow(local, zone) : new Date().toISOString(), handoverAccepted, ...told };
+    if (condition === 'safe' && said && hour.current?.reportValidity() === false) return;
+    const isTyped = handoverAccepted !== false && local !== null && local !== '' && hour.current?.validity.valid === true;
+    const at = isTyped ? whenClocksShow(local, zone) : new Date().toISOString();
+    const body = { condition, at, ...(handoverAccepted !== null && { handoverAccepted }), ...told };
     await letters.send({ to: 'arrival', id: caseRef, body: { ...body, ...(name === 'somebody-missing' && { somebodyMissing: true }) } });
     // If she is taken over after all, it is at another hour.
-    if (!handoverAccepted) setLocal(null);
+    if (handoverAccepted === false) setLocal(null);
   };
   const isOffered: Partial<Record<Answer['name'], boolean>> = {
     'somebody-missing': dependants > 0,

@@ -42,7 +42,7 @@ export class ArrivalReportService {
       if (arrival === undefined || partnerId === null || isOut || !looksAfter(caller, arrival)) {
         return this.hearWorry(tx, caller, caseRef, said, new NotYours('There is no arrival that you were asked to await.'));
       }
-      const dto = datedForRecord(arrival, said, now);
+      const dto = withHandover(arrival, datedForRecord(arrival, said, now));
       const refusal = arrivalRefusal(arrival, caller, dto, now);
       if (refusal !== null) return this.hearWorry(tx, caller, caseRef, dto, refusal);
       if (arrival.state === 'called-off') return this.recordUnawaited(tx, caller, { ...arrival, partnerId }, dto, now);
@@ -163,6 +163,13 @@ const withWorry = ({ condition, ...rest }: ArrivalDto): ArrivalDto => ({
   ...rest,
   condition: condition === 'safe' && rest.somebodyMissing === true ? 'concern' : condition,
 });
+
+/** A worry that says nothing of the handover leaves a refused one as it is. */
+function withHandover({ handoverRefusedAt, departedAt }: ArrivalRow, dto: ArrivalDto): ArrivalDto {
+  const { handoverAccepted, ...rest } = dto;
+  const wasRefused = handoverRefusedAt !== null && handoverRefusedAt >= departedAt && handoverRefusedAt <= new Date(dto.at);
+  return wasRefused && dto.condition === 'concern' ? { ...rest, handoverAccepted: handoverAccepted ?? false } : dto;
+}
 
 const missingIn = ({ somebodyMissing }: ArrivalDto) => (somebodyMissing === true ? { somebodyMissing } : {});
 

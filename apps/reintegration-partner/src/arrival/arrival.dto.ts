@@ -19,8 +19,11 @@ export class ArrivalDto {
   @ApiProperty({ format: 'date-time' })
   @IsInstant()
   at!: string;
-  /** The partner took over the case; yes unless said otherwise. Where it did not, nobody looks after the person: as `not-met`. */
-  @ApiPropertyOptional({ default: true }) @IsOptional() @IsBoolean() handoverAccepted?: boolean;
+  /**
+   * The partner took over the case; yes unless said otherwise, except for a `concern` after a refused handover. Where it did not, nobody
+   * looks after the person: as `not-met`.
+   */
+  @ApiPropertyOptional() @IsOptional() @IsBoolean() handoverAccepted?: boolean;
   /** Of several on the return, not all came. It makes `safe` a `concern`; visits are planned for who is there. */
   @ApiPropertyOptional({ default: false }) @IsOptional() @IsBoolean() somebodyMissing?: boolean;
   @ApiPropertyOptional({ type: ToldDto }) @IsOptional() @ValidateNested() @Type(() => ToldDto) told?: ToldDto;

@@ -473,6 +473,15 @@ test.each([
   expect(await followUps(caseRef)).toHaveLength(visits);
 });
 
+test('after a refused handover a worry confirms the arrival only where it says that she was taken over', async () => {
+  const caseRef = await onTheWay();
+  service.clock.set(LANDS);
+  const states: unknown[] = [];
+  for (const said of [{ handoverAccepted: false }, {}, { condition: 'safe', somebodyMissing: true }, { handoverAccepted: true }])
+    states.push((await arrive(caseRef, { condition: 'concern', at: LANDS, ...said })).body.state);
+  expect(states).toEqual(['not-met', 'not-met', 'not-met', 'confirmed']);
+});
+
 test('whoever meets a child is told that it goes to a guardian', async () => {
   await service.partner('ngo-harbour', { services: [...EIGHT, 'SV-13'] });
   const [adult, child] = [await onTheWay(), await onTheWay({ child: true }, { addedServices: ['SV-13'] })];
