@@ -449,6 +449,14 @@ describe('what is on file', () => {
     expect(next({ persons }, { evidence: [no] }).after.facts.consentStatus).toBe('given');
   });
 
+  test.each([
+    ['with-consent', undefined],
+    ['without-consent', 'without-consent'],
+  ] as const)('that one State was told %s is %s of the next', (disclosureToOrigin, after) => {
+    const facts = { ...onFile.facts, disclosureToOrigin };
+    expect(next({ facts: { destinationCountry: 'GH', destinationRegion: 'GH-AA' } }, { facts }).after.facts.disclosureToOrigin).toBe(after);
+  });
+
   test('the no of a brother follows him to another year of birth', () => {
     const brother = { ...onFile.persons[0]!, personRef: 'brother', role: 'accompanying' } as const;
     const his = { names: [{ full: 'Taras Invented' }], birthDate: '2000' };

@@ -140,11 +140,15 @@ function notTakenOver(file: CaseFile, { facts, unknown }: ReturnPatch): string[]
   return before.responsibleStateTransfer === 'yes' && isElsewhere ? ['responsibleStateTransfer'] : [];
 }
 
-/** Who agreed that the authorities of one State are told has not agreed for another: it is asked again (SG-42). */
+/** Who agreed that the authorities of one State are told has not agreed for another, nor was that one told: both are asked again (SG-42). */
 function agreedForAnotherState({ facts: before }: CaseFile, { facts, unknown }: ReturnPatch): string[] {
   const country = before.destinationCountry;
   const isElsewhere = country !== undefined && country !== nextFacts(before, facts, unknown).destinationCountry;
-  return before.shareWithOriginAuthorities === 'yes' && isElsewhere ? ['shareWithOriginAuthorities'] : [];
+  if (!isElsewhere) return [];
+  return [
+    ...(before.shareWithOriginAuthorities === 'yes' ? ['shareWithOriginAuthorities'] : []),
+    ...(before.disclosureToOrigin === 'with-consent' ? ['disclosureToOrigin'] : []),
+  ];
 }
 
 /** What the person on file agreed to, nobody in her place has. Dangers stay: it may be the same woman, under her real name at last. */
