@@ -2,6 +2,7 @@ import { randomUUID } from 'node:crypto';
 import {
   ArrivalConfirmed,
   ArrivalMissed,
+  AttentionCleared,
   AttentionRaised,
   ConcernRaised,
   FollowUpRecorded,
@@ -147,12 +148,17 @@ test('T-14: untraceable takes ninety days and four attempts in two ways after th
   await intake.clock.advance({ days: 11 });
   expect((await close(file, 'untraceable')).body.refusals).toEqual(['T-14-attempts', 'T-14-ways']);
   expect((await close(file, 'untraceable', { attempts: attempts.slice(1) })).body.refusals).toEqual(['T-14-attempts', 'T-14-ways']);
-  expect((await close(file, 'untraceable', { attempts })).body).toMatchObject({ state: 'closed' });
+  const { state, actId } = (await close(file, 'untraceable', { attempts })).body;
+  expect(state).toBe('closed');
   expect((await intake.get('sara.senior', `/api/returns/${sister.caseRef}`)).body.halts).toEqual(['not-safe']);
-  const { reasons, audience } = await intake.alert('AL-19', file);
+  const { reasons, audience, dedupeKey } = await intake.alert('AL-19', file);
   expect(reasons).toContain('untraceable');
   expect(audience).toContainEqual({ role: 'monitor' });
   expect(audience).toContainEqual(expect.objectContaining({ role: 'partner-coordinator' }));
+  await intake.act('sara.senior', file, 'retraction', { actId, reason: 'wrong-case', explanation: 'Her partner saw her last week.' }, {});
+  await until(() =>
+    intake.notification.neighbour.events.some(({ type, data }) => type === AttentionCleared.type && data['dedupeKey'] === dedupeKey),
+  );
 });
 
 test('T-14: to be met is a sign of her, also where nobody took her over', async () => {

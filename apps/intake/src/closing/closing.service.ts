@@ -68,7 +68,10 @@ export class ClosingService {
       const alerts = standing.departure === null && state !== 'withdrawn' ? await handoverOver(tx, standing, now) : [];
       // The attempts are one officer's word: her partner may have missed no visit, and know where she is.
       if (dto.reason === 'untraceable')
-        return { result, alerts: [raised('AL-19', standing, { at: now, subject: thisTime(now), reasons: ['untraceable', 'T-14'] })] };
+        return {
+          result,
+          alerts: [raised('AL-19', standing, { at: now, subject: recorded.actId.slice(-12), reasons: ['untraceable', 'T-14'] })],
+        };
       if (dto.reason !== 'death') return { result, alerts };
       // Abroad, help and visits outlast the file, unless nobody is left to have them.
       const isNobodyLeft = standing.departure !== null && (await travelsAlone(tx, standing.returnId));

@@ -11,7 +11,8 @@ export interface StoredAct {
   readonly isInherited: boolean;
   /** A last look that failed, or the word that somebody had not understood. */
   readonly isNo: boolean;
-  readonly isDeath: boolean;
+  /** The reason of a closing. */
+  readonly closedAs: string | null;
   /** Of the objection that it lodges. */
   readonly objectionId: string | null;
   /** Of the departure that it records. */
@@ -27,7 +28,7 @@ export function findActs(tx: Tx, returnId: string, actIds: readonly string[]): P
             x.kind <> 'object' AND EXISTS (SELECT FROM act b
               WHERE b.return_id = x.return_id AND b.kind = 'hand-over-case' AND b.organisation = x.organisation) AS "isInherited",
             ${SAID_NO} AS "isNo",
-            x.kind = 'close' AND x.payload @> '{"reason": "death"}' AS "isDeath",
+            CASE WHEN x.kind = 'close' THEN x.payload ->> 'reason' END AS "closedAs",
             (SELECT o.objection_id FROM objection o WHERE o.return_id = x.return_id AND o.act_id = x.act_id) AS "objectionId",
             (SELECT d.departure_id FROM departure d WHERE d.return_id = x.return_id AND d.act_id = x.act_id) AS "departureId",
             x.kind = 'close' AND EXISTS (SELECT FROM erasure e LEFT JOIN person n USING (person_ref)

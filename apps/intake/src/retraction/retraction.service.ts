@@ -65,7 +65,7 @@ export class RetractionService {
       const frees = act.isNo && caller.organisation === standing.organisation && departure === null;
       if (frees || SUSPENDING.includes(act.kind)) await suspendNewestApproval(tx, standing.returnId, 'retracted', now);
       // Whoever had let go of somebody abroad awaits or visits them again.
-      const announcements = act.isDeath && departure !== null ? [departedAnnouncement(standing, departure)] : [];
+      const announcements = act.closedAs === 'death' && departure !== null ? [departedAnnouncement(standing, departure)] : [];
       // The partner has met the person, and visits her no more: she is there without a departure, as if none had been recorded.
       const isThere = act.departureId === departure?.departureId && arrivalOf(standing) !== null;
       const unrecorded = { at: now, subject: thisTime(now), reasons: ['arrived-without-departure'] };
@@ -75,8 +75,14 @@ export class RetractionService {
   }
 
   /** The alert that the act raised is over with it, and one that it ended is raised again. */
-  private async alertsUndone(tx: Tx, standing: CaseStanding, { kind, objectionId }: StoredAct, now: Date): Promise<object[]> {
+  private async alertsUndone(
+    tx: Tx,
+    standing: CaseStanding,
+    { actId, kind, objectionId, closedAs }: StoredAct,
+    now: Date,
+  ): Promise<object[]> {
     if (objectionId !== null) return [cleared('AL-11', standing, now, objectionId)];
+    if (closedAs === 'untraceable') return [cleared('AL-19', standing, now, actId.slice(-12))];
     if (endOf(standing) !== null) return [];
     if (kind === 'end-stop') return this.stops.standingAgain(tx, standing, now);
     if (kind !== 'resolve-objection') return [];
