@@ -14,31 +14,33 @@ export class NoOfAFormerEntry1781200200100 implements MigrationInterface {
 
   async up(db: QueryRunner): Promise<void> {
     await db.query(`
--- The last word of this person and of those whom she may have been on this return, where it is a no of one of those.
+-- The noes of those whom this person may have been on this return. A later word of her own or of the same entry answers one; that of
+-- another companion does not, who may be a brother.
 CREATE FUNCTION no_of_former_entry(of_person uuid, of_code text) RETURNS TABLE (said_at timestamptz, said_in uuid)
   LANGUAGE plpgsql STABLE ROWS 1 ${PLANNED} AS $$
 BEGIN
-  RETURN QUERY SELECT newest.at, newest.act_id FROM (
-    SELECT k.* FROM public.person n JOIN public.person entry USING (return_id)
+  RETURN QUERY WITH word AS (
+    SELECT k.*, entry.role FROM public.person n JOIN public.person entry USING (return_id)
       JOIN public.consent k ON k.return_id = n.return_id AND k.person_ref = entry.person_ref AND k.code = of_code
       JOIN public.act t ON t.act_id = k.act_id
      WHERE n.person_ref = of_person AND (entry.person_ref = of_person OR entry.added_at < n.added_at AND t.recorded_at <= entry.left_at
-             AND (entry.role = 'principal' AND n.role = 'principal' OR public.entered_again(entry.person_ref) = of_person))
-     ORDER BY k.at DESC, k.given, k.person_ref = of_person DESC LIMIT 1) newest
-   WHERE NOT newest.given AND newest.person_ref <> of_person;
+             AND (entry.role = 'principal' AND n.role = 'principal' OR public.entered_again(entry.person_ref) = of_person)))
+  SELECT said.at, said.act_id FROM word said WHERE NOT said.given AND said.person_ref <> of_person AND NOT EXISTS (
+    SELECT FROM word later WHERE later.at > said.at
+       AND (later.person_ref IN (of_person, said.person_ref) OR later.role = 'principal' AND said.role = 'principal'));
 END $$;
 
-CREATE FUNCTION is_refused_formerly(of_person uuid, of_code text) RETURNS boolean LANGUAGE plpgsql STABLE SECURITY DEFINER ${PLANNED} AS $$
+CREATE FUNCTION former_no_at(of_person uuid, of_code text) RETURNS timestamptz LANGUAGE plpgsql STABLE SECURITY DEFINER ${PLANNED} AS $$
 BEGIN
-  RETURN EXISTS (SELECT FROM public.no_of_former_entry(of_person, of_code));
+  RETURN (SELECT max(said_at) FROM public.no_of_former_entry(of_person, of_code));
 END $$;
-REVOKE ALL ON FUNCTION no_of_former_entry, is_refused_formerly FROM PUBLIC;
-GRANT EXECUTE ON FUNCTION is_refused_formerly TO intake_acts;
+REVOKE ALL ON FUNCTION no_of_former_entry, former_no_at FROM PUBLIC;
+GRANT EXECUTE ON FUNCTION former_no_at TO intake_acts;
 ${changed('refuse_yes_after_no', TRIGGER)}`);
   }
 
   async down(db: QueryRunner): Promise<void> {
     await db.query(`${changed('refuse_yes_after_no', undone(TRIGGER))}
-DROP FUNCTION is_refused_formerly, no_of_former_entry;`);
+DROP FUNCTION former_no_at, no_of_former_entry;`);
   }
 }

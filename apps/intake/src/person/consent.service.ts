@@ -21,6 +21,7 @@ import { consentFacts } from './consent-facts.js';
 import type { ConsentDto } from './consent.dto.js';
 import {
   endsNoToSharing,
+  formerNoAt,
   insertConsent,
   isAfterNo,
   isConsentMissing,
@@ -29,7 +30,6 @@ import {
   isNewestWord,
   isOfChild,
   isRefusedElsewhere,
-  isRefusedFormerly,
   suspendWithoutConsent,
   wasConsentTakenBack,
 } from './person.queries.js';
@@ -75,6 +75,13 @@ async function refuseYesOfChild(
         detail: 'must be guardian: for a child the guardian agrees, or a parent in that role',
       },
     ]);
+}
+
+/** Under her new reference a yes from before her no would be her only word, and count. Undated, it would pass for one of today. */
+function refuseOlderYes({ happenedAt }: ConsentDto, { at }: ConsentRow, saidNoAt: Date): void {
+  if (typeof happenedAt !== 'string')
+    throw new FieldProblems([{ pointer: '#/happenedAt', rule: 'dated-after-no', detail: 'must be given: a no is on record' }]);
+  if (at <= saidNoAt) throw new Problem('word-of-the-person', 409, 'The person has said no since this yes.');
 }
 
 /** Nothing comes back that the erasure took. A no counts on her other files, so it is taken without the words that no key could seal. */
@@ -139,13 +146,11 @@ export class ConsentService {
         at: given && recorded.happenedAt > recorded.recordedAt ? recorded.recordedAt : recorded.happenedAt,
         actId: recorded.actId,
       };
-      const endsFormerNo = given && (await isRefusedFormerly(tx, row));
-      const endsNoHere = endsFormerNo || (given && (await isAfterNo(tx, row)));
+      const formerNo = given ? await formerNoAt(tx, row) : null;
+      if (formerNo !== null) refuseOlderYes(dto, row, formerNo);
+      const endsNoHere = formerNo !== null || (given && (await isAfterNo(tx, row)));
       const followsNo = endsNoHere || (given && (await isRefusedElsewhere(tx, row)));
       await insertConsent(tx, row);
-      // Under her new reference it would be her only word, and count.
-      if (endsFormerNo && (await isRefusedFormerly(tx, row)))
-        throw new Problem('word-of-the-person', 409, 'The person has said no since this yes.');
       // Whoever spoke for the person: somebody outside the authority looks at it.
       const turned =
         followsNo || (given && (await endsNoToSharing(tx, consentId)))

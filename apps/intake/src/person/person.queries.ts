@@ -85,10 +85,10 @@ export async function isAfterNo(tx: Tx, { personRef, code, at }: Pick<ConsentRow
   return rows[0]?.given === false;
 }
 
-/** Whether her last word is a no from before a correction gave her this reference. */
-export async function isRefusedFormerly(tx: Tx, { personRef, code }: ConsentRow): Promise<boolean> {
-  const rows = await tx.query<{ refused: boolean }[]>('SELECT is_refused_formerly($1, $2) AS refused', [personRef, code]);
-  return rows[0]?.refused ?? true;
+/** When she said a no that still stands from before a correction gave her this reference. */
+export async function formerNoAt(tx: Tx, { personRef, code }: ConsentRow): Promise<Date | null> {
+  const [{ at }] = await tx.query<[{ at: Date | null }]>('SELECT former_no_at($1, $2) AS at', [personRef, code]);
+  return at;
 }
 
 /** Whether a no on another file of hers counts on this one. */
