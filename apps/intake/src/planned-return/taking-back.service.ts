@@ -53,12 +53,18 @@ export function refuseLeavingSomebodyOut(caller: Caller, opened: OpenedCase, nex
     throw new Problem('another-person', 409, 'This is more than a correction: papers and consents would count no more.', { persons });
 }
 
+/** Who was stopped, or missed at the arrival, may never arrive. */
+function isTravellingAsPlanned({ stored, departure, halts, arrivals }: CaseStanding): boolean {
+  if (stored.state !== 'departed' || departure === null || halts.includes('stop') || halts.includes('person-missing')) return false;
+  return !arrivals.some(({ kind, at }) => kind === 'missed' && at >= departure.departedAt);
+}
+
 /**
  * `correction-on-the-way` 409: as another person she has agreed to nothing and cannot be asked, so the partner who waits would lose her
  * name and flight. That somebody of another name has left is heard.
  */
-export function refuseCorrectionOnTheWay({ stored }: CaseStanding, { file }: OpenedCase, next: NextRevision): void {
-  if (stored.state !== 'departed') return;
+export function refuseCorrectionOnTheWay(standing: CaseStanding, { file }: OpenedCase, next: NextRevision): void {
+  if (!isTravellingAsPlanned(standing)) return;
   const persons = personsLeftOut(file, next).filter((gone) =>
     newcomers(file, next).some(({ input }) => keepsName(file.identities.get(gone), input.identity)),
   );
