@@ -15,9 +15,12 @@ export async function handoverOver(
   return partners.length === 0 ? [] : [deletionAlert(of, partners, persons === null ? 'handover-over' : 'person-removed', at)];
 }
 
-/** Tells whoever has read how to reach these persons that it holds no more (GDPR Art. 19). */
-export async function contactChanged(tx: Tx, of: CaseStanding, at: Date, persons: readonly string[]): Promise<object[]> {
-  const partners = persons.length === 0 ? [] : await handedTo(tx, of.returnId, persons);
+/**
+ * Tells every reader that a way of contact holds no more (GDPR Art. 19): it may have read it under a former reference, and one that was
+ * told to delete it may not have yet.
+ */
+export async function contactChanged(tx: Tx, of: CaseStanding, at: Date): Promise<object[]> {
+  const partners = await handedTo(tx, of.returnId, null);
   return partners.length === 0 ? [] : [deletionAlert(of, partners, 'contact-changed', at)];
 }
 

@@ -1,12 +1,13 @@
-import { AttentionCleared, AttentionRaised, messageOf, ReturnApproved, SupportConfirmed } from '@safeguard/contracts';
+import { ArrivalMissed, AttentionCleared, AttentionRaised, messageOf, ReturnApproved, SupportConfirmed } from '@safeguard/contracts';
 import { Portions } from '@safeguard/platform';
 import { baselineFacts, SIGNED, until } from '@safeguard/testing';
 import type pg from 'pg';
 import { ActingIntake, APPROVE } from '../../test/acting-intake.js';
 import { addConfirmation, addPerson, addRequest, addReview, becomes, Connections, dayFromNow, OLGA } from '../../test/case-file.js';
 import type { CaseFile } from '../../test/case-file.js';
-import { confirmationMessage, lapseMessage, withdrawalMessage } from '../../test/running-intake.js';
+import { confirmationMessage, lapseMessage, received, withdrawalMessage } from '../../test/running-intake.js';
 import { EIGHT } from '../../test/standing.js';
+import { ArrivalService } from '../arrival/arrival.service.js';
 import { BlindIndexService } from '../blind-index/blind-index.service.js';
 import { ErasureService } from '../erasure/erasure.service.js';
 import { SamePersonWorker } from '../same-person/same-person.worker.js';
@@ -34,6 +35,7 @@ const somebody = () => ({
 interface Registered extends CaseFile {
   readonly principal: string;
 }
+const justNow = () => ({ happenedAt: intake.clock.now().toISOString() });
 const say = (file: Registered, code: string, given: boolean, personRef = file.principal) =>
   intake.post('olga.officer', `/api/returns/${file.caseRef}/consents`, { personRef, code, given, ...(given ? SIGNED : {}) });
 
@@ -551,6 +553,16 @@ describe('with a flight booked', () => {
     expect(await intake.alert('AL-16', file)).toMatchObject({ reasons: ['joined-after-departure'] });
   });
 
+  test.each(['stopped', 'not met'])('and taken, the birth date of who is %s is corrected: she may never arrive', async (how) => {
+    const file = await booked();
+    await depart(file);
+    const [at, partnerId] = [intake.clock.now().toISOString(), crypto.randomUUID()];
+    const missed = messageOf(ArrivalMissed, { caseRef: file.caseRef, version: 1, partnerId, at, cause: 'not-met' });
+    if (how === 'stopped') await intake.act('olga.officer', file, 'stop', { reasons: 'She is said to be sixteen years old.' }, {});
+    else await intake.app.get(ArrivalService).other('missed', [received(missed)]);
+    expect((await revise(file, { role: 'principal', identity: { ...IDENTITY, birthDate: dayFromNow(-6000) } })).status).toBe(200);
+  });
+
   test('and taken by two, a death does not close the case of who is still on the way, and taking one off it calls people', async () => {
     const file = await booked([
       { role: 'accompanying', relation: 'child', identity: { names: [{ full: 'Small Madeup' }], birthDate: dayFromNow(-900) } },
@@ -619,8 +631,8 @@ test('CN-02: an adult who travels along is named to the partner only with her or
   await intake.act('olga.officer', file, 'departure-outside', { by: 'person', knownThrough: 'person', account: 'Left alone.' }, {});
   expect(await named()).toEqual(['principal', 'sibling']);
   const yes = { personRef: anew.body.persons[2].personRef, code: 'CN-02', given: true, ...SIGNED };
-  expect((await say(file, 'CN-02', true, yes.personRef)).status).toBe(409);
-  await intake.post('sara.senior', `/api/returns/${file.caseRef}/consents`, yes);
+  expect((await intake.post('olga.officer', `/api/returns/${file.caseRef}/consents`, { ...yes, ...justNow() })).status).toBe(409);
+  await intake.post('sara.senior', `/api/returns/${file.caseRef}/consents`, { ...yes, ...justNow() });
   expect(await named()).toEqual(['principal', 'sibling', 'child']);
 });
 
@@ -636,16 +648,27 @@ test('the no of a companion without papers outlasts a corrected year of birth, a
   expect(await isMissing()).toBe(false);
 });
 
+test('the yes of his twin does not answer the no of a companion who is entered again', async () => {
+  const file = await registered();
+  const twin = (full: string) => ({ role: 'accompanying', relation: 'sibling', identity: { names: [{ full }], birthDate: '1990-05-06' } });
+  const along = async (...names: string[]) => (await revise(file, { role: 'principal' }, ...names.map(twin))).body.persons;
+  const [, taras, bohdan] = await along('Taras Twin', 'Bohdan Twin');
+  await say(file, 'CN-02', false, taras.personRef);
+  expect((await say(file, 'CN-02', true, bohdan.personRef)).status).toBe(201);
+  const yes = { personRef: (await along('Taras Twin'))[1].personRef, code: 'CN-02', given: true, ...SIGNED, ...justNow() };
+  expect((await intake.post('olga.officer', `/api/returns/${file.caseRef}/consents`, yes)).status).toBe(409);
+});
+
 test.each(['CN-02', 'CN-04', 'CN-06'])('her no to %s outlasts a corrected birth date', async (code) => {
   const file = await registered();
   const path = `/api/returns/${file.caseRef}`;
-  const earlier = { happenedAt: intake.clock.now().toISOString() };
+  const earlier = justNow();
   await say(file, code, false);
   const corrected = async () => (await revise(file, { role: 'principal', identity: somebody() })).body.persons[0].personRef as string;
   const yes = { personRef: await corrected(), code, given: true, ...SIGNED };
-  const yesBy = async (user: Parameters<typeof read>[0], when = {}) =>
+  const yesBy = async (user: Parameters<typeof read>[0], when: object = justNow()) =>
     (await intake.post(user, `${path}/consents`, { ...yes, ...when })).status;
-  expect([await yesBy('omar.officer'), await yesBy('sara.senior', earlier)]).toEqual([409, 409]);
+  expect([await yesBy('omar.officer'), await yesBy('sara.senior', earlier), await yesBy('sara.senior', {})]).toEqual([409, 409, 422]);
   const { revision } = (await intake.get('olga.officer', path)).body;
   const asFact = await intake.send('patch', 'omar.officer', path, { facts: { shareWithPartner: 'yes' } }, { revision });
   expect(asFact.status).toBe(code === 'CN-02' ? 409 : 200);
@@ -792,6 +815,13 @@ test('whoever has read how to reach her hears when that is corrected, and stops 
   await until(() => toldToDelete(file).some(({ reasons }) => String(reasons) === 'CN-07'));
   expect(toldToDelete(file)).toMatchObject([{ ...TO_DELETE, reasons: ['contact-changed'], dueAt: null }, { reasons: ['CN-07'] }]);
   expect([shown, null]).not.toContain((await extent('carla.coordinator', file)).body.extent);
+});
+
+test('whoever read how to reach her before her birth date was corrected hears of a later change', async () => {
+  const file = await handedOver();
+  for (const identity of [somebody(), { contact: { safeWay: 'That number is his. Never use it.' } }])
+    expect((await revise(file, { role: 'principal', identity })).status).toBe(200);
+  await until(() => toldToDelete(file).some(({ reasons }) => String(reasons) === 'contact-changed'));
 });
 
 test('asking whether a handover may still be shown waits for nobody who works on the case', async () => {

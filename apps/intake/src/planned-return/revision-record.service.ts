@@ -109,11 +109,11 @@ async function removedAlerts(tx: Tx, { standing, opened, next }: AllowedRevision
   return companions.length === 0 ? [] : handoverOver(tx, standing, at, companions);
 }
 
-/** Those on file whose telephone, address or safe way of contact is another now; the principal also where she gets a new reference. */
-function reachedOtherwise({ opened: { file }, next }: AllowedRevision): string[] {
-  return next.identified.flatMap(({ input }) => {
+/** Whether somebody on file has another telephone, address or safe way of contact now; the principal also where she gets a new reference. */
+function isReachedOtherwise({ opened: { file }, next }: AllowedRevision): boolean {
+  return next.identified.some(({ input }) => {
     const was = personOnFile(file.persons, input)?.personRef;
-    return was === undefined || isDeepStrictEqual(file.identities.get(was)?.contact ?? {}, input.identity?.contact ?? {}) ? [] : [was];
+    return was !== undefined && !isDeepStrictEqual(file.identities.get(was)?.contact ?? {}, input.identity?.contact ?? {});
   });
 }
 
@@ -187,7 +187,7 @@ export class RevisionRecordService {
         ...factAlerts(standing, before.facts, after.facts, now, next.added, after.persons.length < before.persons.length),
         ...replaced,
         ...(await removedAlerts(tx, allowed, now)),
-        ...(await contactChanged(tx, standing, now, reachedOtherwise(allowed))),
+        ...(isReachedOtherwise(allowed) ? await contactChanged(tx, standing, now) : []),
         ...(mayRefuseAnew(allowed) ? await refusedElsewhere(tx, [returnId], now) : []),
         ...joinedAfterDeparture(standing, born, now),
         ...overturnedAlerts(allowed, revision, now),
