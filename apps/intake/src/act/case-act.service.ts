@@ -7,12 +7,11 @@ import type { Tx } from '@safeguard/persistence';
 import { Clock, Problem } from '@safeguard/platform';
 import { IdentityVault } from '../identity-vault/identity-vault.service.js';
 import type { NeededKeys } from '../identity-vault/identity-vault.service.js';
-import { BareRevisionService } from '../planned-return/bare-revision.service.js';
 import { CaseStateService } from '../planned-return/case-state.service.js';
 import type { DerivedCase } from '../planned-return/case-state.service.js';
 import type { CaseStanding } from '../planned-return/case-standing.js';
 import type { Announcement } from '../planned-return/state-change.js';
-import { deriveState, isAtRest } from '../planned-return/return-state.js';
+import { deriveState } from '../planned-return/return-state.js';
 import { TracingEndService } from '../service-choice/tracing-end.service.js';
 import { stopsOf } from '../stop/standing-stops.service.js';
 import { findCase, partyOf, personRole, sealedOf, travellers } from './case.queries.js';
@@ -74,7 +73,6 @@ export class CaseActService {
     private readonly states: CaseStateService,
     private readonly vault: IdentityVault,
     private readonly tracing: TracingEndService,
-    private readonly bare: BareRevisionService,
     private readonly clock: Clock,
   ) {}
 
@@ -129,10 +127,8 @@ export class CaseActService {
     const { result, announcements = [], alerts = [] } = await work(tx, standing, now);
     await this.states.announce(tx, alerts);
     // A retraction or a removal lets the return go on without a revision, and partners are asked again.
-    if (isAtRest(before)) {
+    if (before === 'refused' || before === 'closed')
       await this.tracing.endIfUnwanted(tx, standing.returnId, { caller, right: of.right }, now);
-      await this.bare.catchUp(tx, standing.returnId, { caller, right: of.right }, now);
-    }
     const [derived] = await this.states.rederive(tx, [standing.returnId], now, announcements);
     if (derived === undefined) throw new Error('a locked return vanished from its own transaction');
     await this.states.announce(tx, waitEnded(standing, derived.standing, now));

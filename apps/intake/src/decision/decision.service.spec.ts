@@ -271,7 +271,6 @@ describe('T-09', () => {
 
 describe('a no always stands', () => {
   const REMOVED = { by: 'person', knownThrough: 'person', account: 'Left alone.' };
-  const SLIP = { reason: 'wrong-case', explanation: 'It was meant for another case of the day.' };
 
   async function approved(facts: object = {}) {
     const file = await intake.given();
@@ -304,23 +303,6 @@ describe('a no always stands', () => {
     await intake.keys.whileAway(async () => expect((await no('CN-01')).body.wordsLost).toBe(true));
     expect(await intake.alert('AL-36', file)).toMatchObject({ reasons: ['SG-23'] });
     expect((await no('CN-07')).body.wordsLost).toBe(false);
-  });
-
-  test.each(['revision', 'retraction', 'removal'])('leaves a refused return refused, and is in its facts after a %s', async (how) => {
-    const file = await intake.given();
-    const personRef = await addPerson(intake.acts, file);
-    const path = `/api/returns/${file.caseRef}`;
-    await intake.act('olga.officer', file, 'decision', REFUSE);
-    for (const code of ['CN-02', 'CN-03', 'CN-05']) {
-      const { body } = await intake.act('olga.officer', file, 'consents', { personRef, code, given: false }, {});
-      expect(body).toMatchObject({ state: 'refused', revision: 1 });
-    }
-    const { rows } = await intake.outside.query('SELECT act_id FROM decision WHERE return_id = $1', [file.returnId]);
-    if (how === 'revision') await intake.send('patch', 'olga.officer', path, { facts: { otherDebts: 'yes' } }, { revision: 1 });
-    if (how === 'retraction') await intake.act('sara.senior', file, 'retraction', { ...SLIP, actId: rows[0].act_id });
-    if (how === 'removal') await intake.act('olga.officer', file, 'departure-outside', REMOVED, {});
-    const { facts } = (await intake.get('olga.officer', path)).body;
-    expect(facts).toMatchObject({ shareWithPartner: 'no', shareWithOriginAuthorities: 'no', monitoringChoice: 'declined' });
   });
 
   test('where older facts contradict each other', async () => {

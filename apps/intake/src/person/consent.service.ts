@@ -174,9 +174,7 @@ export class ConsentService {
         const { alerts = [] } = isSilent ? {} : await this.revisions.change(...change);
         return { result, alerts: [...alerts, ...turned] };
       }
-      // A revision would lift the refusal: see `BareRevisionService.catchUp`.
-      const waits = code !== 'CN-01' && standing.stored.state === 'refused';
-      const alerts = isSilent || waits ? [] : await this.revisions.changeByRefusal(...change);
+      const alerts = isSilent ? [] : await this.revisions.changeByRefusal(...change);
       if (code === 'CN-01') {
         if (alerts === null) await this.halt(tx, standing, now);
         return { result, alerts: withWithdrawal(alerts ?? haltedOnTheWay(standing, ['SG-23'], now), noLongerAgrees(standing, now)) };

@@ -3,17 +3,12 @@ import type { Tx } from '@safeguard/persistence';
 import { newId } from '@safeguard/platform';
 import { ActService } from '../act/act.service.js';
 import type { NewAct } from '../act/act.service.js';
-import { consentFacts } from '../person/consent-facts.js';
 import { RelatedCasesService } from '../same-person/related-cases.service.js';
 import type { CaseStanding } from './case-standing.js';
 import { CaseStateService } from './case-state.service.js';
-import { consentsRefused } from './current-case.queries.js';
 import { loggedRecord } from './recorded-digest.js';
 import { putOnRecord, repeatedRevision } from './repeated-revision.service.js';
 import type { Unwanted } from './repeated-revision.service.js';
-import { deriveState, isAtRest } from './return-state.js';
-
-type Author = Pick<NewAct, 'caller' | 'right' | 'details'>;
 
 /** A revision that says her no and nothing else. Needs no key and judges no fact: neither may undo it. */
 @Injectable()
@@ -24,21 +19,14 @@ export class BareRevisionService {
     private readonly related: RelatedCasesService,
   ) {}
 
-  /** Brings into the facts what she took back while the return was refused. Her no to the return itself never waits. */
-  async catchUp(tx: Tx, returnId: string, by: Author, at: Date): Promise<void> {
-    const codes = (await consentsRefused(tx, returnId)).filter((code) => code !== 'CN-01');
-    const said = codes.flatMap((code) => Object.entries(consentFacts(code, false)));
-    if (said.length > 0) await this.recordUnlessAtRest(tx, returnId, by, { facts: Object.fromEntries(said) }, at);
-  }
-
-  async recordUnlessAtRest(tx: Tx, returnId: string, by: Author, unwanted: Unwanted, at: Date): Promise<void> {
-    const [standing] = await this.states.load(tx, [returnId]);
-    if (standing === undefined) throw new Error('a locked return vanished from its own transaction');
-    if (!isAtRest(deriveState(standing, at).state)) await this.record(tx, standing, by, unwanted, at);
-  }
-
   /** Within an act, the return locked. None is made where the record says so already. */
-  async record(tx: Tx, standing: CaseStanding, by: Author, unwanted: Unwanted, at: Date): Promise<void> {
+  async record(
+    tx: Tx,
+    standing: CaseStanding,
+    by: Pick<NewAct, 'caller' | 'right' | 'details'>,
+    unwanted: Unwanted,
+    at: Date,
+  ): Promise<void> {
     const actId = newId();
     const repeated = await repeatedRevision(tx, standing, { authority: standing.organisation, actId, at, ...unwanted });
     const { revision, changed, row, message } = repeated;

@@ -77,9 +77,6 @@ export function endOf({ closedAt, withdrawnAt, departure }: CaseStanding): 'clos
   return withdrawnAt !== null && departure === null ? 'withdrawn' : null;
 }
 
-/** No partner is asked. A revision would lift a refusal, also one that lies under the end of the case. */
-export const isAtRest = (state: ReturnState): boolean => state === 'refused' || state === 'withdrawn' || state === 'closed';
-
 /** Domain reference 3.1, first match wins. */
 function match(standing: CaseStanding, judged: Clearance, approval: ApprovalStanding, at: Date): Matched {
   const { submittedAt, revision } = standing;

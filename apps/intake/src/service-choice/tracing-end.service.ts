@@ -2,12 +2,17 @@ import { Injectable } from '@nestjs/common';
 import type { Act, Caller } from '@safeguard/identity';
 import type { Tx } from '@safeguard/persistence';
 import { BareRevisionService } from '../planned-return/bare-revision.service.js';
+import { CaseStateService } from '../planned-return/case-state.service.js';
+import { deriveState } from '../planned-return/return-state.js';
 import { addsUnwantedTracing } from './service-choice.queries.js';
 
 /** Takes family tracing off a return whose person no longer wants it. */
 @Injectable()
 export class TracingEndService {
-  constructor(private readonly bare: BareRevisionService) {}
+  constructor(
+    private readonly bare: BareRevisionService,
+    private readonly states: CaseStateService,
+  ) {}
 
   isUnwanted(tx: Tx, returnId: string): Promise<boolean> {
     return addsUnwantedTracing(tx, returnId);
@@ -15,6 +20,11 @@ export class TracingEndService {
 
   /** Within an act, the return locked. A revision would reopen a refused return, of which no partner is asked: it waits until that goes on. */
   async endIfUnwanted(tx: Tx, returnId: string, by: { readonly caller: Caller; readonly right: Act }, at: Date): Promise<void> {
-    if (await this.isUnwanted(tx, returnId)) await this.bare.recordUnlessAtRest(tx, returnId, by, { endsTracing: true }, at);
+    if (!(await this.isUnwanted(tx, returnId))) return;
+    const [standing] = await this.states.load(tx, [returnId]);
+    if (standing === undefined) throw new Error('a locked return vanished from its own transaction');
+    const { state } = deriveState(standing, at);
+    if (state === 'refused' || state === 'closed') return;
+    await this.bare.record(tx, standing, by, { endsTracing: true }, at);
   }
 }
