@@ -1,5 +1,5 @@
 import type { Facts } from '@safeguard/contracts';
-import { hers } from './her-papers.js';
+import { hers, isAboutHer } from './her-papers.js';
 import type { Filing, OfPersons, Paper } from './her-papers.js';
 
 /** The value that puts her will in doubt, the one that ends the doubt (`unknown` does not), and the papers that can find so. */
@@ -21,16 +21,17 @@ export interface Doubted extends OfPersons {
 export const doubtsAfter = ({ doubts }: Doubted, facts: Facts, today: string): Doubt[] =>
   doubts.map((doubt) => (doubt.unsaidOn === null && facts[doubt.name] === DOUBTS[doubt.name].ends ? { ...doubt, unsaidOn: today } : doubt));
 
-/** A doubt lasts through the day on which it was unsaid, or through that of the finding which was typed up for that. */
+/**
+ * A doubt lasts through the day on which it was unsaid. No paper shortens it, whatever its date: it could be an old one filed again.
+ * Only a slip, mended on its day and with no finding behind it, says nothing of earlier days.
+ */
 function reaches({ name, revision, on, unsaidOn }: Doubt, signedOn: string, papers: readonly Paper[], file: Doubted): boolean {
-  if (unsaidOn === null) return false;
-  const findings = DOUBTS[name].foundBy
-    .flatMap((kind) => hers(kind, papers, file))
-    .filter(({ validFrom }) => validFrom >= on && validFrom <= unsaidOn)
-    .filter(({ filed }) => filed === undefined || (filed.revision > revision && filed.on >= unsaidOn));
-  if (findings.length > 0) return findings.some(({ validFrom }) => signedOn <= validFrom);
-  // A slip that is mended on its day says nothing of earlier days.
-  return unsaidOn === on ? signedOn === on : signedOn <= unsaidOn;
+  if (unsaidOn === null || signedOn > unsaidOn) return false;
+  if (signedOn >= on || unsaidOn !== on) return true;
+  const findings = papers.filter((paper) => DOUBTS[name].foundBy.some((kind) => kind === paper.kind) && isAboutHer(paper, file));
+  return findings.some(
+    ({ outcome, validFrom, filed }) => validFrom <= unsaidOn && (outcome === 'adverse' || filed === undefined || filed.revision > revision),
+  );
 }
 
 /** SG-23: that she is found free and able now does not make her so when she signed. */

@@ -196,24 +196,18 @@ describe('what is on file', () => {
       { when: 'after it', signed: 21, unsaid: 20, visits: [[25, 25]], counts: true },
       { when: 'after a counselling that left the doubt standing', signed: 10, unsaid: 20, visits: [[3, 3]], counts: false },
       { when: 'on the day of the one that ended it', signed: 20, unsaid: 20, visits: [[20, 20]], counts: false },
-      {
-        when: 'before that one was typed up',
-        signed: 9,
-        unsaid: 10,
-        visits: [
-          [3, 10],
-          [20, 20],
-        ],
-        counts: true,
-      },
+      { when: 'after an old one that is filed again', signed: 10, unsaid: 20, visits: [[3, 21]], counts: false },
+      { when: 'before a doubt and its end were typed up', signed: 1, unsaid: 2, visits: [[1, 3]], counts: false },
       { when: 'before a slip', signed: 1, unsaid: 2, visits: [[20, 20]], counts: true },
-    ])('SG-23: a consent signed $when counts: $counts', ({ signed, unsaid, visits, counts }) => {
+      { when: 'before a finding that is passed off as one', signed: 1, unsaid: 2, visits: [[1, 2]], isAdverse: true, counts: false },
+    ])('SG-23: a consent signed $when counts: $counts', ({ signed, unsaid, visits, isAdverse = false, counts }) => {
       const day = (nth = 0) => `2026-02-${String(nth).padStart(2, '0')}`;
       const paper = (kind: string, [dated, filed = 0]: number[]) => ({
         ...onFile.evidence.find((each) => each.kind === kind)!,
         ...{ validFrom: day(dated), filed: { revision: filed, on: day(filed) } },
       });
-      const evidence = [paper('EV-12', [signed, signed]), ...visits.map((visit) => paper('EV-13', visit))];
+      const outcome = isAdverse ? 'adverse' : 'favourable';
+      const evidence = [paper('EV-12', [signed, signed]), ...visits.map((visit) => ({ ...paper('EV-13', visit), outcome }) as const)];
       const { after } = next({}, { evidence, doubts: [{ name: 'coercionSigns', revision: 2, on: day(2), unsaidOn: day(unsaid) }] });
       expect(after.evidence.some(({ kind }) => kind === 'EV-12')).toBe(counts);
     });
