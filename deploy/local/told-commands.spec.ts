@@ -5,6 +5,7 @@ const TOLD_IN = [
   'README.md',
   'docs/operators.md',
   'docs/upgrades.md',
+  'docs/limits.md',
   'deploy/local/summary.mjs',
   'deploy/local/start.mjs',
   'deploy/local/running-mesh.mjs',
