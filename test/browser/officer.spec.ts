@@ -23,7 +23,8 @@ describe('an officer in the console', () => {
   afterEach(() => expect(consoles.complained()).toEqual([]));
   beforeEach(() => consoles.lookAway());
 
-  const look = (page: Page): Promise<unknown> => page.evaluate("document.dispatchEvent(new Event('visibilitychange', { bubbles: true }))");
+  /** Not on the document: its stream would begin anew, and all that is fetched then renews the session. */
+  const look = (page: Page): Promise<unknown> => page.evaluate("window.dispatchEvent(new Event('visibilitychange'))");
 
   /** It is announced, and can go on; when it is over somebody signs in beside it, and goes on too. */
   async function sessionEnds(page: Page): Promise<void> {
