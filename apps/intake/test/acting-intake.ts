@@ -16,6 +16,7 @@ import { IntakeConfig } from '../src/intake.config.js';
 import { intakeOptions } from '../src/intake.service-options.js';
 import { MIGRATIONS as KEY_MIGRATIONS } from '../src/key-store/migrations/index.js';
 import { MIGRATIONS } from '../src/migrations/index.js';
+import { AgeingWorker } from '../src/planned-return/ageing.worker.js';
 import { Connections, givenCase } from './case-file.js';
 import type { CaseFile, Given } from './case-file.js';
 import { MovingClock } from './moving-clock.js';
@@ -76,6 +77,8 @@ export class ActingIntake {
       startNeighbour('notification', vhost.url),
     ]);
     await app.startAllMicroservices();
+    // After a minute it would revise the files that were written by hand, under whichever test runs then.
+    await app.get(AgeingWorker).onModuleDestroy();
     const connections = new Connections(database);
     const acts = await connections.open('intake_acts');
     const projections = await connections.open('intake_projections');

@@ -6,14 +6,11 @@ import { addConfirmation, addPerson, addRequest, addReview, becomes, OLGA, revis
 import type { CaseFile } from '../../test/case-file.js';
 import { EIGHT, safeguards } from '../../test/standing.js';
 import { DueService } from '../due/due.service.js';
-import { AgeingWorker } from '../planned-return/ageing.worker.js';
 import { addWorkingDays, DAY_MS, dayOf } from '../time/working-days.js';
 
 let intake: ActingIntake;
 beforeAll(async () => {
   intake = await ActingIntake.start();
-  // Its first round falls into a long run, and revises files that were written by hand.
-  await intake.app.get(AgeingWorker).onModuleDestroy();
 });
 afterAll(() => intake.stop());
 

@@ -26,7 +26,6 @@ import { BlindIndexWorker } from '../blind-index/blind-index.worker.js';
 import { DueService } from '../due/due.service.js';
 import { ErasureService } from '../erasure/erasure.service.js';
 import { daysToObject } from '../notified/objection-window.js';
-import { AgeingWorker } from '../planned-return/ageing.worker.js';
 import { SupportService } from '../support/support.service.js';
 import { dayOf } from '../time/working-days.js';
 
@@ -35,8 +34,6 @@ let intake: ActingIntake;
 let travelDay: string;
 beforeAll(async () => {
   intake = await ActingIntake.start();
-  // On a slow machine its first round falls into this file, and revises files that were written by hand.
-  await intake.app.get(AgeingWorker).onModuleDestroy();
 });
 afterAll(() => intake.stop());
 beforeEach(async () => {

@@ -9,12 +9,10 @@ import { AdmittedAnew1770900000100 } from '../migrations/1770900000100-admitted-
 import { CheckedBeforeTheRefusal1772000000010 } from '../migrations/1772000000010-checked-before-the-refusal.js';
 import { FailedLookStands1776300000000 } from '../migrations/1776300000000-failed-look-stands.js';
 import { StandingReadOnce1781200000000 } from '../migrations/1781200000000-standing-read-once.js';
-import { AgeingWorker } from '../planned-return/ageing.worker.js';
 
 let intake: ActingIntake;
 beforeAll(async () => {
   intake = await ActingIntake.start();
-  await intake.app.get(AgeingWorker).onModuleDestroy();
 });
 afterAll(() => intake.stop());
 beforeEach(async () => {

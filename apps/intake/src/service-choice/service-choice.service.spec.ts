@@ -4,7 +4,7 @@ import { addRequest, addReview, becomes, OLGA, revise } from '../../test/case-fi
 import { EIGHT, safeguards } from '../../test/standing.js';
 import { DeclineNotRevived1780600000002 } from '../migrations/1780600000002-decline-not-revived.js';
 import { StandingReadOnce1781200000000 } from '../migrations/1781200000000-standing-read-once.js';
-import { AgeingWorker } from '../planned-return/ageing.worker.js';
+import { AgeingService } from '../planned-return/ageing.service.js';
 
 let intake: ActingIntake;
 beforeAll(async () => {
@@ -86,7 +86,7 @@ test('the upgrade suspends what was approved on such a no', async () => {
   const { body } = await intake.act('olga.officer', file, 'decision', APPROVE);
   for (const migration of migrations) await migration.up(owner as never);
   await intake.clock.advance({ minutes: 1 });
-  await intake.app.get(AgeingWorker).runDue();
+  await intake.app.get(AgeingService).ageNext();
   expect([body.state, await intake.stateOf(file)]).toEqual(['approved', 'suspended']);
 });
 
