@@ -12,7 +12,7 @@ interface Props {
 export function Relation({ value, onChange }: Props) {
   const { t } = useTranslation('travellers');
   // A case system may have said it in a word of its own, which stays until another is chosen.
-  const said = RELATIONS.some((relation) => relation === value) ? [] : [{ value, label: value }];
+  const said = RELATIONS.some((relation) => relation === value) ? [] : [{ value, label: t(`relation.${value}`, { defaultValue: value }) }];
   return (
     <NativeSelect
       label={t('relation')}

@@ -81,3 +81,18 @@ export function oldestOf(band: string): number | undefined {
   const found = BANDS.find(([name]) => name === band);
   return found !== undefined && Number.isFinite(found[2]) ? found[2] : undefined;
 }
+
+export interface Aged {
+  /** Birth date as far as known: class A, never stored or sent with what is derived from it. */
+  readonly bornOn?: PartialDay;
+  /** For people whose birth date nobody knows. */
+  readonly ageBand?: string;
+}
+
+/** Days between which somebody was born, by birth date or else by the age band on `day`; undefined where neither bounds them. */
+export function bornBetween({ bornOn, ageBand = 'unknown' }: Aged, day: string): { earliest: string; latest: string } | undefined {
+  if (bornOn !== undefined) return possibleDays(bornOn);
+  const youngest = BANDS.find(([name]) => name === ageBand)?.[1] ?? 0;
+  const oldest = oldestOf(ageBand);
+  return oldest === undefined ? undefined : { earliest: later(day, -oldest - 1), latest: later(day, -youngest) };
+}

@@ -331,3 +331,34 @@ test('adding a person never makes a value of the return better', () => {
     { numRuns: 500 },
   );
 });
+
+describe('a relation that the birth dates rule out', () => {
+  const age = (said: string): Partial<PersonStated> => (/^\d{4}/.test(said) ? { bornOn: said } : { ageBand: said });
+  const relations = (own: string, along: Record<string, string>, facts: Facts = {}): unknown[] => {
+    const persons = [principal(age(own)), ...Object.entries(along).map(([relation, said]) => companion({ relation, ...age(said) }))];
+    const derived = deriveFacts(stated({ persons, facts: { ageInDoubt: 'no', ...facts }, evidence: [record('EV-28')] }));
+    return derived.persons.slice(1).map(({ relation }) => relation);
+  };
+
+  test.each([
+    ['2009-03-01', { father: '2005-01-01' }, ['too-close-in-age']],
+    ['2009-03-01', { father: '2000-03-02' }, ['too-close-in-age']],
+    ['2009-03-01', { father: '2000-03-01' }, ['father']],
+    ['2009', { father: '2000' }, ['father']],
+    ['16-17', { father: '2005' }, ['too-close-in-age']],
+    ['2009-03-01', { father: '21-29' }, ['father']],
+    ['2005-01-01', { daughter: '2009-03-01' }, ['too-close-in-age']],
+    ['1997-01-01', { daughter: '2014-01-01' }, ['daughter']],
+    ['2021-01-01', { mother: '2002-01-01', sister: '2009-01-01' }, ['mother', 'too-close-in-age']],
+    ['2021-01-01', { mother: '2002-01-01', father: '1985', sister: '2009-01-01' }, ['mother', 'father', 'sister']],
+    ['2004-01-01', { mother: '2002-01-01', sister: '2020-01-01' }, ['too-close-in-age', 'sister']],
+  ])('gives no child a parent: born %s, with %j', (own, along, expected) => {
+    expect(relations(own, along)).toEqual(expected);
+  });
+
+  test('stays where it spares no child a guardian', () => {
+    expect(relations('1990-01-01', { father: '1985', son: '1995' })).toEqual(['father', 'son']);
+    expect(relations('2009-03-01', { carer: '2005' }, { childSituation: 'separated' })).toEqual(['carer']);
+    expect(relations('2009-03-01', { carer: '2005' }, { childSituation: 'with-parent' })).toEqual(['too-close-in-age']);
+  });
+});

@@ -1,8 +1,9 @@
 import { concerns, countryOfRegion, FACTS, regionContains, T_13_DAYS } from '@safeguard/contracts';
 import type { CodedPerson, EvidenceKind, EvidenceRecord, FactName, Facts, TraffickingPlace, TravelWindow, Tri } from '@safeguard/contracts';
 import { ageBandOn, later, possibleDays, UNDER_18 } from './age.js';
-import type { PartialDay } from './age.js';
+import type { Aged } from './age.js';
 import { addDays, isInForce } from './evidence-in-force.js';
+import { isRuledOutByAge, TOO_CLOSE_IN_AGE } from './kinship.js';
 
 /** Facts that intake derives and refuses in requests (domain reference 4.0, column By = s). */
 export const SYSTEM_FACTS = (Object.keys(FACTS) as FactName[]).filter((name) => (FACTS[name].by as readonly string[]).includes('system'));
@@ -21,14 +22,10 @@ type OverPersons = keyof typeof WORST_FIRST;
 export const FACTS_PER_PERSON = Object.keys(WORST_FIRST) as readonly OverPersons[];
 
 /** What is stated about one person; the principal's admission, fitness and hearing are stated among the facts of the return. */
-export interface PersonStated {
+export interface PersonStated extends Aged {
   readonly personRef: string;
   readonly role: 'principal' | 'accompanying';
   readonly relation?: string;
-  /** Birth date as far as known: class A, read here and never stored or sent with the result. */
-  readonly bornOn?: PartialDay;
-  /** For people whose birth date nobody knows. */
-  readonly ageBand?: string;
   readonly gender?: string;
   readonly destinationAdmission?: string;
   readonly travelFitness?: string;
@@ -181,6 +178,20 @@ function dependentChildren(accompanying: readonly Tri[], companionsKnown: boolea
   return accompanying.includes('unknown') || !companionsKnown ? 'unknown' : 'no';
 }
 
+/** Not refused: whoever enters the birth date that gives a false parent away must be heard. */
+function withPossibleRelations(judged: readonly { person: CodedPerson; child: Tri }[], stated: Stated): CodedPerson[] {
+  const all = judged.map(({ person, child }, index) => ({
+    ...stated.persons[index],
+    role: person.role,
+    person,
+    mayBeChild: child !== 'no',
+  }));
+  const isWithParent = stated.facts.childSituation === 'with-parent';
+  return all.map((one) =>
+    isRuledOutByAge(one, all, isWithParent, stated.asOf) ? { ...one.person, relation: TOO_CLOSE_IN_AGE } : one.person,
+  );
+}
+
 /** Drops what says nothing: an absent name is unknown, and a disclosure that was not made is `not-disclosed`. */
 export function withoutUnknown(facts: Readonly<Record<string, unknown>>): Facts {
   for (const name in facts) if (facts[name] === 'unknown') return withoutUnknownIn(facts);
@@ -213,7 +224,7 @@ export function deriveFacts(stated: Stated): Derived {
   const isLost = stated.disclosedBefore === true && (lgbti === undefined || minorityAtRisk === undefined);
   const disclosed = lgbti === 'yes' || minorityAtRisk === 'yes' || isLost;
   return {
-    persons,
+    persons: withPossibleRelations(children, stated),
     facts: withoutUnknown({
       ...stated.facts,
       familyInvolved: familyInvolved(stated.facts),

@@ -4,6 +4,7 @@ import type { Caller } from '@safeguard/identity';
 import type { Tx } from '@safeguard/persistence';
 import { FieldProblems, newId, Problem } from '@safeguard/platform';
 import { UNDER_18 } from '../facts/age.js';
+import { CHILD, PARENT, SIBLING } from '../facts/kinship.js';
 import { changesBothInSteps } from '../facts/same-person.js';
 import { CONSENT_CODES, consentFacts } from '../person/consent-facts.js';
 import { consentsRefused } from './current-case.queries.js';
@@ -76,10 +77,6 @@ export function refuseUndisclosing({ before, after }: NextRevision): void {
       gone.map(([name]) => ({ pointer: `#/facts/${name}`, rule: 'not-yours', detail: 'is taken off by the authority' })),
     );
 }
-
-const CHILD = ['child', 'son', 'daughter'];
-const PARENT = ['parent', 'mother', 'father'];
-const SIBLING = ['sibling', 'brother', 'sister'];
 
 /** `senior-required` 403: another word for somebody on file can give a child a parent, who spares it a guardian (`child-along`, `without-parent`). */
 export function refuseMakingParent({ roles }: Caller, file: CaseFile, { after }: NextRevision): void {

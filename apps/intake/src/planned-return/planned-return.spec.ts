@@ -882,6 +882,20 @@ describe('revision', () => {
     expect([await calls('parent'), await calls('carer'), await calls('other')]).toEqual([403, 403, 200]);
   });
 
+  test('a birth date that gives a false parent away is taken, and the guard finds the child without one', async () => {
+    const both = [
+      { role: 'principal', ageBand: '16-17' },
+      { role: 'accompanying', relation: 'parent', ageBand: '21-29' },
+    ];
+    const { caseRef, persons } = await registered(baseline({ facts: baselineFacts({ childSituation: 'with-parent' }), persons: both }));
+    const asked = 'SELECT has_parent_elsewhere(return_id) AS alone FROM planned_return WHERE case_ref = $1';
+    const isAlone = async (): Promise<unknown> => (await intake.outside.query(asked, [caseRef])).rows[0].alone;
+    expect(await isAlone()).toBe(false);
+    const identity = { birthDate: `${String(intake.clock.now().getUTCFullYear() - 22)}-01-01` };
+    expect((await patch(caseRef, 1, { persons: [both[0], { ...both[1], personRef: persons[1]?.personRef, identity }] })).status).toBe(200);
+    expect(await isAlone()).toBe(true);
+  });
+
   test('her no is not made a yes by a change of the facts', async () => {
     const { caseRef, persons } = await registered();
     const no = { personRef: persons[0]?.personRef, code: 'CN-02', given: false };
