@@ -1,9 +1,5 @@
 import 'reflect-metadata';
-import { runMigrations } from '@safeguard/persistence';
-import { loadConfig } from '@safeguard/platform';
-import { MigrateConfig } from './migrate.config.js';
+import { migrateService } from '@safeguard/persistence';
 import { MIGRATIONS } from './migrations/index.js';
 
-const { MIGRATION_DATABASE_URL } = loadConfig(MigrateConfig);
-const applied = await runMigrations(MIGRATION_DATABASE_URL, MIGRATIONS);
-process.stdout.write(`intake: ${applied.length === 0 ? 'up to date' : applied.join(', ')}\n`);
+await migrateService('intake', MIGRATIONS);

@@ -1,3 +1,5 @@
+import { loadConfig } from '@safeguard/platform';
+import { IsUrl } from 'class-validator';
 import { DataSource } from 'typeorm';
 import type { MigrationInterface } from 'typeorm';
 import { UtcClient } from './utc-client.js';
@@ -32,6 +34,17 @@ export async function runMigrations(url: string, migrations: readonly MigrationC
   } finally {
     await source.destroy();
   }
+}
+
+class MigrateConfig {
+  /** The owner of the tables: no service runs as it. */
+  @IsUrl({ protocols: ['postgres', 'postgresql'], require_tld: false }) readonly MIGRATION_DATABASE_URL!: string;
+}
+
+/** What a service's `migrate.js` does: migrates the database that the environment names, and prints what was applied. */
+export async function migrateService(service: string, migrations: readonly MigrationClass[]): Promise<void> {
+  const applied = await runMigrations(loadConfig(MigrateConfig).MIGRATION_DATABASE_URL, migrations);
+  process.stdout.write(`${service}: ${applied.length === 0 ? 'up to date' : applied.join(', ')}\n`);
 }
 
 /** Undoes every migration, newest first: tests prove that each can be taken back. */
