@@ -44,3 +44,16 @@ export function decodePosition(cursor: string): Position {
   if (!isCursorInstant(at) || !isUuid(id)) throw badCursor();
   return { at, id };
 }
+
+function decodeOne(cursor: string | undefined, isValid: (value: string) => boolean): string | null {
+  if (cursor === undefined) return null;
+  const value = String(decodeCursor(cursor, 1)[0]);
+  if (!isValid(value)) throw badCursor();
+  return value;
+}
+
+/** Where a page ended in a list that is ordered by a UUID; null for the first page, `bad-cursor` 400 for what is none. */
+export const decodeId = (cursor: string | undefined): string | null => decodeOne(cursor, isUuid);
+
+/** The same where it is ordered by a `bigint` that counts up. */
+export const decodeSerial = (cursor: string | undefined): string | null => decodeOne(cursor, (value) => /^\d{1,18}$/.test(value));

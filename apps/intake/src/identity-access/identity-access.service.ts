@@ -1,7 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import type { Caller } from '@safeguard/identity';
-import { decodeCursor, encodeCursor, Transactions } from '@safeguard/persistence';
-import { Problem } from '@safeguard/platform';
+import { decodeSerial, encodeCursor, Transactions } from '@safeguard/persistence';
 import type { IdentityAccessPage, IdentityAccessQuery } from './identity-access.dto.js';
 import { accessesOf } from './identity-access.queries.js';
 import { PERSONAL_ACTS } from '@safeguard/contracts';
@@ -12,12 +11,9 @@ export class IdentityAccessService {
   constructor(private readonly transactions: Transactions) {}
 
   async list(caller: Caller, { action, limit = 50, cursor }: IdentityAccessQuery): Promise<IdentityAccessPage> {
-    const [before] = cursor === undefined ? [] : decodeCursor(cursor, 1);
-    if (before !== undefined && !/^\d{1,18}$/.test(String(before))) {
-      throw new Problem('bad-cursor', 400, 'The cursor is not one that this list gave.');
-    }
+    const before = decodeSerial(cursor);
     const acts = action === undefined ? PERSONAL_ACTS : [action];
-    const rows = await this.transactions.run(caller, (tx) => accessesOf(tx, acts, before === undefined ? null : String(before), limit + 1));
+    const rows = await this.transactions.run(caller, (tx) => accessesOf(tx, acts, before, limit + 1));
     const items = rows.slice(0, limit);
     const last = items.at(-1);
     return { items, next: rows.length > limit && last !== undefined ? encodeCursor([last.entry]) : null };

@@ -3,13 +3,11 @@ import { ApiOkResponse, ApiTags } from '@nestjs/swagger';
 import { isUuid } from '@safeguard/contracts';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
-import { decodeCursor, encodeCursor, Idempotent } from '@safeguard/persistence';
-import { ApiProblems, JobsOverview, PageQuery, Problem } from '@safeguard/platform';
+import { badCursor, decodeCursor, encodeCursor, Idempotent } from '@safeguard/persistence';
+import { ApiProblems, JobsOverview, PageQuery } from '@safeguard/platform';
 import { JobDto, JobPageDto, RefusalPageDto } from './job.dto.js';
 import { JobStore } from './job-store.service.js';
 import { jobView } from './job-view.js';
-
-const badCursor = (): Problem => new Problem('bad-cursor', 400, 'The cursor is not one that a list of this service gave.');
 
 /** Long work of the caller's organisation (design 10: jobs of intake live under /api/jobs/intake). */
 @ApiTags('jobs')

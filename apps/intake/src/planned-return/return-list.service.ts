@@ -3,9 +3,9 @@ import { isUuid } from '@safeguard/contracts';
 import type { Purpose } from '@safeguard/contracts';
 import { isAllowed, isAllowedIn, isShown, purposeOf } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
-import { decodeCursor, encodeCursor, isCursorInstant, recordAudit, recordList, Transactions } from '@safeguard/persistence';
+import { badCursor, decodeCursor, encodeCursor, isCursorInstant, recordAudit, recordList, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
-import { Clock, Problem } from '@safeguard/platform';
+import { Clock } from '@safeguard/platform';
 import { IdentityVault } from '../identity-vault/identity-vault.service.js';
 import { queryCompounds, searchCompounds } from '../identity-vault/search-words.js';
 import { dayOf } from '../time/working-days.js';
@@ -29,7 +29,7 @@ function positionIn(cursor: string, order: ListOrder): readonly string[] {
   const position = decodeCursor(cursor, order === 'due' ? 3 : 1).map(String);
   const [rank = '', due = ''] = position;
   const isOurs = isUuid(position.at(-1) ?? '') && (order === 'newest' || (/^[0-3]$/.test(rank) && isDue(due)));
-  if (!isOurs) throw new Problem('bad-cursor', 400, 'The cursor is not one that a list of this service gave.');
+  if (!isOurs) throw badCursor();
   return position;
 }
 

@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { purposeOf } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
-import { asSystem, decodeCursor, encodeCursor, recordAudit, SYSTEM, Transactions } from '@safeguard/persistence';
+import { asSystem, decodeId, encodeCursor, recordAudit, SYSTEM, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { CannotOpen, Clock, Problem, Seal, SystemClock } from '@safeguard/platform';
 import type { OnBehalfOf } from '../invitation/case-access.client.js';
@@ -76,9 +76,7 @@ export class Accounts {
     caller: Caller,
     { limit = PAGE, cursor }: { limit?: number; cursor?: string },
   ): Promise<{ items: (Account & { readonly invitedBy: string | null })[]; next: string | null }> {
-    const after = cursor === undefined ? null : String(decodeCursor(cursor, 1)[0]);
-    if (after !== null && !ACCOUNT_ID.test(after))
-      throw new Problem('bad-cursor', 400, 'The cursor is not one that a list of this service gave.');
+    const after = decodeId(cursor);
     const of = caller.roles.includes('operator') ? null : caller.organisation;
     const { rows, inviters } = await this.transactions.run(caller, async (tx) => {
       const found = await listAccounts(tx, of, after, limit + 1);

@@ -1,11 +1,10 @@
 import { Injectable } from '@nestjs/common';
 import { Directories, purposeOf } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
-import { decodeCursor, encodeCursor, recordAudit, Transactions } from '@safeguard/persistence';
+import { decodeId, encodeCursor, recordAudit, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { Clock, FieldProblems, newId, Problem, Seal } from '@safeguard/platform';
 import { createHash } from 'node:crypto';
-import { ACCOUNT_ID } from '../account/account.js';
 import { ActingAccount } from '../account/acting-account.service.js';
 import { digestOf, newSecret } from '../credential/secrets.js';
 import { IssuerConfig } from '../issuer.config.js';
@@ -168,9 +167,7 @@ export class Invitations {
     caller: Caller,
     { limit = PAGE, cursor }: { limit?: number; cursor?: string },
   ): Promise<{ items: AccountInvitationDto[]; next: string | null }> {
-    const before = cursor === undefined ? null : String(decodeCursor(cursor, 1)[0]);
-    if (before !== null && !ACCOUNT_ID.test(before))
-      throw new Problem('bad-cursor', 400, 'The cursor is not one that a list of this service gave.');
+    const before = decodeId(cursor);
     const of = caller.roles.includes('operator') ? null : caller.organisation;
     const rows = await this.transactions.run(caller, async (tx) => {
       const found = await listInvitations(tx, of, before, limit + 1);

@@ -2,10 +2,10 @@ import { Injectable } from '@nestjs/common';
 import { isPerson, refuseUnlessPerson } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Commitments } from '@safeguard/audit';
-import { messageOf, PartnerKeptAway, PartnerOut } from '@safeguard/contracts';
+import { isUuid, messageOf, PartnerKeptAway, PartnerOut } from '@safeguard/contracts';
 import type { PartnerNameAnswer, PartnerNameQuestion } from '@safeguard/contracts';
 import { OtherEyes, Outbox } from '@safeguard/messaging';
-import { asSystem, changesBetween, decodeCursor, encodeCursor, recordAudit, SYSTEM, Transactions } from '@safeguard/persistence';
+import { asSystem, badCursor, changesBetween, decodeCursor, encodeCursor, recordAudit, SYSTEM, Transactions } from '@safeguard/persistence';
 import type { Changes, Tx } from '@safeguard/persistence';
 import { Clock, dayOf, FieldProblems, newId, Problem } from '@safeguard/platform';
 import { addDays } from '../calendar/days.js';
@@ -67,8 +67,7 @@ export class PartnerService {
   async list(caller: Caller, page: PartnerPageDto): Promise<{ items: readonly PartnerShown[]; nextCursor?: string }> {
     const limit = page.limit ?? PAGE;
     const [name, id] = page.cursor === undefined ? [] : decodeCursor(page.cursor, 2).map(String);
-    if (id !== undefined && !/^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/.test(id))
-      throw new Problem('bad-cursor', 400, 'The cursor is not one that a list of this service gave.');
+    if (id !== undefined && !isUuid(id)) throw badCursor();
     const filter = {
       country: page.country ?? null,
       status: page.status ?? null,

@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import type { NestFastifyApplication } from '@nestjs/platform-fastify';
 import { Module } from '@nestjs/common';
 import { IdentityModule } from '@safeguard/identity';
-import { PersistenceModule } from '@safeguard/persistence';
+import { encodeCursor, PersistenceModule } from '@safeguard/persistence';
 import { createService } from '@safeguard/platform';
 import { testAuditKeyFile, testIssuer } from '@safeguard/testing';
 import type { TestIssuer, TestUser } from '@safeguard/testing';
@@ -113,6 +113,10 @@ describe('the audit log over HTTP', () => {
       .set('authorization', `Bearer ${await token('monitor')}`)
       .send({ line: '— witness.example AAAAAAAAAAAA' });
     expect([posted.status, posted.body]).toEqual([422, expect.objectContaining({ type: '/problems/cosignature-refused' })]);
+  });
+
+  test('a cursor that no page of checkpoints gave is refused, not taken for the first page', async () => {
+    expect((await get(`checkpoints?cursor=${encodeCursor(['x'])}`)).body).toMatchObject({ type: '/problems/bad-cursor' });
   });
 
   test('a monitor verifies the whole of it from outside', async () => {

@@ -88,7 +88,7 @@ export async function checkpointOfSize(tx: Tx, size: number): Promise<SeenCheckp
 }
 
 /** Newest first. */
-export async function listCheckpoints(tx: Tx, before: number | null, limit: number): Promise<SeenCheckpoint[]> {
+export async function listCheckpoints(tx: Tx, before: string | null, limit: number): Promise<SeenCheckpoint[]> {
   return checkpointsOf(
     await tx.query(
       `SELECT ${SEEN} FROM audit_checkpoint c WHERE c.size < coalesce($1, 9223372036854775807) ORDER BY c.size DESC LIMIT $2`,

@@ -1,4 +1,4 @@
-import { decodeCursor, encodeCursor, isCursorInstant } from '@safeguard/persistence';
+import { badCursor, decodeCursor, decodeSerial, encodeCursor, isCursorInstant } from '@safeguard/persistence';
 import type { AccessContext, Transactions, Tx } from '@safeguard/persistence';
 import { FieldProblems, Problem } from '@safeguard/platform';
 import type { Clock, PageQuery } from '@safeguard/platform';
@@ -57,9 +57,9 @@ export class AuditLogService {
 
   async checkpoints(caller: AccessContext, query: PageQuery): Promise<CheckpointPage> {
     const limit = query.limit ?? DEFAULT_PAGE;
-    const before = query.cursor === undefined ? null : Number(decodeCursor(query.cursor, 1)[0]);
+    const before = decodeSerial(query.cursor);
     return this.transactions.run(caller, async (tx) => {
-      const rows = await listCheckpoints(tx, Number.isSafeInteger(before) ? before : null, limit + 1);
+      const rows = await listCheckpoints(tx, before, limit + 1);
       const page = rows.slice(0, limit);
       return {
         keys: this.keys.verifiers.map(encodeVerifierKey),
@@ -154,7 +154,7 @@ const onlyOrganisation = ({ roles, organisation }: AccessContext, { subject, act
 function positionOf(cursor: string): [string, string] {
   const [at, entry] = decodeCursor(cursor, 2);
   if (typeof at !== 'string' || !isCursorInstant(at) || !/^\d{1,18}$/.test(String(entry))) {
-    throw new Problem('bad-cursor', 400, 'The cursor is not one that a list of this service gave.');
+    throw badCursor();
   }
   return [at, String(entry)];
 }

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { Injectable } from '@nestjs/common';
 import type { Caller } from '@safeguard/identity';
-import { decodeCursor, encodeCursor, recordAudit, Transactions } from '@safeguard/persistence';
+import { decodeId, encodeCursor, recordAudit, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { Clock, dayOf, FieldProblems, newId, Problem, Turns } from '@safeguard/platform';
 import { followPlaces } from '../partner.queries.js';
@@ -17,7 +17,6 @@ import { writeOrganization } from './write-organization.js';
 import { DoubtService } from '../../support-request/doubt.service.js';
 
 const EXPORT_PAGE = 100;
-const UUID = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/;
 
 const idsOf = (services: readonly { readonly serviceId: string }[]): string[] => services.map(({ serviceId }) => serviceId);
 
@@ -85,9 +84,7 @@ export class PartnerImportService {
     caller: Caller,
     { country, cursor, limit = EXPORT_PAGE }: { country?: string; cursor?: string; limit?: number },
   ): Promise<object> {
-    const after = cursor === undefined ? null : String(decodeCursor(cursor, 1)[0]);
-    if (after !== null && !UUID.test(after))
-      throw new Problem('bad-cursor', 400, 'The cursor is not one that a list of this service gave.');
+    const after = decodeId(cursor);
     const partners = await this.transactions.run(caller, (tx) => exchangedPartners(tx, country ?? null, after, limit));
     const last = partners.length === limit ? partners.at(-1) : undefined;
     const contents = partners.map(writeOrganization);
