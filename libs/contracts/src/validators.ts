@@ -1,4 +1,4 @@
-import { registerDecorator } from 'class-validator';
+import { isEmail, registerDecorator } from 'class-validator';
 import type { ValidationArguments, ValidationOptions } from 'class-validator';
 import { evidenceProblems } from './coded-evidence.js';
 import { factProblems } from './coded-facts.js';
@@ -21,6 +21,9 @@ function decorator(name: string, validate: (value: unknown) => boolean, message:
 }
 
 export const IsDay = decorator('isDay', isDay, (args) => `${args.property} must be an existing calendar day, YYYY-MM-DD`);
+
+/** One address that a letter's message takes. None in quotes, between which a comma or a line break could stand. */
+export const isMailAddress = (text: string): boolean => isEmail(text) && !text.includes('"');
 
 /** ISO 3166-1 alpha-2, assigned (XK for Kosovo included). */
 export const IsCountryCode = decorator('isCountryCode', isCountryCode, (args) => `${args.property} must be an ISO 3166-1 alpha-2 code`);

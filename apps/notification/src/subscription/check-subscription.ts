@@ -1,3 +1,4 @@
+import { isMailAddress } from '@safeguard/contracts';
 import { EVENT_TOPICS } from './match-subscriptions.js';
 
 export interface SubscriptionRequest {
@@ -14,7 +15,6 @@ export interface Objection {
   readonly detail: string;
 }
 
-const EMAIL = /^[A-Za-z0-9._%+-]{1,64}@(?:[A-Za-z0-9-]{1,63}\.)+[A-Za-z]{2,63}$/;
 /** ITU-T E.164. */
 const NUMBER = /^\+[1-9][0-9]{6,14}$/;
 
@@ -25,7 +25,7 @@ export function objections(asked: SubscriptionRequest, hasSms: boolean): Objecti
   const { channel, address, webhookId, topics = [], digest = 'immediate' } = asked;
   const hasAddress = channel === 'email' || channel === 'sms';
   if (!hasAddress && address !== undefined) object('address', 'channel', 'belongs to the channels email and sms only');
-  if (channel === 'email' && !EMAIL.test(address ?? '')) object('address', 'isEmail', 'must be an e-mail address');
+  if (channel === 'email' && !isMailAddress(address ?? '')) object('address', 'isEmail', 'must be an e-mail address');
   if (channel === 'sms' && !NUMBER.test(address ?? '')) object('address', 'isNumber', 'must be a number as +4366012345');
   if (channel === 'sms' && !hasSms) object('channel', 'channel', 'no provider of text messages is set up here');
   if (channel === 'webhook' && webhookId === undefined) object('webhookId', 'channel', 'is needed for the channel webhook');

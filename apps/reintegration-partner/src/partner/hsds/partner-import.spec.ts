@@ -40,7 +40,7 @@ const foreign = (): Record<string, unknown> => ({
   id: newId(),
   name: 'Casa Speranței',
   description: 'x',
-  email: 'office@example.org; second@example.org',
+  email: 'old..desk@example.org, mailto:office@example.org; second@example.org',
   phones: [{ id: newId(), number: '"+373 22 000 000"' }],
   locations: [
     {

@@ -1,4 +1,4 @@
-import { countryOfRegion, FACTS, isCountryCode, isRegionCode, SERVICES } from '@safeguard/contracts';
+import { countryOfRegion, FACTS, isCountryCode, isMailAddress, isRegionCode, SERVICES } from '@safeguard/contracts';
 import type { ServiceCode } from '@safeguard/contracts';
 import { EXCLUDABLE_GROUPS } from '../../matching/candidate.js';
 import { HSDS } from './exchanged-partner.js';
@@ -11,7 +11,6 @@ export const MOST_ORGANIZATIONS = 10_000;
 const MOST_PLACES = 100;
 const MOST_CAPACITY = 10_000_000;
 const LANGUAGE = /^[a-z]{2,3}(-[A-Za-z0-9]{2,8}){0,2}$/;
-const EMAIL = /^[^\s@,;<>"]{1,64}@[^\s@,;<>"]+\.[^\s@,;<>".]{2,}$/;
 const PHONE = /^\+?[0-9 ()/-]{4,30}$/;
 const ORGANISATION = /^[a-z0-9][a-z0-9-]{0,62}$/;
 
@@ -91,8 +90,8 @@ function organisationOf(name: string, partnerId: string): string {
   return `${words.slice(0, 40)}-${partnerId.slice(0, 8)}`.replace(/^-/, '');
 }
 
-/** Several addresses in one text are common: the first that is one counts. */
-const emailOf = (organization: Fields): string | null => organization.text('email', 400).split(/[\s,;]+/).find((each) => EMAIL.test(each)) ?? null; // prettier-ignore
+/** Several addresses in one text are common, also behind a name or `mailto:`: the first that is one counts. */
+const emailOf = (organization: Fields): string | null => organization.text('email', 400).split(/[\s,;:<>]+/).find(isMailAddress) ?? null; // prettier-ignore
 
 function phoneOf(organization: Fields): string | null {
   const numbers = organization.list('phones').map((phone) => phone.text('number', 200).replaceAll('"', '').trim());

@@ -1,0 +1,14 @@
+import { objections } from './check-subscription.js';
+
+const rules = (address: string): string[] => objections({ channel: 'email', address }, false).map(({ rule }) => rule);
+
+test('an address with an apostrophe can be sent alerts, as it can be invited', () => {
+  expect(rules("o'brien@example.org")).toEqual([]);
+});
+
+test.each(['a..b@example.org', 'a@example.org,b@example.org', '"a,b"@example.org', 'a@example.org\r\nBcc: b@example.org'])(
+  '%j is not one address',
+  (address) => {
+    expect(rules(address)).toEqual(['isEmail']);
+  },
+);
