@@ -1,5 +1,5 @@
 import { Logger } from '@nestjs/common';
-import { AttentionCleared, messageOf, ReturnErased } from '@safeguard/contracts';
+import { AttentionCleared, messageOf, NIL_UUID, ReturnErased } from '@safeguard/contracts';
 import { asSystem, SYSTEM } from '@safeguard/persistence';
 import type { Transactions, Tx } from '@safeguard/persistence';
 import type { Clock } from '@safeguard/platform';
@@ -23,7 +23,6 @@ import type { Outbox } from './outbox.js';
 
 const AT_A_TIME = 100;
 const LOOKED_AT = 1_000;
-const BEFORE_ALL = '00000000-0000-0000-0000-000000000000';
 
 /**
  * Whoever must act hears of dead letters (AL-33). It looks at what lies in the table, so it needs no handler, and of what cannot be told now
@@ -31,7 +30,7 @@ const BEFORE_ALL = '00000000-0000-0000-0000-000000000000';
  */
 export class DeadLetterAlerts {
   private readonly logger = new Logger('DeadLetterAlerts');
-  private lookedAt = BEFORE_ALL;
+  private lookedAt = NIL_UUID;
 
   constructor(
     private readonly messaging: Messaging,
@@ -90,7 +89,7 @@ export class DeadLetterAlerts {
       tx,
       late.map(({ deadLetterId }) => deadLetterId),
     );
-    return letters.length < LOOKED_AT ? BEFORE_ALL : (letters.at(-1)?.deadLetterId ?? BEFORE_ALL);
+    return letters.length < LOOKED_AT ? NIL_UUID : (letters.at(-1)?.deadLetterId ?? NIL_UUID);
   }
 
   /** Of these letters about erased persons, those that protect nobody; answers with them. */

@@ -1,4 +1,5 @@
 import { Injectable } from '@nestjs/common';
+import { NIL_UUID } from '@safeguard/contracts';
 import { recordAudit, SYSTEM, Transactions } from '@safeguard/persistence';
 import type { AccessContext, Tx } from '@safeguard/persistence';
 import { Clock, dayOf, FieldProblems, Problem, roundedUp } from '@safeguard/platform';
@@ -27,7 +28,6 @@ const PAGE = 1_000;
 const MOST_KEPT = 10_000;
 /** Ways in which services may meet a rule that is tried: they are compared in pairs, for every case, while nobody else is answered. */
 const MOST_ALTERNATIVES = 16;
-const BEFORE_ALL = '00000000-0000-0000-0000-000000000000';
 
 /** Says what a rulebook would do, before it is put in force. Returns are read in transactions that cannot write. */
 @Injectable()
@@ -45,7 +45,7 @@ export class ImpactService {
     const inForce = await this.reading((tx) => this.rulebooks.inForce(tx));
     const compared = new Comparison(inForce, candidate, today, this.profiles);
     const counts = new Counts(page);
-    for (let last: string | null = BEFORE_ALL; last !== null;) last = (await this.count(compared, counts, last, PAGE))?.caseRef ?? null;
+    for (let last: string | null = NIL_UUID; last !== null;) last = (await this.count(compared, counts, last, PAGE))?.caseRef ?? null;
     return { inForce: inForce.digest, candidate: candidate.digest, judged: compared.judged, ...counts.total() };
   }
 
@@ -64,7 +64,7 @@ export class ImpactService {
     }
     const compared = new Comparison(inForce, candidate, dayOf(this.clock.now()), this.profiles);
     const counts = new Counts({ after: null, limit: 0 });
-    const last = after === null ? BEFORE_ALL : await this.reading((tx) => caseOfReview(tx, after));
+    const last = after === null ? NIL_UUID : await this.reading((tx) => caseOfReview(tx, after));
     if (last === undefined) throw new Problem('bad-cursor', 400, 'No portion ends there: begin again.');
     // A rule is a question about the facts of open returns: who asked which is on record before it is answered.
     const { code, ...said } = change;

@@ -1,4 +1,5 @@
 import { Injectable } from '@nestjs/common';
+import { NIL_UUID } from '@safeguard/contracts';
 import { SYSTEM, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { dayOf, isUnavailable } from '@safeguard/platform';
@@ -19,7 +20,6 @@ export interface ReadReview extends Replayed {
 
 type Outcome = 'identical' | 'different' | 'generalised';
 
-const NO_REVIEW = '00000000-0000-0000-0000-000000000000';
 const PAGE = 500;
 
 /** Makes stored reviews again from what they were made of, with the rulebook and the profile of their time. */
@@ -47,7 +47,7 @@ export class ReplayService {
 
   /** Replays every stored review but those of erased persons; `onDifference` gets those that come out otherwise. */
   async replayAll(onDifference: (reviewId: string) => void): Promise<{ replayed: number; different: number; generalised: number }> {
-    let last = NO_REVIEW;
+    let last = NIL_UUID;
     let replayed = 0;
     let different = 0;
     let generalised = 0;

@@ -1,3 +1,4 @@
+import { NIL_UUID } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
 import type { SearchToken } from '../identity-vault/search-words.js';
 
@@ -10,11 +11,10 @@ export interface SealedIdentity {
 }
 
 const SEALED = 'return_id AS "returnId", person_ref AS "personRef", sealed, former_tokens AS "formerTokens"';
-const BEFORE_ALL = '00000000-0000-0000-0000-000000000000';
 
 /** Everybody on the next `returns` returns, in their order; nobody while the index is there. */
 export function identitiesToIndex(tx: Tx, after: string | undefined, returns: number): Promise<SealedIdentity[]> {
-  return tx.query<SealedIdentity[]>(`SELECT ${SEALED} FROM identities_to_index($1, $2)`, [after ?? BEFORE_ALL, returns]);
+  return tx.query<SealedIdentity[]>(`SELECT ${SEALED} FROM identities_to_index($1, $2)`, [after ?? NIL_UUID, returns]);
 }
 
 export async function restoreTokens(

@@ -2,7 +2,6 @@ import {
   ALERTS,
   AttentionCleared,
   AttentionRaised,
-  BEFORE_DEPARTURE,
   messageOf,
   MOST_AUDIENCE,
   OF_THE_AUTHORITY,
@@ -15,7 +14,7 @@ import {
   ReturnUpdated,
 } from '@safeguard/contracts';
 import type { MessageClass, ReturnState } from '@safeguard/contracts';
-import { leftWithoutSupport } from './attention.js';
+import { isBeforeDeparture, leftWithoutSupport } from './attention.js';
 import type { Attention } from './attention.js';
 import type { CaseStanding } from './case-standing.js';
 import type { DerivedState } from './return-state.js';
@@ -121,7 +120,6 @@ function attentionMessages(standing: CaseStanding, wanted: readonly Attention[],
   ];
 }
 
-const isBeforeDeparture = (state: ReturnState): boolean => (BEFORE_DEPARTURE as readonly ReturnState[]).includes(state);
 const AWAY: readonly ReturnState[] = ['departed', 'departed-outside', 'arrived', 'in-follow-up'];
 
 /** What the acts that others follow do not announce themselves: that one was taken back, that somebody came back, or that the file was closed. */

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { accountMark } from '@safeguard/contracts';
+import { accountMark, AWAY_AFTER_DAYS } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
 import { Outbox } from '@safeguard/messaging';
 import { asSystem, Transactions } from '@safeguard/persistence';
@@ -13,8 +13,6 @@ import { silenceAlert } from './silence-alert.js';
 const KNOWN = 50_000;
 /** Enough to tell a leave from a farewell, and few writes. */
 const NOTED_EVERY_DAYS = 7;
-/** A holiday is shorter. Whoever left an organisation is told of no case any more after that, whoever forgot to say so. */
-const AWAY_AFTER_DAYS = 35;
 const WARNED_AFTER_DAYS = 28;
 /** No leave is longer. Until then somebody who may still be responsible hears that there is something critical, and signs in to learn what. */
 const GONE_AFTER_DAYS = 365;

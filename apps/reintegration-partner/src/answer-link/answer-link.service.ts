@@ -1,4 +1,5 @@
 import { Injectable } from '@nestjs/common';
+import { NIL_UUID } from '@safeguard/contracts';
 import { purposeOf } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { chooseLanguage, languageOfKnown } from '@safeguard/pages';
@@ -25,7 +26,6 @@ import { hasRaised, noteOpened, readLetter, useLetter } from './letter-on-record
 import type { LetterOnRecord } from './letter-on-record.queries.js';
 
 const CHANNEL = 'link';
-const NONE = '00000000-0000-0000-0000-000000000000';
 /** Later it is another worry, and whoever has it must not believe that it was heard. */
 const PRESSED_TWICE_MS = 10 * 60_000;
 
@@ -80,7 +80,7 @@ export class AnswerLinkService {
   ) {}
 
   async show(token: string, reader: Asking): Promise<Page> {
-    const count = await this.counts.show(this.links.letterOf(token) ?? NONE, reader);
+    const count = await this.counts.show(this.links.letterOf(token) ?? NIL_UUID, reader);
     if (count !== undefined) return count;
     const opened = await this.open(token, reader);
     if ('html' in opened) return opened;
@@ -90,7 +90,7 @@ export class AnswerLinkService {
   }
 
   async answer(token: string, reader: Asking, form: URLSearchParams): Promise<Page> {
-    const count = await this.counts.answer(this.links.letterOf(token) ?? NONE, reader, form);
+    const count = await this.counts.answer(this.links.letterOf(token) ?? NIL_UUID, reader, form);
     if (count !== undefined) return count;
     const [isAlarm, answer] = [form.get('act') === 'arrived', readAnswer(form)];
     const opened = await this.open(token, reader, isAlarm, answer);
@@ -165,7 +165,7 @@ export class AnswerLinkService {
    */
   private async carryOut({ letterId, offerId, organisation, view, isSuperseded }: Opened, answer: LinkAnswer): Promise<void> {
     const caller = holderOf(letterId, organisation);
-    const { supportRequestId, plannedWeeks, caseRef = NONE } = view;
+    const { supportRequestId, plannedWeeks, caseRef = NIL_UUID } = view;
     const by = {
       channel: CHANNEL,
       with: async (tx: Parameters<typeof useLetter>[0]): Promise<void> => {

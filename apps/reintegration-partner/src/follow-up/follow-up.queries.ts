@@ -1,4 +1,4 @@
-import { MOST_ON_RECORD } from '@safeguard/contracts';
+import { MOST_ON_RECORD, NIL_UUID } from '@safeguard/contracts';
 import type { ServiceCode } from '@safeguard/contracts';
 import { changeOne } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
@@ -191,7 +191,7 @@ export function openFollowUps(
      LEFT JOIN LATERAL (SELECT r.support_request_id AS "supportRequestId", r.request_number::text AS "requestNumber"
        FROM offer o JOIN support_request r USING (support_request_id) WHERE o.case_ref = f.case_ref AND o.partner_id = f.partner_id) r ON true
      ORDER BY due_at, follow_up_id LIMIT $4`,
-    [organisation, after?.at ?? '-infinity', after?.id ?? '00000000-0000-0000-0000-000000000000', limit, now],
+    [organisation, after?.at ?? '-infinity', after?.id ?? NIL_UUID, limit, now],
   );
 }
 

@@ -7,6 +7,7 @@ import type { Tx } from '@safeguard/persistence';
 import { Clock, FieldProblems, Problem } from '@safeguard/platform';
 import { askedCase, caseOfRequest, neverAsked } from '../confirmation/asked-case.service.js';
 import { answering } from '../confirmation/on-behalf.service.js';
+import { newestOfEachCase } from '../return-event/newest-of-each-case.js';
 import { SupportCaseService } from '../support-request/support-case.service.js';
 import { isAskedByLiaison, isLeading } from '../support-request/support-case.js';
 import type { ConfirmationRow, SupportCase } from '../support-request/support-case.js';
@@ -68,7 +69,7 @@ export class ArrivalHourService {
   /** What was accepted before is no word on the new hour; without a journey there is nothing to accept. */
   async ask(tx: Tx, changes: readonly ReturnHourChanged[]): Promise<void> {
     const at = this.clock.now();
-    const newest = newestOfEachCase(changes);
+    const newest = newestOfEachCase(changes, isLater);
     await meetCases(tx, newest);
     const cases = await this.cases.lock(
       tx,
@@ -299,14 +300,6 @@ function hourAsked({ each, lead, arrivesAt }: About, at: Date): object {
   );
 }
 
-function newestOfEachCase(changes: readonly ReturnHourChanged[]): ReturnHourChanged[] {
-  const newest = new Map<string, ReturnHourChanged>();
-  for (const change of changes) {
-    const known = newest.get(change.caseRef.toLowerCase());
-    // Of the same moment, a change is later than the first hour.
-    const isLater =
-      known === undefined || change.at > known.at || (change.at === known.at && known.first === true && change.first !== true);
-    if (isLater) newest.set(change.caseRef.toLowerCase(), change);
-  }
-  return [...newest.values()];
-}
+/** Of the same moment, a change is later than the first hour. */
+const isLater = (change: ReturnHourChanged, than: ReturnHourChanged): boolean =>
+  change.at > than.at || (change.at === than.at && than.first === true && change.first !== true);

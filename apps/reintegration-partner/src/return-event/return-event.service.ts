@@ -12,6 +12,7 @@ import type { CasePhase, SupportCase } from '../support-request/support-case.js'
 import { TracingEndService } from '../support-request/tracing-end.service.js';
 import { DoubtService } from '../support-request/doubt.service.js';
 import { CaseEffectsService } from '../support-request/case-effects.service.js';
+import { newestOfEachCase } from './newest-of-each-case.js';
 
 /** What every event about a return says of it. */
 export interface ReturnEvent {
@@ -36,11 +37,11 @@ export class ReturnEventService {
   ) {}
 
   followApproval(tx: Tx, events: readonly ReturnEvent[], phase: 'approved' | 'suspended'): Promise<void> {
-    return this.cases.recordApprovals(tx, inPhase(newestOfEachCase(events), phase));
+    return this.cases.recordApprovals(tx, inPhase(newestOfEachCase(events, isLater), phase));
   }
 
   async follow(tx: Tx, events: readonly ReturnEvent[], phase: 'open' | 'refused' | 'withdrawn'): Promise<void> {
-    const newest = newestOfEachCase(events);
+    const newest = newestOfEachCase(events, isLater);
     const changed = await this.cases.recordPhases(tx, inPhase(newest, phase));
     const of = (holds: (now: CasePhase, before: CasePhase) => boolean): string[] =>
       [...changed].filter(([, { phase: now, before }]) => holds(now, before)).map(([caseRef]) => caseRef);
@@ -72,7 +73,7 @@ export class ReturnEventService {
   }
 
   async depart(tx: Tx, departures: readonly ReturnDeparted[]): Promise<void> {
-    const newest = newestOfEachCase(departures);
+    const newest = newestOfEachCase(departures, isLater);
     const changed = await this.cases.recordPhases(tx, inPhase(newest, 'departed'));
     const current = newest.filter((departure) => changed.has(departure.caseRef.toLowerCase()));
     const caseRefs = [...changed.keys()];
@@ -101,11 +102,4 @@ const offersOfLeads = (cases: ReadonlyMap<string, SupportCase>): string[] =>
     return offers.filter((offer) => offer.partnerId === lead?.partnerId).map((offer) => offer.offerId);
   });
 
-function newestOfEachCase<E extends ReturnEvent>(events: readonly E[]): E[] {
-  const newest = new Map<string, E>();
-  for (const event of events) {
-    const known = newest.get(event.caseRef.toLowerCase());
-    if (known === undefined || event.version > known.version) newest.set(event.caseRef.toLowerCase(), event);
-  }
-  return [...newest.values()];
-}
+const isLater = (event: ReturnEvent, than: ReturnEvent): boolean => event.version > than.version;

@@ -8,6 +8,7 @@ import { BarredPartnerService } from '../matching/barred-partner.service.js';
 import { needOf, withChildrenAsBefore } from '../need/support-need.js';
 import type { SupportNeed } from '../need/support-need.js';
 import { PartnerDirectory } from '../partner/partner-directory.service.js';
+import { newestOfEachCase } from '../return-event/newest-of-each-case.js';
 import type { Step } from './case-effects.js';
 import { MovedDatesService } from './moved-dates.service.js';
 import { moveOffers } from './offer.queries.js';
@@ -46,7 +47,11 @@ export class IntakeFactsService {
 
   private async askForNewest(tx: Tx, records: readonly FactsOnRecord[]): Promise<void> {
     const at = this.clock.now();
-    const drafts = newestOfEachCase(records).map((record) => ({ record, caseRef: record.caseRef.toLowerCase(), requestId: newId() }));
+    const drafts = newestOfEachCase(records, isLater).map((record) => ({
+      record,
+      caseRef: record.caseRef.toLowerCase(),
+      requestId: newId(),
+    }));
     const heads = drafts.map(({ record, caseRef, requestId }) => ({
       caseRef,
       requestId,
@@ -144,12 +149,4 @@ export class IntakeFactsService {
   }
 }
 
-function newestOfEachCase(records: readonly FactsOnRecord[]): FactsOnRecord[] {
-  const newest = new Map<string, FactsOnRecord>();
-  for (const record of records) {
-    const key = record.caseRef.toLowerCase();
-    const known = newest.get(key);
-    if (known === undefined || record.revision > known.revision) newest.set(key, record);
-  }
-  return [...newest.values()];
-}
+const isLater = (record: FactsOnRecord, than: FactsOnRecord): boolean => record.revision > than.revision;

@@ -1,3 +1,4 @@
+import { NIL_UUID } from '@safeguard/contracts';
 import type { Position, Tx } from '@safeguard/persistence';
 import { IS_HOUR_ASKED } from '../hour/arrival-hour.js';
 import type { AuthorityView, OfferedRequest } from './offer-view.js';
@@ -95,7 +96,7 @@ export function offeredRequests(tx: Tx, which: Which, after: Position | null, li
   return tx.query<OfferedRow[]>(`${OFFERED} WHERE o.offer_id = ANY (ARRAY(${parts.join(' UNION ALL ')})) ORDER BY ${order} LIMIT $4`, [
     which.organisation,
     after?.at ?? '-infinity',
-    after?.id ?? '00000000-0000-0000-0000-000000000000',
+    after?.id ?? NIL_UUID,
     limit,
     which.caseRef,
   ]);
@@ -131,14 +132,7 @@ export function requestsOfAuthority(
          OR (SELECT true FROM offer o WHERE o.support_request_id = r.support_request_id AND ${OPEN} LIMIT 1))
        AND (r.created_at, r.support_request_id) > ($4::timestamptz, $5::uuid)
      ORDER BY r.created_at, r.support_request_id LIMIT $6`,
-    [
-      filter.authority,
-      filter.caseRef,
-      filter.openOnly,
-      after?.at ?? '-infinity',
-      after?.id ?? '00000000-0000-0000-0000-000000000000',
-      limit,
-    ],
+    [filter.authority, filter.caseRef, filter.openOnly, after?.at ?? '-infinity', after?.id ?? NIL_UUID, limit],
   );
 }
 

@@ -1,4 +1,4 @@
-const FIRST = '00000000-0000-0000-0000-000000000000';
+import { NIL_UUID } from '@safeguard/contracts';
 
 /** Goes through the cases that a change touches, a portion at a time. What has changed is kept until it is through: it is said only once. */
 export class Sweep {
@@ -13,7 +13,10 @@ export class Sweep {
     { except }: { readonly except: readonly string[] },
     portion: (changed: readonly string[], after: string) => Promise<string | undefined>,
   ): Promise<number> {
-    const { changed, after } = this.position ?? { changed: [...new Set([...this.takeChanged(), ...this.takeOwed(except)])], after: FIRST };
+    const { changed, after } = this.position ?? {
+      changed: [...new Set([...this.takeChanged(), ...this.takeOwed(except)])],
+      after: NIL_UUID,
+    };
     if (changed.length === 0) return 0;
     this.position = { changed, after };
     for (const caseRef of except) this.owed.to.add(caseRef);

@@ -341,3 +341,6 @@ export const ALERTS = {
 
 export type AlertCode = keyof typeof ALERTS;
 export const ALERT_CODES = Object.keys(ALERTS) as AlertCode[];
+
+/** Days without a sign-in after which somebody may have left, whoever forgot to say so, and gets neither alerts nor cases. A holiday is shorter. */
+export const AWAY_AFTER_DAYS = 35;
