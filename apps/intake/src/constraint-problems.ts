@@ -26,6 +26,7 @@ export const CONSTRAINT_PROBLEMS: Readonly<Record<string, ConstraintProblem>> = 
   return_revision_once: { slug: 'revision-changed', status: 412, detail: 'The case changed since you read it.' },
   decision_once_per_step: { slug: 'already-decided', status: 409, detail: 'This step of the decision was taken already.' },
   approval_once_per_attempt: { slug: 'already-decided', status: 409, detail: 'This attempt was approved already.' },
+  evidence_request_links: { slug: 'request-outdated', status: 409, detail: 'A hundred links were sent for this. End it and ask anew.' },
   journey_once: { slug: 'version-changed', status: 412, detail: 'The journey changed since you read it.' },
   lift_once_per_person: { slug: 'already-signed', status: 409, detail: 'You signed this lift already.' },
   suspension_order_end_once: { slug: 'suspension-ended', status: 409, detail: 'This suspension has ended already.' },

@@ -534,6 +534,14 @@ test('what is missing or wrong is marked on the page, and nothing is recorded un
   expect((await fill(link, signed(of))).status).toBe(200);
 });
 
+test('after a hundred links the officer is told to ask anew', async () => {
+  const of = await registered();
+  const { requestId } = await ask(of);
+  await intake.outside.query('UPDATE evidence_request SET link_number = 100 WHERE evidence_request_id = $1', [requestId]);
+  const { body } = await intake.act('olga.officer', of, `evidence-requests/${requestId}/reminder`, {}, {});
+  expect(body.type).toBe('/problems/request-outdated');
+});
+
 test('forged, shortened, expired, replaced and ended links do nothing and say so', async () => {
   const of = await registered();
   const { link, requestId } = await ask(of);

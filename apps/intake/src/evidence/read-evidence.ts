@@ -6,6 +6,7 @@ import {
   EVIDENCE_OUTCOMES,
   isDay,
   isSafeguardCode,
+  isStandardUuid,
   ISSUER_ROLES,
   isUuid,
   OWN_ACCOUNT,
@@ -64,8 +65,6 @@ const FIELDS = [
 ];
 const MAX_EVIDENCE = 200;
 
-/** With version and variant, as the question that carries it demands: one that is refused there would leave the case without an answer for good. */
-const isPartnerId = (id: unknown): id is string => isUuid(id) && /^.{14}[1-8].{4}[89ab]/i.test(id);
 const isPersonName = (name: unknown): name is string => isUuid(name) || (typeof name === 'string' && PERSON_KEY.test(name));
 
 function readKinds(reading: FieldReading, fields: Readonly<Record<string, unknown>>, at: string): EvidenceKind[] {
@@ -83,7 +82,7 @@ function readKinds(reading: FieldReading, fields: Readonly<Record<string, unknow
 
 function readPartnerId(reading: FieldReading, value: unknown, at: string, role: IssuerRole | undefined): string | undefined {
   if (role !== 'partner') return reading.refuse(at, 'evidence-partnerId', 'belongs to the issuerRole partner only');
-  return reading.where(value, at, isPartnerId, 'evidence-partnerId', 'the partnerId of a partner in the directory')?.toLowerCase();
+  return reading.where(value, at, isStandardUuid, 'evidence-partnerId', 'the partnerId of a partner in the directory')?.toLowerCase();
 }
 
 function readIssuer(reading: FieldReading, value: unknown, at: string, role: IssuerRole | undefined): Issuer | undefined {

@@ -1,17 +1,8 @@
-import { isBlank, isUuid } from '@safeguard/contracts';
+import { isBlank, isUuid, pointerSegment } from '@safeguard/contracts';
 import type { FieldProblem } from '@safeguard/contracts';
 
 /** Characters that no name, number or reference holds: C0, C1, bidirectional overrides, and half of a surrogate pair. */
 const UNPRINTABLE = /[\p{Cc}\u202A-\u202E\u2066-\u2069]|\p{Surrogate}/u;
-
-const segment = (name: string): string =>
-  encodeURI(
-    name
-      .slice(0, 80)
-      .replace(/\p{Surrogate}/gu, '�')
-      .replaceAll('~', '~0')
-      .replaceAll('/', '~1'),
-  );
 
 type Read<T> = (value: unknown, pointer: string) => T | undefined;
 
@@ -36,7 +27,7 @@ export class FieldReading {
   object(value: unknown, pointer: string, fields: readonly string[]): Readonly<Record<string, unknown>> | undefined {
     if (typeof value !== 'object' || value === null || Array.isArray(value)) return this.refuse(pointer, 'is-object', 'must be an object');
     for (const name of Object.keys(value)) {
-      if (!fields.includes(name)) this.refuse(`${pointer}/${segment(name)}`, 'unknown-field', 'is not a known field');
+      if (!fields.includes(name)) this.refuse(`${pointer}/${pointerSegment(name)}`, 'unknown-field', 'is not a known field');
     }
     return value as Readonly<Record<string, unknown>>;
   }

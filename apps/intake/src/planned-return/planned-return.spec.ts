@@ -896,6 +896,11 @@ describe('revision', () => {
     expect(await isAlone()).toBe(true);
   });
 
+  test('a fact that nobody knows is refused, also where its name is cut in the middle of a character', async () => {
+    const { caseRef } = await registered();
+    expect((await patch(caseRef, 1, { facts: { [`${'a'.repeat(79)}😀`]: null } })).status).toBe(422);
+  });
+
   test('her no is not made a yes by a change of the facts', async () => {
     const { caseRef, persons } = await registered();
     const no = { personRef: persons[0]?.personRef, code: 'CN-02', given: false };

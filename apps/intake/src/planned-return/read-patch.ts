@@ -1,4 +1,4 @@
-import { FACTS } from '@safeguard/contracts';
+import { FACTS, pointerSegment } from '@safeguard/contracts';
 import type { FactName, Facts, ServiceCode, TravelWindow } from '@safeguard/contracts';
 import { readEvidence } from '../evidence/read-evidence.js';
 import type { EvidenceInput } from '../evidence/read-evidence.js';
@@ -65,7 +65,7 @@ function splitFacts(reading: FieldReading, value: unknown, at: string, context: 
   const given = Object.fromEntries(entries.filter(([, stated]) => stated !== null && stated !== 'unknown'));
   const taken = entries.filter(([, stated]) => stated === null || stated === 'unknown').map(([name]) => name);
   for (const name of taken.filter((each) => !isFactName(each))) {
-    reading.refuse(`${at}/${encodeURI(name.slice(0, 80))}`, 'fact-name', 'is no fact of the vocabulary');
+    reading.refuse(`${at}/${pointerSegment(name)}`, 'fact-name', 'is no fact of the vocabulary');
   }
   reading.refuseAll(at, factsNotTheirs(taken, context.roles));
   return { facts: readFacts(reading, given, at, context), unknown: taken as FactName[] };

@@ -4,6 +4,7 @@ import {
   authorityConditionsAmong,
   isHousing,
   messageOf,
+  MOST_AUDIENCE,
   SupportConfirmed,
   SupportLapsed,
   SupportRequested,
@@ -124,7 +125,8 @@ export function attentionRaised(attention: Attention, at: Date): AttentionRaised
     caseRef: attention.caseRef,
     country: attention.country,
     dueAt: attention.dueAt?.toISOString() ?? null,
-    audience: [...attention.audience],
+    // Each partner without an account brings the liaisons along, and a message that names too many fails its whole transaction.
+    audience: [...new Map(attention.audience.map((entry) => [JSON.stringify(entry), entry])).values()].slice(0, MOST_AUDIENCE),
     ...(attention.authority === undefined ? {} : { authority: attention.authority }),
     reasons: [...attention.reasons],
     at: at.toISOString(),

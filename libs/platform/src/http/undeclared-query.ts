@@ -1,10 +1,10 @@
 import { ROUTE_ARGS_METADATA } from '@nestjs/common/constants.js';
 import { RouteParamtypes } from '@nestjs/common/enums/route-paramtypes.enum.js';
 import type { CallHandler, ExecutionContext, NestInterceptor } from '@nestjs/common';
+import { pointerSegment } from '@safeguard/contracts';
 import type { FastifyRequest } from 'fastify';
 import type { Observable } from 'rxjs';
 import { FieldProblems } from '../problem/problem.js';
-import { pointerSegment } from '../problem/validation.js';
 
 const readers = new WeakMap<object, boolean>();
 

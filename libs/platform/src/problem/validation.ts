@@ -1,6 +1,6 @@
 import { Injectable, ValidationPipe } from '@nestjs/common';
 import type { ArgumentMetadata } from '@nestjs/common';
-import { evidenceProblems, factProblems } from '@safeguard/contracts';
+import { evidenceProblems, factProblems, pointerSegment } from '@safeguard/contracts';
 import { isUUID } from 'class-validator';
 import type { ValidationError } from 'class-validator';
 import { Readable } from 'node:stream';
@@ -21,17 +21,6 @@ const EXPANDED: Readonly<Record<string, (value: unknown) => readonly FieldError[
   areCodedFacts: factProblems,
   areCodedEvidence: evidenceProblems,
 };
-
-/** A name as part of a pointer: short, escaped, without half characters. */
-export function pointerSegment(property: string): string {
-  return encodeURI(
-    property
-      .slice(0, 80)
-      .replace(/\p{Surrogate}/gu, '�')
-      .replaceAll('~', '~0')
-      .replaceAll('/', '~1'),
-  );
-}
 
 const pointerOf = (path: readonly string[]): string => ['#', ...path.map(pointerSegment)].join('/');
 

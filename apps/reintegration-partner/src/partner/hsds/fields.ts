@@ -1,4 +1,4 @@
-import { isUuid } from '@safeguard/contracts';
+import { isStandardUuid } from '@safeguard/contracts';
 import { checkLimit } from './import-limits.js';
 
 /** Where a document breaks which rule: the pointer names the place as JSON does. */
@@ -34,8 +34,8 @@ export class Fields {
 
   id(): string {
     const { id } = this.members;
-    if (isUuid(id)) return id.toLowerCase();
-    this.refuse('id', 'uuid', 'must be a UUID');
+    if (isStandardUuid(id)) return id.toLowerCase();
+    this.refuse('id', 'uuid', 'must be a UUID with a version and variant of RFC 9562');
     return '';
   }
 

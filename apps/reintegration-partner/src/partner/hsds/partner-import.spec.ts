@@ -137,6 +137,11 @@ test('a foreign directory: its organisations become candidates, without address;
   }
 });
 
+test('an id under which a partner could never be opened or vetted is refused in the preview', async () => {
+  const preview = await send([{ ...foreign(), id: '3f2504e0-4f89-ee11-8179-000d3a2b1c4d' }, foreign()]);
+  expect(preview.body).toMatchObject({ created: 1, refused: 1 });
+});
+
 test('a service that a file calls defunct has its promises asked about', async () => {
   await service.partner('ngo-harbour');
   await service.confirm(COORDINATOR, (await service.requested(facts())).requestId);
