@@ -1,4 +1,4 @@
-import type { FactName } from '@safeguard/contracts';
+import type { FactName, Facts } from '@safeguard/contracts';
 import { isAboutSame, onePerFact } from './warnings.js';
 import type { SaidByOthers, Statement } from './warnings.js';
 
@@ -20,9 +20,11 @@ export const GRAVE_FACTS: Readonly<Partial<Record<FactName, readonly string[]>>>
   ...GRAVE_FACTORS,
   coercionSigns: YES,
   realRiskOfHarm: YES,
+  identificationStatus: ['not-started', 'indicators-noted', 'reasonable-grounds'],
   identificationChallenge: ['review-pending', 'court-pending'],
-  asylumStatus: ['wishes-to-claim', 'pending', 'appeal-pending'],
-  appealStatus: ['pending'],
+  reflectionStatus: ['not-offered', 'running'],
+  asylumStatus: ['wishes-to-claim', 'pending', 'appeal-pending', 'protected'],
+  appealStatus: ['time-limit-running', 'pending'],
   interimMeasure: YES,
   returnDecision: ['suspended', 'annulled'],
   seriousIllness: YES,
@@ -35,7 +37,18 @@ export const GRAVE_FACTS: Readonly<Partial<Record<FactName, readonly string[]>>>
   familyAssessment: ['negative'],
 };
 
-export const isGraveFact = (name: string, value: string | null): boolean => GRAVE_FACTS[name as FactName]?.includes(value ?? '') === true;
+const isGraveFact = (name: string, value: string | null): boolean => GRAVE_FACTS[name as FactName]?.includes(value ?? '') === true;
+
+/** Guarded themselves, but a step down from the other values of their fact. */
+const MILDER: Readonly<Partial<Record<string, string>>> = { asylumStatus: 'protected', appealStatus: 'time-limit-running' };
+export const isFullyGrave = ({ name, value }: Statement): boolean => isGraveFact(name, value) && MILDER[name] !== value;
+
+/** Whether a procedure comes to its ordinary end: she is recognised, or a period is over. */
+export function hasRunItsCourse({ name, value }: Statement, after: Facts): boolean {
+  if (name === 'identificationStatus') return after[name] === 'confirmed';
+  if (name === 'reflectionStatus') return after[name] === 'ended';
+  return name === 'appealStatus' && value === 'time-limit-running' && after[name] !== undefined;
+}
 
 /**
  * Those on file to which a change gives any other value: by way of `unknown` or `not-assessed` they would go in two steps. A transfer to
@@ -44,9 +57,10 @@ export const isGraveFact = (name: string, value: string | null): boolean => GRAV
 export function graveFactsGone(before: readonly Statement[], stated: readonly Statement[]): Statement[] {
   const isTransfer = ({ name, value }: Statement): boolean => name === 'responsibleStateTransfer' && value === 'yes';
   const isTransferred = stated.some(isTransfer) && !before.some(isTransfer);
-  const harmless = stated.filter(({ name, value }) => !isGraveFact(name, value));
+  const lesser = stated.filter((one) => !isFullyGrave(one));
   const isGone = (was: Statement): boolean =>
-    harmless.some((one) => isAboutSame(one, was)) || (isTransferred && was.name === 'asylumStatus');
+    lesser.some((one) => isAboutSame(one, was) && one.value !== was.value) ||
+    (isTransferred && was.name === 'asylumStatus' && isFullyGrave(was));
   return before.filter((was) => isGraveFact(was.name, was.value) && isGone(was));
 }
 

@@ -3,13 +3,14 @@ import type { Caller } from '@safeguard/identity';
 import type { Tx } from '@safeguard/persistence';
 import { FieldProblems } from '@safeguard/platform';
 import { FACTS_PER_PERSON } from '../facts/derived-facts.js';
-import { GRAVE_FACTS, graveEntries, graveFactsGone, isGraveFact } from '../facts/grave-facts.js';
+import { GRAVE_FACTS, graveEntries, graveFactsGone, hasRunItsCourse, isFullyGrave } from '../facts/grave-facts.js';
 import type { GraveEntry } from '../facts/grave-facts.js';
 import { isAboutSame, paperFor, pointerTo, statementsIn, unansweredWarnings } from '../facts/warnings.js';
 import type { Statement } from '../facts/warnings.js';
 import { answeredByPaper, enteredByAnybody } from './current-case.queries.js';
 import type { KeptEvidence } from './evidence-on-file.js';
 import type { CaseFile, NextRevision } from './next-revision.js';
+import { isOwnWish } from './overturned.js';
 import { asAsked, countingAfter, countingNow, papersAmong, statedIn } from './warning.service.js';
 import type { Change } from './warning.service.js';
 
@@ -29,7 +30,11 @@ export async function takeGraveFactsOff(
   change: Change,
   next: NextRevision,
 ): Promise<TakenOff> {
-  const gone = graveFactsGone(statementsIn(change.file), statedIn(change.patch, next));
+  // Where she is forced, an ordinary end lifts an absolute bar like any other.
+  const isWanted = isOwnWish(change.file.facts) && isOwnWish(next.after.facts);
+  const gone = graveFactsGone(statementsIn(change.file), statedIn(change.patch, next)).filter(
+    (was) => !(isWanted && hasRunItsCourse(was, next.after.facts)),
+  );
   const said = gone.length === 0 ? [] : await enteredByAnybody(tx, change.returnId, [...new Set(gone.map(({ name }) => name))]);
   const entries = graveEntries(said)
     .filter((entry) => gone.some((one) => isAboutSame(one, entry)))
@@ -65,7 +70,7 @@ export async function graveAgain(tx: Tx, change: Change): Promise<Statement[]> {
   const lasting = (papers: readonly KeptEvidence[]): KeptEvidence[] => papers.map((record) => ({ ...record, validUntil: null }));
   const stood = unansweredWarnings(entries, papersAmong(change, lasting(before), []));
   const again = unansweredWarnings(entries, papersAmong(change, lasting(after), patch.evidence)).filter((one) => !stood.includes(one));
-  const off = statementsIn(file).filter((one) => [one, asAsked(one, patch)].every(({ name, value }) => !isGraveFact(name, value)));
+  const off = statementsIn(file).filter((one) => !isFullyGrave(one) && !isFullyGrave(asAsked(one, patch)));
   const losesTransfer = file.facts.responsibleStateTransfer === 'yes' && again.some(({ name }) => name === 'asylumStatus');
   return [
     ...again.filter((entry) => off.some((one) => isAboutSame(one, entry))),

@@ -48,7 +48,7 @@ const AGAINST_FORCE = [
   ['returnDecision', ['suspended', 'annulled']],
   ['asylumStatus', ['protected']],
 ] as const;
-const isOwnWish = ({ returnBasis }: Facts): boolean => returnBasis === 'voluntary' || returnBasis === 'assisted-voluntary';
+export const isOwnWish = ({ returnBasis }: Facts): boolean => returnBasis === 'voluntary' || returnBasis === 'assisted-voluntary';
 
 /** Facts that held the return and do so no more, although nobody has unsaid them. */
 function sidestepped({ before: { facts: before }, after: { facts: after } }: Overturning): string[] {
