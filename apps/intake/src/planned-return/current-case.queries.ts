@@ -8,6 +8,7 @@ import type { ConsentCode } from '../person/consent-facts.js';
 import { DOUBTS } from './doubted-will.js';
 import type { Doubt } from './doubted-will.js';
 import type { KeptEvidence } from './evidence-on-file.js';
+import { OF_A_JOURNEY } from './made-for-place.js';
 import { DANGERS, WEIGHING_PAPERS } from './new-danger.js';
 import type { NewDanger } from './new-danger.js';
 
@@ -71,12 +72,14 @@ interface EvidenceRow {
 /** Of `evidence e`: the revision at which it came onto the return, or the first after it that says where the return leads. */
 const FIRST_PLACE = `FROM return_revision w WHERE w.return_id = e.return_id AND w.revision >= e.revision AND w.destination_country IS NOT NULL`;
 
+const IS_OF_JOURNEY = `e.kind = ANY ('{${OF_A_JOURNEY.join(',')}}')`;
+
 /** Members of a JSON object: for which days and which place `evidence e` was made. */
 export const MADE_FOR = `'plannedFor', (SELECT json_build_object('earliest', w.window_earliest, 'latest', w.window_latest) FROM return_revision w
-    WHERE e.kind = 'EV-22' AND w.return_id = e.return_id AND w.revision = e.revision AND w.window_latest IS NOT NULL),
+    WHERE ${IS_OF_JOURNEY} AND w.return_id = e.return_id AND w.revision = e.revision AND w.window_latest IS NOT NULL),
   'madeFor', (SELECT json_build_object('country', f.country,
       'region', coalesce(f.region, (SELECT w.destination_region ${FIRST_PLACE} AND w.destination_country = f.country AND w.destination_region IS NOT NULL ORDER BY w.revision LIMIT 1)),
-      'transit', (SELECT w.facts -> 'transitCountries' FROM return_revision w WHERE e.kind = 'EV-22' AND w.return_id = e.return_id AND w.revision = e.revision))
+      'transit', (SELECT w.facts -> 'transitCountries' FROM return_revision w WHERE ${IS_OF_JOURNEY} AND w.return_id = e.return_id AND w.revision = e.revision))
     FROM (SELECT) one LEFT JOIN (SELECT w.destination_country, w.destination_region ${FIRST_PLACE} ORDER BY w.revision LIMIT 1) f (country, region) ON true)`;
 
 /** Not by the present value: from a late pregnancy to a recent birth and back is no new beginning. */

@@ -11,6 +11,7 @@ import { madeBeforeDanger } from './new-danger.js';
 import type { Endangered } from './new-danger.js';
 import { codedRecord } from './new-registration.js';
 import { ofRemovedGuardian } from './removed-guardian.js';
+import { shortenedSince } from './shortened-fitness.js';
 
 export type PersonOfReturn = Pick<CodedPerson, 'personRef' | 'role'>;
 
@@ -74,13 +75,18 @@ export function papersForPlan(plan: Plan, added: readonly EvidenceRecord[]): Fil
 }
 
 /** Papers that count no more for what became known after them. */
-export function outdatedPapers<P extends Paper>(papers: readonly P[], file: Endangered & Doubted): P[] {
-  return [...madeBeforeDanger(papers, file), ...ofRemovedGuardian(papers, file), ...signedInDoubt(papers, file)];
+export function outdatedPapers<P extends Paper>(papers: readonly P[], file: Endangered & Doubted, window: TravelWindow | null): P[] {
+  return [
+    ...madeBeforeDanger(papers, file),
+    ...ofRemovedGuardian(papers, file),
+    ...signedInDoubt(papers, file),
+    ...shortenedSince(papers, window),
+  ];
 }
 
 /** The evidence that a revision is judged by. */
 export function evidenceOnFile(plan: Plan, added: readonly EvidenceRecord[] = []): EvidenceRecord[] {
   const papers = papersForPlan(plan, added);
-  const outdated = outdatedPapers(papers, plan);
+  const outdated = outdatedPapers(papers, plan, plan.travelWindow);
   return papers.filter((paper) => !outdated.includes(paper)).map(codedRecord);
 }

@@ -5,12 +5,12 @@ import type { Facts, TravelWindow } from '@safeguard/contracts';
 export interface MadeFor {
   readonly country: string | null;
   readonly region: string | null;
-  /** As it was then: a travel plan is for the countries on the way that were known. */
+  /** As it was then: a paper on the journey is for the countries on the way that were known. */
   readonly transit: readonly string[] | null;
 }
 
 export interface MadeForPlan {
-  /** EV-22: the travel window that the plan was made for; null where there was none. */
+  /** Of a paper on the journey: the travel window that it was made for; null where there was none. */
   readonly plannedFor: TravelWindow | null;
   readonly madeFor?: MadeFor;
 }
@@ -23,6 +23,8 @@ const OF_A_COUNTRY: readonly string[] = [
 ];
 /** Risk assessment, safety plan, assessment of the home, region note, a child's care arrangement, travel plan and treatment in reach. */
 const OF_A_REGION: readonly string[] = ['EV-01', 'EV-02', 'EV-04', 'EV-06', 'EV-20', 'EV-22', 'EV-23'];
+/** Travel plan and a specialist's opinion "on this journey": for its days and its way. */
+export const OF_A_JOURNEY: readonly string[] = ['EV-22', 'EV-35'];
 
 const stated = (value: unknown): string | null => (typeof value === 'string' && value !== 'unknown' ? value : null);
 
@@ -36,15 +38,15 @@ export function isForPlace({ kind, outcome, madeFor }: Omit<Made, 'plannedFor'>,
   const isElsewhere = region !== null && madeFor.region !== null && regionContains(madeFor.region, region) !== 'yes';
   if (isElsewhere && OF_A_REGION.includes(kind)) return false;
   const transit = Array.isArray(facts.transitCountries) ? (facts.transitCountries as readonly string[]) : [];
-  return kind !== 'EV-22' || transit.every((through) => madeFor.transit?.includes(through) ?? false);
+  return !OF_A_JOURNEY.includes(kind) || transit.every((through) => madeFor.transit?.includes(through) ?? false);
 }
 
 /**
- * A travel plan is good for its date only (domain reference 4.2 EV-22): for a window that lies within the one it was made for. One made
+ * A paper on the journey is good for its date only (domain reference 4.2): for a window that lies within the one it was made for. One made
  * while nobody knew the day is made anew.
  */
 const isForWindow = ({ kind, outcome, plannedFor }: Made, window: TravelWindow | null): boolean =>
-  kind !== 'EV-22' ||
+  !OF_A_JOURNEY.includes(kind) ||
   outcome === 'adverse' ||
   window === null ||
   (plannedFor !== null && plannedFor.earliest <= window.earliest && window.latest <= plannedFor.latest);

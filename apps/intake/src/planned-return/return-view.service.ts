@@ -223,8 +223,9 @@ function evidenceViews(detail: DetailRow, texts: ReadonlyMap<string, ActText>): 
     ...each,
     filed: { revision: each.revision, on: dayOf(new Date(each.recordedAt)) },
   }));
-  const forPlan = papers.filter((paper) => isForPlan(paper, windowOf(detail.windowEarliest, detail.windowLatest), detail.facts));
-  const outdated = outdatedPapers(forPlan, detail);
+  const window = windowOf(detail.windowEarliest, detail.windowLatest);
+  const forPlan = papers.filter((paper) => isForPlan(paper, window, detail.facts));
+  const outdated = outdatedPapers(forPlan, detail, window);
   return papers.map((paper) =>
     evidenceView(paper, texts.get(paper.evidenceId)?.document ?? null, forPlan.includes(paper) && !outdated.includes(paper)),
   );
