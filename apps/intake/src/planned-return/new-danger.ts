@@ -16,8 +16,11 @@ interface Conclusion {
 
 const YES = ['yes'];
 
+/** Domain reference 3.4: a return that she wanted goes on as a forced one only with its bars re-examined. */
+const FORCE: Dangers = { returnBasis: ['forced'] };
+
 /** Ours. The grave factors RF-01 to RF-06 and a child along (F-PR-02) for the assessment (SG-02); what SG-28 and SG-29 name for fitness. */
-const TO_SAFETY: Dangers = { ...GRAVE_FACTORS, dependentChildren: YES };
+const TO_SAFETY: Dangers = { ...GRAVE_FACTORS, ...FORCE, dependentChildren: YES };
 const TO_HEALTH: Dangers = { selfHarmRisk: YES, seriousIllness: YES, pregnancy: ['late', 'recent-birth'] };
 
 const CONCLUSIONS: readonly Conclusion[] = [
@@ -25,13 +28,18 @@ const CONCLUSIONS: readonly Conclusion[] = [
   { fact: 'travelFitness', paper: 'EV-17', reassuring: ['fit', 'fit-with-conditions'], awaited: 'not-assessed', dangers: TO_HEALTH },
   // SG-24. The earlier counselling stays: her days to decide (T-13) do not begin anew in a cell.
   { fact: 'coercionSigns', paper: 'EV-13', reassuring: ['no'], awaited: 'unknown', dangers: { detained: YES } },
+  // SG-41. The check of a lost passport stays: it still shows her age and her nationality.
+  { fact: 'documentMarking', paper: 'EV-28', reassuring: ['no'], awaited: 'unknown', dangers: { travelDocument: ['emergency'] } },
 ];
 
 /** Other papers, and what they had to weigh. */
 const FURTHER_PAPERS: readonly { readonly kinds: readonly EvidenceKind[]; readonly dangers: Dangers }[] = [
   { kinds: ['EV-02', 'EV-31', 'EV-34'], dangers: TO_SAFETY },
   { kinds: ['EV-35'], dangers: TO_HEALTH },
-  { kinds: ['EV-18'], dangers: GRAVE_FACTORS },
+  { kinds: ['EV-18'], dangers: { ...GRAVE_FACTORS, ...FORCE } },
+  { kinds: ['EV-08', 'EV-27'], dangers: FORCE },
+  // SG-21: an earlier record knows nothing of the remedies against this decision.
+  { kinds: ['EV-10'], dangers: { ...FORCE, returnDecision: ['enforceable'] } },
   { kinds: ['EV-04', 'EV-20'], dangers: { familyInvolved: YES, honourViolenceRisk: YES } },
   // SG-28, SG-36: treatment for one ailment says nothing of the next.
   { kinds: ['EV-23'], dangers: { seriousIllness: YES, selfHarmRisk: YES, mentalHealthCondition: YES, substanceDependence: YES } },
@@ -115,6 +123,6 @@ export function concludedAnew(outdated: Facts, before: Facts): FieldProblem[] {
   return CONCLUSIONS.filter(({ fact, reassuring }) => fact in outdated && !reassuring.includes(before[fact])).map(({ fact, paper }) => ({
     pointer: `/facts/${fact}`,
     rule: 'new-danger',
-    detail: `a danger came onto the file after the last ${paper}: this takes a newer one that lasts through the travel window`,
+    detail: `a danger or another situation came onto the file after the last ${paper}: this takes a newer one that lasts through the travel window`,
   }));
 }

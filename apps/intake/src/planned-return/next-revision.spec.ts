@@ -170,6 +170,15 @@ describe('what is on file', () => {
       expect(concluded({ facts })).toEqual(left);
     });
 
+    test.each([
+      [{ returnDecision: 'enforceable' }, ['EV-08', 'EV-18', 'EV-27'], 'done'],
+      [{ returnBasis: 'forced' }, [], 'outdated'],
+    ])('%j leaves %j, and the assessment %s', (facts, ...left) => {
+      const evidence = (['EV-01', 'EV-08', 'EV-10', 'EV-18', 'EV-27'] as const).map((kind) => ({ ...filedOn(EARLIER)[0]!, kind }));
+      const { after } = next({ facts }, { evidence });
+      expect([after.evidence.slice(1).map(({ kind }) => kind), after.facts.assessmentStatus]).toEqual(left);
+    });
+
     test('so does a child who joins', () => {
       const persons = [{ role: 'principal' }, { role: 'accompanying', relation: 'sister', ageBand: '0-11' }] as const;
       expect(concluded({ persons })[0]).toBe('outdated');
@@ -293,6 +302,33 @@ describe('what is on file', () => {
       expect(concluded(threats, { facts })[0]).toBe('outdated');
       expect(concluded(threats, { evidence: filedOn(TODAY) })[0]).toBe('outdated');
     });
+  });
+
+  test.each([
+    [{ identificationStatus: 'refused' }, 'identificationChallenge', 'none', 'court-pending'],
+    [{ returnDecision: 'enforceable' }, 'appealStatus', 'none', 'pending'],
+    [{ returnBasis: 'forced' }, 'reflectionStatus', 'waived', 'running'],
+    [{ returnBasis: 'forced' }, 'remedyStatus', 'waived', 'claim-pending'],
+    [{ travelDocument: 'none' }, 'documentMarking', 'no', 'yes'],
+  ] as const)('with %j, %s is asked anew where it was %s, also if that is sent along; %s stands', (turn, name, old, warning) => {
+    const after = (before: object, said: object = {}) =>
+      next({ facts: { ...turn, ...said } }, { facts: { ...onFile.facts, ...before } }).after.facts[name];
+    const [was, warns] = [{ [name]: old }, { [name]: warning }];
+    expect([after(was), after(was, was)]).toEqual([undefined, undefined]);
+    expect([after(was, warns), after(warns), after({ ...was, ...turn })]).toEqual([warning, warning, old]);
+  });
+
+  test.each([
+    [{}, false],
+    [{ validFrom: '2026-02-28' }, false],
+    [{ validFrom: '2026-02-27' }, true],
+    [{ validUntil: '2026-03-12' }, true],
+    [{ persons: ['sister'] }, true],
+  ])('SG-29: beside a certificate until the 10th (%j), one of February counts for the 12th: %s', (more, counts) => {
+    const old = { ...onFile.evidence.find(({ kind }) => kind === 'EV-17')!, persons: ['boy'], filed: { revision: 1, on: TODAY } };
+    const short = { ...old, validFrom: TODAY, validUntil: '2026-03-10', filed: { revision: 2, on: TODAY }, ...more };
+    const { evidence } = next({ travelWindow: { earliest: '2026-03-11', latest: '2026-03-12' } }, { evidence: [old, short] }).after;
+    expect(evidence.some(({ validUntil }) => validUntil === old.validUntil)).toBe(counts);
   });
 
   test('RF-03: the family is involved where the trafficker is a relative, also if nobody says so', () => {

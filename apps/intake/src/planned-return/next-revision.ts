@@ -2,7 +2,6 @@ import { isDeepStrictEqual } from 'node:util';
 import type { CodedPerson, EvidenceRecord, Facts, FieldProblem, ServiceCode, TravelWindow } from '@safeguard/contracts';
 import type { EvidenceInput } from '../evidence/read-evidence.js';
 import type { RevisionContent } from '../facts/additive-revision.js';
-import { leadsToOwnCountry } from '../facts/contradictions.js';
 import { FACTS_PER_PERSON, statedFacts } from '../facts/derived-facts.js';
 import { neededUntil } from '../facts/evidence-in-force.js';
 import { isPersonOnFile, isSamePerson } from '../facts/same-person.js';
@@ -12,6 +11,7 @@ import { correctedIdentity } from '../person/corrected-identity.js';
 import type { Identity } from '../person/identity.js';
 import type { PersonInput } from '../person/read-persons.js';
 import { addedServicesProblems, withTracing } from './added-services.js';
+import { agreedForAnotherState, agreedIn, nextFacts, notTakenOver, ofEarlierSituation, outgrown, SAID_OF_ALL } from './asked-anew.js';
 import { evidenceOnFile, papersForPlan } from './evidence-on-file.js';
 import type { KeptEvidence, PersonOfReturn } from './evidence-on-file.js';
 import { doubtsAfter } from './doubted-will.js';
@@ -124,44 +124,6 @@ function nextPersons(
   });
 }
 
-/** Whoever is taken off a return may stay behind: that nobody does was said while they travelled along, and is asked again (SG-27). */
-const SAID_OF_ALL = 'familyInHostCountry';
-
-/** A pregnancy that is early for the days planned may not be for later ones: it is asked again (SG-29). */
-function outgrown({ facts, travelWindow: before }: CaseFile, window: TravelWindow | null): string[] {
-  return facts.pregnancy === 'early' && (window?.latest ?? '') > (before?.latest ?? '') ? ['pregnancy'] : [];
-}
-
-/** That one State takes over an asylum claim says nothing of another, or of her own: it is asked again (SG-20). */
-function notTakenOver(file: CaseFile, { facts, unknown }: ReturnPatch): string[] {
-  const before = statedFacts(file.facts, file.persons);
-  const after = nextFacts(before, facts, unknown);
-  const isElsewhere = after.destinationCountry !== before.destinationCountry || leadsToOwnCountry(after);
-  return before.responsibleStateTransfer === 'yes' && isElsewhere ? ['responsibleStateTransfer'] : [];
-}
-
-/** Who agreed that the authorities of one State are told has not agreed for another, nor was that one told: both are asked again (SG-42). */
-function agreedForAnotherState({ facts: before }: CaseFile, { facts, unknown }: ReturnPatch): string[] {
-  const country = before.destinationCountry;
-  const isElsewhere = country !== undefined && country !== nextFacts(before, facts, unknown).destinationCountry;
-  if (!isElsewhere) return [];
-  return [
-    ...(before.shareWithOriginAuthorities === 'yes' ? ['shareWithOriginAuthorities'] : []),
-    ...(before.disclosureToOrigin === 'with-consent' ? ['disclosureToOrigin'] : []),
-  ];
-}
-
-/** What the person on file agreed to, nobody in her place has. Dangers stay: it may be the same woman, under her real name at last. */
-function agreedIn(facts: Facts): string[] {
-  const yes = (['consentUnderstood', 'shareWithPartner', 'shareWithOriginAuthorities'] as const).filter((name) => facts[name] === 'yes');
-  return [...yes, 'monitoringChoice', ...(facts.consentStatus === 'given' ? ['consentStatus'] : [])];
-}
-
-function nextFacts(before: Facts, stated: Facts, unknown: readonly string[]): Facts {
-  const left = Object.entries(before).filter(([name]) => !unknown.includes(name));
-  return { ...Object.fromEntries(left), ...stated };
-}
-
 function isOvercounted(file: CaseFile, counting: readonly EvidenceRecord[], today: string): boolean {
   const ends = evidenceEnds(counting, today);
   return Object.entries(file.evidenceEnds).some(([kind, judged]) => {
@@ -227,12 +189,13 @@ export function nextRevision(
     persons: nextPersons(file, undefined, refAt, []).map(statedPerson),
   };
   const unknown = [...askedAnew, ...overtakenFacts({ ...stated, ...asBefore })];
-  const told = nextFacts(asBefore.facts, patch.facts, [
+  const said = nextFacts(asBefore.facts, patch.facts, [
     ...unknown,
     ...(isAnother ? [...FACTS_PER_PERSON, ...agreedIn(file.facts)] : []),
     ...(isLeftOut ? [SAID_OF_ALL] : []),
     ...outgrown(file, travelWindow),
   ]);
+  const told = nextFacts(said, {}, ofEarlierSituation(file.facts, said));
   const statedNow = { facts: patch.facts, persons: patch.persons === undefined ? [] : stated.persons };
   const asTold = prepareRevision({ ...stated, facts: told }, statedNow);
   // Findings and companions bring dangers too: which papers they outdate shows only now.

@@ -1290,6 +1290,33 @@ describe('evidence', () => {
       expect(evidence.filter(({ counts }) => !counts).map(({ evidenceId }) => evidenceId)).toEqual(evidenceIds);
     });
 
+    test('SG-41: an emergency document takes a check of its own that lasts, and the passport’s still shows her age', async () => {
+      const { caseRef } = await registered();
+      for (const travelDocument of ['none', 'emergency']) await says(caseRef, { facts: { travelDocument } });
+      expect((await viewOf(caseRef)).facts.isChild).toBe('no');
+      const unmarked = (...ends: string[]) =>
+        says(caseRef, {
+          facts: { documentMarking: 'no' },
+          evidence: ends.map((validUntil) => record({ kind: 'EV-28', issuerRole: 'officer', validUntil })),
+        });
+      for (const ends of [[], [today()]]) expect(await unmarked(...ends)).toMatchObject({ errors: [{ rule: 'new-danger' }] });
+      expect(await unmarked(dayFromNow(90))).toMatchObject({ changed: true });
+    });
+
+    test('SG-29: a specialist’s opinion is for the days and the way of the journey', async () => {
+      const { caseRef } = await registered();
+      const countsFor = async (days: number, transitCountries: string[], ...evidence: object[]) => {
+        await says(caseRef, {
+          travelWindow: { earliest: dayFromNow(10), latest: dayFromNow(days) },
+          facts: { transitCountries },
+          evidence,
+        });
+        return ((await viewOf(caseRef)) as ReturnView).evidence.find(({ kind }) => kind === 'EV-35')?.counts;
+      };
+      expect(await countsFor(12, ['TR'], record({ kind: 'EV-35', issuerRole: 'specialist' }))).toBe(true);
+      expect([await countsFor(20, ['TR']), await countsFor(12, ['MA']), await countsFor(11, [])]).toEqual([false, false, true]);
+    });
+
     test('a paper from before the threats is no newer for being taken back and filed again', async () => {
       const { caseRef } = await registered();
       await says(caseRef, { facts: { threatsReceived: 'yes' } });
@@ -1599,6 +1626,11 @@ describe('evidence', () => {
       test.each([
         ['threatsReceived', 'yes', ['no', 'unknown'], 'EV-01'],
         ['travelFitness', 'unfit', ['fit', 'not-assessed'], 'EV-17'],
+        ['identificationStatus', 'reasonable-grounds', ['refused', 'unknown'], 'EV-07'],
+        ['reflectionStatus', 'running', ['waived'], 'EV-08'],
+        ['asylumStatus', 'protected', ['none'], 'EV-09'],
+        ['asylumStatus', 'pending', ['protected'], 'EV-09'],
+        ['appealStatus', 'pending', ['time-limit-running'], 'EV-10'],
       ])(
         '%s that the authority registered: without a newer paper only a senior officer takes it off',
         async (name, value, others, kind) => {
@@ -1609,6 +1641,21 @@ describe('evidence', () => {
           expect(await told()).toEqual([['grave-fact-dropped', kind]]);
         },
       );
+
+      test.each([
+        ['identificationStatus', 'reasonable-grounds', 'confirmed', 'EV-07', 'competent-authority'],
+        ['reflectionStatus', 'running', 'ended', 'EV-08', 'competent-authority'],
+        ['appealStatus', 'time-limit-running', 'none', 'EV-10', 'registry'],
+      ])('%s runs its course without an alert, and takes a paper where she is forced', async (name, open, over, kind, issuerRole) => {
+        const ends = async (returnBasis: string, ...evidence: object[]) => {
+          const { caseRef } = await registered(baseline({ facts: baselineFacts({ returnBasis, [name]: open }) }));
+          return says(caseRef, { facts: { [name]: over }, evidence }, 'omar.officer');
+        };
+        expect(await ends('voluntary')).toMatchObject({ changed: true });
+        expect(await ends('forced')).toMatchObject(graveFact(name));
+        expect(await ends('forced', record({ kind, issuerRole }))).toMatchObject({ changed: true });
+        expect(await told()).toEqual([]);
+      });
 
       test('an officer’s own slip, on its day; afterwards it takes a newer paper, of which nobody is told', async () => {
         const { caseRef } = await registered();

@@ -1,0 +1,65 @@
+import type { CodedPerson, FactName, Facts, TravelWindow } from '@safeguard/contracts';
+import { leadsToOwnCountry } from '../facts/contradictions.js';
+import { statedFacts } from '../facts/derived-facts.js';
+import type { ReturnPatch } from './read-patch.js';
+
+interface OnFile {
+  readonly facts: Facts;
+  readonly persons: readonly CodedPerson[];
+  readonly travelWindow: TravelWindow | null;
+}
+
+/** Whoever is taken off a return may stay behind: that nobody does was said while they travelled along, and is asked again (SG-27). */
+export const SAID_OF_ALL = 'familyInHostCountry';
+
+/** A pregnancy that is early for the days planned may not be for later ones: it is asked again (SG-29). */
+export function outgrown({ facts, travelWindow: before }: OnFile, window: TravelWindow | null): string[] {
+  return facts.pregnancy === 'early' && (window?.latest ?? '') > (before?.latest ?? '') ? ['pregnancy'] : [];
+}
+
+/** That one State takes over an asylum claim says nothing of another, or of her own: it is asked again (SG-20). */
+export function notTakenOver(file: OnFile, { facts, unknown }: ReturnPatch): string[] {
+  const before = statedFacts(file.facts, file.persons);
+  const after = nextFacts(before, facts, unknown);
+  const isElsewhere = after.destinationCountry !== before.destinationCountry || leadsToOwnCountry(after);
+  return before.responsibleStateTransfer === 'yes' && isElsewhere ? ['responsibleStateTransfer'] : [];
+}
+
+/** Who agreed that the authorities of one State are told has not agreed for another, nor was that one told: both are asked again (SG-42). */
+export function agreedForAnotherState({ facts: before }: OnFile, { facts, unknown }: ReturnPatch): string[] {
+  const country = before.destinationCountry;
+  const isElsewhere = country !== undefined && country !== nextFacts(before, facts, unknown).destinationCountry;
+  if (!isElsewhere) return [];
+  return [
+    ...(before.shareWithOriginAuthorities === 'yes' ? ['shareWithOriginAuthorities'] : []),
+    ...(before.disclosureToOrigin === 'with-consent' ? ['disclosureToOrigin'] : []),
+  ];
+}
+
+/** What the person on file agreed to, nobody in her place has. Dangers stay: it may be the same woman, under her real name at last. */
+export function agreedIn(facts: Facts): string[] {
+  const yes = (['consentUnderstood', 'shareWithPartner', 'shareWithOriginAuthorities'] as const).filter((name) => facts[name] === 'yes');
+  return [...yes, 'monitoringChoice', ...(facts.consentStatus === 'given' ? ['consentStatus'] : [])];
+}
+
+export function nextFacts(before: Facts, stated: Facts, unknown: readonly string[]): Facts {
+  const left = Object.entries(before).filter(([name]) => !unknown.includes(name));
+  return { ...Object.fromEntries(left), ...stated };
+}
+
+/**
+ * Answers that were given before there was a decision to contest (SG-16, SG-21), in order to go home (SG-18, SG-40), or about another
+ * document (SG-41). They go also where the request repeats them: a case system sends all that it has.
+ */
+export function ofEarlierSituation(before: Facts, after: Facts): FactName[] {
+  const becomes = (name: FactName, value: string): boolean => after[name] === value && before[name] !== value;
+  const still = (name: FactName, ...values: unknown[]): FactName[] =>
+    after[name] === before[name] && values.includes(after[name]) ? [name] : [];
+  const isAnotherDocument = before.travelDocument !== undefined && before.travelDocument !== after.travelDocument;
+  return [
+    ...(becomes('identificationStatus', 'refused') ? still('identificationChallenge', 'none', 'exhausted') : []),
+    ...(becomes('returnDecision', 'enforceable') ? still('appealStatus', 'none', 'exhausted') : []),
+    ...(becomes('returnBasis', 'forced') ? [...still('reflectionStatus', 'waived'), ...still('remedyStatus', 'waived')] : []),
+    ...(isAnotherDocument ? still('documentMarking', 'no') : []),
+  ];
+}
