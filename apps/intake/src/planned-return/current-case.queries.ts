@@ -82,6 +82,10 @@ export const MADE_FOR = `'plannedFor', (SELECT json_build_object('earliest', w.w
       'transit', (SELECT w.facts -> 'transitCountries' FROM return_revision w WHERE ${IS_OF_JOURNEY} AND w.return_id = e.return_id AND w.revision = e.revision))
     FROM (SELECT) one LEFT JOIN (SELECT w.destination_country, w.destination_region ${FIRST_PLACE} ORDER BY w.revision LIMIT 1) f (country, region) ON true)`;
 
+const DATED_PAPERS = `SELECT json_build_object('kind', e.kind, 'outcome', e.outcome, 'persons', e.persons, 'validFrom', e.valid_from,
+    'filed', json_build_object('revision', e.revision, 'on', (filed.recorded_at AT TIME ZONE 'UTC')::date))
+  FROM evidence e JOIN return_revision filed USING (return_id, revision)`;
+
 /** Not by the present value: from a late pregnancy to a recent birth and back is no new beginning. */
 const FIRST_IN_DANGER = `SELECT min(w.revision) FROM return_revision w
   WHERE w.return_id = v.return_id AND w.facts ->> d.name = ANY ('{${[...new Set(DANGERS.map(({ value }) => value))].join(',')}}')`;
@@ -89,9 +93,7 @@ const FIRST_IN_DANGER = `SELECT min(w.revision) FROM return_revision w
 /** Of `return_revision v`: each danger that it holds, with the revision after the last one that did not. */
 export const NEW_DANGERS = `(SELECT coalesce(json_agg(json_build_object('name', d.name, 'revision', since.revision,
       'on', (since.recorded_at AT TIME ZONE 'UTC')::date, 'wasUnknown', other.value IS NULL,
-      'papersThen', ARRAY(SELECT json_build_object('kind', e.kind, 'outcome', e.outcome, 'persons', e.persons, 'validFrom', e.valid_from,
-          'filed', json_build_object('revision', e.revision, 'on', (filed.recorded_at AT TIME ZONE 'UTC')::date))
-        FROM evidence e JOIN return_revision filed USING (return_id, revision)
+      'papersThen', ARRAY(${DATED_PAPERS}
        WHERE e.return_id = v.return_id AND e.revision < since.revision AND e.kind = ANY ('{${WEIGHING_PAPERS.join(',')}}') AND NOT EXISTS (
          SELECT FROM evidence_retraction x WHERE x.return_id = e.return_id AND x.evidence_id = e.evidence_id AND x.revision <= (${FIRST_IN_DANGER}))))), '[]')
     FROM (VALUES ${DANGERS.map(({ name, value }) => `('${name}', '${value}')`).join(', ')}) d (name, value)
@@ -100,13 +102,17 @@ export const NEW_DANGERS = `(SELECT coalesce(json_agg(json_build_object('name', 
     JOIN return_revision since ON since.return_id = v.return_id AND since.revision = other.revision + 1
     WHERE v.revision > 1 AND v.facts ->> d.name = d.value)`;
 
-const DOUBT_VALUES = Object.entries(DOUBTS).map(([name, { begins, ends }]) => `('${name}', '${begins}', '${ends}')`);
+const DOUBT_VALUES = Object.entries(DOUBTS).map(
+  ([name, { begins, ends, foundBy }]) => `('${name}', '${begins}', '${ends}', '{${foundBy.join(',')}}'::text[])`,
+);
 
 /** Of `return_revision v` and those before it: each time that her will came into doubt. */
 export const DOUBTS_SO_FAR = `(SELECT coalesce(json_agg(json_build_object('name', d.name, 'revision', w.revision, 'on', (w.recorded_at AT TIME ZONE 'UTC')::date,
+      'findings', ARRAY(${DATED_PAPERS} WHERE e.return_id = w.return_id AND e.kind = ANY (d.found_by) AND NOT EXISTS (
+        SELECT FROM evidence_retraction x WHERE x.return_id = e.return_id AND x.evidence_id = e.evidence_id AND x.revision <= w.revision)),
       'unsaidOn', (SELECT (later.recorded_at AT TIME ZONE 'UTC')::date FROM return_revision later
         WHERE later.return_id = w.return_id AND later.revision > w.revision AND later.facts ->> d.name = d.ends ORDER BY later.revision LIMIT 1))), '[]')
-    FROM return_revision w JOIN (VALUES ${DOUBT_VALUES.join(', ')}) d (name, begins, ends) ON w.facts ->> d.name = d.begins
+    FROM return_revision w JOIN (VALUES ${DOUBT_VALUES.join(', ')}) d (name, begins, ends, found_by) ON w.facts ->> d.name = d.begins
     WHERE w.return_id = v.return_id AND d.begins IS DISTINCT FROM (
       SELECT prior.facts ->> d.name FROM return_revision prior WHERE prior.return_id = w.return_id AND prior.revision = w.revision - 1))`;
 

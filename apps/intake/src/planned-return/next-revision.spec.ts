@@ -207,18 +207,34 @@ describe('what is on file', () => {
       { when: 'on the day of the one that ended it', signed: 20, unsaid: 20, visits: [[20, 20]], counts: false },
       { when: 'after an old one that is filed again', signed: 10, unsaid: 20, visits: [[3, 21]], counts: false },
       { when: 'before a doubt and its end were typed up', signed: 1, unsaid: 2, visits: [[1, 3]], counts: false },
+      { when: 'under it, with the date of the next day', signed: 21, filedAt: 20, unsaid: 20, visits: [], counts: false },
+      { when: 'before a finding with the date of the next day', signed: 1, unsaid: 2, visits: [[3, 2]], isAdverse: true, counts: false },
       { when: 'before a slip', signed: 1, unsaid: 2, visits: [[20, 20]], counts: true },
       { when: 'before a finding that is passed off as one', signed: 1, unsaid: 2, visits: [[1, 2]], isAdverse: true, counts: false },
-    ])('SG-23: a consent signed $when counts: $counts', ({ signed, unsaid, visits, isAdverse = false, counts }) => {
+    ])('SG-23: a consent signed $when counts: $counts', ({ signed, filedAt = signed, unsaid, visits, isAdverse = false, counts }) => {
       const day = (nth = 0) => `2026-02-${String(nth).padStart(2, '0')}`;
       const paper = (kind: string, [dated, filed = 0]: number[]) => ({
         ...onFile.evidence.find((each) => each.kind === kind)!,
         ...{ validFrom: day(dated), filed: { revision: filed, on: day(filed) } },
       });
       const outcome = isAdverse ? 'adverse' : 'favourable';
-      const evidence = [paper('EV-12', [signed, signed]), ...visits.map((visit) => ({ ...paper('EV-13', visit), outcome }) as const)];
-      const { after } = next({}, { evidence, doubts: [{ name: 'coercionSigns', revision: 2, on: day(2), unsaidOn: day(unsaid) }] });
+      const evidence = [paper('EV-12', [signed, filedAt]), ...visits.map((visit) => ({ ...paper('EV-13', visit), outcome }) as const)];
+      const { after } = next(
+        {},
+        { evidence, doubts: [{ name: 'coercionSigns', revision: 2, on: day(2), unsaidOn: day(unsaid), findings: [] }] },
+      );
       expect(after.evidence.some(({ kind }) => kind === 'EV-12')).toBe(counts);
+    });
+
+    test('SG-23: a consent with the date of tomorrow does not count for coming with the end of the doubt', () => {
+      const evidence = [
+        { ...papers.find(({ kind }) => kind === 'EV-12')!, validFrom: new Date(Date.parse(TODAY) + 86_400_000).toISOString().slice(0, 10) },
+      ];
+      const counts = (unsaidOn: string | null) => {
+        const doubts = [{ name: 'coercionSigns', revision: 2, on: EARLIER, unsaidOn, findings: [] }] as const;
+        return next({ facts: { coercionSigns: 'no' }, evidence }, { evidence: [], doubts }).after.evidence.length > 0;
+      };
+      expect([counts(null), counts(TODAY), counts(EARLIER)]).toEqual([false, false, true]);
     });
 
     test('SG-24: whether she is coerced is open again when she is detained, until a counsellor has seen her there', () => {

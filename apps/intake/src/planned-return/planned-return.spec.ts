@@ -1278,6 +1278,17 @@ describe('evidence', () => {
       expect(await afterCounselling({ coercionSigns: 'yes' })).toEqual(['no', undefined, false]);
     });
 
+    test('SG-23: nor by taking back the counselling that ended the doubt', async () => {
+      const { caseRef } = await registered();
+      await says(caseRef, { facts: { coercionSigns: 'yes' } });
+      const counselling = record({ kind: 'EV-13', issuerRole: 'counsellor', validFrom: dayFromNow(0) });
+      const { evidenceIds } = await says(caseRef, { facts: { coercionSigns: 'no' }, evidence: [counselling] });
+      await withdraws(caseRef, evidenceIds[0] as string);
+      const { facts, evidence } = (await viewOf(caseRef)) as ReturnView;
+      expect(evidence.map(({ evidenceId }) => evidenceId)).not.toContain(evidenceIds[0]);
+      expect([facts['timeToDecide'], evidence.find(({ kind }) => kind === 'EV-12')?.counts]).toEqual([undefined, false]);
+    });
+
     test('SG-23: nor by unsaying the coercion without a paper', async () => {
       const { caseRef } = await registered();
       await says(caseRef, { facts: { coercionSigns: 'yes' } });
