@@ -25,6 +25,11 @@ const rowOf = (kind: ArrivalRow['kind'], { caseRef, version, partnerId, at, ...d
   detail: { ...detail, harm: undefined },
 });
 
+/** AL-27 of a removal or a diversion asks to agree where she is met: it is over once she is on the way no more. */
+export async function whereToMeetCleared(tx: Tx, returnIds: readonly string[], at: Date): Promise<object[]> {
+  return (await unplannedWays(tx, returnIds)).map((way) => cleared('AL-27', way, at, way.id.slice(-12)));
+}
+
 /** What partners report from the destination: arrivals, follow-ups, their absence, and danger. */
 @Injectable()
 export class ArrivalService {
@@ -62,11 +67,9 @@ export class ArrivalService {
     );
   }
 
-  /** AL-27 of a removal or a diversion asks to agree where she is met. */
   private async clearWhereToMeet(tx: Tx, cases: readonly DerivedCase[], at: Date): Promise<void> {
     const met = cases.flatMap(({ standing }) => (arrivalOf(standing) === null ? [] : [standing.returnId]));
-    const over = (await unplannedWays(tx, met)).map((way) => cleared('AL-27', way, at, way.id.slice(-12)));
-    await this.outbox.add(tx, over);
+    await this.outbox.add(tx, await whereToMeetCleared(tx, met, at));
   }
 
   /** Somebody arrived whose departure nobody recorded: whatever happened, it happened outside clearance, and is never silent (5a, AL-16). */

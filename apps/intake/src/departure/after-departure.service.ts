@@ -6,6 +6,7 @@ import type { ActKind } from '../act/act-kind.js';
 import { CaseActService } from '../act/case-act.service.js';
 import type { CaseAnswer } from '../act/case-act.service.js';
 import { raised } from '../act/raised.js';
+import { whereToMeetCleared } from '../arrival/arrival.service.js';
 import type { CaseStanding, LiveDeparture } from '../planned-return/case-standing.js';
 import { arrivalOf } from '../planned-return/return-state.js';
 import type { AfterDepartureDto, DiversionDto, SeparationDto } from './departure.dto.js';
@@ -35,7 +36,7 @@ export class AfterDepartureService {
    * back, but a refused entry may follow either of the others: it is often learnt later, and only it asks for a new EV-28.
    */
   comeBack(caller: Caller, caseRef: string, kind: Return, dto: AfterDepartureDto): Promise<{ readonly actId: string } & CaseAnswer> {
-    return this.cases.perform(caller, { caseRef, right: 'return.depart' }, async (tx, standing) => {
+    return this.cases.perform(caller, { caseRef, right: 'return.depart' }, async (tx, standing, now) => {
       const isAfterwards = kind === 'entry-refused' && standing.departure === null;
       const departure = (isAfterwards ? await departureCutShort(tx, standing.returnId) : undefined) ?? travelling(standing);
       const recorded = await this.acts.record(tx, standing, {
@@ -52,7 +53,7 @@ export class AfterDepartureService {
         kind,
         at: recorded.happenedAt,
       });
-      return { result: { actId: recorded.actId } };
+      return { result: { actId: recorded.actId }, alerts: await whereToMeetCleared(tx, [standing.returnId], now) };
     });
   }
 

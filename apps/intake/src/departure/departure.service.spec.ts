@@ -1779,9 +1779,9 @@ describe('what happens on the way', () => {
     expect(versions[1]).toBeGreaterThan(versions[0]!);
   });
 
-  test('AL-27: where to meet somebody who was removed, or diverted, is asked until she is met', async () => {
+  test.each(['met', 'turned-back', 'retraction'])('AL-27: where to meet who was removed, or diverted, is asked until: %s', async (end) => {
     const file = await givenTraveller();
-    await intake.act(
+    const { body } = await intake.act(
       'olga.officer',
       file,
       'departure-outside',
@@ -1790,7 +1790,9 @@ describe('what happens on the way', () => {
     );
     await intake.act('olga.officer', file, 'diverted', { ...REASONS, place: 'ACC', scheduledArrivalAt: `${travelDay}T23:00:00Z` }, {});
     const met = { caseRef: file.caseRef, version: 1, partnerId: randomUUID(), at: intake.clock.now().toISOString() };
-    await intake.partner.say(messageOf(ArrivalConfirmed, { ...met, condition: 'safe', handoverAccepted: true }));
+    const said = end === 'retraction' ? { actId: body.actId, reason: 'wrong-case', explanation: REASONS.reasons } : REASONS;
+    if (end === 'met') await intake.partner.say(messageOf(ArrivalConfirmed, { ...met, condition: 'safe', handoverAccepted: true }));
+    else await intake.act('sara.senior', file, end, said, {});
     const keys = (of: string): string[] =>
       intake.notification.neighbour.events
         .flatMap(({ type, data }) => (type === of ? [String(data['dedupeKey'])] : []))

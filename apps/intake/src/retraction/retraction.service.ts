@@ -7,6 +7,7 @@ import { CaseActService } from '../act/case-act.service.js';
 import type { CaseAnswer } from '../act/case-act.service.js';
 import { cleared, raised, thisTime } from '../act/raised.js';
 import { notFound } from '../act/roles-on-case.service.js';
+import { whereToMeetCleared } from '../arrival/arrival.service.js';
 import { departedAnnouncement } from '../departure/departure.service.js';
 import { awaitingAnswer } from '../objection/objection.service.js';
 import type { CaseStanding } from '../planned-return/case-standing.js';
@@ -78,10 +79,11 @@ export class RetractionService {
   private async alertsUndone(
     tx: Tx,
     standing: CaseStanding,
-    { actId, kind, objectionId, closedAs }: StoredAct,
+    { actId, kind, objectionId, departureId, closedAs }: StoredAct,
     now: Date,
   ): Promise<object[]> {
     if (objectionId !== null) return [cleared('AL-11', standing, now, objectionId)];
+    if (departureId === standing.departure?.departureId) return whereToMeetCleared(tx, [standing.returnId], now);
     if (closedAs === 'untraceable') return [cleared('AL-19', standing, now, actId.slice(-12))];
     if (endOf(standing) !== null) return [];
     if (kind === 'end-stop') return this.stops.standingAgain(tx, standing, now);
