@@ -10,13 +10,21 @@ import { useIsComplete, useTold } from './on-behalf.js';
 
 const ANSWERS = [
   { name: 'safe', colour: 'green', condition: 'safe', handoverAccepted: true },
-  { name: 'concern', colour: 'orange', condition: 'concern', handoverAccepted: null },
+  { name: 'concern', colour: 'orange', condition: 'concern', handoverAccepted: true },
+  { name: 'concern-alone', colour: 'red', condition: 'concern', handoverAccepted: false },
   { name: 'somebody-missing', colour: 'red', condition: 'concern', handoverAccepted: null },
   { name: 'no-guardian', colour: 'red', condition: 'safe', handoverAccepted: false },
   { name: 'not-taken-over', colour: 'red', condition: 'safe', handoverAccepted: false },
   { name: 'not-met', colour: 'red', condition: 'not-met', handoverAccepted: false },
 ] as const;
 type Answer = (typeof ANSWERS)[number];
+
+/** Of a child these answers say whether its guardian has it. */
+const OF_CHILD: Partial<Record<Answer['name'], 'with-guardian' | 'concern-with-guardian' | 'concern-no-guardian'>> = {
+  safe: 'with-guardian',
+  concern: 'concern-with-guardian',
+  'concern-alone': 'concern-no-guardian',
+};
 
 interface Props {
   readonly caseRef: string;
@@ -45,7 +53,7 @@ export function Arrival({ caseRef, expectedAt, timeZone, isCalledOff, dependants
   const isHourAsked = local !== null || kept?.refused !== undefined;
   const say = async ({ name, condition, handoverAccepted: said }: Answer): Promise<void> => {
     if (!isComplete()) return;
-    // A worry does not say that the guardian has the child, nor that a refused handover took place after all.
+    // That somebody is missing does not say that the guardian has the child, nor that a refused handover took place after all.
     const handoverAccepted = said ?? (isToGuardian ? false : null);
     // An hour that is half typed or wrong holds up no alarm.
     if (condition === 'safe' && said && hour.current?.reportValidity() === false) return;
@@ -102,7 +110,7 @@ export function Arrival({ caseRef, expectedAt, timeZone, isCalledOff, dependants
             )}
             {ANSWERS.filter(({ name }) => isOffered[name] ?? true).map((answer) => (
               <Button key={answer.name} variant="light" color={answer.colour} loading={letters.isSending} onClick={() => void say(answer)}>
-                {t(isToGuardian && answer.name === 'safe' ? 'arrival.with-guardian' : `arrival.${answer.name}`)}
+                {t(`arrival.${isToGuardian ? (OF_CHILD[answer.name] ?? answer.name) : answer.name}`)}
               </Button>
             ))}
           </Stack>
