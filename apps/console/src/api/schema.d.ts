@@ -8157,7 +8157,7 @@ export interface paths {
                         "application/json": components["schemas"]["ConsentAnswerDto"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/not-submitted`, `/problems/case-ended`, `/problems/word-of-the-person`, `/problems/invalid-fields` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/not-submitted`, `/problems/case-ended`, `/problems/word-of-the-person`, `/problems/revision-changed`, `/problems/invalid-fields` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -14392,6 +14392,8 @@ export interface components {
             code: "CN-01" | "CN-02" | "CN-03" | "CN-04" | "CN-05" | "CN-06" | "CN-07";
             given: boolean;
             textVersion?: string;
+            /** @example AL */
+            readCountry?: string;
             /** @example sq */
             language?: string;
             interpreter?: string;
@@ -14404,6 +14406,8 @@ export interface components {
             given: boolean;
             /** Format: date-time */
             at: string;
+            /** @enum {string} */
+            note?: "for-another-country" | "of-former-entry";
         };
         ConsistencyView: {
             from: number;

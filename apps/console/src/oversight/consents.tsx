@@ -97,6 +97,9 @@ function Consent({ planned, personRef, code, word: { hour, isHourWhole, forgetHo
   const format = useFormat();
   const record = api.useMutation('post', '/api/returns/{caseRef}/consents');
   const word = lastWord(planned, personRef, code);
+  const destination = planned.facts['destinationCountry'];
+  // CN-03 is for one State, and is given anew for another.
+  const readCountry = code === 'CN-03' && typeof destination === 'string' ? destination : undefined;
   const no = word?.given === false ? word : undefined;
   // Undated, a yes that is typed up late would overrule the no that she has said since.
   const lacksHour = no !== undefined && hour === '';
@@ -111,7 +114,14 @@ function Consent({ planned, personRef, code, word: { hour, isHourWhole, forgetHo
       const isIncomplete = given && (lacksLanguage || lacksHour);
       setHeldBack(isIncomplete);
       if (isIncomplete || (given && !isHourWhole())) return;
-      const body = { personRef, code, given, ...said, ...(given && hour !== '' ? { happenedAt: instantOfOwn(hour) } : {}) };
+      const body = {
+        personRef,
+        code,
+        given,
+        ...(readCountry !== undefined && { readCountry }),
+        ...said,
+        ...(given && hour !== '' ? { happenedAt: instantOfOwn(hour) } : {}),
+      };
       record.mutate({ params: { path: { caseRef: planned.caseRef } }, body }, given ? { onSuccess: forgetHour } : {});
     },
   });
@@ -120,15 +130,16 @@ function Consent({ planned, personRef, code, word: { hour, isHourWhole, forgetHo
       <Group justify="space-between">
         <Stack gap={2} flex="1 1 16rem">
           <Text>{t(`terms:${code}`)}</Text>
+          {readCountry !== undefined && <Text fw={600}>{format.country(readCountry)}</Text>}
           <Text size="sm" c="dimmed">
             {word === undefined
               ? t('consent.not-asked')
-              : t(word.given ? 'consent.given' : 'consent.withdrawn', { when: format.time(word.at) })}
+              : t(`consent.${word.note ?? (word.given ? 'given' : 'withdrawn')}`, { when: format.time(word.at) })}
           </Text>
         </Stack>
         {/* As easy to take back as to give. */}
         <Group gap="xs">
-          {/* CN-03 is for one State, and is given anew for another. */}
+          {/* CN-03 always: back at the first State her old yes counts, but the facts have lost it. */}
           {(word?.given !== true || code === 'CN-03') && (
             <Button size="xs" variant="default" {...say(true)}>
               {t('consent.give')}

@@ -58,7 +58,7 @@ export const answerOf = ({ standing, derived }: DerivedCase): CaseAnswer => ({
   reasons: derived.reasons,
 });
 
-const changedSince = ({ revision }: CaseStanding): Problem =>
+export const changedSince = ({ revision }: CaseStanding): Problem =>
   new Problem('revision-changed', 412, 'The case changed since you read it.', { revision });
 
 /** Persons whom an act on the case may name for the first time; refuses what is refused anyway, before any key is asked for. */

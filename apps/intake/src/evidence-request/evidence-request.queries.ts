@@ -1,5 +1,6 @@
 import type { Tx } from '@safeguard/persistence';
 import { consentFacts } from '../person/consent-facts.js';
+import { sameCountry } from '../person/same-country.js';
 import { consentToAsk } from './linked-kind.js';
 import type { EvidenceRequest, LinkedRequest, LinkTimes } from './request-status.js';
 
@@ -68,12 +69,6 @@ async function isAsylumOpen(tx: Tx, returnId: string): Promise<boolean> {
   return rows[0]?.open !== false;
 }
 
-/** Where the return `$1` led at that time, or first led afterwards. */
-const countryAt = (time: string): string => `(SELECT w.destination_country FROM return_revision w
-  WHERE w.return_id = $1 AND w.destination_country IS NOT NULL AND NOT EXISTS (
-    SELECT FROM return_revision later WHERE later.return_id = $1 AND later.revision = w.revision + 1 AND later.recorded_at <= ${time})
-  ORDER BY w.revision LIMIT 1)`;
-
 /**
  * Why this is not asked in the country of origin; null: it may be. SG-20: while that stands its authorities are told nothing, whatever was
  * agreed to (domain reference 3.4, 10). Else the consent that the person who returns, or somebody who is named, has not given, or that the facts deny.
@@ -89,7 +84,7 @@ export async function obstacleToAsking(
   if (code === 'CN-03' && (await isAsylumOpen(tx, returnId))) return 'SG-20';
   const rows = await tx.query<{ stands: boolean | null }[]>(
     `SELECT bool_and(consent_stands(n.return_id, n.person_ref, $2) AND NOT v.facts @> $4
-              AND ($2 <> 'CN-03' OR ${countryAt('said.at')} IS NOT DISTINCT FROM ${countryAt('$5')})) AS stands
+              AND ($2 <> 'CN-03' OR ${sameCountry('said.at', '$5')})) AS stands
        FROM person n JOIN planned_return p USING (return_id) JOIN return_revision v USING (return_id, revision)
       CROSS JOIN LATERAL (SELECT max(k.at) AS at FROM consent k WHERE k.person_ref = n.person_ref AND k.code = $2) said
       WHERE n.return_id = $1 AND (n.role = 'principal' AND n.left_at IS NULL OR n.person_ref = ANY ($3))`,

@@ -127,6 +127,26 @@ test.each([
   expect((await intake.act('olga.officer', of, `evidence-requests/${requestId}/reminder`, {}, {})).body).toMatchObject(refusal);
 });
 
+test('a yes to CN-03 that is typed up after a change of country is none for the new one', async () => {
+  const { caseRef, personRef } = await somebodyNew();
+  const path = `/api/returns/${caseRef}`;
+  const onFile = async () => (await intake.get('olga.officer', path)).body;
+  const after = async (word: object) => {
+    const { status } = await intake.post('olga.officer', `${path}/consents`, { personRef, code: 'CN-03', given: true, ...SIGNED, ...word });
+    const { facts, consents } = await onFile();
+    return [status, facts.shareWithOriginAuthorities, consents.find(({ code }: { code: string }) => code === 'CN-03')?.note];
+  };
+  const { revision, facts: before } = await onFile();
+  const happenedAt = new Date(intake.clock.now().getTime() - 1).toISOString();
+  await intake.send('patch', 'olga.officer', path, { facts: { destinationCountry: 'GH', destinationRegion: 'GH-AA' } }, { revision });
+  const unchanged = (await onFile()).facts.shareWithOriginAuthorities;
+  const stale = { readCountry: before.destinationCountry };
+  expect(await after({ happenedAt })).toEqual([201, unchanged, 'for-another-country']);
+  expect(await after(stale)).toEqual([412, unchanged, 'for-another-country']);
+  expect(await after({ readCountry: 'GH' })).toEqual([201, 'yes', undefined]);
+  expect(await after({ ...stale, given: false })).toEqual([201, 'no', undefined]);
+});
+
 test('CN-03 is given for one State: that of another destination is asked only after a new yes', async () => {
   const of = await somebodyNew();
   const path = `/api/returns/${of.caseRef}`;

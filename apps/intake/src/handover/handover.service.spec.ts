@@ -669,7 +669,8 @@ test.each(['CN-02', 'CN-04', 'CN-06'])('her no to %s outlasts a corrected birth 
   const yesBy = async (user: Parameters<typeof read>[0], when: object = justNow()) =>
     (await intake.post(user, `${path}/consents`, { ...yes, ...when })).status;
   expect([await yesBy('omar.officer'), await yesBy('sara.senior', earlier), await yesBy('sara.senior', {})]).toEqual([409, 409, 422]);
-  const { revision } = (await intake.get('olga.officer', path)).body;
+  const { revision, consents } = (await intake.get('olga.officer', path)).body;
+  expect(consents).toContainEqual(expect.objectContaining({ personRef: yes.personRef, code, given: false, note: 'of-former-entry' }));
   const asFact = await intake.send('patch', 'omar.officer', path, { facts: { shareWithPartner: 'yes' } }, { revision });
   expect(asFact.status).toBe(code === 'CN-02' ? 409 : 200);
   expect(await yesBy('sara.senior')).toBe(201);

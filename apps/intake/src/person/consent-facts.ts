@@ -15,3 +15,7 @@ const GIVEN: Readonly<Partial<Record<ConsentCode, readonly [Facts, Facts]>>> = {
 export function consentFacts(code: ConsentCode, given: boolean): Facts {
   return GIVEN[code]?.[given ? 0 : 1] ?? {};
 }
+
+/** Why a word counts otherwise than it reads. */
+export const CONSENT_NOTES = ['for-another-country', 'of-former-entry'] as const;
+export type ConsentNote = (typeof CONSENT_NOTES)[number];

@@ -15,6 +15,9 @@ export class ConsentDto extends ActDto {
 
   @ApiPropertyOptional({ maxLength: 40 }) @IsOptional() @IsString() @Length(1, 40) textVersion?: string;
 
+  /** The destination as the caller has read it. A yes to CN-03 is refused where the return leads elsewhere by now. */
+  @ApiPropertyOptional({ example: 'AL' }) @IsOptional() @Matches(/^[A-Z]{2}$/) readCountry?: string;
+
   /** Language in which it was explained. */
   @ApiPropertyOptional({ example: 'sq' })
   @IsOptional()

@@ -7,7 +7,7 @@ import { dayOf, FieldProblems, newId, Problem } from '@safeguard/platform';
 import { raised } from '../act/raised.js';
 import { ActService } from '../act/act.service.js';
 import type { RecordedAct } from '../act/act.service.js';
-import { CaseActService } from '../act/case-act.service.js';
+import { CaseActService, changedSince } from '../act/case-act.service.js';
 import type { CaseAnswer } from '../act/case-act.service.js';
 import { refusedElsewhere } from '../handover/handed-over.service.js';
 import { BareRevisionService } from '../planned-return/bare-revision.service.js';
@@ -27,6 +27,7 @@ import {
   isConsentMissing,
   isErased,
   isEverybodyErased,
+  isForPresentCountry,
   isNewestWord,
   isOfChild,
   isRefusedElsewhere,
@@ -77,6 +78,12 @@ async function refuseYesOfChild(
     ]);
 }
 
+/** She was asked about the State that the caller had before them. A no is taken whatever they had. */
+function refuseYesForAnotherState(standing: CaseStanding, { code, given, readCountry }: ConsentDto): void {
+  if (code === 'CN-03' && given && typeof readCountry === 'string' && readCountry !== standing.current?.destinationCountry)
+    throw changedSince(standing);
+}
+
 /** Under her new reference a yes from before her no would be her only word, and count. Undated, it would pass for one of today. */
 function refuseOlderYes({ happenedAt }: ConsentDto, { at }: ConsentRow, saidNoAt: Date): void {
   if (typeof happenedAt !== 'string')
@@ -121,10 +128,20 @@ export class ConsentService {
   ): Promise<ConsentAnswer> {
     return this.cases.performWithin(tx, caller, { caseRef, right: 'return.consent' }, async (_, standing, now) => {
       const isGone = standing.closedAt !== null && (await isEverybodyErased(tx, standing.returnId));
-      const { personRef, code, given, textVersion, language, interpreter, ...details } = isGone ? onErasedFile(dto) : dto;
+      const {
+        personRef,
+        code,
+        given,
+        textVersion,
+        language,
+        interpreter,
+        readCountry: _read,
+        ...details
+      } = isGone ? onErasedFile(dto) : dto;
       const role = await this.cases.roleOf(tx, standing, personRef);
       if (role === undefined) throw new Problem('not-found', 404, 'There is no such person on this case.');
       if (role === 'principal' && !isFollowed) await refuseYesOfChild(tx, caller, standing, dto);
+      refuseYesForAnotherState(standing, dto);
       const right = 'return.consent';
       const recorded = await this.acts.record(tx, standing, {
         kind: 'record-consent',
@@ -219,6 +236,7 @@ export class ConsentService {
     const isBack = code === 'CN-01' && !given;
     const back = isBack && current?.ownWish === true ? { consentTakenBack: { saidOn: dayOf(at), persons: [personRef] } } : {};
     if (role !== 'principal' || !counts) return { ...back, facts: {} };
+    if (code === 'CN-03' && given && !(await isForPresentCountry(tx, row))) return { facts: {} };
     const isWithoutPaper = code === 'CN-01' && given && (await isConsentMissing(tx, returnId));
     if (isBack && !(await wasConsentTakenBack(tx, returnId))) return { ...back, facts: { consentStatus: 'refused' } };
     return { ...back, facts: isWithoutPaper ? {} : consentFacts(code, given) };

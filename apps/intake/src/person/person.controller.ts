@@ -24,7 +24,7 @@ export class PersonController {
   @Allows('return.consent')
   @Idempotent()
   @ApiCreatedResponse({ type: ConsentAnswerDto })
-  @ApiProblems('not-found', 'not-submitted', 'case-ended', 'word-of-the-person', 'invalid-fields')
+  @ApiProblems('not-found', 'not-submitted', 'case-ended', 'word-of-the-person', 'revision-changed', 'invalid-fields')
   consent(
     @CurrentCaller() caller: Caller,
     @Param('caseRef', ParseUUIDPipe) caseRef: string,

@@ -2,6 +2,7 @@ import type { Tx } from '@safeguard/persistence';
 import type { Portion } from '@safeguard/platform';
 import type { Access } from './access.js';
 import type { ConsentCode } from './consent-facts.js';
+import { sameCountry } from './same-country.js';
 
 /** Of `planned_return p`. */
 const IS_KEPT = `NOT EXISTS (SELECT FROM erasure x WHERE x.return_id = p.return_id AND x.part = 'file')`;
@@ -74,6 +75,11 @@ export async function isNewestWord(tx: Tx, { consentId, personRef, code, at, giv
     [personRef, code, consentId, at, given],
   );
   return rows.length === 0;
+}
+
+export async function isForPresentCountry(tx: Tx, { returnId, at }: ConsentRow): Promise<boolean> {
+  const [{ same }] = await tx.query<[{ same: boolean }]>(`SELECT ${sameCountry('$2')} AS same`, [returnId, at]);
+  return same;
 }
 
 /** Whether the last word of this person on it, up to then, was a no. */

@@ -11,6 +11,8 @@ import {
 import type { Facts, OverallLevel, ReturnState, ServiceCode } from '@safeguard/contracts';
 import type { PersonShown } from '../facts/who-may-set.js';
 import type { Issuer } from '../evidence/read-evidence.js';
+import { CONSENT_NOTES } from '../person/consent-facts.js';
+import type { ConsentNote } from '../person/consent-facts.js';
 import type { Identity } from '../person/identity.js';
 import { HALTS } from './case-standing.js';
 import type { Halt } from './case-standing.js';
@@ -140,6 +142,8 @@ export class ConsentView {
   @ApiProperty({ example: 'CN-02' }) code!: string;
   @ApiProperty() given!: boolean;
   @ApiProperty(TIME) at!: string;
+  /** `for-another-country`: a yes to CN-03 that does not count for this destination. `of-former-entry`: a no that binds from before a correction. */
+  @ApiPropertyOptional({ enum: CONSENT_NOTES }) note?: ConsentNote;
 }
 
 export class FileNumberView {

@@ -2,6 +2,9 @@ import { isUuid } from '@safeguard/contracts';
 import type { CodedPerson, Facts, ServiceCode } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
 import { CUT_SHORT } from '../departure/cut-short.js';
+import { CONSENT_CODES } from '../person/consent-facts.js';
+import type { ConsentNote } from '../person/consent-facts.js';
+import { sameCountry } from '../person/same-country.js';
 import type { RelatedFile } from '../same-person/earlier-file.js';
 import { ACTS_TODAY } from './narrowing.js';
 import { presentSince, revisedAt } from './present-since.js';
@@ -129,7 +132,15 @@ export interface DetailRow {
   readonly relatedFiles: readonly RelatedFile[] | null;
   readonly objections: readonly StoredObjection[] | null;
   readonly asked: readonly { readonly fact: string; readonly at: string; readonly whose: string; readonly by: string | null }[] | null;
-  readonly consents: readonly { readonly personRef: string; readonly code: string; readonly given: boolean; readonly at: string }[] | null;
+  readonly consents:
+    | readonly {
+        readonly personRef: string;
+        readonly code: string;
+        readonly given: boolean;
+        readonly at: string;
+        readonly note?: ConsentNote;
+      }[]
+    | null;
 }
 
 export interface FamilyAdult {
@@ -150,6 +161,19 @@ export function loadFamilyAdults(tx: Tx, returnId: string): Promise<FamilyAdult[
     [returnId],
   );
 }
+
+/** Of return `$1`: the newest word for each person and purpose. A no of a former entry is looked for only where somebody was taken off. */
+const CONSENTS = `(SELECT json_strip_nulls(json_agg(c ORDER BY c.code)) FROM (
+  SELECT DISTINCT ON (person_ref, code) person_ref AS "personRef", code, given, at, note FROM (
+    SELECT k.person_ref, k.code, k.given, k.at,
+           CASE WHEN k.code = 'CN-03' AND k.given AND NOT ${sameCountry('k.at')} THEN 'for-another-country' END AS note
+      FROM consent k WHERE k.return_id = $1
+    UNION ALL
+    SELECT n.person_ref, code, false, at, 'of-former-entry'
+      FROM person n, unnest('{${CONSENT_CODES.join(',')}}'::text[]) code, former_no_at(n.person_ref, code) at
+     WHERE n.return_id = $1 AND n.left_at IS NULL AND at IS NOT NULL
+       AND EXISTS (SELECT FROM person gone WHERE gone.return_id = $1 AND gone.left_at IS NOT NULL)) word
+   ORDER BY person_ref, code, at DESC, given, note NULLS FIRST) c)`;
 
 /** What the current revision says, besides what the state follows from. */
 export async function loadDetail(tx: Tx, returnId: string): Promise<DetailRow | undefined> {
@@ -186,9 +210,7 @@ export async function loadDetail(tx: Tx, returnId: string): Promise<DetailRow | 
                         -- What was known since was asked anew, or never.
                         AND NOT EXISTS (SELECT FROM act c WHERE c.return_id = a.return_id AND c.recorded_at > a.recorded_at AND c.payload -> 'changed' ? f.fact)
                       ORDER BY f.fact, a.recorded_at DESC) q) AS asked,
-            (SELECT json_agg(json_build_object('personRef', c.person_ref, 'code', c.code, 'given', c.given, 'at', c.at) ORDER BY c.code)
-               FROM (SELECT DISTINCT ON (x.person_ref, x.code) x.* FROM consent x WHERE x.return_id = p.return_id
-                      ORDER BY x.person_ref, x.code, x.at DESC, x.given, x.consent_id DESC) c) AS consents
+            ${CONSENTS} AS consents
        FROM planned_return p JOIN return_revision v ON v.return_id = p.return_id AND v.revision = p.revision
       WHERE p.return_id = $1`,
     [returnId],

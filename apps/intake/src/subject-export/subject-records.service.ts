@@ -174,7 +174,10 @@ export function caseOf(
   const { caseRef, authority, revision, state, registeredAt, submittedAt, travelWindow, party } = view;
   const own = {
     persons: view.persons.filter(({ personRef }) => personRef === subject.personRef),
-    consents: view.consents.filter(({ personRef }) => personRef === subject.personRef),
+    // Her words as she said them: a former entry may have been somebody else.
+    consents: view.consents.flatMap(({ note, ...word }) =>
+      word.personRef === subject.personRef && note !== 'of-former-entry' ? [word] : [],
+    ),
     evidence: view.evidence.filter(({ persons, recordedAt }) => isAbout(subject, persons) && isSince(subject, recordedAt)),
   };
   if (!subject.isPrincipal) return { caseRef, authority, revision, state, registeredAt, submittedAt, travelWindow, facts: {}, ...own };
