@@ -639,6 +639,35 @@ describe('what decides who helps at the destination, in the console', () => {
     expect(await rows('SELECT arrived_at AS at FROM arrival')).toEqual([{ at: met }]);
   });
 
+  test('a worrying arrival is said as that in alert and history, and a partner is told when no promise stands', async () => {
+    const { mesh } = consoles;
+    const caseRef = await left(mesh);
+    const { id } = await requestFor(mesh, caseRef);
+    const partner = await consoles.at('casper.caseworker', `/requests/${id}`);
+    await partner.getByRole('button', { name: 'Met, but not in our care' }).click();
+    await partner.getByText(saying('partner:arrival.recorded')).waitFor();
+    await partner.getByRole('button', { name: 'In our care, but something worries us' }).click();
+    await inState(mesh, caseRef, 'arrived');
+    const worry = 'The person has arrived, but something worries the partner';
+    const monitor = await consoles.at('mona.monitor', '/alerts');
+    await monitor.getByRole('button', { name: `I take care of it: ${worry}` }).waitFor();
+    const officer = await consoles.at('olga.officer', `/returns/${caseRef}`);
+    await officer.locator('[aria-labelledby=timeline]').getByText(worry).waitFor();
+
+    const other = randomUUID();
+    const none = partner.getByText(`No promise of yours stands for case ${other.slice(-8)}.`);
+    const isOfCase = (url: URL): boolean => url.searchParams.has('caseRef');
+    await partner.route(isOfCase, (route) => route.fulfill({ status: 500, json: {} }));
+    await show(partner, `/requests?case=${other}`);
+    const again = partner.getByRole('button', { name: 'Try again' });
+    await again.waitFor();
+    expect(await none.count()).toBe(0);
+    await partner.unroute(isOfCase);
+    await again.click();
+    await none.waitFor();
+    expect(await barriers(partner)).toEqual([]);
+  });
+
   test('the arrival of several asks for all of them, and that of a child for its guardian', async () => {
     const { mesh } = consoles;
     const caseRef = await left(mesh);
@@ -661,33 +690,8 @@ describe('what decides who helps at the destination, in the console', () => {
     expect(await mesh.rows('reintegration-partner', 'SELECT state FROM arrival WHERE case_ref = $1', [caseRef])).toEqual([
       { state: 'not-met' },
     ]);
-  });
-
-  test('a worrying arrival is said as that in alert and history, and a partner is told when no promise stands', async () => {
-    const { mesh } = consoles;
-    const caseRef = await left(mesh);
-    const { id } = await requestFor(mesh, caseRef);
-    const partner = await consoles.at('casper.caseworker', `/requests/${id}`);
-    await partner.getByRole('button', { name: 'Arrived, but something worries us' }).click();
+    await arrival.getByRole('button', { name: 'is with the confirmed guardian, but something worries us' }).click();
     await inState(mesh, caseRef, 'arrived');
-    const worry = 'The person has arrived, but something worries the partner';
-    const monitor = await consoles.at('mona.monitor', '/alerts');
-    await monitor.getByRole('button', { name: `I take care of it: ${worry}` }).waitFor();
-    const officer = await consoles.at('olga.officer', `/returns/${caseRef}`);
-    await officer.locator('[aria-labelledby=timeline]').getByText(worry).waitFor();
-
-    const other = randomUUID();
-    const none = partner.getByText(`No promise of yours stands for case ${other.slice(-8)}.`);
-    const isOfCase = (url: URL): boolean => url.searchParams.has('caseRef');
-    await partner.route(isOfCase, (route) => route.fulfill({ status: 500, json: {} }));
-    await show(partner, `/requests?case=${other}`);
-    const again = partner.getByRole('button', { name: 'Try again' });
-    await again.waitFor();
-    expect(await none.count()).toBe(0);
-    await partner.unroute(isOfCase);
-    await again.click();
-    await none.waitFor();
-    expect(await barriers(partner)).toEqual([]);
   });
 
   test('an officer requires further help for an approved return, twice: it waits for a partner and a new decision', async () => {
@@ -1113,6 +1117,26 @@ describe('what decides who helps at the destination, in the console', () => {
     beforeAll(async () => {
       hers = await ready(consoles.mesh);
       gone = await left(consoles.mesh);
+    });
+
+    test('a yes to the authorities of a former destination is shown as that, and is given anew', async () => {
+      const { mesh } = consoles;
+      const caseRef = await registered(mesh, baselineCase(mesh));
+      const { persons, revision } = await inState(mesh, caseRef, 'awaiting-support');
+      const facts = { destinationCountry: 'GH', destinationRegion: 'GH-AA' };
+      await mesh.send('olga.officer', 'patch', `/api/returns/${caseRef}`, { facts }, revision as number);
+      await act(caseRef, 'access', { userId: `${mesh.signInIssuer}|rita.representative`, role: 'representative' });
+      const signed = { whose: 'person', document: 'Form 12', happenedAt: `${hoursAgo(2)}:00Z` };
+      await act(caseRef, 'consents', { personRef: persons[0].personRef, code: 'CN-03', given: true, ...signed });
+      const page = await consoles.at('rita.representative', `/returns/${caseRef}`);
+      const row = page.getByRole('region', { name: 'What the person agreed to' }).getByRole('listitem').filter({ hasText: 'Ghana' });
+      await row.getByText('was for another country').waitFor();
+      await page.getByLabel('In which language was it explained?').selectOption('sq');
+      // Only of a request that is routed is the body shown.
+      await page.route('**/consents', (route) => route.continue());
+      const [sent] = await Promise.all([page.waitForRequest('**/consents'), row.getByRole('button', { name: /^Agrees/ }).click()]);
+      expect(sent.postDataJSON()).toMatchObject({ readCountry: 'GH' });
+      await row.getByText(/^Given /).waitFor();
     });
 
     test('a yes after a no says when it was said, and counts only if that is later; a no is one click, and never dated back', async () => {
