@@ -15,6 +15,8 @@ export function decisionToTell({ approval, decisions, revision, closedAt }: Case
   if (refusal !== undefined) return { revision: last, attempt: refusal.attempt, outcome: 'refuse', signedAt: refusal.decidedAt };
   if (approval === null) return null;
   const { decisionRevision, attempt } = approval;
+  // Refused since, and open again: the approval was overruled, and the next decision is still to come.
+  if (decisions.some((decision) => decision.outcome === 'refuse' && decision.revision >= decisionRevision)) return null;
   const signatures = decisions.filter(
     (decision) => decision.revision === decisionRevision && decision.attempt === attempt && decision.outcome === 'approve',
   );
