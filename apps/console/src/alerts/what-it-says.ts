@@ -21,7 +21,7 @@ const TITLED = {
   'AL-28': ['nobody-told', 'evidence-letter', 'partner-letter'],
   'AL-34': ['account-changed', 'subscriber-removed', 'contacts-removed'],
   'AL-36': ['without-parent', 'child-stays', 'another-destination'],
-  'AL-37': ['family-untied', 'family-tied-again'],
+  'AL-37': ['family-untied', 'family-tied-again', 'refusal-overruled', 'refusal-retracted'],
 } as const;
 type Title = Alert['code'] | (typeof TITLED)[keyof typeof TITLED][number];
 

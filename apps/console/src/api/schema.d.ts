@@ -14654,6 +14654,7 @@ export interface components {
             toAnswer: string[];
             first: components["schemas"]["FirstSignatureView"] | null;
             question: components["schemas"]["OpenQuestionView"] | null;
+            refusals: components["schemas"]["EarlierRefusalView"][];
         };
         DecisionView: {
             holds: boolean;
@@ -14919,6 +14920,11 @@ export interface components {
         EarlierFilesReviewDto: {
             files: components["schemas"]["NamedFileDto"][];
             reasons: string;
+        };
+        EarlierRefusalView: {
+            reasons: string | null;
+            /** Format: date-time */
+            refusedAt: string;
         };
         EarliestDepartureView: {
             /** Format: date */

@@ -3,6 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { Link } from 'wouter';
 import { api } from '../api/client.js';
 import { useReasons } from '../reasons/reasons.js';
+import { useFormat } from '../ui/format.js';
 import { Loaded } from '../ui/loading.js';
 import { ProveIdentity } from '../ui/prove-identity.js';
 import { DecisionForm } from './decision-form.js';
@@ -43,9 +44,17 @@ function WhyNot({ planned, outlook: { obstacles, step } }: { readonly planned: P
 
 function Deciding({ planned, outlook }: { readonly planned: PlannedReturn; readonly outlook: Outlook }) {
   const { t } = useTranslation('case');
+  const format = useFormat();
   const { caseRef } = planned;
   return (
     <Stack>
+      {outlook.refusals.map(({ refusedAt, reasons }) => (
+        <div key={refusedAt}>
+          <Text fw={600}>{t('decision.refused-before', { when: format.time(refusedAt) })}</Text>
+          {reasons !== null && <Text style={{ whiteSpace: 'pre-wrap', overflowWrap: 'anywhere' }}>“{reasons}”</Text>}
+        </div>
+      ))}
+      {outlook.refusals.length > 0 && <Text size="sm">{t('decision.after-refusal')}</Text>}
       {outlook.question !== null && (
         <div>
           <Text fw={600}>{t('decision.question-open')}</Text>

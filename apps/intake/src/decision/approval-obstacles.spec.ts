@@ -15,10 +15,10 @@ import {
 } from '../../test/standing.js';
 import { clearance } from '../clearance/clearance.js';
 import type { CaseStanding } from '../planned-return/case-standing.js';
-import { approvalObstacles, attemptOf, needsSecondSignature, obstacleCodes, reconfirmationObstacles } from './approval-obstacles.js';
+import { approvalObstacles, attemptOf, obstacleCodes, reconfirmationObstacles } from './approval-obstacles.js';
 import type { SigningNow } from './approval-obstacles.js';
 import { openAdvisories } from './decision-answers.js';
-import { pendingFirst } from './signature-obstacles.js';
+import { needsSecondSignature, pendingFirst } from './signature-obstacles.js';
 
 const OLGA: SigningNow = {
   userId: 'olga.officer',
@@ -152,9 +152,11 @@ describe('re-confirmation', () => {
 
   test('a decision is needed when somebody refused since, also once an addition has opened the case again', () => {
     const refused = { ...FIRST, attempt: 2, outcome: 'refuse', decidedBy: 'sara.senior', decidedAt: after(1, FIRST.decidedAt) } as const;
-    expect(reconfirm({ revision: 2, additiveSince: 1, decisions: [FIRST, refused] })).toEqual(['refused-since-decision']);
+    expect(reconfirm({ revision: 2, additiveSince: 1, decisions: [FIRST, refused] })).toContain('refused-since-decision');
     const before = { ...refused, decidedAt: after(-1, FIRST.decidedAt) };
-    expect(reconfirm({ revision: 2, additiveSince: 1, decisions: [before, FIRST] })).toEqual([]);
+    const second = { ...FIRST, step: 'second', decidedBy: 'sara.senior', decidedRole: 'senior-officer' } as const;
+    const overruled = { revision: 2, additiveSince: 1, decisions: [before, FIRST, second] };
+    expect([reconfirm(overruled), reconfirm(overruled, ['senior-officer'])]).toEqual([['G-01', 'role-not-entitled'], []]);
   });
 
   test('at a level that needs four eyes it takes a senior officer, and the signatures that level needs', () => {

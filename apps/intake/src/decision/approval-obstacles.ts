@@ -3,7 +3,7 @@ import type { Clearance, GuardCode, Obstacle } from '../clearance/clearance.js';
 import type { CaseStanding } from '../planned-return/case-standing.js';
 import { isHousedElsewhereSince } from '../support/another-partner.js';
 import { outdatedDecision } from './next-signature.js';
-import { entitledTo, requiredSignatures, signatureRefusals } from './required-signatures.js';
+import { entitledTo, signatureRefusals } from './required-signatures.js';
 import type { OtherSides, Signing } from './required-signatures.js';
 import { decisionWeight, hasLapsed, pendingFirst } from './signature-obstacles.js';
 
@@ -63,11 +63,6 @@ function signingObstacles(standing: CaseStanding, signing: SigningNow, at: Date)
  */
 export function approvalObstacles(standing: CaseStanding, cleared: Clearance, signing: SigningNow, at: Date): DecisionObstacle[] {
   return [...caseObstacles(standing), ...signingObstacles(standing, signing, at), ...cleared.obstacles];
-}
-
-/** One more signature is needed after this one. */
-export function needsSecondSignature(standing: CaseStanding): boolean {
-  return requiredSignatures(decisionWeight(standing)).second.length > 0;
 }
 
 /**

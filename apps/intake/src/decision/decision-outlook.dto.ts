@@ -31,6 +31,12 @@ export class OpenQuestionView {
   @ApiProperty(TIME) askedAt!: string;
 }
 
+export class EarlierRefusalView {
+  /** null for readers who are not shown the reasons of decisions. */
+  @ApiProperty({ type: String, nullable: true }) reasons!: string | null;
+  @ApiProperty(TIME) refusedAt!: string;
+}
+
 export class DecisionOutlookView {
   /** Which signature is next: the first, the second of an approval that needs four eyes, or that a suspended approval still holds. */
   @ApiProperty({ enum: STEPS }) step!: (typeof STEPS)[number];
@@ -42,4 +48,6 @@ export class DecisionOutlookView {
   @ApiProperty({ type: FirstSignatureView, nullable: true }) first!: FirstSignatureView | null;
   /** With which a senior officer sent the last proposal back, and which nobody answered yet. */
   @ApiProperty({ type: OpenQuestionView, nullable: true }) question!: OpenQuestionView | null;
+  /** Those that nobody took back, oldest first. With any, an approval takes a senior officer's second signature. */
+  @ApiProperty({ type: [EarlierRefusalView] }) refusals!: readonly EarlierRefusalView[];
 }

@@ -14,7 +14,7 @@ import { deriveState } from '../planned-return/return-state.js';
 import { codesToAnswer, openAdvisories, QUESTION } from './decision-answers.js';
 import type { DecisionOutlookView } from './decision-outlook.dto.js';
 import type { QuestionDto } from './decision.dto.js';
-import { firstSignature, openQuestion } from './decision.queries.js';
+import { firstSignature, openQuestion, refusalsOf } from './decision.queries.js';
 import { nextSignature } from './next-signature.js';
 import { toldObstacles } from './not-cleared.service.js';
 import { awaitedFirst, pendingFirst } from './signature-obstacles.js';
@@ -48,8 +48,11 @@ export class DecisionOutlookService {
       const awaited = awaitedFirst(standing, now);
       const step = nextSignature(standing, derived, now);
       const question = await openQuestion(tx, returnId);
+      const refusals = await refusalsOf(tx, returnId);
       const signed = awaited === null ? undefined : await firstSignature(tx, returnId, standing.revision, awaited.first.attempt);
-      const written: SealedText[] = isShown('timeline.reasons-of-decisions', roles) ? [question, signed].flatMap((each) => each ?? []) : [];
+      const written: SealedText[] = isShown('timeline.reasons-of-decisions', roles)
+        ? [question, signed, ...refusals].flatMap((each) => each ?? [])
+        : [];
       const { review } = standing;
       const obstacles = toldObstacles(await obstaclesToSigning(tx, caller, standing, derived, step, now), derived.clearance);
       const viewWith = (said: (act: SealedText | null | undefined) => ActText): DecisionOutlookView => ({
@@ -67,6 +70,7 @@ export class DecisionOutlookService {
                 answers: said(signed).answers ?? [],
               },
         question: question === null ? null : { text: said(question).reasons ?? null, askedAt: question.askedAt.toISOString() },
+        refusals: refusals.map((refusal) => ({ reasons: said(refusal).reasons ?? null, refusedAt: refusal.refusedAt.toISOString() })),
       });
       return { returnId, written, viewWith };
     });

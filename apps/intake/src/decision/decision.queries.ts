@@ -125,6 +125,22 @@ export async function firstSignature(tx: Tx, returnId: string, revision: number,
   return rows[0];
 }
 
+interface Refusal {
+  readonly actId: string;
+  readonly sealed: Buffer | null;
+  readonly refusedAt: Date;
+}
+
+/** Refusals of this return that nobody took back, oldest first. */
+export function refusalsOf(tx: Tx, returnId: string): Promise<Refusal[]> {
+  return tx.query<Refusal[]>(
+    `SELECT d.act_id AS "actId", a.sealed, d.decided_at AS "refusedAt" FROM decision d JOIN act a ON a.act_id = d.act_id
+      WHERE d.return_id = $1 AND d.outcome = 'refuse' AND NOT EXISTS (SELECT FROM act x WHERE x.return_id = $1 AND x.retracts = d.act_id)
+      ORDER BY d.revision`,
+    [returnId],
+  );
+}
+
 export interface OpenQuestion {
   readonly actId: string;
   readonly sealed: Buffer | null;

@@ -4,9 +4,10 @@ import { until } from '@safeguard/testing';
 import type { TestUser } from '@safeguard/testing';
 import pg from 'pg';
 import { ActingIntake, APPROVE, REASONS, REFUSE } from '../../test/acting-intake.js';
-import { act, addPerson, addRequest, addReview, becomes, DIGEST, OLGA, revise } from '../../test/case-file.js';
+import { act, addPerson, addRequest, addReview, approve, becomes, DIGEST, OLGA, OMAR, SARA, revise } from '../../test/case-file.js';
 import type { CaseFile, Given } from '../../test/case-file.js';
 import { EIGHT, safeguards } from '../../test/standing.js';
+import { RefusalNotShed1781300100000 } from '../migrations/1781300100000-refusal-not-shed.js';
 
 let intake: ActingIntake;
 beforeAll(async () => {
@@ -401,7 +402,14 @@ describe('four eyes', () => {
     const file = await intake.given(high);
     const outlook = async (user: Parameters<ActingIntake['get']>[0]) =>
       (await intake.get(user, `/api/returns/${file.caseRef}/decision`)).body;
-    expect(await outlook('olga.officer')).toEqual({ step: 'first', obstacles: [], toAnswer: [], first: null, question: null });
+    expect(await outlook('olga.officer')).toEqual({
+      step: 'first',
+      obstacles: [],
+      toAnswer: [],
+      first: null,
+      question: null,
+      refusals: [],
+    });
     await intake.act('olga.officer', file, 'decision', APPROVE);
     expect(await outlook('olga.officer')).toMatchObject({
       step: 'second',
@@ -505,7 +513,7 @@ describe('refusal', () => {
     // Nor by one person alone: who re-opened what somebody else refused does not approve it.
     const alone = await intake.act('olga.officer', file, 'decision', APPROVE, { revision: 2 });
     expect([alone.status, alone.body.refusals]).toEqual([403, ['freer-decides']]);
-    expect((await intake.act('omar.officer', file, 'decision', APPROVE, { revision: 2 })).body).toMatchObject({ state: 'approved' });
+    expect((await intake.act('omar.officer', file, 'decision', APPROVE, { revision: 2 })).body).toMatchObject({ approved: false });
   });
 
   test('is not undone by a paper and one re-confirmation: the case is decided anew', async () => {
@@ -522,6 +530,94 @@ describe('refusal', () => {
     expect([again.status, codesOf(again.body)]).toEqual([409, ['refused-since-decision']]);
     expect((await intake.act('omar.officer', file, 'decision', APPROVE, { revision: 2 })).body).toMatchObject({ approved: false });
     expect((await intake.act('selim.senior', file, 'second-approval', SECOND, { revision: 2 })).body).toMatchObject({ state: 'approved' });
+  });
+});
+
+describe('a no is not shed', () => {
+  const REVISED = { revision: 2 };
+  const GIVEN_UP = { by: 'authority', reasons: 'The plan is given up and made anew.' };
+  let token = 200;
+  async function reopened(file: CaseFile) {
+    const refusal: string = (await intake.act('sara.senior', file, 'decision', REFUSE)).body.actId;
+    await becomes(intake.acts, OLGA);
+    await revise(intake.acts, file.returnId, 2, { additive: true });
+    await intake.outside.query(`UPDATE planned_return SET revision = 2, state = 'under-review' WHERE return_id = $1`, [file.returnId]);
+    const reviewId = await addReview(intake.projections, file, { version: 2, revision: 2 });
+    await addRequest(intake.projections, file.returnId, 2, EIGHT);
+    return { ...file, reviewId, refusal };
+  }
+  const read = async (file: CaseFile, path = '') => (await intake.get('omar.officer', `/api/returns/${file.caseRef}${path}`)).body;
+  const propose = async (file: CaseFile) => (await intake.act('omar.officer', file, 'decision', APPROVE, REVISED)).body;
+  const retract = (file: CaseFile, actId: string) =>
+    intake.act('sara.senior', file, 'retraction', { actId, reason: 'wrong-case', explanation: REASONS }, {});
+  async function registeredAgain(file: CaseFile, revision: number): Promise<CaseFile> {
+    await addPerson(intake.acts, file, (token += 1));
+    expect((await intake.act('olga.officer', file, 'withdrawal', GIVEN_UP, { revision })).status).toBe(200);
+    const next = await intake.given();
+    await addPerson(intake.acts, next, token);
+    return next;
+  }
+
+  test('by a revision: the refusal is shown, a senior officer signs too, and monitors are told', async () => {
+    const file = await reopened(await intake.given());
+    expect(await propose(file)).toMatchObject({ approved: false });
+    expect(await read(file, '/decision')).toMatchObject({ step: 'second', refusals: [{ reasons: REFUSE.reasons }] });
+    expect((await intake.act('sara.senior', file, 'second-approval', SECOND, REVISED)).body).toMatchObject({ state: 'approved' });
+    expect(await intake.alert('AL-37', file)).toMatchObject({ reasons: ['refusal-overruled'] });
+    expect((await read(await registeredAgain(file, 2))).halts).toEqual([]);
+  });
+
+  test('by a retraction that nobody hears of; after it, a proposal waits for no second signature', async () => {
+    const file = await reopened(await intake.given());
+    await propose(file);
+    await retract(file, file.refusal);
+    expect(await read(file, '/decision')).toMatchObject({ step: 'first', obstacles: [], refusals: [] });
+    expect(await propose(file)).toMatchObject({ state: 'approved' });
+    expect(await intake.alert('AL-37', file)).toMatchObject({ reasons: ['refusal-retracted'] });
+  });
+
+  test('in her letter, which does not go back to the approval from before', async () => {
+    const file = await intake.given();
+    await intake.act('olga.officer', file, 'decision', APPROVE);
+    expect(await read(await reopened(file), '/letter?purpose=safeguard-review')).toMatchObject({ type: '/problems/nothing-to-tell' });
+  });
+
+  test.each(['half', 'retracted'])('by a %s approval and a new file', async (how) => {
+    const file = await reopened(await intake.given());
+    const { actId } = await propose(file);
+    if (how === 'retracted') {
+      await intake.act('selim.senior', file, 'second-approval', SECOND, REVISED);
+      await retract(file, actId);
+    }
+    expect(await read(await registeredAgain(file, 2))).toMatchObject({ halts: ['same-person'], relatedFiles: [{ outcome: 'refused' }] });
+  });
+
+  test.each([
+    [false, ['same-person']],
+    [true, []],
+  ])('nor a question by a new file (a senior officer signed its answer: %s)', async (isSigned, halts) => {
+    const file = await intake.given({ level: 'high' });
+    await intake.act('olga.officer', file, 'decision', APPROVE);
+    await intake.act('sara.senior', file, 'decision/question', { question: 'Who will meet her when the flight is late?' });
+    await intake.act('olga.officer', file, 'decision', { ...APPROVE, answers: [{ code: 'question', text: REASONS }] });
+    if (isSigned) await intake.act('sara.senior', file, 'second-approval', SECOND);
+    expect((await read(await registeredAgain(file, 1))).halts).toEqual(halts);
+  });
+
+  test('by having been shed before the upgrade', async () => {
+    const [owner, migration] = [await intake.connectionOfOwner(), new RefusalNotShed1781300100000()];
+    const given = async () => reopened(await intake.given());
+    const [alone, byTwo, proposed] = [await given(), await given(), await given()];
+    await migration.down(owner as never);
+    await propose(proposed);
+    const next = await registeredAgain(proposed, 2);
+    expect((await read(next)).halts).toEqual([]);
+    await approve(intake.acts, alone, [OMAR], REVISED);
+    await approve(intake.acts, byTwo, [OMAR, SARA], REVISED);
+    await migration.up(owner as never);
+    expect([await intake.count('approval_suspension', alone), await intake.count('approval_suspension', byTwo)]).toEqual([1, 0]);
+    expect(await read(alone, '/decision')).toMatchObject({ step: 'first', obstacles: [] });
+    expect((await read(next)).halts).toEqual(['same-person']);
   });
 });
 

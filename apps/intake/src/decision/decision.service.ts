@@ -7,6 +7,7 @@ import { ActService } from '../act/act.service.js';
 import type { RecordedAct } from '../act/act.service.js';
 import { CaseActService } from '../act/case-act.service.js';
 import type { CaseAnswer, Performed } from '../act/case-act.service.js';
+import { raised } from '../act/raised.js';
 import { IdentityVault } from '../identity-vault/identity-vault.service.js';
 import type { CaseVault } from '../identity-vault/identity-vault.service.js';
 import type { CaseStanding, Review } from '../planned-return/case-standing.js';
@@ -14,12 +15,11 @@ import { deriveState } from '../planned-return/return-state.js';
 import type { DerivedState } from '../planned-return/return-state.js';
 import type { Announcement } from '../planned-return/state-change.js';
 import { dueAt } from '../time/timers.js';
-import { needsSecondSignature } from './approval-obstacles.js';
 import { answerProblems, codesToAnswer, openAdvisories } from './decision-answers.js';
 import type { DecisionDto, SecondApprovalDto } from './decision.dto.js';
 import { nextAttempt, openQuestion } from './decision.queries.js';
 import { notCleared, refuseObstacles } from './not-cleared.service.js';
-import { awaitedFirst, hasLapsed, pendingFirst } from './signature-obstacles.js';
+import { awaitedFirst, decisionWeight, hasLapsed, needsSecondSignature, pendingFirst } from './signature-obstacles.js';
 import { obstaclesToSigning } from './signing.service.js';
 import { StandingService } from './standing.service.js';
 
@@ -158,7 +158,13 @@ export class DecisionService {
       review_id: review.reviewId,
       outcome_digest: review.outcomeDigest,
     });
-    return { result: { actId, approved: true, secondApprovalDueAt: null }, announcements: [approvedAnnouncement(standing, review)] };
+    const overruled = { at: now, subject: actId.slice(-12), reasons: ['refusal-overruled'] };
+    const alerts = decisionWeight(standing).refused ? [raised('AL-37', standing, overruled)] : [];
+    return {
+      result: { actId, approved: true, secondApprovalDueAt: null },
+      announcements: [approvedAnnouncement(standing, review)],
+      alerts,
+    };
   }
 
   private async store(

@@ -9,17 +9,17 @@ test.each([
   ['high', false, false, 1],
   ['critical', false, false, 1],
 ] as const)('7.4: level %s, child %s, lift %s asks for %i further role', (level, child, lifted, further) => {
-  expect(requiredSignatures({ level, child, lifted }).second).toHaveLength(further);
+  expect(requiredSignatures({ level, child, lifted, refused: false }).second).toHaveLength(further);
 });
 
 test('7.4: critical takes two senior officers, high an officer and a senior', () => {
-  expect(requiredSignatures({ level: 'critical', child: false, lifted: false }).first).toEqual(['senior-officer']);
-  expect(requiredSignatures({ level: 'high', child: false, lifted: false }).first).toContain('officer');
+  expect(requiredSignatures({ level: 'critical', child: false, lifted: false, refused: false }).first).toEqual(['senior-officer']);
+  expect(requiredSignatures({ level: 'high', child: false, lifted: false, refused: false }).first).toContain('officer');
 });
 
 test('G-01: a child never needs fewer signatures than an adult, a higher level never fewer than a lower', () => {
   const count = (level: (typeof OVERALL_LEVELS)[number], child: boolean) =>
-    requiredSignatures({ level, child, lifted: false }).second.length;
+    requiredSignatures({ level, child, lifted: false, refused: false }).second.length;
   for (const [index, level] of OVERALL_LEVELS.entries()) {
     expect(count(level, true)).toBeGreaterThanOrEqual(count(level, false));
     for (const higher of OVERALL_LEVELS.slice(index)) expect(count(higher, false)).toBeGreaterThanOrEqual(count(level, false));
@@ -27,7 +27,7 @@ test('G-01: a child never needs fewer signatures than an adult, a higher level n
 });
 
 test('separation of duties: proposer is not second approver, assessor of EV-01 does not decide, an officer is no senior', () => {
-  const weight = { level: 'high', child: false, lifted: false } as const;
+  const weight = { level: 'high', child: false, lifted: false, refused: false } as const;
   const senior = { userId: 'idp|s', roles: ['senior-officer'] };
   expect(signatureRefusals(senior, 'second', weight, { signedBy: ['idp|s'], assessors: [], resolvers: [], freers: [] })).toEqual([
     'same-person',

@@ -7,6 +7,8 @@ export interface DecisionWeight {
   readonly child: boolean;
   /** A safeguard of the case stands lifted (L1). */
   readonly lifted: boolean;
+  /** An earlier revision was refused, and nobody took that back: any revision opens the case again, a corrected spelling too. */
+  readonly refused: boolean;
 }
 
 export interface RequiredSignatures {
@@ -20,7 +22,7 @@ const SENIORS: readonly Role[] = ['senior-officer'];
 
 /**
  * Who must sign an approval (domain reference 2, 7.4). `critical` takes two seniors; `high`, a child's case and a case
- * with a lifted safeguard take an officer and a different senior; all others one entitled officer.
+ * with a lifted safeguard or a refusal take an officer and a different senior; all others one entitled officer.
  */
 export function requiredSignatures(weight: DecisionWeight): RequiredSignatures {
   switch (weight.level) {
@@ -30,7 +32,7 @@ export function requiredSignatures(weight: DecisionWeight): RequiredSignatures {
       return { first: OFFICERS, second: SENIORS };
     case 'standard':
     case 'elevated':
-      return { first: OFFICERS, second: weight.child || weight.lifted ? SENIORS : [] };
+      return { first: OFFICERS, second: weight.child || weight.lifted || weight.refused ? SENIORS : [] };
     default:
       return weight.level satisfies never;
   }

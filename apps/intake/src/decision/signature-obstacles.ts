@@ -9,7 +9,13 @@ import type { DecisionWeight } from './required-signatures.js';
 export function decisionWeight(standing: CaseStanding, revision = standing.revision): DecisionWeight {
   const { review } = standing;
   const lifted = standing.lifts.some((lift) => lift.revision === revision && isLiftable(lift.safeguard));
-  return { level: review?.overallLevel ?? 'critical', child: review?.child ?? true, lifted };
+  const refused = standing.decisions.some((decision) => decision.outcome === 'refuse' && decision.revision < revision);
+  return { level: review?.overallLevel ?? 'critical', child: review?.child ?? true, lifted, refused };
+}
+
+/** One more signature is needed after this one. */
+export function needsSecondSignature(standing: CaseStanding): boolean {
+  return requiredSignatures(decisionWeight(standing)).second.length > 0;
 }
 
 /** Approving signatures of one attempt that were not retracted. */
@@ -62,5 +68,7 @@ export const hasLapsed = ({ lapsesAt }: PendingFirst, now: Date): boolean => lap
 export function awaitedFirst(standing: CaseStanding, now: Date): PendingFirst | null {
   const pending = pendingFirst(standing);
   if (pending === null || hasLapsed(pending, now) || isHousedElsewhereSince(standing, pending.first)) return null;
+  // The refusal that asked for a second one was taken back: nobody may give it, so the case is decided anew.
+  if (!needsSecondSignature(standing)) return null;
   return pending.first.outcomeDigest === standing.review?.outcomeDigest ? pending : null;
 }

@@ -1067,8 +1067,9 @@ describe('carrying an approval on (ruling 15)', () => {
     const actId = await act(acts, file.returnId, 'reconfirm');
     await expect(
       insertApproval(acts, now, actId, { kind: 'reconfirmed', revision: 2, continues: approvalId, confirmedBy: OMAR }),
-    ).rejects.toThrow(/not cleared: refused-since-decision$/);
-    await approve(acts, now, [OMAR], { revision: 2 });
+    ).rejects.toThrow(/not cleared: G-01, refused-since-decision$/);
+    await expect(approve(acts, now, [OMAR], { revision: 2 })).rejects.toThrow(/not cleared: G-01$/);
+    await approve(acts, now, [OMAR, SARA], { revision: 2 });
     expect(await seen(file)).toMatchObject({ state: 'approved', standing: 1 });
   });
 

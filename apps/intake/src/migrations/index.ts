@@ -264,6 +264,7 @@ import { NoOfAFormerEntry1781200200100 } from './1781200200100-no-of-a-former-en
 import { HandedDeparture1781200200200 } from './1781200200200-handed-departure.js';
 import { FindingsGoToo1781200100000 } from './1781200100000-findings-go-too.js';
 import { HaltForWhoVanished1781200100100 } from './1781200100100-halt-for-who-vanished.js';
+import { RefusalNotShed1781300100000 } from './1781300100000-refusal-not-shed.js';
 
 /** Intake's schema, oldest first. */
 
@@ -531,6 +532,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   HandedDeparture1781200200200,
   FindingsGoToo1781200100000,
   HaltForWhoVanished1781200100100,
+  RefusalNotShed1781300100000,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

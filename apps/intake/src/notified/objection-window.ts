@@ -6,7 +6,7 @@ import type { DecisionWeight } from '../decision/required-signatures.js';
 export const OBJECTION_WINDOW_WORKING_DAYS = { usual: 5, long: 10 } as const;
 
 /** The long window goes with `high`, `critical`, a child and a lift. */
-export function objectionWindowWorkingDays({ level, child, lifted }: DecisionWeight): number {
+export function objectionWindowWorkingDays({ level, child, lifted }: Omit<DecisionWeight, 'refused'>): number {
   const long = child || lifted || level === 'high' || level === 'critical';
   return long ? OBJECTION_WINDOW_WORKING_DAYS.long : OBJECTION_WINDOW_WORKING_DAYS.usual;
 }

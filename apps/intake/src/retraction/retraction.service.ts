@@ -75,7 +75,7 @@ export class RetractionService {
     });
   }
 
-  /** The alert that the act raised is over with it, and one that it ended is raised again. */
+  /** The alert that the act raised is over with it, and one that it ended is raised again; no refusal goes unnoticed. */
   private async alertsUndone(
     tx: Tx,
     standing: CaseStanding,
@@ -85,6 +85,8 @@ export class RetractionService {
     if (objectionId !== null) return [cleared('AL-11', standing, now, objectionId)];
     if (departureId === standing.departure?.departureId) return whereToMeetCleared(tx, [standing.returnId], now);
     if (closedAs === 'untraceable') return [cleared('AL-19', standing, now, actId.slice(-12))];
+    // Also on a file that has ended: its refusal held her next one.
+    if (kind === 'refuse') return [raised('AL-37', standing, { at: now, subject: actId.slice(-12), reasons: ['refusal-retracted'] })];
     if (endOf(standing) !== null) return [];
     if (kind === 'end-stop') return this.stops.standingAgain(tx, standing, now);
     if (kind !== 'resolve-objection') return [];

@@ -282,7 +282,7 @@ export const ALERTS = {
     escalatesTo: 'authority-head',
   },
   'AL-37': {
-    trigger: 'a finding, a warning or a place of risk stands against the return no more',
+    trigger: 'a finding, warning, refusal or place of risk no longer counts',
     severity: 'high',
     audience: ['monitor', 'representative'],
     acknowledgeWithin: { workingDays: 1 },
