@@ -136,12 +136,13 @@ test('a yes to CN-03 that is typed up after a change of country is none for the 
     const { facts, consents } = await onFile();
     return [status, facts.shareWithOriginAuthorities, consents.find(({ code }: { code: string }) => code === 'CN-03')?.note];
   };
-  const { revision, facts: before } = await onFile();
   const happenedAt = new Date(intake.clock.now().getTime() - 1).toISOString();
+  await after({ happenedAt });
+  const { revision, facts: before } = await onFile();
   await intake.send('patch', 'olga.officer', path, { facts: { destinationCountry: 'GH', destinationRegion: 'GH-AA' } }, { revision });
   const unchanged = (await onFile()).facts.shareWithOriginAuthorities;
   const stale = { readCountry: before.destinationCountry };
-  expect(await after({ happenedAt })).toEqual([201, unchanged, 'for-another-country']);
+  expect(await after({ happenedAt })).toEqual([422, unchanged, 'for-another-country']);
   expect(await after(stale)).toEqual([412, unchanged, 'for-another-country']);
   expect(await after({ readCountry: 'GH' })).toEqual([201, 'yes', undefined]);
   expect(await after({ ...stale, given: false })).toEqual([201, 'no', undefined]);

@@ -78,10 +78,14 @@ async function refuseYesOfChild(
     ]);
 }
 
-/** She was asked about the State that the caller had before them. A no is taken whatever they had. */
-function refuseYesForAnotherState(standing: CaseStanding, { code, given, readCountry }: ConsentDto): void {
-  if (code === 'CN-03' && given && typeof readCountry === 'string' && readCountry !== standing.current?.destinationCountry)
-    throw changedSince(standing);
+/** A yes to CN-03 is for the State of its hour, which the caller had before them. Taken for another, it would still end her no. */
+async function refuseYesForAnotherState(tx: Tx, standing: CaseStanding, row: ConsentRow, { readCountry }: ConsentDto): Promise<void> {
+  if (row.code !== 'CN-03' || !row.given) return;
+  if (typeof readCountry === 'string' && readCountry !== standing.current?.destinationCountry) throw changedSince(standing);
+  if (!(await isForPresentCountry(tx, row)))
+    throw new FieldProblems([
+      { pointer: '#/happenedAt', rule: 'another-country', detail: 'the return led to another country then: ask the person about this one' },
+    ]);
 }
 
 /** Under her new reference a yes from before her no would be her only word, and count. Undated, it would pass for one of today. */
@@ -141,7 +145,6 @@ export class ConsentService {
       const role = await this.cases.roleOf(tx, standing, personRef);
       if (role === undefined) throw new Problem('not-found', 404, 'There is no such person on this case.');
       if (role === 'principal' && !isFollowed) await refuseYesOfChild(tx, caller, standing, dto);
-      refuseYesForAnotherState(standing, dto);
       const right = 'return.consent';
       const recorded = await this.acts.record(tx, standing, {
         kind: 'record-consent',
@@ -163,6 +166,7 @@ export class ConsentService {
         at: given && recorded.happenedAt > recorded.recordedAt ? recorded.recordedAt : recorded.happenedAt,
         actId: recorded.actId,
       };
+      await refuseYesForAnotherState(tx, standing, row, dto);
       const formerNo = given ? await formerNoAt(tx, row) : null;
       if (formerNo !== null) refuseOlderYes(dto, row, formerNo);
       const endsNoHere = formerNo !== null || (given && (await isAfterNo(tx, row)));
@@ -236,7 +240,6 @@ export class ConsentService {
     const isBack = code === 'CN-01' && !given;
     const back = isBack && current?.ownWish === true ? { consentTakenBack: { saidOn: dayOf(at), persons: [personRef] } } : {};
     if (role !== 'principal' || !counts) return { ...back, facts: {} };
-    if (code === 'CN-03' && given && !(await isForPresentCountry(tx, row))) return { facts: {} };
     const isWithoutPaper = code === 'CN-01' && given && (await isConsentMissing(tx, returnId));
     if (isBack && !(await wasConsentTakenBack(tx, returnId))) return { ...back, facts: { consentStatus: 'refused' } };
     return { ...back, facts: isWithoutPaper ? {} : consentFacts(code, given) };
