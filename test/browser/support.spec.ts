@@ -940,6 +940,17 @@ describe('what decides who helps at the destination, in the console', () => {
     ).toBe(412);
   });
 
+  test('whoever decides a return that was refused before reads why', async () => {
+    const { mesh } = consoles;
+    const caseRef = await ready(mesh);
+    const [path, { revision }] = [`/api/returns/${caseRef}`, (await caseOf(mesh, caseRef)).body];
+    await mesh.send('sara.senior', 'post', `${path}/decision`, { outcome: 'refuse', reasons: 'Her uncle waits at the airport.' }, revision);
+    expect((await mesh.send('olga.officer', 'patch', path, { addedServices: ['SV-03'] }, revision)).status).toBe(200);
+    const page = await consoles.at('omar.officer', `/returns/${caseRef}`);
+    await page.getByText(saying('case:decision.after-refusal')).waitFor();
+    await page.getByText('“Her uncle waits at the airport.”').first().waitFor();
+  });
+
   test('a page that no news reaches says so, and still learns of a stop', async () => {
     const { mesh } = consoles;
     const caseRef = await ready(mesh);

@@ -14923,6 +14923,7 @@ export interface components {
         };
         EarlierRefusalView: {
             reasons: string | null;
+            unreadable: boolean;
             /** Format: date-time */
             refusedAt: string;
         };

@@ -48,10 +48,11 @@ function Deciding({ planned, outlook }: { readonly planned: PlannedReturn; reado
   const { caseRef } = planned;
   return (
     <Stack>
-      {outlook.refusals.map(({ refusedAt, reasons }) => (
+      {outlook.refusals.map(({ refusedAt, reasons, unreadable }) => (
         <div key={refusedAt}>
           <Text fw={600}>{t('decision.refused-before', { when: format.time(refusedAt) })}</Text>
           {reasons !== null && <Text style={{ whiteSpace: 'pre-wrap', overflowWrap: 'anywhere' }}>“{reasons}”</Text>}
+          {unreadable && <Text>{t('stop.unreadable')}</Text>}
         </div>
       ))}
       {outlook.refusals.length > 0 && <Text size="sm">{t('decision.after-refusal')}</Text>}

@@ -15,7 +15,7 @@ import {
 } from '../../test/standing.js';
 import { clearance } from '../clearance/clearance.js';
 import type { CaseStanding } from '../planned-return/case-standing.js';
-import { approvalObstacles, attemptOf, obstacleCodes, reconfirmationObstacles } from './approval-obstacles.js';
+import { approvalObstacles, obstacleCodes, reconfirmationObstacles } from './approval-obstacles.js';
 import type { SigningNow } from './approval-obstacles.js';
 import { openAdvisories } from './decision-answers.js';
 import { needsSecondSignature, pendingFirst } from './signature-obstacles.js';
@@ -99,10 +99,8 @@ describe('G-01', () => {
     expect(obstacles(readyCase(), { ...OLGA, noteAuthors: [OLGA.userId] })).toEqual(['G-01', 'note-author-decides']);
   });
 
-  test('a lapsed first signature is followed by a new attempt', () => {
+  test('a first signature lapses', () => {
     const lapsed = readyCase({ review: reviewed({ overallLevel: 'high' }), decisions: [{ ...FIRST, decidedAt: after(-7 * DAY) }] });
-    expect(attemptOf(lapsed, 'first')).toBe(2);
-    expect(attemptOf(lapsed, 'second')).toBe(1);
     expect(pendingFirst(lapsed)?.lapsesAt).toEqual(new Date('2026-02-26T09:00:00Z'));
   });
 });

@@ -32,13 +32,6 @@ export interface SigningNow extends Signing, OtherSides {
   readonly noteAuthors: readonly string[];
 }
 
-/** The attempt that a signature given now belongs to: the pending one for the second, a new one for the first. */
-export function attemptOf(standing: CaseStanding, step: 'first' | 'second'): number {
-  const attempts = standing.decisions.filter(({ revision }) => revision === standing.revision).map(({ attempt }) => attempt);
-  const latest = Math.max(0, ...attempts);
-  return step === 'second' ? latest : latest + 1;
-}
-
 /** G-01 for one signature, before it is given. */
 function signingObstacles(standing: CaseStanding, signing: SigningNow, at: Date): DecisionObstacle[] {
   const weight = decisionWeight(standing);

@@ -34,6 +34,8 @@ export class OpenQuestionView {
 export class EarlierRefusalView {
   /** null for readers who are not shown the reasons of decisions. */
   @ApiProperty({ type: String, nullable: true }) reasons!: string | null;
+  /** Reasons were given, and no key opens them now. */
+  @ApiProperty() unreadable!: boolean;
   @ApiProperty(TIME) refusedAt!: string;
 }
 

@@ -34,7 +34,7 @@ export class DecisionOutlookService {
 
   /** For this caller, now. Looking is on record. */
   async read(caller: Caller, caseRef: string): Promise<DecisionOutlookView> {
-    const { returnId, written, viewWith } = await this.transactions.run(caller, async (tx) => {
+    const { returnId, written, refused, viewWith } = await this.transactions.run(caller, async (tx) => {
       const { returnId, authority, roles } = await seenCase(tx, caller, caseRef, 'return.read');
       const [standing] = await this.states.load(tx, [returnId]);
       if (standing === undefined) throw notFound();
@@ -50,9 +50,8 @@ export class DecisionOutlookService {
       const question = await openQuestion(tx, returnId);
       const refusals = await refusalsOf(tx, returnId);
       const signed = awaited === null ? undefined : await firstSignature(tx, returnId, standing.revision, awaited.first.attempt);
-      const written: SealedText[] = isShown('timeline.reasons-of-decisions', roles)
-        ? [question, signed, ...refusals].flatMap((each) => each ?? [])
-        : [];
+      const readsReasons = isShown('timeline.reasons-of-decisions', roles);
+      const written: SealedText[] = readsReasons ? [question, signed].flatMap((each) => each ?? []) : [];
       const { review } = standing;
       const obstacles = toldObstacles(await obstaclesToSigning(tx, caller, standing, derived, step, now), derived.clearance);
       const viewWith = (said: (act: SealedText | null | undefined) => ActText): DecisionOutlookView => ({
@@ -70,12 +69,17 @@ export class DecisionOutlookService {
                 answers: said(signed).answers ?? [],
               },
         question: question === null ? null : { text: said(question).reasons ?? null, askedAt: question.askedAt.toISOString() },
-        refusals: refusals.map((refusal) => ({ reasons: said(refusal).reasons ?? null, refusedAt: refusal.refusedAt.toISOString() })),
+        refusals: refusals.map((refusal) => ({
+          reasons: said(refusal).reasons ?? null,
+          unreadable: readsReasons && refusal.sealed !== null && said(refusal).reasons === undefined,
+          refusedAt: refusal.refusedAt.toISOString(),
+        })),
       });
-      return { returnId, written, viewWith };
+      return { returnId, written, refused: readsReasons ? refusals : [], viewWith };
     });
     // After the transaction: the case is not locked while a key service thinks.
-    const texts = await this.vault.openTexts(returnId, written);
+    // A refusal never lapses: were its key lost, nobody could decide again.
+    const texts = new Map([...(await this.vault.openTexts(returnId, written)), ...(await this.vault.openReadableTexts(returnId, refused))]);
     return viewWith((act) => texts.get(act?.actId ?? '') ?? {});
   }
 

@@ -576,6 +576,12 @@ describe('a no is not shed', () => {
     expect(await intake.alert('AL-37', file)).toMatchObject({ reasons: ['refusal-retracted'] });
   });
 
+  test('with the key of its reasons, and the case can still be decided', async () => {
+    const file = await reopened(await intake.given());
+    await intake.outside.query(`UPDATE act SET sealed = sealed || 'x' WHERE act_id = $1`, [file.refusal]);
+    expect(await read(file, '/decision')).toMatchObject({ step: 'first', refusals: [{ reasons: null, unreadable: true }] });
+  });
+
   test('in her letter, which does not go back to the approval from before', async () => {
     const file = await intake.given();
     await intake.act('olga.officer', file, 'decision', APPROVE);
@@ -618,6 +624,7 @@ describe('a no is not shed', () => {
     expect([await intake.count('approval_suspension', alone), await intake.count('approval_suspension', byTwo)]).toEqual([1, 0]);
     expect(await read(alone, '/decision')).toMatchObject({ step: 'first', obstacles: [] });
     expect((await read(next)).halts).toEqual(['same-person']);
+    expect((await read(await registeredAgain(alone, 2))).halts).toEqual(['same-person']);
   });
 });
 

@@ -10,11 +10,14 @@ BEGIN
   RETURN EXISTS (SELECT FROM public.decision d WHERE d.return_id = of_return AND d.revision < of_revision AND d.outcome = 'refuse'
                     AND NOT public.is_retracted(of_return, d.act_id));
 END $$;
--- By a whole decision, of which no signature was taken back.
+-- By two signatures, of which none was taken back; or by one, where she has left on it.
 CREATE FUNCTION is_approved_after(of_return uuid, of_revision int, of_attempt int) RETURNS boolean ${PLPGSQL} AS $$
 BEGIN
   RETURN EXISTS (SELECT FROM public.approval a
                   WHERE a.return_id = of_return AND (a.decision_revision, a.attempt) > (of_revision, of_attempt)
+                    AND (EXISTS (SELECT FROM public.decision d WHERE d.return_id = of_return AND d.revision = a.decision_revision
+                                    AND d.attempt = a.attempt AND d.step = 'second')
+                         OR EXISTS (SELECT FROM public.departure x WHERE x.return_id = of_return AND x.approval_id = a.approval_id))
                     AND NOT EXISTS (SELECT FROM public.decision d WHERE d.return_id = of_return AND d.revision = a.decision_revision
                                        AND d.attempt = a.attempt AND public.is_retracted(of_return, d.act_id)));
 END $$;
@@ -50,6 +53,8 @@ DECLARE
 BEGIN
   PERFORM settle_approvals(ids);
   PERFORM hold_for_earlier_files(ids);
+  -- Whose turn it is changes too, where an approval was suspended already.
+  UPDATE planned_return SET next_change_at = guard_now() WHERE return_id = ANY (ids) AND state = 'suspended';
 END $$;`;
 
 /**
