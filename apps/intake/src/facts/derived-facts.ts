@@ -79,7 +79,12 @@ function turnedEighteenHere(person: PersonStated, stated: Stated): boolean {
   return eighteen >= stated.processStartedOn && eighteen <= stated.asOf && stated.asOf < later(eighteen, 0, 6);
 }
 
-function isChild(person: PersonStated, band: string, ageInDoubt: string, stated: Stated): Tri {
+const bandOf = ({ bornOn, ageBand = 'unknown' }: PersonStated, day: string): string =>
+  bornOn === undefined ? ageBand : ageBandOn(day, bornOn);
+
+function isChild(person: PersonStated, doubtOfPrincipal: string, stated: Stated): Tri {
+  const band = bandOf(person, stated.asOf);
+  const ageInDoubt = person.role === 'principal' ? doubtOfPrincipal : 'no';
   if (UNDER_18.includes(band) || ageInDoubt === 'yes' || turnedEighteenHere(person, stated)) return 'yes';
   return band === 'unknown' || ageInDoubt === 'unknown' ? 'unknown' : 'no';
 }
@@ -115,7 +120,7 @@ function coded(person: PersonStated, stated: Stated): CodedPerson {
     personRef: person.personRef,
     role: person.role,
     ...(person.relation === undefined ? {} : { relation: person.relation }),
-    ageBand: person.bornOn === undefined ? (person.ageBand ?? 'unknown') : ageBandOn(stated.asOf, person.bornOn),
+    ageBand: bandOf(person, stated.asOf),
     gender: principal ? text(stated.facts, 'gender') : (person.gender ?? 'unknown'),
     destinationAdmission: own('destinationAdmission'),
     travelFitness: own('travelFitness'),
@@ -179,17 +184,10 @@ function dependentChildren(accompanying: readonly Tri[], companionsKnown: boolea
 }
 
 /** Not refused: whoever enters the birth date that gives a false parent away must be heard. */
-function withPossibleRelations(judged: readonly { person: CodedPerson; child: Tri }[], stated: Stated): CodedPerson[] {
-  const all = judged.map(({ person, child }, index) => ({
-    ...stated.persons[index],
-    role: person.role,
-    person,
-    mayBeChild: child !== 'no',
-  }));
+function withPossibleRelations(stated: Stated, doubt: string): PersonStated[] {
+  const all = stated.persons.map((person) => ({ ...person, mayBeChild: isChild(person, doubt, stated) !== 'no' }));
   const isWithParent = stated.facts.childSituation === 'with-parent';
-  return all.map((one) =>
-    isRuledOutByAge(one, all, isWithParent, stated.asOf) ? { ...one.person, relation: TOO_CLOSE_IN_AGE } : one.person,
-  );
+  return all.map((one) => (isRuledOutByAge(one, all, isWithParent, stated.asOf) ? { ...one, relation: TOO_CLOSE_IN_AGE } : one));
 }
 
 /** Drops what says nothing: an absent name is unknown, and a disclosure that was not made is `not-disclosed`. */
@@ -204,12 +202,9 @@ function withoutUnknownIn(facts: Readonly<Record<string, unknown>>): Facts {
 
 /** Facts by the system (column By = s) and the values of the whole return, from what people stated (domain reference 4.0, 4.1). */
 export function deriveFacts(stated: Stated): Derived {
-  const persons = stated.persons.map((person) => coded(person, stated));
   const doubt = ageInDoubt(stated);
-  const children = stated.persons.map((person, index) => ({
-    person: persons[index] as CodedPerson,
-    child: isChild(person, persons[index]?.ageBand ?? 'unknown', person.role === 'principal' ? doubt : 'no', stated),
-  }));
+  const children = withPossibleRelations(stated, doubt).map((one) => ({ person: coded(one, stated), child: isChild(one, doubt, stated) }));
+  const persons = children.map(({ person }) => person);
   const principal = children.find(({ person }) => person.role === 'principal');
   const companions = children.filter(({ person }) => person.role === 'accompanying').map(({ child }) => child);
   const maybeChildren = children.filter(({ child }) => child !== 'no').map(({ person }) => person);
@@ -224,7 +219,7 @@ export function deriveFacts(stated: Stated): Derived {
   const isLost = stated.disclosedBefore === true && (lgbti === undefined || minorityAtRisk === undefined);
   const disclosed = lgbti === 'yes' || minorityAtRisk === 'yes' || isLost;
   return {
-    persons: withPossibleRelations(children, stated),
+    persons,
     facts: withoutUnknown({
       ...stated.facts,
       familyInvolved: familyInvolved(stated.facts),
