@@ -116,12 +116,12 @@ export class MovedDatesService {
     return addDays(latest, this.catalogues.terms(code, heads).keptDays - 1);
   }
 
-  /** T-04 as for a first request, but no longer than until the day before the first day of travel. */
+  /** T-04 as for a first request, but no longer than until the day before the first day of travel; once that has come, until the last. */
   private validityOf(placeId: string, window: Window, at: Date): Validity {
     const { catalogue } = this.catalogues;
-    const travel = endOfDay(addDays(window.earliest, -1));
+    const travel = endOfDay(window.earliest > dayOf(at) ? addDays(window.earliest, -1) : window.latest);
     const { remindAt, answerDueAt } = answerTimes(at, catalogue, this.directory.calendarAt(placeId));
-    const reaffirmBy = new Date(Math.max(at.getTime(), Math.min(answerDueAt.getTime(), travel.getTime())));
+    const reaffirmBy = answerDueAt < travel ? answerDueAt : travel;
     return {
       validUntil: endOfDay(addDays(window.latest, catalogue.confirmation.validDaysAfterWindow)),
       reaffirmBy,

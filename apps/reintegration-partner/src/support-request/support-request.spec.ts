@@ -176,6 +176,17 @@ test('what was moved and nobody speaks for lapses, and others are asked', async 
   ]);
 });
 
+test('a window that is made longer after it has begun leaves the partner time for its word', async () => {
+  await service.partner('ngo-harbour');
+  const message = facts();
+  await service.confirm(COORDINATOR, (await service.requested(message)).requestId);
+  service.clock.set('2027-03-23T09:00:00.000Z');
+  const { requestId } = await service.requested(revised(message, 2, { travelWindow: { earliest: '2027-03-22', latest: '2027-04-08' } }));
+  service.clock.advance({ days: 1 });
+  await service.due();
+  expect((await service.call(COORDINATOR, 'post', `/api/support-requests/${requestId}/reaffirmation`)).body.state).toBe('standing');
+});
+
 test('another region, one more person, a place of risk: each takes the confirmation away', async () => {
   await service.partner('ngo-harbour');
   const changes: Partial<ReturnRevised>[] = [
