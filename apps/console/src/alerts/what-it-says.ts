@@ -11,7 +11,7 @@ const NOT_NEEDED = ['person-removed', 'handover-over'] as const;
 /** Reasons that say more than their code. With another code the same reason means something else. */
 const TITLED = {
   'AL-09': ['promise-in-doubt'],
-  'AL-10': ['site-changed'],
+  'AL-10': ['site-changed', 'newly-needed'],
   'AL-15': [...NOT_NEEDED, 'tracing-over', 'contact-changed'],
   'AL-16': ['joined-after-departure', 'arrived-without-departure'],
   'AL-17': ['not-met', 'handover-refused', 'met-too-early', 'no-lead-partner', 'T-10', 'departure-unrecorded'],

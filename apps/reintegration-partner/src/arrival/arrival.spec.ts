@@ -1531,6 +1531,52 @@ describe('follow-ups', () => {
     await service.emptyDirectory();
   });
 
+  describe('a revision months later, when her papers have expired', () => {
+    const LATER = '2027-07-05T09:00:00.000Z';
+    const revise = (caseRef: string, revision: number, change: object, addedServices: ReturnRevised['addedServices'] = []) => {
+      service.clock.set(LATER);
+      const known = facts({ caseRef, revision, addedServices, recordedAt: LATER, facts: { ...facts().facts, ...change } });
+      return service.requested(messageOf(ReturnRevised, { ...known }));
+    };
+    const asked = () => service.rows(`SELECT organisation, services FROM offer WHERE state = 'open'`);
+
+    test.each([
+      [{ isChild: 'unknown' }, 'standing'],
+      [{ isChild: 'yes', ageInDoubt: 'yes' }, 'lapsed'],
+      [{ disability: 'yes' }, 'standing'],
+    ])('with %j the promise of a partner for adults is %s, and in no doubt', async (change, state) => {
+      await revise(await arrived(), 2, change);
+      expect(await service.rows('SELECT state, in_doubt FROM confirmation')).toEqual([{ state, in_doubt: false }]);
+    });
+
+    test('asks for what she has come to need and nothing else, with an alert until it is promised', async () => {
+      const caseRef = await arrived();
+      await service.partner('ngo-lighthouse', { services: ['SV-03', 'SV-04', 'SV-18', 'SV-20'] });
+      await revise(caseRef, 2, {});
+      expect(await asked()).toEqual([]);
+      await revise(caseRef, 3, { threatsReceived: 'yes' }, ['SV-03']);
+      const { requestId } = await revise(caseRef, 4, { threatsReceived: 'yes' }, ['SV-03']);
+      const services = ['SV-03', 'SV-18'];
+      expect(await asked()).toEqual([{ organisation: 'ngo-lighthouse', services }]);
+      const { dedupeKey, reasons } = await alarm(caseRef, 'AL-10');
+      expect(reasons).toEqual(['newly-needed', ...services]);
+      expect((await service.confirm(OTHER, requestId, { services, coversFrom: '2027-07-05', coversTo: '2027-07-11' })).status).toBe(201);
+      await service.expectLeft(AttentionCleared, (each) => each.dedupeKey === dedupeKey);
+      expect(service.left(AttentionRaised, (each) => each.caseRef === caseRef && each.code === 'AL-10')).toHaveLength(1);
+    });
+
+    test('a lead that says no to more keeps her, and a partner that comes later is asked', async () => {
+      await service.partner('ngo-harbour', { services: [...EIGHT, 'SV-18'] });
+      const caseRef = await arrived();
+      const path = `/api/support-requests/${(await revise(caseRef, 2, { threatsReceived: 'yes' })).requestId}`;
+      expect((await service.call(COORDINATOR, 'post', `${path}/decline`, { reason: 'capacity' })).status).toBe(200);
+      expect((await service.call(COORDINATOR, 'get', path)).body).toMatchObject({ caseRef, confirmation: { state: 'standing' } });
+      await service.partner('ngo-lighthouse', { services: ['SV-18'] });
+      await service.due();
+      expect(await asked()).toEqual([{ organisation: 'ngo-lighthouse', services: ['SV-18'] }]);
+    });
+  });
+
   test('whoever only stays until another leads, is asked anew and declines for a conflict of interest, lets go at once', async () => {
     const caseRef = await arrived();
     const [{ supportRequestId }] = (await service.call(COORDINATOR, 'get', '/api/support-requests')).body.items;

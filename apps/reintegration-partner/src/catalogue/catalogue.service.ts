@@ -25,8 +25,8 @@ export class CatalogueService {
   }
 
   /** What a revision requires, as of the day it was recorded. */
-  required(record: FactsOnRecord): NeededService[] {
-    const evidence = evidenceOf(record, dayOf(new Date(record.recordedAt)));
+  required(record: FactsOnRecord, read = evidenceOf): NeededService[] {
+    const evidence = read(record, dayOf(new Date(record.recordedAt)));
     return requiredServices(this.catalogue, record.facts, evidence, record.addedServices);
   }
 }

@@ -20,7 +20,11 @@ export const ADDED = 'added';
 const maySpare = ({ kind, basis }: EvidenceRecord): boolean => basis !== 'stated' && kind !== 'EV-06';
 
 /** The file as it stands on the day it was recorded (domain reference 4.2: valid through the later of that day and the window). */
-export function evidenceOf(record: Pick<FactsOnRecord, 'evidence' | 'persons' | 'travelWindow'>, today: string): EvidenceOnFile {
+export function evidenceOf(
+  record: Pick<FactsOnRecord, 'evidence' | 'persons' | 'travelWindow'>,
+  today: string,
+  rules = EVIDENCE_RULES,
+): EvidenceOnFile {
   const persons = record.persons.map((person) => person.personRef);
   const principal = record.persons.flatMap(({ role, personRef }) => (role === 'principal' ? [personRef] : []));
   const question = {
@@ -31,8 +35,15 @@ export function evidenceOf(record: Pick<FactsOnRecord, 'evidence' | 'persons' | 
     personsFor: (kind: string, records: readonly EvidenceRecord[]): readonly string[] =>
       EVIDENCE_PER_PERSON.includes(kind) ? persons : [...principal, ...foundAgainst(record.persons, records)],
   };
-  return new DatedEvidence(question, EVIDENCE_RULES);
+  return new DatedEvidence(question, rules);
 }
+
+/** The file as it would stand if no paper ever expired. */
+export const lastingEvidenceOf: typeof evidenceOf = ({ evidence, persons, travelWindow }, today) =>
+  evidenceOf({ persons, travelWindow, evidence: evidence.map((each) => ({ ...each, validUntil: null })) }, today, {
+    ...EVIDENCE_RULES,
+    validDays: {},
+  });
 
 /**
  * The services a revision requires (domain reference 8.1), each with the facts that required it, and those the officer added.

@@ -1130,6 +1130,28 @@ describe('a promise that rests on nothing any more', () => {
     expect(await service.rows('SELECT state FROM confirmation')).toEqual([{ state: 'released' }]);
   });
 
+  test.each([
+    ['21-29', 'masculine', true],
+    ['0-11', 'masculine', true],
+    ['0-11', 'feminine', false],
+  ])('of beds, when a female companion of %s gives way to a %s adult: in doubt %s', async (ageBand, gender, doubted) => {
+    const along = (who: object) => [person(), person({ role: 'accompanying', ...who })];
+    const { message } = await promised(facts({ persons: along({ ageBand }), facts: { ...facts().facts, safeHousing: 'no' } }));
+    await service.requested(messageOf(ReturnRevised, { ...message, revision: 2, persons: along({ gender }) }));
+    expect(await service.rows('SELECT state, in_doubt FROM confirmation')).toEqual([{ state: 'standing', in_doubt: doubted }]);
+  });
+
+  test.each([
+    [{ disability: 'yes' }, 'open', true],
+    [{ languages: ['ja'] }, 'departed', true],
+    [{ languages: ['ja', 'ro'] }, 'departed', false],
+  ])('of a reception, after %j in a case that is %s: in doubt %s', async (change, phase, doubted) => {
+    const { message } = await promised();
+    await service.db.query('UPDATE support_case SET phase = $1', [phase]);
+    await service.requested(messageOf(ReturnRevised, { ...message, revision: 2, facts: { ...message.facts, ...change } }));
+    expect(await service.rows('SELECT state, in_doubt FROM confirmation')).toEqual([{ state: 'standing', in_doubt: doubted }]);
+  });
+
   const housedThen = async (change: object, phase = 'open') => {
     const { message, caseRef, id } = await promised(facts({ facts: { ...facts().facts, safeHousing: 'no' } }));
     await service.db.query('UPDATE support_case SET phase = $1', [phase]);

@@ -4,6 +4,10 @@ import type { CodedPerson, FactsOnRecord, ServiceCode } from '@safeguard/contrac
 export interface NeededService {
   readonly code: ServiceCode;
   readonly reasons: readonly string[];
+  /** The day on which it came to be needed, where that was after the departure. */
+  readonly since?: string;
+  /** Required only because papers have expired since the departure: nobody renews them for somebody who has left. */
+  readonly byExpiry?: true;
 }
 
 export interface Window {
@@ -93,6 +97,14 @@ export function needOf(record: FactsOnRecord, services: readonly NeededService[]
 export function withChildrenAsBefore(need: SupportNeed, { persons }: FactsOnRecord, before: SupportNeed): SupportNeed {
   const children = Math.max(persons.filter(isChildByBand).length, Math.min(need.heads.children, before.heads.children));
   return { ...need, heads: { ...need.heads, children } };
+}
+
+/** Who left as an adult is one still when the paper that proved it has expired: a laissez-passer does so within days. */
+export function withAgeAsProven(record: FactsOnRecord, before: SupportNeed): FactsOnRecord {
+  const { facts, persons } = record;
+  const isGrownUp = persons.some((person) => !isAccompanying(person) && !isChildByBand(person));
+  const isUndoubted = before.ageBand === 'adult' && isGrownUp && facts.ageInDoubt === 'no' && facts.isChild !== 'yes';
+  return isUndoubted ? Object.assign({}, record, { facts: { ...facts, isChild: 'no' } }) : record;
 }
 
 const isAccompanying = (person: CodedPerson): boolean => person.role === 'accompanying';

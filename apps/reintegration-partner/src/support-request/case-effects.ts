@@ -18,6 +18,7 @@ import {
   hourRefusedKey,
   hourToldOf,
   lossKey,
+  newNeedKey,
   reaffirmKey,
   silenceOver,
   supportConfirmed,
@@ -34,6 +35,8 @@ export type Plan = RequestPlan<ConfirmationRow, OfferRow> & {
 export interface Step {
   readonly of: Pick<SupportCase, 'caseRef' | 'authority' | 'phase' | 'requestId' | 'supportLost' | 'need' | 'offers' | 'barred'>;
   readonly plan: Plan;
+  /** What somebody who has left has just come to need, and nobody has promised. */
+  readonly newly?: readonly ServiceCode[];
   /** Promises that end besides, and are no loss to her. */
   readonly needless?: readonly ConfirmationRow[];
   /** Confirmations taken back by their partner, with the reason; the others that end lapse. */
@@ -146,6 +149,7 @@ export function effectsOf(steps: readonly Step[], at: Date, around: Surroundings
     moves(step, around.catalogue, effects);
     offers(step, at, around.answerTimesAt, effects);
     losses(step, at, around, effects);
+    newNeeds(step, at, effects);
     leads(step, effects);
     const { country } = step.of.need;
     if (step.plan.nobodyFor.length > 0 && country !== null) {
@@ -248,7 +252,7 @@ function losses({ of, plan, lossIsNews, withdrawn }: Step, at: Date, around: Sur
   const isOver = plan.covered || isClosed(of.phase);
   if (of.supportLost && isOver) {
     effects.found.push(of.caseRef);
-    effects.messages.push(attentionCleared(lossKey(of.caseRef), at));
+    effects.messages.push(attentionCleared(lossKey(of.caseRef), at), attentionCleared(newNeedKey(of.caseRef), at));
   }
   const isUnprepared = of.phase === 'departed' && (hasLeftOutside(of.need) || !plan.kept.some(isLeading));
   if (isUnprepared && !isOver && !of.supportLost) effects.neverHad.push(of.caseRef);
@@ -291,6 +295,16 @@ function losses({ of, plan, lossIsNews, withdrawn }: Step, at: Date, around: Sur
       at,
     ),
   );
+}
+
+/** Before the departure a missing service keeps her from leaving. Afterwards nothing waits for it, and nobody would notice. */
+function newNeeds({ of, plan, newly = [] }: Step, at: Date, effects: Effects): void {
+  if (newly.length === 0 || plan.covered) return;
+  const { caseRef, authority, need } = of;
+  const audience = [{ role: 'officer', organisation: authority }, { role: 'monitor' }];
+  const about = { caseRef, authority, country: need.country, audience, reasons: ['newly-needed', ...newly] };
+  effects.neverHad.push(caseRef);
+  effects.messages.push(attentionRaised({ code: 'AL-10', severity: 'high', dedupeKey: newNeedKey(caseRef), ...about }, at));
 }
 
 /** Who travels or has arrived is met and visited by whoever leads now. */

@@ -31,17 +31,23 @@ export function coverageGaps(given: Undertaking, need: SupportNeed): string[] {
   return gaps;
 }
 
+const RECEPTION_AND_TRANSPORT: readonly ServiceCode[] = ['SV-01', 'SV-02'];
+
 /**
  * Every partner must know of a child. And a house may take men, children or wheelchairs, and the bed that it keeps still be in the women's
  * room upstairs. That an adult's age comes to be proven is no news: it is unknown of everybody until then.
+ * @param isThere nobody has to fetch her any more
  */
-export function mayNotSuit({ services }: Undertaking, before: SupportNeed, need: SupportNeed): boolean {
+export function mayNotSuit({ services }: Undertaking, before: SupportNeed, need: SupportNeed, isThere: boolean): boolean {
   if (need.heads.children > before.heads.children) return true;
+  const needsAccess = need.accessibility.some((word) => !before.accessibility.includes(word));
+  if (needsAccess && !isThere && services.some((code) => RECEPTION_AND_TRANSPORT.includes(code))) return true;
   if (!need.services.some(({ code }) => isHousing(code) && services.includes(code))) return false;
   return (
     need.gender !== before.gender ||
     (need.ageBand !== before.ageBand && !(before.ageBand === 'unknown' && need.ageBand === 'adult')) ||
-    need.accessibility.some((word) => !before.accessibility.includes(word))
+    need.companionGenders.some((gender) => gender !== before.gender && !before.companionGenders.includes(gender)) ||
+    needsAccess
   );
 }
 

@@ -1,16 +1,19 @@
 import { Injectable } from '@nestjs/common';
 import type { FactsOnRecord } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
-import { Clock, newId } from '@safeguard/platform';
+import { Clock, dayOf, newId } from '@safeguard/platform';
 import { CatalogueService } from '../catalogue/catalogue.service.js';
+import { lastingEvidenceOf } from '../catalogue/required-services.js';
 import { FollowUpPlanService } from '../follow-up/follow-up-plan.service.js';
 import { BarredPartnerService } from '../matching/barred-partner.service.js';
-import { needOf, withChildrenAsBefore } from '../need/support-need.js';
+import { speaks } from '../matching/suitability.js';
+import { needOf, withAgeAsProven, withChildrenAsBefore } from '../need/support-need.js';
 import type { SupportNeed } from '../need/support-need.js';
 import { PartnerDirectory } from '../partner/partner-directory.service.js';
 import { newestOfEachCase } from '../return-event/newest-of-each-case.js';
 import type { Step } from './case-effects.js';
 import { MovedDatesService } from './moved-dates.service.js';
+import { newlyNeeded, servicesAbroad } from './need-from-now.js';
 import { moveOffers } from './offer.queries.js';
 import { partnersAsked } from './plan-request.js';
 import type { ConfirmationRow, SupportCase } from './support-case.js';
@@ -81,10 +84,10 @@ export class IntakeFactsService {
     );
     const needs = new Map(
       current.map(({ record, caseRef, leftOn, phase }) => {
-        const need: SupportNeed = { ...needOf(record, this.catalogues.required(record)), leftOn };
         const known = before.get(caseRef);
-        const isReceived = phase === 'departed' && known !== undefined && known.confirmations.length > 0;
-        return [caseRef, isReceived ? withChildrenAsBefore(need, record, known.need) : need];
+        const isAbroad = phase === 'departed' && known !== undefined;
+        const need = isAbroad ? this.needAbroad(record, known, at) : needOf(record, this.catalogues.required(record));
+        return [caseRef, { ...need, leftOn }];
       }),
     );
     // Also by the first facts that come: the departure may have overtaken them.
@@ -116,17 +119,21 @@ export class IntakeFactsService {
       const { confirmations, asked } = await this.movedDates.follow(tx, rest, need, phase, at);
       before.set(caseRef, { ...rest, confirmations });
       toWrite.push(...asked);
-      const unsure = confirmations.filter((promise) => mayNotSuit(promise, known.need, need));
+      const isThere = known.arrivesBy !== null && known.arrivesBy < dayOf(at);
+      const unsure = confirmations.filter(
+        (promise) => mayNotSuit(promise, known.need, need, isThere) || this.speaksNoMore(promise, known.need, need),
+      );
       doubted.push(...unsure.map(({ confirmationId }) => ({ caseRef, confirmationId })));
     }
     const asked = current.map(({ record, caseRef, requestId, requestVersion, phase, supportLost, barred, arrivesBy }) => {
       const need = needs.get(caseRef) ?? needOf(record, []);
       const known = before.get(caseRef) ?? { need: null, confirmations: [], offers: [] };
-      const plan = this.cases.plan(known, { need, phase, supportLost, barred, arrivesBy }, at);
+      const newly = newlyNeeded(known.need, need);
+      const plan = this.cases.plan(known, { need, phase, supportLost: supportLost || newly.length > 0, barred, arrivesBy }, at);
       const { authority, revision } = record;
       const of = { caseRef, authority, phase, requestId, supportLost, need, offers: known.offers, barred };
       // Before departure the authority sees what its change undoes: nobody leaves without. Afterwards somebody is left alone by it.
-      const step: Step = { plan, of, needless: needlessIn.get(caseRef) ?? [], lossIsNews: phase === 'departed', endedBy: 'revised' };
+      const step: Step = { plan, of, newly, needless: needlessIn.get(caseRef) ?? [], lossIsNews: phase === 'departed', endedBy: 'revised' };
       const { nobodyFor } = plan;
       return {
         step,
@@ -146,6 +153,19 @@ export class IntakeFactsService {
       rows.map(supportRequested),
     );
     await this.doubts.ask(tx, doubted, at, toWrite);
+  }
+
+  private needAbroad(revised: FactsOnRecord, known: SupportCase, at: Date): SupportNeed {
+    const record = withAgeAsProven(revised, known.need);
+    const [required, lasting] = [this.catalogues.required(record), this.catalogues.required(record, lastingEvidenceOf)];
+    const need = needOf(record, servicesAbroad(required, lasting, known, dayOf(at)));
+    return known.confirmations.length > 0 ? withChildrenAsBefore(need, record, known.need) : need;
+  }
+
+  /** Before the departure that ends the promise. Whoever has left keeps it, and her partner has to find an interpreter. */
+  private speaksNoMore({ placeId }: ConfirmationRow, before: SupportNeed, need: SupportNeed): boolean {
+    const place = this.directory.place(placeId);
+    return place !== undefined && speaks(place, before) && !speaks(place, need);
   }
 }
 

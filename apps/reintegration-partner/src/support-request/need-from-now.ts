@@ -1,7 +1,9 @@
 import type { ServiceCode } from '@safeguard/contracts';
 import { addDays } from '../calendar/days.js';
+import { ADDED } from '../catalogue/required-services.js';
 import { LEAD_SERVICE } from '../matching/match-partners.js';
-import type { SupportNeed, Window } from '../need/support-need.js';
+import type { NeededService, SupportNeed, Window } from '../need/support-need.js';
+import type { SupportCase } from './support-case.js';
 
 /** The days of the journey: as they were planned, unless the person left on another one (domain reference 3.1, row 5a). */
 export function daysOfJourney({ window, leftOn = null }: SupportNeed): Window | null {
@@ -12,7 +14,7 @@ export function daysOfJourney({ window, leftOn = null }: SupportNeed): Window | 
 /**
  * What somebody who is there already needs of others, once the days of the journey are past: from today on, the services that are still to
  * be kept. Whoever follows a person leads, also when the time of case management itself is over. The days count from the last one
- * that was planned, or from `arrivesBy` where that is later.
+ * that was planned, or from `arrivesBy` or the day on which a service came to be needed, where that is later.
  */
 export function needFromNow(
   need: SupportNeed,
@@ -23,11 +25,38 @@ export function needFromNow(
   const [window, { services }] = [daysOfJourney(need), need];
   if (window === null || window.latest >= today) return { ...need, window };
   const from = arrivesBy !== null && arrivesBy > window.latest ? arrivesBy : window.latest;
-  const isKept = (code: ServiceCode): boolean => addDays(from, keptDaysOf(code) - 1) >= today;
-  const isFollowed = services.some(({ code }) => isKept(code));
+  const isKept = ({ code, since = from, byExpiry }: NeededService): boolean =>
+    byExpiry !== true && addDays(since > from ? since : from, keptDaysOf(code) - 1) >= today;
+  const isFollowed = services.some(isKept);
   return {
     ...need,
     window: { earliest: today, latest: today },
-    services: services.filter(({ code }) => isKept(code) || (isFollowed && code === LEAD_SERVICE)),
+    services: services.filter((service) => isKept(service) || (isFollowed && service.code === LEAD_SERVICE)),
   };
+}
+
+/**
+ * What a revision requires of somebody who has left, marked with what has come since. Nothing is left out: the revision may have overtaken
+ * the news that she is back.
+ * @param lasting what it would require if no paper had expired
+ */
+export function servicesAbroad(
+  required: readonly NeededService[],
+  lasting: readonly NeededService[],
+  { need, confirmations }: Pick<SupportCase, 'need' | 'confirmations'>,
+  today: string,
+): NeededService[] {
+  return required.map((service) => {
+    const { code, reasons } = service;
+    const before = need.services.find((each) => each.code === code && each.byExpiry !== true);
+    const isNew = before === undefined || (reasons.includes(ADDED) && !before.reasons.includes(ADDED));
+    if (!isNew || confirmations.some(({ services }) => services.includes(code))) return { ...before, ...service };
+    return lasting.some((each) => each.code === code) ? { ...service, since: today } : { ...service, byExpiry: true };
+  });
+}
+
+/** What somebody who has left has come to need by this revision. */
+export function newlyNeeded(before: SupportNeed | null, { services }: SupportNeed): ServiceCode[] {
+  const sinceBefore = new Map(before?.services.map(({ code, since }) => [code, since]));
+  return services.filter(({ code, since }) => since !== undefined && since !== sinceBefore.get(code)).map(({ code }) => code);
 }

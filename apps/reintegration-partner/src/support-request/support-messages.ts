@@ -168,6 +168,7 @@ export const nobodyKey = (authority: string, country: string): string => `AL-09:
 export const hourAskedKey = (confirmationId: string, arrivesAt: Date): string => `AL-27:hour:${confirmationId}:${arrivesAt.toISOString()}`;
 export const hourRefusedKey = (caseRef: string): string => `AL-27:hour-refused:${caseRef}`;
 export const lossKey = (caseRef: string): string => `AL-10:${caseRef}`;
+export const newNeedKey = (caseRef: string): string => `AL-10:needed:${caseRef}`;
 export const furtherLossKey = (confirmationId: string): string => `AL-10:further:${confirmationId}`;
 /** Apart from the loss of a promise: whoever was told of that is told of this too. */
 export const aloneKey = (caseRef: string): string => `AL-10:alone:${caseRef}`;
