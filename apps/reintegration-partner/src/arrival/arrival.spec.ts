@@ -1565,6 +1565,27 @@ describe('follow-ups', () => {
       expect(service.left(AttentionRaised, (each) => each.caseRef === caseRef && each.code === 'AL-10')).toHaveLength(1);
     });
 
+    test('asks nobody to visit her where her no to visits has only become unknown', async () => {
+      const caseRef = await arrived();
+      await service.partner('ngo-lighthouse', { services: ['SV-26'] });
+      await revise(caseRef, 2, { monitoringChoice: 'declined' });
+      await service.rows(`UPDATE confirmation SET services = array_remove(services, 'SV-26')`);
+      await revise(caseRef, 3, { monitoringChoice: 'unknown' });
+      expect(await asked()).toEqual([]);
+      await revise(caseRef, 4, { monitoringChoice: 'accepted' });
+      expect(await asked()).toContainEqual(expect.objectContaining({ services: ['SV-26'] }));
+    });
+
+    test('ends the alert of a new need that is met, though an older one is not', async () => {
+      const caseRef = await arrived();
+      await service.rows(`UPDATE confirmation SET services = array_remove(services, 'SV-26')`);
+      await service.partner('ngo-lighthouse', { services: ['SV-18'] });
+      const { requestId } = await revise(caseRef, 2, { threatsReceived: 'yes' });
+      const { dedupeKey } = await alarm(caseRef, 'AL-10');
+      await service.confirm(OTHER, requestId, { services: ['SV-18'], coversFrom: '2027-07-05', coversTo: '2027-07-11' });
+      await service.expectLeft(AttentionCleared, (each) => each.dedupeKey === dedupeKey);
+    });
+
     test('a lead that says no to more keeps her, and a partner that comes later is asked', async () => {
       await service.partner('ngo-harbour', { services: [...EIGHT, 'SV-18'] });
       const caseRef = await arrived();

@@ -6,7 +6,7 @@ export interface NeededService {
   readonly reasons: readonly string[];
   /** The day on which it came to be needed, where that was after the departure. */
   readonly since?: string;
-  /** Required only because papers have expired since the departure: nobody renews them for somebody who has left. */
+  /** Required only because papers or answers have lapsed since the departure: nobody renews them for somebody who has left. */
   readonly byExpiry?: true;
 }
 

@@ -299,8 +299,13 @@ function losses({ of, plan, lossIsNews, withdrawn }: Step, at: Date, around: Sur
 
 /** Before the departure a missing service keeps her from leaving. Afterwards nothing waits for it, and nobody would notice. */
 function newNeeds({ of, plan, newly = [] }: Step, at: Date, effects: Effects): void {
-  if (newly.length === 0 || plan.covered) return;
+  if (plan.covered) return;
   const { caseRef, authority, need } = of;
+  // What she has declined may stay unpromised for months.
+  const later = need.services.filter(({ since }) => since !== undefined);
+  if (later.length > 0 && later.every(({ code }) => plan.kept.some(({ services }) => services.includes(code))))
+    effects.messages.push(attentionCleared(newNeedKey(caseRef), at));
+  if (newly.length === 0) return;
   const audience = [{ role: 'officer', organisation: authority }, { role: 'monitor' }];
   const about = { caseRef, authority, country: need.country, audience, reasons: ['newly-needed', ...newly] };
   effects.neverHad.push(caseRef);

@@ -17,7 +17,7 @@ import { newlyNeeded, servicesAbroad } from './need-from-now.js';
 import { moveOffers } from './offer.queries.js';
 import { partnersAsked } from './plan-request.js';
 import type { ConfirmationRow, SupportCase } from './support-case.js';
-import { SupportCaseService } from './support-case.service.js';
+import { SupportCaseService, VISITS } from './support-case.service.js';
 import { insertRequests, readCases, upsertCases } from './support-case.queries.js';
 import { supportRequested } from './support-messages.js';
 import { TracingEndService } from './tracing-end.service.js';
@@ -157,7 +157,11 @@ export class IntakeFactsService {
 
   private needAbroad(revised: FactsOnRecord, known: SupportCase, at: Date): SupportNeed {
     const record = withAgeAsProven(revised, known.need);
-    const [required, lasting] = [this.catalogues.required(record), this.catalogues.required(record, lastingEvidenceOf)];
+    const required = this.catalogues.required(record);
+    // Visits begin anew on her yes alone: a corrected birth date takes her no out of the facts.
+    const lasting = this.catalogues
+      .required(record, lastingEvidenceOf)
+      .filter(({ code }) => code !== VISITS || record.facts.monitoringChoice === 'accepted');
     const need = needOf(record, servicesAbroad(required, lasting, known, dayOf(at)));
     return known.confirmations.length > 0 ? withChildrenAsBefore(need, record, known.need) : need;
   }

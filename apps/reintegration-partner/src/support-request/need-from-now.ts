@@ -2,6 +2,7 @@ import type { ServiceCode } from '@safeguard/contracts';
 import { addDays } from '../calendar/days.js';
 import { ADDED } from '../catalogue/required-services.js';
 import { LEAD_SERVICE } from '../matching/match-partners.js';
+import { hasLeftOutside } from '../need/support-need.js';
 import type { NeededService, SupportNeed, Window } from '../need/support-need.js';
 import type { SupportCase } from './support-case.js';
 
@@ -38,7 +39,7 @@ export function needFromNow(
 /**
  * What a revision requires of somebody who has left, marked with what has come since. Nothing is left out: the revision may have overtaken
  * the news that she is back.
- * @param lasting what it would require if no paper had expired
+ * @param lasting what it would require if no paper or answer had lapsed
  */
 export function servicesAbroad(
   required: readonly NeededService[],
@@ -51,7 +52,9 @@ export function servicesAbroad(
     const before = need.services.find((each) => each.code === code && each.byExpiry !== true);
     const isNew = before === undefined || (reasons.includes(ADDED) && !before.reasons.includes(ADDED));
     if (!isNew || confirmations.some(({ services }) => services.includes(code))) return { ...before, ...service };
-    return lasting.some((each) => each.code === code) ? { ...service, since: today } : { ...service, byExpiry: true };
+    if (lasting.some((each) => each.code === code)) return { ...service, since: today };
+    // The papers of somebody who was removed may have expired before.
+    return hasLeftOutside(need) ? service : { ...service, byExpiry: true };
   });
 }
 

@@ -25,7 +25,7 @@ import { lockCases, lockCasesOf, noteLeaving, readCases, readNeed, recordApprova
 import type { PhaseEvent } from './support-case.queries.js';
 import { attentionCleared, noteKey, silenceOver } from './support-messages.js';
 
-const VISITS: ServiceCode = 'SV-26';
+export const VISITS: ServiceCode = 'SV-26';
 
 /** A case after the answers of a batch. */
 export interface Confirmed {
