@@ -25,6 +25,14 @@ test('a transfer takes the asylum claim off, and one that is only repeated nothi
   expect([graveFactsGone([claim], [transfer]), graveFactsGone([claim, transfer], [transfer])]).toEqual([[claim], []]);
 });
 
+test('protection goes where it is called a claim that another State takes over', () => {
+  const [held, claim] = [said('asylumStatus', 'protected'), said('asylumStatus', 'pending')];
+  const transfer = said('responsibleStateTransfer', 'yes');
+  expect([graveFactsGone([held], [claim, transfer]), graveFactsGone([held, transfer], [claim])]).toEqual([[held], [held]]);
+  expect([graveFactsGone([held], [claim]), graveFactsGone([held], [held, transfer])]).toEqual([[], []]);
+  expect(graveFactsGone([held, transfer], [claim, { ...transfer, value: 'no' }])).toEqual([]);
+});
+
 test.each([
   ['rita', '2026-03-01'],
   ['olga', null],

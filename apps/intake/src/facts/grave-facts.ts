@@ -57,9 +57,11 @@ export function hasRunItsCourse({ name, value }: Statement, after: Facts): boole
 export function graveFactsGone(before: readonly Statement[], stated: readonly Statement[]): Statement[] {
   const isTransfer = ({ name, value }: Statement): boolean => name === 'responsibleStateTransfer' && value === 'yes';
   const isTransferred = stated.some(isTransfer) && !before.some(isTransfer);
-  const lesser = stated.filter((one) => !isFullyGrave(one));
+  const hasTransfer = onePerFact([...stated, ...before]).some(isTransfer);
+  // A claim that another State takes over bars less than protection does.
+  const isStepDown = (was: Statement, now: Statement): boolean => !isFullyGrave(now) || (hasTransfer && was.value === 'protected');
   const isGone = (was: Statement): boolean =>
-    lesser.some((one) => isAboutSame(one, was) && one.value !== was.value) ||
+    stated.some((one) => isAboutSame(one, was) && one.value !== was.value && isStepDown(was, one)) ||
     (isTransferred && was.name === 'asylumStatus' && isFullyGrave(was));
   return before.filter((was) => isGraveFact(was.name, was.value) && isGone(was));
 }

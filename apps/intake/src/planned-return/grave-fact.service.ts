@@ -65,11 +65,14 @@ export async function graveAgain(tx: Tx, change: Change): Promise<Statement[]> {
   const fallen = before.filter((record) => !after.includes(record));
   const names = Object.keys(GRAVE_FACTS).filter((name) => fallen.some(({ kind }) => kind === paperFor(name)));
   if (names.length === 0) return [];
-  const entries = graveEntries(await answeredByPaper(tx, returnId, names)).filter((entry) => isOfWhoTravels(entry, file));
+  const said = await answeredByPaper(tx, returnId, names);
+  // A milder value hides no graver one that went before it: where both are back, the first counts.
+  const entries = [...graveEntries(said.filter(isFullyGrave)), ...graveEntries(said)].filter((entry) => isOfWhoTravels(entry, file));
   // A paper that has run out since was the answer all the same.
   const lasting = (papers: readonly KeptEvidence[]): KeptEvidence[] => papers.map((record) => ({ ...record, validUntil: null }));
-  const stood = unansweredWarnings(entries, papersAmong(change, lasting(before), []));
-  const again = unansweredWarnings(entries, papersAmong(change, lasting(after), patch.evidence)).filter((one) => !stood.includes(one));
+  const [had, has] = [papersAmong(change, lasting(before), []), papersAmong(change, lasting(after), patch.evidence)];
+  // One by one: of two by the same account, one would pass for a correction of the other.
+  const again = entries.filter((entry) => unansweredWarnings([entry], had).length === 0 && unansweredWarnings([entry], has).length > 0);
   const off = statementsIn(file).filter((one) => !isFullyGrave(one) && !isFullyGrave(asAsked(one, patch)));
   const losesTransfer = file.facts.responsibleStateTransfer === 'yes' && again.some(({ name }) => name === 'asylumStatus');
   return [
