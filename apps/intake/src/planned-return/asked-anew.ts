@@ -1,6 +1,7 @@
 import type { CodedPerson, FactName, Facts, TravelWindow } from '@safeguard/contracts';
 import { leadsToOwnCountry } from '../facts/contradictions.js';
 import { statedFacts } from '../facts/derived-facts.js';
+import type { Situated } from './new-danger.js';
 import type { ReturnPatch } from './read-patch.js';
 
 interface OnFile {
@@ -47,19 +48,22 @@ export function nextFacts(before: Facts, stated: Facts, unknown: readonly string
   return { ...Object.fromEntries(left), ...stated };
 }
 
+const hasNoDecision = ({ returnDecision }: Facts): boolean => returnDecision === 'none' || returnDecision === 'annulled';
+
 /**
  * Answers that were given before there was a decision to contest (SG-16, SG-21), in order to go home (SG-18, SG-40), or about another
  * document (SG-41). They go also where the request repeats them: a case system sends all that it has.
  */
-export function ofEarlierSituation(before: Facts, after: Facts): FactName[] {
+export function ofEarlierSituation({ facts: before, onceOtherwise }: Situated, after: Facts): FactName[] {
   const becomes = (name: FactName, value: string): boolean => after[name] === value && before[name] !== value;
   const still = (name: FactName, ...values: unknown[]): FactName[] =>
     after[name] === before[name] && values.includes(after[name]) ? [name] : [];
+  const turnsForced = becomes('returnBasis', 'forced') && onceOtherwise.includes('returnBasis');
   const isAnotherDocument = before.travelDocument !== undefined && before.travelDocument !== after.travelDocument;
   return [
     ...(becomes('identificationStatus', 'refused') ? still('identificationChallenge', 'none', 'exhausted') : []),
-    ...(becomes('returnDecision', 'enforceable') ? still('appealStatus', 'none', 'exhausted') : []),
-    ...(becomes('returnBasis', 'forced') ? [...still('reflectionStatus', 'waived'), ...still('remedyStatus', 'waived')] : []),
+    ...(hasNoDecision(before) && !hasNoDecision(after) ? still('appealStatus', 'none', 'exhausted') : []),
+    ...(turnsForced ? [...still('reflectionStatus', 'waived'), ...still('remedyStatus', 'waived')] : []),
     ...(isAnotherDocument ? still('documentMarking', 'no') : []),
   ];
 }

@@ -9,12 +9,11 @@ import { DOUBTS } from './doubted-will.js';
 import type { Doubt } from './doubted-will.js';
 import type { KeptEvidence } from './evidence-on-file.js';
 import { OF_A_JOURNEY } from './made-for-place.js';
-import { DANGERS, WEIGHING_PAPERS } from './new-danger.js';
-import type { NewDanger } from './new-danger.js';
+import { DANGERS, SITUATIONS, WEIGHING_PAPERS } from './new-danger.js';
+import type { NewDanger, Situated } from './new-danger.js';
 
 /** The current revision as it is stored: sealed parts as they are. */
-export interface StoredCase {
-  readonly facts: Facts;
+export interface StoredCase extends Situated {
   readonly persons: readonly CodedPerson[];
   readonly travelWindow: TravelWindow | null;
   readonly addedServices: readonly ServiceCode[];
@@ -49,6 +48,7 @@ interface Row {
   evidence: (EvidenceRow & Pick<KeptEvidence, 'evidenceId' | 'plannedFor' | 'madeFor' | 'about' | 'foundAmong' | 'filed'>)[] | null;
   evidence_ends: StoredCase['evidenceEnds'];
   new_dangers: NewDanger[];
+  once_otherwise: Situated['onceOtherwise'];
   doubts: Doubt[];
   disclosed_before: boolean;
   is_sealed: boolean;
@@ -90,6 +90,11 @@ const DATED_PAPERS = `SELECT json_build_object('kind', e.kind, 'outcome', e.outc
 const FIRST_IN_DANGER = `SELECT min(w.revision) FROM return_revision w
   WHERE w.return_id = v.return_id AND w.facts ->> d.name = ANY ('{${[...new Set(DANGERS.map(({ value }) => value))].join(',')}}')`;
 
+const SITUATION_VALUES = Object.entries(SITUATIONS).map(([name, values]) => `('${name}', '{${values.join(',')}}'::text[])`);
+
+const ONCE_OTHERWISE = `SELECT s.name FROM (VALUES ${SITUATION_VALUES.join(', ')}) s (name, new_values)
+  WHERE EXISTS (SELECT FROM return_revision w WHERE w.return_id = v.return_id AND w.facts ->> s.name <> ALL (s.new_values))`;
+
 /** Of `return_revision v`: each danger that it holds, with the revision after the last one that did not. */
 export const NEW_DANGERS = `(SELECT coalesce(json_agg(json_build_object('name', d.name, 'revision', since.revision,
       'on', (since.recorded_at AT TIME ZONE 'UTC')::date, 'wasUnknown', other.value IS NULL,
@@ -100,7 +105,8 @@ export const NEW_DANGERS = `(SELECT coalesce(json_agg(json_build_object('name', 
     CROSS JOIN LATERAL (SELECT w.revision, w.facts ->> d.name AS value FROM return_revision w
       WHERE w.return_id = v.return_id AND w.facts ->> d.name IS DISTINCT FROM d.value ORDER BY w.revision DESC LIMIT 1) other
     JOIN return_revision since ON since.return_id = v.return_id AND since.revision = other.revision + 1
-    WHERE v.revision > 1 AND v.facts ->> d.name = d.value)`;
+    WHERE v.revision > 1 AND v.facts ->> d.name = d.value
+      AND (d.name <> ALL ('{${Object.keys(SITUATIONS).join(',')}}') OR d.name IN (${ONCE_OTHERWISE})))`;
 
 const DOUBT_VALUES = Object.entries(DOUBTS).map(
   ([name, { begins, ends, foundBy }]) => `('${name}', '${begins}', '${ends}', '{${foundBy.join(',')}}'::text[])`,
@@ -134,7 +140,7 @@ const CURRENT = `
             FROM evidence e LEFT JOIN return_revision filed ON filed.return_id = e.return_id AND filed.revision = e.revision
            WHERE e.return_id = p.return_id
              AND NOT EXISTS (SELECT FROM evidence_retraction x WHERE x.return_id = e.return_id AND x.evidence_id = e.evidence_id)) AS evidence,
-         ${NEW_DANGERS} AS new_dangers, ${DOUBTS_SO_FAR} AS doubts,
+         ${NEW_DANGERS} AS new_dangers, ARRAY(${ONCE_OTHERWISE}) AS once_otherwise, ${DOUBTS_SO_FAR} AS doubts,
          disclosed_before(p.return_id), k.return_id IS NOT NULL AS is_sealed,
          (SELECT json_agg(json_build_object('personRef', i.person_ref, 'sealed', encode(i.sealed, 'base64'),
                    'firstNames', encode(i.first_names, 'base64'), 'formerNumbers', encode(i.former_numbers, 'base64')))
@@ -178,6 +184,7 @@ function storedCaseOf(row: Row): StoredCase {
     evidence: (row.evidence ?? []).map(evidenceOf),
     evidenceEnds: row.evidence_ends,
     newDangers: row.new_dangers,
+    onceOtherwise: row.once_otherwise,
     doubts: row.doubts,
     disclosedBefore: row.disclosed_before,
     isSealed: row.is_sealed,

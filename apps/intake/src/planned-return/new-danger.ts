@@ -18,6 +18,16 @@ const YES = ['yes'];
 
 /** Domain reference 3.4: a return that she wanted goes on as a forced one only with its bars re-examined. */
 const FORCE: Dangers = { returnBasis: ['forced'] };
+const NEW_DOCUMENT: Dangers = { travelDocument: ['emergency'] };
+
+/** New only where the file has once said otherwise: to fill in a blank changes no situation. */
+export const SITUATIONS: Dangers = { ...FORCE, ...NEW_DOCUMENT };
+
+export interface Situated {
+  readonly facts: Facts;
+  /** Those of `SITUATIONS` that had another known value in any revision so far. */
+  readonly onceOtherwise: readonly FactName[];
+}
 
 /** Ours. The grave factors RF-01 to RF-06 and a child along (F-PR-02) for the assessment (SG-02); what SG-28 and SG-29 name for fitness. */
 const TO_SAFETY: Dangers = { ...GRAVE_FACTORS, ...FORCE, dependentChildren: YES };
@@ -29,7 +39,7 @@ const CONCLUSIONS: readonly Conclusion[] = [
   // SG-24. The earlier counselling stays: her days to decide (T-13) do not begin anew in a cell.
   { fact: 'coercionSigns', paper: 'EV-13', reassuring: ['no'], awaited: 'unknown', dangers: { detained: YES } },
   // SG-41. The check of a lost passport stays: it still shows her age and her nationality.
-  { fact: 'documentMarking', paper: 'EV-28', reassuring: ['no'], awaited: 'unknown', dangers: { travelDocument: ['emergency'] } },
+  { fact: 'documentMarking', paper: 'EV-28', reassuring: ['no'], awaited: 'unknown', dangers: NEW_DOCUMENT },
 ];
 
 /** Other papers, and what they had to weigh. */
@@ -37,9 +47,7 @@ const FURTHER_PAPERS: readonly { readonly kinds: readonly EvidenceKind[]; readon
   { kinds: ['EV-02', 'EV-31', 'EV-34'], dangers: TO_SAFETY },
   { kinds: ['EV-35'], dangers: TO_HEALTH },
   { kinds: ['EV-18'], dangers: { ...GRAVE_FACTORS, ...FORCE } },
-  { kinds: ['EV-08', 'EV-27'], dangers: FORCE },
-  // SG-21: an earlier record knows nothing of the remedies against this decision.
-  { kinds: ['EV-10'], dangers: { ...FORCE, returnDecision: ['enforceable'] } },
+  { kinds: ['EV-08', 'EV-10', 'EV-27'], dangers: FORCE },
   { kinds: ['EV-04', 'EV-20'], dangers: { familyInvolved: YES, honourViolenceRisk: YES } },
   // SG-28, SG-36: treatment for one ailment says nothing of the next.
   { kinds: ['EV-23'], dangers: { seriousIllness: YES, selfHarmRisk: YES, mentalHealthCondition: YES, substanceDependence: YES } },
@@ -71,8 +79,9 @@ export interface Endangered extends OfPersons {
 }
 
 /** Those of the file that stay, and those that the change to `facts` brings. */
-export function dangersAfter(file: Endangered & { readonly facts: Facts }, facts: Facts, today: string): NewDanger[] {
-  return DANGERS.filter(({ name, value }) => facts[name] === value).flatMap(({ name, value }) =>
+export function dangersAfter(file: Endangered & Situated, facts: Facts, today: string): NewDanger[] {
+  const mayBeNew = (name: FactName): boolean => !(name in SITUATIONS) || file.onceOtherwise.includes(name);
+  return DANGERS.filter(({ name, value }) => facts[name] === value && mayBeNew(name)).flatMap(({ name, value }) =>
     file.facts[name] === value
       ? file.newDangers.filter((danger) => danger.name === name)
       : [{ name, revision: Infinity, on: today, wasUnknown: file.facts[name] === undefined }],

@@ -47,6 +47,7 @@ describe('what is on file', () => {
     excludedPlaces: [],
     evidence: papers.map((record) => ({ ...record, evidenceId: record.kind, plannedFor: null, about: ['boy'] })),
     newDangers: [],
+    onceOtherwise: ['returnBasis', 'travelDocument'],
     doubts: [],
     evidenceEnds: {},
     submittedOn: TODAY,
@@ -171,7 +172,7 @@ describe('what is on file', () => {
     });
 
     test.each([
-      [{ returnDecision: 'enforceable' }, ['EV-08', 'EV-18', 'EV-27'], 'done'],
+      [{ returnDecision: 'enforceable' }, ['EV-08', 'EV-10', 'EV-18', 'EV-27'], 'done'],
       [{ returnBasis: 'forced' }, [], 'outdated'],
     ])('%j leaves %j, and the assessment %s', (facts, ...left) => {
       const evidence = (['EV-01', 'EV-08', 'EV-10', 'EV-18', 'EV-27'] as const).map((kind) => ({ ...filedOn(EARLIER)[0]!, kind }));
@@ -332,6 +333,18 @@ describe('what is on file', () => {
     const [was, warns] = [{ [name]: old }, { [name]: warning }];
     expect([after(was), after(was, was)]).toEqual([undefined, undefined]);
     expect([after(was, warns), after(warns), after({ ...was, ...turn })]).toEqual([warning, warning, old]);
+  });
+
+  test.each([
+    ['none', 'issued', undefined],
+    ['none', 'unknown', undefined],
+    ['annulled', 'enforceable', undefined],
+    ['issued', 'enforceable', 'exhausted'],
+    ['suspended', 'enforceable', 'exhausted'],
+    ['unknown', 'enforceable', 'exhausted'],
+  ])('SG-21: a decision that was %s and is %s leaves the appeal %s', (was, returnDecision, left) => {
+    const facts = { ...onFile.facts, returnDecision: was, appealStatus: 'exhausted' };
+    expect(next({ facts: { returnDecision } }, { facts }).after.facts.appealStatus).toBe(left);
   });
 
   test.each([

@@ -17,7 +17,7 @@ import type { KeptEvidence, PersonOfReturn } from './evidence-on-file.js';
 import { doubtsAfter } from './doubted-will.js';
 import type { Doubt } from './doubted-will.js';
 import { concludedAnew, dangersAfter, outdatedByDanger } from './new-danger.js';
-import type { NewDanger } from './new-danger.js';
+import type { NewDanger, Situated } from './new-danger.js';
 import { codedRecord, referredEvidence, statedPerson } from './new-registration.js';
 import type { ReferredPerson } from './new-registration.js';
 import { evidenceEnds, overtakenFacts, prepareRevision } from './prepare-revision.js';
@@ -25,8 +25,7 @@ import type { PreparedRevision } from './prepare-revision.js';
 import type { ReturnPatch } from './read-patch.js';
 
 /** The current revision, opened: coded parts as stored, sealed ones in the clear. */
-export interface CaseFile {
-  readonly facts: Facts;
+export interface CaseFile extends Situated {
   readonly disclosures: Facts;
   /** A yes among them was erased when the case closed, and the case goes on after all. */
   readonly disclosedBefore: boolean;
@@ -195,7 +194,7 @@ export function nextRevision(
     ...(isLeftOut ? [SAID_OF_ALL] : []),
     ...outgrown(file, travelWindow),
   ]);
-  const told = nextFacts(said, {}, ofEarlierSituation(file.facts, said));
+  const told = nextFacts(said, {}, ofEarlierSituation(file, said));
   const statedNow = { facts: patch.facts, persons: patch.persons === undefined ? [] : stated.persons };
   const asTold = prepareRevision({ ...stated, facts: told }, statedNow);
   // Findings and companions bring dangers too: which papers they outdate shows only now.

@@ -1314,6 +1314,23 @@ describe('evidence', () => {
       expect(await unmarked(dayFromNow(90))).toMatchObject({ changed: true });
     });
 
+    test.each([
+      ['unknown', ['done', 'waived', true]],
+      ['voluntary', ['outdated', undefined, false]],
+    ])('a blank that is filled in a day later, on a file that began as %s, leaves %j', async (returnBasis, left) => {
+      const begun = baselineFacts({ returnBasis, travelDocument: 'unknown', remedyStatus: 'waived' });
+      const { caseRef } = await registered(baseline({ facts: begun }));
+      await says(caseRef, { facts: { returnBasis: 'unknown' } });
+      const now = intake.clock.now();
+      intake.clock.set(new Date(now.getTime() + 86_400_000).toISOString());
+      await says(caseRef, { facts: { returnBasis: 'forced', travelDocument: 'emergency' } }).finally(() =>
+        intake.clock.set(now.toISOString()),
+      );
+      const { facts, evidence } = (await viewOf(caseRef)) as ReturnView;
+      expect([facts.assessmentStatus, facts.remedyStatus, evidence.every(({ counts }) => counts)]).toEqual(left);
+      expect(facts).toMatchObject({ returnBasis: 'forced', documentMarking: 'no' });
+    });
+
     test('SG-29: a specialist’s opinion is for the days and the way of the journey', async () => {
       const { caseRef } = await registered();
       const countsFor = async (days: number, transitCountries: string[], ...evidence: object[]) => {
@@ -1712,6 +1729,22 @@ describe('evidence', () => {
         expect((await viewOf(caseRef)).facts).toMatchObject(facts);
         await withdraws(caseRef, evidenceIds[1] as string);
         expect((await viewOf(caseRef)).facts[Object.keys(facts)[0]!]).toBe(left);
+      });
+
+      test.each([
+        [[0, 1], 'none'],
+        [[1, 0], 'protected'],
+      ])('a claim that went in two steps is back without their papers %j', async (order, between) => {
+        const { caseRef } = await registered(baseline({ facts: baselineFacts({ asylumStatus: 'pending' }) }));
+        const papers = [];
+        for (const asylumStatus of ['protected', 'none'])
+          papers.push((await says(caseRef, { facts: { asylumStatus }, evidence: [lawyers('EV-09')] })).evidenceIds[0]);
+        const left = [];
+        for (const at of order) {
+          await withdraws(caseRef, papers[at] as string);
+          left.push((await viewOf(caseRef)).facts.asylumStatus);
+        }
+        expect(left).toEqual([between, 'pending']);
       });
 
       test('what comes back with another destination is no slip of whoever chose that', async () => {
