@@ -1566,13 +1566,10 @@ describe('follow-ups', () => {
     });
 
     test('asks nobody to visit her where her no to visits has only become unknown', async () => {
-      const caseRef = await arrived();
-      await service.partner('ngo-lighthouse', { services: ['SV-26'] });
-      await revise(caseRef, 2, { monitoringChoice: 'declined' });
-      await service.rows(`UPDATE confirmation SET services = array_remove(services, 'SV-26')`);
-      await revise(caseRef, 3, { monitoringChoice: 'unknown' });
+      const caseRef = await onTheWay({}, { facts: { ...facts().facts, monitoringChoice: 'declined' } });
+      await revise(caseRef, 2, { monitoringChoice: 'unknown' });
       expect(await asked()).toEqual([]);
-      await revise(caseRef, 4, { monitoringChoice: 'accepted' });
+      await revise(caseRef, 3, { monitoringChoice: 'accepted' });
       expect(await asked()).toContainEqual(expect.objectContaining({ services: ['SV-26'] }));
     });
 
