@@ -1,5 +1,6 @@
 import { Global, Injectable, Module } from '@nestjs/common';
 import type { DynamicModule } from '@nestjs/common';
+import { HOUR_MS } from '@safeguard/contracts';
 import type { LoggingService } from '@safeguard/contracts';
 import { Transactions, transactionsToken } from '@safeguard/persistence';
 import { atMostEvery, Clock, DueTasks } from '@safeguard/platform';
@@ -17,7 +18,7 @@ import { CheckpointSender } from './witness/checkpoint-sender.service.js';
 
 /** Of a log that grows every second, its witnesses get a checkpoint a minute. */
 const SEND_EVERY_MS = 60_000;
-const RETENTION_EVERY_MS = 3_600_000;
+const RETENTION_EVERY_MS = HOUR_MS;
 const words = (setting = ''): string[] => setting.split(/\s+/).filter(Boolean);
 
 export interface AuditLogOptions {

@@ -7,6 +7,7 @@ export * from './alert.messages.js';
 export * from './arrival.messages.js';
 export { asyncApiDocument, asyncApiText } from './asyncapi.js';
 export * from './blank.js';
+export * from './calendar.js';
 export * from './coded-evidence.js';
 export * from './coded-facts.js';
 export * from './country-risk.messages.js';

@@ -14,7 +14,7 @@ export const USUAL_CALENDAR: OrganisationCalendar = { timeZone: 'UTC', weekend: 
 /** A year without a working day is no calendar, and must not keep us counting. */
 const MOST_DAYS_OFF = 366;
 
-/** Same time of day on the organisation's clock, `count` working days later. */
+/** Same time of day on the organisation's clock, `count` working days later. In the usual calendar, `add_working_days` of intake's database is its twin. */
 export function addWorkingDays(instant: Date, count: number, calendar: OrganisationCalendar = USUAL_CALENDAR): Date {
   const start = localTime(instant, calendar.timeZone);
   let day = start.day;

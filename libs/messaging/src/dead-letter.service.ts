@@ -1,3 +1,4 @@
+import { MINUTE_MS } from '@safeguard/contracts';
 import { asSystem, decodePosition, encodeCursor, recordAudit } from '@safeguard/persistence';
 import type { AccessContext, Transactions, Tx } from '@safeguard/persistence';
 import { newId, Problem } from '@safeguard/platform';
@@ -15,7 +16,6 @@ import { eventsQueue } from './topology.js';
 
 const DEFAULT_PAGE = 50;
 const REPLAYED_AT_ONCE = 200;
-const MINUTE_MS = 60_000;
 
 /** What operators do with dead letters. Whoever looks into one or settles one is on record, in the same transaction. */
 export class DeadLetterService {

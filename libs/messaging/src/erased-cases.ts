@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { LEFT_OF_CASE } from '@safeguard/contracts';
+import { DAY_MS, LEFT_OF_CASE } from '@safeguard/contracts';
 import type { LeftOfCase, ReturnErased } from '@safeguard/contracts';
 import { recordAudit, SYSTEM, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
@@ -12,7 +12,7 @@ const BATCH = 200;
 /** What was being written of a case when it was erased has committed by then, and is reduced with the rest. */
 const SETTLED_AFTER_MS = 60_000;
 /** Nothing still arrives of a case that ended a year ago. */
-const REMEMBERED_MS = 365 * 86_400_000;
+const REMEMBERED_MS = 365 * DAY_MS;
 
 /** Takes from the named cases whatever is more than `left`; done twice it does no more than once. */
 export type ReduceCases = (tx: Tx, caseRefs: readonly string[], left: LeftOfCase) => Promise<void>;

@@ -1,4 +1,5 @@
 import { Logger } from '@nestjs/common';
+import { DAY_MS } from '@safeguard/contracts';
 import type { Clock } from '@safeguard/platform';
 import type { DataSource } from 'typeorm';
 import type { DeadLetterAlerts } from './dead-letter-alerts.service.js';
@@ -7,7 +8,6 @@ import type { StalledLog } from './stalled-log.js';
 import type { StalledWork } from './stalled-work.js';
 
 const STEP = 2_000;
-const DAY_MS = 86_400_000;
 
 const PURGE_INBOX = `
   DELETE FROM inbox WHERE message_id = ANY(ARRAY(SELECT message_id FROM inbox WHERE handled_at < $1 ORDER BY handled_at LIMIT ${String(STEP)}))`;

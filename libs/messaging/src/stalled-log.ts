@@ -1,12 +1,10 @@
 import { Logger } from '@nestjs/common';
-import { ALERTS, AttentionRaised, messageOf } from '@safeguard/contracts';
+import { ALERTS, AttentionRaised, HOUR_MS, messageOf } from '@safeguard/contracts';
 import type { ServiceName } from '@safeguard/contracts';
 import { SYSTEM } from '@safeguard/persistence';
 import type { Transactions, Tx } from '@safeguard/persistence';
 import type { Clock } from '@safeguard/platform';
 import type { Outbox } from './outbox.js';
-
-const HOUR_MS = 3_600_000;
 
 /** The entry that has waited longest for its number in the audit log; null where none waits. */
 async function firstWaiting(tx: Tx): Promise<string | null> {

@@ -1,10 +1,10 @@
 import { Logger } from '@nestjs/common';
 import type { ModulesContainer } from '@nestjs/core';
-import { ALERTS, AttentionRaised, messageOf } from '@safeguard/contracts';
+import { ALERTS, AttentionRaised, dayOf, messageOf } from '@safeguard/contracts';
 import type { ServiceName } from '@safeguard/contracts';
 import { SYSTEM } from '@safeguard/persistence';
 import type { Transactions } from '@safeguard/persistence';
-import { dayOf, DueTasks } from '@safeguard/platform';
+import { DueTasks } from '@safeguard/platform';
 import type { Clock } from '@safeguard/platform';
 import type { Outbox } from './outbox.js';
 

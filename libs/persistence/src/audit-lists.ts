@@ -1,10 +1,10 @@
+import { HOUR_MS } from '@safeguard/contracts';
 import { LRUCache } from 'lru-cache';
 import { recordAudit } from './audit-entry.js';
 import type { AuditEntry } from './audit-entry.js';
 import { afterCommit } from './transactions.js';
 import type { Tx } from './transactions.js';
 
-const HOUR_MS = 3_600_000;
 const REMEMBERED = 50_000;
 
 /** What a list has shown to whom within the hour. Each replica remembers for itself, and what it forgets is written again. */

@@ -1,3 +1,4 @@
+import { HOUR_MS } from '@safeguard/contracts';
 import { atMostEvery } from '@safeguard/platform';
 import type { DueTask } from '@safeguard/platform';
 import type { DataSource } from 'typeorm';
@@ -5,7 +6,7 @@ import { SYSTEM } from './access-context.js';
 import { Transactions } from './transactions.js';
 
 const STEP = 5_000;
-const EVERY_MS = 3_600_000;
+const EVERY_MS = HOUR_MS;
 
 /** Deletes a portion of the keys older than `hours`, so that the table stays bounded; returns how many. */
 export async function purgeIdempotencyKeys(dataSource: DataSource, hours = 72): Promise<number> {

@@ -11,8 +11,3 @@ export class SystemClock extends Clock {
     return new Date();
   }
 }
-
-/** Calendar day of an instant in UTC, `YYYY-MM-DD`. */
-export function dayOf(instant: Date): string {
-  return instant.toISOString().slice(0, 10);
-}

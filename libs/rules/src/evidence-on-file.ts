@@ -1,3 +1,4 @@
+import { addDays } from '@safeguard/contracts';
 import type { EvidenceRecord } from '@safeguard/contracts';
 import type { EvidenceOnFile, EvidenceState } from './reading.js';
 
@@ -30,22 +31,9 @@ export interface EvidenceQuestion {
   readonly overtakenBy?: Readonly<Record<string, string | undefined>>;
 }
 
-const DAY_MS = 86_400_000;
-const REMEMBERED = new Map<number, string>();
 /** Least favourable highest. */
 const RANK: Readonly<Record<EvidenceState, number>> = { holds: 0, stated: 1, missing: 2, adverse: 3 };
 
-/** Days of the calendar later, `YYYY-MM-DD`. */
-export function daysAfter(day: string, days: number): string {
-  // Remembered: a file names few dates, and many files name the same.
-  const key = days * 1_000_000_000 + Number(day.slice(0, 4)) * 10_000 + Number(day.slice(5, 7)) * 100 + Number(day.slice(8));
-  const known = REMEMBERED.get(key);
-  if (known !== undefined) return known;
-  if (REMEMBERED.size > 20_000) REMEMBERED.clear();
-  const later = new Date(Date.parse(`${day}T00:00:00Z`) + days * DAY_MS).toISOString().slice(0, 10);
-  REMEMBERED.set(key, later);
-  return later;
-}
 const earlier = (a: string | null, b: string | null): string | null => (a === null ? b : b === null || a < b ? a : b);
 
 /** What was found of a kind, with the safeguard that asked where that makes a difference. */
@@ -115,7 +103,7 @@ export class DatedEvidence implements EvidenceOnFile {
   /** Last day of validity of a record under the rules; null = until changed. */
   lastDayOf(record: EvidenceRecord): string | null {
     const days = this.rules.validDays[record.kind];
-    return earlier(record.validUntil, typeof days === 'number' ? daysAfter(record.validFrom, days) : null);
+    return earlier(record.validUntil, typeof days === 'number' ? addDays(record.validFrom, days) : null);
   }
 
   /** Last day of which a paper can know. */

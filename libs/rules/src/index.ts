@@ -5,7 +5,7 @@ export { declaredGates } from './environment.js';
 export type { Gate, Purpose, RuleEnvironment } from './environment.js';
 export { count, decide, holds, holdsBy } from './evaluate-condition.js';
 export type { Decision } from './evaluate-condition.js';
-export { DatedEvidence, daysAfter } from './evidence-on-file.js';
+export { DatedEvidence } from './evidence-on-file.js';
 export type { EvidenceQuestion, EvidenceRules } from './evidence-on-file.js';
 export { NO, UNKNOWN, YES } from './reading.js';
 export type { Count, EvidenceOnFile, EvidenceState, Mode, Reading } from './reading.js';

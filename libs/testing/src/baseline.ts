@@ -1,4 +1,4 @@
-import { EVIDENCE_KINDS } from '@safeguard/contracts';
+import { DAY_MS, EVIDENCE_KINDS } from '@safeguard/contracts';
 import type { EvidenceKind, EvidenceRecord, Facts, IssuerRole } from '@safeguard/contracts';
 
 /** V-0 of domain reference 12 as an officer states it: an invented adult, own wish, nothing dangerous known. Derived facts are left to intake. */
@@ -106,7 +106,6 @@ const BASELINE_ISSUERS: Readonly<Partial<Record<EvidenceKind, IssuerRole>>> = {
 /** Kinds dated earlier, so that T-13 (seven days to decide) is met by EV-12. */
 const GIVEN_EARLIER: readonly EvidenceKind[] = ['EV-11', 'EV-13'];
 
-const DAY_MS = 86_400_000;
 const dayBefore = (day: string, days: number): string =>
   new Date(Date.parse(`${day}T00:00:00Z`) - days * DAY_MS).toISOString().slice(0, 10);
 const dayAfter = (day: string, days: number): string => dayBefore(day, -days);

@@ -1,9 +1,9 @@
 import { Injectable } from '@nestjs/common';
-import { regionContains, whyNoRegionOf } from '@safeguard/contracts';
+import { dayOf, regionContains, whyNoRegionOf } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
 import { recordAudit, SYSTEM, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
-import { Clock, dayOf, FieldProblems, newId, Problem } from '@safeguard/platform';
+import { Clock, FieldProblems, newId, Problem } from '@safeguard/platform';
 import { ProfileChangeService } from '../country/profile-change.service.js';
 import { aged, timingOf } from '../country/profile.js';
 import { requireSameAsker, SecondAnalystService } from '../country/second-analyst.service.js';

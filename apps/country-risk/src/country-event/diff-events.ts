@@ -1,5 +1,5 @@
+import { addDays } from '@safeguard/contracts';
 import type { Tri } from '@safeguard/contracts';
-import { daysAfter } from '@safeguard/rules';
 
 /** What a publisher reports of an event or advisory; value null: it has ended. */
 export interface ReportedEvent {
@@ -53,7 +53,7 @@ function firstDay(event: ReportedEvent, last: EarlierReport | undefined, today: 
   const { value, from } = event;
   if (last === undefined || from === null) return from;
   if (value === null && last.value === 'yes' && !beganLater(event, last)) return null;
-  const lastSure = value === null ? daysAfter(today, -1) : today;
+  const lastSure = value === null ? addDays(today, -1) : today;
   const earliest = value !== 'unknown' && last.value === 'unknown' && lastSure > last.from ? lastSure : last.from;
   return from < earliest ? earliest : from;
 }

@@ -1,10 +1,10 @@
 import { Injectable } from '@nestjs/common';
-import { AttentionCleared, messageOf } from '@safeguard/contracts';
+import { AttentionCleared, dayOf, messageOf } from '@safeguard/contracts';
 import type { AttentionRaised } from '@safeguard/contracts';
 import { Outbox } from '@safeguard/messaging';
 import { asSystem, SYSTEM, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
-import { Clock, dayOf } from '@safeguard/platform';
+import { Clock } from '@safeguard/platform';
 import { SettlementRecordService } from '../country/settlement-record.service.js';
 import { keepEventAlerts, takeEnded, takeOfCases } from './event-alert.queries.js';
 import { eventAttentions } from './event-attention.js';

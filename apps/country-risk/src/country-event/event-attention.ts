@@ -1,6 +1,4 @@
-import { ALERTS, AttentionRaised, messageOf } from '@safeguard/contracts';
-
-const HOUR_MS = 3_600_000;
+import { ALERTS, AttentionRaised, HOUR_MS, messageOf } from '@safeguard/contracts';
 
 /** That returns lead to a country or pass it; with a case where somebody is on the way then, or may set out within three days. */
 export interface MetReturn {

@@ -1,9 +1,9 @@
 import { Injectable } from '@nestjs/common';
+import { addDays, dayOf } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
 import { recordAudit, Transactions } from '@safeguard/persistence';
 import type { AccessContext, Tx } from '@safeguard/persistence';
-import { Clock, dayOf, FieldProblems, newId, Problem } from '@safeguard/platform';
-import { daysAfter } from '@safeguard/rules';
+import { Clock, FieldProblems, newId, Problem } from '@safeguard/platform';
 import { countryCode } from '../country/country.service.js';
 import { ProfileChangeService } from '../country/profile-change.service.js';
 import { requireSameAsker, SecondAnalystService } from '../country/second-analyst.service.js';
@@ -50,7 +50,7 @@ export class RegionNoteService {
     return this.transactions.answer(caller, async (tx) => {
       const [at, noteId] = [this.clock.now(), newId()];
       // East of Greenwich a warning of today bears tomorrow's date. A favourable note with it would answer warnings yet to come.
-      if (dated > daysAfter(dayOf(at), outcome === 'adverse' ? 1 : 0)) throw wrongDate('day', 'must not be in the future');
+      if (dated > addDays(dayOf(at), outcome === 'adverse' ? 1 : 0)) throw wrongDate('day', 'must not be in the future');
       const note = { noteId, country, region, outcome, dated, summary, source };
       await this.profiles.change(tx, [country], { cause: 'note', by: caller }, async () => {
         if (outcome === 'adverse' && (await isAnswered(tx, note)))

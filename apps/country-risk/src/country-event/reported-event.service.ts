@@ -1,7 +1,8 @@
 import { Injectable } from '@nestjs/common';
+import { dayOf } from '@safeguard/contracts';
 import type { Signer } from '@safeguard/messaging';
 import type { Tx } from '@safeguard/persistence';
-import { Clock, dayOf, newId } from '@safeguard/platform';
+import { Clock, newId } from '@safeguard/platform';
 import { askForEnd } from './country-event.queries.js';
 import { diffEvents } from './diff-events.js';
 import type { EventDifference, Reports } from './diff-events.js';

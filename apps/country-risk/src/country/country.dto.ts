@@ -1,5 +1,5 @@
 import { ApiProperty } from '@nestjs/swagger';
-import { COUNTRIES, DESTINATION_LEVELS, IsDay, IsRegionCode } from '@safeguard/contracts';
+import { COUNTRIES, DAY_MS, DESTINATION_LEVELS, IsDay, IsRegionCode } from '@safeguard/contracts';
 import type { DestinationLevel, Tri } from '@safeguard/contracts';
 import { IsOptional } from 'class-validator';
 import type { DestinationRules, KnownLevel } from '../rulebook/rulebook-content.js';
@@ -10,7 +10,6 @@ import type { DestinationReading, FlagEntry, ProfileSnapshot } from './profile.j
 import type { RegionOverride } from './region-override.js';
 
 const NAMES = new Map(COUNTRIES.map(([alpha2, , name]) => [alpha2, name]));
-const DAY_MS = 86_400_000;
 
 export class CountryQuery {
   /** ISO 3166-2; without it the worst of country and regions. */

@@ -1,9 +1,9 @@
 import { Injectable } from '@nestjs/common';
-import { COUNTRIES, isCountryCode, whyNotReviewed } from '@safeguard/contracts';
+import { COUNTRIES, dayOf, isCountryCode, whyNotReviewed } from '@safeguard/contracts';
 import { SEE_INCIDENTS } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { SYSTEM, Transactions } from '@safeguard/persistence';
-import { Clock, dayOf, FieldProblems, Problem } from '@safeguard/platform';
+import { Clock, FieldProblems, Problem } from '@safeguard/platform';
 import { RulebookService } from '../rulebook/rulebook.service.js';
 import { countryListItem, countryView } from './country.dto.js';
 import type { CountryListView, CountryQuery, CountryView, LevelHistoryView } from './country.dto.js';

@@ -1,9 +1,9 @@
 import { Injectable } from '@nestjs/common';
-import { CountryRiskChanged, messageOf } from '@safeguard/contracts';
+import { CountryRiskChanged, dayOf, messageOf } from '@safeguard/contracts';
 import { Outbox } from '@safeguard/messaging';
 import { changesBetween, recordAudit, SYSTEM, Transactions } from '@safeguard/persistence';
 import type { AccessContext, Changes, Tx } from '@safeguard/persistence';
-import { Clock, dayOf } from '@safeguard/platform';
+import { Clock } from '@safeguard/platform';
 import { canonicalJson } from '../rulebook/canonical.js';
 import { RulebookService } from '../rulebook/rulebook.service.js';
 import { readProfile, UNKNOWN_DESTINATION } from './profile.js';

@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
+import { addDays, dayOf } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
-import { dayOf } from '@safeguard/platform';
 import { LRUCache } from 'lru-cache';
 import type { Rulebook } from '../rulebook/compile-rulebook.js';
 import { KEPT_DAYS, readProfile, UNKNOWN_DESTINATION } from './profile.js';
@@ -8,7 +8,6 @@ import type { DestinationReading, ProfileSnapshot } from './profile.js';
 import { standingOverrides } from './region-override.queries.js';
 import { flagEntries, newestIndicators, profileVersions, regionNotes, snapshotsOf, versionAt } from './profile.queries.js';
 
-const DAY_MS = 86_400_000;
 const MOST_READINGS = 200;
 
 /** Profiles of destinations by version. Versions never change, so they are kept in memory once read. */
@@ -52,7 +51,7 @@ export class ProfileService {
 
   /** What the profiles would be made of now, whatever version is stored. */
   async compose(tx: Tx, countries: readonly string[], at: Date): Promise<ProfileSnapshot[]> {
-    const since = dayOf(new Date(at.getTime() - KEPT_DAYS * DAY_MS));
+    const since = addDays(dayOf(at), -KEPT_DAYS);
     const indicators = await newestIndicators(tx, countries);
     const flags = await flagEntries(tx, countries, since);
     const notes = await regionNotes(tx, countries, since);

@@ -1,6 +1,5 @@
-import { regionContains } from '@safeguard/contracts';
+import { addDays, regionContains } from '@safeguard/contracts';
 import type { DestinationLevel, EvidenceRecord, Tri } from '@safeguard/contracts';
-import { daysAfter } from '@safeguard/rules';
 import type { DestinationRules } from '../rulebook/rulebook-content.js';
 import { destinationLevel } from './destination-level.js';
 import type { Dimensions } from './destination-level.js';
@@ -53,7 +52,7 @@ export interface RegionNote {
 }
 
 /** Who is cleared today arrives days later: bad news counts ahead of its first day, good news waits for it. */
-const aheadOf = (day: string, { againstAheadDays = 0 }: DestinationRules): string => daysAfter(day, -againstAheadDays);
+const aheadOf = (day: string, { againstAheadDays = 0 }: DestinationRules): string => addDays(day, -againstAheadDays);
 const countsFrom = ({ value, from }: FlagEntry, rules: DestinationRules): string => (value === 'no' ? from : aheadOf(from, rules));
 
 /** The day on which the latest crisis anywhere in a country began, or is about to: who passes it may meet it (EV-01, domain reference 4.2). */
@@ -107,14 +106,14 @@ const latest = (days: readonly (string | null)[]): string | null =>
     .filter((day) => day !== null)
     .sort()
     .at(-1) ?? null;
-const turnsOf = ({ from, until }: Pick<FlagEntry, 'from' | 'until'>): string[] => (until === null ? [from] : [from, daysAfter(until, 1)]);
+const turnsOf = ({ from, until }: Pick<FlagEntry, 'from' | 'until'>): string[] => (until === null ? [from] : [from, addDays(until, 1)]);
 
 /** Who enters a no has looked on that day, at the latest when entering it, and not since: it ages as a look does. */
 export function aged(entry: FlagEntry, rules: DestinationRules): FlagEntry {
   const months = rules.flags.find(({ code }) => code === entry.flag)?.noLastsMonths;
   if (entry.value !== 'no' || months === undefined) return entry;
   const entered = entry.recordedAt?.slice(0, 10) ?? entry.from;
-  const last = daysAfter(staleOn(entered < entry.from ? entered : entry.from, months), -1);
+  const last = addDays(staleOn(entered < entry.from ? entered : entry.from, months), -1);
   return entry.until !== null && entry.until < last ? entry : { ...entry, until: last };
 }
 
@@ -281,7 +280,7 @@ export function readProfile(snapshot: ProfileSnapshot, rules: DestinationRules, 
   const readOn = (day: string, at: string | null, by = ahead): ReadDimension[] => readRegion(snapshot.indicators, by, rules, day, at);
   // On its own day too: a version that was made under a rulebook which did not look ahead has not written the rise down.
   const turnsWorse = (day: string, at: string | null): boolean =>
-    [ahead, overrides].some((by) => isWorse(readOn(daysAfter(day, -1), at, by), readOn(day, at, by)));
+    [ahead, overrides].some((by) => isWorse(readOn(addDays(day, -1), at, by), readOn(day, at, by)));
   const read = readOn(today, region);
   const dimensions = Object.fromEntries(read.map(({ code, level }) => [code, level]));
   const said = snapshot.flags

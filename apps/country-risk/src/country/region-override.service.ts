@@ -1,9 +1,9 @@
 import { Injectable } from '@nestjs/common';
-import { whyNoRegionOf } from '@safeguard/contracts';
+import { addDays, dayOf, whyNoRegionOf } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
 import { recordAudit, SYSTEM, Transactions } from '@safeguard/persistence';
 import type { AccessContext, Tx } from '@safeguard/persistence';
-import { Clock, dayOf, FieldProblems, newId, Problem } from '@safeguard/platform';
+import { Clock, FieldProblems, newId, Problem } from '@safeguard/platform';
 import { RulebookService } from '../rulebook/rulebook.service.js';
 import { countryCode } from './country.service.js';
 import { ProfileChangeService } from './profile-change.service.js';
@@ -23,8 +23,6 @@ import { requireSameAsker, SecondAnalystService } from './second-analyst.service
 
 /** Lowering: D1 only, one step, never below moderate, two analysts, EV-06, valid 90 days (domain reference 6, Region overrides). */
 const LOWERED = { dimension: 'D1', days: 90, noteDays: 60 };
-const DAY_MS = 86_400_000;
-const daysFrom = (day: string, days: number): string => dayOf(new Date(Date.parse(`${day}T00:00:00Z`) + days * DAY_MS));
 
 type FieldProblem = ConstructorParameters<typeof FieldProblems>[0][number];
 
@@ -51,7 +49,7 @@ export class RegionOverrideService {
       const problems = await this.problemsOf(tx, country, entry, dayOf(at));
       if (problems.length > 0) throw new FieldProblems(problems);
       const { region, dimension, effect, level, source, noteId = null, from } = entry;
-      const until = entry.until ?? (effect === 'lower' ? daysFrom(from, LOWERED.days) : null);
+      const until = entry.until ?? (effect === 'lower' ? addDays(from, LOWERED.days) : null);
       const overrideId = newId();
       await this.profiles.change(tx, [country], { cause: 'region-override', by: caller }, () =>
         insertOverride(tx, { overrideId, country, region, dimension, effect, level, source, noteId, from, until }, caller, at),
@@ -146,9 +144,9 @@ export class RegionOverrideService {
     check('dimension', 'lowering', dimension === LOWERED.dimension, `only ${LOWERED.dimension} may be lowered`);
     check('level', 'lowering', level !== 'low' && level !== 'extreme', 'may be lowered to high or moderate, never below');
     check('from', 'day', from >= today, 'must not lie in the past');
-    check('until', 'lowering', until === undefined || until <= daysFrom(from, LOWERED.days), `must be within ${String(LOWERED.days)} days`);
+    check('until', 'lowering', until === undefined || until <= addDays(from, LOWERED.days), `must be within ${String(LOWERED.days)} days`);
     // Counted from the first day of the lowering: one note would else carry it for years, a quarter at a time.
-    const since = daysFrom(from, -LOWERED.noteDays);
+    const since = addDays(from, -LOWERED.noteDays);
     const hasNote = noteId !== undefined && (await hasFavourableNote(tx, noteId, country, region, since));
     check(
       'noteId',

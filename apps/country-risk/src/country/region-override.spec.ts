@@ -1,10 +1,10 @@
 import { randomUUID } from 'node:crypto';
 import type { NestFastifyApplication } from '@nestjs/platform-fastify';
-import { Clock, createService, dayOf, loadConfig } from '@safeguard/platform';
+import { addDays, dayOf } from '@safeguard/contracts';
+import { Clock, createService, loadConfig } from '@safeguard/platform';
 import type { DemoUserName } from '@safeguard/identity';
 import { declareTopology } from '@safeguard/messaging';
 import { SYSTEM, Transactions } from '@safeguard/persistence';
-import { daysAfter } from '@safeguard/rules';
 import { AdjustableClock, testAuditKeyFile, testDatabase, testIssuer, testVhost, until, untilWaitingForLock } from '@safeguard/testing';
 import type { TestDatabase, TestIssuer, TestVhost } from '@safeguard/testing';
 import fc from 'fast-check';
@@ -478,7 +478,7 @@ describe('over HTTP', () => {
     post(`region-notes/${noteId}/retraction`, { reason: 'It was meant for another region.' }, user);
 
   test("a warning may bear tomorrow's date, as it does east of Greenwich, and counts at once; a favourable note may not", async () => {
-    const noted = async (outcome: string, days: number) => (await noteOn('MX-TLA', outcome, daysAfter(dayOf(clock.now()), days))).status;
+    const noted = async (outcome: string, days: number) => (await noteOn('MX-TLA', outcome, addDays(dayOf(clock.now()), days))).status;
     expect([await noted('favourable', 1), await noted('adverse', 2), await noted('adverse', 1)]).toEqual([422, 422, 201]);
     const { body } = await request(app.getHttpServer())
       .get('/api/countries/MX?region=MX-TLA')

@@ -1,8 +1,8 @@
 import { Injectable } from '@nestjs/common';
-import { NIL_UUID } from '@safeguard/contracts';
+import { dayOf, NIL_UUID } from '@safeguard/contracts';
 import { recordAudit, SYSTEM, Transactions } from '@safeguard/persistence';
 import type { AccessContext, Tx } from '@safeguard/persistence';
-import { Clock, dayOf, FieldProblems, Problem, roundedUp } from '@safeguard/platform';
+import { Clock, FieldProblems, Problem, roundedUp } from '@safeguard/platform';
 import { mostAlternatives, RuleError } from '@safeguard/rules';
 import { LRUCache } from 'lru-cache';
 import { ProfileService } from '../country/profile.service.js';

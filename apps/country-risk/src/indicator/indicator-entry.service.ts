@@ -1,8 +1,8 @@
 import { Injectable } from '@nestjs/common';
 import { recordAudit, Transactions } from '@safeguard/persistence';
 import type { AccessContext } from '@safeguard/persistence';
-import { Clock, dayOf, FieldProblems, newId, Problem } from '@safeguard/platform';
-import { isCountryCode } from '@safeguard/contracts';
+import { Clock, FieldProblems, newId, Problem } from '@safeguard/platform';
+import { dayOf, isCountryCode } from '@safeguard/contracts';
 import { ProfileChangeService } from '../country/profile-change.service.js';
 import { canonicalJson, digestOf } from '../rulebook/canonical.js';
 import { RulebookService } from '../rulebook/rulebook.service.js';

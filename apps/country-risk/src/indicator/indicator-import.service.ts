@@ -1,8 +1,9 @@
 import { Injectable } from '@nestjs/common';
+import { dayOf } from '@safeguard/contracts';
 import type { Signer } from '@safeguard/messaging';
 import { recordAudit, SYSTEM, Transactions } from '@safeguard/persistence';
 import type { AccessContext, Tx } from '@safeguard/persistence';
-import { Clock, dayOf, newId, Problem } from '@safeguard/platform';
+import { Clock, newId, Problem } from '@safeguard/platform';
 import type { IndicatorValue } from '../country/dimension-level.js';
 import { ProfileChangeService } from '../country/profile-change.service.js';
 import type { ProfileSnapshot } from '../country/profile.js';

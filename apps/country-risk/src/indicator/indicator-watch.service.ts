@@ -1,8 +1,8 @@
 import { Injectable } from '@nestjs/common';
-import { AttentionCleared, AttentionRaised, ALERTS, messageOf } from '@safeguard/contracts';
+import { ALERTS, AttentionCleared, AttentionRaised, dayOf, messageOf } from '@safeguard/contracts';
 import { Outbox } from '@safeguard/messaging';
 import { SYSTEM, Transactions } from '@safeguard/persistence';
-import { Clock, dayOf } from '@safeguard/platform';
+import { Clock } from '@safeguard/platform';
 import { ProfileService } from '../country/profile.service.js';
 import { RulebookService } from '../rulebook/rulebook.service.js';
 import { openReturnsByCountry } from './affected-returns.queries.js';

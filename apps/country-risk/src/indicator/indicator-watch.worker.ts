@@ -1,12 +1,13 @@
 import { Injectable, Logger } from '@nestjs/common';
 import type { BeforeApplicationShutdown, OnApplicationBootstrap } from '@nestjs/common';
+import { HOUR_MS } from '@safeguard/contracts';
 import { CountryRiskConfig } from '../country-risk.config.js';
 import { ProfileChangeService } from '../country/profile-change.service.js';
 import { RulebookService } from '../rulebook/rulebook.service.js';
 import { EmbeddedLoader } from './embedded.loader.js';
 import { IndicatorWatchService } from './indicator-watch.service.js';
 
-const EVERY_MS = 6 * 3_600_000;
+const EVERY_MS = 6 * HOUR_MS;
 
 /** Looks at the start and every six hours; what ships with the program is taken in before, since a demonstration's values age. */
 @Injectable()

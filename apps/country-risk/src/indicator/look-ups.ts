@@ -1,9 +1,9 @@
+import { addDays } from '@safeguard/contracts';
 import type { ProfileSnapshot } from '../country/profile.js';
 import type { ParsedEdition, ParsedValue } from './import-format.js';
 
 /** A feed that is read every hour does not change every profile each time. */
 const RENEWED_AFTER_DAYS = 7;
-const DAY_MS = 86_400_000;
 
 /**
  * Whether the silence of a file means anything. A part of a list is no look, not even at the countries that it names, whose other events
@@ -19,7 +19,7 @@ export function lookUps(
 ): ParsedValue[] {
   if (lookedUp === undefined) return [];
   const { on, indicator } = lookedUp;
-  const since = new Date(Date.parse(on) - RENEWED_AFTER_DAYS * DAY_MS).toISOString().slice(0, 10);
+  const since = addDays(on, -RENEWED_AFTER_DAYS);
   const isRecent = (country: string): boolean =>
     profiles
       .get(country)

@@ -1,7 +1,8 @@
 import { createHash } from 'node:crypto';
 import { Injectable } from '@nestjs/common';
+import { dayOf } from '@safeguard/contracts';
 import { SYSTEM, Transactions } from '@safeguard/persistence';
-import { Clock, dayOf } from '@safeguard/platform';
+import { Clock } from '@safeguard/platform';
 import { staleOn } from '../country/staleness.js';
 import { ProfileService } from '../country/profile.service.js';
 import { RulebookService } from '../rulebook/rulebook.service.js';

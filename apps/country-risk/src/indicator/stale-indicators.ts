@@ -1,8 +1,8 @@
+import { addDays } from '@safeguard/contracts';
 import { readDimensions } from '../country/dimension-level.js';
 import type { ProfileSnapshot } from '../country/profile.js';
 import type { DestinationRules } from '../rulebook/rulebook-content.js';
 
-const DAY_MS = 86_400_000;
 /** Somebody has to look again by hand, country by country: there must be time for it before approvals fall. */
 const ANNOUNCED_DAYS = 14;
 
@@ -31,7 +31,7 @@ export function staleIndicators(
       for (const { rule, fresh } of dimension.indicators) seen.set(rule.code, fresh || seen.get(rule.code) === true);
     }
   }
-  const soon = new Date(Date.parse(today) + ANNOUNCED_DAYS * DAY_MS).toISOString().slice(0, 10);
+  const soon = addDays(today, ANNOUNCED_DAYS);
   const lookedAt = destinations.map((country) => currentIn(profiles.get(country), rules, soon));
   for (const look of rules.flags.flatMap(({ watchedBy = [] }) => watchedBy)) {
     seen.set(look, seen.get(look) === true && lookedAt.every((current) => current.has(look)));

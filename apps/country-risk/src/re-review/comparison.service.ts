@@ -1,8 +1,9 @@
 import { setImmediate as turn } from 'node:timers/promises';
 import { Injectable } from '@nestjs/common';
+import { dayOf } from '@safeguard/contracts';
 import { SYSTEM, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
-import { Clock, dayOf } from '@safeguard/platform';
+import { Clock } from '@safeguard/platform';
 import { crisisOnTheWay } from '../country/profile.js';
 import type { DestinationReading, ProfileSnapshot } from '../country/profile.js';
 import { ProfileService } from '../country/profile.service.js';

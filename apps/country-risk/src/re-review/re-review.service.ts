@@ -1,6 +1,7 @@
 import { Injectable } from '@nestjs/common';
+import { dayOf } from '@safeguard/contracts';
 import { SYSTEM, Transactions } from '@safeguard/persistence';
-import { Clock, dayOf } from '@safeguard/platform';
+import { Clock } from '@safeguard/platform';
 import type { Portions } from '@safeguard/platform';
 import { SettlementRecordService } from '../country/settlement-record.service.js';
 import { RulebookService } from '../rulebook/rulebook.service.js';

@@ -1,8 +1,9 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { Injectable } from '@nestjs/common';
+import { dayOf } from '@safeguard/contracts';
 import { Outbox } from '@safeguard/messaging';
 import { SYSTEM, Transactions } from '@safeguard/persistence';
-import { Clock, dayOf, isUnavailable } from '@safeguard/platform';
+import { Clock, isUnavailable } from '@safeguard/platform';
 import type { Portion, Portions } from '@safeguard/platform';
 import { RenewalService } from '../review/renewal.service.js';
 import { RulebookService } from '../rulebook/rulebook.service.js';

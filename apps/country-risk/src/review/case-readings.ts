@@ -1,5 +1,6 @@
+import { addDays } from '@safeguard/contracts';
 import type { EvidenceRecord } from '@safeguard/contracts';
-import { DatedEvidence, daysAfter } from '@safeguard/rules';
+import { DatedEvidence } from '@safeguard/rules';
 import type { EvidenceOnFile, Mode } from '@safeguard/rules';
 import { NOTED_KIND } from '../country/profile.js';
 import type { DestinationReading } from '../country/profile.js';
@@ -44,7 +45,7 @@ function overtaking(
   rules: ReadingRules['evidence'],
 ): Record<string, string> | null {
   const assessments = crisisSince === null ? [] : rules.fallsWithCrisis.map((kind) => [kind, crisisSince] as const);
-  const notes = crisisNow === null ? [] : (rules.saysNothingOfLaterCrisis ?? []).map((kind) => [kind, daysAfter(crisisNow, -1)] as const);
+  const notes = crisisNow === null ? [] : (rules.saysNothingOfLaterCrisis ?? []).map((kind) => [kind, addDays(crisisNow, -1)] as const);
   // The later day last: it is the one that stays where both name a safeguard.
   const answers = [
     ...answersBefore(advisorySince, rules.saysNothingOfLaterAdvisory),
@@ -57,7 +58,7 @@ function overtaking(
 function answersBefore(day: string | undefined, within: Readonly<Record<string, readonly string[]>> = {}): (readonly [string, string])[] {
   if (day === undefined) return [];
   return Object.entries(within).flatMap(([kind, safeguards]) =>
-    safeguards.map((safeguard) => [`${kind} ${safeguard}`, daysAfter(day, -1)] as const),
+    safeguards.map((safeguard) => [`${kind} ${safeguard}`, addDays(day, -1)] as const),
   );
 }
 

@@ -1,6 +1,5 @@
-import { EVIDENCE_KIND_CODES, FACTS } from '@safeguard/contracts';
+import { addDays, EVIDENCE_KIND_CODES, FACTS } from '@safeguard/contracts';
 import type { CodedPerson, FactName, Facts } from '@safeguard/contracts';
-import { daysAfter } from '@safeguard/rules';
 import fc from 'fast-check';
 import type { DestinationReading } from '../country/profile.js';
 import { loadRulebook } from '../rulebook/load-rulebook.js';
@@ -50,7 +49,7 @@ const drawn: fc.Arbitrary<Drawn> = fc.record({
   window: fc.option(fc.integer({ min: -5, max: 40 })),
   child: fc.boolean(),
 });
-const day = (offsetDays: number): string => daysAfter(TODAY, offsetDays);
+const day = (offsetDays: number): string => addDays(TODAY, offsetDays);
 
 const person = (role: CodedPerson['role'], personRef: string, ageBand: string): CodedPerson => ({
   ...{ personRef, role, ageBand, gender: 'feminine', destinationAdmission: 'national', travelFitness: 'fit' },
@@ -68,7 +67,7 @@ function caseOf({ facts: known, records, window, child }: Drawn, moves: readonly
         ...of,
         issuerRole: 'officer',
         validFrom,
-        validUntil: days === null ? null : daysAfter(validFrom, days),
+        validUntil: days === null ? null : addDays(validFrom, days),
         ...(persons === undefined ? {} : { persons }),
         ...(safeguards === undefined ? {} : { safeguards }),
       };

@@ -1,6 +1,6 @@
-import { daysAfter, DatedEvidence } from '@safeguard/rules';
+import { DatedEvidence } from '@safeguard/rules';
 import type { Atom } from '@safeguard/rules';
-import { ADVERSE_SETS, FACTS } from '@safeguard/contracts';
+import { addDays, ADVERSE_SETS, FACTS } from '@safeguard/contracts';
 import type { EvidenceRecord, FactDeclaration } from '@safeguard/contracts';
 import { NOTED_KIND } from '../country/profile.js';
 import type { DestinationReading } from '../country/profile.js';
@@ -137,7 +137,7 @@ function signatureEnds(evidence: DatedEvidence, review: ReviewCase, today: strin
   let first: string | null = null;
   for (const record of review.evidence) {
     const last = evidence.lastDayOf(record);
-    const turns = record.validFrom > today ? record.validFrom : last !== null && last >= through ? daysAfter(last, 1) : null;
+    const turns = record.validFrom > today ? record.validFrom : last !== null && last >= through ? addDays(last, 1) : null;
     if (turns !== null && (first === null || turns < first)) first = turns;
   }
   return first;

@@ -1,10 +1,8 @@
 import { Injectable } from '@nestjs/common';
-import { ALERTS, AttentionRaised, messageOf } from '@safeguard/contracts';
+import { ALERTS, AttentionRaised, HOUR_MS, messageOf } from '@safeguard/contracts';
 import { Outbox } from '@safeguard/messaging';
 import type { Tx } from '@safeguard/persistence';
 import { Clock } from '@safeguard/platform';
-
-const HOUR_MS = 3_600_000;
 
 /** AL-23: a stored review no longer comes out as it was stored. Data or program was changed; somebody must look at once. */
 @Injectable()

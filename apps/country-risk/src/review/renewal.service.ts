@@ -1,8 +1,9 @@
 import { setImmediate as turn } from 'node:timers/promises';
 import { Injectable } from '@nestjs/common';
+import { dayOf } from '@safeguard/contracts';
 import { Outbox } from '@safeguard/messaging';
 import type { Tx } from '@safeguard/persistence';
-import { Clock, dayOf, newId } from '@safeguard/platform';
+import { Clock, newId } from '@safeguard/platform';
 import { JudgementService } from './judgement.service.js';
 import { judge, makeReview, renewed } from './made-review.js';
 import type { Announced, Judgement, MadeReview, Renewed, Verdict } from './made-review.js';

@@ -1,5 +1,5 @@
+import { addDays } from '@safeguard/contracts';
 import type { ReviewedSafeguard } from '@safeguard/contracts';
-import { daysAfter } from '@safeguard/rules';
 import type { DestinationReading } from '../country/profile.js';
 import type { Rulebook } from '../rulebook/compile-rulebook.js';
 import { evidenceOf } from './case-readings.js';
@@ -81,17 +81,15 @@ export function noLaterThanTold(told: End, made: End): End {
  */
 export function endOfShared({ signatureEnds }: Pick<CaseSignature, 'signatureEnds'>, { destination, rulebook, today }: ReadBy): End {
   const { validDays } = rulebook.content.reading.review;
-  const atLatest = daysAfter(today, validDays);
+  const atLatest = addDays(today, validDays);
   const endsOn = destination.changesOn === null ? atLatest : earlier(destination.changesOn, atLatest);
   const ofFile = [signatureEnds ?? endsOn, ...endsOfNotes(destination, rulebook, today)].reduce(earlier);
-  if (ofFile < endsOn) return { endsOn: ofFile, dueOn: daysAfter(ofFile, -1) };
+  if (ofFile < endsOn) return { endsOn: ofFile, dueOn: addDays(ofFile, -1) };
   return { endsOn, dueOn: renewedOn(endsOn, validDays, today) };
 }
 
 function endsOfNotes(destination: DestinationReading, rulebook: Rulebook, today: string): string[] {
   if (destination.notes.length === 0) return [];
   const file = evidenceOf({ facts: {}, evidence: [], travelWindow: null, persons: [] }, destination, rulebook, today);
-  return destination.notes
-    .map((note) => file.lastDayOf(note))
-    .flatMap((last) => (last === null || last < today ? [] : [daysAfter(last, 1)]));
+  return destination.notes.map((note) => file.lastDayOf(note)).flatMap((last) => (last === null || last < today ? [] : [addDays(last, 1)]));
 }

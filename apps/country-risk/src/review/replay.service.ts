@@ -1,8 +1,8 @@
 import { Injectable } from '@nestjs/common';
-import { NIL_UUID } from '@safeguard/contracts';
+import { dayOf, NIL_UUID } from '@safeguard/contracts';
 import { SYSTEM, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
-import { dayOf, isUnavailable } from '@safeguard/platform';
+import { isUnavailable } from '@safeguard/platform';
 import { reachedPast } from '../country/profile.js';
 import { ProfileService } from '../country/profile.service.js';
 import type { Rulebook } from '../rulebook/compile-rulebook.js';

@@ -1,5 +1,5 @@
+import { addDays } from '@safeguard/contracts';
 import type { EvidenceRecord, Facts } from '@safeguard/contracts';
-import { daysAfter } from '@safeguard/rules';
 import { readProfile } from '../country/profile.js';
 import type { ProfileSnapshot } from '../country/profile.js';
 import { compileRulebook } from '../rulebook/compile-rulebook.js';
@@ -70,7 +70,7 @@ test.each<[string, string, string]>([
 });
 
 test.each([1, 2, 3])('a review valid for %s days is never made again on the day it was made', (days) => {
-  expect(renewedOn(daysAfter('2026-03-10', days), days, '2026-03-10') > '2026-03-10').toBe(true);
+  expect(renewedOn(addDays('2026-03-10', days), days, '2026-03-10') > '2026-03-10').toBe(true);
 });
 
 describe('canonical form and digests', () => {

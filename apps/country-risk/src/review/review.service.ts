@@ -1,9 +1,9 @@
 import { Injectable } from '@nestjs/common';
-import { LONGEST_JOURNEY_HOURS } from '@safeguard/contracts';
+import { dayOf, HOUR_MS, LONGEST_JOURNEY_HOURS } from '@safeguard/contracts';
 import type { FactsOnRecord, ReturnClosed, ReturnDeparted, ReturnReopened, ReturnWithdrawn } from '@safeguard/contracts';
 import { Outbox } from '@safeguard/messaging';
 import type { Tx } from '@safeguard/persistence';
-import { Clock, dayOf, newId, roundedUp } from '@safeguard/platform';
+import { Clock, newId, roundedUp } from '@safeguard/platform';
 import { AuthorityStates } from '../overlay/authority-states.service.js';
 import { JudgementService } from './judgement.service.js';
 import { completed, makeReview } from './made-review.js';
@@ -11,7 +11,6 @@ import { canonicalCase, reviewCaseOf, routeOf } from './review-case.js';
 import { countOpenReturns, followCases, writeReceived } from './review.queries.js';
 import type { FollowedCase } from './review.queries.js';
 
-const HOUR_MS = 3_600_000;
 /** T-10: from then on AL-17 asks where somebody is who was not met. */
 const ARRIVAL_CONFIRMED_WITHIN_HOURS = 12;
 

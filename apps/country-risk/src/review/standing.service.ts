@@ -1,9 +1,9 @@
 import { Injectable } from '@nestjs/common';
-import { StandingAnswer } from '@safeguard/contracts';
+import { dayOf, StandingAnswer } from '@safeguard/contracts';
 import type { RiskReviewStandingQuestion } from '@safeguard/contracts';
 import { SYSTEM, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
-import { Clock, dayOf } from '@safeguard/platform';
+import { Clock } from '@safeguard/platform';
 import { JudgementService } from './judgement.service.js';
 import { judge } from './made-review.js';
 import type { Judgement } from './made-review.js';

@@ -1,4 +1,4 @@
-import { daysAfter } from '@safeguard/rules';
+import { addDays } from '@safeguard/contracts';
 
 /**
  * First day on which a review is no longer relied on: T-02, or the day after the first relied-on evidence ends, or the day on which the
@@ -10,11 +10,11 @@ export function endOfValidity(
   validDays: number,
   today: string,
 ): string {
-  let ends = daysAfter(today, validDays);
+  let ends = addDays(today, validDays);
   if (profileChangesOn !== null && profileChangesOn < ends) ends = profileChangesOn;
   for (const { state, until } of relied) {
     // Its last day lies before the end so far: the day after is that end at most.
-    if (until !== null && until < ends && (state === 'holds' || state === 'stated')) ends = daysAfter(until, 1);
+    if (until !== null && until < ends && (state === 'holds' || state === 'stated')) ends = addDays(until, 1);
   }
   return ends;
 }
@@ -24,5 +24,5 @@ const RENEWED_AHEAD_DAYS = 2;
 
 /** Day on which a review is made again by itself: ahead of its end where only T-02 ends it, else on that day, when things are different. */
 export function renewedOn(endsOn: string, validDays: number, today: string): string {
-  return endsOn < daysAfter(today, validDays) ? endsOn : daysAfter(today, Math.max(1, validDays - RENEWED_AHEAD_DAYS));
+  return endsOn < addDays(today, validDays) ? endsOn : addDays(today, Math.max(1, validDays - RENEWED_AHEAD_DAYS));
 }

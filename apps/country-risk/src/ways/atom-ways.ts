@@ -1,6 +1,5 @@
-import { FACTS } from '@safeguard/contracts';
+import { addDays, FACTS } from '@safeguard/contracts';
 import type { EvidenceKind, FactDeclaration, FactName } from '@safeguard/contracts';
-import { daysAfter } from '@safeguard/rules';
 import type { Atom, EvidenceState, Reading } from '@safeguard/rules';
 import { environmentOf } from '../rulebook/compile-rulebook.js';
 import type { CompiledSafeguard, Rulebook } from '../rulebook/compile-rulebook.js';
@@ -68,7 +67,7 @@ function obtaining(kind: string, asking: Asking): Way {
 function notBefore(kind: string, { of: { review, rulebook, today } }: Asking): { readonly notBefore?: string } {
   const days = rulebook.evidence.validDays[kind];
   if (days == null || review.travelWindow === null) return {};
-  const first = daysAfter(review.travelWindow.latest, -days);
+  const first = addDays(review.travelWindow.latest, -days);
   return first > today ? { notBefore: first } : {};
 }
 

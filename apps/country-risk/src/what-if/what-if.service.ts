@@ -1,8 +1,8 @@
 import { Injectable } from '@nestjs/common';
-import { whyNotReviewed, withFindings } from '@safeguard/contracts';
+import { dayOf, whyNotReviewed, withFindings } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
 import { recordAudit, Transactions } from '@safeguard/persistence';
-import { Clock, dayOf, FieldProblems } from '@safeguard/platform';
+import { Clock, FieldProblems } from '@safeguard/platform';
 import type { FieldError } from '@safeguard/platform';
 import { AuthorityStates } from '../overlay/authority-states.service.js';
 import { JudgementService } from '../review/judgement.service.js';

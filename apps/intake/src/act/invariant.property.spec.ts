@@ -1,3 +1,4 @@
+import { addWorkingDays, DAY_MS, dayOf } from '@safeguard/contracts';
 import fc from 'fast-check';
 import type { DemoUserName } from '@safeguard/identity';
 import { Portions } from '@safeguard/platform';
@@ -6,7 +7,6 @@ import { addConfirmation, addPerson, addRequest, addReview, becomes, OLGA, revis
 import type { CaseFile } from '../../test/case-file.js';
 import { EIGHT, safeguards } from '../../test/standing.js';
 import { DueService } from '../due/due.service.js';
-import { addWorkingDays, DAY_MS, dayOf } from '../time/working-days.js';
 
 let intake: ActingIntake;
 beforeAll(async () => {

@@ -1,5 +1,7 @@
+import { DAY_MS } from '@safeguard/contracts';
+
 /** Later than this after the event, an act that a guard counts from needs a document: memory is no proof of a date. */
-const WITHOUT_DOCUMENT_MS = 24 * 3_600_000;
+const WITHOUT_DOCUMENT_MS = DAY_MS;
 
 /**
  * T-08 and G-11 count from when something happened, which the recorder states. A date that is more than a day back would

@@ -1,9 +1,8 @@
-import { LONGEST_JOURNEY_HOURS } from '@safeguard/contracts';
+import { HOUR_MS, LONGEST_JOURNEY_HOURS } from '@safeguard/contracts';
 import type { AttentionRaised } from '@safeguard/contracts';
 import type { CaseStanding } from '../planned-return/case-standing.js';
 import { arrivalOf, endOf } from '../planned-return/return-state.js';
 import { expectedAt } from '../planned-return/silence.js';
-import { HOUR_MS } from '../time/working-days.js';
 import { raised, thisTime } from './raised.js';
 
 /** The hour from which AL-17 counts; null where it watches nothing. */

@@ -1,6 +1,8 @@
 import { randomUUID } from 'node:crypto';
 import {
+  addWorkingDays,
   ArrivalConfirmed,
+  dayOf,
   FollowUpRecorded,
   messageOf,
   ReturnDeparted,
@@ -13,7 +15,6 @@ import { addPerson } from '../../test/case-file.js';
 import type { CaseFile } from '../../test/case-file.js';
 import { keysElsewhere } from '../../test/keys-elsewhere.js';
 import { confirmationMessage } from '../../test/running-intake.js';
-import { addWorkingDays, dayOf } from '../time/working-days.js';
 
 let intake: ActingIntake;
 beforeAll(async () => {

@@ -1,10 +1,10 @@
 import { Injectable } from '@nestjs/common';
+import { dayOf } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
 import { recordAudit, SYSTEM, Transactions } from '@safeguard/persistence';
 import { Clock, newId, roomFor } from '@safeguard/platform';
 import { LRUCache } from 'lru-cache';
 import { IdentityVault } from '../identity-vault/identity-vault.service.js';
-import { dayOf } from '../time/working-days.js';
 import { isSamePerson, keepAccount, keepPerson, linksOf, neverSeenOf } from './account.queries.js';
 import type { AccountLink, Linked } from './account.queries.js';
 

@@ -1,9 +1,9 @@
+import { dayOf } from '@safeguard/contracts';
 import type { CaseStanding } from '../planned-return/case-standing.js';
 import { isComplete } from '../risk-review/reviewed-safeguards.js';
 import { agreedWithAnother } from '../support/another-partner.js';
 import { supportCover } from '../support/support-cover.js';
 import type { SupportCover } from '../support/support-cover.js';
-import { dayOf } from '../time/working-days.js';
 import { openSafeguards } from './open-safeguards.js';
 import type { OpenSafeguard } from './open-safeguards.js';
 

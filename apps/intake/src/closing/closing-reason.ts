@@ -1,3 +1,4 @@
+import { DAY_MS } from '@safeguard/contracts';
 import type { ReturnState } from '@safeguard/contracts';
 
 /** Why a case is closed, and from which states (domain reference 3.1 row 1). */
@@ -66,7 +67,7 @@ function untraceableRefusals(closing: ClosingCase, now: Date): ClosingRefusal[] 
   // An attempt counts when it was made after the last sign of the person: calls before it say nothing.
   const attempts = closing.attempts.filter(({ at }) => at <= now && (since === null || at >= since));
   const refusals: ClosingRefusal[] = [];
-  if (since === null || now.getTime() - since.getTime() < UNTRACEABLE.days * 86_400_000) refusals.push('T-14-days');
+  if (since === null || now.getTime() - since.getTime() < UNTRACEABLE.days * DAY_MS) refusals.push('T-14-days');
   // One attempt that is listed four times is still one.
   if (new Set(attempts.map(({ at }) => at.getTime())).size < UNTRACEABLE.attempts) refusals.push('T-14-attempts');
   if (new Set(attempts.map(({ way }) => way)).size < UNTRACEABLE.ways) refusals.push('T-14-ways');

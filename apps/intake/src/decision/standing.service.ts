@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import {
+  dayOf,
   messageOf,
   RiskReviewStandingQuestion,
   StandingAnswer,
@@ -10,7 +11,7 @@ import type { Caller } from '@safeguard/identity';
 import { Outbox, RabbitMqClient } from '@safeguard/messaging';
 import { Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
-import { dayOf, Problem } from '@safeguard/platform';
+import { Problem } from '@safeguard/platform';
 import { CaseActService } from '../act/case-act.service.js';
 import type { OfCase } from '../act/case-act.service.js';
 import { raised } from '../act/raised.js';

@@ -1,3 +1,4 @@
+import { HOUR_MS } from '@safeguard/contracts';
 import type { OrganisationCalendar } from '@safeguard/contracts';
 import type { Clearance, GuardCode } from '../clearance/clearance.js';
 import { decisionWeight } from '../decision/signature-obstacles.js';
@@ -8,7 +9,6 @@ import type { CaseStanding } from '../planned-return/case-standing.js';
 import { RECHECK_WINDOW_HOURS, requiredRechecks } from '../recheck/recheck-kind.js';
 import type { RecheckKind } from '../recheck/recheck-kind.js';
 import { dueAt } from '../time/timers.js';
-import { HOUR_MS } from '../time/working-days.js';
 
 export interface Recheck {
   readonly kind: RecheckKind;

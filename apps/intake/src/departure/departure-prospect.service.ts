@@ -1,4 +1,5 @@
 import { Injectable } from '@nestjs/common';
+import { HOUR_MS } from '@safeguard/contracts';
 import { isShown, purposeOf } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { recordAudit, Transactions } from '@safeguard/persistence';
@@ -12,7 +13,6 @@ import { isBeforeDeparture } from '../planned-return/attention.js';
 import { CaseStateService } from '../planned-return/case-state.service.js';
 import { deriveState } from '../planned-return/return-state.js';
 import { RECHECK_WINDOW_HOURS } from '../recheck/recheck-kind.js';
-import { HOUR_MS } from '../time/working-days.js';
 import { departureObstacles, lastLooks, timeToObject } from './departure-obstacles.js';
 import type { DepartureRecord } from './departure-obstacles.js';
 import type { DepartureProspectView, LastLookView } from './departure-prospect.dto.js';

@@ -5,6 +5,7 @@ import {
   AttentionRaised,
   BarsChanged,
   ConcernRaised,
+  dayOf,
   messageOf,
   OrganisationCalendarArranged,
   ReturnDeparted,
@@ -27,7 +28,6 @@ import { DueService } from '../due/due.service.js';
 import { ErasureService } from '../erasure/erasure.service.js';
 import { daysToObject } from '../notified/objection-window.js';
 import { SupportService } from '../support/support.service.js';
-import { dayOf } from '../time/working-days.js';
 
 let intake: ActingIntake;
 /** Everything of this file happens on one day of travel, three weeks after approval: cases are made ready for it together. */

@@ -1,4 +1,4 @@
-import { nextDay, readyFrom } from '@safeguard/contracts';
+import { dayOf, nextDay, readyFrom, startOf } from '@safeguard/contracts';
 import type { OrganisationCalendar } from '@safeguard/contracts';
 import { standingObjections } from '../clearance/clearance.js';
 import type { SupportCover } from '../support/support-cover.js';
@@ -7,7 +7,6 @@ import { daysToObject, objectionWindowWorkingDays } from '../notified/objection-
 import type { DaysToObject } from '../notified/objection-window.js';
 import type { CaseStanding } from '../planned-return/case-standing.js';
 import { dueAt } from '../time/timers.js';
-import { dayOf, startOf } from '../time/working-days.js';
 
 /** Something that takes its time, and the first day on which it no longer keeps the person here. */
 export interface Hold {

@@ -1,6 +1,6 @@
+import { HOUR_MS } from '@safeguard/contracts';
 import { routeRefusals } from '../journey/route.js';
 import type { ReviewedPlan, Route, RouteRefusal } from '../journey/route.js';
-import { HOUR_MS } from '../time/working-days.js';
 import type { DepartureObstacle } from './departure-obstacles.js';
 
 /** Boarding closes some hours before, and a flight leaves late; further off it is another journey. */

@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
+import { dayOf } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
-import { dayOf } from '@safeguard/platform';
 import { CaseActService } from '../act/case-act.service.js';
 import type { CaseAnswer } from '../act/case-act.service.js';
 import { usualEnd } from '../facts/evidence-in-force.js';

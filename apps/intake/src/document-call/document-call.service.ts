@@ -1,4 +1,5 @@
 import { Injectable } from '@nestjs/common';
+import { addWorkingDays } from '@safeguard/contracts';
 import { purposeOf } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { recordAudit, Transactions } from '@safeguard/persistence';
@@ -13,7 +14,6 @@ import type { OpenedFile } from '../evidence-file/evidence-file.service.js';
 import { fileName } from '../evidence-file/file-kind.js';
 import { ReceivedFiles } from '../evidence-file/received-files.service.js';
 import { IdentityVault } from '../identity-vault/identity-vault.service.js';
-import { addWorkingDays } from '../time/working-days.js';
 import type { CallDocumentDto, DocumentCallView } from './document-call.dto.js';
 import { callsOfCase, findCall, insertCall, isRecordOf, mayShowIdentity, noteSupplied, waitingCalls } from './document-call.queries.js';
 import type { DocumentCall } from './document-call.queries.js';

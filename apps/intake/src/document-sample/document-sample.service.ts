@@ -1,10 +1,10 @@
 import { Injectable } from '@nestjs/common';
+import { addDaysTo } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
 import { InjectTransactions, recordAudit, SYSTEM, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { Clock, Problem } from '@safeguard/platform';
 import { IdentityVault } from '../identity-vault/identity-vault.service.js';
-import { addDaysTo } from '../time/working-days.js';
 import type { DrawDto } from './document-sample.dto.js';
 import {
   closedMonths,

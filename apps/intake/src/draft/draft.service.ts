@@ -1,9 +1,10 @@
 import { Injectable, Logger } from '@nestjs/common';
+import { dayOf } from '@safeguard/contracts';
 import { isAllowedIn } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { recordAudit, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
-import { Clock, dayOf, newId, Problem } from '@safeguard/platform';
+import { Clock, newId, Problem } from '@safeguard/platform';
 import { createHash } from 'node:crypto';
 import { seenCase } from '../act/roles-on-case.service.js';
 import { refuseSeniorNotes } from '../evidence/read-evidence.js';

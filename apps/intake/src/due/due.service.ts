@@ -1,11 +1,11 @@
 import { Injectable } from '@nestjs/common';
+import { addDaysTo } from '@safeguard/contracts';
 import { InjectTransactions, SYSTEM, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { Clock } from '@safeguard/platform';
 import type { Portions } from '@safeguard/platform';
 import { IdentityVault } from '../identity-vault/identity-vault.service.js';
 import { CaseStateService } from '../planned-return/case-state.service.js';
-import { addDaysTo } from '../time/working-days.js';
 import { eraseIdleDrafts, holdForSilence, takeDueReturns } from './due.queries.js';
 import type { Among } from './due.queries.js';
 

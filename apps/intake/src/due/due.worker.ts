@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { InjectDataSource } from '@nestjs/typeorm';
+import { HOUR_MS } from '@safeguard/contracts';
 import { QueueDepth } from '@safeguard/messaging';
 import { forgetAnswers } from '@safeguard/persistence';
 import { atMostEvery, DueTasks } from '@safeguard/platform';
@@ -7,7 +8,7 @@ import { DataSource } from 'typeorm';
 import { DueService } from './due.service.js';
 
 const EVERY_MS = 1_000;
-const HOUSEKEEPING_EVERY_MS = 3_600_000;
+const HOUSEKEEPING_EVERY_MS = HOUR_MS;
 
 /** Returns whose state time changes, and drafts that nobody goes on with. */
 @Injectable()

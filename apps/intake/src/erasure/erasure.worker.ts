@@ -1,9 +1,9 @@
 import { Injectable } from '@nestjs/common';
+import { HOUR_MS } from '@safeguard/contracts';
 import { atMostEvery, DueTasks } from '@safeguard/platform';
 import { ErasureService } from './erasure.service.js';
 
 const EVERY_MS = 15_000;
-const HOUR_MS = 3_600_000;
 
 @Injectable()
 export class ErasureWorker extends DueTasks {

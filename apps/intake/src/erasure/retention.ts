@@ -1,4 +1,4 @@
-import { addMonths } from '../time/working-days.js';
+import { addMonths } from '@safeguard/contracts';
 
 /** Domain reference 10: identity stays this long after the closing, health reports after arrival; longer only while a claim, proceeding or objection runs, or after word of danger. */
 const FILE_KEPT_MONTHS = 12;

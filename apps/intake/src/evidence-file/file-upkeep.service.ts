@@ -1,6 +1,7 @@
 import { readdir, rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Injectable } from '@nestjs/common';
+import { HOUR_MS } from '@safeguard/contracts';
 import { SYSTEM } from '@safeguard/persistence';
 import type { Transactions, Tx } from '@safeguard/persistence';
 import type { Clock } from '@safeguard/platform';
@@ -8,7 +9,7 @@ import { abandonedFiles, deleteAbandoned, erasedFiles, noteErased } from './evid
 import type { FileStore } from './file-store.js';
 
 /** Longer than any request lives. */
-const ABANDONED_MS = 3_600_000;
+const ABANDONED_MS = HOUR_MS;
 /** Few at a time: a bucket may be slow, and the rows stay locked meanwhile. */
 const BATCH = 20;
 

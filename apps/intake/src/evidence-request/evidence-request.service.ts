@@ -1,16 +1,15 @@
-import { EVIDENCE_ISSUERS, EvidenceLetterDue, messageOf } from '@safeguard/contracts';
+import { addDays, dayOf, EVIDENCE_ISSUERS, EvidenceLetterDue, messageOf } from '@safeguard/contracts';
 import { Injectable } from '@nestjs/common';
 import { Directories } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Outbox } from '@safeguard/messaging';
 import type { Tx } from '@safeguard/persistence';
-import { dayOf, FieldProblems, newId, Problem } from '@safeguard/platform';
+import { FieldProblems, newId, Problem } from '@safeguard/platform';
 import { ActService } from '../act/act.service.js';
 import { CaseActService } from '../act/case-act.service.js';
 import type { Performed } from '../act/case-act.service.js';
 import { CaseVaults } from '../evidence-file/case-vaults.service.js';
 import { base64 } from '../identity-vault/case-seal.js';
-import { addDays } from '../facts/evidence-in-force.js';
 import type { CaseStanding } from '../planned-return/case-standing.js';
 import { AskedPartnerService } from './asked-partner.service.js';
 import type { AskedEvidenceDto, AskEvidenceDto, ConcernedPersonDto } from './evidence-request.dto.js';

@@ -1,10 +1,11 @@
 import type { Readable } from 'node:stream';
 import { Injectable } from '@nestjs/common';
+import { dayOf } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
 import { chooseLanguage, languageOfKnown } from '@safeguard/pages';
 import type { Asking, Language } from '@safeguard/pages';
 import { recordAudit, Transactions } from '@safeguard/persistence';
-import { Clock, dayOf, Problem } from '@safeguard/platform';
+import { Clock, Problem } from '@safeguard/platform';
 import { CaseActService } from '../act/case-act.service.js';
 import { CaseVaults } from '../evidence-file/case-vaults.service.js';
 import { EvidenceFileService } from '../evidence-file/evidence-file.service.js';

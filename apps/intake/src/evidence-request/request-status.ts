@@ -1,3 +1,4 @@
+import { DAY_MS } from '@safeguard/contracts';
 import type { LinkedKind, LinkedRole } from '@safeguard/contracts';
 import type { MadeFor } from '../planned-return/made-for-place.js';
 
@@ -72,7 +73,6 @@ export function linkRefusal(request: LinkTimes, linkNumber: number, now: Date): 
   return request.linkExpiresAt <= now ? 'expired' : null;
 }
 
-const DAY_MS = 86_400_000;
 const AFTER_DUE_DAYS = 14;
 
 /** A link outlives the day by which the record is needed by a fortnight, counted from today where that day has passed. */

@@ -1,4 +1,5 @@
 import {
+  addDays,
   EVIDENCE_BASES,
   EVIDENCE_ISSUERS,
   EVIDENCE_KIND_CODES,
@@ -13,7 +14,7 @@ import {
   SAYS_UNTIL_WHEN,
 } from '@safeguard/contracts';
 import type { EvidenceBasis, EvidenceKind, EvidenceOutcome, IssuerRole, Role } from '@safeguard/contracts';
-import { addDays, usualEnd } from '../facts/evidence-in-force.js';
+import { usualEnd } from '../facts/evidence-in-force.js';
 import type { FieldReading } from '../planned-return/field-reading.js';
 import { PERSON_KEY } from '../person/read-persons.js';
 

@@ -1,8 +1,8 @@
-import { concerns, countryOfRegion, FACTS, regionContains, T_13_DAYS } from '@safeguard/contracts';
+import { addDays, concerns, countryOfRegion, FACTS, regionContains, T_13_DAYS } from '@safeguard/contracts';
 import type { CodedPerson, EvidenceKind, EvidenceRecord, FactName, Facts, TraffickingPlace, TravelWindow, Tri } from '@safeguard/contracts';
 import { ageBandOn, later, possibleDays, UNDER_18 } from './age.js';
 import type { Aged } from './age.js';
-import { addDays, isInForce } from './evidence-in-force.js';
+import { isInForce } from './evidence-in-force.js';
 import { isRuledOutByAge, TOO_CLOSE_IN_AGE } from './kinship.js';
 
 /** Facts that intake derives and refuses in requests (domain reference 4.0, column By = s). */

@@ -1,8 +1,9 @@
 import { createHash } from 'node:crypto';
 import { Injectable } from '@nestjs/common';
+import { dayOf } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
 import { Transactions } from '@safeguard/persistence';
-import { Clock, dayOf, newId, Problem } from '@safeguard/platform';
+import { Clock, newId, Problem } from '@safeguard/platform';
 import { IdentityVault } from '../identity-vault/identity-vault.service.js';
 import type { Job } from '../jobs/job.js';
 import { JobStore } from '../jobs/job-store.service.js';

@@ -1,4 +1,5 @@
 import { Injectable, Logger } from '@nestjs/common';
+import { DAY_MS } from '@safeguard/contracts';
 import type { AccessContext, Tx } from '@safeguard/persistence';
 import { InjectTransactions, recordAudit, SYSTEM, Transactions } from '@safeguard/persistence';
 import { Clock, Problem } from '@safeguard/platform';
@@ -24,9 +25,9 @@ import type { JobChange, Refusal } from './job.queries.js';
 const LEASE_MS = 60_000;
 /** Nothing is written while a workbook arrives (up to five minutes), waits for its turn and is read (up to two). */
 const READING_LEASE_MS = 10 * 60_000;
-const IDLE_MS = 7 * 86_400_000;
+const IDLE_MS = 7 * DAY_MS;
 /** How long one can look at what became of a file. */
-const KEPT_MS = 90 * 86_400_000;
+const KEPT_MS = 90 * DAY_MS;
 const ENDED = ['done', 'failed', 'cancelled'];
 
 export const jobNotFound = (): Problem => new Problem('not-found', 404, 'There is no such job, or it is not one of your organisation.');

@@ -1,5 +1,4 @@
-import { LONGEST_JOURNEY_HOURS } from '@safeguard/contracts';
-import { HOUR_MS } from '../time/working-days.js';
+import { HOUR_MS, LONGEST_JOURNEY_HOURS } from '@safeguard/contracts';
 
 export interface TooLong {
   readonly rule: 'journey-length';

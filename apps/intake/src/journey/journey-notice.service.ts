@@ -1,11 +1,10 @@
 import { Injectable } from '@nestjs/common';
-import { messageOf, ReturnHourChanged } from '@safeguard/contracts';
+import { HOUR_MS, messageOf, ReturnHourChanged } from '@safeguard/contracts';
 import { Outbox } from '@safeguard/messaging';
 import type { Tx } from '@safeguard/persistence';
 import { raised } from '../act/raised.js';
 import type { CaseStanding } from '../planned-return/case-standing.js';
 import { CRITICAL_BEFORE_TRAVEL_HOURS } from '../time/timers.js';
-import { HOUR_MS } from '../time/working-days.js';
 import type { ToldLeg } from './itinerary.js';
 import { departuresBeside, hoursOfArrival, journeysOf } from './journey.queries.js';
 import type { HourOfArrival, StoredJourney } from './journey.queries.js';

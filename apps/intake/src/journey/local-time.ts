@@ -1,3 +1,5 @@
+import { HOUR_MS } from '@safeguard/contracts';
+
 /**
  * Wall-clock time at a place. Timetables speak it; comparing and counting hours needs the instant, which only the
  * zone's own rules give: a fixed offset would be an hour wrong for half of the year, and an hour decides who waits
@@ -46,7 +48,7 @@ export function instantsOf({ local, zone }: LocalTime): Date[] {
   const [year, month, day, hour, minute] = parts.slice(1).map(Number) as [number, number, number, number, number];
   const asUtc = Date.UTC(year, month - 1, day, hour, minute);
   if (!new Date(asUtc).toISOString().startsWith(local)) return []; // 31 February
-  const quarterHours = Array.from({ length: 27 * 4 + 1 }, (_, step) => asUtc - 14 * 3_600_000 + step * 900_000); // zones run from +14 to -12
+  const quarterHours = Array.from({ length: 27 * 4 + 1 }, (_, step) => asUtc - 14 * HOUR_MS + step * 900_000); // zones run from +14 to -12
   return quarterHours.map((at) => new Date(at)).filter((at) => wallClock(at, zone) === local);
 }
 

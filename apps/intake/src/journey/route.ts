@@ -1,5 +1,4 @@
-import { countryOfRegion } from '@safeguard/contracts';
-import { dayOf } from '../time/working-days.js';
+import { countryOfRegion, dayOf } from '@safeguard/contracts';
 import type { ToldLeg } from './itinerary.js';
 
 /** Where a journey begins, passes and ends, and when: what is on record of its legs in the clear, for the guard that comes last. */

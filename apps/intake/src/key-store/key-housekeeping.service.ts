@@ -1,12 +1,12 @@
 import { Injectable, Logger } from '@nestjs/common';
 import { InjectDataSource } from '@nestjs/typeorm';
+import { HOUR_MS } from '@safeguard/contracts';
 import { Clock } from '@safeguard/platform';
 import { DataSource } from 'typeorm';
 import { keyIds, settleUnclaimed } from './key-store.queries.js';
 import { KeyStore } from './key-store.service.js';
 
 const PAGE = 5_000;
-const HOUR_MS = 3_600_000;
 /** A key is kept before its case commits: for an hour nobody asks whose it is. */
 const SETTLED_AFTER_MS = HOUR_MS;
 /** Long enough to notice that the service was pointed at the wrong database, or at one restored from an old dump. */

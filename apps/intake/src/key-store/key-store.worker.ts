@@ -1,11 +1,11 @@
 import { Injectable } from '@nestjs/common';
+import { HOUR_MS } from '@safeguard/contracts';
 import { atMostEvery, DueTasks, ReadinessChecks } from '@safeguard/platform';
 import { KeyHousekeepingService } from './key-housekeeping.service.js';
 import { KeyStore } from './key-store.service.js';
 import { RestoredKeys } from './restored-keys.service.js';
 
 const EVERY_MS = 60_000;
-const HOUR_MS = 3_600_000;
 
 @Injectable()
 export class KeyStoreWorker extends DueTasks {

@@ -1,4 +1,5 @@
 import { Injectable } from '@nestjs/common';
+import { dayOf } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
 import type { Tx } from '@safeguard/persistence';
 import { newId, Problem } from '@safeguard/platform';
@@ -10,7 +11,6 @@ import { clearance } from '../clearance/clearance.js';
 import { refuseOwnDecision } from '../decision/own-decision.service.js';
 import { IdentityVault } from '../identity-vault/identity-vault.service.js';
 import type { CaseStanding } from '../planned-return/case-standing.js';
-import { dayOf } from '../time/working-days.js';
 import type { LiftDto, LiftSignatureDto } from './lift.dto.js';
 import { isOvertaken, liftRefusals } from './lift-refusals.js';
 import { counsellingOf, liftsOf } from './lift.queries.js';

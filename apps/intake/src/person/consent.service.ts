@@ -1,9 +1,10 @@
 import { Injectable } from '@nestjs/common';
+import { dayOf } from '@safeguard/contracts';
 import { SIDES } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
-import { dayOf, FieldProblems, newId, Problem } from '@safeguard/platform';
+import { FieldProblems, newId, Problem } from '@safeguard/platform';
 import { raised } from '../act/raised.js';
 import { ActService } from '../act/act.service.js';
 import type { RecordedAct } from '../act/act.service.js';

@@ -1,8 +1,7 @@
-import { ALERTS, AttentionRaised, messageOf, PARTNER_ROLES } from '@safeguard/contracts';
+import { addWorkingDays, ALERTS, AttentionRaised, messageOf, PARTNER_ROLES } from '@safeguard/contracts';
 import { raised, thisTime } from '../act/raised.js';
 import type { CaseStanding } from '../planned-return/case-standing.js';
 import { audienceOf } from '../planned-return/state-change.js';
-import { addWorkingDays } from '../time/working-days.js';
 import type { ConsentCode } from './consent-facts.js';
 
 /** The partner deletes the history it was told within ten working days (domain reference 10). */

@@ -1,8 +1,9 @@
 import { Injectable, Logger } from '@nestjs/common';
+import { dayOf } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
 import { InjectTransactions, SYSTEM, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
-import { Clock, dayOf, newId, Problem } from '@safeguard/platform';
+import { Clock, newId, Problem } from '@safeguard/platform';
 import { CaseActService } from '../act/case-act.service.js';
 import { isPassing } from '../key-store/key-store.service.js';
 import { ageingCases } from './ageing.queries.js';

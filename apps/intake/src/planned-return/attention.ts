@@ -1,10 +1,9 @@
-import { ALERTS, BEFORE_DEPARTURE } from '@safeguard/contracts';
+import { addDaysTo, ALERTS, BEFORE_DEPARTURE, dayOf, HOUR_MS, startOf } from '@safeguard/contracts';
 import type { AlertCode, ReturnState, Severity } from '@safeguard/contracts';
 import { standingObjections } from '../clearance/clearance.js';
 import type { Clearance } from '../clearance/clearance.js';
 import { hasLapsed, pendingFirst } from '../decision/signature-obstacles.js';
 import { CRITICAL_BEFORE_TRAVEL_HOURS, dueAt, EVIDENCE_WARNING_DAYS, PLANNED_DATE_WARNING_DAYS } from '../time/timers.js';
-import { addDaysTo, dayOf, HOUR_MS, startOf } from '../time/working-days.js';
 import type { CaseStanding } from './case-standing.js';
 import { silentFrom, unrecordedFrom } from './silence.js';
 

@@ -1,10 +1,10 @@
+import { dayOf } from '@safeguard/contracts';
 import type { EvidenceRecord, Facts } from '@safeguard/contracts';
 import { thisTime, raised } from '../act/raised.js';
 import { isGrave } from '../facts/warnings.js';
 import { consentFacts } from '../person/consent-facts.js';
 import type { ConsentCode } from '../person/consent-facts.js';
 import { withdrawalAlerts } from '../person/withdrawal-alerts.js';
-import { dayOf } from '../time/working-days.js';
 import type { CaseStanding } from './case-standing.js';
 import type { PreparedRevision } from './prepare-revision.js';
 

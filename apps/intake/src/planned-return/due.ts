@@ -1,9 +1,8 @@
-import { OVERALL_LEVELS } from '@safeguard/contracts';
+import { dayOf, HOUR_MS, OVERALL_LEVELS, startOf } from '@safeguard/contracts';
 import type { ReturnState } from '@safeguard/contracts';
 import { standingObjections } from '../clearance/clearance.js';
 import { pendingFirst } from '../decision/signature-obstacles.js';
 import { CRITICAL_BEFORE_TRAVEL_HOURS, dueAt, firstFollowUpDueAt } from '../time/timers.js';
-import { dayOf, HOUR_MS, startOf } from '../time/working-days.js';
 import { isBeforeDeparture } from './attention.js';
 import type { ArrivalEvent, CaseStanding } from './case-standing.js';
 

@@ -1,8 +1,8 @@
+import { DAY_MS, HOUR_MS, startOf } from '@safeguard/contracts';
 import type { ReturnState } from '@safeguard/contracts';
 import { standingObjections } from '../clearance/clearance.js';
 import { pendingFirst } from '../decision/signature-obstacles.js';
 import { CRITICAL_BEFORE_TRAVEL_HOURS, dueAt, EVIDENCE_WARNING_DAYS, PLANNED_DATE_WARNING_DAYS } from '../time/timers.js';
-import { DAY_MS, HOUR_MS, startOf } from '../time/working-days.js';
 import { isBeforeDeparture } from './attention.js';
 import type { CaseStanding } from './case-standing.js';
 import { firstVisitDue } from './due.js';

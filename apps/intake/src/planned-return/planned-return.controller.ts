@@ -1,9 +1,10 @@
 import { Body, Controller, Delete, Get, Header, HttpCode, Param, ParseUUIDPipe, Patch, Post, Put, Query } from '@nestjs/common';
 import { ApiBody, ApiCreatedResponse, ApiNoContentResponse, ApiOkResponse, ApiTags } from '@nestjs/swagger';
+import { dayOf } from '@safeguard/contracts';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
-import { ApiProblems, Clock, dayOf, IfMatch } from '@safeguard/platform';
+import { ApiProblems, Clock, IfMatch } from '@safeguard/platform';
 import type { CaseAnswer } from '../act/case-act.service.js';
 import { DraftService } from '../draft/draft.service.js';
 import type { DraftAnswer } from '../draft/draft.service.js';

@@ -1,11 +1,12 @@
 import { Injectable } from '@nestjs/common';
+import { dayOf } from '@safeguard/contracts';
 import type { FactsOnRecord, FieldProblem, ReturnState } from '@safeguard/contracts';
 import { rolesFor } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Outbox, runWithCauses } from '@safeguard/messaging';
 import { answerKey, Batches, recordAudit, rememberAnswers, Transactions } from '@safeguard/persistence';
 import type { AnswerKey, AuditEntry, Outcome, Tx } from '@safeguard/persistence';
-import { Clock, dayOf, FieldProblems, newId, NotYours, Problem } from '@safeguard/platform';
+import { Clock, FieldProblems, newId, NotYours, Problem } from '@safeguard/platform';
 import { actingRole } from '../act/acting-role.js';
 import {
   refuseUnknownOfficers,

@@ -1,6 +1,6 @@
+import { dayOf } from '@safeguard/contracts';
 import type { Facts, FactsOnRecord } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
-import { dayOf } from '@safeguard/platform';
 import { withTracing } from './added-services.js';
 import type { CaseStanding } from './case-standing.js';
 import { loadCurrentCase, raiseRevision } from './current-case.queries.js';

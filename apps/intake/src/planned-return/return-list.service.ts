@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { isUuid } from '@safeguard/contracts';
+import { dayOf, isUuid } from '@safeguard/contracts';
 import type { Purpose } from '@safeguard/contracts';
 import { isAllowed, isAllowedIn, isShown, purposeOf } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
@@ -8,7 +8,6 @@ import type { Tx } from '@safeguard/persistence';
 import { Clock } from '@safeguard/platform';
 import { IdentityVault } from '../identity-vault/identity-vault.service.js';
 import { queryCompounds, searchCompounds } from '../identity-vault/search-words.js';
-import { dayOf } from '../time/working-days.js';
 import { narrowingOf } from './narrowing.js';
 import type { ListQuery } from './planned-return.dto.js';
 import { listReturns } from './return-list.queries.js';

@@ -1,4 +1,5 @@
 import { Injectable } from '@nestjs/common';
+import { dayOf } from '@safeguard/contracts';
 import type { Role } from '@safeguard/contracts';
 import { isShown, purposeOf, rolesFor } from '@safeguard/identity';
 import type { Act, Caller } from '@safeguard/identity';
@@ -27,7 +28,6 @@ import { outdatedPapers } from './evidence-on-file.js';
 import type { EvidenceRecordView, IdentityView, ReturnView, StandingStopView } from './return-view.dto.js';
 import { keepLook, loadDetail, loadFamilyAdults, loadSealed, whoMay } from './return-view.queries.js';
 import type { DetailRow, EvidenceView } from './return-view.queries.js';
-import { dayOf } from '../time/working-days.js';
 import { evidenceOfOutsider } from './taking-back.service.js';
 import { windowOf } from './travel-window.js';
 import { whoseTurn } from './whose-turn.js';

@@ -1,8 +1,9 @@
 import { isDeepStrictEqual } from 'node:util';
 import { Injectable } from '@nestjs/common';
+import { dayOf } from '@safeguard/contracts';
 import type { Act, Caller } from '@safeguard/identity';
 import type { Tx } from '@safeguard/persistence';
-import { dayOf, newId } from '@safeguard/platform';
+import { newId } from '@safeguard/platform';
 import type { ActKind } from '../act/act-kind.js';
 import { ActService } from '../act/act.service.js';
 import type { Performed } from '../act/case-act.service.js';

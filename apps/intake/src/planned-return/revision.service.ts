@@ -1,10 +1,10 @@
 import { Injectable, Logger } from '@nestjs/common';
-import { FAMILY_TRACING, MOST_EVIDENCE } from '@safeguard/contracts';
+import { dayOf, FAMILY_TRACING, MOST_EVIDENCE } from '@safeguard/contracts';
 import type { FieldProblem } from '@safeguard/contracts';
 import { mayDoPart } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import type { Tx } from '@safeguard/persistence';
-import { dayOf, FieldProblems, newId, Problem } from '@safeguard/platform';
+import { FieldProblems, newId, Problem } from '@safeguard/platform';
 import { QueryFailedError } from 'typeorm';
 import { CaseActService } from '../act/case-act.service.js';
 import type { CaseAnswer, OfCase, Performed } from '../act/case-act.service.js';

@@ -1,6 +1,5 @@
-import { LONGEST_JOURNEY_HOURS } from '@safeguard/contracts';
+import { HOUR_MS, LONGEST_JOURNEY_HOURS } from '@safeguard/contracts';
 import { dueAt } from '../time/timers.js';
-import { HOUR_MS } from '../time/working-days.js';
 import type { CaseStanding, LiveDeparture } from './case-standing.js';
 
 /**

@@ -1,9 +1,9 @@
 import { Injectable } from '@nestjs/common';
+import { HOUR_MS } from '@safeguard/contracts';
 import { atMostEvery, DueTasks } from '@safeguard/platform';
 import { StatisticsService } from './statistics.service.js';
 
 const EVERY_MS = 60_000;
-const HOUR_MS = 3_600_000;
 
 @Injectable()
 export class StatisticsWorker extends DueTasks {

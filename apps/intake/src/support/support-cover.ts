@@ -1,6 +1,6 @@
+import { dayOf } from '@safeguard/contracts';
 import type { Residual, ServiceCode } from '@safeguard/contracts';
 import type { CaseStanding } from '../planned-return/case-standing.js';
-import { dayOf } from '../time/working-days.js';
 
 /** What is confirmed, and what is not, of what the current revision requires. */
 export interface SupportCover {

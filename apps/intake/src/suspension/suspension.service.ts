@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { Injectable } from '@nestjs/common';
-import { ALERTS, AttentionCleared, AttentionRaised, messageOf } from '@safeguard/contracts';
+import { ALERTS, AttentionCleared, AttentionRaised, HOUR_MS, messageOf } from '@safeguard/contracts';
 import { purposeOf, rolesFor } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Outbox } from '@safeguard/messaging';
@@ -22,7 +22,6 @@ import {
 import type { FoundSuspension } from './suspension.queries.js';
 
 const PAGE = 50;
-const HOUR_MS = 3_600_000;
 
 /** Orders that suspend an authority's returns, or those to a destination, until whoever ordered it ends it (G-08, SG-14). */
 @Injectable()

@@ -1,4 +1,4 @@
-import { addDaysTo, addMonths, addWorkingDays, HOUR_MS } from './working-days.js';
+import { addDaysTo, addMonths, addWorkingDays, HOUR_MS } from '@safeguard/contracts';
 
 interface TimerDeclaration {
   readonly what: string;

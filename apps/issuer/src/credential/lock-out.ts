@@ -1,6 +1,8 @@
+import { DAY_MS } from '@safeguard/contracts';
+
 const FREE_TRIES = 5;
 const FIRST_MS = 60_000;
-const LONGEST_MS = 24 * 3_600_000;
+const LONGEST_MS = DAY_MS;
 
 /**
  * Until when nobody may try again after so many wrong codes in a row; null = at once. One code in a million is right, three at

@@ -1,4 +1,5 @@
 import { Injectable } from '@nestjs/common';
+import { HOUR_MS } from '@safeguard/contracts';
 import { Directories, purposeOf } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { decodeId, encodeCursor, recordAudit, Transactions } from '@safeguard/persistence';
@@ -31,7 +32,6 @@ import { SendingLimits } from './sending-limits.service.js';
 
 export const INVITATION = 'invitation';
 const PAGE = 50;
-const HOUR_MS = 3_600_000;
 
 /** Lets people in whom no directory knows: by a link, for what the inviter may give, until it is used, ended or over. */
 @Injectable()

@@ -1,4 +1,5 @@
 import { Injectable } from '@nestjs/common';
+import { DAY_MS } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
 import type { Tx } from '@safeguard/persistence';
 import { Clock, Problem, Turns } from '@safeguard/platform';
@@ -7,7 +8,6 @@ import { countSent } from './invitation.queries.js';
 const BUSY = 'Other invitations are being sent; nobody was invited. Try again later.';
 const WAIT_MS = 10_000;
 const MOST_A_DAY = 100;
-const DAY_MS = 86_400_000;
 
 /** Nobody keeps others from inviting, or writes to the world in our name. */
 @Injectable()

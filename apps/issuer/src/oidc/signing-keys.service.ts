@@ -1,4 +1,5 @@
 import { Injectable } from '@nestjs/common';
+import { DAY_MS, HOUR_MS } from '@safeguard/contracts';
 import { SYSTEM, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { Clock, newId, Seal } from '@safeguard/platform';
@@ -10,8 +11,6 @@ import type { RotationRule } from './key-rotation.js';
 import { deleteSigningKeys, insertSigningKey, listSigningKeys, lockSigningKeys } from './signing-key.queries.js';
 
 const PURPOSE = 'signing-key';
-const HOUR_MS = 3_600_000;
-const DAY_MS = 24 * HOUR_MS;
 
 /** The keys that sign tokens: made here, sealed in the database, followed by new ones in time. */
 @Injectable()

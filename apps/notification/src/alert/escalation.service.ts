@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { MOST_AUDIENCE } from '@safeguard/contracts';
+import { DAY_MS, MINUTE_MS, MOST_AUDIENCE } from '@safeguard/contracts';
 import { Outbox } from '@safeguard/messaging';
 import { SYSTEM, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
@@ -20,8 +20,6 @@ import { forgetStorms, settleGroups } from './storm.queries.js';
 import { stillHereOn } from '../presence/presence.service.js';
 
 const DUE_BATCH = 100;
-const MINUTE_MS = 60_000;
-const DAY_MS = 24 * 60 * MINUTE_MS;
 const CLEARING_DAYS = 30;
 
 /** Acknowledge or escalate (domain reference 9): what nobody takes on goes up the chain. */

@@ -1,8 +1,6 @@
-import { addWorkingDays, ALERTS, USUAL_CALENDAR } from '@safeguard/contracts';
+import { addWorkingDays, ALERTS, HOUR_MS, USUAL_CALENDAR } from '@safeguard/contracts';
 import type { AcknowledgeWithin, AlertCode, AlertDeclaration, OrganisationCalendar, Severity } from '@safeguard/contracts';
 import type { AudienceEntry } from './audience.js';
-
-const HOUR_MS = 3_600_000;
 
 function declarationOf(code: AlertCode): AlertDeclaration {
   return ALERTS[code];

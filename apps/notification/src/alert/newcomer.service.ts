@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { MOST_AUDIENCE } from '@safeguard/contracts';
+import { DAY_MS, MOST_AUDIENCE } from '@safeguard/contracts';
 import type { ReturnInvited } from '@safeguard/contracts';
 import { erasedAmong, Outbox } from '@safeguard/messaging';
 import { SYSTEM, Transactions } from '@safeguard/persistence';
@@ -12,8 +12,6 @@ import { AlertTelling } from './alert-telling.service.js';
 import { tagsOf } from './audience.js';
 import { FOR_INVITED } from './invited.queries.js';
 import { dropUnsent, narrowAlerts, noteInvited, unsentOf, widenAlerts } from './newcomer.queries.js';
-
-const DAY_MS = 24 * 60 * 60_000;
 
 /**
  * A lawyer, guardian or counsellor comes to a case after it began: what is still open of it and for their role is theirs too. Whoever is

@@ -1,4 +1,5 @@
 import { Injectable } from '@nestjs/common';
+import { DAY_MS } from '@safeguard/contracts';
 import { decodePosition, encodeCursor, SYSTEM, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { Clock } from '@safeguard/platform';
@@ -14,7 +15,7 @@ import { Receivers } from './receivers.service.js';
 
 const PAGE = 50;
 
-const RECENT_MS = 7 * 86_400_000;
+const RECENT_MS = 7 * DAY_MS;
 
 type Reasoned<T> = T & { readonly lastFailureReason: FailureReason | null };
 

@@ -1,4 +1,5 @@
 import { Injectable } from '@nestjs/common';
+import { DAY_MS } from '@safeguard/contracts';
 import { SYSTEM, Transactions } from '@safeguard/persistence';
 import { Clock, newId } from '@safeguard/platform';
 import { collectDigest, dueDigests, forgetDeliveries, insertDeliveries } from './delivery.queries.js';
@@ -8,7 +9,6 @@ const MOST_ITEMS = 50;
 const SUBSCRIPTIONS_AT_ONCE = 20;
 const KEPT_DAYS = 90;
 const FORGET_AT_ONCE = 1_000;
-const DAY_MS = 86_400_000;
 
 /** Puts together what was collected for later, and forgets what is long settled. */
 @Injectable()

@@ -1,4 +1,4 @@
-import { instantOf, localTime, nextDay } from '@safeguard/contracts';
+import { HOUR_MS, instantOf, localTime, nextDay } from '@safeguard/contracts';
 import type { Notice } from '../text/notice.js';
 
 /** Minutes of the day on the reader's clock; over midnight when `to` is before `from`. */
@@ -22,7 +22,6 @@ export interface Timing {
   readonly isCollected: boolean;
 }
 
-const HOUR_MS = 3_600_000;
 /** Daily digests come when a working day begins. */
 const DIGEST_MINUTE = 8 * 60;
 

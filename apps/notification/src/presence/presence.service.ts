@@ -1,10 +1,10 @@
 import { Injectable } from '@nestjs/common';
-import { accountMark, AWAY_AFTER_DAYS } from '@safeguard/contracts';
+import { accountMark, AWAY_AFTER_DAYS, DAY_MS, dayOf } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
 import { Outbox } from '@safeguard/messaging';
 import { asSystem, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
-import { Clock, dayOf, roomFor } from '@safeguard/platform';
+import { Clock, roomFor } from '@safeguard/platform';
 import { LRUCache } from 'lru-cache';
 import { keepPresence, readersSince, silencedIn } from './presence.queries.js';
 import type { Reader } from './presence.queries.js';
@@ -16,7 +16,6 @@ const NOTED_EVERY_DAYS = 7;
 const WARNED_AFTER_DAYS = 28;
 /** No leave is longer. Until then somebody who may still be responsible hears that there is something critical, and signs in to learn what. */
 const GONE_AFTER_DAYS = 365;
-const DAY_MS = 86_400_000;
 
 const daysAgo = (days: number) => (now: Date) => dayOf(new Date(now.getTime() - days * DAY_MS));
 /** The last day on which somebody who is told today must have been here. */

@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { InjectDataSource } from '@nestjs/typeorm';
+import { HOUR_MS } from '@safeguard/contracts';
 import { forgetAnswers } from '@safeguard/persistence';
 import { atMostEvery, DueTasks } from '@safeguard/platform';
 import { DataSource } from 'typeorm';
@@ -13,7 +14,6 @@ import { NotificationConfig } from '../notification.config.js';
 import { OrganisationService } from '../organisation/organisation.service.js';
 import { AbsenceService } from '../presence/absence.service.js';
 
-const HOUR_MS = 3_600_000;
 /** What batches side by side did not see of each other is rare, and seen to a moment later. */
 const RECONCILE_MS = 10_000;
 

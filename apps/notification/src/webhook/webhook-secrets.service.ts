@@ -1,4 +1,5 @@
 import { Injectable } from '@nestjs/common';
+import { DAY_MS } from '@safeguard/contracts';
 import { SYSTEM, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { newId } from '@safeguard/platform';
@@ -9,7 +10,7 @@ import { endSecrets, insertSecret, secretsOf } from './webhook.queries.js';
 import type { SealedSecret } from './webhook.queries.js';
 
 /** Both secrets sign for so long, so that a receiver can change over without missing anything. */
-const OVERLAP_MS = 24 * 3_600_000;
+const OVERLAP_MS = DAY_MS;
 
 /** Read anew so often; until then another replica's rotation is covered by the overlap. */
 const REMEMBERED = { max: 1_000, ttl: 5_000 };

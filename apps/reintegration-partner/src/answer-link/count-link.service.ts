@@ -1,9 +1,9 @@
 import { Injectable } from '@nestjs/common';
-import { LetterText } from '@safeguard/contracts';
+import { dayOf, LetterText } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
 import { firstOfOurs, languageOfKnown } from '@safeguard/pages';
 import type { Asking } from '@safeguard/pages';
-import { dayOf, Clock } from '@safeguard/platform';
+import { Clock } from '@safeguard/platform';
 import { SYSTEM, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { CapacityService } from '../capacity/capacity.service.js';

@@ -1,5 +1,4 @@
-import { LONGEST_JOURNEY_HOURS } from '@safeguard/contracts';
-import { addHours } from '../calendar/days.js';
+import { addHours, HOUR_MS, LONGEST_JOURNEY_HOURS } from '@safeguard/contracts';
 import type { Timers } from '../catalogue/service-catalogue.js';
 
 /** T-10 counts from the scheduled arrival; where none is known, from the departure. */
@@ -23,7 +22,7 @@ export const arrivalKeys = (caseRef: string) => ({
 });
 
 /** A flight lands early by minutes, and she is met after the border. */
-const EARLY_MS = 3_600_000;
+const EARLY_MS = HOUR_MS;
 
 /**
  * A confirmed arrival ends the watch over somebody on the way (AL-17, AL-36) and cannot be taken back, and a departure may be recorded

@@ -1,4 +1,5 @@
-import { addDays, addMonths, daysBetween, weeksAround } from './days.js';
+import { addDays, addMonths, daysBetween } from '@safeguard/contracts';
+import { weeksAround } from './days.js';
 
 test('days are counted over month and year ends', () => {
   expect(addDays('2027-12-31', 1)).toBe('2028-01-01');

@@ -1,11 +1,10 @@
 import { Injectable } from '@nestjs/common';
-import { LetterDue, messageOf } from '@safeguard/contracts';
+import { addDays, DAY_MS, dayOf, daysBetween, LetterDue, messageOf } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
 import { Outbox } from '@safeguard/messaging';
 import { afterCommit, changesBetween, recordAudit, SYSTEM, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
-import { Clock, dayOf, FieldProblems, Problem } from '@safeguard/platform';
-import { addDays, daysBetween } from '../calendar/days.js';
+import { Clock, FieldProblems, Problem } from '@safeguard/platform';
 import { PartnerDirectory } from '../partner/partner-directory.service.js';
 import { answersFor, attentionCleared, attentionRaised } from '../support-request/support-messages.js';
 import type { CapacityView, CountedView, DaysQueryDto, FreePlacesDto } from './capacity.dto.js';
@@ -109,7 +108,7 @@ export class CapacityService {
   askAgain(): Promise<number> {
     return this.transactions.run(SYSTEM, async (tx) => {
       const at = this.clock.now();
-      const before = new Date(at.getTime() - COUNTED_DAYS * 86_400_000);
+      const before = new Date(at.getTime() - COUNTED_DAYS * DAY_MS);
       const counted = await takeCounted(tx, before, DUE_BATCH);
       const asked = await takeUncounted(tx, before, at, DUE_BATCH);
       await this.outbox.add(tx, [

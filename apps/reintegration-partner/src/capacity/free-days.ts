@@ -1,4 +1,4 @@
-import { addMonths, daysBetween } from '../calendar/days.js';
+import { addMonths, daysBetween } from '@safeguard/contracts';
 
 /** Free units of a service, day by day, under the first day of their month; a month that is not there has the usual places free. */
 export type FreeDays = ReadonlyMap<string, readonly number[]>;

@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
+import { dayOf } from '@safeguard/contracts';
 import type { FactsOnRecord, ServiceCode } from '@safeguard/contracts';
-import { dayOf } from '@safeguard/platform';
 import type { Heads, NeededService } from '../need/support-need.js';
 import type { ServiceTerms } from '../matching/suitability.js';
 import { loadCatalogue } from './catalogue.loader.js';

@@ -1,11 +1,11 @@
 import { Injectable } from '@nestjs/common';
-import { messageOf, PartnerBarred, SupportDeclined } from '@safeguard/contracts';
+import { dayOf, messageOf, PartnerBarred, SupportDeclined } from '@safeguard/contracts';
 import type { DeclineReason, ServiceCode } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
 import { OtherEyes, Outbox } from '@safeguard/messaging';
 import { recordAudit, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
-import { Clock, dayOf, Problem } from '@safeguard/platform';
+import { Clock, Problem } from '@safeguard/platform';
 import type { ToldDto } from '../arrival/arrival.dto.js';
 import { CatalogueService } from '../catalogue/catalogue.service.js';
 import { ArrivalHourService } from '../hour/arrival-hour.service.js';

@@ -1,12 +1,11 @@
 import { Injectable } from '@nestjs/common';
-import { FAMILY_TRACING } from '@safeguard/contracts';
+import { addDays, dayOf, FAMILY_TRACING } from '@safeguard/contracts';
 import type { ServiceCode } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
 import { runWithCauses } from '@safeguard/messaging';
 import { afterCommit, answerKey, asSystem, Batches, recordAudit, rememberAnswers, Transactions } from '@safeguard/persistence';
 import type { AnswerKey, Outcome, Traced, Tx } from '@safeguard/persistence';
-import { Clock, dayOf, newId, NotYours, Problem } from '@safeguard/platform';
-import { addDays } from '../calendar/days.js';
+import { Clock, newId, NotYours, Problem } from '@safeguard/platform';
 import { CatalogueService } from '../catalogue/catalogue.service.js';
 import type { Candidate } from '../matching/candidate.js';
 import { lastingObstacles } from '../matching/lasting-obstacles.js';

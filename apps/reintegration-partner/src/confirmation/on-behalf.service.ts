@@ -1,6 +1,6 @@
+import { daysBetween } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
 import { FieldProblems, Problem } from '@safeguard/platform';
-import { daysBetween } from '../calendar/days.js';
 import type { AnswerDetails } from './accepted-answer.js';
 import type { Answering } from './answer-access.js';
 import type { ConfirmationDto } from './confirmation.dto.js';

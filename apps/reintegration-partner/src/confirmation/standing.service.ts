@@ -1,8 +1,8 @@
 import { Injectable } from '@nestjs/common';
-import { SupportStandingAnswer } from '@safeguard/contracts';
+import { dayOf, SupportStandingAnswer } from '@safeguard/contracts';
 import type { SupportStandingQuestion } from '@safeguard/contracts';
 import { SYSTEM, Transactions } from '@safeguard/persistence';
-import { Clock, dayOf } from '@safeguard/platform';
+import { Clock } from '@safeguard/platform';
 import { ArrivalHourService } from '../hour/arrival-hour.service.js';
 import { BarredPartnerService } from '../matching/barred-partner.service.js';
 import { promiseObstacles } from '../matching/lasting-obstacles.js';

@@ -1,4 +1,4 @@
-import { addMonths } from '../calendar/days.js';
+import { addMonths, DAY_MS } from '@safeguard/contracts';
 import type { Timers } from '../catalogue/service-catalogue.js';
 
 export interface PlannedFollowUp {
@@ -9,8 +9,6 @@ export interface PlannedFollowUp {
   /** T-12: afterwards it is overdue. */
   readonly overdueAt: Date;
 }
-
-const DAY_MS = 86_400_000;
 
 /**
  * The follow-up plan of domain reference T-11: 1, 3, 6, 12 months after arrival; 7 days and 2 months besides for `high`,

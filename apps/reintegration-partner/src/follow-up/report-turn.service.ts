@@ -1,3 +1,4 @@
+import { MINUTE_MS } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
 import { FieldProblems, Problem } from '@safeguard/platform';
 import { isInFuture } from '../arrival/report-hour.js';
@@ -7,10 +8,7 @@ import type { FollowUpReportDto } from './follow-up.dto.js';
 import { isLaterOneListed, lastSilence, silenceToMakeUp } from './follow-up.queries.js';
 import type { FollowUpRow } from './follow-up.queries.js';
 
-/** An hour is typed to the minute. */
-const MINUTE_MS = 60_000;
-
-/** When she was reached, at the latest. That nobody was reached counts as of now. */
+/** When she was reached, at the latest: an hour is typed to the minute. That nobody was reached counts as of now. */
 export function reachedAtOf(dto: FollowUpReportDto, now: Date): Date {
   if (typeof dto.happenedAt !== 'string' || wasNotReached(dto)) return now;
   return new Date(Math.min(Date.parse(dto.happenedAt) + MINUTE_MS, now.getTime()));

@@ -1,9 +1,10 @@
 import { Injectable } from '@nestjs/common';
+import { dayOf } from '@safeguard/contracts';
 import type { ServiceCode } from '@safeguard/contracts';
 import { purposeOf } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { recordAudit, Transactions } from '@safeguard/persistence';
-import { Clock, dayOf, NotYours } from '@safeguard/platform';
+import { Clock, NotYours } from '@safeguard/platform';
 import { CatalogueService } from '../catalogue/catalogue.service.js';
 import { shortNotice } from '../need/short-notice.js';
 import { PartnerDirectory } from '../partner/partner-directory.service.js';

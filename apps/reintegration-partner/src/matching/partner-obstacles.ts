@@ -1,4 +1,4 @@
-import { daysBetween } from '../calendar/days.js';
+import { daysBetween } from '@safeguard/contracts';
 import type { PartnerStanding } from './candidate.js';
 
 /** Domain reference 8.4 that is known of the partner itself; kinship and the like are declared with each confirmation. */

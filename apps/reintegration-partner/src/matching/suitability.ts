@@ -1,6 +1,5 @@
-import { regionContains } from '@safeguard/contracts';
+import { addDays, regionContains } from '@safeguard/contracts';
 import type { ServiceCode } from '@safeguard/contracts';
-import { addDays } from '../calendar/days.js';
 import { leastFree, monthsOf } from '../capacity/free-days.js';
 import type { MonthPart } from '../capacity/free-days.js';
 import type { SupportNeed, Window } from '../need/support-need.js';

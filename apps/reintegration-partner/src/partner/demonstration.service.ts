@@ -1,13 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { Injectable, Logger } from '@nestjs/common';
 import type { OnApplicationBootstrap } from '@nestjs/common';
-import { SERVICE_CODES } from '@safeguard/contracts';
+import { addDays, dayOf, SERVICE_CODES } from '@safeguard/contracts';
 import type { ServiceCode } from '@safeguard/contracts';
 import { recordAudit, SYSTEM, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
-import { Clock, dayOf, newId } from '@safeguard/platform';
+import { Clock, newId } from '@safeguard/platform';
 import { parse } from 'yaml';
-import { addDays } from '../calendar/days.js';
 import { dataFile } from '../catalogue/catalogue.loader.js';
 import { ReintegrationPartnerConfig } from '../reintegration-partner.config.js';
 import { insertPartner, insertPlaces, insertServices, listPartners, updatePartner } from './partner.queries.js';

@@ -1,8 +1,9 @@
 import { Injectable } from '@nestjs/common';
+import { dayOf } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
 import { changesBetween, recordAudit, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
-import { Clock, dayOf, FieldProblems, newId, Problem } from '@safeguard/platform';
+import { Clock, FieldProblems, newId, Problem } from '@safeguard/platform';
 import { serviceView } from './partner-view.js';
 import type { ServiceShown } from './partner-view.js';
 import type { ServiceChangeDto, ServiceDto } from './partner.dto.js';

@@ -1,9 +1,9 @@
 import { Injectable } from '@nestjs/common';
-import { USUAL_CALENDAR } from '@safeguard/contracts';
+import { dayOf, USUAL_CALENDAR } from '@safeguard/contracts';
 import type { OrganisationCalendar, ServiceCode } from '@safeguard/contracts';
 import { asSystem } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
-import { Clock, dayOf } from '@safeguard/platform';
+import { Clock } from '@safeguard/platform';
 import type { FreeDays } from '../capacity/free-days.js';
 import type { Candidate, OfferedService } from '../matching/candidate.js';
 import { servesPlace } from '../matching/suitability.js';

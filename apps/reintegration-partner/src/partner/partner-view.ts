@@ -1,6 +1,5 @@
-import { SERVICES } from '@safeguard/contracts';
+import { addDays, SERVICES } from '@safeguard/contracts';
 import type { ServiceCode } from '@safeguard/contracts';
-import { addDays } from '../calendar/days.js';
 import type { PartnerStanding } from '../matching/candidate.js';
 import { DECLARATION_DAYS, partnerObstacles } from '../matching/partner-obstacles.js';
 

@@ -1,6 +1,5 @@
-import { LONGEST_JOURNEY_HOURS } from '@safeguard/contracts';
+import { addHours, daysBetween, LONGEST_JOURNEY_HOURS } from '@safeguard/contracts';
 import type { DeclineReason, ServiceCode } from '@safeguard/contracts';
-import { addHours, daysBetween } from '../calendar/days.js';
 import type { ServiceCatalogue } from '../catalogue/service-catalogue.js';
 import { hasLeftOutside } from '../need/support-need.js';
 import type { AnswerTimes } from './answer-times.js';

@@ -1,8 +1,9 @@
 import { Injectable } from '@nestjs/common';
+import { dayOf } from '@safeguard/contracts';
 import { Outbox } from '@safeguard/messaging';
 import { SYSTEM, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
-import { Clock, dayOf } from '@safeguard/platform';
+import { Clock } from '@safeguard/platform';
 import type { Portions } from '@safeguard/platform';
 import { partnerObstacles } from '../matching/partner-obstacles.js';
 import { PartnerDirectory } from '../partner/partner-directory.service.js';

@@ -1,8 +1,8 @@
 import { Injectable } from '@nestjs/common';
+import { dayOf } from '@safeguard/contracts';
 import { Outbox } from '@safeguard/messaging';
 import { asSystem } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
-import { dayOf } from '@safeguard/platform';
 import { CatalogueService } from '../catalogue/catalogue.service.js';
 import { PartnerDirectory } from '../partner/partner-directory.service.js';
 import { answerTimes } from './answer-times.js';

@@ -1,7 +1,8 @@
 import { Injectable } from '@nestjs/common';
+import { dayOf } from '@safeguard/contracts';
 import type { FactsOnRecord } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
-import { Clock, dayOf, newId } from '@safeguard/platform';
+import { Clock, newId } from '@safeguard/platform';
 import { CatalogueService } from '../catalogue/catalogue.service.js';
 import { lastingEvidenceOf } from '../catalogue/required-services.js';
 import { FollowUpPlanService } from '../follow-up/follow-up-plan.service.js';

@@ -1,10 +1,10 @@
 import { Injectable } from '@nestjs/common';
+import { addDays, dayOf } from '@safeguard/contracts';
 import type { ServiceCode } from '@safeguard/contracts';
 import { Outbox } from '@safeguard/messaging';
 import { afterCommit } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
-import { dayOf } from '@safeguard/platform';
-import { addDays, endOfDay } from '../calendar/days.js';
+import { endOfDay } from '../calendar/days.js';
 import { CatalogueService } from '../catalogue/catalogue.service.js';
 import { partnerObstacles } from '../matching/partner-obstacles.js';
 import type { SupportNeed, Window } from '../need/support-need.js';

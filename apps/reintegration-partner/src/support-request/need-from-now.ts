@@ -1,5 +1,5 @@
+import { addDays } from '@safeguard/contracts';
 import type { ServiceCode } from '@safeguard/contracts';
-import { addDays } from '../calendar/days.js';
 import { ADDED } from '../catalogue/required-services.js';
 import { LEAD_SERVICE } from '../matching/match-partners.js';
 import { hasLeftOutside } from '../need/support-need.js';

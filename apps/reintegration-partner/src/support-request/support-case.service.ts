@@ -1,9 +1,9 @@
 import { Injectable } from '@nestjs/common';
+import { dayOf } from '@safeguard/contracts';
 import type { DeclineReason, ServiceCode } from '@safeguard/contracts';
 import { Outbox } from '@safeguard/messaging';
 import { asSystem } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
-import { dayOf } from '@safeguard/platform';
 import { ArrivalService } from '../arrival/arrival.service.js';
 import { CatalogueService } from '../catalogue/catalogue.service.js';
 import { lastingObstacles, promiseObstacles } from '../matching/lasting-obstacles.js';

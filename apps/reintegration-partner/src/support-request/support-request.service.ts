@@ -1,11 +1,11 @@
 import { Injectable } from '@nestjs/common';
-import { SERVICES } from '@safeguard/contracts';
+import { dayOf, SERVICES } from '@safeguard/contracts';
 import type { ServiceCode } from '@safeguard/contracts';
 import { isAllowedIn, isPartner, purposeOf, toldToPartner } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { asSystem, decodePosition, encodeCursor, recordAudit, recordList, SYSTEM, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
-import { Clock, dayOf, NotYours } from '@safeguard/platform';
+import { Clock, NotYours } from '@safeguard/platform';
 import { CatalogueService } from '../catalogue/catalogue.service.js';
 import { servicesInDoubt } from './doubt.queries.js';
 import { partnerView } from './offer-view.js';

@@ -1,4 +1,5 @@
-import { addDays, daysBetween, endOfDay } from '../calendar/days.js';
+import { addDays, daysBetween } from '@safeguard/contracts';
+import { endOfDay } from '../calendar/days.js';
 import type { ConfirmationRules } from '../catalogue/service-catalogue.js';
 import type { Window } from '../need/support-need.js';
 

@@ -1,10 +1,11 @@
 import { Injectable, Logger } from '@nestjs/common';
+import { dayOf } from '@safeguard/contracts';
 import { purposeOf } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Outbox } from '@safeguard/messaging';
 import { asSystem, recordAudit, SYSTEM, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
-import { Clock, dayOf, newId, NotYours, Problem } from '@safeguard/platform';
+import { Clock, newId, NotYours, Problem } from '@safeguard/platform';
 import type { Portions } from '@safeguard/platform';
 import { answerableOffer } from '../confirmation/answer-access.js';
 import { refuseSuperseded } from '../confirmation/asked-case.service.js';

@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { InjectDataSource } from '@nestjs/typeorm';
+import { HOUR_MS } from '@safeguard/contracts';
 import { QueueDepth } from '@safeguard/messaging';
 import { forgetAnswers } from '@safeguard/persistence';
 import { atMostEvery, DueTasks } from '@safeguard/platform';
@@ -15,8 +16,6 @@ import { NoteService } from '../thread/note.service.js';
 import { QualityService } from '../statistics/quality.service.js';
 import { DirectoryChangeService } from '../support-request/directory-change.service.js';
 import { DueSupportService } from '../support-request/due-support.service.js';
-
-const HOUR_MS = 3_600_000;
 
 /** Deadlines of offers, confirmations, arrivals and follow-ups, and changes of the directory that cases have to hear of. */
 @Injectable()

@@ -1,7 +1,7 @@
+import { HOUR_MS } from '@safeguard/contracts';
 import { roomFor } from '@safeguard/platform';
 import { LRUCache } from 'lru-cache';
 
-const HOUR_MS = 3_600_000;
 const REMEMBERED = 20_000;
 /** Entries an account may leave within an hour, one for each thing that was refused to it. */
 const MOST_ENTRIES = 100;

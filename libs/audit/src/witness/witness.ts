@@ -1,6 +1,7 @@
 import type { KeyObject } from 'node:crypto';
 import { mkdir, readFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
+import { HOUR_MS } from '@safeguard/contracts';
 import { syncFolder, writeWhole } from '@safeguard/platform';
 import { EMPTY_ROOT } from '../merkle/hash.js';
 import { isConsistent } from '../merkle/proof.js';
@@ -20,7 +21,7 @@ export interface WitnessAnswer {
 
 /** So long after the log grew, a replica may still bring the checkpoint before. */
 const LATE_MS = 30_000;
-const SHORTER_EVERY_MS = 3_600_000;
+const SHORTER_EVERY_MS = HOUR_MS;
 
 const refusal = (status: number, text: string): WitnessAnswer => ({ status, text: `${text}\n` });
 /** What the witness has: the log has to begin there. */

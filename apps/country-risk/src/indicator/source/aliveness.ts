@@ -1,8 +1,7 @@
+import { DAY_MS } from '@safeguard/contracts';
 import type { ImportProblem } from '../import-format.js';
 import { dayFrom, shown } from './cell.js';
 import type { SourceRow } from './source-row.js';
-
-const DAY_MS = 86_400_000;
 
 /** An hour without a zone is taken as UTC: it is only compared with others of its publisher. */
 function momentOf(text: string, day: string): string {

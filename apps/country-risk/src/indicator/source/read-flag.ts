@@ -1,4 +1,4 @@
-import { daysAfter } from '@safeguard/rules';
+import { addDays } from '@safeguard/contracts';
 import { KEPT_DAYS } from '../../country/profile.js';
 import type { ImportProblem, ParsedFlag } from '../import-format.js';
 import { beginning, HOLDS_NUL } from '../storable-text.js';
@@ -78,7 +78,7 @@ export function readFlag(
   const text = textOf(rule, row);
   if (outcome === 'ended') return { flag: rule.flag, country, key, value: null, text, from: null };
   // The archive of a list is not entered, nor what is past and tells no day: it did not begin when the file was fetched.
-  const longAgo = daysAfter(today, -KEPT_DAYS);
+  const longAgo = addDays(today, -KEPT_DAYS);
   const began = dayOfFlag(rule, row, today, outcome === 'over' ? longAgo : asOf);
   if ('pointer' in began) return began;
   if (outcome !== 'over') return { flag: rule.flag, country, key, value: outcome, text, ...began };

@@ -1,9 +1,10 @@
 import { createHash } from 'node:crypto';
 import { Injectable } from '@nestjs/common';
+import { dayOf } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
 import { decodeId, encodeCursor, recordAudit, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
-import { Clock, dayOf, FieldProblems, newId, Problem, Turns } from '@safeguard/platform';
+import { Clock, FieldProblems, newId, Problem, Turns } from '@safeguard/platform';
 import { followPlaces } from '../partner.queries.js';
 import { diffPartners } from './diff-partners.js';
 import { readHsdsFile } from './hsds-file.loader.js';

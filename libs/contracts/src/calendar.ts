@@ -1,4 +1,5 @@
-export const HOUR_MS = 3_600_000;
+export const MINUTE_MS = 60_000;
+export const HOUR_MS = 60 * MINUTE_MS;
 export const DAY_MS = 24 * HOUR_MS;
 
 /** Days are few and asked for often; making and reading their text was a twentieth of the time of an answer. */
@@ -23,19 +24,23 @@ export function startOf(day: string): Date {
   return new Date(dayStarts.get(day) ?? remember(dayStarts, day, Date.parse(`${day}T00:00:00Z`)));
 }
 
-export function addDaysTo(instant: Date, days: number): Date {
-  return new Date(instant.getTime() + days * DAY_MS);
+/** The calendar day `days` after `day`, or before it where negative. */
+export function addDays(day: string, days: number): string {
+  return dayOf(addDaysTo(startOf(day), days));
 }
 
-/** The n-th working day (Monday to Friday, UTC) after the instant, at the same hour. `add_working_days` of the database is its twin. */
-export function addWorkingDays(since: Date, days: number): Date {
-  let at = since;
-  for (let remaining = days; remaining > 0;) {
-    at = addDaysTo(at, 1);
-    const weekday = at.getUTCDay();
-    if (weekday !== 0 && weekday !== 6) remaining -= 1;
-  }
-  return at;
+/** Whole days from one calendar day to another; negative where `to` is earlier. */
+export function daysBetween(from: string, to: string): number {
+  return (startOf(to).getTime() - startOf(from).getTime()) / DAY_MS;
+}
+
+export function addHours(instant: Date, hours: number): Date {
+  return new Date(instant.getTime() + hours * HOUR_MS);
+}
+
+/** Days of 24 hours. */
+export function addDaysTo(instant: Date, days: number): Date {
+  return new Date(instant.getTime() + days * DAY_MS);
 }
 
 /** The same day of a later month, or that month's last: 31 January and one month is 28 February. */
