@@ -1,5 +1,5 @@
+import { UNDER_18 } from '@safeguard/contracts';
 import type { CodedPerson, Facts } from '@safeguard/contracts';
-import { CHILD_BANDS } from './persons.js';
 
 const SITUATIONS_OF_CHILDREN: readonly unknown[] = ['with-parent', 'separated', 'unaccompanied'];
 
@@ -15,7 +15,7 @@ export function withDerivedFacts(facts: Facts, persons: readonly Pick<CodedPerso
   const bands = [ageBand, ...persons.filter(({ role }) => role === 'principal').map((principal) => principal.ageBand)];
   // A situation says how a child travels, not that somebody whose age nobody knows is one; it contradicts only a no.
   const isDenied = facts.isChild === 'no' && SITUATIONS_OF_CHILDREN.includes(childSituation);
-  const isChild = ageInDoubt === 'yes' || isDenied || bands.some((band) => CHILD_BANDS.includes(band));
+  const isChild = ageInDoubt === 'yes' || isDenied || bands.some((band) => UNDER_18.some((each) => each === band));
   const isOpen = facts.isChild === 'no' && (bands.every(isUnknown) || isUnknown(ageInDoubt));
   const isExposed = lgbti === 'yes' || minorityAtRisk === 'yes';
   return {

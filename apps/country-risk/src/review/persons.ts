@@ -1,9 +1,8 @@
-import { concerns, foundAgainst } from '@safeguard/contracts';
+import { concerns, foundAgainst, UNDER_18 } from '@safeguard/contracts';
 import type { CodedPerson, EvidenceRecord, Facts, Tri } from '@safeguard/contracts';
 import type { ReadingRules } from '../rulebook/rulebook-content.js';
 import type { ReviewCase } from './review-case.js';
 
-export const CHILD_BANDS: readonly unknown[] = ['0-11', '12-15', '16-17', 'under-18'];
 /** Least favourable last. */
 const FITNESS: readonly string[] = ['fit', 'fit-with-conditions', 'unknown', 'not-assessed', 'unfit'];
 const ADMISSION: readonly string[] = ['national', 'permanent-right', 'temporary-right', 'unknown', 'none'];
@@ -12,7 +11,7 @@ const HEARD: readonly string[] = ['yes', 'unknown', 'no'];
 const DEPENDANTS: readonly string[] = ['no', 'unknown', 'yes'];
 
 const childByBand = ({ ageBand, countsAsChild }: CodedPerson): Tri =>
-  countsAsChild ?? (CHILD_BANDS.includes(ageBand) ? 'yes' : ageBand === 'unknown' ? 'unknown' : 'no');
+  countsAsChild ?? (UNDER_18.includes(ageBand) ? 'yes' : ageBand === 'unknown' ? 'unknown' : 'no');
 /** Whether somebody is a child, or nobody knows that she is none. */
 export const mayBeChild = (person: CodedPerson, facts: Facts): boolean =>
   (person.role === 'principal' ? facts.isChild : childByBand(person)) !== 'no';

@@ -1,4 +1,5 @@
-import { CHILD_BANDS, factsOfAll } from '../review/persons.js';
+import { UNDER_18 } from '@safeguard/contracts';
+import { factsOfAll } from '../review/persons.js';
 import { wayOf } from './step.js';
 import type { Helpful, Step, Way } from './step.js';
 import { exampleOf } from './supposed-case.js';
@@ -16,7 +17,7 @@ function both(one: Helpful, other: Helpful): Helpful | null {
 export function areContradictory(facts: Readonly<Record<string, unknown>>): boolean {
   const { isChild, childSituation, ageBand, ageInDoubt, pregnancy } = facts;
   const known = (value: unknown): boolean => value !== undefined && value !== 'unknown';
-  const inYears = CHILD_BANDS.includes(ageBand);
+  const inYears = UNDER_18.some((band) => band === ageBand);
   if (isChild === 'no' && ((known(childSituation) && childSituation !== 'not-a-child') || inYears || ageInDoubt === 'yes')) return true;
   if (childSituation === 'not-a-child' && (isChild === 'yes' || inYears)) return true;
   return ageBand === '0-11' && known(pregnancy) && pregnancy !== 'no';

@@ -17,6 +17,9 @@ export interface Raise {
 /** The subject of what may happen again: under one key, whoever took on the first time would never hear of the second. */
 export const thisTime = (at: Date): string => at.getTime().toString(36);
 
+/** The subject of what has an id: its random end, so that the key stays short. */
+export const subjectOf = (id: string): string => id.slice(-12);
+
 const keyOf = (code: AlertCode, caseRef: string, subject?: string): string =>
   subject === undefined ? `${code}:${caseRef}` : `${code}:${subject}:${caseRef}`;
 

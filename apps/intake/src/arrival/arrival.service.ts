@@ -4,7 +4,7 @@ import type { ArrivalConfirmed, ArrivalMissed, ConcernRaised, FollowUpOverdue, F
 import { Outbox } from '@safeguard/messaging';
 import type { Received } from '@safeguard/messaging';
 import type { Tx } from '@safeguard/persistence';
-import { cleared } from '../act/raised.js';
+import { cleared, subjectOf } from '../act/raised.js';
 import { AnswerService } from '../planned-return/answer.service.js';
 import type { DerivedCase } from '../planned-return/case-state.service.js';
 import { arrivalOf } from '../planned-return/return-state.js';
@@ -27,7 +27,7 @@ const rowOf = (kind: ArrivalRow['kind'], { caseRef, version, partnerId, at, ...d
 
 /** AL-27 of a removal or a diversion asks to agree where she is met: it is over once she is on the way no more. */
 export async function whereToMeetCleared(tx: Tx, returnIds: readonly string[], at: Date): Promise<object[]> {
-  return (await unplannedWays(tx, returnIds)).map((way) => cleared('AL-27', way, at, way.id.slice(-12)));
+  return (await unplannedWays(tx, returnIds)).map((way) => cleared('AL-27', way, at, subjectOf(way.id)));
 }
 
 /** What partners report from the destination: arrivals, follow-ups, their absence, and danger. */

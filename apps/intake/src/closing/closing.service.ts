@@ -6,7 +6,7 @@ import { newId, Problem } from '@safeguard/platform';
 import { ActService } from '../act/act.service.js';
 import { CaseActService } from '../act/case-act.service.js';
 import type { CaseAnswer } from '../act/case-act.service.js';
-import { raised, thisTime } from '../act/raised.js';
+import { raised, subjectOf, thisTime } from '../act/raised.js';
 import { handoverOver } from '../handover/handed-over.service.js';
 import { deriveState, wasDangerReported } from '../planned-return/return-state.js';
 import type { Announcement } from '../planned-return/state-change.js';
@@ -70,7 +70,7 @@ export class ClosingService {
       if (dto.reason === 'untraceable')
         return {
           result,
-          alerts: [raised('AL-19', standing, { at: now, subject: recorded.actId.slice(-12), reasons: ['untraceable', 'T-14'] })],
+          alerts: [raised('AL-19', standing, { at: now, subject: subjectOf(recorded.actId), reasons: ['untraceable', 'T-14'] })],
         };
       if (dto.reason !== 'death') return { result, alerts };
       // Abroad, help and visits outlast the file, unless nobody is left to have them.

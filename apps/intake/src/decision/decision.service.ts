@@ -7,7 +7,7 @@ import { ActService } from '../act/act.service.js';
 import type { RecordedAct } from '../act/act.service.js';
 import { CaseActService } from '../act/case-act.service.js';
 import type { CaseAnswer, Performed } from '../act/case-act.service.js';
-import { raised } from '../act/raised.js';
+import { raised, subjectOf } from '../act/raised.js';
 import { IdentityVault } from '../identity-vault/identity-vault.service.js';
 import type { CaseVault } from '../identity-vault/identity-vault.service.js';
 import type { CaseStanding, Review } from '../planned-return/case-standing.js';
@@ -158,7 +158,7 @@ export class DecisionService {
       review_id: review.reviewId,
       outcome_digest: review.outcomeDigest,
     });
-    const overruled = { at: now, subject: actId.slice(-12), reasons: ['refusal-overruled'] };
+    const overruled = { at: now, subject: subjectOf(actId), reasons: ['refusal-overruled'] };
     const alerts = decisionWeight(standing).refused ? [raised('AL-37', standing, overruled)] : [];
     return {
       result: { actId, approved: true, secondApprovalDueAt: null },

@@ -5,7 +5,7 @@ import { ActService } from '../act/act.service.js';
 import type { ActKind } from '../act/act-kind.js';
 import { CaseActService } from '../act/case-act.service.js';
 import type { CaseAnswer } from '../act/case-act.service.js';
-import { raised } from '../act/raised.js';
+import { raised, subjectOf } from '../act/raised.js';
 import { whereToMeetCleared } from '../arrival/arrival.service.js';
 import type { CaseStanding, LiveDeparture } from '../planned-return/case-standing.js';
 import { arrivalOf } from '../planned-return/return-state.js';
@@ -94,7 +94,7 @@ export class AfterDepartureService {
       return {
         result,
         announcements: [departedAnnouncement(standing, { departedAt, scheduledArrivalAt, outside })],
-        alerts: [raised('AL-27', standing, { at: now, subject: eventId.slice(-12), severity: 'critical', reasons: ['diverted'] })],
+        alerts: [raised('AL-27', standing, { at: now, subject: subjectOf(eventId), severity: 'critical', reasons: ['diverted'] })],
       };
     });
   }

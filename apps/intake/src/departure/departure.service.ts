@@ -6,7 +6,7 @@ import { FieldProblems, newId, Problem } from '@safeguard/platform';
 import { ActService } from '../act/act.service.js';
 import { CaseActService } from '../act/case-act.service.js';
 import type { CaseAnswer } from '../act/case-act.service.js';
-import { raised } from '../act/raised.js';
+import { raised, subjectOf } from '../act/raised.js';
 import { refuseObstacles } from '../decision/not-cleared.service.js';
 import { consentObstacles } from '../decision/signing.service.js';
 import { standingQuestion } from '../decision/standing-question.js';
@@ -151,7 +151,7 @@ export class DepartureService {
       return {
         result: { departureId, actId: recorded.actId },
         announcements: [departedAnnouncement(standing, { departedAt, scheduledArrivalAt, outside: true })],
-        alerts: removalAlerts(standing, departureId.slice(-12), now),
+        alerts: removalAlerts(standing, subjectOf(departureId), now),
       };
     });
   }

@@ -6,7 +6,7 @@ import { Clock, FieldProblems, newId, Problem } from '@safeguard/platform';
 import { ActService } from '../act/act.service.js';
 import { CaseActService } from '../act/case-act.service.js';
 import type { CaseAnswer } from '../act/case-act.service.js';
-import { raised } from '../act/raised.js';
+import { raised, subjectOf } from '../act/raised.js';
 import type { CaseStanding } from '../planned-return/case-standing.js';
 import { CaseStateService } from '../planned-return/case-state.service.js';
 import { RelatedCasesService } from '../same-person/related-cases.service.js';
@@ -20,7 +20,7 @@ const refusal = (detail: string): FieldProblems => new FieldProblems([{ pointer:
 
 /** Not to her lawyer, as AL-37 goes otherwise: a couple often has the same one. */
 const toMonitors = (standing: CaseStanding, reason: string, at: Date): object =>
-  raised('AL-37', standing, { at, subject: newId().slice(-12), reasons: [reason], audience: [{ role: 'monitor' }] });
+  raised('AL-37', standing, { at, subject: subjectOf(newId()), reasons: [reason], audience: [{ role: 'monitor' }] });
 
 /** Whoever is not reviewed yet may be a child. */
 export async function requireGuardianHeard(

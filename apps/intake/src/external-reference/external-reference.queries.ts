@@ -2,7 +2,7 @@ import type { Tx } from '@safeguard/persistence';
 import type { ExternalReference } from '../planned-return/read-return.js';
 
 /** Whether who it is about is erased, or about to be. Whoever erases waits for whoever asked, and then takes away what they left. */
-export async function isErased(tx: Tx, returnId: string): Promise<boolean> {
+export async function isErasedOnceLocked(tx: Tx, returnId: string): Promise<boolean> {
   await tx.query('SELECT FROM planned_return WHERE return_id = $1 FOR KEY SHARE', [returnId]);
   const rows = await tx.query<unknown[]>(`SELECT FROM erasure WHERE return_id = $1 AND part = 'file'`, [returnId]);
   return rows.length > 0;

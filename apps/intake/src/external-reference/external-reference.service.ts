@@ -6,7 +6,7 @@ import { Clock, Problem } from '@safeguard/platform';
 import { seenCase } from '../act/roles-on-case.service.js';
 import { IdentityVault } from '../identity-vault/identity-vault.service.js';
 import type { ExternalReferenceDto } from './external-reference.dto.js';
-import { dropReference, isErased, noteKey, putReference } from './external-reference.queries.js';
+import { dropReference, isErasedOnceLocked, noteKey, putReference } from './external-reference.queries.js';
 
 /** The authority's own file numbers: unique in an organisation, no part of any revision (design 10, ruling 1). */
 @Injectable()
@@ -24,7 +24,8 @@ export class ExternalReferenceService {
   put(caller: Caller, caseRef: string, reference: ExternalReferenceDto): Promise<void> {
     return this.transactions.answer(caller, async (tx) => {
       const returnId = await this.own(tx, caller, caseRef);
-      if (await isErased(tx, returnId)) throw new Problem('already-erased', 409, 'The data of this person are erased, or about to be.');
+      if (await isErasedOnceLocked(tx, returnId))
+        throw new Problem('already-erased', 409, 'The data of this person are erased, or about to be.');
       const said = await this.told(tx, returnId, reference);
       if (!(await putReference(tx, caller.organisation, returnId, reference))) {
         throw new Problem('reference-taken', 409, 'This file number belongs to another case of your organisation.');

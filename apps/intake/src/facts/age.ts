@@ -73,8 +73,6 @@ export function ageBandOn(day: string, born: PartialDay): string {
   return ageBandOf(Math.max(0, ageOn(day, latest)), Math.max(0, ageOn(day, earliest)));
 }
 
-export const UNDER_18: readonly string[] = ['0-11', '12-15', '16-17', 'under-18'];
-
 /** Oldest age of a band; undefined where the band has no upper end or is unknown. */
 export function oldestOf(band: string): number | undefined {
   if (band === 'under-18') return 17;

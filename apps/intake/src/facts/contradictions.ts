@@ -1,6 +1,6 @@
-import { countryOfRegion, regionContains } from '@safeguard/contracts';
+import { countryOfRegion, regionContains, UNDER_18 } from '@safeguard/contracts';
 import type { FactName, Facts, FactValue, FieldProblem } from '@safeguard/contracts';
-import { oldestOf, UNDER_18 } from './age.js';
+import { oldestOf } from './age.js';
 
 type Names = readonly [FactName, FactName];
 

@@ -1,6 +1,6 @@
-import { addDays, concerns, countryOfRegion, FACTS, regionContains, T_13_DAYS } from '@safeguard/contracts';
+import { addDays, concerns, countryOfRegion, FACTS, regionContains, T_13_DAYS, UNDER_18 } from '@safeguard/contracts';
 import type { CodedPerson, EvidenceKind, EvidenceRecord, FactName, Facts, TraffickingPlace, TravelWindow, Tri } from '@safeguard/contracts';
-import { ageBandOn, later, possibleDays, UNDER_18 } from './age.js';
+import { ageBandOn, later, possibleDays } from './age.js';
 import type { Aged } from './age.js';
 import { isInForce } from './evidence-in-force.js';
 import { isRuledOutByAge, TOO_CLOSE_IN_AGE } from './kinship.js';

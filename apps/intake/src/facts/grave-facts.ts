@@ -1,6 +1,6 @@
 import type { FactName, Facts } from '@safeguard/contracts';
 import { isAboutSame, onePerFact } from './warnings.js';
-import type { SaidByOthers, Statement } from './warnings.js';
+import type { StatementOnRecord, Statement } from './warnings.js';
 
 const YES = ['yes'];
 
@@ -66,13 +66,13 @@ export function graveFactsGone(before: readonly Statement[], stated: readonly St
   return before.filter((was) => isGraveFact(was.name, was.value) && isGone(was));
 }
 
-export interface GraveEntry extends SaidByOthers {
+export interface GraveEntry extends StatementOnRecord {
   /** The day on which that account brought it onto the file; null where it only gave another's entry a new value. */
   readonly ownSince: string | null;
 }
 
 /** The latest for each fact and person. @param said newest first */
-export function graveEntries(said: readonly SaidByOthers[]): GraveEntry[] {
+export function graveEntries(said: readonly StatementOnRecord[]): GraveEntry[] {
   const grave = said.filter(({ name, value }) => isGraveFact(name, value));
   return onePerFact(grave).map((entry) => {
     const first = grave.find((one) => isAboutSame(one, entry) && (one.by !== entry.by || !isGraveFact(one.name, one.was)));

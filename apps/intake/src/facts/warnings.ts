@@ -10,7 +10,7 @@ export interface Statement {
 }
 
 /** A value that somebody gave a fact. */
-export interface SaidByOthers extends Statement {
+export interface StatementOnRecord extends Statement {
   readonly saidOn: string;
   /** What the file said before; the same where she only said it again. */
   readonly was: string | null;
@@ -60,7 +60,11 @@ export function unsaidBy(before: readonly Statement[], stated: readonly Statemen
  * Of what was said, that which is about these statements. What was said of a companion who is gone is about whoever came since: it may be
  * the same child, entered again.
  */
-export function saidAbout(statements: readonly Statement[], said: readonly SaidByOthers[], travelling: readonly string[]): SaidByOthers[] {
+export function saidAbout(
+  statements: readonly Statement[],
+  said: readonly StatementOnRecord[],
+  travelling: readonly string[],
+): StatementOnRecord[] {
   return said.flatMap((word) => {
     const isGone = word.companion !== null && !travelling.includes(word.companion);
     const isAbout = ({ companion }: Statement): boolean =>
@@ -88,7 +92,7 @@ export function losesRecruitment(said: Statement, before: Facts, after: Facts): 
 export const nameOf = ({ name, companion }: Statement): string => (companion === null ? name : `${name}:${companion}`);
 
 /** Warnings that whoever gave them has not corrected. @param said newest first */
-export const standingWarnings = <S extends SaidByOthers>(said: readonly S[]): S[] =>
+export const standingWarnings = <S extends StatementOnRecord>(said: readonly S[]): S[] =>
   said.filter(
     (one, at) => isWarning(one) && !said.slice(0, at).some((later) => isAboutSame(later, one) && later.by === one.by && !later.overrules),
   );
@@ -103,12 +107,12 @@ export const onePerFact = <S extends Statement>(all: readonly S[]): S[] =>
  * @param said newest first
  * @param papersOf favourable records that count for a person; those that a change brings have no id yet
  */
-export function unansweredWarnings<S extends SaidByOthers>(
+export function unansweredWarnings<S extends StatementOnRecord>(
   said: readonly S[],
   papersOf: (companion: string | null) => readonly (EvidenceRecord & { readonly evidenceId?: string })[],
 ): S[] {
   const warnings = standingWarnings(said);
-  const isAnswered = ({ name, companion, saidOn, filedSince }: SaidByOthers): boolean =>
+  const isAnswered = ({ name, companion, saidOn, filedSince }: StatementOnRecord): boolean =>
     papersOf(companion).some(
       ({ kind, basis, validFrom, evidenceId }) =>
         kind === paperFor(name) &&
@@ -125,7 +129,7 @@ export function pointerTo({ name, companion }: Statement, persons: readonly Code
 }
 
 /** A warning as the refusal of the fact that would unsay it. */
-export function warnedOf(warning: SaidByOthers, persons: readonly CodedPerson[]): FieldProblem {
+export function warnedOf(warning: StatementOnRecord, persons: readonly CodedPerson[]): FieldProblem {
   const { name, saidOn } = warning;
   return {
     pointer: pointerTo(warning, persons),

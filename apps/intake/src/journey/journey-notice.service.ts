@@ -2,7 +2,7 @@ import { Injectable } from '@nestjs/common';
 import { HOUR_MS, messageOf, ReturnHourChanged } from '@safeguard/contracts';
 import { Outbox } from '@safeguard/messaging';
 import type { Tx } from '@safeguard/persistence';
-import { raised } from '../act/raised.js';
+import { raised, subjectOf } from '../act/raised.js';
 import type { CaseStanding } from '../planned-return/case-standing.js';
 import { CRITICAL_BEFORE_TRAVEL_HOURS } from '../time/timers.js';
 import type { ToldLeg } from './itinerary.js';
@@ -100,6 +100,6 @@ function alertsOf(
   now: Date,
 ): object[] {
   const near = departures.some((at) => at.getTime() - now.getTime() <= CRITICAL_BEFORE_TRAVEL_HOURS * HOUR_MS);
-  const subject = `${journeyId.slice(-12)}.${String(version)}`;
+  const subject = `${subjectOf(journeyId)}.${String(version)}`;
   return standings.map((standing) => raised('AL-27', standing, { at: now, subject, ...(near ? { severity: 'critical' as const } : {}) }));
 }

@@ -5,7 +5,7 @@ import type { Caller } from '@safeguard/identity';
 import { Transactions } from '@safeguard/persistence';
 import { Problem } from '@safeguard/platform';
 import { ActService } from '../act/act.service.js';
-import { raised } from '../act/raised.js';
+import { raised, subjectOf } from '../act/raised.js';
 import { CaseActService } from '../act/case-act.service.js';
 import type { CaseAnswer } from '../act/case-act.service.js';
 import { seenCase } from '../act/roles-on-case.service.js';
@@ -82,7 +82,7 @@ export class AccessService {
         logged: { account: userId, endedRequests },
       });
       await this.states.announceInvited(tx, standing.caseRef, now);
-      return { result: {}, alerts: speaksForThem ? [raised('AL-31', standing, { at: now, subject: actId.slice(-12) })] : [] };
+      return { result: {}, alerts: speaksForThem ? [raised('AL-31', standing, { at: now, subject: subjectOf(actId) })] : [] };
     });
   }
 

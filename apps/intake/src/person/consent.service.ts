@@ -5,7 +5,7 @@ import type { Caller } from '@safeguard/identity';
 import { Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { FieldProblems, newId, Problem } from '@safeguard/platform';
-import { raised } from '../act/raised.js';
+import { raised, subjectOf } from '../act/raised.js';
 import { ActService } from '../act/act.service.js';
 import type { RecordedAct } from '../act/act.service.js';
 import { CaseActService, changedSince } from '../act/case-act.service.js';
@@ -176,7 +176,7 @@ export class ConsentService {
       // Whoever spoke for the person: somebody outside the authority looks at it.
       const turned =
         followsNo || (given && (await endsNoToSharing(tx, consentId)))
-          ? [raised('AL-35', standing, { at: now, subject: recorded.actId.slice(-12), reasons: [code] })]
+          ? [raised('AL-35', standing, { at: now, subject: subjectOf(recorded.actId), reasons: [code] })]
           : [];
       if (code === 'CN-01' && !given) await this.takeBack(tx, standing, recorded, row, role);
       const counts = isFollowed || (await isNewestWord(tx, row));

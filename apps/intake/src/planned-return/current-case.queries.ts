@@ -3,7 +3,7 @@ import type { Tx } from '@safeguard/persistence';
 import type { SearchToken } from '../identity-vault/search-words.js';
 import type { RecordOrigin } from '../evidence/evidence-retraction.js';
 import { FACTS_PER_PERSON } from '../facts/derived-facts.js';
-import type { SaidByOthers } from '../facts/warnings.js';
+import type { StatementOnRecord } from '../facts/warnings.js';
 import type { ConsentCode } from '../person/consent-facts.js';
 import { DOUBTS } from './doubted-will.js';
 import type { Doubt } from './doubted-will.js';
@@ -264,20 +264,20 @@ const ANSWERED = `EXISTS (SELECT FROM return_revision later JOIN act d USING (ac
   WHERE later.return_id = $1 AND later.revision > v.revision AND d.payload -> 'answeredByPaper' ? ${NAME})`;
 
 /** Values that people who are not of the case's authority gave these facts, newest first. */
-export const saidByOthers = (tx: Tx, returnId: string, names: readonly string[]): Promise<SaidByOthers[]> =>
+export const saidByOthers = (tx: Tx, returnId: string, names: readonly string[]): Promise<StatementOnRecord[]> =>
   said(tx, returnId, names, BY_OTHERS);
 
 /** Values to which anybody changed these facts, or with which they were registered, newest first. */
-export const enteredByAnybody = (tx: Tx, returnId: string, names: readonly string[]): Promise<SaidByOthers[]> =>
+export const enteredByAnybody = (tx: Tx, returnId: string, names: readonly string[]): Promise<StatementOnRecord[]> =>
   said(tx, returnId, names, ENTERED);
 
 /** Those that were taken off since on the strength of a paper. */
-export const answeredByPaper = (tx: Tx, returnId: string, names: readonly string[]): Promise<SaidByOthers[]> =>
+export const answeredByPaper = (tx: Tx, returnId: string, names: readonly string[]): Promise<StatementOnRecord[]> =>
   said(tx, returnId, names, `${ENTERED} AND ${ANSWERED}`);
 
 /** What a later finding set goes by the rules for findings. */
-function said(tx: Tx, returnId: string, names: readonly string[], which: string): Promise<SaidByOthers[]> {
-  return tx.query<SaidByOthers[]>(
+function said(tx: Tx, returnId: string, names: readonly string[], which: string): Promise<StatementOnRecord[]> {
+  return tx.query<StatementOnRecord[]>(
     `SELECT f.name, w.companion, w.value, w.was, to_char(v.recorded_at AT TIME ZONE 'UTC', 'YYYY-MM-DD') AS "saidOn", a.recorded_by AS by,
             ARRAY(SELECT n ->> 'personRef' FROM jsonb_array_elements(v.persons) n) AS among,
             coalesce(a.payload -> 'unsaid' ? ${NAME}, false) AS overrules,

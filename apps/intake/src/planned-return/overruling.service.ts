@@ -1,9 +1,9 @@
+import { UNDER_18 } from '@safeguard/contracts';
 import type { CodedPerson, FactName, Facts } from '@safeguard/contracts';
 import { mayDoPart } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import type { Tx } from '@safeguard/persistence';
 import { FieldProblems, newId, Problem } from '@safeguard/platform';
-import { UNDER_18 } from '../facts/age.js';
 import { CHILD, PARENT, SIBLING } from '../facts/kinship.js';
 import { changesBothInSteps } from '../facts/same-person.js';
 import { CONSENT_CODES, consentFacts } from '../person/consent-facts.js';

@@ -1,8 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
-import { concerns } from '@safeguard/contracts';
+import { concerns, UNDER_18 } from '@safeguard/contracts';
 import type { EvidenceRecord, FactName, Facts, FieldProblem } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
-import { UNDER_18 } from '../facts/age.js';
 import { isInForce } from '../facts/evidence-in-force.js';
 import {
   isAboutSame,
@@ -20,7 +19,7 @@ import {
   unsaidBy,
   warnedOf,
 } from '../facts/warnings.js';
-import type { SaidByOthers, Statement } from '../facts/warnings.js';
+import type { StatementOnRecord, Statement } from '../facts/warnings.js';
 import type { PersonInput } from '../person/read-persons.js';
 import { saidByOthers } from './current-case.queries.js';
 import type { KeptEvidence } from './evidence-on-file.js';
@@ -66,7 +65,7 @@ async function saidOf(
   { returnId, file }: Change,
   statements: readonly Statement[],
   travelling = refsOf(file.persons),
-): Promise<SaidByOthers[]> {
+): Promise<StatementOnRecord[]> {
   if (statements.length === 0) return [];
   return saidAbout(statements, await saidByOthers(tx, returnId, [...new Set(statements.map(({ name }) => name))]), travelling);
 }
@@ -80,7 +79,7 @@ export function statedIn({ facts, unknown, persons }: ReturnPatch, { after }: Ne
 }
 
 /** Warnings from outside the authority that a change unsays, whoever makes it: it has identifiers of its own, and chooses whom it lets in. */
-export async function warningsUnsaid(tx: Tx, change: Change, next: NextRevision): Promise<SaidByOthers[]> {
+export async function warningsUnsaid(tx: Tx, change: Change, next: NextRevision): Promise<StatementOnRecord[]> {
   const unsaid = unsaidBy(statementsIn(change.file), statedIn(change.patch, next));
   // Whoever is taken off may have been entered a second time before: what that entry says is said only now.
   const isAnybodyGone = personsLeftOut(change.file, next).length > 0;
@@ -94,13 +93,13 @@ export async function warningsUnsaid(tx: Tx, change: Change, next: NextRevision)
   return [...ofValues, ...(await placesUnsaid(tx, change, next))];
 }
 
-async function placesUnsaid(tx: Tx, { returnId, file }: Change, { after }: NextRevision): Promise<SaidByOthers[]> {
+async function placesUnsaid(tx: Tx, { returnId, file }: Change, { after }: NextRevision): Promise<StatementOnRecord[]> {
   if (isDeepStrictEqual(file.facts[PLACES], after.facts[PLACES])) return [];
   return standingWarnings(await saidByOthers(tx, returnId, [PLACES])).filter((said) => losesRecruitment(said, file.facts, after.facts));
 }
 
 /** Of those, the ones that no newer paper answers. */
-export function overruledWarnings(unsaid: readonly SaidByOthers[], change: Change, next: NextRevision): FieldProblem[] {
+export function overruledWarnings(unsaid: readonly StatementOnRecord[], change: Change, next: NextRevision): FieldProblem[] {
   return onePerFact(unansweredWarnings(unsaid, papersAmong(change, countingAfter(change), next.added))).map((one) =>
     warnedOf(one, next.after.persons),
   );
@@ -148,7 +147,7 @@ export async function meantForChildren(tx: Tx, change: Change, outsider: string 
 }
 
 /** What a fact was before the words by which somebody brought it to its value; that value where the last word is another's. */
-function beforeHer(now: Statement, said: readonly SaidByOthers[], her: string | null): string {
+function beforeHer(now: Statement, said: readonly StatementOnRecord[], her: string | null): string {
   let { value } = now;
   for (const word of said.filter((one) => isAboutSame(one, now))) {
     if (word.by !== her || word.value !== value) break;

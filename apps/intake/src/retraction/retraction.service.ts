@@ -5,7 +5,7 @@ import { Problem } from '@safeguard/platform';
 import { ActService } from '../act/act.service.js';
 import { CaseActService } from '../act/case-act.service.js';
 import type { CaseAnswer } from '../act/case-act.service.js';
-import { cleared, raised, thisTime } from '../act/raised.js';
+import { cleared, raised, subjectOf, thisTime } from '../act/raised.js';
 import { notFound } from '../act/roles-on-case.service.js';
 import { whereToMeetCleared } from '../arrival/arrival.service.js';
 import { departedAnnouncement } from '../departure/departure.service.js';
@@ -84,9 +84,9 @@ export class RetractionService {
   ): Promise<object[]> {
     if (objectionId !== null) return [cleared('AL-11', standing, now, objectionId)];
     if (departureId === standing.departure?.departureId) return whereToMeetCleared(tx, [standing.returnId], now);
-    if (closedAs === 'untraceable') return [cleared('AL-19', standing, now, actId.slice(-12))];
+    if (closedAs === 'untraceable') return [cleared('AL-19', standing, now, subjectOf(actId))];
     // Also on a file that has ended: its refusal held her next one.
-    if (kind === 'refuse') return [raised('AL-37', standing, { at: now, subject: actId.slice(-12), reasons: ['refusal-retracted'] })];
+    if (kind === 'refuse') return [raised('AL-37', standing, { at: now, subject: subjectOf(actId), reasons: ['refusal-retracted'] })];
     if (endOf(standing) !== null) return [];
     if (kind === 'end-stop') return this.stops.standingAgain(tx, standing, now);
     if (kind !== 'resolve-objection') return [];

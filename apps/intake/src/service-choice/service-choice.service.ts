@@ -8,7 +8,7 @@ import { ActService } from '../act/act.service.js';
 import { actingRole } from '../act/acting-role.js';
 import { CaseActService } from '../act/case-act.service.js';
 import type { CaseAnswer } from '../act/case-act.service.js';
-import { raised } from '../act/raised.js';
+import { raised, subjectOf } from '../act/raised.js';
 import { isBeforeDeparture } from '../planned-return/attention.js';
 import type { CaseStanding } from '../planned-return/case-standing.js';
 import { NO_PATCH } from '../planned-return/read-patch.js';
@@ -72,7 +72,7 @@ export class ServiceChoiceService {
       });
       const { actId } = recorded;
       if (endsTracing) await this.tracing.endIfUnwanted(tx, standing.returnId, { caller, right: 'return.service-choice' }, now);
-      const turned = followsNo ? [raised('AL-35', standing, { at: now, subject: actId.slice(-12), reasons: [service] })] : [];
+      const turned = followsNo ? [raised('AL-35', standing, { at: now, subject: subjectOf(actId), reasons: [service] })] : [];
       return { result: { actId }, alerts: startsTracing ? [...(await this.startTracing(tx, caller, standing, now)), ...turned] : [] };
     });
   }

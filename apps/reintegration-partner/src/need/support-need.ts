@@ -1,3 +1,4 @@
+import { UNDER_18 } from '@safeguard/contracts';
 import type { CodedPerson, FactsOnRecord, ServiceCode } from '@safeguard/contracts';
 
 /** A service the rules require, with the facts that required it; `added` when the officer did. */
@@ -51,8 +52,6 @@ export interface SupportNeed {
 }
 
 export const hasLeftOutside = ({ leftOn = null }: SupportNeed): boolean => leftOn !== null;
-
-const UNDER_18 = ['0-11', '12-15', '16-17', 'under-18'];
 
 const isChildByBand = ({ ageBand }: CodedPerson): boolean => UNDER_18.includes(ageBand) || ageBand === 'unknown';
 

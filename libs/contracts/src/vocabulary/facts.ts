@@ -512,3 +512,6 @@ export const ADVERSE_SETS: Readonly<Partial<Record<EvidenceKind, readonly [FactN
   'EV-33': ['compelledOffences', 'yes'],
   'EV-35': ['travelFitness', 'unfit'],
 };
+
+/** The age bands (F-ID-04) of a child. */
+export const UNDER_18: readonly string[] = ['0-11', '12-15', '16-17', 'under-18'];
