@@ -1,4 +1,4 @@
-import { addHours, daysBetween, LONGEST_JOURNEY_HOURS } from '@safeguard/contracts';
+import { addHours, dayOf, daysBetween, LONGEST_JOURNEY_HOURS } from '@safeguard/contracts';
 import type { DeclineReason, ServiceCode } from '@safeguard/contracts';
 import type { ServiceCatalogue } from '../catalogue/service-catalogue.js';
 import { hasLeftOutside } from '../need/support-need.js';
@@ -148,7 +148,7 @@ export function effectsOf(steps: readonly Step[], at: Date, around: Surroundings
     moves(step, around.catalogue, effects);
     offers(step, at, around.answerTimesAt, effects);
     losses(step, at, around, effects);
-    newNeeds(step, at, effects);
+    newNeeds(step, at, around, effects);
     leads(step, effects);
     const { country } = step.of.need;
     if (step.plan.nobodyFor.length > 0 && country !== null) {
@@ -297,12 +297,12 @@ function losses({ of, plan, lossIsNews, withdrawn }: Step, at: Date, around: Sur
 }
 
 /** Before the departure a missing service keeps her from leaving. Afterwards nothing waits for it, and nobody would notice. */
-function newNeeds({ of, plan, newly = [] }: Step, at: Date, effects: Effects): void {
-  if (plan.covered) return;
+function newNeeds({ of, plan, newly = [] }: Step, at: Date, { keptDaysOf }: Surroundings, effects: Effects): void {
+  if (plan.covered || of.need.services.every(({ since }) => since === undefined)) return;
   const { caseRef, authority, need } = of;
   // What she has declined may stay unpromised for months.
-  const later = need.services.filter(({ since }) => since !== undefined);
-  if (later.length > 0 && later.every(({ code }) => plan.kept.some(({ services }) => services.includes(code))))
+  const later = needFromNow(need, dayOf(at), keptDaysOf).services.filter(({ since }) => since !== undefined);
+  if (later.every(({ code }) => plan.kept.some(({ services }) => services.includes(code))))
     effects.messages.push(attentionCleared(newNeedKey(caseRef), at));
   if (newly.length === 0) return;
   const audience = [{ role: 'officer', organisation: authority }, { role: 'monitor' }];

@@ -6,6 +6,8 @@ import { hasLeftOutside } from '../need/support-need.js';
 import type { NeededService, SupportNeed, Window } from '../need/support-need.js';
 import type { SupportCase } from './support-case.js';
 
+export const VISITS: ServiceCode = 'SV-26';
+
 /** The days of the journey: as they were planned, unless the person left on another one (domain reference 3.1, row 5a). */
 export function daysOfJourney({ window, leftOn = null }: SupportNeed): Window | null {
   if (leftOn === null || (window !== null && window.earliest <= leftOn && leftOn <= window.latest)) return window;
@@ -54,7 +56,7 @@ export function servicesAbroad(
     if (!isNew || confirmations.some(({ services }) => services.includes(code))) return { ...before, ...service };
     if (lasting.some((each) => each.code === code)) return { ...service, since: today };
     // The papers of somebody who was removed may have expired before.
-    return hasLeftOutside(need) ? service : { ...service, byExpiry: true };
+    return hasLeftOutside(need) && code !== VISITS ? service : { ...service, byExpiry: true };
   });
 }
 

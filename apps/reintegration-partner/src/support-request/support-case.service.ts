@@ -15,7 +15,7 @@ import type { OfferSettled, Plan, Step } from './case-effects.js';
 import { CaseEffectsService } from './case-effects.service.js';
 import { uncoveredServices } from './coverage.js';
 import { insertLetters, letterDue } from './letter.queries.js';
-import { needFromNow } from './need-from-now.js';
+import { needFromNow, VISITS } from './need-from-now.js';
 import { renewOffer, settleOffers } from './offer.queries.js';
 import { planClosed, planRequest } from './plan-request.js';
 import type { CaseOnRecord, FindPartners } from './plan-request.js';
@@ -24,8 +24,6 @@ import type { CasePhase, ConfirmationRow, LetterKind, OfferRow, SupportCase } fr
 import { lockCases, lockCasesOf, noteLeaving, readCases, readNeed, recordApprovals, recordPhases } from './support-case.queries.js';
 import type { PhaseEvent } from './support-case.queries.js';
 import { attentionCleared, noteKey, silenceOver } from './support-messages.js';
-
-export const VISITS: ServiceCode = 'SV-26';
 
 /** A case after the answers of a batch. */
 export interface Confirmed {
