@@ -124,6 +124,8 @@ export async function revise(
     evidenceEnds?: object;
     persons?: readonly object[];
     country?: string;
+    facts?: object;
+    at?: Date;
   } = {},
 ): Promise<void> {
   const { country = 'NG' } = given;
@@ -131,11 +133,16 @@ export async function revise(
   const window = given.window === undefined ? [day(21), day(23)] : given.window;
   await acts.query(
     `INSERT INTO return_revision (return_id, revision, facts, persons, destination_country, window_earliest, window_latest, additive, answers, evidence_ends, recorded_at, act_id)
-     VALUES ($1, $2, $3, $10, $11, $4, $5, $6, $7, $8, now(), $9)`,
+     VALUES ($1, $2, $3, $10, $11, $4, $5, $6, $7, $8, coalesce($12, now()), $9)`,
     [
       returnId,
       revision,
-      { returnBasis: given.ownWish === false ? 'forced' : 'assisted-voluntary', destinationCountry: country, transitCountries: ['TR'] },
+      {
+        returnBasis: given.ownWish === false ? 'forced' : 'assisted-voluntary',
+        destinationCountry: country,
+        transitCountries: ['TR'],
+        ...given.facts,
+      },
       window?.[0] ?? null,
       window?.[1] ?? null,
       given.additive ?? false,
@@ -144,6 +151,7 @@ export async function revise(
       actId,
       JSON.stringify(given.persons ?? []),
       country,
+      given.at ?? null,
     ],
   );
 }

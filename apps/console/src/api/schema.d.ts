@@ -13986,6 +13986,8 @@ export interface components {
             /** Format: date-time */
             grantedAt: string;
             suspendedBecause: string[] | null;
+            /** Format: uuid */
+            clearedReviewId: string | null;
         };
         ArrangeCalendarDto: {
             timeZone: string;

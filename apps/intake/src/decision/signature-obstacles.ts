@@ -5,9 +5,9 @@ import { dueAt } from '../time/timers.js';
 import { requiredSignatures } from './required-signatures.js';
 import type { DecisionWeight } from './required-signatures.js';
 
-/** How heavy a decision on this case is now; without a review the heaviest. */
+/** How heavy a decision on this case is now, or was when she left on it; without a review the heaviest. */
 export function decisionWeight(standing: CaseStanding, revision = standing.revision): DecisionWeight {
-  const { review } = standing;
+  const review = standing.departure?.clearedOn ?? standing.review;
   const lifted = standing.lifts.some((lift) => lift.revision === revision && isLiftable(lift.safeguard));
   const refused = standing.decisions.some((decision) => decision.outcome === 'refuse' && decision.revision < revision);
   return { level: review?.overallLevel ?? 'critical', child: review?.child ?? true, lifted, refused };

@@ -15,10 +15,12 @@ import {
   USUAL_CALENDAR,
 } from '@safeguard/contracts';
 import type { DemoUserName } from '@safeguard/identity';
+import { SYSTEM, transactionsToken } from '@safeguard/persistence';
+import type { Transactions } from '@safeguard/persistence';
 import { Portions } from '@safeguard/platform';
 import { until } from '@safeguard/testing';
 import { ActingIntake, APPROVE, REFUSE } from '../../test/acting-intake.js';
-import { addPaper, addPerson, addRequest, addReview, agreedElsewhere, approve, becomes, OLGA, revise } from '../../test/case-file.js';
+import { act, addPaper, addPerson, addRequest, addReview, agreedElsewhere, approve, becomes, OLGA, revise } from '../../test/case-file.js';
 import type { CaseFile, Given } from '../../test/case-file.js';
 import { confirmationMessage, received } from '../../test/running-intake.js';
 import { EIGHT, safeguards } from '../../test/standing.js';
@@ -26,7 +28,9 @@ import { BlindIndexService } from '../blind-index/blind-index.service.js';
 import { BlindIndexWorker } from '../blind-index/blind-index.worker.js';
 import { DueService } from '../due/due.service.js';
 import { ErasureService } from '../erasure/erasure.service.js';
+import { obstacleToAsking } from '../evidence-request/evidence-request.queries.js';
 import { daysToObject } from '../notified/objection-window.js';
+import { countQuarter } from '../statistics/statistics.queries.js';
 import { SupportService } from '../support/support.service.js';
 
 let intake: ActingIntake;
@@ -118,6 +122,82 @@ const family = async () => {
   ]);
   return partyId;
 };
+
+describe('a revision abroad, when the papers have ended', () => {
+  const worker = () => intake.app.get<Transactions>(transactionsToken('worker'));
+  const read = async ({ caseRef }: CaseFile, part = '') => (await intake.get('sara.senior', `/api/returns/${caseRef}${part}`)).body;
+  const turnBack = (file: CaseFile) => intake.act('olga.officer', file, 'turned-back', REASONS, {});
+  async function departed(given: Given = {}): Promise<CaseFile> {
+    const file = await givenTraveller(given);
+    expect((await depart(file)).body.state).toBe('departed');
+    return file;
+  }
+  async function revised(file: CaseFile, revision = 2, facts: object = {}, standing: 'unanswered' | 'adverse' = 'unanswered') {
+    await revise(intake.acts, file.returnId, revision, { facts, at: intake.clock.now() });
+    await intake.outside.query('UPDATE planned_return SET revision = $2 WHERE return_id = $1', [file.returnId, revision]);
+    const found = safeguards({ open: ['SG-20', 'SG-23', 'SG-31'].map((code) => ({ code, standing })) });
+    await addReview(intake.projections, file, { version: revision, revision, level: 'high', child: true, safeguards: found });
+    await addRequest(intake.projections, file.returnId, revision, [...EIGHT, 'SV-09']);
+  }
+
+  test('leaves him an adult who can be taken out of the family, unless something is said of an age', async () => {
+    const partyId = await family();
+    const his = await departed({ partyId });
+    const hers = await intake.given({ partyId });
+    const untie = () => intake.act('sara.senior', hers, 'family/removal', { remove: his.caseRef, ...REASONS });
+    for (const [index, facts] of [{ isChild: 'yes' }, { dependentChildren: 'yes' }].entries()) {
+      await revised(his, 2 + index, facts);
+      expect((await untie()).body.errors).toMatchObject([{ pointer: '#/remove' }]);
+    }
+    await revised(his, 4);
+    expect((await read(hers)).party.adults).toMatchObject([{ caseRef: his.caseRef }]);
+    expect((await untie()).status).toBe(200);
+  });
+
+  test('changes neither the letter, nor what she declined, nor the figures, until she is back', async () => {
+    const file = await departed();
+    await intake.acts.query(
+      `INSERT INTO service_choice (service_choice_id, return_id, revision, service, choice, chosen_at, act_id)
+       VALUES (gen_random_uuid(), $1, 1, 'SV-09', 'declined-after-counselling', now(), $2)`,
+      [file.returnId, await act(intake.acts, file.returnId, 'choose-service')],
+    );
+    const ever = { name: 'ever', from: new Date(0), before: new Date('2100-01-01') };
+    const told = async () => {
+      const { approval, support } = await read(file);
+      const { objectionWorkingDays, timeToObject } = await read(file, '/letter?purpose=safeguard-review');
+      const bars = (await worker().run(SYSTEM, (tx) => countQuarter(tx, ever))).safeguards['SG-20'] ?? 0;
+      return { clearedOn: approval.clearedReviewId, uncovered: support.uncovered, objectionWorkingDays, timeToObject, bars };
+    };
+    const before = { ...(await told()), clearedOn: (await read(file)).review.reviewId };
+    await revised(file);
+    expect(await told()).toEqual(before);
+    expect((await read(file)).review.overallLevel).toBe('high');
+    await revised(file, 3, {}, 'adverse');
+    expect((await told()).uncovered).toEqual(['SV-09']);
+    await revised(file, 4);
+    await turnBack(file);
+    expect(await told()).toMatchObject({ clearedOn: null, uncovered: ['SV-09'], objectionWorkingDays: 10, bars: before.bars + 1 });
+    expect((await intake.outside.query('SELECT WHERE is_reviewed_as_adult($1)', [file.returnId])).rowCount).toBe(0);
+  });
+
+  test('lets child protection there be asked, unless something is found about asylum or she is back', async () => {
+    const file = await departed();
+    const facts = { asylumStatus: 'none' };
+    await intake.outside.query(`BEGIN; SET LOCAL session_replication_role = replica;
+      UPDATE return_revision SET facts = facts || '${JSON.stringify(facts)}' WHERE return_id = '${file.returnId}'; COMMIT`);
+    const asked = { returnId: file.returnId, issuerRole: 'child-protection-authority', kinds: ['EV-20'] } as const;
+    const query = async (sql: string, values: unknown[]) => (await intake.acts.query(sql, values)).rows;
+    const obstacle = () => obstacleToAsking({ query } as never, asked, []);
+    await revised(file, 2, facts, 'adverse');
+    expect(await obstacle()).toBe('SG-20');
+    await revised(file, 3, { asylumStatus: 'refused-final' });
+    expect(await obstacle()).toBe('SG-20');
+    await revised(file, 4, facts);
+    expect(await obstacle()).toBe('CN-03'); // all that is missing
+    await turnBack(file);
+    expect(await obstacle()).toBe('SG-20');
+  });
+});
 
 describe('a condition that the authority has to meet', () => {
   const MEDICINE = 'medicine-for-30-days';

@@ -7,6 +7,7 @@ import { ActService } from '../act/act.service.js';
 import { CaseActService } from '../act/case-act.service.js';
 import type { CaseAnswer } from '../act/case-act.service.js';
 import { raised, subjectOf } from '../act/raised.js';
+import { agesOf } from '../planned-return/case-standing.js';
 import type { CaseStanding } from '../planned-return/case-standing.js';
 import { CaseStateService } from '../planned-return/case-state.service.js';
 import { RelatedCasesService } from '../same-person/related-cases.service.js';
@@ -30,7 +31,7 @@ export async function requireGuardianHeard(
   { guardianHeard }: { readonly guardianHeard?: string },
 ): Promise<void> {
   if (guardianHeard !== undefined) return;
-  if (party.every(({ review }) => review?.child === false) && !(await familyElsewhere(tx, returnId)).concernsChild) return;
+  if (party.every((each) => !agesOf(each).concernsChild) && !(await familyElsewhere(tx, returnId)).concernsChild) return;
   throw new FieldProblems([
     { pointer: '#/guardianHeard', rule: 'guardian-heard', detail: 'must say how the guardian was heard: a child is concerned' },
   ]);
@@ -93,7 +94,7 @@ export class FamilyService {
         throw new Problem('no-family', 409, 'This return belongs to no family.');
       const party = await this.cases.party(tx, standing);
       // A child on his return would go out of the family with him.
-      const childless = party.filter(({ review }) => review?.child === false);
+      const childless = party.filter((each) => !agesOf(each).concernsChild);
       if (!familyAdults(standing, childless).includes(removedReturn)) {
         const detail = 'must be the return of another adult of this family, with no child on it';
         throw new FieldProblems([{ pointer: '#/remove', rule: 'party', detail }]);

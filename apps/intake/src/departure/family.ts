@@ -1,3 +1,4 @@
+import { agesOf } from '../planned-return/case-standing.js';
 import type { CaseStanding } from '../planned-return/case-standing.js';
 import type { FamilyMember } from './departure-obstacles.js';
 
@@ -13,11 +14,9 @@ export interface LetGo {
   readonly withChildHere: readonly string[];
 }
 
-const isAdult = ({ review }: CaseStanding): boolean => review?.safeguards.na.includes('SG-31') === true;
-
 /** Case references of the others who are known to be adults. */
 export const familyAdults = (standing: CaseStanding, party: readonly CaseStanding[]): string[] =>
-  party.filter((other) => other.returnId !== standing.returnId && isAdult(other)).map(({ caseRef }) => caseRef);
+  party.filter((other) => other.returnId !== standing.returnId && agesOf(other).isAdult).map(({ caseRef }) => caseRef);
 
 /** The others of a family as G-14 sees them; `aboard`: whom the journey serves, by case reference, if there is one; `cleared`: who could board it. A draft counts: somebody was about to travel along. */
 export function familyOf(
@@ -37,7 +36,7 @@ export function familyOf(
       cleared: cleared.includes(other.caseRef),
       travelsAlong: aboard?.includes(other.caseRef) ?? true, // without a journey nobody leaves at all
       boarded: boarded.includes(other.caseRef),
-      adult: isAdult(other),
+      adult: agesOf(other).isAdult,
       hasChildHere: withChildHere.includes(other.caseRef),
     }));
 }

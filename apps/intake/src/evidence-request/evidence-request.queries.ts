@@ -56,12 +56,20 @@ export async function countPersons(tx: Tx, returnId: string, personRefs: readonl
   return rows[0]?.count ?? 0;
 }
 
+/** Of review `r` and revision `v`: she left cleared, and since then nothing has happened to SG-20 but that its papers ended. */
+const ONLY_PAPERS_ENDED = `r.safeguards -> 'open' @> '[{"code": "SG-20", "standing": "unanswered"}]' AND EXISTS (
+  SELECT FROM cleared_review($1) c JOIN return_revision was USING (return_id, revision)
+   WHERE was.return_id = $1 AND was.facts -> 'asylumStatus' = v.facts -> 'asylumStatus' AND was.destination_country = v.destination_country
+     AND NOT EXISTS (SELECT FROM evidence e LEFT JOIN evidence_retraction t USING (return_id, evidence_id)
+                      WHERE e.return_id = $1 AND e.kind IN ('EV-09', 'EV-11')
+                        AND (t.revision > c.revision OR e.revision > c.revision AND e.outcome <> 'favourable')))`;
+
 /** By the facts, which are ahead of the review, or by the newest review, which knows whether a paper bears them out. */
 async function isAsylumOpen(tx: Tx, returnId: string): Promise<boolean> {
   const rows = await tx.query<{ open: boolean }[]>(
     `SELECT CASE coalesce(v.facts ->> 'asylumStatus', 'unknown') WHEN 'none' THEN false WHEN 'refused-final' THEN false
               WHEN 'protected' THEN NOT v.own_wish ELSE NOT v.facts @> '{"responsibleStateTransfer": "yes"}' END
-            OR (SELECT r.safeguards -> 'open' @> '[{"code": "SG-20"}]' FROM risk_review r
+            OR (SELECT r.safeguards -> 'open' @> '[{"code": "SG-20"}]' AND NOT (${ONLY_PAPERS_ENDED}) FROM risk_review r
                  WHERE r.return_id = $1 ORDER BY r.revision DESC, r.version DESC LIMIT 1) IS TRUE AS open
        FROM planned_return p JOIN return_revision v USING (return_id, revision) WHERE p.return_id = $1`,
     [returnId],

@@ -265,6 +265,7 @@ import { HandedDeparture1781200200200 } from './1781200200200-handed-departure.j
 import { FindingsGoToo1781200100000 } from './1781200100000-findings-go-too.js';
 import { HaltForWhoVanished1781200100100 } from './1781200100100-halt-for-who-vanished.js';
 import { RefusalNotShed1781300100000 } from './1781300100000-refusal-not-shed.js';
+import { AsSheLeft1781300500000 } from './1781300500000-as-she-left.js';
 
 /** Intake's schema, oldest first. */
 
@@ -533,6 +534,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   FindingsGoToo1781200100000,
   HaltForWhoVanished1781200100100,
   RefusalNotShed1781300100000,
+  AsSheLeft1781300500000,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

@@ -126,11 +126,22 @@ export interface Objection {
   readonly resolution: 'upheld' | 'partly-upheld' | 'dismissed' | 'answered' | null;
 }
 
+export interface Ages {
+  /** The one who returns is known to be an adult. */
+  readonly isAdult: boolean;
+  /** Somebody on the return is a child, or may be. */
+  readonly concernsChild: boolean;
+}
+
 export interface LiveDeparture {
   readonly departureId: string;
   /** On which; none outside clearance. */
   readonly journeyId?: string | null;
   readonly outside: boolean;
+  /** None outside clearance. Later reviews are as of their own day, when the papers of this one may have ended. */
+  readonly clearedOn?: Pick<Review, 'reviewId' | 'overallLevel' | 'child' | 'safeguards'> | null;
+  /** By `review_of_age`: a document check that ends abroad makes nobody a child. */
+  readonly ages?: Ages;
   readonly departedAt: Date;
   readonly scheduledArrivalAt: Date | null;
   readonly recordedAt: Date;
@@ -264,3 +275,7 @@ export function newCaseStanding(registered: RegisteredReturn): CaseStanding {
     closedAt: null,
   };
 }
+
+/** SG-31 asks for a guardian only where the one who returns may be a child. Whoever is not reviewed yet may be one. */
+export const agesOf = ({ departure, review }: CaseStanding): Ages =>
+  departure?.ages ?? { isAdult: review?.safeguards.na.includes('SG-31') === true, concernsChild: review?.child !== false };

@@ -223,6 +223,8 @@ export class ApprovalView {
   @ApiProperty(TIME) grantedAt!: string;
   /** Null while it stands. */
   @ApiProperty({ type: [String], nullable: true }) suspendedBecause!: readonly string[] | null;
+  /** The review on which the departure that stands was cleared; `review` may be a later one. Null for who is not shown reviews. */
+  @ApiProperty({ type: String, format: 'uuid', nullable: true }) clearedReviewId!: string | null;
 }
 
 const OBJECTION_OUTCOMES = ['upheld', 'partly-upheld', 'dismissed', 'answered', 'taken-back'] as const;

@@ -176,14 +176,17 @@ function view(
     responsible: own && detail !== undefined ? responsibleOf(detail) : null,
     review: review === null || !isShown('return.review', roles) ? null : reviewView(review),
     support: supportRequest === null || !isShown('return.support', roles) ? null : supportView(supportRequest, derived),
-    approval:
-      standing.approval === null
-        ? null
-        : {
-            revision: standing.approval.revision,
-            grantedAt: iso(standing.approval.grantedAt),
-            suspendedBecause: standing.approval.suspension?.causes ?? null,
-          },
+    approval: approvalView(standing, roles),
+  };
+}
+
+function approvalView({ approval, departure }: CaseStanding, roles: readonly Role[]): ReturnView['approval'] {
+  if (approval === null) return null;
+  return {
+    revision: approval.revision,
+    grantedAt: iso(approval.grantedAt),
+    suspendedBecause: approval.suspension?.causes ?? null,
+    clearedReviewId: isShown('return.review', roles) ? (departure?.clearedOn?.reviewId ?? null) : null,
   };
 }
 

@@ -35,7 +35,10 @@ export async function countQuarter(tx: Tx, { from, before }: Quarter): Promise<Q
        UNION ALL SELECT return_id, act_id, CASE WHEN outside THEN 'departed-outside' ELSE 'departed' END, recorded_at
                    FROM departure WHERE ${inQuarter('recorded_at')}),
      last AS (SELECT DISTINCT ON (return_id) code FROM reached r WHERE ${stands('r')} ORDER BY return_id, at DESC),
-     reviewed AS MATERIALIZED (SELECT return_id, safeguards -> 'open' AS open FROM risk_review WHERE ${inQuarter('received_at')}),
+     reviewed AS MATERIALIZED (
+       SELECT return_id, safeguards -> 'open' AS open FROM risk_review r WHERE ${inQuarter('received_at')}
+          -- After a cleared departure a review finds open whatever rests on a paper that has ended since.
+          AND NOT EXISTS (SELECT FROM departure d WHERE d.return_id = r.return_id AND r.version > (cleared_review(d.return_id)).version)),
      first AS (SELECT return_id, min(decided_at) AS at FROM decision d WHERE ${stands('d')}
                GROUP BY return_id HAVING ${inQuarter('min(decided_at)')})
      SELECT (SELECT count(*)::int FROM planned_return WHERE ${inQuarter('submitted_at')}) AS registered,

@@ -1,5 +1,6 @@
 import { dayOf } from '@safeguard/contracts';
 import type { Residual, ServiceCode } from '@safeguard/contracts';
+import { agesOf } from '../planned-return/case-standing.js';
 import type { CaseStanding } from '../planned-return/case-standing.js';
 
 /** What is confirmed, and what is not, of what the current revision requires. */
@@ -26,19 +27,26 @@ export function servicesNamed(residual: Residual): ServiceCode[] {
   return (residual.alternatives ?? []).flat(2);
 }
 
+/** SG-23. The consent on which she left need not be renewed abroad: it counts until something is found against it. */
+function isInformed({ review, departure }: CaseStanding): boolean {
+  if (review?.safeguards.met.includes('SG-23') === true) return true;
+  const isDisputed = review?.safeguards.open.some(({ code, standing }) => code === 'SG-23' && standing === 'adverse') === true;
+  return !isDisputed && departure?.clearedOn?.safeguards.met.includes('SG-23') === true;
+}
+
 /** An adult who goes of the own wish, informed (SG-23), may decline a service after counselling, but none that a safeguard names. */
 export function declinedAfterCounselling(standing: CaseStanding): readonly ServiceCode[] {
-  const { review, current } = standing;
-  // With a child along, an adult still chooses for herself: SG-31 asks for a guardian only where the one who returns may be a child.
-  const isAdult = review !== null && (!review.child || review.safeguards.na.includes('SG-31'));
-  if (!isAdult || current?.ownWish !== true || !review.safeguards.met.includes('SG-23')) return [];
+  const review = standing.review ?? standing.departure?.clearedOn ?? null;
+  // With a child along, an adult still chooses for herself.
+  const { isAdult, concernsChild } = agesOf(standing);
+  if (review === null || (concernsChild && !isAdult) || standing.current?.ownWish !== true || !isInformed(standing)) return [];
   const named = review.safeguards.residual.flatMap(({ residual }) => servicesNamed(residual));
   return standing.declinedByPerson.filter((service) => !KEPT_OPEN.includes(service) && !named.includes(service));
 }
 
 /**
  * Coverage of the planned date, which is every day of the window, and of the place: each service by one standing confirmation
- * (domain reference 8.1). `support_cover` of the database guard is its twin.
+ * (domain reference 8.1). `support_cover` of the database guard is its twin until she has left.
  */
 export function supportCover(standing: CaseStanding, at: Date): SupportCover {
   const { current, supportRequest } = standing;
