@@ -35,11 +35,13 @@ export function Safeguards({ planned }: { readonly planned: PlannedReturn }) {
   const reasons = useReasonsBehind(planned);
   const { easiest } = useWays(planned);
   if (review === null) return null;
+  const hasLeftCleared = typeof planned.approval?.clearedReviewId === 'string';
   return (
     <section aria-labelledby="safeguards">
       <Title order={2} id="safeguards" mb="xs">
         {t('officer:safeguards.title', { count: openSafeguards.length })}
       </Title>
+      {hasLeftCleared && openSafeguards.length > 0 && <Text mb="xs">{t('safeguards.since-departure')}</Text>}
       {openSafeguards.length === 0 ? (
         <Text>{t('safeguards.none')}</Text>
       ) : (

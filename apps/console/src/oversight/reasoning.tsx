@@ -19,7 +19,7 @@ export function Reasoning({ planned }: { readonly planned: PlannedReturn }) {
     );
   return (
     <Suspense fallback={<Loading />}>
-      <ReviewedSafeguards reviewId={planned.review.reviewId} planned={planned} />
+      <ReviewedSafeguards planned={planned} />
     </Suspense>
   );
 }

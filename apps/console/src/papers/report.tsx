@@ -135,7 +135,7 @@ function Report({ planned }: { readonly planned: PlannedReturn }) {
   const called = useOrganisations();
   const [made] = useState(() => new Date().toISOString());
   const inDoubt = useHelpInDoubt(planned);
-  const { caseRef, authority, state, reasons, review, support, objections } = planned;
+  const { caseRef, authority, state, reasons, support, objections } = planned;
   return (
     <article className="paper">
       <Text>{t('reference', { reference: caseRef, authority: called(authority) })}</Text>
@@ -151,7 +151,7 @@ function Report({ planned }: { readonly planned: PlannedReturn }) {
           ))}
         </List>
       </Part>
-      {review !== null && <ReviewedSafeguards reviewId={review.reviewId} planned={planned} />}
+      <ReviewedSafeguards planned={planned} />
       <Part title={t('documents')}>
         <Documents planned={planned} />
       </Part>

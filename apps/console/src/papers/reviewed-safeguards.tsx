@@ -71,17 +71,25 @@ function Safeguard({ reviewed, planned }: { readonly reviewed: Reviewed; readonl
   );
 }
 
-/** Every safeguard of the review on which the case stands, with what it followed from. */
-export function ReviewedSafeguards({ reviewId, planned }: { readonly reviewId: string; readonly planned: PlannedReturn }) {
+interface ReviewProps {
+  readonly reviewId: string;
+  readonly planned: PlannedReturn;
+  readonly heading: string;
+  readonly note?: string;
+}
+
+/** Every safeguard of a review, with what it followed from. */
+function Review({ reviewId, planned, heading, note }: ReviewProps) {
   const { t } = useTranslation(['papers', 'terms']);
   const format = useFormat();
   const titleOf = useTitles();
   const review = api.useQuery('get', '/api/risk-reviews/{reviewId}', { params: { path: { reviewId } } });
   return (
-    <section aria-label={t('safeguards')}>
+    <section aria-label={heading}>
       <Title order={2} mt="md" mb="xs">
-        {t('safeguards')}
+        {heading}
       </Title>
+      {note !== undefined && <Text mb="xs">{note}</Text>}
       <Loaded query={review}>
         {({ safeguards, levels, asOf, rulebookDigest }) => {
           const applying = safeguards.filter(({ status }) => status !== 'not-applicable');
@@ -107,5 +115,23 @@ export function ReviewedSafeguards({ reviewId, planned }: { readonly reviewId: s
         }}
       </Loaded>
     </section>
+  );
+}
+
+/** First what a departure was cleared on. A later review is not left out: it may have found what was overlooked. */
+export function ReviewedSafeguards({ planned }: { readonly planned: PlannedReturn }) {
+  const { t } = useTranslation(['papers', 'case']);
+  const { approval, review, openSafeguards } = planned;
+  const cleared = approval?.clearedReviewId ?? null;
+  // Whatever could keep her and waited for support had it when she left, though the promises have ended since.
+  const asLeft = { ...planned, openSafeguards: openSafeguards.filter(({ effect }) => effect === 'advisory') };
+  const later = cleared === null ? {} : { note: t('case:safeguards.since-departure') };
+  return (
+    <>
+      {cleared !== null && <Review reviewId={cleared} planned={asLeft} heading={t('safeguards-at-departure')} />}
+      {review !== null && review.reviewId !== cleared && (
+        <Review reviewId={review.reviewId} planned={planned} heading={t('safeguards')} {...later} />
+      )}
+    </>
   );
 }
