@@ -489,6 +489,20 @@ test('what a dump holds of a waiting file opens with a key that goes when the fi
   expect(refusal).toMatchObject({ slug: 'identity-unreadable' });
 });
 
+test('a file that is cancelled while its first rows are opened has none, and nobody is on record as having read them', async () => {
+  const { jobId } = (await upload(HTCDS, 'text/csv', { source: 'cancelled-meanwhile' })).body;
+  const vault = intake.app.get(IdentityVault);
+  const jobKey = vault.jobKey.bind(vault);
+  vault.jobKey = async (id) => {
+    vault.jobKey = jobKey;
+    await http.post(`/api/jobs/intake/${id}/cancellation`).set(await as('omar.officer'));
+    return jobKey(id);
+  };
+  expect((await http.get(`/api/jobs/intake/${jobId}/first-rows`).set(await as())).body).toEqual({ items: [] });
+  const looks = await intake.outside.query(`SELECT FROM audit_entry WHERE subject = $1 AND action = 'return.read-identity'`, [jobId]);
+  expect([looks.rowCount, (await ended(jobId)).status]).toEqual([0, 'cancelled']);
+});
+
 test('no colleague applies a file: its papers would be his, and their author free to decide on them', async () => {
   const { body: job } = await upload('fileNumber\nOMAR-1', 'text/csv', {}, await as('omar.officer'));
   const { status, body } = await apply(job.jobId);

@@ -38,14 +38,24 @@ export class WaitingRows {
   async first(caller: Caller, jobId: string): Promise<ReadRowView[]> {
     // Who may read an identity on some case of the authority sees nothing of a file for that.
     if (!isAllowedIn('own', caller.roles, 'return.import')) throw jobNotFound();
-    const rows = await this.transactions.run(caller, async (tx) => {
-      const { status } = await this.jobs.required(tx, jobId);
-      if (status !== 'previewed') return [];
-      const detail = { purpose: 'safeguard-review', what: 'import' };
-      await recordAudit(tx, { action: 'return.read-identity', caller, subject: jobId, detail }, this.clock.now());
-      return waitingRows(tx, jobId, SHOWN);
+    const waiting = (): Promise<WaitingRow[]> =>
+      this.transactions.run(caller, async (tx) =>
+        (await this.jobs.required(tx, jobId)).status === 'previewed' ? waitingRows(tx, jobId, SHOWN) : [],
+      );
+    const rows = await this.open(jobId, await waiting()).catch(async (error: unknown) => {
+      // A colleague may just have cancelled it, which destroys its key.
+      if ((await waiting()).length > 0) throw error;
+      return [];
     });
-    return (await this.open(jobId, rows)).map(viewOf);
+    if (rows.length === 0) return [];
+    const entry = {
+      action: 'return.read-identity',
+      caller,
+      subject: jobId,
+      detail: { purpose: 'safeguard-review', what: 'import' },
+    } as const;
+    await this.transactions.run(caller, (tx) => recordAudit(tx, entry, this.clock.now()));
+    return rows.map(viewOf);
   }
 }
 
