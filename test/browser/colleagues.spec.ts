@@ -634,5 +634,12 @@ describe('who gets in, who no longer does, and who is called, in the console', (
     await show(desk, `/returns/${aunt}`);
     await desk.getByText('Several journeys are planned').waitFor();
     expect(await earlier.count()).toBe(0);
+
+    // A revision abroad is reviewed too, and a court still reads first what she left on.
+    const { revision } = (await mesh.get('olga.officer', `/api/returns/${hers}`)).body;
+    await mesh.send('olga.officer', 'patch', `/api/returns/${hers}`, { facts: { threatsReceived: 'yes' } }, revision);
+    await show(desk, `/returns/${hers}/report`);
+    await desk.getByRole('region', { name: 'Safeguards at the departure' }).getByText('SG-01').first().waitFor();
+    await desk.getByText(saying('case:safeguards.since-departure')).waitFor();
   }, 300_000);
 });

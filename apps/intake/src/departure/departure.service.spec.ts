@@ -30,6 +30,7 @@ import { DueService } from '../due/due.service.js';
 import { ErasureService } from '../erasure/erasure.service.js';
 import { obstacleToAsking } from '../evidence-request/evidence-request.queries.js';
 import { daysToObject } from '../notified/objection-window.js';
+import { loadCaseStandings } from '../planned-return/case-standing.queries.js';
 import { countQuarter } from '../statistics/statistics.queries.js';
 import { SupportService } from '../support/support.service.js';
 
@@ -178,6 +179,25 @@ describe('a revision abroad, when the papers have ended', () => {
     await turnBack(file);
     expect(await told()).toMatchObject({ clearedOn: null, uncovered: ['SV-09'], objectionWorkingDays: 10, bars: before.bars + 1 });
     expect((await intake.outside.query('SELECT WHERE is_reviewed_as_adult($1)', [file.returnId])).rowCount).toBe(0);
+  });
+
+  test('keeps nothing of a paper that is taken back', async () => {
+    const file = await departed();
+    await revised(file);
+    const doubted = async (): Promise<unknown> => {
+      const departure = (await worker().run(SYSTEM, (tx) => loadCaseStandings(tx, [file.returnId])))[0]?.departure;
+      return [departure?.ages?.concernsChild, departure?.clearedOn?.isConsentDisputed];
+    };
+    expect(await doubted()).toEqual([false, false]);
+    await intake.outside.query(
+      `WITH papers AS (
+         INSERT INTO evidence (return_id, evidence_id, revision, kind, outcome, basis, issuer_role, valid_from, act_id)
+         SELECT $1, gen_random_uuid(), 1, kind, 'favourable', 'shown', 'authority', current_date, $2 FROM unnest('{EV-12,EV-28}'::text[]) kind
+         RETURNING evidence_id)
+       INSERT INTO evidence_retraction (return_id, evidence_id, revision, act_id) SELECT $1, evidence_id, 2, $2 FROM papers`,
+      [file.returnId, await act(intake.acts, file.returnId, 'retract-evidence')],
+    );
+    expect(await doubted()).toEqual([true, true]);
   });
 
   test('lets child protection there be asked, unless something is found about asylum or she is back', async () => {

@@ -15,6 +15,7 @@ import { ErasedOneOfAFamily1773100000300 } from '../migrations/1773100000300-era
 import { OutOfTheFamily1780500000500 } from '../migrations/1780500000500-out-of-the-family.js';
 import { FewRows1781000000900 } from '../migrations/1781000000900-few-rows.js';
 import { StandingReadOnce1781200000000 } from '../migrations/1781200000000-standing-read-once.js';
+import { AsSheLeft1781300500000 } from '../migrations/1781300500000-as-she-left.js';
 import { ErasureService } from './erasure.service.js';
 import { ErasureWorker } from './erasure.worker.js';
 
@@ -383,7 +384,13 @@ test('who was taken off a journey is not on it again when the one who stayed on 
     await erase(files[0]);
     return { file: files[1], journeyId };
   };
-  const later = [new OutOfTheFamily1780500000500(), new FewRows1781000000900(), new StandingReadOnce1781200000000()]; // they change the same functions
+  // They change the same functions.
+  const later = [
+    new OutOfTheFamily1780500000500(),
+    new FewRows1781000000900(),
+    new StandingReadOnce1781200000000(),
+    new AsSheLeft1781300500000(),
+  ];
   for (const each of [migration, ...later].toReversed()) await each.down(owner as never);
   const before = await takenOff();
   for (const each of [migration, ...later]) await each.up(owner as never);

@@ -60,9 +60,7 @@ export async function countPersons(tx: Tx, returnId: string, personRefs: readonl
 const ONLY_PAPERS_ENDED = `r.safeguards -> 'open' @> '[{"code": "SG-20", "standing": "unanswered"}]' AND EXISTS (
   SELECT FROM cleared_review($1) c JOIN return_revision was USING (return_id, revision)
    WHERE was.return_id = $1 AND was.facts -> 'asylumStatus' = v.facts -> 'asylumStatus' AND was.destination_country = v.destination_country
-     AND NOT EXISTS (SELECT FROM evidence e LEFT JOIN evidence_retraction t USING (return_id, evidence_id)
-                      WHERE e.return_id = $1 AND e.kind IN ('EV-09', 'EV-11')
-                        AND (t.revision > c.revision OR e.revision > c.revision AND e.outcome <> 'favourable')))`;
+     AND v.facts ->> 'asylumStatus' <> 'protected' AND NOT is_disputed_since($1, c.revision, '{EV-09,EV-11}'))`;
 
 /** By the facts, which are ahead of the review, or by the newest review, which knows whether a paper bears them out. */
 async function isAsylumOpen(tx: Tx, returnId: string): Promise<boolean> {

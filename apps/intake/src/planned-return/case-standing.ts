@@ -133,13 +133,18 @@ export interface Ages {
   readonly concernsChild: boolean;
 }
 
+interface ClearedOn extends Pick<Review, 'reviewId' | 'overallLevel' | 'child' | 'safeguards'> {
+  /** A paper of her consent or counselling was taken back since, or one speaks against it. */
+  readonly isConsentDisputed: boolean;
+}
+
 export interface LiveDeparture {
   readonly departureId: string;
   /** On which; none outside clearance. */
   readonly journeyId?: string | null;
   readonly outside: boolean;
   /** None outside clearance. Later reviews are as of their own day, when the papers of this one may have ended. */
-  readonly clearedOn?: Pick<Review, 'reviewId' | 'overallLevel' | 'child' | 'safeguards'> | null;
+  readonly clearedOn?: ClearedOn | null;
   /** By `review_of_age`: a document check that ends abroad makes nobody a child. */
   readonly ages?: Ages;
   readonly departedAt: Date;

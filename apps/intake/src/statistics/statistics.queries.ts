@@ -38,7 +38,8 @@ export async function countQuarter(tx: Tx, { from, before }: Quarter): Promise<Q
      reviewed AS MATERIALIZED (
        SELECT return_id, safeguards -> 'open' AS open FROM risk_review r WHERE ${inQuarter('received_at')}
           -- After a cleared departure a review finds open whatever rests on a paper that has ended since.
-          AND NOT EXISTS (SELECT FROM departure d WHERE d.return_id = r.return_id AND r.version > (cleared_review(d.return_id)).version)),
+          AND NOT EXISTS (SELECT FROM departure d WHERE d.return_id = r.return_id AND r.revision > d.revision
+                             AND r.version > (cleared_review(d.return_id)).version)),
      first AS (SELECT return_id, min(decided_at) AS at FROM decision d WHERE ${stands('d')}
                GROUP BY return_id HAVING ${inQuarter('min(decided_at)')})
      SELECT (SELECT count(*)::int FROM planned_return WHERE ${inQuarter('submitted_at')}) AS registered,

@@ -31,7 +31,7 @@ export function servicesNamed(residual: Residual): ServiceCode[] {
 function isInformed({ review, departure }: CaseStanding): boolean {
   if (review?.safeguards.met.includes('SG-23') === true) return true;
   const isDisputed = review?.safeguards.open.some(({ code, standing }) => code === 'SG-23' && standing === 'adverse') === true;
-  return !isDisputed && departure?.clearedOn?.safeguards.met.includes('SG-23') === true;
+  return !isDisputed && departure?.clearedOn?.isConsentDisputed === false && departure.clearedOn.safeguards.met.includes('SG-23');
 }
 
 /** An adult who goes of the own wish, informed (SG-23), may decline a service after counselling, but none that a safeguard names. */
