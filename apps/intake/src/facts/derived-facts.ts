@@ -184,8 +184,8 @@ function dependentChildren(accompanying: readonly Tri[], companionsKnown: boolea
 }
 
 /** Not refused: whoever enters the birth date that gives a false parent away must be heard. */
-function withPossibleRelations(stated: Stated, doubt: string): PersonStated[] {
-  const all = stated.persons.map((person) => ({ ...person, mayBeChild: isChild(person, doubt, stated) !== 'no' }));
+function withPossibleRelations(stated: Stated, doubt: string): (PersonStated & { readonly child: Tri })[] {
+  const all = stated.persons.map((person) => ({ ...person, child: isChild(person, doubt, stated) }));
   const isWithParent = stated.facts.childSituation === 'with-parent';
   return all.map((one) => (isRuledOutByAge(one, all, isWithParent, stated.asOf) ? { ...one, relation: TOO_CLOSE_IN_AGE } : one));
 }
@@ -203,7 +203,7 @@ function withoutUnknownIn(facts: Readonly<Record<string, unknown>>): Facts {
 /** Facts by the system (column By = s) and the values of the whole return, from what people stated (domain reference 4.0, 4.1). */
 export function deriveFacts(stated: Stated): Derived {
   const doubt = ageInDoubt(stated);
-  const children = withPossibleRelations(stated, doubt).map((one) => ({ person: coded(one, stated), child: isChild(one, doubt, stated) }));
+  const children = withPossibleRelations(stated, doubt).map((one) => ({ person: coded(one, stated), child: one.child }));
   const persons = children.map(({ person }) => person);
   const principal = children.find(({ person }) => person.role === 'principal');
   const companions = children.filter(({ person }) => person.role === 'accompanying').map(({ child }) => child);

@@ -1,3 +1,4 @@
+import type { Tri } from '@safeguard/contracts';
 import { bornBetween, later } from './age.js';
 import type { Aged } from './age.js';
 
@@ -14,7 +15,7 @@ const YOUNGEST_PARENT_YEARS = 9;
 interface Kin extends Aged {
   readonly role: 'principal' | 'accompanying';
   readonly relation?: string;
-  readonly mayBeChild: boolean;
+  readonly child: Tri;
 }
 
 /** Age bands alone are compared by the database, which knows no birth date. */
@@ -32,13 +33,13 @@ export function isRuledOutByAge(person: Kin, all: readonly Kin[], isWithParent: 
   const principal = all.find(({ role }) => role === 'principal');
   if (principal === undefined || person === principal) return false;
   const is = (words: readonly string[], { relation = '' }: Kin): boolean => words.includes(relation);
-  if (is(CHILD, person)) return person.mayBeChild && isTooClose(principal, person, day);
+  if (is(CHILD, person)) return person.child !== 'no' && isTooClose(principal, person, day);
   if (is(SIBLING, person)) {
     const parents = all.filter((one) => is(PARENT, one) && !isTooClose(one, principal, day));
-    return person.mayBeChild && parents.length > 0 && parents.every((parent) => isTooClose(parent, person, day));
+    return person.child !== 'no' && parents.length > 0 && parents.every((parent) => isTooClose(parent, person, day));
   }
   const standsAsParent = is(PARENT, person)
-    ? all.some((one) => one.mayBeChild && (one === principal || is(SIBLING, one)))
+    ? all.some((one) => one.child !== 'no' && (one === principal || is(SIBLING, one)))
     : isWithParent && person.relation === 'carer';
   return standsAsParent && isTooClose(person, principal, day);
 }
