@@ -48,7 +48,7 @@ export class DecisionOutlookService {
       const awaited = awaitedFirst(standing, now);
       const step = nextSignature(standing, derived, now);
       const question = await openQuestion(tx, returnId);
-      const refusals = await refusalsOf(tx, returnId);
+      const refusals = standing.decisions.some(({ outcome }) => outcome === 'refuse') ? await refusalsOf(tx, returnId) : [];
       const signed = awaited === null ? undefined : await firstSignature(tx, returnId, standing.revision, awaited.first.attempt);
       const readsReasons = isShown('timeline.reasons-of-decisions', roles);
       const written: SealedText[] = readsReasons ? [question, signed].flatMap((each) => each ?? []) : [];
