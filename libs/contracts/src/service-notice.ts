@@ -1,4 +1,4 @@
-import { DAY_MS } from './calendar.js';
+import { addDaysTo, dayOf } from './calendar.js';
 import { SERVICES } from './vocabulary/services.js';
 import type { ServiceCode } from './vocabulary/services.js';
 import { addWorkingDays } from './working-days.js';
@@ -7,6 +7,6 @@ import { addWorkingDays } from './working-days.js';
 export function readyFrom(code: ServiceCode, today: string): string {
   const { days, kind } = SERVICES[code].lead;
   const start = new Date(`${today}T00:00:00Z`);
-  const ready = kind === 'working' ? addWorkingDays(start, days) : new Date(start.getTime() + days * DAY_MS);
-  return ready.toISOString().slice(0, 10);
+  const ready = kind === 'working' ? addWorkingDays(start, days) : addDaysTo(start, days);
+  return dayOf(ready);
 }

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { addDays, DAY_MS, dayOf, daysBetween, LetterDue, messageOf } from '@safeguard/contracts';
+import { addDays, addDaysTo, dayOf, daysBetween, LetterDue, messageOf } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
 import { Outbox } from '@safeguard/messaging';
 import { afterCommit, changesBetween, recordAudit, SYSTEM, Transactions } from '@safeguard/persistence';
@@ -108,7 +108,7 @@ export class CapacityService {
   askAgain(): Promise<number> {
     return this.transactions.run(SYSTEM, async (tx) => {
       const at = this.clock.now();
-      const before = new Date(at.getTime() - COUNTED_DAYS * DAY_MS);
+      const before = addDaysTo(at, -COUNTED_DAYS);
       const counted = await takeCounted(tx, before, DUE_BATCH);
       const asked = await takeUncounted(tx, before, at, DUE_BATCH);
       await this.outbox.add(tx, [

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { DAY_MS } from '@safeguard/contracts';
+import { addDaysTo } from '@safeguard/contracts';
 import { queryWholeTables, SYSTEM, Transactions } from '@safeguard/persistence';
 import { Clock } from '@safeguard/platform';
 
@@ -21,7 +21,7 @@ export class QualityService {
 
   /** Sets the figures that have changed; others, and what an operator entered for new partners, stay. Returns 0: one round does it all. */
   async follow(): Promise<number> {
-    const since = new Date(this.clock.now().getTime() - DAYS * DAY_MS);
+    const since = addDaysTo(this.clock.now(), -DAYS);
     await this.transactions.run(SYSTEM, (tx) => queryWholeTables(tx, FIGURES, [since, LEAST_PROMISES]));
     return 0;
   }
