@@ -7,12 +7,12 @@ import { GRAVE_FACTS, graveEntries, graveFactsGone, hasRunItsCourse, isFullyGrav
 import type { GraveEntry } from '../facts/grave-facts.js';
 import { isAboutSame, paperFor, pointerTo, statementsIn, unansweredWarnings } from '../facts/warnings.js';
 import type { Statement } from '../facts/warnings.js';
-import { answeredByPaper, enteredByAnybody } from './current-case.queries.js';
 import type { KeptEvidence } from './evidence-on-file.js';
 import type { CaseFile, NextRevision } from './next-revision.js';
 import { isOwnWish } from './overturned.js';
 import { asAsked, countingAfter, countingNow, papersAmong, statedIn } from './warning.service.js';
 import type { Change } from './warning.service.js';
+import { answeredByPaper, enteredByAnybody } from './who-said.queries.js';
 
 /** Grave facts that a change takes off the file: by a newer paper, or `dropped` without one. */
 export interface TakenOff {

@@ -7,10 +7,10 @@ import { FieldProblems, newId, Problem } from '@safeguard/platform';
 import { CHILD, PARENT, SIBLING } from '../facts/kinship.js';
 import { changesBothInSteps } from '../facts/same-person.js';
 import { CONSENT_CODES, consentFacts } from '../person/consent-facts.js';
-import { consentsRefused } from './current-case.queries.js';
 import { nextRevision } from './next-revision.js';
 import type { CaseFile, NextRevision } from './next-revision.js';
 import { NO_PATCH } from './read-patch.js';
+import { consentsRefused } from './who-said.queries.js';
 
 /** `word-of-the-person` 409: a no becomes a yes where consents are recorded, by those who may, and not by a change of the facts. */
 export async function refuseYesAfterNo(tx: Tx, returnId: string, file: CaseFile, stated: Facts): Promise<void> {

@@ -3,13 +3,14 @@ import type { Facts, FactsOnRecord } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
 import { withTracing } from './added-services.js';
 import type { CaseStanding } from './case-standing.js';
-import { loadCurrentCase, raiseRevision } from './current-case.queries.js';
+import { loadCurrentCase } from './current-case.queries.js';
 import { factsOnRecord } from './facts-on-record.js';
 import { evidenceOnFile } from './evidence-on-file.js';
 import { evidenceEnds } from './prepare-revision.js';
 import { insertCaseRows } from './registration.queries.js';
 import { revisionRow } from './revision-rows.js';
 import type { Row } from './revision-rows.js';
+import { raiseRevision } from './revision.queries.js';
 
 /** What the person no longer wants. */
 export interface Unwanted {

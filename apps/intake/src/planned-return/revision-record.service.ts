@@ -21,15 +21,6 @@ import { factAlerts, joinedAfterDeparture } from './case-alerts.js';
 import type { OpenedCase } from './case-file.service.js';
 import type { CaseStanding } from './case-standing.js';
 import { changedValues } from './changed-values.js';
-import {
-  consentsStanding,
-  leavePersons,
-  raiseRevision,
-  removePlaces,
-  replaceIdentities,
-  retractEvidence,
-  setPapersAside,
-} from './current-case.queries.js';
 import { factsOnRecord } from './facts-on-record.js';
 import type { TakenOff } from './grave-fact.service.js';
 import { personAnswers } from './new-registration.js';
@@ -44,6 +35,8 @@ import type { RegistrationRows } from './registration-rows.js';
 import { insertCaseRows } from './registration.queries.js';
 import { disclosureRow, evidenceRow, revisionRow } from './revision-rows.js';
 import type { OfRevision } from './revision-rows.js';
+import { leavePersons, raiseRevision, removePlaces, replaceIdentities, retractEvidence, setPapersAside } from './revision.queries.js';
+import { consentsStanding } from './who-said.queries.js';
 
 /** Which act changes the record, and what of it takes something back. */
 export interface Revising {

@@ -17,7 +17,7 @@ import { TracingEndService } from '../service-choice/tracing-end.service.js';
 import { withTracing } from './added-services.js';
 import { CaseFileService } from './case-file.service.js';
 import type { CaseStanding } from './case-standing.js';
-import { loadCurrentCase, originsOf } from './current-case.queries.js';
+import { loadCurrentCase } from './current-case.queries.js';
 import { FieldReading } from './field-reading.js';
 import { graveAgain, takeGraveFactsOff } from './grave-fact.service.js';
 import { personAnswers } from './new-registration.js';
@@ -32,6 +32,7 @@ import type { Revised, Revising } from './revision-record.service.js';
 import { AUTHORITY, refuseCorrectionOnTheWay, refuseLeavingSomebodyOut, refuseTakingBack } from './taking-back.service.js';
 import { meantForChildren, overruledWarnings, repeatedWarnings, warnedOfAgain, warningsUnsaid, withStatements } from './warning.service.js';
 import type { Change } from './warning.service.js';
+import { originsOf } from './who-said.queries.js';
 
 const MAX_WITH_FAVOURABLE = 400;
 const MAX_WITH_ADVERSE = 460;

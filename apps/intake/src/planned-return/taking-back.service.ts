@@ -7,10 +7,10 @@ import type { RecordOrigin } from '../evidence/evidence-retraction.js';
 import { keepsName } from '../facts/same-person.js';
 import type { OpenedCase } from './case-file.service.js';
 import type { CaseStanding } from './case-standing.js';
-import { originsOf } from './current-case.queries.js';
 import { newcomers, personsLeftOut } from './next-revision.js';
 import type { NextRevision } from './next-revision.js';
 import type { ReturnPatch } from './read-patch.js';
+import { originsOf } from './who-said.queries.js';
 
 export const AUTHORITY: readonly string[] = ['officer', 'senior-officer'];
 

@@ -21,12 +21,12 @@ import {
 } from '../facts/warnings.js';
 import type { StatementOnRecord, Statement } from '../facts/warnings.js';
 import type { PersonInput } from '../person/read-persons.js';
-import { saidByOthers } from './current-case.queries.js';
 import type { KeptEvidence } from './evidence-on-file.js';
 import { isForPlan } from './made-for-place.js';
 import { personsLeftOut } from './next-revision.js';
 import type { CaseFile, NextRevision } from './next-revision.js';
 import type { ReturnPatch } from './read-patch.js';
+import { saidByOthers } from './who-said.queries.js';
 
 const MAY_BE_CHILD: readonly string[] = [...UNDER_18, 'unknown'];
 
