@@ -1,3 +1,5 @@
+import { dayOf } from '@safeguard/contracts';
+
 /** First day on which a value is no longer used: its age runs from the end of the reference period (domain reference 6, Staleness). */
 export function staleOn(referenceEnd: string, months: number): string {
   const end = new Date(`${referenceEnd}T00:00:00Z`);
@@ -6,5 +8,5 @@ export function staleOn(referenceEnd: string, months: number): string {
   end.setUTCMonth(end.getUTCMonth() + months);
   const lastDay = new Date(Date.UTC(end.getUTCFullYear(), end.getUTCMonth() + 1, 0)).getUTCDate();
   end.setUTCDate(Math.min(day, lastDay) + 1);
-  return end.toISOString().slice(0, 10);
+  return dayOf(end);
 }

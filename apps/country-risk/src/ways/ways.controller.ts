@@ -1,5 +1,6 @@
 import { Controller, Get, Param, ParseUUIDPipe } from '@nestjs/common';
 import { ApiOkResponse, ApiTags } from '@nestjs/swagger';
+import { dayOf } from '@safeguard/contracts';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { ApiProblems } from '@safeguard/platform';
@@ -29,7 +30,7 @@ export class WaysController {
       review: reviewCase,
       destination,
       rulebook: rulebookFor(rulebook, reviewCase.state),
-      today: stored.asOf.toISOString().slice(0, 10),
+      today: dayOf(stored.asOf),
     };
     return waysView(await betweenOthers(returnWays(of)), await betweenOthers(decisiveAnswers(of)));
   }

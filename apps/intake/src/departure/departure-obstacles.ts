@@ -1,4 +1,4 @@
-import { HOUR_MS } from '@safeguard/contracts';
+import { addHours, dayOf, HOUR_MS } from '@safeguard/contracts';
 import type { OrganisationCalendar } from '@safeguard/contracts';
 import type { Clearance, GuardCode } from '../clearance/clearance.js';
 import { decisionWeight } from '../decision/signature-obstacles.js';
@@ -229,7 +229,7 @@ function isWithoutParent({ parentElsewhere, namedParent, family }: DepartureReco
 
 function timeObstacles({ current, approval }: CaseStanding, departedAt: Date, now: Date): string[] {
   const window = current?.window ?? null;
-  const shifted = (hours: number): string => new Date(departedAt.getTime() + hours * HOUR_MS).toISOString().slice(0, 10);
+  const shifted = (hours: number): string => dayOf(addHours(departedAt, hours));
   return [
     ...(departedAt.getTime() > now.getTime() + CLOCK_SKEW_MS ? ['in-the-future'] : []),
     ...(departedAt.getTime() < now.getTime() - RECHECK_WINDOW_HOURS * HOUR_MS ? ['recorded-too-late'] : []),

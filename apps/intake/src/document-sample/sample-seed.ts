@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { HOUR_MS } from '@safeguard/contracts';
+import { dayOf, HOUR_MS } from '@safeguard/contracts';
 
 const sha256 = (text: string): string => createHash('sha256').update(text).digest('hex');
 
@@ -16,5 +16,5 @@ export const seedOf = (secret: string, nonce: string, populationDigest: string):
 /** The month before the one of this instant, once its last transactions are surely over; as its first day. */
 export function monthToClose(now: Date): string {
   const settled = new Date(now.getTime() - HOUR_MS);
-  return new Date(Date.UTC(settled.getUTCFullYear(), settled.getUTCMonth() - 1, 1)).toISOString().slice(0, 10);
+  return dayOf(new Date(Date.UTC(settled.getUTCFullYear(), settled.getUTCMonth() - 1, 1)));
 }

@@ -1,3 +1,4 @@
+import { dayOf } from '@safeguard/contracts';
 import { directionOf, html, mailed } from '@safeguard/pages';
 import type { Language } from '@safeguard/pages';
 import { REQUEST_TEXTS } from './request-texts.js';
@@ -15,7 +16,7 @@ export function letterText(
   const texts = REQUEST_TEXTS[language];
   const plain = directionOf(language) === 'rtl' ? isolated : (text: string): string => text;
   const asks = texts.letter.replace('{authority}', () => plain(askingAuthority));
-  const until = texts.until.replace('{date}', () => plain(linkExpiresAt.toISOString().slice(0, 10)));
+  const until = texts.until.replace('{date}', () => plain(dayOf(linkExpiresAt)));
   const subject = `[safeguard] ${texts.title} (${caseRef.slice(0, 8)})`;
   const link = `{application}${path}?language=${language}`;
   return {

@@ -1,3 +1,4 @@
+import { dayOf } from '@safeguard/contracts';
 import type { LinkedKind, LinkedRole } from '@safeguard/contracts';
 import { framed, html, STYLE_WITHIN } from '@safeguard/pages';
 import type { Html, Language } from '@safeguard/pages';
@@ -110,7 +111,7 @@ function withPart(sentence: string, name: string, part: Html): Html {
 export function requestPage(language: Language, asked: AskedRecord, filled?: FilledIn): string {
   const texts = REQUEST_TEXTS[language];
   const inputs = new Inputs(texts, filled ?? NOTHING);
-  const until = asked.expiresAt.toISOString().slice(0, 10);
+  const until = dayOf(asked.expiresAt);
   return framed(
     { language, title: texts.title, head: STYLE_WITHIN, ...(filled === undefined && { again: {} }) },
     html`<p>

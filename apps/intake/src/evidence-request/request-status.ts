@@ -1,4 +1,4 @@
-import { DAY_MS } from '@safeguard/contracts';
+import { DAY_MS, dayOf } from '@safeguard/contracts';
 import type { LinkedKind, LinkedRole } from '@safeguard/contracts';
 import type { MadeFor } from '../planned-return/made-for-place.js';
 
@@ -63,7 +63,7 @@ export function statusOf(request: Times, now: Date): RequestStatus {
   if (request.answeredAt !== null) return 'answered';
   if (request.endedAt !== null) return 'ended';
   if (request.linkExpiresAt <= now) return 'expired';
-  return request.dueOn < now.toISOString().slice(0, 10) ? 'overdue' : 'open';
+  return request.dueOn < dayOf(now) ? 'overdue' : 'open';
 }
 
 /** Why a link does nothing, or null where it works. An older link than the newest is over whatever became of the request. */

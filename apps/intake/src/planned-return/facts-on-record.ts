@@ -1,4 +1,4 @@
-import { messageOf, ReturnRevised, ReturnSubmitted } from '@safeguard/contracts';
+import { dayOf, messageOf, ReturnRevised, ReturnSubmitted } from '@safeguard/contracts';
 import type { EvidenceRecord, FactsOnRecord, ServiceCode, TravelWindow } from '@safeguard/contracts';
 import type { PreparedRevision } from './prepare-revision.js';
 
@@ -19,7 +19,7 @@ const textOr = (value: unknown): string | null => (typeof value === 'string' && 
 
 /** Papers whose date does not tell what their writer can have known: a senior note, and an assessment that is dated ahead. */
 const needsMoment = ({ kind, validFrom }: EvidenceRecord, at: Date): boolean =>
-  kind === 'EV-34' || (kind === 'EV-01' && validFrom > at.toISOString().slice(0, 10));
+  kind === 'EV-34' || (kind === 'EV-01' && validFrom > dayOf(at));
 
 /** `return.submitted` for the first revision, `return.revised` for every later one. */
 export function factsOnRecord(of: RevisionOnRecord): ReturnSubmitted | ReturnRevised {

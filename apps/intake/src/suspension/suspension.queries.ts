@@ -1,3 +1,4 @@
+import { dayOf } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
 import type { SuspensionSource } from './suspension-refusal.js';
 
@@ -99,7 +100,7 @@ export async function isAnybodyLeaving(
       WHERE ($1::text IS NULL OR p.organisation = $1) AND ($2::text IS NULL OR v.destination_country = $2)
         AND (p.state IN ('departed', 'departed-outside')
              OR p.state IN ('approved', 'suspended') AND v.window_earliest <= $3::date + 3 AND v.window_latest >= $3::date) LIMIT 1`,
-    [organisation, country, at.toISOString().slice(0, 10)],
+    [organisation, country, dayOf(at)],
   );
   return rows.length > 0;
 }

@@ -1,4 +1,4 @@
-import { AlertAcknowledged, AlertEscalated, AlertRaised, ALERTS, AttentionRaised, messageOf } from '@safeguard/contracts';
+import { AlertAcknowledged, AlertEscalated, AlertRaised, ALERTS, AttentionRaised, dayOf, messageOf } from '@safeguard/contracts';
 import type { AlertCode, Severity } from '@safeguard/contracts';
 import type { AudienceEntry } from './audience.js';
 
@@ -53,7 +53,7 @@ export function nobodyTold(alerts: readonly AlertHead[], at: Date): AttentionRai
     messageOf<AttentionRaised>(AttentionRaised, {
       code,
       severity: ALERTS[code].severity,
-      dedupeKey: `${code}:nobody-told:${organisation ?? 'everywhere'}:${at.toISOString().slice(0, 10)}`,
+      dedupeKey: `${code}:nobody-told:${organisation ?? 'everywhere'}:${dayOf(at)}`,
       reasons: ['nobody-told', ...asReasons(organisation)],
       caseRef: null,
       country: null,

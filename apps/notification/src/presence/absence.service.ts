@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { accountMark, AttentionCleared, messageOf } from '@safeguard/contracts';
+import { accountMark, AttentionCleared, dayOf, messageOf } from '@safeguard/contracts';
 import { Outbox } from '@safeguard/messaging';
 import { SYSTEM, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
@@ -66,7 +66,7 @@ export class AbsenceService {
     await this.deliveries.write(
       tx,
       away.map(({ userId, organisation, now }) => ({
-        occasion: `absence:${String(now)}:${at.toISOString().slice(0, 10)}`,
+        occasion: `absence:${String(now)}:${dayOf(at)}`,
         notice: noticeOf(now === 1 ? 'away-soon' : 'away'),
         to: this.subscriptions.ofReader(userId, organisation),
       })),

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { ArrivalConfirmed, ArrivalMissed, messageOf } from '@safeguard/contracts';
+import { ArrivalConfirmed, ArrivalMissed, dayOf, messageOf } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
 import { Outbox } from '@safeguard/messaging';
 import { asSystem, recordAudit, Transactions } from '@safeguard/persistence';
@@ -95,7 +95,7 @@ export class ArrivalReportService {
       state: 'confirmed',
       condition: dto.condition,
       at: dto.at,
-      followUps: planned.map((each) => each.toISOString().slice(0, 10)),
+      followUps: planned.map(dayOf),
     };
   }
 

@@ -1,4 +1,4 @@
-import { addMonths, daysBetween } from '@safeguard/contracts';
+import { addMonths, dayOf, daysBetween, startOf } from '@safeguard/contracts';
 
 /** Free units of a service, day by day, under the first day of their month; a month that is not there has the usual places free. */
 export type FreeDays = ReadonlyMap<string, readonly number[]>;
@@ -29,9 +29,7 @@ export function monthsOf(from: string, until: string): readonly MonthPart[] {
 function divided(from: string, until: string): MonthPart[] {
   const parts: MonthPart[] = [];
   for (let month = `${from.slice(0, 7)}-01`; month <= until;) {
-    const next = addMonths(new Date(`${month}T00:00:00Z`), 1)
-      .toISOString()
-      .slice(0, 10);
+    const next = dayOf(addMonths(startOf(month), 1));
     const first = parts.length === 0 ? daysBetween(month, from) : 0;
     parts.push({ month, first, last: next <= until ? daysBetween(month, next) - 1 : daysBetween(month, until) });
     month = next;

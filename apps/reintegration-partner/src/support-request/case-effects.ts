@@ -242,7 +242,7 @@ function offers({ of, plan }: Step, at: Date, answerTimesAt: Surroundings['answe
 function servicesLost(of: Step['of'], gone: readonly ConfirmationRow[], at: Date, { keptDaysOf }: Surroundings): ServiceCode[] {
   const promised = [...new Set(gone.flatMap((each) => each.services))];
   if (of.phase !== 'departed') return promised;
-  const { services } = needFromNow(of.need, addHours(at, -LONGEST_JOURNEY_HOURS).toISOString().slice(0, 10), keptDaysOf);
+  const { services } = needFromNow(of.need, dayOf(addHours(at, -LONGEST_JOURNEY_HOURS)), keptDaysOf);
   const owed = promised.filter((code) => services.some((each) => each.code === code));
   return owed.length > 0 ? owed : promised;
 }
@@ -270,7 +270,7 @@ function losses({ of, plan, lossIsNews, withdrawn }: Step, at: Date, around: Sur
   // Who meets her would take her to a bed that is gone. Before the departure intake tells those whose promises stand.
   if (of.phase === 'departed') told.push(...plan.kept.filter((each) => isLeading(each) && !around.isOut(each.partnerId)));
   const earliest = of.need.window?.earliest;
-  const isNear = earliest !== undefined && daysBetween(at.toISOString().slice(0, 10), earliest) <= CRITICAL_DAYS;
+  const isNear = earliest !== undefined && daysBetween(dayOf(at), earliest) <= CRITICAL_DAYS;
   const hasMoved = gone.some((each) => housesElsewhere(each, of));
   effects.messages.push(
     attentionRaised(

@@ -1,3 +1,4 @@
+import { dayOf } from '@safeguard/contracts';
 import type { ServiceCode } from '@safeguard/contracts';
 import { weeksAround } from '../calendar/days.js';
 import type { ArrivalHour } from '../hour/arrival-hour.js';
@@ -121,7 +122,7 @@ export const meets = ({ scheduledArrivalAt }: PartnerView): boolean => (schedule
 
 /** Who is asked after the days of the journey takes over somebody who is there already: from the day on which it says yes. */
 function daysWanted({ need, offeredAt, state }: OfferedRequest, today: string): Window | null {
-  const [window, askedOn] = [daysOfJourney(need), new Date(offeredAt).toISOString().slice(0, 10)];
+  const [window, askedOn] = [daysOfJourney(need), dayOf(new Date(offeredAt))];
   // Who was removed is there already, whenever the partner was asked.
   const since = hasLeftOutside(need) && state !== 'confirmed' ? today : askedOn;
   if (window === null || window.latest >= since) return window;

@@ -1,4 +1,4 @@
-import { addDays, daysBetween } from '@safeguard/contracts';
+import { addDays, dayOf, daysBetween } from '@safeguard/contracts';
 import { endOfDay } from '../calendar/days.js';
 import type { ConfirmationRules } from '../catalogue/service-catalogue.js';
 import type { Window } from '../need/support-need.js';
@@ -14,7 +14,7 @@ export interface Validity {
 
 export function validityOf(window: Window, confirmedAt: Date, rules: ConfirmationRules): Validity {
   const validUntil = endOfDay(addDays(window.latest, rules.validDaysAfterWindow));
-  const confirmedOn = confirmedAt.toISOString().slice(0, 10);
+  const confirmedOn = dayOf(confirmedAt);
   const isFarAhead = daysBetween(confirmedOn, window.earliest) > rules.reaffirmAfterDays;
   const reaffirmBy = isFarAhead ? endOfDay(addDays(confirmedOn, rules.reaffirmAfterDays)) : null;
   const remindAt = reaffirmBy === null ? null : endOfDay(addDays(confirmedOn, rules.reaffirmAfterDays - rules.remindDaysBefore));
@@ -23,8 +23,6 @@ export function validityOf(window: Window, confirmedAt: Date, rules: Confirmatio
 
 /** After "it still stands". Once the reminder is due that is the word that was awaited; before, it counts like a new yes. */
 export function reaffirmed(anew: Validity, reaffirmBy: string | null, at: Date, rules: ConfirmationRules): Validity {
-  const isEarly =
-    reaffirmBy !== null &&
-    daysBetween(at.toISOString().slice(0, 10), new Date(reaffirmBy).toISOString().slice(0, 10)) >= rules.remindDaysBefore;
+  const isEarly = reaffirmBy !== null && daysBetween(dayOf(at), dayOf(new Date(reaffirmBy))) >= rules.remindDaysBefore;
   return isEarly ? anew : { validUntil: anew.validUntil, reaffirmBy: null, dueAt: anew.validUntil };
 }

@@ -1,4 +1,4 @@
-import { isDay } from '@safeguard/contracts';
+import { dayOf, isDay } from '@safeguard/contracts';
 import { refused } from '../import-format.js';
 import { beginning } from '../storable-text.js';
 import type { DayForm } from './source-description.js';
@@ -42,7 +42,7 @@ export function monthNumber(name: string): number {
 }
 
 const two = (value: number | string): string => String(value).padStart(2, '0');
-const lastOfMonth = (year: number, month: number): string => new Date(Date.UTC(year, month, 0)).toISOString().slice(0, 10);
+const lastOfMonth = (year: number, month: number): string => dayOf(new Date(Date.UTC(year, month, 0)));
 
 /** The day a cell names; null when it names none. Of a month: `month` its first day, `month-name` (as an event is dated) its last. */
 export function dayFrom(text: string, form: DayForm): string | null {
