@@ -9,6 +9,7 @@ import { Subscriptions } from '../subscription/subscriptions.service.js';
 import type { ToldSubscription } from '../subscription/subscriptions.service.js';
 import { passOn } from './alert.queries.js';
 import { isAddressed, reaches, withoutThoseItIsAbout } from './audience.js';
+import { turnOnDuty } from './escalation.js';
 import { noticeOf } from './notice-of.js';
 import type { NewAlert } from './storm.service.js';
 
@@ -68,6 +69,6 @@ export class AlertTelling {
   private toCall({ audience, acknowledgeBy, severity, escalations }: TellableAlert): Contact[] {
     if (acknowledgeBy === null) return [];
     if (escalations !== undefined) return this.duty.roster.all(audience);
-    return ['high', 'critical'].includes(severity) ? this.duty.roster.at(audience, 1) : [];
+    return this.duty.roster.at(audience, turnOnDuty(severity, 0));
   }
 }

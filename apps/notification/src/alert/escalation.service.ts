@@ -12,7 +12,7 @@ import { forgetClearings, takeUnacknowledged, writeEscalations } from './alert.q
 import type { DueAlert, EscalationWrite } from './alert.queries.js';
 import { reaches, tagOf, withoutThoseItIsAbout } from './audience.js';
 import { ClearingService } from './clearing.service.js';
-import { acknowledgeBy, escalationOf } from './escalation.js';
+import { acknowledgeBy, escalationOf, turnOnDuty } from './escalation.js';
 import type { Escalation } from './escalation.js';
 import { withThoseAbove } from './gone-up.js';
 import { noticeOf } from './notice-of.js';
@@ -86,10 +86,12 @@ export class EscalationService {
     }));
     await this.deliveries.write(tx, occasions, at);
     const called = told.flatMap(({ alert, escalation }) =>
-      [...roster.all(escalation.audience), ...roster.at(alert.audience, alert.escalations + 2)].map((contact) => ({
-        ...occasionOf(alert),
-        contact,
-      })),
+      [...roster.all(escalation.audience), ...roster.at(alert.audience, turnOnDuty(alert.severity, alert.escalations + 1))].map(
+        (contact) => ({
+          ...occasionOf(alert),
+          contact,
+        }),
+      ),
     );
     await this.deliveries.writeDuty(tx, called, at);
     const counted = roster.hereSince(stillHereOn(at));

@@ -29,6 +29,10 @@ export function acknowledgeBy(
   return time === null ? null : within(from, time, calendars);
 }
 
+/** Which contact on duty is called after so many escalations: of what is urgent the first at once, of anything else nobody (0) yet. */
+export const turnOnDuty = (severity: Severity, escalations: number): number =>
+  escalations + (severity === 'high' || severity === 'critical' ? 1 : 0);
+
 /** Contacts that are no roles (domain reference 9): somebody with an account sees it too, whether or not they are named. */
 const STANDS_IN: Readonly<Record<string, string>> = {
   'authority-head': 'senior-officer',

@@ -20,6 +20,12 @@ const named = async (user: Parameters<NotificationHarness['call']>[0], role: str
 };
 const told = () =>
   service.mail.mails.map((mail) => [Array.isArray(mail.to) ? '' : (mail.to?.text ?? ''), mail.subject?.replace('[safeguard] ', '') ?? '']);
+const round = async (hours: number) => {
+  service.mail.mails.length = 0;
+  service.clock.advance({ hours });
+  await service.due();
+  return told().sort();
+};
 
 test('the first on duty is told at once, then the next, and all whom it goes up to, until somebody acknowledges', async () => {
   await named('sara.senior', 'officer', 'first@example.org', 'second@example.org');
@@ -27,12 +33,6 @@ test('the first on duty is told at once, then the next, and all whom it goes up 
   await named('sara.senior', 'authority-head', 'head@example.org');
   await named('salma.senior', 'officer', 'elsewhere@example.org');
   await service.send(attention({ code: 'AL-07' }));
-  const round = async (hours: number) => {
-    service.mail.mails.length = 0;
-    service.clock.advance({ hours });
-    await service.due();
-    return told().sort();
-  };
   expect(await round(0)).toEqual([['first@example.org', 'AL-07']]);
   expect(await round(5)).toEqual([
     ['lead@example.org', 'Escalated: AL-07'],
@@ -45,6 +45,14 @@ test('the first on duty is told at once, then the next, and all whom it goes up 
   const [alert] = (await service.call('olga.officer', 'get', '/api/alerts')).body.items as { alertId: string }[];
   await service.call('olga.officer', 'post', `/api/alerts/${alert?.alertId ?? ''}/acknowledgement`);
   expect(await round(48)).toEqual([]);
+});
+
+test('of a warning the first on duty is told once nobody has taken it on, and the next after that', async () => {
+  await named('sara.senior', 'officer', 'first@example.org', 'second@example.org');
+  await service.send(attention({ code: 'AL-18', severity: 'warning' }));
+  expect(await round(0)).toEqual([]);
+  expect(await round(240)).toEqual([['first@example.org', 'Escalated: AL-18']]);
+  expect(await round(240)).toEqual([['second@example.org', 'Escalated: AL-18']]);
 });
 
 test('an alarm that has gone up and is handed over calls everybody on duty there: their turns are over and would not come', async () => {
