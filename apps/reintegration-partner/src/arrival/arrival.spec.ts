@@ -1573,6 +1573,13 @@ describe('follow-ups', () => {
       expect(await asked()).toContainEqual(expect.objectContaining({ services: ['SV-26'] }));
     });
 
+    test('asks nobody to visit her on such a no while the days of her journey still run', async () => {
+      const caseRef = await onTheWay({}, { facts: { ...facts().facts, monitoringChoice: 'declined' } });
+      const known = facts({ caseRef, revision: 2, facts: { ...facts().facts, monitoringChoice: 'unknown' } });
+      await service.requested(messageOf(ReturnRevised, { ...known }));
+      expect(await asked()).toEqual([]);
+    });
+
     test('ends the alert of a new need that is met, though an older one is not', async () => {
       const caseRef = await arrived();
       await service.rows(`UPDATE confirmation SET services = array_remove(services, 'SV-26')`);
@@ -1581,6 +1588,17 @@ describe('follow-ups', () => {
       const { dedupeKey } = await alarm(caseRef, 'AL-10');
       await service.confirm(OTHER, requestId, { services: ['SV-18'], coversFrom: '2027-07-05', coversTo: '2027-07-11' });
       await service.expectLeft(AttentionCleared, (each) => each.dedupeKey === dedupeKey);
+    });
+
+    test('keeps the alert of a new need while a yes by telephone awaits its call-back', async () => {
+      const caseRef = await arrived();
+      const { partnerId } = await service.partner('ngo-village', { services: ['SV-18'], partner: { hasAccount: false } });
+      const { requestId } = await revise(caseRef, 2, { threatsReceived: 'yes' });
+      const raised = await alarm(caseRef, 'AL-10');
+      const onBehalf = { partnerId, saidBy: 'Head of house', channel: 'phone' };
+      const yes = { services: ['SV-18'], coversFrom: '2027-07-05', coversTo: '2027-07-11', onBehalf };
+      expect((await service.confirm('leo.liaison', requestId, yes)).status).toBe(201);
+      expect(await isCleared(raised)).toBe(false);
     });
 
     test('a lead that says no to more keeps her, and a partner that comes later is asked', async () => {

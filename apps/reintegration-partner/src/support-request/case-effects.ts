@@ -302,7 +302,7 @@ function newNeeds({ of, plan, newly = [] }: Step, at: Date, { keptDaysOf }: Surr
   const { caseRef, authority, need } = of;
   // What she has declined may stay unpromised for months.
   const later = needFromNow(need, dayOf(at), keptDaysOf).services.filter(({ since }) => since !== undefined);
-  if (later.every(({ code }) => plan.kept.some(({ services }) => services.includes(code))))
+  if (later.every(({ code }) => plan.kept.some(({ state, services }) => state === 'standing' && services.includes(code))))
     effects.messages.push(attentionCleared(newNeedKey(caseRef), at));
   if (newly.length === 0) return;
   const audience = [{ role: 'officer', organisation: authority }, { role: 'monitor' }];

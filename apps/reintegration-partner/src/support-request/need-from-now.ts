@@ -14,6 +14,12 @@ export function daysOfJourney({ window, leftOn = null }: SupportNeed): Window | 
   return { earliest: leftOn, latest: leftOn };
 }
 
+/** Without what only a lapse requires of somebody who has left. The papers of somebody who was removed may have expired before. */
+export function soughtAbroad(need: SupportNeed): SupportNeed {
+  const isSought = ({ code, byExpiry }: NeededService): boolean => byExpiry !== true || (hasLeftOutside(need) && code !== VISITS);
+  return { ...need, services: need.services.filter(isSought) };
+}
+
 /**
  * What somebody who is there already needs of others, once the days of the journey are past: from today on, the services that are still to
  * be kept. Whoever follows a person leads, also when the time of case management itself is over. The days count from the last one
@@ -25,11 +31,10 @@ export function needFromNow(
   keptDaysOf: (code: ServiceCode) => number,
   arrivesBy: string | null = null,
 ): SupportNeed {
-  const [window, { services }] = [daysOfJourney(need), need];
-  if (window === null || window.latest >= today) return { ...need, window };
+  const [window, { services }] = [daysOfJourney(need), soughtAbroad(need)];
+  if (window === null || window.latest >= today) return { ...need, window, services };
   const from = arrivesBy !== null && arrivesBy > window.latest ? arrivesBy : window.latest;
-  const isKept = ({ code, since = from, byExpiry }: NeededService): boolean =>
-    byExpiry !== true && addDays(since > from ? since : from, keptDaysOf(code) - 1) >= today;
+  const isKept = ({ code, since = from }: NeededService): boolean => addDays(since > from ? since : from, keptDaysOf(code) - 1) >= today;
   const isFollowed = services.some(isKept);
   return {
     ...need,
@@ -54,9 +59,7 @@ export function servicesAbroad(
     const before = need.services.find((each) => each.code === code && each.byExpiry !== true);
     const isNew = before === undefined || (reasons.includes(ADDED) && !before.reasons.includes(ADDED));
     if (!isNew || confirmations.some(({ services }) => services.includes(code))) return { ...before, ...service };
-    if (lasting.some((each) => each.code === code)) return { ...service, since: today };
-    // The papers of somebody who was removed may have expired before.
-    return hasLeftOutside(need) && code !== VISITS ? service : { ...service, byExpiry: true };
+    return lasting.some((each) => each.code === code) ? { ...service, since: today } : { ...service, byExpiry: true };
   });
 }
 

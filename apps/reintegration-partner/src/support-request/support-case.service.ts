@@ -15,7 +15,7 @@ import type { OfferSettled, Plan, Step } from './case-effects.js';
 import { CaseEffectsService } from './case-effects.service.js';
 import { uncoveredServices } from './coverage.js';
 import { insertLetters, letterDue } from './letter.queries.js';
-import { needFromNow, VISITS } from './need-from-now.js';
+import { needFromNow, soughtAbroad, VISITS } from './need-from-now.js';
 import { renewOffer, settleOffers } from './offer.queries.js';
 import { planClosed, planRequest } from './plan-request.js';
 import type { CaseOnRecord, FindPartners } from './plan-request.js';
@@ -81,7 +81,10 @@ export class SupportCaseService {
     const today = dayOf(at);
     // Of somebody who is there nothing is asked again, unless it was lost, or nobody waited for it to be promised.
     const isWanting = supportLost || hasLeftOutside(now.need);
-    const needed = (need: SupportNeed): SupportNeed => (isWanting ? this.neededNow({ ...now, need }, at) : need);
+    const needed = (need: SupportNeed): SupportNeed => {
+      if (phase !== 'departed') return need;
+      return isWanting ? this.neededNow({ ...now, need }, at) : soughtAbroad(need);
+    };
     const need = needed(now.need);
     const before = { ...onRecord, need: onRecord.need === null ? null : needed(onRecord.need) };
     const { offersAtOnce: atOnce } = this.catalogues.catalogue.confirmation;
