@@ -15,7 +15,7 @@ import {
 } from '../../test/standing.js';
 import { clearance } from '../clearance/clearance.js';
 import type { CaseStanding } from '../planned-return/case-standing.js';
-import { approvalObstacles, obstacleCodes, reconfirmationObstacles } from './approval-obstacles.js';
+import { approvalObstacles, reconfirmationObstacles } from './approval-obstacles.js';
 import type { SigningNow } from './approval-obstacles.js';
 import { openAdvisories } from './decision-answers.js';
 import { needsSecondSignature, pendingFirst } from './signature-obstacles.js';
@@ -115,15 +115,14 @@ describe('re-confirmation', () => {
   const suspended = { ...APPROVAL, suspension: { causes: ['G-06'], at: after(-HOUR) } };
   const reconfirm = (differences: Partial<CaseStanding>, roles = ['officer']): string[] => {
     const standing = approvedCase({ approval: suspended, ...differences });
-    return obstacleCodes(
-      reconfirmationObstacles(standing, clearance(standing, NOW), {
-        userId: 'omar.officer',
-        roles,
-        assessors: [],
-        resolvers: [],
-        freers: [],
-      }),
-    );
+    const obstacles = reconfirmationObstacles(standing, clearance(standing, NOW), {
+      userId: 'omar.officer',
+      roles,
+      assessors: [],
+      resolvers: [],
+      freers: [],
+    });
+    return [...new Set(obstacles.flatMap(({ guard, about }) => (guard === 'case' ? about : [guard, ...about])))].sort();
   };
 
   test('by anyone entitled, once everything holds again', () => {

@@ -1,5 +1,4 @@
-import { codesOf } from '../clearance/clearance.js';
-import type { Clearance, GuardCode, Obstacle } from '../clearance/clearance.js';
+import type { Clearance, GuardCode } from '../clearance/clearance.js';
 import type { CaseStanding } from '../planned-return/case-standing.js';
 import { isHousedElsewhereSince } from '../support/another-partner.js';
 import { outdatedDecision } from './next-signature.js';
@@ -79,10 +78,4 @@ export function reconfirmationObstacles(standing: CaseStanding, cleared: Clearan
     ...(changes.length === 0 ? [] : [{ guard: 'case', about: changes } as const]),
     ...cleared.obstacles,
   ];
-}
-
-/** Obstacles as codes, for problems and audit entries. */
-export function obstacleCodes(obstacles: readonly DecisionObstacle[]): string[] {
-  const guards = obstacles.filter((obstacle): obstacle is Obstacle => obstacle.guard !== 'case');
-  return [...new Set([...codesOf(guards), ...obstacles.filter(({ guard }) => guard === 'case').flatMap(({ about }) => about)])].sort();
 }
