@@ -25,6 +25,12 @@ export const IsDay = decorator('isDay', isDay, (args) => `${args.property} must 
 /** One address that a letter's message takes. None in quotes, between which a comma or a line break could stand. */
 export const isMailAddress = (text: string): boolean => isEmail(text) && !text.includes('"');
 
+export const IsMailAddress = decorator(
+  'isEmail',
+  (value) => typeof value === 'string' && isMailAddress(value),
+  (args) => `${args.property} must be an e-mail address`,
+);
+
 /** ISO 3166-1 alpha-2, assigned (XK for Kosovo included). */
 export const IsCountryCode = decorator('isCountryCode', isCountryCode, (args) => `${args.property} must be an ISO 3166-1 alpha-2 code`);
 

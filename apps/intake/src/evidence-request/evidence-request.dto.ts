@@ -5,7 +5,6 @@ import {
   ArrayMinSize,
   ArrayUnique,
   IsArray,
-  IsEmail,
   IsIn,
   IsISO8601,
   IsOptional,
@@ -15,7 +14,7 @@ import {
   Matches,
   ValidateNested,
 } from 'class-validator';
-import { LINKED_KINDS, LINKED_ROLES } from '@safeguard/contracts';
+import { IsMailAddress, LINKED_KINDS, LINKED_ROLES } from '@safeguard/contracts';
 import type { LinkedKind, LinkedRole } from '@safeguard/contracts';
 import { LANGUAGES } from '@safeguard/pages';
 import type { Language } from '@safeguard/pages';
@@ -58,7 +57,7 @@ export class AskEvidenceDto {
   persons?: ConcernedPersonDto[];
 
   /** Where the link is sent, and each reminder: to the issuer's own address at work. Nobody else is given the link, whoever asks. */
-  @ApiProperty({ format: 'email', maxLength: 254 }) @IsEmail() @Length(3, 254) email!: string;
+  @ApiProperty({ format: 'email', maxLength: 254 }) @IsMailAddress() @Length(3, 254) email!: string;
 
   /** Language of the letter and its page; whoever fills it in may choose another. */
   @ApiProperty({ enum: LANGUAGES }) @IsIn(LANGUAGES) language!: Language;

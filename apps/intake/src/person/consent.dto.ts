@@ -1,4 +1,5 @@
 import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
+import { IsCountryCode } from '@safeguard/contracts';
 import { IsBoolean, IsIn, IsOptional, IsString, IsUUID, Length, Matches } from 'class-validator';
 import { ActDto } from '../act/act.dto.js';
 import { CaseAnswerDto } from '../act/case-answer.dto.js';
@@ -16,7 +17,7 @@ export class ConsentDto extends ActDto {
   @ApiPropertyOptional({ maxLength: 40 }) @IsOptional() @IsString() @Length(1, 40) textVersion?: string;
 
   /** The destination as the caller has read it. A yes to CN-03 is refused where the return leads elsewhere by now. */
-  @ApiPropertyOptional({ example: 'AL' }) @IsOptional() @Matches(/^[A-Z]{2}$/) readCountry?: string;
+  @ApiPropertyOptional({ example: 'AL' }) @IsOptional() @IsCountryCode() readCountry?: string;
 
   /** Language in which it was explained. */
   @ApiPropertyOptional({ example: 'sq' })

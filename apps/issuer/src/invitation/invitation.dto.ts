@@ -1,20 +1,9 @@
 import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
+import { IsMailAddress } from '@safeguard/contracts';
 import { ORGANISATION_ID } from '@safeguard/identity';
 import { LANGUAGES } from '@safeguard/pages';
 import type { Language } from '@safeguard/pages';
-import {
-  ArrayMaxSize,
-  ArrayMinSize,
-  ArrayUnique,
-  IsArray,
-  IsEmail,
-  IsIn,
-  IsOptional,
-  IsString,
-  IsUUID,
-  Length,
-  Matches,
-} from 'class-validator';
+import { ArrayMaxSize, ArrayMinSize, ArrayUnique, IsArray, IsIn, IsOptional, IsString, IsUUID, Length, Matches } from 'class-validator';
 import { INVITATION_STATES } from './invitation.js';
 import type { InvitationState } from './invitation.js';
 import { INVITED_ROLES } from './may-invite.js';
@@ -40,7 +29,7 @@ export class NewInvitationDto {
   @ApiPropertyOptional({ maxLength: 100 }) @IsOptional() @IsString() @Length(1, 100) name?: string;
 
   /** Their own address: the link is sent there and shown to nobody else, whoever invites. It is not kept. */
-  @ApiProperty({ format: 'email', maxLength: 254 }) @IsEmail() @Length(3, 254) email!: string;
+  @ApiProperty({ format: 'email', maxLength: 254 }) @IsMailAddress() @Length(3, 254) email!: string;
 
   /** Language of that mail. */
   @ApiPropertyOptional({ enum: LANGUAGES, default: 'en' }) @IsOptional() @IsIn(LANGUAGES) language?: Language;
@@ -48,7 +37,7 @@ export class NewInvitationDto {
 
 export class InvitationReleaseDto {
   /** Address of whoever is to be let in, as the partner itself gave it to the second operator. */
-  @ApiProperty({ format: 'email', maxLength: 254 }) @IsEmail() @Length(3, 254) email!: string;
+  @ApiProperty({ format: 'email', maxLength: 254 }) @IsMailAddress() @Length(3, 254) email!: string;
 }
 
 export class AccountInvitationDto {

@@ -4,6 +4,7 @@ import {
   FACTS,
   IsCountryCode,
   IsDay,
+  IsMailAddress,
   IsRegionCode,
   isRegionCode,
   SERVICE_CODES,
@@ -19,7 +20,6 @@ import {
   Equals,
   IsArray,
   IsBoolean,
-  IsEmail,
   IsIn,
   IsInt,
   IsNumber,
@@ -170,7 +170,7 @@ export class PartnerFields {
     | number
     | null;
   /** null takes it back. */
-  @ApiPropertyOptional({ nullable: true, type: String }) @IsOptional() @IsEmail() contactEmail?: string | null;
+  @ApiPropertyOptional({ nullable: true, type: String }) @IsOptional() @IsMailAddress() contactEmail?: string | null;
   /** null takes it back. */
   @ApiPropertyOptional({ nullable: true, type: String })
   @IsOptional()
