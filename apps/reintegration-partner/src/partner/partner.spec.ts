@@ -386,7 +386,7 @@ test('whoever has not declared its conflicts for a year is found, and an address
   await service.partner('ngo-lighthouse');
   const path = `/api/partners/${partnerId}`;
   const quoted = await service.call(OPERATOR, 'patch', path, { contactEmail: '"a,b"@harbour.example' }, { 'if-match': '1' });
-  expect(quoted.body.errors).toMatchObject([{ pointer: '#/contactEmail', rule: 'isEmail' }]);
+  expect(quoted.body.errors).toMatchObject([{ pointer: '#/contactEmail', rule: 'is-email' }]);
   const fields = { conflictDeclaredOn: '2026-02-01', contactEmail: null };
   expect((await service.call(OPERATOR, 'patch', path, fields, { 'if-match': '1' })).body.contactEmail).toBeNull();
   const { body } = await service.call(OPERATOR, 'get', '/api/partners?undeclared=true');

@@ -9,7 +9,7 @@ type ChangedService = ServiceOfPartner & { readonly isLowered?: boolean; readonl
 
 /** What the directory holds of the partners, places and services that a document names. */
 export interface KnownDirectory {
-  readonly partners: readonly (Entry & { readonly isVetted: boolean })[];
+  readonly partners: readonly (Entry & { readonly hasVetting: boolean })[];
   readonly places: readonly PlaceOfPartner[];
   readonly services: readonly (ServiceOfPartner & { readonly held: number })[];
 }
@@ -120,7 +120,8 @@ class Known {
       contactEmail: given.contactEmail ?? before.contactEmail,
       contactPhone: given.contactPhone ?? before.contactPhone,
     };
-    if (before.isVetted && !isSame(contact, { contactEmail: before.contactEmail, contactPhone: before.contactPhone }))
+    // One that is being vetted anew may look after people still, and raise its alarms by links that a new address would end.
+    if (before.hasVetting && !isSame(contact, { contactEmail: before.contactEmail, contactPhone: before.contactPhone }))
       refuse('takes-two', 'two operators say where requests to a vetted partner go');
     return { before, after: { ...before, ...contact, name: given.name, languages: speaks } };
   }
@@ -158,6 +159,8 @@ class Known {
       ];
       const after = withRestrictions(given, before);
       if (isSame(essence(before), essence(after))) return [];
+      if (before.genders.length > 0 && after.genders.some((gender) => !before.genders.includes(gender)))
+        refuse('other-genders', `${given.code} is on record for other genders: ask the partner, and change it on its page`);
       if (given.places < before.held) refuse('capacity-below-held', `${String(before.held)} places of ${given.code} are held`);
       return [
         {

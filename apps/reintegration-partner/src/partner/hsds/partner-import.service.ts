@@ -63,6 +63,7 @@ export class PartnerImportService {
     return this.transactions.answer(caller, async (tx) => {
       const at = this.clock.now();
       const stored = found(await readImport(tx, importId, true));
+      if (stored.appliedAt !== null) return { importId: stored.importId, created: 0, changed: 0 };
       const { partners, write } = await this.differences(tx, stored, true);
       const count = (kind: string): number => partners.filter((partner) => partner.kind === kind).length;
       const done = { importId: stored.importId, created: count('new'), changed: count('changed') };

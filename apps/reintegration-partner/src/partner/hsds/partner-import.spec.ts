@@ -185,15 +185,37 @@ test('an older file does not unsay that a house is mixed, closed, or not for eve
   await service.partner('ngo-harbour', { services: ['SV-03'] });
   await service.rows(`UPDATE partner_service SET genders = '{}'`);
   const file = await exported();
-  await service.rows(`UPDATE partner_service SET places = 1, genders = '{male}', mixed = true, excludes = '{disability}', active = false`);
+  await service.rows(
+    `UPDATE partner_service SET places = 1, genders = '{masculine}', mixed = true, excludes = '{disability}', active = false`,
+  );
   expect((await apply((await send(file)).body.importId)).body).toMatchObject({ changed: 1 });
   expect(await service.rows('SELECT genders, mixed, excludes, active FROM partner_service')).toEqual([
-    { genders: ['male'], mixed: true, excludes: ['disability'], active: false },
+    { genders: ['masculine'], mixed: true, excludes: ['disability'], active: false },
   ]);
 });
 
-test('no file says where requests to a vetted partner go: two operators do', async () => {
+test('no file says that a house for men takes women', async () => {
+  await service.partner('ngo-harbour', { services: ['SV-03'] });
+  await service.rows(`UPDATE partner_service SET genders = '{feminine}'`);
+  const file = await exported();
+  await service.rows(`UPDATE partner_service SET genders = '{masculine}'`);
+  expect((await send(file)).body).toMatchObject({ changed: 0, problems: [{ pointer: '#/contents/0', rule: 'other-genders' }] });
+  await service.rows(`UPDATE partner_service SET genders = '{feminine,masculine}'`);
+  expect((await send(file)).body).toMatchObject({ changed: 1, problems: [] });
+});
+
+test('an import that is applied again does not undo what the partner has said since', async () => {
+  await service.partner('ngo-harbour', { services: ['SV-03'] });
+  const { importId } = (await send(await exported())).body;
+  await apply(importId);
+  await service.rows('UPDATE partner_service SET places = 0');
+  expect((await apply(importId)).body).toEqual({ importId, created: 0, changed: 0 });
+  expect(await service.rows('SELECT places FROM partner_service')).toEqual([{ places: 0 }]);
+});
+
+test.each(['vetted', 'invited'])('no file says where requests go to a partner that was vetted and is %s', async (status) => {
   await service.partner('ngo-harbour', { partner: { contactEmail: 'a@example.org' } });
+  await service.rows(`UPDATE partner SET status = '${status}'`);
   const file = await exported();
   Object.assign(file.contents[0] ?? {}, { email: 'b@accomplice.example' });
   const preview = await send(file);
