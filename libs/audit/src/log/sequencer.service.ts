@@ -51,6 +51,11 @@ export class Sequencer {
     });
   }
 
+  /** As due work, of which more is left only after a full batch: under steady load there is always an entry, and each would be signed by itself. */
+  async sequenceDue(): Promise<number> {
+    return (await this.sequence()) === BATCH ? BATCH : 0;
+  }
+
   /**
    * Throws where the log goes by another name than is configured, or was last signed by a key that is not here: acts would be taken, and
    * none of them numbered or signed. `lost`: ids of keys that are gone for good, for which no stop or objection is kept waiting.

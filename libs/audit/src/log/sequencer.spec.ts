@@ -85,10 +85,11 @@ describe('Sequencer', () => {
     expect((await newest()).root).toEqual(await rootFromEntries());
   });
 
-  test('a batch is bounded, and its checkpoint is one of many', async () => {
+  test('a batch is bounded, only a full one is followed at once, and its checkpoint is one of many', async () => {
     await log.record(2_500);
-    expect(await log.sequencer.sequence()).toBe(2_048);
-    expect(await log.sequencer.sequence()).toBe(452);
+    expect(await log.sequencer.sequenceDue()).toBe(2_048);
+    expect(await log.sequencer.sequenceDue()).toBe(0);
+    expect(await log.rows('SELECT FROM audit_pending')).toEqual([]);
     expect((await newest()).root).toEqual(await rootFromEntries());
     const numbers = await log.rows<{ number: number }>('SELECT number::int AS number FROM audit_checkpoint ORDER BY size');
     expect(numbers.map(({ number }) => number)).toEqual(numbers.map((_, at) => at + 1));
