@@ -240,6 +240,7 @@ test('the new authority is told of what awaits an answer, and takes back what th
     { by: 'person', knownThrough: 'person', account: 'Left alone.' },
     {},
   );
+  await intake.clock.advance({ days: 9 });
   expect((await intake.act('sara.senior', file, 'hand-over', { to: 'authority-south', reasons: REASONS })).status).toBe(200);
   const keysOf = (code: string, authority: string) =>
     intake.notification.neighbour
@@ -253,6 +254,16 @@ test('the new authority is told of what awaits an answer, and takes back what th
     intake.act('salma.senior', file, 'retraction', { actId, reason: 'wrong-case', explanation: REASONS }, {});
   expect((await retract(wrong.body.actId)).status).toBe(200);
   expect((await retract(objection.body.actId)).body).toMatchObject({ type: '/problems/not-own-side' });
+});
+
+test('a family is joined by the authority that has one of it now', async () => {
+  const register = (user: DemoUserName, party: object) => intake.post(user, '/api/returns', { party });
+  const at = `/api/returns/${(await register('olga.officer', { kind: 'family' })).body.caseRef}`;
+  const { partyId } = (await intake.get('olga.officer', at)).body.party;
+  expect((await register('oskar.officer', { partyId })).status).toBe(404);
+  await intake.send('post', 'sara.senior', `${at}/hand-over`, { to: 'authority-south', reasons: REASONS }, { revision: 1 });
+  expect((await register('oskar.officer', { partyId })).status).toBe(201);
+  expect((await register('olga.officer', { partyId })).status).toBe(404);
 });
 
 test('no case is handed to an authority of which nobody has come for five weeks, and colleagues who stay away are marked', async () => {

@@ -290,17 +290,18 @@ test('so is one whose further number is another case’s, or another row’s', a
   ]);
 });
 
+const partyOf = async (user: DemoUserName) => {
+  const { body } = await http
+    .post('/api/returns')
+    .set(await as(user))
+    .send({ party: { kind: 'family' } });
+  return (await intake.outside.query('SELECT party_id AS "partyId" FROM planned_return WHERE case_ref = $1', [body.caseRef])).rows[0];
+};
+
 test('whatever else the registration would refuse is refused in the preview, and what passes there is registered', async () => {
   const idOf = async (user: DemoUserName): Promise<string> => {
     await http.get('/api/returns').set(await as(user));
     return (await intake.outside.query(`SELECT user_id FROM account WHERE user_id LIKE '%' || $1`, [user])).rows[0].user_id;
-  };
-  const partyOf = async (user: DemoUserName) => {
-    const { body } = await http
-      .post('/api/returns')
-      .set(await as(user))
-      .send({ party: { kind: 'family' } });
-    return (await intake.outside.query('SELECT party_id AS "partyId" FROM planned_return WHERE case_ref = $1', [body.caseRef])).rows[0];
   };
   const deputy = async (user: DemoUserName) => ({ user: await idOf(user), from: '2030-01-01', until: '2030-01-02' });
   const paper = { kind: 'EV-16', outcome: 'favourable', basis: 'shown', issuerRole: 'physician', validFrom: '2026-01-01' };
@@ -610,15 +611,11 @@ test('a row that cannot be registered after all is refused alone', async () => {
 });
 
 test('two replicas on one job refuse the rows that fail, once, and not their neighbours', async () => {
-  const partyId = randomUUID();
-  await intake.outside.query(
-    `INSERT INTO party (party_id, organisation, kind, created_at) VALUES ($1, 'authority-north', 'family', now())`,
-    [partyId],
-  );
+  const { partyId } = await partyOf('olga.officer');
   const lines = Array.from({ length: 12 }, (_, index) => JSON.stringify(index % 2 === 0 ? { party: { partyId } } : { facts: {} }));
   const { body: job } = await upload(lines.join('\n'), 'application/x-ndjson', { source: 'replicas' });
   expect(job.rows.refused).toBe(0);
-  await intake.outside.query('DELETE FROM party WHERE party_id = $1', [partyId]);
+  await intake.outside.query(`UPDATE planned_return SET organisation = 'authority-south' WHERE party_id = $1`, [partyId]);
   await apply(job.jobId);
   const { rows } = await intake.outside.query('SELECT options FROM job WHERE job_id = $1', [job.jobId]);
   await intake.app.get(ImportApplicationService).run(rows[0].options.caller, job.jobId);

@@ -246,10 +246,10 @@ export async function heldReturns(tx: Tx, returnIds: readonly string[]): Promise
   return held.map((row) => row.return_id);
 }
 
-/** The parties of the caller's organisation among these. */
+/** Those of these parties of which the organisation has a return now: who made one may have handed all of it over. */
 export async function ownParties(tx: Tx, organisation: string, partyIds: readonly string[]): Promise<ReadonlySet<string>> {
   const found = await tx.query<{ party_id: string }[]>(
-    'SELECT party_id FROM party WHERE organisation = $1 AND party_id = ANY ($2::uuid[])',
+    'SELECT party_id FROM planned_return WHERE organisation = $1 AND party_id = ANY ($2::uuid[])',
     [organisation, partyIds],
   );
   return new Set(found.map((row) => row.party_id));
