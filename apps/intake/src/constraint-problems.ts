@@ -35,6 +35,11 @@ export const CONSTRAINT_PROBLEMS: Readonly<Record<string, ConstraintProblem>> = 
     status: 409,
     detail: 'The data was restored from a backup: a monitor ends that suspension first.',
   },
+  hand_over_under_order: {
+    slug: 'not-handed-over',
+    status: 409,
+    detail: 'A general stop of a court or a monitor holds this return, and would not bind the other authority: it has to end first.',
+  },
   act_retracted_once: { slug: 'already-retracted', status: 409, detail: 'This act was retracted already.' },
   external_reference_once: {
     slug: 'reference-taken',

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { messageOf, ReturnHandedOver } from '@safeguard/contracts';
+import { DAY_MS, messageOf, ReturnHandedOver } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
 import { Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
@@ -14,6 +14,8 @@ import type { CaseStanding } from '../planned-return/case-standing.js';
 import { CaseStateService } from '../planned-return/case-state.service.js';
 import { loggedRecord } from '../planned-return/recorded-digest.js';
 import { putOnRecord, repeatedRevision } from '../planned-return/repeated-revision.service.js';
+import { arrivalOf } from '../planned-return/return-state.js';
+import { expectedAt } from '../planned-return/silence.js';
 import { attentionOver } from '../planned-return/state-change.js';
 import { StopService } from '../stop/stop.service.js';
 import type { AssignmentDto, CaseHandOverDto, DeputyDto } from './assignment.dto.js';
@@ -38,6 +40,15 @@ interface Assignment {
   readonly assignee: string;
   readonly startsOn?: string;
   readonly endsOn?: string;
+}
+
+/** Some arrivals are never confirmed, and such a case must not be tied to its authority for good. */
+const AWAITED_MS = 7 * DAY_MS;
+
+/** Her journey, and a halt on the way that somebody took on, would stay with an authority that no longer sees her. */
+function isAwaited(standing: CaseStanding, now: Date): boolean {
+  const { departure } = standing;
+  return departure !== null && arrivalOf(standing) === null && now.getTime() < expectedAt(departure).getTime() + AWAITED_MS;
 }
 
 /** Whose case it is: responsible officer, deputy for an absence, team, authority; with history (design 10, ruling 2). */
@@ -104,6 +115,13 @@ export class AssignmentService {
         }
         if (standing.departure === null && (await this.journeys.isOnOwnJourney(tx, standing))) {
           throw new Problem('not-handed-over', 409, 'Take the case off its journey first: the other authority could not change it.');
+        }
+        if (isAwaited(standing, now)) {
+          throw new Problem(
+            'not-handed-over',
+            409,
+            'The person is on the way: wait until they have arrived, are back, or are a week overdue.',
+          );
         }
         const actId = newId();
         const repeated = await repeatedRevision(tx, standing, { authority: to, actId, at: now });

@@ -727,6 +727,18 @@ describe('a departure is refused, and says why', () => {
   });
 });
 
+test('nobody is handed over on the way, until her arrival is a week overdue', async () => {
+  const file = await givenTraveller();
+  await depart(file);
+  await intake.get('oskar.officer', '/api/returns');
+  const handOver = () => intake.act('sara.senior', file, 'hand-over', { to: 'authority-south', ...REASONS });
+  for (const days of [7, 1]) {
+    expect((await handOver()).body).toMatchObject({ type: '/problems/not-handed-over', detail: expect.stringContaining('on the way') });
+    await intake.clock.advance({ days });
+  }
+  expect((await handOver()).status).toBe(200);
+});
+
 describe('a family', () => {
   test('G-14: departs together, both orders at once without one left behind', async () => {
     const files = await givenTravellers(2, { partyId: await family() });

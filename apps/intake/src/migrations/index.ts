@@ -266,6 +266,7 @@ import { FindingsGoToo1781200100000 } from './1781200100000-findings-go-too.js';
 import { HaltForWhoVanished1781200100100 } from './1781200100100-halt-for-who-vanished.js';
 import { RefusalNotShed1781300100000 } from './1781300100000-refusal-not-shed.js';
 import { AsSheLeft1781300500000 } from './1781300500000-as-she-left.js';
+import { GeneralStopNotShed1781400500000 } from './1781400500000-general-stop-not-shed.js';
 
 /** Intake's schema, oldest first. */
 
@@ -535,6 +536,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   HaltForWhoVanished1781200100100,
   RefusalNotShed1781300100000,
   AsSheLeft1781300500000,
+  GeneralStopNotShed1781400500000,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

@@ -4,6 +4,7 @@ import { Portions } from '@safeguard/platform';
 import { until } from '@safeguard/testing';
 import { ActingIntake, APPROVE } from '../../test/acting-intake.js';
 import { becomes, OLGA } from '../../test/case-file.js';
+import type { CaseFile } from '../../test/case-file.js';
 import { DueService } from '../due/due.service.js';
 import { RestoreService } from './restore.service.js';
 import { RestoreWorker } from './restore.worker.js';
@@ -21,6 +22,13 @@ const order = (user: Parameters<ActingIntake['post']>[0], body: object) =>
   intake.post(user, '/api/suspensions', { source: 'authority', reasons: REASONS, ...body });
 const end = (user: Parameters<ActingIntake['post']>[0], id: string, body: object = {}) =>
   intake.post(user, `/api/suspensions/${id}/end`, { reasons: 'The ministry has taken it back in writing.', ...body });
+
+async function arrives(file: CaseFile): Promise<void> {
+  await intake.clock.advance({ minutes: 1 });
+  const met = { caseRef: file.caseRef, version: 1, partnerId: randomUUID(), at: intake.clock.now().toISOString() };
+  await intake.partner.say(messageOf(ArrivalConfirmed, { ...met, condition: 'safe', handoverAccepted: true }));
+  await until(async () => (await intake.stateOf(file)) === 'arrived');
+}
 
 test('suspends every approval of the authority at once, lets none be given, and its end frees nobody by itself', async () => {
   const [approved, ready] = [await intake.given(), await intake.given()];
@@ -120,10 +128,7 @@ test('who has left is not counted as held, and no other authority is told of her
   await intake.act('olga.officer', file, 'departure-outside', LEFT, {});
   expect(await counted('mona.monitor')).toMatchObject({ returns, held: held - 1, onTheWay: onTheWay + 1 });
   expect(await counted('salma.senior')).toMatchObject({ returns: 0, held: 0, onTheWay: 0 });
-  await intake.clock.advance({ minutes: 1 });
-  const met = { caseRef: file.caseRef, version: 1, partnerId: randomUUID(), at: intake.clock.now().toISOString() };
-  await intake.partner.say(messageOf(ArrivalConfirmed, { ...met, condition: 'safe', handoverAccepted: true }));
-  await until(async () => (await intake.stateOf(file)) === 'arrived');
+  await arrives(file);
   expect(await counted('mona.monitor')).toMatchObject({ returns, held: held - 1, onTheWay });
 });
 
@@ -146,6 +151,44 @@ test('the authority of whoever is on the way is told which case it is, until the
       ({ type, data }) => type === AttentionCleared.type && data['dedupeKey'] === alert['dedupeKey'],
     ),
   );
+});
+
+describe('a hand-over', () => {
+  const ofNorth = { source: 'monitor', organisation: 'authority-north' };
+  const handOver = (file: CaseFile) => intake.act('sara.senior', file, 'hand-over', { to: 'authority-south', reasons: REASONS });
+  beforeAll(() => intake.get('oskar.officer', '/api/returns'));
+
+  async function under(user: 'mona.monitor' | 'sara.senior', ordered: object, file: CaseFile) {
+    const { suspensionId } = (await order(user, ordered)).body;
+    const handed = await handOver(file);
+    expect((await end(user, suspensionId, { document: 'C 12/26-3' })).status).toBe(200);
+    return handed;
+  }
+
+  test.each([
+    ['mona.monitor', ofNorth],
+    ['sara.senior', { source: 'court', country: 'NG', document: 'C 12/26' }],
+  ] as const)('waits for the end of what %s recorded as %j', async (user, ordered) => {
+    const file = await intake.given();
+    const { body } = await under(user, ordered, file);
+    expect(body).toMatchObject({ type: '/problems/not-handed-over', detail: expect.stringContaining('general stop') });
+    expect((await handOver(file)).status).toBe(200);
+  });
+
+  test.each([
+    ['binds the other authority too', 'mona.monitor', { source: 'monitor', country: 'NG' }],
+    ['is about another destination', 'mona.monitor', { ...ofNorth, country: 'AL' }],
+    ['the authority chose for itself', 'sara.senior', {}],
+  ] as const)('waits for no order that %s', async (_, user, ordered) => {
+    expect((await under(user, ordered, await intake.given())).status).toBe(200);
+  });
+
+  test('of somebody who has arrived waits for none', async () => {
+    const file = await intake.given();
+    await intake.act('olga.officer', file, 'departure-outside', LEFT, {});
+    await arrives(file);
+    expect((await under('mona.monitor', ofNorth, file)).status).toBe(200);
+  });
 });
 
 test('a start on a restored dump suspends every authority, once, until a monitor from outside ends that', async () => {
