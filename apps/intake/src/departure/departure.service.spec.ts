@@ -739,6 +739,17 @@ test('nobody is handed over on the way, until her arrival is a week overdue', as
   expect((await handOver()).status).toBe(200);
 });
 
+test('one signature overrules no refusal by a departure that was taken back', async () => {
+  const file = await givenTraveller();
+  const { actId } = (await depart(file)).body;
+  const overruling = () => intake.count('planned_return', file, 'is_approved_after(return_id, 0, 0)');
+  expect(await overruling()).toBe(1);
+  expect((await intake.act('sara.senior', file, 'retraction', { actId, reason: 'wrong-case', explanation: REASONS.reasons })).status).toBe(
+    200,
+  );
+  expect(await overruling()).toBe(0);
+});
+
 describe('a family', () => {
   test('G-14: departs together, both orders at once without one left behind', async () => {
     const files = await givenTravellers(2, { partyId: await family() });

@@ -267,6 +267,7 @@ import { HaltForWhoVanished1781200100100 } from './1781200100100-halt-for-who-va
 import { RefusalNotShed1781300100000 } from './1781300100000-refusal-not-shed.js';
 import { AsSheLeft1781300500000 } from './1781300500000-as-she-left.js';
 import { GeneralStopNotShed1781400500000 } from './1781400500000-general-stop-not-shed.js';
+import { NeverLeftOnIt1781400510000 } from './1781400510000-never-left-on-it.js';
 
 /** Intake's schema, oldest first. */
 
@@ -537,6 +538,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   RefusalNotShed1781300100000,
   AsSheLeft1781300500000,
   GeneralStopNotShed1781400500000,
+  NeverLeftOnIt1781400510000,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),
