@@ -1,5 +1,6 @@
 import type { EvidenceInput } from '../evidence/read-evidence.js';
 import { usualEnd } from '../facts/evidence-in-force.js';
+import { isAboutHer } from '../planned-return/her-papers.js';
 import type { CaseFile } from '../planned-return/next-revision.js';
 import type { ReturnPatch } from '../planned-return/read-patch.js';
 
@@ -24,8 +25,11 @@ export function withConsentTakenBack(patch: ReturnPatch, { facts, persons }: Cas
   const { consentStatus } = patch.facts;
   const isStated = (consentStatus === 'withdrawn' || consentStatus === 'refused') && facts.consentStatus !== consentStatus;
   const principal = persons.flatMap(({ role, personRef }) => (role === 'principal' ? [personRef] : []));
-  const said = patch.consentTakenBack ?? (isStated ? { saidOn: today, persons: principal } : undefined);
-  if (said === undefined || patch.evidence.some(({ kind }) => kind === 'EV-12')) return patch;
+  const hasItsPaper = patch.evidence.some(
+    (paper) => paper.kind === 'EV-12' && paper.outcome === 'adverse' && paper.validFrom === today && isAboutHer(paper, { persons }),
+  );
+  const said = patch.consentTakenBack ?? (isStated && !hasItsPaper ? { saidOn: today, persons: principal } : undefined);
+  if (said === undefined) return patch;
   const travelling = said.persons.filter((each) => persons.some(({ personRef }) => personRef === each));
   // The word of somebody who was taken off the return says nothing about it any more.
   if (travelling.length < said.persons.length && persons.length > 0) return patch;

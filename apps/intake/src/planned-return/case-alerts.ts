@@ -66,12 +66,14 @@ export function factAlerts(
   const isTakenBack = (code: ConsentCode): boolean => says(before, code, true) && says(after, code, false);
   const bars = BARRING.flatMap(([name, values, safeguard]) => (values.some((value) => became(name, value)) ? [safeguard] : []));
   const findings = filed.flatMap(({ kind, outcome }) => (outcome === 'adverse' ? [kind] : []));
+  // Without a finding it is an old no that stands again, and nothing that she has said now.
+  const refusesNow = before.consentStatus === 'given' && after.consentStatus === 'refused' && findings.includes('EV-12');
   const isMoved = DESTINATION.some((name) => (before[name] ?? 'unknown') !== 'unknown' && after[name] !== before[name]);
   const named = [...new Set([...bars, ...findings, ...(isMoved ? ['another-destination'] : []), ...(areFewer ? ['fewer-travel'] : [])])];
   return [
     ...haltedOnTheWay(standing, named.length === 0 && isWarnedOfAnew(standing, before, after) ? ['new-warning'] : named, at),
-    ...(became('consentStatus', 'withdrawn') ? noLongerAgrees(standing, at) : []),
-    ...(['CN-02', 'CN-05'] as const).filter(isTakenBack).flatMap((code) => withdrawalAlerts(standing, code, at)),
+    ...(became('consentStatus', 'withdrawn') || refusesNow ? noLongerAgrees(standing, at) : []),
+    ...(['CN-02', 'CN-03', 'CN-05'] as const).filter(isTakenBack).flatMap((code) => withdrawalAlerts(standing, code, at)),
     ...(became('disclosureToOrigin', 'without-consent')
       ? [raised('AL-14', standing, { at, subject: thisTime(at), reasons: ['SG-42'] })]
       : []),

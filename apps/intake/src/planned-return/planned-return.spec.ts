@@ -1499,6 +1499,7 @@ describe('evidence', () => {
 
     test('her no, told to her counsellor, is not turned by an officer who records a consent on the old paper', async () => {
       const { caseRef, persons } = await toldBy('konrad.counsellor', { shareWithPartner: 'no' });
+      intake.clock.advance({ seconds: 1 }); // of two words at one instant the no counts
       const yes = { ...SIGNED, personRef: persons[0]?.personRef, code: 'CN-02', given: true };
       const { body } = await http
         .post(`/api/returns/${caseRef}/consents`)
@@ -1791,6 +1792,7 @@ describe('evidence', () => {
       test('her no, told to her lawyer, for which somebody else records a yes', async () => {
         const { caseRef, persons } = await toldBy('rita.representative', { shareWithPartner: 'no' });
         await invite(caseRef, 'konrad.counsellor', 'counsellor');
+        intake.clock.advance({ seconds: 1 }); // of two words at one instant the no counts
         const yes = { personRef: persons[0]?.personRef, code: 'CN-02', given: true };
         await http
           .post(`/api/returns/${caseRef}/consents`)
@@ -1851,6 +1853,7 @@ describe('consents and invitations', () => {
   test('for a child a yes is the guardian’s, whoever records it; a no is anybody’s', async () => {
     const child = { facts: baselineFacts({ childSituation: 'separated' }), persons: [{ role: 'principal', ageBand: '12-15' }] };
     const { caseRef, persons } = await registered(baseline(child));
+    intake.clock.advance({ seconds: 1 }); // of two words at one instant the no counts
     const yes = { personRef: persons[0]!.personRef, code: 'CN-03', given: true };
     await invite(caseRef, 'konrad.counsellor', 'counsellor');
     await invite(caseRef, 'gabor.guardian', 'guardian');
@@ -1921,16 +1924,51 @@ describe('consents and invitations', () => {
     expect(await consentNow()).toBe('given');
   });
 
+  const consentPaper = (outcome: string, days: number) => ({
+    ...{ kind: 'EV-12', outcome, basis: 'shown', issuerRole: 'person' },
+    validFrom: new Date(intake.clock.now().getTime() + days * 86_400_000).toISOString().slice(0, 10),
+  });
+  const lacksConsent = async (caseRef: string) =>
+    (await rows('SELECT FROM planned_return WHERE case_ref = $1 AND is_consent_missing(return_id)', [caseRef])).length === 1;
+
+  test('SG-23: a refusal that came with the registration is answered by no earlier paper', async () => {
+    const facts = baselineFacts({ consentStatus: 'refused' });
+    const { caseRef } = await registered(baseline({ facts, evidence: [consentPaper('favourable', -9)] }));
+    await patch(caseRef, 1, { facts: { consentStatus: 'given' } });
+    expect(await lacksConsent(caseRef)).toBe(true);
+  });
+
+  test.each([
+    ['an earlier consent', () => [consentPaper('favourable', -9)], 2],
+    ['an earlier no that was answered', () => [consentPaper('adverse', -9), consentPaper('favourable', -5)], 3],
+    ['its own paper', () => [consentPaper('adverse', 0)], 1],
+  ])('SG-23: her no is one finding where it comes with %s', async (_, papers, filed) => {
+    const { caseRef } = await registered();
+    const { body } = await patch(caseRef, 1, { facts: { consentStatus: 'refused' }, evidence: papers() });
+    expect([body.evidenceIds.length, await lacksConsent(caseRef)]).toEqual([filed, true]);
+  });
+
+  test.each([
+    ['a paper', 'SG-23', () => ({ evidence: [consentPaper('adverse', 0)] })],
+    ['a refusal', 'SG-23', () => ({ facts: { consentStatus: 'refused' } })],
+    ['a fact', 'CN-03', () => ({ facts: { shareWithOriginAuthorities: 'no' } })],
+  ])('AL-15 once where a yes is taken back by %s (%s)', async (_, reason, change) => {
+    const { caseRef } = await registered(baseline({ facts: baselineFacts({ shareWithOriginAuthorities: 'yes' }) }));
+    await intake.forget();
+    await patch(caseRef, 1, change());
+    await patch(caseRef, 2, change());
+    expect(await intake.said('attention.raised')).toMatchObject([{ body: { code: 'AL-15', reasons: [reason] } }]);
+  });
+
   test('SG-23: the no of a companion who was taken off the return says nothing about it any more', async () => {
     const principal = { role: 'principal', ageBand: '21-29' };
     const { caseRef, persons } = await registered(baseline({ persons: [principal, { role: 'accompanying', ageBand: '30-59' }] }));
-    const isMissing = () => rows('SELECT is_consent_missing(return_id) AS missing FROM planned_return WHERE case_ref = $1', [caseRef]);
     await consent(caseRef, { personRef: persons[1]!.personRef, code: 'CN-01', given: false });
-    expect(await isMissing()).toEqual([{ missing: true }]);
+    expect(await lacksConsent(caseRef)).toBe(true);
     expect((await patch(caseRef, 2, { facts: { consentStatus: 'given' } })).status).toBe(422);
     const alone = { persons: [principal], facts: { consentStatus: 'given' } };
     expect((await patch(caseRef, 2, alone, 'sara.senior')).body).toMatchObject({ revision: 3 });
-    expect(await isMissing()).toEqual([{ missing: false }]);
+    expect(await lacksConsent(caseRef)).toBe(false);
   });
 
   test('T-09 runs from the no that follows a yes, and neither from the next one nor where nobody ever agreed', async () => {
@@ -1958,12 +1996,13 @@ describe('consents and invitations', () => {
   ])('%s taken back reaches the review and the partner as a fact, and whoever holds what it opened is told', async (code, fact) => {
     const { caseRef, persons } = await registered();
     const say = (given: boolean) => consent(caseRef, { personRef: persons[0]!.personRef, code, given });
+    intake.clock.advance({ seconds: 1 }); // of two words at one instant the no counts
     await say(true);
     await intake.forget();
     expect((await say(false)).status).toBe(201);
     expect((await intake.said('return.revised'))[0]!.body['facts']).toMatchObject(fact);
     const told = (await intake.said('attention.raised')).map(({ body }) => body);
-    expect(told).toContainEqual(expect.objectContaining({ code: 'AL-15', caseRef, reasons: [code] }));
+    expect(told.filter((alert) => alert['code'] === 'AL-15')).toMatchObject([{ caseRef, reasons: [code] }]);
   });
 
   test('a consent of somebody else’s person, or of no code, is refused', async () => {
