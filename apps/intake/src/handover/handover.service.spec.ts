@@ -679,6 +679,37 @@ test.each(['CN-02', 'CN-04', 'CN-06'])('her no to %s outlasts a corrected birth 
   expect((await say(file, code, true, await corrected())).status).toBe(201);
 });
 
+test.each([
+  ['CN-02', 'shareWithPartner'],
+  ['CN-03', 'shareWithOriginAuthorities'],
+])('a no to %s that is entered as a fact ends her yes, and only a later one opens again', async (code, fact) => {
+  const file = await registered({}, [], false);
+  const path = `/api/returns/${file.caseRef}`;
+  const shown = async () => (await intake.get('olga.officer', path)).body;
+  const states = async (value: string) =>
+    (await intake.send('patch', 'olga.officer', path, { facts: { [fact]: value } }, { revision: (await shown()).revision })).status;
+  const stands = async () =>
+    (await intake.outside.query('SELECT WHERE consent_stands($1, $2, $3)', [file.returnId, file.principal, code])).rowCount === 1;
+  await say(file, code, true);
+  const earlier = { personRef: file.principal, code, given: true, ...SIGNED, ...justNow() };
+  expect([await states('no'), await states('yes'), await states('unknown'), await stands()]).toEqual([200, 409, 200, false]);
+  expect((await shown()).consents).toMatchObject([{ code, given: false }]);
+  expect((await intake.post('olga.officer', `${path}/consents`, earlier)).body.type).toBe('/problems/word-of-the-person');
+  expect([(await say(file, code, true)).status, await stands()]).toEqual([201, true]);
+  expect(await intake.alert('AL-35', file)).toMatchObject({ reasons: [code] });
+});
+
+test('a yes from before a no that is entered as a fact opens no handover, whatever the fact says by now', async () => {
+  const earlier = justNow();
+  const file = await registered({ shareWithPartner: 'no' }, [], false);
+  const path = `/api/returns/${file.caseRef}`;
+  await intake.send('patch', 'olga.officer', path, { facts: { shareWithPartner: 'yes' } }, { revision: 1 });
+  const yes = { personRef: file.principal, code: 'CN-02', given: true, ...SIGNED, ...earlier };
+  expect((await intake.post('olga.officer', `${path}/consents`, yes)).status).toBe(201);
+  expect((await read('carla.coordinator', file)).body.reasons).toContain('CN-02');
+  expect((await intake.outside.query('SELECT WHERE partner_may_know($1, NULL)', [file.returnId])).rowCount).toBe(0);
+});
+
 test('of a no and a yes at one instant, as two forms of one day have it, the no counts whichever is typed in last', async () => {
   const file = await registered({ threatsReceived: 'yes' });
   await intake.act('omar.officer', file, 'decision', APPROVE);

@@ -269,6 +269,7 @@ import { AsSheLeft1781300500000 } from './1781300500000-as-she-left.js';
 import { GeneralStopNotShed1781400500000 } from './1781400500000-general-stop-not-shed.js';
 import { NeverLeftOnIt1781400510000 } from './1781400510000-never-left-on-it.js';
 import { RefusedFromTheStart1781400700000 } from './1781400700000-refused-from-the-start.js';
+import { NoSinceHerYes1781400710000 } from './1781400710000-no-since-her-yes.js';
 
 /** Intake's schema, oldest first. */
 
@@ -541,6 +542,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   GeneralStopNotShed1781400500000,
   NeverLeftOnIt1781400510000,
   RefusedFromTheStart1781400700000,
+  NoSinceHerYes1781400710000,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

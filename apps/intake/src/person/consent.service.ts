@@ -29,6 +29,7 @@ import {
   isErased,
   isEverybodyErased,
   isForPresentCountry,
+  isGivenAgain,
   isNewestWord,
   isOfChild,
   isRefusedElsewhere,
@@ -171,7 +172,7 @@ export class ConsentService {
       const formerNo = given ? await formerNoAt(tx, row) : null;
       if (formerNo !== null) refuseOlderYes(dto, row, formerNo);
       const endsNoHere = formerNo !== null || (given && (await isAfterNo(tx, row)));
-      const followsNo = endsNoHere || (given && (await isRefusedElsewhere(tx, row)));
+      const followsNo = endsNoHere || (given && ((await isGivenAgain(tx, row)) || (await isRefusedElsewhere(tx, row))));
       await insertConsent(tx, row);
       // Whoever spoke for the person: somebody outside the authority looks at it.
       const turned =

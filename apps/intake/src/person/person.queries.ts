@@ -91,6 +91,11 @@ export async function isAfterNo(tx: Tx, { personRef, code, at }: Pick<ConsentRow
   return rows[0]?.given === false;
 }
 
+/** Of a yes that is not on record yet: whether it follows one that she took back, if only as a fact. */
+export async function isGivenAgain(tx: Tx, { personRef, code, at }: ConsentRow): Promise<boolean> {
+  return (await tx.query<object[]>('SELECT WHERE no_since_yes_at($1, $2) < $3', [personRef, code, at])).length > 0;
+}
+
 /** When she said a no that still stands from before a correction gave her this reference. */
 export async function formerNoAt(tx: Tx, { personRef, code }: ConsentRow): Promise<Date | null> {
   const [{ at }] = await tx.query<[{ at: Date | null }]>('SELECT former_no_at($1, $2) AS at', [personRef, code]);

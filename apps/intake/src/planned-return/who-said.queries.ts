@@ -48,13 +48,13 @@ function said(tx: Tx, returnId: string, names: readonly string[], which: string)
   );
 }
 
-/** Consents to which the newest word of whoever returns is a no, also under a former reference. */
+/** Consents to which the newest word of whoever returns is a no, also under a former reference, or as a fact after her yes. */
 export async function consentsRefused(tx: Tx, returnId: string): Promise<ConsentCode[]> {
   const rows = await tx.query<{ code: ConsentCode }[]>(
     `SELECT DISTINCT said.code FROM consent said JOIN person n USING (return_id)
-      WHERE said.return_id = $1 AND NOT said.given AND n.role = 'principal' AND n.left_at IS NULL
+      WHERE said.return_id = $1 AND n.role = 'principal' AND n.left_at IS NULL
         AND (NOT (SELECT k.given FROM consent k WHERE k.person_ref = n.person_ref AND k.code = said.code ORDER BY k.at DESC, k.given LIMIT 1)
-             OR former_no_at(n.person_ref, said.code) IS NOT NULL)`,
+             OR former_no_at(n.person_ref, said.code) IS NOT NULL OR no_since_yes_at(n.person_ref, said.code) IS NOT NULL)`,
     [returnId],
   );
   return rows.map(({ code }) => code);
