@@ -1133,12 +1133,12 @@ describe('what decides who helps at the destination, in the console', () => {
     test('a yes to the authorities of a former destination is shown as that, and is given anew', async () => {
       const { mesh } = consoles;
       const caseRef = await registered(mesh, baselineCase(mesh));
-      const { persons, revision } = await inState(mesh, caseRef, 'awaiting-support');
+      const { persons } = await inState(mesh, caseRef, 'awaiting-support');
+      await act(caseRef, 'consents', { personRef: persons[0].personRef, code: 'CN-03', given: true, ...SIGNED });
+      const { revision } = (await caseOf(mesh, caseRef)).body;
       const facts = { destinationCountry: 'GH', destinationRegion: 'GH-AA' };
       await mesh.send('olga.officer', 'patch', `/api/returns/${caseRef}`, { facts }, revision as number);
       await act(caseRef, 'access', { userId: `${mesh.signInIssuer}|rita.representative`, role: 'representative' });
-      const signed = { whose: 'person', document: 'Form 12', happenedAt: `${hoursAgo(2)}:00Z` };
-      await act(caseRef, 'consents', { personRef: persons[0].personRef, code: 'CN-03', given: true, ...signed });
       const page = await consoles.at('rita.representative', `/returns/${caseRef}`);
       const row = page.getByRole('region', { name: 'What the person agreed to' }).getByRole('listitem').filter({ hasText: 'Ghana' });
       await row.getByText('was for another country').waitFor();
