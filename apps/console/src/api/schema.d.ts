@@ -14928,6 +14928,7 @@ export interface components {
             unreadable: boolean;
             /** Format: date-time */
             refusedAt: string;
+            retracted: boolean;
         };
         EarliestDepartureView: {
             /** Format: date */
@@ -16089,6 +16090,7 @@ export interface components {
         };
         OpenQuestionView: {
             text: string | null;
+            unreadable: boolean;
             /** Format: date-time */
             askedAt: string;
         };

@@ -48,18 +48,20 @@ function Deciding({ planned, outlook }: { readonly planned: PlannedReturn; reado
   const { caseRef } = planned;
   return (
     <Stack>
-      {outlook.refusals.map(({ refusedAt, reasons, unreadable }) => (
+      {outlook.refusals.map(({ refusedAt, reasons, unreadable, retracted }) => (
         <div key={refusedAt}>
           <Text fw={600}>{t('decision.refused-before', { when: format.time(refusedAt) })}</Text>
           {reasons !== null && <Text style={{ whiteSpace: 'pre-wrap', overflowWrap: 'anywhere' }}>“{reasons}”</Text>}
           {unreadable && <Text>{t('stop.unreadable')}</Text>}
+{retracted && <Text>{t('decision.refusal-retracted')}</Text>}
         </div>
       ))}
       {outlook.refusals.length > 0 && <Text size="sm">{t('decision.after-refusal')}</Text>}
       {outlook.question !== null && (
         <div>
           <Text fw={600}>{t('decision.question-open')}</Text>
-          <Text>“{outlook.question.text}”</Text>
+          {outlook.question.text !== null && <Text>“{outlook.question.text}”</Text>}
+{outlook.question.unreadable && <Text>{t('stop.unreadable')}</Text>}
         </div>
       )}
       {outlook.first !== null && <FirstSignature caseRef={caseRef} first={outlook.first} />}

@@ -28,6 +28,8 @@ export class FirstSignatureView {
 
 export class OpenQuestionView {
   @ApiProperty({ type: String, nullable: true }) text!: string | null;
+  /** No key opens its words now; it is still to be answered. */
+  @ApiProperty() unreadable!: boolean;
   @ApiProperty(TIME) askedAt!: string;
 }
 
@@ -37,6 +39,8 @@ export class EarlierRefusalView {
   /** Reasons were given, and no key opens them now. */
   @ApiProperty() unreadable!: boolean;
   @ApiProperty(TIME) refusedAt!: string;
+  /** Taken back as a mistake: its reasons are left out. */
+  @ApiProperty() retracted!: boolean;
 }
 
 export class DecisionOutlookView {
@@ -50,6 +54,6 @@ export class DecisionOutlookView {
   @ApiProperty({ type: FirstSignatureView, nullable: true }) first!: FirstSignatureView | null;
   /** With which a senior officer sent the last proposal back, and which nobody answered yet. */
   @ApiProperty({ type: OpenQuestionView, nullable: true }) question!: OpenQuestionView | null;
-  /** Those that nobody took back, oldest first. With any, an approval takes a senior officer's second signature. */
+  /** Oldest first. With any, an approval takes a senior officer's second signature. */
   @ApiProperty({ type: [EarlierRefusalView] }) refusals!: readonly EarlierRefusalView[];
 }

@@ -34,7 +34,7 @@ export class DecisionOutlookService {
 
   /** For this caller, now. Looking is on record. */
   async read(caller: Caller, caseRef: string): Promise<DecisionOutlookView> {
-    const { returnId, written, refused, viewWith } = await this.transactions.run(caller, async (tx) => {
+    const { returnId, written, lasting, viewWith } = await this.transactions.run(caller, async (tx) => {
       const { returnId, authority, roles } = await seenCase(tx, caller, caseRef, 'return.read');
       const [standing] = await this.states.load(tx, [returnId]);
       if (standing === undefined) throw notFound();
@@ -48,10 +48,12 @@ export class DecisionOutlookService {
       const awaited = awaitedFirst(standing, now);
       const step = nextSignature(standing, derived, now);
       const question = await openQuestion(tx, returnId);
-      const refusals = standing.decisions.some(({ outcome }) => outcome === 'refuse') ? await refusalsOf(tx, returnId) : [];
+      const refusals = standing.lastRefusedAt === null ? [] : await refusalsOf(tx, returnId);
       const signed = awaited === null ? undefined : await firstSignature(tx, returnId, standing.revision, awaited.first.attempt);
       const readsReasons = isShown('timeline.reasons-of-decisions', roles);
-      const written: SealedText[] = readsReasons ? [question, signed].flatMap((each) => each ?? []) : [];
+      const written: SealedText[] = readsReasons && signed !== undefined ? [signed] : [];
+      const lasting: SealedText[] = readsReasons ? [question ?? [], refusals].flat() : [];
+      const isUnreadable = ({ sealed }: SealedText, { reasons }: ActText): boolean => readsReasons && sealed !== null && reasons === undefined;
       const { review } = standing;
       const obstacles = toldObstacles(await obstaclesToSigning(tx, caller, standing, derived, step, now), derived.clearance);
       const viewWith = (said: (act: SealedText | null | undefined) => ActText): DecisionOutlookView => ({
@@ -68,18 +70,19 @@ export class DecisionOutlookService {
                 reasons: said(signed).reasons ?? null,
                 answers: said(signed).answers ?? [],
               },
-        question: question === null ? null : { text: said(question).reasons ?? null, askedAt: question.askedAt.toISOString() },
+        question: question === null ? null : { text: said(question).reasons ?? null, unreadable: isUnreadable(question, said(question)), askedAt: question.askedAt.toISOString() },
         refusals: refusals.map((refusal) => ({
           reasons: said(refusal).reasons ?? null,
-          unreadable: readsReasons && refusal.sealed !== null && said(refusal).reasons === undefined,
+          unreadable: isUnreadable(refusal, said(refusal)),
           refusedAt: refusal.refusedAt.toISOString(),
+retracted: refusal.retracted,
         })),
       });
-      return { returnId, written, refused: readsReasons ? refusals : [], viewWith };
+      return { returnId, written, lasting, viewWith };
     });
     // After the transaction: the case is not locked while a key service thinks.
-    // A refusal never lapses: were its key lost, nobody could decide again.
-    const texts = new Map([...(await this.vault.openTexts(returnId, written)), ...(await this.vault.openReadableTexts(returnId, refused))]);
+    // A refusal or a question never lapses: were its key lost, nobody could decide again.
+    const texts = new Map([...(await this.vault.openTexts(returnId, written)), ...(await this.vault.openReadableTexts(returnId, lasting))]);
     return viewWith((act) => texts.get(act?.actId ?? '') ?? {});
   }
 

@@ -129,14 +129,16 @@ interface Refusal {
   readonly actId: string;
   readonly sealed: Buffer | null;
   readonly refusedAt: Date;
+  readonly retracted: boolean;
 }
 
-/** Refusals of this return that nobody took back, oldest first. */
+/** Refusals of this return, oldest first. One that was taken back comes without its words: they may be about somebody else. */
 export function refusalsOf(tx: Tx, returnId: string): Promise<Refusal[]> {
   return tx.query<Refusal[]>(
-    `SELECT d.act_id AS "actId", a.sealed, d.decided_at AS "refusedAt" FROM decision d JOIN act a ON a.act_id = d.act_id
-      WHERE d.return_id = $1 AND d.outcome = 'refuse' AND NOT EXISTS (SELECT FROM act x WHERE x.return_id = $1 AND x.retracts = d.act_id)
-      ORDER BY d.revision`,
+    `SELECT d.act_id AS "actId", CASE WHEN x.act_id IS NULL THEN a.sealed END AS sealed, d.decided_at AS "refusedAt",
+            x.act_id IS NOT NULL AS retracted
+       FROM decision d JOIN act a ON a.act_id = d.act_id LEFT JOIN act x ON x.return_id = $1 AND x.retracts = d.act_id
+      WHERE d.return_id = $1 AND d.outcome = 'refuse' ORDER BY d.revision, d.attempt`,
     [returnId],
   );
 }

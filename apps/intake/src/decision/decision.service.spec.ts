@@ -8,6 +8,7 @@ import { act, addPerson, addRequest, addReview, approve, becomes, DIGEST, OLGA, 
 import type { CaseFile, Given } from '../../test/case-file.js';
 import { EIGHT, safeguards } from '../../test/standing.js';
 import { RefusalNotShed1781300100000 } from '../migrations/1781300100000-refusal-not-shed.js';
+import { RefusalTakenBack1781400100000 } from '../migrations/1781400100000-refusal-taken-back.js';
 
 let intake: ActingIntake;
 beforeAll(async () => {
@@ -550,6 +551,10 @@ describe('a no is not shed', () => {
   const propose = async (file: CaseFile) => (await intake.act('omar.officer', file, 'decision', APPROVE, REVISED)).body;
   const retract = (file: CaseFile, actId: string) =>
     intake.act('sara.senior', file, 'retraction', { actId, reason: 'wrong-case', explanation: REASONS }, {});
+  async function takenBack(file: CaseFile): Promise<CaseFile> {
+    await retract(file, (await intake.act('sara.senior', file, 'decision', REFUSE)).body.actId);
+    return file;
+  }
   async function registeredAgain(file: CaseFile, revision: number): Promise<CaseFile> {
     await addPerson(intake.acts, file, (token += 1));
     expect((await intake.act('olga.officer', file, 'withdrawal', GIVEN_UP, { revision })).status).toBe(200);
@@ -567,13 +572,32 @@ describe('a no is not shed', () => {
     expect((await read(await registeredAgain(file, 2))).halts).toEqual([]);
   });
 
-  test('by a retraction that nobody hears of; after it, a proposal waits for no second signature', async () => {
-    const file = await reopened(await intake.given());
-    await propose(file);
-    await retract(file, file.refusal);
-    expect(await read(file, '/decision')).toMatchObject({ step: 'first', obstacles: [], refusals: [] });
-    expect(await propose(file)).toMatchObject({ state: 'approved' });
+  test('by taking it back: that is shown, another person signs too, and monitors are told', async () => {
+    const file = await takenBack(await intake.given());
     expect(await intake.alert('AL-37', file)).toMatchObject({ reasons: ['refusal-retracted'] });
+    await expect(approve(intake.acts, file, [SARA], { attempt: 2 })).rejects.toThrow('G-01');
+    expect((await intake.act('omar.officer', file, 'decision', APPROVE)).body).toMatchObject({ approved: false });
+    expect(await read(file, '/decision')).toMatchObject({ step: 'second', refusals: [{ retracted: true, reasons: null, unreadable: false }] });
+    expect((await intake.act('sara.senior', file, 'second-approval', SECOND)).body).toMatchObject({ state: 'approved' });
+  });
+
+  test('by taking it back and confirming the approval from before', async () => {
+    const file = await intake.given({ level: 'high' });
+    await approve(intake.acts, file, [OMAR, SARA]);
+    await takenBack(file);
+    expect(codesOf((await intake.act('sara.senior', file, 'reconfirmation', SECOND)).body)).toEqual(['refused-since-decision']);
+    expect((await intake.outside.query('SELECT is_refused_since($1, 1, 1) AS is', [file.returnId])).rows).toEqual([{ is: true }]);
+    await intake.act('omar.officer', file, 'decision', APPROVE);
+    expect((await intake.act('sara.senior', file, 'second-approval', SECOND)).body).toMatchObject({ state: 'approved' });
+  });
+
+  test('nor a question with the key of its words: it is still answered', async () => {
+    const file = await intake.given({ level: 'high' });
+    await intake.act('olga.officer', file, 'decision', APPROVE);
+    const { body } = await intake.act('sara.senior', file, 'decision/question', { question: 'Who will meet her when the flight is late?' });
+    expect(await read(file, '/decision')).toMatchObject({ question: { unreadable: false } });
+    await intake.outside.query(`UPDATE act SET sealed = sealed || 'x' WHERE act_id = $1`, [body.actId]);
+    expect(await read(file, '/decision')).toMatchObject({ toAnswer: ['question'], question: { text: null, unreadable: true } });
   });
 
   test('with the key of its reasons, and the case can still be decided', async () => {
@@ -610,17 +634,42 @@ describe('a no is not shed', () => {
     expect((await read(await registeredAgain(file, 1))).halts).toEqual(halts);
   });
 
+  /** Suspended, and in the worklist as to be confirmed again, which is how the version before had it. */
+  async function leftToReconfirm(file: CaseFile, given: { revision?: number; attempt?: number }): Promise<void> {
+    const approvalId = await approve(intake.acts, file, [OMAR], given);
+    await intake.outside.query(`
+      INSERT INTO approval_suspension (return_id, approval_id, causes, suspended_at) VALUES ('${file.returnId}', '${approvalId}', '{T-16}', now());
+      UPDATE planned_return SET state = 'suspended', turn_about = 'reconfirmation', next_change_at = NULL WHERE return_id = '${file.returnId}'`);
+  }
+  const listedToDecide = (file: CaseFile) => until(async () => (await intake.count('planned_return', file, `turn_about = 'decision-again'`)) === 1);
+
+  test('by having been taken back before the upgrade', async () => {
+    const [owner, migration] = [await intake.connectionOfOwner(), new RefusalTakenBack1781400100000()];
+    const given = async () => takenBack(await intake.given());
+    const [alone, byTwo, suspended] = [await given(), await given(), await given()];
+    await migration.down(owner as never);
+    await approve(intake.acts, alone, [SARA], { attempt: 2 });
+    await approve(intake.acts, byTwo, [OMAR, SARA], { attempt: 2 });
+    await leftToReconfirm(suspended, { attempt: 2 });
+    await migration.up(owner as never);
+    expect([await intake.count('approval_suspension', alone), await intake.count('approval_suspension', byTwo)]).toEqual([1, 0]);
+    await listedToDecide(suspended);
+  });
+
   test('by having been shed before the upgrade', async () => {
     const [owner, migration] = [await intake.connectionOfOwner(), new RefusalNotShed1781300100000()];
     const given = async () => reopened(await intake.given());
-    const [alone, byTwo, proposed] = [await given(), await given(), await given()];
-    await migration.down(owner as never);
+    const [alone, byTwo, proposed, suspended] = [await given(), await given(), await given(), await given()];
     await propose(proposed);
+    const later = new RefusalTakenBack1781400100000();
+    for (const each of [later, migration]) await each.down(owner as never);
+    await leftToReconfirm(suspended, REVISED);
     const next = await registeredAgain(proposed, 2);
     expect((await read(next)).halts).toEqual([]);
     await approve(intake.acts, alone, [OMAR], REVISED);
     await approve(intake.acts, byTwo, [OMAR, SARA], REVISED);
-    await migration.up(owner as never);
+    for (const each of [migration, later]) await each.up(owner as never);
+    await listedToDecide(suspended);
     expect([await intake.count('approval_suspension', alone), await intake.count('approval_suspension', byTwo)]).toEqual([1, 0]);
     expect(await read(alone, '/decision')).toMatchObject({ step: 'first', obstacles: [] });
     expect((await read(next)).halts).toEqual(['same-person']);

@@ -21,10 +21,10 @@ export interface Outdated {
   )[];
 }
 
-/** A later refusal that nobody took back: an addition opens the case again, and the old signatures speak for nobody any more. */
-function isRefusedSince({ decisions }: CaseStanding, signatures: readonly Decision[]): boolean {
+/** A later refusal: an addition or a retraction opens the case again, and the old signatures speak for nobody any more. */
+function isRefusedSince({ lastRefusedAt }: CaseStanding, signatures: readonly Decision[]): boolean {
   const signedAt = Math.max(0, ...signatures.map(({ decidedAt }) => decidedAt.getTime()));
-  return decisions.some(({ outcome, decidedAt }) => outcome === 'refuse' && decidedAt.getTime() > signedAt);
+  return lastRefusedAt !== null && lastRefusedAt.getTime() > signedAt;
 }
 
 /** What the text of an approval would have to answer now, and that of this one does not (5.1, 7.4). */

@@ -7,7 +7,7 @@ export interface DecisionWeight {
   readonly child: boolean;
   /** A safeguard of the case stands lifted (L1). */
   readonly lifted: boolean;
-  /** An earlier revision was refused, and nobody took that back: any revision opens the case again, a corrected spelling too. */
+  /** It was refused once: a corrected spelling opens the case again, and whoever refused can call that a mistake. */
   readonly refused: boolean;
 }
 

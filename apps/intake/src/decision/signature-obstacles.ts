@@ -9,7 +9,7 @@ import type { DecisionWeight } from './required-signatures.js';
 export function decisionWeight(standing: CaseStanding, revision = standing.revision): DecisionWeight {
   const review = standing.departure?.clearedOn ?? standing.review;
   const lifted = standing.lifts.some((lift) => lift.revision === revision && isLiftable(lift.safeguard));
-  const refused = standing.decisions.some((decision) => decision.outcome === 'refuse' && decision.revision < revision);
+  const refused = standing.lastRefusedAt !== null;
   return { level: review?.overallLevel ?? 'critical', child: review?.child ?? true, lifted, refused };
 }
 
@@ -68,7 +68,7 @@ export const hasLapsed = ({ lapsesAt }: PendingFirst, now: Date): boolean => lap
 export function awaitedFirst(standing: CaseStanding, now: Date): PendingFirst | null {
   const pending = pendingFirst(standing);
   if (pending === null || hasLapsed(pending, now) || isHousedElsewhereSince(standing, pending.first)) return null;
-  // The refusal that asked for a second one was taken back: nobody may give it, so the case is decided anew.
+  // What asked for a second one is gone (a lift was taken back): nobody may give it, so the case is decided anew.
   if (!needsSecondSignature(standing)) return null;
   return pending.first.outcomeDigest === standing.review?.outcomeDigest ? pending : null;
 }

@@ -314,7 +314,8 @@ describe('a departure is refused, and says why', () => {
     await intake.act('olga.officer', file, 'notified', NOTIFIED);
     const { rows } = await intake.outside.query(`SELECT act_id FROM decision WHERE return_id = $1 AND outcome = 'refuse'`, [file.returnId]);
     await intake.act('sara.senior', file, 'retraction', { actId: rows[0].act_id, reason: 'wrong-case', explanation: REASONS.reasons });
-    expect((await intake.act('sara.senior', file, 'reconfirmation', REASONS)).body.state).toBe('approved');
+    await intake.act('olga.officer', file, 'decision', APPROVE);
+    expect((await intake.act('sara.senior', file, 'second-approval', REASONS)).body.state).toBe('approved');
     await lookAgain(file);
     expect([codes((await depart(file)).body), await windowEnd(file)]).toEqual([['not-told'], null]);
   });

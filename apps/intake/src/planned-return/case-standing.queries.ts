@@ -24,6 +24,7 @@ type Stored<T> = { readonly [K in keyof T]: T[K] extends Date ? number : T[K] ex
 interface Acts {
   declinedByPerson: ServiceCode[] | null;
   decisions: Stored<Decision>[] | null;
+  lastRefusedAt: number | null;
   approval: (Omit<Stored<Approval>, 'suspension'> & { suspension: Stored<Suspension> | null }) | null;
   lifts: Lift[] | null;
   objections: Stored<Objection>[] | null;
@@ -41,6 +42,7 @@ interface Acts {
 const NO_ACTS: Acts = {
   declinedByPerson: null,
   decisions: null,
+  lastRefusedAt: null,
   approval: null,
   lifts: null,
   objections: null,
@@ -212,11 +214,12 @@ function actsOf(
   acts: Acts,
 ): Pick<
   CaseStanding,
-  'declinedByPerson' | 'decisions' | 'approval' | 'lifts' | 'objections' | 'departure' | 'arrivals' | 'withdrawnAt' | 'closedAt'
+  'declinedByPerson' | 'decisions' | 'lastRefusedAt' | 'approval' | 'lifts' | 'objections' | 'departure' | 'arrivals' | 'withdrawnAt' | 'closedAt'
 > {
   return {
     declinedByPerson: acts.declinedByPerson ?? [],
     decisions: (acts.decisions ?? []).map((stored) => ({ ...stored, decidedAt: instant(stored.decidedAt) })),
+    lastRefusedAt: acts.lastRefusedAt === null ? null : instant(acts.lastRefusedAt),
     approval: approvalOf(acts),
     lifts: acts.lifts ?? [],
     objections: (acts.objections ?? []).map((stored) => ({ ...stored, lodgedAt: instant(stored.lodgedAt) })),

@@ -205,6 +205,8 @@ export interface CaseStanding {
   /** Services the person declined after counselling. */
   readonly declinedByPerson: readonly ServiceCode[];
   readonly decisions: readonly Decision[];
+  /** Also by a refusal that was retracted. */
+  readonly lastRefusedAt: Date | null;
   readonly approval: Approval | null;
   readonly lifts: readonly Lift[];
   readonly objections: readonly Objection[];
@@ -265,6 +267,7 @@ export function newCaseStanding(registered: RegisteredReturn): CaseStanding {
     declinedByPartners: [],
     declinedByPerson: [],
     decisions: [],
+    lastRefusedAt: null,
     approval: null,
     lifts: [],
     objections: [],
