@@ -169,7 +169,7 @@ export class PartnerHarness extends ServiceHarness {
   }
 
   async emptyDirectory(): Promise<void> {
-    await emptyTables(this.db, ['partner', 'support_case', 'funding_terms', 'partner_import']);
+    await emptyTables(this.db, ['partner', 'support_case', 'funding_terms', 'partner_import', 'destination_without_partner']);
     await this.db.query('UPDATE directory_version SET version = version + 1, whole_since = version + 1');
   }
 }

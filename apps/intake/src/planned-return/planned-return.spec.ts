@@ -2363,7 +2363,8 @@ describe('reading', () => {
     };
     const look = async (user: DemoUserName) => {
       await http.get(`/api/returns/${caseRef}`).set(await as(user));
-      intake.clock.set(new Date(intake.clock.now().getTime() + 1_000)); // it stands still otherwise
+      // Both clocks: the service's stands still otherwise, and the database's dates the stop.
+      await intake.moveTo(new Date(intake.clock.now().getTime() + 1_000));
     };
     expect([await newsFor('omar.officer'), await newsFor('olga.officer')]).toEqual([null, null]);
     const given = await http
@@ -2389,7 +2390,7 @@ describe('reading', () => {
     const followUp = { caseRef, version: 1, partnerId: randomUUID(), followUpId: randomUUID(), at: intake.clock.now().toISOString() };
     const found = messageOf(FollowUpRecorded, { ...followUp, month: 1, adverse: true, last: false, stopped: false });
     await intake.app.get(ArrivalService).other('follow-up', [received(found)]);
-    expect(await newsFor('omar.officer')).toEqual(['arrival-follow-up', 'support-withdrawn']);
+    expect(await newsFor('omar.officer')).toEqual(['arrival-follow-up', 'stop', 'support-withdrawn']);
     expect((await http.get('/api/returns?awaitsSecondSignature=true').set(await as('sara.senior'))).body.items).toEqual([]);
 
     const keep = async (body: object) =>
