@@ -101,6 +101,7 @@ export const FIRST: Decision = {
   attempt: 1,
   step: 'first',
   outcome: 'approve',
+  refusedThrough: null,
   decidedBy: 'olga.officer',
   decidedRole: 'officer',
   decidedAt: after(-DAY),

@@ -74,6 +74,8 @@ export class FactsOnRecord {
   @IsArray() @ArrayUnique() @IsIn(SERVICE_CODES, { each: true }) addedServices!: ServiceCode[];
   /** Gazetteer ids near which support must not be offered; without reason (design 10, ruling 5). */
   @IsArray() @ArrayMaxSize(200) @IsString({ each: true }) excludedPlaces!: string[];
+  /** The refusal of that revision still stands: those since hold only the person's own word, and nobody is asked for support. */
+  @IsOptional() @IsInt() @Min(1) refusedRevision?: number;
   /** As in `ReturnRelated`, where there are any: a partner that is kept from one of them is not even asked for this one. */
   @IsOptional() @IsArray() @ArrayMaxSize(MOST_RELATED) @IsUUID(undefined, { each: true }) related?: string[];
 }

@@ -53,7 +53,7 @@ function Deciding({ planned, outlook }: { readonly planned: PlannedReturn; reado
           <Text fw={600}>{t('decision.refused-before', { when: format.time(refusedAt) })}</Text>
           {reasons !== null && <Text style={{ whiteSpace: 'pre-wrap', overflowWrap: 'anywhere' }}>“{reasons}”</Text>}
           {unreadable && <Text>{t('stop.unreadable')}</Text>}
-{retracted && <Text>{t('decision.refusal-retracted')}</Text>}
+          {retracted && <Text>{t('decision.refusal-retracted')}</Text>}
         </div>
       ))}
       {outlook.refusals.length > 0 && <Text size="sm">{t('decision.after-refusal')}</Text>}
@@ -61,7 +61,7 @@ function Deciding({ planned, outlook }: { readonly planned: PlannedReturn; reado
         <div>
           <Text fw={600}>{t('decision.question-open')}</Text>
           {outlook.question.text !== null && <Text>“{outlook.question.text}”</Text>}
-{outlook.question.unreadable && <Text>{t('stop.unreadable')}</Text>}
+          {outlook.question.unreadable && <Text>{t('stop.unreadable')}</Text>}
         </div>
       )}
       {outlook.first !== null && <FirstSignature caseRef={caseRef} first={outlook.first} />}

@@ -149,7 +149,9 @@ describe('re-confirmation', () => {
 
   test('a decision is needed when somebody refused since, also once an addition has opened the case again', () => {
     const refused = { ...FIRST, attempt: 2, outcome: 'refuse', decidedBy: 'sara.senior', decidedAt: after(1, FIRST.decidedAt) } as const;
-    expect(reconfirm({ revision: 2, additiveSince: 1, decisions: [FIRST, refused], lastRefusedAt: refused.decidedAt })).toContain('refused-since-decision');
+    expect(reconfirm({ revision: 2, additiveSince: 1, decisions: [FIRST, refused], lastRefusedAt: refused.decidedAt })).toContain(
+      'refused-since-decision',
+    );
     const before = { ...refused, decidedAt: after(-1, FIRST.decidedAt) };
     const second = { ...FIRST, step: 'second', decidedBy: 'sara.senior', decidedRole: 'senior-officer' } as const;
     const overruled = { revision: 2, additiveSince: 1, decisions: [before, FIRST, second], lastRefusedAt: before.decidedAt };

@@ -5,6 +5,7 @@ import { outdatedDecision } from './next-signature.js';
 import { entitledTo, signatureRefusals } from './required-signatures.js';
 import type { OtherSides, Signing } from './required-signatures.js';
 import { decisionWeight, hasLapsed, pendingFirst } from './signature-obstacles.js';
+import { standingRefusal } from './standing-refusal.js';
 
 /** Why a decision cannot be an approval: a failing guard, or the case itself (`ended`, `refused`). */
 export interface DecisionObstacle {
@@ -19,7 +20,7 @@ function caseObstacles(standing: CaseStanding): DecisionObstacle[] {
     ...(standing.closedAt !== null ? ['closed'] : []),
     ...(standing.withdrawnAt !== null ? ['withdrawn'] : []),
     ...(standing.departure !== null ? ['departed'] : []),
-    ...(standing.decisions.some(({ outcome, revision }) => outcome === 'refuse' && revision === standing.revision) ? ['refused'] : []),
+    ...(standingRefusal(standing) === undefined ? [] : ['refused']),
   ];
   return about.length === 0 ? [] : [{ guard: 'case', about }];
 }

@@ -53,7 +53,8 @@ export class DecisionOutlookService {
       const readsReasons = isShown('timeline.reasons-of-decisions', roles);
       const written: SealedText[] = readsReasons && signed !== undefined ? [signed] : [];
       const lasting: SealedText[] = readsReasons ? [question ?? [], refusals].flat() : [];
-      const isUnreadable = ({ sealed }: SealedText, { reasons }: ActText): boolean => readsReasons && sealed !== null && reasons === undefined;
+      const isUnreadable = ({ sealed }: SealedText, { reasons }: ActText): boolean =>
+        readsReasons && sealed !== null && reasons === undefined;
       const { review } = standing;
       const obstacles = toldObstacles(await obstaclesToSigning(tx, caller, standing, derived, step, now), derived.clearance);
       const viewWith = (said: (act: SealedText | null | undefined) => ActText): DecisionOutlookView => ({
@@ -70,12 +71,19 @@ export class DecisionOutlookService {
                 reasons: said(signed).reasons ?? null,
                 answers: said(signed).answers ?? [],
               },
-        question: question === null ? null : { text: said(question).reasons ?? null, unreadable: isUnreadable(question, said(question)), askedAt: question.askedAt.toISOString() },
+        question:
+          question === null
+            ? null
+            : {
+                text: said(question).reasons ?? null,
+                unreadable: isUnreadable(question, said(question)),
+                askedAt: question.askedAt.toISOString(),
+              },
         refusals: refusals.map((refusal) => ({
           reasons: said(refusal).reasons ?? null,
           unreadable: isUnreadable(refusal, said(refusal)),
           refusedAt: refusal.refusedAt.toISOString(),
-retracted: refusal.retracted,
+          retracted: refusal.retracted,
         })),
       });
       return { returnId, written, lasting, viewWith };

@@ -51,7 +51,7 @@ export async function freersOf(tx: Tx, returnId: string): Promise<string[]> {
        JOIN suspension_order_end e ON e.suspension_order_id = o.suspension_order_id AND e.ended_at >= p.submitted_at
       WHERE p.return_id = $1
      UNION SELECT a.recorded_by FROM decision d JOIN act a ON a.return_id = d.return_id AND a.recorded_by <> d.decided_by
-        AND (a.retracts = d.act_id OR a.act_id = (SELECT v.act_id FROM return_revision v WHERE v.return_id = d.return_id AND v.revision = d.revision + 1))
+        AND (a.retracts = d.act_id OR a.act_id = (SELECT v.act_id FROM return_revision v WHERE v.return_id = d.return_id AND v.revision = refused_through(d.return_id, d.revision) + 1))
       WHERE d.return_id = $1 AND d.outcome = 'refuse'`,
     [returnId],
   );

@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { FAMILY_TRACING, ReturnApproved, ReturnRevised, ReturnRefused } from '@safeguard/contracts';
-import { until } from '@safeguard/testing';
+import type { DemoUserName } from '@safeguard/identity';
+import { SIGNED, until } from '@safeguard/testing';
 import type { TestUser } from '@safeguard/testing';
 import pg from 'pg';
 import { ActingIntake, APPROVE, REASONS, REFUSE } from '../../test/acting-intake.js';
@@ -577,7 +578,10 @@ describe('a no is not shed', () => {
     expect(await intake.alert('AL-37', file)).toMatchObject({ reasons: ['refusal-retracted'] });
     await expect(approve(intake.acts, file, [SARA], { attempt: 2 })).rejects.toThrow('G-01');
     expect((await intake.act('omar.officer', file, 'decision', APPROVE)).body).toMatchObject({ approved: false });
-    expect(await read(file, '/decision')).toMatchObject({ step: 'second', refusals: [{ retracted: true, reasons: null, unreadable: false }] });
+    expect(await read(file, '/decision')).toMatchObject({
+      step: 'second',
+      refusals: [{ retracted: true, reasons: null, unreadable: false }],
+    });
     expect((await intake.act('sara.senior', file, 'second-approval', SECOND)).body).toMatchObject({ state: 'approved' });
   });
 
@@ -641,7 +645,8 @@ describe('a no is not shed', () => {
       INSERT INTO approval_suspension (return_id, approval_id, causes, suspended_at) VALUES ('${file.returnId}', '${approvalId}', '{T-16}', now());
       UPDATE planned_return SET state = 'suspended', turn_about = 'reconfirmation', next_change_at = NULL WHERE return_id = '${file.returnId}'`);
   }
-  const listedToDecide = (file: CaseFile) => until(async () => (await intake.count('planned_return', file, `turn_about = 'decision-again'`)) === 1);
+  const listedToDecide = (file: CaseFile) =>
+    until(async () => (await intake.count('planned_return', file, `turn_about = 'decision-again'`)) === 1);
 
   test('by having been taken back before the upgrade', async () => {
     const [owner, migration] = [await intake.connectionOfOwner(), new RefusalTakenBack1781400100000()];
@@ -674,6 +679,60 @@ describe('a no is not shed', () => {
     expect(await read(alone, '/decision')).toMatchObject({ step: 'first', obstacles: [] });
     expect((await read(next)).halts).toEqual(['same-person']);
     expect((await read(await registeredAgain(alone, 2))).halts).toEqual(['same-person']);
+  });
+});
+
+describe('her word on a refused return', () => {
+  async function refused() {
+    const facts = { returnBasis: 'voluntary', consentStatus: 'given', shareWithPartner: 'yes' };
+    const { body: file } = await intake.post('olga.officer', '/api/returns', { facts, persons: [{ ageBand: '21-29' }] });
+    const path = `/api/returns/${String(file.caseRef)}`;
+    const read = async (what = '') => (await intake.get('olga.officer', `${path}${what}`)).body;
+    const send = async (user: DemoUserName, what: string, body: object) =>
+      (await intake.send(what === '' ? 'patch' : 'post', user, `${path}${what}`, body, { revision: (await read()).revision })).body;
+    const { actId } = await send('sara.senior', '/decision', REFUSE);
+    const says = (code: string, given = false) =>
+      send('olga.officer', '/consents', { ...SIGNED, personRef: file.persons[0].personRef, code, given });
+    const guard = async (sql: string) =>
+      (await intake.outside.query(`SELECT ${sql} AS is FROM planned_return WHERE case_ref = $1`, [file.caseRef])).rows[0].is;
+    return { file, actId, read, send, says, guard };
+  }
+
+  test('changes the facts for everybody and leaves it refused, with or without keys', async () => {
+    const { file, read, send, says, guard } = await refused();
+    await intake.keys.whileAway(async () => {
+      const no = { personRef: file.persons[0].personRef, code: 'CN-02', given: false };
+      expect((await intake.act('olga.officer', file, 'consents', no)).body).toMatchObject({ state: 'refused', revision: 2 });
+    });
+    expect(await intake.heard(intake.partner, ReturnRevised, file)).toMatchObject({
+      refusedRevision: 1,
+      facts: { shareWithPartner: 'no' },
+    });
+    expect(await says('CN-05', true)).toMatchObject({ state: 'refused', revision: 3 });
+    expect(await says('CN-01')).toMatchObject({ state: 'refused', revision: 4 });
+    expect(await guard('is_ended(return_id)')).toBe(true);
+    expect(await read('/letter?purpose=safeguard-review')).toMatchObject({ outcome: 'refused' });
+    const told = { told: ['person'], language: 'sq', understood: true, copyHandedOver: true };
+    expect(await send('olga.officer', '/notified', told)).toMatchObject({ state: 'refused' });
+    await send('olga.officer', '/departure-outside', { by: 'police', knownThrough: 'carrier', account: 'Put on the plane.' });
+    expect(await read()).toMatchObject({ state: 'departed-outside', facts: { shareWithPartner: 'no', consentStatus: 'withdrawn' } });
+  });
+
+  test('also as a fact; whoever changes more opens it, and does not sign', async () => {
+    const { file, read, send, guard } = await refused();
+    const facts = { returnBasis: 'voluntary', consentStatus: 'withdrawn' };
+    expect(await send('olga.officer', '', { facts })).toMatchObject({ state: 'refused', revision: 2 });
+    expect(await intake.heard(intake.partner, ReturnRevised, file)).toMatchObject({ refusedRevision: 1 });
+    expect(await send('omar.officer', '', { facts: { shareWithPartner: 'no', detained: 'yes' } })).toMatchObject({ state: 'under-review' });
+    expect(await guard(`other_sides(return_id, 3, 1, 'first')`)).toEqual([expect.stringContaining('omar')]);
+    expect(codesOf(await read('/decision'))).not.toContain('freer-decides');
+  });
+
+  test('holds when the refusal is taken back', async () => {
+    const { actId, read, send, says } = await refused();
+    await says('CN-02');
+    await send('sara.senior', '/retraction', { actId, reason: 'wrong-case', explanation: REASONS });
+    expect(await read()).toMatchObject({ state: 'under-review', facts: { shareWithPartner: 'no' } });
   });
 });
 

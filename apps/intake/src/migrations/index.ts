@@ -271,6 +271,7 @@ import { NeverLeftOnIt1781400510000 } from './1781400510000-never-left-on-it.js'
 import { RefusedFromTheStart1781400700000 } from './1781400700000-refused-from-the-start.js';
 import { NoSinceHerYes1781400710000 } from './1781400710000-no-since-her-yes.js';
 import { RefusalTakenBack1781400100000 } from './1781400100000-refusal-taken-back.js';
+import { RefusalKept1781400110000 } from './1781400110000-refusal-kept.js';
 
 /** Intake's schema, oldest first. */
 
@@ -545,6 +546,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   RefusedFromTheStart1781400700000,
   NoSinceHerYes1781400710000,
   RefusalTakenBack1781400100000,
+  RefusalKept1781400110000,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

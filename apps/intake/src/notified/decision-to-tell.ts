@@ -1,3 +1,4 @@
+import { standingRefusal } from '../decision/standing-refusal.js';
 import type { CaseStanding } from '../planned-return/case-standing.js';
 
 export interface Told {
@@ -7,13 +8,15 @@ export interface Told {
   readonly signedAt: Date;
 }
 
-/** The decision there is something to tell about: the one the newest approval goes back to, or the refusal of this revision. */
-export function decisionToTell({ approval, decisions, revision, closedAt }: CaseStanding): Told | null {
+/** The decision there is something to tell about: the one the newest approval goes back to, or the refusal that stands. */
+export function decisionToTell(standing: CaseStanding): Told | null {
+  const { approval, decisions, closedAt } = standing;
   const refusals = decisions.filter(({ outcome }) => outcome === 'refuse');
   // A consent that is taken back revises a closed case too; its last decision stays what it was.
-  const last = closedAt === null ? revision : Math.max(approval?.decisionRevision ?? 0, ...refusals.map((each) => each.revision));
-  const refusal = refusals.find((each) => each.revision === last);
-  if (refusal !== undefined) return { revision: last, attempt: refusal.attempt, outcome: 'refuse', signedAt: refusal.decidedAt };
+  const last = Math.max(approval?.decisionRevision ?? 0, ...refusals.map((each) => each.revision));
+  const refusal = closedAt === null ? standingRefusal(standing) : refusals.find((each) => each.revision === last);
+  if (refusal !== undefined)
+    return { revision: refusal.revision, attempt: refusal.attempt, outcome: 'refuse', signedAt: refusal.decidedAt };
   if (approval === null) return null;
   const { decisionRevision, attempt } = approval;
   // Refused since, and open again: the approval was overruled, and the next decision is still to come.

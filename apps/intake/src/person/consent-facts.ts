@@ -1,4 +1,4 @@
-import type { Facts } from '@safeguard/contracts';
+import type { FactName, Facts } from '@safeguard/contracts';
 
 /** Consents of domain reference 10; the newest word per person and code counts. */
 export const CONSENT_CODES = ['CN-01', 'CN-02', 'CN-03', 'CN-04', 'CN-05', 'CN-06', 'CN-07'] as const;
@@ -15,6 +15,11 @@ const GIVEN: Readonly<Partial<Record<ConsentCode, readonly [Facts, Facts]>>> = {
 export function consentFacts(code: ConsentCode, given: boolean): Facts {
   return GIVEN[code]?.[given ? 0 : 1] ?? {};
 }
+
+const NOES: readonly Facts[] = [{ consentStatus: 'refused' }, ...Object.values(GIVEN).map(([, no]) => no)];
+
+/** Whether this fact says that she does not agree to something. */
+export const isNo = (name: FactName, value: unknown): boolean => NOES.some((no) => name in no && no[name] === value);
 
 /** Why a word counts otherwise than it reads. */
 export const CONSENT_NOTES = ['for-another-country', 'of-former-entry'] as const;

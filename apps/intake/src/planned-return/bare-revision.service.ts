@@ -3,6 +3,7 @@ import type { Tx } from '@safeguard/persistence';
 import { newId } from '@safeguard/platform';
 import { ActService } from '../act/act.service.js';
 import type { NewAct } from '../act/act.service.js';
+import { keptRefusal } from '../decision/standing-refusal.js';
 import { RelatedCasesService } from '../same-person/related-cases.service.js';
 import type { CaseStanding } from './case-standing.js';
 import { CaseStateService } from './case-state.service.js';
@@ -28,10 +29,18 @@ export class BareRevisionService {
     at: Date,
   ): Promise<void> {
     const actId = newId();
-    const repeated = await repeatedRevision(tx, standing, { authority: standing.organisation, actId, at, ...unwanted });
+    const kept = keptRefusal(standing);
+    const repeated = await repeatedRevision(tx, standing, { authority: standing.organisation, actId, at, kept, ...unwanted });
     const { revision, changed, row, message } = repeated;
     if (changed.length === 0) return;
-    const act: NewAct = { ...by, actId, kind: 'revise', urgent: true, payload: { revision, changed }, logged: loggedRecord(row, []) };
+    const act: NewAct = {
+      ...by,
+      actId,
+      kind: 'revise',
+      urgent: true,
+      payload: { revision, changed, ...kept },
+      logged: loggedRecord(row, []),
+    };
     await this.acts.record(tx, { ...standing, revision }, act);
     await putOnRecord(tx, standing, repeated);
     await this.related.nameIn(tx, [{ returnId: standing.returnId, facts: message }]);

@@ -214,7 +214,16 @@ function actsOf(
   acts: Acts,
 ): Pick<
   CaseStanding,
-  'declinedByPerson' | 'decisions' | 'lastRefusedAt' | 'approval' | 'lifts' | 'objections' | 'departure' | 'arrivals' | 'withdrawnAt' | 'closedAt'
+  | 'declinedByPerson'
+  | 'decisions'
+  | 'lastRefusedAt'
+  | 'approval'
+  | 'lifts'
+  | 'objections'
+  | 'departure'
+  | 'arrivals'
+  | 'withdrawnAt'
+  | 'closedAt'
 > {
   return {
     declinedByPerson: acts.declinedByPerson ?? [],

@@ -78,6 +78,8 @@ export interface Decision {
   readonly attempt: number;
   readonly step: 'first' | 'second';
   readonly outcome: 'approve' | 'refuse';
+  /** Of a refusal: the last revision that it stands for. Those that hold the person's word alone open nothing again. */
+  readonly refusedThrough: number | null;
   readonly decidedBy: string;
   readonly decidedRole: Extract<Role, 'officer' | 'senior-officer'>;
   readonly decidedAt: Date;

@@ -1,9 +1,10 @@
 import { dayOf, messageOf, ReturnRevised, ReturnSubmitted } from '@safeguard/contracts';
 import type { EvidenceRecord, FactsOnRecord, ServiceCode, TravelWindow } from '@safeguard/contracts';
+import type { KeptRefusal } from '../decision/standing-refusal.js';
 import type { PreparedRevision } from './prepare-revision.js';
 
 /** What of a revision travels (design 10, ruling 6): coded, pseudonymous, without what stays in intake. */
-export interface RevisionOnRecord {
+export interface RevisionOnRecord extends KeptRefusal {
   readonly caseRef: string;
   readonly revision: number;
   readonly recordedAt: Date;
@@ -40,6 +41,7 @@ export function factsOnRecord(of: RevisionOnRecord): ReturnSubmitted | ReturnRev
     ),
     addedServices: [...of.addedServices],
     excludedPlaces: [...of.excludedPlaces],
+    ...(of.refusedRevision === undefined ? {} : { refusedRevision: of.refusedRevision }),
   };
   return of.revision === 1 ? messageOf<ReturnSubmitted>(ReturnSubmitted, fields) : messageOf<ReturnRevised>(ReturnRevised, fields);
 }

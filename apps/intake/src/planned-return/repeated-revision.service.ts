@@ -1,6 +1,7 @@
 import { dayOf } from '@safeguard/contracts';
 import type { Facts, FactsOnRecord } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
+import type { KeptRefusal } from '../decision/standing-refusal.js';
 import { withTracing } from './added-services.js';
 import type { CaseStanding } from './case-standing.js';
 import { loadCurrentCase } from './current-case.queries.js';
@@ -35,7 +36,7 @@ export interface RepeatedRevision {
 export async function repeatedRevision(
   tx: Tx,
   { returnId, caseRef, revision: before }: CaseStanding,
-  of: { readonly authority: string; readonly actId: string; readonly at: Date } & Unwanted,
+  of: { readonly authority: string; readonly actId: string; readonly at: Date; readonly kept?: KeptRefusal } & Unwanted,
 ): Promise<RepeatedRevision> {
   const file = await loadCurrentCase(tx, returnId);
   if (file === undefined) throw new Error('a locked return vanished from its own transaction');
@@ -54,7 +55,7 @@ export async function repeatedRevision(
     changed,
     revision,
     row: revisionRow({ returnId, revision, actId, at }, { ...contents, additive: changed.length === 0 }),
-    message: factsOnRecord({ ...contents, caseRef, revision, recordedAt: at, authority, evidence }),
+    message: factsOnRecord({ ...contents, ...of.kept, caseRef, revision, recordedAt: at, authority, evidence }),
   };
 }
 

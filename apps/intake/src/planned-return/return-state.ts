@@ -3,6 +3,7 @@ import { clearance, codesOf, standingObjections } from '../clearance/clearance.j
 import type { Clearance } from '../clearance/clearance.js';
 import type { OpenSafeguard } from '../clearance/open-safeguards.js';
 import { awaitedFirst } from '../decision/signature-obstacles.js';
+import { standingRefusal } from '../decision/standing-refusal.js';
 import { attentionOf } from './attention.js';
 import type { Attention } from './attention.js';
 import { approvalStanding } from './approval-standing.js';
@@ -79,14 +80,12 @@ export function endOf({ closedAt, withdrawnAt, departure }: CaseStanding): 'clos
 
 /** Domain reference 3.1, first match wins. */
 function match(standing: CaseStanding, judged: Clearance, approval: ApprovalStanding, at: Date): Matched {
-  const { submittedAt, revision } = standing;
-  if (submittedAt === null) return { state: 'draft', reasons: [] };
+  if (standing.submittedAt === null) return { state: 'draft', reasons: [] };
   const end = endOf(standing);
   if (end !== null) return { state: end, reasons: [] };
   const travelling = travelState(standing, at);
   if (travelling !== null) return travelling;
-  if (standing.decisions.some((decision) => decision.outcome === 'refuse' && decision.revision === revision))
-    return { state: 'refused', reasons: [] };
+  if (standingRefusal(standing) !== undefined) return { state: 'refused', reasons: [] };
   switch (approval.is) {
     case 'suspended':
       return { state: 'suspended', reasons: [...new Set([...approval.causes, ...awaitedSignature(standing, at)])].sort() };

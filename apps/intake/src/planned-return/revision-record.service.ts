@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { Injectable } from '@nestjs/common';
 import { dayOf } from '@safeguard/contracts';
+import type { FactName } from '@safeguard/contracts';
 import type { Act, Caller } from '@safeguard/identity';
 import type { Tx } from '@safeguard/persistence';
 import { newId } from '@safeguard/platform';
@@ -8,6 +9,7 @@ import type { ActKind } from '../act/act-kind.js';
 import { ActService } from '../act/act.service.js';
 import type { Performed } from '../act/case-act.service.js';
 import { raised } from '../act/raised.js';
+import { keptRefusal } from '../decision/standing-refusal.js';
 import { isAdditive } from '../facts/additive-revision.js';
 import { firstNamesOf, numbersGone } from '../facts/same-person.js';
 import { nameOf } from '../facts/warnings.js';
@@ -15,6 +17,7 @@ import type { Statement } from '../facts/warnings.js';
 import { contactChanged, handoverOver, refusedElsewhere } from '../handover/handed-over.service.js';
 import { IdentityVault } from '../identity-vault/identity-vault.service.js';
 import type { CaseVault } from '../identity-vault/identity-vault.service.js';
+import { isNo } from '../person/consent-facts.js';
 import { withdrawalAlerts } from '../person/withdrawal-alerts.js';
 import { RelatedCasesService } from '../same-person/related-cases.service.js';
 import { factAlerts, joinedAfterDeparture } from './case-alerts.js';
@@ -117,6 +120,21 @@ function mayRefuseAnew({ revising, next: { before, after, identified } }: Allowe
   return isSaidNow || identified.length > 0;
 }
 
+/** A consent or a choice of hers; or her no and nothing else that is new, where it comes as a fact or a finding (EV-12). */
+function isHerWordAlone({ revising, patch, next: { before, after, added, identified } }: AllowedRevision): boolean {
+  if (revising.right === 'return.consent' || revising.right === 'return.service-choice') return true;
+  if (revising.retracts !== undefined || identified.length > 0) return false;
+  // Not what follows from it, or from the time that has passed.
+  const stated = changedNames(before, after).filter(
+    (name) => name in patch || name in patch.facts || patch.unknown.includes(name as FactName),
+  );
+  return (
+    stated.length + added.length > 0 &&
+    (stated as FactName[]).every((name) => isNo(name, after.facts[name])) &&
+    added.every(({ kind, outcome }) => kind === 'EV-12' && outcome === 'adverse')
+  );
+}
+
 /** Puts a revision on record: its act, its rows, what is sealed of it, and what others are told. */
 @Injectable()
 export class RevisionRecordService {
@@ -138,6 +156,7 @@ export class RevisionRecordService {
     const of = { returnId, revision, actId: newId(), at: now };
     const rows = this.recordedRows(allowed, opened, of);
     const takenBack = [...(revising.retracts ?? []), ...next.setAside];
+    const kept = isHerWordAlone(allowed) ? keptRefusal(standing) : {};
     await this.acts.record(
       tx,
       { returnId, caseRef, revision },
@@ -149,7 +168,7 @@ export class RevisionRecordService {
         details,
         vault,
         payload: {
-          ...{ revision, changed: changedNames(before, after) },
+          ...{ revision, changed: changedNames(before, after), ...kept },
           ...(repeated.length === 0 ? {} : { repeated }),
           ...(unsaid.length === 0 ? {} : { unsaid: [...new Set(unsaid.map(nameOf))] }),
           ...(answeredByPaper.length === 0 ? {} : { answeredByPaper: answeredByPaper.map(nameOf) }),
@@ -169,7 +188,7 @@ export class RevisionRecordService {
     if (next.setAside.length > 0) await setPapersAside(tx, returnId, revision, of.actId);
     const { travelWindow, excludedPlaces, evidence } = after;
     const { addedServices } = next;
-    const message = { caseRef, revision, recordedAt: now, authority: standing.organisation, prepared };
+    const message = { caseRef, revision, recordedAt: now, authority: standing.organisation, prepared, ...kept };
     const facts = factsOnRecord({ ...message, travelWindow, evidence, addedServices, excludedPlaces });
     await this.related.nameIn(tx, [{ returnId, facts }]);
     const evidenceIds = rows.evidence.map((row) => row['evidence_id'] as string);

@@ -18,7 +18,7 @@ export class TracingEndService {
     return addsUnwantedTracing(tx, returnId);
   }
 
-  /** Within an act, the return locked. A revision would reopen a refused return, of which no partner is asked: it waits until that goes on. */
+  /** Within an act, the return locked. Of a refused return no partner is asked: it waits until that goes on. */
   async endIfUnwanted(tx: Tx, returnId: string, by: { readonly caller: Caller; readonly right: Act }, at: Date): Promise<void> {
     if (!(await this.isUnwanted(tx, returnId))) return;
     const [standing] = await this.states.load(tx, [returnId]);

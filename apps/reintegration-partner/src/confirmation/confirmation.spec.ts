@@ -693,6 +693,25 @@ test.each(['refused', 'withdrawn'] as const)('a %s return lets go of its support
   expect((await service.confirm(COORDINATOR, next.requestId)).status).toBe(end === 'refused' ? 201 : 404);
 });
 
+test.each(['before', 'after'])(
+  'her word leaves a return refused, whose refusal is heard of %s it, until that is taken back',
+  async (when) => {
+    await service.partner('ngo-harbour');
+    const message = facts();
+    await service.requested(message);
+    const both = [messageOf(ReturnRefused, event(message, 3)), messageOf(ReturnRevised, { ...message, revision: 2, refusedRevision: 1 })];
+    const offersAfter = async (messages: readonly object[]) => {
+      for (const each of messages) {
+        await service.send(each);
+        await service.settled();
+      }
+      return service.rows(`SELECT FROM offer WHERE state = 'open'`);
+    };
+    expect(await offersAfter(when === 'before' ? both : both.toReversed())).toHaveLength(0);
+    expect(await offersAfter([messageOf(ReturnReopened, event(message, 5, 2))])).toHaveLength(1);
+  },
+);
+
 test('a withdrawal that comes before the facts stands: nobody is asked', async () => {
   await service.partner('ngo-harbour');
   const message = facts();

@@ -68,6 +68,7 @@ import { HandoverRefusedAt1780900002001 } from './1780900002001-handover-refused
 import { ArrivalsOfPartner1781000700100 } from './1781000700100-arrivals-of-partner.js';
 import { KnowARestore1781100000200 } from './1781100000200-know-a-restore.js';
 import { ApprovalsApart1781200300000 } from './1781200300000-approvals-apart.js';
+import { RefusalKept1781400120000 } from './1781400120000-refusal-kept.js';
 
 export const MIGRATIONS: MigrationClass[] = [
   PartnerDirectory1764000000001,
@@ -145,4 +146,5 @@ export const MIGRATIONS: MigrationClass[] = [
   ArrivalsOfPartner1781000700100,
   KnowARestore1781100000200,
   ApprovalsApart1781200300000,
+  RefusalKept1781400120000,
 ];

@@ -61,6 +61,7 @@ export class IntakeFactsService {
       requestId,
       authority: record.authority,
       revision: record.revision,
+      refusedRevision: record.refusedRevision ?? null,
       recordedAt: record.recordedAt,
     }));
     const upserted = await upsertCases(tx, heads);

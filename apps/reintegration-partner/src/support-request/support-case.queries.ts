@@ -8,6 +8,7 @@ export interface CaseUpsert {
   readonly caseRef: string;
   readonly authority: string;
   readonly revision: number;
+  readonly refusedRevision: number | null;
   readonly recordedAt: string;
   readonly requestId: string;
 }
@@ -35,20 +36,20 @@ const ARRIVES_BY = `CASE WHEN c.phase = 'departed' THEN (
 
 /**
  * Locks or makes the cases whose revision is the newest seen, in one order for all; those that are missing in the answer are
- * stale. A later revision re-opens a refused return (domain reference 3.1, state 6); a withdrawn one stays ended.
+ * stale. A later revision re-opens a refused return (domain reference 3.1, state 6), unless it keeps the refusal; a withdrawn one stays ended.
  */
 export async function upsertCases(tx: Tx, rows: readonly CaseUpsert[]): Promise<Map<string, CaseUpserted>> {
   const upserted = await tx.query<CaseUpserted[]>(
-    `INSERT INTO support_case AS c (case_ref, authority, revision, revised_at, request_version, support_request_id)
-     SELECT r."caseRef", r.authority, r.revision, r."recordedAt", 1, r."requestId"
-     FROM jsonb_to_recordset($1::jsonb) AS r ("caseRef" uuid, authority text, revision integer, "recordedAt" timestamptz, "requestId" uuid)
+    `INSERT INTO support_case AS c (case_ref, authority, revision, refused_revision, revised_at, request_version, support_request_id)
+     SELECT r."caseRef", r.authority, r.revision, r."refusedRevision", r."recordedAt", 1, r."requestId"
+     FROM jsonb_to_recordset($1::jsonb) AS r ("caseRef" uuid, authority text, revision integer, "refusedRevision" integer, "recordedAt" timestamptz, "requestId" uuid)
      -- Of an erased person nothing is kept that arrives late, or again.
      WHERE NOT EXISTS (SELECT FROM erased_case e WHERE e.case_ref = r."caseRef")
      ORDER BY r."caseRef"
      ON CONFLICT (case_ref) DO UPDATE SET
        authority = excluded.authority, revision = excluded.revision, revised_at = excluded.revised_at, request_version = c.request_version + 1,
-       support_request_id = excluded.support_request_id,
-       phase = CASE WHEN c.phase = 'refused' AND excluded.revision > c.event_revision THEN 'open' ELSE c.phase END
+       support_request_id = excluded.support_request_id, refused_revision = excluded.refused_revision,
+       phase = CASE WHEN c.phase = 'refused' AND coalesce(excluded.refused_revision, excluded.revision) > c.event_revision THEN 'open' ELSE c.phase END
      WHERE excluded.revision > c.revision
      RETURNING case_ref AS "caseRef", request_version AS "requestVersion", event_revision AS "eventRevision", phase, support_lost AS "supportLost", barred_partners::text[] AS barred, ${LEFT_ON}::text AS "leftOn",
        ${ARRIVES_BY} AS "arrivesBy", (SELECT d.version::text FROM directory_version d) AS "directoryVersion"`,
@@ -83,7 +84,7 @@ export async function recordPhases(tx: Tx, events: readonly PhaseEvent[]): Promi
         OR (r.phase = 'withdrawn' AND r."caseRef" = ANY ($2::uuid[]))
      ORDER BY r."caseRef"
      ON CONFLICT (case_ref) DO UPDATE SET
-       phase = CASE WHEN excluded.phase = 'refused' AND c.revision > excluded.event_revision THEN 'open'
+       phase = CASE WHEN excluded.phase = 'refused' AND coalesce(c.refused_revision, c.revision) > excluded.event_revision THEN 'open'
          WHEN excluded.phase = 'open' AND c.approval_version > excluded.event_version THEN c.approval_phase ELSE excluded.phase END,
        event_version = excluded.event_version, event_revision = excluded.event_revision
      WHERE excluded.event_version > c.event_version
