@@ -486,11 +486,12 @@ test('a signature whose signer has changed sides since is not re-confirmed, and 
   await intake.act('sara.senior', file, 'decision', APPROVE);
   const { actId } = (await intake.act('selim.senior', file, 'decision', REFUSE)).body;
   await intake.act('sara.senior', file, 'retraction', { actId, reason: 'wrong-case', explanation: REASONS.reasons }, {});
-  const refused = await intake.act('olga.officer', file, 'reconfirmation', REASONS);
+  const refused = await intake.act('selim.senior', file, 'reconfirmation', REASONS);
   expect(refused.status).toBe(409);
   expect((await intake.get('olga.officer', `/api/returns/${file.caseRef}/decision`)).body).toMatchObject({ step: 'first', obstacles: [] });
-  expect(codes(refused.body)).toEqual(['first-missing']);
-  expect((await intake.act('olga.officer', file, 'decision', APPROVE)).body).toMatchObject({ state: 'approved' });
+  expect(codes(refused.body)).toEqual(['first-missing', 'refused-since-decision']);
+  await intake.act('olga.officer', file, 'decision', APPROVE);
+  expect((await intake.act('selim.senior', file, 'second-approval', REASONS)).body).toMatchObject({ state: 'approved' });
 });
 
 test('a heavier case than the one that was signed needs its signatures', async () => {
