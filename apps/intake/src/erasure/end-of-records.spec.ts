@@ -56,7 +56,7 @@ async function closed(file: CaseFile): Promise<CaseFile> {
 }
 async function erased(file: CaseFile): Promise<void> {
   const reasons = 'The person asked for it, and no claim is pending any more.';
-  expect((await intake.post(DPO, `/api/returns/${file.caseRef}/erasure`, { reasons })).status).toBe(202);
+  expect((await intake.post(DPO, `/api/returns/${file.caseRef}/erasure`, { reasons, despite: ['danger'] })).status).toBe(202);
   await due();
 }
 const newest = async ({ returnId }: CaseFile) =>

@@ -65,6 +65,7 @@ export function pendingErasures(tx: Tx, { limit, except }: Portion): Promise<Pen
 export async function lapseErasure(tx: Tx, { erasureId, returnId, part, persons }: PendingErasure): Promise<'reopening' | 'hold' | null> {
   const rows = await tx.query<{ lapsed: boolean }[]>('SELECT lapse_erasure($1) AS lapsed', [erasureId]);
   if (rows[0]?.lapsed !== true) return null;
+  if (part === 'reports') return 'hold';
   const goingOn = await tx.query<object[]>(
     `SELECT FROM planned_return p WHERE p.return_id = $1 AND p.state <> 'closed'
         AND NOT EXISTS (SELECT FROM person n WHERE n.person_ref = $2 AND n.left_at IS NOT NULL)`,

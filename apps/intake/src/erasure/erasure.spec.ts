@@ -38,11 +38,11 @@ const DPO: DemoUserName = 'dina.dpo';
 const REASONS = 'The person asked for it, and no claim is pending any more.';
 let born = 1950;
 
-async function registered(facts: object = {}): Promise<CaseFile> {
+async function registered(facts: object = {}, series = 'V'): Promise<CaseFile> {
   const response = await intake.post('olga.officer', '/api/returns', {
     facts: { lgbti: 'yes', ...facts },
     persons: [{ identity: { names: [{ full: 'Canary Voltolini' }], birthDate: String((born += 1)) } }],
-    externalReferences: [{ system: 'own', number: `V-${String(born)}` }],
+    externalReferences: [{ system: 'own', number: `${series}-${String(born)}` }],
   });
   expect([response.status, response.body.errors]).toEqual([201, undefined]);
   const { caseRef } = response.body;
@@ -550,6 +550,36 @@ test('danger that is reported after the closing keeps the file for a year, also 
   expect((await intake.get(DPO, '/api/erasures')).body.held).toContainEqual({ caseRef: waiting.caseRef, hold: 'danger' });
   await intake.clock.advance({ days: 361 });
   expect(await left()).toEqual([0, 1, 0]);
+});
+
+const holdsOn = async ({ returnId }: CaseFile): Promise<string[]> =>
+  (await intake.outside.query('SELECT retention_holds($1) AS holds', [returnId])).rows[0].holds;
+async function isKept(file: CaseFile): Promise<boolean> {
+  await eraseDue();
+  return (await intake.count('person_identity', file)) > 0;
+}
+async function withdrawn(file: CaseFile): Promise<CaseFile> {
+  expect((await intake.act('olga.officer', file, 'withdrawal', { by: 'authority', reasons: REASONS })).body.state).toBe('withdrawn');
+  return file;
+}
+
+test('danger keeps the health reports when the case is opened again to help her, also where their erasure waits already', async () => {
+  const file = await registered();
+  const { actId } = (await intake.act('sara.senior', file, 'closing', { reason: 'duplicate', explanation: REASONS })).body;
+  const about = { caseRef: file.caseRef, version: 1, partnerId: randomUUID(), at: intake.clock.now().toISOString() };
+  await intake.partner.say(messageOf(ConcernRaised, { ...about, organisation: 'ngo-harbour', safety: 'harmed' }));
+  await until(async () => (await intake.count('arrival_event', file)) === 1);
+  expect((await intake.act('sara.senior', file, 'retraction', { actId, reason: 'wrong-case', explanation: REASONS }, {})).status).toBe(200);
+  await intake.outside.query(
+    `INSERT INTO erasure (erasure_id, return_id, part, cause, asked_by, asked_at) VALUES ($1, $1, 'reports', 'retention', 'system', now())`,
+    [file.returnId],
+  );
+  await eraseDue();
+  expect([await holdsOn(file), await intake.count('erasure', file, `part = 'reports'`)]).toEqual([['danger'], 0]);
+  const logged = `SELECT FROM audit_entry WHERE subject = $1 AND detail ->> 'act' = 'end-by-hold'`;
+  expect((await intake.outside.query(logged, [file.caseRef])).rowCount).toBe(1);
+  await intake.clock.advance({ days: 1 });
+  expect(await holdsOn(await closed(file))).toEqual(['danger']);
 });
 
 test('a held file is erased only by who names all that holds it, and that is on record', async () => {
