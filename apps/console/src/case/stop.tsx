@@ -55,7 +55,7 @@ function StandingStops({ planned: { stops } }: { readonly planned: PlannedReturn
   );
 }
 
-function Release({ planned }: { readonly planned: PlannedReturn }) {
+function Release({ planned, words = 'end' }: { readonly planned: PlannedReturn; readonly words?: 'end' | 'found' }) {
   const { caseRef, revision } = planned;
   const { t } = useTranslation('case');
   const [isOpen, setOpen] = useState(false);
@@ -70,20 +70,20 @@ function Release({ planned }: { readonly planned: PlannedReturn }) {
   return (
     <section aria-labelledby="stop">
       <Title order={2} id="stop" mb="xs">
-        {t('stop.end-title')}
+        {t(`stop.${words}-title`)}
       </Title>
-      <OtherHalts planned={planned} />
+      {words === 'end' && <OtherHalts planned={planned} />}
       {isStopped({ halts: planned.haltsForOthers }) ? (
         <Text>{t('stop.end-by-another')}</Text>
       ) : isOpen ? (
         <Stack>
           <StandingStops planned={planned} />
           <Unread planned={planned} {...read} />
-          <TextForm name={name} label={t('stop.end-why')} action={t('stop.end')} send={send} />
+          <TextForm name={name} label={t(`stop.${words}-why`)} action={t(`stop.${words}`)} send={send} />
         </Stack>
       ) : (
         <Button variant="outline" color="red" onClick={() => setOpen(true)}>
-          {t('stop.end')}
+          {t(`stop.${words}`)}
         </Button>
       )}
     </section>
@@ -97,7 +97,8 @@ export function Stop({ planned }: { readonly planned: PlannedReturn }) {
   const hasRelease = isHalted && isSenior;
   if (planned.state === 'departed' || planned.state === 'departed-outside')
     return <Halt caseRef={planned.caseRef} isHalted={isHalted} isOnTheWay />;
-  if (planned.state === 'closed' || planned.state === 'withdrawn') return null;
+  if (planned.state === 'closed' || planned.state === 'withdrawn')
+    return isSenior && planned.halts.includes('person-missing') && <Release planned={planned} words="found" />;
   if (OVER.has(planned.state)) return hasRelease && <Release planned={planned} />;
   return (
     <>

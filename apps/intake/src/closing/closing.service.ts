@@ -22,7 +22,7 @@ export class ClosingService {
     private readonly acts: ActService,
   ) {}
 
-  /** `senior-required` 403 for administrative reasons and after a report of danger, `not-closable` 409 with every reason why not, `others-on-the-way` 409. */
+  /** `senior-required` 403 for administrative reasons, after a report of danger and while she is missing, `not-closable` 409 with every reason why not, `others-on-the-way` 409. */
   close(caller: Caller, caseRef: string, revision: number, dto: ClosingDto): Promise<{ readonly actId: string } & CaseAnswer> {
     const isSenior = mayDoPart('close-the-file', caller.roles);
     if (SENIOR_REASONS.includes(dto.reason) && !isSenior) {
@@ -47,6 +47,10 @@ export class ClosingService {
       if (!isSenior && dto.reason !== 'death' && wasDangerReported(standing)) {
         const about = { reason: dto.reason, dangerReported: true };
         throw new Problem('senior-required', 403, 'A partner has reported danger: a senior officer closes this case.', about);
+      }
+      if (!isSenior && dto.reason !== 'death' && standing.halts.includes('person-missing')) {
+        const about = { reason: dto.reason, personMissing: true };
+        throw new Problem('senior-required', 403, 'The person is missing: a senior officer closes this case.', about);
       }
       const recorded = await this.acts.record(tx, standing, {
         kind: 'close',

@@ -582,6 +582,23 @@ test('danger keeps the health reports when the case is opened again to help her,
   expect(await holdsOn(await closed(file))).toEqual(['danger']);
 });
 
+test('the file of somebody who is missing is closed by a senior officer, and kept until that stop is ended', async () => {
+  const file = await registered();
+  await intake.act('olga.officer', file, 'stop', { cause: 'person-missing', reasons: 'Not at the shelter.' }, {});
+  await withdrawn(file);
+  const close = (user: DemoUserName) => intake.act(user, file, 'closing', { reason: 'withdrawn', explanation: REASONS });
+  expect((await close('olga.officer')).body).toMatchObject({ type: '/problems/senior-required', personMissing: true });
+  expect((await close('sara.senior')).body.state).toBe('closed');
+  await intake.clock.advance({ days: 367 });
+  expect([await isKept(file), await holdsOn(file)]).toEqual([true, ['missing']]);
+  const { halts, marks } = (await intake.get('sara.senior', `/api/returns/${file.caseRef}`)).body;
+  const ended = await intake.act('sara.senior', file, 'stop/end', {
+    reasons: 'She was found at her sister’s, and is well.',
+    readMarks: marks,
+  });
+  expect([halts, ended.body.state, await isKept(file)]).toEqual([['person-missing'], 'closed', false]);
+});
+
 test('a held file is erased only by who names all that holds it, and that is on record', async () => {
   const file = await closed(await registered({ remedyStatus: 'claim-pending', interimMeasure: 'yes' }));
   const ask = (despite?: string[]) => intake.post(DPO, `/api/returns/${file.caseRef}/erasure`, { reasons: REASONS, despite });

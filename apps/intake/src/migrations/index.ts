@@ -273,6 +273,7 @@ import { NoSinceHerYes1781400710000 } from './1781400710000-no-since-her-yes.js'
 import { RefusalTakenBack1781400100000 } from './1781400100000-refusal-taken-back.js';
 import { RefusalKept1781400110000 } from './1781400110000-refusal-kept.js';
 import { DangerKeepsTheReports1781400300000 } from './1781400300000-danger-keeps-the-reports.js';
+import { MissingKeepsTheFile1781400310000 } from './1781400310000-missing-keeps-the-file.js';
 
 /** Intake's schema, oldest first. */
 
@@ -549,6 +550,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   RefusalTakenBack1781400100000,
   RefusalKept1781400110000,
   DangerKeepsTheReports1781400300000,
+  MissingKeepsTheFile1781400310000,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),
