@@ -61,7 +61,10 @@ test('after the restore of such a dump everybody is known again, by what was cor
   // The no on a file that is erased counts on her other one by what the two share.
   const [ended, open] = [await register(named('Twice', '1989-01-01')), await register(named('Twice', '1989-01-01'))];
   await intake.act('sara.senior', ended, 'closing', { reason: 'registered-in-error', explanation: 'The plan was given up.' });
-  await intake.post('dina.dpo', `/api/returns/${ended.caseRef}/erasure`, { reasons: 'She has asked for it in writing.' });
+  await intake.post('dina.dpo', `/api/returns/${ended.caseRef}/erasure`, {
+    reasons: 'She has asked for it in writing.',
+    despite: ['other-file'],
+  });
   await intake.app.get(ErasureService).eraseDue(new Portions());
   await until(async () => (await rows('SELECT FROM person_token WHERE token < 0')).length === 2);
   expect(await found('Olena Twice')).toEqual([open.caseRef]);

@@ -257,7 +257,10 @@ async function answeredAndGivenUp(): Promise<number> {
 
 async function erase(file: CaseFile): Promise<void> {
   await intake.act('sara.senior', file, 'closing', { reason: 'registered-in-error', explanation: 'The plan was given up.' });
-  await intake.post('dina.dpo', `/api/returns/${file.caseRef}/erasure`, { reasons: 'She has asked for it in writing.' });
+  await intake.post('dina.dpo', `/api/returns/${file.caseRef}/erasure`, {
+    reasons: 'She has asked for it in writing.',
+    despite: ['other-file'],
+  });
   await until(async () => {
     await intake.app.get(ErasureService).eraseDue(new Portions());
     return (await intake.count('erasure', file, `part = 'file' AND key_destroyed_at IS NOT NULL`)) === 1;

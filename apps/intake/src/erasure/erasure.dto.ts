@@ -2,7 +2,7 @@ import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
 import { IsReasons } from '@safeguard/platform';
 import { ArrayMaxSize, IsArray, IsIn, IsOptional, IsString, IsUUID } from 'class-validator';
 
-const HOLDS = ['claim', 'proceeding', 'objection', 'danger', 'missing'];
+const HOLDS = ['claim', 'proceeding', 'objection', 'danger', 'missing', 'other-file'];
 
 export class ErasureRequestDto {
   /** Why now: a request of the person, or the end of the claim or proceeding that held the file. */

@@ -599,6 +599,25 @@ test('the file of somebody who is missing is closed by a senior officer, and kep
   expect([halts, ended.body.state, await isKept(file)]).toEqual([['person-missing'], 'closed', false]);
 });
 
+test('a file is kept while another of hers is open, but not for a namesake, nor to tell what became of another authority’s', async () => {
+  const file = await closed(await registered());
+  born -= 1;
+  const later = await registered({}, 'again');
+  await registered();
+  await intake.clock.advance({ days: 367 });
+  expect([await isKept(file), await holdsOn(file), await holdsOn(later)]).toEqual([true, ['other-file'], []]);
+  const holdsWhenOf = async (authority: string): Promise<string[]> => {
+    await intake.outside.query(`BEGIN; SET LOCAL session_replication_role = replica;
+      UPDATE planned_return SET organisation = '${authority}' WHERE return_id = '${later.returnId}'; COMMIT`);
+    return holdsOn(file);
+  };
+  expect([await holdsWhenOf('authority-south'), await holdsWhenOf('authority-north')]).toEqual([['other-file'], ['other-file']]);
+  await withdrawn(later);
+  expect([await holdsWhenOf('authority-south'), await holdsWhenOf('authority-north')]).toEqual([[], ['other-file']]);
+  await closed(later);
+  expect(await isKept(file)).toBe(false);
+});
+
 test('a held file is erased only by who names all that holds it, and that is on record', async () => {
   const file = await closed(await registered({ remedyStatus: 'claim-pending', interimMeasure: 'yes' }));
   const ask = (despite?: string[]) => intake.post(DPO, `/api/returns/${file.caseRef}/erasure`, { reasons: REASONS, despite });

@@ -274,6 +274,7 @@ import { RefusalTakenBack1781400100000 } from './1781400100000-refusal-taken-bac
 import { RefusalKept1781400110000 } from './1781400110000-refusal-kept.js';
 import { DangerKeepsTheReports1781400300000 } from './1781400300000-danger-keeps-the-reports.js';
 import { MissingKeepsTheFile1781400310000 } from './1781400310000-missing-keeps-the-file.js';
+import { OtherFileKeepsTheFile1781400320000 } from './1781400320000-other-file-keeps-the-file.js';
 
 /** Intake's schema, oldest first. */
 
@@ -551,6 +552,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   RefusalKept1781400110000,
   DangerKeepsTheReports1781400300000,
   MissingKeepsTheFile1781400310000,
+  OtherFileKeepsTheFile1781400320000,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

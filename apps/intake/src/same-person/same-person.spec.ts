@@ -1172,7 +1172,11 @@ test('nor by erasing who was taken off, however often she is entered again', asy
 
 async function erase(file: CaseFile, personRef?: string): Promise<void> {
   await intake.act('sara.senior', file, 'closing', { reason: 'registered-in-error', explanation: 'The plan was given up.' });
-  await intake.post('dina.dpo', `/api/returns/${file.caseRef}/erasure`, { reasons: 'She has asked for it in writing.', personRef });
+  await intake.post('dina.dpo', `/api/returns/${file.caseRef}/erasure`, {
+    reasons: 'She has asked for it in writing.',
+    despite: ['other-file', 'danger'],
+    personRef,
+  });
   await until(async () => {
     await intake.app.get(ErasureService).eraseDue(new Portions());
     return (await intake.count('erasure', file, `cause = 'request' AND key_destroyed_at IS NOT NULL`)) === 1;
