@@ -936,10 +936,24 @@ describe('everybody around an officer, in the console', () => {
     const ended = await registered(consoles.mesh, baselineCase(consoles.mesh, { facts: { remedyStatus: 'claim-pending' } }));
     const reasons = 'She wants to stay with her sister.';
     const send = (path: string, body: object) => consoles.mesh.send('olga.officer', 'post', `/api/returns/${ended}/${path}`, body, 1);
+    await send('stop', { cause: 'person-missing', reasons });
     expect((await send('withdrawal', { by: 'person', reasons })).status).toBe(200);
+    const senior = await consoles.at('sara.senior', `/returns/${ended}`);
+    const found = senior.getByRole('button', { name: 'The person was found' });
+    await found.click();
+    await senior.getByLabel('What is known of the person?').fill(reasons);
+    await found.click();
+    await found.waitFor({ state: 'detached' });
     expect((await send('closing', { reason: 'withdrawn', explanation: reasons })).status).toBe(200);
     await show(page, '/retention');
     await page.getByRole('link', { name: `Case ${ended.slice(-8)}` }).click();
+    for (const name of ['Keep the file', 'Take the hold off']) {
+      const button = page.getByRole('button', { name });
+      await button.waitFor();
+      await page.getByLabel('Which proceedings').fill('The prosecutor wrote about the trial.');
+      await button.click();
+    }
+    await page.getByText('None stands.').waitFor();
     await page.getByLabel('Why now?').fill('She asked for it, and nothing speaks against it.');
     await page.getByRole('button', { name: 'Erase this person’s data' }).click();
     await page.getByLabel('a claim runs').check();

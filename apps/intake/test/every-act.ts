@@ -240,6 +240,8 @@ export async function everyAct(intake: ActingIntake): Promise<readonly Line[]> {
     ),
     line('withdraw', 'olga.officer', on(refused, '/withdrawal'), { by: 'authority', ...WHY }),
     line('close', 'olga.officer', on(refused, '/closing'), { reason: 'withdrawn', explanation: REASONS }),
+    line('hold the file', 'dina.dpo', on(refused, '/legal-hold'), { isHeld: true, ...WHY }, null),
+    line('release it', 'dina.dpo', on(refused, '/legal-hold'), { isHeld: false, ...WHY }, null),
     line('hand over', 'sara.senior', on(apart, '/hand-over'), { to: 'authority-south', ...WHY }),
 
     line('begin a draft', 'olga.officer', '/api/returns', { draft: true, persons: [{ identity: PERSON }] }, null),

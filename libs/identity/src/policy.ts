@@ -91,6 +91,7 @@ export const POLICY = {
   'identity-access.read': { who: { dpo: 'own' } },
   'erasure.read': { who: { dpo: 'own', auditor: 'own' } },
   'erasure.request': { who: { dpo: 'own' }, human: true },
+  'erasure.hold': { who: { dpo: 'own' }, human: true },
   'erasure.confirm': { who: { dpo: 'own' }, human: true },
   // intake: what monitors look at behind the records
   'document.call': { who: MONITOR },

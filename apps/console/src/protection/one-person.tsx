@@ -6,6 +6,7 @@ import { api } from '../api/client.js';
 import { problemOf, slugOf } from '../api/problem.js';
 import type { components } from '../api/schema.js';
 import { useKept } from '../ui/kept.js';
+import { Loaded } from '../ui/loading.js';
 import { Page } from '../ui/page.js';
 import { ProblemNotice } from '../ui/problem-notice.js';
 import { TextForm } from '../ui/text-form.js';
@@ -40,6 +41,37 @@ function DisclosureCheck({ caseRef }: { readonly caseRef: string }) {
         </Alert>
       )}
       {check.error !== null && <ProblemNotice error={check.error} isWrite />}
+    </section>
+  );
+}
+
+function LegalHold({ caseRef }: { readonly caseRef: string }) {
+  const { t } = useTranslation('protection');
+  const params = { path: { caseRef } };
+  const hold = api.useQuery('get', '/api/returns/{caseRef}/legal-hold', { params });
+  const set = api.useMutation('post', '/api/returns/{caseRef}/legal-hold');
+  return (
+    <section aria-labelledby="legal">
+      <Title order={2} id="legal" mb="xs">
+        {t('legal')}
+      </Title>
+      <Loaded query={hold}>
+        {({ isHeld }) => (
+          <>
+            <Text mb="xs" aria-live="polite">
+              {t(isHeld ? 'legal.held' : 'legal.not-held')}
+            </Text>
+            {/* Reasons for a hold must not end the one that a colleague has put on meanwhile. */}
+            <TextForm
+              key={String(isHeld)}
+              name={`${isHeld ? 'release' : 'hold'} ${caseRef}`}
+              label={t('legal.why')}
+              action={t(isHeld ? 'legal.release' : 'legal.hold')}
+              send={(reasons) => set.mutateAsync({ params, body: { isHeld: !isHeld, reasons } })}
+            />
+          </>
+        )}
+      </Loaded>
     </section>
   );
 }
@@ -116,6 +148,7 @@ export function Screen() {
         <>
           <Export key={`export ${caseRef}`} caseRef={caseRef} />
           <DisclosureCheck key={`check ${caseRef}`} caseRef={caseRef} />
+          <LegalHold key={`hold ${caseRef}`} caseRef={caseRef} />
           <Erase key={`erase ${caseRef}`} caseRef={caseRef} />
         </>
       )}

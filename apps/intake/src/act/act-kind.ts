@@ -55,6 +55,8 @@ export const ACT_KINDS = {
   'refuse-entry': { retractable: 'never' },
   divert: { retractable: 'never' },
   close: { retractable: 'senior' },
+  'hold-file': { retractable: 'never' },
+  'release-file': { retractable: 'never' },
   retract: { retractable: 'never' },
   'assign-officer': { retractable: 'never' },
   'assign-deputy': { retractable: 'never' },

@@ -4,17 +4,32 @@ import { Outbox } from '@safeguard/messaging';
 import { decodePosition, encodeCursor, recordAudit, Transactions } from '@safeguard/persistence';
 import { Clock, newId, Problem } from '@safeguard/platform';
 import type { PageQuery } from '@safeguard/platform';
+import { ActService } from '../act/act.service.js';
+import { CaseActService } from '../act/case-act.service.js';
 import { notFound, seenCase } from '../act/roles-on-case.service.js';
 import { handoverOver } from '../handover/handed-over.service.js';
-import type { ErasurePage, ErasureRequestDto, ErasureView } from './erasure.dto.js';
-import { closedAfter, confirmErasure, heldCases, holdsOf, insertErasure, listErasures, personStanding } from './erasure.queries.js';
+import type { ErasurePage, ErasureRequestDto, ErasureView, LegalHoldDto, LegalHoldView } from './erasure.dto.js';
+import {
+  closedAfter,
+  confirmErasure,
+  heldCases,
+  holdsOf,
+  insertErasure,
+  isPastHolding,
+  listErasures,
+  personStanding,
+} from './erasure.queries.js';
 import { closedBefore, erasedFrom } from './retention.js';
 
-/** What the data protection officer sees, asks for and confirms. */
+const alreadyErased = (): Problem => new Problem('already-erased', 409, 'The data of this person are erased, or about to be.');
+
+/** What the data protection officer sees, holds, asks for and confirms. */
 @Injectable()
 export class ErasureRequestService {
   constructor(
     private readonly transactions: Transactions,
+    private readonly cases: CaseActService,
+    private readonly acts: ActService,
     private readonly outbox: Outbox,
     private readonly clock: Clock,
   ) {}
@@ -45,7 +60,7 @@ export class ErasureRequestService {
       const [erasureId, at] = [newId(), this.clock.now()];
       const alone = person === undefined || (person.isLast && !person.hasLeft) ? null : (dto.personRef ?? null);
       if (!(await insertErasure(tx, { erasureId, returnId: found.returnId, personRef: alone, userId: caller.userId }, at)))
-        throw new Problem('already-erased', 409, 'The data of this person are erased, or about to be.');
+        throw alreadyErased();
       const holds = await holdsOf(tx, found.returnId);
       if (holds.some((hold) => dto.despite?.includes(hold) !== true))
         throw new Problem('file-held', 409, 'Something holds this file. To erase all the same, name each hold in `despite`.', { holds });
@@ -57,6 +72,26 @@ export class ErasureRequestService {
       await recordAudit(tx, { action: 'erasure.request', caller, subject: caseRef, detail }, at);
       return { erasureId };
     });
+  }
+
+  legalHold(caller: Caller, caseRef: string): Promise<LegalHoldView> {
+    return this.transactions.run(caller, async (tx) => {
+      const { returnId } = await seenCase(tx, caller, caseRef, 'erasure.hold');
+      return { isHeld: (await holdsOf(tx, returnId)).includes('legal') };
+    });
+  }
+
+  /** `already-erased` 409. How the case stands is not in the answer: the data protection officer does not read cases. */
+  setLegalHold(caller: Caller, caseRef: string, { isHeld, reasons }: LegalHoldDto): Promise<LegalHoldView> {
+    const of = { caseRef, right: 'erasure.hold' } as const;
+    return this.cases.withKeys(caller, of, () =>
+      this.transactions.answer(caller, async (tx) => {
+        const standing = await this.cases.lock(tx, caller, of);
+        if (await isPastHolding(tx, standing.returnId)) throw alreadyErased();
+        await this.acts.record(tx, standing, { kind: isHeld ? 'hold-file' : 'release-file', caller, right: of.right, reasons });
+        return { isHeld };
+      }),
+    );
   }
 
   /** `not-erased` 409 until the key is destroyed. */

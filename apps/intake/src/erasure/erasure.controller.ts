@@ -4,7 +4,7 @@ import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
 import { ApiProblems, PageQuery } from '@safeguard/platform';
-import { ErasurePage, ErasureRequestDto, ErasureView } from './erasure.dto.js';
+import { ErasurePage, ErasureRequestDto, ErasureView, LegalHoldDto, LegalHoldView } from './erasure.dto.js';
 import { ErasureRequestService } from './erasure-request.service.js';
 
 /** The retention queue of the data protection officer (domain reference 2 and 10). */
@@ -35,6 +35,30 @@ export class ErasureController {
     @Body() dto: ErasureRequestDto,
   ): Promise<{ readonly erasureId: string }> {
     return this.erasures.request(caller, caseRef, dto);
+  }
+
+  /** Whether the file is under a legal hold. */
+  @Get('returns/:caseRef/legal-hold')
+  @Allows('erasure.hold')
+  @ApiOkResponse({ type: LegalHoldView })
+  @ApiProblems('not-found')
+  legalHold(@CurrentCaller() caller: Caller, @Param('caseRef', ParseUUIDPipe) caseRef: string): Promise<LegalHoldView> {
+    return this.erasures.legalHold(caller, caseRef);
+  }
+
+  /** Puts a legal hold on the file, or takes it off: for a claim or proceeding that its facts do not tell of, as after the case has ended. */
+  @Post('returns/:caseRef/legal-hold')
+  @HttpCode(200)
+  @Allows('erasure.hold')
+  @Idempotent()
+  @ApiOkResponse({ type: LegalHoldView })
+  @ApiProblems('not-found', 'not-submitted', 'already-erased', 'invalid-fields')
+  setLegalHold(
+    @CurrentCaller() caller: Caller,
+    @Param('caseRef', ParseUUIDPipe) caseRef: string,
+    @Body() dto: LegalHoldDto,
+  ): Promise<LegalHoldView> {
+    return this.erasures.setLegalHold(caller, caseRef, dto);
   }
 
   /** Confirms that an erasure was carried out, backups of the key store included. */

@@ -1,8 +1,8 @@
 import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
 import { IsReasons } from '@safeguard/platform';
-import { ArrayMaxSize, IsArray, IsIn, IsOptional, IsString, IsUUID } from 'class-validator';
+import { ArrayMaxSize, IsArray, IsBoolean, IsIn, IsOptional, IsString, IsUUID } from 'class-validator';
 
-const HOLDS = ['claim', 'proceeding', 'objection', 'danger', 'missing', 'other-file'];
+const HOLDS = ['claim', 'proceeding', 'objection', 'danger', 'missing', 'other-file', 'legal'];
 
 export class ErasureRequestDto {
   /** Why now: a request of the person, or the end of the claim or proceeding that held the file. */
@@ -16,6 +16,15 @@ export class ErasureRequestDto {
   @ArrayMaxSize(HOLDS.length)
   @IsIn(HOLDS, { each: true })
   despite?: string[];
+}
+
+export class LegalHoldView {
+  @ApiProperty() @IsBoolean() isHeld!: boolean;
+}
+
+export class LegalHoldDto extends LegalHoldView {
+  /** Which claim or proceeding needs the file, or how it ended. */
+  @ApiProperty({ minLength: 20, maxLength: 4000 }) @IsString() @IsReasons(20, 4000) reasons!: string;
 }
 
 export class ErasureView {

@@ -133,6 +133,15 @@ export async function holdsOf(tx: Tx, returnId: string): Promise<string[]> {
   return rows.map(({ hold }) => hold);
 }
 
+/** No hold stops an erasure that has begun, or that somebody asked for. */
+export async function isPastHolding(tx: Tx, returnId: string): Promise<boolean> {
+  const rows = await tx.query<object[]>(
+    `SELECT FROM erasure WHERE return_id = $1 AND part = 'file' AND (cause = 'request' OR contents_erased_at IS NOT NULL)`,
+    [returnId],
+  );
+  return rows.length > 0;
+}
+
 /** Of one person, or without one of the whole file. False where it is asked for already. */
 export async function insertErasure(
   tx: Tx,

@@ -618,6 +618,21 @@ test('a file is kept while another of hers is open, but not for a namesake, nor 
   expect(await isKept(file)).toBe(false);
 });
 
+test('a legal hold keeps a closed file until it is taken off, and is not promised where it comes too late', async () => {
+  const [file, asked] = [await closed(await registered()), await closed(await registered())];
+  const path = ({ caseRef }: CaseFile) => `/api/returns/${caseRef}/legal-hold`;
+  const hold = (of: CaseFile, isHeld: boolean) => intake.post(DPO, path(of), { isHeld, reasons: 'The prosecutor wrote about the trial.' });
+  await intake.post(DPO, `/api/returns/${asked.caseRef}/erasure`, { reasons: REASONS });
+  expect((await hold(asked, true)).body.type).toBe('/problems/already-erased');
+  await intake.clock.advance({ days: 367 });
+  await erasures.planRetention();
+  for (const isHeld of [true, false, true])
+    expect([(await hold(file, isHeld)).body, (await intake.get(DPO, path(file))).body]).toEqual([{ isHeld }, { isHeld }]);
+  expect([await isKept(file), await holdsOn(file)]).toEqual([true, ['legal']]);
+  await hold(file, false);
+  expect([await isKept(file), (await hold(file, true)).body.type]).toEqual([false, '/problems/already-erased']);
+});
+
 test('a held file is erased only by who names all that holds it, and that is on record', async () => {
   const file = await closed(await registered({ remedyStatus: 'claim-pending', interimMeasure: 'yes' }));
   const ask = (despite?: string[]) => intake.post(DPO, `/api/returns/${file.caseRef}/erasure`, { reasons: REASONS, despite });

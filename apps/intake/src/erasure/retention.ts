@@ -1,6 +1,6 @@
 import { addMonths } from '@safeguard/contracts';
 
-/** Domain reference 10: identity stays this long after the closing, health reports after arrival; longer only while a claim, proceeding or objection runs, or after word of danger. */
+/** Domain reference 10: identity stays this long after the closing, health reports after arrival; longer only while something holds the file (`retention_holds`). */
 const FILE_KEPT_MONTHS = 12;
 const REPORTS_KEPT_MONTHS = 6;
 /** Reviews, decisions and acts, pseudonymous. */

@@ -275,6 +275,7 @@ import { RefusalKept1781400110000 } from './1781400110000-refusal-kept.js';
 import { DangerKeepsTheReports1781400300000 } from './1781400300000-danger-keeps-the-reports.js';
 import { MissingKeepsTheFile1781400310000 } from './1781400310000-missing-keeps-the-file.js';
 import { OtherFileKeepsTheFile1781400320000 } from './1781400320000-other-file-keeps-the-file.js';
+import { LegalHold1781400330000 } from './1781400330000-legal-hold.js';
 
 /** Intake's schema, oldest first. */
 
@@ -553,6 +554,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   DangerKeepsTheReports1781400300000,
   MissingKeepsTheFile1781400310000,
   OtherFileKeepsTheFile1781400320000,
+  LegalHold1781400330000,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),
