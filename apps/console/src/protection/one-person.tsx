@@ -12,7 +12,7 @@ import { ProblemNotice } from '../ui/problem-notice.js';
 import { TextForm } from '../ui/text-form.js';
 import { Export } from './export.js';
 
-type Hold = components['schemas']['HeldCaseView']['hold'];
+type Hold = NonNullable<components['schemas']['ErasureRequestDto']['despite']>[number];
 
 const REFERENCE = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i;
 

@@ -81,6 +81,38 @@ function Cases({ title, none, cases }: CasesProps) {
   );
 }
 
+function Held() {
+  const { t } = useTranslation('protection');
+  const kept = api.useInfiniteQuery(
+    'get',
+    '/api/erasures',
+    { params: { query: { limit: 100 } } },
+    {
+      pageParamName: 'heldCursor',
+      initialPageParam: null,
+      getNextPageParam: ({ heldNext }: components['schemas']['ErasurePage']) => heldNext,
+    },
+  );
+  return (
+    <Loaded query={kept}>
+      {({ pages }) => (
+        <div>
+          <Cases
+            title={t('held')}
+            none={kept.hasNextPage ? '' : t('held.none')}
+            cases={pages.flatMap(({ held }) => held).map(({ caseRef, hold }) => [caseRef, t(`hold.${hold}`)])}
+          />
+          {kept.hasNextPage && (
+            <Button variant="default" mt="xs" loading={kept.isFetchingNextPage} onClick={() => void kept.fetchNextPage()}>
+              {t('held.more')}
+            </Button>
+          )}
+        </div>
+      )}
+    </Loaded>
+  );
+}
+
 /** Whose data go next, what is kept beyond its time and why, and what is gone. */
 export function Screen() {
   const { t } = useTranslation('protection');
@@ -97,11 +129,7 @@ export function Screen() {
               none={t('due.none')}
               cases={pages[0]?.due.map(({ caseRef, erasedFrom }) => [caseRef, format.day(erasedFrom)]) ?? []}
             />
-            <Cases
-              title={t('held')}
-              none={t('held.none')}
-              cases={pages[0]?.held.map(({ caseRef, hold }) => [caseRef, t(`hold.${hold}`)]) ?? []}
-            />
+            <Held />
             <Title order={2}>{t('erased')}</Title>
             <LongList
               label={t('erased')}

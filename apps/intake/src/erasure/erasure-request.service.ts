@@ -1,21 +1,20 @@
 import { Injectable } from '@nestjs/common';
 import type { Caller } from '@safeguard/identity';
 import { Outbox } from '@safeguard/messaging';
-import { decodePosition, encodeCursor, recordAudit, Transactions } from '@safeguard/persistence';
+import { decodeId, decodePosition, encodeCursor, recordAudit, Transactions } from '@safeguard/persistence';
 import { Clock, newId, Problem } from '@safeguard/platform';
-import type { PageQuery } from '@safeguard/platform';
 import { ActService } from '../act/act.service.js';
 import { CaseActService } from '../act/case-act.service.js';
 import { notFound, seenCase } from '../act/roles-on-case.service.js';
 import { handoverOver } from '../handover/handed-over.service.js';
-import type { ErasurePage, ErasureRequestDto, ErasureView, LegalHoldDto, LegalHoldView } from './erasure.dto.js';
+import type { ErasurePage, ErasureQuery, ErasureRequestDto, ErasureView, LegalHoldDto, LegalHoldView } from './erasure.dto.js';
 import {
   closedAfter,
   confirmErasure,
-  heldCases,
   holdsOf,
   insertErasure,
   isPastHolding,
+  keptCases,
   listErasures,
   personStanding,
 } from './erasure.queries.js';
@@ -34,18 +33,21 @@ export class ErasureRequestService {
     private readonly clock: Clock,
   ) {}
 
-  list(caller: Caller, { limit = 50, cursor }: PageQuery): Promise<ErasurePage> {
+  list(caller: Caller, { limit = 50, cursor, heldCursor }: ErasureQuery): Promise<ErasurePage> {
     const before = cursor === undefined ? undefined : decodePosition(cursor);
     return this.transactions.run(caller, async (tx) => {
       const rows = await listErasures(tx, caller.organisation, before, limit + 1);
       const items = rows.slice(0, limit);
       const last = items.at(-1);
       const next = rows.length > limit && last !== undefined ? encodeCursor([last.askedAt.toISOString(), last.erasureId]) : null;
-      if (before !== undefined) return { items, next, held: [], due: [] };
+      if (before !== undefined) return { items, next, held: [], heldNext: null, due: [] };
       const over = closedBefore(this.clock.now());
-      const held = await heldCases(tx, caller.organisation, over, 100);
+      const kept = await keptCases(tx, caller.organisation, over, decodeId(heldCursor), limit + 1);
+      const held = kept.slice(0, limit).flatMap(({ caseRef, hold }) => (hold === null ? [] : { caseRef, hold }));
+      const lastKept = kept[limit - 1];
+      const heldNext = kept.length > limit && lastKept !== undefined ? encodeCursor([lastKept.returnId]) : null;
       const closed = await closedAfter(tx, caller.organisation, over, 100);
-      return { items, next, held, due: closed.map(({ caseRef, closedAt }) => ({ caseRef, erasedFrom: erasedFrom(closedAt) })) };
+      return { items, next, held, heldNext, due: closed.map(({ caseRef, closedAt }) => ({ caseRef, erasedFrom: erasedFrom(closedAt) })) };
     });
   }
 

@@ -3,8 +3,8 @@ import { ApiAcceptedResponse, ApiOkResponse, ApiTags } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
-import { ApiProblems, PageQuery } from '@safeguard/platform';
-import { ErasurePage, ErasureRequestDto, ErasureView, LegalHoldDto, LegalHoldView } from './erasure.dto.js';
+import { ApiProblems } from '@safeguard/platform';
+import { ErasurePage, ErasureQuery, ErasureRequestDto, ErasureView, LegalHoldDto, LegalHoldView } from './erasure.dto.js';
 import { ErasureRequestService } from './erasure-request.service.js';
 
 /** The retention queue of the data protection officer (domain reference 2 and 10). */
@@ -18,7 +18,7 @@ export class ErasureController {
   @Allows('erasure.read')
   @ApiOkResponse({ type: ErasurePage })
   @ApiProblems('bad-cursor', 'invalid-fields')
-  list(@CurrentCaller() caller: Caller, @Query() query: PageQuery): Promise<ErasurePage> {
+  list(@CurrentCaller() caller: Caller, @Query() query: ErasureQuery): Promise<ErasurePage> {
     return this.erasures.list(caller, query);
   }
 

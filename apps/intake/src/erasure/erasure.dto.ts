@@ -1,8 +1,13 @@
 import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
-import { IsReasons } from '@safeguard/platform';
-import { ArrayMaxSize, IsArray, IsBoolean, IsIn, IsOptional, IsString, IsUUID } from 'class-validator';
+import { IsReasons, PageQuery } from '@safeguard/platform';
+import { ArrayMaxSize, IsArray, IsBoolean, IsIn, IsOptional, IsString, IsUUID, Length } from 'class-validator';
 
 const HOLDS = ['claim', 'proceeding', 'objection', 'danger', 'missing', 'other-file', 'legal'];
+
+export class ErasureQuery extends PageQuery {
+  /** The `heldNext` of the page before; sent without `cursor`. */
+  @ApiPropertyOptional() @IsOptional() @IsString() @Length(1, 100) heldCursor?: string;
+}
 
 export class ErasureRequestDto {
   /** Why now: a request of the person, or the end of the claim or proceeding that held the file. */
@@ -47,7 +52,8 @@ export class ErasureView {
 
 export class HeldCaseView {
   @ApiProperty({ format: 'uuid' }) caseRef!: string;
-  @ApiProperty({ enum: HOLDS }) hold!: string;
+  /** `not-closed`: withdrawn or in follow-up for a year; its time does not run before an officer closes it. */
+  @ApiProperty({ enum: [...HOLDS, 'not-closed'] }) hold!: string;
 }
 
 class DueErasureView {
@@ -58,8 +64,10 @@ class DueErasureView {
 export class ErasurePage {
   @ApiProperty({ isArray: true, type: ErasureView }) items!: readonly ErasureView[];
   @ApiProperty({ nullable: true, type: String }) next!: string | null;
-  /** Closed for longer than the retention and kept, with what keeps them; on the first page. */
+  /** Ended for longer than the retention and kept, with what keeps them; on the first page. */
   @ApiProperty({ isArray: true, type: HeldCaseView }) held!: readonly HeldCaseView[];
+  /** Where `held` goes on, also after a short or empty page. */
+  @ApiProperty({ nullable: true, type: String }) heldNext!: string | null;
   /** The next hundred closed cases whose person will be erased, unless something holds them; on the first page. */
   @ApiProperty({ isArray: true, type: DueErasureView }) due!: readonly DueErasureView[];
 }

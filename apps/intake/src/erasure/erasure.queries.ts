@@ -194,13 +194,20 @@ export function closedAfter(tx: Tx, organisation: string, after: Date, limit: nu
   );
 }
 
-/** Closed cases of the organisation that something holds beyond their time, oldest first. */
-export function heldCases(tx: Tx, organisation: string, closedBefore: Date, limit: number): Promise<{ caseRef: string; hold: string }[]> {
+/** Cases of the organisation that ended that long ago and are not erased, oldest first; without a hold, one is about to be. */
+export function keptCases(
+  tx: Tx,
+  organisation: string,
+  endedBefore: Date,
+  after: string | null,
+  limit: number,
+): Promise<{ returnId: string; caseRef: string; hold: string | null }[]> {
   return tx.query(
-    `SELECT * FROM (
-       SELECT p.case_ref AS "caseRef", retention_hold(p.return_id) AS hold FROM planned_return p JOIN case_key k USING (return_id)
-        WHERE p.organisation = $1 AND p.state = 'closed' AND p.state_since <= $2 ORDER BY p.return_id LIMIT 1000) h
-      WHERE h.hold IS NOT NULL LIMIT $3`,
-    [organisation, closedBefore, limit],
+    `SELECT p.return_id AS "returnId", p.case_ref AS "caseRef",
+            CASE p.state WHEN 'closed' THEN retention_hold(p.return_id) ELSE 'not-closed' END AS hold
+       FROM planned_return p JOIN case_key k USING (return_id)
+      WHERE p.organisation = $1 AND p.state IN ('closed', 'withdrawn', 'in-follow-up') AND p.state_since <= $2
+        AND ($3::uuid IS NULL OR p.return_id > $3) ORDER BY p.return_id LIMIT $4`,
+    [organisation, endedBefore, after, limit],
   );
 }

@@ -633,6 +633,20 @@ test('a legal hold keeps a closed file until it is taken off, and is not promise
   expect([await isKept(file), (await hold(file, true)).body.type]).toEqual([false, '/problems/already-erased']);
 });
 
+test('all that is kept beyond its time is listed page by page, with the cases that ended and were never closed', async () => {
+  const [claimed, idle] = [await closed(await registered({ remedyStatus: 'claim-pending' })), await withdrawn(await registered())];
+  await intake.clock.advance({ days: 367 });
+  await withdrawn(await registered());
+  const page = async (query: string) => (await intake.get(DPO, `/api/erasures?${query}`)).body;
+  const pages = [await page('limit=1')];
+  while (pages.at(-1).heldNext) pages.push(await page(`limit=1&heldCursor=${pages.at(-1).heldNext}`));
+  expect(pages.length).toBeGreaterThan(1);
+  expect(pages.flatMap(({ held }) => held).slice(-2)).toEqual([
+    { caseRef: claimed.caseRef, hold: 'claim' },
+    { caseRef: idle.caseRef, hold: 'not-closed' },
+  ]);
+});
+
 test('a held file is erased only by who names all that holds it, and that is on record', async () => {
   const file = await closed(await registered({ remedyStatus: 'claim-pending', interimMeasure: 'yes' }));
   const ask = (despite?: string[]) => intake.post(DPO, `/api/returns/${file.caseRef}/erasure`, { reasons: REASONS, despite });
