@@ -4649,6 +4649,7 @@ export interface paths {
                 query?: {
                     limit?: number;
                     cursor?: string;
+                    heldCursor?: string;
                 };
                 header?: never;
                 path?: never;
@@ -9928,6 +9929,84 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/returns/{caseRef}/legal-hold": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path: {
+                    caseRef: string;
+                };
+                cookie?: never;
+            };
+            requestBody?: never;
+            responses: {
+                200: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["LegalHoldView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        put?: never;
+        post: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path: {
+                    caseRef: string;
+                };
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": components["schemas"]["LegalHoldDto"];
+                };
+            };
+            responses: {
+                200: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["LegalHoldView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/not-submitted`, `/problems/already-erased`, `/problems/invalid-fields` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/returns/{caseRef}/letter": {
         parameters: {
             query?: never;
@@ -14994,13 +15073,14 @@ export interface components {
             items: components["schemas"]["ErasureView"][];
             next: string | null;
             held: components["schemas"]["HeldCaseView"][];
+            heldNext: string | null;
             due: components["schemas"]["DueErasureView"][];
         };
         ErasureRequestDto: {
             reasons: string;
             /** Format: uuid */
             personRef?: string;
-            despite?: ("claim" | "proceeding" | "objection" | "danger")[];
+            despite?: ("claim" | "proceeding" | "objection" | "danger" | "missing" | "other-file" | "legal")[];
         };
         ErasureView: {
             /** Format: uuid */
@@ -15358,7 +15438,7 @@ export interface components {
             /** Format: uuid */
             caseRef: string;
             /** @enum {string} */
-            hold: "claim" | "proceeding" | "objection" | "danger";
+            hold: "claim" | "proceeding" | "objection" | "danger" | "missing" | "other-file" | "legal" | "not-closed";
         };
         HintView: {
             fact: string;
@@ -15779,6 +15859,13 @@ export interface components {
             arrivesZone: string;
             carrier: string;
             contact: components["schemas"]["ReceiverView"];
+        };
+        LegalHoldDto: {
+            isHeld: boolean;
+            reasons: string;
+        };
+        LegalHoldView: {
+            isHeld: boolean;
         };
         LessonView: {
             returnBasis: string;
