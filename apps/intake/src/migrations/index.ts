@@ -266,16 +266,16 @@ import { FindingsGoToo1781200100000 } from './1781200100000-findings-go-too.js';
 import { HaltForWhoVanished1781200100100 } from './1781200100100-halt-for-who-vanished.js';
 import { RefusalNotShed1781300100000 } from './1781300100000-refusal-not-shed.js';
 import { AsSheLeft1781300500000 } from './1781300500000-as-she-left.js';
-import { GeneralStopNotShed1781400500000 } from './1781400500000-general-stop-not-shed.js';
-import { NeverLeftOnIt1781400510000 } from './1781400510000-never-left-on-it.js';
-import { RefusedFromTheStart1781400700000 } from './1781400700000-refused-from-the-start.js';
-import { NoSinceHerYes1781400710000 } from './1781400710000-no-since-her-yes.js';
 import { RefusalTakenBack1781400100000 } from './1781400100000-refusal-taken-back.js';
 import { RefusalKept1781400110000 } from './1781400110000-refusal-kept.js';
 import { DangerKeepsTheReports1781400300000 } from './1781400300000-danger-keeps-the-reports.js';
 import { MissingKeepsTheFile1781400310000 } from './1781400310000-missing-keeps-the-file.js';
 import { OtherFileKeepsTheFile1781400320000 } from './1781400320000-other-file-keeps-the-file.js';
 import { LegalHold1781400330000 } from './1781400330000-legal-hold.js';
+import { GeneralStopNotShed1781400500000 } from './1781400500000-general-stop-not-shed.js';
+import { NeverLeftOnIt1781400510000 } from './1781400510000-never-left-on-it.js';
+import { RefusedFromTheStart1781400700000 } from './1781400700000-refused-from-the-start.js';
+import { NoSinceHerYes1781400710000 } from './1781400710000-no-since-her-yes.js';
 
 /** Intake's schema, oldest first. */
 
@@ -545,16 +545,16 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   HaltForWhoVanished1781200100100,
   RefusalNotShed1781300100000,
   AsSheLeft1781300500000,
-  GeneralStopNotShed1781400500000,
-  NeverLeftOnIt1781400510000,
-  RefusedFromTheStart1781400700000,
-  NoSinceHerYes1781400710000,
   RefusalTakenBack1781400100000,
   RefusalKept1781400110000,
   DangerKeepsTheReports1781400300000,
   MissingKeepsTheFile1781400310000,
   OtherFileKeepsTheFile1781400320000,
   LegalHold1781400330000,
+  GeneralStopNotShed1781400500000,
+  NeverLeftOnIt1781400510000,
+  RefusedFromTheStart1781400700000,
+  NoSinceHerYes1781400710000,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),
