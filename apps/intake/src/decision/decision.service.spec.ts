@@ -728,6 +728,15 @@ describe('her word on a refused return', () => {
     expect(codesOf(await read('/decision'))).not.toContain('freer-decides');
   });
 
+  test('also where her counsellor repeats a no that is on file', async () => {
+    const { send } = await refused();
+    await intake.get('konrad.counsellor', '/api/returns');
+    await send('olga.officer', '/access', { userId: `${intake.issuer.issuers[0]!.issuer}|konrad.counsellor`, role: 'counsellor' });
+    const no = { facts: { shareWithPartner: 'no' } };
+    await send('olga.officer', '', no);
+    expect(await send('konrad.counsellor', '', no)).toMatchObject({ state: 'refused', revision: 3 });
+  });
+
   test('holds when the refusal is taken back', async () => {
     const { actId, read, send, says } = await refused();
     await says('CN-02');

@@ -120,8 +120,8 @@ function mayRefuseAnew({ revising, next: { before, after, identified } }: Allowe
   return isSaidNow || identified.length > 0;
 }
 
-/** A consent or a choice of hers; or her no and nothing else that is new, where it comes as a fact or a finding (EV-12). */
-function isHerWordAlone({ revising, patch, next: { before, after, added, identified } }: AllowedRevision): boolean {
+/** A consent or a choice of hers; or her no and nothing else that is new, where it comes as a fact or a finding (EV-12), or is repeated. */
+function isHerWordAlone({ revising, patch, repeated, next: { before, after, added, identified } }: AllowedRevision): boolean {
   if (revising.right === 'return.consent' || revising.right === 'return.service-choice') return true;
   if (revising.retracts !== undefined || identified.length > 0) return false;
   // Not what follows from it, or from the time that has passed.
@@ -129,7 +129,7 @@ function isHerWordAlone({ revising, patch, next: { before, after, added, identif
     (name) => name in patch || name in patch.facts || patch.unknown.includes(name as FactName),
   );
   return (
-    stated.length + added.length > 0 &&
+    stated.length + added.length + repeated.length > 0 &&
     (stated as FactName[]).every((name) => isNo(name, after.facts[name])) &&
     added.every(({ kind, outcome }) => kind === 'EV-12' && outcome === 'adverse')
   );
