@@ -55,6 +55,9 @@ function StandingStops({ planned: { stops } }: { readonly planned: PlannedReturn
   );
 }
 
+/** All stops end together: that she was found must not end one that holds her next file for another reason. */
+const isOnlyMissing = ({ stops }: PlannedReturn): boolean => stops.length > 0 && stops.every(({ cause }) => cause === 'person-missing');
+
 function Release({ planned, words = 'end' }: { readonly planned: PlannedReturn; readonly words?: 'end' | 'found' }) {
   const { caseRef, revision } = planned;
   const { t } = useTranslation('case');
@@ -98,7 +101,7 @@ export function Stop({ planned }: { readonly planned: PlannedReturn }) {
   if (planned.state === 'departed' || planned.state === 'departed-outside')
     return <Halt caseRef={planned.caseRef} isHalted={isHalted} isOnTheWay />;
   if (planned.state === 'closed' || planned.state === 'withdrawn')
-    return isSenior && planned.halts.includes('person-missing') && <Release planned={planned} words="found" />;
+    return isSenior && isOnlyMissing(planned) && <Release planned={planned} words="found" />;
   if (OVER.has(planned.state)) return hasRelease && <Release planned={planned} />;
   return (
     <>

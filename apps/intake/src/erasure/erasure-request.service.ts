@@ -13,6 +13,7 @@ import {
   confirmErasure,
   holdsOf,
   insertErasure,
+  isErasingSomebody,
   isPastHolding,
   keptCases,
   listErasures,
@@ -79,7 +80,7 @@ export class ErasureRequestService {
   legalHold(caller: Caller, caseRef: string): Promise<LegalHoldView> {
     return this.transactions.run(caller, async (tx) => {
       const { returnId } = await seenCase(tx, caller, caseRef, 'erasure.hold');
-      return { isHeld: (await holdsOf(tx, returnId)).includes('legal') };
+      return { isHeld: (await holdsOf(tx, returnId)).includes('legal') && !(await isPastHolding(tx, returnId)) };
     });
   }
 
@@ -89,7 +90,7 @@ export class ErasureRequestService {
     return this.cases.withKeys(caller, of, () =>
       this.transactions.answer(caller, async (tx) => {
         const standing = await this.cases.lock(tx, caller, of);
-        if (await isPastHolding(tx, standing.returnId)) throw alreadyErased();
+        if ((await isPastHolding(tx, standing.returnId)) || (await isErasingSomebody(tx, standing.returnId))) throw alreadyErased();
         await this.acts.record(tx, standing, { kind: isHeld ? 'hold-file' : 'release-file', caller, right: of.right, reasons });
         return { isHeld };
       }),

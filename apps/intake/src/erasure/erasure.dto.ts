@@ -52,7 +52,7 @@ export class ErasureView {
 
 export class HeldCaseView {
   @ApiProperty({ format: 'uuid' }) caseRef!: string;
-  /** `not-closed`: withdrawn or in follow-up for a year; its time does not run before an officer closes it. */
+  /** `not-closed`: withdrawn, refused or abroad for a year; its time does not run before an officer closes it. */
   @ApiProperty({ enum: [...HOLDS, 'not-closed'] }) hold!: string;
 }
 

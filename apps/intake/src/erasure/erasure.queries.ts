@@ -142,6 +142,15 @@ export async function isPastHolding(tx: Tx, returnId: string): Promise<boolean> 
   return rows.length > 0;
 }
 
+/** Whether somebody of the file is about to be erased on request, which no hold stops either. */
+export async function isErasingSomebody(tx: Tx, returnId: string): Promise<boolean> {
+  const rows = await tx.query<object[]>(
+    `SELECT FROM erasure WHERE return_id = $1 AND part = 'person' AND cause = 'request' AND key_destroyed_at IS NULL`,
+    [returnId],
+  );
+  return rows.length > 0;
+}
+
 /** Of one person, or without one of the whole file. False where it is asked for already. */
 export async function insertErasure(
   tx: Tx,
@@ -206,7 +215,8 @@ export function keptCases(
     `SELECT p.return_id AS "returnId", p.case_ref AS "caseRef",
             CASE p.state WHEN 'closed' THEN retention_hold(p.return_id) ELSE 'not-closed' END AS hold
        FROM planned_return p JOIN case_key k USING (return_id)
-      WHERE p.organisation = $1 AND p.state IN ('closed', 'withdrawn', 'in-follow-up') AND p.state_since <= $2
+      WHERE p.organisation = $1 AND p.state_since <= $2
+        AND p.state IN ('closed', 'withdrawn', 'refused', 'departed', 'departed-outside', 'arrived', 'in-follow-up')
         AND ($3::uuid IS NULL OR p.return_id > $3) ORDER BY p.return_id LIMIT $4`,
     [organisation, endedBefore, after, limit],
   );

@@ -24,6 +24,8 @@ let erasures: ErasureService;
 beforeAll(async () => {
   intake = await ActingIntake.start();
   erasures = intake.app.get(ErasureService);
+  // Tests act between a closing and its erasure: no round of the worker may come first.
+  await intake.app.get(ErasureWorker).onModuleDestroy();
 });
 afterAll(() => intake.stop());
 beforeEach(() => becomes(intake.acts, OLGA));
@@ -618,6 +620,34 @@ test('a file is kept while another of hers is open, but not for a namesake, nor 
   expect(await isKept(file)).toBe(false);
 });
 
+test('so is the file of somebody abroad who is to be returned again', async () => {
+  const file = await registered();
+  born -= 1;
+  const later = await registered({}, 'again');
+  const holdsOnceArrived = async ({ returnId }: CaseFile): Promise<string[][]> => {
+    await intake.outside.query(`BEGIN; SET LOCAL session_replication_role = replica;
+      UPDATE planned_return SET state = 'in-follow-up', next_change_at = NULL WHERE return_id = '${returnId}'; COMMIT`);
+    return [await holdsOn(file), await holdsOn(later)];
+  };
+  expect(await holdsOnceArrived(file)).toEqual([['other-file'], []]);
+  expect(await holdsOnceArrived(later)).toEqual([[], []]);
+});
+
+test('no legal hold is promised while the erasure of one person waits, or shown of a file that was erased despite it', async () => {
+  const [file, family] = [await closed(await registered()), await closed(await registered())];
+  const path = ({ caseRef }: CaseFile) => `/api/returns/${caseRef}/legal-hold`;
+  await intake.post(DPO, path(file), { isHeld: true, reasons: REASONS });
+  await intake.post(DPO, `/api/returns/${file.caseRef}/erasure`, { reasons: REASONS, despite: ['legal'] });
+  await intake.outside.query(
+    `INSERT INTO erasure (erasure_id, return_id, person_ref, part, cause, asked_by, asked_at)
+     SELECT return_id, return_id, person_ref, 'person', 'request', 'dina', now() FROM person WHERE return_id = $1`,
+    [family.returnId],
+  );
+  const late = await intake.post(DPO, path(family), { isHeld: true, reasons: REASONS });
+  expect([(await intake.get(DPO, path(file))).body, late.body.type]).toEqual([{ isHeld: false }, '/problems/already-erased']);
+  await eraseDue();
+});
+
 test('a legal hold keeps a closed file until it is taken off, and is not promised where it comes too late', async () => {
   const [file, asked] = [await closed(await registered()), await closed(await registered())];
   const path = ({ caseRef }: CaseFile) => `/api/returns/${caseRef}/legal-hold`;
@@ -635,15 +665,19 @@ test('a legal hold keeps a closed file until it is taken off, and is not promise
 
 test('all that is kept beyond its time is listed page by page, with the cases that ended and were never closed', async () => {
   const [claimed, idle] = [await closed(await registered({ remedyStatus: 'claim-pending' })), await withdrawn(await registered())];
+  const refused = await registered();
+  await intake.act('olga.officer', refused, 'decision', { outcome: 'refuse', reasons: REASONS });
   await intake.clock.advance({ days: 367 });
-  await withdrawn(await registered());
+  const recent = await withdrawn(await registered());
   const page = async (query: string) => (await intake.get(DPO, `/api/erasures?${query}`)).body;
   const pages = [await page('limit=1')];
   while (pages.at(-1).heldNext) pages.push(await page(`limit=1&heldCursor=${pages.at(-1).heldNext}`));
   expect(pages.length).toBeGreaterThan(1);
-  expect(pages.flatMap(({ held }) => held).slice(-2)).toEqual([
+  const own = [claimed, idle, refused, recent].map(({ caseRef }) => caseRef);
+  expect(pages.flatMap(({ held }) => held).filter(({ caseRef }) => own.includes(caseRef))).toEqual([
     { caseRef: claimed.caseRef, hold: 'claim' },
     { caseRef: idle.caseRef, hold: 'not-closed' },
+    { caseRef: refused.caseRef, hold: 'not-closed' },
   ]);
 });
 

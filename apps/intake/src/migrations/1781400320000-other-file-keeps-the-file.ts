@@ -9,7 +9,8 @@ const HOLDS: readonly Change[] = [
     `IF EXISTS (
     SELECT FROM (SELECT e.return_id FROM public.earlier_file e WHERE e.earlier_id = of_return AND NOT e.by_name
                  UNION ALL SELECT e.earlier_id FROM public.earlier_file e WHERE e.return_id = of_return AND NOT e.by_name) f
-     WHERE (SELECT p.state = 'closed' AND o.state NOT IN ('draft', 'closed')
+     WHERE (SELECT o.state NOT IN ('draft', 'closed')
+                   AND (p.state = 'closed' OR p.state IN ('arrived', 'in-follow-up') AND o.state NOT IN ('arrived', 'in-follow-up'))
                    AND (o.organisation = p.organisation OR public.file_outcome(o.return_id) IS NOT NULL)
               FROM public.planned_return p, public.planned_return o WHERE p.return_id = of_return AND o.return_id = f.return_id))
   THEN holds := array_append(holds, 'other-file'); END IF;
