@@ -97,7 +97,7 @@ function AskForm({ planned, kind }: FormProps) {
         <NativeSelect {...field('issuerRole')} label={t('ask.issuer')} data={issuers.map((value) => ({ value, label: whoOf(value) }))} />
         {typed.issuerRole === 'partner' && (
           <IssuingPartner
-            planned={planned}
+            destination={planned.facts['destinationCountry']}
             partnerId={typed.partnerId}
             error={field('partnerId').error}
             onChange={(partnerId) => keep({ ...typed, partnerId })}

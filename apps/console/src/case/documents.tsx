@@ -24,7 +24,7 @@ function useIssuers(planned: PlannedReturn) {
   const [isAsked, setAsked] = useState(false);
   const params = { path: { caseRef }, query: { purpose: 'safeguard-review' as const } };
   const found = api.useQuery('get', '/api/returns/{caseRef}/identity', { params }, { enabled: isAsked, gcTime: 0 });
-  const { partners, failure } = useDirectory(planned, isAsked);
+  const { partners, failure } = useDirectory(planned.facts['destinationCountry'], isAsked);
   const issuerOf = (evidenceId: string, role: string): string => {
     if (!isAsked || found.data === undefined) return '';
     const { organisation, name, partnerId, unreadable } = found.data.issuers.find((each) => each['evidenceId'] === evidenceId) ?? {};

@@ -1,5 +1,5 @@
-import { Button, Checkbox, Group, NativeSelect, Stack, Text, TextInput } from '@mantine/core';
-import { EVIDENCE_ISSUERS, OWN_ACCOUNT, SAYS_UNTIL_WHEN } from '@safeguard/vocabulary/evidence';
+import { Button, Checkbox, Group, Stack, Text } from '@mantine/core';
+import { OWN_ACCOUNT } from '@safeguard/vocabulary/evidence';
 import { useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -8,12 +8,11 @@ import type { components } from '../api/schema.js';
 import { fileDocument } from '../api/send-file.js';
 import { useMe } from '../app/person.js';
 import { useFacts } from '../facts/facts.js';
-import { fieldError } from '../refusals/refusal.js';
-import { personsOf, Whom } from '../travellers/whom.js';
+import { Whom } from '../travellers/whom.js';
 import { useKept } from '../ui/kept.js';
 import { ProblemNotice } from '../ui/problem-notice.js';
-import { IssuingPartner } from './issuing-partner.js';
 import { useAlsoFrom } from './missing-papers.js';
+import { EMPTY_PAPER, issuersOf, PaperDates, PaperFile, PaperIssuer, PaperOutcome, recordOf } from './paper-fields.js';
 import type { PlannedReturn } from './planned-return.js';
 import { useUnfiled } from './unfiled.js';
 
@@ -39,7 +38,7 @@ function useRecord({ planned, kind, safeguard, onDone }: Props) {
   const queries = useQueryClient();
   const { roles } = useMe();
   const own = roles.flatMap((role) => OWN_ACCOUNT[role] ?? []);
-  const issuers = EVIDENCE_ISSUERS[kind as keyof typeof EVIDENCE_ISSUERS];
+  const issuers = issuersOf(kind);
   const [typed, keep, forget] = useKept(`evidence ${caseRef} ${kind}`, EMPTY);
   const issuerRole =
     typed.issuerRole === '' ? (issuers.find((issuer) => own.includes(issuer) || issuers.length === 1) ?? '') : typed.issuerRole;
@@ -51,17 +50,11 @@ function useRecord({ planned, kind, safeguard, onDone }: Props) {
   const [recorded, setRecorded] = useState<{ readonly as: typeof typed; readonly evidenceIds: readonly string[] }>();
   const sayFailed = useUnfiled(caseRef, forget);
   const record = async (): Promise<readonly string[]> => {
-    const { outcome, whom, validFrom, validUntil, document, partner, partnerId } = typed;
-    const persons = personsOf(whom);
     const evidence = {
-      ...(outcome === 'favourable' && ticked.length > 0 ? { kinds: [kind, ...ticked] } : { kind }),
-      ...{ outcome, issuerRole, validFrom },
+      ...(typed.outcome === 'favourable' && ticked.length > 0 ? { kinds: [kind, ...ticked] } : { kind }),
+      ...recordOf({ ...typed, issuerRole }, typed.whom),
       // What somebody writes in their own account needs no paper.
       basis: mayBeOwn && (kind === SENIOR_NOTE || typed.isOwn) ? 'issued' : 'shown',
-      ...(validUntil === '' ? {} : { validUntil }),
-      ...(issuerRole === 'partner' ? { issuer: { organisation: partner.trim(), ...(partnerId === '' ? {} : { partnerId }) } } : {}),
-      ...(document === '' ? {} : { document }),
-      ...(persons.length === 0 ? {} : { persons }),
       ...(kind === SENIOR_NOTE && safeguard !== undefined ? { safeguards: [safeguard] } : {}),
     } as Evidence;
     const { evidenceIds } = await add.mutateAsync({
@@ -91,23 +84,19 @@ function useRecord({ planned, kind, safeguard, onDone }: Props) {
     if (isRecorded) forget();
     onDone();
   };
-  return { add, issuers, issuerRole, mayBeOwn: mayBeOwn && kind !== SENIOR_NOTE, also, ticked, typed, keep, send, isRecorded, close };
+  return { add, issuerRole, mayBeOwn: mayBeOwn && kind !== SENIOR_NOTE, also, ticked, typed, keep, send, isRecorded, close };
 }
 
 /** Records a document that was shown, or what somebody finds themselves. The review is made anew by itself. */
 export function EvidenceForm(props: Props) {
   const { planned, kind, autoFocus = false } = props;
-  const { t } = useTranslation(['case', 'facts']);
-  const { nameOf, whoOf } = useFacts();
-  const { add, issuers, issuerRole, mayBeOwn, also, ticked, typed, keep, send, isRecorded, close } = useRecord(props);
+  const { t } = useTranslation('case');
+  const { nameOf } = useFacts();
+  const { add, issuerRole, mayBeOwn, also, ticked, typed, keep, send, isRecorded, close } = useRecord(props);
   const [file, setFile] = useState<File | null>(null);
   const [error, setError] = useState<unknown>(null);
   const [isSending, setSending] = useState(false);
-  const field = (name: Exclude<keyof typeof EMPTY, 'isOwn' | 'also'>) => ({
-    value: typed[name],
-    error: fieldError(add.error, `#/evidence/0/${name}`),
-    onChange: ({ currentTarget }: { currentTarget: { value: string } }) => keep({ ...typed, [name]: currentTarget.value }),
-  });
+  const fields = { kind, paper: { ...typed, issuerRole }, error: add.error, change: (part: object) => keep({ ...typed, ...part }) };
   return (
     <form
       aria-label={nameOf(kind)}
@@ -121,36 +110,9 @@ export function EvidenceForm(props: Props) {
       }}
     >
       <Stack maw={480}>
-        <NativeSelect
-          {...field('outcome')}
-          autoFocus={autoFocus}
-          label={t('evidence.outcome')}
-          required
-          data={[
-            { value: '', label: '' },
-            { value: 'favourable', label: t('evidence.favourable') },
-            { value: 'adverse', label: t('evidence.against') },
-          ]}
-        />
+        <PaperOutcome {...fields} autoFocus={autoFocus} />
         <Whom planned={planned} value={typed.whom} onChange={(whom) => keep({ ...typed, whom })} />
-        <NativeSelect
-          {...field('issuerRole')}
-          label={t('evidence.issuer')}
-          required
-          value={issuerRole}
-          data={['', ...issuers].map((value) => ({ value, label: whoOf(value) }))}
-        />
-        {/* Should a partner be barred, somebody has to tell its papers from those of the others. */}
-        {issuerRole === 'partner' && (
-          <IssuingPartner
-            planned={planned}
-            partnerId={typed.partnerId}
-            onChange={(partnerId, partner) => keep({ ...typed, partnerId, partner })}
-          />
-        )}
-        {issuerRole === 'partner' && typed.partnerId === '' && (
-          <TextInput {...field('partner')} label={t('evidence.partner')} required maxLength={200} />
-        )}
+        <PaperIssuer {...fields} destination={planned.facts['destinationCountry']} />
         {mayBeOwn && (
           <Checkbox
             label={t('evidence.own')}
@@ -158,10 +120,7 @@ export function EvidenceForm(props: Props) {
             onChange={({ currentTarget }) => keep({ ...typed, isOwn: currentTarget.checked })}
           />
         )}
-        <TextInput {...field('validFrom')} type="date" label={t('evidence.date')} required />
-        {SAYS_UNTIL_WHEN.some((each) => each === kind) && (
-          <TextInput {...field('validUntil')} type="date" label={t('facts:valid-until')} required={kind === 'EV-28'} />
-        )}
+        <PaperDates {...fields} />
         {typed.outcome === 'favourable' && also.length > 0 && (
           <Checkbox.Group label={t('evidence.also')} value={ticked} onChange={(chosen) => keep({ ...typed, also: chosen })}>
             <Stack gap="xs" mt="xs">
@@ -171,14 +130,7 @@ export function EvidenceForm(props: Props) {
             </Stack>
           </Checkbox.Group>
         )}
-        <TextInput {...field('document')} label={t('evidence.document')} description={t('evidence.document-explained')} maxLength={200} />
-        <TextInput
-          type="file"
-          label={t('evidence.file')}
-          description={t('evidence.file-explained')}
-          accept="application/pdf,image/*"
-          onChange={(event) => setFile(event.currentTarget.files?.[0] ?? null)}
-        />
+        <PaperFile {...fields} onFile={setFile} />
         {error !== null && <ProblemNotice error={error} isWrite={!isRecorded} />}
         {error !== null && isRecorded && <Text>{t('evidence.file-refused')}</Text>}
         <Group>
@@ -194,15 +146,4 @@ export function EvidenceForm(props: Props) {
   );
 }
 
-const EMPTY = {
-  outcome: '',
-  whom: '',
-  issuerRole: '',
-  partner: '',
-  partnerId: '',
-  isOwn: false,
-  also: [] as readonly string[],
-  validFrom: '',
-  validUntil: '',
-  document: '',
-};
+const EMPTY = { ...EMPTY_PAPER, whom: '', isOwn: false, also: [] as readonly string[] };

@@ -7,7 +7,7 @@ import type { PlannedReturn } from './planned-return.js';
 const ASKED_EVERY_MS = 15_000;
 
 /** Required help whose promise awaits the partner's word. The return itself calls it confirmed, until a signature or departure is refused. */
-export function useHelpInDoubt({ caseRef, support }: PlannedReturn): readonly string[] {
+export function useHelpInDoubt({ caseRef, support }: Pick<PlannedReturn, 'caseRef' | 'support'>): readonly string[] {
   const { roles } = useMe();
   const { data } = api.useQuery(
     'get',

@@ -6,24 +6,23 @@ import { useMe } from '../app/person.js';
 import { isAuthority } from '../officer/worklist-filter.js';
 import { useAllPages } from '../ui/all-pages.js';
 import { ProblemNotice } from '../ui/problem-notice.js';
-import type { PlannedReturn } from './planned-return.js';
 
 /** The partners as they bear on the papers of one return. Those who are on a case by invitation do not read the directory. */
-export function useDirectory({ facts }: PlannedReturn, isWanted: boolean) {
+export function useDirectory(destination: unknown, isWanted: boolean) {
   const { t } = useTranslation('case');
   const enabled = isAuthority(useMe().roles) && isWanted;
   const query = api.useInfiniteQuery('get', '/api/partners', { params: { query: { limit: 200 } } }, { ...BY_CURSOR, enabled });
   useAllPages(query);
   const partners = (query.data?.pages.flatMap(({ items }) => items) ?? []).map(({ partnerId, name, status, conflicts = [], places }) => {
     const isOut = status === 'suspended' || conflicts.length > 0;
-    const isThere = places.some(({ country }) => country === facts['destinationCountry']);
+    const isThere = places.some(({ country }) => country === destination);
     return { partnerId, name, isOut, isThere, label: isOut ? t('evidence.partner-out', { name }) : name };
   });
   return { partners, failure: query.error === null ? null : <ProblemNotice error={query.error} retry={() => void query.refetch()} /> };
 }
 
 interface Props {
-  readonly planned: PlannedReturn;
+  readonly destination: unknown;
   /** Empty where it is none of the directory. */
   readonly partnerId: string;
   readonly error?: ReactNode;
@@ -31,9 +30,9 @@ interface Props {
 }
 
 /** A paper that names no partner is in doubt whenever any at the destination has to keep away (ADR 0042). */
-export function IssuingPartner({ planned, partnerId, error, onChange }: Props) {
+export function IssuingPartner({ destination, partnerId, error, onChange }: Props) {
   const { t } = useTranslation('case');
-  const { partners, failure } = useDirectory(planned, true);
+  const { partners, failure } = useDirectory(destination, true);
   const offered = partners.filter((each) => each.isThere || each.partnerId === partnerId);
   if (offered.length === 0) return failure;
   return (
