@@ -538,6 +538,53 @@ describe('who gets in, who no longer does, and who is called, in the console', (
     300_000,
   );
 
+  test('one paper for several cases says whom it concerns, whose it is and until when, and waits until a change is read', async () => {
+    const { mesh } = consoles;
+    const body = baselineCase(mesh) as { persons: object[] };
+    const alone = await registered(mesh, baselineCase(mesh));
+    const two = await registered(mesh, {
+      ...body,
+      persons: [...body.persons, { role: 'accompanying', relation: 'sibling', ageBand: '21-29' }],
+    });
+    const elsewhere = await registered(mesh, baselineCase(mesh, { facts: { destinationCountry: 'GH', destinationRegion: 'GH-AA' } }));
+    const page = await consoles.at('olga.officer', '/returns');
+    await page.getByRole('button', { name: 'Choose several' }).click();
+    await page.getByLabel('Show', { exact: true }).selectOption('all');
+    const boxOf = (caseRef: string) => page.getByLabel(`Choose case ${caseRef.slice(-8)}`);
+    for (const caseRef of [alone, two, elsewhere]) await inLongList(boxOf(caseRef), 'check');
+    await page.getByRole('combobox', { name: 'What do you want to do for the chosen cases?' }).selectOption('document');
+    const kind = page.getByLabel('What is the document?');
+    await page.getByText(saying('bulk:one-destination')).waitFor();
+    await inLongList(boxOf(elsewhere), 'click');
+    await kind.selectOption('EV-22');
+    expect(await kind.locator('[value=EV-12], [value=EV-35]').count()).toBe(0);
+    await page.getByLabel('What does the document say?').selectOption('favourable');
+    await page.getByLabel('Who issued it?').selectOption('partner');
+    const [partnerId] = await page.getByLabel('Partner in the directory').selectOption({ index: 1 });
+    await page.getByLabel('Date on the document').fill(dayFrom(mesh, 0));
+    const validUntil = dayFrom(mesh, 22);
+    await page.getByLabel(saying('facts:valid-until')).fill(validUntil);
+    const persons = await page
+      .getByRole('group', { name: two.slice(-8) })
+      .locator('select:invalid')
+      .selectOption('The person of this case');
+    await mesh.send('olga.officer', 'patch', `/api/returns/${two}`, { facts: { threatsReceived: 'yes' } }, 1);
+    // The first is recorded, and its answer is lost.
+    await page.route(`**/${alone}/evidence`, (route) => route.fetch().then(() => route.abort()), { times: 1 });
+    const attach = page.getByRole('button', { name: 'Attach the document' });
+    await attach.click();
+    const read = page.getByRole('button', { name: saying('case:changed.read'), disabled: false });
+    await read.waitFor();
+    expect(await barriers(page)).toEqual([]);
+    await read.click();
+    await attach.click();
+    await page.getByRole('button', { name: 'Choose several' }).waitFor();
+    expect((await mesh.get('olga.officer', `/api/returns/${alone}`)).body.revision).toBe(2);
+    const { evidence } = (await mesh.get('olga.officer', `/api/returns/${two}`)).body;
+    expect(evidence).toContainEqual(expect.objectContaining({ kind: 'EV-22', persons, validUntil }));
+    expect(await mesh.rows('intake', `SELECT FROM evidence WHERE kind = 'EV-22' AND issuer_partner_id = $1`, [partnerId])).toHaveLength(2);
+  });
+
   test('a family is put on one journey, and its departure is recorded after the plane has landed', async () => {
     const { mesh } = consoles;
     const act = async (caseRef: string, what: string, body: object, by: 'olga.officer' | 'sara.senior' = 'olga.officer') =>
@@ -615,8 +662,12 @@ describe('who gets in, who no longer does, and who is called, in the console', (
     await desk.getByRole('button', { name: 'Choose several' }).click();
     await inLongList(desk.getByLabel(`Choose case ${sister.slice(-8)}`), 'check');
     await desk.getByRole('combobox', { name: 'What do you want to do for the chosen cases?' }).selectOption('depart');
+    const leavingNow = desk.getByLabel('They are leaving right now');
+    expect(await desk.getByLabel('When did they leave?').getAttribute('required')).not.toBeNull();
+    await leavingNow.check();
     await desk.getByRole('button', { name: 'Record the departures' }).click();
     await desk.getByText('The planned journey is at another time.').waitFor();
+    await leavingNow.uncheck();
     await desk.getByLabel('When did they leave?').fill(`${day}T06:00`);
     expect(await desk.locator('select:invalid').count()).toBe(1);
     await desk.getByLabel('Time zone of departure').selectOption('Europe/Vienna');

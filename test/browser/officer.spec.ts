@@ -1077,7 +1077,12 @@ describe('an officer in the console', () => {
       await inState(mesh, caseRef, 'suspended');
     }
     await choose('reconfirm');
+    const servicesInDoubt = (await caseOf(mesh, cases[0]!)).body.support.required as string[];
+    await page.route('**/api/support-requests?*', (route) => route.fulfill({ json: { items: [], servicesInDoubt } }));
     for (const caseRef of cases) await page.getByRole('button', { name: `Open Case ${caseRef.slice(-8)}` }).click();
+    await page.getByText('whether its promise still stands').first().waitFor();
+    await page.unroute('**/api/support-requests?*');
+    await look(page);
     const answers = page.getByLabel('Why does the decision still hold?');
     await answers.nth(cases.length - 1).waitFor();
     await page
@@ -1138,6 +1143,7 @@ describe('an officer in the console', () => {
     await page.getByRole('button', { name: 'Choose several' }).click();
     for (const caseRef of cases) await tick(page, caseRef);
     await page.getByRole('combobox', { name: 'What do you want to do for the chosen cases?' }).selectOption('depart');
+    await page.getByLabel('They are leaving right now').check();
     await page.getByRole('button', { name: 'Record the departures' }).click();
     for (const caseRef of cases) await inState(mesh, caseRef, 'departed');
 

@@ -16,7 +16,7 @@ export function AssignForm({ cases, onDone }: { readonly cases: readonly Chosen[
   const typed = { officer, team, deputy, from, until };
   const [isEmpty, setEmpty] = useState(false);
   const { data } = api.useQuery('get', '/api/returns/assignees');
-  const { run, outcomes, isRunning, isFixed } = useEach();
+  const { run, outcomes, unread, isRunning, isFixed } = useEach(cases);
   const end = (): void => {
     forget();
     onDone();
@@ -49,7 +49,7 @@ export function AssignForm({ cases, onDone }: { readonly cases: readonly Chosen[
         event.preventDefault();
         const says = [officer, team, deputy].some((value) => value !== '');
         setEmpty(!says);
-        if (says) void run(cases, assign).then((isDone) => (isDone ? end() : undefined));
+        if (says) void run(assign).then((isDone) => (isDone ? end() : undefined));
       }}
     >
       <Stack>
@@ -64,7 +64,7 @@ export function AssignForm({ cases, onDone }: { readonly cases: readonly Chosen[
             </Group>
           )}
         </SimpleGrid>
-        <EachOutcome outcomes={outcomes} />
+        <EachOutcome outcomes={outcomes} unread={unread} />
         <Group>
           <Button type="submit" loading={isRunning}>
             {t('assign')}

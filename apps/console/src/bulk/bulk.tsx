@@ -21,7 +21,12 @@ export default function Bulk({ cases, onDone }: { readonly cases: readonly Chose
   const destination = destinations.size === 1 ? [...destinations][0] : undefined;
   const forms = {
     assign: <AssignForm cases={cases} onDone={onDone} />,
-    document: <DocumentForm cases={cases} onDone={onDone} />,
+    document:
+      typeof destination === 'string' ? (
+        <DocumentForm cases={cases} destination={destination} onDone={onDone} />
+      ) : (
+        <Text>{t('one-destination')}</Text>
+      ),
     journey: (
       <JourneyForm
         returns={cases.map(({ caseRef }) => caseRef)}

@@ -1,27 +1,43 @@
-import { Button, Group, NativeSelect, SimpleGrid, Stack, TextInput } from '@mantine/core';
-import { EVIDENCE_ISSUERS, EVIDENCE_KIND_CODES } from '@safeguard/vocabulary/evidence';
+import { Button, Fieldset, Group, NativeSelect, Stack } from '@mantine/core';
+import { useQueries } from '@tanstack/react-query';
 import { useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { client } from '../api/client.js';
+import { api, client } from '../api/client.js';
 import type { components } from '../api/schema.js';
 import { fileDocument } from '../api/send-file.js';
+import { EMPTY_PAPER, PaperDates, PaperFile, PaperIssuer, PaperOutcome, recordOf } from '../case/paper-fields.js';
 import { useFacts } from '../facts/facts.js';
+import { companionsOf } from '../travellers/who-travels.js';
+import { Whom } from '../travellers/whom.js';
 import { useKept } from '../ui/kept.js';
 import { aboutThese, EachOutcome, orThrow, useEach } from './each.js';
 import type { Chosen } from './each.js';
 
-const EMPTY = { kind: '', issuerRole: '', outcome: '', validFrom: '', document: '' };
-/** Not what is about one person alone, nor what somebody writes in their own account. */
-const SHARED = EVIDENCE_KIND_CODES.filter((kind) => !['EV-17', 'EV-18', 'EV-28', 'EV-34'].includes(kind));
-type Kind = (typeof EVIDENCE_KIND_CODES)[number];
+const EMPTY = { ...EMPTY_PAPER, kind: '', whom: {} as Readonly<Record<string, string>> };
+/** What is about a place or a journey. Every other kind is a finding about somebody, or their own word. */
+const SHARED = ['EV-03', 'EV-05', 'EV-06', 'EV-22'];
 
-/** One document that proves the same for several cases: a country opinion, the minutes of a conference, one paper of a family. */
-export function DocumentForm({ cases, onDone }: { readonly cases: readonly Chosen[]; readonly onDone: () => void }) {
-  const { t } = useTranslation(['bulk', 'case']);
-  const { nameOf, whoOf } = useFacts();
+interface Props {
+  readonly cases: readonly Chosen[];
+  readonly destination: string;
+  readonly onDone: () => void;
+}
+
+/** One document that proves the same for several returns to one country. */
+export function DocumentForm({ cases, destination, onDone }: Props) {
+  const { t } = useTranslation(['bulk', 'travellers']);
+  const { nameOf } = useFacts();
   const [typed, setTyped, forget] = useKept(`document ${aboutThese(cases)}`, EMPTY);
   const [file, setFile] = useState<File | null>(null);
-  const { run, outcomes, isRunning, isFixed } = useEach();
+  const { run, outcomes, unread, isRunning, isFixed } = useEach(cases);
+  const { kind, whom } = typed;
+  // The list does not say who travels along.
+  const found = useQueries({
+    queries: cases.map(({ caseRef }) =>
+      api.queryOptions('get', '/api/returns/{caseRef}', { params: { path: { caseRef } } }, { enabled: kind !== '' }),
+    ),
+  });
+  const withCompanions = found.flatMap(({ data }) => data ?? []).filter((planned) => companionsOf(planned).length > 0);
   const end = (): void => {
     forget();
     onDone();
@@ -30,29 +46,25 @@ export function DocumentForm({ cases, onDone }: { readonly cases: readonly Chose
   const filed = useRef<{ readonly caseRef: string; readonly fileId: string }>(undefined);
   /** Records that exist already: who tries again because the file did not arrive makes no second one. */
   const recorded = useRef(new Map<string, readonly string[]>());
-  const field = (key: keyof typeof EMPTY) => ({
-    label: key === 'outcome' ? t('case:evidence.outcome') : t(key),
-    value: typed[key],
-    disabled: isFixed,
-    onChange: ({ currentTarget }: { readonly currentTarget: { readonly value: string } }) => {
-      recorded.current.clear();
-      setTyped({ ...typed, [key]: currentTarget.value });
-    },
-  });
-  const recordIn = async (caseRef: string): Promise<readonly string[]> => {
-    const { kind, issuerRole, outcome, validFrom, document } = typed;
-    const evidence = {
-      ...{ kind, issuerRole, validFrom, outcome, basis: 'shown' },
-      ...(document === '' ? {} : { document }),
-    } as components['schemas']['EvidenceBody'];
+  const change = (part: Partial<typeof EMPTY>): void => {
+    recorded.current.clear();
+    setTyped({ ...typed, ...part });
+  };
+  const fields = { kind, paper: typed, change };
+  const recordIn = async ({ caseRef, revision }: Chosen): Promise<readonly string[]> => {
+    const shown = found[cases.findIndex((each) => each.caseRef === caseRef)];
+    if (shown?.data === undefined) throw shown?.error as unknown;
+    // Whom it concerns was asked of those who travelled in that revision.
+    const header = { 'If-Match': `"${Math.min(revision, shown.data.revision)}"` };
+    const evidence = { kind, basis: 'shown', ...recordOf(typed, whom[caseRef] ?? '') } as components['schemas']['EvidenceBody'];
     const { evidenceIds } = await orThrow(
-      client.POST('/api/returns/{caseRef}/evidence', { params: { path: { caseRef } }, body: { evidence: [evidence] } }),
+      client.POST('/api/returns/{caseRef}/evidence', { params: { path: { caseRef }, header }, body: { evidence: [evidence] } }),
     );
     recorded.current.set(caseRef, evidenceIds);
     return evidenceIds;
   };
-  const record = async ({ caseRef }: Chosen): Promise<void> => {
-    const evidenceIds = recorded.current.get(caseRef) ?? (await recordIn(caseRef));
+  const record = async ({ caseRef, revision }: Chosen): Promise<void> => {
+    const evidenceIds = recorded.current.get(caseRef) ?? (await recordIn({ caseRef, revision }));
     if (file === null) return;
     const first = filed.current;
     if (first === undefined) filed.current = { caseRef, fileId: await fileDocument(caseRef, file, evidenceIds) };
@@ -68,49 +80,52 @@ export function DocumentForm({ cases, onDone }: { readonly cases: readonly Chose
     <form
       onSubmit={(event) => {
         event.preventDefault();
-        void run(cases, record).then((isDone) => (isDone ? end() : undefined));
+        void run(record).then((isDone) => (isDone ? end() : undefined));
       }}
     >
       <Stack>
-        <SimpleGrid cols={{ base: 1, sm: 2 }}>
-          <NativeSelect
-            {...field('kind')}
-            required
-            data={[{ value: '', label: '' }, ...SHARED.map((value) => ({ value, label: nameOf(value) }))]}
-          />
-          <NativeSelect
-            {...field('issuerRole')}
-            required
-            data={['', ...(typed.kind === '' ? [] : EVIDENCE_ISSUERS[typed.kind as Kind])].map((value) => ({
-              value,
-              label: whoOf(value),
-            }))}
-          />
-          {/* Nothing is chosen beforehand: a document against the return would count for it in every case. */}
-          <NativeSelect
-            {...field('outcome')}
-            required
-            data={[
-              { value: '', label: '' },
-              { value: 'favourable', label: t('case:evidence.favourable') },
-              { value: 'adverse', label: t('case:evidence.against') },
-            ]}
-          />
-          <TextInput type="date" required {...field('validFrom')} />
-          <TextInput {...field('document')} maxLength={200} />
-          <TextInput
-            type="file"
-            label={t('file')}
-            disabled={isFixed}
-            onChange={({ currentTarget }) => {
-              filed.current = undefined;
-              setFile(currentTarget.files?.[0] ?? null);
-            }}
-          />
-        </SimpleGrid>
-        <EachOutcome outcomes={outcomes} />
+        <Fieldset variant="unstyled" disabled={isFixed}>
+          <Stack maw={480}>
+            <NativeSelect
+              label={t('kind')}
+              description={t('kind-explained')}
+              required
+              value={kind}
+              data={[{ value: '', label: '' }, ...SHARED.map((value) => ({ value, label: nameOf(value) }))]}
+              onChange={({ currentTarget }) => change({ kind: currentTarget.value, issuerRole: '', validUntil: '' })}
+            />
+            <PaperOutcome {...fields} />
+            {kind !== '' && <PaperIssuer {...fields} destination={destination} />}
+            <PaperDates {...fields} />
+            <PaperFile
+              {...fields}
+              onFile={(chosen) => {
+                filed.current = undefined;
+                setFile(chosen);
+              }}
+            />
+          </Stack>
+        </Fieldset>
+        {withCompanions.map((planned) => (
+          <Fieldset
+            key={planned.caseRef}
+            maw={480}
+            legend={t('case', { reference: planned.caseRef.slice(-8) })}
+            disabled={isRunning || outcomes.get(planned.caseRef) === true}
+          >
+            <Whom
+              planned={planned}
+              value={whom[planned.caseRef] ?? ''}
+              onChange={(one) => {
+                recorded.current.delete(planned.caseRef);
+                setTyped({ ...typed, whom: { ...whom, [planned.caseRef]: one } });
+              }}
+            />
+          </Fieldset>
+        ))}
+        <EachOutcome outcomes={outcomes} unread={unread} />
         <Group>
-          <Button type="submit" loading={isRunning}>
+          <Button type="submit" loading={isRunning || found.some(({ isLoading }) => isLoading)}>
             {t('attach')}
           </Button>
           <Button variant="default" onClick={end}>

@@ -1,10 +1,13 @@
 import { List, Text } from '@mantine/core';
 import { useQueryClient } from '@tanstack/react-query';
-import { useState } from 'react';
+import { Suspense, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { problemOf } from '../api/problem.js';
+import { api } from '../api/client.js';
+import { problemOf, slugOf } from '../api/problem.js';
+import { ChangedMeanwhile } from '../case/read-revision.js';
 import { RefusedFor } from '../reasons/refused-for.js';
 import { Refusal } from '../refusals/refusal.js';
+import { Loaded } from '../ui/loading.js';
 
 /** A case as it was chosen. */
 export interface Chosen {
@@ -31,16 +34,20 @@ export async function orThrow<T>(answering: Promise<{ readonly data?: T; readonl
 }
 
 /** Does one thing to each of several cases, one after the other. What is refused for one leaves the others alone, and sent again only it is tried. */
-export function useEach() {
+export function useEach(chosen: readonly Chosen[]) {
   const queries = useQueryClient();
   const [outcomes, setOutcomes] = useState<Outcomes>(new Map());
   const [isRunning, setRunning] = useState(false);
-  const run = async (cases: readonly Chosen[], act: (each: Chosen) => Promise<unknown>): Promise<boolean> => {
+  // A list that was fetched anew is no reading: a later revision is named only once its change was shown.
+  const [read, setRead] = useState<Readonly<Record<string, number>>>({});
+  const asRead = (each: Chosen): Chosen => ({ ...each, revision: Math.max(each.revision, read[each.caseRef] ?? 0) });
+  const readOn = ({ caseRef, revision }: Chosen): void => setRead({ ...read, [caseRef]: revision });
+  const run = async (act: (each: Chosen) => Promise<unknown>, cases = chosen): Promise<boolean> => {
     setRunning(true);
     const found = new Map(outcomes);
     for (const each of cases.filter(({ caseRef }) => found.get(caseRef) !== true)) {
       try {
-        await act(each);
+        await act(asRead(each));
         found.set(each.caseRef, true);
       } catch (error) {
         found.set(each.caseRef, error);
@@ -51,8 +58,9 @@ export function useEach() {
     await queries.invalidateQueries();
     return cases.every(({ caseRef }) => found.get(caseRef) === true);
   };
+  const changed = chosen.filter(({ caseRef }) => slugOf(outcomes.get(caseRef)) === 'revision-changed').map(asRead);
   // What is done is not sent again, so from then on the form must say what was sent.
-  return { run, outcomes, isRunning, isFixed: isRunning || [...outcomes.values()].includes(true) };
+  return { run, outcomes, unread: { changed, readOn }, isRunning, isFixed: isRunning || [...outcomes.values()].includes(true) };
 }
 
 /** What a case was refused with, and what of it: the rule that a document breaks says more than that it was not taken. */
@@ -69,8 +77,19 @@ function Reason({ outcome }: { readonly outcome: unknown }) {
   );
 }
 
+function Changed({ each: { caseRef, revision }, readOn }: { readonly each: Chosen; readonly readOn: (now: Chosen) => void }) {
+  const query = api.useQuery('get', '/api/returns/{caseRef}', { params: { path: { caseRef } } });
+  return (
+    <Suspense>
+      <Loaded query={query}>
+        {(planned) => planned.revision > revision && <ChangedMeanwhile planned={planned} read={revision} readOn={() => readOn(planned)} />}
+      </Loaded>
+    </Suspense>
+  );
+}
+
 /** For each case whether it was done, and if not why. */
-export function EachOutcome({ outcomes }: { readonly outcomes: Outcomes }) {
+export function EachOutcome({ outcomes, unread }: Pick<ReturnType<typeof useEach>, 'outcomes' | 'unread'>) {
   const { t } = useTranslation('bulk');
   if (outcomes.size === 0) return null;
   return (
@@ -82,6 +101,7 @@ export function EachOutcome({ outcomes }: { readonly outcomes: Outcomes }) {
               {t('case', { reference: caseRef.slice(-8) })}
             </Text>{' '}
             {outcome === true ? t('done') : <Reason outcome={outcome} />}
+            {unread.changed.map((each) => each.caseRef === caseRef && <Changed key={caseRef} each={each} readOn={unread.readOn} />)}
           </List.Item>
         ))}
       </List>

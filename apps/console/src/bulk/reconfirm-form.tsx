@@ -2,6 +2,7 @@ import { Fieldset, Button, Group, List, Paper, Stack, Text, Textarea, Title } fr
 import { Suspense } from 'react';
 import { useTranslation } from 'react-i18next';
 import { api, client } from '../api/client.js';
+import { useHelpInDoubt, withDoubt } from '../case/in-doubt.js';
 import { Unread, useHistoryAsNewAs } from '../case/read-marks.js';
 import { Latest, useLatest } from '../history/latest.js';
 import { useCauses, useReasons } from '../reasons/reasons.js';
@@ -37,6 +38,7 @@ function One({ each: { caseRef }, said, say }: OneProps) {
   const isOpen = said !== undefined;
   const planned = api.useQuery('get', '/api/returns/{caseRef}', { params }, { enabled: isOpen });
   const outlook = api.useQuery('get', '/api/returns/{caseRef}/decision', { params }, { enabled: isOpen });
+  const inDoubt = useHelpInDoubt({ caseRef, support: isOpen ? (planned.data?.support ?? null) : null });
   const history = useLatest(caseRef, isOpen);
   useHistoryAsNewAs(caseRef, planned.data?.marks);
   const causes = planned.data?.approval?.suspendedBecause ?? [];
@@ -82,8 +84,9 @@ function One({ each: { caseRef }, said, say }: OneProps) {
         )}
         {isOpen && planned.data !== undefined && history.data !== undefined && (
           <Loaded query={outlook}>
-            {({ obstacles, step }) =>
-              obstacles.length > 0 || step !== 'reconfirmation' ? (
+            {(found) => {
+              const { obstacles, step } = withDoubt(found, inDoubt);
+              return obstacles.length > 0 || step !== 'reconfirmation' ? (
                 <>
                   <Text size="sm">{t('cannot-reconfirm')}</Text>
                   <List size="sm">
@@ -104,8 +107,8 @@ function One({ each: { caseRef }, said, say }: OneProps) {
                   value={reasons}
                   onChange={({ currentTarget }) => say({ reasons: currentTarget.value, suspension, readMarks })}
                 />
-              )
-            }
+              );
+            }}
           </Loaded>
         )}
         {isOpen && planned.data !== undefined && (
@@ -122,7 +125,7 @@ function One({ each: { caseRef }, said, say }: OneProps) {
 export function ReconfirmForm({ cases, onDone }: { readonly cases: readonly Chosen[]; readonly onDone: () => void }) {
   const { t } = useTranslation(['bulk', 'case']);
   const [said, keep, forget] = useKept(`reconfirm ${aboutThese(cases)}`, NOTHING);
-  const { run, outcomes, isRunning } = useEach();
+  const { run, outcomes, unread, isRunning } = useEach(cases);
   const end = (): void => {
     forget();
     onDone();
@@ -133,13 +136,13 @@ export function ReconfirmForm({ cases, onDone }: { readonly cases: readonly Chos
     const shown = Object.fromEntries(new FormData(form)) as Readonly<Record<string, string>>;
     const answered = left.filter(({ caseRef }) => (shown[caseRef] ?? '') !== '');
     let unsent = said;
-    const isDone = await run(answered, async ({ caseRef, revision }) => {
+    const isDone = await run(async ({ caseRef, revision }) => {
       const params = { path: { caseRef }, header: { 'If-Match': `"${revision}"` } };
       const body = { reasons: shown[caseRef] ?? '', readMarks: said[caseRef]?.readMarks ?? [] };
       await orThrow(client.POST('/api/returns/{caseRef}/reconfirmation', { params, body }));
       unsent = Object.fromEntries(Object.entries(unsent).filter(([about]) => about !== caseRef));
       keep(unsent);
-    });
+    }, answered);
     if (isDone && answered.length === left.length) end();
   };
   return (
@@ -161,7 +164,7 @@ export function ReconfirmForm({ cases, onDone }: { readonly cases: readonly Chos
             ))}
           </Stack>
         </Fieldset>
-        <EachOutcome outcomes={outcomes} />
+        <EachOutcome outcomes={outcomes} unread={unread} />
         <Group>
           {Object.values(said).some(({ reasons }) => reasons !== '') && (
             <Button type="submit" loading={isRunning}>
