@@ -670,7 +670,8 @@ describe('what decides who helps at the destination, in the console', () => {
 
   test('the arrival of several asks for all of them, and that of a child for its guardian', async () => {
     const { mesh } = consoles;
-    const caseRef = await left(mesh);
+    const caseRef = await ready(mesh);
+    await takenAway(mesh, caseRef, `${dayFrom(mesh, -2)}T08:00:00Z`);
     const { id } = await requestFor(mesh, caseRef);
     const page = await consoles.at('casper.caseworker', '/requests', { width: 360 });
     await page.route(`**/api/support-requests/${id}`, async (route) => {
@@ -690,7 +691,13 @@ describe('what decides who helps at the destination, in the console', () => {
     expect(await mesh.rows('reintegration-partner', 'SELECT state FROM arrival WHERE case_ref = $1', [caseRef])).toEqual([
       { state: 'not-met' },
     ]);
-    await arrival.getByRole('button', { name: 'is with the confirmed guardian, but something worries us' }).click();
+    const worry = arrival.getByRole('button', { name: 'is with the confirmed guardian, but something worries us' });
+    await arrival.getByRole('button', { name: saying('partner:arrival.earlier') }).click();
+    await arrival.getByLabel(saying('partner:arrival.hour')).fill(`${dayFrom(mesh, -1)}T08:00`);
+    await worry.click();
+    await arrival.getByText('the arrival is not confirmed').waitFor();
+    await arrival.getByLabel(saying('partner:arrival.hour')).fill('');
+    await worry.click();
     await inState(mesh, caseRef, 'arrived');
   });
 

@@ -1,4 +1,5 @@
 import { Alert, Button, Paper, Stack, Text, TextInput, Title } from '@mantine/core';
+import { useQueryClient } from '@tanstack/react-query';
 import { useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useFormat } from '../ui/format.js';
@@ -49,8 +50,12 @@ export function Arrival({ caseRef, expectedAt, timeZone, isCalledOff, dependants
   const zone = timeZone ?? OWN_ZONE;
   const hour = useRef<HTMLInputElement>(null);
   const [local, setLocal] = useState<string | null>(null);
+  const queries = useQueryClient();
+  const [wasMeantToConfirm, setMeantToConfirm] = useState(false);
+  // A worry is never refused: that its hour confirmed nothing shows only in that the person is still expected.
+  const isUnconfirmed = wasMeantToConfirm && expectedAt !== null && !isCalledOff;
   // The clock of this device may be what is wrong.
-  const isHourAsked = local !== null || kept?.refused !== undefined;
+  const isHourAsked = local !== null || isUnconfirmed || kept?.refused !== undefined;
   const say = async ({ name, condition, handoverAccepted: said }: Answer): Promise<void> => {
     if (!isComplete()) return;
     // That somebody is missing does not say that the guardian has the child, nor that a refused handover took place after all.
@@ -60,9 +65,13 @@ export function Arrival({ caseRef, expectedAt, timeZone, isCalledOff, dependants
     const isTyped = handoverAccepted !== false && local !== null && local !== '' && hour.current?.validity.valid === true;
     const at = isTyped ? whenClocksShow(local, zone) : new Date().toISOString();
     const body = { condition, at, ...(handoverAccepted !== null && { handoverAccepted }), ...told };
+    setMeantToConfirm(false);
     await letters.send({ to: 'arrival', id: caseRef, body: { ...body, ...(name === 'somebody-missing' && { somebodyMissing: true }) } });
     // If she is taken over after all, it is at another hour.
     if (handoverAccepted === false) setLocal(null);
+    if (name !== 'concern') return;
+    await queries.refetchQueries({ queryKey: ['get', '/api/support-requests/{id}'], type: 'active' }, { cancelRefetch: false });
+    setMeantToConfirm(true);
   };
   const isOffered: Partial<Record<Answer['name'], boolean>> = {
     'somebody-missing': dependants > 0,
@@ -70,8 +79,8 @@ export function Arrival({ caseRef, expectedAt, timeZone, isCalledOff, dependants
     'not-met': !isCalledOff,
   };
   const recorded = letters.failure === null && letters.hasArrived('arrival', caseRef) && (
-    <Alert color="green" role="status">
-      {t('arrival.recorded')}
+    <Alert color={isUnconfirmed ? 'yellow' : 'green'} role="status">
+      {t(isUnconfirmed ? 'arrival.unconfirmed' : 'arrival.recorded')}
     </Alert>
   );
   // Whom nobody met may be there after all.
