@@ -1130,8 +1130,10 @@ describe('a family', () => {
 
   test('AL-36: nor does erasing a child who stayed end the call for its mother', async () => {
     const [mother, child] = await withMother();
-    await depart(mother);
-    await calledFor(11, mother);
+    expect((await depart(mother)).body).toMatchObject({ state: 'departed' });
+    expect(await calledFor(11, mother)).toEqual([['AL-36:child-stays']]);
+    // Of a rare case the facts are erased too, and only its review says that it was a child.
+    await intake.outside.query('UPDATE risk_review SET child = true WHERE return_id = $1', [child.returnId]);
     await isErased(child, 'transferred');
     await judgedAnew(mother);
     expect(await calledFor(1, mother)).toEqual([['AL-36:child-stays']]);
