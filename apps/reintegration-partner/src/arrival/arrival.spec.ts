@@ -531,6 +531,13 @@ describe('no alarm is lost', () => {
     for (const { dedupeKey } of raised) await service.expectLeft(AttentionCleared, (each) => each.dedupeKey === dedupeKey);
   });
 
+  test('to a worry from before the removal on record, which would count as later than the refused handover', async () => {
+    const caseRef = await onTheWay({ outside: true });
+    await arrive(caseRef, { condition: 'safe', at: DEPARTED, handoverAccepted: false });
+    const earlier = { condition: 'concern', at: '2027-03-22T08:00:00Z', handoverAccepted: true };
+    expect((await arrive(caseRef, earlier)).body.state).toBe('concern-raised');
+  });
+
   test('to an arrival that is confirmed while she cannot be there yet; a worry is heard at any hour', async () => {
     const [caseRef, removed] = [await onTheWay(), await onTheWay({ outside: true })];
     expect((await arrive(caseRef, { condition: 'safe', at: DEPARTED })).body.type).toBe('/problems/arrival-too-early');
