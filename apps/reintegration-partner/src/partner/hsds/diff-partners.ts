@@ -75,14 +75,19 @@ export function diffPartners(
   return { partners, refused, write };
 }
 
-/** A file may be older than the partner's word that a house is mixed or closed, or have no term for it. */
+/**
+ * A file may be older than the partner's word that a house is mixed or closed, or have no term for it. Where the two agree on no gender,
+ * nobody knows whom it takes: it closes until the partner says.
+ */
 function withRestrictions(given: ExchangedService, before: ExchangedService): ExchangedService {
+  const agreed = given.genders.filter((gender) => before.genders.length === 0 || before.genders.includes(gender));
+  const isForOthers = given.genders.length > 0 && agreed.length === 0;
   return {
     ...given,
-    genders: given.genders.length > 0 ? given.genders : before.genders,
+    genders: agreed.length > 0 ? agreed : before.genders,
     mixed: before.mixed || given.mixed,
     excludes: [...new Set([...before.excludes, ...given.excludes])],
-    active: before.active && given.active,
+    active: before.active && given.active && !isForOthers,
   };
 }
 
@@ -159,8 +164,6 @@ class Known {
       ];
       const after = withRestrictions(given, before);
       if (isSame(essence(before), essence(after))) return [];
-      if (before.genders.length > 0 && after.genders.some((gender) => !before.genders.includes(gender)))
-        refuse('other-genders', `${given.code} is on record for other genders: ask the partner, and change it on its page`);
       if (given.places < before.held) refuse('capacity-below-held', `${String(before.held)} places of ${given.code} are held`);
       return [
         {

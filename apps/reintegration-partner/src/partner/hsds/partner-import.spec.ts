@@ -194,14 +194,17 @@ test('an older file does not unsay that a house is mixed, closed, or not for eve
   ]);
 });
 
-test('no file says that a house for men takes women', async () => {
+test.each([
+  ['masculine', 'feminine', { genders: ['masculine'], active: false }],
+  ['masculine', 'feminine,masculine', { genders: ['masculine'], active: true }],
+  ['feminine,masculine', 'feminine', { genders: ['feminine'], active: true }],
+])('a house for %s people, of which a file says %s, becomes %j', async (onRecord, inFile, after) => {
   await service.partner('ngo-harbour', { services: ['SV-03'] });
-  await service.rows(`UPDATE partner_service SET genders = '{feminine}'`);
+  await service.rows(`UPDATE partner_service SET genders = '{${inFile}}'`);
   const file = await exported();
-  await service.rows(`UPDATE partner_service SET genders = '{masculine}'`);
-  expect((await send(file)).body).toMatchObject({ changed: 0, problems: [{ pointer: '#/contents/0', rule: 'other-genders' }] });
-  await service.rows(`UPDATE partner_service SET genders = '{feminine,masculine}'`);
-  expect((await send(file)).body).toMatchObject({ changed: 1, problems: [] });
+  await service.rows(`UPDATE partner_service SET genders = '{${onRecord}}'`);
+  await apply((await send(file)).body.importId);
+  expect(await service.rows('SELECT genders, active FROM partner_service')).toEqual([after]);
 });
 
 test('an import that is applied again does not undo what the partner has said since', async () => {
