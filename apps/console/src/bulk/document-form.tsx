@@ -14,8 +14,8 @@ import { aboutThese, EachOutcome, orThrow, useEach } from './each.js';
 import type { Chosen } from './each.js';
 
 const EMPTY = { ...EMPTY_PAPER, kind: '', whom: {} as Readonly<Record<string, string>> };
-/** What is about a place or a journey. Every other kind is a finding about somebody, or their own word. */
-const SHARED = ['EV-03', 'EV-05', 'EV-06', 'EV-22'];
+/** What is about a place, a household or a journey, or a conference on several. Every other kind is a finding about somebody, or their own word. */
+const SHARED = ['EV-03', 'EV-04', 'EV-05', 'EV-06', 'EV-22', 'EV-31'];
 
 interface Props {
   readonly cases: readonly Chosen[];
@@ -56,7 +56,8 @@ export function DocumentForm({ cases, destination, onDone }: Props) {
     if (shown?.data === undefined) throw shown?.error as unknown;
     // Whom it concerns was asked of those who travelled in that revision.
     const header = { 'If-Match': `"${Math.min(revision, shown.data.revision)}"` };
-    const evidence = { kind, basis: 'shown', ...recordOf(typed, whom[caseRef] ?? '') } as components['schemas']['EvidenceBody'];
+    const about = companionsOf(shown.data).length > 0 ? (whom[caseRef] ?? '') : '';
+    const evidence = { kind, basis: 'shown', ...recordOf(typed, about) } as components['schemas']['EvidenceBody'];
     const { evidenceIds } = await orThrow(
       client.POST('/api/returns/{caseRef}/evidence', { params: { path: { caseRef }, header }, body: { evidence: [evidence] } }),
     );
