@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { ArrivalMissed, AttentionCleared, AttentionRaised, messageOf, ReturnApproved, SupportConfirmed } from '@safeguard/contracts';
 import { Portions } from '@safeguard/platform';
 import { baselineFacts, SIGNED, until } from '@safeguard/testing';
@@ -679,35 +680,79 @@ test.each(['CN-02', 'CN-04', 'CN-06'])('her no to %s outlasts a corrected birth 
   expect((await say(file, code, true, await corrected())).status).toBe(201);
 });
 
-test.each([
+describe.each([
   ['CN-02', 'shareWithPartner'],
   ['CN-03', 'shareWithOriginAuthorities'],
-])('a no to %s that is entered as a fact ends her yes, and only a later one opens again', async (code, fact) => {
-  const file = await registered({}, [], false);
-  const path = `/api/returns/${file.caseRef}`;
-  const shown = async () => (await intake.get('olga.officer', path)).body;
-  const states = async (value: string) =>
-    (await intake.send('patch', 'olga.officer', path, { facts: { [fact]: value } }, { revision: (await shown()).revision })).status;
-  const stands = async () =>
-    (await intake.outside.query('SELECT WHERE consent_stands($1, $2, $3)', [file.returnId, file.principal, code])).rowCount === 1;
-  await say(file, code, true);
-  const earlier = { personRef: file.principal, code, given: true, ...SIGNED, ...justNow() };
-  expect([await states('no'), await states('yes'), await states('unknown'), await stands()]).toEqual([200, 409, 200, false]);
-  expect((await shown()).consents).toMatchObject([{ code, given: false }]);
-  expect((await intake.post('olga.officer', `${path}/consents`, earlier)).body.type).toBe('/problems/word-of-the-person');
-  expect([(await say(file, code, true)).status, await stands()]).toEqual([201, true]);
-  expect(await intake.alert('AL-35', file)).toMatchObject({ reasons: [code] });
+])('a no to %s that is entered as a fact', (code, fact) => {
+  // The years of `somebody` do not last for these.
+  let year = 2000;
+  const another = () => ({ names: [{ full: `${fact} Madeup` }], birthDate: `${String((year -= 2))}-${code.slice(3)}-19` });
+
+  async function registeredWith(value: string) {
+    const file = await registered({ [fact]: value }, [], false, another());
+    const path = `/api/returns/${file.caseRef}`;
+    let personRef = file.principal;
+    const shown = async () => (await intake.get('olga.officer', path)).body;
+    const patch = async (body: object) => intake.send('patch', 'olga.officer', path, body, { revision: (await shown()).revision });
+    return {
+      file,
+      words: async () => (await shown()).consents.filter((word: { personRef: string }) => word.personRef === personRef),
+      states: async (now: string, act: object = {}) => (await patch({ facts: { [fact]: now }, act })).status,
+      agrees: async (when: object) =>
+        (await intake.post('olga.officer', `${path}/consents`, { personRef, code, given: true, ...SIGNED, ...when })).status,
+      corrected: async () => (personRef = (await revise(file, { role: 'principal', identity: another() })).body.persons[0].personRef),
+      stands: async () =>
+        (await intake.outside.query('SELECT WHERE consent_stands($1, $2, $3)', [file.returnId, personRef, code])).rowCount === 1,
+    };
+  }
+
+  test.each(['of now', 'backdated', 'before a correction'])('%s ends her yes, and only a later one opens again', async (how) => {
+    const before = justNow();
+    const { file, words, states, agrees, corrected, stands } = await registeredWith('unknown');
+    const signed = justNow();
+    await agrees(signed);
+    expect([await states('no', how === 'backdated' ? before : {}), await states('unknown')]).toEqual([200, 200]);
+    if (how === 'before a correction') await corrected();
+    expect([await states('yes'), await words()]).toMatchObject([409, [{ code, given: false }]]);
+    expect([await agrees(signed), await stands(), await states('yes')]).toEqual([201, false, 409]);
+    expect([await agrees(justNow()), await stands()]).toEqual([201, true]);
+    expect(await intake.alert('AL-35', file)).toMatchObject({ reasons: [code] });
+  });
+
+  test('with the registration does not outrank her first yes, signed that morning', async () => {
+    const signed = justNow();
+    const { agrees, stands } = await registeredWith('no');
+    expect([await agrees(signed), await stands()]).toEqual([201, true]);
+  });
+
+  test('is not said anew by a correction', async () => {
+    const { states, agrees, corrected, stands, words } = await registeredWith('unknown');
+    await agrees(justNow());
+    await states('no');
+    expect(await words()).toMatchObject([{ given: false }]);
+    const signed = justNow();
+    await corrected();
+    expect([await agrees(signed), await stands()]).toEqual([201, true]);
+  });
 });
 
-test('a yes from before a no that is entered as a fact opens no handover, whatever the fact says by now', async () => {
-  const earlier = justNow();
-  const file = await registered({ shareWithPartner: 'no' }, [], false);
+test('a fact that went from no back to yes under an earlier version opens no handover, and the upgrade notes find it', async () => {
+  const [query] = /WITH yes AS[^;]+/.exec(readFileSync('docs/upgrades.md', 'utf8'))!;
+  const file = await registered();
+  const listed = async () => (await intake.outside.query(query)).rows.filter((row) => row.case_ref === file.caseRef);
   const path = `/api/returns/${file.caseRef}`;
-  await intake.send('patch', 'olga.officer', path, { facts: { shareWithPartner: 'yes' } }, { revision: 1 });
-  const yes = { personRef: file.principal, code: 'CN-02', given: true, ...SIGNED, ...earlier };
-  expect((await intake.post('olga.officer', `${path}/consents`, yes)).status).toBe(201);
+  for (const shareWithPartner of ['no', 'unknown']) {
+    const { revision } = (await intake.get('olga.officer', path)).body;
+    await intake.send('patch', 'olga.officer', path, { facts: { shareWithPartner } }, { revision });
+  }
+  await intake.outside.query(`SET LOCAL session_replication_role = replica;
+    UPDATE return_revision SET facts = facts || '{"shareWithPartner": "yes"}'
+     WHERE (return_id, revision) = (SELECT return_id, revision FROM planned_return WHERE return_id = '${file.returnId}')`);
   expect((await read('carla.coordinator', file)).body.reasons).toContain('CN-02');
   expect((await intake.outside.query('SELECT WHERE partner_may_know($1, NULL)', [file.returnId])).rowCount).toBe(0);
+  expect(await listed()).toMatchObject([{ code: 'CN-02', says_now: 'yes' }]);
+  await say(file, 'CN-02', true);
+  expect(await listed()).toEqual([]);
 });
 
 test('of a no and a yes at one instant, as two forms of one day have it, the no counts whichever is typed in last', async () => {

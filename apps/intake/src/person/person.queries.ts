@@ -71,7 +71,7 @@ export async function suspendWithoutConsent(tx: Tx, returnId: string, approvalId
 export async function isNewestWord(tx: Tx, { consentId, personRef, code, at, given }: ConsentRow): Promise<boolean> {
   const rows = await tx.query<unknown[]>(
     `SELECT FROM consent k WHERE k.person_ref = $1 AND k.code = $2 AND k.consent_id <> $3 AND (k.at > $4 OR (k.at = $4 AND NOT k.given AND $5))
-      LIMIT 1`,
+      UNION ALL SELECT WHERE $5 AND no_since_yes_at($1, $2) >= $4 LIMIT 1`,
     [personRef, code, consentId, at, given],
   );
   return rows.length === 0;
@@ -91,7 +91,7 @@ export async function isAfterNo(tx: Tx, { personRef, code, at }: Pick<ConsentRow
   return rows[0]?.given === false;
 }
 
-/** Of a yes that is not on record yet: whether it follows one that she took back, if only as a fact. */
+/** Of a yes that is not on record yet: whether it follows one that she took back as a fact. */
 export async function isGivenAgain(tx: Tx, { personRef, code, at }: ConsentRow): Promise<boolean> {
   return (await tx.query<object[]>('SELECT WHERE no_since_yes_at($1, $2) < $3', [personRef, code, at])).length > 0;
 }

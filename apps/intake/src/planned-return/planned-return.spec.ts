@@ -1853,7 +1853,6 @@ describe('consents and invitations', () => {
   test('for a child a yes is the guardian’s, whoever records it; a no is anybody’s', async () => {
     const child = { facts: baselineFacts({ childSituation: 'separated' }), persons: [{ role: 'principal', ageBand: '12-15' }] };
     const { caseRef, persons } = await registered(baseline(child));
-    intake.clock.advance({ minutes: 1 }); // of two words at one instant the no counts
     const yes = { personRef: persons[0]!.personRef, code: 'CN-03', given: true };
     await invite(caseRef, 'konrad.counsellor', 'counsellor');
     await invite(caseRef, 'gabor.guardian', 'guardian');
@@ -1996,7 +1995,6 @@ describe('consents and invitations', () => {
   ])('%s taken back reaches the review and the partner as a fact, and whoever holds what it opened is told', async (code, fact) => {
     const { caseRef, persons } = await registered();
     const say = (given: boolean) => consent(caseRef, { personRef: persons[0]!.personRef, code, given });
-    intake.clock.advance({ minutes: 1 }); // of two words at one instant the no counts
     await say(true);
     await intake.forget();
     expect((await say(false)).status).toBe(201);

@@ -169,8 +169,9 @@ const CONSENTS = `(SELECT json_strip_nulls(json_agg(c ORDER BY c.code)) FROM (
            CASE WHEN k.code = 'CN-03' AND k.given AND NOT ${sameCountry('k.at')} THEN 'for-another-country' END AS note
       FROM consent k WHERE k.return_id = $1
     UNION ALL
-    SELECT k.person_ref, k.code, false, said.at, NULL FROM consent k, no_since_yes_at(k.person_ref, k.code) said (at)
-     WHERE k.return_id = $1 AND k.given AND k.code IN ('CN-02', 'CN-03') AND said.at IS NOT NULL
+    SELECT n.person_ref, code, false, at, CASE WHEN former_no_at(n.person_ref, code) IS NOT NULL THEN 'of-former-entry' END
+      FROM person n, unnest('{CN-02,CN-03}'::text[]) code, no_since_yes_at(n.person_ref, code) at
+     WHERE n.return_id = $1 AND n.left_at IS NULL AND at IS NOT NULL
     UNION ALL
     SELECT n.person_ref, code, false, at, 'of-former-entry'
       FROM person n, unnest('{${CONSENT_CODES.join(',')}}'::text[]) code, former_no_at(n.person_ref, code) at
