@@ -8,7 +8,8 @@ import { Agent, request } from 'node:http';
 import { setTimeout as pause } from 'node:timers/promises';
 import { connect } from 'amqplib';
 
-const agent = new Agent({ keepAlive: true, maxSockets: 512, noDelay: true });
+// Idle connections end here before the gateway ends them (75 s), which could cross a request.
+const agent = new Agent({ keepAlive: true, timeout: 60_000, maxSockets: 512, noDelay: true });
 
 export function call(method, url, { headers = {}, body } = {}) {
   return new Promise((resolve, reject) => {
