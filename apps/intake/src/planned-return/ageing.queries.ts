@@ -7,12 +7,12 @@ export interface AgeingCase {
 }
 
 /** Open returns of which anything is sealed (a birth date may be), by key: with the role of workers, which may not open it. */
-export async function ageingCases(tx: Tx, after: string | undefined, limit: number): Promise<AgeingCase[]> {
+export async function ageingCases(tx: Tx, submittedBy: Date, after: string | undefined, limit: number): Promise<AgeingCase[]> {
   return tx.query<AgeingCase[]>(
     `SELECT p.return_id AS "returnId", p.case_ref AS "caseRef", p.organisation FROM planned_return p
-      WHERE p.state IN ('under-review', 'blocked', 'awaiting-support', 'ready-for-decision', 'approved', 'suspended')
+      WHERE p.state IN ('under-review', 'blocked', 'awaiting-support', 'ready-for-decision', 'approved', 'suspended') AND p.submitted_at <= $3
         AND ($1::uuid IS NULL OR p.return_id > $1::uuid) AND EXISTS (SELECT FROM case_key k WHERE k.return_id = p.return_id)
       ORDER BY p.return_id LIMIT $2`,
-    [after ?? null, limit],
+    [after ?? null, limit, submittedBy],
   );
 }

@@ -1,5 +1,6 @@
 import { Injectable, Logger } from '@nestjs/common';
-import { dayOf } from '@safeguard/contracts';
+import type { OnModuleInit } from '@nestjs/common';
+import { dayOf, startOf } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
 import { InjectTransactions, SYSTEM, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
@@ -30,10 +31,11 @@ export const forOrganisation = (organisation: string, task: 'ageing' | 'visits')
 
 /** Derived facts change with time: a birthday, half a year after it. Each change is a revision of its own (domain reference 4.0). */
 @Injectable()
-export class AgeingService {
+export class AgeingService implements OnModuleInit {
   private readonly logger = new Logger('Ageing');
   /** How far today's look has come; a start begins it anew. */
   private round: { readonly day: string; after?: string; isOver: boolean } | undefined;
+  private startedAt!: Date;
 
   constructor(
     private readonly transactions: Transactions,
@@ -44,6 +46,10 @@ export class AgeingService {
     private readonly clock: Clock,
   ) {}
 
+  onModuleInit(): void {
+    this.startedAt = this.clock.now();
+  }
+
   /**
    * Looks at the next open cases that were not looked at today; returns how many. Every case has to be opened for it: to keep the day on
    * which it changes would be to keep a birthday in the clear. While keys or database are away it throws, and goes on later where it was.
@@ -53,7 +59,9 @@ export class AgeingService {
     if (this.round?.day !== today) this.round = { day: today, isOver: false };
     const { round } = this;
     if (round.isOver) return 0;
-    const page = await this.worker.run(SYSTEM, (tx) => ageingCases(tx, round.after, PAGE));
+    // What came since was derived today, by this version: the look would follow an import and open each of its cases again.
+    const submittedBy = this.startedAt > startOf(today) ? this.startedAt : startOf(today);
+    const page = await this.worker.run(SYSTEM, (tx) => ageingCases(tx, submittedBy, round.after, PAGE));
     const unchanged = await this.unchangedAmong(page);
     for (const each of page) {
       if (!unchanged.has(each.returnId)) await this.ageOne(each);

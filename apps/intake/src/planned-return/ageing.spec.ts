@@ -1,8 +1,10 @@
 import { randomUUID } from 'node:crypto';
+import { addDays, dayOf } from '@safeguard/contracts';
 import supertest from 'supertest';
 import { RunningIntake } from '../../test/running-intake.js';
 import { KEY_WRAPPER } from '../key-store/key-store.service.js';
 import type { KeyWrapper } from '../key-store/key-wrapper.js';
+import { AgeingService } from './ageing.service.js';
 import { AgeingWorker } from './ageing.worker.js';
 import { CaseFileService } from './case-file.service.js';
 
@@ -137,4 +139,16 @@ test('unchanged cases are opened together, and one that does not open hides no b
     UPDATE person_identity i SET sealed = i.sealed || 'x' FROM planned_return p WHERE p.return_id = i.return_id AND p.case_ref = '${damaged}';
     COMMIT`);
   expect(await on('2026-12-04', beside)).toEqual([2, '16-17', 'yes']);
+});
+
+test('what was registered today, since the start, is first looked at tomorrow', async () => {
+  const lookedAt = async (days: number, meanwhile?: () => Promise<unknown>): Promise<number> => {
+    await intake.moveTo(new Date(`${addDays(dayOf(new Date()), 3_650 + days)}T06:00:00Z`));
+    await meanwhile?.();
+    const ageing = intake.app.get(AgeingService);
+    // Two pages hold all cases of this file.
+    return (await ageing.ageNext()) + (await ageing.ageNext());
+  };
+  const before = await lookedAt(0);
+  expect([await lookedAt(1, () => registered('1990-01-01')), await lookedAt(2)]).toEqual([before, before + 1]);
 });

@@ -86,7 +86,9 @@ test('the upgrade suspends what was approved on such a no', async () => {
   const { body } = await intake.act('olga.officer', file, 'decision', APPROVE);
   for (const migration of migrations) await migration.up(owner as never);
   await intake.clock.advance({ minutes: 1 });
-  await intake.app.get(AgeingService).ageNext();
+  const restarted = intake.app.get(AgeingService);
+  restarted.onModuleInit();
+  await restarted.ageNext();
   expect([body.state, await intake.stateOf(file)]).toEqual(['approved', 'suspended']);
 });
 
