@@ -13,7 +13,6 @@ import {
   confirmErasure,
   holdsOf,
   insertErasure,
-  isErasingSomebody,
   isPastHolding,
   keptCases,
   listErasures,
@@ -90,7 +89,7 @@ export class ErasureRequestService {
     return this.cases.withKeys(caller, of, () =>
       this.transactions.answer(caller, async (tx) => {
         const standing = await this.cases.lock(tx, caller, of);
-        if ((await isPastHolding(tx, standing.returnId)) || (await isErasingSomebody(tx, standing.returnId))) throw alreadyErased();
+        if (await isPastHolding(tx, standing.returnId)) throw alreadyErased();
         await this.acts.record(tx, standing, { kind: isHeld ? 'hold-file' : 'release-file', caller, right: of.right, reasons });
         return { isHeld };
       }),

@@ -142,15 +142,6 @@ export async function isPastHolding(tx: Tx, returnId: string): Promise<boolean> 
   return rows.length > 0;
 }
 
-/** Whether somebody of the file is about to be erased on request, which no hold stops either. */
-export async function isErasingSomebody(tx: Tx, returnId: string): Promise<boolean> {
-  const rows = await tx.query<object[]>(
-    `SELECT FROM erasure WHERE return_id = $1 AND part = 'person' AND cause = 'request' AND key_destroyed_at IS NULL`,
-    [returnId],
-  );
-  return rows.length > 0;
-}
-
 /** Of one person, or without one of the whole file. False where it is asked for already. */
 export async function insertErasure(
   tx: Tx,

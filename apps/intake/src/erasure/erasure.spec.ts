@@ -633,7 +633,7 @@ test('so is the file of somebody abroad who is to be returned again', async () =
   expect(await holdsOnceArrived(later)).toEqual([[], []]);
 });
 
-test('no legal hold is promised while the erasure of one person waits, or shown of a file that was erased despite it', async () => {
+test('a legal hold keeps the rest of a file while one person is erased, and is not shown of one that was erased despite it', async () => {
   const [file, family] = [await closed(await registered()), await closed(await registered())];
   const path = ({ caseRef }: CaseFile) => `/api/returns/${caseRef}/legal-hold`;
   await intake.post(DPO, path(file), { isHeld: true, reasons: REASONS });
@@ -644,7 +644,7 @@ test('no legal hold is promised while the erasure of one person waits, or shown 
     [family.returnId],
   );
   const late = await intake.post(DPO, path(family), { isHeld: true, reasons: REASONS });
-  expect([(await intake.get(DPO, path(file))).body, late.body.type]).toEqual([{ isHeld: false }, '/problems/already-erased']);
+  expect([(await intake.get(DPO, path(file))).body, late.body]).toEqual([{ isHeld: false }, { isHeld: true }]);
   await eraseDue();
 });
 
