@@ -9,7 +9,7 @@ const NOT_TO_READ: ReadonlySet<string> = new Set([
   ...['act', 'additive', 'attempt', 'bytes', 'cause', 'channel', 'column', 'counts', 'crisisSince', 'dimensions', 'flags', 'identical'],
   ...['last', 'lift', 'named', 'nextStep', 'profileVersion', 'questions', 'residual', 'returns', 'serves', 'source', 'sources', 'step'],
   ...['stopped', 'stops', 'title', 'turn', 'version', 'weight', 'arrivesAt', 'arrivesZone', 'departsAt', 'departsZone'],
-  ...['answeredByPaper', 'outcomeDigest', 'repeated', 'revived', 'rulebookDigest', 'traceDigest', 'unsaid', 'wordsLost'],
+  ...['answeredByPaper', 'outcomeDigest', 'refusedRevision', 'repeated', 'revived', 'rulebookDigest', 'traceDigest', 'unsaid', 'wordsLost'],
 ]);
 /** `maybe(threatsReceived)`, `ev(EV-01)`: the fact or paper that a rule looked at. */
 const LOOKED_AT = /\((?:[a-z]\.)?([\w-]+)/;
