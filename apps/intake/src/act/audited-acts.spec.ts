@@ -390,6 +390,8 @@ test('a halt, an objection, a lift, or what set one aside, is named when somebod
       `UPDATE service_choice SET chosen_at = '2020-01-01'; UPDATE act SET happened_at = '2020-01-01' WHERE kind = 'choose-service'`,
       /: is dated 2020/,
     ],
+    [`UPDATE act SET recorded_at = recorded_at + interval '1 day' WHERE kind = 'release-file'`, /: was recorded at another time/],
+    [`UPDATE act SET payload = payload || '{"refusedRevision": 1}' WHERE kind = 'revise'`, /: says .*refusedRevision/],
     [`UPDATE act SET happened_at = '2020-01-01' WHERE kind = 'submit'`, /: is dated 2020/],
     ['UPDATE consent SET person_ref = gen_random_uuid()', /its consent is of another person/],
     [`UPDATE recheck SET person_ref = gen_random_uuid() WHERE kind = 'fitness'`, /its recheck is of another person/],

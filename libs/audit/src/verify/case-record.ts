@@ -17,17 +17,24 @@ const EFFECTS: Readonly<Record<string, readonly [always: string, ...atTimes: str
   closing: ['close'],
 };
 
+/** The order in which these were recorded decides whether a yes or a legal hold stands. */
+const IS_REDATED = `a.kind IN ('record-consent', 'revise', 'hold-file', 'release-file') AND a.recorded_at <> l.recorded_at`;
+/** The log holds only a part of some payloads; this mark, if added, hides who opened a refused return again. */
+const SAYS_OTHERWISE = `(NOT a.payload @> coalesce(l.detail -> 'payload', '{}')
+  OR a.payload -> 'refusedRevision' IS DISTINCT FROM l.detail -> 'payload' -> 'refusedRevision')`;
+
 const CHANGED_ACTS = `WITH ${LOGGED}
   SELECT ${PLACE}, CASE
       WHEN a.act_id IS NULL THEN 'was removed'
       WHEN a.kind <> l.detail ->> 'act' THEN concat('is ', a.kind, ' now, the log holds ', l.detail ->> 'act')
       WHEN a.recorded_by <> l.actor THEN concat('is by ', a.recorded_by, ' now, the log holds ', l.actor)
       WHEN p.case_ref::text IS DISTINCT FROM lower(l.subject) THEN 'was moved to another case'
-      WHEN NOT a.payload @> coalesce(l.detail -> 'payload', '{}') THEN concat('says ', a.payload, ' now, the log holds ', l.detail -> 'payload')
+      WHEN ${SAYS_OTHERWISE} THEN concat('says ', a.payload, ' now, the log holds ', l.detail -> 'payload')
       WHEN a.retracts::text IS DISTINCT FROM l.detail ->> 'retracts' THEN 'takes back another act than the log holds'
+      WHEN ${IS_REDATED} THEN 'was recorded at another time than the log holds'
       ELSE 'its words were changed' END AS fault
     FROM logged l LEFT JOIN act a USING (act_id) LEFT JOIN planned_return p USING (return_id)
-   WHERE NOT l.is_ended AND (a.act_id IS NULL OR a.kind <> l.detail ->> 'act' OR NOT a.payload @> coalesce(l.detail -> 'payload', '{}')
+   WHERE NOT l.is_ended AND (a.act_id IS NULL OR a.kind <> l.detail ->> 'act' OR ${SAYS_OTHERWISE} OR ${IS_REDATED}
       OR a.recorded_by <> l.actor OR p.case_ref::text IS DISTINCT FROM lower(l.subject)
       OR a.retracts::text IS DISTINCT FROM l.detail ->> 'retracts'
       OR (NOT l.is_erased AND NOT (l.is_being_erased AND a.sealed IS NULL)
