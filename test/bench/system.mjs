@@ -29,6 +29,8 @@ export async function startSystem(folder, env = {}) {
     env: { ...process.env, SAFEGUARD_DATA: folder, NO_COLOR: '1', ...env },
     stdio: ['ignore', output, output],
   });
+  // A benchmark that crashes would leave it running, and slow down whatever is measured next.
+  process.once('exit', () => supervisor.kill('SIGINT'));
   const stop = async () => {
     supervisor.kill('SIGINT');
     await new Promise((resolve) => supervisor.once('exit', resolve));
