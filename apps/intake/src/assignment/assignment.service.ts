@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { DAY_MS, messageOf, ReturnHandedOver } from '@safeguard/contracts';
+import { addDaysTo, messageOf, ReturnHandedOver } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
 import { Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
@@ -43,12 +43,12 @@ interface Assignment {
 }
 
 /** Some arrivals are never confirmed, and such a case must not be tied to its authority for good. */
-const AWAITED_MS = 7 * DAY_MS;
+const AWAITED_DAYS = 7;
 
 /** Her journey, and a halt on the way that somebody took on, would stay with an authority that no longer sees her. */
 function isAwaited(standing: CaseStanding, now: Date): boolean {
   const { departure } = standing;
-  return departure !== null && arrivalOf(standing) === null && now.getTime() < expectedAt(departure).getTime() + AWAITED_MS;
+  return departure !== null && arrivalOf(standing) === null && now < addDaysTo(expectedAt(departure), AWAITED_DAYS);
 }
 
 /** Whose case it is: responsible officer, deputy for an absence, team, authority; with history (design 10, ruling 2). */
