@@ -121,13 +121,14 @@ function mayRefuseAnew({ revising, next: { before, after, identified } }: Allowe
 }
 
 /** A consent or a choice of hers; or her no and nothing else that is new, where it comes as a fact or a finding (EV-12), or is repeated. */
-function isHerWordAlone({ revising, patch, repeated, next: { before, after, added, identified } }: AllowedRevision): boolean {
+function isHerWordAlone(
+  { revising, patch, repeated, next: { after, added, identified } }: AllowedRevision,
+  changed: readonly string[],
+): boolean {
   if (revising.right === 'return.consent' || revising.right === 'return.service-choice') return true;
   if (revising.retracts !== undefined || identified.length > 0) return false;
   // Not what follows from it, or from the time that has passed.
-  const stated = changedNames(before, after).filter(
-    (name) => name in patch || name in patch.facts || patch.unknown.includes(name as FactName),
-  );
+  const stated = changed.filter((name) => name in patch || name in patch.facts || patch.unknown.includes(name as FactName));
   return (
     stated.length + added.length + repeated.length > 0 &&
     (stated as FactName[]).every((name) => isNo(name, after.facts[name])) &&
@@ -156,7 +157,8 @@ export class RevisionRecordService {
     const of = { returnId, revision, actId: newId(), at: now };
     const rows = this.recordedRows(allowed, opened, of);
     const takenBack = [...(revising.retracts ?? []), ...next.setAside];
-    const kept = isHerWordAlone(allowed) ? keptRefusal(standing) : {};
+    const changed = changedNames(before, after);
+    const kept = isHerWordAlone(allowed, changed) ? keptRefusal(standing) : {};
     await this.acts.record(
       tx,
       { returnId, caseRef, revision },
@@ -168,7 +170,7 @@ export class RevisionRecordService {
         details,
         vault,
         payload: {
-          ...{ revision, changed: changedNames(before, after), ...kept },
+          ...{ revision, changed, ...kept },
           ...(repeated.length === 0 ? {} : { repeated }),
           ...(unsaid.length === 0 ? {} : { unsaid: [...new Set(unsaid.map(nameOf))] }),
           ...(answeredByPaper.length === 0 ? {} : { answeredByPaper: answeredByPaper.map(nameOf) }),
