@@ -1,3 +1,5 @@
+import { AWAY_AFTER_DAYS } from '@safeguard/contracts';
+
 /** What a list of returns is narrowed to within its states. */
 export interface Narrowing {
   readonly country?: string;
@@ -38,6 +40,10 @@ export const STANDS_IN = `(SELECT (guard_now() AT TIME ZONE 'UTC')::date) BETWEE
 
 /** Who answers for a case today: the responsible officer, or the deputy while that one is away. */
 export const ACTS_TODAY = `CASE WHEN ${STANDS_IN} THEN p.deputy ELSE p.responsible_officer END`;
+
+/** The same; null where that is a machine, or somebody who may have left: the case would wait for nobody. */
+export const ACTS_IN_PERSON = `(SELECT o.user_id FROM account o WHERE o.user_id = ${ACTS_TODAY} AND o.organisation = p.organisation
+  AND o.grade IS NOT NULL AND o.seen_at >= guard_now() - interval '${String(AWAY_AFTER_DAYS)} days')`;
 
 /** The return `p` waits for a second signature that the reader may give. Begins as its index does: few of many wait. */
 export const awaitsSecondOfOthers = (reader: string): string =>

@@ -6,7 +6,7 @@ import { CONSENT_CODES } from '../person/consent-facts.js';
 import type { ConsentNote } from '../person/consent-facts.js';
 import { sameCountry } from '../person/same-country.js';
 import type { RelatedFile } from '../same-person/earlier-file.js';
-import { ACTS_TODAY } from './narrowing.js';
+import { ACTS_IN_PERSON, ACTS_TODAY } from './narrowing.js';
 import { presentSince, revisedAt } from './present-since.js';
 import type { TurnAbout } from './whose-turn.js';
 import type { NextStep } from './your-turn.js';
@@ -27,7 +27,7 @@ export async function keepLook(tx: Tx, returnId: string, userId: string, at: Dat
 /** Who answers for a case today, and who of them and the reader may not take its next step. */
 export async function whoMay(tx: Tx, returnId: string, about: TurnAbout, userId: string): Promise<Omit<NextStep, 'turnOf'>> {
   const rows = await tx.query<Omit<NextStep, 'turnOf'>[]>(
-    `SELECT ${ACTS_TODAY} AS "actsToday", barred_from($2, p.return_id, ARRAY[${ACTS_TODAY}, $3]) AS barred FROM planned_return p WHERE p.return_id = $1`,
+    `SELECT ${ACTS_IN_PERSON} AS "actsToday", barred_from($2, p.return_id, ARRAY[${ACTS_TODAY}, $3]) AS barred FROM planned_return p WHERE p.return_id = $1`,
     [returnId, about, userId],
   );
   return rows[0] ?? { actsToday: null, barred: [] };

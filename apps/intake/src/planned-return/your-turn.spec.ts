@@ -200,6 +200,23 @@ test.each(Object.entries(SCENARIOS))(
   },
 );
 
+test.each([
+  ['is at work', 'seen_at = seen_at', false],
+  ['is a machine', 'user_id = gen_random_uuid()', true],
+  ['has not been seen for five weeks', `seen_at = seen_at - interval '36 days'`, true],
+  ['went to another authority', `organisation = 'authority-south'`, true],
+  ['is an officer no more', 'grade = NULL', true],
+])('whoever answers for a case %s: whether it is a colleague’s turn', async (officer, change, isHis) => {
+  const file = await intake.given();
+  await intake.outside.query(`INSERT INTO account VALUES ($1, 'authority-north', 'officer', guard_now())`, [officer]);
+  await intake.outside.query(`UPDATE account SET ${change} WHERE user_id = $1`, [officer]);
+  await intake.outside.query('UPDATE planned_return SET responsible_officer = $2 WHERE return_id = $1', [file.returnId, officer]);
+  await workOut(file);
+  const { items } = (await intake.get('omar.officer', '/api/returns')).body;
+  expect(items).toContainEqual(expect.objectContaining({ caseRef: file.caseRef, yourTurn: isHis }));
+  expect((await intake.get('omar.officer', `/api/returns/${file.caseRef}`)).body.yourTurn).toBe(isHis);
+});
+
 test('whoever registered a return is not asked to look at the earlier files of the person', async () => {
   const token = 7;
   await addPerson(intake.acts, await intake.given(), token);

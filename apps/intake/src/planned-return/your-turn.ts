@@ -4,7 +4,7 @@ import type { Signing } from '../decision/required-signatures.js';
 export interface NextStep {
   /** A role, an issuer of evidence, `system` or `nobody`. */
   readonly turnOf: string;
-  /** The responsible officer, or the deputy while that one is away. */
+  /** The responsible officer, or the deputy while that one is away; null where that is nobody who is at work. */
   readonly actsToday: string | null;
   /** Accounts that may not take it, because they stood on another side of the case: at least those of `actsToday` and the reader. */
   readonly barred: readonly string[];
