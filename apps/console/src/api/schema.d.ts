@@ -14488,7 +14488,7 @@ export interface components {
             /** Format: date-time */
             at: string;
             /** @enum {string} */
-            note?: "for-another-country" | "of-former-entry";
+            note?: "for-another-country" | "needs-guardian" | "of-former-entry";
         };
         ConsistencyView: {
             from: number;

@@ -22,9 +22,11 @@ function lastWord({ consents }: Planned, personRef: string, code: Code): Planned
     .reduce<Planned['consents'][number] | undefined>((last, one) => (last === undefined || one.at >= last.at ? one : last), undefined);
 }
 
+const isValidYes = (word: ReturnType<typeof lastWord>): boolean => word?.given === true && word.note === undefined;
+
 /** Whether somebody who travels agrees to it now. */
 export const isAgreed = (planned: Planned, code: Code): boolean =>
-  planned.consents.some(({ personRef }) => lastWord(planned, personRef, code)?.given === true);
+  planned.consents.some(({ personRef }) => isValidYes(lastWord(planned, personRef, code)));
 
 const SPEAKS = ['person', 'representative', 'guardian', 'counsellor'] as const;
 
@@ -140,7 +142,7 @@ function Consent({ planned, personRef, code, word: { hour, isHourWhole, forgetHo
         {/* As easy to take back as to give. */}
         <Group gap="xs">
           {/* CN-03 always: back at the first State her old yes counts, but the facts have lost it. */}
-          {(word?.given !== true || code === 'CN-03') && (
+          {(!isValidYes(word) || code === 'CN-03') && (
             <Button size="xs" variant="default" {...say(true)}>
               {t('consent.give')}
             </Button>

@@ -127,6 +127,37 @@ test.each([
   expect((await intake.act('olga.officer', of, `evidence-requests/${requestId}/reminder`, {}, {})).body).toMatchObject(refusal);
 });
 
+describe('her own yes lets nobody ask the State of origin', () => {
+  const asked = { kinds: ['EV-04'], issuerRole: 'child-protection-authority' };
+  const agrees = ({ caseRef, personRef }: Registered, whose: string) =>
+    intake.post('olga.officer', `/api/returns/${caseRef}/consents`, { personRef, code: 'CN-03', given: true, ...SIGNED, whose });
+  const onFile = async ({ caseRef }: Registered) => (await intake.get('olga.officer', `/api/returns/${caseRef}`)).body;
+  const change = async (of: Registered, patch: object) =>
+    intake.send('patch', 'sara.senior', `/api/returns/${of.caseRef}`, patch, { revision: (await onFile(of)).revision });
+
+  test('once she counts as a child, until her guardian agrees', async () => {
+    const of = await registered('1980-02-03');
+    await agrees(of, 'person');
+    const { link } = await ask(of, asked);
+    const standing = async () => [(await show(link)).status, (await onFile(of)).consents[0].note];
+    await change(of, { facts: { ageInDoubt: 'yes' } });
+    expect(await standing()).toEqual([410, 'needs-guardian']);
+    await agrees(of, 'guardian');
+    expect(await standing()).toEqual([200, undefined]);
+  });
+
+  test('while nobody knows her age', async () => {
+    const ageless = { facts: baselineFacts(), evidence: baselineEvidence(today()), persons: [{ role: 'principal' }] };
+    const { body } = await intake.post('olga.officer', '/api/returns', ageless);
+    const of = { caseRef: body.caseRef, personRef: body.persons[0].personRef };
+    await agrees(of, 'person');
+    const asking = () => intake.act('olga.officer', of, 'evidence-requests', { ...ASK, ...asked, dueOn: today(5) }, {});
+    expect((await asking()).body).toMatchObject({ consent: 'CN-03' });
+    await change(of, { persons: [{ personRef: of.personRef, role: 'principal', ageBand: '21-29' }] });
+    expect((await asking()).status).toBe(201);
+  });
+});
+
 test('a yes to CN-03 that is typed up after a change of country is none for the new one', async () => {
   const { caseRef, personRef } = await somebodyNew();
   const path = `/api/returns/${caseRef}`;

@@ -81,6 +81,26 @@ const accesses = async (file: CaseFile) =>
     )
   ).rows.map(({ outcome }: { outcome: string }) => outcome);
 
+test('her own yes opens no handover once she proves to be a child, until her guardian agrees or she has left', async () => {
+  const ofChild = async () => {
+    const file = await registered();
+    const facts = { ageInDoubt: 'yes' };
+    await intake.send('patch', 'sara.senior', `/api/returns/${file.caseRef}`, { facts }, { revision: 1 });
+    return file;
+  };
+  const isOpen = async (file: Registered) => {
+    const { rows } = await intake.outside.query('SELECT partner_may_know($1, NULL) AS may', [file.returnId]);
+    return [rows[0].may, (await read('carla.coordinator', file)).body.reasons?.includes('CN-02') !== true];
+  };
+  const [here, abroad] = [await ofChild(), await ofChild()];
+  expect(await isOpen(here)).toEqual([false, false]);
+  const yes = { personRef: here.principal, code: 'CN-02', given: true, ...SIGNED, whose: 'guardian' };
+  await intake.post('olga.officer', `/api/returns/${here.caseRef}/consents`, yes);
+  expect(await isOpen(here)).toEqual([true, true]);
+  await intake.act('olga.officer', abroad, 'departure-outside', { by: 'person', knownThrough: 'person', account: 'Left alone.' }, {});
+  expect(await isOpen(abroad)).toEqual([true, true]);
+});
+
 test('8.5: the leading partner reads name and contact once the approval stands, nothing more, and each access is recorded', async () => {
   const file = await registered();
   const early = await read('carla.coordinator', file);

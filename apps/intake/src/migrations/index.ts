@@ -276,6 +276,7 @@ import { GeneralStopNotShed1781400500000 } from './1781400500000-general-stop-no
 import { NeverLeftOnIt1781400510000 } from './1781400510000-never-left-on-it.js';
 import { RefusedFromTheStart1781400700000 } from './1781400700000-refused-from-the-start.js';
 import { NoSinceHerYes1781400710000 } from './1781400710000-no-since-her-yes.js';
+import { YesOfAChild1781500000000 } from './1781500000000-yes-of-a-child.js';
 
 /** Intake's schema, oldest first. */
 
@@ -555,6 +556,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   NeverLeftOnIt1781400510000,
   RefusedFromTheStart1781400700000,
   NoSinceHerYes1781400710000,
+  YesOfAChild1781500000000,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

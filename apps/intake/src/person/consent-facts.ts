@@ -22,5 +22,5 @@ const NOES: readonly Facts[] = [{ consentStatus: 'refused' }, ...Object.values(G
 export const isNo = (name: FactName, value: unknown): boolean => NOES.some((no) => name in no && no[name] === value);
 
 /** Why a word counts otherwise than it reads. */
-export const CONSENT_NOTES = ['for-another-country', 'of-former-entry'] as const;
+export const CONSENT_NOTES = ['for-another-country', 'needs-guardian', 'of-former-entry'] as const;
 export type ConsentNote = (typeof CONSENT_NOTES)[number];

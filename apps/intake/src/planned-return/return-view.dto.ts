@@ -142,7 +142,10 @@ export class ConsentView {
   @ApiProperty({ example: 'CN-02' }) code!: string;
   @ApiProperty() given!: boolean;
   @ApiProperty(TIME) at!: string;
-  /** `for-another-country`: a yes to CN-03 that does not count for this destination. `of-former-entry`: a no that binds from before a correction. */
+  /**
+   * `for-another-country`: a yes to CN-03 that does not count for this destination. `needs-guardian`: a yes that does not count, since
+   * she is or may be a child. `of-former-entry`: a no that binds from before a correction.
+   */
   @ApiPropertyOptional({ enum: CONSENT_NOTES }) note?: ConsentNote;
 }
 

@@ -166,7 +166,8 @@ export function loadFamilyAdults(tx: Tx, returnId: string): Promise<FamilyAdult[
 const CONSENTS = `(SELECT json_strip_nulls(json_agg(c ORDER BY c.code)) FROM (
   SELECT DISTINCT ON (person_ref, code) person_ref AS "personRef", code, given, at, note FROM (
     SELECT k.person_ref, k.code, k.given, k.at,
-           CASE WHEN k.code = 'CN-03' AND k.given AND NOT ${sameCountry('k.at')} THEN 'for-another-country' END AS note
+           CASE WHEN k.code = 'CN-03' AND k.given AND NOT ${sameCountry('k.at')} THEN 'for-another-country'
+                WHEN k.given AND awaits_guardian(k.person_ref, k.code) THEN 'needs-guardian' END AS note
       FROM consent k WHERE k.return_id = $1
     UNION ALL
     SELECT n.person_ref, code, false, at, CASE WHEN former_no_at(n.person_ref, code) IS NOT NULL THEN 'of-former-entry' END
