@@ -8,6 +8,7 @@ import type { ApprovalStanding } from '../planned-return/approval-standing.js';
 import type { CaseStanding } from '../planned-return/case-standing.js';
 import { RECHECK_WINDOW_HOURS, requiredRechecks } from '../recheck/recheck-kind.js';
 import type { RecheckKind } from '../recheck/recheck-kind.js';
+import { isMetByAnotherSince } from '../support/another-partner.js';
 import { dueAt } from '../time/timers.js';
 
 export interface Recheck {
@@ -263,6 +264,7 @@ export function departureObstacles(
   const leavesAt = record.departsAt !== null && record.departsAt > now ? record.departsAt : now;
   const expired = standing.approval !== null && dueAt('T-16', standing.approval.grantedAt) < leavesAt;
   const time = timeObstacles(standing, departedAt, now);
+  const isMetByAnother = record.journeyChangedAt !== null && isMetByAnotherSince(standing, record.journeyChangedAt);
   return [
     ...(judged.approval.is === 'stands' && standing.departure === null ? [] : [{ guard: 'case', about: ['not-approved'] } as const]),
     ...judged.clearance.obstacles,
@@ -276,6 +278,7 @@ export function departureObstacles(
     ...(record.identified ? [] : [{ guard: 'case', about: ['not-identified'] } as const]),
     // The partner would wait for somebody and not be told for whom.
     ...(record.unnamedToPartner ? [{ guard: 'case', about: ['not-named-to-partner'] } as const] : []),
+    ...(isMetByAnother ? [{ guard: 'case', about: ['met-by-another'] } as const] : []),
     ...(time.length === 0 ? [] : [{ guard: 'case', about: time } as const]),
   ];
 }

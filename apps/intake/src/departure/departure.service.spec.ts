@@ -20,7 +20,19 @@ import type { Transactions } from '@safeguard/persistence';
 import { Portions } from '@safeguard/platform';
 import { until } from '@safeguard/testing';
 import { ActingIntake, APPROVE, REFUSE } from '../../test/acting-intake.js';
-import { act, addPaper, addPerson, addRequest, addReview, agreedElsewhere, approve, becomes, OLGA, revise } from '../../test/case-file.js';
+import {
+  act,
+  addConfirmation,
+  addPaper,
+  addPerson,
+  addRequest,
+  addReview,
+  agreedElsewhere,
+  approve,
+  becomes,
+  OLGA,
+  revise,
+} from '../../test/case-file.js';
 import type { CaseFile, Given } from '../../test/case-file.js';
 import { confirmationMessage, received } from '../../test/running-intake.js';
 import { EIGHT, safeguards } from '../../test/standing.js';
@@ -123,6 +135,26 @@ const family = async () => {
   ]);
   return partyId;
 };
+
+test('nobody leaves on a journey that names who was to meet her before another partner took over', async () => {
+  const file = await givenTraveller();
+  await intake.clock.moveTo(new Date(`${travelDay}T08:00:00Z`));
+  const former = await addConfirmation(intake.projections, file.returnId, ['SV-01']);
+  await intake.outside.query(
+    `UPDATE support_confirmation SET status = 'withdrawn', version = 2, ended_at = guard_now(), received_at = guard_now() WHERE confirmation_id = $1`,
+    [former],
+  );
+  const prospect = async () => (await intake.get('olga.officer', `/api/returns/${file.caseRef}/departure`)).body;
+  const { journeyId } = (await prospect()).journeys[0];
+  const held = async () => {
+    const { rows } = await intake.outside.query('SELECT hour_obstacles($1, $2) AS open', [file.returnId, journeyId]);
+    return [codes(await prospect()).includes('met-by-another'), rows[0].open];
+  };
+  expect(await held()).toEqual([true, ['met-by-another']]);
+  await intake.clock.advance({ hours: 1 });
+  await intake.send('patch', 'olga.officer', `/api/journeys/${String(journeyId)}`, { legs: legs(travelDay) }, { revision: 1 });
+  expect(await held()).toEqual([false, []]);
+});
 
 describe('a revision abroad, when the papers have ended', () => {
   const worker = () => intake.app.get<Transactions>(transactionsToken('worker'));

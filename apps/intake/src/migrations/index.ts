@@ -277,6 +277,7 @@ import { NeverLeftOnIt1781400510000 } from './1781400510000-never-left-on-it.js'
 import { RefusedFromTheStart1781400700000 } from './1781400700000-refused-from-the-start.js';
 import { NoSinceHerYes1781400710000 } from './1781400710000-no-since-her-yes.js';
 import { YesOfAChild1781500000000 } from './1781500000000-yes-of-a-child.js';
+import { MetByAnother1781500010000 } from './1781500010000-met-by-another.js';
 
 /** Intake's schema, oldest first. */
 
@@ -557,6 +558,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   RefusedFromTheStart1781400700000,
   NoSinceHerYes1781400710000,
   YesOfAChild1781500000000,
+  MetByAnother1781500010000,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

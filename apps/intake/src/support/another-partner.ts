@@ -19,6 +19,13 @@ export function agreedWithAnother({ current, takenOver }: CaseStanding): Evidenc
   );
 }
 
+/** Reception and onward transport: the legs of a journey name who does them. */
+const ON_A_JOURNEY: readonly ServiceCode[] = ['SV-01', 'SV-02'];
+
+/** Whom a journey of that time tells her to go with may be of a partner that was barred since. */
+export const isMetByAnotherSince = ({ takenOver }: CaseStanding, plannedAt: Date): boolean =>
+  takenOver.some(({ service, since }) => ON_A_JOURNEY.includes(service) && since > plannedAt);
+
 /** Domain reference 3.4: another confirmation needs a new decision where the place differs from the one that was signed for. */
 export const isHousedElsewhereSince = ({ takenOver }: CaseStanding, { decidedAt }: Decision): boolean =>
   takenOver.some(({ service, since }) => isHousing(service) && since > decidedAt);
