@@ -1262,6 +1262,15 @@ describe('everybody around an officer, in the console', () => {
     for (const title of ['Your journey', 'Udhëtimi juaj']) await page.getByRole('heading', { name: title, level: 2 }).waitFor();
     // That letter gives no reasons: whoever was handed it was not told of the decision.
     expect(await page.getByRole('button', { name: 'Record it' }).count()).toBe(0);
+    // It crosses the border with her.
+    const paper = page.locator('article[lang=en]');
+    expect(await paper.innerText()).toMatch(/Duty desk of ngo-harbour meets you.*go only with/s);
+    expect(await paper.innerText()).not.toMatch(/help/);
+    // Of two bookings nobody knows which she takes.
+    const second = (await mesh.send('omar.officer', 'post', '/api/journeys', { legs, returns: [approved] })).body;
+    await page.getByText('Several journeys are planned').waitFor();
+    expect(await paper.innerText()).toMatch(/Your return was approved.*Before you travel you are told.*Do not take it across a border/s);
+    await mesh.send('omar.officer', 'delete', `/api/journeys/${String(second.journeyId)}`, {}, 1);
     await page.getByLabel('What is the letter about?').selectOption('decision');
     await page.getByLabel('In which language was it explained?').selectOption('Vietnamese');
     await page.getByLabel('They understood it').check();

@@ -1,4 +1,4 @@
-import { Button, Group, NativeSelect, SimpleGrid, Text, Textarea } from '@mantine/core';
+import { Alert, Button, Group, NativeSelect, SimpleGrid, Text, Textarea } from '@mantine/core';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link, useParams } from 'wouter';
@@ -7,6 +7,7 @@ import { LANGUAGES } from '../app/language.js';
 import type { Language } from '../app/language.js';
 import { useMe } from '../app/person.js';
 import { useWholeJourney } from '../journey/whole.js';
+import { useReasons } from '../reasons/reasons.js';
 import { spokenBy } from '../ui/explained-in.js';
 import { comma } from '../ui/format.js';
 import { useKept } from '../ui/kept.js';
@@ -25,10 +26,13 @@ const isWritten = (code: string): code is Language => Object.hasOwn(LANGUAGES, c
 function SideBySide({ content }: { readonly content: Omit<LetterContent, 'about' | 'authority' | 'translated'> }) {
   const { t, i18n } = useTranslation('papers');
   const own = i18n.language as Language;
-  const { planned, journeys, letter } = content;
+  const { planned, journey, letter } = content;
   const spoken = spokenBy(planned);
   const [theirs, setTheirs] = useState(() => spoken.find(isWritten) ?? own);
-  const [about, setAbout] = useState<LetterContent['about']>('decision');
+  const [chosen, setAbout] = useState<LetterContent['about']>('decision');
+  // A stop may come while the page is open.
+  const travels = journey !== null && letter.outcome === 'approved';
+  const about = travels ? chosen : 'decision';
   const [ownWords, theirWords] = [useWords(own), useWords(theirs)];
   const { caseRef, revision } = planned;
   const authority = useOrganisations()(planned.authority);
@@ -47,7 +51,7 @@ function SideBySide({ content }: { readonly content: Omit<LetterContent, 'about'
           data={Object.entries(LANGUAGES).map(([value, label]) => ({ value, label }))}
           onChange={({ currentTarget }) => setTheirs(currentTarget.value as Language)}
         />
-        {journeys.length > 0 && letter.outcome === 'approved' && (
+        {travels && (
           <NativeSelect
             label={t('about')}
             value={about}
@@ -107,34 +111,45 @@ function SideBySide({ content }: { readonly content: Omit<LetterContent, 'about'
   );
 }
 
+/** With one of these, what is booked would send her the wrong way, or to the wrong people. */
+const AGAINST_THE_JOURNEY = ['several-journeys', 'journey-outside-window', 'way-not-reviewed', 'met-by-another'];
+
 /** The decision letter: the person's language beside the officer's, and then that the person was told. */
 export function Screen() {
   const { t } = useTranslation('papers');
+  const reasonOf = useReasons();
   const { caseRef = '' } = useParams();
   const params = { path: { caseRef } };
   const planned = api.useQuery('get', '/api/returns/{caseRef}', { params });
   const forTheReview = { params: { ...params, query: { purpose: 'safeguard-review' } } } as const;
   const letter = api.useQuery('get', '/api/returns/{caseRef}/letter', forTheReview);
   const departure = api.useQuery('get', '/api/returns/{caseRef}/departure', { params });
-  // The last of them ends with whoever the letter says will wait: read for that purpose, and on record.
-  const { opened: last, isOutdated } = useWholeJourney(departure.data?.journeys.at(-1));
+  const against = departure.data?.obstacles.find(({ code }) => AGAINST_THE_JOURNEY.includes(code));
+  const booked = against === undefined ? departure.data?.journeys.at(-1) : undefined;
+  // It names whoever the letter says will wait: read for that purpose, and on record.
+  const { opened: last, isOutdated } = useWholeJourney(booked);
   const identity = api.useQuery('get', '/api/returns/{caseRef}/identity', forTheReview, { gcTime: 0 });
-  const write = (content: Pick<LetterContent, 'planned' | 'letter' | 'journeys'>) => (
+  const write = (content: Pick<LetterContent, 'planned' | 'letter' | 'journey'>) => (
     <SideBySide content={{ ...content, name: nameOf(identity.data) }} />
   );
   return (
     <Page title={t('letter', { reference: caseRef.slice(-8) })}>
+      {against !== undefined && letter.data?.outcome === 'approved' && (
+        <Alert color="yellow" className="not-on-paper">
+          {reasonOf(against.code)}
+        </Alert>
+      )}
       <Loaded query={letter}>
         {(found) => (
           <Loaded query={planned}>
             {(of) => (
               <Loaded query={departure}>
-                {({ journeys }) => {
-                  if (journeys.length === 0) return write({ planned: of, letter: found, journeys });
+                {() => {
+                  if (booked === undefined) return write({ planned: of, letter: found, journey: null });
                   // Nobody is handed a letter that leaves out who waits for them, or names who waited before.
                   if (last.data === undefined || isOutdated)
                     return last.error === null ? <Loading /> : <ProblemNotice error={last.error} retry={() => void last.refetch()} />;
-                  return write({ planned: of, letter: found, journeys: [...journeys.slice(0, -1), last.data] });
+                  return write({ planned: of, letter: found, journey: last.data });
                 }}
               </Loaded>
             )}

@@ -7,13 +7,15 @@ import type { Words } from './words.js';
 export interface LetterContent {
   readonly planned: PlannedReturn;
   readonly letter: components['schemas']['DecisionLetterView'];
-  readonly journeys: readonly Journey[];
+  /** null: none is planned that she could take. */
+  readonly journey: Journey | null;
   /** What people call the authority. */
   readonly authority: string;
   /** Why, in the language of the person, as whoever hands over the letter had it translated; empty: nobody has. */
   readonly translated: string;
   /** Of the person; empty where nobody recorded one. */
   readonly name: string;
+  /** The one about the journey crosses the border with her: it says nothing of why she is helped, or how (SG-41). */
   readonly about: 'decision' | 'journey';
 }
 
@@ -60,31 +62,33 @@ function Why({ words: { t, cause, term }, letter, translated }: WhyProps) {
   );
 }
 
-function Arrival({ words, letter, journeys, about }: { readonly words: Words } & Pick<LetterContent, 'letter' | 'journeys' | 'about'>) {
-  const { t, term, time, way } = words;
-  const waiting = journeys.at(-1)?.legs.at(-1)?.contact;
-  const contact = waiting?.name == null ? undefined : { ...waiting, name: waiting.name };
+/** Each leg with whoever waits at its end: on the way she has nothing else by which to know them. */
+function Legs({ words: { t, time, way }, journey }: { readonly words: Words; readonly journey: Journey }) {
+  return (
+    <List>
+      {journey.legs.map(({ from, to, carrier, departsLocal, arrivesLocal, contact: { name, organisation, phone } }) => (
+        <List.Item key={from + departsLocal}>
+          {t('leg', { way: way(from, to), carrier, departs: time(departsLocal), arrives: time(arrivesLocal) })}
+          <br />
+          {name === null ? t('arrival-later') : t('arrival-by', { name, organisation })} <bdi>{phone}</bdi>
+        </List.Item>
+      ))}
+    </List>
+  );
+}
+
+function Arrival({ words, letter, journey }: { readonly words: Words } & Pick<LetterContent, 'letter' | 'journey'>) {
+  const { t, term } = words;
   return (
     <>
-      {journeys.length > 0 && (
+      {journey !== null && (
         <>
-          {about !== 'journey' && <Title order={3}>{t('journey')}</Title>}
-          <List>
-            {journeys.flatMap(({ legs }) =>
-              legs.map(({ from, to, carrier, departsLocal, arrivesLocal }) => (
-                <List.Item key={from + departsLocal}>
-                  {t('leg', { way: way(from, to), carrier, departs: time(departsLocal), arrives: time(arrivesLocal) })}
-                </List.Item>
-              )),
-            )}
-          </List>
+          <Title order={3}>{t('journey')}</Title>
+          <Legs words={words} journey={journey} />
         </>
       )}
       <Title order={3}>{t('arrival')}</Title>
-      <Text>
-        {contact === undefined ? t('arrival-later') : t('arrival-by', { name: contact.name, organisation: contact.organisation })}{' '}
-        {contact !== undefined && <bdi>{contact.phone}</bdi>}
-      </Text>
+      {journey === null && <Text>{t('arrival-later')}</Text>}
       {letter.receivedBy !== null && (
         <Text>{t('received-by', { organisation: letter.receivedBy.name ?? letter.receivedBy.organisation })}</Text>
       )}
@@ -124,13 +128,13 @@ function ToObject({
 /** What was decided, why, what stands, how to object and by when, who waits at arrival: in plain words, in one language. */
 export function Letter({ words, content }: { readonly words: Words; readonly content: LetterContent }) {
   const { t, day, country, language, direction } = words;
-  const { planned, letter, journeys, name, about, authority, translated } = content;
+  const { planned, letter, journey, name, about, authority, translated } = content;
   const { outcome } = letter;
   const place = planned.facts['destinationCountry'];
   // What was approved before a revision may have been another country.
   const isAsDecided = about === 'journey' || !letter.suspendedBecause.includes('revised');
   const to = isAsDecided && typeof place === 'string' && place !== 'unknown' ? country(place) : t('destination');
-  const isOwnWish = planned.facts['returnBasis'] !== 'forced';
+  const isOwnWish = ['voluntary', 'assisted-voluntary'].some((basis) => basis === planned.facts['returnBasis']);
   return (
     <article lang={language} dir={direction} className="paper">
       <Text size="sm">{t('reference', { reference: planned.caseRef.slice(-8), authority })}</Text>
@@ -138,7 +142,8 @@ export function Letter({ words, content }: { readonly words: Words; readonly con
       {name !== '' && <Text>{t('dear', { name })}</Text>}
       <Text>{about === 'journey' ? t('what.journey', { to }) : t(`what.${outcome}`, { to, day: day(letter.decidedAt) })}</Text>
       {about === 'decision' && <Why words={words} letter={letter} translated={translated} />}
-      {outcome === 'approved' && <Arrival words={words} letter={letter} journeys={journeys} about={about} />}
+      {about === 'decision' && outcome === 'approved' && <Arrival words={words} letter={letter} journey={journey} />}
+      {about === 'journey' && journey !== null && <Legs words={words} journey={journey} />}
       <Title order={3}>{t('object')}</Title>
       {letter.timeToObject === null ? (
         <Text>{t('object.other')}</Text>
@@ -147,6 +152,7 @@ export function Letter({ words, content }: { readonly words: Words; readonly con
       )}
       {outcome === 'approved' && isOwnWish && <Text>{t('change-mind')}</Text>}
       <Text fw={600}>{t('danger')}</Text>
+      <Text fw={600}>{t(about === 'journey' ? 'on-the-way' : 'keep-private')}</Text>
     </article>
   );
 }
