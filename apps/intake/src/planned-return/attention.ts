@@ -2,7 +2,7 @@ import { addDaysTo, ALERTS, BEFORE_DEPARTURE, dayOf, HOUR_MS, startOf } from '@s
 import type { AlertCode, ReturnState, Severity } from '@safeguard/contracts';
 import { standingObjections } from '../clearance/clearance.js';
 import type { Clearance } from '../clearance/clearance.js';
-import { hasLapsed, pendingFirst } from '../decision/signature-obstacles.js';
+import { hasLapsed, needsSecondSignature, pendingFirst } from '../decision/signature-obstacles.js';
 import { CRITICAL_BEFORE_TRAVEL_HOURS, dueAt, EVIDENCE_WARNING_DAYS, PLANNED_DATE_WARNING_DAYS } from '../time/timers.js';
 import type { CaseStanding } from './case-standing.js';
 import { silentFrom, unrecordedFrom } from './silence.js';
@@ -104,7 +104,7 @@ function ofTime(standing: CaseStanding, state: ReturnState, judged: Clearance, a
     ...(state === 'under-review' && current !== null && dueAt('T-01', current.recordedAt) <= at && standing.review === null
       ? [raise('AL-26', ['T-01'])]
       : []),
-    ...(pending !== null && hasLapsed(pending, at) ? [raise('AL-24', ['T-06'])] : []),
+    ...(pending !== null && hasLapsed(pending, at) && needsSecondSignature(standing) ? [raise('AL-24', ['T-06'])] : []),
     ...(ending.length > 0 ? [raise('AL-25', ending)] : []),
     ...late.map(({ objectionId }) => raise('AL-12', ['T-07'], { subject: objectionId })),
   ];

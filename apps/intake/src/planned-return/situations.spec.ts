@@ -197,6 +197,7 @@ const SITUATIONS: readonly (readonly [name: string, standing: CaseStanding, stat
     'ready-for-decision',
     ['AL-03', 'AL-24'],
   ],
+  ['no second approval is needed any more', readyCase({ decisions: [{ ...FIRST, decidedAt: after(-7 * DAY) }] }), 'ready-for-decision', []],
   [
     'evidence ends before the planned date',
     readyCase({ current: { ...CURRENT, evidenceEnds: { 'EV-17': '2026-03-14' } } }),
