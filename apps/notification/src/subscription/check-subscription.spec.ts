@@ -9,6 +9,6 @@ test('an address with an apostrophe can be sent alerts, as it can be invited', (
 test.each(['a..b@example.org', 'a@example.org,b@example.org', '"a,b"@example.org', 'a@example.org\r\nBcc: b@example.org'])(
   '%j is not one address',
   (address) => {
-    expect(rules(address)).toEqual(['isEmail']);
+    expect(rules(address)).toEqual(['is-email']);
   },
 );

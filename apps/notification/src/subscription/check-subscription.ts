@@ -25,8 +25,8 @@ export function objections(asked: SubscriptionRequest, hasSms: boolean): Objecti
   const { channel, address, webhookId, topics = [], digest = 'immediate' } = asked;
   const hasAddress = channel === 'email' || channel === 'sms';
   if (!hasAddress && address !== undefined) object('address', 'channel', 'belongs to the channels email and sms only');
-  if (channel === 'email' && !isMailAddress(address ?? '')) object('address', 'isEmail', 'must be an e-mail address');
-  if (channel === 'sms' && !NUMBER.test(address ?? '')) object('address', 'isNumber', 'must be a number as +4366012345');
+  if (channel === 'email' && !isMailAddress(address ?? '')) object('address', 'is-email', 'must be an e-mail address');
+  if (channel === 'sms' && !NUMBER.test(address ?? '')) object('address', 'is-number', 'must be a number as +4366012345');
   if (channel === 'sms' && !hasSms) object('channel', 'channel', 'no provider of text messages is set up here');
   if (channel === 'webhook' && webhookId === undefined) object('webhookId', 'channel', 'is needed for the channel webhook');
   if (channel !== 'webhook' && webhookId !== undefined) object('webhookId', 'channel', 'belongs to the channel webhook only');
