@@ -61,7 +61,7 @@ export const RO: RequestTexts = {
     'EV-24': 'Plan pentru nevoi speciale',
     'EV-25': 'Declarație privind prezența la proceduri',
     'EV-26': 'Evaluarea riscurilor pentru un martor',
-    'EV-27': 'Căi de atac și pretenții',
+    'EV-27': 'Măsuri reparatorii și pretenții',
     'EV-31': 'Procesul-verbal al conferinței de caz',
     'EV-32': 'Constatare privind capacitatea',
     'EV-33': 'Examinarea nepedepsirii',

@@ -44,7 +44,7 @@ export const TR: RequestTexts = {
     'EV-03': 'Varış yerinde mevcut koruma',
     'EV-04': 'Aile ve hane değerlendirmesi',
     'EV-05': 'Kovuşturma veya ceza riskine ilişkin görüş',
-    'EV-07': 'Tanımlama kararı',
+    'EV-07': 'Mağdur tespiti kararı',
     'EV-08': 'İyileşme ve düşünme süresi',
     'EV-09': 'Sığınma durumu',
     'EV-10': 'Yargılamaların durumu',

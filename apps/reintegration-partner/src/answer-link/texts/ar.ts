@@ -29,8 +29,8 @@ export const ar: Texts = {
   genders: {
     feminine: 'امرأة',
     masculine: 'رجل',
-    'trans-feminine': 'امرأة عابرة',
-    'trans-masculine': 'رجل عابر',
+    'trans-feminine': 'امرأة عابرة جندريًا',
+    'trans-masculine': 'رجل عابر جندريًا',
     'non-conforming': 'غير ثنائي الجنس',
   },
   languages: 'اللغات',

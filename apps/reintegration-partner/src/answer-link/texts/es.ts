@@ -57,7 +57,7 @@ export const es: Texts = {
     capacity: 'No hay plazas libres',
     competence: 'No es nuestro ámbito',
     'conflict-of-interest': 'Conflicto de intereses',
-    safety: 'No es seguro con nosotros',
+    safety: 'La persona no estaría a salvo con nosotros',
     funding: 'Sin financiación',
     other: 'Otro motivo',
   },

@@ -50,7 +50,7 @@ export const fr: Texts = {
   answerBy: 'Merci de répondre avant le',
   yes: 'Oui, nous pouvons tout assurer',
   yesMeans:
-    'En répondant oui, vous gardez les places libres. Vous déclarez aussi que personne dans votre organisation n’est lié à la personne ou à des trafiquants, n’appartient à la police, aux services des frontières ou d’éloignement, ni n’est payé par retour.',
+    'En répondant oui, vous gardez les places libres. Vous déclarez aussi que personne dans votre organisation n’est lié à la personne ou à des trafiquants, n’appartient à la police, aux services des frontières ou d’éloignement, ni n’est payé pour chaque retour.',
   still: 'Oui, c’est toujours valable',
   gone: 'Nous ne pouvons plus le tenir',
   part: 'Nous ne pouvons en assurer qu’une partie',
@@ -59,7 +59,7 @@ export const fr: Texts = {
     capacity: 'Pas de place libre',
     competence: 'Pas notre domaine',
     'conflict-of-interest': 'Conflit d’intérêts',
-    safety: 'Pas sûr chez nous',
+    safety: 'La personne ne serait pas en sécurité chez nous',
     funding: 'Pas financé',
     other: 'Autre raison',
   },

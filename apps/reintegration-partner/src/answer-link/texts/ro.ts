@@ -59,7 +59,7 @@ export const ro: Texts = {
     capacity: 'Nu sunt locuri libere',
     competence: 'Nu este domeniul nostru',
     'conflict-of-interest': 'Conflict de interese',
-    safety: 'Nu este sigur la noi',
+    safety: 'Persoana nu ar fi în siguranță la noi',
     funding: 'Fără finanțare',
     other: 'Alt motiv',
   },

@@ -54,7 +54,7 @@ export const sq: Texts = {
     capacity: 'Nuk ka vende të lira',
     competence: 'Nuk është fusha jonë',
     'conflict-of-interest': 'Konflikt interesi',
-    safety: 'Nuk është e sigurt te ne',
+    safety: 'Personi nuk do të ishte i sigurt te ne',
     funding: 'Pa financim',
     other: 'Arsye tjetër',
   },
