@@ -139,11 +139,15 @@ describe('her own yes lets nobody ask the State of origin', () => {
     const of = await registered('1980-02-03');
     await agrees(of, 'person');
     const { link } = await ask(of, asked);
-    const standing = async () => [(await show(link)).status, (await onFile(of)).consents[0].note];
+    const standing = async () => {
+      const { consents, facts } = await onFile(of);
+      return [(await show(link)).status, consents[0].note, facts.shareWithOriginAuthorities];
+    };
+    expect((await change(of, { facts: { disclosureToOrigin: 'with-consent' } })).status).toBe(200);
     await change(of, { facts: { ageInDoubt: 'yes' } });
-    expect(await standing()).toEqual([410, 'needs-guardian']);
+    expect(await standing()).toEqual([410, 'needs-guardian', undefined]);
     await agrees(of, 'guardian');
-    expect(await standing()).toEqual([200, undefined]);
+    expect(await standing()).toEqual([200, undefined, 'yes']);
   });
 
   test('while nobody knows her age', async () => {

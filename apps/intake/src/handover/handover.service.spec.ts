@@ -84,6 +84,7 @@ const accesses = async (file: CaseFile) =>
 test('her own yes opens no handover once she proves to be a child, until her guardian agrees or she has left', async () => {
   const ofChild = async () => {
     const file = await registered();
+    await say(file, 'CN-04', true);
     const facts = { ageInDoubt: 'yes' };
     await intake.send('patch', 'sara.senior', `/api/returns/${file.caseRef}`, { facts }, { revision: 1 });
     return file;
@@ -99,6 +100,12 @@ test('her own yes opens no handover once she proves to be a child, until her gua
   expect(await isOpen(here)).toEqual([true, true]);
   await intake.act('olga.officer', abroad, 'departure-outside', { by: 'person', knownThrough: 'person', account: 'Left alone.' }, {});
   expect(await isOpen(abroad)).toEqual([true, true]);
+  // Her history waits for a new yes: the guardian was shown that the old one does not count, and had no reason to say no.
+  const isHistoryTold = async () =>
+    (await intake.outside.query(`SELECT consent_stands($1, $2, 'CN-04') AS told`, [abroad.returnId, abroad.principal])).rows[0].told;
+  expect(await isHistoryTold()).toBe(false);
+  await say(abroad, 'CN-04', true);
+  expect(await isHistoryTold()).toBe(true);
 });
 
 test('8.5: the leading partner reads name and contact once the approval stands, nothing more, and each access is recorded', async () => {

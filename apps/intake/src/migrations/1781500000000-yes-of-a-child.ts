@@ -20,17 +20,19 @@ export class YesOfAChild1781500000000 implements MigrationInterface {
   async up(db: QueryRunner): Promise<void> {
     await db.query(`
 -- Whether her newest yes to being named has to be a guardian's, and is not. Towards the State that holds abroad too, and while her age
--- is unknown; help must not wait for a guardian who may be out of reach.
+-- is unknown. Else one that she gives abroad counts, and there any that lets the partner find her: a guardian may be out of reach.
 CREATE FUNCTION awaits_guardian(of_person uuid, of_code text) RETURNS boolean
   LANGUAGE plpgsql STABLE SECURITY DEFINER SET search_path = public, pg_temp SET plan_cache_mode = force_generic_plan AS $$
+DECLARE
+  left_at timestamptz;
 BEGIN
   IF of_code NOT IN ('CN-02', 'CN-03', 'CN-04', 'CN-06') THEN RETURN false; END IF;
-  PERFORM FROM public.person n JOIN public.planned_return p USING (return_id) JOIN public.return_revision v USING (return_id, revision)
-    WHERE n.person_ref = of_person AND n.role = 'principal' AND CASE
-      WHEN v.facts ->> 'isChild' = 'yes' THEN of_code = 'CN-03' OR (public.live_departure(n.return_id)).departure_id IS NULL
-      ELSE of_code = 'CN-03' AND NOT v.facts ? 'ageBand' END;
-  IF NOT FOUND THEN RETURN false; END IF;
-  RETURN (SELECT t.whose <> 'guardian' FROM public.consent k JOIN public.act t USING (act_id)
+  SELECT (public.live_departure(n.return_id)).departed_at INTO left_at
+    FROM public.person n JOIN public.planned_return p USING (return_id) JOIN public.return_revision v USING (return_id, revision)
+   WHERE n.person_ref = of_person AND n.role = 'principal' AND (v.facts ->> 'isChild' = 'yes' OR of_code = 'CN-03' AND NOT v.facts ? 'ageBand');
+  IF NOT FOUND OR of_code = 'CN-02' AND left_at IS NOT NULL THEN RETURN false; END IF;
+  RETURN (SELECT t.whose <> 'guardian' AND (of_code = 'CN-03' OR k.at < coalesce(left_at, 'infinity'))
+            FROM public.consent k JOIN public.act t USING (act_id)
            WHERE k.person_ref = of_person AND k.code = of_code AND k.given ORDER BY k.at DESC, 1 LIMIT 1) IS TRUE;
 END $$;
 REVOKE ALL ON FUNCTION awaits_guardian FROM PUBLIC;

@@ -37,6 +37,12 @@ export function agreedForAnotherState({ facts: before }: OnFile, { facts, unknow
   ];
 }
 
+/** Who proves to be a child could not agree by herself that the authorities are told: her guardian is asked (SG-42). */
+export function agreedAsAdult(before: Facts, after: Facts): FactName[] {
+  const isKept = before.shareWithOriginAuthorities === 'yes' && after.shareWithOriginAuthorities === 'yes';
+  return isKept && before.isChild !== 'yes' && after.isChild === 'yes' ? ['shareWithOriginAuthorities'] : [];
+}
+
 /** What the person on file agreed to, nobody in her place has. Dangers stay: it may be the same woman, under her real name at last. */
 export function agreedIn(facts: Facts): string[] {
   const yes = (['consentUnderstood', 'shareWithPartner', 'shareWithOriginAuthorities'] as const).filter((name) => facts[name] === 'yes');

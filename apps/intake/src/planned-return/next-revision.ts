@@ -11,7 +11,16 @@ import { correctedIdentity } from '../person/corrected-identity.js';
 import type { Identity } from '../person/identity.js';
 import type { PersonInput } from '../person/read-persons.js';
 import { addedServicesProblems, withTracing } from './added-services.js';
-import { agreedForAnotherState, agreedIn, nextFacts, notTakenOver, ofEarlierSituation, outgrown, SAID_OF_ALL } from './asked-anew.js';
+import {
+  agreedAsAdult,
+  agreedForAnotherState,
+  agreedIn,
+  nextFacts,
+  notTakenOver,
+  ofEarlierSituation,
+  outgrown,
+  SAID_OF_ALL,
+} from './asked-anew.js';
 import { evidenceOnFile, papersForPlan } from './evidence-on-file.js';
 import type { KeptEvidence, PersonOfReturn } from './evidence-on-file.js';
 import { doubtsAfter } from './doubted-will.js';
@@ -201,10 +210,11 @@ export function nextRevision(
   const endangered = { ...counting, newDangers: dangersAfter(file, asTold.revision.facts, today) };
   const evidence = evidenceOnFile(endangered, added);
   const outdated = outdatedByDanger(papersForPlan(endangered, added), endangered, told, neededUntil(today, travelWindow));
-  const isAsTold = file.newDangers.length === 0 && endangered.newDangers.length === 0;
+  const forGuardian = agreedAsAdult(file.facts, asTold.revision.facts);
+  const isAsTold = file.newDangers.length === 0 && endangered.newDangers.length === 0 && forGuardian.length === 0;
   const { problems: contradictions, revision: prepared } = isAsTold
     ? asTold
-    : prepareRevision({ ...stated, evidence, facts: { ...told, ...outdated } }, statedNow);
+    : prepareRevision({ ...stated, evidence, facts: nextFacts(told, outdated, forGuardian) }, statedNow);
   // Bad news is heard also where the request repeats a conclusion that does not stand.
   const refusals = isBadNews(file, asTold.revision, added)
     ? asTold.problems
