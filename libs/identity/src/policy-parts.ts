@@ -19,7 +19,7 @@ export const PARTS = {
   },
   'name-a-parent': {
     of: 'return.revise',
-    what: 'change the relation of somebody on file so that a child has a parent on the return',
+    what: 'change the relation of somebody on file to parent, carer, child or sibling',
     who: SENIOR,
   },
   'drop-grave-fact': {

@@ -1,5 +1,5 @@
 import { UNDER_18 } from '@safeguard/contracts';
-import type { CodedPerson, FactName, Facts } from '@safeguard/contracts';
+import type { FactName, Facts } from '@safeguard/contracts';
 import { mayDoPart } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import type { Tx } from '@safeguard/persistence';
@@ -78,24 +78,22 @@ export function refuseUndisclosing({ before, after }: NextRevision): void {
     );
 }
 
-/** `senior-required` 403: another word for somebody on file can give a child a parent, who spares it a guardian (`child-along`, `without-parent`). */
+/** From child to sibling is free, since that takes a parent away; the other way round is not. */
+const CLOSER_KIN = [PARENT, [...PARENT, 'carer'], CHILD, [...CHILD, ...SIBLING]];
+
+/**
+ * `senior-required` 403: another word for somebody on file can give a child a parent, who spares it a guardian (`child-along`,
+ * `without-parent`). Among adults too: that one of them is a child can be said afterwards, and is never refused.
+ */
 export function refuseMakingParent({ roles }: Caller, file: CaseFile, { after }: NextRevision): void {
-  const children = childrenOf(after);
-  const along = after.persons.filter(({ role }) => role === 'accompanying');
-  const mayBeChild = ({ personRef, ageBand }: CodedPerson): boolean => ageBand === 'unknown' || children.includes(personRef);
   if (mayDoPart('name-a-parent', roles)) return;
-  const persons = along
-    .filter((person) => {
-      const before = file.persons.find(({ personRef }) => personRef === person.personRef)?.relation;
-      const becomes = (words: readonly string[]): boolean =>
-        before !== undefined && !words.includes(before) && words.includes(person.relation ?? '');
-      if (after.facts.isChild !== 'no' && becomes([...PARENT, 'carer'])) return true;
-      // From child to sibling is free, since that takes a parent away; the other way round is not.
-      return (along.some(mayBeChild) && becomes(PARENT)) || (mayBeChild(person) && (becomes(CHILD) || becomes([...CHILD, ...SIBLING])));
+  const persons = after.persons
+    .filter(({ personRef, role, relation = '' }) => {
+      const before = file.persons.find((person) => person.personRef === personRef)?.relation;
+      if (role !== 'accompanying' || before === undefined) return false;
+      return CLOSER_KIN.some((words) => !words.includes(before) && words.includes(relation));
     })
     .map(({ personRef }) => personRef);
   if (persons.length > 0)
-    throw new Problem('senior-required', 403, 'A senior officer changes a relation so that a child has a parent on this return.', {
-      persons,
-    });
+    throw new Problem('senior-required', 403, 'A senior officer changes a relation to parent, carer, child or sibling.', { persons });
 }

@@ -867,7 +867,10 @@ describe('revision', () => {
     expect(await relabelled(['other', 'parent'], 0, 'sibling')).toBe(403);
     expect(await relabelled(['child', 'carer'], 0, 'sibling')).toBe(200);
     expect(await relabelled([undefined, 'carer'], 0, 'child')).toBe(200);
-    expect(await relabelled(['sibling', 'carer'], 1, 'parent', ['18-20', '30-59'])).toBe(200);
+    // Among adults too: the next change may say that one of them is a child.
+    expect(await relabelled(['sibling', 'carer'], 1, 'parent', ['18-20', '30-59'])).toBe(403);
+    expect(await relabelled(['niece', 'friend'], 1, 'carer', ['18-20', '30-59'])).toBe(403);
+    expect(await relabelled(['niece', 'friend'], 0, 'daughter', ['18-20', '30-59'])).toBe(403);
     expect(await relabelled(['sibling', 'carer'], 1, 'mother', ['0-11', 'unknown'])).toBe(403);
   });
 
