@@ -37,8 +37,14 @@ function Proposal({ planned, open: { code } }: Props) {
   const ofPrincipal = evidence.filter(
     ({ persons }) => persons === null || persons.length === 0 || persons.some((each) => each === principal),
   );
-  const records = ofPrincipal.filter(({ kind, outcome, basis }) => kind === 'EV-13' && outcome === 'favourable' && basis !== 'stated');
+  const sessions = ofPrincipal.filter(({ kind, counts }) => kind === 'EV-13' && counts);
+  const isDisputed = (day: string): boolean => sessions.some(({ outcome, validFrom }) => outcome === 'adverse' && validFrom >= day);
+  const records = sessions.filter(
+    ({ outcome, basis, validFrom }) => outcome === 'favourable' && basis !== 'stated' && !isDisputed(validFrom),
+  );
   if (records.length < COUNSELLED) return <Text size="sm">{t('lift.counsel-first')}</Text>;
+  // A tick is kept while the file changes, and could not be taken off a record that is offered no more.
+  const ticked = typed.counselling.filter((id) => records.some(({ evidenceId }) => evidenceId === id));
   const field = (name: 'reasons' | 'requestDocument' | 'representativeHeard') => ({
     label: t(`lift.${name}`),
     required: true,
@@ -50,7 +56,7 @@ function Proposal({ planned, open: { code } }: Props) {
   const send = async (): Promise<void> => {
     await propose.mutateAsync({
       params: { path: { caseRef }, header: { 'If-Match': `"${revision}"` } },
-      body: { ...typed, safeguard: code as Liftable, counselling: [...typed.counselling], readMarks: read.readMarks },
+      body: { ...typed, safeguard: code as Liftable, counselling: ticked, readMarks: read.readMarks },
     });
     forget();
   };
@@ -66,7 +72,7 @@ function Proposal({ planned, open: { code } }: Props) {
         <Checkbox.Group
           label={t('lift.counselling')}
           withAsterisk
-          value={[...typed.counselling]}
+          value={ticked}
           error={fieldError(propose.error, '#/counselling')}
           onChange={(counselling) => keep({ ...typed, counselling })}
         >

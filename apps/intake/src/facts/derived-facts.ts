@@ -131,7 +131,7 @@ function coded(person: PersonStated, stated: Stated): CodedPerson {
 }
 
 /** Not outweighed by a later adverse record of its kind: after coercion was found, the person is counselled and asked anew. */
-function isUndisputed({ kind, validFrom }: EvidenceRecord, { evidence, persons }: Stated): boolean {
+export function isUndisputed({ kind, validFrom }: EvidenceRecord, { evidence, persons }: Pick<Stated, 'evidence' | 'persons'>): boolean {
   const principal = persons.find(({ role }) => role === 'principal')?.personRef;
   const against = evidence.filter((record) => record.kind === kind && record.outcome === 'adverse');
   return !against.some((record) => record.validFrom >= validFrom && (principal === undefined || concerns(record, principal)));

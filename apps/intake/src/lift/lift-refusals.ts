@@ -1,12 +1,19 @@
+import type { EvidenceRecord } from '@safeguard/contracts';
 import { isLiftable } from '../risk-review/reviewed-safeguards.js';
 import type { CaseStanding } from '../planned-return/case-standing.js';
 import type { OpenSafeguard } from '../clearance/open-safeguards.js';
+import { isUndisputed } from '../facts/derived-facts.js';
+import { papersForPlan } from '../planned-return/evidence-on-file.js';
+import { hers } from '../planned-return/her-papers.js';
+import type { CaseFile } from '../planned-return/next-revision.js';
 
-export interface Counselling {
-  readonly evidenceId: string;
-  readonly validFrom: string;
-  /** null = until changed. */
-  readonly validUntil: string | null;
+/** Those of the named records that show her counselled (EV-13) on this destination, with nothing found against it since. */
+export function counsellingOf(file: CaseFile, named: readonly string[]): EvidenceRecord[] {
+  const relevant = file.evidence.filter(
+    ({ evidenceId, outcome }) => named.some((id) => id.toLowerCase() === evidenceId) || outcome === 'adverse',
+  );
+  const evidence = papersForPlan({ ...file, evidence: relevant }, []);
+  return hers('EV-13', evidence, file).filter((paper) => paper.basis !== 'stated' && isUndisputed(paper, { ...file, evidence }));
 }
 
 export type LiftRefusal =
@@ -43,7 +50,7 @@ export function liftRefusals(
   standing: CaseStanding,
   safeguard: string,
   open: readonly OpenSafeguard[],
-  counselling: readonly Counselling[],
+  counselling: readonly EvidenceRecord[],
   today: string,
 ): LiftRefusal[] {
   const { current, review } = standing;

@@ -1,16 +1,4 @@
 import type { Tx } from '@safeguard/persistence';
-import type { Counselling } from './lift-refusals.js';
-
-/** The named counselling records (EV-13) of the person who returns that are favourable and not taken back. */
-export function counsellingOf(tx: Tx, returnId: string, evidenceIds: readonly string[]): Promise<Counselling[]> {
-  return tx.query<Counselling[]>(
-    `SELECT e.evidence_id AS "evidenceId", e.valid_from::text AS "validFrom", e.valid_until::text AS "validUntil" FROM evidence e
-      WHERE e.return_id = $1 AND e.evidence_id = ANY ($2::uuid[]) AND e.kind = 'EV-13' AND e.outcome = 'favourable' AND e.basis <> 'stated'
-        AND NOT EXISTS (SELECT FROM person n WHERE n.return_id = $1 AND n.role = 'principal' AND n.left_at IS NULL AND n.person_ref <> ALL (persons_concerned(e)))
-        AND NOT EXISTS (SELECT FROM evidence_retraction x WHERE x.return_id = e.return_id AND x.evidence_id = e.evidence_id)`,
-    [returnId, evidenceIds],
-  );
-}
 
 export interface FirstLift {
   readonly actId: string;

@@ -178,9 +178,32 @@ test('5.2: the counselling is on file, twice, on different days, not merely stat
 test('5.2: it is the person who was counselled twice, not somebody who travels along', async () => {
   const file = await intake.given(withDebt);
   const [she, he] = [await addPerson(intake.acts, file), await addPerson(intake.acts, file)];
+  const persons = JSON.stringify([
+    { personRef: she, role: 'principal' },
+    { personRef: he, role: 'accompanying' },
+  ]);
+  await intake.outside.query('UPDATE return_revision SET persons = $2 WHERE return_id = $1', [file.returnId, persons]);
   const counselling = [...(await counselled(file, [10], 'issued', [she])), ...(await counselled(file, [3], 'issued', [he]))];
   const { body } = await intake.act('sara.senior', file, 'lift', await request(file, { counselling }));
   expect(body.refusals).toContain('counselling-not-second');
+});
+
+test('5.2: counselling on another country does not count', async () => {
+  const file = await intake.given(withDebt);
+  const body = await request(file);
+  await revise(intake.acts, file.returnId, 2, { country: 'GH' });
+  await intake.outside.query('UPDATE planned_return SET revision = 2 WHERE return_id = $1', [file.returnId]);
+  await addReview(intake.projections, file, { ...withDebt, version: 2, revision: 2 });
+  expect((await intake.act('sara.senior', file, 'lift', body, { revision: 2 })).body.refusals).toContain('counselling-not-on-file');
+});
+
+test('5.2: after a counsellor has found pressure, she is counselled twice anew', async () => {
+  const file = await intake.given(withDebt);
+  const [before, found, ...after] = await counselled(file, [10, 8, 5, 3]);
+  await intake.outside.query(`UPDATE evidence SET outcome = 'adverse' WHERE evidence_id = $1`, [found]);
+  const lift = async (counselling: unknown[]) => (await intake.act('sara.senior', file, 'lift', await request(file, { counselling }))).body;
+  expect((await lift([before, after[0]])).refusals).toContain('counselling-not-on-file');
+  expect(await lift(after)).toMatchObject({ lifted: false });
 });
 
 test('a bar, a senior review and a safeguard without L1 are no values of the request', async () => {

@@ -10,10 +10,11 @@ import { raised, thisTime } from '../act/raised.js';
 import { clearance } from '../clearance/clearance.js';
 import { refuseOwnDecision } from '../decision/own-decision.service.js';
 import { IdentityVault } from '../identity-vault/identity-vault.service.js';
+import { CaseFileService } from '../planned-return/case-file.service.js';
 import type { CaseStanding } from '../planned-return/case-standing.js';
 import type { LiftDto, LiftSignatureDto } from './lift.dto.js';
-import { isOvertaken, liftRefusals } from './lift-refusals.js';
-import { counsellingOf, liftsOf } from './lift.queries.js';
+import { counsellingOf, isOvertaken, liftRefusals } from './lift-refusals.js';
+import { liftsOf } from './lift.queries.js';
 
 export interface Lifted {
   readonly actId: string;
@@ -36,6 +37,7 @@ export class LiftService {
     private readonly cases: CaseActService,
     private readonly acts: ActService,
     private readonly vault: IdentityVault,
+    private readonly files: CaseFileService,
   ) {}
 
   /** First senior officer. `lift-refused` 409 with every reason, `lift-pending` 409. The monitor is told at once (AL-13). */
@@ -73,7 +75,8 @@ export class LiftService {
   private async sign(tx: Tx, caller: Caller, standing: CaseStanding, lift: LiftSignature, now: Date): Promise<string> {
     const { safeguard, reasons, requestDocument, representativeHeard, counselling } = lift;
     await refuseOwnDecision(tx, caller, standing.returnId, 'Whoever approved the return does not lift a safeguard of it.');
-    const onFile = await counsellingOf(tx, standing.returnId, counselling);
+    const opened = await this.files.open(tx, standing.returnId);
+    const onFile = opened === undefined ? [] : counsellingOf(opened.file, counselling);
     const refusals = liftRefusals(standing, safeguard, clearance(standing, now).open, onFile, dayOf(now));
     if (refusals.length > 0)
       throw new Problem('lift-refused', 409, 'This safeguard cannot be lifted in this case.', { safeguard, refusals });

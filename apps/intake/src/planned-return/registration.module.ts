@@ -57,6 +57,6 @@ import { RevisionService } from './revision.service.js';
     AgeingWorker,
     WorklistService,
   ],
-  exports: [AgeingService, RegistrationService, RevisionService, ReturnViewService],
+  exports: [AgeingService, CaseFileService, RegistrationService, RevisionService, ReturnViewService],
 })
 export class RegistrationModule {}
