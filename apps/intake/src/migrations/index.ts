@@ -278,6 +278,7 @@ import { RefusedFromTheStart1781400700000 } from './1781400700000-refused-from-t
 import { NoSinceHerYes1781400710000 } from './1781400710000-no-since-her-yes.js';
 import { YesOfAChild1781500000000 } from './1781500000000-yes-of-a-child.js';
 import { MetByAnother1781500010000 } from './1781500010000-met-by-another.js';
+import { DeclinedFreely1781500400000 } from './1781500400000-declined-freely.js';
 
 /** Intake's schema, oldest first. */
 
@@ -559,6 +560,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   NoSinceHerYes1781400710000,
   YesOfAChild1781500000000,
   MetByAnother1781500010000,
+  DeclinedFreely1781500400000,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

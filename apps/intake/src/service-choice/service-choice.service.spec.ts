@@ -61,6 +61,33 @@ test.each([
   expect(again.body).toMatchObject({ state: 'ready-for-decision' });
 });
 
+test.each([
+  [{ coercionSigns: 'yes' }, false],
+  [{ canDecide: 'no' }, false],
+  [{ isChild: 'yes' }, false],
+  [{ returnBasis: 'forced' }, false],
+  [{ isChild: 'unknown', returnBasis: 'unknown' }, true],
+])('what she declined before or while the file said %j counts afterwards: %s', async (facts, counts) => {
+  const file = await intake.given({ confirmed: WITHOUT_LAWYER });
+  const declines = async (revision: number, more = {}) =>
+    (await intake.act('olga.officer', file, 'service-choices', { ...DECLINED, ...more }, { revision })).body.state;
+  const says = async (revision: number, facts = {}) => {
+    await intake.clock.advance({ minutes: 1 });
+    await revise(intake.acts, file.returnId, revision, { facts, at: intake.clock.now() });
+    await intake.outside.query('UPDATE planned_return SET revision = $2 WHERE return_id = $1', [file.returnId, revision]);
+    await addReview(intake.projections, file, { version: revision, revision });
+    await addRequest(intake.projections, file.returnId, revision, EIGHT);
+    return (await intake.outside.query('SELECT complete FROM support_cover($1, guard_now())', [file.returnId])).rows[0].complete;
+  };
+  await declines(1);
+  expect(await says(2, facts)).toBe(false);
+  await declines(2);
+  const happenedAt = intake.clock.now().toISOString();
+  expect(await says(3)).toBe(counts);
+  expect(await declines(3, { happenedAt })).toBe(counts ? 'ready-for-decision' : 'awaiting-support');
+  expect(await declines(3)).toBe('ready-for-decision');
+});
+
 async function withYesRetracted() {
   const file = await intake.given({ confirmed: WITHOUT_LAWYER });
   await intake.act('olga.officer', file, 'service-choices', DECLINED);
