@@ -1783,6 +1783,31 @@ describe('a family', () => {
       expect(await guarded(mother)).not.toContain('child-left-behind');
     });
 
+    test.each([
+      ['a child joins him', { persons: [{ role: 'principal' }, { role: 'accompanying', relation: 'child', ageBand: '0-11' }] }],
+      ['somebody of no known age joins him', { persons: [{ role: 'principal' }, { role: 'accompanying', relation: 'child' }] }],
+      ['he may be a child himself', { facts: { ageInDoubt: 'yes' } }],
+    ])('is halted once more when %s', async (_, change) => {
+      const hers = await intake.given();
+      const { caseRef } = (await intake.post('olga.officer', '/api/returns', { persons: [{ ageBand: '21-29' }] })).body;
+      const { rows } = await intake.outside.query('SELECT return_id FROM planned_return WHERE case_ref = $1', [caseRef]);
+      const his = { ...hers, caseRef, returnId: rows[0].return_id };
+      await addReview(intake.projections, his, {});
+      await intake.act('olga.officer', hers, 'family', { with: caseRef, ...REASONS }, {});
+      expect((await untie(hers, his)).status).toBe(200);
+      expect((await intake.act('selim.senior', his, 'stop/end', REASONS)).status).toBe(200);
+      const path = `/api/returns/${his.caseRef}`;
+      const stopsAfter = async (revision: number, body: object) => {
+        expect((await intake.send('patch', 'olga.officer', path, body, { revision })).status).toBe(200);
+        return intake.count('stop', his);
+      };
+      expect(await stopsAfter(1, { facts: { destinationCountry: 'NG' } })).toBe(1);
+      expect(await stopsAfter(2, change)).toBe(2);
+      expect((await intake.get('olga.officer', path)).body).toMatchObject({ halts: ['not-safe'], state: await intake.stateOf(his) });
+      expect(await stopsAfter(3, { facts: { destinationCountry: 'GH' } })).toBe(2);
+      expect(await intake.count('stop', hers)).toBe(1);
+    });
+
     test('is taken off their journey first; once they are on the way, people are called', async () => {
       const [adult, child] = await withMother();
       expect((await untie(child, adult)).body).toMatchObject({ status: 409, type: '/problems/shared-journey' });

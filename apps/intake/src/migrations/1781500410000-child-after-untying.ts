@@ -1,0 +1,32 @@
+import type { MigrationInterface, QueryRunner } from 'typeorm';
+
+/** Only an adult with no child on his return is taken out of a family. A child could be put on it afterwards, and nobody looked. */
+export class ChildAfterUntying1781500410000 implements MigrationInterface {
+  readonly name = 'ChildAfterUntying1781500410000';
+
+  async up(db: QueryRunner): Promise<void> {
+    await db.query(`
+-- By what is said of each person and not by the review, for which he may be a child whenever a paper runs out.
+-- Nothing of the family is read, so the halt tells his side nothing of them.
+CREATE FUNCTION hold_untied_with_child() RETURNS trigger LANGUAGE plpgsql SECURITY DEFINER
+  SET search_path = public, pg_temp SET plan_cache_mode = force_generic_plan AS $$
+BEGIN
+  IF EXISTS (
+    SELECT FROM public.return_revision v CROSS JOIN LATERAL jsonb_array_elements(v.persons) n (person)
+     WHERE v.return_id = NEW.return_id AND v.revision IN (OLD.revision, NEW.revision)
+       AND (n.person ->> 'ageBand' IN ('0-11', '12-15', '16-17', 'under-18', 'unknown') OR n.person ->> 'countsAsChild' = 'yes'
+            OR n.person ->> 'role' = 'principal' AND v.facts ->> 'isChild' = 'yes')
+     GROUP BY n.person ->> 'personRef' HAVING min(v.revision) = NEW.revision) THEN
+    PERFORM public.hold_for_danger(NEW.return_id, -1 - NEW.guard_version::integer, NULL, NEW.return_id);
+  END IF;
+  RETURN NULL;
+END $$;
+REVOKE ALL ON FUNCTION hold_untied_with_child FROM PUBLIC;
+CREATE TRIGGER revision_holds_untied AFTER UPDATE OF revision ON planned_return FOR EACH ROW
+  WHEN (OLD.revision <> NEW.revision AND array_remove(NEW.former_parties, NEW.party_id) <> '{}') EXECUTE FUNCTION hold_untied_with_child()`);
+  }
+
+  async down(db: QueryRunner): Promise<void> {
+    await db.query('DROP FUNCTION hold_untied_with_child CASCADE');
+  }
+}
