@@ -3,7 +3,7 @@ import { dayOf, messageOf, PartnerBarred, SupportDeclined } from '@safeguard/con
 import type { DeclineReason, ServiceCode } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
 import { OtherEyes, Outbox } from '@safeguard/messaging';
-import { recordAudit, Transactions } from '@safeguard/persistence';
+import { Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { Clock, Problem } from '@safeguard/platform';
 import type { ToldDto } from '../arrival/arrival.dto.js';
@@ -22,6 +22,7 @@ import {
 } from '../support-request/support-messages.js';
 import { reaffirmed, validityOf } from '../support-request/validity.js';
 import type { Validity } from '../support-request/validity.js';
+import { recordAnswer } from './answer-record.service.js';
 import { askedCase, caseOfRequest, neverAsked, refuseSuperseded, refuseUnseenDoubt } from './asked-case.service.js';
 import type { Asked } from './asked-case.service.js';
 import type { ConfirmationView, DeclineDto, ToldAgainDto, WithdrawalDto } from './confirmation.dto.js';
@@ -93,7 +94,7 @@ export class AnswerService {
       const no = saidNo({ each, offer }, declined, dto.reason);
       await this.outbox.add(tx, [no, ...(isExcluded ? [keptFromRelated({ each, offer })] : []), ...this.cases.cleared([offer], at)]);
       await this.replan(tx, each.caseRef, at, isExcluded ? takenBack(own, dto.reason) : {});
-      await this.audit(tx, caller, 'support-request.decline', each, { reason: dto.reason, services: declined }, at);
+      await recordAnswer(tx, caller, 'support-request.decline', each, { reason: dto.reason, services: declined, told: dto.onBehalf }, at);
       // Whoever is out learns of no newer request.
       return { supportRequestId: isExcluded ? requestId : each.requestId, declined };
     });
@@ -121,7 +122,7 @@ export class AnswerService {
       }
       await this.replan(tx, each.caseRef, at, takenBack(own, dto.reason));
       const confirmations = own.map(({ confirmationId }) => confirmationId);
-      await this.audit(tx, caller, 'support-request.withdraw', each, { reason: dto.reason, confirmations }, at);
+      await recordAnswer(tx, caller, 'support-request.withdraw', each, { reason: dto.reason, confirmations, told: dto.onBehalf }, at);
       return { supportRequestId: isExcluded ? requestId : each.requestId, withdrawn: own.flatMap((confirmation) => confirmation.services) };
     });
   }
@@ -135,7 +136,7 @@ export class AnswerService {
       const own = ownConfirmations(each, offer);
       await refuseUnseenDoubt(tx, each, own, seen);
       await inSameCommit?.(tx);
-      return this.affirm(tx, caller, { each, offer }, own, {});
+      return this.affirm(tx, caller, { each, offer }, own);
     });
   }
 
@@ -152,7 +153,7 @@ export class AnswerService {
       await refuseSuperseded(tx, this.cases, each, requestId);
       await refuseUnseenDoubt(tx, each, [confirmation], seen);
       return confirmation.state === 'standing'
-        ? this.affirm(tx, caller, { each, offer }, [confirmation], { told })
+        ? this.affirm(tx, caller, { each, offer }, [confirmation], told)
         : this.awaitCallBack(tx, caller, each, confirmation, told);
     });
   }
@@ -162,7 +163,7 @@ export class AnswerService {
     const { confirmationId, validUntil } = promise;
     await markTold(tx, confirmationId, told, caller, at);
     await this.outbox.add(tx, [attentionCleared(reaffirmKey(confirmationId), at), callBackAwaited(promise, each.need.country, at)]);
-    await this.audit(tx, caller, 'support-request.reaffirm', each, { confirmations: [confirmationId], told }, at);
+    await recordAnswer(tx, caller, 'support-request.reaffirm', each, { confirmations: [confirmationId], told }, at);
     return { supportRequestId: each.requestId, state: 'awaiting-call-back', validUntil: new Date(validUntil).toISOString() };
   }
 
@@ -171,7 +172,7 @@ export class AnswerService {
     caller: Caller,
     { each, offer }: Asked,
     confirmations: readonly ConfirmationRow[],
-    how: Record<string, unknown>,
+    told?: ToldDto,
   ): Promise<Reaffirmed> {
     const at = this.clock.now();
     const validity = this.validityOf(each, at);
@@ -198,7 +199,7 @@ export class AnswerService {
     await this.counts(tx, each, at);
     // With which it can change its mind again, account or not.
     await this.cases.write(tx, [offer.offerId], 'kept', at);
-    await this.audit(tx, caller, 'support-request.reaffirm', each, { confirmations: ids, ...how }, at);
+    await recordAnswer(tx, caller, 'support-request.reaffirm', each, { confirmations: ids, told }, at);
     return { supportRequestId: each.requestId, state: 'standing', validUntil: validUntil.toISOString() };
   }
 
@@ -237,7 +238,7 @@ export class AnswerService {
         supportConfirmed({ ...confirmation, caseRef: each.caseRef, validUntil: validity.validUntil }),
       ]);
       await this.counts(tx, each, at);
-      await this.audit(tx, caller, 'support-request.call-back', each, { confirmationId: confirmation.confirmationId }, at);
+      await recordAnswer(tx, caller, 'support-request.call-back', each, { confirmationId: confirmation.confirmationId }, at);
       return { confirmationId: confirmation.confirmationId, state: 'standing' };
     });
   }
@@ -251,10 +252,6 @@ export class AnswerService {
   private async replan(tx: Tx, caseRef: string, at: Date, ending: Ending = {}): Promise<void> {
     const fresh = (await this.cases.lock(tx, [caseRef])).get(caseRef);
     if (fresh !== undefined) await this.cases.replan(tx, [fresh], at, ending);
-  }
-
-  private audit(tx: Tx, caller: Caller, action: string, each: SupportCase, detail: Record<string, unknown>, at: Date): Promise<void> {
-    return recordAudit(tx, { action, caller, subject: each.caseRef, detail: { supportRequestId: each.requestId, ...detail } }, at);
   }
 }
 

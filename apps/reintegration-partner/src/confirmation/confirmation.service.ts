@@ -199,7 +199,7 @@ export class ConfirmationService {
         action: 'support-request.confirm',
         caller: entry.caller,
         subject: write.caseRef,
-        detail: { supportRequestId: write.requestId, confirmationId: write.confirmationId, services: write.services, state: write.state },
+        detail: { supportRequestId: write.requestId, confirmationId: write.confirmationId, state: write.state },
       })),
       at,
     );

@@ -1922,6 +1922,12 @@ describe('the hour of arrival (3.3)', () => {
     expect(service.left(SupportConfirmed, isAccepted)).toEqual([]);
     expect((await service.call(SECOND, 'post', `${path}/arrival-hour/call-back`, {})).body.state).toBe('accepted');
     await acceptedFor(message.caseRef, NIGHT);
+    const logged = JSON.stringify(await service.rows('SELECT detail FROM audit_entry WHERE subject = $1', [message.caseRef]));
+    expect(logged).not.toMatch(new RegExp(`Head of house|${NIGHT}|${partnerId}`));
+    expect(await service.rows('SELECT said FROM partner_word WHERE case_ref = $1 ORDER BY action', [message.caseRef])).toEqual([
+      { said: { answer: 'accepted', arrivesAt: NIGHT, told: onBehalf } },
+      { said: { arrivesAt: NIGHT } },
+    ]);
   });
 });
 

@@ -31,6 +31,7 @@ async function tablesNaming(caseRef: string): Promise<string[]> {
   );
   return found.flat();
 }
+const logOf = async (caseRef: string) => JSON.stringify(await harness.rows('SELECT detail FROM audit_entry WHERE subject = $1', [caseRef]));
 const held = async () =>
   (await harness.rows<{ n: number }>('SELECT coalesce(sum(units), 0)::int AS n FROM reservation WHERE NOT released'))[0]!.n;
 
@@ -81,6 +82,7 @@ test('support of an erased person goes, gives its places back, and still counts 
   const concern = { safety: 'harmed', told: { saidBy: 'Canary Voltolini', channel: 'phone' } };
   expect((await harness.call(COORDINATOR, 'post', `/api/returns/${common.caseRef}/concern`, concern)).status).toBe(201);
   expect(await harness.rows('SELECT recorded_for FROM concern')).toEqual([{ recorded_for: null }]);
+  expect(await logOf(common.caseRef)).not.toMatch(/harmed|ngo-harbour/);
 });
 
 test('facts that come after the erasure of their person ask nobody for support', async () => {
@@ -112,4 +114,30 @@ test('a bar that was given up on its way reaches her child after her own case ha
   const barred = 'SELECT case_ref FROM support_case WHERE $1 = ANY (barred_partners)';
   expect(await until(async () => (await harness.rows(barred, [partnerId]))[0])).toEqual({ case_ref: child.caseRef });
   expect(await tablesNaming(caseRef)).toEqual(['erased_case']);
+});
+
+test('who spoke for a partner is on record until the erasure, and like days and services never in the audit log', async () => {
+  harness.clock.set(`${TODAY}T09:00:00.000Z`);
+  await harness.probe.answerFor('intake', { same: false });
+  const { partnerId } = await harness.partner('ngo-village', { partner: { hasAccount: false } });
+  const said = { saidBy: 'Canary Voltolini', channel: 'phone' };
+  const onBehalf = { partnerId, ...said };
+  const second = { sub: 'lena.liaison', organisation: 'operations', roles: ['partner-liaison'] };
+  for (const left of ['codes', 'facts'] as const) {
+    const message = facts();
+    const { requestId } = await harness.requested(message);
+    const post = async (path: string, body: object) =>
+      expect((await harness.call(second, 'post', `/api/support-requests/${requestId}/${path}`, body)).status).toBeLessThan(300);
+    await post('counter-offers', { coversFrom: '2027-04-05', coversTo: '2027-04-11', persons: 1, onBehalf });
+    await post('decline', { reason: 'capacity', services: EIGHT.slice(-1), onBehalf });
+    const { body } = await harness.confirm('leo.liaison', requestId, { onBehalf, services: EIGHT.slice(0, -1) });
+    await post(`confirmations/${String(body.confirmationId)}/call-back`, {});
+    await post(`confirmations/${String(body.confirmationId)}/reaffirmation`, said);
+    expect(await logOf(message.caseRef)).not.toMatch(/Canary|SV-|2027-04-/);
+    const words = () => harness.rows(`SELECT said #>> '{told,saidBy}' AS name FROM partner_word WHERE case_ref = $1`, [message.caseRef]);
+    expect(await words()).toEqual([{ name: said.saidBy }, { name: said.saidBy }]);
+    await told(message.caseRef, left);
+    await later();
+    expect(await words()).toEqual([]);
+  }
 });

@@ -75,16 +75,7 @@ export class ConcernService {
         at,
       ),
     ]);
-    await recordAudit(
-      tx,
-      {
-        action: 'concern.raise',
-        caller,
-        subject: followed.caseRef,
-        detail: { concernId, safety, retrafficking, partner: whose.organisation },
-      },
-      at,
-    );
+    await recordAudit(tx, { action: 'concern.raise', caller, subject: followed.caseRef, detail: { concernId } }, at);
     return { concernId, partnerId: whose.partnerId };
   }
 

@@ -148,7 +148,7 @@ export class FollowUpService {
       await this.outbox.add(tx, messages);
       await recordAudit(
         tx,
-        { action: 'follow-up.record', caller, subject: caseRef, detail: { followUpId: followUp.followUpId, month, adverse, stopped } },
+        { action: 'follow-up.record', caller, subject: caseRef, detail: { followUpId: followUp.followUpId, adverse, stopped } },
         at,
       );
       return { followUpId: followUp.followUpId, adverse, last, stopped };
@@ -187,8 +187,8 @@ export class FollowUpService {
     const version = await asSystem(tx, () => nextEventVersion(tx, caseRef));
     if (await asSystem(tx, () => hasDeclined(tx, caseRef))) return;
     await asSystem(tx, () => this.plans.decline(tx, [caseRef]));
-    const found = { month: 0, adverse, stopped: true };
-    await this.outbox.add(tx, [messageOf(FollowUpRecorded, { ...about, ...found, version, at: at.toISOString(), last: true })]);
+    const found = { adverse, stopped: true };
+    await this.outbox.add(tx, [messageOf(FollowUpRecorded, { ...about, ...found, month: 0, version, at: at.toISOString(), last: true })]);
     await recordAudit(tx, { action: 'follow-up.record', caller, subject: caseRef, detail: { followUpId, ...found } }, at);
   }
 

@@ -2,9 +2,10 @@ import { Injectable } from '@nestjs/common';
 import type { ReturnHourChanged } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
 import { OtherEyes, Outbox } from '@safeguard/messaging';
-import { asSystem, recordAudit, Transactions } from '@safeguard/persistence';
+import { asSystem, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { Clock, FieldProblems, Problem } from '@safeguard/platform';
+import { recordAnswer } from '../confirmation/answer-record.service.js';
 import { askedCase, caseOfRequest, neverAsked } from '../confirmation/asked-case.service.js';
 import { answering } from '../confirmation/on-behalf.service.js';
 import { newestOfEachCase } from '../return-event/newest-of-each-case.js';
@@ -181,8 +182,7 @@ export class ArrivalHourService {
           { pointer: '#/othersConditions', rule: 'conditions-read', detail: 'must be the conditions that hold now' },
         ]);
       }
-      const said = { arrivesAt, answer, ...(onBehalf === undefined ? {} : { told: onBehalf }) };
-      await this.audit(tx, caller, 'support-request.answer-hour', each, said, at);
+      await recordAnswer(tx, caller, 'support-request.answer-hour', each, { arrivesAt, answer, told: onBehalf }, at);
       const about = { each, lead, arrivesAt: hour.arrivesAt };
       return asSystem(tx, () => {
         if (answer === 'refused') return this.refuse(tx, about, at);
@@ -212,7 +212,7 @@ export class ArrivalHourService {
       if (!isSecond || hour.toldTo !== toldTo || hour.arrivesAt.getTime() !== first?.arrivesAt.getTime())
         throw new Problem('second-person', 409, 'The call-back is made by somebody else.');
       const { arrivesAt } = hour;
-      await this.audit(tx, caller, 'support-request.call-back', each, { arrivesAt: arrivesAt.toISOString() }, at);
+      await recordAnswer(tx, caller, 'support-request.call-back', each, { arrivesAt: arrivesAt.toISOString() }, at);
       return asSystem(tx, async () => {
         await noteCallBack(tx, each.caseRef, caller.userId);
         return this.accept(tx, { each, lead, arrivesAt }, at);
@@ -274,10 +274,6 @@ export class ArrivalHourService {
     await this.outbox.add(tx, [
       supportConfirmed({ ...lead, acceptedArrivalAt, version: lead.version + 1, caseRef, validUntil: new Date(lead.validUntil) }),
     ]);
-  }
-
-  private audit(tx: Tx, caller: Caller, action: string, each: SupportCase, detail: Record<string, unknown>, at: Date): Promise<void> {
-    return recordAudit(tx, { action, caller, subject: each.caseRef, detail: { supportRequestId: each.requestId, ...detail } }, at);
   }
 }
 

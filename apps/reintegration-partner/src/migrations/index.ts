@@ -69,6 +69,7 @@ import { ArrivalsOfPartner1781000700100 } from './1781000700100-arrivals-of-part
 import { KnowARestore1781100000200 } from './1781100000200-know-a-restore.js';
 import { ApprovalsApart1781200300000 } from './1781200300000-approvals-apart.js';
 import { RefusalKept1781400120000 } from './1781400120000-refusal-kept.js';
+import { PartnerWords1781500200000 } from './1781500200000-partner-words.js';
 
 export const MIGRATIONS: MigrationClass[] = [
   PartnerDirectory1764000000001,
@@ -147,4 +148,5 @@ export const MIGRATIONS: MigrationClass[] = [
   KnowARestore1781100000200,
   ApprovalsApart1781200300000,
   RefusalKept1781400120000,
+  PartnerWords1781500200000,
 ];

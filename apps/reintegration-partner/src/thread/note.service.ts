@@ -87,7 +87,7 @@ export class NoteService {
         reasons: [said.kind],
       } as const;
       await this.outbox.add(tx, [attentionRaised({ ...attention, dedupeKey: noteKey(noteId) }, at)]);
-      await this.audit(tx, caller, each, { noteId, ...said }, at);
+      await this.audit(tx, caller, each, { noteId, kind: said.kind }, at);
       return { noteId };
     });
   }
