@@ -2,7 +2,7 @@ import { Injectable } from '@nestjs/common';
 import { ErasedCases } from '@safeguard/messaging';
 import type { Portions } from '@safeguard/platform';
 
-/** Alerts of erased persons no longer say where the case led and why; they go with its record. */
+/** Alerts of erased persons, and what was sent of them, no longer say where the case led and why; they go with its record. */
 @Injectable()
 export class ErasureService {
   constructor(private readonly erased: ErasedCases) {}

@@ -2,7 +2,7 @@ import { messageOf, ReturnErased, ReturnInvited } from '@safeguard/contracts';
 import type { LeftOfCase } from '@safeguard/contracts';
 import { newId } from '@safeguard/platform';
 import { until } from '@safeguard/testing';
-import { attention, NotificationHarness, NOW } from '../../test/harness.js';
+import { attention, cleared, NotificationHarness, NOW } from '../../test/harness.js';
 
 let harness: NotificationHarness;
 beforeAll(async () => {
@@ -119,4 +119,74 @@ test('who is invited is known until the person is erased, and not again; an upgr
   await harness.rows(`INSERT INTO invited_now VALUES ($1, '[]', $2, $2)`, [before, NOW]);
   await harness.upgrade('InvitedUntilErased');
   expect(await known()).toEqual([{ ref: other }]);
+});
+
+describe('what leads to the place of a rare case', () => {
+  const HOUR = '2027-03-09T23:40:00.000Z';
+  const partner = { role: 'partner-coordinator', organisation: 'ngo-harbour' };
+  const withPartner = (caseRef: string, more: Parameters<typeof attention>[0] = {}) =>
+    attention({
+      caseRef,
+      code: 'AL-27',
+      dedupeKey: `AL-27:hour:${newId()}:${HOUR}`,
+      dueAt: HOUR,
+      audience: [partner, { role: 'monitor' }],
+      ...more,
+    });
+  const seenBy = async (user: 'mona.monitor' | 'carla.coordinator', caseRef: string) =>
+    (await harness.call(user, 'get', `/api/alerts?caseRef=${caseRef}`)).body.items as { alertId: string }[];
+  beforeEach(() => harness.reset());
+
+  test('stays where a partner has to delete or help; said again, that is neither doubled nor brought back', async () => {
+    const caseRef = newId();
+    const toDelete = () => withPartner(caseRef, { code: 'AL-15', dedupeKey: `AL-15:${newId()}`, reasons: ['handover-over'] });
+    const over = toDelete();
+    const all = [over, toDelete(), withPartner(caseRef, { code: 'AL-19', dedupeKey: `AL-19:${newId()}`, reasons: ['not-safe'] })];
+    await harness.sendInOrder(...all, cleared(over.dedupeKey));
+    await told(caseRef, 'codes');
+    await harness.send(...all);
+    expect([(await alerts(caseRef)).length, (await seenBy('carla.coordinator', caseRef)).length]).toEqual([3, 2]);
+  });
+
+  test('is taken from what was sent or waits, also in a digest; an open alert is still told', async () => {
+    for (const digest of ['immediate', 'hourly'])
+      await harness.call('mona.monitor', 'post', '/api/subscriptions', { channel: 'email', address: `${digest}@example.org`, digest });
+    const about = (caseRef: string, country = 'MD') => withPartner(caseRef, { severity: 'warning', country });
+    const [caseRef, other] = [newId(), newId()];
+    const [sent, waiting] = [about(caseRef), about(caseRef)];
+    await harness.send(sent, about(other, 'GE'));
+    harness.clock.advance({ minutes: 61 });
+    await harness.due();
+    await harness.sendInOrder(waiting, about(caseRef), cleared(sent.dedupeKey), cleared(waiting.dedupeKey));
+    await told(caseRef, 'codes');
+    const naming = (ref: string) =>
+      harness.rows('SELECT state, content FROM delivery WHERE content::text ~ $1 ORDER BY state, occasion', [ref]);
+    const content = { country: null, dueAt: null };
+    expect(await naming(caseRef)).toMatchObject([
+      { state: 'collected', content },
+      { state: 'sent', content },
+    ]);
+    const whole = { country: 'GE', dueAt: HOUR };
+    expect(await naming(other)).toMatchObject([{ content: whole }, { content: { total: 1, items: [whole] } }, { content: whole }]);
+  });
+
+  // Last: the functions that this upgrade makes belong to the test, and the service cannot call them.
+  test.each(['erasure', 'upgrade'])('is taken from its alerts by the %s, which takes none from a monitor', async (by) => {
+    const caseRef = newId();
+    await harness.send(withPartner(caseRef, { audience: [partner] }));
+    const [own] = await seenBy('carla.coordinator', caseRef);
+    expect((await harness.call('carla.coordinator', 'post', `/api/alerts/${own!.alertId}/acknowledgement`, {})).status).toBe(200);
+    const [over, open] = [withPartner(caseRef), withPartner(caseRef)];
+    await harness.sendInOrder(over, open, cleared(over.dedupeKey));
+    if (by === 'erasure') await told(caseRef, 'codes');
+    else {
+      await harness.send(messageOf(ReturnErased, { caseRef, left: 'codes', at: NOW }));
+      await harness.rows('UPDATE alert SET storm_key = NULL'); // as the version before did
+      await harness.upgrade('NoPlaceInAlerts');
+    }
+    await harness.send(over, open);
+    const left = await Promise.all(['alert', 'alert_audience', 'attention_cleared'].map((table) => harness.rows(`SELECT * FROM ${table}`)));
+    expect(JSON.stringify(left)).not.toMatch(/23:40|ngo-harbour|carla/);
+    expect(await seenBy('mona.monitor', caseRef)).toMatchObject([{ state: 'open' }]);
+  });
 });

@@ -32,6 +32,7 @@ import { JoinedVersion1780800000000 } from './1780800000000-joined-version.js';
 import { PartnersOut1781000600000 } from './1781000600000-partners-out.js';
 import { Leavers1781000600100 } from './1781000600100-leavers.js';
 import { OpenByIndex1781000700000 } from './1781000700000-open-by-index.js';
+import { NoPlaceInAlerts1781500210000 } from './1781500210000-no-place-in-alerts.js';
 
 export const MIGRATIONS: MigrationClass[] = [
   Alerts1764000000001,
@@ -73,4 +74,5 @@ export const MIGRATIONS: MigrationClass[] = [
   PartnersOut1781000600000,
   Leavers1781000600100,
   OpenByIndex1781000700000,
+  NoPlaceInAlerts1781500210000,
 ];
