@@ -8,6 +8,7 @@ import type { QueryRunner } from 'typeorm';
 import { onRecord, RunningService, TODAY } from '../../test/running-service.js';
 import { IncidentMarks1780100000000 } from '../migrations/1780100000000-incident-marks.js';
 import { ReplayService } from '../review/replay.service.js';
+import { StandingService } from '../review/standing.service.js';
 import { ErasureWorker } from './erasure.worker.js';
 
 let service: RunningService;
@@ -67,6 +68,16 @@ test('a generalised review says so, keeps its outcome, and is no difference to a
     expect.objectContaining({ outcomeDigest: review!.outcomeDigest, overallLevel: review!.overallLevel }),
   ]);
   expect(await service.app.get(ReplayService).replayAll(() => undefined)).toMatchObject({ different: 0, generalised: 1 });
+});
+
+test('a late question whether its review stands does not open an erased case again', async () => {
+  const message = onRecord();
+  const [review] = await service.submit([message]);
+  await told(message.caseRef, 'codes');
+  await aMomentLater();
+  await service.rows(`UPDATE reviewed_return SET rulebook_digest = 'older' WHERE case_ref = $1`, [message.caseRef]);
+  expect((await service.app.get(StandingService).answer(review!)).stands).toBe(false);
+  expect(await service.rows('SELECT is_open FROM reviewed_return WHERE case_ref = $1', [message.caseRef])).toEqual([{ is_open: false }]);
 });
 
 test('calling a review generalised does not hide that it was changed', async () => {

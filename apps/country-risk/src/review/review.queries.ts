@@ -227,7 +227,8 @@ export async function standingRow(tx: Tx, caseRef: string, reviewId: string): Pr
 /** A closed case that somebody still asks about is reviewed again, as one whose day has come. */
 export async function reopenForReview(tx: Tx, caseRef: string, today: string): Promise<void> {
   await tx.query(
-    'UPDATE reviewed_return SET closed_at_revision = NULL, due_on = least(due_on, $2) WHERE case_ref = $1 AND closed_at_revision IS NOT NULL',
+    `UPDATE reviewed_return r SET closed_at_revision = NULL, due_on = least(due_on, $2)
+     WHERE case_ref = $1 AND closed_at_revision IS NOT NULL AND ${notErased('r')}`,
     [caseRef, today],
   );
 }
