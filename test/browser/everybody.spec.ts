@@ -947,12 +947,15 @@ describe('everybody around an officer, in the console', () => {
     expect((await send('closing', { reason: 'withdrawn', explanation: reasons })).status).toBe(200);
     await show(page, '/retention');
     await page.getByRole('link', { name: `Case ${ended.slice(-8)}` }).click();
-    for (const name of ['Keep the file', 'Take the hold off']) {
-      const button = page.getByRole('button', { name });
-      await button.waitFor();
-      await page.getByLabel('Which proceedings').fill('The prosecutor wrote about the trial.');
-      await button.click();
+    for (const [nth, name] of ['Keep the file', 'Add a ground'].entries()) {
+      const ground = `The prosecutor wrote about trial ${String(nth)}.`;
+      await page.getByLabel('Which proceedings').fill(ground);
+      await page.getByRole('button', { name }).click();
+      await page.getByText(`· ${ground}`).waitFor();
+      await until(async () => (await page.getByLabel('Which proceedings').inputValue()) === '');
     }
+    await page.getByLabel('How did each end?').fill('Both judgments are final now.');
+    await page.getByRole('button', { name: 'Take the hold off' }).click();
     await page.getByText('None stands.').waitFor();
     await page.getByLabel('Why now?').fill('She asked for it, and nothing speaks against it.');
     await page.getByRole('button', { name: 'Erase this person’s data' }).click();

@@ -9952,7 +9952,7 @@ export interface paths {
                         [name: string]: unknown;
                     };
                     content: {
-                        "application/json": components["schemas"]["LegalHoldView"];
+                        "application/json": components["schemas"]["HoldGroundsView"];
                     };
                 };
                 /** @description Problem (RFC 9457): `/problems/not-found` */
@@ -15444,6 +15444,17 @@ export interface components {
             fact: string;
             says: string;
             column: string;
+        };
+        HoldGround: {
+            /** Format: uuid */
+            actId: string;
+            /** Format: date-time */
+            recordedAt: string;
+            reasons: string | null;
+        };
+        HoldGroundsView: {
+            isHeld: boolean;
+            grounds: components["schemas"]["HoldGround"][];
         };
         HoldView: {
             /** @example T-08 */

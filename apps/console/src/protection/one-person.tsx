@@ -5,6 +5,7 @@ import { useSearchParams } from 'wouter';
 import { api } from '../api/client.js';
 import { problemOf, slugOf } from '../api/problem.js';
 import type { components } from '../api/schema.js';
+import { useFormat } from '../ui/format.js';
 import { useKept } from '../ui/kept.js';
 import { Loaded } from '../ui/loading.js';
 import { Page } from '../ui/page.js';
@@ -47,6 +48,7 @@ function DisclosureCheck({ caseRef }: { readonly caseRef: string }) {
 
 function LegalHold({ caseRef }: { readonly caseRef: string }) {
   const { t } = useTranslation('protection');
+  const format = useFormat();
   const params = { path: { caseRef } };
   const hold = api.useQuery('get', '/api/returns/{caseRef}/legal-hold', { params });
   const set = api.useMutation('post', '/api/returns/{caseRef}/legal-hold');
@@ -56,20 +58,29 @@ function LegalHold({ caseRef }: { readonly caseRef: string }) {
         {t('legal')}
       </Title>
       <Loaded query={hold}>
-        {({ isHeld }) => (
-          <>
-            <Text mb="xs" aria-live="polite">
-              {t(isHeld ? 'legal.held' : 'legal.not-held')}
-            </Text>
-            {/* Reasons for a hold must not end the one that a colleague has put on meanwhile. */}
+        {({ isHeld, grounds }) => (
+          <Stack>
+            <Text aria-live="polite">{t(isHeld ? 'legal.held' : 'legal.not-held')}</Text>
+            {grounds.map(({ actId, recordedAt, reasons }) => (
+              <Text key={actId} style={{ overflowWrap: 'anywhere', whiteSpace: 'pre-wrap' }}>
+                {format.day(recordedAt)} · <bdi>{reasons ?? t('legal.unreadable')}</bdi>
+              </Text>
+            ))}
             <TextForm
-              key={String(isHeld)}
-              name={`${isHeld ? 'release' : 'hold'} ${caseRef}`}
+              name={`hold ${caseRef}`}
               label={t('legal.why')}
-              action={t(isHeld ? 'legal.release' : 'legal.hold')}
-              send={(reasons) => set.mutateAsync({ params, body: { isHeld: !isHeld, reasons } })}
+              action={t(isHeld ? 'legal.add' : 'legal.hold')}
+              send={(reasons) => set.mutateAsync({ params, body: { isHeld: true, reasons } })}
             />
-          </>
+            {isHeld && (
+              <TextForm
+                name={`release ${caseRef}`}
+                label={t('legal.why-over')}
+                action={t('legal.release')}
+                send={(reasons) => set.mutateAsync({ params, body: { isHeld: false, reasons } })}
+              />
+            )}
+          </Stack>
         )}
       </Loaded>
     </section>

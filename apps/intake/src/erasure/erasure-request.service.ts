@@ -1,4 +1,5 @@
 import { Injectable } from '@nestjs/common';
+import { purposeOf } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Outbox } from '@safeguard/messaging';
 import { decodeId, decodePosition, encodeCursor, recordAudit, Transactions } from '@safeguard/persistence';
@@ -7,7 +8,16 @@ import { ActService } from '../act/act.service.js';
 import { CaseActService } from '../act/case-act.service.js';
 import { notFound, seenCase } from '../act/roles-on-case.service.js';
 import { handoverOver } from '../handover/handed-over.service.js';
-import type { ErasurePage, ErasureQuery, ErasureRequestDto, ErasureView, LegalHoldDto, LegalHoldView } from './erasure.dto.js';
+import { IdentityVault } from '../identity-vault/identity-vault.service.js';
+import type {
+  ErasurePage,
+  ErasureQuery,
+  ErasureRequestDto,
+  ErasureView,
+  HoldGroundsView,
+  LegalHoldDto,
+  LegalHoldView,
+} from './erasure.dto.js';
 import {
   closedAfter,
   confirmErasure,
@@ -17,6 +27,7 @@ import {
   keptCases,
   listErasures,
   personStanding,
+  standingGrounds,
 } from './erasure.queries.js';
 import { closedBefore, erasedFrom } from './retention.js';
 
@@ -29,6 +40,7 @@ export class ErasureRequestService {
     private readonly transactions: Transactions,
     private readonly cases: CaseActService,
     private readonly acts: ActService,
+    private readonly vault: IdentityVault,
     private readonly outbox: Outbox,
     private readonly clock: Clock,
   ) {}
@@ -76,10 +88,15 @@ export class ErasureRequestService {
     });
   }
 
-  legalHold(caller: Caller, caseRef: string): Promise<LegalHoldView> {
+  legalHold(caller: Caller, caseRef: string): Promise<HoldGroundsView> {
     return this.transactions.run(caller, async (tx) => {
-      const { returnId } = await seenCase(tx, caller, caseRef, 'erasure.hold');
-      return { isHeld: (await holdsOf(tx, returnId)).includes('legal') && !(await isPastHolding(tx, returnId)) };
+      const { returnId, roles } = await seenCase(tx, caller, caseRef, 'erasure.hold');
+      const detail = { purpose: purposeOf(roles), what: 'legal-hold' };
+      await recordAudit(tx, { action: 'return.read', caller, subject: caseRef, detail }, this.clock.now());
+      const acts = (await isPastHolding(tx, returnId)) ? [] : await standingGrounds(tx, returnId);
+      const texts = await this.vault.openReadableTexts(returnId, acts);
+      const grounds = acts.map(({ actId, recordedAt }) => ({ actId, recordedAt, reasons: texts.get(actId)?.reasons ?? null }));
+      return { isHeld: grounds.length > 0, grounds };
     });
   }
 

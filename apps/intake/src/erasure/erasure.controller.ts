@@ -4,7 +4,7 @@ import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
 import { ApiProblems } from '@safeguard/platform';
-import { ErasurePage, ErasureQuery, ErasureRequestDto, ErasureView, LegalHoldDto, LegalHoldView } from './erasure.dto.js';
+import { ErasurePage, ErasureQuery, ErasureRequestDto, ErasureView, HoldGroundsView, LegalHoldDto, LegalHoldView } from './erasure.dto.js';
 import { ErasureRequestService } from './erasure-request.service.js';
 
 /** The retention queue of the data protection officer (domain reference 2 and 10). */
@@ -37,12 +37,12 @@ export class ErasureController {
     return this.erasures.request(caller, caseRef, dto);
   }
 
-  /** Whether the file is under a legal hold. */
+  /** Whether the file is under a legal hold, and on which grounds. */
   @Get('returns/:caseRef/legal-hold')
   @Allows('erasure.hold')
-  @ApiOkResponse({ type: LegalHoldView })
+  @ApiOkResponse({ type: HoldGroundsView })
   @ApiProblems('not-found')
-  legalHold(@CurrentCaller() caller: Caller, @Param('caseRef', ParseUUIDPipe) caseRef: string): Promise<LegalHoldView> {
+  legalHold(@CurrentCaller() caller: Caller, @Param('caseRef', ParseUUIDPipe) caseRef: string): Promise<HoldGroundsView> {
     return this.erasures.legalHold(caller, caseRef);
   }
 

@@ -27,6 +27,18 @@ export class LegalHoldView {
   @ApiProperty() @IsBoolean() isHeld!: boolean;
 }
 
+class HoldGround {
+  @ApiProperty({ format: 'uuid' }) actId!: string;
+  @ApiProperty({ type: String, format: 'date-time' }) recordedAt!: Date;
+  /** null: they cannot be opened now. */
+  @ApiProperty({ type: String, nullable: true }) reasons!: string | null;
+}
+
+export class HoldGroundsView extends LegalHoldView {
+  /** All since the hold was last taken off, the oldest first. Taking it off ends them all. */
+  @ApiProperty({ type: [HoldGround] }) grounds!: HoldGround[];
+}
+
 export class LegalHoldDto extends LegalHoldView {
   /** Which claim or proceeding needs the file, or how it ended. */
   @ApiProperty({ minLength: 20, maxLength: 4000 }) @IsString() @IsReasons(20, 4000) reasons!: string;

@@ -2,6 +2,7 @@ import { FACTS_LEFT_UNLINKED } from '@safeguard/contracts';
 import type { LeftOfCase } from '@safeguard/contracts';
 import type { Position, Tx } from '@safeguard/persistence';
 import type { Portion } from '@safeguard/platform';
+import type { SealedText } from '../act/act-text.js';
 
 export interface PendingErasure {
   readonly erasureId: string;
@@ -131,6 +132,16 @@ export async function personStanding(
 export async function holdsOf(tx: Tx, returnId: string): Promise<string[]> {
   const rows = await tx.query<{ hold: string }[]>('SELECT unnest(retention_holds($1)) AS hold', [returnId]);
   return rows.map(({ hold }) => hold);
+}
+
+/** The legal holds that no release has followed. */
+export function standingGrounds(tx: Tx, returnId: string): Promise<(SealedText & { readonly recordedAt: Date })[]> {
+  return tx.query(
+    `SELECT act_id AS "actId", recorded_at AS "recordedAt", sealed FROM act a WHERE return_id = $1 AND kind = 'hold-file'
+        AND NOT EXISTS (SELECT FROM act r WHERE r.return_id = $1 AND r.kind = 'release-file' AND (r.recorded_at, r.act_id) > (a.recorded_at, a.act_id))
+      ORDER BY recorded_at, act_id`,
+    [returnId],
+  );
 }
 
 /** No hold stops an erasure that has begun, or that somebody asked for. */

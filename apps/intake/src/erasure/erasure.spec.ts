@@ -644,7 +644,7 @@ test('a legal hold keeps the rest of a file while one person is erased, and is n
     [family.returnId],
   );
   const late = await intake.post(DPO, path(family), { isHeld: true, reasons: REASONS });
-  expect([(await intake.get(DPO, path(file))).body, late.body]).toEqual([{ isHeld: false }, { isHeld: true }]);
+  expect([(await intake.get(DPO, path(file))).body, late.body]).toEqual([{ isHeld: false, grounds: [] }, { isHeld: true }]);
   await eraseDue();
 });
 
@@ -657,10 +657,19 @@ test('a legal hold keeps a closed file until it is taken off, and is not promise
   await intake.clock.advance({ days: 367 });
   await erasures.planRetention();
   for (const isHeld of [true, false, true])
-    expect([(await hold(file, isHeld)).body, (await intake.get(DPO, path(file))).body]).toEqual([{ isHeld }, { isHeld }]);
+    expect([(await hold(file, isHeld)).body, (await intake.get(DPO, path(file))).body]).toMatchObject([{ isHeld }, { isHeld }]);
   expect([await isKept(file), await holdsOn(file)]).toEqual([true, ['legal']]);
   await hold(file, false);
   expect([await isKept(file), (await hold(file, true)).body.type]).toEqual([false, '/problems/already-erased']);
+});
+
+test('the grounds of a legal hold are read by the data protection officer alone, while they stand', async () => {
+  const path = `/api/returns/${(await closed(await registered())).caseRef}`;
+  const said = [true, false, true, true].map((isHeld, nth) => ({ isHeld, reasons: `Letter ${String(nth)} on the trial of the officer.` }));
+  for (const each of said) await intake.post(DPO, `${path}/legal-hold`, each);
+  const history = JSON.stringify((await intake.get('olga.officer', `${path}/timeline`)).body);
+  expect([history.includes('hold-file'), history.includes('the trial')]).toEqual([true, false]);
+  expect((await intake.get(DPO, `${path}/legal-hold`)).body.grounds).toMatchObject(said.slice(2).map(({ reasons }) => ({ reasons })));
 });
 
 test('all that is kept beyond its time is listed page by page, with the cases that ended and were never closed', async () => {

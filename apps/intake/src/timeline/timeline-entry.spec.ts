@@ -64,3 +64,8 @@ test.each([
   const visit = visibleEntry({ ...entry, source: 'arrival', kind: 'arrival-follow-up', changed: found }, reader('anywhere', role));
   expect(visit.changed).toEqual(isRead ? found : { adverse: true });
 });
+
+test.each(['guardian', 'representative', 'dpo'] as const)('why a file is held is in no history or export of a %s', (role) => {
+  for (const kind of ['hold-file', 'release-file'])
+    expect(visibleEntry({ ...entry, kind }, reader('authority-north', role)).reasons).toBeNull();
+});

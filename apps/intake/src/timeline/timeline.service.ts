@@ -89,6 +89,8 @@ const REASONED_DECISIONS: readonly ActKind[] = [
 ];
 /** Whether what somebody wrote in an act is opened for this reader. */
 function readsText({ organisation, kind }: Pick<TimelineEntry, 'organisation' | 'kind'>, reader: TimelineReader): boolean {
+  // The proceedings may be about any reader, or whoever is handed the export.
+  if (kind === 'hold-file' || kind === 'release-file') return false;
   // By role alone: a guardian, or whoever makes an export, may have an account of the authority.
   if (isSaidOfJourney(kind)) return isShown('timeline.reasons-of-journeys', reader.roles);
   const reasons = (REASONED_DECISIONS as readonly string[]).includes(kind) ? 'timeline.reasons-of-decisions' : 'timeline.reasons';
