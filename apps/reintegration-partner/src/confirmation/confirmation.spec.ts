@@ -636,6 +636,42 @@ test('8.2: "it still stands", said before the partner is reminded, counts like a
   expect(await reaffirmedOn('2027-03-30')).toBeNull();
 });
 
+describe('8.2: days that move within what an old promise covers', () => {
+  async function promisedFor(earliest: string, coversTo: string) {
+    await service.partner('ngo-harbour');
+    const message = facts({ travelWindow: { earliest, latest: earliest } });
+    const { requestId } = await service.requested(message);
+    expect((await service.confirm(COORDINATOR, requestId, { coversFrom: earliest, coversTo })).status).toBe(201);
+    let { revision } = message;
+    const move = async (on: string, to: string) => {
+      service.clock.set(`${on}T09:00:00Z`);
+      revision += 1;
+      await service.requested(messageOf(ReturnRevised, { ...message, revision, travelWindow: { earliest: to, latest: to } }));
+      await service.due();
+      return service.rows('SELECT state, reaffirm_by AS by FROM confirmation');
+    };
+    return { caseRef: message.caseRef, requestId, move };
+  }
+
+  test('ask nothing more of who has given the word of day 30', async () => {
+    const { requestId, move } = await promisedFor('2027-05-20', '2027-05-26');
+    service.clock.set('2027-03-30T09:00:00Z');
+    await service.call(COORDINATOR, 'post', `/api/support-requests/${requestId}/reaffirmation`, {});
+    expect(await move('2027-05-15', '2027-05-21')).toEqual([{ state: 'standing', by: null }]);
+  });
+
+  test('leave who has not three days after a reminder, which no further move prolongs', async () => {
+    const { caseRef, move } = await promisedFor('2027-03-31', '2027-04-06');
+    const awaited = [{ state: 'standing', by: new Date('2027-04-04T23:59:59Z') }];
+    expect(await move('2027-04-01', '2027-04-05')).toEqual(awaited);
+    await service.expectLeft(AttentionRaised, (each) => each.caseRef === caseRef && each.reasons.includes('reaffirmation'));
+    expect(await move('2027-04-03', '2027-04-06')).toEqual(awaited);
+    service.clock.set('2027-04-05T00:00:00Z');
+    await service.due();
+    await service.expectLeft(SupportLapsed, about(caseRef));
+  });
+});
+
 test('8.2: the partner is reminded three days before it has to re-affirm', async () => {
   await service.partner('ngo-harbour');
   const message = facts({ travelWindow: { earliest: '2027-04-20', latest: '2027-04-22' } });
@@ -643,7 +679,10 @@ test('8.2: the partner is reminded three days before it has to re-affirm', async
   await service.confirm(COORDINATOR, requestId, { coversFrom: '2027-04-19', coversTo: '2027-04-25' });
   service.clock.set('2027-03-29T09:00:00Z');
   await service.due();
-  const reminder = await service.expectLeft(AttentionRaised, (each) => each.reasons.includes('reaffirmation'));
+  const reminder = await service.expectLeft(
+    AttentionRaised,
+    (each) => each.caseRef === message.caseRef && each.reasons.includes('reaffirmation'),
+  );
   expect(reminder).toMatchObject({
     dueAt: '2027-03-31T23:59:59.000Z',
     audience: [{ role: 'partner-coordinator', organisation: 'ngo-harbour' }],

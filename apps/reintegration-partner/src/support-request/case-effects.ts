@@ -23,7 +23,7 @@ import {
   supportConfirmed,
   supportEnded,
 } from './support-messages.js';
-import { validityOf } from './validity.js';
+import { movedWithin } from './validity.js';
 
 export type Plan = RequestPlan<ConfirmationRow, OfferRow> & {
   /** Everything that is needed is promised, and every promise of it counts. */
@@ -145,7 +145,7 @@ export function effectsOf(steps: readonly Step[], at: Date, around: Surroundings
     endings(step, at, around, effects);
     const { needless = [] } = step;
     if (needless.length > 0) endings({ ...step, plan: { ...step.plan, ended: needless }, lossIsNews: false }, at, around, effects);
-    moves(step, around.catalogue, effects);
+    moves(step, at, around.catalogue, effects);
     offers(step, at, around.answerTimesAt, effects);
     losses(step, at, around, effects);
     newNeeds(step, at, around, effects);
@@ -199,13 +199,13 @@ function settledAs(reason: DeclineReason | null, { offerId, partnerId }: OfferRo
 }
 
 /** A window that moved inside what is covered moves the validity with it, and intake is told. */
-function moves({ of, plan }: Step, catalogue: ServiceCatalogue, effects: Effects): void {
+function moves({ of, plan }: Step, at: Date, catalogue: ServiceCatalogue, effects: Effects): void {
   const { window } = of.need;
   if (window === null || of.phase === 'departed') return;
   for (const confirmation of plan.kept) {
     // What was moved has a time of its own, until its partner has spoken.
     if (confirmation.state === 'moved') continue;
-    const validity = validityOf(window, new Date(confirmation.affirmedAt), catalogue.confirmation);
+    const validity = movedWithin(window, confirmation, at, catalogue.confirmation);
     if (validity.validUntil.getTime() === new Date(confirmation.validUntil).getTime()) continue;
     effects.moves.push({ confirmationId: confirmation.confirmationId, ...validity });
     if (confirmation.state !== 'standing') continue;

@@ -2,6 +2,7 @@ import { addDays, dayOf, daysBetween } from '@safeguard/contracts';
 import { endOfDay } from '../calendar/days.js';
 import type { ConfirmationRules } from '../catalogue/service-catalogue.js';
 import type { Window } from '../need/support-need.js';
+import type { ConfirmationRow } from './support-case.js';
 
 export interface Validity {
   /** Until the last day of the window and three days (domain reference 8.2). */
@@ -21,8 +22,22 @@ export function validityOf(window: Window, confirmedAt: Date, rules: Confirmatio
   return { validUntil, reaffirmBy, dueAt: remindAt ?? validUntil };
 }
 
+const withNothingAwaited = ({ validUntil }: Validity): Validity => ({ validUntil, reaffirmBy: null, dueAt: validUntil });
+
 /** After "it still stands". Once the reminder is due that is the word that was awaited; before, it counts like a new yes. */
 export function reaffirmed(anew: Validity, reaffirmBy: string | null, at: Date, rules: ConfirmationRules): Validity {
   const isEarly = reaffirmBy !== null && daysBetween(dayOf(at), dayOf(new Date(reaffirmBy))) >= rules.remindDaysBefore;
-  return isEarly ? anew : { validUntil: anew.validUntil, reaffirmBy: null, dueAt: anew.validUntil };
+  return isEarly ? anew : withNothingAwaited(anew);
+}
+
+/** For other days within those that a promise covers. */
+export function movedWithin(window: Window, promise: ConfirmationRow, at: Date, rules: ConfirmationRules): Validity {
+  const affirmedAt = new Date(promise.affirmedAt);
+  const validity = validityOf(window, affirmedAt, rules);
+  // Far ahead of every day that it covers, and yet without a deadline: that was the word of day 30.
+  const isReaffirmed = promise.reaffirmBy === null && daysBetween(dayOf(affirmedAt), promise.coversFrom) > rules.reaffirmAfterDays;
+  if (validity.reaffirmBy === null || isReaffirmed) return withNothingAwaited(validity);
+  // Day 30 may be past: the partner is reminded and has time to answer, which no further move prolongs.
+  const soonest = promise.reaffirmBy === null ? endOfDay(addDays(dayOf(at), rules.remindDaysBefore)) : new Date(promise.reaffirmBy);
+  return validity.reaffirmBy < soonest ? { ...validity, reaffirmBy: soonest } : validity;
 }
