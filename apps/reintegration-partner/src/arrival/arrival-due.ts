@@ -1,4 +1,4 @@
-import { addHours, HOUR_MS, LONGEST_JOURNEY_HOURS } from '@safeguard/contracts';
+import { addDaysTo, addHours, HOUR_MS, LONGEST_JOURNEY_HOURS } from '@safeguard/contracts';
 import type { Timers } from '../catalogue/service-catalogue.js';
 
 /** T-10 counts from the scheduled arrival; where none is known, from the departure. */
@@ -10,6 +10,16 @@ export function arrivalDue(
   const latest = addHours(departure.departedAt, LONGEST_JOURNEY_HOURS);
   const from = departure.scheduledArrivalAt ?? departure.departedAt;
   return addHours(from < latest ? from : latest, warned === 0 ? timers.warnHours : timers.criticalHours);
+}
+
+const AGAIN_DAYS = 7;
+/** From then on intake may close the case as untraceable (T-14), of which this service is not told. */
+const SOUGHT_DAYS = 90;
+
+/** When the critical alarm calls again: without an arrival no visit is planned, and nothing else would ask after her. null: no more. */
+export function dueAgain({ departedAt }: { readonly departedAt: Date }, at: Date): Date | null {
+  const next = addDaysTo(at, AGAIN_DAYS);
+  return next < addDaysTo(departedAt, SOUGHT_DAYS) ? next : null;
 }
 
 /** Alerts of an arrival: each is one of its own, or it would change nothing while the first is open, or taken on. */

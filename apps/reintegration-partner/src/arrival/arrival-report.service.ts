@@ -9,7 +9,7 @@ import { CatalogueService } from '../catalogue/catalogue.service.js';
 import { ConcernService } from '../follow-up/concern.service.js';
 import { FollowUpPlanService } from '../follow-up/follow-up-plan.service.js';
 import { metAfterAll, missedAlarm, missedNoMore, worryAlarm } from './arrival-alarms.js';
-import { arrivalDue, isTooEarly } from './arrival-due.js';
+import { arrivalDue, dueAgain, isTooEarly } from './arrival-due.js';
 import type { ArrivalDto, ArrivalView } from './arrival.dto.js';
 import { isLetGo, lockArrival, recordArrival, recordRefusedHandover } from './arrival.queries.js';
 import type { ArrivalRow } from './arrival.queries.js';
@@ -116,7 +116,7 @@ export class ArrivalReportService {
       recordedBy: caller.userId,
       recordedFor,
       reportedAt: now,
-      dueAt: isCritical ? null : criticalAt,
+      dueAt: isCritical ? dueAgain(arrival, now) : criticalAt,
       warned: isCritical ? 2 : 1,
     });
     if (reason === 'handover-refused') await recordRefusedHandover(tx, caseRef, new Date(dto.at), now);

@@ -14,7 +14,7 @@ import { isLeading } from '../support-request/support-case.js';
 import type { SupportCase } from '../support-request/support-case.js';
 import { aloneKey, attentionCleared } from '../support-request/support-messages.js';
 import { missedAlarm, missedNoMore } from './arrival-alarms.js';
-import { arrivalDue, isStillNotMet } from './arrival-due.js';
+import { arrivalDue, dueAgain, isStillNotMet } from './arrival-due.js';
 import { arrivalsBefore, callOffArrivals, expectArrivals, handOver, keepNotMet, markWarned, takeDueArrivals } from './arrival.queries.js';
 import type { ArrivalBefore, Expected } from './arrival.queries.js';
 
@@ -144,7 +144,7 @@ export class ArrivalService {
     ]);
   }
 
-  /** T-10: nobody has spoken. High after the first, critical after the second time; returns how many were due. */
+  /** T-10: nobody has spoken. High after the first, critical after the second time and then weekly; returns how many were due. */
   async raiseDue(portions: Portions): Promise<number> {
     return this.transactions.run(SYSTEM, async (tx) => {
       const at = this.clock.now();
@@ -158,16 +158,15 @@ export class ArrivalService {
           arrival.caseRef,
           arrival.state === 'expected' ? 'missed' : arrival.state,
           isCritical ? 2 : 1,
-          isCritical ? null : criticalAt,
+          isCritical ? dueAgain(arrival, at) : criticalAt,
         );
         if (arrival.state === 'expected' && arrival.partnerId !== null) {
           const { caseRef, partnerId } = arrival;
           const version = await this.followUps.countEvent(tx, caseRef, { isDanger: false });
           messages.push(messageOf(ArrivalMissed, { caseRef, version, partnerId, at: at.toISOString(), cause: 'no-answer' }));
         }
-        messages.push(
-          missedAlarm(arrival, isCritical ? 'critical' : 'high', [arrival.partnerId === null ? 'no-lead-partner' : 'T-10'], at),
-        );
+        const alarm = missedAlarm(arrival, isCritical ? 'critical' : 'high', [arrival.partnerId === null ? 'no-lead-partner' : 'T-10'], at);
+        messages.push(Object.assign(alarm, arrival.warned === 2 && { callsAgain: true }));
       }
       await this.outbox.add(tx, messages);
       return due.length;

@@ -422,7 +422,28 @@ test('a service that was stopped meanwhile raises the critical one at once', asy
   service.clock.set('2027-03-26T09:00:00.000Z');
   await service.due();
   await alarm(caseRef, 'AL-17', 'critical');
-  expect(await service.rows('SELECT due_at FROM arrival WHERE case_ref = $1', [caseRef])).toEqual([{ due_at: null }]);
+  expect(await service.rows('SELECT due_at FROM arrival WHERE case_ref = $1', [caseRef])).toEqual([
+    { due_at: new Date('2027-04-02T09:00:00Z') },
+  ]);
+});
+
+test.each([
+  ['nobody speaks', [0, 1, 2, 3, 3]],
+  ['she was not met', [0, 1, 2, 3, 3]],
+  ['she is met after all', [0, 0, 0, 0, 0]],
+])('AL-17 calls again every week for ninety days: where %s, %j times', async (what, expected) => {
+  const caseRef = await onTheWay();
+  service.clock.set('2027-03-24T14:00:00.000Z');
+  await service.due();
+  if (what !== 'nobody speaks') await arrive(caseRef, { condition: what === 'she was not met' ? 'not-met' : 'safe', at: LANDS });
+  const calls = [];
+  for (const day of ['03-30', '03-31', '04-07', '06-16', '06-23']) {
+    service.clock.set(`2027-${day}T14:00:00.000Z`);
+    await service.due();
+    await service.settled();
+    calls.push(service.left(AttentionRaised, (each) => each.dedupeKey === `AL-17:${caseRef}:critical` && each.callsAgain === true).length);
+  }
+  expect(calls).toEqual(expected);
 });
 
 test('nobody came: the alarm does not wait for T-10, and the person may still be found', async () => {

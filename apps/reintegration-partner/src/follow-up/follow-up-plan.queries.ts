@@ -21,10 +21,10 @@ export async function insertPlan(
 /** Alarms about whoever has left are for the authority that has the case now. */
 export async function moveToAuthority(tx: Tx, cases: readonly { readonly caseRef: string; readonly authority: string }[]): Promise<void> {
   const rows = JSON.stringify(cases);
-  // The last alarm about somebody who has not arrived is raised once more: no further one would tell the new authority.
+  // The critical alarm about somebody who has not arrived is raised at once: the new authority must not wait a week, or for good.
   await tx.query(
     `UPDATE arrival a SET due_at = a.departed_at FROM jsonb_to_recordset($1::jsonb) AS r ("caseRef" uuid, authority text)
-     WHERE a.case_ref = r."caseRef" AND a.authority <> r.authority AND a.state IN ('missed', 'not-met') AND a.due_at IS NULL`,
+     WHERE a.case_ref = r."caseRef" AND a.authority <> r.authority AND a.state IN ('missed', 'not-met') AND a.warned = 2`,
     [rows],
   );
   for (const table of ['arrival', 'follow_up'])

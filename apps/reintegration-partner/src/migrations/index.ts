@@ -70,6 +70,7 @@ import { KnowARestore1781100000200 } from './1781100000200-know-a-restore.js';
 import { ApprovalsApart1781200300000 } from './1781200300000-approvals-apart.js';
 import { RefusalKept1781400120000 } from './1781400120000-refusal-kept.js';
 import { PartnerWords1781500200000 } from './1781500200000-partner-words.js';
+import { StillMissed1781500300000 } from './1781500300000-still-missed.js';
 
 export const MIGRATIONS: MigrationClass[] = [
   PartnerDirectory1764000000001,
@@ -149,4 +150,5 @@ export const MIGRATIONS: MigrationClass[] = [
   ApprovalsApart1781200300000,
   RefusalKept1781400120000,
   PartnerWords1781500200000,
+  StillMissed1781500300000,
 ];
