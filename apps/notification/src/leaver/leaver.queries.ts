@@ -1,5 +1,5 @@
 import type { Tx } from '@safeguard/persistence';
-import { LASTING } from '../alert/lasting.js';
+import { IS_IN_HAND } from '../alert/lasting.js';
 import { NOTICES } from '../delivery/notices-in.js';
 import { lastHereOf, staysOn } from '../presence/somebody-here.js';
 import type { Reading } from '../text/notice-lines.js';
@@ -33,13 +33,13 @@ export function subscribersOf(tx: Tx, { organisation, roles, except }: Among, wa
            FROM subscription s WHERE s.user_id = p.user_id AND s.organisation = $1 AND address IS NOT NULL) AS mailboxes
        FROM account_presence p LEFT JOIN recipient r USING (user_id, organisation),
             LATERAL (SELECT left(encode(sha256(convert_to(user_id, 'UTF8')), 'hex'), 16) AS account) m
-      WHERE organisation = $1 AND p.roles <@ $4::text[] AND user_id <> $5 AND m.account ${compared} $6
+      WHERE organisation = $1 AND p.roles <@ $3::text[] AND user_id <> $4 AND m.account ${compared} $5
         AND (user_id IN (SELECT user_id FROM subscription WHERE organisation = $1 AND channel <> 'in-app'
         UNION SELECT user_id FROM webhook WHERE organisation = $1 UNION SELECT user_id FROM calendar_feed WHERE organisation = $1)
-         OR p.seen_on >= $2 AND (${staysOn('p')} OR EXISTS (SELECT FROM alert a WHERE a.state = 'acknowledged' AND a.code = ANY ($3)
+         OR p.seen_on >= $2 AND (${staysOn('p')} OR EXISTS (SELECT FROM alert a WHERE ${IS_IN_HAND}
               AND a.acknowledged_by = p.user_id AND a.acknowledged_at > coalesce(p.removed_at, '-infinity'))))
-      ORDER BY m.account LIMIT $7`,
-    [organisation, hereOn, LASTING, roles, except, mark, limit],
+      ORDER BY m.account LIMIT $6`,
+    [organisation, hereOn, roles, except, mark, limit],
   );
 }
 

@@ -229,6 +229,24 @@ test.each<[string, (sub: string) => unknown]>([
   expect(await open()).toMatchObject([{ code: 'AL-19' }]);
 });
 
+test('so does an alarm that ends with its cause, and not the word of a single act', async () => {
+  const leaver = { ...MARA, sub: 'searcher', roles: ['senior-officer'] };
+  const standing = [
+    ['AL-12', 'T-07'],
+    ['AL-20', 'G-08'],
+    ['AL-36', 'without-parent'],
+  ] as const;
+  for (const [code, reason] of [...standing, ['AL-36', 'new-warning'] as const]) {
+    await service.send(attention({ code, reasons: [reason], audience: [{ role: 'senior-officer', organisation: MARA.organisation }] }));
+    const { alertId } = (await alerts(leaver, `${code}&state=open`))[0]!;
+    expect((await service.call(leaver, 'post', `/api/alerts/${alertId}/acknowledgement`)).body.state).toBe('acknowledged');
+  }
+  expect(await remove('sara.senior', leaver.sub)).toBe(204);
+  await service.due();
+  const open = await alerts('sara.senior', 'AL-12,AL-20,AL-36&state=open');
+  expect(open.flatMap(({ reasons }) => reasons).sort()).toEqual(standing.map(([, reason]) => reason).sort());
+});
+
 test.each([1, 21])('whoever removes %i colleagues cannot end the word of it, and they count as here no more', async (count) => {
   const organisation = `authority-of-${count}`;
   const lead = { sub: `lead-${count}`, organisation, roles: ['senior-officer'] };
