@@ -697,8 +697,11 @@ describe('what decides who helps at the destination, in the console', () => {
     await worry.click();
     await arrival.getByText('the arrival is not confirmed').waitFor();
     await arrival.getByLabel(saying('partner:arrival.hour')).fill('');
+    await page.route(`**/api/support-requests/${id}`, (route) => route.abort());
     await worry.click();
     await inState(mesh, caseRef, 'arrived');
+    await page.getByRole('button', { name: 'Try again' }).waitFor();
+    expect(await arrival.getByRole('status').innerText()).toMatch(saying('partner:arrival.recorded'));
   });
 
   test('an officer requires further help for an approved return, twice: it waits for a partner and a new decision', async () => {

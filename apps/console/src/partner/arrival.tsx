@@ -31,6 +31,8 @@ interface Props {
   readonly caseRef: string;
   /** null while nobody is on the way. */
   readonly expectedAt: string | null;
+  /** When the server last said so, by the clock of this device. */
+  readonly readAt: number;
   readonly timeZone: string | null;
   /** By the authority's word nobody comes, which may be wrong. */
   readonly isCalledOff: boolean;
@@ -40,7 +42,7 @@ interface Props {
 }
 
 /** One tap when the person is there, or is not: silence calls others (T-10). */
-export function Arrival({ caseRef, expectedAt, timeZone, isCalledOff, dependants, isToGuardian }: Props) {
+export function Arrival({ caseRef, expectedAt, readAt, timeZone, isCalledOff, dependants, isToGuardian }: Props) {
   const { t } = useTranslation('partner');
   const format = useFormat();
   const letters = useLetters();
@@ -51,9 +53,9 @@ export function Arrival({ caseRef, expectedAt, timeZone, isCalledOff, dependants
   const hour = useRef<HTMLInputElement>(null);
   const [local, setLocal] = useState<string | null>(null);
   const queries = useQueryClient();
-  const [wasMeantToConfirm, setMeantToConfirm] = useState(false);
-  // A worry is never refused: that its hour confirmed nothing shows only in that the person is still expected.
-  const isUnconfirmed = wasMeantToConfirm && expectedAt !== null && !isCalledOff;
+  const [worrySentAt, setWorrySentAt] = useState<number | null>(null);
+  // A worry is never refused: that its hour confirmed nothing shows only in that the person is still expected afterwards.
+  const isUnconfirmed = worrySentAt !== null && readAt >= worrySentAt && expectedAt !== null && !isCalledOff;
   // The clock of this device may be what is wrong.
   const isHourAsked = local !== null || isUnconfirmed || kept?.refused !== undefined;
   const say = async ({ name, condition, handoverAccepted: said }: Answer): Promise<void> => {
@@ -65,13 +67,13 @@ export function Arrival({ caseRef, expectedAt, timeZone, isCalledOff, dependants
     const isTyped = handoverAccepted !== false && local !== null && local !== '' && hour.current?.validity.valid === true;
     const at = isTyped ? whenClocksShow(local, zone) : new Date().toISOString();
     const body = { condition, at, ...(handoverAccepted !== null && { handoverAccepted }), ...told };
-    setMeantToConfirm(false);
+    setWorrySentAt(null);
     await letters.send({ to: 'arrival', id: caseRef, body: { ...body, ...(name === 'somebody-missing' && { somebodyMissing: true }) } });
     // If she is taken over after all, it is at another hour.
     if (handoverAccepted === false) setLocal(null);
     if (name !== 'concern') return;
+    setWorrySentAt(Date.now());
     await queries.refetchQueries({ queryKey: ['get', '/api/support-requests/{id}'], type: 'active' }, { cancelRefetch: false });
-    setMeantToConfirm(true);
   };
   const isOffered: Partial<Record<Answer['name'], boolean>> = {
     'somebody-missing': dependants > 0,

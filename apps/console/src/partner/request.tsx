@@ -95,6 +95,7 @@ export function Screen() {
                 <Arrival
                   caseRef={request.caseRef}
                   expectedAt={request.scheduledArrivalAt ?? null}
+                  readAt={found.dataUpdatedAt}
                   timeZone={request.arrivalHour?.timeZone ?? null}
                   isCalledOff={request.arrivalCalledOff === true}
                   dependants={request.dependants ?? 0}
