@@ -16340,7 +16340,7 @@ export interface components {
             partners: components["schemas"]["PartnerDifferenceDto"][];
             /** @description Place in the document, rule and detail */
             problems: components["schemas"]["DocumentProblemDto"][];
-            /** @description Places and services that this directory has no word for */
+            /** @description Places and services that this directory has no word for, and genders that no file adds */
             leftOut: components["schemas"]["DocumentProblemDto"][];
         };
         PartnerListDto: {

@@ -32,6 +32,7 @@ export interface DirectoryWrite {
 export interface Differences {
   readonly partners: readonly PartnerDifference[];
   readonly refused: readonly DocumentProblem[];
+  readonly leftOut: readonly DocumentProblem[];
   readonly write: DirectoryWrite;
 }
 
@@ -54,6 +55,7 @@ export function diffPartners(
   const known = new Known(directory);
   const partners: PartnerDifference[] = [];
   const refused: DocumentProblem[] = [];
+  const leftOut: DocumentProblem[] = [];
   const write = { partners: [] as Entry[], places: [] as PlaceOfPartner[], services: [] as ChangedService[] };
   for (const { pointer, partner } of read) {
     const problems: DocumentProblem[] = [];
@@ -64,6 +66,9 @@ export function diffPartners(
     refused.push(...problems);
     if (problems.length > 0) continue;
     known.take(after);
+    const wider = partner.services.filter((service) => known.addsGender(service)).map(({ code }) => code);
+    if (wider.length > 0)
+      leftOut.push({ pointer, rule: 'gender', detail: `no file adds a gender: ask the partner, and change ${wider.join(', ')} by hand` });
     const fields = before === undefined ? [] : FIELDS.filter((field) => !isSame(before[field], after[field]));
     const changes = [...fields, ...places.map(({ label }) => `place ${label}`), ...services.map(({ code }) => code)];
     const kind = before === undefined ? 'new' : changes.length > 0 ? 'changed' : 'unchanged';
@@ -72,7 +77,7 @@ export function diffPartners(
     write.places.push(...places);
     write.services.push(...services);
   }
-  return { partners, refused, write };
+  return { partners, refused, leftOut, write };
 }
 
 /**
@@ -149,9 +154,18 @@ class Known {
   }
 
   /** A service that was entered by hand at the same place is the same one, whatever its id. */
+  private serviceOf({ placeId, code, serviceId }: ExchangedService): KnownDirectory['services'][number] | undefined {
+    return this.serviceAt.get(`${placeId} ${code}`) ?? this.service.get(serviceId);
+  }
+
+  addsGender(given: ExchangedService): boolean {
+    const { genders } = withRestrictions(given, this.serviceOf(given) ?? given);
+    return given.genders.some((gender) => !genders.includes(gender));
+  }
+
   changedServices({ partnerId, services }: ExchangedPartner, refuse: Refuse): ChangedService[] {
     return services.flatMap((given) => {
-      const before = this.serviceAt.get(`${given.placeId} ${given.code}`) ?? this.service.get(given.serviceId);
+      const before = this.serviceOf(given);
       if (before === undefined) return [{ ...given, partnerId }];
       if (before.partnerId !== partnerId || before.placeId !== given.placeId || before.code !== given.code)
         refuse('taken', `${given.serviceId} is another service`);

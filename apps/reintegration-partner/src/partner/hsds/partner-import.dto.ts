@@ -49,7 +49,10 @@ export class PartnerImportDto {
   @ApiProperty({ type: [PartnerDifferenceDto], description: `The first ${String(MOST_SHOWN)} that are new or change, and what of them` })
   partners!: readonly PartnerDifference[];
   @ApiProperty({ type: [DocumentProblemDto], description: 'Place in the document, rule and detail' }) problems!: readonly DocumentProblem[];
-  @ApiProperty({ type: [DocumentProblemDto], description: 'Places and services that this directory has no word for' })
+  @ApiProperty({
+    type: [DocumentProblemDto],
+    description: 'Places and services that this directory has no word for, and genders that no file adds',
+  })
   leftOut!: readonly DocumentProblem[];
 }
 
@@ -74,6 +77,6 @@ export function partnerImportView({ stored, differences }: ImportPreview): Partn
     refused: problems.length,
     partners: differences.partners.filter((partner) => partner.kind !== 'unchanged').slice(0, MOST_SHOWN),
     problems: problems.slice(0, MOST_SHOWN),
-    leftOut: content.leftOut.slice(0, MOST_SHOWN),
+    leftOut: [...differences.leftOut, ...content.leftOut].slice(0, MOST_SHOWN),
   };
 }

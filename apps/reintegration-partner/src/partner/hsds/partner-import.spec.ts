@@ -203,7 +203,9 @@ test.each([
   await service.rows(`UPDATE partner_service SET genders = '{${inFile}}'`);
   const file = await exported();
   await service.rows(`UPDATE partner_service SET genders = '{${onRecord}}'`);
-  await apply((await send(file)).body.importId);
+  const { body } = await send(file);
+  expect(body.leftOut).toMatchObject(onRecord.includes(inFile) ? [] : [{ rule: 'gender' }]);
+  await apply(body.importId);
   expect(await service.rows('SELECT genders, active FROM partner_service')).toEqual([after]);
 });
 
