@@ -11,15 +11,16 @@ export class DeclinedFreely1781500400000 implements MigrationInterface {
 
   async up(db: QueryRunner): Promise<void> {
     await db.query(`
--- Later revisions too: pressure is found after it began. And earlier ones that still stood when she chose: an entry can come late.
+-- Later revisions too: pressure is found after it began. And earlier ones that nothing had answered when she chose: an entry can come late.
 CREATE FUNCTION is_free_since(of_return uuid, of_revision int, chosen_at timestamptz) RETURNS boolean LANGUAGE plpgsql VOLATILE SECURITY DEFINER
   SET search_path = public, pg_temp SET plan_cache_mode = force_generic_plan AS $$
 BEGIN
   RETURN NOT EXISTS (
-    SELECT FROM (SELECT w.revision, w.facts, lead(w.recorded_at) OVER (ORDER BY w.revision) AS ended_at
-                   FROM public.return_revision w WHERE w.return_id = of_return) v
-     WHERE (v.revision >= of_revision OR v.ended_at > chosen_at)
-       AND v.facts @> ANY (ARRAY['{"coercionSigns": "yes"}', '{"canDecide": "no"}', '{"isChild": "yes"}', '{"returnBasis": "forced"}']::jsonb[]));
+    SELECT FROM (VALUES ('coercionSigns', 'yes'), ('canDecide', 'no'), ('isChild', 'yes'), ('returnBasis', 'forced')) unfree (fact, value)
+      JOIN public.return_revision v ON v.return_id = of_return AND v.facts ->> unfree.fact = unfree.value
+     WHERE NOT EXISTS (SELECT FROM public.return_revision ended
+                        WHERE ended.return_id = of_return AND ended.revision > v.revision AND ended.revision <= of_revision
+                          AND ended.recorded_at <= chosen_at AND ended.facts ->> unfree.fact NOT IN (unfree.value, 'unknown')));
 END $$;
 REVOKE ALL ON FUNCTION is_free_since FROM PUBLIC;
 GRANT EXECUTE ON FUNCTION is_free_since TO intake_acts, intake_projections, intake_worker;

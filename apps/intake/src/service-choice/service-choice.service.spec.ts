@@ -81,11 +81,12 @@ test.each([
   };
   await declines(1);
   expect(await says(2, facts)).toBe(false);
-  await declines(2);
+  await says(3, { isChild: 'unknown', returnBasis: 'unknown' });
+  await declines(3);
   const happenedAt = intake.clock.now().toISOString();
-  expect(await says(3)).toBe(counts);
-  expect(await declines(3, { happenedAt })).toBe(counts ? 'ready-for-decision' : 'awaiting-support');
-  expect(await declines(3)).toBe('ready-for-decision');
+  expect(await says(4, { coercionSigns: 'no', canDecide: 'yes', isChild: 'no' })).toBe(counts);
+  expect(await declines(4, { happenedAt })).toBe(counts ? 'ready-for-decision' : 'awaiting-support');
+  expect(await declines(4)).toBe('ready-for-decision');
 });
 
 async function withYesRetracted() {
