@@ -1785,7 +1785,10 @@ describe('a family', () => {
 
     test.each([
       ['a child joins him', { persons: [{ role: 'principal' }, { role: 'accompanying', relation: 'child', ageBand: '0-11' }] }],
-      ['somebody of no known age joins him', { persons: [{ role: 'principal' }, { role: 'accompanying', relation: 'child' }] }],
+      [
+        'somebody of no known age joins him, and again when that proves a child',
+        { persons: [{ role: 'principal' }, { role: 'accompanying', relation: 'child' }] },
+      ],
       ['he may be a child himself', { facts: { ageInDoubt: 'yes' } }],
     ])('is halted once more when %s', async (_, change) => {
       const hers = await intake.given();
@@ -1806,6 +1809,10 @@ describe('a family', () => {
       expect((await intake.get('olga.officer', path)).body).toMatchObject({ halts: ['not-safe'], state: await intake.stateOf(his) });
       expect(await stopsAfter(3, { facts: { destinationCountry: 'GH' } })).toBe(2);
       expect(await intake.count('stop', hers)).toBe(1);
+      const [principal, along] = (await intake.get('olga.officer', path)).body.persons;
+      if (along?.ageBand !== 'unknown') return;
+      const proven = { personRef: along.personRef, role: 'accompanying', relation: 'child', ageBand: '0-11' };
+      expect(await stopsAfter(4, { persons: [{ personRef: principal.personRef, role: 'principal' }, proven] })).toBe(3);
     });
 
     test('is taken off their journey first; once they are on the way, people are called', async () => {

@@ -16,7 +16,7 @@ BEGIN
      WHERE v.return_id = NEW.return_id AND v.revision IN (OLD.revision, NEW.revision)
        AND (n.person ->> 'ageBand' IN ('0-11', '12-15', '16-17', 'under-18', 'unknown') OR n.person ->> 'countsAsChild' = 'yes'
             OR n.person ->> 'role' = 'principal' AND v.facts ->> 'isChild' = 'yes')
-     GROUP BY n.person ->> 'personRef' HAVING min(v.revision) = NEW.revision) THEN
+     GROUP BY n.person ->> 'personRef', n.person ->> 'ageBand' = 'unknown' HAVING min(v.revision) = NEW.revision) THEN
     PERFORM public.hold_for_danger(NEW.return_id, -1 - NEW.guard_version::integer, NULL, NEW.return_id);
   END IF;
   RETURN NULL;
