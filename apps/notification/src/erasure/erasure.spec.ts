@@ -137,15 +137,16 @@ describe('what leads to the place of a rare case', () => {
     (await harness.call(user, 'get', `/api/alerts?caseRef=${caseRef}`)).body.items as { alertId: string }[];
   beforeEach(() => harness.reset());
 
-  test('stays where a partner has to delete or help; said again, that is neither doubled nor brought back', async () => {
+  test('stays where a partner has to delete, stop or help; said again, that is neither doubled nor brought back', async () => {
     const caseRef = newId();
     const toDelete = () => withPartner(caseRef, { code: 'AL-15', dedupeKey: `AL-15:${newId()}`, reasons: ['handover-over'] });
     const over = toDelete();
-    const all = [over, toDelete(), withPartner(caseRef, { code: 'AL-19', dedupeKey: `AL-19:${newId()}`, reasons: ['not-safe'] })];
+    const toStop = withPartner(caseRef, { code: 'AL-15', dedupeKey: `AL-15:${newId()}`, reasons: ['tracing-over'] });
+    const all = [over, toDelete(), toStop, withPartner(caseRef, { code: 'AL-19', dedupeKey: `AL-19:${newId()}`, reasons: ['not-safe'] })];
     await harness.sendInOrder(...all, cleared(over.dedupeKey));
     await told(caseRef, 'codes');
     await harness.send(...all);
-    expect([(await alerts(caseRef)).length, (await seenBy('carla.coordinator', caseRef)).length]).toEqual([3, 2]);
+    expect([(await alerts(caseRef)).length, (await seenBy('carla.coordinator', caseRef)).length]).toEqual([4, 3]);
   });
 
   test('is taken from what was sent or waits, also in a digest; an open alert is still told', async () => {

@@ -4,7 +4,7 @@ import type { MigrationInterface, QueryRunner } from 'typeorm';
 const OF_PARTNER = `('partner-coordinator', 'partner-caseworker', 'leg-contact')`;
 /** These may be raised after the erasure too: only by their keys is a repetition known. */
 const MAY_COME_LATE = `a.code IN ('AL-15', 'AL-19', 'AL-33')`;
-const PARTNER_MUST_ACT = `(a.code = 'AL-15' AND 'handover-over' = ANY (a.reasons) AND a.state <> 'closed' OR a.code = 'AL-19' AND a.state = 'open')`;
+const PARTNER_MUST_ACT = `(a.code = 'AL-15' AND 'handover-over' = ANY (a.reasons) AND a.state <> 'closed' OR a.code IN ('AL-15', 'AL-19') AND a.state = 'open')`;
 /** Of a notice or a digest. */
 const CASES = `(lower(jsonb_path_query_array(content, 'strict $.**.caseRef')::text)::jsonb)`;
 
