@@ -1,4 +1,4 @@
-import { DAY_MS } from '@safeguard/contracts';
+import { DAY_MS, SOUGHT_DAYS } from '@safeguard/contracts';
 import type { ReturnState } from '@safeguard/contracts';
 
 /** Why a case is closed, and from which states (domain reference 3.1 row 1). */
@@ -22,7 +22,7 @@ export type ClosingReason = keyof typeof CLOSING_REASONS;
 export const CLOSING_REASON_CODES = Object.keys(CLOSING_REASONS) as ClosingReason[];
 
 /** T-14: the person counts as untraceable after this time and these attempts. */
-export const UNTRACEABLE = { days: 90, attempts: 4, ways: 2 } as const;
+export const UNTRACEABLE = { days: SOUGHT_DAYS, attempts: 4, ways: 2 } as const;
 
 const TRAVELLED: readonly ReturnState[] = ['departed', 'departed-outside', 'arrived', 'in-follow-up'];
 

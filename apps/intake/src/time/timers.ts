@@ -1,4 +1,4 @@
-import { addDaysTo, addMonths, addWorkingDays, HOUR_MS } from '@safeguard/contracts';
+import { addDaysTo, addMonths, addWorkingDays, HOUR_MS, SOUGHT_DAYS } from '@safeguard/contracts';
 
 interface TimerDeclaration {
   readonly what: string;
@@ -30,7 +30,7 @@ export const TIMERS = {
   'T-11': { what: 'follow-ups', runBy: 'reintegration-partner', after: { days: 7 }, months: [1, 3, 6, 12] },
   'T-12': { what: 'follow-up grace', runBy: 'reintegration-partner', after: { days: 10 } },
   'T-13': { what: 'decision time between full information and consent', runBy: 'fact', after: { days: 7 } },
-  'T-14': { what: 'untraceable: closing after attempts', runBy: 'intake', after: { days: 90 } },
+  'T-14': { what: 'untraceable: closing after attempts', runBy: 'intake', after: { days: SOUGHT_DAYS } },
   'T-15': { what: 'recovery and reflection period', runBy: 'fact', after: { days: 30 } },
   'T-16': { what: 'approval expiry without departure', runBy: 'intake', after: { days: 30 } },
   'T-17': { what: 'voluntary departure period', runBy: 'fact', after: { days: 7 }, then: { days: 30 } },

@@ -1,4 +1,4 @@
-import { addDaysTo, addHours, HOUR_MS, LONGEST_JOURNEY_HOURS } from '@safeguard/contracts';
+import { addDaysTo, addHours, HOUR_MS, LONGEST_JOURNEY_HOURS, SOUGHT_DAYS } from '@safeguard/contracts';
 import type { Timers } from '../catalogue/service-catalogue.js';
 
 /** T-10 counts from the scheduled arrival; where none is known, from the departure. */
@@ -13,8 +13,6 @@ export function arrivalDue(
 }
 
 const AGAIN_DAYS = 7;
-/** From then on intake may close the case as untraceable (T-14), of which this service is not told. */
-const SOUGHT_DAYS = 90;
 
 /** When the critical alarm calls again: without an arrival no visit is planned, and nothing else would ask after her. null: no more. */
 export function dueAgain({ departedAt }: { readonly departedAt: Date }, at: Date): Date | null {

@@ -66,6 +66,9 @@ export type Channel = (typeof CHANNELS)[number];
 /** No journey takes longer; an arrival that is said to be later is a slip of the pen, and nobody would miss the person for years (T-10). */
 export const LONGEST_JOURNEY_HOURS = 72;
 
+/** T-14: so long is somebody looked for before her case may be closed as untraceable. */
+export const SOUGHT_DAYS = 90;
+
 export const DECLINE_REASONS = ['capacity', 'competence', 'conflict-of-interest', 'safety', 'funding', 'other'] as const;
 /** Domain reference 8.2: a list, no free text on the person. */
 export type DeclineReason = (typeof DECLINE_REASONS)[number];
