@@ -2,6 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { mock } from 'node:test';
 import {
   BarsChanged,
   EvidenceLetterDue,
@@ -12,9 +13,11 @@ import {
   SupportDeclined,
 } from '@safeguard/contracts';
 import { LANGUAGES } from '@safeguard/pages';
+import { Problem } from '@safeguard/platform';
 import { baselineEvidence, baselineFacts, baselineWindow, SIGNED, until } from '@safeguard/testing';
 import request from 'supertest';
 import type { Response, Test } from 'supertest';
+import { ReceivedFiles } from '../evidence-file/received-files.service.js';
 import { SupportService } from '../support/support.service.js';
 import { ActingIntake } from '../../test/acting-intake.js';
 import { addReview } from '../../test/case-file.js';
@@ -589,6 +592,21 @@ test('what is missing or wrong is marked on the page, and nothing is recorded un
   expect(await evidenceOf(of)).toHaveLength(0);
   expect((await fill(link, signed(of))).status).toBe(200);
 });
+
+test.each([new Problem('scanner-unavailable', 503, 'It is down.'), new Error('no space left')])(
+  'a file that cannot be taken now (%p) keeps no finding away: the form stays filled in, to be sent without it',
+  async (failure) => {
+    const of = await registered('1985-06-07');
+    const { link } = await ask(of);
+    const unfit = { ...signed(of), outcome: 'adverse' };
+    mock.method(intake.app.get(ReceivedFiles), 'receive', () => Promise.reject(failure), { times: 1 });
+    const { text } = await fill(link, unfit, pdf('unfit'));
+    expect(text).toMatch(/value="adverse"\s+checked/);
+    expect(text).toContain(`id="wrong-file">${REQUEST_TEXTS.fr.withoutFile}`);
+    expect((await fill(link, unfit)).status).toBe(200);
+    expect(await evidenceOf(of)).toMatchObject([{ outcome: 'adverse' }]);
+  },
+);
 
 test('after a hundred links the officer is told to ask anew', async () => {
   const of = await registered();

@@ -1,5 +1,5 @@
 import type { Readable } from 'node:stream';
-import { Injectable } from '@nestjs/common';
+import { Injectable, Logger } from '@nestjs/common';
 import { dayOf } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
 import { chooseLanguage, languageOfKnown } from '@safeguard/pages';
@@ -56,6 +56,8 @@ class LinkOver extends Error {
 /** The page behind a link: shows what is asked, and records the answer once (domain reference 4.2, basis `issued`). */
 @Injectable()
 export class LinkedAnswerService {
+  private readonly logger = new Logger(LinkedAnswerService.name);
+
   constructor(
     private readonly transactions: Transactions,
     private readonly cases: CaseActService,
@@ -163,13 +165,24 @@ export class LinkedAnswerService {
   private read(form: Form, { asked, sealed }: OpenLink): FilledIn | { readonly evidence: readonly EvidenceInput[] } {
     if (form.isExcessive) throw new Problem('unreadable-body', 400, 'The form holds more than the page asks for.');
     const mistakes = missingFields(form.fields, asked);
-    const refusedFile = form.file !== undefined && 'refused' in form.file ? fileMistake(form.file.refused) : undefined;
+    const refusedFile = form.file !== undefined && 'refused' in form.file ? this.fileMistake(form.file.refused) : undefined;
     if (refusedFile !== undefined) mistakes.set('file', refusedFile);
     const reading = new FieldReading();
     const context = { today: asked.today, roles: [], latestTravel: null, asked: asked.issuerRole };
     const evidence = readEvidence(reading, [recordOf(form.fields, asked, sealed.partnerId ?? null)], '/evidence', context);
     const all = new Map<PageField, FieldMessage>([...mistakesOf(reading.problems), ...mistakes]);
     return all.size > 0 ? { values: form.fields, mistakes: all } : { evidence };
+  }
+
+  /** A finding must not wait for a scanner or a store: where the fault is ours, it is sent without its file. */
+  private fileMistake(error: unknown): FieldMessage {
+    if (!(error instanceof Problem) || error.status >= 500) {
+      this.logger.error({ err: error }, 'a file cannot be taken: its issuer is asked to answer without it');
+      return 'withoutFile';
+    }
+    if (error.slug === 'too-large') return 'largeFile';
+    const rules = (error.members['errors'] ?? []) as readonly { readonly rule: string }[];
+    return rules.some(({ rule }) => rule === 'file-infected') ? 'infectedFile' : 'wrongFile';
   }
 
   /** One transaction under the lock of the case: of two answers at once the second finds the link used. Says whether the file is kept. */
@@ -218,11 +231,3 @@ function aboutWhoWasAsked(record: EvidenceInput, onFile: readonly string[], trav
 }
 
 const said = (language: Language, message: PageMessage): Page => ({ status: STATUS[message], html: messagePage(language, message) });
-
-/** What the issuer can mend about the file; everything else rises. */
-function fileMistake(error: unknown): FieldMessage {
-  if (!(error instanceof Problem) || error.status >= 500) throw error;
-  if (error.slug === 'too-large') return 'largeFile';
-  const rules = (error.members['errors'] ?? []) as readonly { readonly rule: string }[];
-  return rules.some(({ rule }) => rule === 'file-infected') ? 'infectedFile' : 'wrongFile';
-}

@@ -20,7 +20,7 @@ export interface AskedRecord {
 
 /** Texts that say how it ended, or why nothing was done. */
 export type PageMessage = 'done' | 'used' | 'expired' | 'revoked' | 'unknown' | 'later';
-export type FieldMessage = 'missing' | 'wrongDate' | 'wrongFile' | 'largeFile' | 'infectedFile';
+export type FieldMessage = 'missing' | 'wrongDate' | 'wrongFile' | 'largeFile' | 'infectedFile' | 'withoutFile';
 export type PageField = 'outcome' | 'date' | 'until' | 'person' | 'name' | 'body' | 'register' | 'independent' | 'truth' | 'file';
 
 export interface FilledIn {

@@ -30,6 +30,8 @@ export const EN: RequestTexts = {
   wrongFile: 'Only PDF, JPEG, PNG, WebP, TIFF and HEIC are accepted.',
   largeFile: 'This document is too large.',
   infectedFile: 'The virus scanner refused this document.',
+  withoutFile:
+    'Files cannot be taken at the moment, and nothing was sent. Send your answer now without the file, and give the document to the authority another way.',
   later: 'This cannot be recorded at the moment; nothing was sent. Please try again later.',
   done: 'Thank you. Your record is on file. You can close this page.',
   used: 'This link was used: the record is on file. Nothing was changed.',

@@ -30,6 +30,8 @@ export const ES: RequestTexts = {
   wrongFile: 'Solo se aceptan PDF, JPEG, PNG, WebP, TIFF y HEIC.',
   largeFile: 'El archivo es demasiado grande.',
   infectedFile: 'El antivirus ha rechazado este archivo.',
+  withoutFile:
+    'Ahora no se pueden recibir archivos; no se ha enviado nada. Envíe ya su respuesta sin el archivo y entregue el documento a la autoridad por otra vía.',
   later: 'Ahora no se puede registrar; no se ha enviado nada. Inténtelo más tarde.',
   done: 'Gracias. Su documento consta en el expediente. Puede cerrar esta página.',
   used: 'Este enlace ya se utilizó: el documento consta en el expediente. No se ha cambiado nada.',

@@ -30,6 +30,8 @@ export const FR: RequestTexts = {
   wrongFile: 'Seuls les formats PDF, JPEG, PNG, WebP, TIFF et HEIC sont acceptés.',
   largeFile: 'Ce fichier est trop volumineux.',
   infectedFile: 'L’antivirus a refusé ce fichier.',
+  withoutFile:
+    'Les fichiers ne peuvent pas être reçus pour le moment ; rien n’a été envoyé. Envoyez votre réponse maintenant sans le fichier et remettez le document à l’autorité par un autre moyen.',
   later: 'L’enregistrement est impossible pour le moment ; rien n’a été envoyé. Réessayez plus tard.',
   done: 'Merci. Votre document est au dossier. Vous pouvez fermer cette page.',
   used: 'Ce lien a déjà servi : le document est au dossier. Rien n’a été modifié.',

@@ -30,6 +30,7 @@ export interface RequestTexts {
   readonly wrongFile: string;
   readonly largeFile: string;
   readonly infectedFile: string;
+  readonly withoutFile: string;
   readonly later: string;
   readonly done: string;
   readonly used: string;

@@ -30,6 +30,8 @@ export const RO: RequestTexts = {
   wrongFile: 'Se acceptă numai PDF, JPEG, PNG, WebP, TIFF și HEIC.',
   largeFile: 'Fișierul este prea mare.',
   infectedFile: 'Antivirusul a respins acest fișier.',
+  withoutFile:
+    'Fișierele nu pot fi primite acum; nu s-a trimis nimic. Trimiteți acum răspunsul fără fișier și predați documentul autorității pe altă cale.',
   later: 'Înregistrarea nu este posibilă acum; nu s-a trimis nimic. Încercați mai târziu.',
   done: 'Vă mulțumim. Documentul este la dosar. Puteți închide pagina.',
   used: 'Acest link a fost folosit: documentul este la dosar. Nu s-a schimbat nimic.',

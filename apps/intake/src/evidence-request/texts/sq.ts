@@ -30,6 +30,8 @@ export const SQ: RequestTexts = {
   wrongFile: 'Pranohen vetëm PDF, JPEG, PNG, WebP, TIFF dhe HEIC.',
   largeFile: 'Skedari është tepër i madh.',
   infectedFile: 'Antivirusi e refuzoi këtë skedar.',
+  withoutFile:
+    'Tani nuk mund të pranohen skedarë; nuk u dërgua asgjë. Dërgojeni përgjigjen tani pa skedarin dhe jepjani dokumentin autoritetit në një mënyrë tjetër.',
   later: 'Tani nuk mund të regjistrohet; nuk u dërgua asgjë. Provoni më vonë.',
   done: 'Faleminderit. Dokumenti juaj është në dosje. Mund ta mbyllni këtë faqe.',
   used: 'Kjo lidhje është përdorur: dokumenti është në dosje. Nuk u ndryshua asgjë.',

@@ -29,6 +29,8 @@ export const TR: RequestTexts = {
   wrongFile: 'Yalnızca PDF, JPEG, PNG, WebP, TIFF ve HEIC kabul edilir.',
   largeFile: 'Dosya çok büyük.',
   infectedFile: 'Virüs tarayıcısı bu dosyayı reddetti.',
+  withoutFile:
+    'Şu anda dosya alınamıyor; hiçbir şey gönderilmedi. Yanıtınızı şimdi dosyasız gönderin ve belgeyi makama başka bir yolla iletin.',
   later: 'Şu anda kaydedilemiyor; hiçbir şey gönderilmedi. Lütfen daha sonra yeniden deneyin.',
   done: 'Teşekkür ederiz. Belgeniz dosyaya eklendi. Bu sayfayı kapatabilirsiniz.',
   used: 'Bu bağlantı kullanıldı: belge dosyada. Hiçbir şey değişmedi.',
