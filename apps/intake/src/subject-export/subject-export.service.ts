@@ -130,7 +130,6 @@ export class SubjectExportService {
     const own = new Set(shown.evidence.map(({ evidenceId }) => evidenceId));
     const identity = persons.filter(({ personRef }) => personRef === subject.personRef);
     const ofOthers = subject.isAlone && subject.since === null ? [] : [LEFT_OUT['left-out-others']];
-    const lists = this.lists(caller, caseRef, subject, own);
     const history = await this.history(caller, caseRef);
     const open = await this.transactions.run(caller, async (tx) => {
       const { returnId } = await seenCase(tx, caller, caseRef, RIGHT);
@@ -139,6 +138,8 @@ export class SubjectExportService {
       return async () => ({ leftOut: [...leftOut, ...ofOthers], ...(await records()) });
     });
     const { lostTitles, ...opened } = await open();
+    const takenBack = opened.evidenceTakenBack.filter((record) => isAbout(subject, record.persons)).map(({ evidenceId }) => evidenceId);
+    const lists = this.lists(caller, caseRef, subject, own, takenBack);
     const seen = {
       ...shown,
       evidence: shown.evidence.map(({ ...each }) => (lostTitles.includes(each.evidenceId) ? { ...each, unreadable: true } : each)),
@@ -173,11 +174,17 @@ export class SubjectExportService {
     return history;
   }
 
-  /** `own`: records of the person, which a document stands behind; behind none it is about the return. */
-  private lists(caller: Caller, caseRef: string, subject: Subject, own: ReadonlySet<string>): Export['files'][number]['lists'] {
+  /** `own`, `takenBack`: records of the person, which a document stands behind; behind none it is about the return. */
+  private lists(
+    caller: Caller,
+    caseRef: string,
+    subject: Subject,
+    own: ReadonlySet<string>,
+    takenBack: readonly string[],
+  ): Export['files'][number]['lists'] {
     // One scan of the papers of a family would give hers to whoever goes along.
     const areOwn = (ids: readonly string[]): boolean =>
-      subject.isPrincipal ? ids.some((id) => own.has(id)) : ids.every((id) => own.has(id));
+      ids.some((id) => own.has(id)) && (subject.isPrincipal || ids.every((id) => own.has(id) || takenBack.includes(id)));
     const isOwn = ({ evidenceIds, filedAt }: FileView): boolean =>
       isSince(subject, filedAt) && (evidenceIds.length === 0 ? isAbout(subject, null) : areOwn(evidenceIds));
     const documents = async (tx: Tx, returnId: string, after: string | null): Promise<Page<FileView>> => {

@@ -40,6 +40,15 @@ const textAt = async (user: DemoUserName, path: string): Promise<string> => {
   expect([path, status]).toEqual([path, 200]);
   return text;
 };
+const scan = async (caseRef: string, name: string, evidence: string | undefined): Promise<void> => {
+  await request(intake.app.getHttpServer())
+    .post(`/api/returns/${caseRef}/files`)
+    .query({ evidence })
+    .set({ authorization: `Bearer ${await intake.issuer.token('olga.officer')}`, 'content-disposition': `attachment; filename="${name}"` })
+    .type('application/pdf')
+    .send(pdf(name))
+    .expect(201);
+};
 
 test('whoever was on the file by mistake is nobody’s client there: the side of the next person reads and takes along nothing of hers', async () => {
   const registration = await intake.post('olga.officer', '/api/returns', {
@@ -143,18 +152,8 @@ test('of a family each is given what is about nobody else, and nobody anything b
     ['passport.pdf', he],
     ['Carla-and-him.pdf', he],
     ['Carla-and-him.pdf', she],
-  ] as const) {
-    await request(intake.app.getHttpServer())
-      .post(`/api/returns/${caseRef}/files`)
-      .query({ evidence: evidence.find((each) => each.persons.join() === whose)?.evidenceId })
-      .set({
-        authorization: `Bearer ${await intake.issuer.token('olga.officer')}`,
-        'content-disposition': `attachment; filename="${name}"`,
-      })
-      .type('application/pdf')
-      .send(pdf(name))
-      .expect(201);
-  }
+  ] as const)
+    await scan(caseRef, name, evidence.find((each) => each.persons.join() === whose)?.evidenceId);
   const his = await textAt('dina.dpo', `${caseRef}/subject-export?persons=${he}`);
   expect(his).toContain('passport.pdf');
   expect([his.includes('Dario street'), /Carla|AL-11|debtOutstanding/.test(his), his.includes(she)]).toEqual([true, false, false]);
@@ -177,6 +176,27 @@ test('of a family each is given what is about nobody else, and nobody anything b
   const later = await textAt('dina.dpo', `${caseRef}/subject-export?persons=${he}`);
   expect([/Carla|Greta|hepatitis/.test(later), later.includes('Dario’s hospital letter')]).toEqual([false, true]);
   expect(JSON.parse(later).files[0]).toMatchObject({ case: { evidence: [{ persons: [he] }] }, evidenceTakenBack: [{ evidenceId: wrong }] });
+});
+
+test('a companion is given a scan whose record was taken back and made anew, unless that was about somebody else', async () => {
+  const both = [
+    { role: 'principal', ageBand: '30-59' },
+    { role: 'accompanying', relation: 'spouse', ageBand: '30-59' },
+  ];
+  const { caseRef, persons } = (await intake.post('olga.officer', '/api/returns', { persons: both })).body;
+  const [she = '', he = ''] = (persons as { personRef: string }[]).map(({ personRef }) => personRef);
+  const record = async (name: string, whose: string) => {
+    const { body } = await intake.act('olga.officer', { caseRef }, 'evidence', { evidence: [paperOf('A', { persons: [whose] })] }, {});
+    await scan(caseRef, name, body.evidenceIds[0]);
+    return body;
+  };
+  for (const [name, first] of Object.entries({ 'his.pdf': he, 'both.pdf': she })) {
+    const { evidenceIds, revision } = await record(name, first);
+    const why = { reasons: 'The date was mistyped.' };
+    expect((await intake.act('sara.senior', { caseRef }, `evidence/${evidenceIds[0]}/retraction`, why, { revision })).status).toBe(201);
+    await record(name, he);
+  }
+  expect((await textAt('dina.dpo', `${caseRef}/subject-export?persons=${he}`)).match(/\w+\.pdf/g)).toEqual(['his.pdf']);
 });
 
 test('nor is she told who else is of her party and how their returns stand', async () => {
