@@ -452,9 +452,27 @@ describe('who gets in, who no longer does, and who is called, in the console', (
     await upload?.abort();
     await page.getByText('its file did not arrive: passport.pdf').waitFor();
     expect(await barriers(page)).toEqual([]);
+    await page.getByLabel('The document itself').setInputFiles({ name: 'smaller.pdf', mimeType: 'application/pdf', buffer: scan });
     await page.getByRole('button', { name: 'Send the file again' }).click();
     await page.getByText('its file did not arrive').waitFor({ state: 'detached' });
-    await documents.getByRole('link', { name: 'passport.pdf' }).waitFor();
+    await documents.getByRole('link', { name: 'smaller.pdf' }).waitFor();
+    await documents.getByRole('button', { name: 'Add a file: Note of a senior officer' }).click();
+    const later = { name: 'later.pdf', mimeType: 'application/pdf', buffer: Buffer.concat([scan, scan]) };
+    await documents.getByLabel('The document itself').setInputFiles(later);
+    expect(await barriers(page)).toEqual([]);
+    await documents.getByRole('button', { name: 'Add a file', exact: true }).click();
+    await documents.getByText(/^later\.pdf · [^·]+ · not checked for viruses$/).waitFor();
+    const [first, second] = (await mesh.get('sara.senior', `/api/returns/${caseRef}/files`)).body.items;
+    const items = [
+      { ...first, state: 'erased', name: null },
+      { ...second, evidenceIds: [caseRef] },
+    ];
+    await page.route('**/files', (route) => route.fulfill({ json: { items, next: null } }));
+    await page.reload();
+    await documents.getByText(/^later\.pdf.*its record was taken back/).waitFor();
+    await documents.getByText('Erased file').waitFor();
+    expect(await documents.getByRole('link').allTextContents()).toEqual(['later.pdf']);
+    await page.unroute('**/files');
     const { evidence } = (await mesh.get('sara.senior', `/api/returns/${caseRef}`)).body;
     expect(evidence).toContainEqual(expect.objectContaining({ kind: 'EV-34', basis: 'issued' }));
     expect(evidence).toContainEqual(expect.objectContaining({ kind: 'EV-28', validUntil: '2099-01-01' }));
@@ -513,10 +531,10 @@ describe('who gets in, who no longer does, and who is called, in the console', (
       const scan = papers.getByRole('link', { name: 'advice.pdf' });
       expect(await lawyer.evaluate(async (href) => (await fetch(String(href))).status, await scan.getAttribute('href'))).toBe(200);
       // Of all the papers hers alone has a button.
-      await papers.getByRole('button').click();
+      await papers.getByRole('button', { name: 'Take back' }).click();
       await papers.getByLabel('Why does this document not count?').fill(reasons);
       expect(await barriers(lawyer)).toEqual([]);
-      await papers.getByRole('button').click();
+      await papers.getByRole('button', { name: 'Take back' }).click();
       await scan.waitFor({ state: 'detached' });
 
       const monitor = await consoles.at('mona.monitor', path);
@@ -577,6 +595,14 @@ describe('who gets in, who no longer does, and who is called, in the console', (
     await read.waitFor();
     expect(await barriers(page)).toEqual([]);
     await read.click();
+    // Both are recorded and the file is refused: nothing but the file can be changed.
+    const file = page.getByLabel('The document itself');
+    await file.setInputFiles({ name: 'plan.pdf', mimeType: 'application/pdf', buffer: Buffer.from('no scan'.repeat(99)) });
+    await attach.click();
+    await page.getByText(new RegExp(`${two.slice(-8)}.*Only the file was not taken`)).waitFor();
+    const fields = [kind, page.getByRole('group', { name: two.slice(-8) }).locator('select'), file];
+    expect(await Promise.all(fields.map((field) => field.isDisabled()))).toEqual([true, true, false]);
+    await file.setInputFiles({ name: 'plan.pdf', mimeType: 'application/pdf', buffer: Buffer.from('%PDF-1.7\n'.padEnd(4_000)) });
     await attach.click();
     await page.getByRole('button', { name: 'Choose several' }).waitFor();
     expect((await mesh.get('olga.officer', `/api/returns/${alone}`)).body.revision).toBe(2);

@@ -1,11 +1,12 @@
-import { Button, Fieldset, Group, NativeSelect, Stack } from '@mantine/core';
+import { Button, Fieldset, Group, NativeSelect, Stack, Text } from '@mantine/core';
 import { useQueries } from '@tanstack/react-query';
 import { useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { api, client } from '../api/client.js';
 import type { components } from '../api/schema.js';
 import { fileDocument } from '../api/send-file.js';
-import { EMPTY_PAPER, PaperDates, PaperFile, PaperIssuer, PaperOutcome, recordOf } from '../case/paper-fields.js';
+import { FileField } from '../case/file-field.js';
+import { EMPTY_PAPER, PaperDates, PaperIssuer, PaperOutcome, PaperPlace, recordOf } from '../case/paper-fields.js';
 import { useFacts } from '../facts/facts.js';
 import { companionsOf } from '../travellers/who-travels.js';
 import { Whom } from '../travellers/whom.js';
@@ -25,7 +26,7 @@ interface Props {
 
 /** One document that proves the same for several returns to one country. */
 export function DocumentForm({ cases, destination, onDone }: Props) {
-  const { t } = useTranslation(['bulk', 'travellers']);
+  const { t } = useTranslation(['bulk', 'travellers', 'case']);
   const { nameOf } = useFacts();
   const [typed, setTyped, forget] = useKept(`document ${aboutThese(cases)}`, EMPTY);
   const [file, setFile] = useState<File | null>(null);
@@ -44,12 +45,10 @@ export function DocumentForm({ cases, destination, onDone }: Props) {
   };
   /** Sent once, and then put behind the records of the other cases. */
   const filed = useRef<{ readonly caseRef: string; readonly fileId: string }>(undefined);
-  /** Records that exist already: who tries again because the file did not arrive makes no second one. */
-  const recorded = useRef(new Map<string, readonly string[]>());
-  const change = (part: Partial<typeof EMPTY>): void => {
-    recorded.current.clear();
-    setTyped({ ...typed, ...part });
-  };
+  /** Records that are in force: who tries again because the file did not arrive makes no second one, and changes only the file. */
+  const [recorded, setRecorded] = useState<ReadonlyMap<string, readonly string[]>>(new Map());
+  const unfiled = isRunning ? [] : [...recorded.keys()].filter((caseRef) => outcomes.get(caseRef) !== true);
+  const change = (part: Partial<typeof EMPTY>): void => setTyped({ ...typed, ...part });
   const fields = { kind, paper: typed, change };
   const recordIn = async ({ caseRef, revision }: Chosen): Promise<readonly string[]> => {
     const shown = found[cases.findIndex((each) => each.caseRef === caseRef)];
@@ -61,11 +60,11 @@ export function DocumentForm({ cases, destination, onDone }: Props) {
     const { evidenceIds } = await orThrow(
       client.POST('/api/returns/{caseRef}/evidence', { params: { path: { caseRef }, header }, body: { evidence: [evidence] } }),
     );
-    recorded.current.set(caseRef, evidenceIds);
+    setRecorded((before) => new Map(before).set(caseRef, evidenceIds));
     return evidenceIds;
   };
   const record = async ({ caseRef, revision }: Chosen): Promise<void> => {
-    const evidenceIds = recorded.current.get(caseRef) ?? (await recordIn({ caseRef, revision }));
+    const evidenceIds = recorded.get(caseRef) ?? (await recordIn({ caseRef, revision }));
     if (file === null) return;
     const first = filed.current;
     if (first === undefined) filed.current = { caseRef, fileId: await fileDocument(caseRef, file, evidenceIds) };
@@ -85,7 +84,7 @@ export function DocumentForm({ cases, destination, onDone }: Props) {
       }}
     >
       <Stack>
-        <Fieldset variant="unstyled" disabled={isFixed}>
+        <Fieldset variant="unstyled" disabled={isRunning || recorded.size > 0}>
           <Stack maw={480}>
             <NativeSelect
               label={t('kind')}
@@ -98,33 +97,30 @@ export function DocumentForm({ cases, destination, onDone }: Props) {
             <PaperOutcome {...fields} />
             {kind !== '' && <PaperIssuer {...fields} destination={destination} />}
             <PaperDates {...fields} />
-            <PaperFile
-              {...fields}
-              onFile={(chosen) => {
-                filed.current = undefined;
-                setFile(chosen);
-              }}
-            />
+            <PaperPlace {...fields} />
           </Stack>
         </Fieldset>
+        <FileField onFile={setFile} disabled={isFixed} />
         {withCompanions.map((planned) => (
           <Fieldset
             key={planned.caseRef}
             maw={480}
             legend={t('case', { reference: planned.caseRef.slice(-8) })}
-            disabled={isRunning || outcomes.get(planned.caseRef) === true}
+            disabled={isRunning || recorded.has(planned.caseRef)}
           >
             <Whom
               planned={planned}
               value={whom[planned.caseRef] ?? ''}
-              onChange={(one) => {
-                recorded.current.delete(planned.caseRef);
-                setTyped({ ...typed, whom: { ...whom, [planned.caseRef]: one } });
-              }}
+              onChange={(one) => change({ whom: { ...whom, [planned.caseRef]: one } })}
             />
           </Fieldset>
         ))}
         <EachOutcome outcomes={outcomes} unread={unread} />
+        {unfiled.map((caseRef) => (
+          <Text key={caseRef} size="sm">
+            {t('case', { reference: caseRef.slice(-8) })} {t('case:evidence.file-refused')}
+          </Text>
+        ))}
         <Group>
           <Button type="submit" loading={isRunning || found.some(({ isLoading }) => isLoading)}>
             {t('attach')}

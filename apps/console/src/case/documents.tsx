@@ -70,7 +70,7 @@ export function Documents({ planned }: { readonly planned: PlannedReturn }) {
       )}
       {isAsked && notices}
       <AnyDocument planned={planned} kinds={KINDS} />
-      <Files caseRef={caseRef} />
+      <Files planned={planned} />
       <EvidenceLinks caseRef={caseRef} />
     </section>
   );

@@ -1,4 +1,4 @@
-import { Button, Checkbox, Group, Stack, Text } from '@mantine/core';
+import { Button, Checkbox, Fieldset, Group, Stack, Text } from '@mantine/core';
 import { OWN_ACCOUNT } from '@safeguard/vocabulary/evidence';
 import { useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
@@ -11,8 +11,9 @@ import { useFacts } from '../facts/facts.js';
 import { Whom } from '../travellers/whom.js';
 import { useKept } from '../ui/kept.js';
 import { ProblemNotice } from '../ui/problem-notice.js';
+import { FileField } from './file-field.js';
 import { useAlsoFrom } from './missing-papers.js';
-import { EMPTY_PAPER, issuersOf, PaperDates, PaperFile, PaperIssuer, PaperOutcome, recordOf } from './paper-fields.js';
+import { EMPTY_PAPER, issuersOf, PaperDates, PaperIssuer, PaperOutcome, PaperPlace, recordOf } from './paper-fields.js';
 import type { PlannedReturn } from './planned-return.js';
 import { useUnfiled } from './unfiled.js';
 
@@ -110,27 +111,32 @@ export function EvidenceForm(props: Props) {
       }}
     >
       <Stack maw={480}>
-        <PaperOutcome {...fields} autoFocus={autoFocus} />
-        <Whom planned={planned} value={typed.whom} onChange={(whom) => keep({ ...typed, whom })} />
-        <PaperIssuer {...fields} destination={planned.facts['destinationCountry']} />
-        {mayBeOwn && (
-          <Checkbox
-            label={t('evidence.own')}
-            checked={typed.isOwn}
-            onChange={({ currentTarget }) => keep({ ...typed, isOwn: currentTarget.checked })}
-          />
-        )}
-        <PaperDates {...fields} />
-        {typed.outcome === 'favourable' && also.length > 0 && (
-          <Checkbox.Group label={t('evidence.also')} value={ticked} onChange={(chosen) => keep({ ...typed, also: chosen })}>
-            <Stack gap="xs" mt="xs">
-              {also.map((each) => (
-                <Checkbox key={each} value={each} label={nameOf(each)} />
-              ))}
-            </Stack>
-          </Checkbox.Group>
-        )}
-        <PaperFile {...fields} onFile={setFile} />
+        <Fieldset variant="unstyled" disabled={isRecorded}>
+          <Stack>
+            <PaperOutcome {...fields} autoFocus={autoFocus} />
+            <Whom planned={planned} value={typed.whom} onChange={(whom) => keep({ ...typed, whom })} />
+            <PaperIssuer {...fields} destination={planned.facts['destinationCountry']} />
+            {mayBeOwn && (
+              <Checkbox
+                label={t('evidence.own')}
+                checked={typed.isOwn}
+                onChange={({ currentTarget }) => keep({ ...typed, isOwn: currentTarget.checked })}
+              />
+            )}
+            <PaperDates {...fields} />
+            {typed.outcome === 'favourable' && also.length > 0 && (
+              <Checkbox.Group label={t('evidence.also')} value={ticked} onChange={(chosen) => keep({ ...typed, also: chosen })}>
+                <Stack gap="xs" mt="xs">
+                  {also.map((each) => (
+                    <Checkbox key={each} value={each} label={nameOf(each)} />
+                  ))}
+                </Stack>
+              </Checkbox.Group>
+            )}
+            <PaperPlace {...fields} />
+          </Stack>
+        </Fieldset>
+        <FileField onFile={setFile} disabled={isSending} />
         {error !== null && <ProblemNotice error={error} isWrite={!isRecorded} />}
         {error !== null && isRecorded && <Text>{t('evidence.file-refused')}</Text>}
         <Group>

@@ -95,23 +95,14 @@ export function PaperDates(props: Props) {
   );
 }
 
-export function PaperFile({ onFile, ...props }: Props & { readonly onFile: (file: File | null) => void }) {
+export function PaperPlace(props: Props) {
   const { t } = useTranslation('case');
   return (
-    <>
-      <TextInput
-        {...field(props, 'document')}
-        label={t('evidence.document')}
-        description={t('evidence.document-explained')}
-        maxLength={200}
-      />
-      <TextInput
-        type="file"
-        label={t('evidence.file')}
-        description={t('evidence.file-explained')}
-        accept="application/pdf,image/*"
-        onChange={(event) => onFile(event.currentTarget.files?.[0] ?? null)}
-      />
-    </>
+    <TextInput
+      {...field(props, 'document')}
+      label={t('evidence.document')}
+      description={t('evidence.document-explained')}
+      maxLength={200}
+    />
   );
 }

@@ -10,8 +10,9 @@ import { useFormat } from '../ui/format.js';
 import { ProblemNotice } from '../ui/problem-notice.js';
 import { TextForm } from '../ui/text-form.js';
 import type { PlannedReturn } from './planned-return.js';
+import { SendFile } from './unfiled.js';
 
-interface TakeBackProps {
+interface RecordProps {
   readonly planned: PlannedReturn;
   readonly evidenceId: string;
   /** Names the document, for people who hear the page. */
@@ -19,7 +20,7 @@ interface TakeBackProps {
 }
 
 /** A record that never should have counted: it stays on file and counts no more. */
-function TakeBack({ planned: { caseRef, revision }, evidenceId, name }: TakeBackProps) {
+function TakeBack({ planned: { caseRef, revision }, evidenceId, name }: RecordProps) {
   const { t } = useTranslation('case');
   const [isOpen, setOpen] = useState(false);
   const retract = api.useMutation('post', '/api/returns/{caseRef}/evidence/{evidenceId}/retraction');
@@ -42,10 +43,21 @@ function TakeBack({ planned: { caseRef, revision }, evidenceId, name }: TakeBack
   );
 }
 
+function AddFile({ planned: { caseRef }, evidenceId, name }: RecordProps) {
+  const { t } = useTranslation('case');
+  const [isOpen, setOpen] = useState(false);
+  if (isOpen) return <SendFile caseRef={caseRef} evidenceIds={[evidenceId]} onEnd={() => setOpen(false)} />;
+  return (
+    <Button size="compact-xs" variant="default" ms="auto" aria-label={`${t('documents.add-file')}: ${name}`} onClick={() => setOpen(true)}>
+      {t('documents.add-file')}
+    </Button>
+  );
+}
+
 interface RecordsProps {
   readonly planned: PlannedReturn;
   readonly records: PlannedReturn['evidence'];
-  /** Ids of those that can be taken back here, unless all can. */
+  /** Ids of those that can be taken back or given a file here, unless all can. */
   readonly retractable?: readonly string[];
   readonly issuerOf: (evidenceId: string, role: string) => string;
 }
@@ -69,7 +81,12 @@ export function Records({ planned, records, retractable, issuerOf }: RecordsProp
               {document !== null && ` · ${document}`}
               {issuerOf(evidenceId, issuerRole)}
             </span>
-            {(retractable?.includes(evidenceId) ?? true) && <TakeBack planned={planned} evidenceId={evidenceId} name={name} />}
+            {(retractable?.includes(evidenceId) ?? true) && (
+              <>
+                <AddFile planned={planned} evidenceId={evidenceId} name={name} />
+                <TakeBack planned={planned} evidenceId={evidenceId} name={name} />
+              </>
+            )}
           </li>
         );
       })}
@@ -78,13 +95,14 @@ export function Records({ planned, records, retractable, issuerOf }: RecordsProp
 }
 
 /** Opening one is recorded, with its purpose. */
-export function Files({ caseRef }: { readonly caseRef: string }) {
+export function Files({ planned: { caseRef, evidence } }: { readonly planned: PlannedReturn }) {
   const { t } = useTranslation('case');
   const format = useFormat();
   const purpose = useMe().roles.includes('representative') ? 'legal-claim' : 'safeguard-review';
   const kept = api.useInfiniteQuery('get', '/api/returns/{caseRef}/files', { params: { path: { caseRef } } }, BY_CURSOR);
   useAllPages(kept); // the oldest come first: whoever looks for the newest sees all
   const files = kept.data?.pages.flatMap(({ items }) => items) ?? [];
+  const areTakenBack = (ids: readonly string[]): boolean => ids.length > 0 && !evidence.some(({ evidenceId }) => ids.includes(evidenceId));
   return (
     <>
       {files.length > 0 && (
@@ -93,12 +111,18 @@ export function Files({ caseRef }: { readonly caseRef: string }) {
             {t('documents.files')}
           </Text>
           <List size="sm">
-            {files.map(({ fileId, name, filedAt, unreadable }) => (
+            {files.map(({ fileId, name, filedAt, unreadable, state, evidenceIds }) => (
               <List.Item key={fileId}>
-                <Anchor href={`/api/returns/${caseRef}/files/${fileId}?purpose=${purpose}&show=true`} target="_blank" size="sm">
-                  {name ?? t(unreadable === true ? 'documents.unreadable' : 'documents.no-name')}
-                </Anchor>{' '}
+                {state === 'erased' ? (
+                  t('documents.erased')
+                ) : (
+                  <Anchor href={`/api/returns/${caseRef}/files/${fileId}?purpose=${purpose}&show=true`} target="_blank" size="sm">
+                    {name ?? t(unreadable === true ? 'documents.unreadable' : 'documents.no-name')}
+                  </Anchor>
+                )}{' '}
                 · {format.time(filedAt)}
+                {areTakenBack(evidenceIds) && ` · ${t('documents.taken-back')}`}
+                {state === 'not-scanned' && ` · ${t('documents.not-scanned')}`}
               </List.Item>
             ))}
           </List>

@@ -1,10 +1,11 @@
 import { Button, Group, Paper, Stack, Text } from '@mantine/core';
 import { useMutation } from '@tanstack/react-query';
-import { useCallback, useEffect, useRef } from 'react';
+import { useCallback, useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { fileDocument } from '../api/send-file.js';
 import { changeKept, useKept } from '../ui/kept.js';
 import { ProblemNotice } from '../ui/problem-notice.js';
+import { FileField } from './file-field.js';
 
 interface Failed {
   readonly file: File;
@@ -42,30 +43,50 @@ export function useUnfiled(caseRef: string, forgetTyped: () => void): (failed: F
   };
 }
 
+interface SendFileProps {
+  readonly caseRef: string;
+  readonly evidenceIds: readonly string[];
+  /** Sent again, unless another is chosen. */
+  readonly failed?: Failed;
+  readonly onEnd: () => void;
+}
+
+/** Puts a file behind records that exist. */
+export function SendFile({ caseRef, evidenceIds, failed, onEnd }: SendFileProps) {
+  const { t } = useTranslation('case');
+  const [chosen, choose] = useState<File | null>(null);
+  const send = useMutation({ mutationFn: (file: File) => fileDocument(caseRef, file, evidenceIds), onSuccess: onEnd });
+  const [file, error] = [chosen ?? failed?.file, send.error ?? failed?.error];
+  return (
+    <Stack gap="xs">
+      {error !== undefined && <ProblemNotice error={error} />}
+      <FileField onFile={choose} disabled={send.isPending} />
+      <Group>
+        <Button loading={send.isPending} disabled={file === undefined} onClick={() => file && send.mutate(file)}>
+          {t(failed === undefined ? 'documents.add-file' : 'evidence.file-again')}
+        </Button>
+        <Button variant="default" disabled={send.isPending} onClick={onEnd}>
+          {t('cancel')}
+        </Button>
+      </Group>
+    </Stack>
+  );
+}
+
 function One({ caseRef, failed }: { readonly caseRef: string; readonly failed: Failed }) {
   const { t } = useTranslation('case');
-  const { file, evidenceIds, error } = failed;
   const forget = (): void =>
     changeKept<readonly Failed[]>(nameOf(caseRef), (all = []) => {
       const others = all.filter((each) => each !== failed);
       return others.length === 0 ? undefined : others;
     });
-  const again = useMutation({ mutationFn: () => fileDocument(caseRef, file, evidenceIds), onSuccess: forget });
   return (
     <Paper withBorder p="sm" pos="sticky" top={64} mah="45dvh" style={{ zIndex: 45, overflowY: 'auto' }}>
       <Stack gap="xs">
         <Text fw={700}>
-          {t('evidence.unfiled')} <bdi>{file.name}</bdi>
+          {t('evidence.unfiled')} <bdi>{failed.file.name}</bdi>
         </Text>
-        <ProblemNotice error={again.error ?? error} />
-        <Group>
-          <Button loading={again.isPending} onClick={() => again.mutate()}>
-            {t('evidence.file-again')}
-          </Button>
-          <Button variant="default" disabled={again.isPending} onClick={forget}>
-            {t('cancel')}
-          </Button>
-        </Group>
+        <SendFile caseRef={caseRef} evidenceIds={failed.evidenceIds} failed={failed} onEnd={forget} />
       </Stack>
     </Paper>
   );

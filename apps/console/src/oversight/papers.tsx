@@ -14,7 +14,7 @@ interface Props {
 export default function Papers({ planned, readsFile, isOver }: Props) {
   const { t } = useTranslation('case');
   const { whoOf } = useFacts();
-  const { caseRef, evidence, ownEvidence } = planned;
+  const { evidence, ownEvidence } = planned;
   const records = evidence.filter(({ evidenceId }) => readsFile || ownEvidence.includes(evidenceId));
   if (!readsFile && records.length === 0) return null;
   return (
@@ -24,7 +24,7 @@ export default function Papers({ planned, readsFile, isOver }: Props) {
       </Title>
       {records.length === 0 && <Text>{t('documents.none')}</Text>}
       <Records planned={planned} records={records} retractable={isOver ? [] : ownEvidence} issuerOf={(_, role) => ` · ${whoOf(role)}`} />
-      {readsFile && <Files caseRef={caseRef} />}
+      {readsFile && <Files planned={planned} />}
     </section>
   );
 }

@@ -1,0 +1,17 @@
+import { TextInput } from '@mantine/core';
+import { useTranslation } from 'react-i18next';
+
+export function FileField({ onFile, disabled }: { readonly onFile: (file: File | null) => void; readonly disabled: boolean }) {
+  const { t } = useTranslation('case');
+  return (
+    <TextInput
+      type="file"
+      label={t('evidence.file')}
+      description={t('evidence.file-explained')}
+      accept="application/pdf,image/*"
+      maw={480}
+      disabled={disabled}
+      onChange={(event) => onFile(event.currentTarget.files?.[0] ?? null)}
+    />
+  );
+}
