@@ -57,6 +57,7 @@ export const AUDITED: Readonly<Record<string, readonly string[]>> = {
   'GET /api/returns/{caseRef}/document-calls': ['return.read'],
   'POST /api/returns/{caseRef}/document-calls': ['document.call'],
   'POST /api/returns/{caseRef}/document-calls/{callId}/copy': ['document.supply'],
+  'POST /api/returns/{caseRef}/document-calls/{callId}/withdrawal': ['document.withdraw-copy'],
   'GET /api/returns/{caseRef}/document-calls/{callId}/copy': ['document.read-copy'],
   'POST /api/document-samples/{month}/draw': ['document-sample.draw'],
   'POST /api/returns/{caseRef}/evidence': ['return.evidence'],

@@ -99,7 +99,7 @@ export async function everyAct(intake: ActingIntake): Promise<readonly Line[]> {
   const consent = { personRef: nameless, given: true, ...SIGNED };
   const asking = { kinds: ['EV-17'], issuerRole: 'physician', language: 'fr', email: 'ada@practice.example', dueOn: dayFromNow(5) };
   const asked = (path: string) => (said: Said) => on(ready, `/evidence-requests/${said['ask for evidence'].requestId}/${path}`);
-  const copy = (query: string) => (said: Said) => first(`/document-calls/${said['call for a document'].callId}/copy?${query}`);
+  const called = (path: string) => (said: Said) => first(`/document-calls/${said['call for a document'].callId}/${path}`);
   const journey = (said: Said): string => `/api/journeys/${said['plan a journey'].journeyId}`;
   const draft =
     (path = '') =>
@@ -130,7 +130,8 @@ export async function everyAct(intake: ActingIntake): Promise<readonly Line[]> {
       (said) => ({ evidenceId: said['add evidence'].evidenceIds[1], ...WHY }),
       null,
     ),
-    upload('supply it', copy('redacted=true')),
+    upload('supply it', called('copy?redacted=true')),
+    line('withdraw the copy', 'olga.officer', called('withdrawal'), WHY, null),
     line('assign an officer', 'olga.officer', first('/assignment'), { officer: account('olga.officer') }, 6, 'put'),
     line('assign a team', 'olga.officer', first('/assignment'), { team: 'returns-2' }, 6, 'put'),
     line(

@@ -96,6 +96,7 @@ export const POLICY = {
   // intake: what monitors look at behind the records
   'document.call': { who: MONITOR },
   'document.supply': { who: AUTHORITY },
+  'document.withdraw-copy': { who: AUTHORITY },
   'document.list': { who: { ...AUTHORITY, ...MONITOR } },
   'document.read-copy': { who: { ...AUTHORITY, ...MONITOR } },
   'document-sample.read': { who: { monitor: 'any', auditor: 'any' } },

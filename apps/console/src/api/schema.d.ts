@@ -8812,6 +8812,56 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/returns/{caseRef}/document-calls/{callId}/withdrawal": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path: {
+                    caseRef: string;
+                    callId: string;
+                };
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": components["schemas"]["WithdrawCopyDto"];
+                };
+            };
+            responses: {
+                201: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["DocumentCallView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/invalid-fields` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/returns/{caseRef}/draft": {
         parameters: {
             query?: never;
@@ -17885,6 +17935,9 @@ export interface components {
             earliest: string;
             /** Format: date */
             latest: string;
+        };
+        WithdrawCopyDto: {
+            reasons: string;
         };
     };
     responses: never;

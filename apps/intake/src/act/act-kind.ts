@@ -23,6 +23,7 @@ export const ACT_KINDS = {
   'end-evidence-request': { retractable: 'never' },
   'call-document': { retractable: 'never' },
   'supply-document': { retractable: 'never' },
+  'withdraw-copy': { retractable: 'never' },
   'record-consent': { retractable: 'never' },
   'open-in-emergency': { retractable: 'never' },
   invite: { retractable: 'never' },

@@ -9,7 +9,7 @@ import type { FastifyReply } from 'fastify';
 import { DOCUMENT_HEADERS, UPLOAD_CONTENT_TYPES } from '../evidence-file/evidence-file.controller.js';
 import { FileQuery } from '../evidence-file/evidence-file.dto.js';
 import { disposition, FILE_KIND_CODES } from '../evidence-file/file-kind.js';
-import { CallDocumentDto, CopyQuery, DocumentCallsView, DocumentCallView, WaitingQuery } from './document-call.dto.js';
+import { CallDocumentDto, CopyQuery, DocumentCallsView, DocumentCallView, WaitingQuery, WithdrawCopyDto } from './document-call.dto.js';
 import { DocumentCallService } from './document-call.service.js';
 
 /** Monitors call for the document behind a record; the authority supplies a redacted copy. */
@@ -72,6 +72,21 @@ export class DocumentCallController {
   ): Promise<DocumentCallView> {
     if (!(file instanceof Readable)) throw new Problem('unsupported-media-type', 415, `Send ${UPLOAD_CONTENT_TYPES.join(', ')}.`);
     return this.calls.supply(caller, caseRef, callId, query.redacted, file);
+  }
+
+  /** Destroys a copy that was supplied by mistake; the call waits for another. */
+  @Post('returns/:caseRef/document-calls/:callId/withdrawal')
+  @Allows('document.withdraw-copy')
+  @Idempotent()
+  @ApiCreatedResponse({ type: DocumentCallView })
+  @ApiProblems('not-found', 'invalid-fields')
+  withdraw(
+    @CurrentCaller() caller: Caller,
+    @Param('caseRef', ParseUUIDPipe) caseRef: string,
+    @Param('callId', ParseUUIDPipe) callId: string,
+    @Body() dto: WithdrawCopyDto,
+  ): Promise<DocumentCallView> {
+    return this.calls.withdraw(caller, caseRef, callId, dto.reasons);
   }
 
   @Get('returns/:caseRef/document-calls/:callId/copy')

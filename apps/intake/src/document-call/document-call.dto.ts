@@ -10,6 +10,11 @@ export class CallDocumentDto {
   @ApiProperty({ minLength: 10, maxLength: 2000 }) @IsString() @Length(10, 2000) reasons!: string;
 }
 
+export class WithdrawCopyDto {
+  /** What is wrong with it, without names. */
+  @ApiProperty({ minLength: 10, maxLength: 2000 }) @IsString() @Length(10, 2000) reasons!: string;
+}
+
 export class CopyQuery {
   /** Whether names, faces and everything else that says who it is were taken out. `false` only with the person's consent (CN-06). */
   @ApiProperty({ type: Boolean })

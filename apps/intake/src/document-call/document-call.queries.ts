@@ -89,3 +89,9 @@ export async function noteSupplied(
   );
   return updated[1] > 0;
 }
+
+/** Drops the key of the copy, and the call waits again. Answers which file it was; null where there is none. */
+export async function withdrawCopy(tx: Tx, returnId: string, callId: string): Promise<string | null> {
+  const [row] = await tx.query<{ fileId: string | null }[]>('SELECT withdraw_copy($1, $2) AS "fileId"', [returnId, callId]);
+  return row?.fileId ?? null;
+}

@@ -15,7 +15,16 @@ import { fileName } from '../evidence-file/file-kind.js';
 import { ReceivedFiles } from '../evidence-file/received-files.service.js';
 import { IdentityVault } from '../identity-vault/identity-vault.service.js';
 import type { CallDocumentDto, DocumentCallView } from './document-call.dto.js';
-import { callsOfCase, findCall, insertCall, isRecordOf, mayShowIdentity, noteSupplied, waitingCalls } from './document-call.queries.js';
+import {
+  callsOfCase,
+  findCall,
+  insertCall,
+  isRecordOf,
+  mayShowIdentity,
+  noteSupplied,
+  waitingCalls,
+  withdrawCopy,
+} from './document-call.queries.js';
 import type { DocumentCall } from './document-call.queries.js';
 
 /** As long as an objection may wait (T-07). */
@@ -86,6 +95,18 @@ export class DocumentCallService {
       await this.received.discard(caller, file.fileId);
       throw error;
     }
+  }
+
+  /** Destroys a copy that was sent by mistake. The call stays due when it was: a wrong copy gains no time. */
+  withdraw(caller: Caller, caseRef: string, callId: string, reasons: string): Promise<DocumentCallView> {
+    const right = 'document.withdraw-copy';
+    return this.cases.perform(caller, { caseRef, right }, async (tx, standing, at) => {
+      const fileId = await withdrawCopy(tx, standing.returnId, callId);
+      const call = await findCall(tx, standing.returnId, callId);
+      if (fileId === null || call === undefined) throw noCall();
+      await this.acts.record(tx, standing, { kind: 'withdraw-copy', caller, right, reasons, payload: { callId, fileId } });
+      return { result: viewOf(call, at) };
+    });
   }
 
   /**

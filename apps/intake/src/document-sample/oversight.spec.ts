@@ -12,6 +12,7 @@ import { ActingIntake, REFUSE } from '../../test/acting-intake.js';
 import { addPerson } from '../../test/case-file.js';
 import type { CaseFile } from '../../test/case-file.js';
 import { pdf } from '../../test/file-services.js';
+import { FileStore } from '../evidence-file/file-store.js';
 import { FileUpkeep } from '../evidence-file/file-upkeep.service.js';
 import { KeyStore } from '../key-store/key-store.service.js';
 import { SafeguardsOfAFew1774000000200 } from '../migrations/1774000000200-safeguards-of-a-few.js';
@@ -77,6 +78,33 @@ test('a monitor calls for a document and reads the redacted copy; identity only 
   expect((await intake.outside.query(`SELECT FROM stored_file WHERE state = 'receiving'`)).rowCount).toBe(0);
   const foreign = { sub: 'other', organisation: 'another-monitor', roles: ['monitor'] };
   expect((await intake.get(foreign, `${copy}?purpose=oversight`)).status).toBe(404);
+});
+
+test('a wrong copy is withdrawn: nobody opens it, its bytes go, and the call waits for another', async () => {
+  const file = await intake.given();
+  const call = { evidenceId: await recorded(file), reasons: 'Drawn in the sample.' };
+  const { callId, dueAt } = (await intake.act('mona.monitor', file, 'document-calls', call, {})).body;
+  const path = `/api/returns/${file.caseRef}/document-calls/${callId}`;
+  const withdraw = (user: DemoUserName) => intake.post(user, `${path}/withdrawal`, { reasons: 'It was the original.' });
+  const read = () => intake.get('mona.monitor', `${path}/copy?purpose=oversight`);
+  await upload('olga.officer', `${path}/copy?redacted=true`, pdf('with name'));
+  const { rows } = await intake.outside.query(
+    `UPDATE stored_file s SET received_at = received_at - interval '2 hours' FROM document_call c
+      WHERE c.file_id = s.file_id AND c.document_call_id = $1 RETURNING s.file_id`,
+    [callId],
+  );
+  expect([(await withdraw('mona.monitor')).status, (await withdraw('oskar.officer')).status]).toEqual([403, 404]);
+  const stranger = await intake.connectionsOf('authority-south');
+  expect((await stranger.query('SELECT withdraw_copy($1, $2) AS id', [file.returnId, callId])).rows).toEqual([{ id: null }]);
+
+  expect(await withdraw('sara.senior')).toMatchObject({ status: 201, body: { suppliedAt: null, redacted: null, dueAt } });
+  expect([(await read()).status, (await withdraw('sara.senior')).status]).toEqual([404, 404]);
+  expect((await intake.get('olga.officer', '/api/document-calls')).text).toContain(callId);
+  expect((await intake.get('olga.officer', `/api/returns/${file.caseRef}/timeline`)).text).toMatch(/withdraw-copy.*It was the original/);
+  await intake.app.get(FileUpkeep).removeAbandoned();
+  expect(await intake.app.get(FileStore).open(rows[0].file_id)).toBeUndefined();
+  await upload('olga.officer', `${path}/copy?redacted=true`, pdf('redacted'));
+  expect((await read()).body).toEqual(pdf('redacted'));
 });
 
 test('a copy that shows who it is closes when the person takes that word back (CN-06), and dies with the key of the case', async () => {

@@ -280,6 +280,7 @@ import { YesOfAChild1781500000000 } from './1781500000000-yes-of-a-child.js';
 import { MetByAnother1781500010000 } from './1781500010000-met-by-another.js';
 import { DeclinedFreely1781500400000 } from './1781500400000-declined-freely.js';
 import { ChildAfterUntying1781500410000 } from './1781500410000-child-after-untying.js';
+import { WithdrawnCopies1781500100000 } from './1781500100000-withdrawn-copies.js';
 
 /** Intake's schema, oldest first. */
 
@@ -563,6 +564,7 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   MetByAnother1781500010000,
   DeclinedFreely1781500400000,
   ChildAfterUntying1781500410000,
+  WithdrawnCopies1781500100000,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

@@ -1,0 +1,33 @@
+import type { MigrationInterface, QueryRunner } from 'typeorm';
+
+/** A copy that went to a monitor by mistake stayed open to them for good. */
+export class WithdrawnCopies1781500100000 implements MigrationInterface {
+  readonly name = 'WithdrawnCopies1781500100000';
+
+  async up(db: QueryRunner): Promise<void> {
+    await db.query(`
+CREATE FUNCTION withdraw_copy(of_return uuid, of_call uuid) RETURNS uuid LANGUAGE plpgsql SECURITY DEFINER
+  SET search_path = public, pg_temp SET plan_cache_mode = force_generic_plan AS $$
+DECLARE
+  withdrawn uuid;
+BEGIN
+  -- What was erased is not called for again.
+  SELECT c.file_id INTO withdrawn FROM public.document_call c JOIN public.planned_return p USING (return_id) JOIN public.case_key k USING (return_id)
+   WHERE c.return_id = of_return AND c.document_call_id = of_call AND c.sealed IS NOT NULL
+     AND p.organisation = current_setting('app.organisation', true) AND (public.app_has_role('officer') OR public.app_has_role('senior-officer'))
+     FOR UPDATE OF c;
+  IF NOT FOUND THEN RETURN NULL; END IF;
+  UPDATE public.document_call c SET supplied_at = NULL, redacted = NULL, file_id = NULL, sealed = NULL, is_report = false, is_apart = false
+   WHERE c.document_call_id = of_call;
+  -- Swept up like an upload that broke off.
+  UPDATE public.stored_file s SET state = 'receiving' WHERE s.file_id = withdrawn;
+  RETURN withdrawn;
+END $$;
+REVOKE ALL ON FUNCTION withdraw_copy FROM PUBLIC;
+GRANT EXECUTE ON FUNCTION withdraw_copy TO intake_acts;`);
+  }
+
+  async down(db: QueryRunner): Promise<void> {
+    await db.query('DROP FUNCTION withdraw_copy');
+  }
+}
