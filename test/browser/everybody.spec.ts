@@ -829,7 +829,17 @@ describe('everybody around an officer, in the console', () => {
         'intake',
         'SELECT case_ref FROM document_call JOIN planned_return USING (return_id)',
       );
-      const officer = await consoles.at('olga.officer', `/returns/${call!.case_ref}`);
+      const officer = await consoles.at('olga.officer', '/returns');
+      const wanted = { name: 'A monitor wants to see a document' };
+      await officer.getByRole('button', wanted).click();
+      await officer
+        .getByRole('region', wanted)
+        .getByRole('link', { name: call!.case_ref.slice(-8) })
+        .click();
+      await officer
+        .getByRole('region', wanted)
+        .getByText(/ · .+ · .*20\d\d/)
+        .waitFor();
       await officer.getByLabel('The copy').setInputFiles({ name: 'copy.pdf', mimeType: 'application/pdf', buffer: COPY });
       await officer.getByLabel('Nobody can be recognised in it').check();
       expect(await barriers(officer)).toEqual([]);
@@ -837,6 +847,11 @@ describe('everybody around an officer, in the console', () => {
       await officer.getByText('A monitor wants to see a document').waitFor({ state: 'detached' });
       await show(monitor, `/returns/${call!.case_ref}`);
       await monitor.getByRole('link', { name: 'Open the copy' }).waitFor();
+      await officer.getByRole('button', { name: 'Withdraw the copy' }).click();
+      await officer.getByLabel('What is wrong with it?').fill('A name can still be read.');
+      expect(await barriers(officer)).toEqual([]);
+      await officer.getByRole('button', { name: 'Withdraw the copy' }).click();
+      await officer.getByRole('button', { name: 'Send the copy' }).waitFor();
     },
   );
 

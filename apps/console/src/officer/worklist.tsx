@@ -18,6 +18,7 @@ import type { Filter, View } from './worklist-filter.js';
 const Filters = lazy(() => import('./filters.js'));
 const Bulk = lazy(() => import('../bulk/bulk.js'));
 const FirstReturn = lazy(() => import('./first-return.js'));
+const Wanted = lazy(() => import('../samples/wanted.js'));
 
 /** The returns of a view, portion by portion. */
 function Filtered({
@@ -100,6 +101,11 @@ function AwaitsMe({ show }: { readonly show: () => void }) {
   );
 }
 
+function AwaitsCopy() {
+  const { data } = api.useQuery('get', '/api/document-calls');
+  return <Suspense>{data !== undefined && data.items.length > 0 && <Wanted />}</Suspense>;
+}
+
 /** How the list was left: whoever comes back from a case finds it as it was. In memory alone, since what was looked for may be a name. */
 let left: { readonly filter: Filter; readonly typed: string } = { filter: { view: 'mine' }, typed: '' };
 
@@ -143,6 +149,7 @@ export function Screen() {
       }
     >
       {roles.includes('senior-officer') && (filter.view !== 'second' || typed !== '') && <AwaitsMe show={() => look({ view: 'second' })} />}
+      {isAuthority(roles) && <AwaitsCopy />}
       <Group align="flex-end" role="search">
         <NativeSelect
           label={t('worklist.show')}

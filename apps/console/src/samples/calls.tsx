@@ -10,7 +10,7 @@ import { Loaded } from '../ui/loading.js';
 const FULL_PAGE = 100;
 
 /** What was asked for and has not come yet, the oldest first. */
-export function Calls() {
+export function Calls({ title }: { readonly title: string }) {
   const { t } = useTranslation('samples');
   const format = useFormat();
   const waiting = api.useInfiniteQuery(
@@ -28,7 +28,7 @@ export function Calls() {
   return (
     <section aria-labelledby="calls">
       <Title order={2} id="calls" mb="xs">
-        {t('calls')}
+        {title}
       </Title>
       <Loaded query={waiting}>
         {(items) =>

@@ -13,7 +13,7 @@ export function Screen() {
   const months = api.useQuery('get', '/api/document-samples');
   return (
     <Page title={t('menu')}>
-      <Calls />
+      <Calls title={t('calls')} />
       <section aria-labelledby="months">
         <Title order={2} id="months" mb="xs">
           {t('months')}

@@ -1,0 +1,18 @@
+import { Button } from '@mantine/core';
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { Calls } from './calls.js';
+
+/** Above the worklist: most calls are about cases that nobody opens any more. */
+export default function Wanted() {
+  const { t } = useTranslation('samples');
+  const [isOpen, setOpen] = useState(false);
+  return (
+    <>
+      <Button variant="light" w="fit-content" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
+        {t('wanted')}
+      </Button>
+      {isOpen && <Calls title={t('wanted')} />}
+    </>
+  );
+}
