@@ -278,9 +278,9 @@ import { RefusedFromTheStart1781400700000 } from './1781400700000-refused-from-t
 import { NoSinceHerYes1781400710000 } from './1781400710000-no-since-her-yes.js';
 import { YesOfAChild1781500000000 } from './1781500000000-yes-of-a-child.js';
 import { MetByAnother1781500010000 } from './1781500010000-met-by-another.js';
+import { WithdrawnCopies1781500100000 } from './1781500100000-withdrawn-copies.js';
 import { DeclinedFreely1781500400000 } from './1781500400000-declined-freely.js';
 import { ChildAfterUntying1781500410000 } from './1781500410000-child-after-untying.js';
-import { WithdrawnCopies1781500100000 } from './1781500100000-withdrawn-copies.js';
 
 /** Intake's schema, oldest first. */
 
@@ -562,9 +562,9 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   NoSinceHerYes1781400710000,
   YesOfAChild1781500000000,
   MetByAnother1781500010000,
+  WithdrawnCopies1781500100000,
   DeclinedFreely1781500400000,
   ChildAfterUntying1781500410000,
-  WithdrawnCopies1781500100000,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),
