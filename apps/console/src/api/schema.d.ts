@@ -8845,7 +8845,7 @@ export interface paths {
                         "application/json": components["schemas"]["DocumentCallView"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/invalid-fields` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/legal-hold`, `/problems/invalid-fields` */
                 default: {
                     headers: {
                         [name: string]: unknown;

@@ -79,7 +79,7 @@ export class DocumentCallController {
   @Allows('document.withdraw-copy')
   @Idempotent()
   @ApiCreatedResponse({ type: DocumentCallView })
-  @ApiProblems('not-found', 'invalid-fields')
+  @ApiProblems('not-found', 'legal-hold', 'invalid-fields')
   withdraw(
     @CurrentCaller() caller: Caller,
     @Param('caseRef', ParseUUIDPipe) caseRef: string,

@@ -97,7 +97,7 @@ export class DocumentCallService {
     }
   }
 
-  /** Destroys a copy that was sent by mistake. The call stays due when it was: a wrong copy gains no time. */
+  /** Destroys a copy that was sent by mistake. The call stays due when it was: a wrong copy gains no time. `legal-hold` 409. */
   withdraw(caller: Caller, caseRef: string, callId: string, reasons: string): Promise<DocumentCallView> {
     const right = 'document.withdraw-copy';
     return this.cases.perform(caller, { caseRef, right }, async (tx, standing, at) => {

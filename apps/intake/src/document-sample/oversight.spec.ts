@@ -97,6 +97,12 @@ test('a wrong copy is withdrawn: nobody opens it, its bytes go, and the call wai
   const stranger = await intake.connectionsOf('authority-south');
   expect((await stranger.query('SELECT withdraw_copy($1, $2) AS id', [file.returnId, callId])).rows).toEqual([{ id: null }]);
 
+  const hold = (isHeld: boolean) =>
+    intake.act('dina.dpo', file, 'legal-hold', { isHeld, reasons: 'The prosecutor looks into a forged copy.' }, {});
+  await hold(true);
+  expect([(await withdraw('sara.senior')).body.type, (await read()).status]).toEqual(['/problems/legal-hold', 200]);
+  await hold(false);
+
   expect(await withdraw('sara.senior')).toMatchObject({ status: 201, body: { suppliedAt: null, redacted: null, dueAt } });
   expect([(await read()).status, (await withdraw('sara.senior')).status]).toEqual([404, 404]);
   expect((await intake.get('olga.officer', '/api/document-calls')).text).toContain(callId);

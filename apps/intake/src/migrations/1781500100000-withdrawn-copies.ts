@@ -17,6 +17,10 @@ BEGIN
      AND p.organisation = current_setting('app.organisation', true) AND (public.app_has_role('officer') OR public.app_has_role('senior-officer'))
      FOR UPDATE OF c;
   IF NOT FOUND THEN RETURN NULL; END IF;
+  -- The proceedings may be about this very copy, and whoever supplied it.
+  IF 'legal' = ANY (public.retention_holds(of_return)) THEN
+    RAISE EXCEPTION 'The file is under a legal hold' USING ERRCODE = 'check_violation', CONSTRAINT = 'copy_not_held';
+  END IF;
   UPDATE public.document_call c SET supplied_at = NULL, redacted = NULL, file_id = NULL, sealed = NULL, is_report = false, is_apart = false
    WHERE c.document_call_id = of_call;
   -- Swept up like an upload that broke off.
