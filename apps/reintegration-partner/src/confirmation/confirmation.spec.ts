@@ -660,6 +660,11 @@ describe('8.2: days that move within what an old promise covers', () => {
     expect(await move('2027-05-15', '2027-05-21')).toEqual([{ state: 'standing', by: null }]);
   });
 
+  test('leave no time beyond the eve of travel', async () => {
+    const { move } = await promisedFor('2027-03-31', '2027-04-06');
+    expect(await move('2027-04-02', '2027-04-03')).toEqual([{ state: 'standing', by: new Date('2027-04-02T23:59:59Z') }]);
+  });
+
   test('leave who has not three days after a reminder, which no further move prolongs', async () => {
     const { caseRef, move } = await promisedFor('2027-03-31', '2027-04-06');
     const awaited = [{ state: 'standing', by: new Date('2027-04-04T23:59:59Z') }];

@@ -39,5 +39,8 @@ export function movedWithin(window: Window, promise: ConfirmationRow, at: Date, 
   if (validity.reaffirmBy === null || isReaffirmed) return withNothingAwaited(validity);
   // Day 30 may be past: the partner is reminded and has time to answer, which no further move prolongs.
   const soonest = promise.reaffirmBy === null ? endOfDay(addDays(dayOf(at), rules.remindDaysBefore)) : new Date(promise.reaffirmBy);
-  return validity.reaffirmBy < soonest ? { ...validity, reaffirmBy: soonest } : validity;
+  // Nobody travels on a promise that waits for it.
+  const eve = endOfDay(addDays(window.earliest, -1));
+  const grace = soonest < eve ? soonest : eve;
+  return validity.reaffirmBy < grace ? { ...validity, reaffirmBy: grace } : validity;
 }
