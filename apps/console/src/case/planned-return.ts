@@ -44,3 +44,6 @@ export const BEFORE_DEPARTURE: ReadonlySet<PlannedReturn['state']> = new Set([
   'approved',
   'suspended',
 ]);
+
+/** No paper is filed on it any more. */
+export const hasEnded = (state: string): boolean => state === 'closed' || state === 'withdrawn';

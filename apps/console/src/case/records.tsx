@@ -9,6 +9,7 @@ import { useAllPages } from '../ui/all-pages.js';
 import { useFormat } from '../ui/format.js';
 import { ProblemNotice } from '../ui/problem-notice.js';
 import { TextForm } from '../ui/text-form.js';
+import { hasEnded } from './planned-return.js';
 import type { PlannedReturn } from './planned-return.js';
 import { SendFile } from './unfiled.js';
 
@@ -83,7 +84,7 @@ export function Records({ planned, records, retractable, issuerOf }: RecordsProp
             </span>
             {(retractable?.includes(evidenceId) ?? true) && (
               <>
-                <AddFile planned={planned} evidenceId={evidenceId} name={name} />
+                {!hasEnded(planned.state) && <AddFile planned={planned} evidenceId={evidenceId} name={name} />}
                 <TakeBack planned={planned} evidenceId={evidenceId} name={name} />
               </>
             )}

@@ -6,7 +6,7 @@ import { useMe } from '../app/person.js';
 import { ReviewsOnDemand } from '../history/reviews-on-demand.js';
 import { Answer } from '../case/answer.js';
 import { Headline } from '../case/headline.js';
-import { OVER } from '../case/planned-return.js';
+import { hasEnded, OVER } from '../case/planned-return.js';
 import type { PlannedReturn } from '../case/planned-return.js';
 import { Safeguards } from '../case/safeguards.js';
 import { Stop } from '../case/stop.js';
@@ -41,7 +41,6 @@ const READS_FILE = new Set(['representative', 'guardian']);
 /** Who establishes something of the person themselves. */
 const FINDS = new Set([...STANDS_BY, 'identifier']);
 const WHILE_REVIEWED_MS = 2_000;
-const isOver = (state: string): boolean => state === 'closed' || state === 'withdrawn';
 /** Of somebody on the way an objection is refused and calls nobody: a stop does. */
 const isContestable = ({ state }: PlannedReturn): boolean => state === 'refused' || !OVER.has(state);
 
@@ -89,8 +88,8 @@ export function Screen() {
             {roles.includes('monitor') && <Reasoning planned={planned} />}
             <Support planned={planned} />
             {roles.includes('monitor') && <Documents planned={planned} />}
-            <Suspense>{finds && <Papers planned={planned} readsFile={readsFile} isOver={isOver(planned.state)} />}</Suspense>
-            {finds && !isOver(planned.state) && (
+            <Suspense>{finds && <Papers planned={planned} readsFile={readsFile} isOver={hasEnded(planned.state)} />}</Suspense>
+            {finds && !hasEnded(planned.state) && (
               <Suspense>
                 <Findings key={caseRef} planned={planned} />
               </Suspense>
