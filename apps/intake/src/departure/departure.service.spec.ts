@@ -30,6 +30,7 @@ import {
   agreedElsewhere,
   approve,
   becomes,
+  dayFromNow,
   OLGA,
   revise,
 } from '../../test/case-file.js';
@@ -95,7 +96,7 @@ interface Steps {
 /** From approval to the morning of travel; the clock ends at the hour of departure. */
 async function givenTravellers(count: number, given: Given = {}, steps: Steps = {}): Promise<CaseFile[]> {
   await intake.clock.moveTo(new Date());
-  travelDay = shifted(dayOf(intake.clock.now()), 22);
+  travelDay = dayFromNow(22);
   const files: CaseFile[] = [];
   for (let index = 0; index < count; index += 1) files.push(await intake.given(given));
   for (const file of files) await addPerson(intake.acts, file);
@@ -2314,7 +2315,7 @@ test('the letter of somebody who has left keeps the last day that there was, and
 
 test('asks each traveller again, and not before the answer counts for the journey', async () => {
   await intake.clock.moveTo(new Date());
-  travelDay = shifted(dayOf(intake.clock.now()), 22);
+  travelDay = dayFromNow(22);
   const file = await intake.given();
   const [mother, child] = [await addPerson(intake.acts, file), await addPerson(intake.acts, file)];
   const looks = async () => (await intake.get('olga.officer', `/api/returns/${file.caseRef}/departure`)).body.lastLooks;
