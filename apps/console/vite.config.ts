@@ -13,6 +13,9 @@ const OPENS_ABOVE = /floating-ui|\/(ScrollArea|Popover|Portal|FocusTrap|Overlay|
 /** Most screens have a form, but hardly one at which somebody arrives. */
 const OF_FORMS = /\/(Checkbox|InlineInput|InputsGroupFieldset|Fieldset|Textarea)\/|\/text-form\.tsx/;
 
+/** Many parts of the page of a case share these, and nobody arrives at one. */
+const OF_A_CASE = /\/vocabulary\/facts\.ts|\/case\/planned-return\.ts/;
+
 /** The frame waits for these anyway, and in its file they compress better than each in one of its own. */
 const WITH_FRAME = /\/(Collapse|use-collapse)\/|AccordionChevron|\/(live|shortcuts|keeping)\.ts/;
 
@@ -86,7 +89,12 @@ export default defineConfig({
               minShareCount: 2,
               priority: 3,
             },
-            { name: 'common', test: (id) => !OPENS_ABOVE.test(id) && !OF_FORMS.test(id), minShareCount: 12, priority: 2 },
+            {
+              name: 'common',
+              test: (id) => ![OPENS_ABOVE, OF_FORMS, OF_A_CASE].some((later) => later.test(id)),
+              minShareCount: 12,
+              priority: 2,
+            },
             { name: 'above', test: OPENS_ABOVE, priority: 1 },
             { name: 'forms', test: OF_FORMS, minShareCount: 12 },
           ],
