@@ -29,6 +29,7 @@ export * from './problem/failure.js';
 export * from './problem/problem.js';
 export * from './problem/problem.filter.js';
 export * from './problem/problem-of.js';
+export * from './problem/uuid.pipe.js';
 export * from './problem/validation.js';
 export * from './room-for.js';
 export * from './seal.js';

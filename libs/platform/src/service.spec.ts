@@ -1,4 +1,4 @@
-import { Body, Controller, Get, HttpCode, Module, Param, ParseUUIDPipe, Post, Query } from '@nestjs/common';
+import { Body, Controller, Get, HttpCode, Module, Param, Post, Query } from '@nestjs/common';
 import type { NestFastifyApplication } from '@nestjs/platform-fastify';
 import { AreCodedFacts } from '@safeguard/contracts';
 import { until } from '@safeguard/testing';
@@ -13,6 +13,7 @@ import { ReadinessChecks } from './health/readiness-checks.js';
 import { IdempotencyKey, IfMatch } from './http/request-headers.js';
 import { registerConstraintProblems } from './problem/constraint-problems.js';
 import { Problem } from './problem/problem.js';
+import { UuidPipe } from './problem/uuid.pipe.js';
 import { createService } from './service.js';
 import { currentTrace } from './trace.js';
 
@@ -57,7 +58,7 @@ class CaseController {
   @Get('now') now(): unknown {
     return { now: this.clock.now() };
   }
-  @Get(':id') read(@Param('id', ParseUUIDPipe) id: string): unknown {
+  @Get(':id') read(@Param('id', UuidPipe) id: string): unknown {
     return { id };
   }
   @Post(':id/revision') @HttpCode(200) revise(@IfMatch() revision: number): unknown {
@@ -243,7 +244,7 @@ describe('a service', () => {
       expect(unreadable.text).not.toMatch(/%ff|xxx/);
     }
     const path = await http().get('/api/cases/7');
-    expect(path.body).toMatchObject({ type: '/problems/bad-request', detail: 'Validation failed (uuid is expected).' });
+    expect(path.body).toMatchObject({ type: '/problems/bad-request', errors: [{ pointer: ':id', rule: 'is-uuid' }] });
     const query = await http().get('/api/cases?limit=1000&page=2');
     expect(query.body.errors).toEqual([
       expect.objectContaining({ pointer: '?page', rule: 'unknown-field' }),

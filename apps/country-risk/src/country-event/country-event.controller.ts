@@ -1,9 +1,9 @@
-import { Body, Controller, Get, HttpCode, Param, ParseUUIDPipe, Post, Query } from '@nestjs/common';
+import { Body, Controller, Get, HttpCode, Param, Post, Query } from '@nestjs/common';
 import { ApiCreatedResponse, ApiOkResponse, ApiTags } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
-import { ApiProblems } from '@safeguard/platform';
+import { ApiProblems, UuidPipe } from '@safeguard/platform';
 import { rankedBeforeOf } from '../indicator/page.dto.js';
 import {
   CountryEventDto,
@@ -46,7 +46,7 @@ export class CountryEventController {
   @Idempotent()
   @ApiOkResponse({ type: CountryEventView })
   @ApiProblems('not-found', 'already-ended', 'override-stands', 'second-analyst')
-  confirm(@CurrentCaller() caller: Caller, @Param('eventId', ParseUUIDPipe) eventId: string): Promise<CountryEventView> {
+  confirm(@CurrentCaller() caller: Caller, @Param('eventId', UuidPipe) eventId: string): Promise<CountryEventView> {
     return this.events.confirm(caller, eventId);
   }
 
@@ -59,7 +59,7 @@ export class CountryEventController {
   @ApiProblems('not-found', 'already-ended', 'second-analyst', 'revision-changed')
   end(
     @CurrentCaller() caller: Caller,
-    @Param('eventId', ParseUUIDPipe) eventId: string,
+    @Param('eventId', UuidPipe) eventId: string,
     @Body() { reason }: CountryEventEndDto,
   ): Promise<CountryEventView> {
     return this.events.end(caller, eventId, reason);
@@ -72,7 +72,7 @@ export class CountryEventController {
   @Idempotent()
   @ApiOkResponse({ type: CountryEventView })
   @ApiProblems('not-found', 'already-ended')
-  keep(@CurrentCaller() caller: Caller, @Param('eventId', ParseUUIDPipe) eventId: string): Promise<CountryEventView> {
+  keep(@CurrentCaller() caller: Caller, @Param('eventId', UuidPipe) eventId: string): Promise<CountryEventView> {
     return this.events.keep(caller, eventId);
   }
 }

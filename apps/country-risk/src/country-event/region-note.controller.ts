@@ -1,9 +1,9 @@
-import { Body, Controller, Get, HttpCode, Param, ParseUUIDPipe, Post } from '@nestjs/common';
+import { Body, Controller, Get, HttpCode, Param, Post } from '@nestjs/common';
 import { ApiCreatedResponse, ApiOkResponse, ApiTags } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
-import { ApiProblems } from '@safeguard/platform';
+import { ApiProblems, UuidPipe } from '@safeguard/platform';
 import { RegionNoteDto, RegionNoteListView, RegionNoteRetractionDto, RegionNoteView } from './region-note.dto.js';
 import { RegionNoteService } from './region-note.service.js';
 
@@ -41,7 +41,7 @@ export class RegionNoteController {
   confirm(
     @CurrentCaller() caller: Caller,
     @Param('code') code: string,
-    @Param('noteId', ParseUUIDPipe) noteId: string,
+    @Param('noteId', UuidPipe) noteId: string,
   ): Promise<RegionNoteView> {
     return this.notes.confirm(caller, code, noteId);
   }
@@ -56,7 +56,7 @@ export class RegionNoteController {
   retract(
     @CurrentCaller() caller: Caller,
     @Param('code') code: string,
-    @Param('noteId', ParseUUIDPipe) noteId: string,
+    @Param('noteId', UuidPipe) noteId: string,
     @Body() { reason }: RegionNoteRetractionDto,
   ): Promise<RegionNoteView> {
     return this.notes.retract(caller, code, noteId, reason);
@@ -69,11 +69,7 @@ export class RegionNoteController {
   @Idempotent()
   @ApiOkResponse({ type: RegionNoteView })
   @ApiProblems('not-found')
-  keep(
-    @CurrentCaller() caller: Caller,
-    @Param('code') code: string,
-    @Param('noteId', ParseUUIDPipe) noteId: string,
-  ): Promise<RegionNoteView> {
+  keep(@CurrentCaller() caller: Caller, @Param('code') code: string, @Param('noteId', UuidPipe) noteId: string): Promise<RegionNoteView> {
     return this.notes.keep(caller, code, noteId);
   }
 }

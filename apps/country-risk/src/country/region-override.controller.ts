@@ -1,9 +1,9 @@
-import { Body, Controller, Get, HttpCode, Param, ParseUUIDPipe, Post } from '@nestjs/common';
+import { Body, Controller, Get, HttpCode, Param, Post } from '@nestjs/common';
 import { ApiCreatedResponse, ApiOkResponse, ApiTags } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
-import { ApiProblems } from '@safeguard/platform';
+import { ApiProblems, UuidPipe } from '@safeguard/platform';
 import { RegionOverrideDto, RegionOverrideEndDto, RegionOverrideListView, RegionOverrideView } from './region-override.dto.js';
 import { RegionOverrideService } from './region-override.service.js';
 
@@ -41,7 +41,7 @@ export class RegionOverrideController {
   confirm(
     @CurrentCaller() caller: Caller,
     @Param('code') code: string,
-    @Param('overrideId', ParseUUIDPipe) overrideId: string,
+    @Param('overrideId', UuidPipe) overrideId: string,
   ): Promise<RegionOverrideView> {
     return this.overrides.confirm(caller, code, overrideId);
   }
@@ -56,7 +56,7 @@ export class RegionOverrideController {
   end(
     @CurrentCaller() caller: Caller,
     @Param('code') code: string,
-    @Param('overrideId', ParseUUIDPipe) overrideId: string,
+    @Param('overrideId', UuidPipe) overrideId: string,
     @Body() { reason }: RegionOverrideEndDto,
   ): Promise<RegionOverrideView> {
     return this.overrides.end(caller, code, overrideId, reason);
@@ -72,7 +72,7 @@ export class RegionOverrideController {
   keep(
     @CurrentCaller() caller: Caller,
     @Param('code') code: string,
-    @Param('overrideId', ParseUUIDPipe) overrideId: string,
+    @Param('overrideId', UuidPipe) overrideId: string,
   ): Promise<RegionOverrideView> {
     return this.overrides.keep(caller, code, overrideId);
   }

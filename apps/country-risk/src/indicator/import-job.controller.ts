@@ -1,7 +1,7 @@
-import { Controller, Get, Param, ParseUUIDPipe, Query } from '@nestjs/common';
+import { Controller, Get, Param, Query } from '@nestjs/common';
 import { ApiOkResponse, ApiTags } from '@nestjs/swagger';
 import { Allows } from '@safeguard/identity';
-import { ApiProblems, JobsOverview, PageQuery } from '@safeguard/platform';
+import { ApiProblems, JobsOverview, PageQuery, UuidPipe } from '@safeguard/platform';
 import { ImportJobListView, ImportJobView } from './import-job.dto.js';
 import { ImportJobService } from './import-job.service.js';
 import { beforeOf, pageOf } from './page.dto.js';
@@ -35,7 +35,7 @@ export class ImportJobController {
   @Allows('indicator.import')
   @ApiOkResponse({ type: ImportJobView })
   @ApiProblems('not-found')
-  read(@Param('jobId', ParseUUIDPipe) jobId: string): Promise<ImportJobView> {
+  read(@Param('jobId', UuidPipe) jobId: string): Promise<ImportJobView> {
     return this.jobs.read(jobId);
   }
 }

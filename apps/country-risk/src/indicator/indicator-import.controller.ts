@@ -1,10 +1,10 @@
 import { Readable } from 'node:stream';
-import { Body, Controller, Get, HttpCode, Param, ParseUUIDPipe, Post, Query } from '@nestjs/common';
+import { Body, Controller, Get, HttpCode, Param, Post, Query } from '@nestjs/common';
 import { ApiBody, ApiConsumes, ApiCreatedResponse, ApiOkResponse, ApiTags } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
-import { ApiProblems, PageQuery, Problem } from '@safeguard/platform';
+import { ApiProblems, PageQuery, Problem, UuidPipe } from '@safeguard/platform';
 import { IMPORT_TYPES } from './import-format.js';
 import {
   AppliedView,
@@ -71,7 +71,7 @@ export class IndicatorImportController {
   @Allows('indicator.import')
   @ApiOkResponse({ type: ImportView })
   @ApiProblems('not-found')
-  async read(@Param('importId', ParseUUIDPipe) importId: string): Promise<ImportView> {
+  async read(@Param('importId', UuidPipe) importId: string): Promise<ImportView> {
     return importView(await this.imports.read(importId));
   }
 
@@ -85,7 +85,7 @@ export class IndicatorImportController {
   @ApiProblems('not-found', 'already-applied', 'import-outdated', 'import-refused')
   apply(
     @CurrentCaller() caller: Caller,
-    @Param('importId', ParseUUIDPipe) importId: string,
+    @Param('importId', UuidPipe) importId: string,
     @Body() { loweredSeen }: IndicatorApplicationDto,
   ): Promise<AppliedView> {
     return this.imports.apply(caller, importId, loweredSeen);

@@ -1,9 +1,9 @@
-import { Controller, Get, HttpCode, Param, ParseUUIDPipe, Post, Query } from '@nestjs/common';
+import { Controller, Get, HttpCode, Param, Post, Query } from '@nestjs/common';
 import { ApiOkResponse, ApiTags } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
-import { ApiProblems } from '@safeguard/platform';
+import { ApiProblems, UuidPipe } from '@safeguard/platform';
 import { ReplayView, ReviewListQuery, ReviewListView, RiskReviewView, riskReviewView } from './review.dto.js';
 import { StoredReviewService } from './stored-review.service.js';
 
@@ -26,7 +26,7 @@ export class ReviewController {
   @Allows('risk-review.read')
   @ApiOkResponse({ type: RiskReviewView })
   @ApiProblems('not-found', 'review-generalised')
-  async read(@CurrentCaller() caller: Caller, @Param('reviewId', ParseUUIDPipe) reviewId: string): Promise<RiskReviewView> {
+  async read(@CurrentCaller() caller: Caller, @Param('reviewId', UuidPipe) reviewId: string): Promise<RiskReviewView> {
     return riskReviewView(await this.reviews.read(caller, reviewId));
   }
 
@@ -37,7 +37,7 @@ export class ReviewController {
   @Idempotent()
   @ApiOkResponse({ type: ReplayView })
   @ApiProblems('not-found', 'review-generalised')
-  async replay(@CurrentCaller() caller: Caller, @Param('reviewId', ParseUUIDPipe) reviewId: string): Promise<ReplayView> {
+  async replay(@CurrentCaller() caller: Caller, @Param('reviewId', UuidPipe) reviewId: string): Promise<ReplayView> {
     return this.reviews.replay(caller, reviewId);
   }
 }

@@ -1,9 +1,9 @@
-import { Controller, Get, Param, ParseUUIDPipe } from '@nestjs/common';
+import { Controller, Get, Param } from '@nestjs/common';
 import { ApiOkResponse, ApiTags } from '@nestjs/swagger';
 import { dayOf } from '@safeguard/contracts';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
-import { ApiProblems } from '@safeguard/platform';
+import { ApiProblems, UuidPipe } from '@safeguard/platform';
 import { StoredReviewService } from '../review/stored-review.service.js';
 import { rulebookFor } from '../rulebook/compile-rulebook.js';
 import { decisiveAnswers } from './decisive-answers.js';
@@ -24,7 +24,7 @@ export class WaysController {
   @Allows('risk-review.read')
   @ApiOkResponse({ type: WaysView })
   @ApiProblems('not-found')
-  async read(@CurrentCaller() caller: Caller, @Param('reviewId', ParseUUIDPipe) reviewId: string): Promise<WaysView> {
+  async read(@CurrentCaller() caller: Caller, @Param('reviewId', UuidPipe) reviewId: string): Promise<WaysView> {
     const { reviewCase, destination, rulebook, stored } = await this.reviews.read(caller, reviewId);
     const of = {
       review: reviewCase,

@@ -1,9 +1,9 @@
-import { Body, Controller, Get, HttpCode, Param, ParseUUIDPipe, Post, Put } from '@nestjs/common';
+import { Body, Controller, Get, HttpCode, Param, Post, Put } from '@nestjs/common';
 import { ApiOkResponse, ApiTags } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
-import { ApiProblems, IfMatch } from '@safeguard/platform';
+import { ApiProblems, IfMatch, UuidPipe } from '@safeguard/platform';
 import { ActAnswerDto } from '../act/case-answer.dto.js';
 import { AssignmentDto, AuthoritiesView, CaseHandOverDto, DeputyDto } from './assignment.dto.js';
 import { AssignmentService } from './assignment.service.js';
@@ -21,7 +21,7 @@ export class AssignmentController {
   @ApiProblems('not-found', 'revision-changed', 'invalid-fields')
   assign(
     @CurrentCaller() caller: Caller,
-    @Param('caseRef', ParseUUIDPipe) caseRef: string,
+    @Param('caseRef', UuidPipe) caseRef: string,
     @IfMatch() revision: number,
     @Body() dto: AssignmentDto,
   ): Promise<ActAnswerDto> {
@@ -36,7 +36,7 @@ export class AssignmentController {
   @ApiProblems('not-found', 'revision-changed', 'invalid-fields')
   deputise(
     @CurrentCaller() caller: Caller,
-    @Param('caseRef', ParseUUIDPipe) caseRef: string,
+    @Param('caseRef', UuidPipe) caseRef: string,
     @IfMatch() revision: number,
     @Body() dto: DeputyDto,
   ): Promise<ActAnswerDto> {
@@ -60,7 +60,7 @@ export class AssignmentController {
   @ApiProblems('not-found', 'not-handed-over', 'revision-changed', 'invalid-fields')
   handOver(
     @CurrentCaller() caller: Caller,
-    @Param('caseRef', ParseUUIDPipe) caseRef: string,
+    @Param('caseRef', UuidPipe) caseRef: string,
     @IfMatch() revision: number,
     @Body() dto: CaseHandOverDto,
   ): Promise<ActAnswerDto> {

@@ -1,9 +1,9 @@
-import { Body, Controller, Get, Header, HttpCode, Param, ParseUUIDPipe, Post } from '@nestjs/common';
+import { Body, Controller, Get, Header, HttpCode, Param, Post } from '@nestjs/common';
 import { ApiOkResponse, ApiTags } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
-import { ApiProblems, IfMatch } from '@safeguard/platform';
+import { ApiProblems, IfMatch, UuidPipe } from '@safeguard/platform';
 import { ActAnswerDto } from '../act/case-answer.dto.js';
 import { DecisionOutlookView } from './decision-outlook.dto.js';
 import { DecisionOutlookService } from './decision-outlook.service.js';
@@ -20,7 +20,7 @@ export class DecisionOutlookController {
   @Header('cache-control', 'no-store')
   @ApiOkResponse({ type: DecisionOutlookView })
   @ApiProblems('not-found')
-  read(@CurrentCaller() caller: Caller, @Param('caseRef', ParseUUIDPipe) caseRef: string): Promise<DecisionOutlookView> {
+  read(@CurrentCaller() caller: Caller, @Param('caseRef', UuidPipe) caseRef: string): Promise<DecisionOutlookView> {
     return this.outlooks.read(caller, caseRef);
   }
 
@@ -33,7 +33,7 @@ export class DecisionOutlookController {
   @ApiProblems('not-found', 'not-decidable', 'no-first-approval', 'revision-changed', 'invalid-fields')
   sendBack(
     @CurrentCaller() caller: Caller,
-    @Param('caseRef', ParseUUIDPipe) caseRef: string,
+    @Param('caseRef', UuidPipe) caseRef: string,
     @IfMatch() revision: number,
     @Body() dto: QuestionDto,
   ): Promise<ActAnswerDto> {

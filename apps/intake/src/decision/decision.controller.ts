@@ -1,9 +1,9 @@
-import { Body, Controller, HttpCode, Param, ParseUUIDPipe, Post } from '@nestjs/common';
+import { Body, Controller, HttpCode, Param, Post } from '@nestjs/common';
 import { ApiOkResponse, ApiTags } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
-import { ApiProblems, IfMatch } from '@safeguard/platform';
+import { ApiProblems, IfMatch, UuidPipe } from '@safeguard/platform';
 import { ActAnswerDto } from '../act/case-answer.dto.js';
 import { DecisionAnswerDto, ReconfirmationResultsDto } from './decision-answer.dto.js';
 import { DecisionDto, ReconfirmationDto, ReconfirmationsDto, SecondApprovalDto } from './decision.dto.js';
@@ -37,7 +37,7 @@ export class DecisionController {
   @ApiProblems(...SIGNING, 'already-approved', 'second-approval-pending', 'invalid-fields')
   decide(
     @CurrentCaller() caller: Caller,
-    @Param('caseRef', ParseUUIDPipe) caseRef: string,
+    @Param('caseRef', UuidPipe) caseRef: string,
     @IfMatch() revision: number,
     @Body() dto: DecisionDto,
   ): Promise<DecisionAnswerDto> {
@@ -55,7 +55,7 @@ export class DecisionController {
   @ApiProblems(...SIGNING, 'no-first-approval', 'first-approval-lapsed')
   secondApprove(
     @CurrentCaller() caller: Caller,
-    @Param('caseRef', ParseUUIDPipe) caseRef: string,
+    @Param('caseRef', UuidPipe) caseRef: string,
     @IfMatch() revision: number,
     @Body() dto: SecondApprovalDto,
   ): Promise<DecisionAnswerDto> {
@@ -71,7 +71,7 @@ export class DecisionController {
   @ApiProblems(...SIGNING, 'not-suspended')
   reconfirm(
     @CurrentCaller() caller: Caller,
-    @Param('caseRef', ParseUUIDPipe) caseRef: string,
+    @Param('caseRef', UuidPipe) caseRef: string,
     @IfMatch() revision: number,
     @Body() dto: ReconfirmationDto,
   ): Promise<ActAnswerDto> {

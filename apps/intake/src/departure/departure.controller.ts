@@ -1,9 +1,9 @@
-import { Body, Controller, Get, HttpCode, Param, ParseUUIDPipe, Post } from '@nestjs/common';
+import { Body, Controller, Get, HttpCode, Param, Post } from '@nestjs/common';
 import { ApiOkResponse, ApiProperty, ApiTags } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
-import { ApiProblems, IfMatch } from '@safeguard/platform';
+import { ApiProblems, IfMatch, UuidPipe } from '@safeguard/platform';
 import { ActAnswerDto } from '../act/case-answer.dto.js';
 import { AfterDepartureService } from './after-departure.service.js';
 import {
@@ -39,7 +39,7 @@ export class DepartureController {
   @Allows('return.read')
   @ApiOkResponse({ type: DepartureProspectView })
   @ApiProblems('not-found')
-  prospect(@CurrentCaller() caller: Caller, @Param('caseRef', ParseUUIDPipe) caseRef: string): Promise<DepartureProspectView> {
+  prospect(@CurrentCaller() caller: Caller, @Param('caseRef', UuidPipe) caseRef: string): Promise<DepartureProspectView> {
     return this.prospects.read(caller, caseRef);
   }
 
@@ -52,7 +52,7 @@ export class DepartureController {
   @ApiProblems('not-found', 'not-cleared', 'already-departed', 'standing-unknown', 'revision-changed', 'invalid-fields')
   depart(
     @CurrentCaller() caller: Caller,
-    @Param('caseRef', ParseUUIDPipe) caseRef: string,
+    @Param('caseRef', UuidPipe) caseRef: string,
     @IfMatch() revision: number,
     @Body() dto: DepartureDto,
   ): Promise<DepartureAnswerDto> {
@@ -68,7 +68,7 @@ export class DepartureController {
   @ApiProblems('not-found', 'already-departed', 'invalid-fields')
   departOutside(
     @CurrentCaller() caller: Caller,
-    @Param('caseRef', ParseUUIDPipe) caseRef: string,
+    @Param('caseRef', UuidPipe) caseRef: string,
     @Body() dto: DepartureOutsideDto,
   ): Promise<DepartureAnswerDto> {
     return this.departures.departOutside(caller, caseRef, dto);
@@ -82,7 +82,7 @@ export class DepartureController {
   @ApiProblems('not-found', 'not-travelling', 'already-arrived', 'invalid-fields')
   abort(
     @CurrentCaller() caller: Caller,
-    @Param('caseRef', ParseUUIDPipe) caseRef: string,
+    @Param('caseRef', UuidPipe) caseRef: string,
     @Body() dto: AfterDepartureDto,
   ): Promise<ActAnswerDto> {
     return this.afterwards.comeBack(caller, caseRef, 'aborted', dto);
@@ -96,7 +96,7 @@ export class DepartureController {
   @ApiProblems('not-found', 'not-travelling', 'already-arrived', 'invalid-fields')
   turnBack(
     @CurrentCaller() caller: Caller,
-    @Param('caseRef', ParseUUIDPipe) caseRef: string,
+    @Param('caseRef', UuidPipe) caseRef: string,
     @Body() dto: AfterDepartureDto,
   ): Promise<ActAnswerDto> {
     return this.afterwards.comeBack(caller, caseRef, 'turned-back', dto);
@@ -110,7 +110,7 @@ export class DepartureController {
   @ApiProblems('not-found', 'not-travelling', 'already-arrived', 'invalid-fields')
   refuseEntry(
     @CurrentCaller() caller: Caller,
-    @Param('caseRef', ParseUUIDPipe) caseRef: string,
+    @Param('caseRef', UuidPipe) caseRef: string,
     @Body() dto: AfterDepartureDto,
   ): Promise<ActAnswerDto> {
     return this.afterwards.comeBack(caller, caseRef, 'entry-refused', dto);
@@ -123,11 +123,7 @@ export class DepartureController {
   @Idempotent()
   @ApiOkResponse({ type: ActAnswerDto })
   @ApiProblems('not-found', 'not-travelling', 'already-arrived', 'invalid-fields')
-  divert(
-    @CurrentCaller() caller: Caller,
-    @Param('caseRef', ParseUUIDPipe) caseRef: string,
-    @Body() dto: DiversionDto,
-  ): Promise<ActAnswerDto> {
+  divert(@CurrentCaller() caller: Caller, @Param('caseRef', UuidPipe) caseRef: string, @Body() dto: DiversionDto): Promise<ActAnswerDto> {
     return this.afterwards.divert(caller, caseRef, dto);
   }
 
@@ -138,7 +134,7 @@ export class DepartureController {
   @Idempotent()
   @ApiOkResponse({ type: ActAnswerDto })
   @ApiProblems('not-found', 'not-submitted', 'not-before-departure', 'senior-required', 'invalid-fields')
-  tie(@CurrentCaller() caller: Caller, @Param('caseRef', ParseUUIDPipe) caseRef: string, @Body() dto: FamilyDto): Promise<ActAnswerDto> {
+  tie(@CurrentCaller() caller: Caller, @Param('caseRef', UuidPipe) caseRef: string, @Body() dto: FamilyDto): Promise<ActAnswerDto> {
     return this.families.tie(caller, caseRef, dto);
   }
 
@@ -151,7 +147,7 @@ export class DepartureController {
   @ApiProblems('not-found', 'no-family', 'case-ended', 'shared-journey', 'revision-changed', 'invalid-fields')
   untie(
     @CurrentCaller() caller: Caller,
-    @Param('caseRef', ParseUUIDPipe) caseRef: string,
+    @Param('caseRef', UuidPipe) caseRef: string,
     @IfMatch() revision: number,
     @Body() dto: FamilyRemovalDto,
   ): Promise<ActAnswerDto> {
@@ -167,7 +163,7 @@ export class DepartureController {
   @ApiProblems('not-found', 'no-family', 'already-departed', 'revision-changed', 'invalid-fields')
   separate(
     @CurrentCaller() caller: Caller,
-    @Param('caseRef', ParseUUIDPipe) caseRef: string,
+    @Param('caseRef', UuidPipe) caseRef: string,
     @IfMatch() revision: number,
     @Body() dto: SeparationDto,
   ): Promise<ActAnswerDto> {

@@ -1,9 +1,9 @@
-import { Body, Controller, Param, ParseUUIDPipe, Post } from '@nestjs/common';
+import { Body, Controller, Param, Post } from '@nestjs/common';
 import { ApiCreatedResponse, ApiTags } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
-import { ApiProblems } from '@safeguard/platform';
+import { ApiProblems, UuidPipe } from '@safeguard/platform';
 import { DisclosureCheckAnswerDto, DisclosureCheckDto } from './disclosure-check.dto.js';
 import { DisclosureCheckService } from './disclosure-check.service.js';
 
@@ -20,7 +20,7 @@ export class DisclosureCheckController {
   @ApiProblems('not-found', 'not-submitted', 'case-ended', 'invalid-fields')
   check(
     @CurrentCaller() caller: Caller,
-    @Param('caseRef', ParseUUIDPipe) caseRef: string,
+    @Param('caseRef', UuidPipe) caseRef: string,
     @Body() dto: DisclosureCheckDto,
   ): Promise<DisclosureCheckAnswerDto> {
     return this.checks.record(caller, caseRef, dto);

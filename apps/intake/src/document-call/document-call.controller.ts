@@ -1,10 +1,10 @@
 import { Readable } from 'node:stream';
-import { Body, Controller, Get, Param, ParseUUIDPipe, Post, Query, Res, StreamableFile } from '@nestjs/common';
+import { Body, Controller, Get, Param, Post, Query, Res, StreamableFile } from '@nestjs/common';
 import { ApiBody, ApiConsumes, ApiCreatedResponse, ApiOkResponse, ApiProduces, ApiTags } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
-import { ApiProblems, Problem } from '@safeguard/platform';
+import { ApiProblems, Problem, UuidPipe } from '@safeguard/platform';
 import type { FastifyReply } from 'fastify';
 import { DOCUMENT_HEADERS, UPLOAD_CONTENT_TYPES } from '../evidence-file/evidence-file.controller.js';
 import { FileQuery } from '../evidence-file/evidence-file.dto.js';
@@ -25,7 +25,7 @@ export class DocumentCallController {
   @ApiProblems('not-found', 'invalid-fields')
   call(
     @CurrentCaller() caller: Caller,
-    @Param('caseRef', ParseUUIDPipe) caseRef: string,
+    @Param('caseRef', UuidPipe) caseRef: string,
     @Body() dto: CallDocumentDto,
   ): Promise<DocumentCallView> {
     return this.calls.call(caller, caseRef, dto);
@@ -35,7 +35,7 @@ export class DocumentCallController {
   @Allows('document.list')
   @ApiOkResponse({ type: DocumentCallsView, description: 'Calls for documents of the case, newest first' })
   @ApiProblems('not-found')
-  async list(@CurrentCaller() caller: Caller, @Param('caseRef', ParseUUIDPipe) caseRef: string): Promise<DocumentCallsView> {
+  async list(@CurrentCaller() caller: Caller, @Param('caseRef', UuidPipe) caseRef: string): Promise<DocumentCallsView> {
     return { items: await this.calls.list(caller, caseRef) };
   }
 
@@ -65,8 +65,8 @@ export class DocumentCallController {
   )
   supply(
     @CurrentCaller() caller: Caller,
-    @Param('caseRef', ParseUUIDPipe) caseRef: string,
-    @Param('callId', ParseUUIDPipe) callId: string,
+    @Param('caseRef', UuidPipe) caseRef: string,
+    @Param('callId', UuidPipe) callId: string,
     @Query() query: CopyQuery,
     @Body() file: unknown,
   ): Promise<DocumentCallView> {
@@ -82,8 +82,8 @@ export class DocumentCallController {
   @ApiProblems('not-found', 'legal-hold', 'invalid-fields')
   withdraw(
     @CurrentCaller() caller: Caller,
-    @Param('caseRef', ParseUUIDPipe) caseRef: string,
-    @Param('callId', ParseUUIDPipe) callId: string,
+    @Param('caseRef', UuidPipe) caseRef: string,
+    @Param('callId', UuidPipe) callId: string,
     @Body() dto: WithdrawCopyDto,
   ): Promise<DocumentCallView> {
     return this.calls.withdraw(caller, caseRef, callId, dto.reasons);
@@ -96,8 +96,8 @@ export class DocumentCallController {
   @ApiProblems('not-found', 'identity-not-consented', 'file-damaged', 'invalid-fields')
   async read(
     @CurrentCaller() caller: Caller,
-    @Param('caseRef', ParseUUIDPipe) caseRef: string,
-    @Param('callId', ParseUUIDPipe) callId: string,
+    @Param('caseRef', UuidPipe) caseRef: string,
+    @Param('callId', UuidPipe) callId: string,
     @Query() query: FileQuery,
     @Res({ passthrough: true }) reply: FastifyReply,
   ): Promise<StreamableFile> {

@@ -1,9 +1,9 @@
-import { Body, Controller, Get, Header, Param, ParseUUIDPipe, Post } from '@nestjs/common';
+import { Body, Controller, Get, Header, Param, Post } from '@nestjs/common';
 import { ApiCreatedResponse, ApiOkResponse, ApiTags } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
-import { ApiProblems } from '@safeguard/platform';
+import { ApiProblems, UuidPipe } from '@safeguard/platform';
 import { EmergencyAnswerDto, EmergencyDto, OpenedPersonView } from './emergency-access.dto.js';
 import { EmergencyAccessService } from './emergency-access.service.js';
 
@@ -20,7 +20,7 @@ export class EmergencyAccessController {
   @ApiProblems('not-found', 'not-submitted', 'not-consented', 'too-many-emergencies', 'already-erased', 'invalid-fields')
   open(
     @CurrentCaller() caller: Caller,
-    @Param('caseRef', ParseUUIDPipe) caseRef: string,
+    @Param('caseRef', UuidPipe) caseRef: string,
     @Body() dto: EmergencyDto,
   ): Promise<EmergencyAnswerDto> {
     return this.access.open(caller, caseRef, dto);
@@ -31,7 +31,7 @@ export class EmergencyAccessController {
   @Allows('identity.emergency')
   @ApiOkResponse({ type: [OpenedPersonView] })
   @ApiProblems('not-found', 'emergency-over', 'not-consented', 'identity-unreadable')
-  read(@CurrentCaller() caller: Caller, @Param('caseRef', ParseUUIDPipe) caseRef: string): Promise<readonly OpenedPersonView[]> {
+  read(@CurrentCaller() caller: Caller, @Param('caseRef', UuidPipe) caseRef: string): Promise<readonly OpenedPersonView[]> {
     return this.access.read(caller, caseRef);
   }
 
@@ -41,7 +41,7 @@ export class EmergencyAccessController {
   @Allows('identity.consented')
   @ApiOkResponse({ type: [OpenedPersonView] })
   @ApiProblems('not-found', 'not-consented', 'identity-unreadable')
-  consented(@CurrentCaller() caller: Caller, @Param('caseRef', ParseUUIDPipe) caseRef: string): Promise<readonly OpenedPersonView[]> {
+  consented(@CurrentCaller() caller: Caller, @Param('caseRef', UuidPipe) caseRef: string): Promise<readonly OpenedPersonView[]> {
     return this.access.consented(caller, caseRef);
   }
 }

@@ -1,9 +1,9 @@
-import { Body, Controller, Get, HttpCode, Param, ParseUUIDPipe, Post, Query } from '@nestjs/common';
+import { Body, Controller, Get, HttpCode, Param, Post, Query } from '@nestjs/common';
 import { ApiAcceptedResponse, ApiOkResponse, ApiTags } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
-import { ApiProblems } from '@safeguard/platform';
+import { ApiProblems, UuidPipe } from '@safeguard/platform';
 import { ErasurePage, ErasureQuery, ErasureRequestDto, ErasureView, HoldGroundsView, LegalHoldDto, LegalHoldView } from './erasure.dto.js';
 import { ErasureRequestService } from './erasure-request.service.js';
 
@@ -31,7 +31,7 @@ export class ErasureController {
   @ApiProblems('not-found', 'not-closed', 'already-erased', 'file-held', 'invalid-fields')
   request(
     @CurrentCaller() caller: Caller,
-    @Param('caseRef', ParseUUIDPipe) caseRef: string,
+    @Param('caseRef', UuidPipe) caseRef: string,
     @Body() dto: ErasureRequestDto,
   ): Promise<{ readonly erasureId: string }> {
     return this.erasures.request(caller, caseRef, dto);
@@ -42,7 +42,7 @@ export class ErasureController {
   @Allows('erasure.hold')
   @ApiOkResponse({ type: HoldGroundsView })
   @ApiProblems('not-found')
-  legalHold(@CurrentCaller() caller: Caller, @Param('caseRef', ParseUUIDPipe) caseRef: string): Promise<HoldGroundsView> {
+  legalHold(@CurrentCaller() caller: Caller, @Param('caseRef', UuidPipe) caseRef: string): Promise<HoldGroundsView> {
     return this.erasures.legalHold(caller, caseRef);
   }
 
@@ -55,7 +55,7 @@ export class ErasureController {
   @ApiProblems('not-found', 'not-submitted', 'already-erased', 'invalid-fields')
   setLegalHold(
     @CurrentCaller() caller: Caller,
-    @Param('caseRef', ParseUUIDPipe) caseRef: string,
+    @Param('caseRef', UuidPipe) caseRef: string,
     @Body() dto: LegalHoldDto,
   ): Promise<LegalHoldView> {
     return this.erasures.setLegalHold(caller, caseRef, dto);
@@ -68,7 +68,7 @@ export class ErasureController {
   @Idempotent()
   @ApiOkResponse({ type: ErasureView })
   @ApiProblems('not-found', 'not-erased')
-  confirm(@CurrentCaller() caller: Caller, @Param('erasureId', ParseUUIDPipe) erasureId: string): Promise<ErasureView> {
+  confirm(@CurrentCaller() caller: Caller, @Param('erasureId', UuidPipe) erasureId: string): Promise<ErasureView> {
     return this.erasures.confirm(caller, erasureId);
   }
 }

@@ -1,10 +1,10 @@
 import { Readable } from 'node:stream';
-import { Body, Controller, Get, Header, Headers, HttpCode, Param, ParseUUIDPipe, Post, Query, Res, StreamableFile } from '@nestjs/common';
+import { Body, Controller, Get, Header, Headers, HttpCode, Param, Post, Query, Res, StreamableFile } from '@nestjs/common';
 import { ApiBody, ApiConsumes, ApiCreatedResponse, ApiHeader, ApiOkResponse, ApiProduces, ApiTags } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
-import { ApiProblems, Problem } from '@safeguard/platform';
+import { ApiProblems, Problem, UuidPipe } from '@safeguard/platform';
 import type { FastifyReply } from 'fastify';
 import { AttachmentsDto, FileListDto, FileListQuery, FileQuery, FileViewDto, UploadQuery } from './evidence-file.dto.js';
 import { EvidenceFileService } from './evidence-file.service.js';
@@ -43,7 +43,7 @@ export class EvidenceFileController {
   )
   upload(
     @CurrentCaller() caller: Caller,
-    @Param('caseRef', ParseUUIDPipe) caseRef: string,
+    @Param('caseRef', UuidPipe) caseRef: string,
     @Headers('content-disposition') named: string | undefined,
     @Query() query: UploadQuery,
     @Body() file: unknown,
@@ -57,11 +57,7 @@ export class EvidenceFileController {
   @Header('cache-control', 'no-store')
   @ApiOkResponse({ type: FileListDto, description: 'The files of the case, oldest first; names for its own side only' })
   @ApiProblems('not-found')
-  list(
-    @CurrentCaller() caller: Caller,
-    @Param('caseRef', ParseUUIDPipe) caseRef: string,
-    @Query() query: FileListQuery,
-  ): Promise<FileListDto> {
+  list(@CurrentCaller() caller: Caller, @Param('caseRef', UuidPipe) caseRef: string, @Query() query: FileListQuery): Promise<FileListDto> {
     return this.files.list(caller, caseRef, query.cursor ?? null);
   }
 
@@ -73,8 +69,8 @@ export class EvidenceFileController {
   @ApiProblems('not-found', 'file-damaged', 'identity-unreadable', 'invalid-fields')
   async read(
     @CurrentCaller() caller: Caller,
-    @Param('caseRef', ParseUUIDPipe) caseRef: string,
-    @Param('fileId', ParseUUIDPipe) fileId: string,
+    @Param('caseRef', UuidPipe) caseRef: string,
+    @Param('fileId', UuidPipe) fileId: string,
     @Query() query: FileQuery,
     @Res({ passthrough: true }) reply: FastifyReply,
   ): Promise<StreamableFile> {
@@ -92,8 +88,8 @@ export class EvidenceFileController {
   @ApiProblems('not-found', 'case-ended', 'invalid-fields')
   attach(
     @CurrentCaller() caller: Caller,
-    @Param('caseRef', ParseUUIDPipe) caseRef: string,
-    @Param('fileId', ParseUUIDPipe) fileId: string,
+    @Param('caseRef', UuidPipe) caseRef: string,
+    @Param('fileId', UuidPipe) fileId: string,
     @Body() dto: AttachmentsDto,
   ): Promise<{ readonly fileId: string; readonly cases: number }> {
     const to = dto.cases.map(({ caseRef: of, evidenceIds }) => ({ caseRef: of, evidenceIds: evidenceIds ?? [] }));

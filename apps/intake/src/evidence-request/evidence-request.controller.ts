@@ -1,9 +1,9 @@
-import { Body, Controller, Get, HttpCode, Param, ParseUUIDPipe, Post } from '@nestjs/common';
+import { Body, Controller, Get, HttpCode, Param, Post } from '@nestjs/common';
 import { ApiCreatedResponse, ApiOkResponse, ApiTags } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
-import { ApiProblems } from '@safeguard/platform';
+import { ApiProblems, UuidPipe } from '@safeguard/platform';
 import { AskedEvidenceDto, AskEvidenceDto, EvidenceRequestsView } from './evidence-request.dto.js';
 import { EvidenceRequestList } from './evidence-request-list.service.js';
 import { EvidenceRequestService } from './evidence-request.service.js';
@@ -25,7 +25,7 @@ export class EvidenceRequestController {
   @ApiProblems('not-found', 'not-submitted', 'case-ended', 'origin-not-consented', 'asylum-open', 'invalid-fields', 'standing-unknown')
   ask(
     @CurrentCaller() caller: Caller,
-    @Param('caseRef', ParseUUIDPipe) caseRef: string,
+    @Param('caseRef', UuidPipe) caseRef: string,
     @Body() dto: AskEvidenceDto,
   ): Promise<AskedEvidenceDto> {
     return this.requests.ask(caller, caseRef, dto);
@@ -36,7 +36,7 @@ export class EvidenceRequestController {
   @Allows('return.read')
   @ApiOkResponse({ type: EvidenceRequestsView })
   @ApiProblems('not-found')
-  async list(@CurrentCaller() caller: Caller, @Param('caseRef', ParseUUIDPipe) caseRef: string): Promise<EvidenceRequestsView> {
+  async list(@CurrentCaller() caller: Caller, @Param('caseRef', UuidPipe) caseRef: string): Promise<EvidenceRequestsView> {
     return { items: await this.onRecord.of(caller, caseRef) };
   }
 
@@ -49,8 +49,8 @@ export class EvidenceRequestController {
   @ApiProblems('not-found', 'request-over', 'request-outdated', 'origin-not-consented', 'asylum-open')
   remind(
     @CurrentCaller() caller: Caller,
-    @Param('caseRef', ParseUUIDPipe) caseRef: string,
-    @Param('requestId', ParseUUIDPipe) requestId: string,
+    @Param('caseRef', UuidPipe) caseRef: string,
+    @Param('requestId', UuidPipe) requestId: string,
   ): Promise<AskedEvidenceDto> {
     return this.requests.remind(caller, caseRef, requestId);
   }
@@ -64,8 +64,8 @@ export class EvidenceRequestController {
   @ApiProblems('not-found', 'request-over')
   end(
     @CurrentCaller() caller: Caller,
-    @Param('caseRef', ParseUUIDPipe) caseRef: string,
-    @Param('requestId', ParseUUIDPipe) requestId: string,
+    @Param('caseRef', UuidPipe) caseRef: string,
+    @Param('requestId', UuidPipe) requestId: string,
   ): Promise<{ readonly requestId: string }> {
     return this.requests.end(caller, caseRef, requestId);
   }

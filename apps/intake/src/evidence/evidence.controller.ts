@@ -1,9 +1,9 @@
-import { Body, Controller, Headers, Param, ParseUUIDPipe, Post } from '@nestjs/common';
+import { Body, Controller, Headers, Param, Post } from '@nestjs/common';
 import { ApiBody, ApiCreatedResponse, ApiHeader, ApiTags } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
-import { ApiProblems, IfMatch, revisionOf } from '@safeguard/platform';
+import { ApiProblems, IfMatch, revisionOf, UuidPipe } from '@safeguard/platform';
 import type { CaseAnswer } from '../act/case-act.service.js';
 import { AddEvidenceBody } from '../planned-return/planned-return.dto.js';
 import { RevisionService } from '../planned-return/revision.service.js';
@@ -27,7 +27,7 @@ export class EvidenceController {
   @ApiProblems('invalid-fields', 'not-found', 'revision-changed', 'case-ended', 'too-much-evidence')
   add(
     @CurrentCaller() caller: Caller,
-    @Param('caseRef', ParseUUIDPipe) caseRef: string,
+    @Param('caseRef', UuidPipe) caseRef: string,
     @Headers() headers: Record<string, string | undefined>,
     @Body() body: unknown,
   ): Promise<Revised & CaseAnswer> {
@@ -43,8 +43,8 @@ export class EvidenceController {
   @ApiProblems('not-found', 'not-own-side', 'senior-required', 'revision-changed', 'revision-required', 'case-ended')
   retract(
     @CurrentCaller() caller: Caller,
-    @Param('caseRef', ParseUUIDPipe) caseRef: string,
-    @Param('evidenceId', ParseUUIDPipe) evidenceId: string,
+    @Param('caseRef', UuidPipe) caseRef: string,
+    @Param('evidenceId', UuidPipe) evidenceId: string,
     @IfMatch() revision: number,
     @Body() dto: RetractEvidenceDto,
   ): Promise<Revised & CaseAnswer> {

@@ -1,10 +1,10 @@
-import { Body, Controller, Delete, HttpCode, Param, ParseUUIDPipe, Put, UseInterceptors } from '@nestjs/common';
+import { Body, Controller, Delete, HttpCode, Param, Put, UseInterceptors } from '@nestjs/common';
 import type { NestInterceptor } from '@nestjs/common';
 import { ApiNoContentResponse, ApiOkResponse, ApiTags } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
-import { ApiProblems } from '@safeguard/platform';
+import { ApiProblems, UuidPipe } from '@safeguard/platform';
 import { map } from 'rxjs';
 import { ExternalReferenceDto } from './external-reference.dto.js';
 import { ExternalReferenceService } from './external-reference.service.js';
@@ -27,7 +27,7 @@ export class ExternalReferenceController {
   @UseInterceptors(AS_SENT)
   @ApiOkResponse({ type: ExternalReferenceDto })
   @ApiProblems('not-found', 'reference-taken', 'already-erased', 'invalid-fields')
-  put(@CurrentCaller() caller: Caller, @Param('caseRef', ParseUUIDPipe) caseRef: string, @Body() dto: ExternalReferenceDto): Promise<void> {
+  put(@CurrentCaller() caller: Caller, @Param('caseRef', UuidPipe) caseRef: string, @Body() dto: ExternalReferenceDto): Promise<void> {
     return this.references.put(caller, caseRef, dto);
   }
 
@@ -37,11 +37,7 @@ export class ExternalReferenceController {
   @Idempotent()
   @ApiNoContentResponse()
   @ApiProblems('not-found')
-  drop(
-    @CurrentCaller() caller: Caller,
-    @Param('caseRef', ParseUUIDPipe) caseRef: string,
-    @Body() dto: ExternalReferenceDto,
-  ): Promise<void> {
+  drop(@CurrentCaller() caller: Caller, @Param('caseRef', UuidPipe) caseRef: string, @Body() dto: ExternalReferenceDto): Promise<void> {
     return this.references.drop(caller, caseRef, dto);
   }
 }

@@ -1,8 +1,8 @@
-import { Controller, Get, Header, Param, ParseUUIDPipe } from '@nestjs/common';
+import { Controller, Get, Header, Param } from '@nestjs/common';
 import { ApiOkResponse, ApiTags } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
-import { ApiProblems } from '@safeguard/platform';
+import { ApiProblems, UuidPipe } from '@safeguard/platform';
 import { HandoverExtentView, HandoverView } from './handover.dto.js';
 import { HandoverService } from './handover.service.js';
 
@@ -17,7 +17,7 @@ export class HandoverController {
   @Allows('handover.read')
   @ApiOkResponse({ type: HandoverView })
   @ApiProblems('not-found', 'not-leading', 'handover-closed')
-  read(@CurrentCaller() caller: Caller, @Param('caseRef', ParseUUIDPipe) caseRef: string): Promise<HandoverView> {
+  read(@CurrentCaller() caller: Caller, @Param('caseRef', UuidPipe) caseRef: string): Promise<HandoverView> {
     return this.handovers.read(caller, caseRef);
   }
 
@@ -27,7 +27,7 @@ export class HandoverController {
   @Allows('handover.read')
   @ApiOkResponse({ type: HandoverExtentView })
   @ApiProblems('not-found')
-  extent(@CurrentCaller() caller: Caller, @Param('caseRef', ParseUUIDPipe) caseRef: string): Promise<HandoverExtentView> {
+  extent(@CurrentCaller() caller: Caller, @Param('caseRef', UuidPipe) caseRef: string): Promise<HandoverExtentView> {
     return this.handovers.extent(caller, caseRef);
   }
 }

@@ -1,9 +1,9 @@
-import { Body, Controller, Get, Headers, HttpCode, Param, ParseUUIDPipe, Post, Query } from '@nestjs/common';
+import { Body, Controller, Get, Headers, HttpCode, Param, Post, Query } from '@nestjs/common';
 import { ApiAcceptedResponse, ApiBody, ApiConsumes, ApiOkResponse, ApiTags } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
-import { ApiProblems, IdempotencyKey, Problem } from '@safeguard/platform';
+import { ApiProblems, IdempotencyKey, Problem, UuidPipe } from '@safeguard/platform';
 import { Readable } from 'node:stream';
 import { jobView } from '../jobs/job-view.js';
 import { JobDto } from '../jobs/job.dto.js';
@@ -57,7 +57,7 @@ export class ImportController {
   @Allows('return.read-identity')
   @ApiOkResponse({ type: ReadRowsView })
   @ApiProblems('not-found', 'identity-unreadable')
-  async firstRows(@CurrentCaller() caller: Caller, @Param('jobId', ParseUUIDPipe) jobId: string): Promise<ReadRowsView> {
+  async firstRows(@CurrentCaller() caller: Caller, @Param('jobId', UuidPipe) jobId: string): Promise<ReadRowsView> {
     return { items: await this.waiting.first(caller, jobId) };
   }
 
@@ -68,11 +68,7 @@ export class ImportController {
   @Idempotent()
   @ApiAcceptedResponse({ type: JobDto, description: 'The job, being applied' })
   @ApiProblems('not-found', 'not-own-file', 'not-previewed', 'rows-refused')
-  async apply(
-    @CurrentCaller() caller: Caller,
-    @Param('jobId', ParseUUIDPipe) jobId: string,
-    @Query() query: ApplicationQuery,
-  ): Promise<JobDto> {
+  async apply(@CurrentCaller() caller: Caller, @Param('jobId', UuidPipe) jobId: string, @Query() query: ApplicationQuery): Promise<JobDto> {
     const job = await this.applications.begin(caller, jobId, query.allOrNothing === true);
     this.worker.start(caller, jobId);
     return jobView(job);

@@ -1,10 +1,10 @@
-import { Controller, Get, HttpCode, Param, ParseUUIDPipe, Post, Query } from '@nestjs/common';
+import { Controller, Get, HttpCode, Param, Post, Query } from '@nestjs/common';
 import { ApiOkResponse, ApiTags } from '@nestjs/swagger';
 import { isUuid } from '@safeguard/contracts';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { badCursor, decodeCursor, encodeCursor, Idempotent } from '@safeguard/persistence';
-import { ApiProblems, JobsOverview, PageQuery } from '@safeguard/platform';
+import { ApiProblems, JobsOverview, PageQuery, UuidPipe } from '@safeguard/platform';
 import { JobDto, JobPageDto, RefusalPageDto } from './job.dto.js';
 import { JobStore } from './job-store.service.js';
 import { jobView } from './job-view.js';
@@ -43,7 +43,7 @@ export class JobController {
   @Allows('return.import')
   @ApiOkResponse({ type: JobDto })
   @ApiProblems('not-found')
-  async get(@CurrentCaller() caller: Caller, @Param('jobId', ParseUUIDPipe) jobId: string): Promise<JobDto> {
+  async get(@CurrentCaller() caller: Caller, @Param('jobId', UuidPipe) jobId: string): Promise<JobDto> {
     return jobView(await this.jobs.get(caller, jobId));
   }
 
@@ -54,7 +54,7 @@ export class JobController {
   @ApiProblems('not-found', 'bad-cursor')
   async refusals(
     @CurrentCaller() caller: Caller,
-    @Param('jobId', ParseUUIDPipe) jobId: string,
+    @Param('jobId', UuidPipe) jobId: string,
     @Query() query: PageQuery,
   ): Promise<RefusalPageDto> {
     const limit = query.limit ?? 50;
@@ -75,7 +75,7 @@ export class JobController {
   @Idempotent()
   @ApiOkResponse({ type: JobDto })
   @ApiProblems('not-found', 'job-ended')
-  async cancel(@CurrentCaller() caller: Caller, @Param('jobId', ParseUUIDPipe) jobId: string): Promise<JobDto> {
+  async cancel(@CurrentCaller() caller: Caller, @Param('jobId', UuidPipe) jobId: string): Promise<JobDto> {
     return jobView(await this.jobs.cancel(caller, jobId));
   }
 }

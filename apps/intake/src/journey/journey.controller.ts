@@ -1,9 +1,9 @@
-import { Body, Controller, Delete, Get, HttpCode, Param, ParseUUIDPipe, Patch, Post, Query } from '@nestjs/common';
+import { Body, Controller, Delete, Get, HttpCode, Param, Patch, Post, Query } from '@nestjs/common';
 import { ApiCreatedResponse, ApiOkResponse, ApiProperty, ApiTags } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
-import { ApiProblems, IfMatch } from '@safeguard/platform';
+import { ApiProblems, IfMatch, UuidPipe } from '@safeguard/platform';
 import { IdentityQuery } from '../planned-return/planned-return.dto.js';
 import { JourneyCancellationDto, JourneyChangeDto, JourneyDto, LegView } from './journey.dto.js';
 import { JourneyPlanningService } from './journey-planning.service.js';
@@ -50,7 +50,7 @@ export class JourneyController {
   @ApiProblems('not-found', 'invalid-fields')
   read(
     @CurrentCaller() caller: Caller,
-    @Param('journeyId', ParseUUIDPipe) journeyId: string,
+    @Param('journeyId', UuidPipe) journeyId: string,
     @Query() { purpose }: IdentityQuery,
   ): Promise<JourneyAnswerDto> {
     return this.journeys.read(caller, journeyId, purpose);
@@ -64,7 +64,7 @@ export class JourneyController {
   @ApiProblems(...REFUSALS, 'version-changed', 'journey-cancelled')
   change(
     @CurrentCaller() caller: Caller,
-    @Param('journeyId', ParseUUIDPipe) journeyId: string,
+    @Param('journeyId', UuidPipe) journeyId: string,
     @IfMatch() version: number,
     @Body() dto: JourneyChangeDto,
   ): Promise<JourneyHoursDto> {
@@ -80,7 +80,7 @@ export class JourneyController {
   @ApiProblems('not-found', 'version-changed', 'journey-cancelled', 'not-before-departure', 'invalid-fields')
   cancel(
     @CurrentCaller() caller: Caller,
-    @Param('journeyId', ParseUUIDPipe) journeyId: string,
+    @Param('journeyId', UuidPipe) journeyId: string,
     @IfMatch() version: number,
     @Body() dto: JourneyCancellationDto,
   ): Promise<JourneyHoursDto> {

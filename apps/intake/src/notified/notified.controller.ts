@@ -1,9 +1,9 @@
-import { Body, Controller, Get, Header, HttpCode, Param, ParseUUIDPipe, Post, Query } from '@nestjs/common';
+import { Body, Controller, Get, Header, HttpCode, Param, Post, Query } from '@nestjs/common';
 import { ApiOkResponse, ApiTags } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
-import { ApiProblems, IfMatch } from '@safeguard/platform';
+import { ApiProblems, IfMatch, UuidPipe } from '@safeguard/platform';
 import { IdentityQuery } from '../planned-return/planned-return.dto.js';
 import { DecisionLetterView } from './letter.dto.js';
 import { LetterService } from './letter.service.js';
@@ -26,7 +26,7 @@ export class NotifiedController {
   @ApiProblems('not-found', 'nothing-to-tell', 'invalid-fields')
   letter(
     @CurrentCaller() caller: Caller,
-    @Param('caseRef', ParseUUIDPipe) caseRef: string,
+    @Param('caseRef', UuidPipe) caseRef: string,
     @Query() { purpose }: IdentityQuery,
   ): Promise<DecisionLetterView> {
     return this.letters.read(caller, caseRef, purpose);
@@ -41,7 +41,7 @@ export class NotifiedController {
   @ApiProblems('not-found', 'nothing-to-tell', 'revision-changed', 'invalid-fields')
   notify(
     @CurrentCaller() caller: Caller,
-    @Param('caseRef', ParseUUIDPipe) caseRef: string,
+    @Param('caseRef', UuidPipe) caseRef: string,
     @IfMatch() revision: number,
     @Body() dto: NotifiedDto,
   ): Promise<NotifiedAnswerDto> {

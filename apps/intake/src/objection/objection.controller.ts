@@ -1,9 +1,9 @@
-import { Body, Controller, HttpCode, Param, ParseUUIDPipe, Post } from '@nestjs/common';
+import { Body, Controller, HttpCode, Param, Post } from '@nestjs/common';
 import { ApiCreatedResponse, ApiOkResponse, ApiProperty, ApiTags } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
-import { ApiProblems } from '@safeguard/platform';
+import { ApiProblems, UuidPipe } from '@safeguard/platform';
 import { ActAnswerDto } from '../act/case-answer.dto.js';
 import { ObjectionDto, ResolutionDto } from './objection.dto.js';
 import { ObjectionService } from './objection.service.js';
@@ -25,7 +25,7 @@ export class ObjectionController {
   @ApiProblems('not-found', 'too-late-to-object', 'invalid-fields')
   lodge(
     @CurrentCaller() caller: Caller,
-    @Param('caseRef', ParseUUIDPipe) caseRef: string,
+    @Param('caseRef', UuidPipe) caseRef: string,
     @Body() dto: ObjectionDto,
   ): Promise<ObjectionAnswerDto> {
     return this.objections.lodge(caller, caseRef, dto);
@@ -39,7 +39,7 @@ export class ObjectionController {
   @ApiProblems('not-found', 'objection-not-open', 'separation-of-duties', 'invalid-fields')
   resolve(
     @CurrentCaller() caller: Caller,
-    @Param('objectionId', ParseUUIDPipe) objectionId: string,
+    @Param('objectionId', UuidPipe) objectionId: string,
     @Body() dto: ResolutionDto,
   ): Promise<ActAnswerDto> {
     return this.objections.resolve(caller, objectionId, dto);

@@ -1,9 +1,9 @@
-import { Body, Controller, Get, HttpCode, Param, ParseUUIDPipe, Post, Query } from '@nestjs/common';
+import { Body, Controller, Get, HttpCode, Param, Post, Query } from '@nestjs/common';
 import { ApiCreatedResponse, ApiOkResponse, ApiTags } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
-import { ApiProblems } from '@safeguard/platform';
+import { ApiProblems, UuidPipe } from '@safeguard/platform';
 import { CaseAnswerDto } from '../act/case-answer.dto.js';
 import { AccessListView, AccountQuery, ElsewhereView, InvitationDto } from './access.dto.js';
 import { AccessService } from './access.service.js';
@@ -27,7 +27,7 @@ export class PersonController {
   @ApiProblems('not-found', 'not-submitted', 'case-ended', 'word-of-the-person', 'revision-changed', 'invalid-fields')
   consent(
     @CurrentCaller() caller: Caller,
-    @Param('caseRef', ParseUUIDPipe) caseRef: string,
+    @Param('caseRef', UuidPipe) caseRef: string,
     @Body() dto: ConsentDto,
   ): Promise<ConsentAnswerDto> {
     return this.consents.record(caller, caseRef, dto);
@@ -39,11 +39,7 @@ export class PersonController {
   @Idempotent()
   @ApiCreatedResponse({ type: CaseAnswerDto })
   @ApiProblems('not-found', 'not-submitted', 'separation-of-duties', 'too-many-let-in', 'invalid-fields')
-  invite(
-    @CurrentCaller() caller: Caller,
-    @Param('caseRef', ParseUUIDPipe) caseRef: string,
-    @Body() dto: InvitationDto,
-  ): Promise<CaseAnswerDto> {
+  invite(@CurrentCaller() caller: Caller, @Param('caseRef', UuidPipe) caseRef: string, @Body() dto: InvitationDto): Promise<CaseAnswerDto> {
     return this.access.invite(caller, caseRef, dto);
   }
 
@@ -56,7 +52,7 @@ export class PersonController {
   @ApiProblems('not-found', 'senior-required', 'human-decision')
   endInvitation(
     @CurrentCaller() caller: Caller,
-    @Param('caseRef', ParseUUIDPipe) caseRef: string,
+    @Param('caseRef', UuidPipe) caseRef: string,
     @Body() dto: InvitationDto,
   ): Promise<CaseAnswerDto> {
     return this.access.end(caller, caseRef, dto);
@@ -66,7 +62,7 @@ export class PersonController {
   @Allows('return.read-access')
   @ApiOkResponse({ type: AccessListView })
   @ApiProblems('not-found')
-  invited(@CurrentCaller() caller: Caller, @Param('caseRef', ParseUUIDPipe) caseRef: string): Promise<AccessListView> {
+  invited(@CurrentCaller() caller: Caller, @Param('caseRef', UuidPipe) caseRef: string): Promise<AccessListView> {
     return this.access.list(caller, caseRef);
   }
   /** Asked before an account ends: of which other cases, and whose they are, is not told. */
@@ -76,7 +72,7 @@ export class PersonController {
   @ApiProblems('not-found', 'invalid-fields')
   async elsewhere(
     @CurrentCaller() caller: Caller,
-    @Param('caseRef', ParseUUIDPipe) caseRef: string,
+    @Param('caseRef', UuidPipe) caseRef: string,
     @Query() { userId }: AccountQuery,
   ): Promise<ElsewhereView> {
     return { isElsewhere: await this.access.isElsewhere(caller, caseRef, userId) };

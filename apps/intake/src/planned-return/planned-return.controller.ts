@@ -1,10 +1,10 @@
-import { Body, Controller, Delete, Get, Header, HttpCode, Param, ParseUUIDPipe, Patch, Post, Put, Query } from '@nestjs/common';
+import { Body, Controller, Delete, Get, Header, HttpCode, Param, Patch, Post, Put, Query } from '@nestjs/common';
 import { ApiBody, ApiCreatedResponse, ApiNoContentResponse, ApiOkResponse, ApiTags } from '@nestjs/swagger';
 import { dayOf } from '@safeguard/contracts';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
-import { ApiProblems, Clock, IfMatch } from '@safeguard/platform';
+import { ApiProblems, Clock, IfMatch, UuidPipe } from '@safeguard/platform';
 import type { CaseAnswer } from '../act/case-act.service.js';
 import { DraftService } from '../draft/draft.service.js';
 import type { DraftAnswer } from '../draft/draft.service.js';
@@ -76,7 +76,7 @@ export class PlannedReturnController {
   @Header('cache-control', 'no-store')
   @ApiOkResponse({ type: ReturnView })
   @ApiProblems('not-found')
-  async get(@CurrentCaller() caller: Caller, @Param('caseRef', ParseUUIDPipe) caseRef: string): Promise<ReturnView> {
+  async get(@CurrentCaller() caller: Caller, @Param('caseRef', UuidPipe) caseRef: string): Promise<ReturnView> {
     const view = await this.views.get(caller, caseRef);
     if (view.state !== 'draft') return view;
     return Object.assign(view, await this.drafts.contents(caller, caseRef));
@@ -90,7 +90,7 @@ export class PlannedReturnController {
   @ApiProblems('not-found', 'identity-unreadable', 'invalid-fields')
   identity(
     @CurrentCaller() caller: Caller,
-    @Param('caseRef', ParseUUIDPipe) caseRef: string,
+    @Param('caseRef', UuidPipe) caseRef: string,
     @Query() query: IdentityQuery,
   ): Promise<IdentityView> {
     return this.views.identity(caller, caseRef, query.purpose);
@@ -117,7 +117,7 @@ export class PlannedReturnController {
   )
   revise(
     @CurrentCaller() caller: Caller,
-    @Param('caseRef', ParseUUIDPipe) caseRef: string,
+    @Param('caseRef', UuidPipe) caseRef: string,
     @IfMatch() revision: number,
     @Body() body: unknown,
   ): Promise<Revised & CaseAnswer> {
@@ -133,7 +133,7 @@ export class PlannedReturnController {
   @ApiProblems('invalid-fields', 'not-found', 'already-submitted', 'revision-changed')
   replaceDraft(
     @CurrentCaller() caller: Caller,
-    @Param('caseRef', ParseUUIDPipe) caseRef: string,
+    @Param('caseRef', UuidPipe) caseRef: string,
     @Body() body: unknown,
     @Query() { draftVersion }: DraftQuery,
   ): Promise<KeptDraftView> {
@@ -147,7 +147,7 @@ export class PlannedReturnController {
   @HttpCode(204)
   @ApiNoContentResponse()
   @ApiProblems('not-found', 'already-submitted')
-  discard(@CurrentCaller() caller: Caller, @Param('caseRef', ParseUUIDPipe) caseRef: string): Promise<void> {
+  discard(@CurrentCaller() caller: Caller, @Param('caseRef', UuidPipe) caseRef: string): Promise<void> {
     return this.drafts.discard(caller, caseRef);
   }
 
@@ -159,7 +159,7 @@ export class PlannedReturnController {
   @ApiProblems('invalid-fields', 'not-found', 'already-submitted', 'revision-changed', 'reference-taken')
   submit(
     @CurrentCaller() caller: Caller,
-    @Param('caseRef', ParseUUIDPipe) caseRef: string,
+    @Param('caseRef', UuidPipe) caseRef: string,
     @Query() { draftVersion }: DraftQuery,
   ): Promise<RegistrationAnswer> {
     return this.drafts.submit(caller, caseRef, draftVersion);

@@ -1,9 +1,9 @@
-import { Body, Controller, HttpCode, Param, ParseUUIDPipe, Post } from '@nestjs/common';
+import { Body, Controller, HttpCode, Param, Post } from '@nestjs/common';
 import { ApiOkResponse, ApiTags } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
-import { ApiProblems } from '@safeguard/platform';
+import { ApiProblems, UuidPipe } from '@safeguard/platform';
 import { ActAnswerDto } from '../act/case-answer.dto.js';
 import { RetractionDto } from './retraction.dto.js';
 import { RetractionService } from './retraction.service.js';
@@ -20,11 +20,7 @@ export class RetractionController {
   @Idempotent()
   @ApiOkResponse({ type: ActAnswerDto })
   @ApiProblems('not-found', 'not-retractable', 'already-retracted', 'not-own-side', 'senior-required', 'invalid-fields')
-  retract(
-    @CurrentCaller() caller: Caller,
-    @Param('caseRef', ParseUUIDPipe) caseRef: string,
-    @Body() dto: RetractionDto,
-  ): Promise<ActAnswerDto> {
+  retract(@CurrentCaller() caller: Caller, @Param('caseRef', UuidPipe) caseRef: string, @Body() dto: RetractionDto): Promise<ActAnswerDto> {
     return this.retractions.retract(caller, caseRef, dto);
   }
 }

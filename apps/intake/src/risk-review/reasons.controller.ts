@@ -1,8 +1,8 @@
-import { Controller, Get, Header, Param, ParseUUIDPipe } from '@nestjs/common';
+import { Controller, Get, Header, Param } from '@nestjs/common';
 import { ApiOkResponse, ApiTags } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
-import { ApiProblems } from '@safeguard/platform';
+import { ApiProblems, UuidPipe } from '@safeguard/platform';
 import { ReviewReasonsView } from './reasons.dto.js';
 import { ReviewReasonsService } from './reasons.service.js';
 
@@ -17,7 +17,7 @@ export class ReviewReasonsController {
   @Header('cache-control', 'no-store')
   @ApiOkResponse({ type: ReviewReasonsView })
   @ApiProblems('not-found', 'service-unavailable')
-  read(@CurrentCaller() caller: Caller, @Param('caseRef', ParseUUIDPipe) caseRef: string): Promise<ReviewReasonsView> {
+  read(@CurrentCaller() caller: Caller, @Param('caseRef', UuidPipe) caseRef: string): Promise<ReviewReasonsView> {
     return this.reasons.read(caller, caseRef);
   }
 }

@@ -1,9 +1,9 @@
-import { Body, Controller, HttpCode, Param, ParseUUIDPipe, Post } from '@nestjs/common';
+import { Body, Controller, HttpCode, Param, Post } from '@nestjs/common';
 import { ApiOkResponse, ApiTags } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
-import { ApiProblems, IfMatch } from '@safeguard/platform';
+import { ApiProblems, IfMatch, UuidPipe } from '@safeguard/platform';
 import { EarlierFilesReviewDto, ReviewedFilesDto } from './same-person.dto.js';
 import { SamePersonService } from './same-person.service.js';
 
@@ -21,7 +21,7 @@ export class SamePersonController {
   @ApiProblems('not-found', 'nothing-held', 'outcomes-not-named', 'separation-of-duties', 'revision-changed', 'invalid-fields')
   review(
     @CurrentCaller() caller: Caller,
-    @Param('caseRef', ParseUUIDPipe) caseRef: string,
+    @Param('caseRef', UuidPipe) caseRef: string,
     @IfMatch() revision: number,
     @Body() dto: EarlierFilesReviewDto,
   ): Promise<ReviewedFilesDto> {

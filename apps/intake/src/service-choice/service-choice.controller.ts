@@ -1,9 +1,9 @@
-import { Body, Controller, HttpCode, Param, ParseUUIDPipe, Post } from '@nestjs/common';
+import { Body, Controller, HttpCode, Param, Post } from '@nestjs/common';
 import { ApiOkResponse, ApiTags } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
-import { ApiProblems, IfMatch } from '@safeguard/platform';
+import { ApiProblems, IfMatch, UuidPipe } from '@safeguard/platform';
 import { ActAnswerDto } from '../act/case-answer.dto.js';
 import { ServiceChoiceDto } from './service-choice.dto.js';
 import { ServiceChoiceService } from './service-choice.service.js';
@@ -22,7 +22,7 @@ export class ServiceChoiceController {
   @ApiProblems('not-found', 'not-before-departure', 'case-ended', 'word-of-the-person', 'revision-changed', 'invalid-fields')
   choose(
     @CurrentCaller() caller: Caller,
-    @Param('caseRef', ParseUUIDPipe) caseRef: string,
+    @Param('caseRef', UuidPipe) caseRef: string,
     @IfMatch() revision: number,
     @Body() dto: ServiceChoiceDto,
   ): Promise<ActAnswerDto> {

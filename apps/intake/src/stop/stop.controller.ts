@@ -1,9 +1,9 @@
-import { Body, Controller, HttpCode, Param, ParseUUIDPipe, Post } from '@nestjs/common';
+import { Body, Controller, HttpCode, Param, Post } from '@nestjs/common';
 import { ApiCreatedResponse, ApiOkResponse, ApiProperty, ApiTags } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
-import { ApiProblems, IfMatch } from '@safeguard/platform';
+import { ApiProblems, IfMatch, UuidPipe } from '@safeguard/platform';
 import { ActAnswerDto } from '../act/case-answer.dto.js';
 import { StopDto, StopEndDto } from './stop.dto.js';
 import { StopService } from './stop.service.js';
@@ -25,7 +25,7 @@ export class StopController {
   @Idempotent()
   @ApiCreatedResponse({ type: StopAnswerDto })
   @ApiProblems('not-found', 'nothing-to-stop', 'invalid-fields')
-  stop(@CurrentCaller() caller: Caller, @Param('caseRef', ParseUUIDPipe) caseRef: string, @Body() dto: StopDto): Promise<StopAnswerDto> {
+  stop(@CurrentCaller() caller: Caller, @Param('caseRef', UuidPipe) caseRef: string, @Body() dto: StopDto): Promise<StopAnswerDto> {
     return this.stops.stop(caller, caseRef, dto);
   }
 
@@ -38,7 +38,7 @@ export class StopController {
   @ApiProblems('not-found', 'nothing-stopped', 'several-stops', 'separation-of-duties', 'revision-changed', 'invalid-fields')
   end(
     @CurrentCaller() caller: Caller,
-    @Param('caseRef', ParseUUIDPipe) caseRef: string,
+    @Param('caseRef', UuidPipe) caseRef: string,
     @IfMatch() revision: number,
     @Body() dto: StopEndDto,
   ): Promise<ActAnswerDto> {

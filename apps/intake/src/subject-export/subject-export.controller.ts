@@ -1,9 +1,9 @@
 import { Readable } from 'node:stream';
-import { Controller, Get, Header, Param, ParseUUIDPipe, Query, StreamableFile } from '@nestjs/common';
+import { Controller, Get, Header, Param, Query, StreamableFile } from '@nestjs/common';
 import { ApiOkResponse, ApiProduces, ApiTags } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
-import { ApiProblems } from '@safeguard/platform';
+import { ApiProblems, UuidPipe } from '@safeguard/platform';
 import { portableExport } from './portable-export.js';
 import { readableExport } from './readable-export.js';
 import { FileToCompare, ReadableExportQuery, SubjectExportQuery } from './subject-export.dto.js';
@@ -25,7 +25,7 @@ export class SubjectExportController {
   @Allows('person.export')
   @ApiOkResponse({ type: [FileToCompare] })
   @ApiProblems('not-found', 'identity-unreadable')
-  others(@CurrentCaller() caller: Caller, @Param('caseRef', ParseUUIDPipe) caseRef: string): Promise<FileToCompare[]> {
+  others(@CurrentCaller() caller: Caller, @Param('caseRef', UuidPipe) caseRef: string): Promise<FileToCompare[]> {
     return this.exports.alike(caller, caseRef);
   }
 
@@ -37,7 +37,7 @@ export class SubjectExportController {
   @ApiProblems('not-found', 'identity-unreadable', 'invalid-fields')
   async portable(
     @CurrentCaller() caller: Caller,
-    @Param('caseRef', ParseUUIDPipe) caseRef: string,
+    @Param('caseRef', UuidPipe) caseRef: string,
     @Query() asked: SubjectExportQuery,
   ): Promise<StreamableFile> {
     return streamed(portableExport(await this.exports.export(caller, caseRef, asked)), 'application/json; charset=utf-8');
@@ -53,7 +53,7 @@ export class SubjectExportController {
   @ApiProblems('not-found', 'identity-unreadable', 'invalid-fields')
   async readable(
     @CurrentCaller() caller: Caller,
-    @Param('caseRef', ParseUUIDPipe) caseRef: string,
+    @Param('caseRef', UuidPipe) caseRef: string,
     @Query() { language, ...asked }: ReadableExportQuery,
   ): Promise<StreamableFile> {
     return streamed(readableExport(await this.exports.export(caller, caseRef, asked), language), 'text/html; charset=utf-8');
@@ -68,7 +68,7 @@ export class SubjectExportController {
   @ApiProblems('not-found', 'identity-unreadable', 'invalid-fields')
   async archive(
     @CurrentCaller() caller: Caller,
-    @Param('caseRef', ParseUUIDPipe) caseRef: string,
+    @Param('caseRef', UuidPipe) caseRef: string,
     @Query() { language, ...asked }: ReadableExportQuery,
   ): Promise<StreamableFile> {
     const files = await this.exports.archive(caller, caseRef, asked, language);

@@ -1,9 +1,9 @@
-import { Body, Controller, Get, HttpCode, Param, ParseUUIDPipe, Post, Query } from '@nestjs/common';
+import { Body, Controller, Get, HttpCode, Param, Post, Query } from '@nestjs/common';
 import { ApiCreatedResponse, ApiOkResponse, ApiTags } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
-import { ApiProblems } from '@safeguard/platform';
+import { ApiProblems, UuidPipe } from '@safeguard/platform';
 import { SuspensionAnswer, SuspensionEndDto, SuspensionOrderDto, SuspensionPage, SuspensionQuery } from './suspension.dto.js';
 import { SuspensionService } from './suspension.service.js';
 
@@ -31,7 +31,7 @@ export class SuspensionController {
   @ApiProblems('not-found', 'forbidden', 'suspension-ended', 'invalid-fields')
   end(
     @CurrentCaller() caller: Caller,
-    @Param('suspensionId', ParseUUIDPipe) suspensionId: string,
+    @Param('suspensionId', UuidPipe) suspensionId: string,
     @Body() dto: SuspensionEndDto,
   ): Promise<SuspensionAnswer> {
     return this.suspensions.end(caller, suspensionId, dto);

@@ -1,8 +1,8 @@
-import { Controller, Get, Param, ParseUUIDPipe, Query } from '@nestjs/common';
+import { Controller, Get, Param, Query } from '@nestjs/common';
 import { ApiOkResponse, ApiProperty, ApiTags } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
-import { ApiProblems } from '@safeguard/platform';
+import { ApiProblems, UuidPipe } from '@safeguard/platform';
 import type { TimelineEntry } from './timeline-entry.js';
 import { TimelineQuery } from './timeline.dto.js';
 import { TimelineService } from './timeline.service.js';
@@ -51,7 +51,7 @@ export class TimelineController {
   @ApiProblems('not-found', 'bad-cursor')
   read(
     @CurrentCaller() caller: Caller,
-    @Param('caseRef', ParseUUIDPipe) caseRef: string,
+    @Param('caseRef', UuidPipe) caseRef: string,
     @Query() query: TimelineQuery,
   ): Promise<TimelinePageDto> {
     return this.timeline.read(caller, caseRef, query);

@@ -1,9 +1,9 @@
-import { Body, Controller, Delete, Get, HttpCode, Param, ParseUUIDPipe, Post, Query } from '@nestjs/common';
+import { Body, Controller, Delete, Get, HttpCode, Param, Post, Query } from '@nestjs/common';
 import { ApiCreatedResponse, ApiNoContentResponse, ApiOkResponse, ApiTags } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
-import { ApiProblems } from '@safeguard/platform';
+import { ApiProblems, UuidPipe } from '@safeguard/platform';
 import { AssigneesView, CountsQuery, CountsView, SavedFilterDto, SavedFiltersView, SavedFilterView } from './worklist.dto.js';
 import { WorklistService } from './worklist.service.js';
 
@@ -35,7 +35,7 @@ export class WorklistController {
   @Allows('return.read')
   @Idempotent()
   @ApiNoContentResponse()
-  drop(@CurrentCaller() caller: Caller, @Param('savedFilterId', ParseUUIDPipe) savedFilterId: string): Promise<void> {
+  drop(@CurrentCaller() caller: Caller, @Param('savedFilterId', UuidPipe) savedFilterId: string): Promise<void> {
     return this.worklists.drop(caller, savedFilterId);
   }
 

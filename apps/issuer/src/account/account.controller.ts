@@ -1,9 +1,9 @@
-import { Controller, Get, Headers, HttpCode, Param, ParseUUIDPipe, Post, Query } from '@nestjs/common';
+import { Controller, Get, Headers, HttpCode, Param, Post, Query } from '@nestjs/common';
 import { ApiOkResponse, ApiTags } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
-import { ApiProblems, PageQuery } from '@safeguard/platform';
+import { ApiProblems, PageQuery, UuidPipe } from '@safeguard/platform';
 import { AccountPageDto, EndedAccountDto } from './account.dto.js';
 import { Accounts } from './accounts.service.js';
 
@@ -34,7 +34,7 @@ export class AccountController {
   end(
     @CurrentCaller() caller: Caller,
     @Headers('authorization') authorization: string,
-    @Param('accountId', ParseUUIDPipe) accountId: string,
+    @Param('accountId', UuidPipe) accountId: string,
   ): Promise<EndedAccountDto> {
     return this.accounts.end(caller, { authorization }, accountId);
   }

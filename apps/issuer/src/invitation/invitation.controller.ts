@@ -1,9 +1,9 @@
-import { Body, Controller, Get, Headers, HttpCode, Param, ParseUUIDPipe, Post, Query } from '@nestjs/common';
+import { Body, Controller, Get, Headers, HttpCode, Param, Post, Query } from '@nestjs/common';
 import { ApiCreatedResponse, ApiOkResponse, ApiTags } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
-import { ApiProblems, IdempotencyKey, PageQuery } from '@safeguard/platform';
+import { ApiProblems, IdempotencyKey, PageQuery, UuidPipe } from '@safeguard/platform';
 import { AccountInvitationDto, InvitationPageDto, InvitationReleaseDto, NewInvitationDto } from './invitation.dto.js';
 import { Invitations } from './invitation.service.js';
 
@@ -55,7 +55,7 @@ export class InvitationController {
   release(
     @CurrentCaller() caller: Caller,
     @Headers('authorization') authorization: string,
-    @Param('invitationId', ParseUUIDPipe) invitationId: string,
+    @Param('invitationId', UuidPipe) invitationId: string,
     @Body() dto: InvitationReleaseDto,
   ): Promise<AccountInvitationDto> {
     return this.invitations.release(caller, { authorization }, invitationId, dto.email);
@@ -71,7 +71,7 @@ export class InvitationController {
   revoke(
     @CurrentCaller() caller: Caller,
     @Headers('authorization') authorization: string,
-    @Param('invitationId', ParseUUIDPipe) invitationId: string,
+    @Param('invitationId', UuidPipe) invitationId: string,
   ): Promise<AccountInvitationDto> {
     return this.invitations.revoke(caller, { authorization }, invitationId);
   }

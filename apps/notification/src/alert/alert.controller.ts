@@ -1,9 +1,9 @@
-import { Body, Controller, Get, HttpCode, Param, ParseUUIDPipe, Post, Query } from '@nestjs/common';
+import { Body, Controller, Get, HttpCode, Param, Post, Query } from '@nestjs/common';
 import { ApiBody, ApiOkResponse, ApiTags } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
-import { ApiProblems, PageQuery } from '@safeguard/platform';
+import { ApiProblems, PageQuery, UuidPipe } from '@safeguard/platform';
 import { AlertAcknowledgementDto, AlertPage, AlertPageDto, AlertView } from './alert.dto.js';
 import { AlertService } from './alert.service.js';
 
@@ -25,7 +25,7 @@ export class AlertController {
   @Allows('alert.read')
   @ApiOkResponse({ type: AlertView })
   @ApiProblems('not-found')
-  read(@CurrentCaller() caller: Caller, @Param('id', ParseUUIDPipe) id: string): Promise<AlertView> {
+  read(@CurrentCaller() caller: Caller, @Param('id', UuidPipe) id: string): Promise<AlertView> {
     return this.alerts.read(caller, id);
   }
 
@@ -34,7 +34,7 @@ export class AlertController {
   @Allows('alert.read')
   @ApiOkResponse({ type: AlertPage })
   @ApiProblems('not-found', 'bad-cursor')
-  members(@CurrentCaller() caller: Caller, @Param('id', ParseUUIDPipe) id: string, @Query() page: PageQuery): Promise<AlertPage> {
+  members(@CurrentCaller() caller: Caller, @Param('id', UuidPipe) id: string, @Query() page: PageQuery): Promise<AlertPage> {
     return this.alerts.members(caller, id, page);
   }
 
@@ -48,7 +48,7 @@ export class AlertController {
   @ApiProblems('not-found', 'alert-closed')
   acknowledge(
     @CurrentCaller() caller: Caller,
-    @Param('id', ParseUUIDPipe) id: string,
+    @Param('id', UuidPipe) id: string,
     @Body() { versionSeen }: AlertAcknowledgementDto,
   ): Promise<AlertView> {
     return this.alerts.acknowledge(caller, id, versionSeen);

@@ -1,9 +1,9 @@
-import { Body, Controller, Delete, Get, HttpCode, Param, ParseUUIDPipe, Post, Query } from '@nestjs/common';
+import { Body, Controller, Delete, Get, HttpCode, Param, Post, Query } from '@nestjs/common';
 import { ApiCreatedResponse, ApiNoContentResponse, ApiOkResponse, ApiTags } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
-import { ApiProblems, PageQuery } from '@safeguard/platform';
+import { ApiProblems, PageQuery, UuidPipe } from '@safeguard/platform';
 import { DeliveryPage, TestView, WebhookDto, WebhookList, WebhookSecretView, WebhookView } from './webhook.dto.js';
 import { WebhookService } from './webhook.service.js';
 
@@ -37,7 +37,7 @@ export class WebhookController {
   @Idempotent()
   @ApiNoContentResponse()
   @ApiProblems('not-found')
-  remove(@CurrentCaller() caller: Caller, @Param('id', ParseUUIDPipe) id: string): Promise<void> {
+  remove(@CurrentCaller() caller: Caller, @Param('id', UuidPipe) id: string): Promise<void> {
     return this.webhooks.remove(caller, id);
   }
 
@@ -47,7 +47,7 @@ export class WebhookController {
   @Idempotent()
   @ApiCreatedResponse({ type: WebhookSecretView })
   @ApiProblems('not-found')
-  rotate(@CurrentCaller() caller: Caller, @Param('id', ParseUUIDPipe) id: string): Promise<WebhookSecretView> {
+  rotate(@CurrentCaller() caller: Caller, @Param('id', UuidPipe) id: string): Promise<WebhookSecretView> {
     return this.webhooks.rotate(caller, id);
   }
 
@@ -57,7 +57,7 @@ export class WebhookController {
   @Idempotent()
   @ApiCreatedResponse({ type: TestView })
   @ApiProblems('not-found')
-  test(@CurrentCaller() caller: Caller, @Param('id', ParseUUIDPipe) id: string): Promise<TestView> {
+  test(@CurrentCaller() caller: Caller, @Param('id', UuidPipe) id: string): Promise<TestView> {
     return this.webhooks.test(caller, id);
   }
 
@@ -68,7 +68,7 @@ export class WebhookController {
   @Idempotent()
   @ApiOkResponse({ type: WebhookView })
   @ApiProblems('not-found')
-  activate(@CurrentCaller() caller: Caller, @Param('id', ParseUUIDPipe) id: string): Promise<WebhookView> {
+  activate(@CurrentCaller() caller: Caller, @Param('id', UuidPipe) id: string): Promise<WebhookView> {
     return this.webhooks.activate(caller, id);
   }
 
@@ -77,7 +77,7 @@ export class WebhookController {
   @Allows('subscription.manage')
   @ApiOkResponse({ type: DeliveryPage })
   @ApiProblems('not-found', 'bad-cursor')
-  deliveries(@CurrentCaller() caller: Caller, @Param('id', ParseUUIDPipe) id: string, @Query() page: PageQuery): Promise<DeliveryPage> {
+  deliveries(@CurrentCaller() caller: Caller, @Param('id', UuidPipe) id: string, @Query() page: PageQuery): Promise<DeliveryPage> {
     return this.webhooks.deliveriesOf(caller, id, page);
   }
 }

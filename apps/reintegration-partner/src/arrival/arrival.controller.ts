@@ -1,9 +1,9 @@
-import { Body, Controller, Param, ParseUUIDPipe, Post } from '@nestjs/common';
+import { Body, Controller, Param, Post } from '@nestjs/common';
 import { ApiCreatedResponse, ApiTags } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
-import { ApiProblems } from '@safeguard/platform';
+import { ApiProblems, UuidPipe } from '@safeguard/platform';
 import { ArrivalDto, ArrivalView } from './arrival.dto.js';
 import { ArrivalReportService } from './arrival-report.service.js';
 
@@ -18,7 +18,7 @@ export class ArrivalController {
   @Idempotent()
   @ApiCreatedResponse({ type: ArrivalView })
   @ApiProblems('not-found', 'arrival-confirmed', 'arrival-called-off', 'arrival-too-early')
-  record(@CurrentCaller() caller: Caller, @Param('caseRef', ParseUUIDPipe) caseRef: string, @Body() dto: ArrivalDto): Promise<ArrivalView> {
+  record(@CurrentCaller() caller: Caller, @Param('caseRef', UuidPipe) caseRef: string, @Body() dto: ArrivalDto): Promise<ArrivalView> {
     return this.arrivals.record(caller, caseRef, dto);
   }
 }

@@ -1,9 +1,9 @@
-import { Body, Controller, Get, HttpCode, Param, ParseUUIDPipe, Post, Query } from '@nestjs/common';
+import { Body, Controller, Get, HttpCode, Param, Post, Query } from '@nestjs/common';
 import { ApiOkResponse, ApiTags } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
-import { ApiProblems } from '@safeguard/platform';
+import { ApiProblems, UuidPipe } from '@safeguard/platform';
 import { CapacityView, CountedView, DaysQueryDto, FreePlacesDto } from './capacity.dto.js';
 import { CapacityService } from './capacity.service.js';
 
@@ -19,8 +19,8 @@ export class CapacityController {
   @ApiProblems('not-found')
   read(
     @CurrentCaller() caller: Caller,
-    @Param('id', ParseUUIDPipe) id: string,
-    @Param('serviceId', ParseUUIDPipe) serviceId: string,
+    @Param('id', UuidPipe) id: string,
+    @Param('serviceId', UuidPipe) serviceId: string,
     @Query() query: DaysQueryDto,
   ): Promise<CapacityView> {
     return this.capacity.read(caller, id, serviceId, query);
@@ -35,8 +35,8 @@ export class CapacityController {
   @ApiProblems('not-found', 'revision-changed')
   setFree(
     @CurrentCaller() caller: Caller,
-    @Param('id', ParseUUIDPipe) id: string,
-    @Param('serviceId', ParseUUIDPipe) serviceId: string,
+    @Param('id', UuidPipe) id: string,
+    @Param('serviceId', UuidPipe) serviceId: string,
     @Body() dto: FreePlacesDto,
   ): Promise<CapacityView> {
     return this.capacity.setFree(caller, id, serviceId, dto);
@@ -49,7 +49,7 @@ export class CapacityController {
   @Idempotent()
   @ApiOkResponse({ type: CountedView })
   @ApiProblems('not-found')
-  counted(@CurrentCaller() caller: Caller, @Param('id', ParseUUIDPipe) id: string): Promise<CountedView> {
+  counted(@CurrentCaller() caller: Caller, @Param('id', UuidPipe) id: string): Promise<CountedView> {
     return this.capacity.counted(caller, id);
   }
 }

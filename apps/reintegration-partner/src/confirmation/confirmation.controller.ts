@@ -1,9 +1,9 @@
-import { Body, Controller, HttpCode, Param, ParseUUIDPipe, Post } from '@nestjs/common';
+import { Body, Controller, HttpCode, Param, Post } from '@nestjs/common';
 import { ApiBody, ApiCreatedResponse, ApiOkResponse, ApiTags } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
-import { ApiProblems } from '@safeguard/platform';
+import { ApiProblems, UuidPipe } from '@safeguard/platform';
 import { AnswerService } from './answer.service.js';
 import { ConfirmationDto, ConfirmationView, DeclineDto, SeenDto, ToldAgainDto, WithdrawalDto } from './confirmation.dto.js';
 import { ConfirmationService } from './confirmation.service.js';
@@ -33,11 +33,7 @@ export class ConfirmationController {
     'partner-not-eligible',
     'conflict-of-interest',
   )
-  confirm(
-    @CurrentCaller() caller: Caller,
-    @Param('id', ParseUUIDPipe) id: string,
-    @Body() dto: ConfirmationDto,
-  ): Promise<ConfirmationView> {
+  confirm(@CurrentCaller() caller: Caller, @Param('id', UuidPipe) id: string, @Body() dto: ConfirmationDto): Promise<ConfirmationView> {
     return this.confirmations.confirm(caller, id, dto);
   }
 
@@ -48,7 +44,7 @@ export class ConfirmationController {
   @Idempotent()
   @ApiOkResponse()
   @ApiProblems('not-found', 'not-offered', 'already-covered', 'request-superseded')
-  decline(@CurrentCaller() caller: Caller, @Param('id', ParseUUIDPipe) id: string, @Body() dto: DeclineDto): Promise<object> {
+  decline(@CurrentCaller() caller: Caller, @Param('id', UuidPipe) id: string, @Body() dto: DeclineDto): Promise<object> {
     return this.answers.decline(caller, id, dto);
   }
 
@@ -59,7 +55,7 @@ export class ConfirmationController {
   @Idempotent()
   @ApiOkResponse()
   @ApiProblems('not-found', 'nothing-confirmed')
-  withdraw(@CurrentCaller() caller: Caller, @Param('id', ParseUUIDPipe) id: string, @Body() dto: WithdrawalDto): Promise<object> {
+  withdraw(@CurrentCaller() caller: Caller, @Param('id', UuidPipe) id: string, @Body() dto: WithdrawalDto): Promise<object> {
     return this.answers.withdraw(caller, id, dto);
   }
 
@@ -71,7 +67,7 @@ export class ConfirmationController {
   @ApiOkResponse()
   @ApiProblems('not-found', 'request-superseded', 'doubt-not-seen', 'nothing-confirmed')
   @ApiBody({ type: SeenDto, required: false })
-  reaffirm(@CurrentCaller() caller: Caller, @Param('id', ParseUUIDPipe) id: string, @Body() dto?: SeenDto): Promise<object> {
+  reaffirm(@CurrentCaller() caller: Caller, @Param('id', UuidPipe) id: string, @Body() dto?: SeenDto): Promise<object> {
     return this.answers.reaffirm(caller, id, dto?.seen);
   }
 
@@ -84,8 +80,8 @@ export class ConfirmationController {
   @ApiProblems('not-found', 'request-superseded', 'doubt-not-seen')
   reaffirmFor(
     @CurrentCaller() caller: Caller,
-    @Param('id', ParseUUIDPipe) id: string,
-    @Param('confirmationId', ParseUUIDPipe) confirmationId: string,
+    @Param('id', UuidPipe) id: string,
+    @Param('confirmationId', UuidPipe) confirmationId: string,
     @Body() told: ToldAgainDto,
   ): Promise<object> {
     return this.answers.reaffirmFor(caller, id, confirmationId, told);
@@ -101,8 +97,8 @@ export class ConfirmationController {
   @ApiBody({ type: SeenDto, required: false })
   callBack(
     @CurrentCaller() caller: Caller,
-    @Param('id', ParseUUIDPipe) id: string,
-    @Param('confirmationId', ParseUUIDPipe) confirmationId: string,
+    @Param('id', UuidPipe) id: string,
+    @Param('confirmationId', UuidPipe) confirmationId: string,
     @Body() dto?: SeenDto,
   ): Promise<object> {
     return this.answers.callBack(caller, id, confirmationId, dto?.seen);

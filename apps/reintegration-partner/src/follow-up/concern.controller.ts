@@ -1,9 +1,9 @@
-import { Body, Controller, Param, ParseUUIDPipe, Post } from '@nestjs/common';
+import { Body, Controller, Param, Post } from '@nestjs/common';
 import { ApiCreatedResponse, ApiTags } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
-import { ApiProblems } from '@safeguard/platform';
+import { ApiProblems, UuidPipe } from '@safeguard/platform';
 import { ConcernDto, ConcernView } from './concern.dto.js';
 import { ConcernService } from './concern.service.js';
 
@@ -18,7 +18,7 @@ export class ConcernController {
   @Idempotent()
   @ApiCreatedResponse({ type: ConcernView })
   @ApiProblems('not-found')
-  raise(@CurrentCaller() caller: Caller, @Param('caseRef', ParseUUIDPipe) caseRef: string, @Body() dto: ConcernDto): Promise<ConcernView> {
+  raise(@CurrentCaller() caller: Caller, @Param('caseRef', UuidPipe) caseRef: string, @Body() dto: ConcernDto): Promise<ConcernView> {
     return this.concerns.raise(caller, caseRef, dto);
   }
 }

@@ -1,9 +1,9 @@
-import { Body, Controller, Get, Param, ParseUUIDPipe, Post, Query } from '@nestjs/common';
+import { Body, Controller, Get, Param, Post, Query } from '@nestjs/common';
 import { ApiCreatedResponse, ApiOkResponse, ApiTags } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
-import { ApiProblems, PageQuery } from '@safeguard/platform';
+import { ApiProblems, PageQuery, UuidPipe } from '@safeguard/platform';
 import { FollowUpPage, FollowUpReportDto, FollowUpReportView } from './follow-up.dto.js';
 import { FollowUpService } from './follow-up.service.js';
 
@@ -27,11 +27,7 @@ export class FollowUpController {
   @Idempotent()
   @ApiCreatedResponse({ type: FollowUpReportView })
   @ApiProblems('not-found', 'already-reported', 'not-yet-due', 'monitoring-stopped')
-  report(
-    @CurrentCaller() caller: Caller,
-    @Param('id', ParseUUIDPipe) id: string,
-    @Body() dto: FollowUpReportDto,
-  ): Promise<FollowUpReportView> {
+  report(@CurrentCaller() caller: Caller, @Param('id', UuidPipe) id: string, @Body() dto: FollowUpReportDto): Promise<FollowUpReportView> {
     return this.followUps.report(caller, id, dto);
   }
 }

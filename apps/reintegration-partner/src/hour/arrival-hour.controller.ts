@@ -1,9 +1,9 @@
-import { Body, Controller, HttpCode, Param, ParseUUIDPipe, Post } from '@nestjs/common';
+import { Body, Controller, HttpCode, Param, Post } from '@nestjs/common';
 import { ApiOkResponse, ApiTags } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
-import { ApiProblems } from '@safeguard/platform';
+import { ApiProblems, UuidPipe } from '@safeguard/platform';
 import { ArrivalHourView, HourAnswerDto } from './arrival-hour.dto.js';
 import { ArrivalHourService } from './arrival-hour.service.js';
 
@@ -19,7 +19,7 @@ export class ArrivalHourController {
   @Idempotent()
   @ApiOkResponse({ type: ArrivalHourView })
   @ApiProblems('not-found', 'nothing-confirmed')
-  answer(@CurrentCaller() caller: Caller, @Param('id', ParseUUIDPipe) id: string, @Body() dto: HourAnswerDto): Promise<ArrivalHourView> {
+  answer(@CurrentCaller() caller: Caller, @Param('id', UuidPipe) id: string, @Body() dto: HourAnswerDto): Promise<ArrivalHourView> {
     return this.hours.answer(caller, id, dto);
   }
 
@@ -30,7 +30,7 @@ export class ArrivalHourController {
   @Idempotent()
   @ApiOkResponse({ type: ArrivalHourView })
   @ApiProblems('not-found', 'not-awaiting-call-back', 'second-person')
-  callBack(@CurrentCaller() caller: Caller, @Param('id', ParseUUIDPipe) id: string): Promise<ArrivalHourView> {
+  callBack(@CurrentCaller() caller: Caller, @Param('id', UuidPipe) id: string): Promise<ArrivalHourView> {
     return this.hours.callBack(caller, id);
   }
 }

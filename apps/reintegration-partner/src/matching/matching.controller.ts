@@ -1,9 +1,9 @@
-import { Body, Controller, Get, HttpCode, Param, ParseUUIDPipe, Post } from '@nestjs/common';
+import { Body, Controller, Get, HttpCode, Param, Post } from '@nestjs/common';
 import { ApiOkResponse, ApiTags } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
-import { ApiProblems } from '@safeguard/platform';
+import { ApiProblems, UuidPipe } from '@safeguard/platform';
 import { BarredPartnerService } from './barred-partner.service.js';
 import { BarredPartnerDto, BarredView, MatchingView } from './matching.dto.js';
 import { MatchingService } from './matching.service.js';
@@ -21,7 +21,7 @@ export class MatchingController {
   @Allows('support-request.explain')
   @ApiOkResponse({ type: MatchingView })
   @ApiProblems('not-found')
-  explain(@CurrentCaller() caller: Caller, @Param('id', ParseUUIDPipe) id: string): Promise<MatchingView> {
+  explain(@CurrentCaller() caller: Caller, @Param('id', UuidPipe) id: string): Promise<MatchingView> {
     return this.matching.explain(caller, id);
   }
 
@@ -32,7 +32,7 @@ export class MatchingController {
   @Idempotent()
   @ApiOkResponse({ type: BarredView })
   @ApiProblems('not-found', 'invalid-fields')
-  bar(@CurrentCaller() caller: Caller, @Param('id', ParseUUIDPipe) id: string, @Body() dto: BarredPartnerDto): Promise<BarredView> {
+  bar(@CurrentCaller() caller: Caller, @Param('id', UuidPipe) id: string, @Body() dto: BarredPartnerDto): Promise<BarredView> {
     return this.barring.bar(caller, id, dto.partnerId.toLowerCase());
   }
 
@@ -43,7 +43,7 @@ export class MatchingController {
   @Idempotent()
   @ApiOkResponse({ type: BarredView })
   @ApiProblems('not-found', 'invalid-fields')
-  admit(@CurrentCaller() caller: Caller, @Param('id', ParseUUIDPipe) id: string, @Body() dto: BarredPartnerDto): Promise<BarredView> {
+  admit(@CurrentCaller() caller: Caller, @Param('id', UuidPipe) id: string, @Body() dto: BarredPartnerDto): Promise<BarredView> {
     return this.barring.admit(caller, id, dto.partnerId.toLowerCase());
   }
 }

@@ -1,9 +1,9 @@
-import { Body, Controller, Get, Param, ParseUUIDPipe, Patch, Post, Query } from '@nestjs/common';
+import { Body, Controller, Get, Param, Patch, Post, Query } from '@nestjs/common';
 import { ApiCreatedResponse, ApiOkResponse, ApiTags } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
-import { ApiProblems, IfMatch } from '@safeguard/platform';
+import { ApiProblems, IfMatch, UuidPipe } from '@safeguard/platform';
 import {
   ChangedPartnerDto,
   PartnerListDto,
@@ -56,7 +56,7 @@ export class PartnerController {
   @ApiOkResponse({ type: PartnerViewDto })
   @Allows('partner.read')
   @ApiProblems('not-found')
-  read(@CurrentCaller() caller: Caller, @Param('id', ParseUUIDPipe) id: string): Promise<object> {
+  read(@CurrentCaller() caller: Caller, @Param('id', UuidPipe) id: string): Promise<object> {
     return this.partners.read(caller, id);
   }
 
@@ -68,7 +68,7 @@ export class PartnerController {
   @ApiProblems('not-found', 'forbidden', 'revision-changed', 'vetting-incomplete')
   change(
     @CurrentCaller() caller: Caller,
-    @Param('id', ParseUUIDPipe) id: string,
+    @Param('id', UuidPipe) id: string,
     @IfMatch() version: number,
     @Body() dto: PartnerChangeDto,
   ): Promise<object> {
@@ -83,7 +83,7 @@ export class PartnerController {
   @ApiProblems('not-found', 'revision-changed')
   declareConflicts(
     @CurrentCaller() caller: Caller,
-    @Param('id', ParseUUIDPipe) id: string,
+    @Param('id', UuidPipe) id: string,
     @Body() dto: ConflictDeclarationDto,
   ): Promise<object> {
     return this.partners.declareConflicts(caller, id, dto);
@@ -93,7 +93,7 @@ export class PartnerController {
   @ApiOkResponse({ type: ServiceListDto })
   @Allows('partner.read')
   @ApiProblems('not-found')
-  services(@CurrentCaller() caller: Caller, @Param('id', ParseUUIDPipe) id: string): Promise<object> {
+  services(@CurrentCaller() caller: Caller, @Param('id', UuidPipe) id: string): Promise<object> {
     return this.offered.services(caller, id);
   }
 
@@ -103,7 +103,7 @@ export class PartnerController {
   @Allows('partner.write')
   @Idempotent()
   @ApiProblems('not-found', 'service-exists')
-  addService(@CurrentCaller() caller: Caller, @Param('id', ParseUUIDPipe) id: string, @Body() dto: ServiceDto): Promise<object> {
+  addService(@CurrentCaller() caller: Caller, @Param('id', UuidPipe) id: string, @Body() dto: ServiceDto): Promise<object> {
     return this.offered.addService(caller, id, dto);
   }
 
@@ -115,8 +115,8 @@ export class PartnerController {
   @ApiProblems('not-found', 'revision-changed', 'capacity-below-held')
   changeService(
     @CurrentCaller() caller: Caller,
-    @Param('id', ParseUUIDPipe) id: string,
-    @Param('serviceId', ParseUUIDPipe) serviceId: string,
+    @Param('id', UuidPipe) id: string,
+    @Param('serviceId', UuidPipe) serviceId: string,
     @IfMatch() version: number,
     @Body() dto: ServiceChangeDto,
   ): Promise<object> {

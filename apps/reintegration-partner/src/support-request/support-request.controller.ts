@@ -1,8 +1,8 @@
-import { Controller, Get, Param, ParseUUIDPipe, Query } from '@nestjs/common';
+import { Controller, Get, Param, Query } from '@nestjs/common';
 import { ApiOkResponse, ApiTags } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
-import { ApiProblems } from '@safeguard/platform';
+import { ApiProblems, UuidPipe } from '@safeguard/platform';
 import { OfferedRequestDto, SupportRequestPage, SupportRequestPageDto, WhoseRequestDto } from './support-request.dto.js';
 import { SupportRequestService } from './support-request.service.js';
 
@@ -24,7 +24,7 @@ export class SupportRequestController {
   @Allows('support-request.read')
   @ApiOkResponse({ type: OfferedRequestDto })
   @ApiProblems('not-found')
-  read(@CurrentCaller() caller: Caller, @Param('id', ParseUUIDPipe) id: string, @Query() { partnerId }: WhoseRequestDto): Promise<object> {
+  read(@CurrentCaller() caller: Caller, @Param('id', UuidPipe) id: string, @Query() { partnerId }: WhoseRequestDto): Promise<object> {
     return this.requests.read(caller, id, partnerId);
   }
 }

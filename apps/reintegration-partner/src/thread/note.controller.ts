@@ -1,9 +1,9 @@
-import { Body, Controller, Get, HttpCode, Param, ParseUUIDPipe, Post } from '@nestjs/common';
+import { Body, Controller, Get, HttpCode, Param, Post } from '@nestjs/common';
 import { ApiCreatedResponse, ApiOkResponse, ApiTags } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
-import { ApiProblems } from '@safeguard/platform';
+import { ApiProblems, UuidPipe } from '@safeguard/platform';
 import { CounterOfferDto, NoteAnswerDto, NoteList, NoteView, QuestionDto } from './note.dto.js';
 import { NoteService } from './note.service.js';
 
@@ -18,7 +18,7 @@ export class NoteController {
   @Idempotent()
   @ApiCreatedResponse({ type: NoteView })
   @ApiProblems('not-found', 'already-covered', 'too-many-open')
-  ask(@CurrentCaller() caller: Caller, @Param('id', ParseUUIDPipe) id: string, @Body() dto: QuestionDto): Promise<NoteView> {
+  ask(@CurrentCaller() caller: Caller, @Param('id', UuidPipe) id: string, @Body() dto: QuestionDto): Promise<NoteView> {
     return this.notes.ask(caller, id, dto);
   }
 
@@ -28,7 +28,7 @@ export class NoteController {
   @Idempotent()
   @ApiCreatedResponse({ type: NoteView })
   @ApiProblems('not-found', 'already-covered', 'too-many-open', 'request-superseded')
-  propose(@CurrentCaller() caller: Caller, @Param('id', ParseUUIDPipe) id: string, @Body() dto: CounterOfferDto): Promise<NoteView> {
+  propose(@CurrentCaller() caller: Caller, @Param('id', UuidPipe) id: string, @Body() dto: CounterOfferDto): Promise<NoteView> {
     return this.notes.propose(caller, id, dto);
   }
 
@@ -37,7 +37,7 @@ export class NoteController {
   @Allows('support-request.settle')
   @ApiOkResponse({ type: NoteList })
   @ApiProblems('not-found')
-  list(@CurrentCaller() caller: Caller, @Param('id', ParseUUIDPipe) id: string): Promise<NoteList> {
+  list(@CurrentCaller() caller: Caller, @Param('id', UuidPipe) id: string): Promise<NoteList> {
     return this.notes.list(caller, id);
   }
 
@@ -50,8 +50,8 @@ export class NoteController {
   @ApiProblems('not-found', 'already-answered', 'wrong-answer')
   answer(
     @CurrentCaller() caller: Caller,
-    @Param('id', ParseUUIDPipe) id: string,
-    @Param('noteId', ParseUUIDPipe) noteId: string,
+    @Param('id', UuidPipe) id: string,
+    @Param('noteId', UuidPipe) noteId: string,
     @Body() dto: NoteAnswerDto,
   ): Promise<NoteView> {
     return this.notes.answer(caller, id, noteId, dto);

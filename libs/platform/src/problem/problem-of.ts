@@ -70,12 +70,5 @@ function statusOf(error: unknown): number | undefined {
 export function problemOf(error: unknown): Problem {
   if (error instanceof Problem) return withRetry(error);
   if (isUnavailable(error) || isOutOfRoom(error)) return problemOfStatus(503);
-  const status = statusOf(error);
-  if (status === 400 && error instanceof HttpException) return new Problem('bad-request', 400, pipeMessage(error));
-  return ofDatabase(error) ?? problemOfStatus(status ?? 500);
-}
-
-/** Nest's parse pipes say what they expected ("uuid is expected") without quoting the value. */
-function pipeMessage(error: HttpException): string {
-  return /^Validation failed \([a-z0-9 .,()]+\)$/i.test(error.message) ? `${error.message}.` : 'The request cannot be read.';
+  return ofDatabase(error) ?? problemOfStatus(statusOf(error) ?? 500);
 }

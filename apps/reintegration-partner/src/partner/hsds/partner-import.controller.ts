@@ -1,10 +1,10 @@
 import { Readable } from 'node:stream';
-import { Body, Controller, Get, Header, HttpCode, Param, ParseUUIDPipe, Post, Query } from '@nestjs/common';
+import { Body, Controller, Get, Header, HttpCode, Param, Post, Query } from '@nestjs/common';
 import { ApiBody, ApiConsumes, ApiCreatedResponse, ApiOkResponse, ApiProduces, ApiTags } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
-import { ApiProblems, Problem } from '@safeguard/platform';
+import { ApiProblems, Problem, UuidPipe } from '@safeguard/platform';
 import { AppliedImportDto, ExportPageDto, ExportQuery, PackageQuery, PartnerImportDto, partnerImportView } from './partner-import.dto.js';
 import { PartnerImportService } from './partner-import.service.js';
 
@@ -57,7 +57,7 @@ export class PartnerImportController {
   @Allows('partner.exchange')
   @ApiOkResponse({ type: PartnerImportDto })
   @ApiProblems('not-found')
-  async read(@CurrentCaller() caller: Caller, @Param('importId', ParseUUIDPipe) importId: string): Promise<PartnerImportDto> {
+  async read(@CurrentCaller() caller: Caller, @Param('importId', UuidPipe) importId: string): Promise<PartnerImportDto> {
     return partnerImportView(await this.imports.read(caller, importId));
   }
 
@@ -68,7 +68,7 @@ export class PartnerImportController {
   @Idempotent()
   @ApiOkResponse({ type: AppliedImportDto })
   @ApiProblems('not-found', 'capacity-below-held')
-  apply(@CurrentCaller() caller: Caller, @Param('importId', ParseUUIDPipe) importId: string): Promise<AppliedImportDto> {
+  apply(@CurrentCaller() caller: Caller, @Param('importId', UuidPipe) importId: string): Promise<AppliedImportDto> {
     return this.imports.apply(caller, importId);
   }
 }
