@@ -68,9 +68,9 @@ export function Arrival({ caseRef, expectedAt, readAt, timeZone, isCalledOff, de
     const at = isTyped ? whenClocksShow(local, zone) : new Date().toISOString();
     const body = { condition, at, ...(handoverAccepted !== null && { handoverAccepted }), ...told };
     setWorrySentAt(null);
-    await letters.send({ to: 'arrival', id: caseRef, body: { ...body, ...(name === 'somebody-missing' && { somebodyMissing: true }) } });
     // If she is taken over after all, it is at another hour.
     if (handoverAccepted === false) setLocal(null);
+    await letters.send({ to: 'arrival', id: caseRef, body: { ...body, ...(name === 'somebody-missing' && { somebodyMissing: true }) } });
     if (name !== 'concern') return;
     setWorrySentAt(Date.now());
     await queries.refetchQueries({ queryKey: ['get', '/api/support-requests/{id}'], type: 'active' }, { cancelRefetch: false });
