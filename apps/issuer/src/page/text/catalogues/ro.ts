@@ -4,7 +4,7 @@ export const ro: Catalogue = {
   roles: {
     'partner-coordinator': 'Coordonare partener',
     'partner-caseworker': 'Lucrător al partenerului',
-    representative: 'Reprezentant legal',
+    representative: 'Reprezentant juridic',
     guardian: 'Tutore',
     counsellor: 'Consilier independent',
   },

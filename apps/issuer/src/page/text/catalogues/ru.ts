@@ -4,7 +4,7 @@ export const ru: Catalogue = {
   roles: {
     'partner-coordinator': 'Координатор партнёра',
     'partner-caseworker': 'Специалист партнёра',
-    representative: 'Законный представитель',
+    representative: 'Юридический представитель',
     guardian: 'Опекун',
     counsellor: 'Независимый консультант',
   },

@@ -4,7 +4,7 @@ export const tr: Catalogue = {
   roles: {
     'partner-coordinator': 'Ortak kuruluş koordinatörü',
     'partner-caseworker': 'Ortak kuruluş vaka görevlisi',
-    representative: 'Yasal temsilci',
+    representative: 'Hukuki temsilci',
     guardian: 'Vasi',
     counsellor: 'Bağımsız danışman',
   },

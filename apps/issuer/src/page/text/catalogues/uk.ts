@@ -4,7 +4,7 @@ export const uk: Catalogue = {
   roles: {
     'partner-coordinator': 'Координатор партнера',
     'partner-caseworker': 'Фахівець партнера',
-    representative: 'Законний представник',
+    representative: 'Юридичний представник',
     guardian: 'Опікун',
     counsellor: 'Незалежний консультант',
   },
