@@ -148,6 +148,8 @@ describe('her own yes lets nobody ask the State of origin', () => {
     };
     expect((await change(of, { facts: { disclosureToOrigin: 'with-consent' } })).status).toBe(200);
     await change(of, { facts: { ageInDoubt: 'yes' } });
+    const repeated = await change(of, { facts: { shareWithOriginAuthorities: 'yes' } });
+    expect(repeated.body.errors).toMatchObject([{ pointer: '#/facts/shareWithOriginAuthorities', rule: 'consent-anew' }]);
     expect(await standing()).toEqual([410, 'needs-guardian', undefined]);
     await agrees(of, 'guardian');
     expect(await standing()).toEqual([200, undefined, 'yes']);
@@ -194,13 +196,18 @@ test('CN-03 is given for one State: that of another destination is asked only af
   const onFile = async () => (await intake.get('olga.officer', path)).body;
   await agrees();
   const { link } = await ask(of, asked);
-  const facts = { destinationCountry: 'GH', destinationRegion: 'GH-AA' };
-  expect((await intake.send('patch', 'olga.officer', path, { facts }, { revision: (await onFile()).revision })).status).toBe(200);
+  // A case system sends all that it has, every time.
+  const repeats = async (news: object) => {
+    const facts = { destinationCountry: 'GH', destinationRegion: 'GH-AA', shareWithOriginAuthorities: 'yes', ...news };
+    return (await intake.send('patch', 'olga.officer', path, { facts }, { revision: (await onFile()).revision })).status;
+  };
+  expect([await repeats({}), await repeats({}), await repeats({ threatsReceived: 'yes' })]).toEqual([200, 422, 200]);
   await expect(ask(of, asked)).rejects.toThrow('/problems/origin-not-consented');
   expect((await onFile()).facts).not.toHaveProperty('shareWithOriginAuthorities');
   // Whoever was asked with her consent can still tell of a danger.
   expect((await show(link)).status).toBe(200);
   await agrees();
+  expect([await repeats({}), (await onFile()).facts.shareWithOriginAuthorities]).toEqual([200, 'yes']);
   expect((await show((await ask(of, asked)).link)).status).toBe(200);
 });
 

@@ -26,11 +26,12 @@ export function notTakenOver(file: OnFile, { facts, unknown }: ReturnPatch): str
   return before.responsibleStateTransfer === 'yes' && isElsewhere ? ['responsibleStateTransfer'] : [];
 }
 
+const leadsElsewhere = ({ destinationCountry: country }: Facts, after: Facts): boolean =>
+  country !== undefined && country !== after.destinationCountry;
+
 /** Who agreed that the authorities of one State are told has not agreed for another, nor was that one told: both are asked again (SG-42). */
 export function agreedForAnotherState({ facts: before }: OnFile, { facts, unknown }: ReturnPatch): string[] {
-  const country = before.destinationCountry;
-  const isElsewhere = country !== undefined && country !== nextFacts(before, facts, unknown).destinationCountry;
-  if (!isElsewhere) return [];
+  if (!leadsElsewhere(before, nextFacts(before, facts, unknown))) return [];
   return [
     ...(before.shareWithOriginAuthorities === 'yes' ? ['shareWithOriginAuthorities'] : []),
     ...(before.disclosureToOrigin === 'with-consent' ? ['disclosureToOrigin'] : []),
@@ -42,6 +43,9 @@ export function agreedAsAdult(before: Facts, after: Facts): FactName[] {
   const isKept = before.shareWithOriginAuthorities === 'yes' && after.shareWithOriginAuthorities === 'yes';
   return isKept && before.isChild !== 'yes' && after.isChild === 'yes' ? ['shareWithOriginAuthorities'] : [];
 }
+
+/** Whether a yes to telling the authorities, given `then`, has lapsed for one of these two reasons. */
+export const hasLapsed = (then: Facts, now: Facts): boolean => leadsElsewhere(then, now) || agreedAsAdult(then, now).length > 0;
 
 /** What the person on file agreed to, nobody in her place has. Dangers stay: it may be the same woman, under her real name at last. */
 export function agreedIn(facts: Facts): string[] {

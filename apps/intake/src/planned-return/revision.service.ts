@@ -23,7 +23,15 @@ import { graveAgain, takeGraveFactsOff } from './grave-fact.service.js';
 import { personAnswers } from './new-registration.js';
 import { isSameRecord, nextRevision, personOnFile } from './next-revision.js';
 import type { NextRevision } from './next-revision.js';
-import { refuseMakingAdult, refuseMakingAnother, refuseMakingParent, refuseUndisclosing, refuseYesAfterNo } from './overruling.service.js';
+import {
+  LAPSED_YES,
+  refuseMakingAdult,
+  refuseMakingAnother,
+  refuseMakingParent,
+  refuseUndisclosing,
+  refuseYesAfterNo,
+  withoutLapsedYes,
+} from './overruling.service.js';
 import { EVIDENCE_FIELDS, readPatch } from './read-patch.js';
 import type { ReturnPatch } from './read-patch.js';
 import { endOf } from './return-state.js';
@@ -104,7 +112,9 @@ export class RevisionService {
     const today = dayOf(now);
     // Her no on a refused return made no revision. It comes with the next, and is no reason for one.
     const endsTracing = opened.file.addedServices.includes(FAMILY_TRACING) && (await this.tracing.isUnwanted(tx, standing.returnId));
-    const wished = endsTracing ? { ...stated, wantsTracing: false } : stated;
+    const isConsent = revising.right === 'return.consent';
+    const heard = isConsent ? stated : await withoutLapsedYes(tx, standing.returnId, opened.file, stated);
+    const wished = endsTracing ? { ...heard, wantsTracing: false } : heard;
     const asked = { returnId: standing.returnId, file: opened.file, patch: wished, retracts, today };
     const isOfAuthority = caller.roles.some((role) => AUTHORITY.includes(role));
     const outsider = isOfAuthority ? null : caller.userId;
@@ -119,12 +129,12 @@ export class RevisionService {
     refuseLeavingSomebodyOut(caller, opened, next, stated);
     const unsaid = revising.isAfterNo === true ? [] : await overruling(tx, { caller, revising, outsider }, asked, next);
     const takenOff = await takeGraveFactsOff(tx, { caller, outsider }, asked, next);
-    const repeated =
-      isOfAuthority || revising.right === 'return.consent' ? [] : await repeatedWarnings(tx, asked, caller.userId, ofChildren);
+    const repeated = isOfAuthority || isConsent ? [] : await repeatedWarnings(tx, asked, caller.userId, ofChildren);
     const sealsAnew = next.identified.length > 0 || (await this.files.hasNewReason(tx, standing.returnId, opened, patch.placesOfRisk));
     // Also of a paper that does not count now: it may again.
     const isAnyWord = repeated.length > 0 || next.added.length > 0 || retracts.length > 0;
     const isSame = !sealsAnew && !isAnyWord && !next.overcounted && isSameRecord(before, next.after);
+    if (isSame && heard !== stated) throw fieldProblems([LAPSED_YES]);
     const recorded = isSame
       ? { result: { persons: personAnswers(next.persons), evidenceIds: [], changed: false } }
       : await this.records.record(tx, { caller, standing, revising, patch, opened, next, repeated, unsaid, revived, ...takenOff }, now);
