@@ -8845,7 +8845,7 @@ export interface paths {
                         "application/json": components["schemas"]["DocumentCallView"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/legal-hold`, `/problems/invalid-fields` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/legal-hold`, `/problems/revision-changed`, `/problems/invalid-fields` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -10040,7 +10040,7 @@ export interface paths {
                         "application/json": components["schemas"]["LegalHoldView"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/not-submitted`, `/problems/already-erased`, `/problems/invalid-fields` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/not-submitted`, `/problems/already-erased`, `/problems/revision-changed`, `/problems/invalid-fields` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -15924,6 +15924,8 @@ export interface components {
         LegalHoldDto: {
             isHeld: boolean;
             reasons: string;
+            /** Format: uuid */
+            groundSeen?: string;
         };
         LegalHoldView: {
             isHeld: boolean;
@@ -17938,6 +17940,8 @@ export interface components {
         };
         WithdrawCopyDto: {
             reasons: string;
+            /** Format: date-time */
+            suppliedAt?: string;
         };
     };
     responses: never;

@@ -52,6 +52,7 @@ function LegalHold({ caseRef }: { readonly caseRef: string }) {
   const params = { path: { caseRef } };
   const hold = api.useQuery('get', '/api/returns/{caseRef}/legal-hold', { params });
   const set = api.useMutation('post', '/api/returns/{caseRef}/legal-hold');
+  const groundSeen = hold.data?.grounds.at(-1)?.actId;
   return (
     <section aria-labelledby="legal">
       <Title order={2} id="legal" mb="xs">
@@ -72,12 +73,12 @@ function LegalHold({ caseRef }: { readonly caseRef: string }) {
               action={t(isHeld ? 'legal.add' : 'legal.hold')}
               send={(reasons) => set.mutateAsync({ params, body: { isHeld: true, reasons } })}
             />
-            {isHeld && (
+            {groundSeen !== undefined && (
               <TextForm
                 name={`release ${caseRef}`}
                 label={t('legal.why-over')}
                 action={t('legal.release')}
-                send={(reasons) => set.mutateAsync({ params, body: { isHeld: false, reasons } })}
+                send={(reasons) => set.mutateAsync({ params, body: { isHeld: false, reasons, groundSeen } })}
               />
             )}
           </Stack>

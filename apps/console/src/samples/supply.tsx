@@ -83,7 +83,7 @@ function Called({ planned, call }: { readonly planned: Planned; readonly call: C
   );
 }
 
-function SentCopy({ call: { caseRef, callId } }: { readonly call: Call }) {
+function SentCopy({ call: { caseRef, callId }, suppliedAt }: { readonly call: Call; readonly suppliedAt: string }) {
   const { t } = useTranslation('samples');
   const [isOpen, setOpen] = useState(false);
   const withdraw = api.useMutation('post', '/api/returns/{caseRef}/document-calls/{callId}/withdrawal');
@@ -94,12 +94,12 @@ function SentCopy({ call: { caseRef, callId } }: { readonly call: Call }) {
       </Anchor>
       {isOpen ? (
         <TextForm
-          name={`withdraw copy ${callId}`}
+          name={`withdraw copy ${callId} ${suppliedAt}`}
           label={t('withdraw.why')}
           description={t('withdraw.explained')}
           action={t('withdraw')}
           minLength={10}
-          send={(reasons) => withdraw.mutateAsync({ params: { path: { caseRef, callId } }, body: { reasons } })}
+          send={(reasons) => withdraw.mutateAsync({ params: { path: { caseRef, callId } }, body: { reasons, suppliedAt } })}
         />
       ) : (
         <Button size="compact-sm" variant="default" onClick={() => setOpen(true)}>
@@ -125,10 +125,10 @@ export function Supply({ planned }: { readonly planned: Planned }) {
           {t(part)}
         </Title>
         {shown.map((call) =>
-          part === 'sent' ? (
+          call.suppliedAt !== null ? (
             <Paper key={call.callId} withBorder p="md" mb="xs">
               <Called planned={planned} call={call} />
-              <SentCopy call={call} />
+              <SentCopy key={call.suppliedAt} call={call} suppliedAt={call.suppliedAt} />
             </Paper>
           ) : (
             <Alert key={call.callId} color={call.overdue ? 'red' : 'blue'} variant="outline" c="var(--mantine-color-text)" mb="xs">

@@ -79,14 +79,14 @@ export class DocumentCallController {
   @Allows('document.withdraw-copy')
   @Idempotent()
   @ApiCreatedResponse({ type: DocumentCallView })
-  @ApiProblems('not-found', 'legal-hold', 'invalid-fields')
+  @ApiProblems('not-found', 'legal-hold', 'revision-changed', 'invalid-fields')
   withdraw(
     @CurrentCaller() caller: Caller,
     @Param('caseRef', UuidPipe) caseRef: string,
     @Param('callId', UuidPipe) callId: string,
     @Body() dto: WithdrawCopyDto,
   ): Promise<DocumentCallView> {
-    return this.calls.withdraw(caller, caseRef, callId, dto.reasons);
+    return this.calls.withdraw(caller, caseRef, callId, dto);
   }
 
   @Get('returns/:caseRef/document-calls/:callId/copy')

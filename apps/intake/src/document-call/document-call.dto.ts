@@ -1,4 +1,5 @@
 import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
+import { IsInstant } from '@safeguard/platform';
 import { Transform } from 'class-transformer';
 import { IsBoolean, IsOptional, IsString, IsUUID, Length } from 'class-validator';
 
@@ -13,6 +14,8 @@ export class CallDocumentDto {
 export class WithdrawCopyDto {
   /** What is wrong with it, without names. */
   @ApiProperty({ minLength: 10, maxLength: 2000 }) @IsString() @Length(10, 2000) reasons!: string;
+  /** Of the copy that is meant: one that a colleague has supplied in its place since is not destroyed. */
+  @ApiPropertyOptional({ format: 'date-time' }) @IsOptional() @IsInstant() suppliedAt?: string;
 }
 
 export class CopyQuery {

@@ -6,7 +6,7 @@ import { recordAudit, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { Clock, newId, Problem } from '@safeguard/platform';
 import { ActService } from '../act/act.service.js';
-import { CaseActService } from '../act/case-act.service.js';
+import { CaseActService, changedSince } from '../act/case-act.service.js';
 import { seenCase } from '../act/roles-on-case.service.js';
 import { CaseVaults } from '../evidence-file/case-vaults.service.js';
 import { EvidenceFileService } from '../evidence-file/evidence-file.service.js';
@@ -14,7 +14,7 @@ import type { OpenedFile } from '../evidence-file/evidence-file.service.js';
 import { fileName } from '../evidence-file/file-kind.js';
 import { ReceivedFiles } from '../evidence-file/received-files.service.js';
 import { IdentityVault } from '../identity-vault/identity-vault.service.js';
-import type { CallDocumentDto, DocumentCallView } from './document-call.dto.js';
+import type { CallDocumentDto, DocumentCallView, WithdrawCopyDto } from './document-call.dto.js';
 import {
   callsOfCase,
   findCall,
@@ -98,14 +98,16 @@ export class DocumentCallService {
   }
 
   /** Destroys a copy that was sent by mistake. The call stays due when it was: a wrong copy gains no time. `legal-hold` 409. */
-  withdraw(caller: Caller, caseRef: string, callId: string, reasons: string): Promise<DocumentCallView> {
+  withdraw(caller: Caller, caseRef: string, callId: string, { reasons, suppliedAt }: WithdrawCopyDto): Promise<DocumentCallView> {
     const right = 'document.withdraw-copy';
     return this.cases.perform(caller, { caseRef, right }, async (tx, standing, at) => {
-      const fileId = await withdrawCopy(tx, standing.returnId, callId);
       const call = await findCall(tx, standing.returnId, callId);
-      if (fileId === null || call === undefined) throw noCall();
+      if (call?.suppliedAt == null) throw noCall();
+      if (suppliedAt != null && Date.parse(suppliedAt) !== call.suppliedAt.getTime()) throw changedSince(standing);
+      const fileId = await withdrawCopy(tx, standing.returnId, callId);
+      if (fileId === null) throw noCall();
       await this.acts.record(tx, standing, { kind: 'withdraw-copy', caller, right, reasons, payload: { callId, fileId } });
-      return { result: viewOf(call, at) };
+      return { result: viewOf({ ...call, suppliedAt: null, redacted: null }, at) };
     });
   }
 

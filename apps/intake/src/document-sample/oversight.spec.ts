@@ -85,9 +85,9 @@ test('a wrong copy is withdrawn: nobody opens it, its bytes go, and the call wai
   const call = { evidenceId: await recorded(file), reasons: 'Drawn in the sample.' };
   const { callId, dueAt } = (await intake.act('mona.monitor', file, 'document-calls', call, {})).body;
   const path = `/api/returns/${file.caseRef}/document-calls/${callId}`;
-  const withdraw = (user: DemoUserName) => intake.post(user, `${path}/withdrawal`, { reasons: 'It was the original.' });
+  const { suppliedAt } = (await upload('olga.officer', `${path}/copy?redacted=true`, pdf('with name'))).body;
+  const withdraw = (user: DemoUserName) => intake.post(user, `${path}/withdrawal`, { reasons: 'It was the original.', suppliedAt });
   const read = () => intake.get('mona.monitor', `${path}/copy?purpose=oversight`);
-  await upload('olga.officer', `${path}/copy?redacted=true`, pdf('with name'));
   const { rows } = await intake.outside.query(
     `UPDATE stored_file s SET received_at = received_at - interval '2 hours' FROM document_call c
       WHERE c.file_id = s.file_id AND c.document_call_id = $1 RETURNING s.file_id`,
@@ -109,7 +109,9 @@ test('a wrong copy is withdrawn: nobody opens it, its bytes go, and the call wai
   expect((await intake.get('olga.officer', `/api/returns/${file.caseRef}/timeline`)).text).toMatch(/withdraw-copy.*It was the original/);
   await intake.app.get(FileUpkeep).removeAbandoned();
   expect(await intake.app.get(FileStore).open(rows[0].file_id)).toBeUndefined();
+  await intake.clock.advance({ minutes: 1 });
   await upload('olga.officer', `${path}/copy?redacted=true`, pdf('redacted'));
+  expect((await withdraw('olga.officer')).body.type).toBe('/problems/revision-changed');
   expect((await read()).body).toEqual(pdf('redacted'));
 });
 

@@ -31,6 +31,8 @@ import {
 } from './erasure.queries.js';
 import { closedBefore, erasedFrom } from './retention.js';
 
+const MAX_GROUNDS = 100;
+
 const alreadyErased = (): Problem => new Problem('already-erased', 409, 'The data of this person are erased, or about to be.');
 
 /** What the data protection officer sees, holds, asks for and confirms. */
@@ -93,7 +95,7 @@ export class ErasureRequestService {
       const { returnId, roles } = await seenCase(tx, caller, caseRef, 'erasure.hold');
       const detail = { purpose: purposeOf(roles), what: 'legal-hold' };
       await recordAudit(tx, { action: 'return.read', caller, subject: caseRef, detail }, this.clock.now());
-      const acts = (await isPastHolding(tx, returnId)) ? [] : await standingGrounds(tx, returnId);
+      const acts = (await isPastHolding(tx, returnId)) ? [] : (await standingGrounds(tx, returnId, MAX_GROUNDS)).reverse();
       const texts = await this.vault.openReadableTexts(returnId, acts);
       const grounds = acts.map(({ actId, recordedAt }) => ({ actId, recordedAt, reasons: texts.get(actId)?.reasons ?? null }));
       return { isHeld: grounds.length > 0, grounds };
@@ -101,12 +103,17 @@ export class ErasureRequestService {
   }
 
   /** `already-erased` 409. How the case stands is not in the answer: the data protection officer does not read cases. */
-  setLegalHold(caller: Caller, caseRef: string, { isHeld, reasons }: LegalHoldDto): Promise<LegalHoldView> {
+  setLegalHold(caller: Caller, caseRef: string, { isHeld, reasons, groundSeen }: LegalHoldDto): Promise<LegalHoldView> {
     const of = { caseRef, right: 'erasure.hold' } as const;
     return this.cases.withKeys(caller, of, () =>
       this.transactions.answer(caller, async (tx) => {
         const standing = await this.cases.lock(tx, caller, of);
         if (await isPastHolding(tx, standing.returnId)) throw alreadyErased();
+        if (!isHeld && groundSeen != null) {
+          const [newest] = await standingGrounds(tx, standing.returnId, 1);
+          if (newest?.actId !== groundSeen.toLowerCase())
+            throw new Problem('revision-changed', 412, 'The grounds have changed: read them again.');
+        }
         await this.acts.record(tx, standing, { kind: isHeld ? 'hold-file' : 'release-file', caller, right: of.right, reasons });
         return { isHeld };
       }),

@@ -52,7 +52,7 @@ export class ErasureController {
   @Allows('erasure.hold')
   @Idempotent()
   @ApiOkResponse({ type: LegalHoldView })
-  @ApiProblems('not-found', 'not-submitted', 'already-erased', 'invalid-fields')
+  @ApiProblems('not-found', 'not-submitted', 'already-erased', 'revision-changed', 'invalid-fields')
   setLegalHold(
     @CurrentCaller() caller: Caller,
     @Param('caseRef', UuidPipe) caseRef: string,

@@ -35,13 +35,15 @@ class HoldGround {
 }
 
 export class HoldGroundsView extends LegalHoldView {
-  /** All since the hold was last taken off, the oldest first. Taking it off ends them all. */
+  /** Since the hold was last taken off, the latest 100 in their order. Taking it off ends them all. */
   @ApiProperty({ type: [HoldGround] }) grounds!: HoldGround[];
 }
 
 export class LegalHoldDto extends LegalHoldView {
   /** Which claim or proceeding needs the file, or how it ended. */
   @ApiProperty({ minLength: 20, maxLength: 4000 }) @IsString() @IsReasons(20, 4000) reasons!: string;
+  /** The `actId` of the newest ground that was read: where a colleague has added one since, the hold is not taken off. */
+  @ApiPropertyOptional({ format: 'uuid' }) @IsOptional() @IsUUID() groundSeen?: string;
 }
 
 export class ErasureView {

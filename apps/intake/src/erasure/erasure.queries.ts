@@ -134,13 +134,13 @@ export async function holdsOf(tx: Tx, returnId: string): Promise<string[]> {
   return rows.map(({ hold }) => hold);
 }
 
-/** The legal holds that no release has followed. */
-export function standingGrounds(tx: Tx, returnId: string): Promise<(SealedText & { readonly recordedAt: Date })[]> {
+/** The legal holds that no release has followed, the newest first. */
+export function standingGrounds(tx: Tx, returnId: string, limit: number): Promise<(SealedText & { readonly recordedAt: Date })[]> {
   return tx.query(
     `SELECT act_id AS "actId", recorded_at AS "recordedAt", sealed FROM act a WHERE return_id = $1 AND kind = 'hold-file'
         AND NOT EXISTS (SELECT FROM act r WHERE r.return_id = $1 AND r.kind = 'release-file' AND (r.recorded_at, r.act_id) > (a.recorded_at, a.act_id))
-      ORDER BY recorded_at, act_id`,
-    [returnId],
+      ORDER BY recorded_at DESC, act_id DESC LIMIT $2`,
+    [returnId, limit],
   );
 }
 

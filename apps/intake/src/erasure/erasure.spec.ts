@@ -674,6 +674,17 @@ test('the grounds of a legal hold are read by the data protection officer alone,
   expect((await intake.get(DPO, `${path}/legal-hold`)).body.grounds).toMatchObject(said.slice(2).map(({ reasons }) => ({ reasons })));
 });
 
+test('a legal hold is not taken off by somebody who has not read its newest ground', async () => {
+  const path = `/api/returns/${(await closed(await registered())).caseRef}/legal-hold`;
+  const held = async (): Promise<string> => {
+    await intake.post(DPO, path, { isHeld: true, reasons: REASONS });
+    return (await intake.get(DPO, path)).body.grounds.at(-1).actId;
+  };
+  const release = async (groundSeen: string) => (await intake.post(DPO, path, { isHeld: false, reasons: REASONS, groundSeen })).status;
+  const [first, second] = [await held(), await held()];
+  expect([await release(first), await release(second)]).toEqual([412, 200]);
+});
+
 test('all that is kept beyond its time is listed page by page, with the cases that ended and were never closed', async () => {
   const [claimed, idle] = [await closed(await registered({ remedyStatus: 'claim-pending' })), await withdrawn(await registered())];
   const refused = await registered();
