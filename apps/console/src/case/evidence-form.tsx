@@ -111,7 +111,7 @@ export function EvidenceForm(props: Props) {
       }}
     >
       <Stack maw={480}>
-        <Fieldset variant="unstyled" disabled={isRecorded}>
+        <Fieldset variant="unstyled" disabled={isSending || isRecorded}>
           <Stack>
             <PaperOutcome {...fields} autoFocus={autoFocus} />
             <Whom planned={planned} value={typed.whom} onChange={(whom) => keep({ ...typed, whom })} />
