@@ -59,11 +59,11 @@ interface RecordsProps {
   readonly planned: PlannedReturn;
   readonly records: PlannedReturn['evidence'];
   /** Ids of those that can be taken back or given a file here, unless all can. */
-  readonly retractable?: readonly string[];
+  readonly changeable?: readonly string[];
   readonly issuerOf: (evidenceId: string, role: string) => string;
 }
 
-export function Records({ planned, records, retractable, issuerOf }: RecordsProps) {
+export function Records({ planned, records, changeable, issuerOf }: RecordsProps) {
   const { t } = useTranslation('case');
   const { nameOf } = useFacts();
   const whomOf = useConcerned(planned);
@@ -82,7 +82,7 @@ export function Records({ planned, records, retractable, issuerOf }: RecordsProp
               {document !== null && ` · ${document}`}
               {issuerOf(evidenceId, issuerRole)}
             </span>
-            {(retractable?.includes(evidenceId) ?? true) && (
+            {(changeable?.includes(evidenceId) ?? true) && (
               <>
                 {!hasEnded(planned.state) && <AddFile planned={planned} evidenceId={evidenceId} name={name} />}
                 <TakeBack planned={planned} evidenceId={evidenceId} name={name} />

@@ -8,7 +8,7 @@ import { useCauses } from '../reasons/reasons.js';
 import { useFormat } from '../ui/format.js';
 import { TextForm } from '../ui/text-form.js';
 import { Halt } from './halt.js';
-import { isStopped, OVER } from './planned-return.js';
+import { hasEnded, isStopped, OVER } from './planned-return.js';
 import type { PlannedReturn } from './planned-return.js';
 import { Unread, useReadMarks } from './read-marks.js';
 
@@ -100,8 +100,7 @@ export function Stop({ planned }: { readonly planned: PlannedReturn }) {
   const hasRelease = isHalted && isSenior;
   if (planned.state === 'departed' || planned.state === 'departed-outside')
     return <Halt caseRef={planned.caseRef} isHalted={isHalted} isOnTheWay />;
-  if (planned.state === 'closed' || planned.state === 'withdrawn')
-    return isSenior && isOnlyMissing(planned) && <Release planned={planned} words="found" />;
+  if (hasEnded(planned.state)) return isSenior && isOnlyMissing(planned) && <Release planned={planned} words="found" />;
   if (OVER.has(planned.state)) return hasRelease && <Release planned={planned} />;
   return (
     <>

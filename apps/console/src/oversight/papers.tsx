@@ -23,7 +23,7 @@ export default function Papers({ planned, readsFile, isOver }: Props) {
         {t('documents.title')}
       </Title>
       {records.length === 0 && <Text>{t('documents.none')}</Text>}
-      <Records planned={planned} records={records} retractable={isOver ? [] : ownEvidence} issuerOf={(_, role) => ` · ${whoOf(role)}`} />
+      <Records planned={planned} records={records} changeable={isOver ? [] : ownEvidence} issuerOf={(_, role) => ` · ${whoOf(role)}`} />
       {readsFile && <Files planned={planned} />}
     </section>
   );

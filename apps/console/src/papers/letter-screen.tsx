@@ -127,7 +127,7 @@ export function Screen() {
   const against = departure.data?.obstacles.find(({ code }) => AGAINST_THE_JOURNEY.includes(code));
   const booked = against === undefined ? departure.data?.journeys.at(-1) : undefined;
   // It names whoever the letter says will wait: read for that purpose, and on record.
-  const { opened: last, isOutdated } = useWholeJourney(booked);
+  const { opened: whole, isOutdated } = useWholeJourney(booked);
   const identity = api.useQuery('get', '/api/returns/{caseRef}/identity', forTheReview, { gcTime: 0 });
   const write = (content: Pick<LetterContent, 'planned' | 'letter' | 'journey'>) => (
     <SideBySide content={{ ...content, name: nameOf(identity.data) }} />
@@ -147,9 +147,9 @@ export function Screen() {
                 {() => {
                   if (booked === undefined) return write({ planned: of, letter: found, journey: null });
                   // Nobody is handed a letter that leaves out who waits for them, or names who waited before.
-                  if (last.data === undefined || isOutdated)
-                    return last.error === null ? <Loading /> : <ProblemNotice error={last.error} retry={() => void last.refetch()} />;
-                  return write({ planned: of, letter: found, journey: last.data });
+                  if (whole.data === undefined || isOutdated)
+                    return whole.error === null ? <Loading /> : <ProblemNotice error={whole.error} retry={() => void whole.refetch()} />;
+                  return write({ planned: of, letter: found, journey: whole.data });
                 }}
               </Loaded>
             )}

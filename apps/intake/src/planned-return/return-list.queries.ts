@@ -16,7 +16,7 @@ export interface ListRow {
   readonly turnOf: string;
   readonly registeredAt: Date;
   readonly responsibleOfficer: string | null;
-  readonly actsToday: string | null;
+  readonly actsInPerson: string | null;
   /** Of whoever acts today and the reader, those who may not take the next step. */
   readonly barred: readonly string[];
   readonly team: string | null;
@@ -205,7 +205,7 @@ export async function listReturns(tx: Tx, filter: ListFilter): Promise<ListRow[]
     `SELECT p.return_id AS "returnId", p.case_ref AS "caseRef", p.organisation AS authority, p.revision, p.state,
             p.state_reasons AS reasons, p.state_since AS since, p.due_at AS "dueAt", p.turn_of AS "turnOf", p.registered_at AS "registeredAt",
             p.responsible_officer AS "responsibleOfficer", p.team,
-            ${ACTS_IN_PERSON} AS "actsToday", ${barred} AS barred,
+            ${ACTS_IN_PERSON} AS "actsInPerson", ${barred} AS barred,
             v.destination_country AS "destinationCountry",
             v.destination_region AS "destinationRegion", v.window_earliest::text AS "windowEarliest", v.window_latest::text AS "windowLatest",
             (SELECT r.overall_level FROM risk_review r WHERE r.return_id = p.return_id AND r.revision = p.revision

@@ -27,10 +27,10 @@ export async function keepLook(tx: Tx, returnId: string, userId: string, at: Dat
 /** Who answers for a case today, and who of them and the reader may not take its next step. */
 export async function whoMay(tx: Tx, returnId: string, about: TurnAbout, userId: string): Promise<Omit<NextStep, 'turnOf'>> {
   const rows = await tx.query<Omit<NextStep, 'turnOf'>[]>(
-    `SELECT ${ACTS_IN_PERSON} AS "actsToday", barred_from($2, p.return_id, ARRAY[${ACTS_TODAY}, $3]) AS barred FROM planned_return p WHERE p.return_id = $1`,
+    `SELECT ${ACTS_IN_PERSON} AS "actsInPerson", barred_from($2, p.return_id, ARRAY[${ACTS_TODAY}, $3]) AS barred FROM planned_return p WHERE p.return_id = $1`,
     [returnId, about, userId],
   );
-  return rows[0] ?? { actsToday: null, barred: [] };
+  return rows[0] ?? { actsInPerson: null, barred: [] };
 }
 
 const MAX_FOUND = 500;

@@ -17,15 +17,15 @@ beforeEach(() => becomes(intake.acts, OLGA));
 
 test.each<[string, Partial<NextStep>, readonly [olga: boolean, omar: boolean, sara: boolean, selim: boolean]]>([
   ['an officer’s, of a case nobody answers for', {}, [true, true, false, false]],
-  ['an officer’s', { actsToday: 'olga' }, [true, false, false, false]],
-  ['an officer’s, where a senior officer answers for the case', { actsToday: 'sara' }, [false, false, true, false]],
-  ['an officer’s, where whoever answers for the case may not', { actsToday: 'olga', barred: ['olga'] }, [false, true, false, false]],
-  ['a senior officer’s', { turnOf: 'senior-officer', actsToday: 'olga' }, [false, false, true, true]],
-  ['a senior officer’s, who may not', { turnOf: 'senior-officer', actsToday: 'sara', barred: ['sara'] }, [false, false, false, true]],
-  ['others’', { turnOf: 'physician', actsToday: 'olga' }, [false, false, false, false]],
+  ['an officer’s', { actsInPerson: 'olga' }, [true, false, false, false]],
+  ['an officer’s, where a senior officer answers for the case', { actsInPerson: 'sara' }, [false, false, true, false]],
+  ['an officer’s, where whoever answers for the case may not', { actsInPerson: 'olga', barred: ['olga'] }, [false, true, false, false]],
+  ['a senior officer’s', { turnOf: 'senior-officer', actsInPerson: 'olga' }, [false, false, true, true]],
+  ['a senior officer’s, who may not', { turnOf: 'senior-officer', actsInPerson: 'sara', barred: ['sara'] }, [false, false, false, true]],
+  ['others’', { turnOf: 'physician', actsInPerson: 'olga' }, [false, false, false, false]],
 ])('whose turn it is to take a step that is %s', (_, next, expected) => {
   const people = { olga: 'officer', omar: 'officer', sara: 'senior-officer', selim: 'senior-officer' };
-  const step: NextStep = { turnOf: 'officer', actsToday: null, barred: [], ...next };
+  const step: NextStep = { turnOf: 'officer', actsInPerson: null, barred: [], ...next };
   expect(Object.entries(people).map(([userId, role]) => isTurnOf({ userId, roles: [role] }, step))).toEqual(expected);
 });
 

@@ -5,8 +5,8 @@ export interface NextStep {
   /** A role, an issuer of evidence, `system` or `nobody`. */
   readonly turnOf: string;
   /** The responsible officer, or the deputy while that one is away; null where that is nobody who is at work. */
-  readonly actsToday: string | null;
-  /** Accounts that may not take it, because they stood on another side of the case: at least those of `actsToday` and the reader. */
+  readonly actsInPerson: string | null;
+  /** Accounts that may not take it, because they stood on another side of the case: at least those of `actsInPerson` and the reader. */
   readonly barred: readonly string[];
 }
 
@@ -14,7 +14,7 @@ export interface NextStep {
  * Whether it is this account that has to do something. What officers have to do is for whoever answers for the case, senior or not, unless
  * they may not; everything else for all who have the role and may.
  */
-export function isTurnOf({ roles, userId }: Signing, { turnOf, actsToday, barred }: NextStep): boolean {
-  if (turnOf === 'officer' && actsToday !== null && !barred.includes(actsToday)) return actsToday === userId;
+export function isTurnOf({ roles, userId }: Signing, { turnOf, actsInPerson, barred }: NextStep): boolean {
+  if (turnOf === 'officer' && actsInPerson !== null && !barred.includes(actsInPerson)) return actsInPerson === userId;
   return roles.some((role) => role === turnOf) && !barred.includes(userId);
 }
