@@ -1,5 +1,5 @@
 import { UNDER_18 } from '@safeguard/contracts';
-import type { FactName, Facts, FieldProblem } from '@safeguard/contracts';
+import type { FactName, Facts } from '@safeguard/contracts';
 import { mayDoPart } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import type { Tx } from '@safeguard/persistence';
@@ -7,12 +7,10 @@ import { FieldProblems, newId, Problem } from '@safeguard/platform';
 import { CHILD, PARENT, SIBLING } from '../facts/kinship.js';
 import { changesBothInSteps } from '../facts/same-person.js';
 import { CONSENT_CODES, consentFacts } from '../person/consent-facts.js';
-import { hasLapsed, nextFacts } from './asked-anew.js';
 import { nextRevision } from './next-revision.js';
 import type { CaseFile, NextRevision } from './next-revision.js';
 import { NO_PATCH } from './read-patch.js';
-import type { ReturnPatch } from './read-patch.js';
-import { consentsRefused, factsWhenAgreed } from './who-said.queries.js';
+import { consentsRefused } from './who-said.queries.js';
 
 /** `word-of-the-person` 409: a no becomes a yes where consents are recorded, by those who may, and not by a change of the facts. */
 export async function refuseYesAfterNo(tx: Tx, returnId: string, file: CaseFile, stated: Facts): Promise<void> {
@@ -24,23 +22,6 @@ export async function refuseYesAfterNo(tx: Tx, returnId: string, file: CaseFile,
   if (agreed.length > 0 && (await consentsRefused(tx, returnId)).some((code) => agreed.includes(code)))
     throw new Problem('word-of-the-person', 409, 'The person said no: a yes is recorded as a consent, by whoever speaks for them.');
 }
-
-/**
- * The change without a yes to telling the authorities that has lapsed (SG-42): it comes back as a consent, with its hour and whose word it
- * is. The rest is heard, since a case system repeats all that it has beside bad news too. The same object where there is no such yes.
- */
-export async function withoutLapsedYes(tx: Tx, returnId: string, file: CaseFile, patch: ReturnPatch): Promise<ReturnPatch> {
-  const { shareWithOriginAuthorities, ...facts } = patch.facts;
-  const then = shareWithOriginAuthorities === 'yes' ? await factsWhenAgreed(tx, returnId) : undefined;
-  return then !== undefined && hasLapsed(then, nextFacts(file.facts, patch.facts, patch.unknown)) ? { ...patch, facts } : patch;
-}
-
-/** Said where such a yes is all that a request brings. */
-export const LAPSED_YES: FieldProblem = {
-  pointer: '/facts/shareWithOriginAuthorities',
-  rule: 'consent-anew',
-  detail: 'was agreed for another country, or before the person counted as a child: record a new consent (CN-03)',
-};
 
 /** By age, by a doubt about it, or for half a year after the eighteenth birthday. */
 const childrenOf = ({ persons, facts }: Pick<CaseFile, 'persons' | 'facts'>): string[] =>

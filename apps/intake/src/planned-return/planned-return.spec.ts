@@ -559,8 +559,8 @@ describe('revision', () => {
     test('made while nobody knew the day it is of no day, and is made anew once there is one', async () => {
       const { caseRef } = await registered(baseline({ travelWindow: null }));
       expect(await isPlanned(caseRef, 1, { travelWindow: baselineWindow(today()) })).toBe(false);
-      const plan = baselineEvidence(today()).filter(({ kind }) => kind === 'EV-22');
-      expect(await isPlanned(caseRef, 2, { evidence: plan })).toBe(true);
+      const plan = baselineEvidence(today()).find(({ kind }) => kind === 'EV-22');
+      expect(await isPlanned(caseRef, 2, { evidence: [{ ...plan, validFrom: today() }] })).toBe(true);
     });
   });
 
@@ -1840,6 +1840,59 @@ async function invite(caseRef: string, user: DemoUserName, role: string, path = 
     .set(await as('olga.officer'))
     .send({ userId, role });
 }
+
+describe('a paper that is sent again', () => {
+  const GHANA = { destinationCountry: 'GH', destinationRegion: 'GH-AA' };
+  const papers = () => baselineEvidence(today()).map((one) => ({ ...one, document: `N/${one.kind}`, issuer: { name: 'A. Issuer' } }));
+  const plan = () => papers().find(({ kind }) => kind === 'EV-22')!;
+  async function filed(overrides: Record<string, unknown> = {}) {
+    const path = `/api/returns/${(await registered(baseline({ evidence: papers(), ...overrides }))).caseRef}`;
+    const read = async (): Promise<ReturnView> => (await http.get(path).set(await as('olga.officer'))).body;
+    const send = async (body: object, part = '') => {
+      const headers = { ...(await as('olga.officer')), 'if-match': `"${String((await read()).revision)}"` };
+      const request = part === '' ? http.patch(path) : http.post(path + part);
+      return (await request.set(headers).send(body)).body;
+    };
+    const plans = async () => (await read()).evidence.filter(({ kind }) => kind === 'EV-22');
+    return { read, send, plans };
+  }
+
+  test('does not count for the next country, at once or a night later, and keeps no bad news out', async () => {
+    const { read, send, plans } = await filed();
+    const all = (news: object) => send({ facts: { ...GHANA, ...news }, evidence: papers() });
+    const answers = [await all({}), await all({}), await all({ threatsReceived: 'yes' })];
+    expect(answers.map(({ changed }) => changed)).toEqual([true, false, true]);
+    expect([(await read()).evidence.length, await plans()]).toMatchObject([papers().length, [{ counts: false }]]);
+  });
+
+  test('is answered with its id, among those of new ones', async () => {
+    const { read, send } = await filed();
+    const { evidenceIds } = await send({ evidence: [{ ...plan(), document: 'second' }, plan(), { ...plan(), document: 'third' }] });
+    const { evidence } = await read();
+    const documents = evidenceIds.map((id: string) => evidence.find(({ evidenceId }) => evidenceId === id)?.document);
+    expect(documents).toEqual(['second', 'N/EV-22', 'third']);
+  });
+
+  test('covers no later days and no child who has joined, also where it names somebody by key', async () => {
+    const mother = { key: 'mother', role: 'principal', ageBand: '21-29' };
+    const evidence = papers().map((one) => (one.kind === 'EV-22' ? { ...one, validUntil: undefined, persons: ['mother'] } : one));
+    const { read, send } = await filed({ persons: [mother], evidence });
+    const persons = [mother, { role: 'accompanying', relation: 'daughter', ageBand: '0-11' }];
+    const travelWindow = baselineWindow(baselineWindow(today()).latest);
+    expect(await send({ persons, travelWindow, evidence })).toMatchObject({ changed: true });
+    expect((await read()).evidence).toHaveLength(evidence.length);
+  });
+
+  test('alone is refused, until the entry that was made under a mistyped country is retracted', async () => {
+    const { send, plans } = await filed();
+    await send({ facts: GHANA });
+    const again = () => send({ evidence: [plan()] }, '/evidence');
+    expect((await again()).errors).toMatchObject([{ pointer: '#/evidence', rule: 'on-file' }]);
+    await send({ reasons: 'It was filed under the wrong country.' }, `/evidence/${(await plans())[0]!.evidenceId}/retraction`);
+    await again();
+    expect(await plans()).toMatchObject([{ counts: true }]);
+  });
+});
 
 describe('consents and invitations', () => {
   const consent = async (caseRef: string, body: Record<string, unknown>, user: DemoUserName = 'olga.officer') =>

@@ -23,17 +23,10 @@ import { graveAgain, takeGraveFactsOff } from './grave-fact.service.js';
 import { personAnswers } from './new-registration.js';
 import { isSameRecord, nextRevision, personOnFile } from './next-revision.js';
 import type { NextRevision } from './next-revision.js';
-import {
-  LAPSED_YES,
-  refuseMakingAdult,
-  refuseMakingAnother,
-  refuseMakingParent,
-  refuseUndisclosing,
-  refuseYesAfterNo,
-  withoutLapsedYes,
-} from './overruling.service.js';
+import { refuseMakingAdult, refuseMakingAnother, refuseMakingParent, refuseUndisclosing, refuseYesAfterNo } from './overruling.service.js';
 import { EVIDENCE_FIELDS, readPatch } from './read-patch.js';
 import type { ReturnPatch } from './read-patch.js';
+import { newsIn, withOriginals } from './resent.service.js';
 import { endOf } from './return-state.js';
 import { RevisionRecordService } from './revision-record.service.js';
 import type { Revised, Revising } from './revision-record.service.js';
@@ -113,9 +106,10 @@ export class RevisionService {
     // Her no on a refused return made no revision. It comes with the next, and is no reason for one.
     const endsTracing = opened.file.addedServices.includes(FAMILY_TRACING) && (await this.tracing.isUnwanted(tx, standing.returnId));
     const isConsent = revising.right === 'return.consent';
-    const heard = isConsent ? stated : await withoutLapsedYes(tx, standing.returnId, opened.file, stated);
-    const wished = endsTracing ? { ...heard, wantsTracing: false } : heard;
-    const asked = { returnId: standing.returnId, file: opened.file, patch: wished, retracts, today };
+    const wished = endsTracing ? { ...stated, wantsTracing: false } : stated;
+    const sent = { returnId: standing.returnId, file: opened.file, patch: wished, retracts, today };
+    const news = isConsent ? { patch: wished, originals: [], problems: [] } : await newsIn(tx, sent, caller.userId, opened.vault);
+    const asked = { ...sent, patch: news.patch };
     const isOfAuthority = caller.roles.some((role) => AUTHORITY.includes(role));
     const outsider = isOfAuthority ? null : caller.userId;
     const ofChildren = await meantForChildren(tx, asked, outsider);
@@ -134,12 +128,12 @@ export class RevisionService {
     // Also of a paper that does not count now: it may again.
     const isAnyWord = repeated.length > 0 || next.added.length > 0 || retracts.length > 0;
     const isSame = !sealsAnew && !isAnyWord && !next.overcounted && isSameRecord(before, next.after);
-    if (isSame && heard !== stated) throw fieldProblems([LAPSED_YES]);
+    if (isSame && patch.asked.length === 0 && news.problems.length > 0) throw fieldProblems(news.problems);
     const recorded = isSame
       ? { result: { persons: personAnswers(next.persons), evidenceIds: [], changed: false } }
       : await this.records.record(tx, { caller, standing, revising, patch, opened, next, repeated, unsaid, revived, ...takenOff }, now);
     if (patch.asked.length > 0) await this.records.recordUnknown(tx, { caller, standing, revising, patch }, isSame);
-    return recorded;
+    return { ...recorded, result: { ...recorded.result, evidenceIds: withOriginals(news, recorded.result.evidenceIds) } };
   }
 
   /**

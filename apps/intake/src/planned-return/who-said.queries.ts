@@ -1,4 +1,3 @@
-import type { Facts } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
 import type { RecordOrigin } from '../evidence/evidence-retraction.js';
 import { FACTS_PER_PERSON } from '../facts/derived-facts.js';
@@ -82,13 +81,4 @@ export function originsOf(tx: Tx, returnId: string, evidenceIds: readonly string
       WHERE e.return_id = $1 AND e.evidence_id = ANY ($2)`,
     [returnId, evidenceIds],
   );
-}
-
-/** The facts of the last revision in which she agreed that the authorities of the destination are told (F-CO-09). */
-export async function factsWhenAgreed(tx: Tx, returnId: string): Promise<Facts | undefined> {
-  const rows = await tx.query<{ facts: Facts }[]>(
-    `SELECT facts FROM return_revision WHERE return_id = $1 AND facts ->> 'shareWithOriginAuthorities' = 'yes' ORDER BY revision DESC LIMIT 1`,
-    [returnId],
-  );
-  return rows[0]?.facts;
 }

@@ -1,0 +1,94 @@
+import { isDeepStrictEqual } from 'node:util';
+import type { FieldProblem } from '@safeguard/contracts';
+import type { Tx } from '@safeguard/persistence';
+import type { EvidenceInput } from '../evidence/read-evidence.js';
+import { unlessLost } from '../identity-vault/identity-vault.service.js';
+import type { CaseVault } from '../identity-vault/identity-vault.service.js';
+import { hasLapsed, nextFacts } from './asked-anew.js';
+import type { KeptEvidence } from './evidence-on-file.js';
+import { referredEvidence } from './new-registration.js';
+import { personOnFile } from './next-revision.js';
+import type { ReturnPatch } from './read-patch.js';
+import { factsWhenAgreed, sealedSources } from './resent.queries.js';
+import type { Change } from './warning.service.js';
+
+const LAPSED_YES: FieldProblem = {
+  pointer: '/facts/shareWithOriginAuthorities',
+  rule: 'consent-anew',
+  detail: 'was agreed for another country, or before the person counted as a child: record a new consent (CN-03)',
+};
+const ON_FILE: FieldProblem = {
+  pointer: '/evidence',
+  rule: 'on-file',
+  detail: 'is on file already: where it counts no more, add a newer one, or retract it first if it was made for the present plan',
+};
+
+/** A request without what it merely repeats. */
+export interface News {
+  readonly patch: ReturnPatch;
+  /** For each record of the request, the one on file that it is. */
+  readonly originals: readonly (string | undefined)[];
+  /** What to answer where the rest changes nothing. */
+  readonly problems: readonly FieldProblem[];
+}
+
+/**
+ * A case system sends all that it has, beside bad news too, so nothing is refused here. Taken as new, an old paper would count for another
+ * country, other days or a further person, and a yes to telling one State for the next (SG-42).
+ */
+export async function newsIn(tx: Tx, change: Change, userId: string, vault: CaseVault | undefined): Promise<News> {
+  const { returnId, file, patch } = change;
+  const { shareWithOriginAuthorities, ...others } = patch.facts;
+  const then = shareWithOriginAuthorities === 'yes' ? await factsWhenAgreed(tx, returnId) : undefined;
+  const isLapsed = then !== undefined && hasLapsed(then, nextFacts(file.facts, patch.facts, patch.unknown));
+  const originals = await originalsOf(tx, change, userId, vault);
+  const evidence = patch.evidence.filter((_, index) => originals[index] === undefined);
+  const isFilingAgain = evidence.length < patch.evidence.length && Object.keys(patch.facts).length === 0;
+  return {
+    patch: { ...patch, facts: isLapsed ? others : patch.facts, evidence },
+    originals,
+    problems: [...(isLapsed ? [LAPSED_YES] : []), ...(isFilingAgain ? [ON_FILE] : [])],
+  };
+}
+
+/** An id for each record of the request in its order, then those of records that the change brought along. */
+export function withOriginals({ originals }: News, addedIds: readonly string[]): string[] {
+  const left = [...addedIds];
+  return [...originals.flatMap((id) => id ?? left.splice(0, 1)), ...left];
+}
+
+/** Without the end of a travel plan, which follows the window unless it is given. */
+function sayingOf({
+  kind,
+  outcome,
+  basis,
+  issuerRole,
+  validFrom,
+  validUntil,
+  safeguards = [],
+  persons = [],
+}: EvidenceInput | KeptEvidence) {
+  const end = kind === 'EV-22' ? null : validUntil;
+  return JSON.stringify([kind, outcome, basis, issuerRole, validFrom, end, safeguards.toSorted(), persons.toSorted()]);
+}
+
+/** A finding is heard every time, and a paper of today may be a second one, made after a change of this morning. */
+async function originalsOf(tx: Tx, { returnId, file, patch, today }: Change, userId: string, vault: CaseVault | undefined) {
+  const known = (patch.persons ?? []).map((input) => ({ input, personRef: personOnFile(file.persons, input)?.personRef ?? '' }));
+  const sent = referredEvidence(patch.evidence, known).evidence;
+  const sayings = new Set(sent.filter(({ outcome, validFrom }) => outcome === 'favourable' && validFrom < today).map(sayingOf));
+  const alike = new Map(file.evidence.filter((kept) => sayings.has(sayingOf(kept))).map((kept) => [kept.evidenceId, sayingOf(kept)]));
+  if (alike.size === 0) return [];
+  const onFile = (await sealedSources(tx, returnId, [...alike.keys()], userId)).map(({ evidenceId, issuer, document }) => ({
+    evidenceId,
+    paper: [
+      alike.get(evidenceId),
+      issuer === null ? undefined : unlessLost(() => vault?.open(`issuer:${evidenceId}`, Buffer.from(issuer, 'base64'))),
+      document === null ? undefined : unlessLost(() => vault?.open(`act:${evidenceId}`, Buffer.from(document, 'base64')).document),
+    ],
+  }));
+  return sent.map((record) => {
+    const again = [sayingOf(record), record.issuer, record.document];
+    return onFile.find(({ paper }) => isDeepStrictEqual(paper, again))?.evidenceId;
+  });
+}
