@@ -105,13 +105,26 @@ function nationalElsewhere(facts: Facts): FieldProblem[] {
 }
 
 /** Of facts as they were stated, where the admission is the principal's own. */
-export function leadsToOwnCountry({ destinationAdmission, destinationCountry, nationalities }: Facts): boolean {
+function leadsToOwnCountry({ destinationAdmission, destinationCountry, nationalities }: Facts): boolean {
   return destinationAdmission === 'national' || (Array.isArray(nationalities) && nationalities.includes(destinationCountry));
+}
+
+/** Countries of her nationality on the way to another. */
+export function ownCountriesPassed({ transitCountries, destinationCountry, nationalities }: Facts): string[] {
+  if (!Array.isArray(transitCountries) || !Array.isArray(nationalities)) return [];
+  return (transitCountries as readonly string[]).filter((country) => country !== destinationCountry && nationalities.includes(country));
 }
 
 /** F-LP-16 lifts SG-20, and nobody's asylum claim is examined by the State that it is made against (Refugee Convention 33). */
 export function transferToOwnCountry(stated: Facts): FieldProblem[] {
-  if (stated.responsibleStateTransfer !== 'yes' || !leadsToOwnCountry(stated)) return [];
+  if (stated.responsibleStateTransfer !== 'yes') return [];
+  if (ownCountriesPassed(stated).length > 0)
+    return contradictory(
+      ['responsibleStateTransfer', 'transitCountries'],
+      'contradiction',
+      'responsibleStateTransfer yes and transitCountries contradict each other: who claims asylum does not pass the own country',
+    );
+  if (!leadsToOwnCountry(stated)) return [];
   return contradictory(
     ['responsibleStateTransfer', 'destinationCountry'],
     'contradiction',

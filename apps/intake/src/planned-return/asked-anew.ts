@@ -1,5 +1,5 @@
 import type { CodedPerson, FactName, Facts, TravelWindow } from '@safeguard/contracts';
-import { leadsToOwnCountry } from '../facts/contradictions.js';
+import { transferToOwnCountry } from '../facts/contradictions.js';
 import { statedFacts } from '../facts/derived-facts.js';
 import type { Situated } from './new-danger.js';
 import type { ReturnPatch } from './read-patch.js';
@@ -22,7 +22,7 @@ export function outgrown({ facts, travelWindow: before }: OnFile, window: Travel
 export function notTakenOver(file: OnFile, { facts, unknown }: ReturnPatch): string[] {
   const before = statedFacts(file.facts, file.persons);
   const after = nextFacts(before, facts, unknown);
-  const isElsewhere = after.destinationCountry !== before.destinationCountry || leadsToOwnCountry(after);
+  const isElsewhere = after.destinationCountry !== before.destinationCountry || transferToOwnCountry(after).length > 0;
   return before.responsibleStateTransfer === 'yes' && isElsewhere ? ['responsibleStateTransfer'] : [];
 }
 

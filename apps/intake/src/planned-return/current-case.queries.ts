@@ -74,7 +74,9 @@ export const MADE_FOR = `'plannedFor', (SELECT json_build_object('earliest', w.w
     WHERE ${IS_OF_JOURNEY} AND w.return_id = e.return_id AND w.revision = e.revision AND w.window_latest IS NOT NULL),
   'madeFor', (SELECT json_build_object('country', f.country,
       'region', coalesce(f.region, (SELECT w.destination_region ${FIRST_PLACE} AND w.destination_country = f.country AND w.destination_region IS NOT NULL ORDER BY w.revision LIMIT 1)),
-      'transit', (SELECT w.facts -> 'transitCountries' FROM return_revision w WHERE ${IS_OF_JOURNEY} AND w.return_id = e.return_id AND w.revision = e.revision))
+      'transit', (SELECT w.facts -> 'transitCountries' FROM return_revision w WHERE (${IS_OF_JOURNEY} OR e.kind = 'EV-01') AND w.return_id = e.return_id AND w.revision = e.revision),
+      'escort', (SELECT w.facts ->> 'escortType' FROM return_revision w WHERE ${IS_OF_JOURNEY} AND w.return_id = e.return_id AND w.revision >= e.revision
+        AND w.facts ->> 'escortType' IN ('social', 'medical') ORDER BY w.revision LIMIT 1))
     FROM (SELECT) one LEFT JOIN (SELECT w.destination_country, w.destination_region ${FIRST_PLACE} ORDER BY w.revision LIMIT 1) f (country, region) ON true)`;
 
 const DATED_PAPERS = `SELECT json_build_object('kind', e.kind, 'outcome', e.outcome, 'persons', e.persons, 'validFrom', e.valid_from,

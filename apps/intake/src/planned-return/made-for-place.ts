@@ -1,5 +1,6 @@
 import { regionContains } from '@safeguard/contracts';
 import type { Facts, TravelWindow } from '@safeguard/contracts';
+import { ownCountriesPassed } from '../facts/contradictions.js';
 
 /** Where a return led when a record came onto its file, or first led afterwards; null: nobody has said. */
 export interface MadeFor {
@@ -7,6 +8,8 @@ export interface MadeFor {
   readonly region: string | null;
   /** As it was then: a paper on the journey is for the countries on the way that were known. */
   readonly transit: readonly string[] | null;
+  /** Of a paper on the journey: the escort that was planned then, or first afterwards, as the paper may have asked for it. */
+  readonly escort?: string | null;
 }
 
 export interface MadeForPlan {
@@ -38,7 +41,16 @@ export function isForPlace({ kind, outcome, madeFor }: Omit<Made, 'plannedFor'>,
   const isElsewhere = region !== null && madeFor.region !== null && regionContains(madeFor.region, region) !== 'yes';
   if (isElsewhere && OF_A_REGION.includes(kind)) return false;
   const transit = Array.isArray(facts.transitCountries) ? (facts.transitCountries as readonly string[]) : [];
-  return !OF_A_JOURNEY.includes(kind) || transit.every((through) => madeFor.transit?.includes(through) ?? false);
+  const wasKnown = (through: string): boolean => madeFor.transit?.includes(through) ?? false;
+  // She may have fled from there: that is for an assessor to say, not for the officer who books.
+  if (kind === 'EV-01') return ownCountriesPassed(facts).every(wasKnown);
+  return !OF_A_JOURNEY.includes(kind) || transit.every(wasKnown);
+}
+
+/** Who may travel with a nurse may not be able to without. */
+function isForEscort({ outcome, madeFor }: Made, facts: Facts): boolean {
+  const [then, now] = [stated(madeFor?.escort), stated(facts.escortType)];
+  return outcome === 'adverse' || then === null || now === null || then === now;
 }
 
 /**
@@ -51,6 +63,6 @@ const isForWindow = ({ kind, outcome, plannedFor }: Made, window: TravelWindow |
   window === null ||
   (plannedFor !== null && plannedFor.earliest <= window.earliest && window.latest <= plannedFor.latest);
 
-/** Whether a record on file counts for the days and the place of the return as it is planned now. */
+/** Whether a record on file counts for the days, the place and the escort of the return as it is planned now. */
 export const isForPlan = (record: Made, window: TravelWindow | null, facts: Facts): boolean =>
-  isForWindow(record, window) && isForPlace(record, facts);
+  isForWindow(record, window) && isForPlace(record, facts) && isForEscort(record, facts);

@@ -139,16 +139,18 @@ describe('what is on file', () => {
       expect(after({ destinationCountry: 'FR', responsibleStateTransfer: 'yes' })).toEqual(['yes', false]);
     });
 
-    test.each([{ destinationCountry: 'NG' }, { nationalities: ['NG', 'IT'] }, { destinationAdmission: 'national', nationalities: [] }])(
-      'falls, and cannot be said again, where the return leads to the own country: %j',
-      (facts) => {
-        expect(after(facts)[0]).toBeUndefined();
-        const saidAgain = { ...NO_PATCH, facts: { ...facts, responsibleStateTransfer: 'yes' } };
-        expect(nextRevision({ ...onFile, ...toItaly }, saidAgain, [], TODAY, String).problems).toContainEqual(
-          expect.objectContaining({ pointer: '/facts/responsibleStateTransfer', rule: 'contradiction' }),
-        );
-      },
-    );
+    test.each([
+      { destinationCountry: 'NG' },
+      { transitCountries: ['NG'] },
+      { nationalities: ['NG', 'IT'] },
+      { destinationAdmission: 'national', nationalities: [] },
+    ])('falls, and cannot be said again, where the return leads to or through the own country: %j', (facts) => {
+      expect(after(facts)[0]).toBeUndefined();
+      const saidAgain = { ...NO_PATCH, facts: { ...facts, responsibleStateTransfer: 'yes' } };
+      expect(nextRevision({ ...onFile, ...toItaly }, saidAgain, [], TODAY, String).problems).toContainEqual(
+        expect.objectContaining({ pointer: '/facts/responsibleStateTransfer', rule: 'contradiction' }),
+      );
+    });
   });
 
   describe('a danger that the papers knew nothing of', () => {

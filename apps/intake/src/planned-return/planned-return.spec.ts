@@ -1348,6 +1348,26 @@ describe('evidence', () => {
       expect([await countsFor(20, ['TR']), await countsFor(12, ['MA']), await countsFor(11, [])]).toEqual([false, false, true]);
     });
 
+    const notCountingAfter = async (caseRef: string, facts: object, ...evidence: object[]) => {
+      await says(caseRef, { facts, evidence });
+      return ((await viewOf(caseRef)) as ReturnView).evidence.filter(({ counts }) => !counts).map(({ kind }) => kind);
+    };
+
+    test('SG-35: papers on the journey do not outlast its escort', async () => {
+      const { caseRef } = await registered();
+      expect(await notCountingAfter(caseRef, { escortType: 'medical' }, record({ kind: 'EV-35', issuerRole: 'specialist' }))).toEqual([]);
+      for (const escortType of ['social', 'none']) expect(await notCountingAfter(caseRef, { escortType })).toEqual(['EV-22', 'EV-35']);
+      expect(await notCountingAfter(caseRef, { escortType: 'medical' })).toEqual([]);
+    });
+
+    test('SG-02: a way through a country of her own is assessed anew', async () => {
+      const { caseRef } = await registered();
+      expect(await notCountingAfter(caseRef, { nationalities: ['AL', 'RS'], transitCountries: ['AL', 'ME'] })).toEqual(['EV-22']);
+      expect(await notCountingAfter(caseRef, { transitCountries: ['RS'] })).toEqual(['EV-01', 'EV-22']);
+      const anew = record({ kind: 'EV-01', issuerRole: 'assessor' });
+      expect(await notCountingAfter(caseRef, {}, anew)).toEqual(['EV-01', 'EV-22']);
+    });
+
     test('a paper from before the threats is no newer for being taken back and filed again', async () => {
       const { caseRef } = await registered();
       await says(caseRef, { facts: { threatsReceived: 'yes' } });
