@@ -562,6 +562,10 @@ describe('what decides who helps at the destination, in the console', () => {
     await page.getByRole('button', { name: 'Add a leg' }).click();
     await zones.last().waitFor();
     expect(await chosen()).toEqual(['', 'Europe/Tirane']);
+    // A stop is asked for its region too: it may be a place of risk.
+    const first = page.getByRole('group', { name: 'Leg 1' });
+    await first.getByLabel('Country of arrival').selectOption('AL');
+    await first.getByLabel('Region of arrival').selectOption('AL-02');
   });
 
   test('a liaison answers for either of two partners that are asked for the same case', async () => {

@@ -60,12 +60,12 @@ function withAnother(legs: readonly TypedLeg[], destination: Destination): reado
   return [...before, { ...EMPTY_LEG, from: last?.to ?? '', departsZone: last?.arrivesZone ?? '', ...end }];
 }
 
-/** A leg begins in the country where the one before ended, and only the end of the journey is asked for by region. */
+/** A leg begins in the country where the one before ended. */
 const legsOf = (legs: readonly TypedLeg[]): components['schemas']['LegDto'][] =>
   legs.map(({ name, organisation, phone, toRegion, ...leg }, index) => ({
     ...leg,
     fromCountry: legs[index - 1]?.toCountry ?? leg.fromCountry,
-    ...(index === legs.length - 1 && toRegion !== '' ? { toRegion } : {}),
+    ...(toRegion === '' ? {} : { toRegion }),
     contact: { name, organisation, phone },
   }));
 
@@ -77,7 +77,7 @@ const typedOf = ({ contact: { organisation, name, phone }, ...leg }: Journey['le
   phone: phone ?? '',
 });
 
-/** The region where the journey ends, once its country is known. */
+/** The region where a leg ends, once its country is known. */
 function EndRegion({ leg, error, say }: { readonly leg: TypedLeg; readonly error: ReactNode; readonly say: (region: string) => void }) {
   const { t } = useTranslation('journey');
   if (leg.toCountry === '') return <span />;
@@ -168,15 +168,11 @@ export function JourneyForm({ journey, returns, relatives = [], destination, onD
               <TextInput {...field(index, 'carrier')} maxLength={80} />
               {index === 0 ? <NativeSelect {...field(index, 'fromCountry')} data={['', ...countries]} /> : <span />}
               <NativeSelect {...field(index, 'toCountry')} data={['', ...countries]} />
-              {index === legs.length - 1 ? (
-                <EndRegion
-                  leg={leg}
-                  error={fieldError(error, `#/legs/${index}/toRegion`)}
-                  say={(toRegion) => keep(legs.with(index, { ...leg, toRegion }))}
-                />
-              ) : (
-                <span />
-              )}
+              <EndRegion
+                leg={leg}
+                error={fieldError(error, `#/legs/${index}/toRegion`)}
+                say={(toRegion) => keep(legs.with(index, { ...leg, toRegion }))}
+              />
               <TextInput type="datetime-local" {...field(index, 'departsLocal')} />
               <NativeSelect {...field(index, 'departsZone')} data={zones} />
               <span />

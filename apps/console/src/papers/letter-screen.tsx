@@ -112,7 +112,7 @@ function SideBySide({ content }: { readonly content: Omit<LetterContent, 'about'
 }
 
 /** With one of these, what is booked would send her the wrong way, or to the wrong people. */
-const AGAINST_THE_JOURNEY = ['several-journeys', 'journey-outside-window', 'way-not-reviewed', 'met-by-another'];
+const AGAINST_THE_JOURNEY = ['several-journeys', 'journey-outside-window', 'way-not-reviewed', 'met-by-another', 'stop-at-risk'];
 
 /** The decision letter: the person's language beside the officer's, and then that the person was told. */
 export function Screen() {

@@ -47,6 +47,8 @@ const RECORD: DepartureRecord = {
   plannedArrivals: [after(8 * HOUR)],
   acceptedArrivalAt: null,
   ledOnConditions: false,
+  unplannedStops: [],
+  fitForOneJourney: false,
   authorityConditions: [],
   notifications: [telling(['person', 'representative', 'guardian'], after(-15 * DAY))],
   calendar: USUAL_CALENDAR,

@@ -2,6 +2,8 @@ import { addHours, dayOf, HOUR_MS } from '@safeguard/contracts';
 import type { OrganisationCalendar } from '@safeguard/contracts';
 import type { Clearance, GuardCode } from '../clearance/clearance.js';
 import { decisionWeight } from '../decision/signature-obstacles.js';
+import { isAtRisk } from '../journey/route.js';
+import type { UnplannedStop } from '../journey/route.js';
 import { daysToObject, laterOf, objectionWindowWorkingDays } from '../notified/objection-window.js';
 import type { DaysToObject } from '../notified/objection-window.js';
 import type { ApprovalStanding } from '../planned-return/approval-standing.js';
@@ -90,6 +92,9 @@ export interface DepartureRecord {
   readonly ledOnConditions: boolean;
   /** What the authority has to meet for the promises that stand, of whichever partner. */
   readonly authorityConditions: readonly string[];
+  readonly unplannedStops: readonly UnplannedStop[];
+  /** Somebody is fit on conditions, or by a specialist's opinion (EV-35): for a short flight, perhaps, and not for a night on a bus. */
+  readonly fitForOneJourney: boolean;
   /** The nearest last day first, which is the order in which those of one party were recorded. */
   readonly notifications: readonly Notification[];
   /** Of the authority. */
@@ -167,12 +172,12 @@ const byTime = (a: Recheck, b: Recheck): number => b.checkedAt.getTime() - a.che
 export function lastLooks(ownWish: boolean, record: DepartureRecord, departedAt: Date): LastLook[] {
   // A departure is recorded up to half a day before the journey leaves, which lengthens no 72 hours.
   const earliest = Math.max(departedAt.getTime(), record.departsAt?.getTime() ?? 0) - RECHECK_WINDOW_HOURS * HOUR_MS;
-  const isOfThisPlan = ({ checkedAt, plannedSince }: Recheck): boolean =>
-    (record.journeyChangedAt === null || checkedAt > record.journeyChangedAt) && !plannedSince;
+  const isOfThisJourney = ({ checkedAt }: Recheck): boolean => record.journeyChangedAt === null || checkedAt > record.journeyChangedAt;
   const isFresh = (look: Recheck): boolean =>
     look.checkedAt.getTime() >= earliest &&
     (record.resumedAt === null || look.checkedAt > record.resumedAt) &&
-    (!OF_ONE_JOURNEY.includes(look.kind) || isOfThisPlan(look));
+    (!OF_ONE_JOURNEY.includes(look.kind) || (isOfThisJourney(look) && !look.plannedSince)) &&
+    (look.kind !== 'fitness' || !record.fitForOneJourney || isOfThisJourney(look));
   const persons: readonly (string | null)[] = record.persons.length === 0 ? [null] : record.persons;
   const looks = record.rechecks.filter(({ checkedAt }) => checkedAt <= departedAt).sort(byTime);
   return requiredRechecks(ownWish, record.authorityConditions).flatMap((kind) =>
@@ -279,8 +284,16 @@ export function departureObstacles(
     // The partner would wait for somebody and not be told for whom.
     ...(record.unnamedToPartner ? [{ guard: 'case', about: ['not-named-to-partner'] } as const] : []),
     ...(isMetByAnother ? [{ guard: 'case', about: ['met-by-another'] } as const] : []),
+    ...(record.unplannedStops.some(isAtRisk) ? [{ guard: 'case', about: ['stop-at-risk'] } as const] : []),
     ...(time.length === 0 ? [] : [{ guard: 'case', about: time } as const]),
   ];
+}
+
+/** For whoever is not shown her places of risk: beside the legs, `stop-at-risk` would name one. */
+export function withoutPlacesOfRisk(obstacles: readonly DepartureObstacle[]): readonly DepartureObstacle[] {
+  const rest = obstacles.filter(({ about }) => !about.includes('stop-at-risk'));
+  const isAllSaid = rest.length === obstacles.length || rest.some(({ about }) => about.includes('way-not-reviewed'));
+  return isAllSaid ? rest : [...rest, { guard: 'case', about: ['way-not-reviewed'] }];
 }
 
 /** G-12. A flight that was to leave inside the time to object is not cleared by being recorded after it: a late one is changed first. */

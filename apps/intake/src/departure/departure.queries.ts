@@ -1,5 +1,6 @@
 import type { OrganisationCalendar } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
+import type { UnplannedStop } from '../journey/route.js';
 import type { LiveDeparture } from '../planned-return/case-standing.js';
 import { CUT_SHORT } from './cut-short.js';
 import type { DepartureObstacle, Notification, Recheck } from './departure-obstacles.js';
@@ -22,6 +23,8 @@ export interface StoredDepartureRecord {
   readonly acceptedArrivalAt: Date | null;
   readonly ledOnConditions: boolean;
   readonly authorityConditions: readonly string[];
+  readonly unplannedStops: readonly UnplannedStop[];
+  readonly fitForOneJourney: boolean;
   readonly notifications: readonly Notification[];
   readonly calendar: OrganisationCalendar;
   readonly represented: boolean;
@@ -67,6 +70,7 @@ export async function departureRecord(
             (SELECT max(c.accepted_arrival_at) FROM support_confirmation c WHERE c.return_id = $1 AND c.status = 'standing' AND c.lead) AS "acceptedArrivalAt",
             EXISTS (SELECT FROM support_confirmation c WHERE c.return_id = $1 AND c.status = 'standing' AND c.lead AND c.conditional) AS "ledOnConditions",
             ARRAY(SELECT unnest(c.authority_conditions) FROM support_confirmation c WHERE c.return_id = $1 AND c.status = 'standing') AS "authorityConditions",
+            ARRAY(SELECT to_json(s) FROM unplanned_stops($1) s) AS "unplannedStops", is_fit_for_one_journey($1) AS "fitForOneJourney",
             was_represented($1, signed.at) AS represented, signed.at AS "signedAt"
        FROM (SELECT max(d.decided_at) AS at FROM decision d WHERE d.return_id = $1 AND d.revision = $2 AND d.attempt = $3) signed`,
     of,

@@ -157,6 +157,84 @@ test('nobody leaves on a journey that names who was to meet her before another p
   expect(await held()).toEqual([false, []]);
 });
 
+describe('a rebooked journey', () => {
+  const prospect = async ({ caseRef }: CaseFile, user: DemoUserName = 'olga.officer') =>
+    (await intake.get(user, `/api/returns/${caseRef}/departure`)).body;
+  const onFile = ({ returnId }: CaseFile, change: string, since = 1) =>
+    intake.outside.query(`UPDATE return_revision SET ${change} WHERE return_id = $1 AND revision >= $2`, [returnId, since]);
+  const aMinuteLater = () => intake.clock.moveTo(new Date(intake.clock.now().getTime() + 60_000));
+  async function inTheMorning(): Promise<CaseFile> {
+    const file = await givenTraveller();
+    await intake.clock.moveTo(new Date(`${travelDay}T08:00:00Z`));
+    return file;
+  }
+  async function rebook(file: CaseFile, toRegion?: string): Promise<void> {
+    const { journeyId, version: revision } = (await prospect(file)).journeys[0];
+    const flight = { ...legs(travelDay, '10:00', '14:00')[0], to: 'Airport', toRegion };
+    const bus = { ...legs(travelDay, '15:00')[0], from: 'Airport', fromCountry: 'NG' };
+    await aMinuteLater();
+    const changed = await intake.send('patch', 'olga.officer', `/api/journeys/${String(journeyId)}`, { legs: [flight, bus] }, { revision });
+    expect(changed.status).toBe(200);
+    await aMinuteLater();
+  }
+  /** By the service, and by the guard. */
+  async function heldBy(file: CaseFile, code: string, ofGuard = code): Promise<boolean[]> {
+    const told = await prospect(file);
+    const { rows } = await intake.outside.query(
+      'SELECT $3 = ANY (journey_obstacles($1, $2, guard_now()) || hour_obstacles($1, $2)) AS held',
+      [file.returnId, told.journeys[0].journeyId, ofGuard],
+    );
+    return [codes(told).includes(code), rows[0].held];
+  }
+
+  test('stops in a place of risk only by a travel plan that knew of both', async () => {
+    const file = await inTheMorning();
+    // `addPaper` carries no places on.
+    const filed = async (kind: string) => {
+      await onFile(file, `excluded_places = '{}'`);
+      const revision = await addPaper(intake, file, kind);
+      await onFile(file, `excluded_places = '{NG-ED,NG-DE}'`);
+      return revision;
+    };
+    const planAnew = () => filed('EV-22');
+    const held = () => heldBy(file, 'stop-at-risk');
+    const heldVia = (region?: string) => rebook(file, region).then(held);
+    await planAnew();
+    expect(await heldVia('NG-FC')).toEqual([false, false]);
+    expect(await heldVia('NG-ED')).toEqual([true, true]);
+    expect(codes(await prospect(file, 'mona.monitor')).filter((code) => /^(stop|way)-/.test(code))).toEqual(['way-not-reviewed']);
+    await planAnew();
+    expect(await heldVia('NG-ED')).toEqual([false, false]);
+    expect(await heldVia('NG-DE')).toEqual([true, true]);
+
+    expect(await heldVia()).toEqual([true, true]);
+    await planAnew();
+    expect(await held()).toEqual([false, false]);
+    expect(await heldVia()).toEqual([true, true]);
+
+    await rebook(file, 'NG-FC');
+    await planAnew();
+    await onFile(file, `excluded_places = '{NG-FC}'`, await filed('EV-17'));
+    expect(await held()).toEqual([true, true]);
+    await onFile(file, `destination_region = 'NG-FC'`);
+    expect(await held()).toEqual([false, false]);
+  });
+
+  test.each<[string, (file: CaseFile) => Promise<number>]>([
+    ['is fit on conditions', (file) => onFile(file, `persons = '[{"travelFitness": "fit-with-conditions"}]'`).then(() => 1)],
+    ['needed a specialist’s opinion', (file) => addPaper(intake, file, 'EV-35')],
+  ])('asks again about the fitness of somebody who %s', async (_, given) => {
+    const file = await inTheMorning();
+    await rebook(file);
+    await intake.act('olga.officer', file, 'rechecks', { kind: 'papers-and-plan', outcome: 'holds' });
+    expect(await heldBy(file, 'fitness', 'G-11')).toEqual([false, false]);
+    const revision = await given(file);
+    expect(await heldBy(file, 'fitness', 'G-11')).toEqual([true, true]);
+    await intake.act('olga.officer', file, 'rechecks', { kind: 'fitness', outcome: 'holds' }, { revision });
+    expect(await heldBy(file, 'fitness', 'G-11')).toEqual([false, false]);
+  });
+});
+
 describe('a revision abroad, when the papers have ended', () => {
   const worker = () => intake.app.get<Transactions>(transactionsToken('worker'));
   const read = async ({ caseRef }: CaseFile, part = '') => (await intake.get('sara.senior', `/api/returns/${caseRef}${part}`)).body;

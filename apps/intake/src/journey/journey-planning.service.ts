@@ -22,7 +22,7 @@ import { journeyRefusal, REFUSALS } from './journey-refusal.js';
 import type { JourneyRefusal } from './journey-refusal.js';
 import { findJourney, insertJourneyVersion, travelFactsOf } from './journey.queries.js';
 import type { StoredJourney } from './journey.queries.js';
-import { lastDayOf, routeOf } from './route.js';
+import { lastDayOf, routeOf, stopsOf } from './route.js';
 import type { Route } from './route.js';
 import { JourneyNoticeService } from './journey-notice.service.js';
 import { hoursOf, JourneyService, placeOf, planOf } from './journey.service.js';
@@ -137,6 +137,7 @@ export class JourneyPlanningService {
     await insertJourneyVersion(tx, {
       ...row,
       route,
+      stops: stopsOf(legs),
       recordedBy: caller.userId,
       recordedAt: now,
       unchangedSince: goesOn ? (before?.recordedAt ?? null) : null,

@@ -53,7 +53,7 @@ export class LegDto {
   @IsCountryCode()
   toCountry!: string;
 
-  /** Asked of the last leg where a region was reviewed. */
+  /** Asked of the last leg where a region was reviewed. A stop without one may lie in any place of risk of its country. */
   @ApiPropertyOptional({ example: 'TR-34' })
   @IsOptional()
   @IsRegionCode()

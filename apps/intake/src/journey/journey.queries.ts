@@ -84,6 +84,7 @@ export interface NewJourneyVersion {
   readonly arrivesAt: Date;
   readonly cancelled: boolean;
   readonly route: Route | null;
+  readonly stops: readonly string[];
   readonly recordedBy: string;
   readonly recordedAt: Date;
   readonly unchangedSince: Date | null;
@@ -93,8 +94,8 @@ export interface NewJourneyVersion {
 /** A change is a further version; two at once collide on `journey_once`. */
 export async function insertJourneyVersion(tx: Tx, planned: NewJourneyVersion): Promise<void> {
   await tx.query(
-    `INSERT INTO journey (journey_id, version, organisation, sealed, departs_at, arrives_at, cancelled, recorded_by, recorded_at, countries, region, first_day, last_day, unchanged_since)
-     VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14)`,
+    `INSERT INTO journey (journey_id, version, organisation, sealed, departs_at, arrives_at, cancelled, recorded_by, recorded_at, countries, region, first_day, last_day, unchanged_since, stops)
+     VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15)`,
     [
       planned.journeyId,
       planned.version,
@@ -110,6 +111,7 @@ export async function insertJourneyVersion(tx: Tx, planned: NewJourneyVersion): 
       planned.route?.firstDay ?? null,
       planned.route?.lastDay ?? null,
       planned.unchangedSince,
+      planned.stops,
     ],
   );
   await tx.query(

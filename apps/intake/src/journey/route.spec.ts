@@ -1,4 +1,4 @@
-import { routeRefusals } from './route.js';
+import { isAtRisk, routeRefusals } from './route.js';
 import type { ReviewedPlan, Route } from './route.js';
 
 const route: Route = { countries: ['AT', 'AT', 'TR', 'NG', 'NG'], region: 'NG-ED', firstDay: '2026-05-04', lastDay: '2026-05-05' };
@@ -27,4 +27,13 @@ test.each<[string, Partial<Route>, Partial<ReviewedPlan>, string[]]>([
 
 test('a journey that does not say where it goes carries nobody', () => {
   expect(routeRefusals(null, plan)).toEqual(['way-not-reviewed', 'outside-window']);
+});
+
+test.each([
+  ['BD-13', 'BD-C', true],
+  ['BD-C', 'BD-13', true],
+  ['XK', 'RS-27', true],
+  ['TR', 'NG-ED', false],
+])('a stop in %s may lie in %s: %s', (stop, place, may) => {
+  expect(isAtRisk({ stop, place })).toBe(may);
 });

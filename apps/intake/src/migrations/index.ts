@@ -281,6 +281,8 @@ import { MetByAnother1781500010000 } from './1781500010000-met-by-another.js';
 import { WithdrawnCopies1781500100000 } from './1781500100000-withdrawn-copies.js';
 import { DeclinedFreely1781500400000 } from './1781500400000-declined-freely.js';
 import { ChildAfterUntying1781500410000 } from './1781500410000-child-after-untying.js';
+import { StopsAtRisk1781600200000 } from './1781600200000-stops-at-risk.js';
+import { FitForOneJourney1781600210000 } from './1781600210000-fit-for-one-journey.js';
 
 /** Intake's schema, oldest first. */
 
@@ -565,6 +567,8 @@ export const MIGRATIONS: readonly MigrationClass[] = [
   WithdrawnCopies1781500100000,
   DeclinedFreely1781500400000,
   ChildAfterUntying1781500410000,
+  StopsAtRisk1781600200000,
+  FitForOneJourney1781600210000,
   auditLogMigration({ sequencer: 'intake_worker', reader: 'intake_acts' }),
   rememberedAnswersMigration({ answers: 'intake_acts', upkeep: 'intake_worker' }),
   auditRetentionMigration({ sequencer: 'intake_worker' }),

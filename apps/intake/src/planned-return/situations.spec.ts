@@ -266,6 +266,8 @@ test('3.3 notified: being told of the decision changes no state, and T-08 runs f
       plannedArrivals: [],
       acceptedArrivalAt: null,
       ledOnConditions: false,
+      unplannedStops: [],
+      fitForOneJourney: false,
       authorityConditions: [],
     },
   };
