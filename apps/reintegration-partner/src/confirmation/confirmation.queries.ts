@@ -180,3 +180,8 @@ export async function isDoubtSeen(tx: Tx, caseRef: string, partnerId: string, se
   const sql = `SELECT FROM offer o WHERE o.case_ref = $1 AND o.partner_id = $2 AND ${DOUBT} ->> 'seen' = $3`;
   return (await tx.query<object[]>(sql, [caseRef, partnerId, seen ?? null])).length > 0;
 }
+
+export async function insertWord(tx: Tx, wordId: string, caseRef: string, action: string, said: object): Promise<void> {
+  const word = [wordId, caseRef, action, JSON.stringify(said)];
+  await tx.query('INSERT INTO partner_word (partner_word_id, case_ref, action, said) VALUES ($1, $2, $3, $4)', word);
+}
