@@ -29,12 +29,13 @@ export function missedAlarm(
   which: keyof ReturnType<typeof arrivalKeys>,
   reasons: readonly string[],
   at: Date,
+  { callsAgain = false } = {},
 ): AttentionRaised {
   const { caseRef, authority, country } = arrival;
   const dedupeKey = arrivalKeys(caseRef)[which];
   const severity = which === 'high' ? 'high' : 'critical';
   return attentionRaised(
-    { code: 'AL-17', severity, dedupeKey, caseRef, authority, country, audience: audienceOf(arrival, 'officer'), reasons },
+    { code: 'AL-17', severity, dedupeKey, caseRef, authority, country, audience: audienceOf(arrival, 'officer'), reasons, callsAgain },
     at,
   );
 }

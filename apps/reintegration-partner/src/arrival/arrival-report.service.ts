@@ -122,7 +122,7 @@ export class ArrivalReportService {
     if (reason === 'handover-refused') await recordRefusedHandover(tx, caseRef, new Date(dto.at), now);
     await this.outbox.add(tx, [
       ...(await this.unconfirmed(tx, arrival, reason === 'handover-refused' ? reason : 'not-met', dto, now)),
-      Object.assign(missedAlarm(arrival, reason, [reason], now), isNewer && { callsAgain: true }),
+      missedAlarm(arrival, reason, [reason], now, { callsAgain: isNewer }),
     ]);
     await this.audit(tx, caller, caseRef, dto, now);
     return { caseRef, state: 'not-met', condition: 'not-met', at: dto.at, followUps: [] };

@@ -165,8 +165,8 @@ export class ArrivalService {
           const version = await this.followUps.countEvent(tx, caseRef, { isDanger: false });
           messages.push(messageOf(ArrivalMissed, { caseRef, version, partnerId, at: at.toISOString(), cause: 'no-answer' }));
         }
-        const alarm = missedAlarm(arrival, isCritical ? 'critical' : 'high', [arrival.partnerId === null ? 'no-lead-partner' : 'T-10'], at);
-        messages.push(Object.assign(alarm, arrival.warned === 2 && { callsAgain: true }));
+        const reason = arrival.partnerId === null ? 'no-lead-partner' : 'T-10';
+        messages.push(missedAlarm(arrival, isCritical ? 'critical' : 'high', [reason], at, { callsAgain: arrival.warned === 2 }));
       }
       await this.outbox.add(tx, messages);
       return due.length;

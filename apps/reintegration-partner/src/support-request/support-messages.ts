@@ -113,6 +113,7 @@ export interface Attention {
   readonly authority?: string | undefined;
   readonly country: string | null;
   readonly dueAt?: Date;
+  readonly callsAgain?: boolean;
   readonly audience: readonly Audience[];
   readonly reasons: readonly string[];
 }
@@ -129,6 +130,7 @@ export function attentionRaised(attention: Attention, at: Date): AttentionRaised
     audience: [...new Map(attention.audience.map((entry) => [JSON.stringify(entry), entry])).values()].slice(0, MOST_AUDIENCE),
     ...(attention.authority === undefined ? {} : { authority: attention.authority }),
     reasons: [...attention.reasons],
+    ...(attention.callsAgain === true ? { callsAgain: true } : {}),
     at: at.toISOString(),
   });
 }
