@@ -643,10 +643,10 @@ describe('8.2: days that move within what an old promise covers', () => {
     const { requestId } = await service.requested(message);
     expect((await service.confirm(COORDINATOR, requestId, { coversFrom: earliest, coversTo })).status).toBe(201);
     let { revision } = message;
-    const move = async (on: string, to: string) => {
+    const move = async (on: string, to: string, latest = to) => {
       service.clock.set(`${on}T09:00:00Z`);
       revision += 1;
-      await service.requested(messageOf(ReturnRevised, { ...message, revision, travelWindow: { earliest: to, latest: to } }));
+      await service.requested(messageOf(ReturnRevised, { ...message, revision, travelWindow: { earliest: to, latest } }));
       await service.due();
       return service.rows('SELECT state, reaffirm_by AS by FROM confirmation');
     };
@@ -663,6 +663,26 @@ describe('8.2: days that move within what an old promise covers', () => {
   test('leave no time beyond the eve of travel', async () => {
     const { move } = await promisedFor('2027-03-31', '2027-04-06');
     expect(await move('2027-04-02', '2027-04-03')).toEqual([{ state: 'standing', by: new Date('2027-04-02T23:59:59Z') }]);
+  });
+
+  test('nor when the first day alone moves', async () => {
+    const { move } = await promisedFor('2027-03-31', '2027-04-06');
+    await move('2027-04-01', '2027-04-06');
+    expect(await move('2027-04-01', '2027-04-03', '2027-04-06')).toEqual([{ state: 'standing', by: new Date('2027-04-02T23:59:59Z') }]);
+  });
+
+  test.each([false, true])('to this very day keep it, in doubt until the partner speaks (asked before: %s)', async (wasAsked) => {
+    const { move } = await promisedFor('2027-03-31', '2027-04-06');
+    if (wasAsked) await move('2027-04-01', '2027-04-04');
+    await move('2027-04-02', '2027-04-02', '2027-04-04');
+    const promise = () => service.rows('SELECT state, in_doubt, reaffirm_by IS NOT NULL AS awaited FROM confirmation');
+    expect(await promise()).toEqual([{ state: 'standing', in_doubt: true, awaited: true }]);
+    const [{ supportRequestId }] = (await service.call(COORDINATOR, 'get', '/api/support-requests?open=true')).body.items;
+    const path = `/api/support-requests/${String(supportRequestId)}`;
+    const { seen } = (await service.call(COORDINATOR, 'get', path)).body.confirmation.doubt;
+    await service.call(COORDINATOR, 'post', `${path}/reaffirmation`, { seen });
+    await move('2027-04-02', '2027-04-02');
+    expect(await promise()).toEqual([{ state: 'standing', in_doubt: false, awaited: false }]);
   });
 
   test('leave who has not three days after a reminder, which no further move prolongs', async () => {
@@ -862,6 +882,7 @@ describe('does this confirmation still stand', () => {
     expect(await held('SV-21')).toBe(2);
   });
 
+  const firstWordOfAnother = () => service.rows(`UPDATE partner SET checked_by = 'another' WHERE status = 'suspended'`);
   const outOf = async (caseRef: string, related: string[] = [], papers: object = { issuersNamed: true }) =>
     (await service.app.get(StandingService).answer({ caseRef, revision: 1, confirmationIds: [], related, ...papers })).partnersOut?.sort();
 
@@ -885,7 +906,8 @@ describe('does this confirmation still stand', () => {
     expect(await out(partnerId, true)).toEqual([partnerId]);
     expect(await out(randomUUID(), true)).toEqual([partnerId]);
     expect(await outOf(message.caseRef, [], {})).toEqual([partnerId]);
-    await service.call(OPERATOR, 'patch', `/api/partners/${partnerId}`, { status: 'invited' }, { 'if-match': '2' });
+    await firstWordOfAnother();
+    await service.call(OPERATOR, 'patch', `/api/partners/${partnerId}`, { status: 'vetted' }, { 'if-match': '2' });
     await service.expectLeft(PartnerOut, (back) => back.partnerId === partnerId && back.admitted === true);
     for (const isOut of [true, false])
       await service.expectLeft(PartnerKeptAway, (said) => said.organisation === 'ngo-asked' && said.isOut === isOut);
@@ -918,7 +940,9 @@ describe('does this confirmation still stand', () => {
     };
     const first = await change({ status: 'suspended' });
     await service.expectLeft(PartnerOut, (out) => out.partnerId === partnerId && out.at === first);
-    expect([await change({ name: 'Renamed House' }), await change({ status: 'invited' })]).toEqual([first, undefined]);
+    expect(await change({ name: 'Renamed House' })).toEqual(first);
+    await firstWordOfAnother();
+    expect(await change({ status: 'vetted' })).toBeUndefined();
     const second = await change({ conflicts: ['paid-per-removal'] });
     service.clock.advance({ minutes: 1 });
     await service.call('olga.officer', 'post', `/api/support-requests/${requestId}/bar`, { partnerId });
@@ -1256,6 +1280,13 @@ describe('a promise that rests on nothing any more', () => {
     service.clock.advance({ days: 10 });
     await service.due();
     expect(await service.rows('SELECT state, in_doubt FROM confirmation')).toEqual([{ state, in_doubt: true }]);
+  });
+
+  test('of a bed that was not needed while the gender was corrected: in doubt once it is again', async () => {
+    const { revised } = await housedThen({ gender: 'masculine', safeHousing: 'yes' });
+    expect(await service.rows('SELECT in_doubt FROM confirmation')).toEqual([{ in_doubt: false }]);
+    await service.requested(messageOf(ReturnRevised, { ...revised, revision: 3, facts: { ...revised.facts, safeHousing: 'no' } }));
+    expect(await service.rows('SELECT state, in_doubt FROM confirmation')).toEqual([{ state: 'standing', in_doubt: true }]);
   });
 
   test('in doubt when a departure is aborted: it lapses unanswered, and others are asked', async () => {

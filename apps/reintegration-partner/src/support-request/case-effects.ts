@@ -206,7 +206,7 @@ function moves({ of, plan }: Step, at: Date, catalogue: ServiceCatalogue, effect
     // What was moved has a time of its own, until its partner has spoken.
     if (confirmation.state === 'moved') continue;
     const validity = movedWithin(window, confirmation, at, catalogue.confirmation);
-    if (validity.validUntil.getTime() === new Date(confirmation.validUntil).getTime()) continue;
+    if (validity === null) continue;
     effects.moves.push({ confirmationId: confirmation.confirmationId, ...validity });
     if (confirmation.state !== 'standing') continue;
     effects.messages.push(

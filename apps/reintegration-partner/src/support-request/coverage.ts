@@ -42,7 +42,10 @@ export function mayNotSuit({ services }: Undertaking, before: SupportNeed, need:
   if (need.heads.children > before.heads.children) return true;
   const needsAccess = need.accessibility.some((word) => !before.accessibility.includes(word));
   if (needsAccess && !isThere && services.some((code) => RECEPTION_AND_TRANSPORT.includes(code))) return true;
-  if (!need.services.some(({ code }) => isHousing(code) && services.includes(code))) return false;
+  const isHoused = (of: SupportNeed): boolean => of.services.some(({ code }) => isHousing(code) && services.includes(code));
+  if (!isHoused(need)) return false;
+  // Of what was corrected while no bed was needed the house was not asked.
+  if (!isHoused(before)) return true;
   return (
     need.gender !== before.gender ||
     (need.ageBand !== before.ageBand && !(before.ageBand === 'unknown' && need.ageBand === 'adult')) ||

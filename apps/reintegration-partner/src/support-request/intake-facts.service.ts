@@ -24,6 +24,7 @@ import { supportRequested } from './support-messages.js';
 import { TracingEndService } from './tracing-end.service.js';
 import { DoubtService } from './doubt.service.js';
 import { mayNotSuit } from './coverage.js';
+import { isAwaitedTooLate } from './validity.js';
 import type { Doubted } from './doubt.queries.js';
 import { CaseEffectsService } from './case-effects.service.js';
 
@@ -123,7 +124,10 @@ export class IntakeFactsService {
       toWrite.push(...asked);
       const isThere = known.arrivesBy !== null && known.arrivesBy < dayOf(at);
       const unsure = confirmations.filter(
-        (promise) => mayNotSuit(promise, known.need, need, isThere) || this.speaksNoMore(promise, known.need, need),
+        (promise) =>
+          mayNotSuit(promise, known.need, need, isThere) ||
+          this.speaksNoMore(promise, known.need, need) ||
+          (phase !== 'departed' && isAwaitedTooLate(need.window, promise, at, this.catalogues.catalogue.confirmation)),
       );
       doubted.push(...unsure.map(({ confirmationId }) => ({ caseRef, confirmationId })));
     }

@@ -16,6 +16,7 @@ import { holdFrom, markMoved } from './moved-dates.queries.js';
 import { isClosed } from './support-case.js';
 import type { CasePhase, ConfirmationRow, SupportCase } from './support-case.js';
 import { answersIn, attentionRaised, reaffirmKey, supportEnded } from './support-messages.js';
+import { lastMomentToSpeak } from './validity.js';
 import type { Validity } from './validity.js';
 
 /**
@@ -71,12 +72,14 @@ export class MovedDatesService {
    * leads hears of the departure anyway, and is asked only where it has closed a service since.
    */
   unready({ caseRef, need: { leftOn = null }, confirmations }: SupportCase): Doubted[] {
-    const hasClosed = ({ placeId, services }: ConfirmationRow): boolean =>
-      this.directory.place(placeId)?.closed.some(({ code }) => services.includes(code)) === true;
     const isSooner = ({ coversFrom }: ConfirmationRow): boolean => leftOn !== null && leftOn < coversFrom;
     return confirmations
-      .filter((each) => each.state === 'standing' && (each.inDoubt || (isSooner(each) && (!each.lead || hasClosed(each)))))
+      .filter((each) => each.state === 'standing' && (each.inDoubt || (isSooner(each) && (!each.lead || this.hasClosed(each)))))
       .map(({ confirmationId }) => ({ caseRef, confirmationId }));
+  }
+
+  private hasClosed({ placeId, services }: ConfirmationRow): boolean {
+    return this.directory.place(placeId)?.closed.some(({ code }) => services.includes(code)) === true;
   }
 
   private async hold(...holding: Parameters<typeof holdFrom>): Promise<boolean> {
@@ -92,6 +95,7 @@ export class MovedDatesService {
     const place = this.directory.place(confirmation.placeId);
     // Places that may not be there would be left behind as free.
     if (confirmation.isShort) return false;
+    if (this.hasClosed(confirmation)) return false;
     if (confirmation.state === 'awaiting-call-back' || coverageGaps(confirmation, need).join() !== 'date') return false;
     return place !== undefined && partnerObstacles(place, today, window.latest).length === 0;
   }
@@ -116,10 +120,10 @@ export class MovedDatesService {
     return addDays(latest, this.catalogues.terms(code, heads).keptDays - 1);
   }
 
-  /** T-04 as for a first request, but no longer than until the day before the first day of travel; once that has come, until the last. */
+  /** T-04 as for a first request, as far as the days of travel leave time. */
   private validityOf(placeId: string, window: Window, at: Date): Validity {
     const { catalogue } = this.catalogues;
-    const travel = endOfDay(window.earliest > dayOf(at) ? addDays(window.earliest, -1) : window.latest);
+    const travel = lastMomentToSpeak(window, at);
     const { remindAt, answerDueAt } = answerTimes(at, catalogue, this.directory.calendarAt(placeId));
     const reaffirmBy = answerDueAt < travel ? answerDueAt : travel;
     return {

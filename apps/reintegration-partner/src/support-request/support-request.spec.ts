@@ -159,6 +159,16 @@ test('a date moved inside what is covered moves the validity; outside, the place
   expect(await service.rows('SELECT FROM capacity_month WHERE 0 < ANY (held)')).toEqual([]);
 });
 
+test('no other days are booked of a service that has closed', async () => {
+  const { partnerId, serviceIds } = await service.partner('ngo-harbour');
+  const message = facts();
+  await service.confirm(COORDINATOR, (await service.requested(message)).requestId);
+  const path = `/api/partners/${partnerId}/services/${serviceIds['SV-01']!}`;
+  expect((await service.call(COORDINATOR, 'patch', path, { active: false }, { 'if-match': '1' })).status).toBe(200);
+  await service.requested(revised(message, 2, { travelWindow: { earliest: '2027-04-26', latest: '2027-04-28' } }));
+  expect(await service.rows('SELECT state FROM confirmation')).toEqual([{ state: 'released' }]);
+});
+
 test('what was moved and nobody speaks for lapses, and others are asked', async () => {
   await service.partner('ngo-harbour');
   const message = facts();

@@ -30,8 +30,12 @@ export function reaffirmed(anew: Validity, reaffirmBy: string | null, at: Date, 
   return isEarly ? anew : withNothingAwaited(anew);
 }
 
+/** The day before the first day of travel; once that has come, the last. */
+export const lastMomentToSpeak = ({ earliest, latest }: Window, at: Date): Date =>
+  endOfDay(earliest > dayOf(at) ? addDays(earliest, -1) : latest);
+
 /** For other days within those that a promise covers. */
-export function movedWithin(window: Window, promise: ConfirmationRow, at: Date, rules: ConfirmationRules): Validity {
+function validityWithin(window: Window, promise: ConfirmationRow, at: Date, rules: ConfirmationRules): Validity {
   const affirmedAt = new Date(promise.affirmedAt);
   const validity = validityOf(window, affirmedAt, rules);
   // Far ahead of every day that it covers, and yet without a deadline: that was the word of day 30.
@@ -39,8 +43,24 @@ export function movedWithin(window: Window, promise: ConfirmationRow, at: Date, 
   if (validity.reaffirmBy === null || isReaffirmed) return withNothingAwaited(validity);
   // Day 30 may be past: the partner is reminded and has time to answer, which no further move prolongs.
   const soonest = promise.reaffirmBy === null ? endOfDay(addDays(dayOf(at), rules.remindDaysBefore)) : new Date(promise.reaffirmBy);
-  // Nobody travels on a promise that waits for it.
-  const eve = endOfDay(addDays(window.earliest, -1));
-  const grace = soonest < eve ? soonest : eve;
+  const last = lastMomentToSpeak(window, at);
+  const grace = soonest < last ? soonest : last;
   return validity.reaffirmBy < grace ? { ...validity, reaffirmBy: grace } : validity;
 }
+
+/** null: it stays as it is. A first day that moves alone brings nearer a word that is awaited, and asks for no new one. */
+export function movedWithin(window: Window, promise: ConfirmationRow, at: Date, rules: ConfirmationRules): Validity | null {
+  const validity = validityWithin(window, promise, at, rules);
+  if (validity.validUntil.getTime() !== Date.parse(promise.validUntil)) return validity;
+  if (!counts(promise) || promise.reaffirmBy === null || validity.reaffirmBy === null) return null;
+  return validity.reaffirmBy < new Date(promise.reaffirmBy) ? validity : null;
+}
+
+/** Nobody travels on a promise that waits for the word of day 30. Once the window has begun no deadline sees to that. */
+export function isAwaitedTooLate(window: Window | null, promise: ConfirmationRow, at: Date, rules: ConfirmationRules): boolean {
+  if (window === null || window.earliest > dayOf(at) || !counts(promise)) return false;
+  const moved = movedWithin(window, promise, at, rules);
+  return (moved ?? promise).reaffirmBy !== null && validityWithin(window, promise, at, rules).reaffirmBy !== null;
+}
+
+const counts = ({ state, inDoubt }: ConfirmationRow): boolean => state === 'standing' && !inDoubt;
