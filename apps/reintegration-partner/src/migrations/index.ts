@@ -71,6 +71,7 @@ import { ApprovalsApart1781200300000 } from './1781200300000-approvals-apart.js'
 import { RefusalKept1781400120000 } from './1781400120000-refusal-kept.js';
 import { PartnerWords1781500200000 } from './1781500200000-partner-words.js';
 import { StillMissed1781500300000 } from './1781500300000-still-missed.js';
+import { OnceVetted1781600100000 } from './1781600100000-once-vetted.js';
 
 export const MIGRATIONS: MigrationClass[] = [
   PartnerDirectory1764000000001,
@@ -151,4 +152,5 @@ export const MIGRATIONS: MigrationClass[] = [
   RefusalKept1781400120000,
   PartnerWords1781500200000,
   StillMissed1781500300000,
+  OnceVetted1781600100000,
 ];

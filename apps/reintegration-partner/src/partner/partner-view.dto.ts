@@ -41,7 +41,8 @@ export class PartnerViewDto extends PartnerFields {
   @ApiProperty({
     nullable: true,
     type: ProposedChangeDto,
-    description: 'What one operator wants changed of a vetted partner: a second one agrees with `status: vetted` and nothing else',
+    description:
+      'What one operator wants changed of a partner that is or was vetted: a second one agrees with `status: vetted` and nothing else',
   })
   proposed!: ProposedChangeDto | null;
   @ApiProperty({ description: 'Whether the word that waits for a second operator is yours; says nothing while none waits' })
@@ -54,7 +55,7 @@ export class ChangedPartnerDto extends PartnerViewDto {
   @ApiPropertyOptional({
     isArray: true,
     type: String,
-    description: 'Fields in which a machine would widen the trust: that much of them is neither taken nor proposed',
+    description: 'Fields in which a machine, or a change of status, would widen the trust: that much of them is neither taken nor proposed',
   })
   notTaken?: readonly string[];
 }

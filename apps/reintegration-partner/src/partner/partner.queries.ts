@@ -58,8 +58,12 @@ export async function dropWishedConflicts(tx: Tx, partnerId: string): Promise<vo
 }
 
 /** Before any of its places, by whoever changes both. */
-export async function lockPartner(tx: Tx, partnerId: string): Promise<void> {
-  await tx.query('SELECT FROM partner WHERE partner_id = $1 FOR NO KEY UPDATE', [partnerId]);
+export async function lockPartner(tx: Tx, partnerId: string): Promise<{ wasVetted: boolean }> {
+  const rows = await tx.query<{ wasVetted: boolean }[]>(
+    `SELECT was_vetted OR status = 'vetted' AS "wasVetted" FROM partner WHERE partner_id = $1 FOR NO KEY UPDATE`,
+    [partnerId],
+  );
+  return rows[0] ?? { wasVetted: false };
 }
 
 /** Changes the version that was read; answers the new one, or null when it is not the current one. */
@@ -105,7 +109,7 @@ const PARTNER = `SELECT p.partner_id AS "partnerId", p.organisation, p.name, p.s
     p.child_licensed AS "childLicensed", p.child_policy AS "childPolicy", p.child_staff_vetted AS "childStaffVetted", p.competences,
     p.specialisations, p.outcome_score AS "outcomeScore", p.answer_hours AS "answerHours", p.contact_email AS "contactEmail",
     p.contact_phone AS "contactPhone", p.has_account AS "hasAccount", p.version,
-    p.status <> 'vetted' AND p.checked_by IS NOT NULL AS "vettedOnce", p.proposed,
+    p.status <> 'vetted' AND p.checked_by IS NOT NULL AND p.proposed IS NULL AS "vettedOnce", p.proposed,
     (p.checked_by = own_account()) IS TRUE AS "firstWordIsYours",
     (SELECT coalesce(jsonb_agg(jsonb_build_object('placeId', pl.partner_place_id, 'country', pl.country, 'regions', pl.regions,
         'premises', pl.premises, 'label', pl.label) ORDER BY pl.country, pl.label), '[]')
@@ -131,7 +135,7 @@ export interface PartnerRow extends PartnerStanding {
   readonly hasAccount: boolean;
   /** By one operator; it counts after the second. */
   readonly vettedOnce: boolean;
-  /** What one operator wants changed of a vetted one; it counts after the second. */
+  /** What one operator wants changed of one that is or was vetted; it counts after the second. */
   readonly proposed: Proposed | null;
   readonly firstWordIsYours: boolean;
   readonly version: number;

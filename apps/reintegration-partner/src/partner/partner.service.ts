@@ -28,7 +28,7 @@ import {
 } from './partner.queries.js';
 import type { PartnerFields, PartnerRow } from './partner.queries.js';
 import { NewAddressService } from '../support-request/new-address.service.js';
-import { agreedChange, inTwoParts, joined, notOvertaken } from './two-operators.js';
+import { agreedChange, inTwoParts, inTwoPartsUnvetted, joined, notOvertaken } from './two-operators.js';
 import type { PartnerChange, StatedPlace } from './two-operators.js';
 import { wantedPartners } from './wanted-partner.queries.js';
 import type { WantedPartner } from './wanted-partner.queries.js';
@@ -50,6 +50,8 @@ type PartnerShown = Vetted<PartnerRow>;
 interface NotTaken {
   readonly notTaken?: readonly string[];
 }
+type Stated = Omit<PartnerChangeDto, 'places'> & Pick<PartnerChange, 'places'>;
+type Said = PartnerFields & Pick<PartnerChange, 'places'> & NotTaken;
 
 /** The directory as its keepers see it. Every transaction runs for the caller: row-level security shows a partner itself only. */
 @Injectable()
@@ -126,15 +128,17 @@ export class PartnerService {
     const isSecond = isVettedOnly(dto) && (await this.isSecond(caller, partnerId, version));
     return this.transactions.answer(caller, async (tx) => {
       const at = this.clock.now();
-      await lockPartner(tx, partnerId);
+      const { wasVetted } = await lockPartner(tx, partnerId);
       const before = await own(tx, partnerId);
-      if (dto.status === 'vetted' && before.status !== 'vetted') refuseOpenVetting({ ...before, ...given(dto) }, dayOf(at));
+      const agreesToWish = isSecond && before.proposed !== null;
+      if (dto.status === 'vetted' && before.status !== 'vetted' && !agreesToWish)
+        refuseOpenVetting({ ...before, ...given(dto) }, dayOf(at));
       const { added, stated } = furtherPlaces(dto.places ?? []);
       const {
         places = [],
         notTaken,
         ...fields
-      } = said({ ...before, places: [...before.places, ...added] }, { ...given(dto), places: stated }, isSecond, caller);
+      } = said({ ...before, wasVetted, places: [...before.places, ...added] }, { ...given(dto), places: stated }, isSecond, caller);
       // The database holds places against the partner as it finds it: with the wish that is agreed to, or vetted no longer.
       if (isSecond) await this.settle(tx, partnerId, places);
       if ((await updatePartner(tx, partnerId, version, fields, at)) === null) throw changed(before.version);
@@ -232,22 +236,34 @@ function firstWord(caller: Caller, status: PartnerStanding['status']): PartnerFi
 
 /** What becomes true of a partner by this request: all of it, its part that one operator says alone, or what the first one proposed. */
 function said(
-  before: PartnerRow,
-  dto: Omit<PartnerChangeDto, 'places'> & Pick<PartnerChange, 'places'>,
+  before: PartnerRow & { readonly wasVetted: boolean },
+  { status: wanted, ...dto }: Stated,
   isSecond: boolean,
   caller: Caller,
-): PartnerFields & Pick<PartnerChange, 'places'> & NotTaken {
-  if (before.status !== 'vetted') return dto.status === 'vetted' && !isSecond ? { ...dto, ...firstWord(caller, before.status) } : dto;
-  if (isSecond) return { ...agreedChange(before, before.proposed ?? {}), proposed: null };
-  if (dto.status !== undefined && dto.status !== 'vetted') return dto;
-  const { now, waits } = inTwoParts(before, dto);
+): Said {
+  if (isSecond) return before.proposed === null ? { status: 'vetted' } : { ...agreedChange(before, before.proposed), proposed: null };
+  if (wanted === 'vetted' && before.status !== 'vetted') {
+    // Else the wish of another would go on as the caller's, and who had it could agree to it.
+    const mine = before.firstWordIsYours ? before : { ...before, proposed: null };
+    return { ...said(mine, dto, false, caller), ...firstWord(caller, before.status) };
+  }
+  if (!before.wasVetted) return { ...dto, status: wanted };
+  if (before.status !== 'suspended' || wanted !== 'invited') return saidAlone(before, dto, wanted ?? before.status, caller);
+  // A suspension ends by a vetting.
+  const { notTaken = [], ...rest } = saidAlone(before, dto, 'suspended', caller);
+  return { ...rest, notTaken: ['status', ...notTaken] };
+}
+
+/** Of a partner that is or was vetted, and has `status` afterwards. */
+function saidAlone(before: PartnerRow, dto: PartnerChange, status: PartnerRow['status'], caller: Caller): Said {
+  const { now, waits } = status === 'vetted' ? inTwoParts(before, dto) : inTwoPartsUnvetted(before, dto);
   const earlier = notOvertaken(before, before.proposed, now);
-  if (Object.keys(waits).length === 0) return { proposed: earlier, ...given(now) };
-  const saysMore = Object.keys(now).some((name) => (name === 'places' ? now.places?.length !== 0 : name !== 'status'));
-  // A refusal changes nothing, and would lose a new conflict along with the wish that a script may not utter.
-  if (!isPerson(caller) && saysMore) return { proposed: earlier, ...now, notTaken: Object.keys(waits) };
-  const proposed = joined(before.firstWordIsYours ? earlier : null, waits);
-  return { ...now, ...firstWord(caller, 'vetted'), proposed };
+  const atOnce = { status, proposed: earlier, ...given(now) };
+  if (Object.keys(waits).length === 0) return atOnce;
+  const saysMore = Object.keys(now).some((name) => name !== 'places' || now.places?.length !== 0);
+  // No wish outlasts a change of status, and a script may utter none. A refusal would lose a suspension or a new conflict along with it.
+  if (status !== before.status || (!isPerson(caller) && saysMore)) return { ...atOnce, notTaken: Object.keys(waits) };
+  return { ...now, ...firstWord(caller, status), proposed: joined(before.firstWordIsYours ? earlier : null, waits) };
 }
 
 const isVettedOnly = (dto: PartnerChangeDto): boolean => dto.status === 'vetted' && Object.keys(given(dto)).length === 1;

@@ -1,6 +1,7 @@
 import { OtherEyes } from '@safeguard/messaging';
 import { newId } from '@safeguard/platform';
 import { until, untilWaitingForLock } from '@safeguard/testing';
+import { Transactions } from '@safeguard/persistence';
 import pg from 'pg';
 import { COORDINATOR, EIGHT, facts, OPERATOR, OTHER, PartnerHarness, WINDOW } from '../../test/harness.js';
 import { PARTNER_CONFLICTS } from '../matching/partner-obstacles.js';
@@ -185,6 +186,55 @@ test('trust in a vetted partner is widened by two operators; what narrows it cou
   expect((await say(SECOND, 7, { childLicensed: true })).body).toMatchObject({ proposed: { childLicensed: true }, childLicensed: false });
   expect((await say(OPERATOR, 8, { proposed: null })).body).toMatchObject({ proposed: null, childLicensed: false });
   expect((await say(OPERATOR, 9, { proposed: { childLicensed: true } })).status).toBe(422);
+});
+
+describe('a partner that is vetted no longer', () => {
+  const [own, other] = [{ contactEmail: 'a@harbour.example' }, { contactEmail: 'b@accomplice.example' }];
+  const out = { status: 'suspended', conflicts: [PARTNER_CONFLICTS[0]] };
+  const vetted = { status: 'vetted' };
+  async function harbour() {
+    const path = `/api/partners/${(await service.partner('ngo-harbour', { partner: own })).partnerId}`;
+    let version = 0;
+    return async (user: typeof OPERATOR | typeof SECOND, body: object) =>
+      (await service.call(user, 'patch', path, body, { 'if-match': String((version += 1)) })).body;
+  }
+
+  test('gets another address by two', async () => {
+    const say = await harbour();
+    expect(await say(OPERATOR, { status: 'invited', ...other })).toMatchObject({ status: 'invited', ...own, notTaken: ['contactEmail'] });
+    expect(await say(OPERATOR, other)).toMatchObject({ ...own, proposed: other, vettedOnce: false });
+    expect(await say(OPERATOR, vetted)).toMatchObject({ ...own, proposed: other });
+    expect(await say(SECOND, vetted)).toMatchObject({ status: 'invited', ...other, proposed: null, vettedOnce: false });
+  });
+
+  test('is let in again by two', async () => {
+    const say = await harbour();
+    await say(OPERATOR, out);
+    expect(await say(OPERATOR, { status: 'invited', conflicts: [] })).toMatchObject({ ...out, notTaken: ['status'] });
+    expect(await say(SECOND, vetted)).toMatchObject({ status: 'suspended', conflicts: [] });
+    await say(SECOND, { ...vetted, vettingExpiresOn: '2031-01-01' });
+    expect(await say(OPERATOR, vetted)).toMatchObject({ ...vetted, vettingExpiresOn: '2031-01-01' });
+  });
+
+  test('is not vetted by a wish, and no wish passes for that of another', async () => {
+    const say = await harbour();
+    await say(OPERATOR, { status: 'suspended' });
+    await say(OPERATOR, other);
+    expect(await say(OPERATOR, { proposed: null })).toMatchObject({ proposed: null, vettedOnce: false });
+    await say(OPERATOR, other);
+    await say(SECOND, { ...vetted, name: 'Renamed House' });
+    expect(await say(OPERATOR, vetted)).toMatchObject(own);
+  });
+
+  test('is guarded by the database too', async () => {
+    const say = await harbour();
+    await say(OPERATOR, out);
+    const operator = { userId: 'alone', organisation: 'operations', roles: ['operator'] };
+    for (const change of [`status = 'invited'`, `conflicts = '{}'`, `was_vetted = false, contact_email = 'b@accomplice.example'`])
+      await expect(service.app.get(Transactions).run(operator, (tx) => tx.query(`UPDATE partner SET ${change}`))).rejects.toThrow(
+        'widened by one',
+      );
+  });
 });
 
 test.each(PARTNER_CONFLICTS.slice(0, 2))('a wish that waits does not wipe out a conflict that was declared after it: %s', async (later) => {

@@ -76,6 +76,14 @@ export function inTwoParts(before: Trusted, { places, ...fields }: PartnerChange
   return { now, waits: { ...Object.fromEntries(waiting), ...(moves.length === 0 ? {} : { places: moves }) } };
 }
 
+/** Of one that is vetted no longer only that waits which reaches the people it has: two look at the rest before it gets others. */
+export function inTwoPartsUnvetted(before: Trusted, change: PartnerChange): ReturnType<typeof inTwoParts> {
+  const entries = Object.entries(change) as [FieldName, unknown][];
+  const guarded = entries.filter(([name]) => name === 'conflicts' || REACHED.includes(name));
+  const { now, waits } = inTwoParts(before, Object.fromEntries(guarded));
+  return { now: { ...Object.fromEntries(entries.filter((entry) => !guarded.includes(entry))), ...now }, waits };
+}
+
 /** What still waits after a change: no wish about a field that it states. A move that was wished before its place got a further district would wipe that one out. */
 export function notOvertaken(
   { places: known }: Trusted,

@@ -59,13 +59,14 @@ function Vetting({ partner }: { readonly partner: Partner }) {
   const { registrationNumber, ...typedDays } = typed;
   const days = Object.fromEntries(Object.entries(typedDays).map(([name, day]) => [name, day === '' ? null : day])) as Change;
   const number = registrationNumber === undefined ? {} : { registrationNumber };
+  // The word alone would agree to what another operator wants changed.
+  const savesOnly = status === 'vetted' || partner.proposed !== null;
   return (
     <form
       aria-labelledby="vetting"
       onSubmit={(event) => {
         event.preventDefault();
-        // Of a vetted partner the word alone would agree to what another operator wants changed.
-        send({ ...days, ...number, ...(status === 'vetted' ? {} : { status: 'vetted' }) }).catch(() => undefined); // shown below
+        send({ ...days, ...number, ...(savesOnly ? {} : { status: 'vetted' }) }).catch(() => undefined); // shown below
       }}
     >
       <Title order={2} id="vetting" mb="xs">
@@ -93,7 +94,7 @@ function Vetting({ partner }: { readonly partner: Partner }) {
         {change.error !== null && <ProblemNotice error={change.error} isWrite />}
         <Group>
           <Button type="submit" loading={change.isPending}>
-            {t(status === 'vetted' ? 'vetting.save' : 'vetting.vet')}
+            {t(savesOnly ? 'vetting.save' : 'vetting.vet')}
           </Button>
           {status !== 'suspended' && (
             <Button variant="outline" color="red" onClick={() => void send({ status: 'suspended' }).catch(() => undefined)}>

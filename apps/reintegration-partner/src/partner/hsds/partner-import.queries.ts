@@ -44,7 +44,7 @@ export async function readKnown(tx: Tx, read: readonly ExchangedPartner[], today
   const ids = read.map((partner) => partner.partnerId);
   const partners = await tx.query<KnownDirectory['partners']>(
     `SELECT partner_id AS "partnerId", organisation, has_account AS "hasAccount", name, contact_email AS "contactEmail",
-       contact_phone AS "contactPhone", languages, status = 'vetted' OR vetting_expires_on IS NOT NULL AS "hasVetting"
+       contact_phone AS "contactPhone", languages, status = 'vetted' OR was_vetted OR vetting_expires_on IS NOT NULL AS "hasVetting"
      FROM partner WHERE partner_id = ANY ($1) OR organisation = ANY ($2) ORDER BY partner_id${lock ? ' FOR UPDATE' : ''}`,
     [ids, read.map((partner) => partner.organisation)],
   );
